@@ -1,5 +1,8 @@
 //! Keys and clicks become wishes; keys by the one table that the help page shows.
 
+use std::collections::VecDeque;
+
+use bevy::ecs::message::MessageCursor;
 use bevy::input::keyboard::{Key as WindowKey, KeyboardInput};
 use bevy::prelude::*;
 use bevy::window::WindowFocused;
@@ -13,7 +16,27 @@ use crate::camera::pointer::Clicked;
 use crate::driver::Wish;
 
 pub(crate) fn plugin(app: &mut App) {
+    app.add_systems(First, queue_keys);
     app.add_systems(Update, (release_keys_without_focus, read_keys, read_clicks).in_set(AppSystems::Input));
+}
+
+/// A key may move the focus, and where it went is known only when the frame is drawn. So the keys after it wait for the next
+/// frame: what is typed right after the terminal's key goes to the terminal, however slow the frames are.
+fn queue_keys(
+    mut keyboard: ResMut<Messages<KeyboardInput>>,
+    mut unread: Local<MessageCursor<KeyboardInput>>,
+    mut waiting: Local<VecDeque<KeyboardInput>>,
+    owned: Res<Owned>,
+) {
+    waiting.extend(unread.read(&keyboard).cloned());
+    keyboard.clear();
+    let may_move_focus = |input: &KeyboardInput| {
+        let navigates = matches!(input.logical_key, WindowKey::Tab | WindowKey::Enter | WindowKey::Escape);
+        input.state.is_pressed() && !input.repeat && (navigates || !owned.keyboard)
+    };
+    let due = waiting.iter().position(may_move_focus).map_or(waiting.len(), |last| last + 1);
+    keyboard.write_batch(waiting.drain(..due));
+    unread.clear(&keyboard);
 }
 
 /// A key that is held while the page loses the focus never tells of its release.

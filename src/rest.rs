@@ -7,7 +7,7 @@ use bevy_egui::{EguiInput, EguiPostUpdateSet};
 
 use crate::app::AppSystems;
 use crate::camera::{Owned, Sight};
-use crate::driver::{Notice, PageDeed, Simulation, Wish};
+use crate::driver::{Notice, Simulation, Wish};
 use crate::scene::StageNow;
 
 /// After the last change everything is drawn for so long, in seconds: what fades or glides has come to an end then.
@@ -64,7 +64,6 @@ fn look_around(
     time: Res<Time<Real>>,
     mut window: MessageReader<WindowEvent>,
     mut wishes: MessageReader<Wish>,
-    mut deeds: MessageReader<PageDeed>,
     mut notices: MessageReader<Notice>,
     mut input: Query<&mut EguiInput>,
     (sight, owned): (Res<Sight>, Res<Owned>),
@@ -73,8 +72,7 @@ fn look_around(
     mut rest: ResMut<Rest>,
 ) {
     let now = time.elapsed_secs_f64();
-    let touched =
-        window.read().count() + wishes.read().count() + deeds.read().count() + notices.read().count();
+    let touched = window.read().count() + wishes.read().count() + notices.read().count();
     // bevy_egui tells the keys that are held with every frame.
     let is_new = |event: &Event| !matches!(event, Event::ModifiersChanged(_));
     if touched > 0 || input.iter().flat_map(|input| &input.events).any(is_new) {

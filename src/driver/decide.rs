@@ -1,95 +1,72 @@
-//! Wishes become deeds: what concerns the world is done here, what concerns the page is passed on.
-
-use std::sync::Arc;
+//! Carries out the intents that concern world, playback, selection and camera. `panels` applies those for the page.
 
 use bevy::prelude::*;
-use switchyard_model::{FleetSpec, SimTime};
-use switchyard_sim::{Command, Event, Scenario, WorkloadSource, World as SimWorld};
+use switchyard_sim::{Command, Event, World as SimWorld};
 use switchyard_view::events::sentence;
-use switchyard_view::intent::{FleetChoice, Intent};
-use switchyard_view::machine::Machine;
-use switchyard_view::queue::QueueFilter;
+use switchyard_view::intent::Intent;
+use switchyard_view::refusal::Refusal;
 use switchyard_view::resolve::{Action, Situation, resolve};
-use switchyard_view::sizes::yard_of;
+use switchyard_view::selection;
 use switchyard_view::words::clock;
 
-use super::playback::{Playback, run_to};
-use super::{Notice, PageDeed, Simulation, Wish};
+use super::playback::run_to;
+use super::{Notice, Simulation, Wish, new_run};
 use crate::camera::LookAt;
 use crate::scene::Selected;
 use crate::web;
 
-/// Carries out this frame's wishes, in their order.
+/// Carries out this frame's intents, in their order.
 pub(super) fn decide(
-    mut wishes: MessageReader<Wish>,
+    mut intents: MessageReader<Wish>,
     mut simulation: ResMut<Simulation>,
     mut selected: ResMut<Selected>,
     mut look: MessageWriter<LookAt>,
-    mut page: MessageWriter<PageDeed>,
     mut notices: MessageWriter<Notice>,
 ) {
-    for Wish(intent) in wishes.read() {
-        let situation = Situation {
-            world: simulation.world(),
-            selection: &selected.0,
-            playing: simulation.playback.playing,
-            speed: simulation.playback.speed,
-            imported: simulation.import.as_ref().is_some_and(|import| import.outcome.is_ok()),
-        };
-        let action = match resolve(intent, &situation) {
-            Ok(action) => action,
-            Err(refusal) => {
-                notices.write(Notice(refusal.to_string()));
-                continue;
-            }
-        };
-        match action {
-            Action::Select(things) => selected.0 = things,
-            Action::ColourBy(by) => simulation.staging.colour_by(by),
-            Action::Home => drop(look.write(LookAt::Home)),
-            Action::Frame(thing) => drop(look.write(LookAt::Thing(thing))),
-            Action::OpenFilePicker => web::pick_file(),
-            Action::NewRun { .. } | Action::RunImported { .. } | Action::TakeUp(_) => {
-                if start_run(&mut simulation, &action, &mut notices) {
-                    selected.0.clear();
-                    // Accounts are numbered anew.
-                    page.write(PageDeed(Action::FilterQueue(QueueFilter::All)));
-                }
-            }
-            Action::Apply(_)
-            | Action::SetPlaying(_)
-            | Action::SetSpeed(_)
-            | Action::BoundHistory(_)
-            | Action::RunTo(_)
-            | Action::Seek(_)
-            | Action::GoLive
-            | Action::SwitchBranch(_)
-            | Action::CloseImport => {
-                act(&mut simulation, action, &mut notices);
-                let Simulation { time, playback, .. } = &mut *simulation;
-                if *intent == Intent::KillLeader && playback.slow_down(time.world()) {
-                    notices
-                        .write(Notice("Slow motion, until the others have elected a new leader.".to_owned()));
-                }
-            }
-            Action::ToggleHelp
-            | Action::ShowPolicies(_)
-            | Action::ShowMenu(_)
-            | Action::OpenMenu(_)
-            | Action::TakePen(_)
-            | Action::ToggleTheme
-            | Action::OpenTab(_)
-            | Action::Enter(_)
-            | Action::Complete(_)
-            | Action::FilterEvents(_)
-            | Action::GanttBy(_)
-            | Action::SortQueue(_)
-            | Action::FilterQueue(_)
-            | Action::ReadMessage(_)
-            | Action::ToggleDock
-            | Action::Dismiss => drop(page.write(PageDeed(action))),
+    for Wish(intent) in intents.read() {
+        if let Err(error) = carry_out(intent, &mut simulation, &mut selected, &mut look, &mut notices) {
+            notices.write(Notice(error.to_string()));
         }
     }
+}
+
+fn carry_out(
+    intent: &Intent,
+    simulation: &mut Simulation,
+    selected: &mut ResMut<Selected>,
+    look: &mut MessageWriter<LookAt>,
+    notices: &mut MessageWriter<Notice>,
+) -> Result<(), Refusal> {
+    if let Some(next) = new_run::requested(intent, simulation)? {
+        new_run::replace(simulation, next);
+        selected.0.clear();
+        return Ok(());
+    }
+    let world = simulation.world();
+    match intent {
+        Intent::Select(thing) => selected.0 = selection::only(world, *thing)?,
+        Intent::SelectAlso(thing) => selected.0 = selection::toggled(world, &selected.0, *thing)?,
+        Intent::Frame => {
+            look.write(LookAt::Thing(selection::visible(world, selection::last(&selected.0)?)?));
+        }
+        Intent::Show(thing) => drop(look.write(LookAt::Thing(selection::visible(world, *thing)?))),
+        Intent::Home => drop(look.write(LookAt::Home)),
+        Intent::ColourBy(by) => simulation.staging.colour_by(*by),
+        Intent::OpenFilePicker => web::pick_file(),
+        Intent::CloseImport => simulation.import = None,
+        _ => {
+            let (playing, speed) = (simulation.playback.playing, simulation.playback.speed);
+            if let Some(action) =
+                resolve(intent, &Situation { world, selection: &selected.0, playing, speed })?
+            {
+                act(simulation, action, notices);
+            }
+            if *intent == Intent::KillLeader && simulation.playback.slow_down(simulation.time.world()) {
+                notices.write(Notice("Slow motion, until the others have elected a new leader.".to_owned()));
+            }
+        }
+    }
+    Ok(())
 }
 
 fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<Notice>) {
@@ -122,8 +99,6 @@ fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<
                 notices.write(Notice(why));
             }
         }
-        Action::CloseImport => simulation.import = None,
-        _ => {}
     }
 }
 
@@ -131,69 +106,4 @@ fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<
 fn branch_name(world: &SimWorld, command: &Command) -> String {
     let deed = sentence(world, &Event::Intervened(command.clone()));
     format!("{} {deed}", clock(world.now()))
-}
-
-/// Tells whether there is a new run.
-fn start_run(simulation: &mut Simulation, action: &Action, notices: &mut MessageWriter<Notice>) -> bool {
-    let (scenario, trace) = match action {
-        Action::NewRun { seed, nodes: Some(nodes) } => yard_of(*nodes, *seed),
-        Action::NewRun { seed, nodes: None } => (Scenario::yard(*seed), None),
-        Action::TakeUp(run) => run.scenario(),
-        Action::RunImported { fleet } => {
-            let Some((file, workload)) = simulation.import.as_ref().and_then(|import| {
-                let (workload, _) = import.outcome.as_ref().ok()?;
-                Some((import.file.as_str(), workload.clone()))
-            }) else {
-                return false;
-            };
-            (
-                scenario_of(file, (*fleet, simulation.machine.as_ref()), simulation.world().seed()),
-                Some(workload),
-            )
-        }
-        _ => return false,
-    };
-    match SimWorld::from_scenario(&scenario, trace) {
-        Ok((world, _)) => {
-            let (speed, machine) = (simulation.playback.speed, simulation.machine.take());
-            let (colours, bound) = (simulation.staging.dye().by, simulation.time.bound());
-            *simulation = Simulation::new(scenario, world);
-            simulation.playback = Playback::at(speed);
-            simulation.yard = match action {
-                Action::NewRun { nodes, .. } => Some(*nodes),
-                Action::TakeUp(run) => Some(run.nodes),
-                _ => None,
-            };
-            if let Action::TakeUp(run) = action {
-                let at = SimTime::from_micros(run.at_micros);
-                simulation.playback.seek = Some(at);
-                simulation.playback.stop_at = run.paused.then_some(at);
-            }
-            simulation.machine = machine;
-            simulation.staging.colour_by(colours);
-            simulation.time.set_bound(bound);
-            true
-        }
-        Err(error) => {
-            notices.write(Notice(format!("This can't be run: {error}.")));
-            false
-        }
-    }
-}
-
-fn scenario_of(file: &str, (fleet, machine): (FleetChoice, Option<&Machine>), seed: u64) -> Scenario {
-    let name: Arc<str> = file.into();
-    let machine = machine.filter(|_| fleet == FleetChoice::Described);
-    let yard = Scenario::yard(seed);
-    Scenario {
-        fleet: match machine {
-            Some(machine) => Some(machine.fleet.clone()),
-            None => (fleet == FleetChoice::Yard).then(FleetSpec::yard),
-        },
-        policy: machine.map_or(yard.policy, |machine| Arc::clone(&machine.policy.name)),
-        policies: machine.map(|machine| machine.policy.clone()).into_iter().collect(),
-        name: Arc::clone(&name),
-        workload: WorkloadSource::Trace { file: name, as_is: machine.is_some() },
-        ..Scenario::yard(seed)
-    }
 }

@@ -3,6 +3,7 @@
 mod decide;
 mod frame;
 mod intake;
+mod new_run;
 mod playback;
 mod watch;
 
@@ -14,8 +15,9 @@ use switchyard_view::import::Import;
 use switchyard_view::intent::Intent;
 use switchyard_view::layout::racks::has_far_racks;
 use switchyard_view::machine::Machine;
-use switchyard_view::resolve::Action;
+use switchyard_view::sizes::page_scenario;
 use switchyard_view::staging::Staging;
+use switchyard_view::summary::RunSummary;
 use switchyard_view::timeline::Timeline;
 
 pub(crate) use intake::offer_file;
@@ -32,10 +34,6 @@ const FIRST_SEED: u64 = 5;
 #[derive(Message, Clone, Debug, PartialEq)]
 pub(crate) struct Wish(pub(crate) Intent);
 
-/// What a wish came to, where the page and not the world is meant: tabs, theme, help.
-#[derive(Message, Clone, Debug, PartialEq)]
-pub(crate) struct PageDeed(pub(crate) Action);
-
 /// A sentence for the visitor: why a wish can't be, or what came about.
 #[derive(Message, Clone, Debug, PartialEq)]
 pub(crate) struct Notice(pub(crate) String);
@@ -49,6 +47,8 @@ pub(crate) struct Simulation {
     pub(crate) scenario: Scenario,
     /// The yard of how many nodes it is, if it is one that can be made again; `Some(None)` is the usual one.
     pub(crate) yard: Option<Option<u32>>,
+    /// What came out of the run that this one repeats.
+    pub(crate) previous: Option<RunSummary>,
     /// How time passes.
     pub(crate) playback: Playback,
     /// The last file that was opened, until its report is put away.
@@ -60,12 +60,13 @@ pub(crate) struct Simulation {
 }
 
 impl Simulation {
-    fn new(scenario: Scenario, world: SimWorld) -> Self {
+    fn new(scenario: Scenario, world: SimWorld, yard: Option<Option<u32>>) -> Self {
         let staging = Staging::new(world.jobs());
         Simulation {
             time: Timeline::new(world),
             scenario,
-            yard: Some(None),
+            yard,
+            previous: None,
             playback: Playback::default(),
             import: None,
             machine: None,
@@ -80,16 +81,16 @@ impl Simulation {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    let scenario = Scenario::yard(FIRST_SEED);
+    let scenario = page_scenario(FIRST_SEED);
     // The first screen's scenario is the project's own, and a test runs it: if it can't be built there is no page.
     match SimWorld::from_scenario(&scenario, None) {
-        Ok((world, _)) => app.insert_resource(Simulation::new(scenario, world)),
+        Ok((world, _)) => app.insert_resource(Simulation::new(scenario, world, Some(None))),
         Err(error) => {
             error!("the first screen's scenario can't be run: {error}");
             return;
         }
     };
-    app.add_message::<Wish>().add_message::<PageDeed>().add_message::<Notice>();
+    app.add_message::<Wish>().add_message::<Notice>();
     app.add_systems(Update, intake::take_files.in_set(AppSystems::Input));
     app.add_systems(Update, decide::decide.in_set(AppSystems::Decide));
     app.init_resource::<WatchCost>();

@@ -63,11 +63,6 @@ impl Default for Playback {
 }
 
 impl Playback {
-    /// At the start of a run.
-    pub(super) fn at(speed: f64) -> Self {
-        Playback { speed, pace: speed, ..Playback::default() }
-    }
-
     /// Whether single messages can be followed with the eye.
     pub(crate) fn shows_messages(&self) -> bool {
         !self.playing || self.pace <= MESSAGES_UP_TO
@@ -84,14 +79,21 @@ impl Playback {
         self.slow.is_some()
     }
 
-    /// The speed as things stand.
-    fn follow(&mut self, world: &World) -> f64 {
-        let slow = self.slow.as_mut().filter(|_| self.seek.is_none()).and_then(|slow| slow.speed(world));
-        if slow.is_none() {
-            self.slow = None;
-        }
-        self.pace = slow.unwrap_or(self.speed);
-        self.pace
+    /// Where the world is to stand after a frame of `wall_secs`. Sets the pace.
+    fn target(&mut self, world: &World, wall_secs: f64) -> SimTime {
+        let now = world.now();
+        self.seek = self.seek.filter(|seek| *seek > now);
+        let slow = self.slow.as_ref().filter(|_| self.seek.is_none());
+        let until = if let Some((until, pace)) = slow.and_then(|slow| slow.advance(world, wall_secs)) {
+            self.pace = pace;
+            until
+        } else {
+            (self.slow, self.pace) = (None, self.speed);
+            let micros = wall_secs.min(FRAME_MAX_SECS) * self.speed * 1e6 + self.carry;
+            self.carry = micros.fract();
+            self.seek.unwrap_or(now + SimDuration::from_micros(micros as u64))
+        };
+        self.stop_at.map_or(until, |stop| until.min(stop.max(now)))
     }
 }
 
@@ -107,33 +109,21 @@ pub(crate) fn advance(
         return;
     }
     let real_secs = time.delta_secs_f64();
-    let secs = real_secs.min(FRAME_MAX_SECS);
     if !simulation.playback.playing {
         simulation.playback.reached = 0.0;
         return;
     }
     let Simulation { time: line, playback, .. } = &mut *simulation;
-    let speed = playback.follow(line.world());
-    let wished = secs * speed * 1e6 + playback.carry;
-    playback.carry = wished.fract();
     let before = line.world().now();
-    let mut until = before + SimDuration::from_micros(wished as u64);
-    if let Some(seek) = playback.seek.filter(|seek| *seek > before) {
-        until = seek;
-    } else {
-        playback.seek = None;
-    }
-    if let Some(stop) = playback.stop_at {
-        until = until.min(stop.max(before));
-    }
+    let until = playback.target(line.world(), real_secs);
+    let speed = playback.pace;
     let is_large = has_far_racks(line.world().fleet().racks().len());
     let budget = cost.budget(real_secs, is_large, playback.seek.is_some());
     let began = Instant::now();
-    // Slow motion begins with the very message that is to be seen.
-    let slice = if playback.slow.is_some() { 1 } else { SLICE };
+    // Slow motion keeps to the wall clock: its few events need no budget.
+    let slice = if playback.slow.is_some() { u64::MAX } else { SLICE };
     while line.run_until(until, slice, speed) == Progress::OutOfBudget
         && began.elapsed().as_secs_f64() < budget
-        && (playback.slow.is_none() || playback.follow(line.world()) >= speed)
     {}
     cost.simulated(began.elapsed().as_secs_f64());
     let world = line.world();

@@ -112,7 +112,7 @@ pub(super) fn refresh(
             *view = Some(PageView {
                 topbar: TopbarView::of(world, pace),
                 tape: TapeView::of(&simulation.time),
-                card: CardView::of(world),
+                card: CardView { previous: simulation.previous.clone(), ..CardView::of(world) },
                 legend: LegendView { marks: marks_of(&stage.0), ..simulation.staging.dye().legend() },
                 selected: selected.thing(),
                 tab: open.map(|tab| {

@@ -26,14 +26,13 @@ use switchyard_view::layout::stroke::hosts;
 use switchyard_view::menu::MenuPlace;
 use switchyard_view::page::PageState;
 use switchyard_view::places;
-use switchyard_view::resolve::Action;
 use switchyard_view::terminal::Session;
 use switchyard_view::words::side_name;
 
 use self::mirror::{HoverTag, Shown};
 use crate::app::AppSystems;
 use crate::camera::{FreeRect, Owned, Sight};
-use crate::driver::{Notice, PageDeed, Simulation, Wish};
+use crate::driver::{Notice, Simulation, Wish};
 use crate::scene::{Labels, Selected, StageNow};
 use crate::theme::Look;
 
@@ -96,7 +95,7 @@ fn send_wishes(mut wishes: ResMut<Wishes>, mut out: MessageWriter<Wish>) {
 
 /// Carries out what concerns the page alone, and says why a wish was not granted.
 fn carry_out(
-    mut deeds: MessageReader<PageDeed>,
+    mut intents: MessageReader<Wish>,
     mut notices: MessageReader<Notice>,
     simulation: Res<Simulation>,
     selected: Res<Selected>,
@@ -107,27 +106,29 @@ fn carry_out(
     mut page: ResMut<Page>,
     mut news: ResMut<News>,
     mut terminal: ResMut<Terminal>,
-    mut wishes: MessageWriter<Wish>,
+    mut commands: Commands,
 ) {
     terminal.0.wait(simulation.world());
-    for PageDeed(action) in deeds.read() {
-        match action {
-            Action::ToggleTheme => look.0 = look.0.other(),
-            Action::Enter(line) => {
-                let wish = terminal.0.enter(simulation.world(), line);
-                wishes.write_batch(wish.map(Wish));
+    for Wish(intent) in intents.read() {
+        match intent {
+            Intent::ToggleTheme => look.0 = look.0.other(),
+            Intent::Enter(line) => {
+                if let Some(next) = terminal.0.enter(simulation.world(), line) {
+                    commands.write_message(Wish(next));
+                }
             }
-            Action::Complete(line) => terminal.0.complete(simulation.world(), line),
-            Action::OpenMenu(on) => {
+            Intent::Complete(line) => terminal.0.complete(simulation.world(), line),
+            Intent::OpenMenu => {
+                let on = selected.thing();
                 let seen = on.and_then(|thing| sight.point(view_of(&stage.0, thing)?.pose.at));
                 let at = seen.map_or((rect.0.width() / 2.0, rect.0.height() / 4.0), |at| (at.x, at.y));
-                page.0.carry_out(&Action::ShowMenu(Some(MenuPlace { on: *on, at })), rect.0);
+                page.0.apply(&Intent::ShowMenu(Some(MenuPlace { on, at })), rect.0);
             }
-            action if page.0.carry_out(action, rect.0) => {}
-            Action::Dismiss => {
+            intent if page.0.apply(intent, rect.0) => {}
+            Intent::Dismiss => {
                 let reported = simulation.import.is_some();
                 let next = if reported { Intent::CloseImport } else { Intent::Select(None) };
-                wishes.write(Wish(next));
+                commands.write_message(Wish(next));
             }
             _ => {}
         }

@@ -20,8 +20,10 @@ use crate::theme::palette::Hue;
 
 /// Seconds until a new height is reached: heads and the committed line glide, they do not jump.
 const GLIDE: f32 = 0.18;
-/// Seconds that the crown takes to fall or to appear.
+/// Seconds that the crown takes to appear or to sink.
 const CROWN: f32 = 0.5;
+/// Seconds that it takes to fall from a dead leader, lie on the floor, and vanish.
+const CROWN_FALL: f32 = 1.6;
 
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, (draw, draw_timers).in_set(AppSystems::Mirror));
@@ -94,7 +96,8 @@ impl View {
         for (i, replica) in stage.replicas.iter().enumerate() {
             moving |= glide(&mut self.heads[i], levels.height(replica), share);
             let crown = f32::from(u8::from(replica.role == Role::Leader));
-            let by = (crown - self.crowns[i]).clamp(-seconds / CROWN, seconds / CROWN);
+            let most = seconds / if replica.role == Role::Down { CROWN_FALL } else { CROWN };
+            let by = (crown - self.crowns[i]).clamp(-most, most);
             self.crowns[i] += by;
             moving |= by.abs() > 0.0;
         }
@@ -127,7 +130,7 @@ impl Column<'_> {
         let top = self.frame.moved(Vec3::Y * self.head);
         match self.replica.role {
             Role::Spare => return,
-            Role::Down => return self.fallen(ink),
+            Role::Down => self.fallen(ink),
             Role::Leader => self.head(ink, &top, Hue::HeadLeader),
             Role::Learner => hollow_head(ink, &top),
             Role::Follower => self.head(ink, &top, Hue::Head),
@@ -136,7 +139,7 @@ impl Column<'_> {
                 self.ballot(ink);
             }
         }
-        if self.replica.paused {
+        if self.replica.paused && self.replica.role != Role::Down {
             self.paused(ink);
         }
         if self.crown > 0.0 {
@@ -220,13 +223,28 @@ impl Column<'_> {
         ink.solid.block(&term, Vec3::new(0.1, 0.035, 0.014), 0.0, Hue::of_term(self.replica.term));
     }
 
-    /// A crown with five points; it comes down onto a new leader and sinks from an old one.
+    /// Where the crown is, and its size: it comes down onto a new leader, sinks from a deposed one, and falls from a dead one.
+    fn crown_pose(&self) -> (Frame, f32) {
+        let (shown, top) = (ease_out(self.crown), self.head + HEAD_HEIGHT);
+        match self.replica.role {
+            Role::Leader => {
+                (self.frame.moved(Vec3::Y * (top + 0.06 + 0.25 * (1.0 - shown))), 0.55 + 0.45 * shown)
+            }
+            Role::Down => {
+                let fallen = (2.0 * (1.0 - self.crown)).min(1.0);
+                let at = Vec3::new(-0.34 * fallen, (top + 0.06).lerp(0.16, fallen * fallen), 0.36 * fallen);
+                (
+                    self.frame.moved(at).turned(Quat::from_rotation_z(1.3 * fallen)),
+                    (5.0 * self.crown).min(1.0),
+                )
+            }
+            _ => (self.frame.moved(Vec3::Y * (top + 0.06 * shown)), shown),
+        }
+    }
+
+    /// A crown with five points.
     fn crown(&self, ink: &mut Ink) {
-        let shown = ease_out(self.crown);
-        let leads = self.replica.role == Role::Leader;
-        let above = if leads { 0.06 + 0.25 * (1.0 - shown) } else { 0.06 * shown };
-        let at = self.frame.moved(Vec3::Y * (self.head + HEAD_HEIGHT + above));
-        let size = if leads { 0.55 + 0.45 * shown } else { shown };
+        let (at, size) = self.crown_pose();
         let wall = |i: u32, high: bool, out: f32| {
             let angle = i as f32 / 20.0 * TAU;
             // Five points: every fourth step is a tip, the one half way between two tips a valley.
@@ -253,7 +271,7 @@ impl Column<'_> {
             }
         }
         ink.solid.ring(&at.moved(Vec3::Y * 0.02), 20, 0.16 * size, 0.018, Hue::Crown);
-        ink.glow.halo(middle, 0.8, Hue::Crown, 0.24 * shown);
+        ink.glow.halo(middle, 0.8, Hue::Crown, 0.24 * ease_out(self.crown));
     }
 }
 

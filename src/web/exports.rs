@@ -9,6 +9,7 @@ use serde::Serialize;
 use switchyard_model::SimTime;
 use switchyard_raft::Role;
 use switchyard_sim::Agent;
+use switchyard_view::card::CardView;
 use switchyard_view::import::ImportView;
 use switchyard_view::intent::Intent;
 use switchyard_view::policy::policy_wanted;
@@ -135,6 +136,8 @@ struct State<'a> {
     waiting: Vec<(u64, String)>,
     import: Option<&'a ImportView>,
     selected: Option<Thing>,
+    /// The card's sentences.
+    card: String,
     notice: &'a str,
     frames: u64,
 }
@@ -225,6 +228,7 @@ fn publish(
             .collect(),
         import: simulation.import.as_ref().map(|import| &import.view),
         selected: selected.thing(),
+        card: CardView::of(world).text(),
         notice: &last_notice,
         frames: *frames,
     };

@@ -20,27 +20,36 @@ const COACH_ABOVE: f32 = 22.0;
 pub(crate) fn card_ui(ui: &mut Ui, (view, coached): (&CardView, bool), policies: bool, out: &mut Outbox) {
     ui.spacing_mut().item_spacing.y = 8.0;
     ui.label(RichText::new(&view.headline).size(14.5));
-    ui.label(muted(ui, view.hint));
+    ui.label(muted(ui, &view.hint));
     if !coached {
         kill(ui, view, out);
+    }
+    // What mends comes first, and explanations make room for it: the card may be longer than the page is high.
+    let explains = view.cut.is_none() && view.down.is_empty();
+    if view.cut.is_some() {
+        rule(ui);
+        network(ui, view, out);
+    }
+    if !view.down.is_empty() {
+        rule(ui);
+        down(ui, view, out);
     }
     rule(ui);
     ui.horizontal(|ui| {
         ui.label(RichText::new("Policy").font(medium_font(13.0)));
         policy_ui(ui, (&view.policy, None), policies, ui.available_width(), out);
     });
-    // The list of what is down needs the room more.
-    if view.down.is_empty() {
+    if explains {
         ui.label(muted(ui, view.policy.words()));
-    }
-    rule(ui);
-    switch_ui(ui, &view.backfill, out);
-    ui.label(muted(ui, &view.backfill.words));
-    rule(ui);
-    network(ui, view, out);
-    if !view.down.is_empty() {
         rule(ui);
-        down(ui, view, out);
+    }
+    switch_ui(ui, &view.backfill, out);
+    if explains {
+        ui.label(muted(ui, &view.backfill.words));
+    }
+    if view.cut.is_none() {
+        rule(ui);
+        network(ui, view, out);
     }
 }
 
@@ -100,10 +109,11 @@ fn network(ui: &mut Ui, view: &CardView, out: &mut Outbox) {
     };
     ui.horizontal(|ui| {
         mark_ui(ui, Mark::Cut);
-        ui.label(RichText::new("The network is cut").font(medium_font(13.0)).color(Ink::of(ui).bad));
+        ui.add(egui::Label::new(RichText::new(cut).font(medium_font(13.0)).color(Ink::of(ui).bad)).wrap());
     });
-    ui.label(muted(ui, cut));
     ui.horizontal(|ui| {
+        ui.spacing_mut().item_spacing.x = 4.0;
+        ui.spacing_mut().button_padding.x = 8.0;
         wish_button(ui, "Heal", Intent::Heal, out);
         cutters(ui, "Cut more", out);
     });

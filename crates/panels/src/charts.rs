@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use egui::{Align, Color32, Layout, Rect, RichText, ScrollArea, Sense, Stroke, Ui, Vec2, pos2, vec2};
-use egui_plot::{GridMark, HoverPosition, Line, LineStyle, Plot, PlotPoint, PlotPoints, VLine};
+use egui_plot::{AxisHints, GridMark, HoverPosition, Line, LineStyle, Plot, PlotPoint, PlotPoints, VLine};
 use switchyard_view::charts::{Chart, ChartsView, Curve, Shows, TimeMark};
 use switchyard_view::intent::Intent;
 use switchyard_view::mark::Mark;
@@ -14,7 +14,7 @@ use crate::outbox::Outbox;
 use crate::widgets::medium_font;
 
 /// A chart needs this much room.
-const LEAST: Vec2 = vec2(250.0, 84.0);
+const LEAST: Vec2 = vec2(250.0, 88.0);
 
 /// The charts, beside each other where there is room. A click shows that moment.
 pub(crate) fn charts_ui(ui: &mut Ui, view: &ChartsView, out: &mut Outbox) {
@@ -67,6 +67,9 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
         chart.curves.iter().flat_map(|curve| &curve.points).map(|point| point[1]).fold(1.0, f64::max);
     let highest = chart.top.unwrap_or(highest) * 1.08;
     let last = view.end.max(1e-3);
+    // As close as the labels are high: a low chart would have none otherwise.
+    let values = AxisHints::new_y().min_thickness(34.0).label_spacing(10.0..=11.0);
+    let values = values.formatter(move |mark, _| format!("{:.0}{unit} ", mark.value));
     let plot = Plot::new(chart.title)
         .height((height - (ui.cursor().top() - top)).max(50.0))
         .allow_drag(false)
@@ -78,17 +81,16 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
         .sense(Sense::click())
         .link_cursor("charts", [true, false])
         .show_background(false)
-        .grid_spacing(12.0..=24.0)
+        .grid_spacing(8.0..=24.0)
         .grid_color(ink.line)
         .x_grid_spacer(move |input| steps(input.bounds, time_step(last, labels)))
-        .y_grid_spacer(move |input| steps(input.bounds, round_step(highest / 3.0)))
-        .y_axis_min_width(30.0)
+        .y_grid_spacer(move |input| steps(input.bounds, round_step(highest / 2.5)))
+        .custom_y_axes(vec![values])
         .x_axis_formatter(move |mark: GridMark, range: &RangeInclusive<f64>| match mark.value > 1e-9 {
             true => time_of(mark.value, range),
             // The other axis begins here, too.
             false => String::new(),
         })
-        .y_axis_formatter(move |mark: GridMark, _: &RangeInclusive<f64>| format!("{:.0}", mark.value))
         .label_formatter(move |at: &HoverPosition<'_>| match at {
             HoverPosition::NearDataPoint { plot_name, position, .. } if !plot_name.is_empty() => {
                 Some(format!("{plot_name} {:.0}{unit}\n{}", position.y, time_of(position.x, &(0.0..=0.0))))

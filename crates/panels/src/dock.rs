@@ -42,7 +42,9 @@ pub(crate) fn dock_ui(
     ui.painter().hline(bar.x_range(), bar.bottom(), Stroke::new(1.0, ink.line));
     let body =
         Rect::from_min_max(pos2(bar.left() + 14.0, bar.bottom() + 6.0), ui.max_rect().max - vec2(10.0, 4.0));
-    ui.scope_builder(egui::UiBuilder::new().max_rect(body).layout(Layout::top_down(Align::Min)), |ui| {
+    // An id for each tab, or they would share one scroll position.
+    let scope = egui::UiBuilder::new().id_salt(view.tab().name()).max_rect(body);
+    ui.scope_builder(scope.layout(Layout::top_down(Align::Min)), |ui| {
         let has_tools = !matches!(view, TabView::Charts(_) | TabView::Invariants(_) | TabView::Selected(_));
         if body.width() < MIDDLE - 24.0 && has_tools {
             // The tabs take the whole bar there.

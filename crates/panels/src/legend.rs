@@ -88,8 +88,9 @@ pub(crate) fn colouring_ui(ui: &mut Ui, view: &LegendView, out: &mut Outbox) {
     let by = view.by;
     // The spaces leave room for the arrow.
     let words = RichText::new(format!("colour: {}     ", by.name())).font(medium_font(12.0));
+    // An area keeps its last width, and longer words or a larger style would wrap in it.
     let chip = ui
-        .add(Button::new(words).fill(Ink::of(ui).panel))
+        .add(Button::new(words).wrap_mode(egui::TextWrapMode::Extend).fill(Ink::of(ui).panel))
         .on_hover_text("What the colours of jobs stand for");
     let arrow = Rect::from_center_size(chip.rect.right_center() - vec2(14.0, 0.0), Vec2::splat(9.0));
     paint_icon(ui.painter(), arrow, Icon::Down, Ink::of(ui).ink);

@@ -2,12 +2,14 @@
 //!
 //! Plain egui, drawn from the views of `switchyard-view`. What a visitor wishes goes into an [`Outbox`]; nothing here changes the
 //! world, and nothing knows Bevy or the browser, so each panel can be tested alone.
+#![allow(missing_docs, reason = "internal to the page: comments stand where a name does not say enough")]
 
 mod card;
 mod charts;
 pub mod colours;
 mod dock;
 mod events;
+mod focus;
 mod fonts;
 mod gantt;
 mod help;
@@ -32,6 +34,7 @@ mod rows;
 mod setup;
 mod speed;
 mod style;
+mod summary;
 mod tab;
 mod tape;
 mod terminal;

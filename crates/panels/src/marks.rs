@@ -25,7 +25,7 @@ pub(crate) enum Icon {
     /// Keys and marks.
     Help,
     /// Open a file.
-    Open,
+    File,
     /// More.
     More,
 }
@@ -161,10 +161,9 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
             pen.line(&[(0.36, 0.38), (0.42, 0.28), (0.56, 0.27), (0.64, 0.37), (0.5, 0.52), (0.5, 0.6)]);
             painter.circle_filled(pen.at(0.5, 0.74), 1.0, colour);
         }
-        Icon::Open => {
-            pen.line(&[(0.1, 0.6), (0.1, 0.9), (0.9, 0.9), (0.9, 0.6)]);
-            pen.line(&[(0.5, 0.7), (0.5, 0.1)]);
-            pen.line(&[(0.27, 0.32), (0.5, 0.1), (0.73, 0.32)]);
+        Icon::File => {
+            pen.closed(&[(0.14, 0.0), (0.56, 0.0), (0.88, 0.32), (0.88, 1.0), (0.14, 1.0)]);
+            pen.line(&[(0.54, 0.02), (0.54, 0.34), (0.86, 0.34)]);
         }
         Icon::More => {
             for x in [0.15, 0.5, 0.85] {

@@ -16,6 +16,7 @@ use switchyard_view::topbar::TopbarView;
 
 use crate::card::{card_ui, coach_ui, strip_ui};
 use crate::dock::dock_ui;
+use crate::focus::paint_focus_ring;
 use crate::help::help_ui;
 use crate::import::import_ui;
 use crate::ink::Ink;
@@ -23,6 +24,7 @@ use crate::inspector::inspector_ui;
 use crate::legend::{colouring_ui, legend_size, paint_legend};
 use crate::menu::menu_ui;
 use crate::outbox::Outbox;
+use crate::summary::summary_ui;
 use crate::tab::TabView;
 use crate::tape::tape_ui;
 use crate::toast::{Toast, toast_ui};
@@ -98,8 +100,12 @@ pub fn page_ui(
         let painter = ctx.layer_painter(egui::LayerId::new(Order::Middle, Id::new("legend")));
         paint_legend(&painter, corner, (&view.legend, free.width()), Ink::of_context(ctx));
     }
-    let chip = Area::new(Id::new("colouring")).order(Order::Middle).fixed_pos(free.min + vec2(12.0, 12.0));
-    chip.fade_in(false).show(ctx, |ui| colouring_ui(ui, &view.legend, out));
+    // At the end no job is left to colour, and the summary may lie there.
+    if view.card.summary.is_none() {
+        let chip =
+            Area::new(Id::new("colouring")).order(Order::Middle).fixed_pos(free.min + vec2(12.0, 12.0));
+        chip.fade_in(false).show(ctx, |ui| colouring_ui(ui, &view.legend, out));
+    }
     // The import report says by itself what the toast would say, and the toast would lie on it.
     if toast.is_shown(now) && view.import.is_none() {
         // Where neither the queue, the legend nor the strip of buttons is.
@@ -109,6 +115,7 @@ pub fn page_ui(
             }
             Width::Wide => (free.center_bottom() - vec2(0.0, 52.0), egui::Align2::CENTER_BOTTOM),
             Width::Middle => (free.center_top() + vec2(0.0, 8.0), egui::Align2::CENTER_TOP),
+            Width::Narrow if view.card.summary.is_some() => (free.center_bottom(), egui::Align2::CENTER_TOP),
             // Below the choice of colours.
             Width::Narrow => (free.center_top() + vec2(0.0, 46.0), egui::Align2::CENTER_TOP),
         };
@@ -133,6 +140,7 @@ pub fn page_ui(
     if let Some(menu) = &view.menu {
         menu_ui(ctx, menu, out);
     }
+    paint_focus_ring(ctx);
     free
 }
 
@@ -167,15 +175,18 @@ struct Cards {
 }
 
 fn cards(ctx: &Context, view: &PageView, (places, coached): (&Places, bool), out: &mut Outbox) -> Cards {
-    if let Some(rect) = places.card.map(rect) {
+    let summary = view.card.summary.as_ref();
+    if let Some(rect) = summary.map_or(places.card, |_| Some(places.summary)).map(rect) {
         floating(ctx, "card", rect, |ui| {
-            // When much is down, its list is longer than the scene is high.
-            ScrollArea::vertical().max_height(ui.available_height()).show(ui, |ui| {
-                card_ui(ui, (&view.card, coached), view.policies, out);
+            // When much is down, the card is longer than the scene is high; a bar in sight says so.
+            ui.spacing_mut().scroll = egui::style::ScrollStyle::solid();
+            ScrollArea::vertical().max_height(ui.available_height()).show(ui, |ui| match summary {
+                Some(summary) => summary_ui(ui, summary, view.card.previous.as_ref(), out),
+                None => card_ui(ui, (&view.card, coached), view.policies, out),
             });
         });
     }
-    let strip = places.strip.map(rect).map(|rect| {
+    let strip = places.strip.filter(|_| summary.is_none()).map(rect).map(|rect| {
         let area = Area::new(Id::new("strip")).order(Order::Middle).pivot(egui::Align2::LEFT_BOTTOM);
         let shown = area.fixed_pos(rect.left_bottom()).show(ctx, |ui| {
             ui.set_max_width(rect.width());

@@ -2,7 +2,8 @@
 
 use egui::text::{CCursor, CCursorRange};
 use egui::{Button, EventFilter, FontId, Id, Key, Label, RichText, ScrollArea, TextEdit, Ui, vec2};
-use switchyard_view::intent::Intent;
+use switchyard_view::intent::{Intent, Tab};
+use switchyard_view::keymap::key_for;
 use switchyard_view::terminal::{PROMPT, TerminalView};
 
 use crate::ink::Ink;
@@ -75,7 +76,10 @@ fn line_ui(ui: &mut Ui, view: &TerminalView, (font, clicked): (FontId, bool), ou
     let pass = ui.ctx().cumulative_pass_nr();
     let opened = typed.drawn + 2 < pass && !ui.input(egui::InputState::has_touch_screen);
     typed.drawn = pass;
-    if clicked || opened {
+    // Its key also asks for a terminal that is open already, and shows that there is a keyboard.
+    let shortcut = key_for(&Intent::OpenTab(Tab::Terminal)).map(egui::Event::Text);
+    let by_key = shortcut.is_some_and(|key| ui.input(|input| input.events.contains(&key)));
+    if clicked || opened || (by_key && !response.has_focus()) {
         response.request_focus();
     }
     if response.lost_focus() && pressed(Key::Enter) {

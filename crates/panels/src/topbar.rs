@@ -105,7 +105,7 @@ fn buttons(ui: &mut Ui, view: &TopbarView, width: f32, out: &mut Outbox) {
         (Icon::Help, Intent::ToggleHelp, "Keys and marks"),
         (Icon::Theme, Intent::ToggleTheme, "Dark or light"),
         (
-            Icon::Open,
+            Icon::File,
             Intent::OpenFilePicker,
             "Open a trace (SWF, sacct, CSV, JSON, .gz); or drop one anywhere",
         ),

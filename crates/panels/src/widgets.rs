@@ -79,7 +79,8 @@ pub(crate) fn gold_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Ou
     let key = keymap::key_for(&intent);
     let size = egui::TextStyle::Button.resolve(ui.style()).size;
     let text = strong(words, size + 0.5).color(ink.on_accent);
-    let mut button = Button::new(text).fill(ink.accent).stroke(Stroke::NONE);
+    let mut button =
+        Button::new(text).fill(ink.accent).stroke(Stroke::NONE).wrap_mode(egui::TextWrapMode::Extend);
     if let Some(key) = key.filter(|_| has_keys(ui)) {
         button = button.right_text(RichText::new(key).font(strong_font(11.5)).color(ink.on_accent));
     }
@@ -91,7 +92,7 @@ pub(crate) fn gold_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Ou
 }
 
 fn with_key<'a>(ui: &Ui, words: &str, key: Option<&str>) -> Button<'a> {
-    let button = Button::new(words.to_owned());
+    let button = Button::new(words.to_owned()).wrap_mode(egui::TextWrapMode::Extend);
     match key.filter(|_| has_keys(ui)) {
         Some(key) => {
             button.right_text(RichText::new(key.to_owned()).font(medium_font(11.0)).color(Ink::of(ui).muted))

@@ -74,7 +74,7 @@ fn measure(world: World) {
 
 fn main() {
     let jobs: usize = std::env::args().nth(1).map_or(10_000, |jobs| jobs.parse().unwrap());
-    let (scenario, workload) = yard_of(256, 5);
+    let (scenario, workload) = yard_of(Some(256), 5);
     let mut all_at_once = workload.clone().unwrap();
     all_at_once.jobs.truncate(jobs);
     for (place, job) in all_at_once.jobs.iter_mut().enumerate() {

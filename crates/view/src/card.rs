@@ -6,9 +6,12 @@ use switchyard_sim::{Command, Endpoint, NodeState, World};
 use crate::events::sentence;
 use crate::intent::Intent;
 use crate::policy::PolicyView;
+use crate::quorum::Quorum;
 use crate::stage::Thing;
+use crate::status::status;
+use crate::summary::RunSummary;
 use crate::switch::SwitchView;
-use crate::words::{node_name, rack_name, side_name};
+use crate::words::{counted, node_name, rack_name, side_name};
 
 /// How many dead things get a button of their own.
 const DOWN_SHOWN: usize = 4;
@@ -31,8 +34,12 @@ pub struct Down {
 pub struct CardView {
     /// The sentence on top.
     pub headline: String,
-    /// What to look at.
-    pub hint: &'static str,
+    /// What becomes of jobs as things stand.
+    pub hint: String,
+    /// What came out, once all jobs have ended: it takes the place of all else.
+    pub summary: Option<RunSummary>,
+    /// What came out of the run that this one repeats.
+    pub previous: Option<RunSummary>,
     /// Whether there is a leader to kill.
     pub can_kill: bool,
     /// Whether anything was done to this cluster yet.
@@ -62,7 +69,9 @@ impl CardView {
         down.truncate(DOWN_SHOWN);
         CardView {
             headline: headline(world),
-            hint: hint(world, killed_before),
+            hint: hint(world),
+            summary: RunSummary::of(world),
+            previous: None,
             can_kill,
             touched: !world.interventions().is_empty(),
             killed_before,
@@ -73,51 +82,50 @@ impl CardView {
             more_down,
         }
     }
-}
 
-impl CardView {
+    /// What it says, as one text.
+    pub fn text(&self) -> String {
+        match &self.summary {
+            Some(RunSummary { headline, mean_wait, unit, utilisation, interventions, .. }) => {
+                format!("{headline} Mean wait {mean_wait}, {unit} utilisation {utilisation}. {interventions}")
+            }
+            None => format!("{} {}", self.headline, self.hint),
+        }
+    }
+
     /// Whether the page asks for the first act: only while there was none.
     pub const fn asks(&self) -> bool {
-        self.can_kill && !self.touched
+        self.can_kill && !self.touched && self.summary.is_none()
     }
 }
 
 /// The first sentence; later, what was done last.
 fn headline(world: &World) -> String {
-    if world.interventions().is_empty() {
-        return "Five replicas run this cluster. One of them leads.".to_owned();
+    if let Some(done) = world.interventions().last() {
+        return sentence(world, &switchyard_sim::Event::Intervened(done.command.clone()));
     }
-    let last = world.interventions().last();
-    last.map_or_else(String::new, |done| {
-        sentence(world, &switchyard_sim::Event::Intervened(done.command.clone()))
-    })
+    let leads = if world.leader().is_some() { "One of them leads" } else { "None leads yet" };
+    format!("{} replicas run this cluster. {leads}.", world.voters().count())
 }
 
-fn hint(world: &World, killed_before: bool) -> &'static str {
-    match (world.leader().is_some(), world.plan().is_some()) {
-        (true, _) if world.interventions().is_empty() => {
-            "Kill it: what runs, runs on, and the others elect a new one."
-        }
-        (true, _) if !killed_before => "Now kill the leader: the others elect a new one.",
-        (true, true) => "Jobs run on, and the leader starts new ones.",
-        (true, false) => "The new leader first applies what the old one left.",
-        (false, _) if quorum_is_gone(world) => {
-            "Too few replicas run to elect a leader. Nodes stop their jobs when their leases end."
-        }
-        (false, _) => "Jobs run on. Nothing starts until a new leader is elected.",
+fn hint(world: &World) -> String {
+    let has_successor =
+        world.leader().is_some_and(|(leader, _)| Quorum::without(world, leader.id()) == Quorum::Electing);
+    if has_successor && world.interventions().is_empty() {
+        "Kill it: running jobs continue, and the others elect a new leader.".to_owned()
+    } else {
+        status(world)
     }
-}
-
-fn quorum_is_gone(world: &World) -> bool {
-    let replicas = world.replicas();
-    replicas.iter().filter(|replica| replica.is_up()).count() <= replicas.len() / 2
 }
 
 fn cut(world: &World) -> Option<String> {
     let cuts = world.network().partitions();
     let Some(last) = cuts.last() else {
-        let muted = world.network().muted().last()?;
-        return Some(format!("One way: nobody hears {}.", side_name(world.fleet(), muted)));
+        let links = world.network().cut_links().len() as u64;
+        return match world.network().muted().last() {
+            Some(muted) => Some(format!("One way: nobody hears {}.", side_name(world.fleet(), muted))),
+            None => (links > 0).then(|| format!("Cut: {}.", counted(links, "directed link"))),
+        };
     };
     let everyone = world.replicas().len() + world.agents().len() + 1;
     let side = side_name(world.fleet(), last);
@@ -183,17 +191,27 @@ mod tests {
         world.apply(Command::CrashReplica(leader)).unwrap();
         let card = CardView::of(&world);
         assert_eq!(card.headline, format!("You killed replica {}.", leader.letter()));
-        assert!(!card.can_kill && card.hint.contains("until a new leader is elected"));
+        assert!(!card.can_kill && card.hint.contains("until a leader is elected"));
         assert_eq!(card.down.first().unwrap().thing, Thing::Replica(leader));
         for other in (0..2).map(|n| ReplicaId((leader.0 + 1 + n) % 5)) {
             world.apply(Command::CrashReplica(other)).unwrap();
         }
-        assert!(CardView::of(&world).hint.starts_with("Too few replicas run"));
+        assert!(CardView::of(&world).hint.contains("2 of 5 replicas work"));
         for other in (0..2).map(|n| ReplicaId((leader.0 + 1 + n) % 5)) {
             world.apply(Command::RestartReplica(other)).unwrap();
         }
         pass(&mut world, 30);
-        assert_eq!(CardView::of(&world).hint, "Jobs run on, and the leader starts new ones.");
+        assert!(CardView::of(&world).hint.ends_with("leads and starts jobs."));
+    }
+
+    #[test]
+    fn the_card_invites_to_kill_only_between_the_first_election_and_the_last_job() {
+        let mut world = world(1, vec![crate::testing::job(1, "a", 1, 60, 1)], 0);
+        assert_eq!(CardView::of(&world).headline, "5 replicas run this cluster. None leads yet.");
+        pass(&mut world, 30);
+        assert!(CardView::of(&world).asks());
+        pass(&mut world, 60);
+        assert!(!CardView::of(&world).asks());
     }
 
     #[test]

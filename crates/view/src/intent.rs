@@ -103,6 +103,8 @@ pub enum Intent {
         #[serde(default)]
         nodes: Option<u32>,
     },
+    /// The current yard or trace from the start, without what was done to it. On a yard another seed draws other jobs.
+    RunAgain { seed: u64, backfill: bool },
     /// A run of before is taken up again, from its start to where it stood.
     TakeUp(KeptRun),
     /// The camera shows the whole yard.

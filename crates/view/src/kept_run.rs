@@ -1,7 +1,7 @@
 //! A run that outlives the page: what made it and what was done, so that it can be played again up to where it stood.
 
 use serde::{Deserialize, Serialize};
-use switchyard_sim::{Intervention, Scenario, World};
+use switchyard_sim::{Intervention, Scenario, Timing, World};
 use switchyard_workload::Workload;
 
 use crate::sizes::yard_of;
@@ -20,6 +20,8 @@ pub struct KeptRun {
     /// Whether time is to stand still there.
     #[serde(default)]
     pub paused: bool,
+    /// The lease of its nodes. A run that was kept without it had the default of scenario files.
+    pub lease_micros: Option<u64>,
 }
 
 impl KeptRun {
@@ -31,15 +33,14 @@ impl KeptRun {
             interventions: world.interventions().to_vec(),
             at_micros: world.now().as_micros(),
             paused: false,
+            lease_micros: Some(world.timing().lease_micros),
         }
     }
 
     /// The scenario that plays it again, with its workload where that has to be made anew.
     pub fn scenario(&self) -> (Scenario, Option<Workload>) {
-        let (scenario, workload) = match self.nodes {
-            Some(nodes) => yard_of(nodes, self.seed),
-            None => (Scenario::yard(self.seed), None),
-        };
+        let (mut scenario, workload) = yard_of(self.nodes, self.seed);
+        scenario.timing.lease_micros = self.lease_micros.unwrap_or(Timing::default().lease_micros);
         (Scenario { interventions: self.interventions.clone(), ..scenario }, workload)
     }
 }
@@ -52,8 +53,14 @@ mod tests {
     use switchyard_sim::Command;
 
     #[test]
+    fn a_run_that_names_no_lease_has_that_of_scenario_files() {
+        let written = r#"{"seed":7,"nodes":null,"interventions":[],"at_micros":1,"paused":false}"#;
+        assert_eq!(serde_json::from_str::<KeptRun>(written).unwrap().scenario().0, Scenario::yard(7));
+    }
+
+    #[test]
     fn a_run_comes_back_to_the_digit() {
-        let (mut world, _) = World::from_scenario(&Scenario::yard(7), None).unwrap();
+        let (mut world, _) = World::from_scenario(&crate::sizes::page_scenario(7), None).unwrap();
         world.run_until(SimTime::from_secs(300), u64::MAX);
         let leader = world.leader().unwrap().0.id();
         world.apply(Command::CrashReplica(leader)).unwrap();

@@ -1,8 +1,9 @@
 //! What the page shows and what may be done to it, as plain data: views, layout, intents and words; no Bevy, no egui.
 //!
-//! A visitor's wish is an [`Intent`](intent::Intent); [`resolve`](resolve::resolve) turns it into an
-//! [`Action`](resolve::Action) or a [`Refusal`](refusal::Refusal) in one sentence. What the page shows of the world is a
-//! view: plain data made by a plain function, one file each.
+//! What a visitor asks for is an [`Intent`](intent::Intent). [`PageState`](page::PageState) applies those that concern the page;
+//! [`resolve`](resolve::resolve) turns those for the world or for playback into an [`Action`](resolve::Action). What the page shows
+//! of the world is a view: plain data made by a plain function, one file each.
+#![allow(missing_docs, reason = "internal to the page: comments stand where a name does not say enough")]
 
 pub mod accounts;
 pub mod card;
@@ -31,14 +32,18 @@ pub mod past;
 pub mod places;
 pub mod policy;
 pub mod queue;
+mod quorum;
 pub mod raft;
 pub mod refusal;
 pub mod resolve;
+pub mod selection;
 mod services;
 pub mod sizes;
 pub mod slow_motion;
 pub mod stage;
 pub mod staging;
+mod status;
+pub mod summary;
 pub mod switch;
 pub mod tape;
 pub mod terminal;

@@ -80,9 +80,9 @@ impl MenuView {
 
 /// Whether a wish would be granted: a copy of the world is asked.
 fn works(world: &World, intent: &Intent) -> bool {
-    let now = Situation { world, selection: &[], playing: true, speed: 1.0, imported: false };
+    let now = Situation { world, selection: &[], playing: true, speed: 1.0 };
     match resolve(intent, &now) {
-        Ok(Action::Apply(commands)) => {
+        Ok(Some(Action::Apply(commands))) => {
             let mut copy = world.clone();
             commands.into_iter().all(|command| copy.apply(command).is_ok())
         }
@@ -243,7 +243,7 @@ fn sizes(world: &World) -> MenuGroup {
         let intent = Intent::NewRun { seed: world.seed(), nodes: Some(nodes) };
         act(intent, &format!("{}, {} GPUs", counted(nodes.into(), "node"), grouped(u64::from(nodes) * 8)))
     };
-    let (seed, nodes) = (world.seed() + 1, world.fleet().nodes().len() as u32);
+    let (seed, nodes) = (world.seed().wrapping_add(1), world.fleet().nodes().len() as u32);
     let another = act(Intent::NewRun { seed, nodes: Some(nodes) }, &format!("as many, with seed {seed}"));
     MenuGroup {
         title: "A new run on".to_owned(),

@@ -2,11 +2,10 @@
 
 use crate::events::EventFilter;
 use crate::gantt::LaneOf;
-use crate::intent::{Tab, Ways};
+use crate::intent::{Intent, Tab, Ways};
 use crate::menu::MenuPlace;
 use crate::places::{LOW, Rect, Width};
 use crate::queue::{QueueFilter, Sort};
-use crate::resolve::Action;
 
 /// What of the page is open.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -79,27 +78,32 @@ impl PageState {
         self.part
     }
 
-    /// Carries out what concerns the page alone; tells whether it did.
-    pub fn carry_out(&mut self, action: &Action, page: Rect) -> bool {
-        match action {
-            Action::OpenTab(tab) => {
+    /// Applies what an intent means for the page; tells whether it means anything.
+    pub fn apply(&mut self, intent: &Intent, page: Rect) -> bool {
+        match intent {
+            Intent::OpenTab(tab) => {
                 self.tab = *tab;
                 self.open = Some(true);
             }
-            Action::ToggleDock => self.open = Some(self.open_tab(page).is_none()),
-            Action::ToggleHelp => self.help = !self.help,
-            Action::ShowPolicies(show) => self.policies = *show,
-            Action::ShowMenu(place) => self.menu = *place,
-            Action::TakePen(ways) => (self.pen, self.menu) = (*ways, None),
-            Action::Dismiss if self.menu.is_some() => self.menu = None,
-            Action::Dismiss if self.pen.is_some() => self.pen = None,
-            Action::Dismiss if self.policies => self.policies = false,
-            Action::Dismiss if self.help => self.help = false,
-            Action::ReadMessage(number) => self.message = *number,
-            Action::FilterEvents(filter) => self.filter = *filter,
-            Action::GanttBy(lane) => self.lanes = *lane,
-            Action::SortQueue(column) => self.sort = self.sort.after(*column),
-            Action::FilterQueue(part) => self.part = *part,
+            Intent::ToggleDock => self.open = Some(self.open_tab(page).is_none()),
+            Intent::ToggleHelp => self.help = !self.help,
+            Intent::ShowPolicies(show) => self.policies = *show,
+            Intent::ShowMenu(place) => self.menu = *place,
+            Intent::TakePen(ways) => (self.pen, self.menu) = (*ways, None),
+            Intent::Dismiss if self.menu.is_some() => self.menu = None,
+            Intent::Dismiss if self.pen.is_some() => self.pen = None,
+            Intent::Dismiss if self.policies => self.policies = false,
+            Intent::Dismiss if self.help => self.help = false,
+            Intent::ReadMessage(number) => self.message = *number,
+            Intent::FilterEvents(filter) => self.filter = *filter,
+            Intent::GanttBy(lane) => self.lanes = *lane,
+            Intent::SortQueue(column) => self.sort = self.sort.after(*column),
+            Intent::FilterQueue(part) => self.part = *part,
+            // Accounts are numbered anew.
+            Intent::NewRun { .. }
+            | Intent::RunAgain { .. }
+            | Intent::RunImported { .. }
+            | Intent::TakeUp(_) => self.part = QueueFilter::All,
             _ => return false,
         }
         true
@@ -108,7 +112,7 @@ impl PageState {
     /// Something was selected: a narrow page explains it in the sheet, since there is no room beside the scene.
     pub fn selected(&mut self, page: Rect) {
         if Width::of(page.width()) == Width::Narrow {
-            self.carry_out(&Action::OpenTab(Tab::Selected), page);
+            self.apply(&Intent::OpenTab(Tab::Selected), page);
         }
     }
 }
@@ -126,9 +130,9 @@ mod tests {
         let mut page = PageState::default();
         assert_eq!(page.open_tab(EMBED), None);
         assert_eq!(page.open_tab(DESK), Some(Tab::Charts));
-        page.carry_out(&Action::OpenTab(Tab::Queue), EMBED);
+        page.apply(&Intent::OpenTab(Tab::Queue), EMBED);
         assert_eq!(page.open_tab(EMBED), Some(Tab::Queue));
-        page.carry_out(&Action::ToggleDock, EMBED);
+        page.apply(&Intent::ToggleDock, EMBED);
         assert_eq!((page.open_tab(EMBED), page.open_tab(DESK)), (None, None));
     }
 
@@ -145,11 +149,11 @@ mod tests {
     #[test]
     fn escape_takes_the_help_away_first() {
         let mut page = PageState::default();
-        page.carry_out(&Action::ToggleHelp, DESK);
-        assert!(page.carry_out(&Action::Dismiss, DESK) && !page.help());
-        assert!(!page.carry_out(&Action::Dismiss, DESK), "now it is for what lies below");
-        page.carry_out(&Action::ShowPolicies(true), DESK);
-        page.carry_out(&Action::ShowPolicies(true), DESK);
-        assert!(page.policies() && page.carry_out(&Action::Dismiss, DESK) && !page.policies());
+        page.apply(&Intent::ToggleHelp, DESK);
+        assert!(page.apply(&Intent::Dismiss, DESK) && !page.help());
+        assert!(!page.apply(&Intent::Dismiss, DESK), "now it is for what lies below");
+        page.apply(&Intent::ShowPolicies(true), DESK);
+        page.apply(&Intent::ShowPolicies(true), DESK);
+        assert!(page.policies() && page.apply(&Intent::Dismiss, DESK) && !page.policies());
     }
 }

@@ -4,6 +4,8 @@
 const MARGIN: f32 = 12.0;
 /// Width of the card on the left.
 const CARD: f32 = 262.0;
+/// Width of the summary where height is scarce.
+const SUMMARY: f32 = 380.0;
 /// Width of the inspector.
 const INSPECTOR: f32 = 278.0;
 /// Height of the strip of buttons that stands in for the card.
@@ -83,6 +85,8 @@ pub struct Places {
     pub tape: Rect,
     /// The card, which may grow down to the rectangle's end; none where there is only room for a strip.
     pub card: Option<Rect>,
+    /// The summary at the end of a run, which takes the place of card and strip.
+    pub summary: Rect,
     /// The strip of buttons, which stands on the rectangle's lower edge.
     pub strip: Option<Rect>,
     /// The inspector, if it is shown and has a place of its own.
@@ -124,6 +128,10 @@ pub fn places(page: Rect, open: bool, inspecting: bool) -> Places {
         tabs,
         tape,
         card: (width == Width::Wide).then_some(Rect { right: inner.left + CARD, ..inner }),
+        summary: Rect {
+            right: inner.right.min(inner.left + if width == Width::Wide { CARD } else { SUMMARY }),
+            ..inner
+        },
         strip: (width != Width::Wide).then_some(Rect { top: between.bottom - STRIP, ..inner }),
         inspector: inspector.filter(|_| inspecting),
         free: free(between, width, inspecting),

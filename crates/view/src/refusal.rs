@@ -11,17 +11,8 @@ pub enum Refusal {
     #[error("There is no leader to kill; an election is under way.")]
     NoLeader,
     /// Nobody leads, and nobody can.
-    #[error(
-        "There is no leader to kill: {up} of {replicas} replicas run, and {quorum} are needed to elect one."
-    )]
-    NoQuorum {
-        /// How many run.
-        up: usize,
-        /// How many there are.
-        replicas: usize,
-        /// How many are a majority.
-        quorum: usize,
-    },
+    #[error("There is no leader to kill: {0}.")]
+    NoQuorum(String),
     /// The wish is about the selection, and there is none.
     #[error("Nothing is selected; click a node, a rack or a replica first.")]
     NothingSelected,
@@ -63,6 +54,8 @@ pub enum Refusal {
     /// No trace was read.
     #[error("There is no trace to run; drop a file on the page first.")]
     NothingImported,
+    #[error("This can't be run: {0}.")]
+    CannotRun(String),
     /// That policy is in force, or will be.
     #[error("The policy is {name} already, or on its way.")]
     PolicyStands {

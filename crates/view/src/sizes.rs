@@ -17,11 +17,20 @@ const FILLED_WITHIN: SimDuration = SimDuration::from_secs(180);
 const JOBS: u32 = 2_000;
 /// Jobs of the largest yards: a few hours of work.
 const MOST_JOBS: u32 = 20_000;
+/// As long as Slurm (`SlurmdTimeout`) and Kubernetes (the toleration of an unreachable node) wait for a silent node.
+const LEASE: SimDuration = SimDuration::from_secs(300);
 
-/// The first screen's scenario on `nodes` nodes, with its workload where that has to be made anew.
-pub fn yard_of(nodes: u32, seed: u64) -> (Scenario, Option<Workload>) {
-    let nodes = nodes.clamp(1, SIZES[SIZES.len() - 1]);
-    let usual = Scenario::yard(seed);
+/// The first screen's scenario. All runs of the page have its timing.
+pub fn page_scenario(seed: u64) -> Scenario {
+    let mut scenario = Scenario::yard(seed);
+    scenario.timing.lease_micros = LEASE.as_micros();
+    scenario
+}
+
+/// The first screen's scenario on `nodes` nodes, or on its own, with its workload where that has to be made anew.
+pub fn yard_of(nodes: Option<u32>, seed: u64) -> (Scenario, Option<Workload>) {
+    let nodes = nodes.unwrap_or(USUAL).clamp(1, SIZES[SIZES.len() - 1]);
+    let usual = page_scenario(seed);
     let recipe =
         Recipe::new(Generator::Yard, JOBS.saturating_mul(nodes.div_ceil(USUAL)).min(MOST_JOBS), seed);
     let mut workload = match recipe.generate(None) {
@@ -63,9 +72,22 @@ mod tests {
     use switchyard_sim::World;
 
     #[test]
+    fn jobs_outlast_the_control_plane_by_five_minutes() {
+        let (mut world, _) = World::from_scenario(&page_scenario(5), None).unwrap();
+        world.run_until(SimTime::from_secs(600), u64::MAX);
+        for id in (0..3).map(switchyard_model::ReplicaId) {
+            world.apply(switchyard_sim::Command::CrashReplica(id)).unwrap();
+        }
+        world.run_until(SimTime::from_secs(890), u64::MAX);
+        assert!(world.busy_units() * 2 > world.units());
+        world.run_until(SimTime::from_secs(905), u64::MAX);
+        assert_eq!(world.busy_units(), 0);
+    }
+
+    #[test]
     fn yards_of_all_sizes_are_busy_soon() {
         for nodes in [1, 32, 128] {
-            let (scenario, workload) = yard_of(nodes, 5);
+            let (scenario, workload) = yard_of(Some(nodes), 5);
             let (mut world, _) = World::from_scenario(&scenario, workload).unwrap();
             assert_eq!(world.fleet().nodes().len(), nodes as usize);
             world.run_until(SimTime::from_secs(600), u64::MAX);

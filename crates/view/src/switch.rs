@@ -22,7 +22,7 @@ impl SwitchView {
         let wanted = backfill_wanted(world);
         let asked = (wanted != on).then_some(wanted);
         let meaning = match on {
-            true => "Jobs may pass the first in line if that does not delay it.",
+            true => "Jobs may pass the first in line if it still starts by its promised time.",
             false => "Jobs start strictly in order.",
         };
         SwitchView {

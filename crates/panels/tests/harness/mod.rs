@@ -13,7 +13,6 @@ use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::pace::Pace;
 use switchyard_view::page::PageState;
 use switchyard_view::queue::QueueFilter;
-use switchyard_view::resolve::Action;
 use switchyard_view::stage::Thing;
 use switchyard_view::staging::Staging;
 use switchyard_view::tape::TapeView;
@@ -26,7 +25,7 @@ pub(crate) const SIZES: [(f32, f32); 3] = [(1_280.0, 720.0), (800.0, 450.0), (39
 
 /// A page that is drawn again and again.
 pub(crate) struct Shown {
-    view: PageView,
+    pub(crate) view: PageView,
     toast: Toast,
     set: SetUp,
     theme: Theme,
@@ -80,10 +79,10 @@ pub(crate) fn page(world: World, size: (f32, f32), open: Open) -> Harness<'stati
     let world = time.world();
     let narrow = size.0 < switchyard_view::places::MIDDLE;
     let mut state = PageState::default();
-    for action in
-        [Action::ReadMessage(open.message), Action::GanttBy(open.lanes), Action::FilterQueue(open.part)]
+    for intent in
+        [Intent::ReadMessage(open.message), Intent::GanttBy(open.lanes), Intent::FilterQueue(open.part)]
     {
-        state.carry_out(&action, switchyard_view::places::Rect::default());
+        state.apply(&intent, switchyard_view::places::Rect::default());
     }
     let inspector = open.selected.and_then(|thing| InspectorView::of(world, &accounts, thing));
     let session = Session::default();

@@ -40,6 +40,15 @@ impl Network {
         self.cuts.stand(from, to, &self.hosts)
     }
 
+    /// Whether no message gets through in this direction at `now`: the link is cut, clogged, or holds or loses all.
+    pub fn is_blocked(&self, from: Endpoint, to: Endpoint, now: SimTime) -> bool {
+        self.links.get(from, to).is_some_and(|link| {
+            let weather = self.weathers.get(usize::from(link.weather));
+            let loses_all = weather.is_some_and(|weather| weather.get(Dial::LossPpm) >= 1_000_000);
+            link.cut || link.held == u16::MAX || link.clogged_until > now || loses_all
+        })
+    }
+
     /// Whether nothing was done to the link between the two that still lasts.
     pub(crate) fn is_well(&self, from: Endpoint, to: Endpoint, now: SimTime) -> bool {
         let well =

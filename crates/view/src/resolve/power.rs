@@ -4,6 +4,7 @@ use switchyard_model::NodeId;
 use switchyard_sim::{Command, World};
 
 use super::{known, nodes_of};
+use crate::quorum::Quorum;
 use crate::refusal::Refusal;
 use crate::stage::Thing;
 use crate::words::{rack_name, thing_name};
@@ -12,10 +13,7 @@ pub(super) fn kill_leader(world: &World) -> Result<Command, Refusal> {
     if let Some((leader, _)) = world.leader() {
         return Ok(Command::CrashReplica(leader.id()));
     }
-    let replicas = world.voters().count();
-    let up = world.voters().filter(|replica| replica.is_up()).count();
-    let quorum = replicas / 2 + 1;
-    Err(if up < quorum { Refusal::NoQuorum { up, replicas, quorum } } else { Refusal::NoLeader })
+    Err(Quorum::of(world).obstacle().map_or(Refusal::NoLeader, Refusal::NoQuorum))
 }
 
 /// Whether a thing has power: a rack has it while any of its nodes has.

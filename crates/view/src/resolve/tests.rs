@@ -7,7 +7,11 @@ use crate::testing::{job, pass, world};
 use switchyard_model::{JobId, ReplicaId};
 
 fn at<'a>(world: &'a World, selection: &'a [Thing]) -> Situation<'a> {
-    Situation { world, selection, playing: true, speed: 60.0, imported: false }
+    Situation { world, selection, playing: true, speed: 60.0 }
+}
+
+fn resolve(intent: &Intent, now: &Situation<'_>) -> Result<Action, Refusal> {
+    super::resolve(intent, now).map(Option::unwrap)
 }
 
 #[test]
@@ -23,7 +27,7 @@ fn killing_the_leader_names_the_replica_and_without_a_leader_says_so() {
         world.apply(Command::CrashReplica(id)).unwrap();
     }
     let refusal = resolve(&Intent::KillLeader, &at(&world, &[])).unwrap_err();
-    let said = "There is no leader to kill: 2 of 5 replicas run, and 3 are needed to elect one.";
+    let said = "There is no leader to kill: 2 of 5 replicas work, and a majority is 3.";
     assert_eq!(refusal.to_string(), said);
 }
 
@@ -49,10 +53,7 @@ fn one_key_kills_what_runs_and_restarts_what_does_not() {
 fn several_are_selected_killed_and_cut_off_together() {
     let mut world = world(4, vec![], 30);
     let node = |id| Thing::Node(NodeId(id));
-    let select = |with: &[Thing], thing| match resolve(&Intent::SelectAlso(thing), &at(&world, with)) {
-        Ok(Action::Select(things)) => things,
-        other => panic!("{other:?}"),
-    };
+    let select = |with: &[Thing], thing| selection::toggled(&world, with, thing).unwrap();
     let three = select(&[node(0), node(3)], node(1));
     assert_eq!(three, [node(0), node(3), node(1)]);
     assert_eq!(select(&three, node(3)), [node(0), node(1)], "asked again it is taken out");
@@ -106,7 +107,7 @@ fn a_job_is_cut_off_with_its_nodes_while_it_runs() {
     assert!(matches!(commands.as_slice(), [Command::Partition(side)] if side.len() == 2));
     pass(&mut world, 700);
     assert!(resolve(&wish, &at(&world, &[Thing::Job(JobId(7))])).is_err(), "it has ended");
-    let said = resolve(&Intent::Frame, &at(&world, &[Thing::Job(JobId(7))])).unwrap_err().to_string();
+    let said = selection::visible(&world, Thing::Job(JobId(7))).unwrap_err().to_string();
     assert_eq!(said, "Job 7 has ended, or has not come yet; there is nothing to look at.");
 }
 
@@ -140,10 +141,12 @@ fn what_comes_from_outside_is_checked() {
     let world = world(2, vec![], 1);
     let refused = |intent| resolve(&intent, &at(&world, &[])).unwrap_err().to_string();
     assert_eq!(refused(Intent::SetSpeed(f64::NAN)), "A speed is a number above 0; NaN is none.");
-    assert_eq!(refused(Intent::Select(Some(Thing::Node(NodeId(99))))), "There is no such node in this run.");
+    assert_eq!(
+        selection::only(&world, Some(Thing::Node(NodeId(99)))).unwrap_err().to_string(),
+        "There is no such node in this run."
+    );
     assert_eq!(refused(Intent::Kill(Thing::Rack(RackId(9)))), "There is no such rack in this run.");
-    let run = Intent::RunImported { fleet: FleetChoice::Yard };
-    assert_eq!(refused(run), "There is no trace to run; drop a file on the page first.");
+    assert_eq!(super::resolve(&Intent::ToggleHelp, &at(&world, &[])), Ok(None));
     let fast = resolve(&Intent::SetSpeed(1e9), &at(&world, &[])).unwrap();
     assert_eq!(fast, Action::SetSpeed(36_000.0));
 }
