@@ -1,0 +1,66 @@
+//! Whether an output still holds all that the release wrote. Additions are allowed, and the version may differ.
+
+use serde_json::{Map, Value};
+
+const RELEASE: &str = "0.1.0";
+
+/// The first thing of `old` that `new` lacks. JSON and CSV are recognised by the first line of `old`.
+pub(crate) fn difference(old: &str, new: &str) -> Option<String> {
+    let first = old.lines().next()?;
+    if first.starts_with(['{', '[']) {
+        match serde_json::from_str(new) {
+            Ok(new) => json("", &serde_json::from_str(old).unwrap(), &new),
+            Err(error) => Some(format!("not JSON: {error}")),
+        }
+    } else if first.contains(',') && !first.contains(' ') {
+        if !new.starts_with(first) {
+            return Some(format!("the header no longer begins with {first}"));
+        }
+        json("", &rows(old), &rows(new))
+    } else {
+        let mut lines = new.lines();
+        let lost =
+            old.lines().find(|old| !lines.any(|new| new.split_whitespace().eq(old.split_whitespace())));
+        lost.map(|line| format!("the line {line:?} is missing in:\n{new}"))
+    }
+}
+
+fn json(path: &str, old: &Value, new: &Value) -> Option<String> {
+    match (old, new) {
+        (Value::Object(old), Value::Object(new)) => old.iter().find_map(|(key, old)| match new.get(key) {
+            Some(new) => json(&format!("{path}.{key}"), old, new),
+            None => Some(format!("{path}.{key} is missing")),
+        }),
+        (Value::Array(old), Value::Array(new)) if old.len() == new.len() => {
+            (0..old.len()).find_map(|index| json(&format!("{path}[{index}]"), &old[index], &new[index]))
+        }
+        // Stands for a measurement of the machine.
+        (_, Value::Number(_)) if old == "<number>" => None,
+        _ if old == new || (old == RELEASE && new == env!("CARGO_PKG_VERSION")) => None,
+        _ => Some(format!("{path} was {old} and is {new}")),
+    }
+}
+
+/// A CSV table as a list of objects.
+fn rows(table: &str) -> Value {
+    let mut reader = csv::Reader::from_reader(table.as_bytes());
+    let header = reader.headers().unwrap().clone();
+    let object = |row: csv::StringRecord| -> Map<String, Value> {
+        header.iter().zip(&row).map(|(name, cell)| (name.into(), cell.into())).collect()
+    };
+    reader.records().map(|row| object(row.unwrap())).collect()
+}
+
+#[test]
+fn additions_pass_and_changes_do_not() {
+    for (old, added, changed) in [
+        (r#"{"a":[null]}"#, r#"{"b":1,"a":[null]}"#, ["{}", r#"{"a":[1]}"#, r#"{"a":[null,1]}"#]),
+        ("a,b\n1,2", "a,b,c\n1,2,3", ["b,a\n2,1", "a,b\n1,3", "a,b\n"]),
+        ("a 1\nb 2", "a   1\nc 3\nb   2", ["b 2\na 1", "a 1\nb 3", ""]),
+    ] {
+        assert_eq!(difference(old, added), None);
+        for new in changed {
+            assert!(difference(old, new).is_some(), "{new}");
+        }
+    }
+}

@@ -1,0 +1,47 @@
+//! The library crates as a user's program sees them. The lists of names are checked by compiling them.
+#![allow(unused_imports, unused_qualifications, irrefutable_let_patterns)]
+
+/// The traits that the lists name.
+mod traits {
+    pub(super) use std::error::Error;
+    pub(super) use std::fmt::{Debug, Display};
+    pub(super) use std::hash::Hash;
+    pub(super) use std::prelude::v1::*;
+    pub(super) use std::str::FromStr;
+
+    pub(super) use serde::Serialize;
+    pub(super) use serde::de::DeserializeOwned;
+}
+
+/// Compiles if each type has these fields, variants, methods and constants (`items`), and traits.
+macro_rules! types {
+    ($($type:ty: $($kind:ident $names:tt)*;)*) => {$(
+        const _: fn(&$type) = |_value| {
+            $(members!($type, _value, $kind $names);)*
+        };
+    )*};
+}
+
+macro_rules! members {
+    ($type:ty, $value:ident, fields($($name:tt)*)) => {
+        $(let _ = &$value.$name;)*
+    };
+    ($type:ty, $value:ident, variants($($name:ident $(($($place:pat),*))? $({ $($field:ident),* })?),*)) => {
+        type Enum = $type;
+        $(if let Enum::$name $(($($place),*))? $({ $($field: _),* })? = $value {})*
+    };
+    ($type:ty, $value:ident, items($($name:ident)*)) => {
+        $(let _ = <$type>::$name;)*
+    };
+    ($type:ty, $value:ident, traits($($name:ident)*)) => {
+        fn implements<T: $(super::traits::$name +)*>(_: &T) {}
+        implements($value);
+    };
+}
+
+mod model;
+mod programs;
+mod raft;
+mod scheduler;
+mod sim;
+mod workload;
