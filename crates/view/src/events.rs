@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{GpuFault, Outcome, ReplicaId};
-use switchyard_sim::{Cause, Event, Evidence, Order, Passed, Record, World};
+use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, Order, Passed, Record, World};
 
 use crate::charts::command_mark;
 use crate::deeds::{deed, ordered, touched};
@@ -243,7 +243,7 @@ pub fn sentence(world: &World, event: &Event) -> String {
         }
         Event::JobFinished { job, outcome: Outcome::Cancelled } => format!("Job {job} was cancelled."),
         Event::JobRequeued { job, cause: Cause::Lost { node, evidence }, .. } => {
-            let why = lost_because(&node_name(fleet, *node), *evidence);
+            let why = lost_because(world, &node_name(fleet, *node), *evidence);
             format!("Job {job} went back to the queue: {why}.")
         }
         Event::JobRequeued { job, cause: Cause::Ordered, .. } => {
@@ -269,6 +269,9 @@ pub fn sentence(world: &World, event: &Event) -> String {
             let name = node_name(fleet, *node);
             format!("{name} is silent: suspect. Silence is not death, so nothing is requeued.")
         }
+        Event::NodeDown(node) if !lease_rules_were_kept(world) => {
+            format!("The leader declared {} down.", node_name(fleet, *node))
+        }
         Event::NodeDown(node) => {
             format!("The lease of {} has ended: down, nothing runs there.", node_name(fleet, *node))
         }
@@ -286,22 +289,38 @@ pub fn sentence(world: &World, event: &Event) -> String {
             format!("The accounting answers again: {} had waited.", counted((*records).into(), "record"))
         }
         Event::SubmissionRefused(job) => {
-            let user = world.job(*job).map_or("someone", |job| &*job.spec.user);
+            let user = world.job(*job).map(|job| job.spec.user.trim()).filter(|user| !user.is_empty());
+            let whose = user.map_or(String::new(), |user| format!(" of {user}"));
             format!(
-                "A job of {user} was refused: I/O error writing script/environment to file. It got no number."
+                "A job{whose} was refused: I/O error writing script/environment to file. It got no number."
             )
         }
         Event::BackfillSet(true) => "Backfill is on from now on.".to_owned(),
+        Event::PolicySet(name) if name.trim().is_empty() => "The scheduling policy has changed.".to_owned(),
         Event::PolicySet(name) => format!("The scheduling policy is {name} from now on."),
         Event::BackfillSet(false) => "Backfill is off from now on: jobs start strictly in order.".to_owned(),
     }
 }
 
+/// Whether a node that the leader declares down has stopped its jobs for sure. A rule that was mended counts as broken: the
+/// events from before are still shown.
+fn lease_rules_were_kept(world: &World) -> bool {
+    let mended = world.interventions().iter().filter_map(|done| match done.command {
+        Command::MendRule(rule) => Some(rule),
+        _ => None,
+    });
+    let mut broken = world.broken_rules().chain(mended);
+    !broken.any(|rule| matches!(rule.caught_by(), Invariant::RunsOnce | Invariant::LeaseDisjoint))
+}
+
 /// How the loss of a node is known.
-fn lost_because(node: &str, evidence: Evidence) -> String {
+fn lost_because(world: &World, node: &str, evidence: Evidence) -> String {
     match evidence {
         Evidence::Report => format!("{node} reported that it is not running there"),
         Evidence::Silence { since } => format!("{node} is silent since {}", clock(since)),
+        Evidence::LeaseEnded { at } if !lease_rules_were_kept(world) => {
+            format!("the leader declared {node} down, and puts the end of its lease at {}", clock(at))
+        }
         Evidence::LeaseEnded { at } => {
             format!("the lease of {node} ended by {}, so it can't be running there", clock(at))
         }
@@ -353,8 +372,6 @@ pub const fn is_news(event: &Event) -> bool {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
-    use switchyard_sim::Command;
-
     use super::*;
     use crate::testing::{job, pass, world};
     use switchyard_model::NodeId;
