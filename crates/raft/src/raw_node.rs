@@ -75,7 +75,7 @@ impl<R: Rng> RawNode<R> {
     /// election timeout has passed in vain, proposals are refused.
     ///
     /// # Errors
-    /// If this replica doesn't lead, or `target` can't.
+    /// If this replica doesn't lead, or `target` can't: it has no vote, or is about to lose it.
     pub fn transfer(&mut self, target: PeerId) -> Result<(), TransferError> {
         self.machine.transfer(target)
     }
@@ -86,7 +86,8 @@ impl<R: Rng> RawNode<R> {
     ///
     /// # Errors
     /// If this replica doesn't lead, has committed nothing in its term yet, if another change is under way, or if the new
-    /// group makes no sense.
+    /// group makes no sense. A leader that has told the target of a transfer to stand answers [`ChangeError::NotLeader`] and
+    /// names the target. Before that, a change that takes the target's vote aborts the transfer.
     pub fn change_members(&mut self, changes: &[MemberChange]) -> Result<(Term, Index), ChangeError> {
         self.machine.change_members(changes)
     }

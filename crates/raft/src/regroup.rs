@@ -14,9 +14,9 @@ use crate::rule::Rule;
 
 impl<R: Rng> Machine<R> {
     pub(crate) fn change_members(&mut self, changes: &[MemberChange]) -> Result<(Term, Index), ChangeError> {
-        if !matches!(self.role, RoleState::Leader(_)) {
+        let RoleState::Leader(leadership) = &self.role else {
             return Err(ChangeError::NotLeader { leader: self.leader });
-        }
+        };
         let (commit, index) = (self.log.commit(), self.log.members.current_index());
         if (index > commit || self.membership().is_joint()) && self.keeps(Rule::OneChangeAtATime) {
             return Err(ChangeError::UnderWay { index });
@@ -26,11 +26,17 @@ impl<R: Rng> Machine<R> {
             return Err(ChangeError::TooEarly { term: self.ballot.term });
         }
         let next = self.membership().changed(changes)?;
+        if let Some(target) = leadership.transfer.candidate(self.log.last_index()) {
+            return Err(ChangeError::NotLeader { leader: Some(target) });
+        }
         let next = if self.keeps(Rule::JointChanges) { next } else { next.without_outgoing() };
         Ok((self.ballot.term, self.append_membership(next)))
     }
 
     fn append_membership(&mut self, membership: Membership) -> Index {
+        if let RoleState::Leader(leadership) = &mut self.role {
+            leadership.transfer.abort_unless_among(&membership.voters);
+        }
         let index = self.append_own(Payload::Membership(Arc::new(membership)));
         let (others, last) = (self.others(), index - 1);
         if let RoleState::Leader(leadership) = &mut self.role {
@@ -53,8 +59,11 @@ impl<R: Rng> Machine<R> {
             return;
         }
         if self.membership().is_joint() {
-            let next = self.membership().without_outgoing();
-            self.append_membership(next);
+            // Otherwise the next leader leaves it, or this one when the entry that aborts the transfer is committed.
+            if leadership.transfer.candidate(self.log.last_index()).is_none() {
+                let next = self.membership().without_outgoing();
+                self.append_membership(next);
+            }
             return;
         }
         let remaining = self.others();
@@ -63,6 +72,7 @@ impl<R: Rng> Machine<R> {
             self.send_heartbeats();
         }
         if !stays {
+            self.hand_over();
             self.become_follower();
         } else if let RoleState::Leader(leadership) = &mut self.role {
             leadership.progress.retain(|peer, _| remaining.binary_search(peer).is_ok());

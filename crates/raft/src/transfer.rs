@@ -24,6 +24,16 @@ impl Transfer {
         self.target.map(|(target, _)| target)
     }
 
+    /// The target, if it was told to stand with a log that ends at `last`. One more entry would make it lose that election.
+    pub(crate) fn candidate(&self, last: Index) -> Option<PeerId> {
+        self.target().filter(|_| self.told_at == Some(last))
+    }
+
+    /// Gives the transfer up unless its target is one of `voters`.
+    pub(crate) fn abort_unless_among(&mut self, voters: &[PeerId]) {
+        self.target.take_if(|(target, _)| !voters.contains(target));
+    }
+
     /// Whether somebody may have been elected with this leader's own blessing.
     pub(crate) fn ends_lease(&self, commit: Index) -> bool {
         self.told_at.is_some_and(|told_at| commit <= told_at)
@@ -32,7 +42,8 @@ impl Transfer {
 
 impl<R: Rng> Machine<R> {
     pub(crate) fn transfer(&mut self, target: PeerId) -> Result<(), TransferError> {
-        let may_lead = target != self.config.id && self.membership().is_voter(target);
+        // A voter of the outgoing configuration alone would have to step down as soon as it leads.
+        let may_lead = target != self.config.id && self.membership().voters.contains(&target);
         let RoleState::Leader(leadership) = &mut self.role else {
             return Err(TransferError::NotLeader { leader: self.leader });
         };

@@ -1,6 +1,7 @@
 //! Handing over the leadership on purpose.
 
-use switchyard_raft::{ProposeError, Role, TransferError};
+use switchyard_raft::MemberChange::Remove;
+use switchyard_raft::{ChangeError, ProposeError, Role, TransferError};
 
 use crate::harness::{Cluster, ELECTION_TICKS, HEARTBEAT_TICKS, guarded};
 
@@ -60,4 +61,40 @@ fn only_a_leader_hands_over_and_only_to_another_voter() {
     assert_eq!(transfer(2, 3), Err(TransferError::NotLeader { leader: Some(1) }));
     assert_eq!(transfer(1, 1), Err(TransferError::NotAnotherVoter { target: 1 }));
     assert_eq!(transfer(1, 9), Err(TransferError::NotAnotherVoter { target: 9 }));
+}
+
+#[test]
+fn removing_a_target_that_lags_aborts_the_transfer() {
+    let mut cluster = Cluster::new(3, guarded);
+    cluster.elect(1);
+    cluster.propose(1, "x");
+    assert!(cluster.transfer(1, 3));
+    cluster.change(1, &[Remove(3)]).unwrap();
+    assert!(!cluster.transfer(1, 3));
+    assert!(cluster.propose(1, "y").is_some());
+    cluster.pass(HEARTBEAT_TICKS);
+    assert_eq!((cluster.leader(), cluster.term(1)), (Some(1), 1));
+}
+
+#[test]
+fn no_change_begins_while_the_target_stands() {
+    let mut cluster = Cluster::new(3, guarded);
+    cluster.elect(1);
+    cluster.pass(HEARTBEAT_TICKS);
+    cluster.transfer(1, 3);
+    assert_eq!(cluster.change(1, &[Remove(2)]), Err(ChangeError::NotLeader { leader: Some(3) }));
+}
+
+#[test]
+fn a_joint_configuration_outlasts_a_failed_transfer_and_then_ends() {
+    let mut cluster = Cluster::new(5, guarded);
+    cluster.elect(1);
+    cluster.change(1, &[Remove(5)]).unwrap();
+    cluster.deliver_where(|message| message.to == 2 || message.from == 2);
+    cluster.isolate(2);
+    cluster.transfer(1, 2);
+    cluster.deliver_all();
+    assert!(cluster.node(1).membership().is_joint());
+    cluster.pass(ELECTION_TICKS + HEARTBEAT_TICKS);
+    assert_eq!((cluster.leader(), cluster.node(1).membership().is_joint()), (Some(1), false));
 }
