@@ -144,10 +144,15 @@ impl Contact {
         consensus: &Consensus,
         docket: &mut Docket,
     ) {
-        let before = self.highest;
-        self.highest = before.max(term);
-        let leader = consensus.leader_of(before).filter(|leader| term > before && *leader != replica);
-        let (Some(leader), Some(group)) = (leader, consensus.settled_group()) else { return };
+        if term <= self.highest {
+            return;
+        }
+        self.highest = term;
+        // The highest term may have no leader: a replica that is cut off can raise it alone.
+        let others = (0..self.ears.len() as u32).map(ReplicaId).filter(|other| *other != replica);
+        let leader = others.filter_map(|other| consensus.leads(other)).max();
+        let leader = leader.and_then(|led| Some((consensus.leader_of(led)?, led)));
+        let (Some((leader, before)), Some(group)) = (leader, consensus.settled_group()) else { return };
         let loyal = |peer| {
             let ear = self.ears.get(replica_of(peer).index()).filter(|_| replica_of(peer) != replica);
             replica_of(peer) == leader

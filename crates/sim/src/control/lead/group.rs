@@ -2,7 +2,8 @@
 //!
 //! One step at a time, each from what the book and the core say at that moment, so that the next leader goes on where this
 //! one stopped. Who is to begin anew leaves the group first, while its disk still counts; then the disk is formatted, and the new
-//! replica learns until it has caught up, and votes. Nobody else leaves meanwhile.
+//! replica learns until it has caught up, and votes. Other changes wait for that, but only for a time: after it they go on,
+//! except for the replacement of a voter that still answers.
 
 use switchyard_model::{ReplicaId, SimDuration};
 use switchyard_raft::{MemberChange, PeerId, Status};
@@ -15,6 +16,8 @@ use crate::wire::Wire;
 
 /// Between two steps.
 const PAUSE: SimDuration = SimDuration::from_secs(1);
+/// How long a new replica may keep other changes waiting, on top of the longest election timeout.
+const JOIN_TIMEOUT: SimDuration = SimDuration::from_secs(10);
 /// A learner that lacks no more entries than this has caught up.
 const LAG: u64 = 16;
 
@@ -71,16 +74,21 @@ impl Lead {
         let has_left = |(replica, seat): &(ReplicaId, Seat)| {
             health.former(*replica, Some(peer_id(*replica, seat.life))).is_empty()
         };
-        let joining = seats().filter(is_new).find(has_left);
-        match joining {
-            Some((replica, seat)) => self.bring_in(replica, seat.life, &health, core, ground),
-            None => {
-                seats().any(|(replica, seat)| {
-                    let wanted = seat.takes_part.then(|| peer_id(replica, seat.life));
-                    self.let_go(&health.former(replica, wanted), &health, core, ground)
-                });
+        let mut is_overdue = false;
+        for (replica, seat) in seats().filter(is_new).filter(has_left) {
+            let since = *self.joining_since.entry(peer_id(replica, seat.life)).or_insert(ground.now);
+            self.bring_in(replica, seat.life, &health, core, ground);
+            is_overdue = ground.now.since(since) > JOIN_TIMEOUT + ground.timing.election_timeout_max();
+            if !is_overdue || *core.membership() != status.membership {
+                return;
             }
         }
+        seats().any(|(replica, seat)| {
+            let former = health.former(replica, seat.takes_part.then(|| peer_id(replica, seat.life)));
+            let works = |peer: &PeerId| status.membership.is_voter(*peer) && health.lives(*peer);
+            let waits = is_overdue && seat.takes_part && former.iter().any(works);
+            !waits && self.let_go(&former, &health, core, ground)
+        });
     }
 
     /// The next step for a replica that isn't a voter yet; perhaps there is none but to wait.

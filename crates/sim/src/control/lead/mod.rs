@@ -112,6 +112,8 @@ pub struct Lead {
     stopping: BTreeMap<Part, Stopping>,
     /// The group isn't changed again before this.
     next_step: SimTime,
+    /// When this leader began to bring in each new replica.
+    joining_since: BTreeMap<switchyard_raft::PeerId, SimTime>,
     /// The accounting isn't tried again before this.
     next_try: SimTime,
 }
@@ -144,6 +146,7 @@ impl Lead {
             finishing: BTreeSet::new(),
             stopping: BTreeMap::new(),
             next_step: SimTime::ZERO,
+            joining_since: BTreeMap::new(),
             next_try: SimTime::ZERO,
         }
     }
