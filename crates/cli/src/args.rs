@@ -209,7 +209,11 @@ pub(crate) struct RunArgs {
     #[arg(long, value_name = "SECS", value_parser = moment)]
     pub(crate) until: Option<SimTime>,
 
-    /// Print one JSON object
+    /// Print what happens, one event a line; the summary goes to standard error
+    #[arg(long)]
+    pub(crate) events: bool,
+
+    /// Print one JSON object; with --events, one for each event
     #[arg(long)]
     pub(crate) json: bool,
 }

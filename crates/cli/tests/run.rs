@@ -65,3 +65,102 @@ fn a_bad_scenario_is_a_sentence_and_a_code() {
         "{generator}"
     );
 }
+
+/// Runs a scenario in which A leads from the first second on, and every message takes 10 ms.
+fn led_by_a(name: &str, keys: &str, interventions: &str, flags: &[&str]) -> common::Said {
+    let text = format!(
+        r#"{{"version": 1, "name": "{name}", {keys},
+        "timing": {{"latency_micros": 10000, "jitter_micros": 0, "fsync_micros": 1000, "fsync_jitter_micros": 0}},
+        "interventions": [{{"at": "1 s", "do": {{"campaign": "A"}}}}, {interventions}]}}"#
+    );
+    switchyard(&[&["run", &file(&format!("{name}.json"), &text)], flags].concat())
+}
+
+#[test]
+fn a_transfer_at_any_moment_of_a_membership_change_leaves_a_leader() {
+    let changes = [("remove_replica", "B", 4), ("remove_replica", "E", 4), ("add_replica", "F", 6)];
+    for (order, replica, voters) in changes {
+        for millis in (6_000..6_400).step_by(10) {
+            let keys = format!(
+                r#""spares": 1, "expect": [{{"by": "7.9 s", "that": "somebody_leads"}},
+                {{"by": "20 s", "that": {{"voters": {voters}}}}}]"#
+            );
+            let interventions = format!(
+                r#"{{"at": "6 s", "do": {{"order": {{"{order}": "{replica}"}}}}}},
+                {{"at": "{millis} ms", "do": {{"transfer": "B"}}}}"#
+            );
+            let said = led_by_a("transfer", &keys, &interventions, &[]);
+            assert_eq!(said.code, 0, "{order} {replica}, transfer at {millis} ms: {}", said.err);
+        }
+    }
+}
+
+#[test]
+fn an_unreachable_learner_does_not_block_other_changes() {
+    for (order, replica, voters) in [("remove_replica", "B", 4), ("add_replica", "G", 6)] {
+        let keys = format!(r#""spares": 2, "expect": [{{"by": "40 s", "that": {{"voters": {voters}}}}}]"#);
+        let interventions = format!(
+            r#"{{"at": "4 s", "do": {{"partition": ["F"]}}}}, {{"at": "5 s", "do": {{"order": {{"add_replica": "F"}}}}}},
+            {{"at": "8 s", "do": {{"order": {{"{order}": "{replica}"}}}}}}"#
+        );
+        let said = led_by_a("learner", &keys, &interventions, &[]);
+        assert_eq!(said.code, 0, "{order}: {}", said.err);
+    }
+}
+
+#[test]
+fn a_disruption_is_noticed_after_a_term_without_a_leader() {
+    let keys = r#""broken": ["pre_vote"], "expect": [{"by": "30 s", "that": {"breaks": "no_disruption"}}]"#;
+    let said = led_by_a("disruption", keys, r#"{"at": "2 s", "do": {"partition": ["E"]}}"#, &[]);
+    assert_eq!(said.code, 0, "{}", said.err);
+}
+
+#[test]
+fn a_run_waits_for_the_answer_to_its_last_request() {
+    for request in
+        [r#"{"order": {"drain": "n0"}}"#, r#"{"set_policy": "fcfs"}"#, r#"{"set_backfill": false}"#]
+    {
+        let last = format!(r#"{{"at": "7 s", "do": {request}}}"#);
+        let said = led_by_a("last-request", r#""replicas": 3"#, &last, &[]);
+        assert_eq!(said.code, 0, "{request}: {}", said.err);
+    }
+    let lost = r#"{"at": "5 s", "do": {"crash_replica": "A"}}, {"at": "7 s", "do": {"set_backfill": false}}"#;
+    let said = led_by_a("no-answer", r#""replicas": 1"#, lost, &[]);
+    assert!(said.code == 5 && said.err.contains("the operator has no answer"), "{}", said.err);
+}
+
+#[test]
+fn events_are_complete_beyond_what_the_world_keeps_and_change_nothing() {
+    let job = |at| format!(r#"{{"at": "{at} s", "nodes": 1, "runs": "0.5 s", "limit": "1 s"}}"#);
+    let jobs: Vec<String> = (0..7_000).map(job).collect();
+    let keys = format!(r#""replicas": 1, "workload": {{"jobs": [{}]}}"#, jobs.join(","));
+    let run = |flags| led_by_a("long", &keys, r#"{"at": "2 h", "do": {"set_backfill": false}}"#, flags);
+    let said = run(&["--events", "--json"]);
+    let lines: Vec<serde_json::Value> =
+        said.out.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    for kind in ["job_accepted", "job_started", "job_finished"] {
+        assert_eq!(lines.iter().filter(|line| line["kind"] == kind).count(), jobs.len(), "{kind}");
+    }
+    assert!(lines.is_sorted_by_key(|line| line["at_s"].as_f64()));
+    assert_eq!(lines.last().unwrap()["kind"], "backfill_set");
+    assert!(said.err.contains(&run(&[]).out), "{}", said.err);
+}
+
+const ONE_JOB: &str =
+    r#""workload": {"jobs": [{"at": "10 s", "nodes": 1, "runs": "5 min", "limit": "5 min"}]}"#;
+
+#[test]
+fn events_name_no_user_where_a_job_has_none() {
+    let said =
+        led_by_a("no-user", ONE_JOB, r#"{"at": "5 s", "do": "make_storage_read_only"}"#, &["--events"]);
+    assert!(said.out.contains("00:00:05.000  You made the storage read-only.\n"), "{}", said.out);
+    assert!(said.out.contains("A job was refused"), "{}", said.out);
+}
+
+#[test]
+fn events_do_not_say_that_a_running_lease_has_ended() {
+    let interventions = r#"{"at": "15 s", "do": {"break_rule": "requeue_waits_for_the_lease"}},
+        {"at": "20 s", "do": {"partition": ["n0"]}}"#;
+    let said = led_by_a("early-requeue", ONE_JOB, interventions, &["--events", "--until", "60"]);
+    assert!(!said.out.contains("lease of n1") && said.out.matches("declared").count() == 2, "{}", said.out);
+}

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_sim::{Scenario, WorkloadSource, World};
+use switchyard_sim::{Op, Scenario, WorkloadSource, World};
 use switchyard_workload::{ReadOptions, Workload};
 
 use crate::args::RunArgs;
@@ -11,7 +11,7 @@ use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::fleet::described;
 use crate::open;
-use crate::show::{self, progress::Bar, run_page};
+use crate::show::{self, events::EventPrinter, progress::Bar, run_page};
 
 /// Without `--until`, a run ends this long (and the longest time limit) after the last submission at the latest: a job that
 /// fits nowhere would keep it alive for ever.
@@ -46,13 +46,29 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     }
     let until = args.until.or(scenario.until);
     let mut told = 0;
-    advance(&mut world, until, planned, &mut told);
+    let mut events = args.events.then(|| EventPrinter::new(args.json));
+    // Where a rule is broken on purpose, jobs that never end may be part of the harm that was expected.
+    let is_harm = !scenario.broken.is_empty() && !scenario.expect.is_empty();
+    advance(&mut world, until, planned, &mut told, &mut events)?;
     if until.is_none() {
-        world.run_until(planned.max(world.now()), u64::MAX);
+        let (was_done, end) = (world.is_done(), planned.max(world.now()));
+        while world.next_at().is_some_and(|at| at <= end) {
+            step(&mut world, &mut events)?;
+        }
+        world.run_until(end, u64::MAX);
+        if was_done && !is_harm {
+            // The last interventions may be requests that are still on their way.
+            advance(&mut world, None, planned, &mut told, &mut events)?;
+        }
     }
     tell(&world, &mut told);
-    let page = if args.json { run_page::json(&scenario, &world) } else { run_page::table(&scenario, &world) };
-    show::result(&page)?;
+    if args.events {
+        show::say(&run_page::table(&scenario, &world));
+    } else if args.json {
+        show::result(&run_page::json(&scenario, &world))?;
+    } else {
+        show::result(&run_page::table(&scenario, &world))?;
+    }
     for (at, refusal) in world.left_out() {
         show::say(&format!("{at}: an intervention is left out: {refusal}"));
     }
@@ -66,11 +82,12 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     if !unmet.is_empty() {
         return Ok(Exit::Unmet);
     }
-    // Where a rule is broken on purpose, jobs that never end may be part of the harm that was expected.
-    let is_harm = !scenario.broken.is_empty() && !scenario.expect.is_empty();
     if until.is_none() && !world.is_done() && !is_harm {
         let now = world.now();
-        show::say(&format!("Stopped at {now}: jobs are left, and nothing moves; give --until to run on."));
+        let unsubmitted = world.login().asked().any(|op| matches!(op, Op::Submit(_)));
+        let jobs_left = unsubmitted || world.counts().pending + world.counts().running > 0;
+        let left = if jobs_left { "jobs are left" } else { "a request of the operator has no answer" };
+        show::say(&format!("Stopped at {now}: {left}, and nothing moves; give --until to run on."));
         return Ok(Exit::NoProgress);
     }
     Ok(Exit::Ok)
@@ -95,21 +112,35 @@ fn tell(world: &World, told: &mut usize) {
     *told = world.violations().len();
 }
 
+fn step(world: &mut World, events: &mut Option<EventPrinter>) -> Result<(), Failure> {
+    world.step();
+    events.as_mut().map_or(Ok(()), |events| events.print_new(world))
+}
+
 /// Runs to `until` exactly, or without it to the event with which all is done, unless nothing moves any more. Either way the end
 /// doesn't depend on how the time is cut here, so that the digest can be compared.
-fn advance(world: &mut World, until: Option<SimTime>, planned: SimTime, told: &mut usize) {
+fn advance(
+    world: &mut World,
+    until: Option<SimTime>,
+    planned: SimTime,
+    told: &mut usize,
+    events: &mut Option<EventPrinter>,
+) -> Result<(), Failure> {
     let last = world.jobs().iter().map(|job| job.spec.submit).max().unwrap_or_default().max(planned);
     let longest = world.jobs().iter().map(|job| job.spec.limit).max().unwrap_or_default();
     let latest = until.unwrap_or(last + PATIENCE + longest);
-    let bar = Bar::new("jobs ended", world.jobs().len() as u64);
+    // A bar would be drawn between the lines of the events.
+    let bar = events.is_none().then(|| Bar::new("jobs ended", world.jobs().len() as u64));
     let mut left = STEPS_PER_REPORT;
     let (mut counts, mut moved) = (world.counts(), last);
     while world.next_at().is_some_and(|at| at <= latest) && (until.is_some() || !world.is_done()) {
-        world.step();
+        step(world, events)?;
         left -= 1;
         if left == 0 {
             left = STEPS_PER_REPORT;
-            bar.at(world.counts().finished.into());
+            if let Some(bar) = &bar {
+                bar.at(world.counts().finished.into());
+            }
             tell(world, told);
             if counts != world.counts() {
                 (counts, moved) = (world.counts(), moved.max(world.now()));
@@ -121,5 +152,8 @@ fn advance(world: &mut World, until: Option<SimTime>, planned: SimTime, told: &m
     if let Some(until) = until {
         world.run_until(until, u64::MAX);
     }
-    bar.clear();
+    if let Some(bar) = bar {
+        bar.clear();
+    }
+    Ok(())
 }

@@ -3,6 +3,7 @@
 pub(crate) mod compare_html;
 pub(crate) mod compare_json;
 pub(crate) mod compare_table;
+pub(crate) mod events;
 pub(crate) mod explanation;
 pub(crate) mod explanation_json;
 pub(crate) mod glance_html;
