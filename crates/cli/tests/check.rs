@@ -89,3 +89,32 @@ fn a_wrong_word_gets_the_right_ones() {
     assert_eq!(said.code, 3);
     assert!(said.err.contains("line 1, column 65") && said.err.contains("write \"2.5 s\""), "{}", said.err);
 }
+
+#[test]
+fn the_documented_table_of_broken_rules_is_what_the_tool_prints() {
+    let row = |found: &serde_json::Value| {
+        let word = |key: &str| found[key].as_str().unwrap();
+        let with = found["with"].as_str().map_or(String::new(), |with| format!(", with `{with}`"));
+        let (seeds, deeds) = (&found["seeds"], &found["interventions"]);
+        format!("| `{}`{with} | `{}` | {seeds} | {deeds} |", word("rule"), word("invariant"))
+    };
+    let check = |args: &[&str]| -> Vec<serde_json::Value> {
+        serde_json::from_str(&switchyard(&[&["check", "--json", "--sabotage"], args].concat()).out).unwrap()
+    };
+    let page =
+        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/checking.md")).unwrap();
+    let table = page.lines().skip_while(|line| !line.starts_with("| rule |")).skip(2);
+    let documented: Vec<&str> = table.take_while(|line| line.starts_with('|')).collect();
+    let rules = check(&["all", "--seeds", "1", "--steps", "1"]);
+    assert_eq!(documented.len(), rules.len());
+    for (line, rule) in documented.into_iter().zip(rules) {
+        // To be quick, the search starts shortly before the documented seed. It would miss a much earlier hit.
+        let seeds: u64 = line.split('|').nth(3).unwrap().trim().parse().unwrap();
+        let from = seeds.saturating_sub(16);
+        let rule = rule["rule"].as_str().unwrap();
+        let mut found =
+            check(&[rule, "--from", &from.to_string(), "--seeds", &(seeds - from).to_string()]).remove(0);
+        found["seeds"] = found["seeds"].as_u64().map(|tried| from + tried).into();
+        assert_eq!(line, row(&found), "update docs/checking.md from `switchyard check --sabotage all`");
+    }
+}

@@ -17,8 +17,8 @@ use crate::show::{self, progress::Runs};
 
 /// Runs that a failing seed may take to be made small.
 const SHRINKING: u32 = 600;
-/// This many seeds go to a thread at once while a broken rule is looked for.
-const STRIDE: u64 = 64;
+/// This many seeds go to a thread at once while a broken rule is looked for. Few, because most rules are missed early.
+const STRIDE: usize = 8;
 
 /// A seed that failed.
 #[derive(Serialize)]
@@ -177,8 +177,9 @@ fn first_to_notice(
     args: &CheckArgs,
     threads: usize,
 ) -> Result<Option<(u64, Trouble, Scenario)>, Failure> {
-    for start in (0..args.seeds()).step_by(STRIDE as usize) {
-        let tasks: Vec<usize> = (start as usize..args.seeds().min(start + STRIDE) as usize).collect();
+    let batch = STRIDE * threads.max(1);
+    for start in (0..args.seeds()).step_by(batch) {
+        let tasks: Vec<usize> = (start as usize..args.seeds().min(start + batch as u64) as usize).collect();
         let mut first: Option<(u64, Trouble, Scenario)> = None;
         let one = |task| Ok::<_, Failure>(explore(args.from + task as u64, Some(rule), args.steps));
         pool::each(threads, &tasks, one, |task, explored| {
