@@ -10,8 +10,8 @@ pub(crate) fn may_be_used() -> bool {
 
 /// Installs packages of the system.
 pub(crate) fn install(packages: &[&str]) -> Outcome {
-    run(command("apt-get")?.args(["-qq", "update"]))?;
-    run(command("apt-get")?
+    run(command("apt-get").args(["-qq", "update"]))?;
+    run(command("apt-get")
         .env("DEBIAN_FRONTEND", "noninteractive")
         .args(["-qq", "install", "--yes", "--no-install-recommends"])
         .args(packages))

@@ -6,7 +6,9 @@ use crate::problem::{Outcome, Problem};
 pub(crate) const HELP: &str = "\
 cargo xtask serve [--port N] [--release]   build the site, serve it on http://127.0.0.1:8080, rebuild on change
 cargo xtask build [--release]              build the site into dist/
-cargo xtask test                           everything: format, lints, tests, tidy, the site, browser tests
+cargo xtask test                           everything: format, lints, tests, tidy, packaging, the site, browser tests
+cargo xtask check-package                  package the crates, install the command into the target directory, run it
+cargo xtask check-trunk [--release]        build the site, and compare it with what Trunk builds
 cargo xtask measure                        scheduler and world in WebAssembly beside native (needs Node.js)
 cargo xtask size [--crates]                what the module weighs, and whose the bytes are
 cargo xtask tidy                           the house rules that a machine can watch
@@ -15,8 +17,7 @@ cargo xtask help                           this text
 --release   the module as it is published: optimised as a whole, a third of the bytes
 --port N    serve on another port
 
-Missing tools are installed into <target directory>/tools. The first build compiles Bevy's core and them: about 40 minutes of
-processor time. CARGO_TARGET_DIR chooses where all that is kept.";
+The first build compiles Bevy's core and wasm-bindgen, which takes some minutes. CARGO_TARGET_DIR chooses where they are kept.";
 
 /// The port on which the site is served unless the visitor says otherwise.
 const PORT: u16 = 8080;
@@ -45,6 +46,13 @@ pub(crate) enum Task {
         /// Tell whose the bytes are.
         crates: bool,
     },
+    /// Package the crates and install the command.
+    CheckPackage,
+    /// Compare the site with what Trunk builds.
+    CheckTrunk {
+        /// As it is published.
+        release: bool,
+    },
     /// Check the house rules.
     Tidy,
     /// Check everything.
@@ -57,7 +65,7 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
     let mut release = false;
     let mut crates = false;
     let mut port = PORT;
-    let takes_release = matches!(task.as_str(), "build" | "serve");
+    let takes_release = matches!(task.as_str(), "build" | "serve" | "check-trunk");
     while let Some(argument) = arguments.next() {
         match argument.as_str() {
             "--release" if takes_release => release = true,
@@ -74,6 +82,8 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
         "serve" => Ok(Task::Serve { port, release }),
         "measure" => Ok(Task::Measure),
         "size" => Ok(Task::Size { crates }),
+        "check-package" => Ok(Task::CheckPackage),
+        "check-trunk" => Ok(Task::CheckTrunk { release }),
         "tidy" => Ok(Task::Tidy),
         "test" => Ok(Task::Test),
         _ => Err(Problem::new(format!("There is no task {task:?}."))),

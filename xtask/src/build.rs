@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use crate::page::{self, App};
 use crate::problem::Outcome;
+use crate::progress::compile;
 use crate::run::{cargo, command, run, step};
 use crate::{paths, tools};
 
@@ -11,21 +12,30 @@ use crate::{paths, tools};
 pub(crate) fn build(release: bool) -> Outcome<PathBuf> {
     let profile = if release { "wasm-published" } else { "wasm-release" };
     tools::ensure_wasm_target()?;
+    // The short step first, so that the count of the long one is all that is left.
+    compile_bindgen()?;
     step("Compiling the page", "the first time some minutes, then about one", || {
         let package = ["build", "--locked", "--package", "switchyard-app"];
-        run(cargo(&package)?.args(["--target", tools::WASM, "--profile", profile]))
-    })?;
-    step("Compiling wasm-bindgen", "the first time about a minute", || {
-        run(&mut cargo(&["build", "--locked", "--package", "switchyard-bindgen", "--profile", "tool"])?)
+        compile(cargo(&package).args(["--target", tools::WASM, "--profile", profile]))
     })?;
     let module = paths::target().join(tools::WASM).join(profile).join("switchyard-app.wasm");
     let app = App { folder: paths::target().join("bindgen").join(profile) };
     step("Writing the site", "seconds", || {
-        let bindgen = format!("switchyard-bindgen{}", std::env::consts::EXE_SUFFIX);
-        let bindgen = paths::target().join("tool").join(bindgen);
-        run(command(&bindgen.to_string_lossy())?.arg(&module).arg(&app.folder))?;
+        run(command(bindgen()).arg(format!("--out-dir={}", app.folder.display())).arg(&module))?;
         page::assemble(&paths::root(), &app, &paths::site())
     })?;
     println!("The site is in {}.", paths::site().display());
     Ok(paths::site())
+}
+
+/// Compiles `xtask/bindgen`.
+pub(crate) fn compile_bindgen() -> Outcome {
+    step("Compiling wasm-bindgen", "the first time a minute or two", || {
+        compile(&mut cargo(&["build", "--locked", "--package", "switchyard-bindgen", "--profile", "tool"]))
+    })
+}
+
+/// The program that [`compile_bindgen`] makes.
+pub(crate) fn bindgen() -> PathBuf {
+    paths::program(&paths::target().join("tool"), "switchyard-bindgen")
 }

@@ -1,4 +1,4 @@
-//! Build, serve and test Switchyard for people who have only cargo: one file per task, the standard library alone.
+//! Build, serve and test Switchyard for people who have only cargo: one file per task.
 #![allow(
     clippy::print_stdout,
     clippy::print_stderr,
@@ -11,16 +11,18 @@ mod build;
 mod chromium;
 mod measure;
 mod node;
+mod package;
 mod page;
 mod paths;
 mod problem;
+mod progress;
 mod run;
 mod serve;
 mod size;
 mod test;
 mod tidy;
 mod tools;
-mod wasm;
+mod trunk;
 
 use std::process::ExitCode;
 
@@ -55,6 +57,8 @@ fn perform(task: &Task) -> Outcome {
         Task::Measure => measure::measure(),
         Task::Size { crates: false } => size::size(),
         Task::Size { crates: true } => size::crates(),
+        Task::CheckPackage => package::check().map(|_| ()),
+        Task::CheckTrunk { release } => build::build(release).and_then(|_| trunk::check(release)),
         Task::Tidy => tidy::tidy(),
         Task::Test => test::test(),
     }

@@ -11,13 +11,13 @@ pub(crate) fn measure() -> Outcome {
     tools::ensure_wasm_target()?;
     node::ensure_node()?;
     step("Compiling both sides", "a minute", || {
-        run(&mut cargo(&["build", "--release", "-p", PACKAGE, "--example", "measure"])?)?;
+        run(&mut cargo(&["build", "--release", "-p", PACKAGE, "--example", "measure"]))?;
         let wasm = ["--example", "measure_wasm", "--target", tools::WASM];
-        run(cargo(&["build", "--release", "-p", PACKAGE])?.args(wasm))
+        run(cargo(&["build", "--release", "-p", PACKAGE]).args(wasm))
     })?;
     let examples = |target: &str| paths::target().join(target).join("release/examples");
     let native = examples("").join(format!("measure{}", std::env::consts::EXE_SUFFIX));
     let module = examples(tools::WASM).join("measure_wasm.wasm");
     let script = paths::root().join("crates/sim/benches/wasm.mjs");
-    run(command("node")?.arg(script).arg(module).arg(native))
+    run(command("node").arg(script).arg(module).arg(native))
 }

@@ -1,4 +1,4 @@
-//! Node.js and the packages of package.json: the browser tests come from there.
+//! Node.js and the packages of package.json: the JavaScript lints and the browser tests come from there.
 
 use std::path::PathBuf;
 
@@ -19,7 +19,7 @@ pub(crate) fn ensure_packages() -> Outcome {
         return Ok(());
     }
     step("Installing the packages of package.json", "about a minute", || {
-        run(command("npm")?.args(["ci", "--no-audit", "--no-fund"]))
+        run(command("npm").args(["ci", "--no-audit", "--no-fund"]))
     })?;
     std::fs::write(stamp(), wanted)
         .map_err(|error| Problem::new(format!("node_modules can't be written: {error}.")))

@@ -1,49 +1,62 @@
 //! Running other programs, and saying beforehand what is run and how long it may take.
 
+use std::cell::RefCell;
+use std::ffi::OsStr;
 use std::io::{BufRead, BufReader, ErrorKind};
-use std::process::{Command, ExitStatus, Stdio};
+use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::Instant;
 
 use crate::paths;
 use crate::problem::{Outcome, Problem};
 
+thread_local! {
+    /// The steps so far, with their seconds.
+    static STEPS: RefCell<Vec<(String, u64)>> = const { RefCell::new(Vec::new()) };
+}
+
 /// Announces a piece of work, does it, and says how long it took.
 pub(crate) fn step<T>(what: &str, how_long: &str, work: impl FnOnce() -> Outcome<T>) -> Outcome<T> {
     println!("\n== {what} ({how_long})");
     let start = Instant::now();
-    let result = work()?;
-    println!("== done in {} s: {what}", start.elapsed().as_secs());
-    Ok(result)
+    let result = work();
+    let seconds = start.elapsed().as_secs();
+    STEPS.with_borrow_mut(|steps| steps.push((what.to_owned(), seconds)));
+    result.inspect(|_| println!("== done in {seconds} s: {what}"))
 }
 
-/// A command that runs in the workspace and finds this project's own tools first.
-pub(crate) fn command(program: &str) -> Outcome<Command> {
+/// A Markdown table of the steps so far, and of all the time since `start`.
+pub(crate) fn step_table(start: Instant) -> String {
+    let mut steps = STEPS.take();
+    steps.push(("Total".to_owned(), start.elapsed().as_secs()));
+    let width = steps.iter().map(|(what, _)| what.len()).max().unwrap_or(0);
+    let rows: Vec<_> =
+        steps.iter().map(|(what, seconds)| format!("| {what:width$} | {seconds:7} |")).collect();
+    format!("| {:width$} | seconds |\n| {:-<width$} | ------: |\n{}", "step", "", rows.join("\n"))
+}
+
+/// A command that runs in the workspace.
+pub(crate) fn command(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new(program);
-    command.current_dir(paths::root()).env("PATH", paths::search_path()?).stdin(Stdio::null());
-    Ok(command)
+    command.current_dir(paths::root()).stdin(Stdio::null());
+    command
 }
 
 /// `cargo` with these arguments.
-pub(crate) fn cargo(arguments: &[&str]) -> Outcome<Command> {
-    let mut command = command("cargo")?;
+pub(crate) fn cargo(arguments: &[&str]) -> Command {
+    let mut command = command("cargo");
     command.args(arguments);
-    Ok(command)
+    command
 }
 
 /// Runs to the end, its output for all to see.
 pub(crate) fn run(command: &mut Command) -> Outcome {
-    println!("$ {}", spelled(command));
-    let status = command.status().map_err(|error| not_run(command, &error))?;
-    if status.success() {
-        return Ok(());
-    }
-    Err(failed(command, status))
+    let child = spawn(command)?;
+    wait(command, child)
 }
 
 /// Runs to the end, shows each line of standard output and hands it to `read` as well.
 pub(crate) fn run_reading(command: &mut Command, mut read: impl FnMut(&str)) -> Outcome {
-    println!("$ {}", spelled(command));
-    let mut child = command.stdout(Stdio::piped()).spawn().map_err(|error| not_run(command, &error))?;
+    let mut child = spawn(command.stdout(Stdio::piped()))?;
     if let Some(output) = child.stdout.take() {
         for line in BufReader::new(output).split(b'\n').map_while(Result::ok) {
             let line = String::from_utf8_lossy(&line);
@@ -51,6 +64,17 @@ pub(crate) fn run_reading(command: &mut Command, mut read: impl FnMut(&str)) -> 
             read(&line);
         }
     }
+    wait(command, child)
+}
+
+/// Prints the command and starts it.
+pub(crate) fn spawn(command: &mut Command) -> Outcome<Child> {
+    println!("$ {}", spelled(command));
+    command.spawn().map_err(|error| not_run(command, &error))
+}
+
+/// Waits for the process of this command, which must succeed.
+pub(crate) fn wait(command: &Command, mut child: Child) -> Outcome {
     let status = child.wait().map_err(|error| not_run(command, &error))?;
     if status.success() {
         return Ok(());
@@ -60,7 +84,7 @@ pub(crate) fn run_reading(command: &mut Command, mut read: impl FnMut(&str)) -> 
 
 /// What the program printed, or nothing if it isn't there or fails.
 pub(crate) fn answer(program: &str, arguments: &[&str]) -> Option<String> {
-    let output = command(program).ok()?.args(arguments).output().ok()?;
+    let output = command(program).args(arguments).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
@@ -86,5 +110,18 @@ fn not_run(command: &Command, error: &std::io::Error) -> Problem {
         Problem::new(format!("`{program}` isn't on this machine; install it and try again."))
     } else {
         Problem::new(format!("`{program}` can't be started: {error}."))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_failed_step_is_in_the_table() {
+        assert!(step::<()>("Format", "seconds", || Err(Problem::new("no"))).is_err());
+        let table = step_table(Instant::now());
+        let names: Vec<_> = table.lines().filter_map(|row| row.split('|').nth(1)).collect();
+        assert_eq!(names, [" step   ", " ------ ", " Format ", " Total  "]);
     }
 }

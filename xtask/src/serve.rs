@@ -27,13 +27,7 @@ pub(crate) fn serve(port: u16, release: bool) -> Outcome {
     println!(
         "\n== Open http://127.0.0.1:{port}/ (Ctrl-C ends it; the page is built again when a file changes)"
     );
-    let site = paths::site();
-    std::thread::spawn(move || {
-        for request in server.incoming_requests() {
-            // Who leaves before the answer is complete does not concern the others.
-            let _ = answer(request, &site);
-        }
-    });
+    std::thread::spawn(move || answer_all(&server, &paths::site()));
     loop {
         std::thread::sleep(PAUSE);
         let changed = newest(&paths::root());
@@ -55,6 +49,14 @@ fn newest(root: &Path) -> Option<SystemTime> {
         entries.map(|entry| walk(&entry.path())).fold(written, Option::max)
     }
     SOURCES.iter().map(|source| walk(&root.join(source))).max().flatten()
+}
+
+/// A thread for each request, so that a client that is slow, or leaves early, does not concern the others.
+fn answer_all(server: &Server, site: &Path) {
+    for request in server.incoming_requests() {
+        let site = site.to_owned();
+        std::thread::spawn(move || answer(request, &site));
+    }
 }
 
 fn answer(request: Request, site: &Path) -> std::io::Result<()> {
@@ -107,6 +109,27 @@ mod tests {
         {
             assert_eq!(found(refused), None, "{refused}");
         }
+    }
+
+    #[test]
+    fn a_client_that_stops_reading_blocks_nobody() {
+        use std::io::{Read, Write};
+        let site = std::env::temp_dir().join(format!("switchyard-serve-{}", std::process::id()));
+        std::fs::create_dir_all(&site).unwrap();
+        // More than the buffers of a socket hold.
+        File::create(site.join("index.html")).unwrap().set_len(1 << 27).unwrap();
+        let server = Server::http(("127.0.0.1", 0)).unwrap();
+        let (address, served) = (server.server_addr().to_ip().unwrap(), site.clone());
+        std::thread::spawn(move || answer_all(&server, &served));
+        let first_byte = || {
+            let mut client = std::net::TcpStream::connect(address)?;
+            client.set_read_timeout(Some(Duration::from_secs(10)))?;
+            client.write_all(b"GET / HTTP/1.1\r\nHost: localhost\r\n\r\n")?;
+            client.read_exact(&mut [0]).map(|()| client)
+        };
+        let clients = [first_byte(), first_byte()];
+        std::fs::remove_dir_all(site).unwrap();
+        assert!(clients.iter().all(Result::is_ok), "{clients:?}");
     }
 
     #[test]

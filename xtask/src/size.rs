@@ -1,19 +1,16 @@
 //! `cargo xtask size`: how many bytes a visitor loads, whose they are, and whether that is still little enough.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::problem::{Outcome, Problem};
-use crate::run::{answer, step};
-use crate::{node, paths, wasm};
+use crate::run::{answer, command, run, step};
+use crate::{build, node, paths};
 
 /// The module may have this many bytes.
 const MOST_RAW: u64 = 16_000_000;
 /// And this many on their way, compressed with `brotli -q 9`.
 const MOST_BROTLI: u64 = 4_000_000;
-/// Crates below this share of the code are told together.
-const SMALL: f64 = 0.01;
 
 /// Weighs the built site and fails if the module has become too heavy.
 pub(crate) fn size() -> Outcome {
@@ -37,25 +34,8 @@ pub(crate) fn size() -> Outcome {
 /// Tells whose the bytes are.
 pub(crate) fn crates() -> Outcome {
     let module = paths::target().join("wasm32-unknown-unknown/wasm-published/switchyard-app.wasm");
-    let bytes = fs::read(&module).map_err(|error| unreadable(&module, &error))?;
-    let parts = wasm::weigh(&bytes)
-        .ok_or_else(|| Problem::new(format!("{} is no module with names.", module.display())))?;
-    let mut crates: BTreeMap<&str, u64> = BTreeMap::new();
-    for (name, size) in &parts.functions {
-        *crates.entry(wasm::crate_of(name)).or_default() += size;
-    }
-    let code: u64 = crates.values().sum();
-    let mut rows: Vec<_> = crates.into_iter().collect();
-    rows.sort_by_key(|row| std::cmp::Reverse(row.1));
-    println!("| what | bytes |\n|---|---|\n| data | {} |", megabytes(parts.data));
-    let (large, small): (Vec<_>, Vec<_>) =
-        rows.into_iter().partition(|row| row.1 as f64 >= SMALL * code as f64);
-    for (name, size) in large {
-        println!("| code of {name} | {} |", megabytes(size));
-    }
-    let rest: u64 = small.iter().map(|row| row.1).sum();
-    println!("| code of {} other crates | {} |", small.len(), megabytes(rest));
-    Ok(())
+    build::compile_bindgen()?;
+    run(command(build::bindgen()).arg("--sizes").arg(module))
 }
 
 /// The one module of the site.

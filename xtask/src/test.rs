@@ -1,34 +1,42 @@
 //! `cargo xtask test`: everything that must hold, the quick checks first.
 
+use std::path::Path;
 use std::time::Instant;
 
 use crate::problem::{Outcome, Problem};
-use crate::run::{cargo, command, run, run_reading, step};
-use crate::{build, chromium, node, paths, size, tidy, tools};
+use crate::run::{cargo, command, run, run_reading, step, step_table};
+use crate::{build, chromium, node, package, size, tidy, tools, trunk};
 
-/// Checks everything, stops at the first failure.
+/// Checks everything, stops at the first failure, and prints how long each step took.
 pub(crate) fn test() -> Outcome {
     let start = Instant::now();
-    step("Format", "seconds", || run(&mut cargo(&["fmt", "--all", "--check"])?))?;
+    let result = all_steps();
+    println!("\n{}", step_table(start));
+    result
+}
+
+fn all_steps() -> Outcome {
+    step("Format", "seconds", || run(&mut cargo(&["fmt", "--all", "--check"])))?;
     step("House rules", "seconds", tidy::tidy)?;
+    node::ensure_packages()?;
+    step("Lints, JavaScript", "seconds", || run(command("npm").args(["run", "lint"])))?;
     step("Lints, native", "the first time about two minutes", || lint(&["--workspace", "--all-targets"]))?;
     tools::ensure_wasm_target()?;
     step("Lints, the page", "the first time about ten minutes", lint_page)?;
     let native =
         step("Tests of the crates", "the first time about five minutes, then about two", test_crates)?;
+    let switchyard = package::check()?;
     // What is tested is what is published.
     build::build(true)?;
     size::size()?;
-    let browser = test_in_browser()?;
-    println!(
-        "\nEverything holds: {native} tests of the crates and {browser} browser tests passed, in {} min.",
-        start.elapsed().as_secs().div_ceil(60)
-    );
+    trunk::check(true)?;
+    let browser = test_in_browser(&switchyard)?;
+    println!("\nEverything holds: {native} tests of the crates and {browser} browser tests passed.");
     Ok(())
 }
 
 fn lint(arguments: &[&str]) -> Outcome {
-    run(cargo(&["clippy", "--locked"])?.args(arguments).args(["--", "-D", "warnings"]))
+    run(cargo(&["clippy", "--locked"]).args(arguments).args(["--", "-D", "warnings"]))
 }
 
 /// In the site's own profile, so that build scripts and macros are compiled once for both.
@@ -38,42 +46,23 @@ fn lint_page() -> Outcome {
 
 fn test_crates() -> Outcome<u32> {
     let mut passed = 0;
-    run_reading(&mut cargo(&["test", "--workspace", "--locked"])?, |line| {
+    run_reading(&mut cargo(&["test", "--workspace", "--locked"]), |line| {
         passed += passed_crate_tests(line).unwrap_or(0);
     })?;
     some(passed)
 }
 
-fn test_in_browser() -> Outcome<u32> {
-    node::ensure_packages()?;
+fn test_in_browser(switchyard: &Path) -> Outcome<u32> {
     let browser = chromium::ensure()?;
     step("Browser tests", "about five minutes", || {
         let mut passed = 0;
-        let mut command = command("node")?;
-        // One browser at a time: it draws on the processor.
-        command
-            .env("CHROMIUM", &browser)
-            .args(["--test", "--test-concurrency=1", "--test-reporter=spec"])
-            .args(browser_tests()?);
+        let mut command = command("npm");
+        command.args(["run", "test:browser"]).env("CHROMIUM", &browser).env("SWITCHYARD", switchyard);
         run_reading(&mut command, |line| {
             passed += passed_browser_tests(line).unwrap_or(0);
         })?;
         some(passed)
     })
-}
-
-/// The files that hold browser tests, in the order of their names.
-fn browser_tests() -> Outcome<Vec<String>> {
-    let folder = paths::root().join("tests/browser");
-    let entries = std::fs::read_dir(&folder)
-        .map_err(|error| Problem::new(format!("{} can't be read: {error}.", folder.display())))?;
-    let mut names: Vec<String> = entries
-        .filter_map(|entry| entry.ok()?.file_name().into_string().ok())
-        .filter(|name| name.ends_with(".test.mjs"))
-        .map(|name| format!("tests/browser/{name}"))
-        .collect();
-    names.sort();
-    Ok(names)
 }
 
 /// A run without tests must not look like success.

@@ -20,6 +20,6 @@ pub(crate) fn ensure_wasm_target() -> Outcome {
         )));
     }
     step(&format!("Adding the target {WASM}"), "under a minute", || {
-        run(command("rustup")?.args(["target", "add", WASM]))
+        run(command("rustup").args(["target", "add", WASM]))
     })
 }

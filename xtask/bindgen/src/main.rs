@@ -1,26 +1,60 @@
-//! Runs wasm-bindgen on one module: `switchyard-bindgen MODULE.wasm FOLDER` writes `MODULE_bg.wasm` and `MODULE.js` there.
+//! What xtask does with a WebAssembly module: runs wasm-bindgen on it, or lists its bytes by crate.
 //!
-//! A program of its own, so that only who builds the page compiles wasm-bindgen.
-#![allow(clippy::print_stderr, reason = "a build tool talks to the person who started it")]
+//! A program of its own, so that only who builds the page compiles wasm-bindgen and wasmparser. It takes the arguments
+//! that Trunk gives to the `wasm-bindgen` program, so that the comparison with Trunk downloads nothing.
+#![allow(
+    clippy::print_stdout,
+    clippy::print_stderr,
+    reason = "a build tool talks to the person who started it"
+)]
 
+mod sizes;
+
+use std::error::Error;
 use std::process::ExitCode;
 
 use wasm_bindgen_cli_support::Bindgen;
 
+const USAGE: &str =
+    "expected --out-dir=FOLDER [--out-name=NAME] MODULE.wasm, --sizes MODULE.wasm, or --version";
+
 fn main() -> ExitCode {
-    let mut arguments = std::env::args_os().skip(1);
-    let (Some(module), Some(folder), None) = (arguments.next(), arguments.next(), arguments.next()) else {
-        eprintln!("usage: switchyard-bindgen MODULE.wasm FOLDER");
-        return ExitCode::from(2);
-    };
-    let mut bindgen = Bindgen::new();
-    bindgen.input_path(module).typescript(false);
-    let written = bindgen.web(true).and_then(|bindgen| bindgen.generate(folder));
-    match written {
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    match perform(&arguments.iter().map(String::as_str).collect::<Vec<_>>()) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            eprintln!("wasm-bindgen: {error:#}");
+            eprintln!("switchyard-bindgen: {error}");
             ExitCode::FAILURE
         }
     }
+}
+
+fn perform(arguments: &[&str]) -> Result<(), Box<dyn Error>> {
+    match arguments {
+        ["--version"] => println!("wasm-bindgen {}", wasm_bindgen_shared::version()),
+        ["--sizes", path] => {
+            let module = std::fs::read(path).map_err(|error| format!("{path}: {error}"))?;
+            print!("{}", sizes::Sizes::of(&module)?);
+        }
+        _ => generate(arguments)?,
+    }
+    Ok(())
+}
+
+/// Writes `NAME_bg.wasm` and `NAME.js`.
+fn generate(arguments: &[&str]) -> Result<(), String> {
+    let mut bindgen = Bindgen::new();
+    let (mut module, mut folder) = (None, None);
+    for &argument in arguments {
+        match argument.split_once('=').unwrap_or((argument, "")) {
+            ("--out-dir", path) => folder = Some(path),
+            ("--out-name", name) => _ = bindgen.out_name(name),
+            ("--target", "web") | ("--no-typescript", "") => {}
+            _ if module.is_none() && !argument.starts_with('-') => module = Some(argument),
+            _ => return Err(format!("{argument}: {USAGE}")),
+        }
+    }
+    let (module, folder) = module.zip(folder).ok_or(USAGE)?;
+    bindgen.input_path(module).typescript(false);
+    bindgen.web(true).and_then(|bindgen| bindgen.generate(folder)).map_err(|error| format!("{error:#}"))
 }

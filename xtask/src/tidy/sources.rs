@@ -30,6 +30,9 @@ pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     if let Some(library) = file.library() {
         let deterministic = DETERMINISTIC.contains(&library) && !is_test_file(&file.path);
         check_names(file, library, deterministic, findings);
+        if !is_test_file(&file.path) {
+            check_includes(file, findings);
+        }
     }
 }
 
@@ -56,6 +59,20 @@ fn check_names(file: &File, library: &str, deterministic: bool, findings: &mut V
         let banned = BANNED.iter().filter(|_| deterministic);
         for (name, why) in banned.filter(|(name, _)| names(line, name)) {
             findings.push(Finding::new(file, number, format!("`{name}`: {why}")));
+        }
+    }
+}
+
+/// A package holds only what is in the crate's folder.
+fn check_includes(file: &File, findings: &mut Vec<Finding>) {
+    let outside = format!("!(\"{}", "../".repeat(file.path.split('/').skip(2).count()));
+    for (number, line) in code_lines(&file.text) {
+        if line.contains("include") && line.contains(&outside) {
+            findings.push(Finding::new(
+                file,
+                number,
+                "a file outside the crate would be missing in its package",
+            ));
         }
     }
 }
@@ -125,6 +142,12 @@ mod tests {
         assert_eq!(found("crates/raft/src/log.rs", text), [6]);
         let text = "//! Why.\n#[cfg(test)]\nmod tests;\nuse std::thread;\n";
         assert_eq!(found("crates/raft/src/log.rs", text), [4]);
+    }
+
+    #[test]
+    fn included_files_are_inside_the_crate() {
+        let text = "//! Why.\ninclude_str!(\"../a\");\ninclude_bytes!(\"../../a\");\n";
+        assert_eq!(found("crates/panels/src/fonts.rs", text), [3]);
     }
 
     #[test]

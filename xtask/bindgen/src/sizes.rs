@@ -1,0 +1,105 @@
+//! The bytes of a WebAssembly module: its data, and its code by crate.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use wasmparser::{KnownCustom, Name, Parser, Payload, TypeRef};
+
+/// Crates below this share of the code are listed together.
+const SMALL: f64 = 0.01;
+
+/// Displayed as a Markdown table.
+#[derive(Debug, Default, PartialEq)]
+pub(crate) struct Sizes {
+    data: usize,
+    code: BTreeMap<String, usize>,
+}
+
+impl Sizes {
+    pub(crate) fn of(module: &[u8]) -> wasmparser::Result<Self> {
+        let (mut sizes, mut bodies, mut imported, mut names) =
+            (Self::default(), Vec::new(), 0, BTreeMap::new());
+        for payload in Parser::new(0).parse_all(module) {
+            match payload? {
+                Payload::ImportSection(section) => {
+                    for import in section.into_imports() {
+                        imported += u32::from(matches!(import?.ty, TypeRef::Func(_)));
+                    }
+                }
+                Payload::CodeSectionEntry(body) => bodies.push(body.range().len()),
+                Payload::DataSection(section) => sizes.data = section.range().len(),
+                Payload::CustomSection(section) => {
+                    let KnownCustom::Name(parts) = section.as_known() else { continue };
+                    for part in parts {
+                        let Name::Function(functions) = part? else { continue };
+                        for function in functions {
+                            let function = function?;
+                            names.insert(function.index, function.name);
+                        }
+                    }
+                }
+                _ => {}
+            }
+        }
+        // Imported functions are numbered first.
+        for (index, bytes) in (imported..).zip(bodies) {
+            *sizes.code.entry(crate_of(names.get(&index).unwrap_or(&""))).or_default() += bytes;
+        }
+        Ok(sizes)
+    }
+}
+
+impl fmt::Display for Sizes {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(out, "| what | bytes |\n|---|---|")?;
+        let mut row = |what: &str, bytes: usize| writeln!(out, "| {what} | {:.2} MB |", bytes as f64 / 1e6);
+        row("data", self.data)?;
+        let least = SMALL * self.code.values().sum::<usize>() as f64;
+        let (mut large, small): (Vec<_>, Vec<_>) = self.code.iter().partition(|row| *row.1 as f64 >= least);
+        large.sort_by_key(|row| std::cmp::Reverse(row.1));
+        for (name, &bytes) in large {
+            row(&format!("code of {name}"), bytes)?;
+        }
+        row(&format!("code of {} other crates", small.len()), small.iter().map(|row| row.1).sum())
+    }
+}
+
+/// The crate of a mangled name. Generic code of the standard library counts for the first other crate that it names.
+fn crate_of(symbol: &str) -> String {
+    let name = format!("{:#}", rustc_demangle::demangle(symbol));
+    let paths = name.split(|c: char| !c.is_alphanumeric() && c != '_' && c != ':');
+    let mut crates = paths.filter_map(|path| Some(path.split_once("::")?.0)).filter(|name| !name.is_empty());
+    let other = crates.clone().find(|name| !matches!(*name, "core" | "alloc" | "std"));
+    other.or_else(|| crates.next()).unwrap_or("no name").to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn crates_are_found_in_both_kinds_of_names() {
+        for (name, owner) in [
+            ("_RNvNtCs1a2b3_8bevy_ecs5world3new", "bevy_ecs"),
+            ("_ZN4core3fmt5write17h0123456789abcdefE", "core"),
+            ("_ZN49_$LT$egui..ui..Ui$u20$as$u20$core..fmt..Debug$GT$3fmtE", "egui"),
+            ("_ZN42_$LT$alloc..vec..Vec$LT$glam..Vec3$GT$$GT$4pushE", "glam"),
+            ("", "no name"),
+        ] {
+            assert_eq!(crate_of(name), owner, "{name}");
+        }
+    }
+
+    #[test]
+    fn a_function_is_numbered_after_the_imports() {
+        let module: [&[u8]; 5] = [
+            b"\0asm\x01\0\0\0",
+            b"\x02\x07\x01\x01m\x01f\0\0",             // one imported function
+            b"\x03\x02\x01\0",                         // one of its own
+            b"\x0a\x06\x01\x04\0\x41\0\x0b",           // with a body of four bytes
+            b"\0\x0e\x04name\x01\x07\x01\x01\x04a::b", // and a name
+        ];
+        assert_eq!(Sizes::of(&module.concat()).ok(), Some(Sizes { data: 0, code: [("a".into(), 4)].into() }));
+        assert!(Sizes::of(b"text").is_err());
+    }
+}

@@ -1,0 +1,25 @@
+//! `cargo xtask check-package`: the crates can be packaged, and the installed command runs outside the checkout.
+
+use std::path::PathBuf;
+
+use crate::paths;
+use crate::problem::Outcome;
+use crate::run::{cargo, command, run, step};
+
+/// Answers where the installed `switchyard` is.
+pub(crate) fn check() -> Outcome<PathBuf> {
+    // Verifying would compile every crate again; `tidy` finds files that are included from outside a crate.
+    step("Packaging the crates", "under a minute", || {
+        run(&mut cargo(&["package", "--workspace", "--locked", "--allow-dirty", "--no-verify", "--quiet"]))
+    })?;
+    step("Installing the command", "the first time some minutes", || {
+        let root = paths::target().join("installed");
+        let mut install =
+            cargo(&["install", "--path", "crates/cli", "--locked", "--profile", "test", "--force"]);
+        run(install.arg("--root").arg(&root))?;
+        let program = paths::program(&root.join("bin"), "switchyard");
+        let replay = ["replay", "--generate", "yard:20:1", "--policy", "easy"];
+        run(command(&program).args(replay).current_dir(std::env::temp_dir()))?;
+        Ok(program)
+    })
+}

@@ -1,0 +1,76 @@
+//! Runs a cargo build and prints how far it is every few seconds, on a terminal or not.
+
+use std::io::{BufReader, Read};
+use std::process::{Command, Stdio};
+use std::sync::mpsc::{self, RecvTimeoutError, Sender};
+use std::time::{Duration, Instant};
+
+use crate::problem::Outcome;
+use crate::run::{spawn, wait};
+
+const INTERVAL: Duration = Duration::from_secs(5);
+
+/// Cargo's progress bar becomes lines; its warnings and errors pass through.
+pub(crate) fn compile(cargo: &mut Command) -> Outcome {
+    // Only the bar tells how many compilations there are.
+    cargo.env("CARGO_TERM_PROGRESS_WHEN", "always").env("CARGO_TERM_PROGRESS_WIDTH", "140");
+    let mut child = spawn(cargo.env("CARGO_TERM_COLOR", "never").stderr(Stdio::piped()))?;
+    let (sender, lines) = mpsc::channel();
+    let output = child.stderr.take();
+    std::thread::spawn(move || output.map(|output| send_lines(output, &sender)));
+    let start = Instant::now();
+    let (mut next, mut latest) = (INTERVAL, "Starting cargo".to_owned());
+    loop {
+        match lines.recv_timeout(next.saturating_sub(start.elapsed())) {
+            Ok(line) => match status(&line) {
+                Some(status) => latest = status,
+                None if line.trim().is_empty() || line.starts_with("   Compiling ") => {}
+                None => eprintln!("{line}"),
+            },
+            Err(RecvTimeoutError::Timeout) => {}
+            Err(RecvTimeoutError::Disconnected) => return wait(cargo, child),
+        }
+        if start.elapsed() >= next {
+            println!("{:5} s  {latest}", start.elapsed().as_secs());
+            next = start.elapsed() + INTERVAL;
+        }
+    }
+}
+
+/// The bar ends with a carriage return, and is erased with an escape sequence.
+fn send_lines(output: impl Read, lines: &Sender<String>) {
+    let mut line = Vec::new();
+    for byte in BufReader::new(output).bytes().map_while(Result::ok).chain([b'\n']) {
+        if matches!(byte, b'\r' | b'\n') {
+            let _ = lines.send(String::from_utf8_lossy(&line).replace("\x1b[K", ""));
+            line.clear();
+        } else {
+            line.push(byte);
+        }
+    }
+}
+
+/// What cargo is doing, if this line says so.
+fn status(line: &str) -> Option<String> {
+    let line = line.trim();
+    if ["Blocking ", "Downloading ", "Downloaded ", "Fetch ["].iter().any(|word| line.starts_with(word)) {
+        return Some(line.to_owned());
+    }
+    let (_, counts) = line.strip_prefix("Building [")?.split_once("] ")?;
+    let (done, rest) = counts.trim().split_once('/')?;
+    let (total, crates) = rest.split_once(": ").unwrap_or((rest, "nothing"));
+    Some(format!("{done} of {total} done, compiling {crates}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_bar_is_read_and_errors_are_kept() {
+        let (sender, lines) = mpsc::channel();
+        send_lines(&b"    Building [=>  ] 12/300: egui, glam  \r\x1b[Kerror: x"[..], &sender);
+        let read: Vec<_> = lines.try_iter().map(|line| status(&line).ok_or(line)).collect();
+        assert_eq!(read, [Ok("12 of 300 done, compiling egui, glam".into()), Err("error: x".into())]);
+    }
+}
