@@ -12,7 +12,7 @@ const MAY_IMPORT: [(&str, &[&str]); 8] = [
     ("sim", &["model", "workload", "scheduler", "raft"]),
     ("view", &["model", "workload", "scheduler", "raft", "sim"]),
     ("panels", &["model", "raft", "sim", "view"]),
-    ("cli", &["model", "workload", "scheduler", "raft", "sim"]),
+    ("cli", &["model", "workload", "scheduler", "raft", "sim", "view"]),
 ];
 
 /// Foreign crates that only the app may use.
