@@ -162,7 +162,7 @@ pub(super) fn tell_news(
     let last = world.events().iter().rev().take(fresh).find(|record| is_news(&record.event));
     if let Some(record) = last {
         let words = sentence(world, &record.event);
-        news.0.tell(words, mark(&record.event), time.elapsed_secs_f64());
+        news.0.tell(words, mark(world, &record.event), time.elapsed_secs_f64());
     }
     let now = time.elapsed_secs_f64();
     let stands = news.0.is_shown(now);

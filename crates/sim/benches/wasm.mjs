@@ -5,7 +5,7 @@ import { execFileSync } from "node:child_process";
 
 const [modulePath, native, rounds = "5"] = process.argv.slice(2);
 const { instance } = await WebAssembly.instantiate(await readFile(modulePath), {});
-const { cases, prepare, run } = instance.exports;
+const { cases, prepare, run } = /** @type {{ cases(): number, prepare(index: number): void, run(): number }} */ (instance.exports);
 
 const lines = execFileSync(native, [rounds], { encoding: "utf8" }).trim().split("\n");
 const rows = lines.map((line, index) => {

@@ -1,9 +1,9 @@
 //! Figures over time, with marks for what was done and what it led to.
 
 use switchyard_model::SimTime;
-use switchyard_sim::{Command, Event, Sample, World};
+use switchyard_sim::{Sample, World};
 
-use crate::events::sentence;
+use crate::events::{axis_mark, sentence};
 use crate::mark::Mark;
 use crate::words::{grouped, percent, span};
 
@@ -138,68 +138,13 @@ impl ChartsView {
 
 /// The marks of all that was done and of what followed.
 pub(crate) fn marks(world: &World) -> Vec<TimeMark> {
-    let mark = |event: &Event| match event {
-        Event::Intervened(Command::SetBackfill(_) | Command::SetPolicy(_)) => None,
-        Event::Intervened(command) => Some(command_mark(command)),
-        Event::LeaderElected { .. } => Some(Mark::Election),
-        Event::BackfillSet(_) | Event::PolicySet(_) => Some(Mark::Switch),
-        _ => None,
-    };
     let events = world.landmarks().iter();
     events
         .filter_map(|record| {
-            let mark = mark(&record.event)?;
+            let mark = axis_mark(world, &record.event)?;
             Some(TimeMark { hours: hours(record.at), mark, words: sentence(world, &record.event) })
         })
         .collect()
-}
-
-/// The mark of a deed.
-pub fn command_mark(command: &Command) -> Mark {
-    match command {
-        Command::CrashReplica(_)
-        | Command::CrashNode(_)
-        | Command::FailFeed(_)
-        | Command::BreakDisk { .. }
-        | Command::FreezeDatabase
-        | Command::CrashAccounting
-        | Command::MakeStorageReadOnly
-        | Command::Pause(_) => Mark::Cross,
-        Command::BreakGpu { fault, .. } => Mark::of_fault(*fault),
-        Command::RestartReplica(_)
-        | Command::RestartNode(_)
-        | Command::ResetGpu { .. }
-        | Command::MendDisk(_)
-        | Command::ThawDatabase
-        | Command::RestartAccounting
-        | Command::MakeStorageWritable
-        | Command::MendRule(_)
-        | Command::RestoreFeed(_)
-        | Command::RestoreLeaf(_)
-        | Command::Resume(_)
-        | Command::HealSide(_)
-        | Command::HealLink(_)
-        | Command::Pass(_)
-        | Command::Release(_)
-        | Command::Heal => Mark::Mended,
-        Command::Partition(_)
-        | Command::Mute(_)
-        | Command::CutLink(_)
-        | Command::Topology(_)
-        | Command::FailLeaf(_)
-        | Command::Weather { .. }
-        | Command::Clog { .. }
-        | Command::Hold(_)
-        | Command::Replay(_)
-        | Command::Drop(_) => Mark::Cut,
-        Command::BreakRule(_) => Mark::Broken,
-        Command::Transfer(_) | Command::Campaign(_) => Mark::Election,
-        Command::SetClock { .. }
-        | Command::Ask { .. }
-        | Command::SetBackfill(_)
-        | Command::SetPolicy(_)
-        | Command::Order(_) => Mark::Switch,
-    }
 }
 
 fn hours(at: SimTime) -> f64 {
@@ -211,6 +156,7 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
     use crate::testing::{job, pass, world};
+    use switchyard_sim::Command;
 
     #[test]
     fn curves_end_now_with_the_figures_of_the_top_bar() {

@@ -2,10 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{GpuFault, Outcome, ReplicaId};
-use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, Order, Passed, Record, World};
+use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, Passed, Record, World};
 
-use crate::charts::command_mark;
-use crate::deeds::{deed, ordered, touched};
+use crate::commands::{describe_command, describe_order};
 use crate::mark::Mark;
 use crate::stage::Thing;
 use crate::words::{clock, clock_millis, counted, gpu_name, grouped, node_name};
@@ -33,7 +32,7 @@ impl EventFilter {
     pub const fn name(self) -> &'static str {
         match self {
             Self::All => "all",
-            Self::Faults => "deeds and nodes",
+            Self::Faults => "faults and nodes",
             Self::Raft => "elections",
             Self::Jobs => "jobs",
         }
@@ -124,16 +123,16 @@ fn line(world: &World, record: &Record) -> EventLine {
     EventLine {
         at: clock_millis(record.at),
         secs: record.at.as_secs_f64(),
-        mark: mark(&record.event),
+        mark: mark(world, &record.event),
         words: sentence(world, &record.event),
-        thing: about(&record.event),
+        thing: about(world, &record.event),
     }
 }
 
 /// The mark of an event.
-pub fn mark(event: &Event) -> Mark {
+pub fn mark(world: &World, event: &Event) -> Mark {
     match event {
-        Event::Intervened(command) => command_mark(command),
+        Event::Intervened(command) => describe_command(world.fleet(), command).mark,
         Event::LeaderElected { .. } => Mark::Crown,
         Event::LeaderStoodDown { .. } => Mark::Election,
         Event::JobAccepted(_) | Event::JobFinished { .. } => Mark::Job,
@@ -158,11 +157,21 @@ pub fn mark(event: &Event) -> Mark {
     }
 }
 
-/// What an event is about.
-fn about(event: &Event) -> Option<Thing> {
+/// The mark of an event on a time axis, if it gets one. A setting is marked where it takes effect.
+pub(crate) fn axis_mark(world: &World, event: &Event) -> Option<Mark> {
     match event {
-        Event::Intervened(command) => touched(command),
-        Event::Ordered(order) => Some(ordered(*order)),
+        Event::Intervened(Command::SetBackfill(_) | Command::SetPolicy(_)) => None,
+        Event::Intervened(_) | Event::BackfillSet(_) | Event::PolicySet(_) => Some(mark(world, event)),
+        Event::LeaderElected { .. } => Some(Mark::Election),
+        _ => None,
+    }
+}
+
+/// What an event is about.
+fn about(world: &World, event: &Event) -> Option<Thing> {
+    match event {
+        Event::Intervened(command) => describe_command(world.fleet(), command).target,
+        Event::Ordered(order) => Some(describe_order(world.fleet(), *order).target),
         Event::BackfillSet(_) | Event::PolicySet(_) | Event::Regrouped { .. } => None,
         Event::LeaderElected { replica, .. }
         | Event::LeaderStoodDown { replica, .. }
@@ -188,7 +197,7 @@ fn about(event: &Event) -> Option<Thing> {
 pub fn sentence(world: &World, event: &Event) -> String {
     let fleet = world.fleet();
     match event {
-        Event::Intervened(command) => deed(world.fleet(), command),
+        Event::Intervened(command) => describe_command(fleet, command).sentence,
         Event::LeaderElected { replica, term } => {
             format!("{} was elected leader of term {term}.", replica.letter())
         }
@@ -249,16 +258,7 @@ pub fn sentence(world: &World, event: &Event) -> String {
         Event::JobRequeued { job, cause: Cause::Ordered, .. } => {
             format!("Job {job} went back to the queue, as ordered.")
         }
-        Event::Ordered(order) => match order {
-            Order::Drain(node) => format!("{} takes no new jobs: drained.", node_name(fleet, *node)),
-            Order::Resume(node) => format!("{} takes jobs again.", node_name(fleet, *node)),
-            Order::Hold(job) => format!("Job {job} is held."),
-            Order::Release(job) => format!("Job {job} is released."),
-            Order::Requeue(job) | Order::Cancel(job) => format!("Job {job} has to stop."),
-            Order::AddReplica(id) => format!("Replica {} is to take part.", id.letter()),
-            Order::RemoveReplica(id) => format!("Replica {} is to leave.", id.letter()),
-            Order::ReplaceReplica(id) => format!("Replica {} is to begin anew.", id.letter()),
-        },
+        Event::Ordered(order) => describe_order(fleet, *order).committed,
         Event::NodeFencedItself { node, stopped } => format!(
             "{} could not renew its lease: it stopped {} and fenced itself.",
             node_name(fleet, *node),

@@ -9,7 +9,7 @@ pub mod accounts;
 pub mod card;
 pub mod charts;
 pub mod colouring;
-mod deeds;
+mod commands;
 mod entry;
 pub mod events;
 pub mod gantt;

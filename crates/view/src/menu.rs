@@ -1,13 +1,12 @@
 //! The menu beside a thing: what can be done to it now, and nothing else.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId, SimDuration};
 use switchyard_sim::{Command, DiskFault, Endpoint, Order, World};
 
-use crate::inspector::{Act, act, gpus_of_slot, job_on, reset_gpu};
+use crate::inspector::{Act, act, command_act, gpus_of_slot, job_on};
 use crate::intent::{Intent, Ways};
 use crate::resolve::{Action, Situation, resolve, side_of};
 use crate::sizes::SIZES;
@@ -95,31 +94,31 @@ fn group(title: String, acts: Vec<(Intent, &str)>) -> MenuGroup {
     MenuGroup { title, acts: acts.into_iter().map(|(intent, words)| act(intent, words)).collect() }
 }
 
-/// Power, and the network about those who hang on `thing`.
-fn of_hosts(world: &World, thing: Thing) -> Vec<(Intent, &'static str)> {
-    let mut acts = vec![(Intent::Kill(thing), "Kill"), (Intent::Restart(thing), "Restart")];
-    if let Ok(side) = side_of(world, thing) {
-        acts.extend(cut(&side));
-    }
-    acts
+fn command_group(world: &World, title: String, commands: impl IntoIterator<Item = Command>) -> MenuGroup {
+    MenuGroup { title, acts: commands.into_iter().map(|command| command_act(world, command)).collect() }
 }
 
-fn cut(side: &BTreeSet<Endpoint>) -> [(Intent, &'static str); 2] {
-    let stands = Intent::Do(Command::HealSide(side.clone()));
-    [(Intent::Partition(side.iter().copied().collect()), "Cut off"), (stands, "Mend its cut")]
+/// Power and network of the hosts that belong to `thing`, then its own commands.
+fn of_hosts(world: &World, thing: Thing, commands: impl IntoIterator<Item = Command>) -> MenuGroup {
+    let mut acts = vec![act(Intent::Kill(thing), "Kill"), act(Intent::Restart(thing), "Restart")];
+    if let Ok(side) = side_of(world, thing) {
+        acts.push(act(Intent::Partition(side.iter().copied().collect()), "Cut off"));
+        acts.push(command_act(world, Command::HealSide(side)));
+    }
+    acts.extend(commands.into_iter().map(|command| command_act(world, command)));
+    acts.push(act(Intent::Show(thing), "Frame"));
+    MenuGroup { title: thing_name(world, thing), acts }
 }
 
 fn of_node(world: &World, node: NodeId) -> MenuGroup {
-    let (thing, host) = (Thing::Node(node), Endpoint::Node(node));
-    let mut acts = of_hosts(world, thing);
-    acts.extend([
-        (Intent::Do(Command::Pause(host)), "Pause its agent"),
-        (Intent::Do(Command::Resume(host)), "Let its agent go on"),
-        (Intent::Order(Order::Drain(node)), "Drain"),
-        (Intent::Order(Order::Resume(node)), "Put back into service"),
-        (Intent::Show(thing), "Frame"),
-    ]);
-    group(thing_name(world, thing), acts)
+    let host = Endpoint::Node(node);
+    let commands = [
+        Command::Pause(host),
+        Command::Resume(host),
+        Command::Order(Order::Drain(node)),
+        Command::Order(Order::Resume(node)),
+    ];
+    of_hosts(world, Thing::Node(node), commands)
 }
 
 /// What can befall one of these GPUs of a node, the first that a job runs on if there is any; and which can be reset.
@@ -132,75 +131,49 @@ fn of_gpus(world: &World, node: NodeId, title: String, gpus: Range<u32>) -> Menu
     let sound = || gpus.clone().filter(|gpu| faults.of(*gpu).is_none());
     let victim = sound().find(is_busy).or_else(|| sound().next());
     let broken = gpus.clone().find(|gpu| faults.of(*gpu) == Some(GpuFault::MemoryError));
-    let deed = |gpu: u32, fault: GpuFault, words: &str| {
-        act(Intent::Do(Command::BreakGpu { node, gpu, fault }), &format!("{words} GPU {}", gpu + 1))
-    };
-    let acts = [
-        victim.map(|gpu| deed(gpu, GpuFault::MemoryError, "Break the memory of")),
-        victim.or(broken).map(|gpu| deed(gpu, GpuFault::OffBus, "Take off the bus:")),
-        broken.map(|gpu| reset_gpu(node, gpu)),
+    let commands = [
+        victim.map(|gpu| Command::BreakGpu { node, gpu, fault: GpuFault::MemoryError }),
+        victim.or(broken).map(|gpu| Command::BreakGpu { node, gpu, fault: GpuFault::OffBus }),
+        broken.map(|gpu| Command::ResetGpu { node, gpu }),
     ];
-    MenuGroup { title, acts: acts.into_iter().flatten().collect() }
+    command_group(world, title, commands.into_iter().flatten())
 }
 
 fn of_rack(world: &World, rack: RackId) -> MenuGroup {
-    let (thing, feed) = (Thing::Rack(rack), world.network().hosts().feed_of(rack));
-    let mut acts = of_hosts(world, thing);
-    acts.extend([
-        (Intent::Do(Command::FailLeaf(rack)), "Break its leaf switch"),
-        (Intent::Do(Command::RestoreLeaf(rack)), "Mend its leaf switch"),
-        (Intent::Do(Command::FailFeed(feed)), "Cut its power feed"),
-        (Intent::Do(Command::RestoreFeed(feed)), "Restore its power feed"),
-        (Intent::Show(thing), "Frame"),
-    ]);
-    group(thing_name(world, thing), acts)
+    let feed = world.network().hosts().feed_of(rack);
+    let commands = [
+        Command::FailLeaf(rack),
+        Command::RestoreLeaf(rack),
+        Command::FailFeed(feed),
+        Command::RestoreFeed(feed),
+    ];
+    of_hosts(world, Thing::Rack(rack), commands)
 }
 
 fn of_replica(world: &World, id: ReplicaId) -> MenuGroup {
-    let (thing, host) = (Thing::Replica(id), Endpoint::Replica(id));
-    let mut acts = of_hosts(world, thing);
-    acts.extend([
-        (Intent::Do(Command::Pause(host)), "Pause"),
-        (Intent::Do(Command::Resume(host)), "Let it go on"),
-        (Intent::Do(Command::Transfer(id)), "Make it the leader"),
-        (Intent::Order(Order::AddReplica(id)), "Add it to the group"),
-        (Intent::Order(Order::RemoveReplica(id)), "Take it out of the group"),
-        (Intent::Show(thing), "Frame"),
-    ]);
-    let leads = world.leader().is_some_and(|(leader, _)| leader.id() == id);
-    if !leads {
-        acts.insert(acts.len() - 3, (Intent::Do(Command::Campaign(id)), "Let its election timer fire"));
+    let host = Endpoint::Replica(id);
+    let mut commands = vec![Command::Pause(host), Command::Resume(host), Command::Transfer(id)];
+    if world.leader().is_none_or(|(leader, _)| leader.id() != id) {
+        commands.push(Command::Campaign(id));
     }
-    group(thing_name(world, thing), acts)
+    commands.extend([Order::AddReplica(id), Order::RemoveReplica(id)].map(Command::Order));
+    of_hosts(world, Thing::Replica(id), commands)
 }
 
 /// What can befall a replica's disk. A spare host has nothing on its disk yet.
 fn disk(world: &World, id: ReplicaId) -> MenuGroup {
     let replica = world.replicas().get(id.index()).filter(|replica| !replica.is_spare());
     let faults = replica.map_or(&[] as &[DiskFault], |replica| replica.disk().faults());
-    let kinds = [
-        (DiskFault::Slow(SLOW), "Slow: 100 ms more a write"),
-        (DiskFault::Hung, "Hung: no write is ever done"),
-        (DiskFault::Full, "Full"),
-        (DiskFault::Lies, "Lying: says synced, and is not"),
-    ];
-    let new = kinds.into_iter().filter(|(fault, _)| replica.is_some() && !faults.contains(fault));
-    let broken = new.map(|(fault, words)| (Intent::Do(Command::BreakDisk { replica: id, fault }), words));
-    let mend = (Intent::Do(Command::MendDisk(id)), "Mend it");
-    let replace = (Intent::Order(Order::ReplaceReplica(id)), "Put in an empty one");
-    group(format!("Disk of {}", id.letter()), broken.chain([mend, replace]).collect())
+    let kinds = [DiskFault::Slow(SLOW), DiskFault::Hung, DiskFault::Full, DiskFault::Lies];
+    let new = kinds.into_iter().filter(|fault| replica.is_some() && !faults.contains(fault));
+    let breaks = new.map(|fault| Command::BreakDisk { replica: id, fault });
+    let repairs = [Command::MendDisk(id), Command::Order(Order::ReplaceReplica(id))];
+    command_group(world, format!("Disk of {}", id.letter()), breaks.chain(repairs))
 }
 
 fn of_job(world: &World, job: JobId) -> MenuGroup {
-    let thing = Thing::Job(job);
-    let order = |order, words| (Intent::Order(order), words);
-    let acts = vec![
-        order(Order::Hold(job), "Hold"),
-        order(Order::Release(job), "Release"),
-        order(Order::Requeue(job), "Requeue"),
-        order(Order::Cancel(job), "Cancel"),
-    ];
-    group(thing_name(world, thing), acts)
+    let orders = [Order::Hold(job), Order::Release(job), Order::Requeue(job), Order::Cancel(job)];
+    command_group(world, thing_name(world, Thing::Job(job)), orders.map(Command::Order))
 }
 
 fn signal(world: &World) -> MenuGroup {
@@ -210,20 +183,18 @@ fn signal(world: &World) -> MenuGroup {
 }
 
 fn service(world: &World, thing: Thing) -> MenuGroup {
-    let mut acts = match thing {
+    let commands = match thing {
         Thing::Accounting => vec![
-            (Intent::Do(Command::FreezeDatabase), "Freeze its database"),
-            (Intent::Do(Command::ThawDatabase), "Thaw its database"),
-            (Intent::Kill(thing), "Kill its daemon"),
-            (Intent::Restart(thing), "Restart its daemon"),
+            Command::FreezeDatabase,
+            Command::ThawDatabase,
+            Command::CrashAccounting,
+            Command::RestartAccounting,
         ],
-        _ => vec![
-            (Intent::Do(Command::MakeStorageReadOnly), "Make it read-only"),
-            (Intent::Do(Command::MakeStorageWritable), "Make it writable"),
-        ],
+        _ => vec![Command::MakeStorageReadOnly, Command::MakeStorageWritable],
     };
-    acts.push((Intent::Show(thing), "Frame"));
-    group(thing_name(world, thing), acts)
+    let mut group = command_group(world, thing_name(world, thing), commands);
+    group.acts.push(act(Intent::Show(thing), "Frame"));
+    group
 }
 
 /// What concerns everyone.
@@ -267,13 +238,13 @@ mod tests {
         let mut world = world(4, vec![], 30);
         let node = Thing::Node(NodeId(1));
         let gpus = ["Break the memory of GPU 1", "Take off the bus: GPU 1"];
-        let usual = ["Kill", "Cut off", "Pause its agent", "Drain", "Frame"];
+        let usual = ["Kill", "Cut off", "Pause its process", "Drain", "Frame"];
         assert_eq!(words(&world, node), [&usual[..], &gpus].concat());
         world.apply(Command::Order(Order::Drain(NodeId(1)))).unwrap();
         world.apply(Command::Partition([Endpoint::Node(NodeId(1))].into())).unwrap();
         pass(&mut world, 5);
         world.apply(Command::CrashNode(NodeId(1))).unwrap();
-        assert_eq!(words(&world, node), ["Restart", "Mend its cut", "Put back into service", "Frame"]);
+        assert_eq!(words(&world, node), ["Restart", "Mend its cut", "Resume", "Frame"]);
     }
 
     #[test]

@@ -3,8 +3,7 @@
 use switchyard_model::SimTime;
 use switchyard_sim::{Command, Event, World};
 
-use crate::charts::command_mark;
-use crate::events::sentence;
+use crate::events::{axis_mark, sentence};
 use crate::mark::Mark;
 use crate::past::PastView;
 use crate::timeline::Timeline;
@@ -159,13 +158,7 @@ fn starts(world: &World, end: SimTime) -> Vec<f32> {
 
 fn marks(world: &World, share: impl Fn(SimTime) -> f32) -> Vec<TapeMark> {
     let happened = world.landmarks().iter().filter_map(|record| {
-        let mark = match &record.event {
-            Event::Intervened(Command::SetBackfill(_) | Command::SetPolicy(_)) => return None,
-            Event::Intervened(command) => command_mark(command),
-            Event::LeaderElected { .. } => Mark::Election,
-            Event::BackfillSet(_) | Event::PolicySet(_) => Mark::Switch,
-            _ => return None,
-        };
+        let mark = axis_mark(world, &record.event)?;
         Some((record.at, mark, sentence(world, &record.event)))
     });
     let broke = world.violations().iter();

@@ -4,6 +4,7 @@ use switchyard_model::SimTime;
 use switchyard_sim::World;
 
 use crate::pace::{self, Pace};
+use crate::quorum::Quorum;
 use crate::words::{clock, clock_millis, counted, day, grouped, percent, unit};
 
 /// A figure with its name and its definition, which is shown on hover.
@@ -142,13 +143,9 @@ fn leadership(world: &World) -> Leadership {
         let value = format!("{} · term {term}", leader.id().letter());
         return Leadership { value, there: true, about: about.to_owned() };
     }
-    let up = world.voters().filter(|replica| replica.is_up()).count();
-    let all = world.voters().count();
-    let quorum = all / 2 + 1;
-    let about = if up < quorum {
-        format!("{about} There is none: {up} of {all} replicas run, and {quorum} are needed to elect one.")
-    } else {
-        format!("{about} There is none now: the replicas wait out their election timers and vote.")
+    let about = match Quorum::of(world).obstacle() {
+        Some(obstacle) => format!("{about} There is none: {obstacle}."),
+        None => format!("{about} There is none now: the replicas wait out their election timers and vote."),
     };
     Leadership { value: format!("none · term {}", highest_term(world)), there: false, about }
 }

@@ -1,9 +1,9 @@
 //! A job, explained.
 
 use switchyard_model::{JobId, JobSpec, NodeId, Outcome, SimTime};
-use switchyard_sim::{JobRecord, JobState, Order, World};
+use switchyard_sim::{Command, JobRecord, JobState, Order, World};
 
-use super::{FreeBars, InspectorView, Tone, act};
+use super::{FreeBars, InspectorView, Tone, act, command_act};
 use crate::accounts::Accounts;
 use crate::intent::Intent;
 use crate::mark::Mark;
@@ -33,7 +33,11 @@ pub(super) fn view(world: &World, accounts: &Accounts, job: JobId) -> Option<Ins
 
 fn about(spec: &JobSpec, now: SimTime, view: &mut InspectorView) {
     view.fact("asks", format!("{}, {}", shape(&spec.shape), span(spec.limit)));
-    view.fact("account", format!("{} · {}", spec.account, spec.user));
+    let owners: Vec<&str> =
+        [&*spec.account, &*spec.user].into_iter().filter(|name| !name.is_empty()).collect();
+    if !owners.is_empty() {
+        view.fact("account", owners.join(" · "));
+    }
     view.fact("submitted", moment(spec.submit, now));
 }
 
@@ -95,10 +99,9 @@ fn waits(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorView
     }
     view.fact("waits", span(world.now().since(record.spec.submit)));
     view.fact("Slurm says", why.slurm());
-    let (held, word) =
-        if record.held { (Order::Release(job), "Release") } else { (Order::Hold(job), "Hold") };
-    view.acts.push(act(Intent::Order(held), word));
-    view.acts.push(act(Intent::Order(Order::Cancel(job)), "Cancel"));
+    let held = if record.held { Order::Release(job) } else { Order::Hold(job) };
+    view.acts.push(command_act(world, Command::Order(held)));
+    view.acts.push(command_act(world, Command::Order(Order::Cancel(job))));
 }
 
 fn free_bars(world: &World, record: &JobRecord) -> Option<FreeBars> {
@@ -147,8 +150,8 @@ fn runs(world: &World, record: &JobRecord, view: &mut InspectorView) {
     );
     view.fact("waited", span(record.started_at.since(record.spec.submit)));
     view.acts.push(act(Intent::CutSelected, "Cut off its nodes"));
-    view.acts.push(act(Intent::Order(Order::Requeue(record.spec.id)), "Requeue"));
-    view.acts.push(act(Intent::Order(Order::Cancel(record.spec.id)), "Cancel"));
+    view.acts.push(command_act(world, Command::Order(Order::Requeue(record.spec.id))));
+    view.acts.push(command_act(world, Command::Order(Order::Cancel(record.spec.id))));
 }
 
 fn has_ended(world: &World, record: &JobRecord, outcome: Outcome, view: &mut InspectorView) {

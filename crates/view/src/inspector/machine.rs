@@ -3,7 +3,7 @@
 use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId};
 use switchyard_sim::{Agent, Command, Endpoint, NodeState, Order, RunningPart, World};
 
-use super::{Act, InspectorView, Tone, act};
+use super::{InspectorView, Tone, act, command_act};
 use crate::accounts::Accounts;
 use crate::intent::Intent;
 use crate::mark::Mark;
@@ -40,10 +40,10 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
     view.link("rack", rack_name(node.rack), Thing::Rack(node.rack));
     view.acts_of_hosts(world, is_cut(world, Endpoint::Node(id)));
     let drained = world.book().node(id).is_some_and(|record| record.drained);
-    let (order, word) = if drained { (Order::Resume(id), "Resume") } else { (Order::Drain(id), "Drain") };
-    view.acts.push(act(Intent::Order(order), word));
+    let order = if drained { Order::Resume(id) } else { Order::Drain(id) };
+    view.acts.push(command_act(world, Command::Order(order)));
     let to_reset = agent.gpus().with(GpuFault::MemoryError);
-    view.acts.extend(to_reset.slots().map(|gpu| reset_gpu(id, gpu)));
+    view.acts.extend(to_reset.slots().map(|gpu| command_act(world, Command::ResetGpu { node: id, gpu })));
     Some(view)
 }
 
@@ -109,11 +109,6 @@ fn knows(world: &World, node: NodeId, gpu: u32) -> bool {
     world.book().gpu_faults(node).of(gpu) == truth
 }
 
-/// What resets a GPU.
-pub(crate) fn reset_gpu(node: NodeId, gpu: u32) -> Act {
-    act(Intent::Do(Command::ResetGpu { node, gpu }), &format!("Reset GPU {}", gpu + 1))
-}
-
 /// Whether a cut stands between this end and the leader, or any replica if nobody leads.
 pub(super) fn is_cut(world: &World, end: Endpoint) -> bool {
     let net = world.network();
@@ -138,9 +133,10 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
     let broken = agent.gpus().iter().find(|(gpu, _)| range.contains(gpu));
     if let Some((gpu, fault)) = broken {
         let (headline, mend) = match fault {
-            GpuFault::MemoryError => {
-                ("An uncorrectable memory error. It has to be reset.", Some(reset_gpu(id, gpu)))
-            }
+            GpuFault::MemoryError => (
+                "An uncorrectable memory error. It has to be reset.",
+                Some(command_act(world, Command::ResetGpu { node: id, gpu })),
+            ),
             GpuFault::OffBus => ("It has fallen off the bus. It comes back when its node restarts.", None),
         };
         view.chip(fault_name(fault), Tone::Bad, Some(Mark::of_fault(fault)));

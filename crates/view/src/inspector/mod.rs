@@ -5,11 +5,12 @@ mod job;
 mod machine;
 mod service;
 
-use switchyard_sim::World;
+use switchyard_sim::{Command, World};
 
-pub(crate) use self::machine::{gpus_of_slot, job_on, reset_gpu};
+pub(crate) use self::machine::{gpus_of_slot, job_on};
 
 use crate::accounts::Accounts;
+use crate::commands::describe_command;
 use crate::intent::Intent;
 use crate::keymap::key_for;
 use crate::mark::Mark;
@@ -174,6 +175,12 @@ impl InspectorView {
             self.acts.push(act(Intent::Heal, "Heal"));
         }
     }
+}
+
+/// The button of a command, labelled as its row says.
+pub(crate) fn command_act(world: &World, command: Command) -> Act {
+    let label = describe_command(world.fleet(), &command).label;
+    act(Intent::Do(command), &label)
 }
 
 pub(crate) fn act(intent: Intent, words: &str) -> Act {

@@ -2,7 +2,7 @@
 
 use switchyard_sim::{Command, Event, World};
 
-use super::{InspectorView, Tone, act};
+use super::{InspectorView, Tone, act, command_act};
 use crate::intent::Intent;
 use crate::mark::Mark;
 use crate::stage::Thing;
@@ -33,8 +33,8 @@ pub(super) fn accounting(world: &World) -> InspectorView {
     view.fact("database", counted(accounting.records().len() as u64, "record"));
     view.acts.push(act(Intent::KillOrRestartSelected, if accounting.is_down() { "Restart" } else { "Kill" }));
     view.acts.push(match accounting.is_frozen() {
-        true => act(Intent::Do(Command::ThawDatabase), "Thaw its database"),
-        false => act(Intent::Do(Command::FreezeDatabase), "Freeze its database"),
+        true => command_act(world, Command::ThawDatabase),
+        false => command_act(world, Command::FreezeDatabase),
     });
     view
 }
@@ -45,12 +45,12 @@ pub(super) fn storage(world: &World) -> InspectorView {
         view.chip("read-only", Tone::Bad, Some(Mark::Cross));
         view.headline = "No script can be saved: new jobs are refused with an I/O error.".to_owned();
         view.evidence = "What runs runs on, and what waits is started.".to_owned();
-        view.acts.push(act(Intent::Do(Command::MakeStorageWritable), "Make it writable"));
+        view.acts.push(command_act(world, Command::MakeStorageWritable));
     } else {
         view.chip("up", Tone::Plain, None);
         view.headline = "The controller saves the script of each new job here.".to_owned();
         view.evidence = "Its decisions stand in the log, on the replicas' own disks.".to_owned();
-        view.acts.push(act(Intent::Do(Command::MakeStorageReadOnly), "Make it read-only"));
+        view.acts.push(command_act(world, Command::MakeStorageReadOnly));
     }
     let refused = |event: &Event| matches!(event, Event::SubmissionRefused(_));
     let refused = world.events().iter().filter(|record| refused(&record.event)).count();
