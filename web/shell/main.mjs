@@ -1,6 +1,8 @@
 // The page's own script: everything around the canvas. It runs before the app is fetched and offers the app,
 // the loader and the tests one object, `window.switchyardShell`.
 
+import { correctDevicePixelSize, reportDensityChanges } from './density.mjs';
+import { find } from './elements.mjs';
 import { fail, watchForFailures } from './failure.mjs';
 import { watchFiles, pickFile } from './files.mjs';
 import { keepBrowserKeys, keepPageStill } from './keys.mjs';
@@ -21,8 +23,10 @@ function takeKeys() {
   if (window.top === window && document.activeElement === document.body) canvas.focus();
 }
 
-const canvas = document.getElementById('switchyard-canvas');
+const canvas = find('#switchyard-canvas', HTMLCanvasElement);
 watchForFailures(canvas);
+correctDevicePixelSize(canvas);
+reportDensityChanges();
 keepBrowserKeys();
 keepPageStill(canvas);
 watchFiles();

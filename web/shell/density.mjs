@@ -1,0 +1,57 @@
+// Under device emulation Chromium reports the emulated `devicePixelRatio`, but an element's size in pixels of the real display.
+// winit divides the second by the first, so the app would be laid out for a window of the wrong size.
+
+const POLL_MS = 200;
+
+/**
+ * Makes the size in device pixels that a ResizeObserver reports for this canvas agree with `devicePixelRatio`.
+ * winit observes the canvas again whenever that ratio changes.
+ * @param {HTMLCanvasElement} canvas
+ */
+export function correctDevicePixelSize(canvas) {
+  const { prototype } = ResizeObserverEntry;
+  const native = Object.getOwnPropertyDescriptor(prototype, 'devicePixelContentBoxSize')?.get;
+  // In Safari, which lacks the property, winit multiplies the CSS size itself.
+  if (native === undefined) return;
+  Object.defineProperty(prototype, 'devicePixelContentBoxSize', {
+    /** @this {ResizeObserverEntry} */
+    get() {
+      const reported = native.call(this);
+      if (this.target !== canvas) return reported;
+      return this.contentBoxSize.map((css, index) => ({
+        inlineSize: devicePixels(css.inlineSize, reported[index].inlineSize),
+        blockSize: devicePixels(css.blockSize, reported[index].blockSize),
+      }));
+    },
+  });
+}
+
+/**
+ * Keeps the reported length if it differs by rounding alone: only the browser knows which way it rounded the edges.
+ * @param {number} css
+ * @param {number} reported
+ */
+function devicePixels(css, reported) {
+  const expected = Math.round(css * devicePixelRatio);
+  return Math.abs(reported - expected) <= 1 ? reported : expected;
+}
+
+/**
+ * winit learns of a new density from a media query for the old one. When only the emulated density changes, Chromium neither
+ * evaluates that query again nor sends any event. So this polls the density, and sends the query's event if the browser has not.
+ */
+export function reportDensityChanges() {
+  const native = window.matchMedia.bind(window);
+  window.matchMedia = (query) => {
+    const list = native(query);
+    const density = devicePixelRatio;
+    if (!list.media.includes('-webkit-device-pixel-ratio') || !list.matches) return list;
+    Object.defineProperty(list, 'matches', { get: () => native(query).matches });
+    const timer = setInterval(() => {
+      if (devicePixelRatio === density || list.matches) return;
+      list.dispatchEvent(new MediaQueryListEvent('change', { media: list.media, matches: false }));
+    }, POLL_MS);
+    list.addEventListener('change', () => clearInterval(timer), { once: true });
+    return list;
+  };
+}

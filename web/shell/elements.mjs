@@ -1,0 +1,17 @@
+// Finds the elements of index.html.
+
+/**
+ * @template {Element} T
+ * @param {string} selector
+ * @param {new () => T} type
+ */
+export function find(selector, type) {
+  const found = document.querySelector(selector);
+  if (!(found instanceof type)) throw new Error(`the page has no ${type.name} ${selector}`);
+  return found;
+}
+
+/** @param {string} id */
+export function element(id) {
+  return find(`#${id}`, HTMLElement);
+}
