@@ -10,6 +10,7 @@ export default function loader() {
     },
     onProgress: loading.progress,
     onComplete: loading.starting,
+    /** @param {unknown} reason */
     onFailure(reason) {
       fail('start', reason);
     },

@@ -18,7 +18,10 @@ const up = cross(right, forward);
 const eye = TARGET.map((value, axis) => value - forward[axis] * DISTANCE);
 const focal = SIZE[1] / 2 / Math.tan(FIELD / 2);
 
-/** Where a point of the yard lies in the picture, rounded to whole units. */
+/**
+ * Where a point of the yard lies in the picture, rounded to whole units.
+ * @param {number[]} point
+ */
 export function project(point) {
   const from = point.map((value, axis) => value - eye[axis]);
   const depth = dot(from, forward);
@@ -28,20 +31,35 @@ export function project(point) {
   ];
 }
 
-/** How far a point is from the eye: what is farther is drawn first. */
+/**
+ * How far a point is from the eye: what is farther is drawn first.
+ * @param {number[]} point
+ */
 export function distance(point) {
   return Math.hypot(...point.map((value, axis) => value - eye[axis]));
 }
 
-/** Whether a face at `point` with this outward normal is turned to the eye. */
+/**
+ * Whether a face at `point` with this outward normal is turned to the eye.
+ * @param {number[]} point
+ * @param {number[]} normal
+ */
 export function faces(point, normal) {
   return dot(normal, point.map((value, axis) => value - eye[axis])) < 0;
 }
 
+/**
+ * @param {number[]} a
+ * @param {number[]} b
+ */
 function dot(a, b) {
   return a[0] * b[0] + a[1] * b[1] + a[2] * b[2];
 }
 
+/**
+ * @param {number[]} a
+ * @param {number[]} b
+ */
 function cross(a, b) {
   return [a[1] * b[2] - a[2] * b[1], a[2] * b[0] - a[0] * b[2], a[0] * b[1] - a[1] * b[0]];
 }

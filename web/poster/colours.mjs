@@ -37,6 +37,7 @@ const FLAT = {
   water: ['#FFFFFF', '#141B27'],
 };
 
+/** @type {Record<'key' | 'ambient', [colour: string, strength: number]>[]} */
 const LIGHT = [
   { key: ['#FFF6EA', 2.3], ambient: ['#B4C6E6', 2.1] },
   { key: ['#FFF6E6', 1.75], ambient: ['#F2F4FA', 1.75] },
@@ -57,7 +58,13 @@ export function rules() {
   return `${themes[0].join('')}@media(prefers-color-scheme:light){${themes[1].join('')}}`;
 }
 
-/** A matte surface shows base x (ambient + key x cos) / pi + base x glow, in linear light. */
+/**
+ * A matte surface shows base x (ambient + key x cos) / pi + base x glow, in linear light.
+ * @param {Record<string, string[]>} materials
+ * @param {number} theme
+ * @param {number} factor
+ * @param {number} glow
+ */
 function lit(materials, theme, factor, glow) {
   const { key, ambient } = LIGHT[theme];
   return Object.entries(materials).flatMap(([name, colours]) =>
@@ -74,6 +81,7 @@ function lit(materials, theme, factor, glow) {
   );
 }
 
+/** @param {string} colour */
 function linear(colour) {
   return [1, 3, 5].map((at) => {
     const value = parseInt(colour.slice(at, at + 2), 16) / 255;
@@ -81,7 +89,9 @@ function linear(colour) {
   });
 }
 
+/** @param {number[]} channels */
 function hex(channels) {
+  /** @param {number} value */
   const byte = (value) => {
     const encoded = value <= 0.0031308 ? value * 12.92 : 1.055 * value ** (1 / 2.4) - 0.055;
     return Math.round(Math.min(1, encoded) * 255).toString(16).padStart(2, '0');

@@ -5,8 +5,12 @@ import { SIZE } from './camera.mjs';
 import { rules } from './colours.mjs';
 import { yard } from './yard.mjs';
 
-/** Neighbours of one name become one path; names of lines are styled by the page. */
+/**
+ * Neighbours of one name become one path; names of lines are styled by the page.
+ * @param {import('./shapes.mjs').Part[]} parts
+ */
 function paths(parts) {
+  /** @type {typeof parts} */
   const joined = [];
   for (const { name, path } of parts) {
     const last = joined.at(-1);

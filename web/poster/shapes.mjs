@@ -3,7 +3,15 @@
 import { distance, faces, project } from './camera.mjs';
 import { SIDES } from './colours.mjs';
 
-/** A place: where its origin lies, and how far it is turned about the vertical. */
+/** @typedef {{ at(point: number[]): number[], turn(direction: number[]): number[] }} Place */
+/** @typedef {{ name: string, path: string, side?: string }} Part */
+/** @typedef {[point: number[], parts: Part[]]} Group */
+
+/**
+ * A place: where its origin lies, and how far it is turned about the vertical.
+ * @param {number[]} origin
+ * @returns {Place}
+ */
 export function place(origin, angle = 0) {
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
   return {
@@ -12,12 +20,22 @@ export function place(origin, angle = 0) {
   };
 }
 
-/** The place at `radius` from the yard's centre, turned so that its front looks at the centre. */
+/**
+ * The place at `radius` from the yard's centre, turned so that its front looks at the centre.
+ * @param {number} radius
+ * @param {number} angle
+ */
 export function onRing(radius, angle, height = 0) {
   return place([radius * Math.sin(angle), height, 2.7 - radius * Math.cos(angle)], angle);
 }
 
-/** A block with its base centred on `base`; `size` is width, height, depth. */
+/**
+ * A block with its base centred on `base`; `size` is width, height, depth.
+ * @param {Place} where
+ * @param {number[]} base
+ * @param {number[]} size
+ * @param {string} material
+ */
 export function block(where, [x, y, z], [width, height, depth], material) {
   const half = [width / 2, height / 2, depth / 2];
   const middle = [x, y + half[1], z];
@@ -36,8 +54,20 @@ export function block(where, [x, y, z], [width, height, depth], material) {
   });
 }
 
-/** An upright drum; `sides` flat faces, so eight look cut and forty look round. */
+/**
+ * An upright drum; `sides` flat faces, so eight look cut and forty look round.
+ * @param {Place} where
+ * @param {number[]} base
+ * @param {number[]} radii
+ * @param {number} height
+ * @param {number} sides
+ * @param {string} material
+ */
 export function drum(where, [x, y, z], [bottom, top], height, sides, material) {
+  /**
+   * @param {number} radius
+   * @param {number} level
+   */
   const rim = (radius, level) =>
     Array.from({ length: sides }, (_, index) => {
       const angle = ((index + 0.5) / sides) * 2 * Math.PI;
@@ -55,24 +85,40 @@ export function drum(where, [x, y, z], [bottom, top], height, sides, material) {
   return [...walls, { name: `${material}-t`, path: outline(high.map(project)), side: 't' }];
 }
 
-/** A flat shape on or over the floor. */
+/**
+ * A flat shape on or over the floor.
+ * @param {number[][]} points
+ * @param {string} name
+ */
 export function sheet(points, name) {
   return [{ name, path: outline(points.map(project)) }];
 }
 
-/** A line through the yard. */
+/**
+ * A line through the yard.
+ * @param {number[][]} points
+ * @param {string} name
+ */
 export function line(points, name) {
   return [{ name, path: outline(points.map(project), '') }];
 }
 
-/** Points from one angle to another at one radius. */
+/**
+ * Points from one angle to another at one radius.
+ * @param {number} radius
+ * @param {number} from
+ * @param {number} to
+ */
 export function arc(radius, from, to, height = 0, steps = 40) {
   return Array.from({ length: steps + 1 }, (_, step) =>
     onRing(radius, from + ((to - from) * step) / steps, height).at([0, 0, 0]),
   );
 }
 
-/** Far groups first; a group is `[point, parts]`. */
+/**
+ * Far groups first; a group is `[point, parts]`.
+ * @param {Group[]} groups
+ */
 export function farFirst(groups) {
   return groups
     .map(([point, parts]) => ({ away: distance(point), parts }))
@@ -80,11 +126,15 @@ export function farFirst(groups) {
     .flatMap(({ parts }) => parts);
 }
 
-/** Parts that don't overlap each other: one side after the other, so that equal ones join into one path. */
+/**
+ * Parts that don't overlap each other: one side after the other, so that equal ones join into one path.
+ * @param {Part[]} parts
+ */
 export function bySide(parts) {
   return ['r', 'l', 't', 'f'].flatMap((side) => parts.filter((part) => part.side === side));
 }
 
+/** @param {number[][]} points */
 function outline([first, ...rest], end = 'z') {
   let [x, y] = first;
   const steps = rest.map(([toX, toY]) => {

@@ -2,6 +2,9 @@
 
 import { arc, block, bySide, drum, farFirst, line, onRing, place, sheet } from './shapes.mjs';
 
+/** @import { Group, Place } from './shapes.mjs' */
+
+/** @type {Record<string, string>} */
 const ACCOUNT = {
   c: 'climate', f: 'fluids', g: 'genomics', l: 'language', m: 'materials', r: 'robotics', s: 'seismic', v: 'vision',
 };
@@ -21,11 +24,11 @@ const RACK_RADIUS = 6.6;
 const RACK_STEP = 1.14 / RACK_RADIUS;
 const GPU_PLACES = [[-1, -1], [0, -1], [1, -1], [-1, 0], [1, 0], [-1, 1], [0, 1], [1, 1]];
 
-/** Replicas from the left: entries in the log, and how many of them are committed. */
+/** @type {[number, string][]} Replicas from the left: entries in the log, and the material of the head. */
 const REPLICAS = [[9, 'head'], [10, 'head'], [11, 'leader'], [10, 'head'], [8, 'head']];
 const REPLICA_STEP = (20.6 * Math.PI) / 180;
 
-/** Jobs from the gate outwards: account, nodes, GPUs per node, limit in hours. */
+/** @type {[string, number, number, number][]} Jobs from the gate outwards: account, nodes, GPUs per node, limit in hours. */
 const QUEUE = [
   ['s', 4, 8, 8], ['g', 4, 4, 6], ['c', 2, 4, 3], ['l', 3, 6, 4], ['c', 1, 4, 2],
   ['r', 1, 6, 3], ['g', 5, 8, 4], ['f', 2, 8, 6], ['m', 2, 6, 5], ['l', 3, 4, 6],
@@ -35,11 +38,18 @@ export function yard() {
   return [...floor(), ...spine(), ...farFirst(RACKS.map(rack)), ...controlPlane(), ...queue(), ...signal()];
 }
 
+/** @param {number} index */
 function rackAngle(index) {
   return (index - (RACKS.length - 1) / 2) * RACK_STEP;
 }
 
 function floor() {
+  /**
+   * @param {number} inner
+   * @param {number} outer
+   * @param {number} from
+   * @param {number} to
+   */
   const band = (inner, outer, from, to) => sheet([...arc(inner, from, to), ...arc(outer, from, to).reverse()], 'platform-t');
   const tracks = RACKS.flatMap((_, index) =>
     [-0.05, 0.05].flatMap((side) => {
@@ -71,8 +81,17 @@ function spine() {
   return [...cables, ...boxes.flatMap((box) => block(box, [0, 0, 0], [1.5, 0.13, 0.34], 'box'))];
 }
 
+/**
+ * @param {string[]} trays
+ * @param {number} index
+ * @returns {Group}
+ */
 function rack(trays, index) {
   const where = onRing(RACK_RADIUS, rackAngle(index));
+  /**
+   * @param {number} x
+   * @param {number} z
+   */
   const post = (x, z) => block(where, [x, 0.08, z], [0.03, 2.26, 0.03], 'post');
   const ports = Array.from({ length: 10 }, (_, port) =>
     sheet(square(where, [-0.2 + port * 0.045, 2.28, 0.375], 0.024, 0.03), 'port'),
@@ -89,6 +108,11 @@ function rack(trays, index) {
   return [where.at([0, 0, 0]), parts];
 }
 
+/**
+ * @param {Place} where
+ * @param {number} height
+ * @param {string} gpus
+ */
 function tray(where, height, gpus) {
   const rows = [-1, 0, 1].map((row) => {
     const parts = GPU_PLACES.flatMap(([x, z], slot) => {
@@ -106,12 +130,23 @@ function tray(where, height, gpus) {
   ];
 }
 
-/** An upright rectangle that faces the front, about a point. */
+/**
+ * An upright rectangle that faces the front, about a point.
+ * @param {Place} where
+ * @param {number[]} centre
+ * @param {number} width
+ * @param {number} height
+ */
 function square(where, [x, y, z], width, height) {
   const corners = [[-1, -1], [1, -1], [1, 1], [-1, 1]];
   return corners.map(([s, t]) => where.at([x + (s * width) / 2, y + (t * height) / 2, z]));
 }
 
+/**
+ * @param {Place} where
+ * @param {number[]} centre
+ * @param {number} radius
+ */
 function circle(where, [x, y, z], radius) {
   return Array.from({ length: 16 }, (_, step) => {
     const angle = (step / 16) * 2 * Math.PI;
@@ -123,6 +158,7 @@ function controlPlane() {
   const committed = 0.06 + 8.5 * 0.076;
   const centres = REPLICAS.map((_, index) => onRing(2.85, (index - 2) * REPLICA_STEP, committed).at([0, 0, 0.22]));
   const replicas = farFirst(REPLICAS.map(replica));
+  /** @type {Group[]} */
   const drums = [[1.17, 0.62], [1.5, 0.5]].map(([angle, height]) => {
     const where = onRing(2.85, angle);
     return [where.at([0, 0, 0]), drum(where, [0, 0.03, 0], [0.26, 0.26], height, 40, 'service')];
@@ -130,6 +166,11 @@ function controlPlane() {
   return [...farFirst(drums), ...replicas, ...line(centres, 'water')];
 }
 
+/**
+ * @param {[number, string]} replica
+ * @param {number} index
+ * @returns {Group}
+ */
 function replica([entries, kind], index) {
   const where = onRing(2.85, (index - 2) * REPLICA_STEP);
   const slabs = Array.from({ length: entries }, (_, entry) => {
@@ -151,13 +192,20 @@ function replica([entries, kind], index) {
   return [where.at([0, 0, 0]), parts];
 }
 
+/**
+ * @param {Place} where
+ * @param {number} height
+ */
 function crownPoints(where, height) {
   const zigzag = [[-0.17, 0.2], [-0.085, 0.09], [0, 0.24], [0.085, 0.09], [0.17, 0.2]];
   const base = [[0.14, 0], [-0.14, 0]];
   return [...base, ...zigzag].map(([x, y]) => where.at([x, height + y, 0]));
 }
 
-/** The queue's curved track: `along` metres from the gate, `aside` metres toward the yard. */
+/**
+ * The queue's curved track: `along` metres from the gate, `aside` metres toward the yard.
+ * @param {number} along
+ */
 function lanePlace(along) {
   const radius = 8.5;
   const angle = along / radius;
@@ -165,12 +213,18 @@ function lanePlace(along) {
   return place([centre[0] - radius * Math.sin(angle), 0, centre[2] + radius * Math.cos(angle)], angle);
 }
 
+/**
+ * @param {number} from
+ * @param {number} to
+ * @param {number} aside
+ */
 function lane(from, to, aside) {
   return Array.from({ length: 31 }, (_, step) => lanePlace(from + ((to - from) * step) / 30 - 0.5).at([0, 0.01, aside]));
 }
 
 function queue() {
   let along = 0;
+  /** @type {Group[]} */
   const jobs = QUEUE.map(([account, nodes, gpus, hours]) => {
     const width = nodes * 0.155;
     const where = lanePlace(along + width / 2);

@@ -1,9 +1,11 @@
 // The page that says what went wrong: no WebGL2, a lost context, a panic, a start that failed.
 // The first failure counts; what follows from it goes into the report.
 
+import { element, find } from './elements.mjs';
 import { keepRun } from './kept.mjs';
 import { composeReport, copyText } from './report.mjs';
 
+/** @type {Record<string, { title: string, advice: string }>} */
 const PAGES = {
   'no-webgl2': {
     title: 'This browser can’t draw the cluster: it has no WebGL2.',
@@ -23,10 +25,14 @@ const PAGES = {
   },
 };
 
-const element = (id) => document.getElementById(id);
+/** @type {string[]} */
 const details = [];
 
-/** Shows the failure page of this kind; `detail` is an error or a text for the report. */
+/**
+ * Shows the failure page of this kind; `detail` is an error or a text for the report.
+ * @param {string} kind
+ * @param {unknown} [detail]
+ */
 export function fail(kind, detail) {
   if (detail !== undefined) details.push(describe(detail));
   const root = document.documentElement;
@@ -42,7 +48,10 @@ export function fail(kind, detail) {
   element('reload').focus();
 }
 
-/** Listens to everything by which the app can end. */
+/**
+ * Listens to everything by which the app can end.
+ * @param {HTMLCanvasElement} canvas
+ */
 export function watchForFailures(canvas) {
   element('reload').addEventListener('click', reload);
   element('copy-report').addEventListener('click', copyReport);
@@ -68,6 +77,7 @@ function watchPanics() {
   };
 }
 
+/** @param {ErrorEvent} event */
 function onError(event) {
   if (event.target instanceof HTMLScriptElement) {
     fail('start', `${event.target.src || 'a script of the page'} could not be loaded`);
@@ -78,6 +88,7 @@ function onError(event) {
   }
 }
 
+/** @param {PromiseRejectionEvent} event */
 function onRejection(event) {
   if (wasRefused(event.reason)) {
     event.preventDefault();
@@ -86,12 +97,18 @@ function onRejection(event) {
   }
 }
 
-/** The loader's own way to stop a start that the page has already explained. */
+/**
+ * The loader's own way to stop a start that the page has already explained.
+ * @param {unknown} reason
+ */
 function wasRefused(reason) {
-  return reason?.name === 'NotStarted';
+  return reason instanceof Error && reason.name === 'NotStarted';
 }
 
-/** Once it runs, a browser that denies something, such as the clipboard, ends nothing. */
+/**
+ * Once it runs, a browser that denies something, such as the clipboard, ends nothing.
+ * @param {unknown} reason
+ */
 function isDenial(reason) {
   return reason instanceof DOMException && kindNow() === 'panic';
 }
@@ -100,6 +117,7 @@ function kindNow() {
   return document.documentElement.dataset.ready === '1' ? 'panic' : 'start';
 }
 
+/** @param {unknown} detail */
 function describe(detail) {
   return detail instanceof Error ? (detail.stack ?? String(detail)) : String(detail);
 }
@@ -107,7 +125,7 @@ function describe(detail) {
 async function copyReport() {
   const report = element('report');
   const copied = await copyText(report.textContent);
-  report.closest('details').open = !copied;
-  if (!copied) getSelection().selectAllChildren(report);
+  find('#failure details', HTMLDetailsElement).open = !copied;
+  if (!copied) getSelection()?.selectAllChildren(report);
   element('copy-report').textContent = copied ? 'Copied' : 'Selected: copy it with the keyboard';
 }

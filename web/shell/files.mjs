@@ -1,11 +1,12 @@
 // Files from the visitor: dropped on the page or picked. The app gets a name and the bytes; what they mean is its business.
 
+import { element, find } from './elements.mjs';
 import { whenReady } from './loading.mjs';
 import { notify } from './notice.mjs';
 
 const MOST_BYTES = 256 * 2 ** 20;
-const picker = document.getElementById('file-picker');
-const veil = document.getElementById('drop-veil');
+const picker = find('#file-picker', HTMLInputElement);
+const veil = element('drop-veil');
 
 /** Opens the browser's file dialogue; call it from a click or a key. */
 export function pickFile() {
@@ -15,7 +16,7 @@ export function pickFile() {
 /** Takes files that are dropped anywhere on the page, or picked. */
 export function watchFiles() {
   picker.addEventListener('change', () => {
-    for (const file of picker.files) open(file);
+    for (const file of picker.files ?? []) open(file);
     // So that the same file can be picked again.
     picker.value = '';
   });
@@ -28,6 +29,7 @@ export function watchFiles() {
   addEventListener('drop', onDrop);
 }
 
+/** @param {DragEvent} event */
 function onDrag(event) {
   if (!carriesFiles(event)) return;
   event.preventDefault();
@@ -35,6 +37,7 @@ function onDrag(event) {
   veil.hidden = false;
 }
 
+/** @param {DragEvent} event */
 function onDrop(event) {
   veil.hidden = true;
   if (!carriesFiles(event)) return;
@@ -42,10 +45,15 @@ function onDrop(event) {
   for (const file of event.dataTransfer.files) open(file);
 }
 
+/**
+ * @param {DragEvent} event
+ * @returns {event is DragEvent & { dataTransfer: DataTransfer }}
+ */
 function carriesFiles(event) {
   return event.dataTransfer?.types.includes('Files') ?? false;
 }
 
+/** @param {File} file */
 async function open(file) {
   if (file.size > MOST_BYTES) {
     const size = Math.ceil(file.size / 2 ** 20);

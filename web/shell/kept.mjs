@@ -2,7 +2,10 @@
 
 const PLACE = 'switchyard-run';
 
-/** Puts the run away. After a fault of the app's own it is to stand still where it was: it would only fail again. */
+/**
+ * Puts the run away. After a fault of the app's own it is to stand still where it was: it would only fail again.
+ * @param {{ paused: boolean }} options
+ */
 export function keepRun({ paused }) {
   try {
     const run = JSON.parse(window.wasmBindings?.switchyard_run?.() || 'null');

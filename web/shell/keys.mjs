@@ -3,7 +3,10 @@
 /** With these, text fields of the app copy, cut, paste, select all and undo. */
 const EDITING = new Set(['a', 'c', 'v', 'x', 'z']);
 
-/** Whether a key is the browser's: the function keys and its shortcuts. */
+/**
+ * Whether a key is the browser's: the function keys and its shortcuts.
+ * @param {KeyboardEvent} event
+ */
 export function isBrowserKey(event) {
   if (/^F\d{1,2}$/.test(event.key)) return true;
   // Some layouts write letters with AltGr, which also counts as Ctrl + Alt.
@@ -18,22 +21,27 @@ export function isBrowserKey(event) {
  */
 export function keepBrowserKeys(framed = window.top !== window) {
   let leaves = framed;
+  /** @param {KeyboardEvent} event */
   const isKept = (event) => {
     if (event.key === 'Tab') return leaves;
     if (event.type === 'keydown' && !isModifier(event.key)) leaves = framed || event.key === 'Escape';
     return isBrowserKey(event);
   };
-  for (const kind of ['keydown', 'keyup']) {
+  for (const kind of /** @type {const} */ (['keydown', 'keyup'])) {
     addEventListener(kind, (event) => isKept(event) && event.stopImmediatePropagation(), true);
   }
 }
 
-/** A focused canvas must not scroll the page that it stands in. */
+/**
+ * A focused canvas must not scroll the page that it stands in.
+ * @param {HTMLCanvasElement} canvas
+ */
 export function keepPageStill(canvas) {
   const focus = canvas.focus.bind(canvas);
   canvas.focus = () => focus({ preventScroll: true });
 }
 
+/** @param {string} key */
 function isModifier(key) {
   return ['Control', 'Meta', 'Alt', 'Shift'].includes(key);
 }

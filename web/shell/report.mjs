@@ -1,6 +1,10 @@
 // The report that a visitor can copy when something went wrong.
 
-/** What failed where; the app adds scenario, seed and interventions if it can still speak. */
+/**
+ * What failed where; the app adds scenario, seed and interventions if it can still speak.
+ * @param {string} kind
+ * @param {string[]} details
+ */
 export function composeReport(kind, details) {
   const lines = [
     `Switchyard ${version()}`,
@@ -14,7 +18,10 @@ export function composeReport(kind, details) {
   return lines.filter((line) => line !== '').join('\n');
 }
 
-/** True if the clipboard took it; a browser may deny that to a framed or insecure page. */
+/**
+ * True if the clipboard took it; a browser may deny that to a framed or insecure page.
+ * @param {string} text
+ */
 export async function copyText(text) {
   try {
     await navigator.clipboard.writeText(text);
@@ -25,7 +32,7 @@ export async function copyText(text) {
 }
 
 function version() {
-  return document.querySelector('meta[name="version"]').content;
+  return document.querySelector('meta[name="version"]')?.getAttribute('content');
 }
 
 function fromApp() {

@@ -1,0 +1,20 @@
+// What the page offers on `window`; docs/compatibility.md says what the functions do.
+
+interface Window {
+  /** The exports of src/web/. Undefined until the app has started. */
+  wasmBindings: {
+    switchyard_open_file(name: string, bytes: Uint8Array): void;
+    switchyard_act(intent: string): string | undefined;
+    switchyard_stop_at(micros: number): void;
+    switchyard_seek(micros: number): void;
+    switchyard_state(): string;
+    switchyard_run(): string;
+    switchyard_report(): string;
+  };
+  switchyardShell: {
+    fail: typeof import('./shell/failure.mjs').fail;
+    loading: typeof import('./shell/loading.mjs');
+    mayStart(): boolean;
+    pickFile(): void;
+  };
+}
