@@ -2,14 +2,20 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { useBrowser } from './harness/browser.mjs';
+import { PHONE, useBrowser } from './harness/browser.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+/** @import { TestContext } from 'node:test' */
 
 useBrowser();
 
 const SECOND = 1e6;
 
-/** A visit to a yard that has been busy for a while, at a speed at which elections can be followed. */
+/**
+ * A visit to a yard that has been busy for a while, at a speed at which elections can be followed.
+ * @param {TestContext} t
+ * @param {import('playwright-core').BrowserContextOptions} [settings]
+ */
 async function busyYard(t, settings) {
   const visited = await visitReady(t, { settings });
   await visited.page.evaluate((at) => window.wasmBindings.switchyard_seek(at), 1800 * SECOND);
@@ -23,12 +29,12 @@ test('killing the leader by key: jobs run on, another replica leads, starts resu
   const before = await visited.until('a leader', (state) => state.leader !== null);
   await visited.shot('busy');
   await visited.key('k');
-  const dead = await visited.until('the leader is down', (state) => !state.replicas.find((replica) => replica.name === before.leader).up);
+  const dead = await visited.until('the leader is down', (state) => state.replicas.some((replica) => replica.name === before.leader && !replica.up));
   assert.ok(dead.busy > 0, 'jobs run on');
   await visited.frames(4);
   await visited.shot('leader-lost');
   const after = await visited.until('a new leader', (state) => state.leader !== null && state.leader !== before.leader);
-  assert.ok(after.term > before.term);
+  assert.ok(after.term && before.term && after.term > before.term);
   assert.ok(after.busy > 0);
   await visited.act({ set_speed: 300 });
   const resumed = await visited.until('starts resume', (state) => state.finished > after.finished && state.running > 0);
@@ -54,6 +60,7 @@ test('a cut: the minority commits nothing, its rack fences itself, and after hea
   const fenced = await visited.until('the cut rack fences itself', (state) => state.nodes.slice(0, 4).every((node) => node.fenced));
   const old = fenced.replicas.find((replica) => replica.name === before.leader);
   const atTheCut = cut.replicas.find((replica) => replica.name === before.leader);
+  assert.ok(old && atTheCut);
   assert.equal(old.commit, atTheCut.commit, 'the old leader has committed nothing more');
   assert.ok(Math.max(...fenced.replicas.map((replica) => replica.commit)) > old.commit, 'the majority has');
   await visited.shot('fenced');
@@ -98,7 +105,7 @@ test('a node dies and comes back; what makes no sense is refused in a sentence',
   await visited.until('it is back', (state) => state.nodes[5].up && state.nodes[5].state === 'up');
   await visited.act('heal');
   await visited.until('another refusal', (state) => state.notice.includes('nothing to heal'));
-  assert.match(await visited.act({ set_sped: 3 }), /no intent/);
+  assert.match((await visited.act({ set_sped: 3 })) ?? '', /no intent/);
   await visited.act({ kill: { node: 4000 } });
   await visited.act({ set_speed: -1 });
   await visited.frames(4);
@@ -127,8 +134,8 @@ test('clicking a rack explains it, panels keep their clicks', async (t) => {
 });
 
 test('the page draws on a phone and in an embedded frame without errors', async (t) => {
-  for (const [name, width, height] of [['phone', 390, 844], ['embedded', 800, 450]]) {
-    const visited = await busyYard(t, { viewport: { width, height } });
+  for (const [name, settings] of Object.entries({ phone: PHONE, embedded: { viewport: { width: 800, height: 450 } } })) {
+    const visited = await busyYard(t, settings);
     await visited.frames(3);
     await visited.shot(name);
     assertNoErrors(visited);

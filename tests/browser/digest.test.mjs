@@ -11,13 +11,20 @@ import { promisify } from 'node:util';
 import { useBrowser } from './harness/browser.mjs';
 import { visitReady } from './harness/visit.mjs';
 
+/** @import { TestContext } from 'node:test' */
+/** @import { Visit } from './harness/visit.mjs' */
+
 useBrowser();
 
 const CHECKOUT = fileURLToPath(new URL('../../', import.meta.url));
+const CLI = process.env.SWITCHYARD ? [process.env.SWITCHYARD] : ['cargo', 'run', '--quiet', '--profile', 'test', '-p', 'switchyard-cli', '--'];
 const SECOND = 1e6;
 const END_SECS = 900;
 
-/** The run of the page's first screen, as a scenario file for the command line. */
+/**
+ * The run of the page's first screen, as a scenario file for the command line.
+ * @param {object[]} interventions
+ */
 function scenario(interventions) {
   const node = { cpus: 64, gpus: 8, memory_mib: 1 << 20 };
   return {
@@ -31,33 +38,47 @@ function scenario(interventions) {
   };
 }
 
+/**
+ * @param {object[]} interventions
+ * @param {number} untilSecs
+ */
 async function onTheCommandLine(interventions, untilSecs) {
   const folder = await mkdtemp(join(tmpdir(), 'switchyard-'));
   try {
     const file = join(folder, 'run.json');
     await writeFile(file, JSON.stringify(scenario(interventions)));
-    const args = ['run', '--quiet', '-p', 'switchyard-cli', '--', 'run', file, '--until', String(untilSecs), '--json'];
-    const { stdout } = await promisify(execFile)('cargo', args, { cwd: CHECKOUT });
+    const [program, ...args] = [...CLI, 'run', file, '--until', String(untilSecs), '--json'];
+    const { stdout } = await promisify(execFile)(program, args, { cwd: CHECKOUT });
     return JSON.parse(stdout).digest;
   } finally {
     await rm(folder, { recursive: true });
   }
 }
 
+/**
+ * @param {Visit} visited
+ * @param {number} secs
+ */
 async function stopAt(visited, secs) {
   await visited.page.evaluate((at) => window.wasmBindings.switchyard_stop_at(at), secs * SECOND);
   await visited.act('play');
   return visited.until(`it stands still at ${secs} s`, (state) => !state.playing && state.now_micros === secs * SECOND);
 }
 
-/** The same deeds at the same moments, at these speeds. */
+/**
+ * The same deeds at the same moments, at these speeds.
+ * @param {TestContext} t
+ * @param {number[]} speeds
+ */
 async function inTheBrowser(t, speeds) {
   const visited = await visitReady(t);
   // A run begins at the speed of the one before: slowly, so that the first stop is not missed.
   await visited.act({ set_speed: 0.01 });
   await visited.until('it creeps', (state) => state.speed === 0.01);
   await visited.act({ new_run: { seed: 5 } });
+  await visited.frames(2);
   await visited.until('a new run', (state) => state.now_micros < SECOND);
+  await visited.act('pause');
   await visited.act({ set_speed: speeds[0] });
   await stopAt(visited, 2);
   await visited.act({ set_speed: speeds[1] });
@@ -67,7 +88,9 @@ async function inTheBrowser(t, speeds) {
   await visited.act('toggle_backfill');
   await visited.until('the deeds are done', (state) => !state.replicas[0].up && !state.nodes[3].up);
   await visited.act({ set_speed: speeds[2] });
-  return (await stopAt(visited, END_SECS)).digest;
+  const { digest } = await stopAt(visited, END_SECS);
+  await visited.page.close();
+  return digest;
 }
 
 test('one run, three ways: command line, from 1x up, fast throughout', async (t) => {

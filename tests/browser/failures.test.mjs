@@ -1,31 +1,37 @@
-// The pages that say what went wrong. None of these tests needs the app.
+// The pages that say what went wrong.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
 import { assertNoErrors, visit, visitReady } from './harness/visit.mjs';
 
+/** @import { TestContext } from 'node:test' */
+/** @import { Visit } from './harness/visit.mjs' */
+
 useBrowser();
 
-/** Opens the page with a module that never arrives. */
+/**
+ * Opens the page with a module that never arrives.
+ * @param {TestContext} t
+ */
 async function visitWithoutApp(t) {
   const visited = await visit(t, { prepare: (page) => page.route('**/*.wasm', () => {}) });
   await visited.page.waitForFunction(() => window.switchyardShell !== undefined);
   return visited;
 }
 
+/** @param {Visit} visited */
 async function failure({ page }) {
   await page.waitForSelector('#failure', { state: 'visible' });
-  return { title: await page.textContent('#failure-title'), report: await page.textContent('#report') };
+  return { title: await page.innerText('#failure-title'), report: (await page.textContent('#report')) ?? '' };
 }
 
 test('without WebGL2 the page says so and starts nothing', async (t) => {
   const visited = await visit(t, {
     prepare: (page) => page.addInitScript(() => {
-      const getContext = HTMLCanvasElement.prototype.getContext;
-      HTMLCanvasElement.prototype.getContext = function (kind, ...rest) {
-        return kind === 'webgl2' ? null : getContext.call(this, kind, ...rest);
-      };
+      HTMLCanvasElement.prototype.getContext = new Proxy(HTMLCanvasElement.prototype.getContext, {
+        apply: (getContext, canvas, args) => (args[0] === 'webgl2' ? null : Reflect.apply(getContext, canvas, args)),
+      });
     }),
   });
   const { title } = await failure(visited);
@@ -39,7 +45,7 @@ test('without WebGL2 the page says so and starts nothing', async (t) => {
 test('a panic gives a page with a report that can be copied', async (t) => {
   const visited = await visitWithoutApp(t);
   await visited.page.evaluate(() => {
-    window.wasmBindings = { switchyard_report: () => 'seed 5' };
+    window.wasmBindings = { ...window.wasmBindings, switchyard_report: () => 'seed 5' };
     console.error('panicked at src/scene.rs:7:9:\nno such rack');
   });
   const { title, report } = await failure(visited);
@@ -48,7 +54,7 @@ test('a panic gives a page with a report that can be copied', async (t) => {
     assert.match(report, part);
   }
   await visited.page.click('#copy-report');
-  await visited.page.waitForFunction(() => document.getElementById('copy-report').textContent === 'Copied');
+  await visited.page.waitForFunction(() => document.getElementById('copy-report')?.textContent === 'Copied');
   assert.equal(await visited.page.evaluate(() => navigator.clipboard.readText()), report);
   await visited.shot('failure-panic');
 });
@@ -59,7 +65,7 @@ test('what follows a panic does not hide it', async (t) => {
     window.switchyardShell.fail('panic', 'panicked at the first');
     setTimeout(() => { throw new WebAssembly.RuntimeError('unreachable'); });
   });
-  await visited.page.waitForFunction(() => document.getElementById('report').textContent.includes('unreachable'));
+  await visited.page.waitForFunction(() => document.getElementById('report')?.textContent.includes('unreachable'));
   const { title, report } = await failure(visited);
   assert.match(title, /fault of its own/);
   assert.match(report, /the first/);
@@ -68,7 +74,7 @@ test('what follows a panic does not hide it', async (t) => {
 test('a lost context gives a page, and its button reloads', async (t) => {
   const visited = await visitWithoutApp(t);
   await visited.page.evaluate(() => {
-    document.getElementById('switchyard-canvas').dispatchEvent(new Event('webglcontextlost', { cancelable: true }));
+    document.getElementById('switchyard-canvas')?.dispatchEvent(new Event('webglcontextlost', { cancelable: true }));
   });
   assert.match((await failure(visited)).title, /graphics card/);
   await Promise.all([visited.page.waitForEvent('load'), visited.page.click('#reload')]);
@@ -81,18 +87,21 @@ test('after a lost context the run goes on where it was, with what was done to i
   const before = await visited.until('the node is down', (state) => state.nodes.some((node) => !node.up));
   // The page notes every other second where the run stands.
   await visited.page.waitForFunction((at) => JSON.parse(window.wasmBindings.switchyard_run() || '{"at_micros":0}').at_micros > at, before.now_micros);
-  await visited.page.evaluate(() => document.getElementById('switchyard-canvas').dispatchEvent(new Event('webglcontextlost')));
+  await visited.page.evaluate(() => document.getElementById('switchyard-canvas')?.dispatchEvent(new Event('webglcontextlost')));
   await Promise.all([visited.page.waitForEvent('load'), visited.page.click('#reload')]);
   await visited.ready();
   const after = await visited.until('the run is back', (state) => state.now_micros > before.now_micros);
   assert.deepEqual(after.nodes.filter((node) => !node.up).map((node) => node.name), ['n06']);
 });
 
-for (const [what, answer] of [
+/** @type {[string, (route: import('playwright-core').Route) => Promise<void>][]} */
+const BAD_MODULES = [
   ['that does not arrive', (route) => route.abort()],
   ['that is missing', (route) => route.fulfill({ status: 404 })],
   ['that is no module', (route) => route.fulfill({ contentType: 'application/wasm', body: 'no module' })],
-]) {
+];
+
+for (const [what, answer] of BAD_MODULES) {
   test(`a module ${what} gives a page`, async (t) => {
     const visited = await visit(t, { prepare: (page) => page.route('**/*.wasm', answer) });
     assert.match((await failure(visited)).title, /could not be started/);

@@ -1,4 +1,4 @@
-// The page at the sizes and in the themes that people see it in. The pictures go to artefacts/, to be looked at.
+// The page at the sizes and densities and in the themes that people see it in. The pictures go to artefacts/, to be looked at.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,19 +7,20 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
-const SIZES = [[1280, 720], [1920, 1080], [800, 450], [390, 844]];
+/** Width, height and density. At density 3 the screen is a phone's, with touch. */
+const SCREENS = [[1280, 720, 1], [1920, 1080, 1], [800, 450, 1], [390, 844, 1], [800, 450, 3], [390, 844, 3]];
 /** A moment at which the yard is full and jobs wait, in simulated seconds. */
 const BUSY = 5_400;
 
-for (const [width, height] of SIZES) {
-  for (const colorScheme of ['dark', 'light']) {
-    test(`${width} x ${height}, ${colorScheme}`, async (t) => {
-      const visited = await visitReady(t, { settings: { viewport: { width, height }, colorScheme } });
-      await visited.page.evaluate((micros) => window.wasmBindings.switchyard_seek(micros), BUSY * 1e6);
-      const state = await visited.until('the busy moment', (now) => now.now_micros >= BUSY * 1e6);
-      await visited.act('pause');
-      await visited.frames(20);
-      await visited.shot(`yard-${width}-${colorScheme}`);
+for (const [width, height, density] of SCREENS) {
+  for (const colorScheme of /** @type {const} */ (['dark', 'light'])) {
+    test(`${width} x ${height} at density ${density}, ${colorScheme}`, async (t) => {
+      const device = { deviceScaleFactor: density, isMobile: density === 3, hasTouch: density === 3 };
+      const visited = await visitReady(t, { settings: { ...device, viewport: { width, height }, colorScheme } });
+      const state = await visited.pauseAt(BUSY);
+      await visited.settle();
+      await visited.shot(`yard-${width}-${colorScheme}-${density}x`);
+      assert.deepEqual(await visited.page.$eval('canvas', (canvas) => [canvas.width, canvas.height]), [width * density, height * density]);
       assert.ok(state.pending > 0 && state.running > 0);
       assertNoErrors(visited);
     });

@@ -5,19 +5,22 @@ import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
+/** @import { TestContext } from 'node:test' */
+
 useBrowser();
 
 const SECOND = 1e6;
 
-/** A visit to a yard where jobs run and wait. */
+/**
+ * A visit to a yard where jobs run and wait.
+ * @param {TestContext} t
+ */
 async function busyYard(t) {
   const visited = await visitReady(t);
   await visited.page.evaluate((at) => window.wasmBindings.switchyard_seek(at), 1800 * SECOND);
   await visited.until('jobs run and wait', (state) => state.now_micros >= 1800 * SECOND && state.running > 10 && state.pending > 0);
   return visited;
 }
-
-const live = (visited) => visited.page.textContent('#live');
 
 test('a policy that is asked for counts once it is committed, and the live region says so', async (t) => {
   const visited = await busyYard(t);
@@ -37,8 +40,7 @@ test('a policy that is asked for counts once it is committed, and the live regio
   assert.equal(set.backfill, false);
   await visited.act({ set_policy: 'seed-lab-easy' });
   await visited.until('and the next one', (state) => state.policy === 'seed-lab-easy' && state.backfill);
-  for (let tries = 0; tries < 60 && !(await live(visited)).includes('seed-lab-easy from now on'); tries += 1) await visited.frames(2);
-  assert.equal(await live(visited), 'The scheduling policy is seed-lab-easy from now on.');
+  await visited.page.waitForFunction(() => document.getElementById('live')?.textContent === 'The scheduling policy is seed-lab-easy from now on.');
   await visited.act({ set_policy: 'eazy' });
   await visited.until('a refusal', (state) => state.notice.startsWith('There is no policy "eazy"; choose one of fcfs, '));
   await visited.act({ set_policy: 'seed-lab-easy' });

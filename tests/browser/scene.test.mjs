@@ -7,18 +7,16 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
-/** A node in the fifth of eight racks, on a page of 1280 by 720. */
+/** @type {[number, number]} A node in the fifth of eight racks, on a page of 1280 by 720. */
 const RACK = [655, 165];
-/** The last rack, above its nodes. */
+/** @type {[number, number]} The last rack, above its nodes. */
 const LAST = [850, 140];
 
 test('a right click on a rack offers to kill it, and Escape puts the menu away', async (t) => {
-  const visited = await visitReady(t, { settings: { viewport: { width: 1280, height: 720 } } });
-  const { mouse } = visited.page;
+  const visited = await visitReady(t);
+  await visited.settle();
   const ask = async () => {
-    await mouse.move(...LAST);
-    await visited.frames(2);
-    await mouse.click(...LAST, { button: 'right', delay: 300 });
+    await visited.click(...LAST, 'right');
     await visited.frames(4);
   };
   await visited.act({ set_speed: 0.01 });
@@ -29,7 +27,7 @@ test('a right click on a rack offers to kill it, and Escape puts the menu away',
   assert.equal((await visited.state()).selected, null);
   await ask();
   // The first deed lies right below the pointer.
-  await mouse.click(LAST[0] + 40, LAST[1] + 45, { delay: 300 });
+  await visited.click(LAST[0] + 40, LAST[1] + 45);
   const state = await visited.until('its nodes are down', (now) => now.nodes.some((node) => !node.up));
   assert.equal(state.nodes.filter((node) => !node.up).length, 4);
   assertNoErrors(visited);
@@ -50,7 +48,8 @@ test('a key opens the menu, arrows walk it, and Enter does the deed', async (t) 
 });
 
 test('a line drawn between racks cuts the network there', async (t) => {
-  const visited = await visitReady(t, { settings: { viewport: { width: 1280, height: 720 } } });
+  const visited = await visitReady(t);
+  await visited.settle();
   const { mouse } = visited.page;
   await visited.key('c');
   await visited.frames(3);
@@ -72,7 +71,8 @@ test('a line drawn between racks cuts the network there', async (t) => {
 });
 
 test('with Shift several are selected, and P cuts them off together', async (t) => {
-  const visited = await visitReady(t, { settings: { viewport: { width: 1280, height: 720 } } });
+  const visited = await visitReady(t);
+  await visited.settle();
   const { page } = visited;
   await visited.act('pause');
   await visited.click(...RACK);
@@ -86,6 +86,6 @@ test('with Shift several are selected, and P cuts them off together', async (t) 
   await visited.shot('two-selected');
   await visited.key('p');
   await visited.until('the cut', (state) => state.partitions === 1);
-  await page.waitForFunction(() => /n\d+ and n\d+/.test(document.getElementById('live').textContent));
+  await page.waitForFunction(() => /n\d+ and n\d+/.test(document.getElementById('live')?.textContent ?? ''));
   assertNoErrors(visited);
 });

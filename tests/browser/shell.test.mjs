@@ -5,18 +5,25 @@ import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
 import { visit } from './harness/visit.mjs';
 
+/** @import { TestContext } from 'node:test' */
+/** @import { Visit } from './harness/visit.mjs' */
+
 useBrowser();
 
-/** Opens the page with a module that never arrives; what the app would get is kept in `window.got`. */
+/**
+ * Opens the page with a module that never arrives; what the app would get is kept in `window.got`.
+ * @param {TestContext} t
+ */
 async function visitWithStandIn(t) {
   const visited = await visit(t, { prepare: (page) => page.route('**/*.wasm', () => {}) });
   await visited.page.waitForFunction(() => window.switchyardShell !== undefined);
   await visited.page.evaluate(() => {
     window.got = [];
     window.wasmBindings = {
+      ...window.wasmBindings,
       switchyard_open_file: (name, bytes) => window.got.push({ name, text: new TextDecoder().decode(bytes), array: bytes instanceof Uint8Array }),
     };
-    const canvas = document.getElementById('switchyard-canvas');
+    const [canvas] = document.getElementsByTagName('canvas');
     canvas.tabIndex = 0;
     canvas.addEventListener('keydown', (event) => window.got.push(event.key));
     document.documentElement.dataset.ready = '1';
@@ -24,16 +31,18 @@ async function visitWithStandIn(t) {
   return visited;
 }
 
+/** @param {Visit} visited */
 function got({ page }) {
   return page.evaluate(() => window.got);
 }
 
 test('the browser keeps function keys and its shortcuts; the app gets the rest, and Tab until Escape', async (t) => {
   const visited = await visitWithStandIn(t);
+  /** @param {Omit<KeyboardEventInit, 'view'>} init */
   const press = (init) => visited.page.evaluate((init) => {
     window.got = [];
     const event = new KeyboardEvent('keydown', { bubbles: true, cancelable: true, ...init });
-    document.getElementById('switchyard-canvas').dispatchEvent(event);
+    document.getElementById('switchyard-canvas')?.dispatchEvent(event);
     return window.got.length === 1;
   }, init);
   for (const kept of [{ key: 'F5' }, { key: 'F12' }, { key: 'l', ctrlKey: true }, { key: 'R', metaKey: true }, { key: 'ArrowLeft', altKey: true }]) {
@@ -50,7 +59,7 @@ test('the browser keeps function keys and its shortcuts; the app gets the rest, 
 
 test('the canvas has the keys as soon as the app runs', async (t) => {
   const visited = await visitWithStandIn(t);
-  await visited.page.waitForFunction(() => document.activeElement.id === 'switchyard-canvas');
+  await visited.page.waitForFunction(() => document.activeElement?.id === 'switchyard-canvas');
 });
 
 test('the page has no scrollbars and the canvas fills it', async (t) => {
@@ -87,7 +96,7 @@ test('a picked file reaches the app, and the picker forgets it, so that it can b
   await page.evaluate(() => window.switchyardShell.pickFile());
   await (await chooser).setFiles({ name: 'dump.txt', mimeType: 'text/plain', buffer: Buffer.from('JobID') });
   await page.waitForFunction(() => window.got.length === 1);
-  assert.equal((await got(visited))[0].name, 'dump.txt');
+  assert.deepEqual(await got(visited), [{ name: 'dump.txt', text: 'JobID', array: true }]);
   assert.equal(await page.inputValue('#file-picker'), '');
 });
 
@@ -97,7 +106,7 @@ test('a file that is dropped while the app starts waits for it', async (t) => {
   await visited.dropBytes('early.swf', '1');
   await visited.page.evaluate(() => {
     window.got = [];
-    window.wasmBindings = { switchyard_open_file: (name) => window.got.push(name) };
+    window.wasmBindings = { ...window.wasmBindings, switchyard_open_file: (name) => window.got.push(name) };
     document.documentElement.dataset.ready = '1';
   });
   await visited.page.waitForFunction(() => window.got[0] === 'early.swf');
@@ -111,6 +120,6 @@ test('a file that is too large is refused in a sentence', async (t) => {
     document.body.dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer }));
   });
   await visited.page.waitForSelector('#notice', { state: 'visible' });
-  assert.match(await visited.page.textContent('#notice'), /huge\.swf has 257 MB/);
+  assert.match(await visited.page.innerText('#notice'), /huge\.swf has 257 MB/);
   assert.deepEqual(await got(visited), []);
 });

@@ -15,14 +15,21 @@ test('the page loads without errors and becomes ready', async (t) => {
   assertNoErrors(visited);
 });
 
+test('a screenshot of deferred drawing has the pixels of a page that draws every frame', async (t) => {
+  const pictures = [];
+  for (const drawEveryFrame of [true, false]) {
+    const visited = await visitReady(t, { drawEveryFrame, settings: { viewport: { width: 400, height: 400 }, reducedMotion: 'reduce' } });
+    await visited.pauseAt(60);
+    await visited.settle();
+    pictures.push(await visited.shot(drawEveryFrame ? 'drawn-always' : 'drawn-once'));
+    assertNoErrors(visited);
+    await visited.page.close();
+  }
+  assert.ok(pictures[0].equals(pictures[1]), 'drawn-always.png and drawn-once.png differ');
+});
+
 test('while the module arrives, poster, title and true progress are there', async (t) => {
-  let release;
-  const held = new Promise((resolve) => { release = resolve; });
-  const prepare = (page) => page.route('**/*.wasm', async (route) => {
-    await held;
-    await route.continue();
-  });
-  const visited = await visit(t, { prepare });
+  const visited = await visit(t, { prepare: (page) => page.route('**/*.wasm', () => {}) });
   const { page } = visited;
   await page.waitForFunction(() => window.switchyardShell !== undefined);
   assert.equal(await page.textContent('#title'), 'Switchyard');
@@ -32,6 +39,5 @@ test('while the module arrives, poster, title and true progress are there', asyn
   await page.evaluate(() => window.switchyardShell.loading.progress({ current: 6e6, total: 24e6 }));
   assert.equal(await page.textContent('#progress-text'), 'Loading 6.0 of 24.0 MB');
   await visited.shot('loading');
-  release();
   assertNoErrors(visited);
 });

@@ -13,13 +13,13 @@ const TRACES = fileURLToPath(new URL('../../../shared/traces/', import.meta.url)
 const FOR_EVER = 4e15;
 const PLAY_MS = 900_000;
 
-for (const [file, jobs, skipped] of [['KTH-SP2-1996-head1000.swf', 1000, 0], ['sacct_xdmod_phillips.txt', 4046, 239]]) {
+for (const [file, jobs, skipped] of /** @type {const} */ ([['KTH-SP2-1996-head1000.swf', 1000, 0], ['sacct_xdmod_phillips.txt', 4046, 239]])) {
   const skip = existsSync(TRACES + file) ? false : `${file} is not beside the checkout`;
   test(`${file} plays to the end`, { skip }, async (t) => {
     const visited = await visitReady(t);
     await visited.drop(TRACES + file);
     const read = await visited.until('the report', (state) => state.import !== null);
-    assert.ok('Read' in read.import || 'read' in read.import, JSON.stringify(read.import));
+    assert.ok(read.import?.Read, JSON.stringify(read.import));
     await visited.frames(3);
     await visited.shot(`import-${jobs}`);
     if (skipped > 0) assert.match(JSON.stringify(read.import), new RegExp(`"${skipped}"`));

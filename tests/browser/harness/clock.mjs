@@ -1,6 +1,11 @@
-// Clocks of a page under test: one that stands still until it is told to go on, and one that times the frames.
+// Clocks of a page under test: one that stands still until it is told to go on, one that times the frames, one that can be put forward.
 
-/** Before anything is loaded: frames come only when `tick` asks for them, and time passes only then. */
+/** @import { Page } from 'playwright-core' */
+
+/**
+ * Before anything is loaded: frames come only when `tick` asks for them, and time passes only then.
+ * @param {Page} page
+ */
 export async function holdClock(page) {
   await page.addInitScript(() => {
     let now = performance.now();
@@ -23,7 +28,12 @@ export async function holdClock(page) {
   });
 }
 
-/** Lets a held page draw so many frames, each after so many milliseconds. */
+/**
+ * Lets a held page draw so many frames, each after so many milliseconds.
+ * @param {Page} page
+ * @param {number} frames
+ * @param {number} milliseconds
+ */
 export function tick(page, frames, milliseconds) {
   return page.evaluate(
     async ({ frames, milliseconds }) => {
@@ -40,14 +50,15 @@ export function tick(page, frames, milliseconds) {
 /**
  * Before anything is loaded: nothing is drawn, but counted, and each frame is timed. So a frame costs what the app itself costs. Without
  * a graphics card even clearing a canvas would take the processor from the app.
+ * @param {Page} page
  */
 export async function timeFrames(page) {
   await page.addInitScript(() => {
     const drawn = { calls: 0 };
-    for (const name of ['drawArrays', 'drawElements', 'drawArraysInstanced', 'drawElementsInstanced']) {
+    for (const name of /** @type {const} */ (['drawArrays', 'drawElements', 'drawArraysInstanced', 'drawElementsInstanced'])) {
       WebGL2RenderingContext.prototype[name] = () => { drawn.calls += 1; };
     }
-    for (const name of ['clear', 'blitFramebuffer']) WebGL2RenderingContext.prototype[name] = () => {};
+    for (const name of /** @type {const} */ (['clear', 'blitFramebuffer'])) WebGL2RenderingContext.prototype[name] = () => {};
     const ask = window.requestAnimationFrame.bind(window);
     window.timedFrames = [];
     window.requestAnimationFrame = (callback) => ask((now) => {
@@ -57,4 +68,12 @@ export async function timeFrames(page) {
       window.timedFrames.push({ ms: performance.now() - begun, calls: drawn.calls });
     });
   });
+}
+
+/** An init script: `window.skipTime` puts the clock of the page forward. */
+export function allowSkippingTime() {
+  const now = performance.now.bind(performance);
+  let skipped = 0;
+  Performance.prototype.now = () => now() + skipped;
+  window.skipTime = (milliseconds) => { skipped += milliseconds; };
 }

@@ -1,32 +1,51 @@
 // A visit to the page: open it, wait until it is ready, touch it, read its state.
 
 import assert from 'node:assert/strict';
-import { mkdir, readFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { newTab, siteAddress } from './browser.mjs';
+import { newTab, siteAddress, TIMEOUT_MS } from './browser.mjs';
+import { allowSkippingTime } from './clock.mjs';
+import { deferDrawing } from './drawing.mjs';
 
-/** Without a graphics card the first picture takes its time. */
-export const READY_MS = 120_000;
+/** @import { TestContext } from 'node:test' */
+/** @import { BrowserContextOptions, CDPSession, Page } from 'playwright-core' */
+/** @import { Intent, State } from './types.js' */
+
+/**
+ * @typedef {object} VisitOptions
+ * @property {string} [hash] the part of the address after `#`
+ * @property {(page: Page) => Promise<unknown>} [prepare] runs before anything is loaded
+ * @property {BrowserContextOptions} [settings]
+ * @property {string[]} [flags] starts a separate browser with these
+ * @property {boolean} [drawEveryFrame] otherwise only screenshots are drawn
+ */
 
 const ARTEFACTS = new URL('../../../artefacts/', import.meta.url);
 const CANVAS = '#switchyard-canvas';
 
 /**
- * Opens the page in a fresh tab. Options: `hash`, the part of the address after `#`; `prepare(page)`, run before anything is loaded;
- * `settings` of the browser context.
+ * Opens the page in a fresh tab.
+ * @param {TestContext} t
+ * @param {VisitOptions} [options]
  */
-export async function visit(t, { hash = '', prepare, settings } = {}) {
-  const page = await newTab(t, settings);
+export async function visit(t, { hash = '', prepare, settings, flags, drawEveryFrame = false } = {}) {
+  const page = await newTab(t, settings, flags);
+  /** @type {string[]} */
   const errors = [];
   page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
   page.on('pageerror', (error) => errors.push(String(error)));
+  await page.addInitScript(allowSkippingTime);
+  if (!drawEveryFrame) await page.addInitScript(deferDrawing);
   await prepare?.(page);
-  await page.goto(siteAddress() + (hash && `#${hash}`));
+  await page.goto((await siteAddress()) + (hash && `#${hash}`));
   return new Visit(page, errors);
 }
 
-/** Opens the page and waits until the app has drawn its first picture. */
+/**
+ * Opens the page and waits until the app has drawn its first picture.
+ * @param {TestContext} t
+ * @param {VisitOptions} [options]
+ */
 export async function visitReady(t, options) {
   const visited = await visit(t, options);
   await visited.ready();
@@ -34,6 +53,13 @@ export async function visitReady(t, options) {
 }
 
 export class Visit {
+  /** @type {Promise<CDPSession> | undefined} */
+  #devtools;
+
+  /**
+   * @param {Page} page
+   * @param {string[]} errors
+   */
   constructor(page, errors) {
     this.page = page;
     /** What the page printed as errors, and exceptions that nobody caught. */
@@ -42,12 +68,15 @@ export class Visit {
 
   /** Waits for the first picture; a failure page ends the wait with its text. */
   async ready() {
-    await this.page.waitForSelector(':root[data-ready="1"], :root[data-failed]', { state: 'attached', timeout: READY_MS });
-    const failed = await this.page.evaluate(() => 'failed' in document.documentElement.dataset && document.getElementById('report').textContent);
+    await this.page.waitForSelector(':root[data-ready="1"], :root[data-failed]', { state: 'attached', timeout: TIMEOUT_MS });
+    const failed = await this.page.evaluate(() => 'failed' in document.documentElement.dataset && document.getElementById('report')?.textContent);
     assert.equal(failed, false, `the page failed: ${failed}\n${this.errors.join('\n')}`);
   }
 
-  /** What the app says about itself, as of its last frame. */
+  /**
+   * What the app says about itself, as of its last frame.
+   * @returns {Promise<State>}
+   */
   state() {
     return this.page.evaluate(async () => {
       // Nobody asked before: it begins to keep its state with the next frame.
@@ -56,13 +85,20 @@ export class Visit {
     });
   }
 
-  /** Hands the app an intent, as a button or a key would. */
+  /**
+   * Hands the app an intent, as a button or a key would.
+   * @param {Intent} intent
+   */
   act(intent) {
     return this.page.evaluate((json) => window.wasmBindings.switchyard_act(json), JSON.stringify(intent));
   }
 
-  /** Waits until `holds(state)`, and answers that state; `what` names it should it never come. */
-  async until(what, holds, withinMs = 60_000) {
+  /**
+   * Waits until `holds(state)`, and answers that state; `what` names it should it never come.
+   * @param {string} what
+   * @param {(state: State) => unknown} holds
+   */
+  async until(what, holds, withinMs = TIMEOUT_MS) {
     const end = Date.now() + withinMs;
     for (;;) {
       const state = await this.state();
@@ -72,7 +108,57 @@ export class Visit {
     }
   }
 
-  /** Presses and releases a key, each seen by a frame of its own. */
+  /**
+   * Simulates as fast as possible up to this second, and plays on.
+   * @param {number} secs
+   */
+  async seek(secs) {
+    await this.page.evaluate((micros) => window.wasmBindings.switchyard_seek(micros), secs * 1e6);
+    return this.until(`second ${secs}`, (state) => state.now_micros >= secs * 1e6);
+  }
+
+  /**
+   * Runs the yard of the first screen again from its start, and stops exactly at this second.
+   * @param {number} secs
+   */
+  async pauseAt(secs) {
+    const { seed } = await this.state();
+    await this.page.evaluate(async ([seed, micros]) => {
+      const app = window.wasmBindings;
+      app.switchyard_act(JSON.stringify({ new_run: { seed } }));
+      app.switchyard_act('"pause"');
+      // A new run forgets a stop that is set in the same frame.
+      for (let frame = 0; frame < 2; frame += 1) await new Promise(requestAnimationFrame);
+      app.switchyard_stop_at(micros);
+      app.switchyard_seek(micros);
+      app.switchyard_act('"play"');
+    }, [seed, secs * 1e6]);
+    const state = await this.until(`a stop at ${secs} s`, (state) => !state.playing && state.now_micros === secs * 1e6);
+    // Where the camera stands would otherwise depend on when it was last fitted to the yard.
+    await this.act('home');
+    return state;
+  }
+
+  /** Lets 15 seconds pass on the page's clock within 30 frames, so that animations and notices end. */
+  settle() {
+    return this.page.evaluate(async () => {
+      for (let frame = 0; frame < 30; frame += 1) {
+        window.skipTime(500);
+        await new Promise(requestAnimationFrame);
+      }
+    });
+  }
+
+  /** A session of the DevTools protocol with this page. */
+  devtools() {
+    this.#devtools ??= this.page.context().newCDPSession(this.page);
+    return this.#devtools;
+  }
+
+  /**
+   * Presses and releases a key, each seen by a frame of its own.
+   * @param {string} name
+   */
   async key(name) {
     await this.page.focus(CANVAS);
     await this.page.keyboard.down(name);
@@ -81,22 +167,52 @@ export class Visit {
     await this.frames(2);
   }
 
-  /** Clicks on the canvas, each part seen by a frame of its own. */
-  async click(x, y) {
+  /**
+   * Clicks on the canvas, each part seen by a frame of its own.
+   * @param {number} x
+   * @param {number} y
+   * @param {'left' | 'right'} button
+   */
+  async click(x, y, button = 'left') {
     await this.page.mouse.move(x, y);
     await this.frames(2);
-    await this.page.mouse.down();
+    await this.page.mouse.down({ button });
     await this.frames(2);
-    await this.page.mouse.up();
+    await this.page.mouse.up({ button });
     await this.frames(2);
   }
 
-  /** Drops a file of this machine on the page. */
+  /**
+   * Touches the canvas with a finger. The page's clock stands still meanwhile, or a slow machine would make it a long press.
+   * @param {number} x
+   * @param {number} y
+   */
+  async tap(x, y) {
+    const devtools = await this.devtools();
+    await this.page.evaluate(() => {
+      const now = performance.now();
+      performance.now = () => now;
+    });
+    await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] });
+    await this.frames(2);
+    await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await this.frames(3);
+    await this.page.evaluate(() => Reflect.deleteProperty(performance, 'now'));
+  }
+
+  /**
+   * Drops a file of this machine on the page.
+   * @param {string} path
+   */
   async drop(path) {
     await this.dropBytes(basename(path), await readFile(path));
   }
 
-  /** Drops a file that exists for this test alone. */
+  /**
+   * Drops a file that exists for this test alone.
+   * @param {string} name
+   * @param {string | Uint8Array} bytes
+   */
   async dropBytes(name, bytes) {
     const base64 = Buffer.from(bytes).toString('base64');
     await this.page.evaluate(
@@ -105,28 +221,47 @@ export class Visit {
         const dataTransfer = new DataTransfer();
         dataTransfer.items.add(new File([blob], name));
         for (const kind of ['dragenter', 'dragover', 'drop']) {
-          document.querySelector(canvas).dispatchEvent(new DragEvent(kind, { bubbles: true, cancelable: true, dataTransfer }));
+          document.querySelector(canvas)?.dispatchEvent(new DragEvent(kind, { bubbles: true, cancelable: true, dataTransfer }));
         }
       },
       { canvas: CANVAS, name, base64 },
     );
   }
 
-  /** Waits until the page has drawn so many frames. */
+  /**
+   * Waits until the page has drawn so many frames.
+   * @param {number} count
+   */
   frames(count) {
     return this.page.evaluate(async (count) => {
       for (let frame = 0; frame < count; frame += 1) await new Promise(requestAnimationFrame);
     }, count);
   }
 
-  /** Keeps a picture of the page in artefacts/. */
+  /**
+   * Draws the last frame, keeps a picture of the page in artefacts/, and returns it as PNG.
+   * @param {string} name
+   */
   async shot(name) {
     await mkdir(ARTEFACTS, { recursive: true });
-    await this.page.screenshot({ path: fileURLToPath(new URL(`${name}.png`, ARTEFACTS)) });
+    await this.page.evaluate(() => window.deferredDrawing?.draw());
+    const png = await this.#screenshot();
+    await writeFile(new URL(`${name}.png`, ARTEFACTS), png);
+    return png;
+  }
+
+  async #screenshot() {
+    if (this.page.viewportSize() !== null) return this.page.screenshot({ animations: 'disabled' });
+    // Playwright's screenshot would undo an emulation that the test has set through `devtools`.
+    const { data } = await (await this.devtools()).send('Page.captureScreenshot', { optimizeForSpeed: true });
+    return Buffer.from(data, 'base64');
   }
 }
 
-/** Asserts that nothing went wrong that a visitor could find in the console. */
+/**
+ * Asserts that nothing went wrong that a visitor could find in the console.
+ * @param {Visit} visited
+ */
 export function assertNoErrors(visited) {
   assert.deepEqual(visited.errors, []);
 }

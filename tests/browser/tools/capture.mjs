@@ -9,11 +9,13 @@ import { holdClock, tick } from '../harness/clock.mjs';
 import { serveSite } from '../harness/server.mjs';
 import { Visit } from '../harness/visit.mjs';
 
+/** @typedef {{ from: number, seconds: number, acts: [number, import('../harness/types.js').Intent][] }} Film */
+
 const SIZE = { width: 800, height: 450 };
 const PER_SECOND = 15;
 const DOCS = new URL('../../../docs/', import.meta.url);
 
-/** What is done, and after how many seconds of the film. Before it begins, the run goes on to `from`, in simulated seconds. */
+/** @type {Record<string, Film>} What is done, and after how many seconds of the film. Before it begins, the run goes on to `from`, in simulated seconds. */
 const FILMS = {
   'leader-lost': {
     from: 43_200,
@@ -28,6 +30,12 @@ const FILMS = {
   },
 };
 
+/**
+ * @param {import('playwright-core').Browser} browser
+ * @param {string} address
+ * @param {string} name
+ * @param {Film} film
+ */
 async function film(browser, address, name, { from, seconds, acts }) {
   const context = await browser.newContext({ viewport: SIZE, colorScheme: 'dark' });
   const page = await context.newPage();
@@ -52,7 +60,7 @@ async function film(browser, address, name, { from, seconds, acts }) {
   ], { stdio: ['pipe', 'inherit', 'inherit'] });
   const due = [...acts];
   for (let frame = 0; frame < seconds * PER_SECOND; frame += 1) {
-    while (due.length > 0 && due[0][0] <= frame / PER_SECOND) await visited.act(due.shift()[1]);
+    while (due.length > 0 && due[0][0] <= frame / PER_SECOND) await visited.act(due.splice(0, 1)[0][1]);
     // Two steps a picture: what glides, glides smoothly.
     await tick(page, 2, 500 / PER_SECOND);
     const { data } = await browserSide.send('Page.captureScreenshot', { format: 'png' });

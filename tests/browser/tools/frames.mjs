@@ -7,11 +7,14 @@ import { serveSite } from '../harness/server.mjs';
 import { Visit } from '../harness/visit.mjs';
 
 const FRAMES = 400;
+/** @type {(nodes: number) => typeof dropped} */
 const yard = (nodes) => async (visited) => {
   await visited.act({ new_run: { seed: 5, nodes } });
   return nodes / 8;
 };
+/** @type {[string, typeof dropped][]} */
 const RUNS = [['1,024 GPUs', yard(128)], ['16,384 GPUs', yard(2048)], ['a dropped trace of 10,000 jobs', dropped]];
+/** @type {[string, import('../harness/types.js').Intent][]} */
 const PACES = [['paused', 'pause'], ['a minute a second', { set_speed: 60 }], ['an hour a second', { set_speed: 3600 }]];
 
 const site = await serveSite();
@@ -39,6 +42,7 @@ for (const [run, begin] of RUNS) {
     await page.waitForFunction((frames) => window.timedFrames.length >= frames, FRAMES, { timeout: 120_000, polling: 200 });
     const frames = await page.evaluate(() => window.timedFrames);
     const times = frames.map((frame) => frame.ms).sort((a, b) => a - b);
+    /** @param {number} part */
     const share = (part) => times[Math.floor(part * (times.length - 1))].toFixed(1);
     const calls = frames.map((frame) => frame.calls).sort((a, b) => a - b)[frames.length >> 1];
     const { reached } = await visited.state();
@@ -49,13 +53,21 @@ for (const [run, begin] of RUNS) {
 await browser.close();
 site.stop();
 
-/** A trace in the standard workload format: jobs of 1 to 64 processors for up to four hours, one a minute. */
+/**
+ * A trace in the standard workload format: jobs of 1 to 64 processors for up to four hours, one a minute.
+ * @param {Visit} visited
+ */
 async function dropped(visited) {
   let chance = 1;
+  /** @param {number} limit */
   const below = (limit) => {
     chance = (chance * 48_271) % 2_147_483_647;
     return 1 + (chance % limit);
   };
+  /**
+   * @param {unknown} _
+   * @param {number} place
+   */
   const job = (_, place) => {
     const [processors, seconds] = [2 ** (below(7) - 1), below(14_400)];
     return `${place + 1} ${60 * place} -1 ${seconds} ${processors} -1 -1 ${processors} ${2 * seconds} -1 1 ${below(20)} 1 -1 1 -1 -1 -1`;
@@ -87,8 +99,10 @@ async function start() {
   await page.waitForFunction(() => window.seenAt.job > 0, undefined, { timeout: 120_000 });
   const { ready, job, bytes } = await page.evaluate(() => {
     const module = performance.getEntriesByType('resource').find((entry) => entry.name.endsWith('.wasm'));
+    if (!(module instanceof PerformanceResourceTiming)) throw new Error('no module was fetched');
     return { ...window.seenAt, bytes: module.responseEnd };
   });
+  /** @param {number} since */
   const seconds = (since) => ((since - bytes) / 1000).toFixed(1);
   console.log(`After the last byte: first picture in ${seconds(ready)} s, first job in ${seconds(job)} s.\n`);
   await context.close();

@@ -1,0 +1,52 @@
+// Without a graphics card, drawing is nearly all that a frame costs. So draw calls are recorded, and run only for a screenshot.
+// smoke.test.mjs checks that this gives the same pixels as drawing every frame.
+
+/**
+ * An init script. Uploads and changes of state reach WebGL as usual; `window.deferredDrawing.draw()` repeats the last frame
+ * with its draw calls. The app takes no part in that, so a page at rest stays at rest.
+ */
+export function deferDrawing() {
+  const DRAWS = /^(clear$|clearBuffer|blitFramebuffer|draw(Arrays|Elements|RangeElements))/;
+  const SETS_STATE = /^((en|dis)able$|activeTexture|bind(?!Attrib)|blend|clear|colorMask|cullFace|depth|frontFace|polygonOffset|scissor|stencil|uniform|useProgram|viewport)/;
+  /** @typedef {{ run: () => unknown, drawsOnCanvas: boolean }} Call */
+  /** @type {Call[]} */
+  let frame = [];
+  /** @type {Call[]} The last frame that drew the shadow map, which later frames reuse. */
+  let shadowFrame = [];
+  let inFrame = false;
+  let offscreen = false;
+
+  /** @param {Call} call */
+  function record(call) {
+    if (!inFrame) {
+      frame = [];
+      inFrame = true;
+      queueMicrotask(() => { inFrame = false; });
+    }
+    frame.push(call);
+  }
+
+  const { prototype } = WebGL2RenderingContext;
+  for (const name of Object.keys(prototype).filter((name) => DRAWS.test(name) || SETS_STATE.test(name))) {
+    const native = Reflect.get(prototype, name);
+    const draws = DRAWS.test(name);
+    Object.defineProperty(prototype, name, {
+      /** @param {unknown[]} args */
+      value(...args) {
+        const run = () => native.apply(this, args);
+        if (name === 'bindFramebuffer') offscreen = args[1] instanceof WebGLFramebuffer;
+        record({ run, drawsOnCanvas: draws && !offscreen });
+        if (!draws) run();
+        else if (offscreen) shadowFrame = frame;
+      },
+    });
+  }
+
+  window.deferredDrawing = {
+    draw() {
+      const shadows = shadowFrame === frame ? [] : shadowFrame.filter((call) => !call.drawsOnCanvas);
+      for (const call of [...shadows, ...frame]) call.run();
+      shadowFrame = [];
+    },
+  };
+}

@@ -1,0 +1,52 @@
+// The JSON that tests exchange with the app, and what they add to `window`.
+
+export type Intent = string | Record<string, unknown>;
+
+/** `State` in src/web/exports.rs. */
+export interface State {
+  scenario: string;
+  policy: string;
+  policy_asked: string;
+  card: string;
+  notice: string;
+  seed: number;
+  now_micros: number;
+  speed: number;
+  reached: number;
+  pending: number;
+  running: number;
+  finished: number;
+  requeued: number;
+  backfilled: number;
+  jobs: number;
+  submitted: number;
+  accepted: number;
+  unanswered: number;
+  busy: number;
+  units: number;
+  partitions: number;
+  frames: number;
+  playing: boolean;
+  backfill: boolean;
+  done: boolean;
+  digest: string | null;
+  leader: string | null;
+  term: number | null;
+  replicas: { name: string; up: boolean; role: string | null; term: number; commit: number; last: number; applied: number }[];
+  nodes: { name: string; up: boolean; fenced: boolean; state: string | null; running: number }[];
+  violations: string[];
+  waiting: [number, string][];
+  import: { Read?: object; Failed?: object } | null;
+  selected: string | Record<string, number | number[]> | null;
+}
+
+declare global {
+  interface Window {
+    deferredDrawing?: { draw(): void };
+    skipTime(milliseconds: number): void;
+    heldClock: { tick(milliseconds: number): void };
+    timedFrames: { ms: number; calls: number }[];
+    seenAt: { ready: number; job: number };
+    got: unknown[];
+  }
+}
