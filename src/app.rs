@@ -1,4 +1,4 @@
-//! The app's rooms and the order in which a frame passes through them.
+//! The app's plugins and the order of systems in a frame.
 
 use bevy::a11y::AccessibilityPlugin;
 use bevy::app::{PanicHandlerPlugin, TaskPoolPlugin};
@@ -10,7 +10,7 @@ use bevy::window::{WindowOccluded, WindowResolution};
 use bevy::winit::WinitPlugin;
 use tracing_wasm::WASMLayerConfigBuilder;
 
-use crate::{camera, driver, input, panels, render, rest, scene, theme, web};
+use crate::{camera, driver, input, panels, redraw, render, scene, theme, web};
 
 /// The order of a frame.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -68,7 +68,7 @@ pub(crate) fn run() {
             .chain(),
     );
     app.add_plugins((theme::plugin, render::plugin, scene::plugin, camera::plugin, driver::plugin));
-    app.add_plugins((input::plugin, panels::plugin, web::plugin, rest::plugin));
+    app.add_plugins((input::plugin, panels::plugin, web::plugin, redraw::plugin));
     app.run();
 }
 

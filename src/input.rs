@@ -1,4 +1,4 @@
-//! Keys and clicks become wishes; keys by the one table that the help page shows.
+//! Keys and clicks become intents; keys by the one table that the help page shows.
 
 use std::collections::VecDeque;
 
@@ -11,9 +11,9 @@ use switchyard_view::keymap::{Key, intent_of};
 use switchyard_view::menu::MenuPlace;
 
 use crate::app::AppSystems;
-use crate::camera::Owned;
+use crate::camera::InputCapture;
 use crate::camera::pointer::Clicked;
-use crate::driver::Wish;
+use crate::driver::IntentMessage;
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_systems(First, queue_keys);
@@ -26,13 +26,13 @@ fn queue_keys(
     mut keyboard: ResMut<Messages<KeyboardInput>>,
     mut unread: Local<MessageCursor<KeyboardInput>>,
     mut waiting: Local<VecDeque<KeyboardInput>>,
-    owned: Res<Owned>,
+    captured: Res<InputCapture>,
 ) {
     waiting.extend(unread.read(&keyboard).cloned());
     keyboard.clear();
     let may_move_focus = |input: &KeyboardInput| {
         let navigates = matches!(input.logical_key, WindowKey::Tab | WindowKey::Enter | WindowKey::Escape);
-        input.state.is_pressed() && !input.repeat && (navigates || !owned.keyboard)
+        input.state.is_pressed() && !input.repeat && (navigates || !captured.keyboard)
     };
     let due = waiting.iter().position(may_move_focus).map_or(waiting.len(), |last| last + 1);
     keyboard.write_batch(waiting.drain(..due));
@@ -56,11 +56,11 @@ const OTHERS: [KeyCode; 5] =
 fn read_keys(
     mut keyboard: MessageReader<KeyboardInput>,
     held: Res<ButtonInput<KeyCode>>,
-    owned: Res<Owned>,
-    mut wishes: MessageWriter<Wish>,
+    captured: Res<InputCapture>,
+    mut intents: MessageWriter<IntentMessage>,
 ) {
     for input in keyboard.read() {
-        if !input.state.is_pressed() || input.repeat || owned.keyboard || held.any_pressed(OTHERS) {
+        if !input.state.is_pressed() || input.repeat || captured.keyboard || held.any_pressed(OTHERS) {
             continue;
         }
         let key = match &input.logical_key {
@@ -74,14 +74,14 @@ fn read_keys(
             _ => None,
         };
         if let Some(intent) = key.and_then(intent_of) {
-            wishes.write(Wish(intent));
+            intents.write(IntentMessage(intent));
         }
     }
 }
 
-fn read_clicks(mut clicks: MessageReader<Clicked>, mut wishes: MessageWriter<Wish>) {
+fn read_clicks(mut clicks: MessageReader<Clicked>, mut intents: MessageWriter<IntentMessage>) {
     for click in clicks.read() {
-        wishes.write(Wish(match (click.button, click.thing) {
+        intents.write(IntentMessage(match (click.button, click.thing) {
             (MouseButton::Right, on) => {
                 Intent::ShowMenu(Some(MenuPlace { on, at: (click.at.x, click.at.y) }))
             }

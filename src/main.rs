@@ -16,9 +16,9 @@ mod input;
 #[cfg(target_arch = "wasm32")]
 mod panels;
 #[cfg(target_arch = "wasm32")]
-mod render;
+mod redraw;
 #[cfg(target_arch = "wasm32")]
-mod rest;
+mod render;
 #[cfg(target_arch = "wasm32")]
 mod scene;
 #[cfg(target_arch = "wasm32")]

@@ -1,6 +1,6 @@
-//! The eye on the yard, and hands that move it.
+//! The camera and its controls.
 
-mod hands;
+mod controls;
 mod orbit;
 pub(crate) mod pointer;
 
@@ -18,7 +18,7 @@ pub(crate) struct FreeRect(pub Option<Rect>);
 
 /// Whether a panel has the pointer, or a text field the keyboard; the panels set it.
 #[derive(Resource, Default, Clone, Copy, PartialEq)]
-pub(crate) struct Owned {
+pub(crate) struct InputCapture {
     /// The pointer is over a panel, or is dragging something of one.
     pub pointer: bool,
     /// Keys go to a text field.
@@ -30,11 +30,10 @@ pub(crate) struct Owned {
 pub(crate) enum LookAt {
     /// The whole yard.
     Home,
-    /// One thing.
-    Thing(switchyard_view::stage::Thing),
+    Thing(switchyard_view::scene_state::Thing),
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<FreeRect>().init_resource::<Owned>().add_message::<LookAt>();
-    app.add_plugins((hands::plugin, orbit::plugin, pointer::plugin));
+    app.init_resource::<FreeRect>().init_resource::<InputCapture>().add_message::<LookAt>();
+    app.add_plugins((controls::plugin, orbit::plugin, pointer::plugin));
 }

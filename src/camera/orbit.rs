@@ -8,13 +8,13 @@ use switchyard_view::layout::measures::RACK_RADIUS;
 use switchyard_view::layout::pick::view_of;
 use switchyard_view::layout::racks::{rack_places, row_radius};
 use switchyard_view::layout::sight;
-use switchyard_view::stage::Stage;
+use switchyard_view::scene_state::SceneState;
 
 use super::{FreeRect, LookAt, Sight};
 use crate::app::AppSystems;
-use crate::driver::Wish;
-use crate::render::{Air, Picture};
-use crate::scene::{ReducedMotion, StageNow};
+use crate::driver::IntentMessage;
+use crate::render::{FrameEnvironment, Picture};
+use crate::scene::{CurrentScene, ReducedMotion};
 use crate::theme::Look;
 use crate::theme::palette::{ambience, linear};
 
@@ -144,8 +144,8 @@ pub(super) fn free_rect(free: &FreeRect, canvas: Vec2) -> Rect {
 fn steer(
     mut orbit: ResMut<Orbit>,
     mut requests: MessageReader<LookAt>,
-    mut wishes: MessageReader<Wish>,
-    stage: Res<StageNow>,
+    mut intents: MessageReader<IntentMessage>,
+    scene: Res<CurrentScene>,
     free: Res<FreeRect>,
     window: Single<&Window, With<PrimaryWindow>>,
 ) {
@@ -153,14 +153,14 @@ fn steer(
     let fitted = Fitted {
         free: free_rect(&free, canvas),
         canvas,
-        racks: stage.0.racks.len(),
-        replicas: stage.0.replicas.len(),
+        racks: scene.0.racks.len(),
+        replicas: scene.0.replicas.len(),
     };
     let size = fitted.free.size();
     // Before the panels are there it is not known what they leave, and the first view would be another's.
     let is_known = free.0.is_some() && fitted.racks + fitted.replicas > 0;
     if orbit.at_home && orbit.fitted != Some(fitted) && is_known {
-        let view = home::home(&stage.0, size, canvas.y);
+        let view = home::home(&scene.0, size, canvas.y);
         // The first view is there at once, and so is one for a canvas of another size.
         if orbit.fitted.is_none_or(|old| old.canvas != canvas) {
             orbit.now = view;
@@ -168,19 +168,19 @@ fn steer(
         orbit.goal = view;
         orbit.fitted = Some(fitted);
     }
-    if wishes.read().count() > 0 && std::mem::take(&mut orbit.untouched) {
+    if intents.read().count() > 0 && std::mem::take(&mut orbit.untouched) {
         // Only the swing stops: a view that is still on its way arrives.
         orbit.goal.yaw_deg = orbit.now.yaw_deg;
     }
     for request in requests.read() {
         match request {
             LookAt::Home => {
-                orbit.send(home::home(&stage.0, size, canvas.y));
+                orbit.send(home::home(&scene.0, size, canvas.y));
                 orbit.at_home = true;
                 orbit.fitted = Some(fitted);
             }
             LookAt::Thing(thing) => {
-                if let Some(bounds) = view_of(&stage.0, *thing) {
+                if let Some(bounds) = view_of(&scene.0, *thing) {
                     let now = orbit.goal;
                     orbit.send(home::frame(&bounds, &now, size, canvas.y));
                     orbit.at_home = false;
@@ -242,14 +242,14 @@ fn is_close(a: &View, b: &View) -> bool {
 }
 
 /// How far the farthest row stands behind the first.
-fn depth(stage: &Stage) -> f32 {
-    rack_places(stage.racks.len()).last().map_or(0.0, |place| row_radius(place.row) - RACK_RADIUS)
+fn depth(scene: &SceneState) -> f32 {
+    rack_places(scene.racks.len()).last().map_or(0.0, |place| row_radius(place.row) - RACK_RADIUS)
 }
 
 /// Points the eye, and tells the picture what is in view.
 fn aim(
     orbit: Res<Orbit>,
-    stage: Res<StageNow>,
+    scene: Res<CurrentScene>,
     free: Res<FreeRect>,
     look: Res<Look>,
     window: Single<&Window, With<PrimaryWindow>>,
@@ -260,11 +260,11 @@ fn aim(
     let size = Vec2::new(window.width(), window.height()).max(Vec2::ONE);
     sight.set_if_neq(Sight(sight::Sight::new(view, size, free_rect(&free, size).center())));
     let ambience = ambience(look.0);
-    let far = view.distance + depth(&stage.0);
+    let far = view.distance + depth(&scene.0);
     // The floor in view reaches as far beyond the target as the picture is wide, or farther where one looks flat.
     let half = view.distance * (home::FOV_DEG / 2.0).to_radians().tan();
     let flat = (1.0 / view.pitch_deg.to_radians().sin()).min(3.0);
-    picture.air = Air {
+    picture.environment = FrameEnvironment {
         background: linear(ambience.background),
         fog: (far + ambience.fog.0, far + ambience.fog.1),
         about: view.target,

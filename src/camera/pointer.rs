@@ -4,11 +4,11 @@ use bevy::input::touch::Touches;
 use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
 use switchyard_view::layout::pick::pick;
-use switchyard_view::stage::Thing;
+use switchyard_view::scene_state::Thing;
 
-use super::{LookAt, Owned, Sight};
+use super::{InputCapture, LookAt, Sight};
 use crate::app::AppSystems;
-use crate::scene::{Hovered, StageNow};
+use crate::scene::{CurrentScene, Hovered};
 
 /// How far the pointer may move between press and release of a click, in pixels.
 const STILL: f32 = 5.0;
@@ -36,26 +36,26 @@ pub(super) fn plugin(app: &mut App) {
 }
 
 /// What lies under a point of the canvas.
-fn under(stage: &StageNow, sight: &Sight, at: Vec2) -> Option<Thing> {
-    pick(&stage.0, &sight.ray(at)).map(|hit| hit.0)
+fn under(scene: &CurrentScene, sight: &Sight, at: Vec2) -> Option<Thing> {
+    pick(&scene.0, &sight.ray(at)).map(|hit| hit.0)
 }
 
 fn hover(
-    stage: Res<StageNow>,
-    owned: Res<Owned>,
+    scene: Res<CurrentScene>,
+    captured: Res<InputCapture>,
     window: Single<&Window, With<PrimaryWindow>>,
     sight: Res<Sight>,
     buttons: Res<ButtonInput<MouseButton>>,
     mut hovered: ResMut<Hovered>,
 ) {
-    let free = !owned.pointer && !buttons.any_pressed([MouseButton::Left, MouseButton::Right]);
-    let thing = (window.cursor_position()).filter(|_| free).and_then(|at| under(&stage, &sight, at));
+    let free = !captured.pointer && !buttons.any_pressed([MouseButton::Left, MouseButton::Right]);
+    let thing = (window.cursor_position()).filter(|_| free).and_then(|at| under(&scene, &sight, at));
     hovered.set_if_neq(Hovered(thing));
 }
 
 fn click(
-    stage: Res<StageNow>,
-    owned: Res<Owned>,
+    scene: Res<CurrentScene>,
+    captured: Res<InputCapture>,
     window: Single<&Window, With<PrimaryWindow>>,
     sight: Res<Sight>,
     buttons: Res<ButtonInput<MouseButton>>,
@@ -66,7 +66,7 @@ fn click(
     let Some(at) = window.cursor_position() else { return };
     for button in [MouseButton::Left, MouseButton::Right] {
         if buttons.just_pressed(button) {
-            *pressed = (!owned.pointer).then_some((button, at));
+            *pressed = (!captured.pointer).then_some((button, at));
         }
         if buttons.just_released(button)
             && let Some((down, from)) = pressed.take()
@@ -74,15 +74,15 @@ fn click(
             && from.distance(at) <= STILL
         {
             let adds = keys.any_pressed([KeyCode::ShiftLeft, KeyCode::ShiftRight]);
-            clicks.write(Clicked { thing: under(&stage, &sight, at), button, at, adds });
+            clicks.write(Clicked { thing: under(&scene, &sight, at), button, at, adds });
         }
     }
 }
 
 /// Taps and long presses of one finger that began on the scene.
 fn touch(
-    stage: Res<StageNow>,
-    owned: Res<Owned>,
+    scene: Res<CurrentScene>,
+    captured: Res<InputCapture>,
     sight: Res<Sight>,
     touches: Res<Touches>,
     time: Res<Time<Real>>,
@@ -92,7 +92,7 @@ fn touch(
     let now = time.elapsed_secs();
     if let Some(touch) = touches.iter_just_pressed().last() {
         let alone = touches.iter().count() == 1;
-        *began = (alone && !owned.pointer).then_some((touch.id(), now));
+        *began = (alone && !captured.pointer).then_some((touch.id(), now));
     }
     let Some((id, since)) = *began else { return };
     let (finger, button) = match touches.get_pressed(id) {
@@ -106,7 +106,7 @@ fn touch(
     *began = None;
     let at = finger.position();
     if finger.start_position().distance(at) <= 2.0 * STILL {
-        clicks.write(Clicked { thing: under(&stage, &sight, at), button, at, adds: false });
+        clicks.write(Clicked { thing: under(&scene, &sight, at), button, at, adds: false });
     }
 }
 

@@ -4,26 +4,26 @@ use bevy::prelude::*;
 use switchyard_sim::{Command, Event, World as SimWorld};
 use switchyard_view::events::sentence;
 use switchyard_view::intent::Intent;
-use switchyard_view::refusal::Refusal;
+use switchyard_view::intent_error::IntentError;
 use switchyard_view::resolve::{Action, Situation, resolve};
 use switchyard_view::selection;
 use switchyard_view::words::clock;
 
 use super::playback::run_to;
-use super::{Notice, Simulation, Wish, new_run};
+use super::{IntentMessage, Notice, Simulation, new_run};
 use crate::camera::LookAt;
 use crate::scene::Selected;
 use crate::web;
 
 /// Carries out this frame's intents, in their order.
 pub(super) fn decide(
-    mut intents: MessageReader<Wish>,
+    mut intents: MessageReader<IntentMessage>,
     mut simulation: ResMut<Simulation>,
     mut selected: ResMut<Selected>,
     mut look: MessageWriter<LookAt>,
     mut notices: MessageWriter<Notice>,
 ) {
-    for Wish(intent) in intents.read() {
+    for IntentMessage(intent) in intents.read() {
         if let Err(error) = carry_out(intent, &mut simulation, &mut selected, &mut look, &mut notices) {
             notices.write(Notice(error.to_string()));
         }
@@ -36,7 +36,7 @@ fn carry_out(
     selected: &mut ResMut<Selected>,
     look: &mut MessageWriter<LookAt>,
     notices: &mut MessageWriter<Notice>,
-) -> Result<(), Refusal> {
+) -> Result<(), IntentError> {
     if let Some(next) = new_run::requested(intent, simulation)? {
         new_run::replace(simulation, next);
         selected.0.clear();
@@ -51,7 +51,7 @@ fn carry_out(
         }
         Intent::Show(thing) => drop(look.write(LookAt::Thing(selection::visible(world, *thing)?))),
         Intent::Home => drop(look.write(LookAt::Home)),
-        Intent::ColourBy(by) => simulation.staging.colour_by(*by),
+        Intent::ColourBy(by) => simulation.scene_builder.colour_by(*by),
         Intent::OpenFilePicker => web::pick_file(),
         Intent::CloseImport => simulation.import = None,
         _ => {
@@ -102,8 +102,8 @@ fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<
     }
 }
 
-/// What a course of events is called that begins with this deed.
+/// What a course of events is called that begins with this intervention.
 fn branch_name(world: &SimWorld, command: &Command) -> String {
-    let deed = sentence(world, &Event::Intervened(command.clone()));
-    format!("{} {deed}", clock(world.now()))
+    let intervention = sentence(world, &Event::Intervened(command.clone()));
+    format!("{} {intervention}", clock(world.now()))
 }

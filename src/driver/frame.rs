@@ -26,7 +26,6 @@ pub(crate) struct FrameCost {
     /// The simulation's part of this frame, and of the one before.
     simulated: f64,
     before: f64,
-    /// What was its due.
     due: f64,
     /// What it took beyond that so far: a scheduling pass of a large yard can't be split. It is made up for later.
     owed: f64,

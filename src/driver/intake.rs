@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use bevy::prelude::*;
 use switchyard_view::import::Import;
-use switchyard_view::machine::Machine;
+use switchyard_view::slurm_conf::SlurmConfImport;
 use switchyard_workload::{ReadOptions, read};
 
 use super::{Notice, Simulation};
@@ -26,7 +26,7 @@ pub(super) fn take_files(mut simulation: ResMut<Simulation>, mut notices: Messag
 
 /// A `slurm.conf` counts for the traces beside it, whichever comes first; of several traces the last one counts.
 fn take_file(file: String, bytes: &[u8], simulation: &mut Simulation, notices: &mut MessageWriter<Notice>) {
-    if let Some(machine) = Machine::read(&file, bytes) {
+    if let Some(machine) = SlurmConfImport::read(&file, bytes) {
         match machine {
             Ok(machine) => {
                 notices.write(Notice(machine.news()));

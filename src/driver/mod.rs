@@ -1,11 +1,11 @@
-//! The one hand that moves the world: advances it within the frame's time, turns wishes into deeds, starts new runs.
+//! Drives the simulation: advances it within the frame's budget, carries out intents, starts new runs.
 
+mod check_cost;
 mod decide;
 mod frame;
 mod intake;
 mod new_run;
 mod playback;
-mod watch;
 
 use bevy::prelude::*;
 use switchyard_model::SimTime;
@@ -14,27 +14,27 @@ use switchyard_view::colouring::Colouring;
 use switchyard_view::import::Import;
 use switchyard_view::intent::Intent;
 use switchyard_view::layout::racks::has_far_racks;
-use switchyard_view::machine::Machine;
+use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::sizes::page_scenario;
-use switchyard_view::staging::Staging;
+use switchyard_view::slurm_conf::SlurmConfImport;
 use switchyard_view::summary::RunSummary;
 use switchyard_view::timeline::Timeline;
 
+pub(crate) use check_cost::CheckCost;
 pub(crate) use intake::offer_file;
 pub(crate) use playback::Playback;
-pub(crate) use watch::WatchCost;
 
 use crate::app::AppSystems;
-use crate::scene::StageNow;
+use crate::scene::CurrentScene;
 
 /// The seed of the first screen.
 const FIRST_SEED: u64 = 5;
 
-/// A visitor's wish, from a key, a panel, the scene or the host page.
+/// A visitor's intent, from a key, a panel, the scene or the host page.
 #[derive(Message, Clone, Debug, PartialEq)]
-pub(crate) struct Wish(pub(crate) Intent);
+pub(crate) struct IntentMessage(pub(crate) Intent);
 
-/// A sentence for the visitor: why a wish can't be, or what came about.
+/// A sentence for the visitor: why an intent can't be, or what came about.
 #[derive(Message, Clone, Debug, PartialEq)]
 pub(crate) struct Notice(pub(crate) String);
 
@@ -54,14 +54,14 @@ pub(crate) struct Simulation {
     /// The last file that was opened, until its report is put away.
     pub(crate) import: Option<Import>,
     /// The last `slurm.conf` that was dropped.
-    pub(crate) machine: Option<Machine>,
+    pub(crate) machine: Option<SlurmConfImport>,
     /// What the picture needs to remember.
-    pub(crate) staging: Staging,
+    pub(crate) scene_builder: SceneBuilder,
 }
 
 impl Simulation {
     fn new(scenario: Scenario, world: SimWorld, yard: Option<Option<u32>>) -> Self {
-        let staging = Staging::new(world.jobs());
+        let scene_builder = SceneBuilder::new(world.jobs());
         Simulation {
             time: Timeline::new(world),
             scenario,
@@ -70,7 +70,7 @@ impl Simulation {
             playback: Playback::default(),
             import: None,
             machine: None,
-            staging,
+            scene_builder,
         }
     }
 
@@ -90,23 +90,23 @@ pub(crate) fn plugin(app: &mut App) {
             return;
         }
     };
-    app.add_message::<Wish>().add_message::<Notice>();
+    app.add_message::<IntentMessage>().add_message::<Notice>();
     app.add_systems(Update, intake::take_files.in_set(AppSystems::Input));
     app.add_systems(Update, decide::decide.in_set(AppSystems::Decide));
-    app.init_resource::<WatchCost>();
+    app.init_resource::<CheckCost>();
     app.add_plugins(frame::plugin);
     app.add_systems(
         Update,
-        (playback::advance, watch::measure, set_stage).chain().in_set(AppSystems::Simulate),
+        (playback::advance, check_cost::measure, update_scene).chain().in_set(AppSystems::Simulate),
     );
 }
 
-/// What a stage was made of.
+/// What a scene state was made of.
 #[derive(PartialEq)]
 struct Source {
     steps: u64,
     now: SimTime,
-    deeds: usize,
+    interventions: usize,
     seed: u64,
     jobs: usize,
     branch: usize,
@@ -120,22 +120,22 @@ const FAST: f64 = 600.0;
 const SELDOM: u32 = 4;
 
 /// The picture follows the world. It is not made anew while nothing changes.
-fn set_stage(
+fn update_scene(
     mut simulation: ResMut<Simulation>,
-    mut stage: ResMut<StageNow>,
+    mut scene: ResMut<CurrentScene>,
     mut settled: Local<Option<Source>>,
     mut frames: Local<u32>,
 ) {
-    let Simulation { time, playback, staging, .. } = &mut *simulation;
+    let Simulation { time, playback, scene_builder, .. } = &mut *simulation;
     let (world, messages) = (time.world(), playback.shows_messages());
     let source = Source {
         steps: world.steps(),
         now: world.now(),
-        deeds: world.interventions().len(),
+        interventions: world.interventions().len(),
         seed: world.seed(),
         jobs: world.jobs().len(),
         branch: time.history().current(),
-        colours: staging.dye().by,
+        colours: scene_builder.job_colours().by,
         messages,
     };
     if settled.as_ref() == Some(&source) {
@@ -146,10 +146,10 @@ fn set_stage(
     if seldom && playback.playing && !messages && !frames.is_multiple_of(SELDOM) {
         return;
     }
-    let now = staging.stage(world, messages);
+    let now = scene_builder.scene(world, messages);
     // What glows fades for some frames after the last message.
-    *settled = (stage.0 == now).then_some(source);
-    if stage.0 != now {
-        stage.0 = now;
+    *settled = (scene.0 == now).then_some(source);
+    if scene.0 != now {
+        scene.0 = now;
     }
 }

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use switchyard_model::{FleetSpec, SimTime};
 use switchyard_sim::{Command, Scenario, ScenarioError, WorkloadSource, World};
 use switchyard_view::intent::{FleetChoice, Intent};
+use switchyard_view::intent_error::IntentError;
 use switchyard_view::kept_run::KeptRun;
-use switchyard_view::refusal::Refusal;
 use switchyard_view::sizes::{page_scenario, yard_of};
 use switchyard_view::summary::RunSummary;
 use switchyard_workload::Workload;
@@ -14,7 +14,7 @@ use switchyard_workload::Workload;
 use super::Simulation;
 
 /// The run that an intent asks for, if it asks for one.
-pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<Simulation>, Refusal> {
+pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<Simulation>, IntentError> {
     Ok(Some(match intent {
         Intent::NewRun { seed, nodes } => build(yard_of(*nodes, *seed), Some(*nodes))?,
         Intent::TakeUp(run) => kept(run)?,
@@ -28,7 +28,7 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
 pub(super) fn replace(current: &mut Simulation, mut next: Simulation) {
     next.playback.set_speed(current.playback.speed);
     next.machine = current.machine.take();
-    next.staging.colour_by(current.staging.dye().by);
+    next.scene_builder.colour_by(current.scene_builder.job_colours().by);
     next.time.set_bound(current.time.bound());
     *current = next;
 }
@@ -36,16 +36,16 @@ pub(super) fn replace(current: &mut Simulation, mut next: Simulation) {
 fn build(
     (scenario, trace): (Scenario, Option<Workload>),
     yard: Option<Option<u32>>,
-) -> Result<Simulation, Refusal> {
+) -> Result<Simulation, IntentError> {
     let (world, _) = World::from_scenario(&scenario, trace).map_err(cannot_run)?;
     Ok(Simulation::new(scenario, world, yard))
 }
 
-fn cannot_run(error: ScenarioError) -> Refusal {
-    Refusal::CannotRun(error.to_string())
+fn cannot_run(error: ScenarioError) -> IntentError {
+    IntentError::CannotRun(error.to_string())
 }
 
-fn kept(run: &KeptRun) -> Result<Simulation, Refusal> {
+fn kept(run: &KeptRun) -> Result<Simulation, IntentError> {
     let mut next = build(run.scenario(), Some(run.nodes))?;
     let at = SimTime::from_micros(run.at_micros);
     next.playback.seek = Some(at);
@@ -53,9 +53,9 @@ fn kept(run: &KeptRun) -> Result<Simulation, Refusal> {
     Ok(next)
 }
 
-fn imported(current: &Simulation, fleet: FleetChoice) -> Result<Simulation, Refusal> {
-    let import = current.import.as_ref().ok_or(Refusal::NothingImported)?;
-    let (workload, _) = import.outcome.as_ref().map_err(|_| Refusal::NothingImported)?;
+fn imported(current: &Simulation, fleet: FleetChoice) -> Result<Simulation, IntentError> {
+    let import = current.import.as_ref().ok_or(IntentError::NothingImported)?;
+    let (workload, _) = import.outcome.as_ref().map_err(|_| IntentError::NothingImported)?;
     let name: Arc<str> = import.file.as_str().into();
     let machine = current.machine.as_ref().filter(|_| fleet == FleetChoice::Described);
     let usual = page_scenario(current.world().seed());
@@ -73,7 +73,7 @@ fn imported(current: &Simulation, fleet: FleetChoice) -> Result<Simulation, Refu
     build((scenario, Some(workload.clone())), None)
 }
 
-fn again(current: &Simulation, seed: u64, backfill: bool) -> Result<Simulation, Refusal> {
+fn again(current: &Simulation, seed: u64, backfill: bool) -> Result<Simulation, IntentError> {
     let old = current.world();
     let mut next = match current.yard {
         Some(nodes) => build(yard_of(nodes, seed), current.yard)?,

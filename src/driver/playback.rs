@@ -1,4 +1,4 @@
-//! How time passes: the wished speed, the frame's budget, and the speed that is reached.
+//! How time passes: the requested speed, the frame's budget, and the speed that is reached.
 
 use bevy::platform::time::Instant;
 use bevy::prelude::*;
@@ -6,7 +6,7 @@ use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Progress, World};
 use switchyard_view::layout::racks::has_far_racks;
 use switchyard_view::slow_motion::SlowMotion;
-use switchyard_view::timeline::Moment;
+use switchyard_view::timeline::StopCondition;
 
 use super::frame::FrameCost;
 use super::{Notice, Simulation};
@@ -28,7 +28,7 @@ const FIRST_SPEED: f64 = 60.0;
 pub(crate) struct Playback {
     /// Whether it passes.
     pub(crate) playing: bool,
-    /// The wished speed, in simulated seconds per second.
+    /// The requested speed, in simulated seconds per second.
     pub(crate) speed: f64,
     /// The speed of the last frames.
     pub(crate) reached: f64,
@@ -40,7 +40,7 @@ pub(crate) struct Playback {
     pub(crate) seek: Option<SimTime>,
     /// Time passes slowly for a while.
     slow: Option<SlowMotion>,
-    /// The speed now: the wished one, or that of slow motion.
+    /// The speed now: the requested one, or that of slow motion.
     pub(crate) pace: f64,
     /// What is left of a microsecond from the last frame.
     carry: f64,
@@ -68,7 +68,7 @@ impl Playback {
         !self.playing || self.pace <= MESSAGES_UP_TO
     }
 
-    /// The wished speed, from now on.
+    /// The requested speed, from now on.
     pub(super) fn set_speed(&mut self, speed: f64) {
         (self.speed, self.pace, self.slow) = (speed, speed, None);
     }
@@ -130,7 +130,7 @@ pub(crate) fn advance(
     if real_secs > 0.0 {
         let now = world.now().since(before).as_secs_f64() / real_secs;
         playback.reached += (now - playback.reached) * (real_secs / SMOOTHING_SECS).min(1.0);
-        // More than what is wished is left over from a jump, or from before time slowed down.
+        // More than what is requested is left over from a jump, or from before time slowed down.
         playback.reached = playback.reached.min(speed);
     }
     if playback.stop_at.is_some_and(|stop| world.now() >= stop) {
@@ -145,7 +145,7 @@ pub(crate) fn advance(
 }
 
 /// Stops time at the next moment of a kind. Answers why nothing came of it, if so.
-pub(super) fn run_to(simulation: &mut Simulation, moment: Moment) -> Option<String> {
+pub(super) fn run_to(simulation: &mut Simulation, moment: StopCondition) -> Option<String> {
     simulation.playback.playing = false;
     let came = simulation.time.run_to(moment);
     (!came).then(|| format!("No {} within the next half hour.", moment.words()))

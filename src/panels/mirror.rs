@@ -11,14 +11,14 @@ use switchyard_view::legend::{LegendView, marks_of};
 use switchyard_view::menu::MenuView;
 use switchyard_view::pace::Pace;
 use switchyard_view::page::PageState;
-use switchyard_view::stage::Thing;
+use switchyard_view::scene_state::Thing;
 use switchyard_view::tape::TapeView;
 use switchyard_view::topbar::TopbarView;
 
 use super::{News, Page, PageRect, Terminal};
-use crate::driver::{Simulation, WatchCost};
-use crate::rest::Rest;
-use crate::scene::{Hovered, Selected, StageNow};
+use crate::driver::{CheckCost, Simulation};
+use crate::redraw::RedrawState;
+use crate::scene::{CurrentScene, Hovered, Selected};
 
 /// Views that cost something are made at most this often, in seconds.
 const EVERY: f64 = 0.1;
@@ -26,7 +26,6 @@ const EVERY: f64 = 0.1;
 /// What the page shows now.
 #[derive(Resource, Default)]
 pub(super) struct Shown {
-    /// The page.
     pub page: Option<PageView>,
     /// What is under the pointer.
     pub hover: Option<HoverTag>,
@@ -35,7 +34,6 @@ pub(super) struct Shown {
 
 /// A tag beside the pointer.
 pub(super) struct HoverTag {
-    /// What it is.
     pub title: String,
     /// How it stands.
     pub line: String,
@@ -46,7 +44,7 @@ pub(super) struct HoverTag {
 struct Made {
     steps: u64,
     /// What was done to the world: that counts while time stands still, too.
-    deeds: usize,
+    interventions: usize,
     /// Which course of events is shown.
     branch: usize,
     /// What of the page is open, and the tab that this means on a page of this size.
@@ -70,20 +68,20 @@ pub(super) fn refresh(
     selected: Res<Selected>,
     hovered: Res<Hovered>,
     time: Res<Time<Real>>,
-    (cost, stage): (Res<WatchCost>, Res<StageNow>),
+    (cost, scene): (Res<CheckCost>, Res<CurrentScene>),
     mut shown: ResMut<Shown>,
 ) {
     let world = simulation.world();
     let open = page.0.open_tab(rect.0);
     let now = Made {
         steps: world.steps(),
-        deeds: world.interventions().len(),
+        interventions: world.interventions().len(),
         branch: simulation.time.history().current(),
         page: page.0,
         tab: open,
         selected: selected.0.clone(),
         hovered: hovered.0,
-        colours: simulation.staging.dye().by,
+        colours: simulation.scene_builder.job_colours().by,
         typed: terminal.0.changes(),
         bound: simulation.time.bound(),
         at: time.elapsed_secs_f64(),
@@ -106,14 +104,17 @@ pub(super) fn refresh(
             view.policies = page.0.policies();
         }
         _ => {
-            let accounts = simulation.staging.accounts();
+            let accounts = simulation.scene_builder.accounts();
             let inspector = InspectorView::of_selection(world, accounts, &selected.0);
             let before = view.take().and_then(|view| view.tab);
             *view = Some(PageView {
                 topbar: TopbarView::of(world, pace),
                 tape: TapeView::of(&simulation.time),
                 card: CardView { previous: simulation.previous.clone(), ..CardView::of(world) },
-                legend: LegendView { marks: marks_of(&stage.0), ..simulation.staging.dye().legend() },
+                legend: LegendView {
+                    marks: marks_of(&scene.0),
+                    ..simulation.scene_builder.job_colours().legend()
+                },
                 selected: selected.thing(),
                 tab: open.map(|tab| {
                     let mut view = TabView::of(
@@ -152,7 +153,7 @@ pub(super) fn tell_news(
     mut heard: Local<u64>,
     mut stood: Local<bool>,
     mut news: ResMut<News>,
-    mut rest: ResMut<Rest>,
+    mut redraw: ResMut<RedrawState>,
 ) {
     let world = simulation.world();
     let told = world.events_dropped() + world.events().len() as u64;
@@ -167,6 +168,6 @@ pub(super) fn tell_news(
     let now = time.elapsed_secs_f64();
     let stands = news.0.is_shown(now);
     if std::mem::replace(&mut *stood, stands) != stands {
-        rest.wake(now);
+        redraw.wake(now);
     }
 }

@@ -1,6 +1,6 @@
-//! The panels' place in the app.
+//! Bevy systems that draw the egui panels and forward intents.
 //!
-//! A frame passes through here three times. *Input*: the wishes of the last drawing are sent. *Mirror*: views are made
+//! A frame passes through here three times. *Input*: the intents of the last drawing are sent. *Mirror*: views are made
 //! of the world, the costly ones only for the open tab and not more often than anybody can read. Then egui draws them,
 //! perhaps twice, and what is left to the scene is told to the camera.
 
@@ -14,8 +14,8 @@ use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
 use bevy_egui::{EguiContexts, EguiPlugin, EguiPrimaryContextPass, egui};
 use switchyard_panels::{
-    Ink, Outbox, PenView, ScreenLabel, SetUp, Toast, draw_digits, page_ui, paint_labels, paint_tag, pen_ui,
-    plain,
+    Outbox, PenView, ScreenLabel, SetUp, Toast, UiColours, draw_digits, page_ui, paint_labels, paint_tag,
+    pen_ui, plain,
 };
 use switchyard_sim::Endpoint;
 use switchyard_view::intent::Intent;
@@ -25,24 +25,24 @@ use switchyard_view::layout::pick::view_of;
 use switchyard_view::layout::stroke::hosts;
 use switchyard_view::menu::MenuPlace;
 use switchyard_view::page::PageState;
-use switchyard_view::places;
+use switchyard_view::panel_layout;
 use switchyard_view::terminal::Session;
 use switchyard_view::words::side_name;
 
 use self::mirror::{HoverTag, Shown};
 use crate::app::AppSystems;
-use crate::camera::{FreeRect, Owned, Sight};
-use crate::driver::{Notice, Simulation, Wish};
-use crate::scene::{Labels, Selected, StageNow};
+use crate::camera::{FreeRect, InputCapture, Sight};
+use crate::driver::{IntentMessage, Notice, Simulation};
+use crate::scene::{CurrentScene, Labels, Selected};
 use crate::theme::Look;
 
 /// What of the page is open.
 #[derive(Resource, Default)]
 struct Page(PageState);
 
-/// Wishes of the last drawing.
+/// Intents of the last drawing.
 #[derive(Resource, Default)]
-struct Wishes(Outbox);
+struct PanelIntents(Outbox);
 
 /// What just happened.
 #[derive(Resource, Default)]
@@ -54,22 +54,22 @@ struct Terminal(Session);
 
 /// The page's size, in logical pixels, as egui last drew it.
 #[derive(Resource, Default)]
-struct PageRect(places::Rect);
+struct PageRect(panel_layout::Rect);
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_plugins(EguiPlugin::default());
     app.init_resource::<Page>()
-        .init_resource::<Wishes>()
+        .init_resource::<PanelIntents>()
         .init_resource::<News>()
         .init_resource::<Terminal>()
         .init_resource::<Shown>()
         .init_resource::<PageRect>();
-    app.add_systems(Update, send_wishes.in_set(AppSystems::Input));
+    app.add_systems(Update, send_intents.in_set(AppSystems::Input));
     app.add_systems(
         Update,
         (carry_out, mirror::refresh, mirror::tell_news).chain().in_set(AppSystems::Mirror),
     );
-    app.add_systems(Update, own_input.before(AppSystems::Input));
+    app.add_systems(Update, capture_input.before(AppSystems::Input));
     app.add_systems(EguiPrimaryContextPass, draw);
     app.add_systems(PreStartup, spawn_camera);
     app.add_systems(First, fit_camera);
@@ -87,19 +87,19 @@ fn fit_camera(window: Single<&Window, With<PrimaryWindow>>, mut camera: Single<&
     camera.computed.target_info = Some(info);
 }
 
-fn send_wishes(mut wishes: ResMut<Wishes>, mut out: MessageWriter<Wish>) {
-    for intent in wishes.0.take() {
-        out.write(Wish(intent));
+fn send_intents(mut intents: ResMut<PanelIntents>, mut out: MessageWriter<IntentMessage>) {
+    for intent in intents.0.take() {
+        out.write(IntentMessage(intent));
     }
 }
 
-/// Carries out what concerns the page alone, and says why a wish was not granted.
+/// Carries out what concerns the page alone, and says why an intent was not granted.
 fn carry_out(
-    mut intents: MessageReader<Wish>,
+    mut intents: MessageReader<IntentMessage>,
     mut notices: MessageReader<Notice>,
     simulation: Res<Simulation>,
     selected: Res<Selected>,
-    (stage, sight): (Res<StageNow>, Res<Sight>),
+    (scene, sight): (Res<CurrentScene>, Res<Sight>),
     rect: Res<PageRect>,
     time: Res<Time<Real>>,
     mut look: ResMut<Look>,
@@ -109,18 +109,18 @@ fn carry_out(
     mut commands: Commands,
 ) {
     terminal.0.wait(simulation.world());
-    for Wish(intent) in intents.read() {
+    for IntentMessage(intent) in intents.read() {
         match intent {
             Intent::ToggleTheme => look.0 = look.0.other(),
             Intent::Enter(line) => {
                 if let Some(next) = terminal.0.enter(simulation.world(), line) {
-                    commands.write_message(Wish(next));
+                    commands.write_message(IntentMessage(next));
                 }
             }
             Intent::Complete(line) => terminal.0.complete(simulation.world(), line),
             Intent::OpenMenu => {
                 let on = selected.thing();
-                let seen = on.and_then(|thing| sight.point(view_of(&stage.0, thing)?.pose.at));
+                let seen = on.and_then(|thing| sight.point(view_of(&scene.0, thing)?.pose.at));
                 let at = seen.map_or((rect.0.width() / 2.0, rect.0.height() / 4.0), |at| (at.x, at.y));
                 page.0.apply(&Intent::ShowMenu(Some(MenuPlace { on, at })), rect.0);
             }
@@ -128,7 +128,7 @@ fn carry_out(
             Intent::Dismiss => {
                 let reported = simulation.import.is_some();
                 let next = if reported { Intent::CloseImport } else { Intent::Select(None) };
-                commands.write_message(Wish(next));
+                commands.write_message(IntentMessage(next));
             }
             _ => {}
         }
@@ -143,12 +143,12 @@ fn carry_out(
 
 /// Tells the camera and the keyboard which part of this frame's input is not theirs. It asks for the places of pointer and
 /// fingers as they are now: a finger gives no notice before it touches a panel.
-fn own_input(
+fn capture_input(
     mut contexts: EguiContexts,
     window: Single<&Window, With<PrimaryWindow>>,
     touches: Res<Touches>,
     page: Res<Page>,
-    mut owned: ResMut<Owned>,
+    mut captured: ResMut<InputCapture>,
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
     let fingers = touches.iter().chain(touches.iter_just_released()).map(Touch::position);
@@ -163,7 +163,7 @@ fn own_input(
         || ctx.egui_is_using_pointer()
         || egui::Popup::is_any_open(ctx);
     let keyboard = ctx.egui_wants_keyboard_input() || page.0.policies() || page.0.menu().is_some();
-    owned.set_if_neq(Owned { pointer, keyboard });
+    captured.set_if_neq(InputCapture { pointer, keyboard });
     Ok(())
 }
 
@@ -175,10 +175,10 @@ fn draw(
     shown: Res<Shown>,
     news: Res<News>,
     time: Res<Time<Real>>,
-    (page, simulation, stage): (Res<Page>, Res<Simulation>, Res<StageNow>),
+    (page, simulation, scene): (Res<Page>, Res<Simulation>, Res<CurrentScene>),
     scene_labels: Res<Labels>,
     sight: Res<Sight>,
-    mut wishes: ResMut<Wishes>,
+    mut intents: ResMut<PanelIntents>,
     mut free_rect: ResMut<FreeRect>,
     mut page_rect: ResMut<PageRect>,
 ) -> Result {
@@ -187,27 +187,27 @@ fn draw(
         return Ok(());
     }
     // A frame may be drawn twice; only the last drawing counts.
-    wishes.0.clear();
+    intents.0.clear();
     page_rect.0 = plain(ctx.content_rect());
     if !std::mem::replace(&mut *warm, true) {
         draw_digits(ctx);
     }
     let Some(view) = &shown.page else { return Ok(()) };
-    let ink = Ink::of_context(ctx);
+    let colours = UiColours::of_context(ctx);
     let painter = ctx.layer_painter(egui::LayerId::background());
-    let crown = crown(&stage.0).and_then(|at| seen(at, &sight));
-    let free = page_ui(ctx, view, (&news.0, crown), time.elapsed_secs_f64(), &mut wishes.0);
-    paint_labels(&painter, free, &on_screen(&scene_labels, &sight), ink);
+    let crown = crown(&scene.0).and_then(|at| seen(at, &sight));
+    let free = page_ui(ctx, view, (&news.0, crown), time.elapsed_secs_f64(), &mut intents.0);
+    paint_labels(&painter, free, &on_screen(&scene_labels, &sight), colours);
     if let Some(HoverTag { title, line }) = &shown.hover
         && let Some(pointer) = ctx.pointer_latest_pos().filter(|at| free.contains(*at))
     {
-        paint_tag(&painter, pointer, free, title, line, ink);
+        paint_tag(&painter, pointer, free, title, line, colours);
     }
-    if let Some(ways) = page.0.pen() {
+    if let Some(direction) = page.0.pen() {
         let hosts: Vec<_> =
-            hosts(&stage.0).into_iter().filter_map(|(host, at)| Some((host, seen(at, &sight)?))).collect();
+            hosts(&scene.0).into_iter().filter_map(|(host, at)| Some((host, seen(at, &sight)?))).collect();
         let name = |side: &BTreeSet<Endpoint>| side_name(simulation.world().fleet(), side);
-        pen_ui(ctx, free, &PenView { ways, hosts: &hosts, name: &name }, &mut wishes.0);
+        pen_ui(ctx, free, &PenView { direction, hosts: &hosts, name: &name }, &mut intents.0);
     }
     let corner = |at: egui::Pos2| Vec2::new(at.x, at.y);
     let free = FreeRect(Some(Rect::from_corners(corner(free.min), corner(free.max))));

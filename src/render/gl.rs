@@ -49,11 +49,11 @@ impl Gl {
         let canvas = element
             .and_then(|element| element.dyn_into::<HtmlCanvasElement>().ok())
             .ok_or_else(|| format!("the page has no canvas #{id}"))?;
-        let wishes = WebGlContextAttributes::new();
-        wishes.set_alpha(false);
-        wishes.set_antialias(true);
-        wishes.set_power_preference(WebGlPowerPreference::HighPerformance);
-        let context = canvas.get_context_with_context_options("webgl2", &wishes);
+        let attributes = WebGlContextAttributes::new();
+        attributes.set_alpha(false);
+        attributes.set_antialias(true);
+        attributes.set_power_preference(WebGlPowerPreference::HighPerformance);
+        let context = canvas.get_context_with_context_options("webgl2", &attributes);
         let context = context.ok().flatten().and_then(|context| context.dyn_into().ok());
         Ok(Self { context: context.ok_or("the browser offers no WebGL2")?, canvas })
     }

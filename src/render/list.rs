@@ -14,7 +14,6 @@ const STRIP: i32 = 4;
 /// What a record is drawn as.
 #[derive(Clone, Copy, PartialEq)]
 enum Shape {
-    /// It is a triangle.
     Triangle,
     /// The shared box.
     Cube(i32),

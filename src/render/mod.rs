@@ -19,12 +19,12 @@ use bevy_egui::{EguiOutput, EguiRenderOutput};
 
 use self::gl::Gl;
 use self::panels::PanelPainter;
-pub(crate) use self::picture::{Air, Lists, Picture, Zone};
+pub(crate) use self::picture::{FrameEnvironment, Lists, Picture, Zone};
 pub(crate) use self::record::{Block, Curtain, Halo, Segment, Stroke, Triangle};
 use self::scene::ScenePainter;
-pub(crate) use self::uniforms::Paints;
+pub(crate) use self::uniforms::Materials;
 use crate::camera::Sight;
-use crate::rest::is_awake;
+use crate::redraw::is_awake;
 use crate::web::fail;
 
 /// The end of a frame: the picture and the panels are drawn.

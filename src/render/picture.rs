@@ -1,10 +1,10 @@
-//! The picture as the rest of the app writes it: lists of records, colours, and the air between.
+//! What the renderer draws: lists of records, materials, and the frame's environment.
 
 use bevy::prelude::*;
 
 use super::arena::{Arena, Span};
 use super::record::{Block, Curtain, Halo, Segment, Triangle};
-use super::uniforms::Paints;
+use super::uniforms::Materials;
 
 /// What is drawn. Whoever draws a part of the scene keeps a [`Zone`] of it.
 #[derive(Resource, Default)]
@@ -16,14 +16,14 @@ pub(crate) struct Picture {
     pub(super) segments: Arena<Segment>,
     pub(super) halos: Arena<Halo>,
     /// What colours there are, and how they take light.
-    pub(crate) paints: Paints,
+    pub(crate) materials: Materials,
     /// Fog and light about the point that the camera looks at.
-    pub(crate) air: Air,
+    pub(crate) environment: FrameEnvironment,
 }
 
 /// What of the picture depends on where the camera is, beside its own matrices.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(crate) struct Air {
+pub(crate) struct FrameEnvironment {
     /// What the fog fades to, in linear light.
     pub background: Vec3,
     /// Begin and end of the fog, in metres from the camera.
@@ -47,7 +47,6 @@ pub(crate) struct Lists<'a> {
     pub(crate) curtains: &'a [Curtain],
     /// Lines.
     pub(crate) segments: &'a [Segment],
-    /// Halos.
     pub(crate) halos: &'a [Halo],
 }
 

@@ -7,7 +7,7 @@ use bevy::prelude::*;
 use bytemuck::{Pod, Zeroable};
 
 use super::gl::Field;
-use crate::theme::palette::Hue;
+use crate::theme::palette::MaterialId;
 
 /// Something that can lie in a buffer.
 pub(crate) trait Record: Pod {
@@ -15,9 +15,9 @@ pub(crate) trait Record: Pod {
     const FIELDS: &'static [Field];
 }
 
-/// Hue and opacity, as bytes.
-fn look(hue: Hue, alpha: f32) -> [u8; 4] {
-    [hue.index() as u8, byte(alpha), 0, 0]
+/// Material and opacity, as bytes.
+fn look(material: MaterialId, alpha: f32) -> [u8; 4] {
+    [material.index() as u8, byte(alpha), 0, 0]
 }
 
 fn byte(share: f32) -> u8 {
@@ -42,13 +42,20 @@ impl Record for Block {
 
 impl Block {
     /// Sizes in metres.
-    pub(crate) fn new(at: Vec3, turn: Quat, size: Vec3, chamfer: f32, hue: Hue, alpha: f32) -> Self {
+    pub(crate) fn new(
+        at: Vec3,
+        turn: Quat,
+        size: Vec3,
+        chamfer: f32,
+        material: MaterialId,
+        alpha: f32,
+    ) -> Self {
         Self {
             at: at.to_array(),
             size: size.to_array(),
             chamfer: chamfer.min(size.min_element() / 2.0).max(0.0),
             turn: turn.to_array().map(|part| (part * 32767.0).round() as i16),
-            look: look(hue, alpha),
+            look: look(material, alpha),
         }
     }
 }
@@ -73,9 +80,9 @@ impl Record for Triangle {
 
 impl Triangle {
     /// Its corners go counter-clockwise as seen from outside.
-    pub(crate) fn new(corners: [Vec3; 3], normal: Vec3, hue: Hue) -> Self {
+    pub(crate) fn new(corners: [Vec3; 3], normal: Vec3, material: MaterialId) -> Self {
         let [x, y, z] = normal.to_array().map(|part| (part * 127.0).round() as i8);
-        Self(corners.map(|at| Corner { at: at.to_array(), normal: [x, y, z, 0], look: look(hue, 1.0) }))
+        Self(corners.map(|at| Corner { at: at.to_array(), normal: [x, y, z, 0], look: look(material, 1.0) }))
     }
 }
 
@@ -87,7 +94,7 @@ pub(crate) struct Segment {
     b: [f32; 3],
     /// Half its width in logical pixels, metres from the begin of the line to `a` and to `b`, period of the dashes.
     measures: [f32; 4],
-    /// Hue, opacity at `a` and at `b`, share of a cap.
+    /// Material, opacity at `a` and at `b`, share of a cap.
     look: [u8; 4],
 }
 
@@ -98,7 +105,7 @@ impl Record for Segment {
 /// How a piece of a line is drawn.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Stroke {
-    pub hue: Hue,
+    pub material: MaterialId,
     /// Half its width in logical pixels.
     pub half_px: f32,
     /// Opacity at its two ends.
@@ -119,7 +126,7 @@ impl Segment {
             b: b.to_array(),
             measures: [stroke.half_px, from, to, stroke.dash],
             look: [
-                stroke.hue.index() as u8,
+                stroke.material.index() as u8,
                 byte(stroke.alphas.0),
                 byte(stroke.alphas.1),
                 byte(f32::from(u8::from(stroke.capped))),
@@ -143,8 +150,8 @@ impl Record for Halo {
 
 impl Halo {
     /// Radius in metres, strength up to 1.
-    pub(crate) fn new(at: Vec3, radius: f32, hue: Hue, strength: f32) -> Self {
-        Self { at: at.to_array(), radius, look: look(hue, strength) }
+    pub(crate) fn new(at: Vec3, radius: f32, material: MaterialId, strength: f32) -> Self {
+        Self { at: at.to_array(), radius, look: look(material, strength) }
     }
 }
 
@@ -170,7 +177,7 @@ impl Curtain {
             a: a.to_array(),
             b: b.to_array(),
             measures: [along, along + a.distance(b), height],
-            look: look(Hue::CutWall, 1.0),
+            look: look(MaterialId::CutWall, 1.0),
         }
     }
 }

@@ -9,13 +9,13 @@ use super::gl::Gl;
 use super::list::List;
 use super::picture::Picture;
 use super::record::{Block, Curtain, Halo, Segment, Triangle};
-use super::uniforms::{Eye, Paints, SHADOW_MAP};
+use super::uniforms::{Eye, Materials, SHADOW_MAP};
 use crate::camera::Sight;
-use crate::theme::palette::{HUES, Hue};
+use crate::theme::palette::{MATERIAL_COUNT, MaterialId};
 
 /// Where the shaders find eye and paints.
 const EYE: u32 = 0;
-const PAINTS: u32 = 1;
+const MATERIALS: u32 = 1;
 
 pub(super) struct ScenePainter {
     blocks: List,
@@ -26,7 +26,7 @@ pub(super) struct ScenePainter {
     halos: List,
     programs: Programs,
     eye: Uniform<Eye>,
-    paints: Uniform<Paints>,
+    materials: Uniform<Materials>,
     shadows: Shadows,
     /// Whether the shadow map no longer fits the scene.
     stale: bool,
@@ -53,7 +53,10 @@ macro_rules! shader {
 
 impl Programs {
     fn new(gl: &Gl) -> Result<Self, String> {
-        let head = format!("#version 300 es\n#define HUES {HUES}\n#define FLOOR {}\n", Hue::Floor.index());
+        let head = format!(
+            "#version 300 es\n#define HUES {MATERIAL_COUNT}\n#define FLOOR {}\n",
+            MaterialId::Floor.index()
+        );
         let text = |parts: &[&str]| head.clone() + &parts.concat();
         let program = |vertex: &[&str], fragment: &[&str]| gl.program(&text(vertex), &text(fragment));
         let nothing: &[&str] = &["precision highp float;\nvoid main() {}\n"];
@@ -72,7 +75,7 @@ impl Programs {
         };
         for program in programs.all() {
             gl.check(program)?;
-            for (name, place) in [("Eye", EYE), ("Paints", PAINTS)] {
+            for (name, place) in [("Eye", EYE), ("Paints", MATERIALS)] {
                 let index = gl.context.get_uniform_block_index(program, name);
                 if index != Context::INVALID_INDEX {
                     gl.context.uniform_block_binding(program, index, place);
@@ -99,7 +102,7 @@ impl ScenePainter {
             halos: List::of_strips::<Halo>(gl)?,
             programs: Programs::new(gl)?,
             eye: Uniform::new(gl, EYE)?,
-            paints: Uniform::new(gl, PAINTS)?,
+            materials: Uniform::new(gl, MATERIALS)?,
             shadows: Shadows::new(gl)?,
             stale: true,
         })
@@ -121,7 +124,7 @@ impl ScenePainter {
         // The nearest has the greatest depth.
         context.depth_func(Context::GEQUAL);
         context.clear_depth(0.0);
-        let [red, green, blue] = picture.air.background.to_array().map(gamma_from_linear);
+        let [red, green, blue] = picture.environment.background.to_array().map(gamma_from_linear);
         context.clear_color(red, green, blue, 1.0);
         context.clear(Context::COLOR_BUFFER_BIT | Context::DEPTH_BUFFER_BIT);
         self.draw(gl, &self.programs.block, &self.blocks);
@@ -148,8 +151,8 @@ impl ScenePainter {
         self.curtains.follow(gl, &mut picture.curtains);
         self.segments.follow(gl, &mut picture.segments);
         self.halos.follow(gl, &mut picture.halos);
-        self.paints.set(gl, &picture.paints);
-        let eye = Eye::new(sight, &picture.air, size);
+        self.materials.set(gl, &picture.materials);
+        let eye = Eye::new(sight, &picture.environment, size);
         self.stale |= self.eye.value.is_none_or(|old| !old.is_lit_as(&eye));
         self.eye.set(gl, &eye);
     }

@@ -1,13 +1,13 @@
-//! What all shaders of the scene share: the table of paints, and where eye and light are.
+//! Uniforms that all shaders of the scene share: materials, camera and light.
 //!
 //! The records hold nothing but groups of four numbers, so that they lie in memory as the shaders' blocks do.
 
 use bevy::prelude::*;
 use bytemuck::{Pod, Zeroable};
 
-use super::picture::Air;
+use super::picture::FrameEnvironment;
 use crate::camera::Sight;
-use crate::theme::palette::HUES;
+use crate::theme::palette::MATERIAL_COUNT;
 
 /// Pixels along an edge of the shadow map.
 pub(super) const SHADOW_MAP: u32 = 2048;
@@ -15,14 +15,14 @@ pub(super) const SHADOW_MAP: u32 = 2048;
 const FROM: Vec3 = Vec3::new(-6.5, 11.0, 5.5);
 const TO: Vec3 = Vec3::new(0.0, 0.0, -1.0);
 
-/// Colours by the number of their hue, and the light of the scene. Colours are in linear light.
+/// Colours by the number of their material, and the light of the scene. Colours are in linear light.
 #[repr(C)]
 #[derive(Clone, Copy, Debug, PartialEq, Pod, Zeroable)]
-pub(crate) struct Paints {
+pub(crate) struct Materials {
     /// Colour and opacity.
-    pub colour: [[f32; 4]; HUES],
+    pub colour: [[f32; 4]; MATERIAL_COUNT],
     /// Share that light reaches, share that shines by itself.
-    pub part: [[f32; 4]; HUES],
+    pub part: [[f32; 4]; MATERIAL_COUNT],
     /// Irradiance from everywhere; then 1 where halos and pools add light, and 0 where pools cover.
     pub ambient: [f32; 4],
     /// Irradiance of the one directional light, and the share of it that a shadow takes.
@@ -33,7 +33,7 @@ pub(crate) struct Paints {
     pub pools: [[f32; 4]; 8],
 }
 
-impl Default for Paints {
+impl Default for Materials {
     fn default() -> Self {
         Self::zeroed()
     }
@@ -61,8 +61,8 @@ pub(super) struct Eye {
 
 impl Eye {
     /// For a picture of so many pixels.
-    pub(super) fn new(sight: &Sight, air: &Air, size: UVec2) -> Self {
-        let light = Light::about(air.about, air.reach);
+    pub(super) fn new(sight: &Sight, environment: &FrameEnvironment, size: UVec2) -> Self {
+        let light = Light::about(environment.about, environment.reach);
         let four = |three: Vec3, last: f32| three.extend(last).to_array();
         Self {
             clip_from_world: sight.clip_from_world().to_cols_array(),
@@ -71,9 +71,9 @@ impl Eye {
             right: four(sight.turn() * Vec3::X, size.x as f32 / sight.canvas().x),
             up: four(sight.turn() * Vec3::Y, 0.0),
             to_light: four(light.towards, light.pixel),
-            background: four(air.background, 1.0),
-            fog_and_half: [air.fog.0, air.fog.1, size.x as f32 / 2.0, size.y as f32 / 2.0],
-            ground: four(air.about.with_y(0.0), air.fog.1 + air.reach),
+            background: four(environment.background, 1.0),
+            fog_and_half: [environment.fog.0, environment.fog.1, size.x as f32 / 2.0, size.y as f32 / 2.0],
+            ground: four(environment.about.with_y(0.0), environment.fog.1 + environment.reach),
         }
     }
 

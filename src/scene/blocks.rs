@@ -4,21 +4,21 @@ use bevy::prelude::*;
 use switchyard_view::layout::measures::{RACK, RACK_PLINTH};
 use switchyard_view::layout::racks::{RackPlace, is_far, rack_places};
 use switchyard_view::layout::shares::{Shares, shares};
-use switchyard_view::stage::Health;
+use switchyard_view::scene_state::Health;
 
-use super::StageNow;
-use super::ink::Ink;
-use super::ink::line::Pen;
-use super::ink::solid::Frame;
+use super::CurrentScene;
+use super::draw_list::DrawList;
+use super::draw_list::line::Pen;
+use super::draw_list::solid::Frame;
 use crate::app::AppSystems;
 use crate::render::{Picture, Zone};
-use crate::theme::palette::Hue;
+use crate::theme::palette::MaterialId;
 
 /// Racks that are drawn anew together when one of them changes.
 const TOGETHER: usize = 32;
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(resource_changed::<StageNow>));
+    app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(resource_changed::<CurrentScene>));
 }
 
 /// Some neighbouring racks as they were drawn last.
@@ -29,12 +29,12 @@ struct Group {
 }
 
 fn draw(
-    stage: Res<StageNow>,
+    scene: Res<CurrentScene>,
     mut picture: ResMut<Picture>,
     mut groups: Local<Vec<Group>>,
     mut count: Local<usize>,
 ) {
-    let racks = &stage.0.racks;
+    let racks = &scene.0.racks;
     if *count != racks.len() {
         *count = racks.len();
         groups.drain(..).for_each(|group| picture.remove(group.zone));
@@ -47,68 +47,82 @@ fn draw(
         if group.drawn == now {
             continue;
         }
-        let mut ink = Ink::default();
-        racks.iter().zip(&now).for_each(|((place, _), shares)| block(&mut ink, place, shares));
-        picture.print(&mut group.zone, &ink);
+        let mut draw_list = DrawList::default();
+        racks.iter().zip(&now).for_each(|((place, _), shares)| block(&mut draw_list, place, shares));
+        picture.print(&mut group.zone, &draw_list);
         group.drawn = now;
     }
 }
 
-fn block(ink: &mut Ink, place: &RackPlace, shares: &Shares) {
+fn block(draw_list: &mut DrawList, place: &RackPlace, shares: &Shares) {
     let frame = Frame::from(place.pose);
     let (wide, deep) = (RACK.x * 0.9, RACK.z * 0.9);
-    ink.solid.block(&frame, Vec3::new(RACK.x, RACK_PLINTH, RACK.z), 0.0, Hue::RackPlinth);
+    draw_list.solid.block(&frame, Vec3::new(RACK.x, RACK_PLINTH, RACK.z), 0.0, MaterialId::RackPlinth);
     let (mut y, whole) = (RACK_PLINTH, RACK.y - RACK_PLINTH);
-    let bands = shares.colours.iter().map(|&(colour, share)| (Hue::Run(colour), share));
-    for (hue, share) in bands.chain([(Hue::TrayDown, shares.down)]) {
+    let bands = shares.colours.iter().map(|&(colour, share)| (MaterialId::Run(colour), share));
+    for (material, share) in bands.chain([(MaterialId::TrayDown, shares.down)]) {
         if share > 0.0 {
-            ink.solid.block(&frame.moved(Vec3::Y * y), Vec3::new(wide, whole * share, deep), 0.0, hue);
+            draw_list.solid.block(
+                &frame.moved(Vec3::Y * y),
+                Vec3::new(wide, whole * share, deep),
+                0.0,
+                material,
+            );
             y += whole * share;
         }
     }
     if RACK.y - y > 0.02 {
         let free = Vec3::new(wide, RACK.y - y, deep);
-        ink.line.frame(&frame.moved(Vec3::Y * y), free, Pen::new(Hue::RackPost, 1.1).alpha(0.7));
+        draw_list.line.frame(&frame.moved(Vec3::Y * y), free, Pen::new(MaterialId::RackPost, 1.1).alpha(0.7));
     }
     if let Some(colour) = shares.reserved {
         let whole = Vec3::new(RACK.x, RACK.y - RACK_PLINTH, RACK.z);
-        ink.line.frame(&frame.moved(Vec3::Y * RACK_PLINTH), whole, Pen::new(Hue::Reserved(colour), 2.2));
+        draw_list.line.frame(
+            &frame.moved(Vec3::Y * RACK_PLINTH),
+            whole,
+            Pen::new(MaterialId::Reserved(colour), 2.2),
+        );
     }
-    mark(ink, &frame.moved(Vec3::Y * (RACK.y + 0.12)), shares);
+    mark(draw_list, &frame.moved(Vec3::Y * (RACK.y + 0.12)), shares);
 }
 
 /// The worst that is wrong in a rack stands on top of it, in the shape that it has on a tray.
-fn mark(ink: &mut Ink, top: &Frame, shares: &Shares) {
+fn mark(draw_list: &mut DrawList, top: &Frame, shares: &Shares) {
     let middle = top.moved(Vec3::Y * 0.4);
     match shares.worst {
         Health::Down => {
             for side in [-1.0, 1.0] {
                 let half = Vec3::new(0.35, side * 0.35, 0.0);
-                ink.solid.bar(middle.point(-half), middle.point(half), 0.1, Hue::Bad);
+                draw_list.solid.bar(middle.point(-half), middle.point(half), 0.1, MaterialId::Bad);
             }
         }
         Health::Fenced => {
             for x in [-0.4, -0.2, 0.0, 0.2, 0.4] {
                 let post = top.moved(Vec3::X * x);
-                ink.solid.bar(post.point(Vec3::ZERO), post.point(Vec3::Y * 0.5), 0.05, Hue::Fence);
+                draw_list.solid.bar(
+                    post.point(Vec3::ZERO),
+                    post.point(Vec3::Y * 0.5),
+                    0.05,
+                    MaterialId::Fence,
+                );
             }
             for y in [0.2, 0.42] {
                 let rail = |x: f32| top.point(Vec3::new(x, y, 0.0));
-                ink.solid.bar(rail(-0.45), rail(0.45), 0.05, Hue::Fence);
+                draw_list.solid.bar(rail(-0.45), rail(0.45), 0.05, MaterialId::Fence);
             }
         }
         Health::Suspect => {
             let corners = [(0.0, 0.4), (0.4, 0.0), (0.0, -0.4), (-0.4, 0.0), (0.0, 0.4)];
             let corners = corners.map(|(x, y)| middle.point(Vec3::new(x, y, 0.0)));
-            ink.line.path(&corners, Pen::new(Hue::Warn, 2.6));
-            ink.solid.ball(middle.point(Vec3::ZERO), 0.07, Hue::Warn);
+            draw_list.line.path(&corners, Pen::new(MaterialId::Warn, 2.6));
+            draw_list.solid.ball(middle.point(Vec3::ZERO), 0.07, MaterialId::Warn);
         }
         Health::Drained | Health::Draining => {
-            ink.solid.block(top, Vec3::new(0.6, 0.06, 0.6), 0.0, Hue::Cone);
-            ink.solid.prism(&top.moved(Vec3::Y * 0.06), 10, (0.24, 0.04), 0.7, Hue::Cone);
+            draw_list.solid.block(top, Vec3::new(0.6, 0.06, 0.6), 0.0, MaterialId::Cone);
+            draw_list.solid.prism(&top.moved(Vec3::Y * 0.06), 10, (0.24, 0.04), 0.7, MaterialId::Cone);
         }
         Health::Up if shares.has_broken_gpu => {
-            ink.solid.prism(top, 4, (0.36, 0.0), 0.6, Hue::Bad);
+            draw_list.solid.prism(top, 4, (0.36, 0.0), 0.6, MaterialId::Bad);
         }
         Health::Up => {}
     }

@@ -2,14 +2,14 @@
 
 use bevy::prelude::*;
 use switchyard_model::{NodeId, ReplicaId};
-use switchyard_view::stage::{Happening, Health, Role, Stage, Thing};
+use switchyard_view::scene_state::{Animation, Health, Role, SceneState, Thing};
 
-use super::ink::Ink;
+use super::draw_list::DrawList;
 use super::selection::{Outline, frame, outlines};
-use super::{ReducedMotion, StageNow};
+use super::{CurrentScene, ReducedMotion};
 use crate::app::AppSystems;
 use crate::render::{Picture, Zone};
-use crate::theme::palette::Hue;
+use crate::theme::palette::MaterialId;
 
 /// Seconds for which the frame is worn.
 const WORN: f32 = 1.2;
@@ -29,14 +29,19 @@ struct View {
     shown: Vec<Outline>,
 }
 
-fn draw(stage: Res<StageNow>, time: Res<Time<Real>>, mut picture: ResMut<Picture>, mut view: Local<View>) {
+fn draw(
+    scene: Res<CurrentScene>,
+    time: Res<Time<Real>>,
+    mut picture: ResMut<Picture>,
+    mut view: Local<View>,
+) {
     let now = time.elapsed_secs();
     let View { zone, before, fresh, shown } = &mut *view;
     fresh.retain(|(_, until)| now < *until);
-    if stage.is_changed() {
-        let states = states(&stage.0);
+    if scene.is_changed() {
+        let states = states(&scene.0);
         let changed = before.iter().flat_map(|before| changed(before, &states));
-        for thing in changed.chain(started(&stage.0)) {
+        for thing in changed.chain(started(&scene.0)) {
             fresh.retain(|(other, _)| *other != thing);
             if fresh.len() < MOST {
                 fresh.push((thing, now + WORN));
@@ -44,23 +49,23 @@ fn draw(stage: Res<StageNow>, time: Res<Time<Real>>, mut picture: ResMut<Picture
         }
         *before = Some(states);
     }
-    let worn: Vec<Outline> = fresh.iter().flat_map(|(thing, _)| outlines(&stage.0, *thing)).collect();
+    let worn: Vec<Outline> = fresh.iter().flat_map(|(thing, _)| outlines(&scene.0, *thing)).collect();
     if *shown == worn {
         return;
     }
-    let mut ink = Ink::default();
-    worn.iter().for_each(|outline| frame(&mut ink, outline, Hue::CableBusy));
-    picture.print(zone, &ink);
+    let mut draw_list = DrawList::default();
+    worn.iter().for_each(|outline| frame(&mut draw_list, outline, MaterialId::CableBusy));
+    picture.print(zone, &draw_list);
     *shown = worn;
 }
 
 /// How replicas and nodes stand.
 type States = (Vec<(ReplicaId, Role)>, Vec<(NodeId, Health)>);
 
-fn states(stage: &Stage) -> States {
-    let nodes = stage.racks.iter().flat_map(|rack| &rack.nodes);
+fn states(scene: &SceneState) -> States {
+    let nodes = scene.racks.iter().flat_map(|rack| &rack.nodes);
     (
-        stage.replicas.iter().map(|replica| (replica.id, replica.role)).collect(),
+        scene.replicas.iter().map(|replica| (replica.id, replica.role)).collect(),
         nodes.map(|node| (node.id, node.health)).collect(),
     )
 }
@@ -72,10 +77,10 @@ fn changed<'a>(before: &'a States, now: &'a States) -> impl Iterator<Item = Thin
     replicas.map(|(_, new)| Thing::Replica(new.0)).chain(nodes.map(|(_, new)| Thing::Node(new.0)))
 }
 
-/// Jobs that have started since the last stage.
-fn started(stage: &Stage) -> impl Iterator<Item = Thing> + '_ {
-    stage.happenings.iter().filter_map(|happening| match happening {
-        Happening::Started { job, .. } => Some(Thing::Job(*job)),
-        Happening::Lost(_) => None,
+/// Jobs that have started since the last scene state.
+fn started(scene: &SceneState) -> impl Iterator<Item = Thing> + '_ {
+    scene.animations.iter().filter_map(|animation| match animation {
+        Animation::Started { job, .. } => Some(Thing::Job(*job)),
+        Animation::Lost(_) => None,
     })
 }

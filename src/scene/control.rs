@@ -8,15 +8,15 @@ use switchyard_view::layout::measures::{
     COLUMN, CONTROL_RADIUS, HEAD_HEIGHT, HEAD_RADIUS, PLATFORM_HEIGHT, SLAB, SLAB_GAP, TIMER_RADIUS,
 };
 use switchyard_view::layout::paths::arc;
-use switchyard_view::stage::{Replica, Role, Stage};
+use switchyard_view::scene_state::{Replica, Role, SceneState};
 
-use super::ink::Ink;
-use super::ink::line::Pen;
-use super::ink::solid::Frame;
-use super::{ReducedMotion, StageNow, ease_out};
+use super::draw_list::DrawList;
+use super::draw_list::line::Pen;
+use super::draw_list::solid::Frame;
+use super::{CurrentScene, ReducedMotion, ease_out};
 use crate::app::AppSystems;
 use crate::render::{Picture, Zone};
-use crate::theme::palette::Hue;
+use crate::theme::palette::MaterialId;
 
 /// Seconds until a new height is reached: heads and the committed line glide, they do not jump.
 const GLIDE: f32 = 0.18;
@@ -50,24 +50,24 @@ struct Drawn {
 }
 
 fn draw(
-    stage: Res<StageNow>,
+    scene: Res<CurrentScene>,
     reduced: Res<ReducedMotion>,
     time: Res<Time<Real>>,
     mut picture: ResMut<Picture>,
     mut view: Local<View>,
 ) {
     let seconds = if reduced.0 || view.drawn.is_none() { f32::INFINITY } else { time.delta_secs().min(0.1) };
-    let moving = view.step(&stage.0, seconds);
-    if !moving && !stage.is_changed() {
+    let moving = view.step(&scene.0, seconds);
+    if !moving && !scene.is_changed() {
         return;
     }
-    let replicas = stage.0.replicas.iter().map(|replica| Replica { timer: 0.0, ..replica.clone() }).collect();
-    let now = Drawn { replicas, committed: stage.0.committed };
+    let replicas = scene.0.replicas.iter().map(|replica| Replica { timer: 0.0, ..replica.clone() }).collect();
+    let now = Drawn { replicas, committed: scene.0.committed };
     if !moving && view.drawn.as_ref() == Some(&now) {
         return;
     }
-    let mut ink = Ink::default();
-    let levels = LogLevels::of(&stage.0);
+    let mut draw_list = DrawList::default();
+    let levels = LogLevels::of(&scene.0);
     for i in 0..now.replicas.len() {
         let column = Column {
             replica: &now.replicas[i],
@@ -76,24 +76,24 @@ fn draw(
             head: view.heads[i],
             crown: view.crowns[i],
         };
-        column.draw(&mut ink);
+        column.draw(&mut draw_list);
     }
-    committed_line(&mut ink, &now, view.line);
-    picture.print(&mut view.zone, &ink);
+    committed_line(&mut draw_list, &now, view.line);
+    picture.print(&mut view.zone, &draw_list);
     view.drawn = Some(now);
 }
 
 impl View {
-    fn step(&mut self, stage: &Stage, seconds: f32) -> bool {
-        let levels = LogLevels::of(stage);
-        let count = stage.replicas.len();
+    fn step(&mut self, scene: &SceneState, seconds: f32) -> bool {
+        let levels = LogLevels::of(scene);
+        let count = scene.replicas.len();
         if self.heads.len() != count {
-            self.heads = stage.replicas.iter().map(|replica| levels.height(replica)).collect();
+            self.heads = scene.replicas.iter().map(|replica| levels.height(replica)).collect();
             self.crowns = vec![0.0; count];
         }
         let share = 1.0 - (-seconds * 3.0 / GLIDE).exp();
         let mut moving = false;
-        for (i, replica) in stage.replicas.iter().enumerate() {
+        for (i, replica) in scene.replicas.iter().enumerate() {
             moving |= glide(&mut self.heads[i], levels.height(replica), share);
             let crown = f32::from(u8::from(replica.role == Role::Leader));
             let most = seconds / if replica.role == Role::Down { CROWN_FALL } else { CROWN };
@@ -101,7 +101,7 @@ impl View {
             self.crowns[i] += by;
             moving |= by.abs() > 0.0;
         }
-        moving | glide(&mut self.line, levels.top(stage.committed), share)
+        moving | glide(&mut self.line, levels.top(scene.committed), share)
     }
 }
 
@@ -125,30 +125,30 @@ struct Column<'a> {
 }
 
 impl Column<'_> {
-    fn draw(&self, ink: &mut Ink) {
-        self.log(ink);
+    fn draw(&self, draw_list: &mut DrawList) {
+        self.log(draw_list);
         let top = self.frame.moved(Vec3::Y * self.head);
         match self.replica.role {
             Role::Spare => return,
-            Role::Down => self.fallen(ink),
-            Role::Leader => self.head(ink, &top, Hue::HeadLeader),
-            Role::Learner => hollow_head(ink, &top),
-            Role::Follower => self.head(ink, &top, Hue::Head),
+            Role::Down => self.fallen(draw_list),
+            Role::Leader => self.head(draw_list, &top, MaterialId::HeadLeader),
+            Role::Learner => hollow_head(draw_list, &top),
+            Role::Follower => self.head(draw_list, &top, MaterialId::Head),
             Role::Candidate => {
-                self.head(ink, &top, Hue::Head);
-                self.ballot(ink);
+                self.head(draw_list, &top, MaterialId::Head);
+                self.ballot(draw_list);
             }
         }
         if self.replica.paused && self.replica.role != Role::Down {
-            self.paused(ink);
+            self.paused(draw_list);
         }
         if self.crown > 0.0 {
-            self.crown(ink);
+            self.crown(draw_list);
         }
     }
 
     /// The slabs of the log: solid if committed, an outline if only written.
-    fn log(&self, ink: &mut Ink) {
+    fn log(&self, draw_list: &mut DrawList) {
         let Replica { last, log, .. } = self.replica;
         let first = last + 1 - (log.len() as u64).min(*last);
         let size = Vec3::new(COLUMN, SLAB, COLUMN);
@@ -157,7 +157,7 @@ impl Column<'_> {
         let core = solid.map_or(0.0, |index| self.levels.top(index)).min(self.head) - SLAB;
         if core > 0.0 {
             let width = COLUMN - 0.03;
-            ink.solid.block(&self.frame, Vec3::new(width, core, width), 0.0, Hue::RackBack);
+            draw_list.solid.block(&self.frame, Vec3::new(width, core, width), 0.0, MaterialId::RackBack);
         }
         for (index, slab) in (first..).zip(log) {
             if index <= self.levels.base {
@@ -169,58 +169,74 @@ impl Column<'_> {
                 continue;
             }
             let frame = self.frame.moved(Vec3::Y * y);
-            let hue = Hue::of_term(slab.term);
+            let material = MaterialId::of_term(slab.term);
             if slab.committed {
-                ink.solid.block(&frame, size, 0.012, hue);
+                draw_list.solid.block(&frame, size, 0.012, material);
             } else {
-                ink.ghost.opacity(0.3);
-                ink.ghost.block(&frame, size, 0.0, hue);
-                ink.line.frame(&frame, size, Pen::new(hue, 1.6));
+                draw_list.ghost.opacity(0.3);
+                draw_list.ghost.block(&frame, size, 0.0, material);
+                draw_list.line.frame(&frame, size, Pen::new(material, 1.6));
             }
         }
     }
 
     /// An eight-sided head with a bar in front that shines in the colour of its term.
-    fn head(&self, ink: &mut Ink, at: &Frame, hue: Hue) {
+    fn head(&self, draw_list: &mut DrawList, at: &Frame, material: MaterialId) {
         let (wide, h) = (HEAD_RADIUS, HEAD_HEIGHT);
-        ink.solid.prism(at, 8, (wide, wide * 0.97), h * 0.68, hue);
-        ink.solid.prism(&at.moved(Vec3::Y * h * 0.68), 8, (wide * 0.97, wide * 0.72), h * 0.32, hue);
+        draw_list.solid.prism(at, 8, (wide, wide * 0.97), h * 0.68, material);
+        draw_list.solid.prism(
+            &at.moved(Vec3::Y * h * 0.68),
+            8,
+            (wide * 0.97, wide * 0.72),
+            h * 0.32,
+            material,
+        );
         let apothem = wide * (TAU / 16.0).cos();
         let bar = at.moved(Vec3::new(0.0, h * 0.36, apothem - 0.008));
-        ink.solid.block(&bar, Vec3::new(0.12, 0.034, 0.016), 0.0, Hue::of_term(self.replica.term));
+        draw_list.solid.block(
+            &bar,
+            Vec3::new(0.12, 0.034, 0.016),
+            0.0,
+            MaterialId::of_term(self.replica.term),
+        );
     }
 
     /// A replica that crashed: its head lies before its log, with a cross above.
-    fn fallen(&self, ink: &mut Ink) {
+    fn fallen(&self, draw_list: &mut DrawList) {
         let floor = self.frame.moved(Vec3::new(0.36, 0.17, 0.22)).turned(Quat::from_rotation_z(-1.25));
         let at = floor.moved(Vec3::Y * -HEAD_HEIGHT / 2.0);
-        self.head(ink, &at, Hue::HeadDown);
+        self.head(draw_list, &at, MaterialId::HeadDown);
         let cross = self.frame.moved(Vec3::Y * (self.head + 0.2));
         for side in [-1.0, 1.0] {
             let half = Vec3::new(0.13, side * 0.13, 0.0);
-            ink.solid.bar(cross.point(-half), cross.point(half), 0.034, Hue::Bad);
+            draw_list.solid.bar(cross.point(-half), cross.point(half), 0.034, MaterialId::Bad);
         }
     }
 
     /// Two bars: its process stands still. They hover beside a crown, not in it.
-    fn paused(&self, ink: &mut Ink) {
+    fn paused(&self, draw_list: &mut DrawList) {
         let above = if self.replica.role == Role::Leader { 0.42 } else { 0.1 };
         let at = self.frame.moved(Vec3::Y * (self.head + HEAD_HEIGHT + above));
         for side in [-1.0, 1.0] {
             let bar = at.moved(Vec3::X * side * 0.05);
-            ink.solid.block(&bar, Vec3::new(0.05, 0.2, 0.05), 0.008, Hue::Warn);
+            draw_list.solid.block(&bar, Vec3::new(0.05, 0.2, 0.05), 0.008, MaterialId::Warn);
         }
     }
 
     /// A flag: it asks for votes.
-    fn ballot(&self, ink: &mut Ink) {
+    fn ballot(&self, draw_list: &mut DrawList) {
         let foot = self.frame.moved(Vec3::Y * (self.head + HEAD_HEIGHT * 0.9));
         let pole = (foot.point(Vec3::ZERO), foot.point(Vec3::Y * 0.3));
-        ink.solid.bar(pole.0, pole.1, 0.018, Hue::Fence);
+        draw_list.solid.bar(pole.0, pole.1, 0.018, MaterialId::Fence);
         let flag = foot.moved(Vec3::new(0.1, 0.17, 0.0));
-        ink.solid.block(&flag, Vec3::new(0.19, 0.13, 0.014), 0.0, Hue::Crown);
+        draw_list.solid.block(&flag, Vec3::new(0.19, 0.13, 0.014), 0.0, MaterialId::Crown);
         let term = foot.moved(Vec3::new(0.1, 0.215, 0.004));
-        ink.solid.block(&term, Vec3::new(0.1, 0.035, 0.014), 0.0, Hue::of_term(self.replica.term));
+        draw_list.solid.block(
+            &term,
+            Vec3::new(0.1, 0.035, 0.014),
+            0.0,
+            MaterialId::of_term(self.replica.term),
+        );
     }
 
     /// Where the crown is, and its size: it comes down onto a new leader, sinks from a deposed one, and falls from a dead one.
@@ -243,7 +259,7 @@ impl Column<'_> {
     }
 
     /// A crown with five points.
-    fn crown(&self, ink: &mut Ink) {
+    fn crown(&self, draw_list: &mut DrawList) {
         let (at, size) = self.crown_pose();
         let wall = |i: u32, high: bool, out: f32| {
             let angle = i as f32 / 20.0 * TAU;
@@ -257,7 +273,7 @@ impl Column<'_> {
         for i in 0..20 {
             let outer =
                 [wall(i, false, 0.0), wall(i + 1, false, 0.0), wall(i + 1, true, 0.0), wall(i, true, 0.0)];
-            ink.solid.face(&outer, middle, Hue::Crown);
+            draw_list.solid.face(&outer, middle, MaterialId::Crown);
             let inner = [
                 wall(i, false, -0.014),
                 wall(i + 1, false, -0.014),
@@ -265,37 +281,37 @@ impl Column<'_> {
                 wall(i, true, -0.014),
             ];
             let beyond = inner[0] + (inner[0] - middle) * 2.0;
-            ink.solid.face(&inner, beyond, Hue::CrownInner);
+            draw_list.solid.face(&inner, beyond, MaterialId::CrownInner);
             if i % 4 == 0 {
-                ink.solid.ball(wall(i, true, 0.0), 0.03 * size, Hue::Crown);
+                draw_list.solid.ball(wall(i, true, 0.0), 0.03 * size, MaterialId::Crown);
             }
         }
-        ink.solid.ring(&at.moved(Vec3::Y * 0.02), 20, 0.16 * size, 0.018, Hue::Crown);
-        ink.glow.halo(middle, 0.8, Hue::Crown, 0.24 * ease_out(self.crown));
+        draw_list.solid.ring(&at.moved(Vec3::Y * 0.02), 20, 0.16 * size, 0.018, MaterialId::Crown);
+        draw_list.glow.halo(middle, 0.8, MaterialId::Crown, 0.24 * ease_out(self.crown));
     }
 }
 
 /// The edges of a head: it has no vote.
-fn hollow_head(ink: &mut Ink, at: &Frame) {
+fn hollow_head(draw_list: &mut DrawList, at: &Frame) {
     let corner = |i: u32, radius: f32, y: f32| {
         let angle = (i as f32 + 0.5) / 8.0 * TAU;
         at.point(Vec3::new(radius * angle.sin(), y, radius * angle.cos()))
     };
-    let pen = Pen::new(Hue::TimerRing, 1.8);
+    let pen = Pen::new(MaterialId::TimerRing, 1.8);
     let rings =
         [(HEAD_RADIUS, 0.0), (HEAD_RADIUS * 0.97, HEAD_HEIGHT * 0.68), (HEAD_RADIUS * 0.72, HEAD_HEIGHT)];
     for i in 0..8 {
         for (radius, y) in rings {
-            ink.line.segment(corner(i, radius, y), corner(i + 1, radius, y), pen);
+            draw_list.line.segment(corner(i, radius, y), corner(i + 1, radius, y), pen);
         }
         for pair in rings.windows(2) {
-            ink.line.segment(corner(i, pair[0].0, pair[0].1), corner(i, pair[1].0, pair[1].1), pen);
+            draw_list.line.segment(corner(i, pair[0].0, pair[0].1), corner(i, pair[1].0, pair[1].1), pen);
         }
     }
 }
 
 /// One level line through all columns, with a square collar on each.
-fn committed_line(ink: &mut Ink, now: &Drawn, height: f32) {
+fn committed_line(draw_list: &mut DrawList, now: &Drawn, height: f32) {
     let count = now.replicas.len();
     if count == 0 || now.committed == 0 {
         return;
@@ -308,53 +324,65 @@ fn committed_line(ink: &mut Ink, now: &Drawn, height: f32) {
         let corners = corners.map(|(x, z)| frame.point(Vec3::new(x, 0.0, z)));
         let faint = if replica.role == Role::Down { 0.35 } else { 1.0 };
         corners.windows(2).for_each(|side| {
-            ink.line.segment(side[0], side[1], Pen::new(Hue::Waterline, 2.0).alpha(faint));
+            draw_list.line.segment(side[0], side[1], Pen::new(MaterialId::Waterline, 2.0).alpha(faint));
         });
         if i + 1 < count {
             let inset = (half + 0.01) / CONTROL_RADIUS;
             let between =
                 arc(CONTROL_RADIUS, replica_angle(i, count) + inset, replica_angle(i + 1, count) - inset, y);
-            ink.line.path(&between, Pen::new(Hue::Waterline, 2.0).alpha(0.6));
+            draw_list.line.path(&between, Pen::new(MaterialId::Waterline, 2.0).alpha(0.6));
         }
     }
     // A short end beyond the last column leads to its label.
     let last = replica_angle(count - 1, count);
     let end = arc(CONTROL_RADIUS, last + half / CONTROL_RADIUS, last + (half + 0.46) / CONTROL_RADIUS, y);
-    ink.line.path(&end, Pen::new(Hue::Waterline, 2.0).alpha(0.6));
+    draw_list.line.path(&end, Pen::new(MaterialId::Waterline, 2.0).alpha(0.6));
 }
 
 /// The rings on the floor: gold about the leader, what is left of the election timeout about the others.
 fn draw_timers(
-    stage: Res<StageNow>,
+    scene: Res<CurrentScene>,
     mut picture: ResMut<Picture>,
     mut zone: Local<Zone>,
     mut shown: Local<Vec<(Role, u16)>>,
 ) {
-    let replicas = &stage.0.replicas;
+    let replicas = &scene.0.replicas;
     let step = |replica: &Replica| (replica.role, (replica.timer.clamp(0.0, 1.0) * 720.0) as u16);
-    if !stage.is_changed() || shown.iter().copied().eq(replicas.iter().map(step)) {
+    if !scene.is_changed() || shown.iter().copied().eq(replicas.iter().map(step)) {
         return;
     }
     *shown = replicas.iter().map(step).collect();
-    let mut ink = Ink::default();
+    let mut draw_list = DrawList::default();
     for (i, replica) in replicas.iter().enumerate() {
         let middle = replica_pose(i, replicas.len()).at + Vec3::Y * 0.004;
         match replica.role {
             Role::Leader => {
-                ink.line.circle(middle, TIMER_RADIUS, 0.0, 1.0, Pen::new(Hue::LeaderRing, 2.4));
+                draw_list.line.circle(middle, TIMER_RADIUS, 0.0, 1.0, Pen::new(MaterialId::LeaderRing, 2.4));
             }
             Role::Down | Role::Learner | Role::Spare => {
-                ink.line.circle(middle, TIMER_RADIUS, 0.0, 1.0, Pen::new(Hue::TimerRingBack, 1.4));
+                draw_list.line.circle(
+                    middle,
+                    TIMER_RADIUS,
+                    0.0,
+                    1.0,
+                    Pen::new(MaterialId::TimerRingBack, 1.4),
+                );
             }
             Role::Follower | Role::Candidate => {
-                ink.line.circle(middle, TIMER_RADIUS, 0.0, 1.0, Pen::new(Hue::TimerRingBack, 1.4));
+                draw_list.line.circle(
+                    middle,
+                    TIMER_RADIUS,
+                    0.0,
+                    1.0,
+                    Pen::new(MaterialId::TimerRingBack, 1.4),
+                );
                 let left = replica.timer.clamp(0.0, 1.0);
-                ink.line.circle(middle, TIMER_RADIUS, 0.0, left, Pen::new(Hue::TimerRing, 3.0));
+                draw_list.line.circle(middle, TIMER_RADIUS, 0.0, left, Pen::new(MaterialId::TimerRing, 3.0));
                 let angle = left * TAU;
                 let bead = middle + TIMER_RADIUS * Vec3::new(angle.sin(), 0.03, angle.cos());
-                ink.solid.ball(bead, 0.036, Hue::TimerRing);
+                draw_list.solid.ball(bead, 0.036, MaterialId::TimerRing);
             }
         }
     }
-    picture.print(&mut zone, &ink);
+    picture.print(&mut zone, &draw_list);
 }

@@ -4,12 +4,12 @@ use bevy::prelude::*;
 use switchyard_view::layout::cut::{cut_arrows, cut_lines};
 use switchyard_view::layout::measures::WALL_HEIGHT;
 
-use super::ink::Ink;
-use super::ink::line::Pen;
-use super::{ReducedMotion, StageNow, ease_out};
+use super::draw_list::DrawList;
+use super::draw_list::line::Pen;
+use super::{CurrentScene, ReducedMotion, ease_out};
 use crate::app::AppSystems;
 use crate::render::{Curtain, Picture, Zone};
-use crate::theme::palette::Hue;
+use crate::theme::palette::MaterialId;
 
 /// Seconds in which the curtain rises.
 const RISE: f32 = 0.3;
@@ -31,16 +31,16 @@ struct View {
 }
 
 fn draw(
-    stage: Res<StageNow>,
+    scene: Res<CurrentScene>,
     reduced: Res<ReducedMotion>,
     time: Res<Time<Real>>,
     mut picture: ResMut<Picture>,
     mut view: Local<View>,
 ) {
     let now = time.elapsed_secs();
-    if stage.is_changed() {
-        let lines = cut_lines(&stage.0);
-        let arrows = cut_arrows(&stage.0, &lines);
+    if scene.is_changed() {
+        let lines = cut_lines(&scene.0);
+        let arrows = cut_arrows(&scene.0, &lines);
         if lines != view.lines || arrows != view.arrows {
             view.lines = lines;
             view.arrows = arrows;
@@ -54,24 +54,25 @@ fn draw(
     }
     let share = if reduced.0 { 1.0 } else { ((now - view.begin) / RISE).min(1.0) };
     view.risen = share >= 1.0;
-    let ink = Ink { curtain: curtain(&view.lines, WALL_HEIGHT * ease_out(share)), ..Ink::default() };
-    picture.print(&mut view.curtain, &ink);
+    let draw_list =
+        DrawList { curtain: curtain(&view.lines, WALL_HEIGHT * ease_out(share)), ..DrawList::default() };
+    picture.print(&mut view.curtain, &draw_list);
 }
 
 fn draw_lines(picture: &mut Picture, view: &mut View) {
-    let mut ink = Ink::default();
+    let mut draw_list = DrawList::default();
     for line in &view.lines {
         let floor: Vec<Vec3> = line.iter().map(|point| point.with_y(0.012)).collect();
-        ink.line.path(&floor, Pen::new(Hue::CutWall, 3.0));
+        draw_list.line.path(&floor, Pen::new(MaterialId::CutWall, 3.0));
     }
     for &(middle, way) in &view.arrows {
         let (at, side) = (middle.with_y(0.014), way.cross(Vec3::Y));
         let (tail, tip) = (at - way * ARROW, at + way * ARROW);
         let barb = |side: Vec3| tip - (way + side) * ARROW * 0.6;
-        ink.line.path(&[tail, tip], Pen::new(Hue::CutWall, 3.0));
-        ink.line.path(&[barb(side), tip, barb(-side)], Pen::new(Hue::CutWall, 3.0));
+        draw_list.line.path(&[tail, tip], Pen::new(MaterialId::CutWall, 3.0));
+        draw_list.line.path(&[barb(side), tip, barb(-side)], Pen::new(MaterialId::CutWall, 3.0));
     }
-    picture.print(&mut view.line, &ink);
+    picture.print(&mut view.line, &draw_list);
 }
 
 /// The pieces of the curtain over all lines.

@@ -9,16 +9,16 @@ use switchyard_view::layout::lane::lane_pose;
 use switchyard_view::layout::measures::GPU;
 use switchyard_view::layout::paths::{Way, slot_pose};
 use switchyard_view::layout::pose::Pose;
-use switchyard_view::stage::Happening;
+use switchyard_view::scene_state::Animation;
 
-use super::ink::Ink;
-use super::ink::line::Pen;
-use super::ink::solid::Frame;
+use super::draw_list::DrawList;
+use super::draw_list::line::Pen;
+use super::draw_list::solid::Frame;
 use super::queue::LanePlaces;
-use super::{ReducedMotion, StageNow};
+use super::{CurrentScene, ReducedMotion};
 use crate::app::AppSystems;
 use crate::render::{Picture, Zone};
-use crate::theme::palette::Hue;
+use crate::theme::palette::MaterialId;
 
 /// Seconds of a flight.
 const FLIGHT: f32 = 0.9;
@@ -33,7 +33,7 @@ pub(super) fn plugin(app: &mut App) {
     app.init_resource::<Flights>();
     app.add_systems(
         Update,
-        (take_off.run_if(resource_changed::<StageNow>), fly).chain().in_set(AppSystems::Mirror),
+        (take_off.run_if(resource_changed::<CurrentScene>), fly).chain().in_set(AppSystems::Mirror),
     );
 }
 
@@ -69,7 +69,7 @@ struct Block {
 }
 
 fn take_off(
-    stage: Res<StageNow>,
+    scene: Res<CurrentScene>,
     places: Res<LanePlaces>,
     reduced: Res<ReducedMotion>,
     time: Res<Time<Real>>,
@@ -79,8 +79,8 @@ fn take_off(
     while flights.recent.front().is_some_and(|&at| now - at > 1.0) {
         flights.recent.pop_front();
     }
-    for happening in &stage.0.happenings {
-        let Happening::Started { job, colour, slots } = happening else { continue };
+    for animation in &scene.0.animations {
+        let Animation::Started { job, colour, slots } = animation else { continue };
         flights.recent.push_back(now);
         if reduced.0
             || flights.recent.len() > MOST_PER_SECOND
@@ -88,11 +88,11 @@ fn take_off(
         {
             continue;
         }
-        let label = slots.first().and_then(|&(node, _)| tag(&stage.0, node, words(*job, slots)));
+        let label = slots.first().and_then(|&(node, _)| tag(&scene.0, node, words(*job, slots)));
         flights.tag = label.map(|label| (label, now + TOLD));
         let from = lane_pose(places.of(*job).unwrap_or(0.0));
         for (i, &(node, slot)) in slots.iter().enumerate() {
-            let Some(to) = slot_pose(&stage.0, node, slot) else { continue };
+            let Some(to) = slot_pose(&scene.0, node, slot) else { continue };
             // The block unpacks: its parts leave in a 3 x 3 pattern, one sheet for each node.
             let (column, layer) = (i % 8, i / 8);
             let offset = Vec3::new(column as f32 % 3.0 - 1.0, 0.0, (column / 3) as f32 - 1.0) * 0.26;
@@ -141,19 +141,19 @@ pub(super) fn fly(
         }
         !lands
     });
-    let mut ink = Ink::default();
+    let mut draw_list = DrawList::default();
     for (i, block) in flights.blocks.iter().enumerate() {
         let t = ((now - block.begin) / FLIGHT).clamp(0.0, 1.0);
         let t = t * t * (3.0 - 2.0 * t);
         let at = block.way.at(t);
         let yaw = block.from_yaw + (block.to.yaw - block.from_yaw) * t;
         let frame = Frame::from(Pose { at, yaw });
-        ink.solid.block(&frame, GPU, 0.016, Hue::Run(block.colour));
+        draw_list.solid.block(&frame, GPU, 0.016, MaterialId::Run(block.colour));
         let tail: Vec<Vec3> = (0..8).map(|k| block.way.at((t - 0.025 * k as f32).max(0.0))).collect();
-        ink.line.fading(&tail, Pen::new(Hue::Run(block.colour), 2.4).alpha(0.5), (1.0, 0.04));
+        draw_list.line.fading(&tail, Pen::new(MaterialId::Run(block.colour), 2.4).alpha(0.5), (1.0, 0.04));
         if i % 8 == 0 {
-            ink.glow.halo(at, 0.7, Hue::Run(block.colour), 0.3);
+            draw_list.glow.halo(at, 0.7, MaterialId::Run(block.colour), 0.3);
         }
     }
-    picture.print(&mut zone, &ink);
+    picture.print(&mut zone, &draw_list);
 }

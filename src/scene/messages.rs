@@ -6,15 +6,15 @@ use bevy::prelude::*;
 use switchyard_view::layout::control::LogLevels;
 use switchyard_view::layout::cut::{crossing, cut_lines};
 use switchyard_view::layout::paths::Way;
-use switchyard_view::stage::{End, Happening, Kind, Message, Stage, Tint};
+use switchyard_view::scene_state::{Animation, End, Kind, Message, SceneState, Tint};
 
-use super::ink::Ink;
-use super::ink::line::Pen;
-use super::ink::solid::Frame;
-use super::{ReducedMotion, StageNow, ease_out};
+use super::draw_list::DrawList;
+use super::draw_list::line::Pen;
+use super::draw_list::solid::Frame;
+use super::{CurrentScene, ReducedMotion, ease_out};
 use crate::app::AppSystems;
 use crate::render::{Picture, Zone};
-use crate::theme::palette::Hue;
+use crate::theme::palette::MaterialId;
 
 /// Seconds of a burst.
 const BURST: f32 = 0.38;
@@ -42,73 +42,73 @@ struct View {
 }
 
 fn draw(
-    stage: Res<StageNow>,
+    scene: Res<CurrentScene>,
     reduced: Res<ReducedMotion>,
     time: Res<Time<Real>>,
     mut picture: ResMut<Picture>,
     mut view: Local<View>,
 ) {
     let now = time.elapsed_secs();
-    let levels = LogLevels::of(&stage.0);
-    if stage.is_changed() {
-        view.bursts.extend(lost(&stage.0, &levels, now));
+    let levels = LogLevels::of(&scene.0);
+    if scene.is_changed() {
+        view.bursts.extend(lost(&scene.0, &levels, now));
     }
     view.bursts.retain(|burst| now - burst.begin < BURST);
     let bursting = !view.bursts.is_empty();
-    if !stage.is_changed() && !bursting && view.empty {
+    if !scene.is_changed() && !bursting && view.empty {
         return;
     }
-    if stage.0.messages.is_empty() && !bursting && view.empty {
+    if scene.0.messages.is_empty() && !bursting && view.empty {
         return;
     }
-    let mut ink = Ink::default();
-    for (place, message) in stage.0.messages.iter().enumerate() {
-        match Way::of_message(&stage.0, &levels, message.from, message.to) {
-            Some(way) if place < SHAPED => draw_message(&mut ink, message, &way),
-            Some(way) => draw_speck(&mut ink, message, &way),
+    let mut draw_list = DrawList::default();
+    for (place, message) in scene.0.messages.iter().enumerate() {
+        match Way::of_message(&scene.0, &levels, message.from, message.to) {
+            Some(way) if place < SHAPED => draw_message(&mut draw_list, message, &way),
+            Some(way) => draw_speck(&mut draw_list, message, &way),
             None => {}
         }
     }
     for burst in &view.bursts {
         // With less motion it stands still while it lasts.
-        burst.draw(&mut ink, if reduced.0 { 0.4 } else { (now - burst.begin) / BURST });
+        burst.draw(&mut draw_list, if reduced.0 { 0.4 } else { (now - burst.begin) / BURST });
     }
-    picture.print(&mut view.zone, &ink);
-    view.empty = stage.0.messages.is_empty() && !bursting;
+    picture.print(&mut view.zone, &draw_list);
+    view.empty = scene.0.messages.is_empty() && !bursting;
 }
 
-/// What was lost since the last stage: on the curtain, if there is one in its way.
-fn lost(stage: &Stage, levels: &LogLevels, begin: f32) -> Vec<Burst> {
-    let is_lost = |happening: &Happening| matches!(happening, Happening::Lost(_));
-    if !stage.happenings.iter().any(is_lost) {
+/// What was lost since the last scene state: on the curtain, if there is one in its way.
+fn lost(scene: &SceneState, levels: &LogLevels, begin: f32) -> Vec<Burst> {
+    let is_lost = |animation: &Animation| matches!(animation, Animation::Lost(_));
+    if !scene.animations.iter().any(is_lost) {
         return Vec::new();
     }
-    let curtain = cut_lines(stage);
-    let burst = |happening: &Happening| {
-        let Happening::Lost(message) = happening else { return None };
-        let way = Way::of_message(stage, levels, message.from, message.to)?;
+    let curtain = cut_lines(scene);
+    let burst = |animation: &Animation| {
+        let Animation::Lost(message) = animation else { return None };
+        let way = Way::of_message(scene, levels, message.from, message.to)?;
         let progress = crossing(&curtain, way.at(0.0), way.at(1.0)).unwrap_or(message.progress);
         Some(Burst { way, progress: progress.clamp(0.05, 0.95), begin })
     };
-    stage.happenings.iter().filter_map(burst).collect()
+    scene.animations.iter().filter_map(burst).collect()
 }
 
-fn hue(message: &Message) -> Hue {
+fn material(message: &Message) -> MaterialId {
     match message.tint {
-        Tint::Term(term) => Hue::of_term(term),
-        Tint::Job(colour) => Hue::Run(colour),
-        Tint::Plain => Hue::Heartbeat,
+        Tint::Term(term) => MaterialId::of_term(term),
+        Tint::Job(colour) => MaterialId::Run(colour),
+        Tint::Plain => MaterialId::Heartbeat,
     }
 }
 
-fn draw_message(ink: &mut Ink, message: &Message, way: &Way) {
+fn draw_message(draw_list: &mut DrawList, message: &Message, way: &Way) {
     let t = message.progress.clamp(0.0, 1.0);
-    let (at, heading, hue) = (way.at(t), way.heading(t), hue(message));
+    let (at, heading, material) = (way.at(t), way.heading(t), material(message));
     let trail: Vec<Vec3> = (0..10).map(|k| way.at((t - 0.022 * k as f32).max(0.0))).collect();
-    ink.line.fading(&trail, Pen::new(hue, 2.2).alpha(0.8), (1.0, 0.04));
+    draw_list.line.fading(&trail, Pen::new(material, 2.2).alpha(0.8), (1.0, 0.04));
     if matches!((message.from, message.to), (End::Replica(_), End::Replica(_))) {
         let rest: Vec<Vec3> = (0..=12).map(|k| way.at(t + (1.0 - t) * k as f32 / 12.0)).collect();
-        ink.line.path(&rest, Pen::new(Hue::MessagePath, 1.1).alpha(0.7));
+        draw_list.line.path(&rest, Pen::new(MaterialId::MessagePath, 1.1).alpha(0.7));
     }
     let ahead = Frame::towards(at, heading);
     // The frame's y points forward: prisms and rings stand across the way.
@@ -118,38 +118,40 @@ fn draw_message(ink: &mut Ink, message: &Message, way: &Way) {
             let flat = Frame::towards(at, heading.with_y(0.0).normalize_or(Vec3::NEG_Z));
             for i in 0..entries.clamp(1, 4) {
                 let slab = flat.moved(Vec3::Y * 0.046 * f32::from(i));
-                ink.solid.block(&slab, Vec3::new(0.16, 0.034, 0.16), 0.006, hue);
+                draw_list.solid.block(&slab, Vec3::new(0.16, 0.034, 0.16), 0.006, material);
             }
         }
-        Kind::Heartbeat => ink.solid.ball(at, 0.048, hue),
-        Kind::Answer => ink.solid.prism(&forward, 3, (0.06, 0.0), 0.1, hue),
-        Kind::Vote => ink.solid.ring(&forward, 4, 0.085, 0.02, hue),
-        Kind::Snapshot => ink.solid.prism(&ahead.moved(Vec3::Y * -0.06), 16, (0.085, 0.085), 0.12, hue),
-        Kind::Lease => ink.solid.ring(&forward, 16, 0.075, 0.018, hue),
-        Kind::Start => ink.solid.prism(&forward, 4, (0.07, 0.0), 0.18, hue),
+        Kind::Heartbeat => draw_list.solid.ball(at, 0.048, material),
+        Kind::Answer => draw_list.solid.prism(&forward, 3, (0.06, 0.0), 0.1, material),
+        Kind::Vote => draw_list.solid.ring(&forward, 4, 0.085, 0.02, material),
+        Kind::Snapshot => {
+            draw_list.solid.prism(&ahead.moved(Vec3::Y * -0.06), 16, (0.085, 0.085), 0.12, material)
+        }
+        Kind::Lease => draw_list.solid.ring(&forward, 16, 0.075, 0.018, material),
+        Kind::Start => draw_list.solid.prism(&forward, 4, (0.07, 0.0), 0.18, material),
     }
 }
 
-fn draw_speck(ink: &mut Ink, message: &Message, way: &Way) {
+fn draw_speck(draw_list: &mut DrawList, message: &Message, way: &Way) {
     let t = message.progress.clamp(0.0, 1.0);
-    ink.line.segment(way.at((t - 0.02).max(0.0)), way.at(t), Pen::new(hue(message), 3.0));
+    draw_list.line.segment(way.at((t - 0.02).max(0.0)), way.at(t), Pen::new(material(message), 3.0));
 }
 
 impl Burst {
     /// Short rays that fly apart and fade; the way that was not made is dashed.
-    fn draw(&self, ink: &mut Ink, t: f32) {
+    fn draw(&self, draw_list: &mut DrawList, t: f32) {
         let (at, out) = (self.way.at(self.progress), ease_out(t));
-        let pen = Pen::new(Hue::Burst, 2.2).alpha(1.0 - t * t);
+        let pen = Pen::new(MaterialId::Burst, 2.2).alpha(1.0 - t * t);
         for i in 0..12 {
             let angle = i as f32 / 12.0 * TAU;
             let tilt = if i % 2 == 0 { 0.35 } else { -0.2 };
             let ray = Vec3::new(angle.cos(), angle.sin(), tilt).normalize();
             let (from, to) = (BURST_RADIUS * (0.2 + 0.55 * out), BURST_RADIUS * (0.4 + 0.8 * out));
-            ink.line.segment(at + ray * from, at + ray * to, pen);
+            draw_list.line.segment(at + ray * from, at + ray * to, pen);
         }
         let left = 1.0 - self.progress;
         let rest: Vec<Vec3> = (0..=16).map(|k| self.way.at(self.progress + left * k as f32 / 16.0)).collect();
-        ink.line.path(&rest, Pen::new(Hue::Bad, 1.2).dashed(0.14).alpha(0.8 * (1.0 - t)));
-        ink.glow.halo(at, 0.55, Hue::Bad, 0.6 * (1.0 - t));
+        draw_list.line.path(&rest, Pen::new(MaterialId::Bad, 1.2).dashed(0.14).alpha(0.8 * (1.0 - t)));
+        draw_list.glow.halo(at, 0.55, MaterialId::Bad, 0.6 * (1.0 - t));
     }
 }

@@ -1,4 +1,4 @@
-//! The 3D picture: draws the [`Stage`] and nothing else.
+//! The 3D picture: draws the [`SceneState`] and nothing else.
 //!
 //! Each file draws one kind of thing. Nothing here changes the world; what is pointed at is found by the camera's
 //! room, with the same layout that is drawn.
@@ -7,30 +7,30 @@ mod blocks;
 mod changes;
 mod control;
 mod cuts;
+mod draw_list;
 mod flights;
-mod ink;
+mod materials;
 mod messages;
 mod network;
-mod paints;
 mod power;
-mod promise;
 mod queue;
 mod racks;
 mod replica_links;
+mod reservation_path;
 mod selection;
 mod services;
 mod yard;
 
 use bevy::prelude::*;
 use switchyard_view::layout::labels::{Label, labels};
-use switchyard_view::stage::{Stage, Thing};
+use switchyard_view::scene_state::{SceneState, Thing};
 
 use self::flights::{Flights, fly};
 use crate::app::AppSystems;
 
 /// What the picture shows now; whoever drives the simulation replaces it.
 #[derive(Resource, Default)]
-pub(crate) struct StageNow(pub Stage);
+pub(crate) struct CurrentScene(pub SceneState);
 
 /// Words at places in the picture; the panels paint them.
 #[derive(Resource, Default)]
@@ -56,14 +56,14 @@ impl Selected {
 pub(crate) struct ReducedMotion(pub bool);
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<StageNow>()
+    app.init_resource::<CurrentScene>()
         .init_resource::<Labels>()
         .init_resource::<Hovered>()
         .init_resource::<Selected>()
         .init_resource::<ReducedMotion>();
     app.add_plugins((
-        paints::plugin,
-        (power::plugin, promise::plugin, replica_links::plugin, changes::plugin),
+        materials::plugin,
+        (power::plugin, reservation_path::plugin, replica_links::plugin, changes::plugin),
         yard::plugin,
         network::plugin,
         flights::plugin,
@@ -76,12 +76,12 @@ pub(crate) fn plugin(app: &mut App) {
         selection::plugin,
         services::plugin,
     ));
-    let changed = resource_changed::<StageNow>.or_eager(resource_changed::<Flights>);
+    let changed = resource_changed::<CurrentScene>.or_eager(resource_changed::<Flights>);
     app.add_systems(Update, write_labels.in_set(AppSystems::Mirror).after(fly).run_if(changed));
 }
 
-fn write_labels(stage: Res<StageNow>, flights: Res<Flights>, mut out: ResMut<Labels>) {
-    let mut now = labels(&stage.0);
+fn write_labels(scene: Res<CurrentScene>, flights: Res<Flights>, mut out: ResMut<Labels>) {
+    let mut now = labels(&scene.0);
     now.extend(flights.tag().cloned());
     if out.0 != now {
         out.0 = now;

@@ -4,15 +4,15 @@ use bevy::prelude::*;
 use switchyard_view::layout::measures::{LEAF, SPINE};
 use switchyard_view::layout::paths::cable;
 use switchyard_view::layout::racks::{is_far, leaf_at, rack_places, spine_poses};
-use switchyard_view::stage::{Rack, Stage};
+use switchyard_view::scene_state::{Rack, SceneState};
 
-use super::StageNow;
-use super::ink::Ink;
-use super::ink::line::Pen;
-use super::ink::solid::Frame;
+use super::CurrentScene;
+use super::draw_list::DrawList;
+use super::draw_list::line::Pen;
+use super::draw_list::solid::Frame;
 use crate::app::AppSystems;
 use crate::render::{Picture, Zone};
-use crate::theme::palette::Hue;
+use crate::theme::palette::MaterialId;
 
 /// Ports on the front of a leaf switch.
 const LEAF_PORTS: usize = 10;
@@ -20,7 +20,7 @@ const LEAF_PORTS: usize = 10;
 const SPINE_PORTS: usize = 16;
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(resource_changed::<StageNow>));
+    app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(resource_changed::<CurrentScene>));
 }
 
 /// What the picture depends on: traffic in sixteenths of each switch, and whose cables are loose.
@@ -41,88 +41,88 @@ struct Leaf {
 }
 
 impl Shown {
-    fn of(stage: &Stage) -> Self {
+    fn of(scene: &SceneState) -> Self {
         let step = |traffic: f32| (traffic.clamp(0.0, 1.0) * 16.0).round() as u8;
-        let cut = stage.is_cut();
+        let cut = scene.is_cut();
         let leaf = |rack: &Rack| {
-            let dead = stage.dead_leaves.contains(&rack.id);
+            let dead = scene.dead_leaves.contains(&rack.id);
             Leaf { traffic: if dead { 0 } else { step(rack.traffic) }, cut: cut && rack.is_apart(), dead }
         };
         Self {
-            leaves: stage.racks.iter().map(leaf).collect(),
-            spines: stage.spines.iter().map(|&traffic| step(traffic)).collect(),
+            leaves: scene.racks.iter().map(leaf).collect(),
+            spines: scene.spines.iter().map(|&traffic| step(traffic)).collect(),
         }
     }
 }
 
 fn draw(
-    stage: Res<StageNow>,
+    scene: Res<CurrentScene>,
     mut picture: ResMut<Picture>,
     mut zone: Local<Zone>,
     mut shown: Local<Option<Shown>>,
 ) {
-    let now = Shown::of(&stage.0);
+    let now = Shown::of(&scene.0);
     if shown.as_ref() == Some(&now) {
         return;
     }
-    let mut ink = Ink::default();
+    let mut draw_list = DrawList::default();
     let spines = spine_poses(now.spines.len());
     for (pose, &traffic) in spines.iter().zip(&now.spines) {
-        ports(&mut ink, &Frame::from(*pose), SPINE, SPINE_PORTS, traffic);
+        ports(&mut draw_list, &Frame::from(*pose), SPINE, SPINE_PORTS, traffic);
     }
     let count = now.leaves.len();
     let near = rack_places(count).into_iter().zip(&now.leaves).filter(|(place, _)| !is_far(place, count));
     for (place, &Leaf { traffic, cut, dead }) in near {
         let leaf = Frame::from(place.pose).moved(leaf_at());
-        ports(&mut ink, &leaf, LEAF, LEAF_PORTS, traffic);
+        ports(&mut draw_list, &leaf, LEAF, LEAF_PORTS, traffic);
         if dead {
-            cross(&mut ink, &leaf);
+            cross(&mut draw_list, &leaf);
         }
         let socket = leaf.point(Vec3::new(0.0, LEAF.y, 0.0));
         for (pose, &carried) in spines.iter().zip(&now.spines) {
             let across = (place.angle * 1.6).clamp(-0.48, 0.48);
             let plug = Frame::from(*pose).point(Vec3::new(across * SPINE.x, 0.0, SPINE.z * 0.3));
-            strand(&mut ink, plug, socket, traffic.min(carried), cut || dead);
+            strand(&mut draw_list, plug, socket, traffic.min(carried), cut || dead);
         }
     }
-    picture.print(&mut zone, &ink);
+    picture.print(&mut zone, &draw_list);
     *shown = Some(now);
 }
 
 /// Lit and dark ports on the front of a switch.
-fn ports(ink: &mut Ink, frame: &Frame, size: Vec3, count: usize, traffic: u8) {
+fn ports(draw_list: &mut DrawList, frame: &Frame, size: Vec3, count: usize, traffic: u8) {
     let pitch = size.x * 0.74 / count as f32;
     let lit = (usize::from(traffic) * count).div_ceil(16);
     for i in 0..count {
         let x = (i as f32 - (count - 1) as f32 / 2.0) * pitch;
         let at = frame.moved(Vec3::new(x, size.y * 0.36, size.z / 2.0));
-        let hue = if i < lit { Hue::PortLit } else { Hue::PortDark };
-        ink.solid.block(&at, Vec3::new(pitch * 0.55, size.y * 0.26, 0.012), 0.0, hue);
+        let material = if i < lit { MaterialId::PortLit } else { MaterialId::PortDark };
+        draw_list.solid.block(&at, Vec3::new(pitch * 0.55, size.y * 0.26, 0.012), 0.0, material);
     }
 }
 
 /// Two crossed bars before a switch that doesn't work.
-fn cross(ink: &mut Ink, leaf: &Frame) {
+fn cross(draw_list: &mut DrawList, leaf: &Frame) {
     let middle = leaf.moved(Vec3::new(0.0, LEAF.y / 2.0, LEAF.z / 2.0 + 0.03));
     for side in [-1.0, 1.0] {
         let half = Vec3::new(0.16, side * 0.08, 0.0);
-        ink.solid.bar(middle.point(-half), middle.point(half), 0.035, Hue::Bad);
+        draw_list.solid.bar(middle.point(-half), middle.point(half), 0.035, MaterialId::Bad);
     }
 }
 
 /// One cable.
-fn strand(ink: &mut Ink, plug: Vec3, socket: Vec3, traffic: u8, cut: bool) {
+fn strand(draw_list: &mut DrawList, plug: Vec3, socket: Vec3, traffic: u8, cut: bool) {
     let points = cable(plug, socket, 14);
     if cut {
-        let loose = Pen::new(Hue::Bad, 1.8);
+        let loose = Pen::new(MaterialId::Bad, 1.8);
         let half = points.len() / 2;
-        ink.line.path(&points[..half - 1], loose);
-        ink.line.path(&points[half + 2..], loose);
+        draw_list.line.path(&points[..half - 1], loose);
+        draw_list.line.path(&points[half + 2..], loose);
         return;
     }
-    ink.line.path(&points, Pen::new(Hue::Cable, 1.3).alpha(0.75));
+    draw_list.line.path(&points, Pen::new(MaterialId::Cable, 1.3).alpha(0.75));
     if traffic > 0 {
         let share = f32::from(traffic) / 16.0;
-        ink.line.path(&points, Pen::new(Hue::CableBusy, 1.6).alpha(share * 0.9));
+        draw_list.line.path(&points, Pen::new(MaterialId::CableBusy, 1.6).alpha(share * 0.9));
     }
 }

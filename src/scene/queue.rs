@@ -1,4 +1,4 @@
-//! The queue: job blocks on their lane, in priority order, the first at the gate.
+//! Pending jobs: coloured blocks on their lane, in priority order.
 
 use std::collections::BTreeMap;
 
@@ -6,16 +6,16 @@ use bevy::prelude::*;
 use switchyard_model::JobId;
 use switchyard_view::layout::lane::{Block, lane_blocks, lane_pose};
 use switchyard_view::layout::measures::SLICE;
-use switchyard_view::stage::{Thing, Waiting};
+use switchyard_view::scene_state::{Thing, Waiting};
 
+use super::draw_list::DrawList;
+use super::draw_list::line::Pen;
+use super::draw_list::solid::Frame;
 use super::flights::fly;
-use super::ink::Ink;
-use super::ink::line::Pen;
-use super::ink::solid::Frame;
-use super::{Hovered, ReducedMotion, StageNow};
+use super::{CurrentScene, Hovered, ReducedMotion};
 use crate::app::AppSystems;
 use crate::render::{Picture, Zone};
-use crate::theme::palette::Hue;
+use crate::theme::palette::MaterialId;
 
 /// Seconds in which the lane closes up.
 const CLOSE_UP: f32 = 0.42;
@@ -46,7 +46,7 @@ struct View {
 }
 
 fn draw(
-    stage: Res<StageNow>,
+    scene: Res<CurrentScene>,
     hovered: Res<Hovered>,
     reduced: Res<ReducedMotion>,
     time: Res<Time<Real>>,
@@ -54,7 +54,7 @@ fn draw(
     mut picture: ResMut<Picture>,
     mut view: Local<View>,
 ) {
-    let queue = &stage.0.queue;
+    let queue = &scene.0.queue;
     let lifted = match hovered.0 {
         Some(Thing::Job(job)) => Some(job),
         _ => None,
@@ -69,7 +69,7 @@ fn draw(
     let seconds = if reduced.0 || view.drawn.is_none() { f32::INFINITY } else { time.delta_secs().min(0.1) };
     let share = 1.0 - (-seconds * 3.5 / CLOSE_UP).exp();
     let mut now = BTreeMap::new();
-    let mut ink = Ink::default();
+    let mut draw_list = DrawList::default();
     for (i, block) in blocks.iter().enumerate() {
         // A new job comes in from the left.
         let before = places.of(block.job).unwrap_or(block.along + 0.8);
@@ -78,31 +78,35 @@ fn draw(
         now.insert(block.job, along);
         let lift = if lifted == Some(block.job) { LIFT } else { 0.0 };
         let frame = Frame::from(lane_pose(along)).moved(Vec3::Y * lift);
-        draw_block(&mut ink, &frame, block);
+        draw_block(&mut draw_list, &frame, block);
         if i == 0 {
             let margin = Vec3::new(0.05, 0.04, 0.05);
-            ink.line.frame(&frame, block.size + margin, Pen::new(Hue::Reserved(block.colour), 2.0));
+            draw_list.line.frame(
+                &frame,
+                block.size + margin,
+                Pen::new(MaterialId::Reserved(block.colour), 2.0),
+            );
         }
     }
     places.0 = now;
-    picture.print(&mut view.zone, &ink);
+    picture.print(&mut view.zone, &draw_list);
     view.drawn = Some((queue.clone(), lifted));
 }
 
 /// A block of slices, one per node, with a groove for each GPU.
-pub(super) fn draw_block(ink: &mut Ink, frame: &Frame, block: &Block) {
-    let hue = Hue::Block(block.colour);
+pub(super) fn draw_block(draw_list: &mut DrawList, frame: &Frame, block: &Block) {
+    let material = MaterialId::Block(block.colour);
     let slice = Vec3::new(SLICE - 0.02, block.size.y, block.size.z);
     for i in 0..block.slices {
         let x = (i as f32 - (block.slices - 1) as f32 / 2.0) * SLICE;
         let at = frame.moved(Vec3::new(x, 0.0, 0.0));
-        ink.solid.block(&at, slice, 0.014, hue);
+        draw_list.solid.block(&at, slice, 0.014, material);
         for k in 1..block.slots {
             let z = block.size.z * (f32::from(k) / f32::from(block.slots) - 0.5);
             let y = block.size.y + 0.001;
             let edge = slice.x / 2.0 - 0.008;
             let groove = (at.point(Vec3::new(-edge, y, z)), at.point(Vec3::new(edge, y, z)));
-            ink.line.segment(groove.0, groove.1, Pen::new(Hue::Pip, 1.5).alpha(0.55));
+            draw_list.line.segment(groove.0, groove.1, Pen::new(MaterialId::Pip, 1.5).alpha(0.55));
         }
     }
 }

@@ -3,56 +3,56 @@
 use bevy::prelude::*;
 use switchyard_view::layout::control::LogLevels;
 use switchyard_view::layout::paths::Way;
-use switchyard_view::stage::{End, Replica, Role, Stage};
+use switchyard_view::scene_state::{End, Replica, Role, SceneState};
 
-use super::StageNow;
-use super::ink::Ink;
-use super::ink::line::Pen;
+use super::CurrentScene;
+use super::draw_list::DrawList;
+use super::draw_list::line::Pen;
 use crate::app::AppSystems;
 use crate::render::{Picture, Zone};
-use crate::theme::palette::Hue;
+use crate::theme::palette::MaterialId;
 
 /// The light of a line that carries as much as it can.
 const BRIGHTEST: f32 = 0.85;
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(resource_changed::<StageNow>));
+    app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(resource_changed::<CurrentScene>));
 }
 
 /// A line with its light in sixteenths.
 type Line = (Way, u8);
 
 fn draw(
-    stage: Res<StageNow>,
+    scene: Res<CurrentScene>,
     mut picture: ResMut<Picture>,
     mut zone: Local<Zone>,
     mut shown: Local<Vec<Line>>,
 ) {
-    let lines = lines(&stage.0);
+    let lines = lines(&scene.0);
     if *shown == lines {
         return;
     }
-    let mut ink = Ink::default();
+    let mut draw_list = DrawList::default();
     for (way, light) in &lines {
         let points: Vec<Vec3> = (0..=14).map(|step| way.at(step as f32 / 14.0)).collect();
         let alpha = BRIGHTEST * f32::from(*light) / 16.0;
-        ink.line.path(&points, Pen::new(Hue::CableBusy, 1.6).alpha(alpha));
+        draw_list.line.path(&points, Pen::new(MaterialId::CableBusy, 1.6).alpha(alpha));
     }
-    picture.print(&mut zone, &ink);
+    picture.print(&mut zone, &draw_list);
     *shown = lines;
 }
 
 /// From the leader to each of the others.
-fn lines(stage: &Stage) -> Vec<Line> {
-    let Some(leader) = stage.replicas.iter().find(|replica| replica.role == Role::Leader) else {
+fn lines(scene: &SceneState) -> Vec<Line> {
+    let Some(leader) = scene.replicas.iter().find(|replica| replica.role == Role::Leader) else {
         return Vec::new();
     };
-    let levels = LogLevels::of(stage);
+    let levels = LogLevels::of(scene);
     let others =
-        stage.replicas.iter().zip(&stage.replica_traffic).filter(|(replica, _)| replica.id != leader.id);
+        scene.replicas.iter().zip(&scene.replica_traffic).filter(|(replica, _)| replica.id != leader.id);
     let line = |(replica, light): (&Replica, &f32)| {
         let light = (light * 16.0).round() as u8;
-        let way = Way::of_message(stage, &levels, End::Replica(leader.id), End::Replica(replica.id))?;
+        let way = Way::of_message(scene, &levels, End::Replica(leader.id), End::Replica(replica.id))?;
         (light > 0).then_some((way, light))
     };
     others.filter_map(line).collect()

@@ -10,20 +10,20 @@ use switchyard_view::layout::measures::{
 use switchyard_view::layout::paths::{arc, opening, track};
 use switchyard_view::layout::pose::Pose;
 use switchyard_view::layout::racks::{is_far, leaf_at, rack_places, row_radius, spine_poses};
-use switchyard_view::stage::{Signal, Stage};
+use switchyard_view::scene_state::{SceneState, Signal};
 
-use super::StageNow;
-use super::ink::Ink;
-use super::ink::line::Pen;
-use super::ink::solid::Frame;
+use super::CurrentScene;
+use super::draw_list::DrawList;
+use super::draw_list::line::Pen;
+use super::draw_list::solid::Frame;
 use crate::app::AppSystems;
 use crate::render::{Picture, Zone};
-use crate::theme::palette::Hue;
+use crate::theme::palette::MaterialId;
 
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(
         Update,
-        (build, light_signal).in_set(AppSystems::Mirror).run_if(resource_changed::<StageNow>),
+        (build, light_signal).in_set(AppSystems::Mirror).run_if(resource_changed::<CurrentScene>),
     );
 }
 
@@ -36,51 +36,51 @@ struct Counts {
 }
 
 fn build(
-    stage: Res<StageNow>,
+    scene: Res<CurrentScene>,
     mut picture: ResMut<Picture>,
     mut zone: Local<Zone>,
     mut built: Local<Option<Counts>>,
 ) {
-    let Stage { racks, replicas, spines, .. } = &stage.0;
+    let SceneState { racks, replicas, spines, .. } = &scene.0;
     let counts = Counts { racks: racks.len(), replicas: replicas.len(), spines: spines.len() };
     if *built == Some(counts) {
         return;
     }
     *built = Some(counts);
-    let mut ink = Ink::default();
+    let mut draw_list = DrawList::default();
     for place in rack_places(counts.racks).iter().filter(|place| !is_far(place, counts.racks)) {
-        rack(&mut ink, &place.pose);
+        rack(&mut draw_list, &place.pose);
     }
     if counts.racks > 0 {
-        aprons(&mut ink, counts.racks);
-        gantry(&mut ink, counts);
-        tracks(&mut ink, counts.racks);
+        aprons(&mut draw_list, counts.racks);
+        gantry(&mut draw_list, counts);
+        tracks(&mut draw_list, counts.racks);
     }
     if counts.replicas > 0 {
-        control_platform(&mut ink, counts.replicas);
+        control_platform(&mut draw_list, counts.replicas);
     }
-    lane(&mut ink);
-    mast(&mut ink);
-    picture.print(&mut zone, &ink);
+    lane(&mut draw_list);
+    mast(&mut draw_list);
+    picture.print(&mut zone, &draw_list);
 }
 
 /// Posts, back, plinth and leaf switch of a rack.
-fn rack(ink: &mut Ink, pose: &Pose) {
+fn rack(draw_list: &mut DrawList, pose: &Pose) {
     let frame = Frame::from(*pose);
-    let solid = &mut ink.solid;
-    solid.block(&frame, Vec3::new(RACK.x, RACK_PLINTH, RACK.z), 0.012, Hue::RackPlinth);
+    let solid = &mut draw_list.solid;
+    solid.block(&frame, Vec3::new(RACK.x, RACK_PLINTH, RACK.z), 0.012, MaterialId::RackPlinth);
     let post = Vec3::new(RACK_POST, leaf_at().y - RACK_PLINTH, RACK_POST);
     let (x, z) = ((RACK.x - RACK_POST) / 2.0, (RACK.z - RACK_POST) / 2.0);
     for (sx, sz) in [(-1.0, -1.0), (1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)] {
-        solid.block(&frame.moved(Vec3::new(sx * x, RACK_PLINTH, sz * z)), post, 0.006, Hue::RackPost);
+        solid.block(&frame.moved(Vec3::new(sx * x, RACK_PLINTH, sz * z)), post, 0.006, MaterialId::RackPost);
     }
     let back = Vec3::new(RACK.x - 2.0 * RACK_POST, post.y, RACK_POST * 0.7);
-    solid.block(&frame.moved(Vec3::new(0.0, RACK_PLINTH, -z)), back, 0.0, Hue::RackBack);
-    solid.block(&frame.moved(leaf_at()), LEAF, 0.012, Hue::SwitchBox);
+    solid.block(&frame.moved(Vec3::new(0.0, RACK_PLINTH, -z)), back, 0.0, MaterialId::RackBack);
+    solid.block(&frame.moved(leaf_at()), LEAF, 0.012, MaterialId::SwitchBox);
 }
 
 /// The strip of platform on which each row of racks stands.
-fn aprons(ink: &mut Ink, racks: usize) {
+fn aprons(draw_list: &mut DrawList, racks: usize) {
     let places = rack_places(racks);
     let rows = places.last().map_or(0, |place| place.row + 1);
     for row in 0..rows {
@@ -89,73 +89,73 @@ fn aprons(ink: &mut Ink, racks: usize) {
             .fold(0.0, f32::max)
             + 0.6 * RACK_SPACING / row_radius(row);
         let (inner, outer) = (row_radius(row) - RACK.z / 2.0 - 0.16, row_radius(row) + RACK.z / 2.0 + 0.12);
-        platform(ink, (inner, outer), (-widest, widest), 0.02);
+        platform(draw_list, (inner, outer), (-widest, widest), 0.02);
     }
 }
 
 /// A ring-shaped platform with an edge.
-pub(super) fn platform(ink: &mut Ink, radii: (f32, f32), angles: (f32, f32), top: f32) {
+pub(super) fn platform(draw_list: &mut DrawList, radii: (f32, f32), angles: (f32, f32), top: f32) {
     let inner = arc(radii.0, angles.0, angles.1, 0.0);
     let mut outer = arc(radii.1, angles.0, angles.1, 0.0);
     // Both arcs have as many points: their number depends on the angles alone.
-    ink.solid.slab(&inner, &outer, top, Hue::Platform);
+    draw_list.solid.slab(&inner, &outer, top, MaterialId::Platform);
     let mut edge: Vec<Vec3> = inner;
     outer.reverse();
     edge.extend(outer);
     edge.push(edge[0]);
     let edge: Vec<Vec3> = edge.into_iter().map(|point| point.with_y(top + 0.002)).collect();
-    ink.line.path(&edge, Pen::new(Hue::PlatformEdge, 1.3));
+    draw_list.line.path(&edge, Pen::new(MaterialId::PlatformEdge, 1.3));
 }
 
-fn control_platform(ink: &mut Ink, replicas: usize) {
+fn control_platform(draw_list: &mut DrawList, replicas: usize) {
     let widest = replica_angle(replicas - 1, replicas) + 0.21;
     let half = PLATFORM_DEPTH / 2.0;
-    platform(ink, (CONTROL_RADIUS - half, CONTROL_RADIUS + half), (-widest, widest), PLATFORM_HEIGHT);
+    platform(draw_list, (CONTROL_RADIUS - half, CONTROL_RADIUS + half), (-widest, widest), PLATFORM_HEIGHT);
 }
 
 /// Two posts outside the first row, a beam between them, and the spine switches that hang from it.
-fn gantry(ink: &mut Ink, counts: Counts) {
+fn gantry(draw_list: &mut DrawList, counts: Counts) {
     let radius = row_radius(0) + SPINE_BEHIND;
     let widest = opening(counts.racks).min(0.62) + 0.115;
     let top = SPINE_HEIGHT + SPINE.y + 0.08;
     let thick = 0.06;
     for side in [-1.0, 1.0] {
         let foot = Pose::on_arc(radius - 0.25, side * widest);
-        ink.solid.block(&Frame::from(foot), Vec3::new(0.26, 0.05, 0.26), 0.012, Hue::Mast);
+        draw_list.solid.block(&Frame::from(foot), Vec3::new(0.26, 0.05, 0.26), 0.012, MaterialId::Mast);
         let head = Pose::on_arc(radius, side * widest).at.with_y(top);
-        ink.solid.bar(foot.at, head, thick * 1.25, Hue::Mast);
+        draw_list.solid.bar(foot.at, head, thick * 1.25, MaterialId::Mast);
     }
     let beam = arc(radius, -widest, widest, top);
     for pair in beam.chunks(3).zip(beam.chunks(3).skip(1)) {
-        ink.solid.bar(pair.0[0], pair.1[0], thick, Hue::Mast);
+        draw_list.solid.bar(pair.0[0], pair.1[0], thick, MaterialId::Mast);
     }
     if let (Some(a), Some(b)) = (beam.chunks(3).next_back(), beam.last()) {
-        ink.solid.bar(a[0], *b, thick, Hue::Mast);
+        draw_list.solid.bar(a[0], *b, thick, MaterialId::Mast);
     }
     for pose in spine_poses(counts.spines) {
         let frame = Frame::from(pose);
-        ink.solid.block(&frame, SPINE, 0.014, Hue::SwitchBox);
+        draw_list.solid.block(&frame, SPINE, 0.014, MaterialId::SwitchBox);
         for x in [-0.45, 0.45] {
             let above = frame.moved(Vec3::new(x * SPINE.x, SPINE.y, 0.0));
-            ink.solid.block(&above, Vec3::new(0.03, 0.1, 0.03), 0.0, Hue::Mast);
+            draw_list.solid.block(&above, Vec3::new(0.03, 0.1, 0.03), 0.0, MaterialId::Mast);
         }
     }
 }
 
 /// Rails from the signal to each rack of the first row.
-fn tracks(ink: &mut Ink, racks: usize) {
+fn tracks(draw_list: &mut DrawList, racks: usize) {
     for place in rack_places(racks).iter().filter(|place| place.row == 0) {
         let (a, b) = track(place.angle);
         let across = Pose::on_arc(1.0, place.angle).world(Vec3::X) - Pose::on_arc(1.0, place.angle).at;
         for side in [-0.5, 0.5] {
             let by = across * side * TRACK_GAUGE + Vec3::Y * 0.004;
-            ink.line.segment(a + by, b + by, Pen::new(Hue::Track, 1.2).alpha(0.8));
+            draw_list.line.segment(a + by, b + by, Pen::new(MaterialId::Track, 1.2).alpha(0.8));
         }
     }
 }
 
 /// The lane of the queue: a platform that ends at the gate, with two rails and a rail that goes on to the left.
-fn lane(ink: &mut Ink) {
+fn lane(draw_list: &mut DrawList) {
     let side = |offset: f32, from: f32, to: f32, y: f32| -> Vec<Vec3> {
         let steps = 36;
         (0..=steps)
@@ -166,58 +166,69 @@ fn lane(ink: &mut Ink) {
             .collect()
     };
     let (from, to, half) = (-0.75, LANE_LENGTH, LANE_DEPTH / 2.0);
-    ink.solid.slab(&side(-half, from, to, 0.0), &side(half, from, to, 0.0), PLATFORM_HEIGHT, Hue::Platform);
+    draw_list.solid.slab(
+        &side(-half, from, to, 0.0),
+        &side(half, from, to, 0.0),
+        PLATFORM_HEIGHT,
+        MaterialId::Platform,
+    );
     let y = PLATFORM_HEIGHT + 0.002;
     let mut edge = side(-half, from, to, y);
     edge.extend(side(half, from, to, y).into_iter().rev());
     edge.push(edge[0]);
-    ink.line.path(&edge, Pen::new(Hue::PlatformEdge, 1.3));
+    draw_list.line.path(&edge, Pen::new(MaterialId::PlatformEdge, 1.3));
     for offset in [-0.26, 0.0, 0.26] {
-        ink.line.path(&side(offset, from, to, y), Pen::new(Hue::Track, 1.1).alpha(0.5));
+        draw_list.line.path(&side(offset, from, to, y), Pen::new(MaterialId::Track, 1.1).alpha(0.5));
     }
     for offset in [-0.26, 0.26] {
         let beyond = side(offset, to, to + 1.6, 0.004);
-        ink.line.fading(&beyond, Pen::new(Hue::Track, 1.2), (0.8, 0.0));
+        draw_list.line.fading(&beyond, Pen::new(MaterialId::Track, 1.2), (0.8, 0.0));
     }
 }
 
 /// Base and pole of the signal, and its lantern box; the lamps are lit apart.
-fn mast(ink: &mut Ink) {
+fn mast(draw_list: &mut DrawList) {
     let frame = Frame::at(SIGNAL);
-    ink.solid.block(&frame, Vec3::new(0.2, 0.045, 0.2), 0.014, Hue::Mast);
-    ink.solid.block(
+    draw_list.solid.block(&frame, Vec3::new(0.2, 0.045, 0.2), 0.014, MaterialId::Mast);
+    draw_list.solid.block(
         &frame.moved(Vec3::Y * 0.04),
         Vec3::new(0.045, SIGNAL_HEIGHT - 0.36, 0.045),
         0.01,
-        Hue::Mast,
+        MaterialId::Mast,
     );
     let lantern = frame.moved(Vec3::Y * (SIGNAL_HEIGHT - 0.34));
-    ink.solid.block(&lantern, Vec3::new(0.17, 0.34, 0.12), 0.025, Hue::Lantern);
+    draw_list.solid.block(&lantern, Vec3::new(0.17, 0.34, 0.12), 0.025, MaterialId::Lantern);
 }
 
 /// The signal's two lamps: the upper says go, the lower says wait.
 fn light_signal(
-    stage: Res<StageNow>,
+    scene: Res<CurrentScene>,
     mut picture: ResMut<Picture>,
     mut zone: Local<Zone>,
     mut shown: Local<Option<Signal>>,
 ) {
-    let signal = stage.0.signal;
+    let signal = scene.0.signal;
     if *shown == Some(signal) {
         return;
     }
     *shown = Some(signal);
-    let mut ink = Ink::default();
-    for (height, hue, lit) in [
-        (SIGNAL_HEIGHT - 0.1, Hue::SignalGo, signal == Signal::Go),
-        (SIGNAL_HEIGHT - 0.24, Hue::SignalWait, signal == Signal::Wait),
+    let mut draw_list = DrawList::default();
+    for (height, material, lit) in [
+        (SIGNAL_HEIGHT - 0.1, MaterialId::SignalGo, signal == Signal::Go),
+        (SIGNAL_HEIGHT - 0.24, MaterialId::SignalWait, signal == Signal::Wait),
     ] {
         let at = SIGNAL + Vec3::new(0.0, height, 0.058);
         let frame = Frame::at(at).turned(Quat::from_rotation_x(std::f32::consts::FRAC_PI_2));
-        ink.solid.prism(&frame, 14, (0.052, 0.046), 0.018, if lit { hue } else { Hue::HeadDown });
+        draw_list.solid.prism(
+            &frame,
+            14,
+            (0.052, 0.046),
+            0.018,
+            if lit { material } else { MaterialId::HeadDown },
+        );
         if lit {
-            ink.glow.halo(at + Vec3::Z * 0.05, 0.36, hue, 0.4);
+            draw_list.glow.halo(at + Vec3::Z * 0.05, 0.36, material, 0.4);
         }
     }
-    picture.print(&mut zone, &ink);
+    picture.print(&mut zone, &draw_list);
 }

@@ -13,15 +13,15 @@ use switchyard_view::card::CardView;
 use switchyard_view::import::ImportView;
 use switchyard_view::intent::Intent;
 use switchyard_view::policy::policy_wanted;
-use switchyard_view::stage::Thing;
+use switchyard_view::scene_state::Thing;
 use wasm_bindgen::prelude::*;
 
 use crate::app::AppSystems;
-use crate::driver::{Notice, Simulation, Wish, offer_file};
+use crate::driver::{IntentMessage, Notice, Simulation, offer_file};
 use crate::scene::Selected;
 
 thread_local! {
-    static WISHES: RefCell<Vec<Intent>> = const { RefCell::new(Vec::new()) };
+    static INTENTS: RefCell<Vec<Intent>> = const { RefCell::new(Vec::new()) };
     static STOP_AT: Cell<Option<f64>> = const { Cell::new(None) };
     static SEEK: Cell<Option<f64>> = const { Cell::new(None) };
     static STATE: RefCell<String> = const { RefCell::new(String::new()) };
@@ -43,7 +43,7 @@ pub fn switchyard_open_file(name: &str, bytes: Vec<u8>) {
 pub fn switchyard_act(intent: &str) -> Option<String> {
     match serde_json::from_str(intent) {
         Ok(intent) => {
-            WISHES.with_borrow_mut(|wishes| wishes.push(intent));
+            INTENTS.with_borrow_mut(|intents| intents.push(intent));
             None
         }
         Err(error) => Some(format!("{intent} is no intent: {error}")),
@@ -70,13 +70,13 @@ pub fn switchyard_state() -> String {
 }
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, take_wishes.in_set(AppSystems::Input));
+    app.add_systems(Update, take_intents.in_set(AppSystems::Input));
     app.add_systems(Update, (say_ready, publish).in_set(AppSystems::Publish));
 }
 
-fn take_wishes(mut simulation: ResMut<Simulation>, mut wishes: MessageWriter<Wish>) {
-    for intent in WISHES.with_borrow_mut(std::mem::take) {
-        wishes.write(Wish(intent));
+fn take_intents(mut simulation: ResMut<Simulation>, mut intents: MessageWriter<IntentMessage>) {
+    for intent in INTENTS.with_borrow_mut(std::mem::take) {
+        intents.write(IntentMessage(intent));
     }
     let moment = |micros: f64| (micros >= 0.0).then(|| SimTime::from_micros(micros as u64));
     if let Some(at) = STOP_AT.take() {
@@ -211,7 +211,7 @@ fn publish(
         backfilled: counts.backfilled,
         jobs: world.jobs().len(),
         submitted: world.submitted(),
-        accepted: world.book().jobs().len(),
+        accepted: world.cluster_state().jobs().len(),
         unanswered: world.login().unanswered(),
         busy: world.busy_units(),
         units: world.units(),

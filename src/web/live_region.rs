@@ -22,7 +22,7 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(Update, tell.in_set(AppSystems::Publish));
 }
 
-/// Ordinary starts and ends are not news; deeds, elections, losses and answers are.
+/// Ordinary starts and ends are not news; interventions, elections, losses and answers are.
 const fn is_news(event: &Event) -> bool {
     !matches!(
         event,

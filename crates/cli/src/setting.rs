@@ -31,11 +31,11 @@ pub(crate) fn prepare(
     changes: &PolicyArgs,
 ) -> Result<Setting, Failure> {
     let mut said = Once::default();
-    let ground = Ground::read(machine)?;
-    let policy = policy::compose(changes, ground.conf())?;
-    let workload = ground.load(input)?;
-    let (_, fleet) = ground.fleet(&workload, &mut said)?;
-    let mut site = site::of(machine, ground.conf(), &fleet, &mut said)?;
+    let machine_options = MachineOptions::read(machine)?;
+    let policy = policy::compose(changes, machine_options.conf())?;
+    let workload = machine_options.load(input)?;
+    let (_, fleet) = machine_options.fleet(&workload, &mut said)?;
+    let mut site = site::of(machine, machine_options.conf(), &fleet, &mut said)?;
     let form = Form::of(input);
     let (workload, notes) = form.give(workload, input, &fleet, &site)?;
     notes.into_iter().for_each(|note| said.say(note));
@@ -49,24 +49,27 @@ pub(crate) fn prepare(
 }
 
 /// What the command line says about the machines.
-pub(crate) struct Ground {
+pub(crate) struct MachineOptions {
     conf: Option<Arc<SlurmConf>>,
     /// The fleet of the options or of the `slurm.conf`; without, it is derived from the workload.
     spec: Option<FleetSpec>,
 }
 
-impl Ground {
-    pub(crate) fn read(machine: &MachineArgs) -> Result<Ground, Failure> {
-        Ground::new(conf::read(&machine.slurm)?.map(Arc::new), machine)
+impl MachineOptions {
+    pub(crate) fn read(machine: &MachineArgs) -> Result<MachineOptions, Failure> {
+        MachineOptions::new(conf::read(&machine.slurm)?.map(Arc::new), machine)
     }
 
     /// With a `slurm.conf` that has been read.
-    pub(crate) fn new(conf: Option<Arc<SlurmConf>>, machine: &MachineArgs) -> Result<Ground, Failure> {
+    pub(crate) fn new(
+        conf: Option<Arc<SlurmConf>>,
+        machine: &MachineArgs,
+    ) -> Result<MachineOptions, Failure> {
         let spec = match fleet::described_by(machine)? {
             Some(spec) => Some(spec),
             None => conf.as_deref().and_then(SlurmConf::fleet),
         };
-        Ok(Ground { conf, spec })
+        Ok(MachineOptions { conf, spec })
     }
 
     pub(crate) fn conf(&self) -> Option<&SlurmConf> {

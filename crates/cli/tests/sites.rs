@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use common::{figures, file, switchyard};
 use serde_json::{Value, json};
 use switchyard_model::{
-    AdvanceReservation, Association, NodeId, Partition, Qos, ResourceCap, SimTime, Site, Terms,
+    AdvanceReservation, Association, JobConstraints, NodeId, Partition, Qos, ResourceCap, SimTime, Site,
 };
 
 fn docs() -> String {
@@ -31,7 +31,7 @@ fn the_examples_are_what_they_say_and_every_key_is_told() {
     let [site, terms] = &examples()[..] else { panic!("two examples") };
     let read: Site = serde_json::from_value(site.clone()).unwrap();
     assert_eq!((read.partitions.len(), read.qos.len(), read.reservations.len()), (2, 2, 2));
-    let read: Terms = serde_json::from_value(terms.clone()).unwrap();
+    let read: JobConstraints = serde_json::from_value(terms.clone()).unwrap();
     assert!(read.no_requeue && read.one_domain && read.array.unwrap().throttle == 2);
     let association = Association {
         account: "a".into(),
@@ -56,7 +56,7 @@ fn the_examples_are_what_they_say_and_every_key_is_told() {
         json!(switchyard_model::Limits::default()),
         json!(ResourceCap::default()),
         json!(reservation),
-        json!(Terms::default()),
+        json!(JobConstraints::default()),
     ];
     let docs = docs();
     for key in all.iter().flat_map(keys) {

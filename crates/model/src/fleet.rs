@@ -113,6 +113,7 @@ impl Naming {
 /// Which GPUs reach each other through NVSwitches.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Domains {
     /// Those of one node.
     #[default]
@@ -120,15 +121,9 @@ pub enum Domains {
     /// None: each GPU is alone.
     None,
     /// So many neighbours of one node, as with two boards of 4.
-    PerNode {
-        /// GPUs of one domain.
-        gpus: u32,
-    },
+    PerNode { gpus: u32 },
     /// Those of so many nodes that follow each other, within a rack: 18 nodes of 4 GPUs are one NVL72.
-    Nodes {
-        /// Nodes of one domain.
-        nodes: u32,
-    },
+    Nodes { nodes: u32 },
 }
 
 /// A compute node.
@@ -167,13 +162,11 @@ pub struct Rack {
 
 /// Why a description is no fleet.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum FleetError {
     /// Nothing to run on.
     #[error("fleet \"{name}\" has no nodes; give a class with a count of at least 1")]
-    Empty {
-        /// The fleet's name.
-        name: Arc<str>,
-    },
+    Empty { name: Arc<str> },
     /// A node without processors can't run anything.
     #[error("class \"{class}\" has nodes without CPUs; a node needs at least 1")]
     NoCpus {
@@ -191,7 +184,6 @@ pub enum FleetError {
     /// More CPUs than a fleet may have.
     #[error("fleet \"{name}\" has {cpus} CPUs; up to {} are supported", u32::MAX)]
     TooManyCpusInAll {
-        /// The fleet's name.
         name: Arc<str>,
         /// What was asked.
         cpus: u64,
@@ -213,7 +205,6 @@ pub enum FleetError {
     /// More nodes than a fleet may have.
     #[error("fleet \"{name}\" has {nodes} nodes; up to {NODES_MAX} are supported")]
     TooManyNodes {
-        /// The fleet's name.
         name: Arc<str>,
         /// What was asked.
         nodes: u64,
@@ -221,7 +212,6 @@ pub enum FleetError {
     /// Racks that don't hold each node once.
     #[error("the racks of fleet \"{name}\": {problem}")]
     Racks {
-        /// The fleet's name.
         name: Arc<str>,
         /// What is wrong, and what to do.
         problem: String,

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::{JobId, Resources, SimDuration, SimTime, Terms, Truth};
+use crate::{JobConstraints, JobId, Resources, SimDuration, SimTime, Truth};
 
 /// A factor in thousandths, 0 to 1000.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -77,7 +77,7 @@ pub struct JobSpec {
     pub qos: PerMille,
     /// Everything else that it asks for; most jobs ask for nothing else.
     #[serde(default)]
-    pub terms: Terms,
+    pub terms: JobConstraints,
 }
 
 impl JobSpec {
@@ -91,7 +91,7 @@ impl JobSpec {
             limit,
             shape,
             qos: PerMille(0),
-            terms: Terms::default(),
+            terms: JobConstraints::default(),
         }
     }
 }

@@ -3,6 +3,8 @@
 //! Everything else is said in these words: the scheduler decides about [`JobSpec`]s on a [`Fleet`], the world runs
 //! them for as long as their [`Truth`] says, and a decision is a [`Placement`].
 
+mod constraints;
+mod deprecated;
 mod fleet;
 mod fleets;
 mod gpu_fault;
@@ -16,16 +18,17 @@ mod run_digest;
 mod site;
 mod slurm_time;
 mod stream;
-mod terms;
 mod time;
 mod topology;
 mod truth;
 
+pub use constraints::{ArrayTask, Dependency, DependencyKind, JobConstraints, LicenceAsk};
+pub use deprecated::*;
 pub use fleet::{Domains, Fleet, FleetError, FleetSpec, Naming, Node, NodeClass, Rack};
 pub use gpu_fault::{GpuFault, GpuFaults};
 pub use ids::{GpuId, JobId, NodeId, RackId, ReplicaId};
 pub use job::{Job, JobSpec, Outcome, PerMille, Shape};
-pub use placement::{GpuSet, Kept, NodeShare, Placement};
+pub use placement::{CompactPlacement, GpuSet, NodeShare, Placement};
 pub use pods::{PodNode, PodPlacement, PodSpec, WHOLE_GPU};
 pub use racks::RackSpec;
 pub use resources::Resources;
@@ -35,7 +38,6 @@ pub use site::{
 };
 pub use slurm_time::slurm_time;
 pub use stream::{Stream, stream};
-pub use terms::{ArrayTask, Dependency, DependencyKind, LicenceAsk, Terms};
 pub use time::{SimDuration, SimTime};
 pub use topology::{DomainId, DomainSpan, Tier};
 pub use truth::{Oracle, Truth};

@@ -152,9 +152,9 @@ struct Stretch {
 
 /// A placement for keeping: a million of them fit into memory even where jobs run on hundreds of nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Kept(Box<[Stretch]>);
+pub struct CompactPlacement(Box<[Stretch]>);
 
-impl Kept {
+impl CompactPlacement {
     /// The shares, in node order.
     pub fn shares(&self) -> impl Iterator<Item = NodeShare> + Clone + '_ {
         let share = |first: NodeShare, offset| NodeShare { node: NodeId(first.node.0 + offset), ..first };
@@ -196,8 +196,8 @@ impl Kept {
     }
 }
 
-impl From<&Placement> for Kept {
-    fn from(placement: &Placement) -> Kept {
+impl From<&Placement> for CompactPlacement {
+    fn from(placement: &Placement) -> CompactPlacement {
         let mut stretches: Vec<Stretch> = Vec::new();
         for &share in &placement.0 {
             if let Some(Stretch { first, nodes }) = stretches.last_mut()
@@ -208,11 +208,11 @@ impl From<&Placement> for Kept {
                 stretches.push(Stretch { first: share, nodes: 1 });
             }
         }
-        Kept(stretches.into())
+        CompactPlacement(stretches.into())
     }
 }
 
-impl fmt::Display for Kept {
+impl fmt::Display for CompactPlacement {
     /// As [`Placement`] is written.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt_nodes(self.nodes(), f)
@@ -238,11 +238,11 @@ mod tests {
             |node, cpus, gpus| NodeShare { node: NodeId(node), cpus, memory_mib: 5, gpus: GpuSet(gpus) };
         let placement =
             Placement(vec![share(1, 2, 3), share(2, 2, 3), share(3, 4, 3), share(5, 4, 3), share(6, 4, 1)]);
-        let kept = Kept::from(&placement);
+        let kept = CompactPlacement::from(&placement);
         assert_eq!((kept.0.len(), kept.len(), kept.to_string().as_str()), (4, 5, "1-3 5-6"));
         assert_eq!((kept.unpack(), kept.total()), (placement.clone(), placement.total()));
         assert_eq!(kept.share_of(NodeId(5)).as_ref(), placement.share_of(NodeId(5)));
-        assert!(Kept::from(&Placement::default()).is_empty());
+        assert!(CompactPlacement::from(&Placement::default()).is_empty());
     }
 
     #[test]

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::{JobSpec, NodeId, Resources, SimDuration, SimTime, Terms};
+use crate::{JobConstraints, JobSpec, NodeId, Resources, SimDuration, SimTime};
 
 /// The configuration of a cluster, apart from its machines and from how its queue is scheduled.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -47,7 +47,7 @@ impl Site {
     }
 
     /// The partition that a job with these terms goes to. Without partitions any name will do.
-    pub fn destination(&self, terms: &Terms) -> Destination {
+    pub fn destination(&self, terms: &JobConstraints) -> Destination {
         if self.partitions.is_empty() {
             return Destination::Anywhere;
         }

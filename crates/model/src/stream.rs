@@ -1,5 +1,4 @@
-//! Named chance: every consumer draws from a stream of its own, so that switching one thing on or off leaves every
-//! other draw as it was.
+//! Named random streams: every consumer draws from its own, so that switching one thing leaves all other draws as they were.
 
 use rand::SeedableRng;
 use rand_chacha::ChaCha8Rng;

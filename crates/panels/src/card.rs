@@ -2,14 +2,14 @@
 
 use egui::{Align2, Area, Context, Id, LayerId, Order, Pos2, RichText, Stroke, Ui, vec2};
 use switchyard_view::card::CardView;
-use switchyard_view::intent::{Intent, Ways};
+use switchyard_view::intent::{CutDirection, Intent};
 use switchyard_view::mark::Mark;
 
-use crate::ink::Ink;
 use crate::marks::mark_ui;
 use crate::outbox::Outbox;
 use crate::policy::{policy_ui, switch_ui};
-use crate::widgets::{gold_button, medium_font, muted, rule, wish_button};
+use crate::ui_colours::UiColours;
+use crate::widgets::{gold_button, intent_button, medium_font, muted, rule};
 
 /// From this width on the strip has room for the backfill switch; below, it stands above the list of policies.
 const ROOM_FOR_THE_SWITCH: f32 = 770.0;
@@ -60,13 +60,13 @@ pub(crate) fn strip_ui(ui: &mut Ui, (view, coached): (&CardView, bool), policies
             kill(ui, view, out);
         }
         match view.cut {
-            None => wish_button(ui, "Cut network", Intent::CutSelected, out),
-            Some(_) => wish_button(ui, "Heal", Intent::Heal, out),
+            None => intent_button(ui, "Cut network", Intent::CutSelected, out),
+            Some(_) => intent_button(ui, "Heal", Intent::Heal, out),
         };
         let roomy = ui.max_rect().width() >= ROOM_FOR_THE_SWITCH;
         if roomy {
             let backfill = &view.backfill;
-            wish_button(ui, &backfill.act, Intent::ToggleBackfill, out).on_hover_text(&backfill.words);
+            intent_button(ui, &backfill.act, Intent::ToggleBackfill, out).on_hover_text(&backfill.words);
         }
         let backfill = (!roomy).then_some(&view.backfill);
         let width = if roomy { 124.0 } else { 138.0 };
@@ -83,7 +83,7 @@ pub(crate) fn strip_ui(ui: &mut Ui, (view, coached): (&CardView, bool), policies
 pub(crate) fn coach_ui(ctx: &Context, crown: Pos2, out: &mut Outbox) {
     let foot = crown - vec2(0.0, COACH_ABOVE);
     let line = ctx.layer_painter(LayerId::background());
-    line.line_segment([foot, crown], Stroke::new(1.5, Ink::of_context(ctx).accent));
+    line.line_segment([foot, crown], Stroke::new(1.5, UiColours::of_context(ctx).accent));
     let mark = Area::new(Id::new("coach")).order(Order::Middle).pivot(Align2::CENTER_BOTTOM).fixed_pos(foot);
     mark.fade_in(false).show(ctx, |ui| gold_button(ui, "Kill the leader", Intent::KillLeader, out));
 }
@@ -91,7 +91,7 @@ pub(crate) fn coach_ui(ctx: &Context, crown: Pos2, out: &mut Outbox) {
 fn kill(ui: &mut Ui, view: &CardView, out: &mut Outbox) {
     match (view.can_kill, view.killed_before) {
         (true, false) => gold_button(ui, "Kill the leader", Intent::KillLeader, out),
-        (true, true) => wish_button(ui, "Kill the leader", Intent::KillLeader, out),
+        (true, true) => intent_button(ui, "Kill the leader", Intent::KillLeader, out),
         (false, _) => {
             ui.horizontal(|ui| {
                 mark_ui(ui, Mark::Election);
@@ -109,22 +109,24 @@ fn network(ui: &mut Ui, view: &CardView, out: &mut Outbox) {
     };
     ui.horizontal(|ui| {
         mark_ui(ui, Mark::Cut);
-        ui.add(egui::Label::new(RichText::new(cut).font(medium_font(13.0)).color(Ink::of(ui).bad)).wrap());
+        ui.add(
+            egui::Label::new(RichText::new(cut).font(medium_font(13.0)).color(UiColours::of(ui).bad)).wrap(),
+        );
     });
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 4.0;
         ui.spacing_mut().button_padding.x = 8.0;
-        wish_button(ui, "Heal", Intent::Heal, out);
+        intent_button(ui, "Heal", Intent::Heal, out);
         cutters(ui, "Cut more", out);
     });
 }
 
 /// Two ways to cut: at once, or by hand.
 fn cutters(ui: &mut Ui, words: &str, out: &mut Outbox) {
-    wish_button(ui, words, Intent::CutSelected, out).on_hover_text(
+    intent_button(ui, words, Intent::CutSelected, out).on_hover_text(
         "Cuts off what is selected; without a selection, the leader with a minority and rack R1.",
     );
-    wish_button(ui, "Draw", Intent::TakePen(Some(Ways::Both)), out)
+    intent_button(ui, "Draw", Intent::TakePen(Some(CutDirection::Both)), out)
         .on_hover_text("Draw a line between hosts, or a ring round some: they are parted from the others.");
 }
 

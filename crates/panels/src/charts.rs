@@ -8,9 +8,9 @@ use switchyard_view::charts::{Chart, ChartsView, Curve, Shows, TimeMark};
 use switchyard_view::intent::Intent;
 use switchyard_view::mark::Mark;
 
-use crate::ink::Ink;
 use crate::marks::{mark_colour, paint_mark};
 use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
 
 /// A chart needs this much room.
@@ -40,17 +40,17 @@ pub(crate) fn charts_ui(ui: &mut Ui, view: &ChartsView, out: &mut Outbox) {
 }
 
 /// How a curve is drawn: its colour, whether it is dashed, whether the ground below it is filled.
-const fn style(shows: Shows, ink: &Ink) -> (Color32, bool, bool) {
+const fn style(shows: Shows, colours: &UiColours) -> (Color32, bool, bool) {
     match shows {
-        Shows::Busy => (ink.info, false, true),
-        Shows::Running | Shows::Wait => (ink.ink, false, false),
-        Shows::Pending => (ink.warn, true, false),
-        Shows::Carved => (ink.muted, false, true),
+        Shows::Busy => (colours.info, false, true),
+        Shows::Running | Shows::Wait => (colours.text, false, false),
+        Shows::Pending => (colours.warn, true, false),
+        Shows::Carved => (colours.muted, false, true),
     }
 }
 
 fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mut Outbox) {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     ui.spacing_mut().item_spacing.y = 2.0;
     let top = ui.cursor().top();
     ui.horizontal(|ui| {
@@ -82,7 +82,7 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
         .link_cursor("charts", [true, false])
         .show_background(false)
         .grid_spacing(8.0..=24.0)
-        .grid_color(ink.line)
+        .grid_color(colours.line)
         .x_grid_spacer(move |input| steps(input.bounds, time_step(last, labels)))
         .y_grid_spacer(move |input| steps(input.bounds, round_step(highest / 2.5)))
         .custom_y_axes(vec![values])
@@ -101,14 +101,14 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
             plot.set_plot_bounds_x(0.0..=last * 1.04);
             plot.set_plot_bounds_y(0.0..=highest);
             for curve in &chart.curves {
-                plot.line(line_of(curve, ink));
+                plot.line(line_of(curve, colours));
             }
             for mark in &view.marks {
-                let colour = mark_colour(mark.mark, ink).gamma_multiply(0.5);
+                let colour = mark_colour(mark.mark, colours).gamma_multiply(0.5);
                 let line = VLine::new("", mark.hours).color(colour).width(1.0).allow_hover(false);
                 plot.vline(line.style(LineStyle::Dotted { spacing: 4.0 }));
             }
-            plot.vline(VLine::new("", view.now).color(ink.accent).width(1.5).allow_hover(false));
+            plot.vline(VLine::new("", view.now).color(colours.accent).width(1.5).allow_hover(false));
         });
     if let Some(at) = plot.response.interact_pointer_pos().filter(|_| plot.response.clicked()) {
         let hours = plot.transform.value_from_position(at).x.clamp(0.0, view.end);
@@ -123,29 +123,29 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
 
 /// What the curves of a chart are called, at its lower edge, far from what they show now.
 fn keys(ui: &Ui, chart: &Chart, frame: &Rect) {
-    let (ink, mut left) = (Ink::of(ui), frame.left() + 6.0);
+    let (colours, mut left) = (UiColours::of(ui), frame.left() + 6.0);
     for curve in &chart.curves {
-        let (colour, dashed, _) = style(curve.shows, ink);
-        let name = ui.painter().layout_no_wrap(curve.name.to_owned(), medium_font(11.0), ink.muted);
+        let (colour, dashed, _) = style(curve.shows, colours);
+        let name = ui.painter().layout_no_wrap(curve.name.to_owned(), medium_font(11.0), colours.muted);
         let corner = pos2(left + 19.0, frame.bottom() - name.size().y - 1.0);
         let middle = corner.y + name.size().y / 2.0;
         let ends = [pos2(left, middle), pos2(left + 15.0, middle)];
         let stroke = Stroke::new(1.6, colour);
         // The curves may run here, too.
         let room = Rect::from_min_max(pos2(ends[0].x - 4.0, corner.y), corner + name.size());
-        ui.painter().rect_filled(room, 2.0, ink.panel);
+        ui.painter().rect_filled(room, 2.0, colours.panel);
         if dashed {
             ui.painter().extend(egui::Shape::dashed_line(&ends, stroke, 4.0, 2.0));
         } else {
             ui.painter().line_segment(ends, stroke);
         }
         left = corner.x + name.size().x + 12.0;
-        ui.painter().galley(corner, name, ink.muted);
+        ui.painter().galley(corner, name, colours.muted);
     }
 }
 
 /// A curve holds its value until the next point: corners, not slopes.
-fn line_of<'a>(curve: &Curve, ink: &Ink) -> Line<'a> {
+fn line_of<'a>(curve: &Curve, colours: &UiColours) -> Line<'a> {
     let mut points = Vec::with_capacity(curve.points.len() * 2);
     for pair in curve.points.windows(2) {
         if let [from, to] = pair {
@@ -154,13 +154,13 @@ fn line_of<'a>(curve: &Curve, ink: &Ink) -> Line<'a> {
         }
     }
     points.extend(curve.points.last());
-    let (colour, dashed, filled) = style(curve.shows, ink);
+    let (colour, dashed, filled) = style(curve.shows, colours);
     let line = Line::new(curve.name, PlotPoints::from(points)).color(colour).width(1.5);
     let line = if dashed { line.style(LineStyle::Dashed { length: 5.0 }) } else { line };
     if filled { line.fill(0.0).fill_alpha(0.18) } else { line }
 }
 
-/// Elections on the upper edge, deeds in the last row; where marks of a row would cover each other only the later one is
+/// Elections on the upper edge, interventions in the last row; where marks of a row would cover each other only the later one is
 /// painted. `x` tells where a time is.
 pub(super) fn time_marks(ui: &Ui, marks: &[TimeMark], frame: Rect, rows: usize, x: impl Fn(f64) -> f32) {
     let mut free_to = vec![f32::INFINITY; rows];
@@ -174,7 +174,7 @@ pub(super) fn time_marks(ui: &Ui, marks: &[TimeMark], frame: Rect, rows: usize, 
         *free_to = x - 6.0;
         let middle = pos2(x, frame.top() + 6.0 + row as f32 * 13.0);
         let rect = Rect::from_center_size(middle, Vec2::splat(10.0));
-        paint_mark(ui.painter(), rect, mark.mark, Ink::of(ui));
+        paint_mark(ui.painter(), rect, mark.mark, UiColours::of(ui));
         let id = ui.id().with(("mark", number));
         ui.interact(rect.expand(2.0), id, Sense::hover()).on_hover_text(&mark.words);
     }

@@ -3,15 +3,14 @@
 use egui::{Align, CornerRadius, Label, Layout, Rect, RichText, ScrollArea, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::mark::Mark;
-use switchyard_view::places::MIDDLE;
+use switchyard_view::panel_layout::MIDDLE;
 use switchyard_view::raft::RaftView;
-use switchyard_view::stage::Thing;
+use switchyard_view::scene_state::Thing;
 use switchyard_view::topbar::TopbarView;
 
 use crate::charts::charts_ui;
 use crate::events::{events_ui, filter_ui};
 use crate::gantt::{gantt_legend, gantt_ui, lanes_switch};
-use crate::ink::Ink;
 use crate::inspector::inspector_ui;
 use crate::invariants::invariants_ui;
 use crate::marks::{Icon, paint_mark};
@@ -21,6 +20,7 @@ use crate::queue::{self, queue_ui};
 use crate::raft::raft_ui;
 use crate::tab::TabView;
 use crate::terminal::{shortcuts_ui, terminal_ui};
+use crate::ui_colours::UiColours;
 use crate::widgets::{icon_button, medium_font, muted, small, tooltip};
 
 /// From this width on, the tools of a tab have all the room that they want beside the tabs.
@@ -38,8 +38,8 @@ pub(crate) fn dock_ui(
     let bar = Rect::from_min_size(ui.max_rect().min, vec2(ui.max_rect().width(), height));
     ui.scope_builder(egui::UiBuilder::new().max_rect(bar), |ui| tab_bar(ui, tabs, view, topbar, out));
     let Some(view) = view else { return };
-    let ink = Ink::of(ui);
-    ui.painter().hline(bar.x_range(), bar.bottom(), Stroke::new(1.0, ink.line));
+    let colours = UiColours::of(ui);
+    ui.painter().hline(bar.x_range(), bar.bottom(), Stroke::new(1.0, colours.line));
     let body =
         Rect::from_min_max(pos2(bar.left() + 14.0, bar.bottom() + 6.0), ui.max_rect().max - vec2(10.0, 4.0));
     // An id for each tab, or they would share one scroll position.
@@ -129,26 +129,26 @@ fn frozen_ui(ui: &mut Ui, view: &RaftView, playing: bool, out: &mut Outbox) {
             out.send(Intent::Play);
         }
         let words = RichText::new("time is frozen on this message").font(medium_font(12.5));
-        ui.label(words.color(Ink::of(ui).accent));
+        ui.label(words.color(UiColours::of(ui).accent));
     } else {
         ui.label(small(ui, &view.traffic));
     }
 }
 
 fn tab_button(ui: &mut Ui, tab: Tab, open: bool, topbar: &TopbarView, out: &mut Outbox) {
-    let ink = Ink::of(ui);
-    let colour = if open { ink.ink } else { ink.muted };
+    let colours = UiColours::of(ui);
+    let colour = if open { colours.text } else { colours.muted };
     let galley = ui.painter().layout_no_wrap(tab.name().to_owned(), medium_font(13.0), colour);
     let pending = &topbar.pending.value;
     let count = (tab == Tab::Queue && pending != "0")
-        .then(|| ui.painter().layout_no_wrap(pending.clone(), medium_font(11.0), ink.muted));
+        .then(|| ui.painter().layout_no_wrap(pending.clone(), medium_font(11.0), colours.muted));
     let sabotaged = tab == Tab::Invariants && topbar.sabotage.is_some();
     let badge = count.as_ref().map_or(if sabotaged { 19.0 } else { 0.0 }, |count| count.size().x + 18.0);
     let size = vec2(galley.size().x + badge + 22.0, ui.available_height());
     let (rect, response) = ui.allocate_exact_size(size, Sense::click());
     response.widget_info(|| egui::WidgetInfo::selected(egui::WidgetType::Button, true, open, tab.name()));
     if response.hovered() || response.has_focus() {
-        ui.painter().rect_filled(rect.shrink2(vec2(2.0, 3.0)), CornerRadius::same(4), ink.panel_alt);
+        ui.painter().rect_filled(rect.shrink2(vec2(2.0, 3.0)), CornerRadius::same(4), colours.panel_alt);
     }
     let at = pos2(rect.left() + 11.0, rect.center().y - galley.size().y / 2.0);
     let right = at.x + galley.size().x;
@@ -156,19 +156,19 @@ fn tab_button(ui: &mut Ui, tab: Tab, open: bool, topbar: &TopbarView, out: &mut 
     if let Some(count) = count {
         let pill =
             Rect::from_min_size(pos2(right + 6.0, rect.center().y - 8.0), vec2(count.size().x + 12.0, 16.0));
-        ui.painter().rect_filled(pill, CornerRadius::same(8), ink.raised);
-        ui.painter().galley(pill.center() - count.size() / 2.0, count, ink.muted);
+        ui.painter().rect_filled(pill, CornerRadius::same(8), colours.raised);
+        ui.painter().galley(pill.center() - count.size() / 2.0, count, colours.muted);
     }
     if sabotaged {
         let mark = Rect::from_center_size(pos2(right + 12.0, rect.center().y), vec2(13.0, 13.0));
-        paint_mark(ui.painter(), mark, Mark::Broken, ink);
+        paint_mark(ui.painter(), mark, Mark::Broken, colours);
     }
     if open {
         let line = Rect::from_min_max(
             pos2(rect.left() + 8.0, rect.bottom() - 2.0),
             rect.right_bottom() - vec2(8.0, 0.0),
         );
-        ui.painter().rect_filled(line, CornerRadius::ZERO, ink.ink);
+        ui.painter().rect_filled(line, CornerRadius::ZERO, colours.text);
     }
     let words = RichText::new(tooltip(tab.name(), &Intent::OpenTab(tab)));
     if response.on_hover_text(words).clicked() {

@@ -4,12 +4,11 @@ use egui::{Align, Align2, Layout, Rect, RichText, ScrollArea, Sense, Stroke, Ui,
 use switchyard_view::inspector::{FreeBars, InspectorView, Tone};
 use switchyard_view::intent::Intent;
 
-use crate::ink::Ink;
 use crate::marks::Icon;
 use crate::outbox::Outbox;
-use crate::widgets::{chip, icon_button, medium_font, muted, rule, strong, swatch, wish_button};
+use crate::ui_colours::UiColours;
+use crate::widgets::{chip, icon_button, intent_button, medium_font, muted, rule, strong, swatch};
 
-/// The inspector.
 pub(crate) fn inspector_ui(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
     title(ui, view, out);
     if let Some(with) = &view.with {
@@ -31,7 +30,7 @@ pub(crate) fn inspector_ui(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) 
         rule(ui);
         ui.horizontal_wrapped(|ui| {
             for act in &view.acts {
-                wish_button(ui, &act.words, act.intent.clone(), out);
+                intent_button(ui, &act.words, act.intent.clone(), out);
             }
         });
     });
@@ -54,12 +53,12 @@ fn title(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
     }
     ui.horizontal_wrapped(|ui| {
         for one in &view.chips {
-            let ink = Ink::of(ui);
+            let colours = UiColours::of(ui);
             let colour = match one.tone {
-                Tone::Plain => ink.line_strong,
-                Tone::Warn => ink.warn,
-                Tone::Bad => ink.bad,
-                Tone::Leader => ink.accent,
+                Tone::Plain => colours.line_strong,
+                Tone::Warn => colours.warn,
+                Tone::Bad => colours.bad,
+                Tone::Leader => colours.accent,
             };
             chip(ui, &one.words, colour, one.mark);
         }
@@ -106,7 +105,7 @@ fn facts(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
 fn free_bars(ui: &mut Ui, bars: &FreeBars) {
     let width = ui.available_width();
     let (rect, response) = ui.allocate_exact_size(vec2(width, 32.0), Sense::hover());
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let highest = bars.free.iter().copied().max().unwrap_or(0).max(bars.need).max(1) as f32;
     let step = width / bars.free.len().max(1) as f32;
     let gap = if step > 4.0 { 1.5 } else { 0.0 };
@@ -116,18 +115,18 @@ fn free_bars(ui: &mut Ui, bars: &FreeBars) {
         let column = |height: f32| {
             Rect::from_min_max(pos2(left, rect.bottom() - height), pos2(left + step - gap, rect.bottom()))
         };
-        painter.rect_filled(column(rect.height()), 0.0, ink.panel_alt);
+        painter.rect_filled(column(rect.height()), 0.0, colours.panel_alt);
         if *free > 0 {
-            painter.rect_filled(column(rect.height() * *free as f32 / highest), 0.0, ink.info);
+            painter.rect_filled(column(rect.height() * *free as f32 / highest), 0.0, colours.info);
         }
     }
     let y = rect.bottom() - rect.height() * bars.need as f32 / highest;
     let line = [pos2(rect.left(), y), pos2(rect.right(), y)];
-    painter.extend(egui::Shape::dashed_line(&line, Stroke::new(1.2, ink.ink), 3.0, 2.0));
+    painter.extend(egui::Shape::dashed_line(&line, Stroke::new(1.2, colours.text), 3.0, 2.0));
     response.on_hover_text(&bars.about);
     let (below, _) = ui.allocate_exact_size(vec2(width, 14.0), Sense::hover());
     let words = |at, anchor, words: &str| {
-        ui.painter().text(at, anchor, words, medium_font(11.5), ink.muted);
+        ui.painter().text(at, anchor, words, medium_font(11.5), colours.muted);
     };
     words(below.left_center(), Align2::LEFT_CENTER, &bars.ends.0);
     words(below.center(), Align2::CENTER_CENTER, &bars.about);

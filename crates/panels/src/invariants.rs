@@ -5,11 +5,11 @@ use switchyard_sim::Sabotage;
 use switchyard_view::intent::Intent;
 use switchyard_view::invariants::{InvariantRow, InvariantsView};
 use switchyard_view::mark::Mark;
-use switchyard_view::places::MIDDLE;
+use switchyard_view::panel_layout::MIDDLE;
 
-use crate::ink::Ink;
 use crate::marks::mark_ui;
 use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, rule, small, toggle};
 
 /// The share of the width that the invariants have beside their rules.
@@ -63,7 +63,7 @@ fn invariant(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
         ui.label(muted(ui, row.statement));
     });
     if let Some(broke) = &row.broke {
-        let bad = Ink::of(ui).bad;
+        let bad = UiColours::of(ui).bad;
         ui.horizontal_wrapped(|ui| {
             let words = RichText::new(format!("Broke at {}", broke.clock)).color(bad);
             if ui.button(words).on_hover_text("Go to that moment").clicked() {
@@ -78,22 +78,22 @@ fn invariant(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
 fn rules(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
     for &(rule, broken) in &row.rules {
         let response = ui.horizontal(|ui| {
-            let switch = toggle(ui, broken, rule.word(), Ink::of(ui).bad);
+            let switch = toggle(ui, broken, rule.word(), UiColours::of(ui).bad);
             switch.union(sentence(ui, rule, broken))
         });
-        let (hint, wish) = match broken {
+        let (hint, intent) = match broken {
             true => ("Keep this rule again; what came of it stays", Intent::MendRule(rule)),
             false => ("Break this rule on purpose, from now on", Intent::BreakRule(rule)),
         };
         if response.inner.on_hover_text(hint).clicked() {
-            out.send(wish);
+            out.send(intent);
         }
     }
 }
 
 fn sentence(ui: &mut Ui, rule: Sabotage, broken: bool) -> egui::Response {
     let words = match broken {
-        true => RichText::new(format!("Broken: {}", rule.rule())).color(Ink::of(ui).bad),
+        true => RichText::new(format!("Broken: {}", rule.rule())).color(UiColours::of(ui).bad),
         false => muted(ui, rule.rule()),
     };
     ui.add(Label::new(words).wrap().sense(Sense::click()))

@@ -3,10 +3,10 @@
 use egui::{Align2, Color32, CornerRadius, Painter, Pos2, Rect, Stroke, StrokeKind, Vec2, pos2, vec2};
 use switchyard_view::layout::labels::LabelKind;
 use switchyard_view::mark::Mark;
-use switchyard_view::stage::Health;
+use switchyard_view::scene_state::Health;
 
-use crate::ink::Ink;
 use crate::marks::paint_mark;
+use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
 
 /// Words at a place of the screen.
@@ -14,16 +14,14 @@ use crate::widgets::{medium_font, strong_font};
 pub struct ScreenLabel {
     /// Where their middle is.
     pub at: Pos2,
-    /// The words.
     pub words: String,
-    /// What they are.
     pub kind: LabelKind,
     /// How wide they may be, in logical pixels.
     pub room: f32,
 }
 
 /// Paints labels; `free` is what no panel covers.
-pub fn paint_labels(painter: &Painter, free: Rect, labels: &[ScreenLabel], ink: &Ink) {
+pub fn paint_labels(painter: &Painter, free: Rect, labels: &[ScreenLabel], colours: &UiColours) {
     // Where the picture is small, names of small things make way for each other; those of the leader and the first job
     // stay.
     let (first, others): (Vec<_>, Vec<_>) =
@@ -37,31 +35,45 @@ pub fn paint_labels(painter: &Painter, free: Rect, labels: &[ScreenLabel], ink: 
         }
         taken.push(room);
         match label.kind {
-            LabelKind::Leader | LabelKind::Head => words(painter, label, strong_font(12.5), ink.ink, ink),
-            LabelKind::Replica => words(painter, label, strong_font(12.0), ink.ink, ink),
-            LabelKind::Rack | LabelKind::Position => {
-                words(painter, label, medium_font(11.5), ink.muted, ink);
+            LabelKind::Leader | LabelKind::Head => {
+                words(painter, label, strong_font(12.5), colours.text, colours);
             }
-            LabelKind::Committed => beside(painter, free, label, Align2::LEFT_CENTER, ink),
+            LabelKind::Replica => words(painter, label, strong_font(12.0), colours.text, colours),
+            LabelKind::Rack | LabelKind::Position => {
+                words(painter, label, medium_font(11.5), colours.muted, colours);
+            }
+            LabelKind::Committed => beside(painter, free, label, Align2::LEFT_CENTER, colours),
             LabelKind::Services => {
                 // Right of its place, and as wide as it was reckoned above.
                 let at = label.at + vec2(room.width() / 2.0, 0.0);
-                words(painter, &ScreenLabel { at, ..label.clone() }, medium_font(11.5), ink.muted, ink);
+                words(
+                    painter,
+                    &ScreenLabel { at, ..label.clone() },
+                    medium_font(11.5),
+                    colours.muted,
+                    colours,
+                );
             }
-            LabelKind::Row => beside(painter, free, label, Align2::RIGHT_CENTER, ink),
+            LabelKind::Row => beside(painter, free, label, Align2::RIGHT_CENTER, colours),
             LabelKind::More => {
                 let at = pos2(label.at.x.max(free.left() + 40.0), label.at.y);
-                words(painter, &ScreenLabel { at, ..label.clone() }, medium_font(11.5), ink.muted, ink);
+                words(
+                    painter,
+                    &ScreenLabel { at, ..label.clone() },
+                    medium_font(11.5),
+                    colours.muted,
+                    colours,
+                );
             }
-            LabelKind::Tag => tag(painter, free, label, ink),
-            LabelKind::Trouble(health) => trouble(painter, label, health, ink),
+            LabelKind::Tag => tag(painter, free, label, colours),
+            LabelKind::Trouble(health) => trouble(painter, label, health, colours),
         }
     }
 }
 
 /// Words with a thin edge in the background's colour, so that they read over lines.
-fn words(painter: &Painter, label: &ScreenLabel, font: egui::FontId, colour: Color32, ink: &Ink) {
-    let halo = ink.panel.gamma_multiply(0.55);
+fn words(painter: &Painter, label: &ScreenLabel, font: egui::FontId, colour: Color32, colours: &UiColours) {
+    let halo = colours.panel.gamma_multiply(0.55);
     for way in [vec2(-1.0, 0.0), vec2(1.0, 0.0), vec2(0.0, -1.0), vec2(0.0, 1.0)] {
         painter.text(label.at + way, Align2::CENTER_CENTER, &label.words, font.clone(), halo);
     }
@@ -69,17 +81,17 @@ fn words(painter: &Painter, label: &ScreenLabel, font: egui::FontId, colour: Col
 }
 
 /// Words that begin or end at their place, if they have room there.
-fn beside(painter: &Painter, free: Rect, label: &ScreenLabel, align: Align2, ink: &Ink) {
-    let galley = painter.layout_no_wrap(label.words.clone(), medium_font(11.5), ink.muted);
+fn beside(painter: &Painter, free: Rect, label: &ScreenLabel, align: Align2, colours: &UiColours) {
+    let galley = painter.layout_no_wrap(label.words.clone(), medium_font(11.5), colours.muted);
     let rect = align.anchor_size(label.at, galley.size());
     if free.contains_rect(rect) {
-        painter.galley(rect.min, galley, ink.muted);
+        painter.galley(rect.min, galley, colours.muted);
     }
 }
 
 /// Words in a box that stays on the free part of the page.
-fn tag(painter: &Painter, free: Rect, label: &ScreenLabel, ink: &Ink) {
-    let galley = painter.layout_no_wrap(label.words.clone(), medium_font(11.5), ink.ink);
+fn tag(painter: &Painter, free: Rect, label: &ScreenLabel, colours: &UiColours) {
+    let galley = painter.layout_no_wrap(label.words.clone(), medium_font(11.5), colours.text);
     let size = galley.size() + vec2(14.0, 6.0);
     let room = free.shrink2(size / 2.0 + Vec2::splat(4.0));
     if !room.is_positive() {
@@ -89,15 +101,15 @@ fn tag(painter: &Painter, free: Rect, label: &ScreenLabel, ink: &Ink) {
     painter.rect(
         rect,
         CornerRadius::same(3),
-        ink.panel,
-        Stroke::new(1.0, ink.line_strong),
+        colours.panel,
+        Stroke::new(1.0, colours.line_strong),
         StrokeKind::Inside,
     );
-    painter.galley(rect.min + vec2(7.0, 3.0), galley, ink.ink);
+    painter.galley(rect.min + vec2(7.0, 3.0), galley, colours.text);
 }
 
 /// A node's name with its mark, left of its tray.
-fn trouble(painter: &Painter, label: &ScreenLabel, health: Health, ink: &Ink) {
+fn trouble(painter: &Painter, label: &ScreenLabel, health: Health, colours: &UiColours) {
     let mark = match health {
         Health::Up => return,
         Health::Draining => Mark::Draining,
@@ -106,7 +118,7 @@ fn trouble(painter: &Painter, label: &ScreenLabel, health: Health, ink: &Ink) {
         Health::Fenced => Mark::Fence,
         Health::Down => Mark::Cross,
     };
-    let galley = painter.layout_no_wrap(label.words.clone(), medium_font(11.5), ink.ink);
+    let galley = painter.layout_no_wrap(label.words.clone(), medium_font(11.5), colours.text);
     let size = galley.size() + vec2(24.0, 4.0);
     if size.x + 2.0 > label.room {
         return;
@@ -115,20 +127,20 @@ fn trouble(painter: &Painter, label: &ScreenLabel, health: Health, ink: &Ink) {
     painter.rect(
         rect,
         CornerRadius::same(4),
-        ink.panel.gamma_multiply(0.85),
-        Stroke::new(1.0, ink.line),
+        colours.panel.gamma_multiply(0.85),
+        Stroke::new(1.0, colours.line),
         StrokeKind::Inside,
     );
     let middle = rect.center().y;
-    painter.galley(pos2(rect.left() + 5.0, middle - galley.size().y / 2.0), galley, ink.ink);
+    painter.galley(pos2(rect.left() + 5.0, middle - galley.size().y / 2.0), galley, colours.text);
     let at = pos2(rect.right() - 9.0, middle);
-    paint_mark(painter, Rect::from_center_size(at, Vec2::splat(11.0)), mark, ink);
+    paint_mark(painter, Rect::from_center_size(at, Vec2::splat(11.0)), mark, colours);
 }
 
 /// A tag beside the pointer: what is under it.
-pub fn paint_tag(painter: &Painter, pointer: Pos2, free: Rect, title: &str, line: &str, ink: &Ink) {
-    let title = painter.layout_no_wrap(title.to_owned(), strong_font(12.5), ink.ink);
-    let line = painter.layout(line.to_owned(), medium_font(11.5), ink.muted, 260.0);
+pub fn paint_tag(painter: &Painter, pointer: Pos2, free: Rect, title: &str, line: &str, colours: &UiColours) {
+    let title = painter.layout_no_wrap(title.to_owned(), strong_font(12.5), colours.text);
+    let line = painter.layout(line.to_owned(), medium_font(11.5), colours.muted, 260.0);
     let size = vec2(title.size().x.max(line.size().x), title.size().y + line.size().y) + vec2(18.0, 12.0);
     let mut rect = Rect::from_min_size(pointer + vec2(16.0, 14.0), size);
     rect = rect
@@ -136,12 +148,12 @@ pub fn paint_tag(painter: &Painter, pointer: Pos2, free: Rect, title: &str, line
     painter.rect(
         rect,
         CornerRadius::same(4),
-        ink.panel,
-        Stroke::new(1.0, ink.line_strong),
+        colours.panel,
+        Stroke::new(1.0, colours.line_strong),
         StrokeKind::Inside,
     );
     let at = rect.left_top() + vec2(9.0, 6.0);
     let below = at + vec2(0.0, title.size().y);
-    painter.galley(at, title, ink.ink);
-    painter.galley(below, line, ink.muted);
+    painter.galley(at, title, colours.text);
+    painter.galley(below, line, colours.muted);
 }

@@ -4,11 +4,11 @@ use egui::{Align2, Button, Painter, Popup, Pos2, Rect, RichText, Sense, StrokeKi
 use switchyard_view::colouring::Colouring;
 use switchyard_view::intent::Intent;
 use switchyard_view::legend::LegendView;
-use switchyard_view::places::Width;
+use switchyard_view::panel_layout::Width;
 
-use crate::ink::Ink;
 use crate::marks::{Icon, paint_icon, paint_mark};
 use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
 
 const LINE: f32 = 20.0;
@@ -48,19 +48,24 @@ pub(crate) fn legend_size(view: &LegendView, room: f32) -> Vec2 {
 }
 
 /// Paints the legend with its lower right corner at `corner`. It is paint only, so that it is in nobody's way.
-pub(crate) fn paint_legend(painter: &Painter, corner: Pos2, (view, room): (&LegendView, f32), ink: &Ink) {
+pub(crate) fn paint_legend(
+    painter: &Painter,
+    corner: Pos2,
+    (view, room): (&LegendView, f32),
+    colours: &UiColours,
+) {
     let (columns, column) = columns(view, room);
     let in_row = marks_in_row(room);
     let count = count(view);
     let top = corner - legend_size(view, room);
     // Close to the racks, their colours are behind the words.
     let back = Rect::from_min_max(top, corner).expand2(vec2(8.0, 3.0));
-    painter.rect_filled(back, 6.0, ink.panel.gamma_multiply(BACK));
+    painter.rect_filled(back, 6.0, colours.panel.gamma_multiply(BACK));
     for (number, (mark, name)) in view.marks.iter().enumerate() {
         let (x, y) = ((number % in_row) as f32 * MARK, (number / in_row) as f32 * LINE);
         let at = top + vec2(x, y + LINE / 2.0);
-        paint_mark(painter, Rect::from_center_size(at + vec2(5.0, 0.0), Vec2::splat(11.0)), *mark, ink);
-        painter.text(at + vec2(15.0, 0.0), Align2::LEFT_CENTER, name, medium_font(11.5), ink.muted);
+        paint_mark(painter, Rect::from_center_size(at + vec2(5.0, 0.0), Vec2::splat(11.0)), *mark, colours);
+        painter.text(at + vec2(15.0, 0.0), Align2::LEFT_CENTER, name, medium_font(11.5), colours.muted);
     }
     let origin = top + vec2(0.0, view.marks.len().div_ceil(in_row) as f32 * LINE);
     let place = |number: usize| {
@@ -69,16 +74,16 @@ pub(crate) fn paint_legend(painter: &Painter, corner: Pos2, (view, room): (&Lege
     for (number, (colour, name)) in view.colours.iter().enumerate() {
         let at = place(number);
         let rect = Rect::from_center_size(pos2(at.x + 5.0, at.y), Vec2::splat(10.0));
-        let edge = egui::Stroke::new(1.0, ink.swatch_edge);
-        painter.rect(rect, 2.0, ink.job(view.by.palette(), *colour), edge, StrokeKind::Inside);
+        let edge = egui::Stroke::new(1.0, colours.swatch_edge);
+        painter.rect(rect, 2.0, colours.job(view.by.palette(), *colour), edge, StrokeKind::Inside);
         let clip =
             painter.with_clip_rect(Rect::from_min_size(at - vec2(0.0, LINE), vec2(column - 4.0, 2.0 * LINE)));
         let at = pos2(at.x + 15.0, at.y);
-        clip.text(at, Align2::LEFT_CENTER, &**name, medium_font(11.5), ink.muted);
+        clip.text(at, Align2::LEFT_CENTER, &**name, medium_font(11.5), colours.muted);
     }
     if view.more > 0 {
         let words = format!("and {} more", view.more);
-        painter.text(place(count - 1), Align2::LEFT_CENTER, words, medium_font(11.5), ink.muted);
+        painter.text(place(count - 1), Align2::LEFT_CENTER, words, medium_font(11.5), colours.muted);
     }
 }
 
@@ -90,10 +95,10 @@ pub(crate) fn colouring_ui(ui: &mut Ui, view: &LegendView, out: &mut Outbox) {
     let words = RichText::new(format!("colour: {}     ", by.name())).font(medium_font(12.0));
     // An area keeps its last width, and longer words or a larger style would wrap in it.
     let chip = ui
-        .add(Button::new(words).wrap_mode(egui::TextWrapMode::Extend).fill(Ink::of(ui).panel))
+        .add(Button::new(words).wrap_mode(egui::TextWrapMode::Extend).fill(UiColours::of(ui).panel))
         .on_hover_text("What the colours of jobs stand for");
     let arrow = Rect::from_center_size(chip.rect.right_center() - vec2(14.0, 0.0), Vec2::splat(9.0));
-    paint_icon(ui.painter(), arrow, Icon::Down, Ink::of(ui).ink);
+    paint_icon(ui.painter(), arrow, Icon::Down, UiColours::of(ui).text);
     Popup::menu(&chip).gap(4.0).show(|ui| {
         for other in Colouring::ALL {
             if ui.add(Button::selectable(other == by, other.name())).clicked() {
@@ -102,7 +107,7 @@ pub(crate) fn colouring_ui(ui: &mut Ui, view: &LegendView, out: &mut Outbox) {
         }
         if Width::of(ui.ctx().content_rect().width()) == Width::Narrow {
             let (rect, _) = ui.allocate_exact_size(legend_size(view, f32::INFINITY), Sense::hover());
-            paint_legend(ui.painter(), rect.max, (view, f32::INFINITY), Ink::of(ui));
+            paint_legend(ui.painter(), rect.max, (view, f32::INFINITY), UiColours::of(ui));
         }
     });
 }

@@ -1,6 +1,6 @@
 //! Everything flat on the page: bars, cards, the dock, dialogs, and the scene's words.
 //!
-//! Plain egui, drawn from the views of `switchyard-view`. What a visitor wishes goes into an [`Outbox`]; nothing here changes the
+//! Plain egui, drawn from the views of `switchyard-view`. What a visitor intents goes into an [`Outbox`]; nothing here changes the
 //! world, and nothing knows Bevy or the browser, so each panel can be tested alone.
 #![allow(missing_docs, reason = "internal to the page: comments stand where a name does not say enough")]
 
@@ -14,7 +14,6 @@ mod fonts;
 mod gantt;
 mod help;
 mod import;
-mod ink;
 mod inspector;
 mod invariants;
 mod labels;
@@ -41,9 +40,9 @@ mod terminal;
 mod theme;
 mod toast;
 mod topbar;
+mod ui_colours;
 mod widgets;
 
-pub use ink::Ink;
 pub use labels::{ScreenLabel, paint_labels, paint_tag};
 pub use outbox::Outbox;
 pub use page::{PageView, page_ui, plain};
@@ -52,3 +51,4 @@ pub use setup::{SetUp, draw_digits};
 pub use tab::TabView;
 pub use theme::Theme;
 pub use toast::Toast;
+pub use ui_colours::UiColours;

@@ -3,7 +3,7 @@
 use egui::{Color32, Painter, Pos2, Rect, Response, Sense, Shape, Stroke, Ui, Vec2, pos2, vec2};
 use switchyard_view::mark::Mark;
 
-use crate::ink::Ink;
+use crate::ui_colours::UiColours;
 
 /// What buttons wear.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,7 +12,6 @@ pub(crate) enum Icon {
     Play,
     /// Time stops.
     Pause,
-    /// One step.
     Step,
     /// Away with it.
     Close,
@@ -26,32 +25,32 @@ pub(crate) enum Icon {
     Help,
     /// Open a file.
     File,
-    /// More.
     More,
 }
 
 /// A mark of 14 px in a row of words.
 pub(crate) fn mark_ui(ui: &mut Ui, mark: Mark) -> Response {
     let (rect, response) = ui.allocate_exact_size(Vec2::splat(14.0), Sense::hover());
-    paint_mark(ui.painter(), rect, mark, Ink::of(ui));
+    paint_mark(ui.painter(), rect, mark, UiColours::of(ui));
     response
 }
 
-/// The colour of a mark.
-pub(crate) fn mark_colour(mark: Mark, ink: &Ink) -> Color32 {
+pub(crate) fn mark_colour(mark: Mark, colours: &UiColours) -> Color32 {
     match mark {
-        Mark::Crown | Mark::Election => ink.accent,
-        Mark::Cross | Mark::Fence | Mark::Cut | Mark::Broken | Mark::MemoryError | Mark::OffBus => ink.bad,
-        Mark::Suspect | Mark::Draining | Mark::Drained | Mark::Requeued => ink.warn,
-        Mark::Check | Mark::Mended => ink.ok,
-        Mark::Switch => ink.info,
-        Mark::Job | Mark::Backfilled => ink.muted,
+        Mark::Crown | Mark::Election => colours.accent,
+        Mark::Cross | Mark::Fence | Mark::Cut | Mark::Broken | Mark::MemoryError | Mark::OffBus => {
+            colours.bad
+        }
+        Mark::Suspect | Mark::Draining | Mark::Drained | Mark::Requeued => colours.warn,
+        Mark::Check | Mark::Mended => colours.ok,
+        Mark::Switch => colours.info,
+        Mark::Job | Mark::Backfilled => colours.muted,
     }
 }
 
 /// Paints a mark into a square.
-pub(crate) fn paint_mark(painter: &Painter, rect: Rect, mark: Mark, ink: &Ink) {
-    let colour = mark_colour(mark, ink);
+pub(crate) fn paint_mark(painter: &Painter, rect: Rect, mark: Mark, colours: &UiColours) {
+    let colour = mark_colour(mark, colours);
     let pen = Pen { painter, rect, stroke: Stroke::new(1.7, colour) };
     match mark {
         Mark::Crown => pen.fill(&[
@@ -174,12 +173,12 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
 }
 
 /// The project's sign: tracks that part.
-pub(crate) fn paint_logo(painter: &Painter, rect: Rect, ink: &Ink) {
-    let pen = Pen { painter, rect, stroke: Stroke::new(2.2, ink.ink) };
+pub(crate) fn paint_logo(painter: &Painter, rect: Rect, colours: &UiColours) {
+    let pen = Pen { painter, rect, stroke: Stroke::new(2.2, colours.text) };
     pen.line(&[(0.0, 0.5), (0.38, 0.5)]);
     pen.line(&[(0.38, 0.5), (0.55, 0.14), (1.0, 0.14)]);
     pen.line(&[(0.38, 0.5), (0.55, 0.86), (1.0, 0.86)]);
-    let gold = Pen { stroke: Stroke::new(2.2, ink.accent), ..pen };
+    let gold = Pen { stroke: Stroke::new(2.2, colours.accent), ..pen };
     gold.line(&[(0.38, 0.5), (1.0, 0.5)]);
 }
 

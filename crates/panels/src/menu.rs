@@ -12,7 +12,6 @@ use crate::outbox::Outbox;
 use crate::rows::follow_arrows;
 use crate::widgets::{card, has_keys, medium_font, muted, rule, small};
 
-/// Its width.
 const WIDTH: f32 = 216.0;
 
 /// Draws the menu; a press elsewhere or Escape puts it away.
@@ -72,7 +71,7 @@ fn groups_ui(ui: &mut Ui, view: &MenuView, out: &mut Outbox) {
     follow_arrows(ui, &rows);
 }
 
-/// One deed over the whole width.
+/// One intervention over the whole width.
 fn row_ui(ui: &mut Ui, act: &Act) -> Response {
     ui.with_layout(Layout::top_down_justified(Align::LEFT), |ui| {
         let mut button =

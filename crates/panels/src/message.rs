@@ -4,10 +4,10 @@ use egui::{Align, CornerRadius, Grid, Label, Layout, Rect, ScrollArea, Sense, St
 use switchyard_view::intent::Intent;
 use switchyard_view::message::{MessageRow, MessageView, Shape};
 use switchyard_view::raft::RaftView;
-use switchyard_view::timeline::Moment;
+use switchyard_view::timeline::StopCondition;
 
-use crate::ink::Ink;
 use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, small, strong, strong_font};
 
 /// Height of a row; more where fingers are expected.
@@ -37,35 +37,41 @@ pub(crate) fn messages_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
 pub(crate) fn next_ui(ui: &mut Ui, out: &mut Outbox) {
     let hint = "Go on until a replica sends entries, an answer or a vote, and stop there";
     if ui.button("Next message").on_hover_text(hint).clicked() {
-        out.send(Intent::RunTo(Moment::Word));
+        out.send(Intent::RunTo(StopCondition::Word));
     }
 }
 
 fn row_ui(ui: &mut Ui, height: f32, row: &MessageRow, read: bool) -> bool {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let (rect, response) = ui.allocate_exact_size(vec2(ui.available_width(), height), Sense::click());
     let (from, to) = row.ends;
     let name = format!("{} to {}, {}", from, to, row.brief);
     response.widget_info(|| egui::WidgetInfo::selected(egui::WidgetType::Button, true, read, &name));
     if read || response.hovered() || response.has_focus() {
-        ui.painter().rect_filled(rect, CornerRadius::ZERO, ink.panel_alt);
+        ui.painter().rect_filled(rect, CornerRadius::ZERO, colours.panel_alt);
     }
     if read {
         let edge = Rect::from_min_size(rect.min, vec2(2.0, rect.height()));
-        ui.painter().rect_filled(edge, CornerRadius::ZERO, ink.accent);
+        ui.painter().rect_filled(edge, CornerRadius::ZERO, colours.accent);
     }
     let middle = rect.center().y;
     let glyph = Rect::from_center_size(pos2(rect.left() + 16.0, middle), vec2(12.0, 10.0));
-    paint_shape(ui, glyph, row.shape, ink.term(row.term));
+    paint_shape(ui, glyph, row.shape, colours.term(row.term));
     let write = |x: f32, anchor, words: String, font, colour| {
         ui.painter().text(pos2(x, middle), anchor, words, font, colour);
     };
-    write(rect.left() + 32.0, egui::Align2::LEFT_CENTER, from.to_string(), strong_font(12.5), ink.ink);
-    write(rect.left() + 62.0, egui::Align2::LEFT_CENTER, to.to_string(), strong_font(12.5), ink.ink);
+    write(rect.left() + 32.0, egui::Align2::LEFT_CENTER, from.to_string(), strong_font(12.5), colours.text);
+    write(rect.left() + 62.0, egui::Align2::LEFT_CENTER, to.to_string(), strong_font(12.5), colours.text);
     let way = [pos2(rect.left() + 44.0, middle), pos2(rect.left() + 57.0, middle)];
-    ui.painter().line_segment(way, Stroke::new(1.4, ink.muted));
-    wedge(ui, way[1], -5.0, ink.muted);
-    write(rect.right() - 8.0, egui::Align2::RIGHT_CENTER, row.brief.clone(), medium_font(12.0), ink.muted);
+    ui.painter().line_segment(way, Stroke::new(1.4, colours.muted));
+    wedge(ui, way[1], -5.0, colours.muted);
+    write(
+        rect.right() - 8.0,
+        egui::Align2::RIGHT_CENTER,
+        row.brief.clone(),
+        medium_font(12.0),
+        colours.muted,
+    );
     response.clicked()
 }
 
@@ -104,7 +110,7 @@ fn column(ui: &mut Ui, name: &str, width: f32, add: impl FnOnce(&mut Ui)) {
     let size = vec2(width, ui.available_height());
     ui.allocate_ui_with_layout(size, Layout::top_down(Align::Min), |ui| {
         let edge = ui.max_rect();
-        ui.painter().vline(edge.left() - 5.0, edge.y_range(), Stroke::new(1.0, Ink::of(ui).line));
+        ui.painter().vline(edge.left() - 5.0, edge.y_range(), Stroke::new(1.0, UiColours::of(ui).line));
         ScrollArea::vertical().id_salt(name).auto_shrink(false).show(ui, add);
     });
 }

@@ -1,14 +1,14 @@
 //! The shapes of messages in the scene, flat, for the page that explains them.
 
 use egui::{CornerRadius, Rect, Sense, Shape, Stroke, StrokeKind, Ui, Vec2, pos2, vec2};
-use switchyard_view::stage::Kind;
+use switchyard_view::scene_state::Kind;
 
-use crate::ink::Ink;
+use crate::ui_colours::UiColours;
 
 /// The shape of a kind of message, in a row of words.
 pub(crate) fn message_shape_ui(ui: &mut Ui, kind: Kind) {
     let (rect, _) = ui.allocate_exact_size(Vec2::splat(14.0), Sense::hover());
-    let (painter, colour, middle) = (ui.painter(), Ink::of(ui).info, rect.center());
+    let (painter, colour, middle) = (ui.painter(), UiColours::of(ui).info, rect.center());
     let pen = Stroke::new(2.0, colour);
     let wedge = |back: f32, half: f32| {
         let points = vec![

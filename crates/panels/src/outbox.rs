@@ -1,14 +1,14 @@
-//! Where panels put their wishes. egui may draw a frame twice, so the box is emptied as a drawing begins and
+//! Where panels put their intents. egui may draw a frame twice, so the box is emptied as a drawing begins and
 //! read once after the last one.
 
 use switchyard_view::intent::Intent;
 
-/// Wishes of one frame, in order.
+/// Intents of one frame, in order.
 #[derive(Debug, Default)]
 pub struct Outbox(Vec<Intent>);
 
 impl Outbox {
-    /// Adds a wish.
+    /// Adds an intent.
     pub fn send(&mut self, intent: Intent) {
         self.0.push(intent);
     }
@@ -18,7 +18,7 @@ impl Outbox {
         self.0.clear();
     }
 
-    /// Takes all wishes out.
+    /// Takes all intents out.
     pub fn take(&mut self) -> Vec<Intent> {
         std::mem::take(&mut self.0)
     }

@@ -1,6 +1,6 @@
 //! The whole page: which panels there are, in areas of their own, so that each owns the pointer over it.
 //!
-//! Plain egui: views in, wishes out, and what is left to the scene.
+//! Plain egui: views in, intents out, and what is left to the scene.
 
 use egui::{Area, Context, Frame, Id, Margin, Order, Pos2, Rect, ScrollArea, Stroke, Ui, pos2, vec2};
 use switchyard_view::card::CardView;
@@ -9,8 +9,8 @@ use switchyard_view::inspector::InspectorView;
 use switchyard_view::intent::Tab;
 use switchyard_view::legend::LegendView;
 use switchyard_view::menu::MenuView;
-use switchyard_view::places::{self, Places, Width, places};
-use switchyard_view::stage::Thing;
+use switchyard_view::panel_layout::{self, PanelLayout, Width, places};
+use switchyard_view::scene_state::Thing;
 use switchyard_view::tape::TapeView;
 use switchyard_view::topbar::TopbarView;
 
@@ -19,7 +19,6 @@ use crate::dock::dock_ui;
 use crate::focus::paint_focus_ring;
 use crate::help::help_ui;
 use crate::import::import_ui;
-use crate::ink::Ink;
 use crate::inspector::inspector_ui;
 use crate::legend::{colouring_ui, legend_size, paint_legend};
 use crate::menu::menu_ui;
@@ -29,6 +28,7 @@ use crate::tab::TabView;
 use crate::tape::tape_ui;
 use crate::toast::{Toast, toast_ui};
 use crate::topbar::topbar_ui;
+use crate::ui_colours::UiColours;
 use crate::widgets::card;
 
 /// All that the page shows.
@@ -42,7 +42,6 @@ pub struct PageView {
     pub card: CardView,
     /// What the colours of jobs stand for.
     pub legend: LegendView,
-    /// What is selected.
     pub selected: Option<Thing>,
     /// The same, explained.
     pub inspector: Option<InspectorView>,
@@ -98,7 +97,7 @@ pub fn page_ui(
     if let Some(corner) = corner {
         // Above the words of the scene, which may come to lie there when the camera moves.
         let painter = ctx.layer_painter(egui::LayerId::new(Order::Middle, Id::new("legend")));
-        paint_legend(&painter, corner, (&view.legend, free.width()), Ink::of_context(ctx));
+        paint_legend(&painter, corner, (&view.legend, free.width()), UiColours::of_context(ctx));
     }
     // At the end no job is left to colour, and the summary may lie there.
     if view.card.summary.is_none() {
@@ -144,9 +143,9 @@ pub fn page_ui(
     free
 }
 
-fn bars(ctx: &Context, view: &PageView, places: &Places, out: &mut Outbox) {
-    let ink = Ink::of_context(ctx);
-    let bar = Frame::new().fill(ink.panel);
+fn bars(ctx: &Context, view: &PageView, places: &PanelLayout, out: &mut Outbox) {
+    let colours = UiColours::of_context(ctx);
+    let bar = Frame::new().fill(colours.panel);
     let (top, dock) = (rect(places.top), rect(places.dock));
     area(ctx, "top", top, bar.inner_margin(Margin::symmetric(12, 0)), |ui| {
         topbar_ui(ui, &view.topbar, out);
@@ -160,9 +159,9 @@ fn bars(ctx: &Context, view: &PageView, places: &Places, out: &mut Outbox) {
     });
     area(ctx, "tape", rect(places.tape), bar, |ui| tape_ui(ui, &view.tape, out));
     let edges = ctx.layer_painter(egui::LayerId::new(Order::Middle, Id::new("tape")));
-    edges.hline(dock.x_range(), dock.bottom(), Stroke::new(1.0, ink.line));
+    edges.hline(dock.x_range(), dock.bottom(), Stroke::new(1.0, colours.line));
     let edges = ctx.layer_painter(egui::LayerId::new(Order::Middle, Id::new("dock")));
-    let line = Stroke::new(1.0, ink.line);
+    let line = Stroke::new(1.0, colours.line);
     edges.hline(dock.x_range(), dock.top(), line);
     let edges = ctx.layer_painter(egui::LayerId::new(Order::Middle, Id::new("top")));
     edges.hline(top.x_range(), top.bottom() - 0.5, line);
@@ -174,7 +173,7 @@ struct Cards {
     inspector: Option<Rect>,
 }
 
-fn cards(ctx: &Context, view: &PageView, (places, coached): (&Places, bool), out: &mut Outbox) -> Cards {
+fn cards(ctx: &Context, view: &PageView, (places, coached): (&PanelLayout, bool), out: &mut Outbox) -> Cards {
     let summary = view.card.summary.as_ref();
     if let Some(rect) = summary.map_or(places.card, |_| Some(places.summary)).map(rect) {
         floating(ctx, "card", rect, |ui| {
@@ -201,13 +200,13 @@ fn cards(ctx: &Context, view: &PageView, (places, coached): (&Places, bool), out
 }
 
 /// A plain rectangle, as egui has it.
-fn rect(of: places::Rect) -> Rect {
+fn rect(of: panel_layout::Rect) -> Rect {
     Rect::from_min_max(pos2(of.left, of.top), pos2(of.right, of.bottom))
 }
 
 /// A rectangle of egui's, plain.
-pub fn plain(of: Rect) -> places::Rect {
-    places::Rect { left: of.left(), top: of.top(), right: of.right(), bottom: of.bottom() }
+pub fn plain(of: Rect) -> panel_layout::Rect {
+    panel_layout::Rect { left: of.left(), top: of.top(), right: of.right(), bottom: of.bottom() }
 }
 
 /// A panel that fills its rectangle.

@@ -4,8 +4,8 @@ use egui::{Align2, CornerRadius, Popup, PopupCloseBehavior, Rect, Sense, Stroke,
 use switchyard_view::intent::Intent;
 use switchyard_view::past::{BOUNDS, PastView};
 
-use crate::ink::Ink;
 use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, strong};
 
 /// Room for the button.
@@ -13,16 +13,16 @@ pub(crate) const WIDTH: f32 = 58.0;
 
 /// The button, and what it opens.
 pub(crate) fn past_ui(ui: &mut Ui, rect: Rect, view: &PastView, out: &mut Outbox) {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let response = ui.interact(rect, ui.id().with("past"), Sense::click());
     let headline = view.headline();
     response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::Button, true, &headline));
     if response.hovered() || response.has_focus() {
-        let edge = Stroke::new(1.0, ink.line_strong);
-        ui.painter().rect(rect, CornerRadius::same(4), ink.raised, edge, StrokeKind::Inside);
+        let edge = Stroke::new(1.0, colours.line_strong);
+        ui.painter().rect(rect, CornerRadius::same(4), colours.raised, edge, StrokeKind::Inside);
     }
     let words = format!("{} MB", view.taken);
-    ui.painter().text(rect.center(), Align2::CENTER_CENTER, words, medium_font(11.5), ink.muted);
+    ui.painter().text(rect.center(), Align2::CENTER_CENTER, words, medium_font(11.5), colours.muted);
     let popup = Popup::menu(&response).close_behavior(PopupCloseBehavior::CloseOnClickOutside).width(260.0);
     popup.show(|ui| {
         ui.label(strong(&headline, 13.0));

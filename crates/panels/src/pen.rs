@@ -6,13 +6,13 @@ use egui::{
     Area, Context, CursorIcon, Frame, Id, Margin, Order, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, Vec2,
 };
 use switchyard_sim::{Command, Endpoint};
-use switchyard_view::intent::{Intent, Ways};
+use switchyard_view::intent::{CutDirection, Intent};
 use switchyard_view::layout::stroke::{beyond, is_ring, parted};
 use switchyard_view::mark::Mark;
 
-use crate::ink::Ink;
 use crate::marks::{Icon, mark_ui};
 use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
 use crate::widgets::{card, icon_button, toggle};
 
 /// Pixels between the points of a stroke.
@@ -25,7 +25,7 @@ const FAR: f32 = 3_000.0;
 /// What the pen needs to know of the scene.
 pub struct PenView<'a> {
     /// Which ways it cuts. While Shift is held it is the other one.
-    pub ways: Ways,
+    pub direction: CutDirection,
     /// All hosts, where the camera sees them.
     pub hosts: &'a [(Endpoint, Pos2)],
     /// Names a group of hosts.
@@ -35,7 +35,7 @@ pub struct PenView<'a> {
 /// Lets the visitor draw over the page; `free` is what no panel covers.
 pub fn pen_ui(ctx: &Context, free: Rect, view: &PenView<'_>, out: &mut Outbox) {
     let flip = ctx.input(|input| input.modifiers.shift);
-    let ways = if flip { other(view.ways) } else { view.ways };
+    let direction = if flip { other(view.direction) } else { view.direction };
     let page = ctx.content_rect();
     let sheet = Area::new(Id::new("pen")).order(Order::Background).fixed_pos(page.min).movable(false);
     let side = sheet
@@ -55,10 +55,10 @@ pub fn pen_ui(ctx: &Context, free: Rect, view: &PenView<'_>, out: &mut Outbox) {
             }
             let side = parted(&points(&stroke), &hosts(view));
             if response.dragged() {
-                paint(ui.painter(), &stroke, view, &side, Ink::of(ui));
+                paint(ui.painter(), &stroke, view, &side, UiColours::of(ui));
             }
             if response.drag_stopped() && !side.is_empty() {
-                out.send(cut(&side, ways));
+                out.send(cut(&side, direction));
                 out.send(Intent::TakePen(None));
             }
             let drawn = response.dragged().then_some(side);
@@ -66,20 +66,20 @@ pub fn pen_ui(ctx: &Context, free: Rect, view: &PenView<'_>, out: &mut Outbox) {
             drawn
         })
         .inner;
-    hint(ctx, free, view, (ways, side), out);
+    hint(ctx, free, view, (direction, side), out);
 }
 
-const fn other(ways: Ways) -> Ways {
-    match ways {
-        Ways::Both => Ways::Out,
-        Ways::Out => Ways::Both,
+const fn other(direction: CutDirection) -> CutDirection {
+    match direction {
+        CutDirection::Both => CutDirection::Out,
+        CutDirection::Out => CutDirection::Both,
     }
 }
 
-fn cut(side: &BTreeSet<Endpoint>, ways: Ways) -> Intent {
-    match ways {
-        Ways::Both => Intent::Partition(side.iter().copied().collect()),
-        Ways::Out => Intent::Do(Command::Mute(side.clone())),
+fn cut(side: &BTreeSet<Endpoint>, direction: CutDirection) -> Intent {
+    match direction {
+        CutDirection::Both => Intent::Partition(side.iter().copied().collect()),
+        CutDirection::Out => Intent::Do(Command::Mute(side.clone())),
     }
 }
 
@@ -92,20 +92,27 @@ fn hosts(view: &PenView<'_>) -> Vec<(Endpoint, glam::Vec2)> {
 }
 
 /// The stroke, how it goes on beyond its ends, and a ring round each host that it cuts off.
-fn paint(painter: &Painter, stroke: &[Pos2], view: &PenView<'_>, side: &BTreeSet<Endpoint>, ink: &Ink) {
+fn paint(
+    painter: &Painter,
+    stroke: &[Pos2],
+    view: &PenView<'_>,
+    side: &BTreeSet<Endpoint>,
+    colours: &UiColours,
+) {
     let points = points(stroke);
     if !is_ring(&points) {
         let line = beyond(&points);
         let ends = [(stroke.first(), line.first()), (stroke.last(), line.get(stroke.len() + 1))];
         for (end, far) in ends.into_iter().filter_map(|(end, far)| end.zip(far)) {
             let way = (Pos2::new(far.x, far.y) - *end).normalized();
-            let dashes = Shape::dashed_line(&[*end, *end + way * FAR], Stroke::new(1.5, ink.bad), 6.0, 6.0);
+            let dashes =
+                Shape::dashed_line(&[*end, *end + way * FAR], Stroke::new(1.5, colours.bad), 6.0, 6.0);
             painter.extend(dashes);
         }
     }
-    painter.add(Shape::line(stroke.to_vec(), Stroke::new(3.0, ink.bad)));
+    painter.add(Shape::line(stroke.to_vec(), Stroke::new(3.0, colours.bad)));
     for (_, at) in view.hosts.iter().filter(|host| side.contains(&host.0)) {
-        painter.circle(*at, 5.0, ink.panel, Stroke::new(2.0, ink.bad));
+        painter.circle(*at, 5.0, colours.panel, Stroke::new(2.0, colours.bad));
     }
 }
 
@@ -114,7 +121,7 @@ fn hint(
     ctx: &Context,
     free: Rect,
     view: &PenView<'_>,
-    (ways, side): (Ways, Option<BTreeSet<Endpoint>>),
+    (direction, side): (CutDirection, Option<BTreeSet<Endpoint>>),
     out: &mut Outbox,
 ) {
     // Over the queue, which can't be cut.
@@ -126,26 +133,26 @@ fn hint(
             let whom = |ui: &mut Ui| {
                 mark_ui(ui, Mark::Cut);
                 ui.label(match &side {
-                    Some(side) if !side.is_empty() => words(&(view.name)(side), ways),
+                    Some(side) if !side.is_empty() => words(&(view.name)(side), direction),
                     _ => "Drag a line between hosts, or a ring round some.".to_owned(),
                 });
             };
             if free.width() >= ONE_LINE {
                 ui.horizontal(|ui| {
                     whom(ui);
-                    switch(ui, (view.ways, ways), out);
+                    switch(ui, (view.direction, direction), out);
                 });
             } else {
                 ui.horizontal(whom);
-                ui.horizontal(|ui| switch(ui, (view.ways, ways), out));
+                ui.horizontal(|ui| switch(ui, (view.direction, direction), out));
             }
         });
     });
 }
 
 /// One way or both, and away with the pen.
-fn switch(ui: &mut Ui, (chosen, now): (Ways, Ways), out: &mut Outbox) {
-    if toggle(ui, now == Ways::Out, "One way", Ink::of(ui).info).clicked() {
+fn switch(ui: &mut Ui, (chosen, now): (CutDirection, CutDirection), out: &mut Outbox) {
+    if toggle(ui, now == CutDirection::Out, "One way", UiColours::of(ui).info).clicked() {
         out.send(Intent::TakePen(Some(other(chosen))));
     }
     ui.label("One way").on_hover_text("They hear the others, and nobody hears them. Shift does the same.");
@@ -154,9 +161,9 @@ fn switch(ui: &mut Ui, (chosen, now): (Ways, Ways), out: &mut Outbox) {
     }
 }
 
-fn words(side: &str, ways: Ways) -> String {
-    match ways {
-        Ways::Both => format!("Cuts off {side}."),
-        Ways::Out => format!("Nobody will hear {side}."),
+fn words(side: &str, direction: CutDirection) -> String {
+    match direction {
+        CutDirection::Both => format!("Cuts off {side}."),
+        CutDirection::Out => format!("Nobody will hear {side}."),
     }
 }

@@ -13,10 +13,10 @@ use switchyard_view::keymap;
 use switchyard_view::policy::{PolicyChoice, PolicyView};
 use switchyard_view::switch::SwitchView;
 
-use crate::ink::Ink;
 use crate::marks::{Icon, paint_icon};
 use crate::outbox::Outbox;
 use crate::rows::{focus, follow_arrows};
+use crate::ui_colours::UiColours;
 use crate::widgets::{has_keys, medium_font, muted, strong_font, toggle};
 
 /// Width of the list, and its greatest height, where the page has room for them.
@@ -60,16 +60,16 @@ pub(crate) fn policy_ui(
 }
 
 fn button(ui: &mut Ui, view: &PolicyView, width: f32) -> Response {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let key = keymap::key_for(&Intent::ShowPolicies(true)).filter(|_| has_keys(ui)).unwrap_or_default();
-    let key = RichText::new(key).font(medium_font(11.0)).color(ink.muted);
+    let key = RichText::new(key).font(medium_font(11.0)).color(colours.muted);
     let name = RichText::new(view.short()).font(medium_font(13.0));
     let room_for_arrow = Atom::custom(ui.id().with("arrow"), ARROW);
     let size = vec2(width, ui.spacing().interact_size.y);
     let button = ui.add_sized(size, Button::new(name).right_text((key, room_for_arrow)).truncate());
     let inset = ui.spacing().button_padding.x + ARROW.x / 2.0;
     let arrow = Rect::from_center_size(button.rect.right_center() - vec2(inset, 0.0), ARROW);
-    paint_icon(ui.painter(), arrow, Icon::Down, ink.muted);
+    paint_icon(ui.painter(), arrow, Icon::Down, colours.muted);
     button.widget_info(|| {
         let mut info = WidgetInfo::labeled(WidgetType::ComboBox, true, "Scheduling policy");
         info.current_text_value = Some(view.state());
@@ -81,7 +81,7 @@ fn button(ui: &mut Ui, view: &PolicyView, width: f32) -> Response {
 /// The backfill switch, with how it stands.
 pub(crate) fn switch_ui(ui: &mut Ui, view: &SwitchView, out: &mut Outbox) {
     ui.horizontal(|ui| {
-        if toggle(ui, view.on, "Backfill", Ink::of(ui).info).clicked() {
+        if toggle(ui, view.on, "Backfill", UiColours::of(ui).info).clicked() {
             out.send(Intent::ToggleBackfill);
         }
         ui.label(RichText::new(view.state()).font(medium_font(13.0))).on_hover_text(&view.words);
@@ -122,11 +122,11 @@ fn row_ui(ui: &mut Ui, choice: &PolicyChoice) -> Response {
 
 /// The name, and below it what it means.
 fn words(ui: &Ui, choice: &PolicyChoice, width: f32) -> LayoutJob {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let format = |font_id, color| TextFormat { font_id, color, ..TextFormat::default() };
     let mut job = LayoutJob { wrap: TextWrapping::wrap_at_width(width), ..LayoutJob::default() };
-    job.append(&choice.name, 0.0, format(strong_font(13.0), ink.ink));
-    job.append("\n", 0.0, format(medium_font(12.0), ink.muted));
-    job.append(&choice.meaning, 0.0, format(medium_font(12.0), ink.muted));
+    job.append(&choice.name, 0.0, format(strong_font(13.0), colours.text));
+    job.append("\n", 0.0, format(medium_font(12.0), colours.muted));
+    job.append(&choice.meaning, 0.0, format(medium_font(12.0), colours.muted));
     job
 }

@@ -6,14 +6,14 @@ use egui::{
 };
 use switchyard_view::intent::Intent;
 use switchyard_view::mark::Mark;
-use switchyard_view::places::MIDDLE;
+use switchyard_view::panel_layout::MIDDLE;
 use switchyard_view::raft::{Cell, RaftRow, RaftView, Safety};
-use switchyard_view::stage::Thing;
+use switchyard_view::scene_state::Thing;
 
-use crate::ink::Ink;
 use crate::marks::paint_mark;
 use crate::message::{aside_ui, message_ui, messages_ui};
 use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
 
 /// Width of a cell with its gap.
@@ -59,7 +59,7 @@ fn logs(ui: &mut Ui, view: &RaftView, height: f32, out: &mut Outbox) {
     let height = HEAD + FOOT + row * view.rows.len() as f32;
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), height), Sense::hover());
     let fit = ((rect.width() - NAMES) / CELL).floor().max(1.0) as usize;
-    let sheet = Sheet { rect, row, skip: view.columns.saturating_sub(fit), ink: Ink::of(ui) };
+    let sheet = Sheet { rect, row, skip: view.columns.saturating_sub(fit), colours: UiColours::of(ui) };
     sheet.bands(ui, view);
     for (number, replica) in view.rows.iter().enumerate() {
         sheet.replica(ui, view, number, replica, out);
@@ -74,7 +74,7 @@ struct Sheet {
     row: f32,
     /// Columns on the left that there is no room for.
     skip: usize,
-    ink: &'static Ink,
+    colours: &'static UiColours,
 }
 
 impl Sheet {
@@ -90,11 +90,11 @@ impl Sheet {
         for band in view.bands.iter().filter(|band| band.to > self.skip) {
             let (left, right) = (self.x(band.from), self.x(band.to) - 2.0);
             let rect = Rect::from_x_y_ranges(left..=right, self.rect.top()..=self.rect.top() + 14.0);
-            ui.painter().rect_filled(rect, CornerRadius::same(2), self.ink.term(band.term));
+            ui.painter().rect_filled(rect, CornerRadius::same(2), self.colours.term(band.term));
             let words = format!("term {}", band.term);
             let clip = ui.painter().with_clip_rect(rect);
             let at = rect.left_center() + vec2(5.0, 0.0);
-            clip.text(at, Align2::LEFT_CENTER, words, medium_font(11.0), self.ink.on_term);
+            clip.text(at, Align2::LEFT_CENTER, words, medium_font(11.0), self.colours.on_term);
         }
         for column in self.skip..view.columns {
             let at = pos2(self.x(column) + CELL / 2.0 - 1.0, self.rect.top() + 24.0);
@@ -104,7 +104,7 @@ impl Sheet {
                 Align2::CENTER_CENTER,
                 index.to_string(),
                 medium_font(11.0),
-                self.ink.muted,
+                self.colours.muted,
             );
         }
     }
@@ -116,7 +116,7 @@ impl Sheet {
         let name = format!("Replica {}, {}", row.letter, row.role);
         response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::Button, true, &name));
         if response.hovered() || response.has_focus() {
-            ui.painter().rect_filled(names, CornerRadius::same(4), self.ink.panel_alt);
+            ui.painter().rect_filled(names, CornerRadius::same(4), self.colours.panel_alt);
         }
         self.name(ui, names, row);
         let about = format!(
@@ -138,7 +138,7 @@ impl Sheet {
             let column = (matched - view.first) as usize;
             let tip = pos2(self.x(column) + CELL - 1.5, y + self.row - 7.0);
             let wedge = vec![tip, tip + vec2(-4.0, 6.0), tip + vec2(4.0, 6.0)];
-            ui.painter().add(Shape::convex_polygon(wedge, self.ink.ink, Stroke::NONE));
+            ui.painter().add(Shape::convex_polygon(wedge, self.colours.text, Stroke::NONE));
         }
     }
 
@@ -151,25 +151,25 @@ impl Sheet {
             Align2::LEFT_CENTER,
             letter,
             strong_font(13.0),
-            self.ink.ink,
+            self.colours.text,
         );
         painter.text(
             pos2(rect.left() + 20.0, middle),
             Align2::LEFT_CENTER,
             row.role,
             medium_font(12.0),
-            self.ink.muted,
+            self.colours.muted,
         );
         let at = pos2(rect.left() + 92.0, middle);
         match (row.timer, row.mark) {
             (_, Some(mark @ (Mark::Crown | Mark::Cross))) => {
-                paint_mark(painter, Rect::from_center_size(at, Vec2::splat(13.0)), mark, self.ink);
+                paint_mark(painter, Rect::from_center_size(at, Vec2::splat(13.0)), mark, self.colours);
             }
-            (Some(left), _) => ring(ui, at, left, self.ink),
+            (Some(left), _) => ring(ui, at, left, self.colours),
             (None, _) => {}
         }
         let at = pos2(rect.left() + 104.0, middle);
-        painter.text(at, Align2::LEFT_CENTER, &row.timer_words, medium_font(11.0), self.ink.muted);
+        painter.text(at, Align2::LEFT_CENTER, &row.timer_words, medium_font(11.0), self.colours.muted);
     }
 
     fn cell(&self, ui: &Ui, rect: Rect, cell: Cell) {
@@ -179,19 +179,19 @@ impl Sheet {
             Cell::Empty => {
                 let y = rect.center().y;
                 let x = rect.center().x;
-                painter.hline(x - 5.0..=x + 5.0, y, Stroke::new(1.5, self.ink.line));
+                painter.hline(x - 5.0..=x + 5.0, y, Stroke::new(1.5, self.colours.line));
             }
             Cell::InSnapshot => {
-                painter.rect_filled(rect, round, self.ink.panel_alt);
+                painter.rect_filled(rect, round, self.colours.panel_alt);
                 let font = medium_font(11.0);
-                painter.text(rect.center(), Align2::CENTER_CENTER, "snap", font, self.ink.muted);
+                painter.text(rect.center(), Align2::CENTER_CENTER, "snap", font, self.colours.muted);
             }
             Cell::Entry { term, word, safety } => {
-                let colour = self.ink.term(term);
+                let colour = self.colours.term(term);
                 let (fill, edge, words) = match safety {
-                    Safety::Committed => (colour, colour, self.ink.on_term),
-                    Safety::Durable => (self.ink.panel, colour, self.ink.ink),
-                    Safety::Volatile => (self.ink.panel, self.ink.line_strong, self.ink.muted),
+                    Safety::Committed => (colour, colour, self.colours.on_term),
+                    Safety::Durable => (self.colours.panel, colour, self.colours.text),
+                    Safety::Volatile => (self.colours.panel, self.colours.line_strong, self.colours.muted),
                 };
                 painter.rect(rect, round, fill, Stroke::new(1.8, edge), StrokeKind::Inside);
                 let clip = painter.with_clip_rect(rect);
@@ -211,12 +211,18 @@ impl Sheet {
         let from = pos2(self.x(column(fill.first).max(self.skip)) - 1.5, self.y(number) - 1.5);
         let to = pos2(self.x(column(fill.last) + 1) - 1.5, self.y(number) + self.row - 1.5);
         let rect = Rect::from_min_max(from, to);
-        ui.painter().rect_filled(rect, CornerRadius::ZERO, self.ink.panel.gamma_multiply(0.8));
+        ui.painter().rect_filled(rect, CornerRadius::ZERO, self.colours.panel.gamma_multiply(0.8));
         let corners =
             [rect.left_top(), rect.right_top(), rect.right_bottom(), rect.left_bottom(), rect.left_top()];
-        ui.painter().extend(Shape::dashed_line(&corners, Stroke::new(1.8, self.ink.accent), 4.0, 3.0));
+        ui.painter().extend(Shape::dashed_line(&corners, Stroke::new(1.8, self.colours.accent), 4.0, 3.0));
         let words = if rect.width() > 60.0 { "on its way" } else { "comes" };
-        ui.painter().text(rect.center(), Align2::CENTER_CENTER, words, medium_font(11.0), self.ink.accent);
+        ui.painter().text(
+            rect.center(),
+            Align2::CENTER_CENTER,
+            words,
+            medium_font(11.0),
+            self.colours.accent,
+        );
     }
 
     /// One line through all logs: what is left of it is safe.
@@ -228,14 +234,14 @@ impl Sheet {
         }
         let x = self.x(column) - 1.5;
         let bottom = self.y(view.rows.len());
-        ui.painter().vline(x, self.rect.top() + 16.0..=bottom, Stroke::new(2.0, self.ink.ink));
+        ui.painter().vline(x, self.rect.top() + 16.0..=bottom, Stroke::new(2.0, self.colours.text));
         let words = format!("committed {}", view.committed);
         // Near the edge the words end at the line instead of standing under it.
         let (at, anchor) = match self.rect.right() - x < 50.0 {
             true => (pos2(x + 2.0, bottom + 1.0), Align2::RIGHT_TOP),
             false => (pos2(x, bottom + 1.0), Align2::CENTER_TOP),
         };
-        ui.painter().text(at, anchor, words, strong_font(11.5), self.ink.ink);
+        ui.painter().text(at, anchor, words, strong_font(11.5), self.colours.text);
     }
 
     fn legend(&self, ui: &Ui, view: &RaftView) {
@@ -257,11 +263,14 @@ impl Sheet {
                 None => {
                     let tip = pos2(x + 8.0, y - 3.0);
                     let wedge = vec![tip, tip + vec2(-4.0, 6.0), tip + vec2(4.0, 6.0)];
-                    ui.painter().add(Shape::convex_polygon(wedge, self.ink.ink, Stroke::NONE));
+                    ui.painter().add(Shape::convex_polygon(wedge, self.colours.text, Stroke::NONE));
                 }
             }
             let at = pos2(x + 21.0, y);
-            x = ui.painter().text(at, Align2::LEFT_CENTER, words, medium_font(11.0), self.ink.muted).right()
+            x = ui
+                .painter()
+                .text(at, Align2::LEFT_CENTER, words, medium_font(11.0), self.colours.muted)
+                .right()
                 + 14.0;
             // The last room is for the word at the committed line.
             if x > self.rect.right() - 290.0 {
@@ -271,7 +280,6 @@ impl Sheet {
     }
 }
 
-/// A cell in words.
 fn cell_in_words(view: &RaftView, column: usize, cell: Cell) -> String {
     let index = view.first + column as u64;
     let (term, safety) = match cell {
@@ -292,12 +300,12 @@ fn cell_in_words(view: &RaftView, column: usize, cell: Cell) -> String {
 }
 
 /// An election timer: a ring that empties.
-fn ring(ui: &Ui, at: egui::Pos2, left: f32, ink: &Ink) {
-    ui.painter().circle_stroke(at, 7.0, Stroke::new(1.4, ink.line_strong));
+fn ring(ui: &Ui, at: egui::Pos2, left: f32, colours: &UiColours) {
+    ui.painter().circle_stroke(at, 7.0, Stroke::new(1.4, colours.line_strong));
     let steps = (24.0 * left).ceil().max(1.0) as usize;
     let point = |step: usize| {
         let angle = std::f32::consts::TAU * (left * step as f32 / steps as f32 - 0.25);
         at + vec2(angle.cos(), angle.sin()) * 7.0
     };
-    ui.painter().add(Shape::line((0..=steps).map(point).collect(), Stroke::new(2.4, ink.ink)));
+    ui.painter().add(Shape::line((0..=steps).map(point).collect(), Stroke::new(2.4, colours.text)));
 }

@@ -1,7 +1,7 @@
 //! Makes an egui context ready for the page: fonts, both looks, and the digits that run.
 
 use egui::{Color32, Context};
-use switchyard_view::places::Width;
+use switchyard_view::panel_layout::Width;
 
 use crate::theme::Theme;
 use crate::widgets::{medium_font, strong_font};

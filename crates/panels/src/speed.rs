@@ -1,12 +1,12 @@
-//! The speed: a slider on which equal ways are equal factors, with the reached speed beside the wished one.
+//! The speed: a slider on which equal ways are equal factors, with the reached speed beside the requested one.
 
 use egui::{Align2, Rect, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_view::intent::Intent;
 use switchyard_view::pace;
 use switchyard_view::topbar::TopbarView;
 
-use crate::ink::Ink;
 use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
 
 /// Length of the slider.
@@ -20,12 +20,12 @@ pub(crate) fn speed_ui(ui: &mut Ui, view: &TopbarView, out: &mut Outbox) {
     );
     let track = Rect::from_min_size(rect.min, vec2(LENGTH, 20.0));
     slider(ui, track, view.pace.speed, out);
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let painter = ui.painter();
     let at = track.right_center() + vec2(8.0, 0.0);
-    painter.text(at, Align2::LEFT_CENTER, pace::words(view.pace.speed), strong_font(14.0), ink.ink);
+    painter.text(at, Align2::LEFT_CENTER, pace::words(view.pace.speed), strong_font(14.0), colours.text);
     let at = pos2(rect.left() + 4.0, rect.bottom());
-    painter.text(at, Align2::LEFT_BOTTOM, &view.reached, medium_font(11.5), ink.muted);
+    painter.text(at, Align2::LEFT_BOTTOM, &view.reached, medium_font(11.5), colours.muted);
 }
 
 fn slider(ui: &mut Ui, rect: Rect, speed: f64, out: &mut Outbox) {
@@ -40,16 +40,16 @@ fn slider(ui: &mut Ui, rect: Rect, speed: f64, out: &mut Outbox) {
             out.send(Intent::SetSpeed(wished));
         }
     }
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let painter = ui.painter();
     let middle = rect.center().y;
-    painter.hline(from..=to, middle, Stroke::new(1.5, ink.line_strong));
+    painter.hline(from..=to, middle, Stroke::new(1.5, colours.line_strong));
     for step in pace::STEPS {
         let real_time = (step - 1.0).abs() < 1e-9;
         let reach = if real_time { 5.0 } else { 3.0 };
-        painter.vline(x_of(step), middle - reach..=middle + reach, Stroke::new(1.0, ink.line_strong));
+        painter.vline(x_of(step), middle - reach..=middle + reach, Stroke::new(1.0, colours.line_strong));
     }
     let handle = Rect::from_center_size(pos2(x_of(speed), middle), vec2(8.0, 14.0));
-    let colour = if response.hovered() || response.dragged() { ink.ink } else { ink.muted };
+    let colour = if response.hovered() || response.dragged() { colours.text } else { colours.muted };
     painter.rect_filled(handle, 2.0, colour);
 }

@@ -7,23 +7,22 @@ use egui::{
 };
 
 use crate::fonts::{MEDIUM, STRONG};
-use crate::ink::Ink;
 use crate::theme::Theme;
+use crate::ui_colours::UiColours;
 
-/// Radius of cards.
 pub(crate) const CARD_RADIUS: u8 = 8;
 /// Radius of what can be pressed.
 pub(crate) const CONTROL_RADIUS: u8 = 5;
 
 /// The style of a theme; `roomy` is for fingers.
 pub(crate) fn style(theme: Theme, roomy: bool) -> Style {
-    let ink = Ink::of_theme(theme);
+    let colours = UiColours::of_theme(theme);
     let base = match theme {
         Theme::Dark => Visuals::dark(),
         Theme::Light => Visuals::light(),
     };
     let mut style =
-        Style { text_styles: text_styles(roomy), visuals: visuals(ink, base), ..Style::default() };
+        Style { text_styles: text_styles(roomy), visuals: visuals(colours, base), ..Style::default() };
     style.animation_time = 0.12;
     style.interaction.tooltip_delay = 0.25;
     style.interaction.selectable_labels = false;
@@ -51,31 +50,31 @@ fn text_styles(roomy: bool) -> BTreeMap<TextStyle, FontId> {
     ])
 }
 
-fn visuals(ink: &Ink, mut visuals: Visuals) -> Visuals {
+fn visuals(colours: &UiColours, mut visuals: Visuals) -> Visuals {
     // One way to draw letters, so that the letters drawn so far serve both themes.
     visuals.text_options = Visuals::dark().text_options;
     visuals.override_text_color = None;
-    visuals.weak_text_color = Some(ink.muted);
-    visuals.panel_fill = ink.panel;
-    visuals.window_fill = ink.panel;
-    visuals.window_stroke = Stroke::new(1.0, ink.line);
+    visuals.weak_text_color = Some(colours.muted);
+    visuals.panel_fill = colours.panel;
+    visuals.window_fill = colours.panel;
+    visuals.window_stroke = Stroke::new(1.0, colours.line);
     visuals.window_corner_radius = CornerRadius::same(CARD_RADIUS);
     visuals.menu_corner_radius = CornerRadius::same(CARD_RADIUS);
-    visuals.window_shadow = shadow(ink);
-    visuals.popup_shadow = shadow(ink);
-    visuals.faint_bg_color = ink.panel_alt;
-    visuals.extreme_bg_color = ink.panel_alt;
-    visuals.hyperlink_color = ink.info;
-    visuals.selection.bg_fill = ink.raised;
-    visuals.selection.stroke = Stroke::new(1.0, ink.ink);
+    visuals.window_shadow = shadow(colours);
+    visuals.popup_shadow = shadow(colours);
+    visuals.faint_bg_color = colours.panel_alt;
+    visuals.extreme_bg_color = colours.panel_alt;
+    visuals.hyperlink_color = colours.info;
+    visuals.selection.bg_fill = colours.raised;
+    visuals.selection.stroke = Stroke::new(1.0, colours.text);
     visuals.slider_trailing_fill = false;
     let widgets = &mut visuals.widgets;
     let states = [
-        (&mut widgets.noninteractive, ink.panel, ink.line, ink.ink),
-        (&mut widgets.inactive, ink.raised, ink.line_strong, ink.ink),
-        (&mut widgets.hovered, mix(ink.raised, ink.ink, 0.08), ink.faint, ink.ink),
-        (&mut widgets.active, mix(ink.raised, ink.ink, 0.16), ink.ink, ink.ink),
-        (&mut widgets.open, ink.raised, ink.line_strong, ink.ink),
+        (&mut widgets.noninteractive, colours.panel, colours.line, colours.text),
+        (&mut widgets.inactive, colours.raised, colours.line_strong, colours.text),
+        (&mut widgets.hovered, mix(colours.raised, colours.text, 0.08), colours.faint, colours.text),
+        (&mut widgets.active, mix(colours.raised, colours.text, 0.16), colours.text, colours.text),
+        (&mut widgets.open, colours.raised, colours.line_strong, colours.text),
     ];
     for (state, fill, edge, words) in states {
         state.bg_fill = fill;
@@ -89,8 +88,8 @@ fn visuals(ink: &Ink, mut visuals: Visuals) -> Visuals {
 }
 
 /// The one soft shadow.
-pub(crate) fn shadow(ink: &Ink) -> Shadow {
-    Shadow { offset: [0, 6], blur: 24, spread: 0, color: ink.shadow }
+pub(crate) fn shadow(colours: &UiColours) -> Shadow {
+    Shadow { offset: [0, 6], blur: 24, spread: 0, color: colours.shadow }
 }
 
 /// A mix of two colours; `share` of the second.

@@ -3,9 +3,9 @@
 use egui::{RichText, Ui};
 use switchyard_view::summary::RunSummary;
 
-use crate::ink::Ink;
 use crate::outbox::Outbox;
-use crate::widgets::{figure, gold_button, muted, strong_font, wish_button};
+use crate::ui_colours::UiColours;
+use crate::widgets::{figure, gold_button, intent_button, muted, strong_font};
 
 /// `previous` is of the run that this one repeats.
 pub(crate) fn summary_ui(ui: &mut Ui, view: &RunSummary, previous: Option<&RunSummary>, out: &mut Outbox) {
@@ -13,7 +13,7 @@ pub(crate) fn summary_ui(ui: &mut Ui, view: &RunSummary, previous: Option<&RunSu
     ui.label(RichText::new(&view.headline).size(14.5));
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 20.0;
-        let colour = Ink::of(ui).ink;
+        let colour = UiColours::of(ui).text;
         let about = "Start minus submission: the mean over all starts. One run, with one seed.";
         figure(ui, (&view.mean_wait, strong_font(18.0)), colour, "mean wait", about);
         let about = "What jobs held, of all there was until the last job ended. One run, with one seed.";
@@ -32,6 +32,6 @@ pub(crate) fn summary_ui(ui: &mut Ui, view: &RunSummary, previous: Option<&RunSu
     ui.horizontal_wrapped(|ui| {
         let [first, second] = view.next.clone();
         gold_button(ui, first.0, first.1, out);
-        wish_button(ui, second.0, second.1, out);
+        intent_button(ui, second.0, second.1, out);
     });
 }

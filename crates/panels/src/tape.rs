@@ -6,10 +6,10 @@ use egui::{
 use switchyard_view::intent::Intent;
 use switchyard_view::tape::TapeView;
 
-use crate::ink::Ink;
 use crate::marks::paint_mark;
 use crate::outbox::Outbox;
 use crate::past::{self, past_ui};
+use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font, tooltip};
 
 /// Room for the button that returns to now.
@@ -23,7 +23,7 @@ const BAND: f32 = 11.0;
 
 /// The tape, over the whole width that there is.
 pub(crate) fn tape_ui(ui: &mut Ui, view: &TapeView, out: &mut Outbox) {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let (all, _) = ui.allocate_exact_size(ui.available_size(), Sense::hover());
     let branches = if view.branches.len() > 1 { BRANCHES.min(all.width() / 3.0) } else { 0.0 };
     let tape =
@@ -38,15 +38,15 @@ pub(crate) fn tape_ui(ui: &mut Ui, view: &TapeView, out: &mut Outbox) {
         out.send(Intent::Seek { secs: view.secs_at(share(pointer.x)) });
     }
     keys(ui, &response, view, out);
-    paint(ui.painter(), tape, view, ink);
+    paint(ui.painter(), tape, view, colours);
     if response.has_focus() {
-        let edge = Stroke::new(1.0, ink.info);
+        let edge = Stroke::new(1.0, colours.info);
         ui.painter().rect_stroke(tape, CornerRadius::same(2), edge, egui::StrokeKind::Outside);
     }
     if let Some(pointer) = response.hover_pos() {
         let at = share(pointer.x);
         let near = view.marks.iter().find(|mark| (mark.at - at).abs() * tape.width() < 7.0);
-        ui.painter().vline(pointer.x, tape.y_range(), Stroke::new(1.0, ink.muted));
+        ui.painter().vline(pointer.x, tape.y_range(), Stroke::new(1.0, colours.muted));
         response.on_hover_ui_at_pointer(|ui| {
             ui.label(match near {
                 Some(mark) => mark.words.clone(),
@@ -87,24 +87,24 @@ fn keys(ui: &Ui, tape: &Response, view: &TapeView, out: &mut Outbox) {
     });
 }
 
-fn paint(painter: &Painter, tape: Rect, view: &TapeView, ink: &Ink) {
+fn paint(painter: &Painter, tape: Rect, view: &TapeView, colours: &UiColours) {
     let x = |share: f32| tape.left() + share * tape.width();
     let (top, below) = (tape.top() + 4.0, tape.top() + 4.0 + BAND);
     let span =
         |from: f32, to: f32| Rect::from_min_max(pos2(x(from), top), pos2(x(to).max(x(from) + 1.0), below));
-    painter.rect_filled(span(0.0, 1.0), CornerRadius::same(2), ink.panel_alt);
+    painter.rect_filled(span(0.0, 1.0), CornerRadius::same(2), colours.panel_alt);
     for band in &view.bands {
         let rect = span(band.from, band.to);
         let Some(term) = band.term else {
             // Nobody led: told by the missing band, and by a line in the colour of trouble.
-            painter.hline(rect.x_range(), rect.center().y, Stroke::new(1.5, ink.bad));
+            painter.hline(rect.x_range(), rect.center().y, Stroke::new(1.5, colours.bad));
             continue;
         };
-        painter.rect_filled(rect, CornerRadius::ZERO, ink.term(term));
-        let name = painter.layout_no_wrap(format!("term {term}"), strong_font(10.0), ink.on_term);
+        painter.rect_filled(rect, CornerRadius::ZERO, colours.term(term));
+        let name = painter.layout_no_wrap(format!("term {term}"), strong_font(10.0), colours.on_term);
         if name.size().x + 8.0 < rect.width() {
             let at = pos2(rect.left() + 4.0, rect.center().y - name.size().y / 2.0);
-            painter.galley(at, name, ink.on_term);
+            painter.galley(at, name, colours.on_term);
         }
     }
     let part = tape.width() / view.starts.len().max(1) as f32;
@@ -112,32 +112,32 @@ fn paint(painter: &Painter, tape: Rect, view: &TapeView, ink: &Ink) {
         let left = tape.left() + place as f32 * part;
         let height = 2.0 + share * (tape.bottom() - below - 5.0);
         let bar = Rect::from_min_size(pos2(left, below + 1.0), vec2((part - 1.0).max(1.0), height));
-        painter.rect_filled(bar, CornerRadius::ZERO, ink.line_strong);
+        painter.rect_filled(bar, CornerRadius::ZERO, colours.line_strong);
     }
     if let Some(left) = view.left {
         let ends = [pos2(x(left), tape.top()), pos2(x(left), tape.bottom())];
-        painter.extend(egui::Shape::dashed_line(&ends, Stroke::new(1.0, ink.muted), 3.0, 3.0));
+        painter.extend(egui::Shape::dashed_line(&ends, Stroke::new(1.0, colours.muted), 3.0, 3.0));
     }
     for mark in &view.marks {
         let square = Rect::from_center_size(pos2(x(mark.at), below + 6.0), vec2(9.0, 9.0));
-        paint_mark(painter, square, mark.mark, ink);
+        paint_mark(painter, square, mark.mark, colours);
     }
     let now = x(view.shown);
-    painter.vline(now, tape.y_range(), Stroke::new(2.0, ink.ink));
+    painter.vline(now, tape.y_range(), Stroke::new(2.0, colours.text));
     let flag = [pos2(now - 5.0, tape.top()), pos2(now + 5.0, tape.top()), pos2(now, tape.top() + 6.0)];
-    painter.add(egui::Shape::convex_polygon(flag.to_vec(), ink.ink, Stroke::NONE));
+    painter.add(egui::Shape::convex_polygon(flag.to_vec(), colours.text, Stroke::NONE));
 }
 
 fn live_ui(ui: &mut Ui, rect: Rect, view: &TapeView, out: &mut Outbox) {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let response = ui.interact(rect, ui.id().with("live"), Sense::click());
     response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::Button, !view.live, "Live"));
     let pill = Rect::from_center_size(rect.center(), vec2(46.0, 18.0));
     let (fill, edge, words) = match view.live {
-        true => (Color32::TRANSPARENT, Stroke::new(1.0, ink.line_strong), ink.muted),
-        false => (ink.accent, Stroke::NONE, ink.on_accent),
+        true => (Color32::TRANSPARENT, Stroke::new(1.0, colours.line_strong), colours.muted),
+        false => (colours.accent, Stroke::NONE, colours.on_accent),
     };
-    let edge = if response.has_focus() { Stroke::new(2.0, ink.info) } else { edge };
+    let edge = if response.has_focus() { Stroke::new(2.0, colours.info) } else { edge };
     ui.painter().rect(pill, CornerRadius::same(9), fill, edge, egui::StrokeKind::Inside);
     ui.painter().text(pill.center(), Align2::CENTER_CENTER, "Live", strong_font(11.5), words);
     let about = match view.live {
@@ -150,15 +150,15 @@ fn live_ui(ui: &mut Ui, rect: Rect, view: &TapeView, out: &mut Outbox) {
 }
 
 fn branches_ui(ui: &mut Ui, rect: Rect, view: &TapeView, out: &mut Outbox) {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let response = ui.interact(rect, ui.id().with("branches"), Sense::click());
     let name = view.branches.get(view.branch).map_or("", String::as_str);
     response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::ComboBox, true, name));
     ui.painter().rect(
         rect,
         CornerRadius::same(4),
-        ink.raised,
-        Stroke::new(1.0, if response.has_focus() { ink.info } else { ink.line_strong }),
+        colours.raised,
+        Stroke::new(1.0, if response.has_focus() { colours.info } else { colours.line_strong }),
         egui::StrokeKind::Inside,
     );
     let words = format!("{} of {}: {name}", view.branch + 1, view.branches.len());
@@ -168,7 +168,7 @@ fn branches_ui(ui: &mut Ui, rect: Rect, view: &TapeView, out: &mut Outbox) {
         Align2::LEFT_CENTER,
         words,
         medium_font(11.5),
-        ink.ink,
+        colours.text,
     );
     egui::Popup::menu(&response).show(|ui| {
         for (place, name) in view.branches.iter().enumerate() {

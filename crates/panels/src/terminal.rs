@@ -6,8 +6,8 @@ use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::keymap::key_for;
 use switchyard_view::terminal::{PROMPT, TerminalView};
 
-use crate::ink::Ink;
 use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
 use crate::widgets::muted;
 
 /// Lines that a click enters; the first two only where there is room.
@@ -25,7 +25,6 @@ struct Typed {
     drawn: u64,
 }
 
-/// The terminal.
 pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, out: &mut Outbox) {
     let font = FontId::monospace(12.5);
     let row = 22.0;
@@ -48,7 +47,7 @@ pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, out: &mut Outbox) {
     });
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 0.0;
-        ui.label(RichText::new(PROMPT).font(font.clone()).color(Ink::of(ui).info));
+        ui.label(RichText::new(PROMPT).font(font.clone()).color(UiColours::of(ui).info));
         // Whoever clicks anywhere in a terminal wants to type.
         let clicked = ui.rect_contains_pointer(whole) && ui.input(|input| input.pointer.primary_clicked());
         line_ui(ui, view, (font, clicked), out);

@@ -11,7 +11,6 @@ pub enum Theme {
 }
 
 impl Theme {
-    /// The other one.
     #[must_use]
     pub const fn other(self) -> Self {
         match self {

@@ -1,11 +1,11 @@
-//! What just happened, or why a wish was not granted: one line over the scene for a few seconds.
+//! What just happened, or why an intent was not granted: one line over the scene for a few seconds.
 
 use egui::{CornerRadius, Frame, Margin, Stroke, Ui};
 use switchyard_view::mark::Mark;
 
-use crate::ink::Ink;
 use crate::marks::mark_ui;
 use crate::style::shadow;
+use crate::ui_colours::UiColours;
 
 /// How long a line stays, in seconds: at least, and for each character.
 const STAYS: f64 = 5.0;
@@ -44,7 +44,7 @@ impl Toast {
         self.line = Some(Line { words, mark: Some(mark), answer: false, since: now, until });
     }
 
-    /// Answers a wish: why it was not granted, or what came of it.
+    /// Answers an intent: why it was not granted, or what came of it.
     pub fn answer(&mut self, words: String, now: f64) {
         let until = now + reading(&words);
         self.line = Some(Line { words, mark: None, answer: true, since: now, until });
@@ -64,14 +64,14 @@ impl Toast {
 /// The line.
 pub(crate) fn toast_ui(ui: &mut Ui, toast: &Toast) {
     let Some(line) = &toast.line else { return };
-    let ink = Ink::of(ui);
-    let edge = if line.answer { ink.info } else { ink.line };
+    let colours = UiColours::of(ui);
+    let edge = if line.answer { colours.info } else { colours.line };
     Frame::new()
-        .fill(ink.panel)
+        .fill(colours.panel)
         .stroke(Stroke::new(1.0, edge))
         .corner_radius(CornerRadius::same(6))
         .inner_margin(Margin::symmetric(12, 7))
-        .shadow(shadow(ink))
+        .shadow(shadow(colours))
         .show(ui, |ui| {
             ui.horizontal(|ui| {
                 if let Some(mark) = line.mark {
@@ -79,7 +79,7 @@ pub(crate) fn toast_ui(ui: &mut Ui, toast: &Toast) {
                 }
                 let room = (ui.ctx().content_rect().width() - 72.0).min(WIDEST);
                 let font = egui::TextStyle::Body.resolve(ui.style());
-                ui.label(ui.painter().layout(line.words.clone(), font, ink.ink, room));
+                ui.label(ui.painter().layout(line.words.clone(), font, colours.text, room));
             });
         });
 }

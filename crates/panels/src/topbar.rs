@@ -4,14 +4,14 @@ use egui::{Align, Button, Layout, Response, Ui};
 use switchyard_view::intent::Intent;
 use switchyard_view::mark::Mark;
 use switchyard_view::menu::MenuPlace;
-use switchyard_view::places::MIDDLE;
-use switchyard_view::timeline::Moment;
+use switchyard_view::panel_layout::MIDDLE;
+use switchyard_view::timeline::StopCondition;
 use switchyard_view::topbar::{Figure, TopbarView};
 
-use crate::ink::Ink;
 use crate::marks::{Icon, mark_ui, paint_logo};
 use crate::outbox::Outbox;
 use crate::speed::speed_ui;
+use crate::ui_colours::UiColours;
 use crate::widgets::{bar_rule, figure, icon_button, medium_font, small, strong, strong_font, tooltip};
 
 /// From this width on there is room for words beside the icons.
@@ -42,7 +42,7 @@ pub(crate) fn topbar_ui(ui: &mut Ui, view: &TopbarView, out: &mut Outbox) {
 
 fn logo(ui: &mut Ui, with_name: bool) {
     let (rect, response) = ui.allocate_exact_size(egui::vec2(24.0, 16.0), egui::Sense::hover());
-    paint_logo(ui.painter(), rect, Ink::of(ui));
+    paint_logo(ui.painter(), rect, UiColours::of(ui));
     response.on_hover_text("Switchyard: a GPU cluster that lives in a browser tab");
     if with_name {
         ui.label(strong("Switchyard", 15.0));
@@ -59,7 +59,7 @@ fn play_or_pause(ui: &mut Ui, view: &TopbarView, out: &mut Outbox) {
 
 fn steps(ui: &mut Ui, with_words: bool, out: &mut Outbox) {
     if with_words {
-        let step = Intent::RunTo(Moment::Event);
+        let step = Intent::RunTo(StopCondition::Event);
         if ui.button("Event").on_hover_text(tooltip("Step to the next event", &step)).clicked() {
             out.send(step);
         }
@@ -72,7 +72,7 @@ fn steps(ui: &mut Ui, with_words: bool, out: &mut Outbox) {
 }
 
 fn moments(ui: &mut Ui, out: &mut Outbox) {
-    for moment in Moment::ALL {
+    for moment in StopCondition::ALL {
         let intent = Intent::RunTo(moment);
         if ui.button(tooltip(&format!("To the next {}", moment.words()), &intent)).clicked() {
             out.send(intent);
@@ -91,8 +91,8 @@ fn clock(ui: &mut Ui, view: &TopbarView, width: f32) {
         _ => (18.0, view.clock.as_str()),
     };
     let about = "Simulated time since the start; it passes at the speed beside it.";
-    let ink = Ink::of(ui);
-    figure(ui, (clock, medium_font(size)), ink.ink, &below, about);
+    let colours = UiColours::of(ui);
+    figure(ui, (clock, medium_font(size)), colours.text, &below, about);
 }
 
 /// From the right: least important first.
@@ -157,7 +157,7 @@ fn more_menu(ui: &mut Ui, view: &TopbarView, out: &mut Outbox) {
 
 /// How many invariants hold; and, as long as it is so, that rules are broken on purpose.
 fn invariants(ui: &mut Ui, view: &TopbarView) {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let Figure { value, label, about } = &view.invariants;
     let mark = match (view.all_hold, &view.sabotage) {
         (false, _) => Mark::Cross,
@@ -166,18 +166,18 @@ fn invariants(ui: &mut Ui, view: &TopbarView) {
     };
     match &view.sabotage {
         Some((rules, all)) => {
-            figure(ui, (value, strong_font(15.0)), ink.ink, rules, &format!("{about} {all}"));
+            figure(ui, (value, strong_font(15.0)), colours.text, rules, &format!("{about} {all}"));
         }
-        None => figure(ui, (value, strong_font(15.0)), ink.ink, label, about),
+        None => figure(ui, (value, strong_font(15.0)), colours.text, label, about),
     }
     mark_ui(ui, mark);
 }
 
 /// From the right, too.
 fn figures(ui: &mut Ui, view: &TopbarView, width: f32) {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let show = |ui: &mut Ui, one: &Figure, label: &str| {
-        figure(ui, (&one.value, strong_font(15.0)), ink.ink, label, &one.about);
+        figure(ui, (&one.value, strong_font(15.0)), colours.text, label, &one.about);
     };
     let rule = |ui: &mut Ui| match width >= MIDDLE {
         true => bar_rule(ui, 26.0),
@@ -197,7 +197,7 @@ fn figures(ui: &mut Ui, view: &TopbarView, width: f32) {
         Some((letter, term)) if width < MIDDLE => (letter, term),
         _ => (view.leader.value.as_str(), "leader"),
     };
-    let colour = if view.leader.there { ink.ink } else { ink.bad };
+    let colour = if view.leader.there { colours.text } else { colours.bad };
     figure(ui, (leader, strong_font(15.0)), colour, label, &view.leader.about);
     if view.leader.there {
         mark_ui(ui, Mark::Crown);

@@ -8,10 +8,10 @@ use switchyard_view::intent::Intent;
 use switchyard_view::keymap;
 
 use crate::fonts::{MEDIUM, STRONG};
-use crate::ink::Ink;
 use crate::marks::{Icon, mark_ui, paint_icon};
 use crate::outbox::Outbox;
 use crate::style::{CARD_RADIUS, CONTROL_RADIUS, shadow};
+use crate::ui_colours::UiColours;
 
 /// The semibold font.
 pub(crate) fn strong_font(size: f32) -> FontId {
@@ -30,7 +30,7 @@ pub(crate) fn strong(words: impl Into<String>, size: f32) -> RichText {
 
 /// Words that matter less.
 pub(crate) fn muted(ui: &Ui, words: impl Into<String>) -> RichText {
-    RichText::new(words).color(Ink::of(ui).muted)
+    RichText::new(words).color(UiColours::of(ui).muted)
 }
 
 /// Small words that matter less.
@@ -40,22 +40,22 @@ pub(crate) fn small(ui: &Ui, words: impl Into<String>) -> RichText {
 
 /// The frame of a card that floats on the scene.
 pub(crate) fn card(ui: &Ui) -> Frame {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     Frame::new()
-        .fill(ink.panel)
-        .stroke(Stroke::new(1.0, ink.line))
+        .fill(colours.panel)
+        .stroke(Stroke::new(1.0, colours.line))
         .corner_radius(CornerRadius::same(CARD_RADIUS))
         .inner_margin(Margin::same(14))
-        .shadow(shadow(ink))
+        .shadow(shadow(colours))
 }
 
 /// A rule across a card, from edge to edge.
 pub(crate) fn rule(ui: &mut Ui) {
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), 1.0), Sense::hover());
-    ui.painter().hline(rect.x_range(), rect.center().y, Stroke::new(1.0, Ink::of(ui).line));
+    ui.painter().hline(rect.x_range(), rect.center().y, Stroke::new(1.0, UiColours::of(ui).line));
 }
 
-/// A wish with its words and key, as a hover text.
+/// An intent with its words and key, as a hover text.
 pub(crate) fn tooltip(words: &str, intent: &Intent) -> String {
     match keymap::key_for(intent) {
         Some(key) => format!("{words} ({key})"),
@@ -63,8 +63,8 @@ pub(crate) fn tooltip(words: &str, intent: &Intent) -> String {
     }
 }
 
-/// A button with words, a key cap if there is a key for it, and a wish.
-pub(crate) fn wish_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Outbox) -> Response {
+/// A button with words, a key cap if there is a key for it, and an intent.
+pub(crate) fn intent_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Outbox) -> Response {
     let key = keymap::key_for(&intent);
     let response = ui.add(with_key(ui, words, key.as_deref()));
     if response.clicked() {
@@ -75,14 +75,14 @@ pub(crate) fn wish_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Ou
 
 /// The one gold button of the page.
 pub(crate) fn gold_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Outbox) -> Response {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let key = keymap::key_for(&intent);
     let size = egui::TextStyle::Button.resolve(ui.style()).size;
-    let text = strong(words, size + 0.5).color(ink.on_accent);
+    let text = strong(words, size + 0.5).color(colours.on_accent);
     let mut button =
-        Button::new(text).fill(ink.accent).stroke(Stroke::NONE).wrap_mode(egui::TextWrapMode::Extend);
+        Button::new(text).fill(colours.accent).stroke(Stroke::NONE).wrap_mode(egui::TextWrapMode::Extend);
     if let Some(key) = key.filter(|_| has_keys(ui)) {
-        button = button.right_text(RichText::new(key).font(strong_font(11.5)).color(ink.on_accent));
+        button = button.right_text(RichText::new(key).font(strong_font(11.5)).color(colours.on_accent));
     }
     let response = ui.add(button);
     if response.clicked() {
@@ -94,9 +94,8 @@ pub(crate) fn gold_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Ou
 fn with_key<'a>(ui: &Ui, words: &str, key: Option<&str>) -> Button<'a> {
     let button = Button::new(words.to_owned()).wrap_mode(egui::TextWrapMode::Extend);
     match key.filter(|_| has_keys(ui)) {
-        Some(key) => {
-            button.right_text(RichText::new(key.to_owned()).font(medium_font(11.0)).color(Ink::of(ui).muted))
-        }
+        Some(key) => button
+            .right_text(RichText::new(key.to_owned()).font(medium_font(11.0)).color(UiColours::of(ui).muted)),
         None => button,
     }
 }
@@ -123,31 +122,31 @@ pub(crate) fn icon_button(ui: &mut Ui, icon: Icon, framed: bool, words: &str) ->
             StrokeKind::Inside,
         );
     }
-    let ink = Ink::of(ui);
-    let colour = if framed || response.hovered() { ink.ink } else { ink.muted };
+    let colours = UiColours::of(ui);
+    let colour = if framed || response.hovered() { colours.text } else { colours.muted };
     paint_icon(ui.painter(), Rect::from_center_size(rect.center(), Vec2::splat(14.0)), icon, colour);
     response
 }
 
 /// A value over its name, with its definition on hover. Painted, so that it is as wide as its words in any layout.
 pub(crate) fn figure(ui: &mut Ui, (value, font): (&str, FontId), colour: Color32, label: &str, about: &str) {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let value = ui.painter().layout_no_wrap(value.to_owned(), font, colour);
-    let label = ui.painter().layout_no_wrap(label.to_owned(), medium_font(11.5), ink.muted);
+    let label = ui.painter().layout_no_wrap(label.to_owned(), medium_font(11.5), colours.muted);
     let size = vec2(value.size().x.max(label.size().x), value.size().y + label.size().y - 1.0);
     let (rect, response) = ui.allocate_exact_size(size, Sense::hover());
     let below = rect.left_top() + vec2(0.0, value.size().y - 1.0);
     ui.painter().galley(rect.left_top(), value, colour);
-    ui.painter().galley(below, label, ink.muted);
+    ui.painter().galley(below, label, colours.muted);
     response.on_hover_text(about);
 }
 
 /// A square in an account's colour.
 pub(crate) fn swatch(ui: &mut Ui, account: u8, side: f32) -> Response {
     let (rect, response) = ui.allocate_exact_size(Vec2::splat(side), Sense::hover());
-    let ink = Ink::of(ui);
-    let edge = Stroke::new(1.0, ink.swatch_edge);
-    ui.painter().rect(rect, CornerRadius::same(2), ink.account(account), edge, StrokeKind::Inside);
+    let colours = UiColours::of(ui);
+    let edge = Stroke::new(1.0, colours.swatch_edge);
+    ui.painter().rect(rect, CornerRadius::same(2), colours.account(account), edge, StrokeKind::Inside);
     response
 }
 
@@ -164,7 +163,7 @@ pub(crate) fn chip(ui: &mut Ui, words: &str, colour: Color32, mark: Option<switc
                 if let Some(mark) = mark {
                     mark_ui(ui, mark);
                 }
-                ui.label(RichText::new(words).font(medium_font(11.5)).color(Ink::of(ui).ink));
+                ui.label(RichText::new(words).font(medium_font(11.5)).color(UiColours::of(ui).text));
             });
         });
 }
@@ -173,13 +172,13 @@ pub(crate) fn chip(ui: &mut Ui, words: &str, colour: Color32, mark: Option<switc
 pub(crate) fn toggle(ui: &mut Ui, on: bool, words: &str, colour: Color32) -> Response {
     let (rect, response) = ui.allocate_exact_size(vec2(36.0, 20.0), Sense::click());
     response.widget_info(|| egui::WidgetInfo::selected(egui::WidgetType::Checkbox, true, on, words));
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let how_on = ui.ctx().animate_bool(response.id, on);
-    let (fill, edge) = if on { (colour, colour) } else { (ink.panel_alt, ink.line_strong) };
+    let (fill, edge) = if on { (colour, colour) } else { (colours.panel_alt, colours.line_strong) };
     let stroke = Stroke::new(if response.hovered() || response.has_focus() { 2.0 } else { 1.0 }, edge);
     ui.painter().rect(rect, CornerRadius::same(10), fill, stroke, StrokeKind::Inside);
     let x = egui::lerp(rect.left() + 10.0..=rect.right() - 10.0, how_on);
-    let knob = if on { ink.panel } else { ink.muted };
+    let knob = if on { colours.panel } else { colours.muted };
     ui.painter().circle_filled(pos2(x, rect.center().y), 6.5, knob);
     response
 }
@@ -187,5 +186,5 @@ pub(crate) fn toggle(ui: &mut Ui, on: bool, words: &str, colour: Color32) -> Res
 /// A thin upright rule between groups of a bar.
 pub(crate) fn bar_rule(ui: &mut Ui, height: f32) {
     let (rect, _) = ui.allocate_exact_size(vec2(9.0, height), Sense::hover());
-    ui.painter().vline(rect.center().x, rect.y_range(), Stroke::new(1.0, Ink::of(ui).line));
+    ui.painter().vline(rect.center().x, rect.y_range(), Stroke::new(1.0, UiColours::of(ui).line));
 }

@@ -8,7 +8,7 @@ use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
 use harness::{Open, SIZES, Shown, page, pass, yard};
 use switchyard_model::{NodeId, ReplicaId};
-use switchyard_panels::{Ink, TabView};
+use switchyard_panels::{TabView, UiColours};
 use switchyard_sim::{Command, Endpoint, Scenario, WorkloadSource, World};
 use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::terminal::TerminalView;
@@ -46,7 +46,7 @@ fn the_focus_ring_has_a_contrast_of_three_to_one() {
             }
             _ => None,
         });
-        let ratio = luminance(ring.unwrap()) / luminance(Ink::of_context(&page.ctx).panel);
+        let ratio = luminance(ring.unwrap()) / luminance(UiColours::of_context(&page.ctx).panel);
         assert!(ratio.max(1.0 / ratio) >= 3.0, "{ratio}");
     }
 }

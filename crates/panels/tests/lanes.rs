@@ -14,7 +14,7 @@ use switchyard_view::accounts::Accounts;
 use switchyard_view::gantt::LaneOf;
 use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::queue::{Column, QueueFilter, QueueView, Sort};
-use switchyard_view::stage::Thing;
+use switchyard_view::scene_state::Thing;
 
 fn open(world: World, tab: Tab) -> Harness<'static, Shown> {
     page(world, SIZES[0], Open { tab: Some(tab), lanes: LaneOf::Job, ..Open::default() })
@@ -52,7 +52,7 @@ fn thousands_of_lanes_and_rows_are_drawn_as_quickly_as_a_few() {
     }
     let mut world = World::new(&Scenario::yard(5), world.fleet().clone(), jobs).unwrap();
     world.run_until(SimTime::from_secs(60), u64::MAX);
-    assert!(world.line().len() > 400);
+    assert!(world.pending_queue().len() > 400);
     for tab in [Tab::Gantt, Tab::Queue] {
         let page = open(world.clone(), tab);
         let shapes = page.output().shapes.len();
@@ -91,7 +91,7 @@ fn the_tape_is_played_from_the_keyboard() {
 
 #[test]
 fn a_phone_has_the_tools_of_a_tab_above_it() {
-    for (tab, label, wish) in [
+    for (tab, label, intent) in [
         (Tab::Gantt, "by node", Intent::GanttBy(LaneOf::Node)),
         (Tab::Terminal, "sinfo", Intent::Enter("sinfo".into())),
         (Tab::Events, "elections", Intent::FilterEvents(switchyard_view::events::EventFilter::Raft)),
@@ -99,7 +99,7 @@ fn a_phone_has_the_tools_of_a_tab_above_it() {
         let open = Open { tab: Some(tab), lanes: LaneOf::Job, ..Open::default() };
         let mut page = page(yard(600), SIZES[2], open);
         page.get_by_label(label).click();
-        assert_eq!(sent(&mut page), [wish], "{tab:?}");
+        assert_eq!(sent(&mut page), [intent], "{tab:?}");
     }
 }
 

@@ -9,8 +9,8 @@ use harness::{Open, SIZES, page, pass, until_entries, yard};
 use switchyard_model::RackId;
 use switchyard_sim::{Command, Sabotage, World};
 use switchyard_view::intent::Tab;
-use switchyard_view::places::{MIDDLE, Width, places};
-use switchyard_view::stage::Thing;
+use switchyard_view::panel_layout::{MIDDLE, Width, places};
+use switchyard_view::scene_state::Thing;
 
 /// Words with the place where they were painted and what can be seen there.
 fn words(shapes: &[ClippedShape]) -> Vec<(String, Rect, Rect)> {
@@ -52,7 +52,7 @@ fn words_are_whole_and_lie_beside_each_other() {
         for (tab, world, open) in pages(&yard, size) {
             let page = page(world, size, open);
             let places = places(
-                switchyard_view::places::Rect { left: 0.0, top: 0.0, right: size.0, bottom: size.1 },
+                switchyard_view::panel_layout::Rect { left: 0.0, top: 0.0, right: size.0, bottom: size.1 },
                 true,
                 open.selected.is_some(),
             );

@@ -1,4 +1,4 @@
-//! What can be pressed in the tabs of the dock sends the wish that it stands for.
+//! What can be pressed in the tabs of the dock sends the intent that it stands for.
 #![allow(clippy::unwrap_used)]
 
 mod harness;
@@ -10,13 +10,13 @@ use switchyard_sim::{Command, Sabotage, World};
 use switchyard_view::accounts::Accounts;
 use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::queue::{QueueFilter, QueueView, Sort};
-use switchyard_view::stage::Thing;
+use switchyard_view::scene_state::Thing;
 
 fn open(world: World, tab: Tab, message: Option<u64>) -> Harness<'static, Shown> {
     page(world, SIZES[0], Open { tab: Some(tab), message, ..Open::default() })
 }
 
-/// Presses what has this label, and tells what is wished then.
+/// Presses what has this label, and tells what is requested then.
 fn press(page: &mut Harness<'static, Shown>, label: &str) -> Vec<Intent> {
     page.get_by_label(label).scroll_to_me();
     page.run_steps(3);

@@ -1,4 +1,4 @@
-//! How a replica comes to power: ask whether it could win, then stand for election.
+//! Elections: pre-vote, then candidacy.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use crate::machine::{Machine, RoleState};
 use crate::message::{Body, PeerId, Term};
 use crate::quorum::Outcome;
 use crate::rule::Rule;
-use crate::unstable::Ballot;
+use crate::unstable::TermAndVote;
 
 /// The answers so far, one per voter; the first one counts. Belongs to one campaign term: a new campaign begins a new tally.
 #[derive(Debug, Clone, Default)]
@@ -37,10 +37,10 @@ impl<R: Rng> Machine<R> {
             self.restart_timer();
             return;
         }
-        if self.keeps(Rule::PreVote) {
+        if self.enforces(Rule::PreVote) {
             self.become_pre_candidate();
         } else {
-            self.stand(false);
+            self.become_candidate(false);
         }
     }
 
@@ -50,7 +50,7 @@ impl<R: Rng> Machine<R> {
         self.restart_timer();
         let mut tally = Tally::default();
         // Whoever was made to ask before its time has promised its leader to help nobody else, and that includes itself.
-        tally.count(self.config.id, !self.is_loyal_against(self.config.id));
+        tally.count(self.config.id, !self.is_sticky_against(self.config.id));
         self.role = RoleState::PreCandidate(tally);
         let (last_index, last_term) = (self.log.last_index(), self.log.last_term());
         for to in self.electorate() {
@@ -59,12 +59,12 @@ impl<R: Rng> Machine<R> {
         self.conclude_pre_vote();
     }
 
-    /// The own vote counts when it is durable, like any other. After the last of all terms nobody stands any more.
-    /// `transfer`: the leader wants it.
-    pub(crate) fn stand(&mut self, transfer: bool) {
+    /// Raises the term, votes for itself and requests votes; its own vote counts once it is durable. Does nothing in the last
+    /// possible term. `transfer`: the leader asked for it.
+    pub(crate) fn become_candidate(&mut self, transfer: bool) {
         self.restart_timer();
-        let Some(term) = self.ballot.term.checked_add(1) else { return };
-        self.ballot = Ballot { term, vote: Some(self.config.id) };
+        let Some(term) = self.term_and_vote.term.checked_add(1) else { return };
+        self.term_and_vote = TermAndVote { term, vote: Some(self.config.id) };
         self.leader = None;
         self.role = RoleState::Candidate(Tally::default());
         let (last_index, last_term) = (self.log.last_index(), self.log.last_term());
@@ -75,7 +75,7 @@ impl<R: Rng> Machine<R> {
 
     pub(crate) fn on_pre_vote_reply(&mut self, from: PeerId, campaign_term: Term, granted: bool) {
         if let RoleState::PreCandidate(tally) = &mut self.role
-            && self.ballot.term.checked_add(1) == Some(campaign_term)
+            && self.term_and_vote.term.checked_add(1) == Some(campaign_term)
         {
             tally.count(from, granted);
             self.conclude_pre_vote();
@@ -83,7 +83,7 @@ impl<R: Rng> Machine<R> {
     }
 
     pub(crate) fn on_vote_reply(&mut self, from: PeerId, campaign_term: Term, granted: bool) {
-        let is_current = self.ballot.term == campaign_term || !self.keeps(Rule::CurrentVotes);
+        let is_current = self.term_and_vote.term == campaign_term || !self.enforces(Rule::CurrentVotes);
         if let RoleState::Candidate(tally) = &mut self.role
             && is_current
         {
@@ -94,7 +94,8 @@ impl<R: Rng> Machine<R> {
 
     /// Called when the disk has moved on.
     pub(crate) fn count_own_vote(&mut self) {
-        let is_durable = self.log.unstable.durable_ballot() == self.ballot || !self.keeps(Rule::DurableVotes);
+        let is_durable = self.log.unstable.durable_term_and_vote() == self.term_and_vote
+            || !self.enforces(Rule::DurableVotes);
         if let RoleState::Candidate(tally) = &mut self.role
             && is_durable
         {
@@ -104,10 +105,10 @@ impl<R: Rng> Machine<R> {
     }
 
     fn outcome(&self, tally: &Tally) -> Outcome {
-        if !self.keeps(Rule::ElectionMajority) && !tally.who(true).is_empty() {
+        if !self.enforces(Rule::ElectionMajority) && !tally.who(true).is_empty() {
             return Outcome::Won;
         }
-        self.membership().ballot(&tally.answers)
+        self.membership().term_and_vote(&tally.answers)
     }
 
     fn conclude_pre_vote(&mut self) {
@@ -115,7 +116,7 @@ impl<R: Rng> Machine<R> {
             return;
         };
         match self.outcome(tally) {
-            Outcome::Won => self.stand(false),
+            Outcome::Won => self.become_candidate(false),
             Outcome::Lost => self.become_follower(),
             Outcome::Pending => {}
         }

@@ -119,40 +119,40 @@ mod tests {
     use crate::message::Payload;
 
     #[derive(Debug, Clone)]
-    enum Deed {
+    enum Operation {
         Push(usize),
         Truncate(usize),
         Forget(usize),
     }
 
-    fn deed() -> impl Strategy<Value = Deed> {
+    fn operation() -> impl Strategy<Value = Operation> {
         prop_oneof![
-            (0..200usize).prop_map(Deed::Push),
-            (0..400usize).prop_map(Deed::Truncate),
-            (0..150usize).prop_map(Deed::Forget),
+            (0..200usize).prop_map(Operation::Push),
+            (0..400usize).prop_map(Operation::Truncate),
+            (0..150usize).prop_map(Operation::Forget),
         ]
     }
 
     proptest! {
         #[test]
-        fn they_are_like_a_plain_list_and_copies_stay_as_they_were(deeds in prop::collection::vec(deed(), 1..20)) {
+        fn they_are_like_a_plain_list_and_copies_stay_as_they_were(operations in prop::collection::vec(operation(), 1..20)) {
             let (mut ours, mut plain) = (Entries::default(), Vec::new());
             let mut copies = Vec::new();
             let mut next = 1;
-            for deed in deeds {
+            for operation in operations {
                 copies.push((ours.clone(), plain.clone()));
-                match deed {
-                    Deed::Push(count) => for _ in 0..count {
+                match operation {
+                    Operation::Push(count) => for _ in 0..count {
                         let entry = Entry { term: next / 50 + 1, index: next, payload: Payload::Nothing };
                         next += 1;
                         ours.push(entry.clone());
                         plain.push(entry);
                     },
-                    Deed::Truncate(len) => {
+                    Operation::Truncate(len) => {
                         ours.truncate(len.min(plain.len()));
                         plain.truncate(len);
                     }
-                    Deed::Forget(count) => {
+                    Operation::Forget(count) => {
                         ours.forget(count);
                         plain.drain(..count.min(plain.len()));
                     }

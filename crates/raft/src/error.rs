@@ -5,6 +5,7 @@ use crate::message::{Index, PeerId, Term};
 
 /// Why a replica could not be started.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum NewError {
     /// The configuration makes no sense.
     #[error("configuration: {0}")]
@@ -24,7 +25,6 @@ pub enum NewError {
     SnapshotOffLog {
         /// The last entry in the snapshot.
         index: Index,
-        /// Its term.
         term: Term,
     },
     /// The terms in the restored log fall.
@@ -32,9 +32,7 @@ pub enum NewError {
         "restored log: entry {index} has term {term} after term {previous}; the disk has mixed up its writes"
     )]
     FallingTerm {
-        /// Where.
         index: Index,
-        /// The term there.
         term: Term,
         /// The term before it (1 at the beginning: terms start there).
         previous: Term,
@@ -61,11 +59,11 @@ pub enum NewError {
 
 /// Why a message was refused. The log and the vote are as they were before.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum StepError {
     /// The message is for someone else.
     #[error("message for replica {to} was delivered to {id}; check the routing")]
     WrongRecipient {
-        /// Whom it is for.
         to: PeerId,
         /// Who got it.
         id: PeerId,
@@ -109,7 +107,6 @@ pub enum StepError {
         from: PeerId,
         /// The leader known so far.
         leader: PeerId,
-        /// The term.
         term: Term,
     },
     /// A leader wants to replace an entry that is committed here.
@@ -119,7 +116,6 @@ pub enum StepError {
     CommittedConflict {
         /// The sender.
         from: PeerId,
-        /// Its term.
         term: Term,
         /// The first entry it would replace.
         index: Index,
@@ -164,6 +160,7 @@ pub enum ReadError {
 
 /// Why the leadership is not handed over.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum TransferError {
     /// Only the leader can hand over.
     #[error("this replica does not lead; {}", ask(*leader))]
@@ -173,10 +170,7 @@ pub enum TransferError {
     },
     /// The target can't lead.
     #[error("replica {target} can't take over; name one of the other voters")]
-    NotAnotherVoter {
-        /// The target.
-        target: PeerId,
-    },
+    NotAnotherVoter { target: PeerId },
 }
 
 /// Why a change of the group was not begun.

@@ -3,7 +3,7 @@
 use rand::Rng;
 
 use crate::error::StepError;
-use crate::machine::{Loyalty, Machine, RoleState};
+use crate::machine::{LeaderStickiness, Machine, RoleState};
 use crate::message::{AppendOutcome, Body, Entry, Index, PeerId, Term};
 use crate::rule::Rule;
 
@@ -13,11 +13,11 @@ pub(crate) const NO_ROUND: u64 = 0;
 impl<R: Rng> Machine<R> {
     /// A message of a leader came in. Returns whether it leads the current term (which may have become so just now);
     /// otherwise it is a leader of the past.
-    pub(crate) fn hear_leader(&mut self, from: PeerId, term: Term) -> Result<bool, StepError> {
-        if term < self.ballot.term {
+    pub(crate) fn accept_leader(&mut self, from: PeerId, term: Term) -> Result<bool, StepError> {
+        if term < self.term_and_vote.term {
             return Ok(false);
         }
-        self.adopt(term);
+        self.advance_term(term);
         if let Some(leader) = self.leader.filter(|&leader| leader != from) {
             return Err(StepError::SecondLeader { from, leader, term });
         }
@@ -26,7 +26,7 @@ impl<R: Rng> Machine<R> {
         }
         self.leader = Some(from);
         self.timer.elapsed = 0;
-        self.loyalty = Some(Loyalty { to: Some(from), since: self.clock });
+        self.stickiness = Some(LeaderStickiness { to: Some(from), since: self.clock });
         Ok(true)
     }
 
@@ -49,26 +49,26 @@ impl<R: Rng> Machine<R> {
             return Ok(());
         }
         let agreed = entries.last().map_or(prev_index, |entry| entry.index);
-        if !self.keeps(Rule::CutOnlyConflicts) {
+        if !self.enforces(Rule::CutOnlyConflicts) {
             self.log.cut_after(prev_index);
         }
         self.log.merge(entries).map_err(|conflict| StepError::CommittedConflict {
             from,
-            term: self.ballot.term,
+            term: self.term_and_vote.term,
             index: conflict.index,
         })?;
         if let RoleState::Follower { verified } = &mut self.role {
             *verified = agreed.max(*verified);
         }
         self.commit_verified(commit);
-        let index = if self.keeps(Rule::ExactAcks) { agreed } else { self.log.last_index() };
+        let index = if self.enforces(Rule::ExactAcks) { agreed } else { self.log.last_index() };
         let outcome = AppendOutcome::Accepted { index };
         self.send(from, Body::AppendReply { outcome, round });
         Ok(())
     }
 
     /// Tells a leader of the past the current term. The answer names no round: that leader may lead the current term when
-    /// it arrives, and must not take it for a sign of loyalty to this reign.
+    /// it arrives, and must not take it for a sign that it is followed in this term.
     pub(crate) fn refuse_old_append(&mut self, from: PeerId, prev_index: Index) {
         let outcome = AppendOutcome::Rejected { prev_index, hint_index: 0, hint_term: 0 };
         self.send(from, Body::AppendReply { outcome, round: NO_ROUND });
@@ -77,7 +77,7 @@ impl<R: Rng> Machine<R> {
     /// Takes the leader's word for what is committed, as far as the log is known to be the leader's.
     fn commit_verified(&mut self, commit: Index) {
         if let RoleState::Follower { verified } = self.role {
-            let limit = if self.keeps(Rule::VerifiedCommits) { verified } else { Index::MAX };
+            let limit = if self.enforces(Rule::VerifiedCommits) { verified } else { Index::MAX };
             self.log.commit_to(commit.min(limit));
         }
     }
@@ -85,22 +85,22 @@ impl<R: Rng> Machine<R> {
     /// Whether this replica must not help `candidate` to power, because a leader may count on it.
     ///
     /// The leader itself may always ask again: it does so only after it has stepped down.
-    pub(crate) fn is_loyal_against(&self, candidate: PeerId) -> bool {
-        if !self.keeps(Rule::LeaderStickiness) {
+    pub(crate) fn is_sticky_against(&self, candidate: PeerId) -> bool {
+        if !self.enforces(Rule::LeaderStickiness) {
             return false;
         }
         let election_ticks = u64::from(self.config.election_ticks);
-        if let RoleState::Leader(leadership) = &self.role {
-            return self.quorum_silence(leadership) < election_ticks;
+        if let RoleState::Leader(leader_state) = &self.role {
+            return self.quorum_silence(leader_state) < election_ticks;
         }
-        self.loyalty.is_some_and(|loyalty| {
-            loyalty.to != Some(candidate) && self.clock - loyalty.since < election_ticks
+        self.stickiness.is_some_and(|stickiness| {
+            stickiness.to != Some(candidate) && self.clock - stickiness.since < election_ticks
         })
     }
 
     /// Whether a log that ends like this may lead.
     fn may_follow(&self, last_term: Term, last_index: Index) -> bool {
-        self.log.is_covered_by(last_term, last_index) || !self.keeps(Rule::UpToDateVotes)
+        self.log.is_covered_by(last_term, last_index) || !self.enforces(Rule::UpToDateVotes)
     }
 
     /// Answers whether a vote in the term after `term` would be granted. Changes nothing here: neither term nor vote.
@@ -108,8 +108,8 @@ impl<R: Rng> Machine<R> {
         let Some(campaign_term) = term.checked_add(1) else {
             return;
         };
-        let granted = term >= self.ballot.term
-            && !self.is_loyal_against(from)
+        let granted = term >= self.term_and_vote.term
+            && !self.is_sticky_against(from)
             && self.may_follow(last_term, last_index);
         self.send(from, Body::PreVoteReply { granted, campaign_term });
     }
@@ -123,18 +123,20 @@ impl<R: Rng> Machine<R> {
         last_index: Index,
         transfer: bool,
     ) {
-        let is_loyal = !transfer && self.is_loyal_against(from);
-        if term > self.ballot.term && !is_loyal {
-            self.adopt(term);
+        let is_sticky = !transfer && self.is_sticky_against(from);
+        if term > self.term_and_vote.term && !is_sticky {
+            self.advance_term(term);
         }
-        let is_free = match self.ballot.vote {
+        let is_free = match self.term_and_vote.vote {
             Some(vote) => vote == from,
-            None => self.leader.is_none() || !self.keeps(Rule::OneVotePerTerm),
+            None => self.leader.is_none() || !self.enforces(Rule::OneVotePerTerm),
         };
-        let granted =
-            term == self.ballot.term && is_free && !is_loyal && self.may_follow(last_term, last_index);
+        let granted = term == self.term_and_vote.term
+            && is_free
+            && !is_sticky
+            && self.may_follow(last_term, last_index);
         if granted {
-            self.ballot.vote = Some(from);
+            self.term_and_vote.vote = Some(from);
             self.timer.elapsed = 0;
         }
         self.send(from, Body::VoteReply { granted, campaign_term: term });

@@ -8,14 +8,14 @@ use crate::error::StepError;
 use crate::machine::{Machine, RoleState};
 use crate::message::{AppendOutcome, Body, Entry, Index, Payload, PeerId};
 use crate::progress::Progress;
-use crate::reads::Confirmation;
+use crate::reads::ReadIndexRounds;
 use crate::rule::Rule;
 use crate::transfer::Transfer;
 use crate::watchdog::Watchdog;
 
 /// What a leader keeps for the length of its term.
 #[derive(Debug, Clone)]
-pub(crate) struct Leadership {
+pub(crate) struct LeaderState {
     /// The tick at which it began; until the first answers, its election counts as the last sign of a quorum.
     pub(crate) since: u64,
     pub(crate) heartbeat_elapsed: u32,
@@ -27,7 +27,7 @@ pub(crate) struct Leadership {
     pub(crate) progress: BTreeMap<PeerId, Progress>,
     /// The first entry of its term.
     pub(crate) opening: Index,
-    pub(crate) confirmation: Confirmation,
+    pub(crate) read_index: ReadIndexRounds,
     pub(crate) transfer: Transfer,
     pub(crate) watchdog: Watchdog,
 }
@@ -36,14 +36,14 @@ impl<R: Rng> Machine<R> {
     pub(crate) fn become_leader(&mut self) {
         let last = self.log.last_index();
         let progress = self.others().into_iter().map(|peer| (peer, Progress::new(last))).collect();
-        self.role = RoleState::Leader(Leadership {
+        self.role = RoleState::Leader(LeaderState {
             since: self.clock,
             heartbeat_elapsed: 0,
             regrouped: self.clock,
             is_settled: false,
             progress,
             opening: last + 1,
-            confirmation: Confirmation::default(),
+            read_index: ReadIndexRounds::default(),
             transfer: Transfer::default(),
             watchdog: Watchdog::default(),
         });
@@ -56,16 +56,16 @@ impl<R: Rng> Machine<R> {
     /// Appends an entry of this leader's term.
     pub(crate) fn append_own(&mut self, payload: Payload) -> Index {
         let index = self.log.last_index() + 1;
-        self.log.push(Entry { term: self.ballot.term, index, payload });
+        self.log.push(Entry { term: self.term_and_vote.term, index, payload });
         index
     }
 
     pub(crate) fn tick_leader(&mut self) {
-        let RoleState::Leader(leadership) = &self.role else {
+        let RoleState::Leader(leader_state) = &self.role else {
             return;
         };
-        let silence = self.quorum_silence(leadership);
-        if self.keeps(Rule::CheckQuorum) && silence >= u64::from(self.config.election_ticks) {
+        let silence = self.quorum_silence(leader_state);
+        if self.enforces(Rule::CheckQuorum) && silence >= u64::from(self.config.election_ticks) {
             self.become_follower();
             return;
         }
@@ -74,10 +74,10 @@ impl<R: Rng> Machine<R> {
             return;
         }
         self.watch_transfer();
-        if let RoleState::Leader(leadership) = &mut self.role {
-            leadership.heartbeat_elapsed += 1;
-            if leadership.heartbeat_elapsed >= self.config.heartbeat_ticks {
-                leadership.heartbeat_elapsed = 0;
+        if let RoleState::Leader(leader_state) = &mut self.role {
+            leader_state.heartbeat_elapsed += 1;
+            if leader_state.heartbeat_elapsed >= self.config.heartbeat_ticks {
+                leader_state.heartbeat_elapsed = 0;
                 self.send_heartbeats();
                 self.repeat_confirm();
                 self.hand_over();
@@ -86,11 +86,11 @@ impl<R: Rng> Machine<R> {
     }
 
     pub(crate) fn send_heartbeats(&mut self) {
-        let RoleState::Leader(leadership) = &self.role else {
+        let RoleState::Leader(leader_state) = &self.role else {
             return;
         };
         let commit = self.log.commit();
-        let beats: Vec<(PeerId, Index)> = leadership
+        let beats: Vec<(PeerId, Index)> = leader_state
             .progress
             .iter()
             .map(|(&peer, progress)| (peer, commit.min(progress.matched)))
@@ -102,13 +102,13 @@ impl<R: Rng> Machine<R> {
     }
 
     /// The sending tick of the newest round that a quorum has answered, if there is one.
-    pub(crate) fn quorum_round(&self, leadership: &Leadership) -> Option<u64> {
+    pub(crate) fn quorum_round(&self, leader_state: &LeaderState) -> Option<u64> {
         self.membership()
             .reached_by_quorum(|voter| {
                 if voter == self.config.id {
                     Some(self.clock)
                 } else {
-                    leadership.progress.get(&voter).and_then(|progress| progress.answered)
+                    leader_state.progress.get(&voter).and_then(|progress| progress.answered)
                 }
             })
             .flatten()
@@ -116,29 +116,29 @@ impl<R: Rng> Machine<R> {
 
     /// See [`Status::quorum_contact`](crate::Status::quorum_contact).
     pub(crate) fn quorum_contact(&self) -> Option<u32> {
-        let RoleState::Leader(leadership) = &self.role else {
+        let RoleState::Leader(leader_state) = &self.role else {
             return None;
         };
         if self.membership().is_alone(self.config.id) {
             return Some(0);
         }
-        if leadership.transfer.ends_lease(self.log.commit()) && self.keeps(Rule::TransferEndsLease) {
+        if leader_state.transfer.ends_lease(self.log.commit()) && self.enforces(Rule::TransferEndsLease) {
             return None;
         }
-        let age = self.clock - self.quorum_round(leadership)?;
+        let age = self.clock - self.quorum_round(leader_state)?;
         Some(u32::try_from(age).unwrap_or(u32::MAX).saturating_add(1))
     }
 
     /// Whether nobody else can lead yet, even if this replica's ticks are the longest of all.
     pub(crate) fn holds_lease(&self) -> bool {
-        let loyal_ticks = u64::from(self.config.election_ticks - 1);
+        let sticky_ticks = u64::from(self.config.election_ticks - 1);
         let slowness = 1000 + u64::from(self.config.max_drift);
-        self.quorum_contact().is_some_and(|age| u64::from(age) * slowness <= loyal_ticks * 1000)
+        self.quorum_contact().is_some_and(|age| u64::from(age) * slowness <= sticky_ticks * 1000)
     }
 
     /// Ticks for which no quorum has been heard.
-    pub(crate) fn quorum_silence(&self, leadership: &Leadership) -> u64 {
-        self.clock - self.quorum_round(leadership).unwrap_or(leadership.regrouped)
+    pub(crate) fn quorum_silence(&self, leader_state: &LeaderState) -> u64 {
+        self.clock - self.quorum_round(leader_state).unwrap_or(leader_state.regrouped)
     }
 
     /// Notes that `from` answered `round`. Returns `None` if this replica doesn't lead, or if the answer is a refusal of an
@@ -149,17 +149,17 @@ impl<R: Rng> Machine<R> {
         round: u64,
         kind: &'static str,
     ) -> Result<Option<&mut Progress>, StepError> {
-        let counts_from_sending = self.keeps(Rule::LeaseFromSending);
-        let RoleState::Leader(leadership) = &mut self.role else {
+        let counts_from_sending = self.enforces(Rule::LeaseFromSending);
+        let RoleState::Leader(leader_state) = &mut self.role else {
             return Ok(None);
         };
-        if round < leadership.since {
+        if round < leader_state.since {
             return Ok(None);
         }
         if round > self.clock {
             return Err(StepError::UnaskedAnswer { from, kind });
         }
-        let mut progress = leadership.progress.get_mut(&from);
+        let mut progress = leader_state.progress.get_mut(&from);
         if let Some(progress) = &mut progress {
             let since = if counts_from_sending { round } else { self.clock };
             progress.answered = progress.answered.max(Some(since));
@@ -196,7 +196,7 @@ impl<R: Rng> Machine<R> {
             }
             AppendOutcome::Rejected { prev_index, hint_index, hint_term } => {
                 let hint = self.log.agreement_hint(hint_index, hint_term);
-                let believes_all = !self.keeps(Rule::IgnoreOldRejections);
+                let believes_all = !self.enforces(Rule::IgnoreOldRejections);
                 if let Some(progress) = self.note_answer(from, round, kind)? {
                     if believes_all {
                         progress.matched = progress.matched.min(hint);
@@ -210,20 +210,22 @@ impl<R: Rng> Machine<R> {
 
     /// Commits what a majority has on disk, if it is of this leader's own term (Raft paper, section 5.4.2).
     pub(crate) fn advance_commit(&mut self) {
-        let RoleState::Leader(leadership) = &self.role else {
+        let RoleState::Leader(leader_state) = &self.role else {
             return;
         };
-        let durable = if self.keeps(Rule::DurableAcks) { self.log.durable() } else { self.log.last_index() };
+        let durable =
+            if self.enforces(Rule::DurableAcks) { self.log.durable() } else { self.log.last_index() };
         let reached = self.membership().reached_by_quorum(|voter| {
             if voter == self.config.id {
                 durable
             } else {
-                leadership.progress.get(&voter).map_or(0, |progress| progress.matched)
+                leader_state.progress.get(&voter).map_or(0, |progress| progress.matched)
             }
         });
-        let reached = if self.keeps(Rule::CommitMajority) { reached } else { Some(durable) };
+        let reached = if self.enforces(Rule::CommitMajority) { reached } else { Some(durable) };
         if let Some(index) = reached
-            && (self.log.term_at(index) == Some(self.ballot.term) || !self.keeps(Rule::OwnTermCommits))
+            && (self.log.term_at(index) == Some(self.term_and_vote.term)
+                || !self.enforces(Rule::OwnTermCommits))
             && self.log.commit_to(index)
         {
             self.settle_members();

@@ -40,14 +40,14 @@
 //! | [`Body::TimeoutNow`] | leader | [`Body::Vote`] to all | at once |
 //!
 //! The header's term is always the sender's own term, durable before the message leaves. A higher term is adopted from every
-//! message except a pre-vote, and except a vote that is refused out of loyalty.
+//! message except a pre-vote, and except a vote that is refused because of leader stickiness.
 //!
-//! # Elections and loyalty
+//! # Elections and leader stickiness
 //!
 //! A replica whose timer fires asks first ([`Rule::PreVote`]), without raising its term. A replica
 //! that heard from a leader less than `election_ticks` ago refuses both kinds of votes, in whatever term they are asked,
 //! unless it is that leader who asks (then it has stepped down: [`Rule::LeaderStickiness`]); and a leader that has heard no quorum for
-//! `election_ticks` steps down and falls silent ([`Rule::CheckQuorum`]). Loyalty is what makes [`Status::quorum_contact`] a lease, so it must survive
+//! `election_ticks` steps down and falls silent ([`Rule::CheckQuorum`]). Leader stickiness is what makes [`Status::quorum_contact`] a lease, so it must survive
 //! a restart: a replica that has ever seen a term refuses votes during its first `election_ticks`, since it forgets whom it heard.
 //! The only voter of a group asks nobody, so it never waits for this.
 //!
@@ -67,6 +67,7 @@
 //! let it run until the change is committed.
 
 mod config;
+mod deprecated;
 mod entries;
 mod error;
 mod message;
@@ -78,8 +79,8 @@ mod candidate;
 mod follower;
 mod leader;
 mod machine;
+mod membership_change;
 mod reads;
-mod regroup;
 mod replicate;
 mod restore;
 mod rule;
@@ -97,11 +98,12 @@ mod quorum;
 mod unstable;
 
 pub use config::{Config, ConfigError};
+pub use deprecated::*;
 pub use error::{ChangeError, CompactError, NewError, ProposeError, ReadError, StepError, TransferError};
 pub use log::Log;
 pub use membership::{MemberChange, Membership};
 pub use message::{AppendOutcome, Body, Entry, Index, Message, Payload, PeerId, Term};
-pub use progress::Pace;
+pub use progress::ProgressState;
 pub use raw_node::RawNode;
 pub use reads::{Read, ReadMode};
 pub use ready::{HardState, Persist, PersistMark, Ready, Restored};

@@ -8,7 +8,7 @@ use crate::candidate::Tally;
 use crate::config::Config;
 use crate::error::{CompactError, NewError, ProposeError, StepError};
 use crate::follower::NO_ROUND;
-use crate::leader::Leadership;
+use crate::leader::LeaderState;
 use crate::log::Log;
 use crate::membership::Membership;
 use crate::message::{AppendOutcome, Body, Entry, Index, Message, Payload, PeerId, Term};
@@ -19,7 +19,7 @@ use crate::restore;
 use crate::rule::Rule;
 use crate::snapshot::check_snapshot;
 use crate::status::Role;
-use crate::unstable::Ballot;
+use crate::unstable::TermAndVote;
 
 /// What only makes sense in one role.
 #[derive(Debug, Clone)]
@@ -31,12 +31,12 @@ pub(crate) enum RoleState {
     },
     PreCandidate(Tally),
     Candidate(Tally),
-    Leader(Leadership),
+    Leader(LeaderState),
 }
 
-/// The promise not to help anyone else to power for `election_ticks`.
+/// Last contact with the leader; votes are refused for `election_ticks` after it.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Loyalty {
+pub(crate) struct LeaderStickiness {
     /// The leader that was heard; `None` after a restart, when it is forgotten who that was.
     pub(crate) to: Option<PeerId>,
     /// The tick at which it was heard. Outlives changes of the term: a lease is a matter of time.
@@ -54,7 +54,7 @@ pub(crate) struct ElectionTimer {
 pub(crate) struct Machine<R> {
     pub(crate) config: Config,
     pub(crate) rng: R,
-    pub(crate) ballot: Ballot,
+    pub(crate) term_and_vote: TermAndVote,
     /// The leader of the current term, once it was heard.
     pub(crate) leader: Option<PeerId>,
     pub(crate) role: RoleState,
@@ -62,7 +62,7 @@ pub(crate) struct Machine<R> {
     /// Ticks since the start.
     pub(crate) clock: u64,
     pub(crate) timer: ElectionTimer,
-    pub(crate) loyalty: Option<Loyalty>,
+    pub(crate) stickiness: Option<LeaderStickiness>,
     pub(crate) reads: Reads,
     outbox: Outbox,
 }
@@ -72,20 +72,20 @@ impl<R: Rng> Machine<R> {
         config.validate()?;
         config.voters.sort_unstable();
         let log = restore::log(restored, Membership::of_voters(config.voters.clone()))?;
-        let ballot = log.unstable.durable_ballot();
-        // A leader may count on this replica's loyalty from before the restart. Not if the replica never saw a
+        let term_and_vote = log.unstable.durable_term_and_vote();
+        // A leader may count on this replica's leader stickiness from before the restart. Not if the replica never saw a
         // term: it answers no leader before that leader's term is durable.
-        let loyalty = (ballot.term > 0).then_some(Loyalty { to: None, since: 0 });
+        let stickiness = (term_and_vote.term > 0).then_some(LeaderStickiness { to: None, since: 0 });
         let mut machine = Self {
             config,
             rng,
-            ballot,
+            term_and_vote,
             leader: None,
             role: RoleState::Follower { verified: 0 },
             log,
             clock: 0,
             timer: ElectionTimer { elapsed: 0, timeout: 0 },
-            loyalty,
+            stickiness,
             reads: Reads::default(),
             outbox: Outbox::default(),
         };
@@ -94,7 +94,7 @@ impl<R: Rng> Machine<R> {
     }
 
     /// Whether `rule` is in force: always, except in experiments.
-    pub(crate) fn keeps(&self, rule: Rule) -> bool {
+    pub(crate) fn enforces(&self, rule: Rule) -> bool {
         !self.config.broken.contains(rule)
     }
 
@@ -120,16 +120,16 @@ impl<R: Rng> Machine<R> {
                 self.on_vote(from, term, last_term, last_index, transfer);
             }
             Body::PreVoteReply { granted, campaign_term } => {
-                self.adopt(term);
+                self.advance_term(term);
                 self.on_pre_vote_reply(from, campaign_term, granted);
             }
             Body::VoteReply { granted, campaign_term } => {
-                self.adopt(term);
+                self.advance_term(term);
                 self.on_vote_reply(from, campaign_term, granted);
             }
             Body::Append { prev_index, prev_term, entries, commit, round } => {
                 check_entries(from, term, prev_index, prev_term, &entries)?;
-                if self.hear_leader(from, term)? {
+                if self.accept_leader(from, term)? {
                     self.on_append(from, prev_index, prev_term, entries, commit, round)?;
                 } else {
                     self.refuse_old_append(from, prev_index);
@@ -137,14 +137,14 @@ impl<R: Rng> Machine<R> {
             }
             Body::Snapshot { snapshot, round } => {
                 check_snapshot(from, term, &snapshot)?;
-                if self.hear_leader(from, term)? {
+                if self.accept_leader(from, term)? {
                     self.on_snapshot(from, snapshot, round)?;
                 } else {
                     self.refuse_old_append(from, snapshot.index);
                 }
             }
             Body::Heartbeat { commit, round } => {
-                if self.hear_leader(from, term)? {
+                if self.accept_leader(from, term)? {
                     // No more than the leader knows this replica to hold, so it needs no comparing: a restart forgets `verified`.
                     self.log.commit_to(commit);
                     self.send(from, Body::HeartbeatReply { round });
@@ -153,32 +153,32 @@ impl<R: Rng> Machine<R> {
                 }
             }
             Body::AppendReply { outcome, round } => {
-                self.adopt(term);
-                if term == self.ballot.term {
+                self.advance_term(term);
+                if term == self.term_and_vote.term {
                     self.on_append_reply(from, outcome, round)?;
                 }
             }
             Body::HeartbeatReply { round } => {
-                self.adopt(term);
-                if term == self.ballot.term {
+                self.advance_term(term);
+                if term == self.term_and_vote.term {
                     self.on_heartbeat_reply(from, round)?;
                 }
             }
             Body::Read { attempt, mode } => {
-                self.adopt(term);
+                self.advance_term(term);
                 self.on_read(from, attempt, mode);
             }
             Body::ReadReply { attempt, index } => {
-                self.adopt(term);
+                self.advance_term(term);
                 self.reads.on_answer(attempt, index);
             }
             Body::Confirm { round } => {
-                let round = if self.hear_leader(from, term)? { round } else { NO_ROUND };
+                let round = if self.accept_leader(from, term)? { round } else { NO_ROUND };
                 self.send(from, Body::ConfirmReply { round });
             }
             Body::ConfirmReply { round } => {
-                self.adopt(term);
-                if term == self.ballot.term {
+                self.advance_term(term);
+                if term == self.term_and_vote.term {
                     self.on_confirm_reply(from, round)?;
                 }
             }
@@ -191,13 +191,13 @@ impl<R: Rng> Machine<R> {
         if data.is_empty() {
             return Err(ProposeError::Empty);
         }
-        let RoleState::Leader(leadership) = &self.role else {
+        let RoleState::Leader(leader_state) = &self.role else {
             return Err(ProposeError::NotLeader { leader: self.leader });
         };
-        if let Some(target) = leadership.transfer.target() {
+        if let Some(target) = leader_state.transfer.target() {
             return Err(ProposeError::HandingOver { target });
         }
-        Ok((self.ballot.term, self.append_own(Payload::Command(data))))
+        Ok((self.term_and_vote.term, self.append_own(Payload::Command(data))))
     }
 
     pub(crate) fn compact(&mut self, index: Index, state: std::sync::Arc<[u8]>) -> Result<(), CompactError> {
@@ -238,7 +238,7 @@ impl<R: Rng> Machine<R> {
         !self.outbox.after_write.is_empty()
             || self.log.unstable.unwritten() <= self.log.last_index()
             || self.log.unstable.snapshot_is_new
-            || self.log.unstable.written_ballot() != self.ballot
+            || self.log.unstable.written_term_and_vote() != self.term_and_vote
     }
 
     fn take_write(&mut self) -> Persist {
@@ -249,13 +249,13 @@ impl<R: Rng> Machine<R> {
         let entries = self.log.entries(first, last).cloned().collect();
         Persist {
             hard_state: HardState {
-                term: self.ballot.term,
-                vote: self.ballot.vote,
+                term: self.term_and_vote.term,
+                vote: self.term_and_vote.vote,
                 commit: self.log.commit(),
             },
             snapshot,
             entries,
-            mark: self.log.unstable.write(last, self.ballot),
+            mark: self.log.unstable.write(last, self.term_and_vote),
             messages: std::mem::take(&mut self.outbox.after_write),
         }
     }
@@ -263,7 +263,7 @@ impl<R: Rng> Machine<R> {
     /// Queues a message; it waits for the disk unless what it says is durable already.
     pub(crate) fn send(&mut self, to: PeerId, body: Body) {
         let may_leave = self.is_durable(&body);
-        let message = Message { from: self.config.id, to, term: self.ballot.term, body };
+        let message = Message { from: self.config.id, to, term: self.term_and_vote.term, body };
         if may_leave {
             self.outbox.now.push(message);
         } else {
@@ -272,10 +272,10 @@ impl<R: Rng> Machine<R> {
     }
 
     fn is_durable(&self, body: &Body) -> bool {
-        let durable = self.log.unstable.durable_ballot();
-        let has_ballot = match body {
-            Body::VoteReply { granted: true, .. } => durable == self.ballot,
-            _ => durable.term == self.ballot.term,
+        let durable = self.log.unstable.durable_term_and_vote();
+        let has_term_and_vote = match body {
+            Body::VoteReply { granted: true, .. } => durable == self.term_and_vote,
+            _ => durable.term == self.term_and_vote.term,
         };
         let has_log = match body {
             Body::AppendReply { outcome: AppendOutcome::Accepted { index }, .. } => {
@@ -283,7 +283,8 @@ impl<R: Rng> Machine<R> {
             }
             _ => true,
         };
-        (has_ballot || !self.keeps(Rule::DurableVotes)) && (has_log || !self.keeps(Rule::DurableAcks))
+        (has_term_and_vote || !self.enforces(Rule::DurableVotes))
+            && (has_log || !self.enforces(Rule::DurableAcks))
     }
 
     /// The members as this replica knows them, which is what it counts by.
@@ -301,24 +302,24 @@ impl<R: Rng> Machine<R> {
     }
 
     /// Moves on to a higher term, as a follower without a leader. Lower and equal terms change nothing.
-    pub(crate) fn adopt(&mut self, term: Term) {
-        if term > self.ballot.term {
-            self.enter_term(Ballot { term, vote: None });
+    pub(crate) fn advance_term(&mut self, term: Term) {
+        if term > self.term_and_vote.term {
+            self.enter_term(TermAndVote { term, vote: None });
             self.become_follower();
         }
     }
 
     /// What waits for the disk was said in the old term and may be overtaken before it is written; it counts as lost.
-    pub(crate) fn enter_term(&mut self, ballot: Ballot) {
-        debug_assert!(ballot.term > self.ballot.term);
-        self.ballot = ballot;
+    pub(crate) fn enter_term(&mut self, term_and_vote: TermAndVote) {
+        debug_assert!(term_and_vote.term > self.term_and_vote.term);
+        self.term_and_vote = term_and_vote;
         self.outbox.after_write.clear();
     }
 
     /// Gives up whatever role there was, within the current term. The vote stays: one replica, one vote, one term.
     pub(crate) fn become_follower(&mut self) {
-        if !self.keeps(Rule::OneVotePerTerm) {
-            self.ballot.vote = None;
+        if !self.enforces(Rule::OneVotePerTerm) {
+            self.term_and_vote.vote = None;
         }
         self.leader = None;
         self.role = RoleState::Follower { verified: 0 };

@@ -112,13 +112,13 @@ impl Membership {
         Some(outgoing.map_or(reached, |outgoing| reached.min(outgoing)))
     }
 
-    /// Where a ballot stands, given the answers so far. Only voters' answers count.
-    pub(crate) fn ballot(&self, answers: &BTreeMap<PeerId, bool>) -> Outcome {
-        let outcome = quorum::ballot(&self.voters, answers);
+    /// Where an election stands, given the answers so far. Only voters' answers count.
+    pub(crate) fn term_and_vote(&self, answers: &BTreeMap<PeerId, bool>) -> Outcome {
+        let outcome = quorum::term_and_vote(&self.voters, answers);
         if self.outgoing.is_empty() {
             return outcome;
         }
-        match (outcome, quorum::ballot(&self.outgoing, answers)) {
+        match (outcome, quorum::term_and_vote(&self.outgoing, answers)) {
             (Outcome::Won, Outcome::Won) => Outcome::Won,
             (Outcome::Lost, _) | (_, Outcome::Lost) => Outcome::Lost,
             _ => Outcome::Pending,
@@ -149,14 +149,14 @@ mod tests {
 
     #[test]
     fn a_ballot_needs_either_half() {
-        let ballot = |yes: &[PeerId], no: &[PeerId]| {
+        let term_and_vote = |yes: &[PeerId], no: &[PeerId]| {
             let answers = yes.iter().map(|&id| (id, true)).chain(no.iter().map(|&id| (id, false)));
-            joint().ballot(&answers.collect())
+            joint().term_and_vote(&answers.collect())
         };
-        assert_eq!(ballot(&[1, 2, 3], &[]), Outcome::Pending);
-        assert_eq!(ballot(&[1, 2, 3], &[4, 5]), Outcome::Lost);
-        assert_eq!(ballot(&[1, 3, 4], &[2, 5]), Outcome::Won);
-        assert_eq!(ballot(&[3, 4, 5, 7], &[1, 2]), Outcome::Lost);
+        assert_eq!(term_and_vote(&[1, 2, 3], &[]), Outcome::Pending);
+        assert_eq!(term_and_vote(&[1, 2, 3], &[4, 5]), Outcome::Lost);
+        assert_eq!(term_and_vote(&[1, 3, 4], &[2, 5]), Outcome::Won);
+        assert_eq!(term_and_vote(&[3, 4, 5, 7], &[1, 2]), Outcome::Lost);
     }
 
     #[test]

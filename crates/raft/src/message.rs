@@ -27,7 +27,8 @@ pub struct Entry {
 /// What an entry says.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Payload {
-    /// Nothing: a new leader opens its term with it.
+    /// The no-op entry with which a new leader opens its term.
+    #[doc(alias = "Noop")]
     Nothing,
     /// A command to the state machine.
     Command(Arc<[u8]>),
@@ -82,7 +83,7 @@ pub enum Body {
         last_index: Index,
         /// The term of that entry.
         last_term: Term,
-        /// The leader itself wants the sender to take over: loyalty to it is no reason to refuse.
+        /// The leader itself wants the sender to take over: leader stickiness is no reason to refuse.
         transfer: bool,
     },
     /// The answer to [`Body::Vote`]; a grant is on the voter's disk before it leaves.
@@ -157,7 +158,7 @@ pub enum Body {
     },
     /// "Stand for election now, and take over from me."
     TimeoutNow {
-        /// The end of the leader's log, and of the receiver's. If the latter has moved on, the wish is out of date.
+        /// The end of the leader's log, and of the receiver's. If the latter has moved on, the request is out of date.
         last_index: Index,
     },
 }

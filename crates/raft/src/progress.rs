@@ -6,7 +6,7 @@ use crate::message::Index;
 
 /// How a leader sends to a follower.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-pub enum Pace {
+pub enum ProgressState {
     /// It isn't known where the logs agree: one append at a time, until one is accepted.
     Probe,
     /// The logs agree: appends are sent ahead of their answers.
@@ -22,7 +22,7 @@ pub(crate) struct Progress {
     pub(crate) matched: Index,
     /// The next entry to send; `matched < next`. In `Replicate` it runs ahead of the answers.
     pub(crate) next: Index,
-    pub(crate) pace: Pace,
+    pub(crate) pace: ProgressState,
     /// In `Snapshot`: the tick at which it was sent.
     pub(crate) snapshot_sent: u64,
     /// In `Probe`: one append is on its way. A sign of life lifts it, in case that append was lost.
@@ -42,7 +42,7 @@ impl Progress {
         Self {
             matched: 0,
             next: last + 1,
-            pace: Pace::Probe,
+            pace: ProgressState::Probe,
             snapshot_sent: 0,
             waiting: false,
             inflight: Inflight::default(),
@@ -55,12 +55,12 @@ impl Progress {
     /// Whether entries must wait for an answer to earlier ones.
     pub(crate) fn is_paused(&self, config: &Config) -> bool {
         match self.pace {
-            Pace::Probe => self.waiting,
-            Pace::Replicate => {
+            ProgressState::Probe => self.waiting,
+            ProgressState::Replicate => {
                 self.inflight.len() >= config.max_inflight
                     || self.inflight.bytes() >= config.max_inflight_bytes
             }
-            Pace::Snapshot => true,
+            ProgressState::Snapshot => true,
         }
     }
 
@@ -69,20 +69,20 @@ impl Progress {
         self.nudge = false;
         self.commit_sent = self.commit_sent.max(commit);
         match self.pace {
-            Pace::Probe => self.waiting = true,
-            Pace::Replicate => {
+            ProgressState::Probe => self.waiting = true,
+            ProgressState::Replicate => {
                 if let Some(last) = last {
                     self.next = last + 1;
                     self.inflight.add(last, bytes);
                 }
             }
-            Pace::Snapshot => {}
+            ProgressState::Snapshot => {}
         }
     }
 
     /// A snapshot of everything up to `index` goes out at tick `now`.
     pub(crate) fn on_snapshot_sent(&mut self, index: Index, now: u64) {
-        self.pace = Pace::Snapshot;
+        self.pace = ProgressState::Snapshot;
         self.snapshot_sent = now;
         self.next = index + 1;
         self.nudge = false;
@@ -99,8 +99,8 @@ impl Progress {
         self.matched = index;
         self.next = self.next.max(index + 1);
         self.inflight.free_to(index);
-        if self.pace == Pace::Probe || (self.pace == Pace::Snapshot && index + 1 >= first) {
-            self.pace = Pace::Replicate;
+        if self.pace == ProgressState::Probe || (self.pace == ProgressState::Snapshot && index + 1 >= first) {
+            self.pace = ProgressState::Replicate;
             self.waiting = false;
             self.next = index + 1;
             self.inflight.clear();
@@ -114,13 +114,13 @@ impl Progress {
             return false;
         }
         match self.pace {
-            Pace::Snapshot => return false,
-            Pace::Replicate => {
-                self.pace = Pace::Probe;
+            ProgressState::Snapshot => return false,
+            ProgressState::Replicate => {
+                self.pace = ProgressState::Probe;
                 self.next = self.matched + 1;
                 self.inflight.clear();
             }
-            Pace::Probe => {
+            ProgressState::Probe => {
                 if prev_index != self.next - 1 {
                     return false;
                 }
@@ -136,13 +136,13 @@ impl Progress {
     /// that should have brought them may be lost. So may a snapshot, but that takes long and is big: only after `patience` ticks
     /// the follower is asked where it stands.
     pub(crate) fn on_heartbeat_reply(&mut self, last: Index, now: u64, patience: u32) {
-        if self.pace == Pace::Snapshot {
+        if self.pace == ProgressState::Snapshot {
             if now - self.snapshot_sent < u64::from(patience) {
                 return;
             }
-            self.pace = Pace::Probe;
+            self.pace = ProgressState::Probe;
         }
-        if self.matched < last || self.pace == Pace::Probe {
+        if self.matched < last || self.pace == ProgressState::Probe {
             self.waiting = false;
             self.nudge = true;
         }
@@ -167,9 +167,9 @@ mod tests {
         replicating.on_accepted(8, 1);
         replicating.on_sent(Some(9), 1, 0);
         assert!(!replicating.on_rejected(8, 0));
-        assert_eq!((replicating.pace, replicating.next), (Pace::Replicate, 10));
+        assert_eq!((replicating.pace, replicating.next), (ProgressState::Replicate, 10));
         assert!(replicating.on_rejected(9, 0));
-        assert_eq!((replicating.pace, replicating.next), (Pace::Probe, 9));
+        assert_eq!((replicating.pace, replicating.next), (ProgressState::Probe, 9));
     }
 
     #[test]
@@ -209,14 +209,14 @@ mod tests {
         progress.on_snapshot_sent(20, 100);
         assert!(progress.is_paused(&Config::new(1, vec![1, 2])) && !progress.on_rejected(20, 3));
         progress.on_accepted(5, 12);
-        assert_eq!((progress.pace, progress.matched, progress.next), (Pace::Snapshot, 5, 21));
+        assert_eq!((progress.pace, progress.matched, progress.next), (ProgressState::Snapshot, 5, 21));
         progress.on_accepted(11, 12);
-        assert_eq!((progress.pace, progress.next), (Pace::Replicate, 12));
+        assert_eq!((progress.pace, progress.next), (ProgressState::Replicate, 12));
 
         progress.on_snapshot_sent(20, 100);
         progress.on_heartbeat_reply(30, 109, 10);
-        assert_eq!(progress.pace, Pace::Snapshot);
+        assert_eq!(progress.pace, ProgressState::Snapshot);
         progress.on_heartbeat_reply(30, 110, 10);
-        assert_eq!((progress.pace, progress.next, progress.nudge), (Pace::Probe, 21, true));
+        assert_eq!((progress.pace, progress.next, progress.nudge), (ProgressState::Probe, 21, true));
     }
 }

@@ -37,7 +37,7 @@ pub(crate) fn reached_by_majority<T: Ord + Copy>(
     values.get(voters.len() - majority(voters.len())).copied()
 }
 
-/// Where a ballot stands.
+/// Where an election stands.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Outcome {
     /// A majority said yes.
@@ -48,8 +48,8 @@ pub(crate) enum Outcome {
     Pending,
 }
 
-/// Where the ballot stands among `voters`, given the answers so far. Answers of others don't count.
-pub(crate) fn ballot(voters: &[PeerId], answers: &BTreeMap<PeerId, bool>) -> Outcome {
+/// Where the election stands among `voters`, given the answers so far. Answers of others don't count.
+pub(crate) fn term_and_vote(voters: &[PeerId], answers: &BTreeMap<PeerId, bool>) -> Outcome {
     let count = |answer: bool| voters.iter().filter(|voter| answers.get(voter) == Some(&answer)).count();
     let needed = majority(voters.len());
     if count(true) >= needed {
@@ -113,12 +113,12 @@ mod tests {
             } else {
                 Outcome::Lost
             };
-            prop_assert_eq!(ballot(&voters, &given), expected);
+            prop_assert_eq!(term_and_vote(&voters, &given), expected);
         }
 
         #[test]
         fn answers_of_strangers_do_not_count(answers in prop::collection::btree_map(10u64..20, any::<bool>(), 0..9)) {
-            prop_assert_eq!(ballot(&[1, 2, 3], &answers), Outcome::Pending);
+            prop_assert_eq!(term_and_vote(&[1, 2, 3], &answers), Outcome::Pending);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The face of a replica: each call goes straight to the machine; there is no rule in here.
+//! The public interface of a replica; each call goes straight to the state machine.
 
 use std::sync::Arc;
 
@@ -155,7 +155,7 @@ impl<R: Rng> RawNode<R> {
     /// Its term.
     #[must_use]
     pub fn term(&self) -> Term {
-        self.machine.ballot.term
+        self.machine.term_and_vote.term
     }
 
     /// The leader of its term, if known.
@@ -188,14 +188,14 @@ impl<R: Rng> RawNode<R> {
             RoleState::Follower { .. } | RoleState::Leader(_) => (Vec::new(), Vec::new()),
         };
         let (heartbeat_elapsed, peers) = match &machine.role {
-            RoleState::Leader(leadership) => (leadership.heartbeat_elapsed, self.peers()),
+            RoleState::Leader(leader_state) => (leader_state.heartbeat_elapsed, self.peers()),
             _ => (0, Vec::new()),
         };
         Status {
             id: machine.config.id,
             role: machine.role(),
-            term: machine.ballot.term,
-            vote: machine.ballot.vote,
+            term: machine.term_and_vote.term,
+            vote: machine.term_and_vote.vote,
             leader: machine.leader,
             membership: machine.membership().clone(),
             commit: machine.log.commit(),
@@ -214,10 +214,10 @@ impl<R: Rng> RawNode<R> {
     }
 
     fn peers(&self) -> Vec<PeerStatus> {
-        let RoleState::Leader(leadership) = &self.machine.role else {
+        let RoleState::Leader(leader_state) = &self.machine.role else {
             return Vec::new();
         };
-        leadership
+        leader_state
             .progress
             .iter()
             .map(|(&id, progress)| PeerStatus {

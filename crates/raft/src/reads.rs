@@ -1,4 +1,4 @@
-//! Reads that see everything committed before they were asked, without writing to the log (Raft thesis, section 6.4).
+//! Linearizable reads without a write to the log: ReadIndex and leader lease (Raft thesis, section 6.4).
 //!
 //! The leader names the index that the reader must have applied, once a quorum has told it that it still led *after* the
 //! request: each group of reads waits for a round of its own. Or it relies on its lease.
@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, VecDeque};
 use rand::{Rng, RngExt};
 
 use crate::error::{ReadError, StepError};
-use crate::leader::Leadership;
+use crate::leader::LeaderState;
 use crate::machine::{Machine, RoleState};
 use crate::message::{Body, Index, PeerId};
 use crate::rule::Rule;
@@ -83,7 +83,7 @@ struct Waiting {
 
 /// The rounds by which a leader finds out whether it still leads. Their numbers belong to its term.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Confirmation {
+pub(crate) struct ReadIndexRounds {
     /// The newest round that was sent.
     sent: u64,
     /// Ascending by round; a round greater than `sent` is due.
@@ -92,7 +92,7 @@ pub(crate) struct Confirmation {
     answered: BTreeMap<PeerId, u64>,
 }
 
-impl Confirmation {
+impl ReadIndexRounds {
     fn is_due(&self) -> bool {
         self.waiting.back().is_some_and(|read| read.round > self.sent)
     }
@@ -115,23 +115,23 @@ impl<R: Rng> Machine<R> {
     /// Somebody wants to read. Only a leader can help.
     pub(crate) fn on_read(&mut self, reader: PeerId, attempt: u64, mode: ReadMode) {
         let has_lease = mode == ReadMode::Lease && self.holds_lease();
-        let answers_at_once = has_lease || !self.keeps(Rule::ReadsAskQuorum);
+        let answers_at_once = has_lease || !self.enforces(Rule::ReadsAskQuorum);
         let (awaits_term, opens_round) =
-            (self.keeps(Rule::ReadsAwaitTerm), self.keeps(Rule::FreshReadRounds));
-        let RoleState::Leader(leadership) = &mut self.role else {
+            (self.enforces(Rule::ReadsAwaitTerm), self.enforces(Rule::FreshReadRounds));
+        let RoleState::Leader(leader_state) = &mut self.role else {
             return;
         };
         // What earlier leaders committed is all there, but how far that goes shows only when an entry of this term is committed:
         // so the reader waits for that one.
         let commit = self.log.commit();
-        let index = if awaits_term { commit.max(leadership.opening) } else { commit };
+        let index = if awaits_term { commit.max(leader_state.opening) } else { commit };
         if answers_at_once {
             self.answer_read(reader, attempt, index);
             return;
         }
-        let confirmation = &mut leadership.confirmation;
-        let round = if opens_round { confirmation.sent + 1 } else { confirmation.sent.max(1) };
-        confirmation.waiting.push_back(Waiting { round, index, reader, attempt });
+        let read_index = &mut leader_state.read_index;
+        let round = if opens_round { read_index.sent + 1 } else { read_index.sent.max(1) };
+        read_index.waiting.push_back(Waiting { round, index, reader, attempt });
         self.conclude_reads();
     }
 
@@ -144,15 +144,15 @@ impl<R: Rng> Machine<R> {
     }
 
     pub(crate) fn owes_confirm(&self) -> bool {
-        matches!(&self.role, RoleState::Leader(leadership) if leadership.confirmation.is_due())
+        matches!(&self.role, RoleState::Leader(leader_state) if leader_state.read_index.is_due())
     }
 
     /// Sends the next round if reads wait for one.
     pub(crate) fn confirm_reads(&mut self) {
-        if let RoleState::Leader(Leadership { confirmation, .. }) = &mut self.role
-            && confirmation.is_due()
+        if let RoleState::Leader(LeaderState { read_index, .. }) = &mut self.role
+            && read_index.is_due()
         {
-            confirmation.sent += 1;
+            read_index.sent += 1;
             self.send_confirm();
             self.conclude_reads();
         }
@@ -160,32 +160,32 @@ impl<R: Rng> Machine<R> {
 
     /// Repeats the newest round if reads still wait: a message may be lost.
     pub(crate) fn repeat_confirm(&mut self) {
-        if let RoleState::Leader(Leadership { confirmation, .. }) = &self.role
-            && !confirmation.waiting.is_empty()
-            && confirmation.sent > 0
+        if let RoleState::Leader(LeaderState { read_index, .. }) = &self.role
+            && !read_index.waiting.is_empty()
+            && read_index.sent > 0
         {
             self.send_confirm();
         }
     }
 
     fn send_confirm(&mut self) {
-        let RoleState::Leader(Leadership { confirmation, .. }) = &self.role else {
+        let RoleState::Leader(LeaderState { read_index, .. }) = &self.role else {
             return;
         };
-        let round = confirmation.sent;
+        let round = read_index.sent;
         for peer in self.others() {
             self.send(peer, Body::Confirm { round });
         }
     }
 
     pub(crate) fn on_confirm_reply(&mut self, from: PeerId, round: u64) -> Result<(), StepError> {
-        let RoleState::Leader(Leadership { confirmation, .. }) = &mut self.role else {
+        let RoleState::Leader(LeaderState { read_index, .. }) = &mut self.role else {
             return Ok(());
         };
-        if round > confirmation.sent {
+        if round > read_index.sent {
             return Err(StepError::UnaskedAnswer { from, kind: "confirm reply" });
         }
-        let newest = confirmation.answered.entry(from).or_default();
+        let newest = read_index.answered.entry(from).or_default();
         *newest = round.max(*newest);
         self.conclude_reads();
         Ok(())
@@ -193,21 +193,21 @@ impl<R: Rng> Machine<R> {
 
     /// Answers the reads whose round a quorum has answered.
     fn conclude_reads(&mut self) {
-        let RoleState::Leader(Leadership { confirmation, .. }) = &self.role else {
+        let RoleState::Leader(LeaderState { read_index, .. }) = &self.role else {
             return;
         };
         let reached = self.membership().reached_by_quorum(|voter| {
             if voter == self.config.id {
-                confirmation.sent
+                read_index.sent
             } else {
-                confirmation.answered.get(&voter).copied().unwrap_or(0)
+                read_index.answered.get(&voter).copied().unwrap_or(0)
             }
         });
-        while let RoleState::Leader(Leadership { confirmation, .. }) = &mut self.role
-            && let Some(read) = confirmation.waiting.front().copied()
+        while let RoleState::Leader(LeaderState { read_index, .. }) = &mut self.role
+            && let Some(read) = read_index.waiting.front().copied()
             && Some(read.round) <= reached
         {
-            confirmation.waiting.pop_front();
+            read_index.waiting.pop_front();
             self.answer_read(read.reader, read.attempt, read.index);
         }
     }

@@ -9,17 +9,17 @@ use crate::config::Config;
 use crate::log::Log;
 use crate::machine::{Machine, RoleState};
 use crate::message::{Body, Entry, Index, PeerId};
-use crate::progress::{Pace, Progress};
+use crate::progress::{Progress, ProgressState};
 
 /// Whether something is due to this follower.
 fn owes(progress: &Progress, log: &Log, config: &Config) -> bool {
     let paused = progress.is_paused(config);
     let entries = progress.next <= log.last_index() && !paused;
     match progress.pace {
-        Pace::Probe => !paused && (entries || progress.nudge),
-        Pace::Replicate if progress.next < log.first_index() => entries || progress.nudge,
-        Pace::Replicate => entries || progress.nudge || progress.commit_sent < log.commit(),
-        Pace::Snapshot => false,
+        ProgressState::Probe => !paused && (entries || progress.nudge),
+        ProgressState::Replicate if progress.next < log.first_index() => entries || progress.nudge,
+        ProgressState::Replicate => entries || progress.nudge || progress.commit_sent < log.commit(),
+        ProgressState::Snapshot => false,
     }
 }
 
@@ -60,8 +60,8 @@ impl<R: Rng> Machine<R> {
     /// Whether an append is due to anyone.
     pub(crate) fn owes_append(&self) -> bool {
         match &self.role {
-            RoleState::Leader(leadership) => {
-                leadership.progress.values().any(|progress| owes(progress, &self.log, &self.config))
+            RoleState::Leader(leader_state) => {
+                leader_state.progress.values().any(|progress| owes(progress, &self.log, &self.config))
             }
             _ => false,
         }
@@ -69,11 +69,11 @@ impl<R: Rng> Machine<R> {
 
     /// Queues all appends that are due.
     pub(crate) fn send_appends(&mut self) {
-        let RoleState::Leader(leadership) = &mut self.role else {
+        let RoleState::Leader(leader_state) = &mut self.role else {
             return;
         };
         let mut appends: Vec<(PeerId, Body)> = Vec::new();
-        for (&peer, progress) in &mut leadership.progress {
+        for (&peer, progress) in &mut leader_state.progress {
             while owes(progress, &self.log, &self.config) {
                 appends.push((peer, next_message(progress, &self.log, &self.config, self.clock)));
             }

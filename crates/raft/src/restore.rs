@@ -8,7 +8,7 @@ use crate::log::{Log, Place};
 use crate::membership::Membership;
 use crate::message::{Entry, Term};
 use crate::ready::Restored;
-use crate::unstable::{Ballot, Unstable};
+use crate::unstable::{TermAndVote, Unstable};
 
 /// The log as it was when the disk was last written; `initial` is the group before any change.
 pub(crate) fn log(restored: Restored, initial: Membership) -> Result<Log, NewError> {
@@ -37,7 +37,7 @@ pub(crate) fn log(restored: Restored, initial: Membership) -> Result<Log, NewErr
     for entry in entries.iter().filter(|entry| entry.index > origin.index) {
         members.note(entry);
     }
-    let ballot = Ballot { term: hard_state.term, vote: hard_state.vote };
+    let term_and_vote = TermAndVote { term: hard_state.term, vote: hard_state.vote };
     Ok(Log {
         start,
         entries: entries.into_iter().collect(),
@@ -45,7 +45,7 @@ pub(crate) fn log(restored: Restored, initial: Membership) -> Result<Log, NewErr
         applied: 0,
         snapshot,
         members,
-        unstable: Unstable::new(last.index, ballot),
+        unstable: Unstable::new(last.index, term_and_vote),
     })
 }
 

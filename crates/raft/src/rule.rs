@@ -45,10 +45,10 @@ pub enum Rule {
     /// A replica that hears its leader helps nobody else to power. Otherwise two replicas can take turns for ever (Cloudflare,
     /// November 2020), and no leader has a lease (Raft thesis, 4.2.3).
     LeaderStickiness,
-    /// A leader that hears no quorum steps down and falls silent. Otherwise it keeps the loyalty of some without being able to
+    /// A leader that hears no quorum steps down and falls silent. Otherwise it keeps some from voting for others without being able to
     /// commit (openraft #2080, cockroach #79699).
     CheckQuorum,
-    /// A lease counts from the sending of what was answered. Otherwise it outlasts the loyalty it rests on (sofa-jraft #34).
+    /// A lease counts from the sending of what was answered. Otherwise it outlasts the leader stickiness it rests on (sofa-jraft #34).
     LeaseFromSending,
     /// A leader whose disk doesn't finish a write steps down. Otherwise it leads a group that can't commit by it (hashicorp/raft #503,
     /// tikv #19626).
@@ -62,7 +62,7 @@ pub enum Rule {
     FreshReadRounds,
     /// Telling another replica to take over ends the lease. Otherwise two leaders answer reads (raft-rs #234, etcd #12704).
     TransferEndsLease,
-    /// A replica doesn't take over once the leader has gone on appending, or is of another term. Otherwise a late wish deposes a leader that
+    /// A replica doesn't take over once the leader has gone on appending, or is of another term. Otherwise a late request deposes a leader that
     /// has long given up the transfer (raft #99).
     TimelyTransfers,
     /// A group changes by way of a joint configuration, in which both sets of voters must agree. Otherwise the earlier set elects a leader

@@ -83,7 +83,7 @@ impl<R: Rng> Machine<R> {
         if self.log.agrees_at(index, term) {
             self.log.commit_to(index);
         } else if index <= self.log.commit() {
-            return Err(StepError::CommittedConflict { from, term: self.ballot.term, index });
+            return Err(StepError::CommittedConflict { from, term: self.term_and_vote.term, index });
         } else {
             self.log.install(snapshot);
         }

@@ -2,7 +2,7 @@
 
 use crate::membership::Membership;
 use crate::message::{Index, PeerId, Term};
-use crate::progress::Pace;
+use crate::progress::ProgressState;
 
 /// What a replica is at the moment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
@@ -54,7 +54,7 @@ pub struct Status {
     pub rejected: Vec<PeerId>,
     /// Leaders: the other replicas, learners included, ascending by id.
     pub peers: Vec<PeerStatus>,
-    /// Leaders: how old, in ticks, the newest sign is that a quorum (the leader included) was still loyal; 0 if the leader
+    /// Leaders: how old, in ticks, the newest sign is that a quorum (the leader included) still followed it; 0 if the leader
     /// is the only voter; `None` for all others and for a leader whose first round isn't answered by a quorum yet.
     ///
     /// The age is counted from the *sending* of the round (heartbeat or append) that the quorum answered, and the tick that
@@ -75,7 +75,7 @@ pub struct PeerStatus {
     /// The next entry to send.
     pub next_index: Index,
     /// How appends are sent.
-    pub pace: Pace,
+    pub pace: ProgressState,
     /// Unanswered appends with entries.
     pub inflight: u32,
     /// Ticks since the sending of the newest message that it answered; `None` if it never answered in this term.

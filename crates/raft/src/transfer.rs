@@ -1,10 +1,10 @@
 //! Handing the leadership over on purpose (Raft thesis, section 3.10): the target is caught up, told to stand at once, and helped
-//! to power in spite of everybody's loyalty. So whoever is told ends the lease.
+//! to power in spite of everybody's leader stickiness. So whoever is told ends the lease.
 
 use rand::Rng;
 
 use crate::error::{StepError, TransferError};
-use crate::leader::Leadership;
+use crate::leader::LeaderState;
 use crate::machine::{Machine, RoleState};
 use crate::message::{Body, Index, Payload, PeerId, Term};
 use crate::rule::Rule;
@@ -44,13 +44,13 @@ impl<R: Rng> Machine<R> {
     pub(crate) fn transfer(&mut self, target: PeerId) -> Result<(), TransferError> {
         // A voter of the outgoing configuration alone would have to step down as soon as it leads.
         let may_lead = target != self.config.id && self.membership().voters.contains(&target);
-        let RoleState::Leader(leadership) = &mut self.role else {
+        let RoleState::Leader(leader_state) = &mut self.role else {
             return Err(TransferError::NotLeader { leader: self.leader });
         };
         if !may_lead {
             return Err(TransferError::NotAnotherVoter { target });
         }
-        leadership.transfer.target = Some((target, self.clock));
+        leader_state.transfer.target = Some((target, self.clock));
         self.hand_over();
         Ok(())
     }
@@ -58,7 +58,7 @@ impl<R: Rng> Machine<R> {
     /// Tells the target to stand, if it holds the whole log. May be repeated: the message may be lost.
     pub(crate) fn hand_over(&mut self) {
         let last = self.log.last_index();
-        if let RoleState::Leader(Leadership { transfer, progress, .. }) = &mut self.role
+        if let RoleState::Leader(LeaderState { transfer, progress, .. }) = &mut self.role
             && let Some(target) = transfer.target()
             && progress.get(&target).is_some_and(|progress| progress.matched == last)
         {
@@ -69,7 +69,7 @@ impl<R: Rng> Machine<R> {
 
     /// A target that doesn't make it within an election timeout never will.
     pub(crate) fn watch_transfer(&mut self) {
-        let RoleState::Leader(Leadership { transfer, .. }) = &mut self.role else {
+        let RoleState::Leader(LeaderState { transfer, .. }) = &mut self.role else {
             return;
         };
         let limit = u64::from(self.config.election_ticks);
@@ -87,10 +87,10 @@ impl<R: Rng> Machine<R> {
         term: Term,
         last_index: Index,
     ) -> Result<(), StepError> {
-        let is_timely = term == self.ballot.term && last_index == self.log.last_index();
-        if self.may_lead() && (is_timely || !self.keeps(Rule::TimelyTransfers)) {
-            self.hear_leader(from, term)?;
-            self.stand(true);
+        let is_timely = term == self.term_and_vote.term && last_index == self.log.last_index();
+        if self.may_lead() && (is_timely || !self.enforces(Rule::TimelyTransfers)) {
+            self.accept_leader(from, term)?;
+            self.become_candidate(true);
         }
         Ok(())
     }

@@ -1,4 +1,4 @@
-//! What is not on the disk yet: which part of log and ballot has been handed to the driver, and which of that is durable.
+//! What is not on the disk yet: which part of log, term and vote has been handed to the driver, and which of that is durable.
 //!
 //! Writes overlap: while one is under way, a new leader may overwrite what it contains, and a third may bring the same entry
 //! (same index, same term) back. The completion of the first write then says nothing about that entry, because the second
@@ -12,7 +12,7 @@ use crate::ready::PersistMark;
 
 /// Term and vote, which decide elections and must never go backwards.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct Ballot {
+pub(crate) struct TermAndVote {
     pub(crate) term: Term,
     pub(crate) vote: Option<PeerId>,
 }
@@ -23,7 +23,7 @@ struct Write {
     mark: PersistMark,
     /// When this write is done, the log on disk agrees with the one in memory at least up to here.
     last: Index,
-    ballot: Ballot,
+    term_and_vote: TermAndVote,
 }
 
 /// The border between memory and disk.
@@ -32,11 +32,11 @@ pub(crate) struct Unstable {
     /// The log up to here survives a crash. Raised by acknowledged writes, lowered when the log is overwritten.
     durable: Index,
     /// Survives a crash.
-    durable_ballot: Ballot,
+    durable_term_and_vote: TermAndVote,
     /// The first entry that no write contains yet; `durable < unwritten`.
     unwritten: Index,
-    /// The ballot in the newest write.
-    written_ballot: Ballot,
+    /// The term and vote in the newest write.
+    written_term_and_vote: TermAndVote,
     writes: VecDeque<Write>,
     /// No write contains the newest snapshot yet.
     pub(crate) snapshot_is_new: bool,
@@ -45,12 +45,12 @@ pub(crate) struct Unstable {
 
 impl Unstable {
     /// Everything that was restored is durable.
-    pub(crate) fn new(last: Index, ballot: Ballot) -> Self {
+    pub(crate) fn new(last: Index, term_and_vote: TermAndVote) -> Self {
         Self {
             durable: last,
-            durable_ballot: ballot,
+            durable_term_and_vote: term_and_vote,
             unwritten: last + 1,
-            written_ballot: ballot,
+            written_term_and_vote: term_and_vote,
             writes: VecDeque::new(),
             snapshot_is_new: false,
             next_mark: 1,
@@ -61,16 +61,16 @@ impl Unstable {
         self.durable
     }
 
-    pub(crate) fn durable_ballot(&self) -> Ballot {
-        self.durable_ballot
+    pub(crate) fn durable_term_and_vote(&self) -> TermAndVote {
+        self.durable_term_and_vote
     }
 
     pub(crate) fn unwritten(&self) -> Index {
         self.unwritten
     }
 
-    pub(crate) fn written_ballot(&self) -> Ballot {
-        self.written_ballot
+    pub(crate) fn written_term_and_vote(&self) -> TermAndVote {
+        self.written_term_and_vote
     }
 
     /// The log is about to be overwritten from `first` on.
@@ -84,13 +84,13 @@ impl Unstable {
     }
 
     /// A write with everything up to `last` goes to the driver.
-    pub(crate) fn write(&mut self, last: Index, ballot: Ballot) -> PersistMark {
+    pub(crate) fn write(&mut self, last: Index, term_and_vote: TermAndVote) -> PersistMark {
         let mark = PersistMark(self.next_mark);
         self.next_mark += 1;
         self.unwritten = last + 1;
-        self.written_ballot = ballot;
+        self.written_term_and_vote = term_and_vote;
         self.snapshot_is_new = false;
-        self.writes.push_back(Write { mark, last, ballot });
+        self.writes.push_back(Write { mark, last, term_and_vote });
         mark
     }
 
@@ -106,7 +106,7 @@ impl Unstable {
         }
         while let Some(write) = self.writes.front().copied().filter(|write| write.mark <= mark) {
             self.durable = self.durable.max(write.last);
-            self.durable_ballot = write.ballot;
+            self.durable_term_and_vote = write.term_and_vote;
             self.writes.pop_front();
         }
     }
@@ -116,38 +116,38 @@ impl Unstable {
 mod tests {
     use super::*;
 
-    fn ballot(term: Term) -> Ballot {
-        Ballot { term, vote: None }
+    fn term_and_vote(term: Term) -> TermAndVote {
+        TermAndVote { term, vote: None }
     }
 
     /// etcd testdata/async_storage_writes_append_aba_race: the entry comes back, the first write doesn't vouch for it.
     #[test]
     fn a_write_does_not_vouch_for_an_entry_that_came_back() {
-        let mut unstable = Unstable::new(4, ballot(1));
-        let first = unstable.write(5, ballot(1));
+        let mut unstable = Unstable::new(4, term_and_vote(1));
+        let first = unstable.write(5, term_and_vote(1));
         unstable.overwrite(5);
-        let second = unstable.write(5, ballot(2));
+        let second = unstable.write(5, term_and_vote(2));
         unstable.overwrite(5);
-        let third = unstable.write(5, ballot(3));
+        let third = unstable.write(5, term_and_vote(3));
         unstable.acknowledge(first);
         assert_eq!(unstable.durable(), 4);
         unstable.acknowledge(second);
         assert_eq!(unstable.durable(), 4);
-        assert_eq!(unstable.durable_ballot(), ballot(2));
+        assert_eq!(unstable.durable_term_and_vote(), term_and_vote(2));
         unstable.acknowledge(third);
         assert_eq!(unstable.durable(), 5);
     }
 
     #[test]
     fn an_acknowledgement_covers_earlier_writes_and_unknown_marks_nothing() {
-        let mut unstable = Unstable::new(0, ballot(0));
-        unstable.write(1, ballot(1));
-        let second = unstable.write(3, ballot(1));
-        unstable.write(4, ballot(2));
+        let mut unstable = Unstable::new(0, term_and_vote(0));
+        unstable.write(1, term_and_vote(1));
+        let second = unstable.write(3, term_and_vote(1));
+        unstable.write(4, term_and_vote(2));
         unstable.acknowledge(PersistMark(99));
         assert_eq!(unstable.durable(), 0);
         unstable.acknowledge(second);
-        assert_eq!((unstable.durable(), unstable.durable_ballot()), (3, ballot(1)));
+        assert_eq!((unstable.durable(), unstable.durable_term_and_vote()), (3, term_and_vote(1)));
         unstable.acknowledge(second);
         assert_eq!(unstable.durable(), 3);
     }

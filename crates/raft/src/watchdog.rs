@@ -17,12 +17,12 @@ impl<R: Rng> Machine<R> {
     pub(crate) fn is_write_stuck(&mut self) -> bool {
         let (oldest, clock) = (self.log.unstable.oldest(), self.clock);
         let limit = u64::from(self.config.max_write_ticks);
-        let watches = self.keeps(Rule::WatchDisk);
-        let RoleState::Leader(leadership) = &mut self.role else {
+        let watches = self.enforces(Rule::WatchDisk);
+        let RoleState::Leader(leader_state) = &mut self.role else {
             return false;
         };
-        let seen = leadership.watchdog.oldest.filter(|(mark, _)| Some(*mark) == oldest);
-        leadership.watchdog.oldest = seen.or(oldest.map(|mark| (mark, clock)));
+        let seen = leader_state.watchdog.oldest.filter(|(mark, _)| Some(*mark) == oldest);
+        leader_state.watchdog.oldest = seen.or(oldest.map(|mark| (mark, clock)));
         watches && seen.is_some_and(|(_, since)| clock - since >= limit)
     }
 }

@@ -6,9 +6,9 @@ use switchyard_model::{DependencyKind, JobId, SimTime};
 
 use crate::Pending;
 use crate::cluster::Met;
-use crate::eligibility::Hold;
 use crate::pass::Pass;
-use crate::timetable::{Claim, Timetable, Wish, amounts, any_piece_will_do, planned_length};
+use crate::pass::eligibility::Ineligible;
+use crate::timetable::{Claim, SlotRequest, Timetable, amounts, any_piece_will_do, planned_length};
 
 /// So many jobs get a forecast at most,
 const JOBS_MAX: usize = 1000;
@@ -34,7 +34,7 @@ pub(crate) fn forecast(pass: &mut Pass<'_>, passing: Passing) {
     }
     let fleet = pass.cluster.nodes().len().max(1);
     let most = (TRIES_MAX / fleet).clamp(JOBS_MIN, JOBS_MAX);
-    let waiting: Vec<&Pending> = pass.in_the_race().take(most).collect();
+    let waiting: Vec<&Pending> = pass.eligible_jobs().take(most).collect();
     let held = pass.held_back().map(|(job, _)| job).take(most);
     let by_node = waiting.iter().copied().chain(held).any(|job| !any_piece_will_do(job, pass.cluster));
     let mut table = after_starts(pass, by_node);
@@ -45,7 +45,7 @@ pub(crate) fn forecast(pass: &mut Pass<'_>, passing: Passing) {
         let promised = pass.reservations.iter().find(|promise| promise.job == job.spec.id);
         let promised = promised.map(|promise| promise.at);
         let earliest = promised.map_or(from, |at| at.max(from));
-        let Some(slot) = table.earliest(&Wish { job, from: earliest, before: SimTime::MAX }) else {
+        let Some(slot) = table.earliest(&SlotRequest { job, from: earliest, before: SimTime::MAX }) else {
             continue;
         };
         let at = promised.unwrap_or(slot.at);
@@ -74,7 +74,7 @@ pub(crate) fn beside_promises(
     table: &Timetable,
     mut promises: Vec<(SimTime, &Pending)>,
 ) -> Timetable {
-    let solid = |(job, _): (&Pending, Hold)| !any_piece_will_do(job, pass.cluster);
+    let solid = |(job, _): (&Pending, Ineligible)| !any_piece_will_do(job, pass.cluster);
     if table.is_by_node() || !pass.held_back().any(solid) {
         return table.clone();
     }
@@ -96,7 +96,9 @@ pub(crate) fn expect_released(pass: &mut Pass<'_>, mut table: Timetable) {
         if !table.is_by_node() && !any_piece_will_do(job, pass.cluster) {
             continue;
         }
-        let Some(slot) = table.earliest(&Wish { job, from: at, before: SimTime::MAX }) else { continue };
+        let Some(slot) = table.earliest(&SlotRequest { job, from: at, before: SimTime::MAX }) else {
+            continue;
+        };
         pass.expect(job.spec.id, slot.at);
         let claim = Claim { total: &job.request.total, on: &slot.on, licences: job.licences() };
         table.take(slot.at, end_of(job, slot.at), &claim);
@@ -112,12 +114,12 @@ fn released<'a>(pass: &Pass<'a>) -> Vec<(SimTime, &'a Pending)> {
         }
     }
     let end_of = |job: JobId| Some(pass.cluster.running_job(job)?.expected_end);
-    let at = |(job, hold): (&'a Pending, Hold)| {
+    let at = |(job, hold): (&'a Pending, Ineligible)| {
         let at = match hold {
-            Hold::Begin => Some(job.not_before),
-            Hold::ReservationAhead => Some(pass.cluster.kept().get(job.reservation()?)?.start),
-            Hold::Throttle { .. } => ends.get_mut(&job.spec.terms.array?.array)?.pop_front(),
-            Hold::Dependency { never: false, .. } => {
+            Ineligible::Begin => Some(job.not_before),
+            Ineligible::ReservationAhead => Some(pass.cluster.kept().get(job.reservation()?)?.start),
+            Ineligible::Throttle { .. } => ends.get_mut(&job.spec.terms.array?.array)?.pop_front(),
+            Ineligible::Dependency { never: false, .. } => {
                 let unmet = job.spec.terms.after.iter().filter(|after| pass.cluster.met(after) != Met::Yes);
                 let times = unmet.map(|after| match after.kind {
                     DependencyKind::AfterAny | DependencyKind::AfterOk => end_of(after.job),

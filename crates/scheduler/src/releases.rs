@@ -10,7 +10,6 @@ use crate::{Cluster, Pending, Running};
 pub(crate) struct Release<'a> {
     /// When: start plus limit, or now if that has passed.
     pub(crate) at: SimTime,
-    /// Who.
     pub(crate) job: JobId,
     /// What becomes free, where.
     pub(crate) placement: &'a Placement,

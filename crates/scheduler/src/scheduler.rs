@@ -6,9 +6,9 @@ use switchyard_model::{JobId, JobSpec, SimTime};
 
 use crate::order::Ranker;
 use crate::pass::Pass;
-use crate::queue::Desk;
-use crate::room::Room;
-use crate::watch::Watch;
+use crate::pass::free_capacity::FreeCapacity;
+use crate::pass::queue_tracker::QueueTracker;
+use crate::queue::DisciplineState;
 use crate::{Cluster, Plan, Policy, PriorityBreakdown, Usage};
 
 /// Carries out a [`Policy`].
@@ -21,10 +21,10 @@ pub struct Scheduler {
     policy: Policy,
     explains: bool,
     forecasts: bool,
-    room: Room,
-    watch: Watch,
+    room: FreeCapacity,
+    queue_tracker: QueueTracker,
     ranker: Ranker,
-    desk: Desk,
+    discipline_state: DisciplineState,
     /// What the last plan wanted to start.
     planned: Vec<JobId>,
     /// The moment of the last pass, if it started someone for whose start others wait.
@@ -37,10 +37,10 @@ impl Scheduler {
         Scheduler {
             explains: true,
             forecasts: true,
-            room: Room::ruled_by(policy.placement),
-            watch: Watch::default(),
+            room: FreeCapacity::ruled_by(policy.placement),
+            queue_tracker: QueueTracker::default(),
             ranker: Ranker::new(&policy.order),
-            desk: Desk::new(&policy.discipline),
+            discipline_state: DisciplineState::new(&policy.discipline),
             planned: Vec::new(),
             again: None,
             policy,
@@ -65,7 +65,7 @@ impl Scheduler {
     #[must_use]
     pub fn copy_with(&self, cluster: &Cluster) -> (Scheduler, Cluster) {
         let mut copy = self.clone();
-        let cluster = copy.watch.follow(cluster);
+        let cluster = copy.queue_tracker.follow(cluster);
         (copy, cluster)
     }
 
@@ -77,7 +77,7 @@ impl Scheduler {
     /// From now on by the letter of the rules, without any cleverness.
     #[cfg(test)]
     pub(crate) fn plan_plainly(&mut self) {
-        self.desk = Desk::plain(&self.policy.discipline);
+        self.discipline_state = DisciplineState::plain(&self.policy.discipline);
     }
 
     /// How it schedules.
@@ -93,9 +93,9 @@ impl Scheduler {
     /// Schedules differently from now on. What accounts have used is kept, as far as the new order looks at that.
     pub fn set_policy(&mut self, policy: Policy) {
         self.ranker.set_order(&policy.order);
-        self.desk = Desk::new(&policy.discipline);
-        self.room = Room::ruled_by(policy.placement);
-        self.watch.forget();
+        self.discipline_state = DisciplineState::new(&policy.discipline);
+        self.room = FreeCapacity::ruled_by(policy.placement);
+        self.queue_tracker.forget();
         self.policy = policy;
     }
 
@@ -121,18 +121,18 @@ impl Scheduler {
     /// To be called after everything that happens at one moment, and at [`wake_at`](Self::wake_at). The caller then
     /// carries the plan out on the cluster, as far as it can.
     pub fn plan(&mut self, cluster: &Cluster, now: SimTime) -> Plan {
-        let changes = self.watch.sync(cluster, &mut self.ranker, &mut self.room, now);
+        let changes = self.queue_tracker.sync(cluster, &mut self.ranker, &mut self.room, now);
         let mut pass = Pass::new(
             &self.policy,
             cluster,
             now,
             self.explains,
-            self.watch.ranking(),
+            self.queue_tracker.ranking(),
             &changes,
             &mut self.room,
         );
         pass.forecasts = self.forecasts;
-        self.desk.run(&mut pass, &self.planned);
+        self.discipline_state.run(&mut pass, &self.planned);
         let (plan, planned) = pass.into_plan();
         let awaited = planned.iter().any(|&job| cluster.is_awaited(job));
         self.again = awaited.then_some(now);
@@ -155,7 +155,7 @@ impl Scheduler {
     /// last pass.
     pub fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
         let turns = [cluster.next_opening(now), self.again];
-        let times = [self.desk.wake_at(cluster, now), self.ranker.wake_at(cluster)];
+        let times = [self.discipline_state.wake_at(cluster, now), self.ranker.wake_at(cluster)];
         let times = times.into_iter().chain(turns);
         times.flatten().min()
     }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use harness::{at, gpu_nodes, job, on, pass, plan, site_cluster, spec, started, told};
 use switchyard_model::{
-    AdvanceReservation, FleetSpec, Job, JobId, LicenceAsk, NodeId, Outcome, Resources, Site, Terms,
+    AdvanceReservation, FleetSpec, Job, JobConstraints, JobId, LicenceAsk, NodeId, Outcome, Resources, Site,
 };
 use switchyard_scheduler::{Policy, ReplayOptions, replay};
 
@@ -24,8 +24,8 @@ fn site(users: &[&str]) -> Site {
     Site { reservations: vec![kept], ..Site::default() }
 }
 
-fn course() -> Terms {
-    Terms { reservation: Some("course".into()), ..Terms::default() }
+fn course() -> JobConstraints {
+    JobConstraints { reservation: Some("course".into()), ..JobConstraints::default() }
 }
 
 #[test]
@@ -78,7 +78,7 @@ fn a_job_in_a_reservation_uses_only_its_nodes_within_its_time() {
 
 #[test]
 fn a_job_that_can_never_run_in_its_reservation_is_told_why() {
-    let alone = |users: &[&str], terms: Terms, limit, nodes| {
+    let alone = |users: &[&str], terms: JobConstraints, limit, nodes| {
         let mut cluster = site_cluster(4, site(users));
         cluster.submit(on(terms, spec(1, 0, limit, gpu_nodes(nodes, 8))), at(0)).unwrap();
         told(&plan("easy", &cluster, 0), 1)
@@ -90,7 +90,7 @@ fn a_job_that_can_never_run_in_its_reservation_is_told_why() {
     assert_eq!(long[1], "It lasts 1 min 40 s, and the job asks for 1 min 41 s.");
     let wide = alone(&["ada"], course(), 10, 3);
     assert_eq!(wide[0], "Can never run: needs 3 empty nodes in reservation \"course\".");
-    let gone = Terms { reservation: Some("exam".into()), ..Terms::default() };
+    let gone = JobConstraints { reservation: Some("exam".into()), ..JobConstraints::default() };
     let gone = alone(&["ada"], gone, 10, 1);
     assert_eq!(gone[0], "Can never run: there is no reservation \"exam\".");
     assert_eq!(gone[2], "ReservationDeleted");
@@ -174,13 +174,13 @@ fn those_inside_and_those_outside_do_not_block_each_other() {
     let mut cluster = site_cluster(4, site(&["ada"]));
     for (id, terms, limit, nodes) in [
         (1, course(), 50, 1),
-        (2, Terms::default(), 500, 1),
+        (2, JobConstraints::default(), 500, 1),
         (3, course(), 40, 2),
-        (4, Terms::default(), 300, 2),
+        (4, JobConstraints::default(), 300, 2),
         (5, course(), 90, 1),
         (6, course(), 45, 1),
-        (7, Terms::default(), 301, 1),
-        (8, Terms::default(), 501, 1),
+        (7, JobConstraints::default(), 301, 1),
+        (8, JobConstraints::default(), 501, 1),
     ] {
         cluster.submit(on(terms, spec(id, 0, limit, gpu_nodes(nodes, 8))), at(0)).unwrap();
     }
@@ -202,14 +202,19 @@ fn a_replay_waits_for_begin_times_and_reservations_and_ends() {
     let fleet =
         Arc::new(FleetSpec::uniform("n", 4, Resources { cpus: 8, gpus: 8, memory_mib: 0 }).build().unwrap());
     let with = |terms, row: Job| Job { spec: on(terms, row.spec), truth: row.truth };
-    let never =
-        |name: &str| Terms { licences: vec![LicenceAsk { name: name.into(), count: 1 }], ..Terms::default() };
+    let never = |name: &str| JobConstraints {
+        licences: vec![LicenceAsk { name: name.into(), count: 1 }],
+        ..JobConstraints::default()
+    };
     let jobs = [
-        with(Terms { begin: at(5_000_000), ..Terms::default() }, job(1, 0, 10, 10, gpu_nodes(1, 8))),
+        with(
+            JobConstraints { begin: at(5_000_000), ..JobConstraints::default() },
+            job(1, 0, 10, 10, gpu_nodes(1, 8)),
+        ),
         with(course(), job(2, 0, 10, 10, gpu_nodes(1, 8))),
         job(3, 0, 150, 150, gpu_nodes(4, 8)),
         with(never("none"), job(4, 0, 10, 10, gpu_nodes(1, 8))),
-        with(Terms { begin: at(9_000_000), ..never("none") }, job(5, 0, 10, 10, gpu_nodes(1, 8))),
+        with(JobConstraints { begin: at(9_000_000), ..never("none") }, job(5, 0, 10, 10, gpu_nodes(1, 8))),
     ];
     for policy in ["fcfs", "easy", "easy-machine"] {
         let options = ReplayOptions { site: Arc::new(site(&["ada"])), ..ReplayOptions::default() };

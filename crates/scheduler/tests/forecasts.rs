@@ -4,7 +4,7 @@
 mod harness;
 
 use harness::{at, gpu_cluster, gpu_nodes, on, pass, plan, processors, spec, tasks};
-use switchyard_model::{ArrayTask, Dependency, DependencyKind, JobId, NodeId, SimTime, Terms};
+use switchyard_model::{ArrayTask, Dependency, DependencyKind, JobConstraints, JobId, NodeId, SimTime};
 use switchyard_scheduler::{Cluster, Plan, Policy, Scheduler};
 
 /// Job and second of each who waits.
@@ -123,13 +123,13 @@ fn whoever_is_held_back_until_a_known_moment() {
     let on_array = |index| Some(ArrayTask { array: JobId(2), index, throttle: 1 });
     let after = |job, kind| vec![Dependency { job: JobId(job), kind }];
     let terms = [
-        Terms::default(),
-        Terms { array: on_array(0), ..Terms::default() },
-        Terms { begin: at(300), ..Terms::default() },
-        Terms { after: after(1, DependencyKind::AfterOk), ..Terms::default() },
-        Terms { array: on_array(1), ..Terms::default() },
-        Terms { array: on_array(2), ..Terms::default() },
-        Terms { after: after(1, DependencyKind::AfterNotOk), ..Terms::default() },
+        JobConstraints::default(),
+        JobConstraints { array: on_array(0), ..JobConstraints::default() },
+        JobConstraints { begin: at(300), ..JobConstraints::default() },
+        JobConstraints { after: after(1, DependencyKind::AfterOk), ..JobConstraints::default() },
+        JobConstraints { array: on_array(1), ..JobConstraints::default() },
+        JobConstraints { array: on_array(2), ..JobConstraints::default() },
+        JobConstraints { after: after(1, DependencyKind::AfterNotOk), ..JobConstraints::default() },
     ];
     let asks = [(100, 4), (150, 2), (10, 8), (250, 4), (60, 2), (60, 2), (10, 1)];
     for policy in

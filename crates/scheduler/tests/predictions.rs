@@ -11,8 +11,8 @@ use harness::{at, gpu_nodes, job, on};
 use proptest::prelude::*;
 use random_sites::{Case, cases, simple_cases};
 use switchyard_model::{
-    AdvanceReservation, ArrayTask, Dependency, DependencyKind, FleetSpec, Job, JobId, NodeId, Resources,
-    SimTime, Site, Terms, Truth,
+    AdvanceReservation, ArrayTask, Dependency, DependencyKind, FleetSpec, Job, JobConstraints, JobId, NodeId,
+    Resources, SimTime, Site, Truth,
 };
 use switchyard_scheduler::{PassingBy, Policy, Reason, ReplayOptions, Snapshot, replay, replay_until};
 
@@ -118,13 +118,21 @@ fn a_start_is_predicted_whatever_a_job_waits_for() {
         accounts: Vec::new(),
     };
     let with = |terms, row: Job| Job { spec: on(terms, row.spec), truth: row.truth };
-    let task =
-        |index| Terms { array: Some(ArrayTask { array: JobId(4), index, throttle: 1 }), ..Terms::default() };
+    let task = |index| JobConstraints {
+        array: Some(ArrayTask { array: JobId(4), index, throttle: 1 }),
+        ..JobConstraints::default()
+    };
     let after = Dependency { job: JobId(1), kind: DependencyKind::AfterAny };
     let jobs = vec![
         job(1, 0, 100, 60, gpu_nodes(1, 4)),
-        with(Terms { begin: at(300), ..Terms::default() }, job(2, 0, 50, 50, gpu_nodes(1, 4))),
-        with(Terms { after: vec![after], ..Terms::default() }, job(3, 0, 80, 80, gpu_nodes(1, 2))),
+        with(
+            JobConstraints { begin: at(300), ..JobConstraints::default() },
+            job(2, 0, 50, 50, gpu_nodes(1, 4)),
+        ),
+        with(
+            JobConstraints { after: vec![after], ..JobConstraints::default() },
+            job(3, 0, 80, 80, gpu_nodes(1, 2)),
+        ),
         with(task(0), job(4, 0, 150, 150, gpu_nodes(1, 2))),
         with(task(1), job(5, 0, 150, 150, gpu_nodes(1, 2))),
         job(6, 0, 990, 990, gpu_nodes(1, 2)),

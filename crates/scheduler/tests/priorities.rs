@@ -93,14 +93,14 @@ fn whole_priorities_tie_and_the_earlier_goes_first() {
 }
 
 /// A cluster of four processors and its scheduler, driven by hand.
-struct Desk {
+struct Fixture {
     cluster: Cluster,
     scheduler: Scheduler,
 }
 
-impl Desk {
-    fn new(rules: Multifactor) -> Desk {
-        Desk { cluster: processors(4), scheduler: Scheduler::new(policy(rules, Discipline::Strict)) }
+impl Fixture {
+    fn new(rules: Multifactor) -> Fixture {
+        Fixture { cluster: processors(4), scheduler: Scheduler::new(policy(rules, Discipline::Strict)) }
     }
 
     fn submit(&mut self, job: &Job) {
@@ -136,13 +136,13 @@ fn without_decay(charge: Charge, calc_period: u64) -> Multifactor {
 #[test]
 fn usage_is_charged_at_the_end_or_as_it_accrues() {
     let used = |charge, calc_period| {
-        let mut desk = Desk::new(without_decay(charge, calc_period));
-        desk.submit(&job(1, "a", 0, 1_000, 4));
-        desk.submit(&job(2, "b", 0, 1_000, 4));
-        desk.pass(350);
-        let before = desk.used();
-        desk.finish(1, 370);
-        (before, desk.used())
+        let mut fixture = Fixture::new(without_decay(charge, calc_period));
+        fixture.submit(&job(1, "a", 0, 1_000, 4));
+        fixture.submit(&job(2, "b", 0, 1_000, 4));
+        fixture.pass(350);
+        let before = fixture.used();
+        fixture.finish(1, 370);
+        (before, fixture.used())
     };
     assert_eq!(used(Charge::AtEnd, 100), (0.0, 1_480.0));
     // Three ticks, and the rest at the end.
@@ -156,68 +156,68 @@ fn usage_is_charged_at_the_end_or_as_it_accrues() {
 #[test]
 fn a_job_that_starts_and_ends_between_two_passes_is_charged() {
     for charge in [Charge::AtEnd, Charge::Periodic] {
-        let mut desk = Desk::new(without_decay(charge, 100));
-        desk.submit(&job(1, "a", 0, 1_000, 2));
-        desk.finish(1, 250);
-        assert_eq!(desk.used(), 500.0);
+        let mut fixture = Fixture::new(without_decay(charge, 100));
+        fixture.submit(&job(1, "a", 0, 1_000, 2));
+        fixture.finish(1, 250);
+        assert_eq!(fixture.used(), 500.0);
     }
 }
 
 #[test]
 fn a_start_that_was_planned_and_never_happened_costs_nothing() {
-    let mut desk = Desk::new(without_decay(Charge::Periodic, 100));
+    let mut fixture = Fixture::new(without_decay(Charge::Periodic, 100));
     let spec = job(1, "a", 0, 1_000, 2).spec;
-    desk.cluster.submit(spec, at(0)).unwrap();
-    assert_eq!(desk.scheduler.plan(&desk.cluster, at(0)).starts.len(), 1);
-    desk.cluster.cancel(JobId(1)).unwrap();
-    desk.pass(250);
-    assert_eq!(desk.used(), 0.0);
+    fixture.cluster.submit(spec, at(0)).unwrap();
+    assert_eq!(fixture.scheduler.plan(&fixture.cluster, at(0)).starts.len(), 1);
+    fixture.cluster.cancel(JobId(1)).unwrap();
+    fixture.pass(250);
+    assert_eq!(fixture.used(), 0.0);
 }
 
 /// Both have used the same, which ranks both first in the Fair Tree, and is exactly their share: 0.5 by the classic formula.
 #[test]
 fn a_priority_is_a_snapshot_of_its_parts() {
     let weights = Weights { age: 1_000, fairshare: 10_000, qos: 100, ..Weights::default() };
-    let mut desk =
-        Desk::new(Multifactor { weights, max_age: secs(1_000), ..without_decay(Charge::Periodic, 100) });
-    desk.submit(&job(1, "a", 0, 1_000, 2));
-    desk.submit(&job(2, "b", 0, 1_000, 2));
-    desk.submit(&job(3, "b", 40, 1_000, 1));
-    let said = |desk: &Desk, now| {
-        let parts = desk.scheduler.priority_of(&desk.cluster, JobId(3), at(now)).unwrap();
+    let mut fixture =
+        Fixture::new(Multifactor { weights, max_age: secs(1_000), ..without_decay(Charge::Periodic, 100) });
+    fixture.submit(&job(1, "a", 0, 1_000, 2));
+    fixture.submit(&job(2, "b", 0, 1_000, 2));
+    fixture.submit(&job(3, "b", 40, 1_000, 1));
+    let said = |fixture: &Fixture, now| {
+        let parts = fixture.scheduler.priority_of(&fixture.cluster, JobId(3), at(now)).unwrap();
         (parts.as_of, parts.age, parts.fairshare, parts.priority)
     };
-    assert_eq!(said(&desk, 99), (at(40), 0.0, 10_000.0, 10_000.0));
-    desk.pass(100);
-    assert_eq!(said(&desk, 170), (at(100), 60.0, 10_000.0, 10_060.0));
-    let Order::Multifactor(mut rules) = desk.scheduler.policy().order.clone() else { unreachable!() };
+    assert_eq!(said(&fixture, 99), (at(40), 0.0, 10_000.0, 10_000.0));
+    fixture.pass(100);
+    assert_eq!(said(&fixture, 170), (at(100), 60.0, 10_000.0, 10_060.0));
+    let Order::Multifactor(mut rules) = fixture.scheduler.policy().order.clone() else { unreachable!() };
     rules.fair_share = FairShare::Classic;
-    desk.scheduler.set_policy(policy(rules, Discipline::Strict));
-    desk.pass(120);
-    assert_eq!(said(&desk, 170), (at(120), 80.0, 5_000.0, 5_080.0));
-    desk.pass(200);
-    assert_eq!(said(&desk, 299), (at(200), 160.0, 5_000.0, 5_160.0));
-    assert_eq!(desk.scheduler.priority_of(&desk.cluster, JobId(1), at(300)), None);
+    fixture.scheduler.set_policy(policy(rules, Discipline::Strict));
+    fixture.pass(120);
+    assert_eq!(said(&fixture, 170), (at(120), 80.0, 5_000.0, 5_080.0));
+    fixture.pass(200);
+    assert_eq!(said(&fixture, 299), (at(200), 160.0, 5_000.0, 5_160.0));
+    assert_eq!(fixture.scheduler.priority_of(&fixture.cluster, JobId(1), at(300)), None);
     let plain = Scheduler::new(Policy::named("easy").unwrap());
-    assert_eq!(plain.priority_of(&desk.cluster, JobId(3), at(300)), None);
+    assert_eq!(plain.priority_of(&fixture.cluster, JobId(3), at(300)), None);
 }
 
 /// The switch for backfill, and whatever else makes the scheduler look at everything again.
 #[test]
 fn a_change_of_policy_charges_nobody_twice() {
-    let mut desk = Desk::new(without_decay(Charge::Periodic, 100));
-    desk.submit(&job(1, "a", 0, 1_000, 1));
-    desk.submit(&job(2, "a", 0, 1_000, 1));
-    desk.pass(200);
+    let mut fixture = Fixture::new(without_decay(Charge::Periodic, 100));
+    fixture.submit(&job(1, "a", 0, 1_000, 1));
+    fixture.submit(&job(2, "a", 0, 1_000, 1));
+    fixture.pass(200);
     let other = policy(without_decay(Charge::Periodic, 100), Discipline::EasyCount);
-    desk.scheduler.set_policy(other);
+    fixture.scheduler.set_policy(other);
     // The second ends before the scheduler has looked again.
-    desk.cluster.finish(JobId(2), Outcome::Completed).unwrap();
-    desk.pass(250);
-    assert_eq!(desk.used(), 200.0 + 250.0);
-    desk.pass(300);
-    desk.finish(1, 330);
-    assert_eq!(desk.used(), 330.0 + 250.0);
+    fixture.cluster.finish(JobId(2), Outcome::Completed).unwrap();
+    fixture.pass(250);
+    assert_eq!(fixture.used(), 200.0 + 250.0);
+    fixture.pass(300);
+    fixture.finish(1, 330);
+    assert_eq!(fixture.used(), 330.0 + 250.0);
 }
 
 /// The run begins at 23:00. The tick at midnight forgets the first hour, then charges for it: so says Slurm's order.
@@ -226,11 +226,11 @@ fn usage_is_reset_at_midnight() {
     const HOUR: u64 = 3600;
     let mut rules = without_decay(Charge::Periodic, HOUR);
     (rules.usage_reset, rules.calendar_offset) = (UsageReset::Daily, secs(23 * HOUR));
-    let mut desk = Desk::new(rules);
-    desk.submit(&job(1, "a", 0, 100 * HOUR, 1));
+    let mut fixture = Fixture::new(rules);
+    fixture.submit(&job(1, "a", 0, 100 * HOUR, 1));
     let mut used = |hour: u64| {
-        desk.pass(hour * HOUR);
-        desk.used() / HOUR as f64
+        fixture.pass(hour * HOUR);
+        fixture.used() / HOUR as f64
     };
     assert_eq!([used(1), used(2), used(24), used(25), used(26)], [1.0, 2.0, 24.0, 1.0, 2.0]);
 }
@@ -238,11 +238,11 @@ fn usage_is_reset_at_midnight() {
 #[test]
 fn what_was_used_before_is_forgotten_at_once_if_so_wished() {
     let used = |usage_reset| {
-        let mut desk = Desk::new(Multifactor { usage_reset, ..without_decay(Charge::Periodic, 100) });
-        desk.scheduler.charge(&job(9, "a", 0, 1, 1).spec, 70.0, at(0));
-        desk.submit(&job(1, "a", 0, 1_000, 1));
-        desk.pass(100);
-        desk.used()
+        let mut fixture = Fixture::new(Multifactor { usage_reset, ..without_decay(Charge::Periodic, 100) });
+        fixture.scheduler.charge(&job(9, "a", 0, 1, 1).spec, 70.0, at(0));
+        fixture.submit(&job(1, "a", 0, 1_000, 1));
+        fixture.pass(100);
+        fixture.used()
     };
     assert_eq!((used(UsageReset::Now), used(UsageReset::Weekly)), (100.0, 170.0));
 }

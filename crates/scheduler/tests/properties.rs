@@ -9,8 +9,8 @@ use std::sync::Arc;
 use harness::{at, decisions, runtime};
 use proptest::prelude::*;
 use switchyard_model::{
-    Fleet, FleetSpec, GpuSet, Job, JobId, JobSpec, NodeClass, NodeId, Oracle, Outcome, PerMille, Resources,
-    Shape, SimDuration, SimTime, Terms, Truth,
+    Fleet, FleetSpec, GpuSet, Job, JobConstraints, JobId, JobSpec, NodeClass, NodeId, Oracle, Outcome,
+    PerMille, Resources, Shape, SimDuration, SimTime, Truth,
 };
 use switchyard_scheduler::{
     Charge, Cluster, Discipline, Order, PlacementRule, Plan, Policy, ReplayOptions, Run, Scheduler,
@@ -49,7 +49,7 @@ fn jobs(shapes: impl Strategy<Value = Shape>) -> impl Strategy<Value = Vec<Job>>
                 limit: SimDuration::from_secs(limit),
                 shape,
                 qos: PerMille(qos),
-                terms: Terms::default(),
+                terms: JobConstraints::default(),
             };
             Job { spec: Arc::new(spec), truth: Truth::new(SimDuration::from_secs(runtime)) }
         };
@@ -236,7 +236,7 @@ proptest! {
         ]),
     ) {
         let with_begin = |(job, begin): (&Job, &u64)| {
-            let terms = Terms { begin: at(*begin), ..Terms::default() };
+            let terms = JobConstraints { begin: at(*begin), ..JobConstraints::default() };
             Job { spec: Arc::new(JobSpec { terms, ..JobSpec::clone(&job.spec) }), truth: job.truth }
         };
         let jobs: Vec<Job> = jobs.iter().zip(&begins).map(with_begin).collect();
@@ -309,15 +309,15 @@ proptest! {
     #[test]
     fn the_cluster_counts_right(
         fleet in fleets(), jobs in jobs(shapes()), policy in policies(),
-        deeds in prop::collection::vec((0u8..6, any::<prop::sample::Index>()), 0..60),
+        operations in prop::collection::vec((0u8..6, any::<prop::sample::Index>()), 0..60),
     ) {
         let mut cluster = Cluster::new(Arc::clone(&fleet));
         let mut scheduler = Scheduler::new(policy);
-        for (now, (deed, index)) in deeds.into_iter().enumerate() {
+        for (now, (operation, index)) in operations.into_iter().enumerate() {
             let now = at(now as u64);
             let job = &jobs[index.index(jobs.len())];
             let node = NodeId(index.index(fleet.nodes().len()) as u32);
-            match deed {
+            match operation {
                 0 | 1 => drop(cluster.submit(Arc::clone(&job.spec), now)),
                 2 => drop(cluster.finish(job.spec.id, Outcome::Completed)),
                 3 => drop(cluster.requeue(job.spec.id)),

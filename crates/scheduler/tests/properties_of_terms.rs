@@ -11,7 +11,8 @@ use harness::at;
 use proptest::prelude::*;
 use random_sites::{Case, cases, simple_cases};
 use switchyard_model::{
-    DependencyKind, Job, JobId, JobSpec, Limits, Oracle, Outcome, Resources, SimDuration, SimTime, Terms,
+    DependencyKind, Job, JobConstraints, JobId, JobSpec, Limits, Oracle, Outcome, Resources, SimDuration,
+    SimTime,
 };
 use switchyard_scheduler::{
     Cluster, Discipline, Plan, PlanOn, Policy, Reason, ReplayOptions, Run, Scheduler, SlurmParams, Span,
@@ -51,7 +52,7 @@ impl Case {
         &self.jobs.iter().find(|other| other.spec.id == job).unwrap().spec
     }
 
-    fn terms(&self, job: JobId) -> &Terms {
+    fn terms(&self, job: JobId) -> &JobConstraints {
         &self.spec(job).terms
     }
 

@@ -8,8 +8,8 @@ use std::sync::Arc;
 
 use harness::{at, gpu_cluster, gpu_nodes, job, on, pass, plan, site_cluster, spec, started, tasks, told};
 use switchyard_model::{
-    Domains, Fleet, FleetError, FleetSpec, Job, JobId, LicenceAsk, NodeClass, NodeId, Outcome, Partition,
-    Resources, Shape, SimDuration, Site, Terms,
+    Domains, Fleet, FleetError, FleetSpec, Job, JobConstraints, JobId, LicenceAsk, NodeClass, NodeId,
+    Outcome, Partition, Resources, Shape, SimDuration, Site,
 };
 use switchyard_scheduler::metrics::{Metrics, MetricsOptions};
 use switchyard_scheduler::{
@@ -55,7 +55,7 @@ fn a_job_without_a_time_limit_gets_that_of_its_partition() {
     let long = Partition { max_time: secs(90), ..Partition::new("long", None) };
     let site = Site { partitions: vec![short, long], ..Site::default() };
     let to = |partition: &str, row: Job| Job {
-        spec: on(Terms { partition: Some(partition.into()), ..Terms::default() }, row.spec),
+        spec: on(JobConstraints { partition: Some(partition.into()), ..JobConstraints::default() }, row.spec),
         truth: row.truth,
     };
     let jobs = [
@@ -126,7 +126,7 @@ fn backfill_keeps_the_licences_that_the_head_will_need() {
     let site = || Site { licences: [("vcs".into(), 4)].into(), ..Site::default() };
     let vcs = |count, row: Job| {
         let licences = vec![LicenceAsk { name: "vcs".into(), count }];
-        Job { spec: on(Terms { licences, ..Terms::default() }, row.spec), truth: row.truth }
+        Job { spec: on(JobConstraints { licences, ..JobConstraints::default() }, row.spec), truth: row.truth }
     };
     let mut jobs = vec![
         vcs(3, job(1, 0, 100, 100, gpu_nodes(1, 1))),
@@ -220,7 +220,7 @@ fn capacity_is_counted_per_domain_and_not_per_sum() {
         nodes_per_rack: 18,
         ..NodeClass::new("n", count, Resources { cpus: 16, gpus, memory_mib: 0 })
     };
-    let one_domain = || Terms { one_domain: true, ..Terms::default() };
+    let one_domain = || JobConstraints { one_domain: true, ..JobConstraints::default() };
     let fleet = |class| Arc::new(FleetSpec::of("f", vec![class]).build().unwrap());
     let mut cluster = Cluster::new(fleet(class(Domains::Nodes { nodes: 2 }, 4, 4)));
     // Two domains of two nodes with 8 GPUs. Job 1 takes 2 GPUs, job 2 takes 6.
@@ -283,7 +283,8 @@ fn nodes_without_capacity_are_no_candidates_and_what_fits_nowhere_ends_the_run()
 fn a_blocked_job_stops_only_those_that_want_the_same_nodes() {
     let nodes = |from: u32| Some(vec![NodeId(from), NodeId(from + 1)]);
     let partitions = vec![Partition::new("a", nodes(0)), Partition::new("b", nodes(2))];
-    let to = |partition: &str| Terms { partition: Some(partition.into()), ..Terms::default() };
+    let to =
+        |partition: &str| JobConstraints { partition: Some(partition.into()), ..JobConstraints::default() };
     for policy in ["fcfs", "easy", "easy-machine"] {
         let mut cluster = site_cluster(4, Site { partitions: partitions.clone(), ..Site::default() });
         for (id, partition, limit, nodes) in [

@@ -8,8 +8,8 @@ use std::sync::Arc;
 
 use harness::{at, gpu_cluster, gpu_nodes, on, pass, plan, reason, site_cluster, spec, started, tasks, told};
 use switchyard_model::{
-    ArrayTask, Dependency, DependencyKind, Domains, FleetSpec, JobId, LicenceAsk, NodeClass, Outcome,
-    Partition, Resources, Shape, SimDuration, Site, Terms,
+    ArrayTask, Dependency, DependencyKind, Domains, FleetSpec, JobConstraints, JobId, LicenceAsk, NodeClass,
+    Outcome, Partition, Resources, Shape, SimDuration, Site,
 };
 use switchyard_scheduler::Cluster;
 
@@ -17,16 +17,16 @@ fn secs(secs: u64) -> SimDuration {
     SimDuration::from_secs(secs)
 }
 
-fn after(job: u64, kind: DependencyKind) -> Terms {
-    Terms { after: vec![Dependency { job: JobId(job), kind }], ..Terms::default() }
+fn after(job: u64, kind: DependencyKind) -> JobConstraints {
+    JobConstraints { after: vec![Dependency { job: JobId(job), kind }], ..JobConstraints::default() }
 }
 
-fn partition(name: &str) -> Terms {
-    Terms { partition: Some(name.into()), ..Terms::default() }
+fn partition(name: &str) -> JobConstraints {
+    JobConstraints { partition: Some(name.into()), ..JobConstraints::default() }
 }
 
-fn licences(name: &str, count: u32) -> Terms {
-    Terms { licences: vec![LicenceAsk { name: name.into(), count }], ..Terms::default() }
+fn licences(name: &str, count: u32) -> JobConstraints {
+    JobConstraints { licences: vec![LicenceAsk { name: name.into(), count }], ..JobConstraints::default() }
 }
 
 fn one_partition(partition: Partition) -> Site {
@@ -34,7 +34,7 @@ fn one_partition(partition: Partition) -> Site {
 }
 
 /// What is told of a job alone on 4 nodes of 8 GPUs under FCFS.
-fn alone(site: Site, terms: Terms, limit: u64, shape: Shape) -> [String; 3] {
+fn alone(site: Site, terms: JobConstraints, limit: u64, shape: Shape) -> [String; 3] {
     let mut cluster = site_cluster(4, site);
     cluster.submit(on(terms, spec(1, 0, limit, shape)), at(0)).unwrap();
     told(&plan("fcfs", &cluster, 0), 1)
@@ -43,7 +43,7 @@ fn alone(site: Site, terms: Terms, limit: u64, shape: Shape) -> [String; 3] {
 #[test]
 fn begin_time() {
     let mut cluster = gpu_cluster(4);
-    let terms = Terms { begin: at(100), ..Terms::default() };
+    let terms = JobConstraints { begin: at(100), ..JobConstraints::default() };
     cluster.submit(on(terms, spec(1, 0, 10, gpu_nodes(4, 8))), at(0)).unwrap();
     cluster.submit(spec(2, 0, 900, gpu_nodes(1, 8)), at(0)).unwrap();
     let early = plan("fcfs", &cluster, 99);
@@ -85,13 +85,13 @@ fn dependency() {
 fn each_kind_of_dependency_is_met_when_it_should() {
     use DependencyKind::{After, AfterAny, AfterNotOk, AfterOk};
     let kinds = [After, AfterAny, AfterOk, AfterNotOk];
-    let may_start = |deed: &dyn Fn(&mut Cluster)| {
+    let may_start = |operation: &dyn Fn(&mut Cluster)| {
         let mut cluster = gpu_cluster(8);
         cluster.submit(spec(1, 0, 10, gpu_nodes(1, 8)), at(0)).unwrap();
         for (number, kind) in (2..).zip(kinds) {
             cluster.submit(on(after(1, kind), spec(number, 0, 10, gpu_nodes(1, 1))), at(0)).unwrap();
         }
-        deed(&mut cluster);
+        operation(&mut cluster);
         let started = started(&plan("fcfs", &cluster, 1));
         let free = started.iter().filter(|job| **job > 1).map(|job| kinds[*job as usize - 2]);
         free.collect::<Vec<_>>()
@@ -130,12 +130,12 @@ fn dependency_never_satisfied() {
     assert_eq!(told(&later, 2), [sentence, "Job 1 failed.", "DependencyNeverSatisfied"]);
     assert_eq!(started(&later), [3]);
     // One that can't be met counts more than one that is not met yet.
-    let both = Terms {
+    let both = JobConstraints {
         after: vec![
             Dependency { job: JobId(3), kind: DependencyKind::AfterAny },
             Dependency { job: JobId(1), kind: DependencyKind::AfterOk },
         ],
-        ..Terms::default()
+        ..JobConstraints::default()
     };
     cluster.submit(on(both, spec(4, 0, 10, gpu_nodes(1, 8))), at(0)).unwrap();
     assert_eq!(told(&plan("fcfs", &cluster, 9), 4)[2], "DependencyNeverSatisfied");
@@ -147,7 +147,7 @@ fn array_task_limit() {
     for index in 0..3 {
         let array = Some(ArrayTask { array: JobId(1), index, throttle: 2 });
         let task = spec(1 + u64::from(index), 0, 10, gpu_nodes(1, 8));
-        cluster.submit(on(Terms { array, ..Terms::default() }, task), at(0)).unwrap();
+        cluster.submit(on(JobConstraints { array, ..JobConstraints::default() }, task), at(0)).unwrap();
     }
     cluster.submit(spec(9, 0, 10, gpu_nodes(2, 8)), at(0)).unwrap();
     let plan0 = pass("fcfs", &mut cluster, 0);
@@ -162,7 +162,7 @@ fn array_task_limit() {
 fn partition_down() {
     let site = one_partition(Partition { down: true, ..Partition::new("gpu", None) });
     let expected = ["Partition \"gpu\" is down.", "It starts no jobs; jobs that run go on.", "PartitionDown"];
-    assert_eq!(alone(site, Terms::default(), 10, gpu_nodes(1, 8)), expected);
+    assert_eq!(alone(site, JobConstraints::default(), 10, gpu_nodes(1, 8)), expected);
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn partition_time_limit() {
     let short = || Partition { max_time: Some(secs(3600)), ..Partition::new("short", None) };
     let sentence = "Asks for 2 h, longer than partition \"short\" lets jobs run.";
     let expected = [sentence, "Its longest time limit is 1 h.", "PartitionTimeLimit"];
-    assert_eq!(alone(one_partition(short()), Terms::default(), 7200, gpu_nodes(1, 8)), expected);
+    assert_eq!(alone(one_partition(short()), JobConstraints::default(), 7200, gpu_nodes(1, 8)), expected);
     let mut cluster = site_cluster(4, one_partition(short()));
     cluster.submit(spec(1, 0, 3600, gpu_nodes(1, 8)), at(0)).unwrap();
     assert_eq!(started(&plan("fcfs", &cluster, 0)), [1]);
@@ -192,8 +192,8 @@ fn partition_node_limit() {
     let small = || Partition { max_nodes: Some(2), ..Partition::new("small", None) };
     let sentence = "Needs 3 nodes, more than partition \"small\" gives to a job.";
     let expected = [sentence, "It gives 2 nodes at most.", "PartitionNodeLimit"];
-    assert_eq!(alone(one_partition(small()), Terms::default(), 10, gpu_nodes(3, 8)), expected);
-    assert_eq!(alone(one_partition(small()), Terms::default(), 10, tasks(17)), expected);
+    assert_eq!(alone(one_partition(small()), JobConstraints::default(), 10, gpu_nodes(3, 8)), expected);
+    assert_eq!(alone(one_partition(small()), JobConstraints::default(), 10, tasks(17)), expected);
     // First fit would take three nodes; two will do.
     let mut cluster = site_cluster(4, one_partition(small()));
     cluster.submit(spec(1, 0, 10, tasks(4)), at(0)).unwrap();
@@ -252,10 +252,10 @@ fn mixed() -> Arc<switchyard_model::Fleet> {
 #[test]
 fn bad_constraints() {
     let mut cluster = Cluster::new(mixed());
-    let ib = || Terms { features: vec!["ib".into()], ..Terms::default() };
-    let a100 = || Terms { gpu_models: vec!["a100".into()], ..Terms::default() };
+    let ib = || JobConstraints { features: vec!["ib".into()], ..JobConstraints::default() };
+    let a100 = || JobConstraints { gpu_models: vec!["a100".into()], ..JobConstraints::default() };
     cluster.submit(on(ib(), spec(1, 0, 10, gpu_nodes(3, 8))), at(0)).unwrap();
-    let no = || Terms { features: vec!["ib".into(), "fpga".into()], ..a100() };
+    let no = || JobConstraints { features: vec!["ib".into(), "fpga".into()], ..a100() };
     cluster.submit(on(no(), spec(2, 0, 10, gpu_nodes(1, 8))), at(0)).unwrap();
     cluster.submit(on(ib(), spec(3, 0, 10, gpu_nodes(1, 8))), at(0)).unwrap();
     cluster.submit(on(a100(), spec(4, 0, 10, gpu_nodes(1, 8))), at(0)).unwrap();
@@ -281,7 +281,7 @@ fn one_domain() {
     let node = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
     let class = NodeClass { domains: Domains::PerNode { gpus: 4 }, ..NodeClass::new("n", 2, node) };
     let mut cluster = Cluster::new(Arc::new(FleetSpec::of("boards", vec![class]).build().unwrap()));
-    let one_domain = || Terms { one_domain: true, ..Terms::default() };
+    let one_domain = || JobConstraints { one_domain: true, ..JobConstraints::default() };
     cluster.submit(on(one_domain(), spec(1, 0, 10, gpu_nodes(1, 6))), at(0)).unwrap();
     cluster.submit(on(one_domain(), spec(2, 0, 10, gpu_nodes(1, 4))), at(0)).unwrap();
     let plan = plan("fcfs", &cluster, 0);

@@ -8,7 +8,8 @@ use std::sync::Arc;
 
 use harness::{at, on, pass, plan, spec, started, told};
 use switchyard_model::{
-    Association, JobSpec, Limits, Outcome, Qos, ResourceCap, Resources, Shape, SimDuration, Site, Terms,
+    Association, JobConstraints, JobSpec, Limits, Outcome, Qos, ResourceCap, Resources, Shape, SimDuration,
+    Site,
 };
 
 fn cap(resource: &str, most: u32) -> Option<ResourceCap> {
@@ -40,7 +41,7 @@ fn account_site(limits: Limits) -> Site {
 }
 
 fn job(id: u64, user: &str) -> Arc<JobSpec> {
-    let terms = Terms { qos: Some("high".into()), ..Terms::default() };
+    let terms = JobConstraints { qos: Some("high".into()), ..JobConstraints::default() };
     let spec = on(terms, spec(id, 0, 100, shape()));
     Arc::new(JobSpec { user: user.into(), ..Arc::unwrap_or_clone(spec) })
 }

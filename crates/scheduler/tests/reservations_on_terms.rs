@@ -7,7 +7,8 @@ use std::sync::Arc;
 
 use harness::{at, gpu_nodes, on, site_cluster, spec, started, tasks};
 use switchyard_model::{
-    AdvanceReservation, JobSpec, LicenceAsk, NodeId, Partition, Resources, Shape, SimTime, Site, Terms,
+    AdvanceReservation, JobConstraints, JobSpec, LicenceAsk, NodeId, Partition, Resources, Shape, SimTime,
+    Site,
 };
 use switchyard_scheduler::{Cluster, Plan, Policy, Scheduler};
 
@@ -26,8 +27,11 @@ fn reserved(plan: &Plan) -> Vec<(u64, u64)> {
     plan.reservations.iter().map(|promise| (promise.job.0, secs(promise.at))).collect()
 }
 
-fn licensed(count: u32) -> Terms {
-    Terms { licences: vec![LicenceAsk { name: "matlab".into(), count }], ..Terms::default() }
+fn licensed(count: u32) -> JobConstraints {
+    JobConstraints {
+        licences: vec![LicenceAsk { name: "matlab".into(), count }],
+        ..JobConstraints::default()
+    }
 }
 
 /// aws-eda-slurm-cluster issue 60: job 2 waits for both licences until 100. Job 3 would take one of them beyond that, and waits;
@@ -79,7 +83,7 @@ fn nobody_is_planned_into_maintenance() {
 #[test]
 fn exclusive_nodes_are_reserved_whole() {
     for policy in ALL {
-        let alone = Terms { exclusive: true, ..Terms::default() };
+        let alone = JobConstraints { exclusive: true, ..JobConstraints::default() };
         let jobs = [
             spec(1, 0, 100, gpu_nodes(1, 2)),
             on(alone, spec(2, 0, 50, gpu_nodes(1, 1))),
@@ -99,7 +103,7 @@ fn partitions_are_planned_on_their_nodes() {
         let left = Partition::new("left", Some(vec![NodeId(0)]));
         let all = Partition { default: true, ..Partition::new("all", None) };
         let site = Site { partitions: vec![left, all], ..Site::default() };
-        let left = || Terms { partition: Some("left".into()), ..Terms::default() };
+        let left = || JobConstraints { partition: Some("left".into()), ..JobConstraints::default() };
         let jobs = [
             on(left(), spec(1, 0, 100, gpu_nodes(1, 8))),
             on(left(), spec(2, 0, 50, gpu_nodes(1, 8))),
@@ -133,7 +137,7 @@ fn a_partition_may_allow_few_nodes() {
 #[test]
 fn a_single_domain_is_reserved() {
     for policy in ALL {
-        let one = Terms { one_domain: true, ..Terms::default() };
+        let one = JobConstraints { one_domain: true, ..JobConstraints::default() };
         let six = Shape::Tasks { tasks: 6, per_task: Resources { cpus: 1, gpus: 1, memory_mib: 0 } };
         let jobs = [
             spec(1, 0, 100, gpu_nodes(1, 4)),

@@ -8,8 +8,8 @@ use std::sync::Arc;
 
 use harness::{at, on, spec, tasks};
 use switchyard_model::{
-    AdvanceReservation, FleetSpec, Job, JobId, JobSpec, LicenceAsk, NodeId, Partition, Resources, Shape,
-    Site, Terms, Truth,
+    AdvanceReservation, FleetSpec, Job, JobConstraints, JobId, JobSpec, LicenceAsk, NodeId, Partition,
+    Resources, Shape, Site, Truth,
 };
 use switchyard_scheduler::{Discipline, PlanOn, Policy, ReplayOptions, SlurmParams, Span, replay};
 
@@ -43,15 +43,18 @@ fn starts(site: &Site, params: &str, jobs: &[Arc<JobSpec>]) -> Vec<u64> {
     first
 }
 
-fn licensed(count: u32) -> Terms {
-    Terms { licences: vec![LicenceAsk { name: "matlab".into(), count }], ..Terms::default() }
+fn licensed(count: u32) -> JobConstraints {
+    JobConstraints {
+        licences: vec![LicenceAsk { name: "matlab".into(), count }],
+        ..JobConstraints::default()
+    }
 }
 
 /// Job 3 wants both nodes for itself, and has them when job 1 is gone at 400; that job 2 leaves room beside it doesn't help. Job 4
 /// would stay in its way, job 5 doesn't.
 #[test]
 fn who_shares_with_nobody_waits_for_idle_nodes() {
-    let alone = Terms { exclusive: true, ..Terms::default() };
+    let alone = JobConstraints { exclusive: true, ..JobConstraints::default() };
     let jobs = [
         spec(1, 0, 400, nodes(1, 6)),
         spec(2, 0, 100, nodes(1, 6)),

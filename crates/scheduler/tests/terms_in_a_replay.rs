@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 use harness::{at, gpu_nodes, job, on, plan, site_cluster, spec, started, tasks, told};
 use switchyard_model::{
-    ArrayTask, Dependency, DependencyKind, FleetSpec, Job, JobId, LicenceAsk, Limits, NodeClass, NodeId,
-    Partition, Qos, ResourceCap, Resources, Shape, SimDuration, Site, Terms, Truth,
+    ArrayTask, Dependency, DependencyKind, FleetSpec, Job, JobConstraints, JobId, LicenceAsk, Limits,
+    NodeClass, NodeId, Partition, Qos, ResourceCap, Resources, Shape, SimDuration, Site, Truth,
 };
 use switchyard_scheduler::{Policy, ReplayOptions, Run, replay};
 
@@ -27,13 +27,13 @@ fn spans(run: &Run) -> Vec<(u64, u64, u64)> {
     run.spans.iter().map(|span| (span.job.0, secs(span.start), secs(span.eligible))).collect()
 }
 
-fn with(terms: Terms, row: Job) -> Job {
+fn with(terms: JobConstraints, row: Job) -> Job {
     Job { spec: on(terms, row.spec), truth: row.truth }
 }
 
-fn after(list: &[(u64, DependencyKind)]) -> Terms {
+fn after(list: &[(u64, DependencyKind)]) -> JobConstraints {
     let after = list.iter().map(|&(job, kind)| Dependency { job: JobId(job), kind }).collect();
-    Terms { after, ..Terms::default() }
+    JobConstraints { after, ..JobConstraints::default() }
 }
 
 #[test]
@@ -75,8 +75,10 @@ fn who_waits_for_a_start_is_looked_at_again_at_once() {
 /// Four tasks of 10 s, two at a time; the node has room for all.
 #[test]
 fn an_array_runs_as_many_tasks_at_once_as_it_may() {
-    let array =
-        |index| Terms { array: Some(ArrayTask { array: JobId(1), index, throttle: 2 }), ..Terms::default() };
+    let array = |index| JobConstraints {
+        array: Some(ArrayTask { array: JobId(1), index, throttle: 2 }),
+        ..JobConstraints::default()
+    };
     let jobs: Vec<Job> =
         (0..4).map(|n| with(array(n), job(1 + u64::from(n), 0, 10, 10, gpu_nodes(1, 1)))).collect();
     for policy in POLICIES {
@@ -90,7 +92,7 @@ fn an_array_runs_as_many_tasks_at_once_as_it_may() {
 fn jobs_of_a_higher_partition_tier_go_first() {
     let partitions = vec![Partition::new("low", None), Partition { tier: 7, ..Partition::new("high", None) }];
     let site = Site { partitions, ..Site::default() };
-    let high = || Terms { partition: Some("high".into()), ..Terms::default() };
+    let high = || JobConstraints { partition: Some("high".into()), ..JobConstraints::default() };
     let jobs = [
         job(1, 0, 10, 10, gpu_nodes(1, 8)),
         job(2, 1, 10, 10, gpu_nodes(1, 8)),
@@ -127,9 +129,9 @@ fn a_limit_lets_a_job_pass_when_larger_nodes_are_gone() {
         ..Limits::default()
     };
     let site = Site { qos: vec![Qos { name: "small".into(), limits, ..Qos::default() }], ..Site::default() };
-    let alone = Terms { qos: Some("small".into()), exclusive: true, ..Terms::default() };
+    let alone = JobConstraints { qos: Some("small".into()), exclusive: true, ..JobConstraints::default() };
     let nodes = |nodes, each| Shape::Nodes { nodes, per_node: cpus(each) };
-    let on_a_small_node = Terms { features: vec!["small".into()], ..Terms::default() };
+    let on_a_small_node = JobConstraints { features: vec!["small".into()], ..JobConstraints::default() };
     let jobs = [
         with(on_a_small_node, job(1, 0, 100, 100, nodes(1, 8))),
         job(2, 0, 100, 100, nodes(3, 8)),
@@ -146,7 +148,7 @@ fn a_limit_lets_a_job_pass_when_larger_nodes_are_gone() {
 /// An exclusive job wants idle nodes, takes all of them, and lets nobody in.
 #[test]
 fn exclusive_jobs_share_with_nobody() {
-    let exclusive = || Terms { exclusive: true, ..Terms::default() };
+    let exclusive = || JobConstraints { exclusive: true, ..JobConstraints::default() };
     let jobs = [
         job(1, 0, 20, 20, tasks(1)),
         with(exclusive(), job(2, 0, 30, 30, tasks(1))),
@@ -184,7 +186,7 @@ fn exclusive_jobs_share_with_nobody() {
 fn whom_the_throttle_holds_back_keeps_nobody_waiting() {
     let task = |index| {
         let array = Some(ArrayTask { array: JobId(2), index, throttle: 1 });
-        Terms { array, ..Terms::default() }
+        JobConstraints { array, ..JobConstraints::default() }
     };
     let jobs = [
         job(1, 0, 50, 50, gpu_nodes(3, 8)),
@@ -207,7 +209,7 @@ fn whom_the_throttle_holds_back_keeps_nobody_waiting() {
 fn whom_a_limit_holds_back_keeps_nobody_waiting() {
     let limits = Limits { jobs_per_user: Some(1), ..Limits::default() };
     let site = Site { qos: vec![Qos { name: "one".into(), limits, ..Qos::default() }], ..Site::default() };
-    let one = || Terms { qos: Some("one".into()), ..Terms::default() };
+    let one = || JobConstraints { qos: Some("one".into()), ..JobConstraints::default() };
     let jobs = [
         with(one(), job(1, 0, 100, 100, gpu_nodes(1, 8))),
         with(one(), job(2, 0, 100, 100, gpu_nodes(2, 8))),
@@ -229,10 +231,10 @@ fn heads_do_not_promise_themselves_the_same_licences() {
         licences: [("matlab".into(), 3)].into(),
         ..Site::default()
     };
-    let needs = |partition: &str, count| Terms {
+    let needs = |partition: &str, count| JobConstraints {
         partition: Some(partition.into()),
         licences: vec![LicenceAsk { name: "matlab".into(), count }],
-        ..Terms::default()
+        ..JobConstraints::default()
     };
     for policy in ["easy", "easy-machine", "conservative", "conservative-replan", "conservative-machine"] {
         let mut cluster = site_cluster(3, site.clone());
@@ -263,7 +265,7 @@ fn whom_a_limit_refuses_does_not_keep_another_on_nodes_that_are_too_large() {
         ..Limits::default()
     };
     let site = Site { qos: vec![Qos { name: "few".into(), limits, ..Qos::default() }], ..Site::default() };
-    let terms = || Terms { qos: Some("few".into()), exclusive: true, ..Terms::default() };
+    let terms = || JobConstraints { qos: Some("few".into()), exclusive: true, ..JobConstraints::default() };
     let two = Shape::Tasks { tasks: 2, per_task: Resources { cpus: 1, gpus: 1, memory_mib: 0 } };
     let jobs = [with(terms(), job(1, 0, 10, 10, two)), with(terms(), job(2, 0, 10, 10, tasks(1)))];
     for policy in ["fcfs", "easy", "conservative", "conservative-replan", "conservative-machine"] {
@@ -280,7 +282,7 @@ fn whom_a_limit_refuses_does_not_keep_another_on_nodes_that_are_too_large() {
 fn a_head_that_is_held_back_by_whoever_passed_it_keeps_nobody_waiting() {
     let task = |index| {
         let array = Some(ArrayTask { array: JobId(2), index, throttle: 1 });
-        Terms { array, ..Terms::default() }
+        JobConstraints { array, ..JobConstraints::default() }
     };
     let jobs = [
         job(1, 0, 100, 100, gpu_nodes(1, 8)),
@@ -302,7 +304,7 @@ fn a_head_that_is_held_back_by_whoever_passed_it_keeps_nobody_waiting() {
 fn a_task_that_ends_before_the_next_one_begins_starts() {
     let task = |index| {
         let array = Some(ArrayTask { array: JobId(2), index, throttle: 1 });
-        Terms { array, ..Terms::default() }
+        JobConstraints { array, ..JobConstraints::default() }
     };
     let jobs = [
         job(1, 0, 100, 100, gpu_nodes(1, 4)),
@@ -324,7 +326,7 @@ fn a_task_that_ends_before_the_next_one_begins_starts() {
 fn nobody_is_planned_around_whom_a_limit_refuses() {
     let limits = Limits { jobs: Some(1), ..Limits::default() };
     let site = Site { qos: vec![Qos { name: "one".into(), limits, ..Qos::default() }], ..Site::default() };
-    let one = || Terms { qos: Some("one".into()), ..Terms::default() };
+    let one = || JobConstraints { qos: Some("one".into()), ..JobConstraints::default() };
     let jobs = [
         with(one(), job(1, 0, 50, 50, gpu_nodes(1, 2))),
         with(one(), job(2, 0, 90, 90, gpu_nodes(3, 3))),

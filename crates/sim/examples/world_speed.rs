@@ -1,6 +1,6 @@
 //! How many events a second the world processes: 5 replicas, 64 nodes, jobs flowing.
 //!
-//! `cargo run --release -p switchyard-sim --example world_speed [simulated hours]`
+//! `in_flight run --release -p switchyard-sim --example world_speed [simulated hours]`
 #![allow(clippy::unwrap_used, clippy::print_stdout)]
 
 use std::time::Instant;
@@ -21,7 +21,7 @@ fn main() {
         let scenario = Scenario { fleet: Some(fleet.clone()), workload, ..Scenario::yard(5) };
         let (mut world, _) = World::from_scenario(&scenario, None).unwrap();
         if !watched {
-            world.stop_judging();
+            world.stop_checking();
         }
         let start = Instant::now();
         world.run_until(SimTime::from_secs(3_600 * hours), u64::MAX);

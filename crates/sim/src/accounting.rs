@@ -11,7 +11,7 @@
 
 use imbl::Vector;
 
-use crate::book::{AccountingRecord, Book};
+use crate::cluster_state::{AccountingRecord, ClusterState};
 
 /// The accounting daemon and its database.
 #[derive(Clone, Debug, Default)]
@@ -53,9 +53,9 @@ impl Accounting {
         self.down
     }
 
-    /// How many records of this book the database lacks.
-    pub fn lacks(&self, book: &Book) -> usize {
-        book.accounting().len().saturating_sub(self.records.len())
+    /// How many records of this cluster state the database lacks.
+    pub fn lacks(&self, cluster_state: &ClusterState) -> usize {
+        cluster_state.accounting().len().saturating_sub(self.records.len())
     }
 
     /// Whether a write is under way.
@@ -63,13 +63,13 @@ impl Accounting {
         self.writing.is_some()
     }
 
-    /// A leader sends what the database lacks of its book.
-    pub(crate) fn send(&mut self, book: &Book) -> Sent {
+    /// A leader sends what the database lacks of its cluster state.
+    pub(crate) fn send(&mut self, cluster_state: &ClusterState) -> Sent {
         if self.frozen || self.down {
             return Sent::InVain { news: !std::mem::replace(&mut self.behind, true) };
         }
-        let held = self.records.len().min(book.accounting().len());
-        self.writing = Some(book.accounting().skip(held));
+        let held = self.records.len().min(cluster_state.accounting().len());
+        self.writing = Some(cluster_state.accounting().skip(held));
         self.write += 1;
         Sent::Begun(self.write)
     }

@@ -1,4 +1,4 @@
-//! Who ran when and who waits, kept in order as it happens, so that an onlooker never has to go through the whole book.
+//! Who ran when and who waits, kept in order as it happens, so that an onlooker never has to go through the whole cluster state.
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ pub struct Attempt {
     pub until: Option<SimTime>,
     /// Whether the job passed one that waited before it.
     pub backfilled: bool,
-    /// On what it ran, if the job went back to the queue: the book has only the last placement.
+    /// On what it ran, if the job went back to the queue: the cluster state has only the last placement.
     pub lost: Option<Arc<Placement>>,
 }
 
@@ -89,13 +89,13 @@ impl Attempts {
 
 /// The jobs that wait, by the moment of their submission, and what they ask for in sum.
 #[derive(Clone, Debug, Default)]
-pub struct Line {
+pub struct PendingQueue {
     order: OrdSet<(SimTime, JobId)>,
     cpus: u64,
     gpus: u64,
 }
 
-impl Line {
+impl PendingQueue {
     /// How many wait.
     pub fn len(&self) -> usize {
         self.order.len()

@@ -1,4 +1,4 @@
-//! The login host: users submit from here, the operator gives orders from here, one request at a time.
+//! The login host: sends submissions and orders, one at a time. Requests are numbered, so that retries are idempotent.
 //!
 //! A request is repeated, elsewhere if need be, until it is answered. Its number makes the repetition harmless.
 
@@ -8,10 +8,10 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{ReplicaId, SimDuration};
 use switchyard_raft::ReadMode;
 
-use crate::book::{Op, Reply, Request};
+use crate::cluster_state::{Op, Reply, Request};
+use crate::context::{ScheduledEvent, SimContext};
+use crate::endpoint::Endpoint;
 use crate::event::Event;
-use crate::ground::{Ground, Happening};
-use crate::net::Endpoint;
 use crate::wire::Wire;
 
 /// The session that all requests of the login host belong to.
@@ -20,7 +20,7 @@ const SESSION: u64 = 1;
 /// How a replica makes sure that its answer shows everything that was acknowledged before the question.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Certainty {
+pub enum ReadConsistency {
     /// The leader asks a quorum whether it still leads.
     #[default]
     Quorum,
@@ -72,20 +72,20 @@ impl Login {
         self.refused
     }
 
-    pub(crate) fn ask(&mut self, op: Op, ground: &mut Ground) {
+    pub(crate) fn ask(&mut self, op: Op, context: &mut SimContext) {
         self.waiting.push_back(op);
-        self.ask_next(ground);
+        self.ask_next(context);
     }
 
     /// Asks a replica how many jobs are accepted. The question or its answer may get lost.
-    pub(crate) fn inquire(&mut self, at: ReplicaId, by: Certainty, ground: &mut Ground) {
+    pub(crate) fn inquire(&mut self, at: ReplicaId, by: ReadConsistency, context: &mut SimContext) {
         self.questions += 1;
-        self.curious.insert(self.questions, ground.judge.promises());
+        self.curious.insert(self.questions, context.checker.promises());
         let by = match by {
-            Certainty::Quorum => ReadMode::Quorum,
-            Certainty::Lease => ReadMode::Lease,
+            ReadConsistency::Quorum => ReadMode::Quorum,
+            ReadConsistency::Lease => ReadMode::Lease,
         };
-        ground.send(Endpoint::Login, Endpoint::Replica(at), Wire::Ask { question: self.questions, by });
+        context.send(Endpoint::Login, Endpoint::Replica(at), Wire::Ask { question: self.questions, by });
     }
 
     /// How many questions were not answered, or not yet.
@@ -98,7 +98,7 @@ impl Login {
         self.questions - self.curious.len() as u64
     }
 
-    fn ask_next(&mut self, ground: &mut Ground) {
+    fn ask_next(&mut self, context: &mut SimContext) {
         if self.asking.is_some() {
             return;
         }
@@ -106,54 +106,54 @@ impl Login {
         self.asking = Some(Request { session: SESSION, seq: self.next_seq, op });
         self.next_seq += 1;
         self.tries = 0;
-        self.send(ground);
+        self.send(context);
     }
 
-    fn send(&mut self, ground: &mut Ground) {
+    fn send(&mut self, context: &mut SimContext) {
         let Some(request) = &self.asking else { return };
         self.tries += 1;
         let seq = request.seq;
         let to = Endpoint::Replica(self.leader);
-        ground.send(Endpoint::Login, to, Wire::Request(request.clone()));
-        let patience = SimDuration::from_micros(ground.timing.client_retry_micros);
-        ground.after(patience, Happening::Retry { seq, tries: self.tries });
+        context.send(Endpoint::Login, to, Wire::Request(request.clone()));
+        let patience = SimDuration::from_micros(context.timing.client_retry_micros);
+        context.after(patience, ScheduledEvent::Retry { seq, tries: self.tries });
     }
 
-    pub(crate) fn retry(&mut self, seq: u64, tries: u32, ground: &mut Ground) {
+    pub(crate) fn retry(&mut self, seq: u64, tries: u32, context: &mut SimContext) {
         let same = self.asking.as_ref().is_some_and(|request| request.seq == seq) && self.tries == tries;
         if same {
-            self.leader = ground.next_replica(self.leader);
-            self.send(ground);
+            self.leader = context.next_replica(self.leader);
+            self.send(context);
         }
     }
 
-    pub(crate) fn receive(&mut self, from: Endpoint, wire: Wire, ground: &mut Ground) {
+    pub(crate) fn receive(&mut self, from: Endpoint, wire: Wire, context: &mut SimContext) {
         match (wire, from) {
             (Wire::Reply { seq, reply }, _) => {
-                ground.judge.answered(seq, reply);
+                context.checker.answered(seq, reply);
                 let Some(request) = self.asking.take_if(|request| request.seq == seq) else { return };
                 match (reply, request.op) {
-                    (Reply::Accepted, Op::Submit(spec)) => ground.judge.promised(spec.id),
+                    (Reply::Accepted, Op::Submit(spec)) => context.checker.promised(spec.id),
                     (Reply::Accepted, _) => {}
                     (refusal, op) => {
                         self.refused += 1;
                         if let (Reply::NotSaved, Op::Submit(spec)) = (refusal, op) {
-                            ground.tell(Event::SubmissionRefused(spec.id));
+                            context.tell(Event::SubmissionRefused(spec.id));
                         }
                     }
                 }
-                self.ask_next(ground);
+                self.ask_next(context);
             }
             (Wire::Answer { question, accepted, newest }, Endpoint::Replica(replica)) => {
                 let Some(promises) = self.curious.remove(&question) else { return };
-                ground.judge.shows(replica, accepted as usize, promises);
-                ground.tell(Event::Answered { replica, accepted, newest });
+                context.checker.shows(replica, accepted as usize, promises);
+                context.tell(Event::Answered { replica, accepted, newest });
             }
             (Wire::NotLeader { leader: Some(leader) }, Endpoint::Replica(asked))
                 if asked == self.leader && leader != asked =>
             {
                 self.leader = leader;
-                self.send(ground);
+                self.send(context);
             }
             _ => {}
         }

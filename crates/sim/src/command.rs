@@ -1,4 +1,4 @@
-//! What a hand from outside may do to the world: part of a run's identity.
+//! External inputs: fault injection and operator requests. They are part of a run's identity.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -7,40 +7,39 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{GpuFault, NodeId, RackId, ReplicaId, SimDuration, SimTime};
 use thiserror::Error;
 
-use crate::book::{Objection, Order};
-use crate::client::Certainty;
+use crate::client::ReadConsistency;
+use crate::cluster_state::{Order, OrderError};
 use crate::disk::DiskFault;
-use crate::net::{Dial, Endpoint, Letters, Topology};
+use crate::endpoint::Endpoint;
+use crate::net::{LinkParameter, MessageFilter, Topology};
 use crate::policies::PolicyProblem;
 use crate::sabotage::Sabotage;
-use crate::spelling::{self, Link};
+use crate::scenario_syntax::{self, Link};
 
-/// A deed. In a scenario file: `{"crash_replica": "C"}`, `"heal"`, `{"set_backfill": false}`.
+/// A fault, a repair or a request. In a scenario file: `{"crash_replica": "C"}`, `"heal"`, `{"set_backfill": false}`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Command {
     /// A replica's process dies; what its disk had not synced is lost.
-    CrashReplica(#[serde(with = "spelling::replica")] ReplicaId),
+    CrashReplica(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// It starts again from its disk.
-    RestartReplica(#[serde(with = "spelling::replica")] ReplicaId),
+    RestartReplica(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// Something befalls a replica's disk.
     BreakDisk {
-        /// Whose.
-        #[serde(with = "spelling::replica")]
+        #[serde(with = "scenario_syntax::replica")]
         replica: ReplicaId,
-        /// What.
         fault: DiskFault,
     },
     /// All lasting faults of a replica's disk are over; what was destroyed stays so.
-    MendDisk(#[serde(with = "spelling::replica")] ReplicaId),
+    MendDisk(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// A compute node loses power; what runs there is gone.
-    CrashNode(#[serde(with = "spelling::node")] NodeId),
+    CrashNode(#[serde(with = "scenario_syntax::node")] NodeId),
     /// It boots, without jobs.
-    RestartNode(#[serde(with = "spelling::node")] NodeId),
+    RestartNode(#[serde(with = "scenario_syntax::node")] NodeId),
     /// A GPU breaks, and what runs on it dies.
     BreakGpu {
-        /// Of which node.
-        #[serde(with = "spelling::node")]
+        #[serde(with = "scenario_syntax::node")]
         node: NodeId,
         /// Its place in the node, from 0.
         gpu: u32,
@@ -49,8 +48,7 @@ pub enum Command {
     },
     /// A GPU with a memory error is reset, and works again (`nvidia-smi --gpu-reset`).
     ResetGpu {
-        /// Of which node.
-        #[serde(with = "spelling::node")]
+        #[serde(with = "scenario_syntax::node")]
         node: NodeId,
         /// Its place in the node, from 0.
         gpu: u32,
@@ -73,31 +71,30 @@ pub enum Command {
     HealLink(Link),
     /// Everything that was done to the network is taken back; what was held back arrives.
     Heal,
-    /// The weather on these links changes: what isn't named stays as it is.
+    /// The conditions on these links change: what isn't named stays as it is.
     Weather {
         /// The links.
         on: Link,
-        /// What is set, and to what.
-        set: BTreeMap<Dial, u64>,
+        set: BTreeMap<LinkParameter, u64>,
     },
     /// These links let nothing through for a time, and then everything.
     Clog {
         /// The links.
         on: Link,
         /// How long.
-        #[serde(rename = "for", with = "spelling::duration")]
+        #[serde(rename = "for", with = "scenario_syntax::duration")]
         lasts: SimDuration,
     },
     /// These messages are held back from now on when they arrive.
-    Hold(Letters),
+    Hold(MessageFilter),
     /// They go through from now on; those that are held stay so.
-    Pass(Letters),
+    Pass(MessageFilter),
     /// The held ones arrive now, in their old order.
-    Release(Letters),
+    Release(MessageFilter),
     /// They arrive, and are kept to arrive again.
-    Replay(Letters),
+    Replay(MessageFilter),
     /// The held ones are gone.
-    Drop(Letters),
+    Drop(MessageFilter),
     /// A power feed fails: replicas and nodes in its racks go down.
     FailFeed(u32),
     /// It is back, and everything on it boots.
@@ -108,13 +105,12 @@ pub enum Command {
     Resume(Endpoint),
     /// The clock by which a host measures time drifts from now on.
     SetClock {
-        /// Whose.
         of: Endpoint,
         /// Microseconds that it gains in a second.
         #[serde(default)]
         drift_ppm: i32,
         /// It jumps ahead by this.
-        #[serde(default, with = "spelling::duration")]
+        #[serde(default, with = "scenario_syntax::duration")]
         ahead: SimDuration,
     },
     /// The accounting's database stands still: it answers nobody, without an error.
@@ -130,17 +126,16 @@ pub enum Command {
     /// It takes writes again.
     MakeStorageWritable,
     /// The leader hands over to this replica.
-    Transfer(#[serde(with = "spelling::replica")] ReplicaId),
+    Transfer(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// A replica's election timer fires now.
-    Campaign(#[serde(with = "spelling::replica")] ReplicaId),
+    Campaign(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// The operator asks a replica how many jobs are accepted, and which was the last.
     Ask {
-        /// Whom.
-        #[serde(with = "spelling::replica")]
+        #[serde(with = "scenario_syntax::replica")]
         at: ReplicaId,
         /// How it makes sure that it isn't behind.
         #[serde(default)]
-        by: Certainty,
+        by: ReadConsistency,
     },
     /// From now on nobody keeps this rule: a bug on purpose.
     BreakRule(Sabotage),
@@ -176,11 +171,11 @@ impl Command {
             | Command::HealLink(on)
             | Command::Weather { on, .. }
             | Command::Clog { on, .. }
-            | Command::Hold(Letters { on, .. })
-            | Command::Pass(Letters { on, .. })
-            | Command::Release(Letters { on, .. })
-            | Command::Replay(Letters { on, .. })
-            | Command::Drop(Letters { on, .. }) => on.named().collect(),
+            | Command::Hold(MessageFilter { on, .. })
+            | Command::Pass(MessageFilter { on, .. })
+            | Command::Release(MessageFilter { on, .. })
+            | Command::Replay(MessageFilter { on, .. })
+            | Command::Drop(MessageFilter { on, .. }) => on.named().collect(),
             Command::Pause(host) | Command::Resume(host) | Command::SetClock { of: host, .. } => vec![*host],
             Command::Order(Order::Drain(node) | Order::Resume(node)) => vec![Endpoint::Node(*node)],
             Command::Order(Order::AddReplica(id) | Order::RemoveReplica(id) | Order::ReplaceReplica(id)) => {
@@ -207,21 +202,22 @@ impl Command {
     }
 }
 
-/// A deed and its moment.
+/// A command and its time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Intervention {
     /// When, since the start.
-    #[serde(with = "spelling::moment")]
+    #[serde(with = "scenario_syntax::moment")]
     pub at: SimTime,
     /// What.
     #[serde(rename = "do")]
     pub command: Command,
 }
 
-/// Why a deed can't be done, in one sentence.
+/// Why a command can't be applied, in one sentence.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-pub enum Refusal {
+#[allow(missing_docs, reason = "some fields need no more than their names")]
+pub enum CommandError {
     /// It is dead already.
     #[error("Replica {} is down already; restart it first.", .0.letter())]
     ReplicaIsDown(ReplicaId),
@@ -238,7 +234,6 @@ pub enum Refusal {
         ReplicaId(*.replicas as u32 - 1).letter()
     )]
     NoSuchReplica {
-        /// What was named.
         replica: ReplicaId,
         /// How many there are.
         replicas: usize,
@@ -252,7 +247,6 @@ pub enum Refusal {
     /// No such node.
     #[error("There is no node number {}; this fleet has {nodes}.", .node.0)]
     NoSuchNode {
-        /// What was named.
         node: NodeId,
         /// How many there are.
         nodes: usize,
@@ -262,7 +256,6 @@ pub enum Refusal {
     NoSuchGpu {
         /// The node's name.
         node: String,
-        /// What was named.
         gpu: u32,
         /// How many there are.
         gpus: u32,
@@ -287,7 +280,7 @@ pub enum Refusal {
     NothingToHeal,
     /// The job or the node is not in a state for that.
     #[error(transparent)]
-    Order(#[from] Objection),
+    Order(#[from] OrderError),
     /// Nothing to mend.
     #[error("The disk of replica {} has no fault that could be mended.", .0.letter())]
     DiskIsSound(ReplicaId),
@@ -305,7 +298,7 @@ pub enum Refusal {
     /// Only another voter can take over.
     #[error("Replica {} can't take over; name a running voter that doesn't lead.", .0.letter())]
     CantLead(ReplicaId),
-    /// Weather that can't be.
+    /// Link conditions that can't be.
     #[error("This weather can't be: {0}.")]
     Weather(&'static str),
     /// No clock is as wrong as that.
@@ -317,7 +310,6 @@ pub enum Refusal {
     /// No such rack.
     #[error("There is no rack number {}; this fleet has {racks}.", .rack.0)]
     NoSuchRack {
-        /// What was named.
         rack: RackId,
         /// How many there are.
         racks: u32,
@@ -325,7 +317,6 @@ pub enum Refusal {
     /// No such power feed.
     #[error("There is no power feed number {feed}; this fleet has {feeds}.")]
     NoSuchFeed {
-        /// What was named.
         feed: u32,
         /// How many there are.
         feeds: u32,

@@ -7,8 +7,8 @@ use rand::seq::SliceRandom as _;
 use switchyard_model::{SimDuration, SimTime, Stream};
 
 use crate::command::{Command, Intervention};
-use crate::net::Endpoint;
-use crate::spelling::{End, Link};
+use crate::endpoint::Endpoint;
+use crate::scenario_syntax::{End, Link};
 
 /// How the side of a cut is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,7 +55,7 @@ pub fn swizzle(
     let clogged = &clogged[..chance.random_range(0..=all.len())];
     let mut moment =
         |from: SimTime| from + SimDuration::from_micros(chance.random_range(0..=span.as_micros()));
-    let mut deeds: Vec<Intervention> = clogged
+    let mut interventions: Vec<Intervention> = clogged
         .iter()
         .map(|endpoint| {
             let (at, ends) = (moment(start), moment(start + span));
@@ -63,8 +63,8 @@ pub fn swizzle(
             Intervention { at, command: Command::Clog { on, lasts: ends.since(at) } }
         })
         .collect();
-    deeds.sort_by_key(|deed| deed.at);
-    deeds
+    interventions.sort_by_key(|intervention| intervention.at);
+    interventions
 }
 
 #[cfg(test)]
@@ -88,11 +88,13 @@ mod tests {
     fn swizzled_clogs_begin_before_the_first_ends() {
         let all: Vec<_> = (0..6).map(|id| Endpoint::Node(NodeId(id))).collect();
         let (start, span) = (SimTime::from_secs(10), SimDuration::from_secs(5));
-        let deeds = swizzle(&all, start, span, &mut stream(3, "swizzle"));
-        assert!(!deeds.is_empty());
-        for deed in deeds {
-            assert!((start..=start + span).contains(&deed.at));
-            assert!(matches!(deed.command, Command::Clog { lasts, .. } if deed.at + lasts >= start + span));
+        let interventions = swizzle(&all, start, span, &mut stream(3, "swizzle"));
+        assert!(!interventions.is_empty());
+        for intervention in interventions {
+            assert!((start..=start + span).contains(&intervention.at));
+            assert!(
+                matches!(intervention.command, Command::Clog { lasts, .. } if intervention.at + lasts >= start + span)
+            );
         }
     }
 }

@@ -6,29 +6,20 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{GpuFaults, GpuSet, JobId, NodeId, Outcome, ReplicaId, SimTime};
 use switchyard_raft::Term;
 
-use crate::book::{Cause, Order};
+use crate::cluster_state::{Cause, Order};
 use crate::command::Command;
 use crate::disk::{Damage, WriteError};
 
 /// Something worth telling.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Event {
     /// Someone from outside did this.
     Intervened(Command),
     /// A replica won an election.
-    LeaderElected {
-        /// Who.
-        replica: ReplicaId,
-        /// For which term.
-        term: Term,
-    },
+    LeaderElected { replica: ReplicaId, term: Term },
     /// A leader gave up: it lost touch with the majority, or another one took over.
-    LeaderStoodDown {
-        /// Who.
-        replica: ReplicaId,
-        /// Its term.
-        term: Term,
-    },
+    LeaderStoodDown { replica: ReplicaId, term: Term },
     /// Other replicas take part from now on.
     Regrouped {
         /// Those whose votes count.
@@ -38,7 +29,6 @@ pub enum Event {
     },
     /// A replica answered the operator's question.
     Answered {
-        /// Who.
         replica: ReplicaId,
         /// How many jobs it has accepted.
         accepted: u32,
@@ -54,48 +44,37 @@ pub enum Event {
     },
     /// A replica cut off the end of its log: a write that was under way when power was lost, and never acknowledged.
     TornTailCut {
-        /// Who.
         replica: ReplicaId,
         /// How much.
         bytes: u64,
     },
     /// A replica can't trust its disk, and stays down.
     DiskDistrusted {
-        /// Who.
         replica: ReplicaId,
         /// What it found.
         damage: Damage,
     },
-    /// A job is in the book for good.
+    /// A job is in the cluster state for good.
     JobAccepted(JobId),
     /// The control plane decided to start a job.
     JobPlaced {
-        /// Which.
         job: JobId,
         /// Its how-manieth attempt.
         attempt: u32,
         /// Whether it passed a job that waits before it.
         backfilled: bool,
     },
-    /// A job has ended on all its nodes, and that is in the book.
-    JobFinished {
-        /// Which.
-        job: JobId,
-        /// How.
-        outcome: Outcome,
-    },
+    /// A job has ended on all its nodes, and that is in the cluster state.
+    JobFinished { job: JobId, outcome: Outcome },
     /// A job goes back to the queue.
     JobRequeued {
-        /// Which.
         job: JobId,
         /// The attempt that is over.
         attempt: u32,
-        /// Why.
         cause: Cause,
     },
     /// A node's agent could not renew its lease and stopped everything.
     NodeFencedItself {
-        /// Which node.
         node: NodeId,
         /// How many jobs it stopped.
         stopped: u32,
@@ -108,14 +87,13 @@ pub enum Event {
     NodeDown(NodeId),
     /// GPUs of a node broke or came back, and the control plane knows it.
     GpusChanged {
-        /// Which node.
         node: NodeId,
         /// Those that broke, with their faults.
         broke: GpuFaults,
         /// Those that work again.
         mended: GpuSet,
     },
-    /// The operator's order about one job or node is in the book for good.
+    /// The operator's order about one job or node is in the cluster state for good.
     Ordered(Order),
     /// Backfill is on or off from now on.
     BackfillSet(bool),
@@ -128,7 +106,7 @@ pub enum Event {
         /// How many records.
         records: u32,
     },
-    /// The user who submitted this job was told of an I/O error; it isn't in the book.
+    /// The user who submitted this job was told of an I/O error; it isn't in the cluster state.
     SubmissionRefused(JobId),
 }
 

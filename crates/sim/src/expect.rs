@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{ReplicaId, SimTime};
 
 use crate::check::Invariant;
-use crate::control::Lead;
-use crate::spelling;
+use crate::control::LeaderController;
+use crate::scenario_syntax;
 use crate::world::World;
 
 /// Something that must be true. In a scenario file: `{"leads": "B"}`, `"nobody_leads"`, `{"finished": 12}`.
@@ -19,7 +19,7 @@ pub enum Expected {
     /// There is none.
     NobodyLeads,
     /// This replica leads and acts.
-    Leads(#[serde(with = "spelling::replica")] ReplicaId),
+    Leads(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// At least so many jobs were accepted.
     Accepted(u32),
     /// At most so many jobs were accepted.
@@ -39,7 +39,7 @@ pub enum Expected {
 #[serde(deny_unknown_fields)]
 pub struct Expectation {
     /// At this moment, after all that happens then; without it, at the end of the run.
-    #[serde(default, with = "spelling::perhaps_moment", skip_serializing_if = "Option::is_none")]
+    #[serde(default, with = "scenario_syntax::perhaps_moment", skip_serializing_if = "Option::is_none")]
     pub by: Option<SimTime>,
     /// What.
     pub that: Expected,
@@ -59,7 +59,8 @@ pub struct Unmet {
 impl Expected {
     /// Looks whether it is true now; if not, says what is.
     pub(crate) fn look(self, world: &World) -> Result<(), String> {
-        let leader = world.leader().filter(|(replica, _)| replica.lead().is_some_and(Lead::acts));
+        let leader =
+            world.leader().filter(|(replica, _)| replica.controller().is_some_and(LeaderController::acts));
         let leader = leader.map(|(replica, _)| replica.id());
         let who = || leader.map_or("nobody leads".to_owned(), |leader| format!("{} leads", leader.letter()));
         let counts = world.counts();

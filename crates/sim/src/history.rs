@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use switchyard_model::{SimDuration, SimTime};
 
-use crate::command::{Command, Refusal};
+use crate::command::{Command, CommandError};
 use crate::world::{Progress, World};
 
 /// A run with its past, and with the other runs that began in it.
@@ -24,7 +24,7 @@ pub struct History {
 #[derive(Clone, Debug)]
 pub struct Branch {
     name: Arc<str>,
-    left: Option<Departure>,
+    left: Option<ForkPoint>,
     /// Copies in order of time. The first one is the moment at which the branch began, and stays.
     copies: Vec<World>,
     /// How far it has come.
@@ -33,7 +33,7 @@ pub struct Branch {
 
 /// Where a branch left another one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Departure {
+pub struct ForkPoint {
     /// The place of the other in [`History::branches`].
     pub branch: usize,
     /// When.
@@ -47,7 +47,7 @@ impl Branch {
     }
 
     /// Where it left which other branch; the first one left none.
-    pub const fn left(&self) -> Option<Departure> {
+    pub const fn left(&self) -> Option<ForkPoint> {
         self.left
     }
 
@@ -164,7 +164,7 @@ impl History {
     ///
     /// # Errors
     /// When it can't be done; nothing is changed then.
-    pub fn apply(&mut self, command: Command) -> Result<(), Refusal> {
+    pub fn apply(&mut self, command: Command) -> Result<(), CommandError> {
         self.branches[self.current].world.apply(command)
     }
 
@@ -199,11 +199,11 @@ impl History {
     ///
     /// # Errors
     /// When it can't be done; nothing is changed then.
-    pub fn branch(&mut self, name: &str, time: SimTime, command: Command) -> Result<(), Refusal> {
+    pub fn branch(&mut self, name: &str, time: SimTime, command: Command) -> Result<(), CommandError> {
         let first = self.at(time);
         let mut world = first.clone();
         world.apply(command)?;
-        let left = Some(Departure { branch: self.branch_at(time), at: first.now() });
+        let left = Some(ForkPoint { branch: self.branch_at(time), at: first.now() });
         self.current = self.branches.len();
         self.branches.push(Branch { name: name.into(), left, copies: vec![first], world });
         self.thin_out();

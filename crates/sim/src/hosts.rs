@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use switchyard_model::{Fleet, RackId, SimDuration, SimTime};
 
-use crate::net::Endpoint;
+use crate::endpoint::Endpoint;
 
 /// Racks that hang on one power feed.
 const RACKS_PER_FEED: u32 = 2;

@@ -7,17 +7,19 @@
 mod accounting;
 mod agent;
 mod attempts;
-mod book;
 mod check;
 mod client;
+mod cluster_state;
 mod command;
+mod context;
 mod control;
+mod deprecated;
 mod disk;
 mod draws;
+mod endpoint;
 mod event;
 mod event_queue;
 mod expect;
-mod ground;
 mod history;
 mod hosts;
 mod net;
@@ -25,37 +27,40 @@ mod policies;
 mod record;
 mod sabotage;
 mod scenario;
+pub mod scenario_syntax;
 mod scenario_text;
 pub mod search;
-pub mod spelling;
 mod timing;
 mod wire;
 mod world;
 
 pub use accounting::Accounting;
 pub use agent::{Agent, RunningPart};
-pub use attempts::{Attempt, Attempts, Line};
-pub use book::{
-    AccountingRecord, Applied, Book, Cause, Change, Entry, Evidence, JobRecord, JobState, Jobs, NodeRecord,
-    NodeState, Objection, Op, Order, Reply, Request, Roster, Seat, Stop, peer_id, replica_of,
-};
+pub use attempts::{Attempt, Attempts, PendingQueue};
 pub use check::{Invariant, Violation};
-pub use client::{Certainty, Login};
-pub use command::{Command, Intervention, Refusal};
-pub use control::{Lead, Replica};
+pub use client::{Login, ReadConsistency};
+pub use cluster_state::{
+    AccountingRecord, Applied, Cause, Change, ClusterState, Entry, Evidence, HostAssignment, JobRecord,
+    JobState, Jobs, NodeRecord, NodeState, Op, Order, OrderError, Reply, Request, Roster, Stop, peer_id,
+    replica_of,
+};
+pub use command::{Command, CommandError, Intervention};
+pub use context::Loss;
+pub use control::{LeaderController, Replica};
+pub use deprecated::*;
 pub use disk::{Damage, Disk, DiskFault, DiskRule, WriteError};
 pub use draws::{Split, swizzle};
+pub use endpoint::Endpoint;
 pub use event::{Event, Record};
 pub use expect::{Expectation, Expected, Unmet};
-pub use ground::Loss;
-pub use history::{Branch, Departure, History};
+pub use history::{Branch, ForkPoint, History};
 pub use hosts::Hosts;
-pub use net::{Dial, Endpoint, Flight, Letter, Letters, Network, Topology, Weather};
+pub use net::{Flight, LinkConditions, LinkParameter, MessageClass, MessageFilter, Network, Topology};
 pub use policies::{Policies, PolicyProblem, Setting};
-pub use record::{Counts, Passed, Sample, Usage};
+pub use record::{Counts, OvertakenJob, Sample, Usage};
 pub use sabotage::{Layer, Sabotage};
-pub use scenario::{HandJob, SCENARIO_VERSION, Scenario, ScenarioError, Without, WorkloadSource};
-pub use spelling::{End, Link, SpellingError};
+pub use scenario::{HandJob, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError, WorkloadSource};
+pub use scenario_syntax::{End, Link, SpellingError};
 pub use timing::Timing;
 pub use wire::MessageKind;
 pub use world::{Progress, World};

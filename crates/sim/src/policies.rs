@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_scheduler::Policy;
 use thiserror::Error;
 
-use crate::book::Op;
+use crate::cluster_state::Op;
 
 /// How the operator has set the scheduler.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -19,25 +19,21 @@ pub struct Setting {
 
 /// What is wrong with a policy.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum PolicyProblem {
     /// Nobody called one that.
     #[error("there is no policy \"{name}\"; choose one of {known}")]
     Unknown {
         /// What was asked for.
         name: Arc<str>,
-        /// What there is.
         known: String,
     },
     /// Two have one name.
     #[error("the policy \"{name}\" has the name of another one; give it a name of its own")]
-    Taken {
-        /// The name.
-        name: Arc<str>,
-    },
+    Taken { name: Arc<str> },
     /// Its parameters don't go together.
     #[error("the policy \"{name}\": {problem}")]
     Parameters {
-        /// Its name.
         name: Arc<str>,
         /// What is wrong with them.
         problem: String,
@@ -46,10 +42,7 @@ pub enum PolicyProblem {
     #[error(
         "the policy \"{name}\" lets jobs push others out (preempt), and the agents here can't do that; use replay, or leave preempt out"
     )]
-    Preempts {
-        /// Its name.
-        name: Arc<str>,
-    },
+    Preempts { name: Arc<str> },
 }
 
 /// The policies that a run can choose from: the published names, and the scenario's own.

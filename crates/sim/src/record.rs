@@ -1,4 +1,4 @@
-//! What an onlooker remembers: the story in events, the figures over time, and the book as it was last committed.
+//! The recorder: events, sampled metrics, and the cluster state as it was last committed.
 
 use std::sync::Arc;
 
@@ -6,8 +6,8 @@ use imbl::{OrdMap, Vector};
 use switchyard_model::{Fleet, GpuFaults, JobId, Outcome, SimDuration, SimTime};
 use switchyard_raft::{Membership, PeerId};
 
-use crate::attempts::{Attempts, Line};
-use crate::book::{Applied, Book, Entry, JobState, NodeState, Op, Order, replica_of};
+use crate::attempts::{Attempts, PendingQueue};
+use crate::cluster_state::{Applied, ClusterState, Entry, JobState, NodeState, Op, Order, replica_of};
 use crate::event::{Event, Record};
 use crate::policies::Policies;
 use crate::sabotage::Broken;
@@ -60,7 +60,7 @@ pub struct Counts {
 
 /// The job that another one was started past.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Passed {
+pub struct OvertakenJob {
     /// Which job.
     pub job: JobId,
     /// When that was to start at the latest, by the plan of then.
@@ -76,18 +76,18 @@ pub(crate) struct Recorder {
     samples: Vector<Sample>,
     next_sample: SimTime,
     step: SimDuration,
-    book: Book,
+    cluster_state: ClusterState,
     counts: Counts,
     attempts: Attempts,
-    line: Line,
+    pending_queue: PendingQueue,
     /// By job and attempt.
-    passed: OrdMap<(JobId, u32), Passed>,
+    passed: OrdMap<(JobId, u32), OvertakenJob>,
     wait_sum: SimDuration,
     waits: u64,
 }
 
 impl Recorder {
-    pub(crate) fn new(book: Book) -> Self {
+    pub(crate) fn new(cluster_state: ClusterState) -> Self {
         Recorder {
             events: Vector::new(),
             dropped: 0,
@@ -95,10 +95,10 @@ impl Recorder {
             samples: Vector::new(),
             next_sample: SimTime::ZERO,
             step: SimDuration::from_secs(10),
-            book,
+            cluster_state,
             counts: Counts::default(),
             attempts: Attempts::default(),
-            line: Line::default(),
+            pending_queue: PendingQueue::default(),
             passed: OrdMap::new(),
             wait_sum: SimDuration::ZERO,
             waits: 0,
@@ -129,10 +129,10 @@ impl Recorder {
         broken: Broken,
     ) -> Applied {
         let gpus = match entry {
-            Entry::Gpus { node, .. } => self.book.gpu_faults(*node),
+            Entry::Gpus { node, .. } => self.cluster_state.gpu_faults(*node),
             _ => GpuFaults::default(),
         };
-        let applied = self.book.apply(entry, fleet, policies, broken);
+        let applied = self.cluster_state.apply(entry, fleet, policies, broken);
         if applied == Applied::Done
             && let Some(event) = self.account_for(entry, gpus)
         {
@@ -142,20 +142,20 @@ impl Recorder {
     }
 
     /// A leader starts this attempt of a job, past another one or in turn. What an earlier pass said of the attempt came to nothing.
-    pub(crate) fn starts(&mut self, job: JobId, attempt: u32, passed: Option<Passed>) {
+    pub(crate) fn starts(&mut self, job: JobId, attempt: u32, passed: Option<OvertakenJob>) {
         match passed {
             Some(passed) => drop(self.passed.insert((job, attempt), passed)),
             None => drop(self.passed.remove(&(job, attempt))),
         }
     }
 
-    pub(crate) fn passed(&self, job: JobId, attempt: u32) -> Option<&Passed> {
+    pub(crate) fn passed(&self, job: JobId, attempt: u32) -> Option<&OvertakenJob> {
         self.passed.get(&(job, attempt))
     }
 
     /// The group of replicas has changed for good.
     pub(crate) fn regrouped(&mut self, at: SimTime, group: &Membership) {
-        self.book.regroup(group);
+        self.cluster_state.regroup(group);
         if !group.is_joint() {
             let named = |peers: &[PeerId]| peers.iter().copied().map(replica_of).collect();
             self.tell(
@@ -171,7 +171,7 @@ impl Recorder {
             Entry::Request(request) => match &request.op {
                 Op::Submit(spec) => {
                     self.counts.pending += 1;
-                    self.line.join(spec);
+                    self.pending_queue.join(spec);
                     Some(Event::JobAccepted(spec.id))
                 }
                 Op::SetBackfill(on) => Some(Event::BackfillSet(*on)),
@@ -179,8 +179,8 @@ impl Recorder {
                 Op::Order { order: Order::Cancel(job), .. } if self.has_ended(*job) => {
                     self.counts.pending -= 1;
                     self.counts.finished += 1;
-                    if let Some(record) = self.book.job(*job) {
-                        self.line.leave(&record.spec);
+                    if let Some(record) = self.cluster_state.job(*job) {
+                        self.pending_queue.leave(&record.spec);
                     }
                     Some(Event::JobFinished { job: *job, outcome: Outcome::Cancelled })
                 }
@@ -192,8 +192,8 @@ impl Recorder {
                 self.counts.running += 1;
                 self.counts.backfilled += u32::from(*backfilled);
                 self.attempts.begin(*job, *attempt, *at, *backfilled);
-                if let Some(record) = self.book.job(*job) {
-                    self.line.leave(&record.spec);
+                if let Some(record) = self.cluster_state.job(*job) {
+                    self.pending_queue.leave(&record.spec);
                     self.wait_sum += at.since(record.spec.submit);
                     self.waits += 1;
                 }
@@ -206,9 +206,9 @@ impl Recorder {
                 Some(Event::JobFinished { job: *job, outcome: *outcome })
             }
             Entry::Requeue { job, attempt, cause, at } => {
-                if let Some(record) = self.book.job(*job) {
+                if let Some(record) = self.cluster_state.job(*job) {
                     self.attempts.end(*job, *at, Some(&record.placement));
-                    self.line.join(&record.spec);
+                    self.pending_queue.join(&record.spec);
                 }
                 self.counts.running -= 1;
                 self.counts.pending += 1;
@@ -230,7 +230,7 @@ impl Recorder {
     }
 
     fn has_ended(&self, job: JobId) -> bool {
-        self.book.job(job).is_some_and(|record| matches!(record.state, JobState::Finished(_)))
+        self.cluster_state.job(job).is_some_and(|record| matches!(record.state, JobState::Finished(_)))
     }
 
     /// Whether a sample is due before `now`.
@@ -276,8 +276,8 @@ impl Recorder {
         &self.samples
     }
 
-    pub(crate) const fn book(&self) -> &Book {
-        &self.book
+    pub(crate) const fn cluster_state(&self) -> &ClusterState {
+        &self.cluster_state
     }
 
     pub(crate) const fn counts(&self) -> Counts {
@@ -288,8 +288,8 @@ impl Recorder {
         &self.attempts
     }
 
-    pub(crate) const fn line(&self) -> &Line {
-        &self.line
+    pub(crate) const fn pending_queue(&self) -> &PendingQueue {
+        &self.pending_queue
     }
 
     /// Mean time from submission to start over all starts so far.
@@ -302,7 +302,7 @@ impl Recorder {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
-    use crate::book::Roster;
+    use crate::cluster_state::Roster;
     use crate::policies::Setting;
     use switchyard_model::FleetSpec;
 
@@ -310,7 +310,7 @@ mod tests {
     fn curves_stay_bounded_and_keep_their_whole_span() {
         let fleet = FleetSpec::yard().build().unwrap();
         let setting = Setting { policy: "fcfs".into(), backfill: false };
-        let mut recorder = Recorder::new(Book::new(&fleet, setting, Roster::new(3, 0)));
+        let mut recorder = Recorder::new(ClusterState::new(&fleet, setting, Roster::new(3, 0)));
         recorder.sample(SimTime::from_secs(10 * 10_000), Usage::default());
         let samples = recorder.samples();
         assert!(samples.len() <= SAMPLES_KEPT);

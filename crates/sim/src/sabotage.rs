@@ -10,7 +10,7 @@ use switchyard_raft::{Index, Rule, Rules};
 
 use crate::check::Invariant;
 use crate::disk::DiskRule;
-use crate::spelling::{SpellingError, Word};
+use crate::scenario_syntax::{SpellingError, Word};
 
 /// Whose rule it is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -189,7 +189,7 @@ impl Broken {
 }
 
 /// Which rules were broken from which entry of the log on. Replicas apply an entry at different moments, some again after a
-/// restart, and must all come to the same book.
+/// restart, and must all come to the same cluster state.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct BrokenSince(Vec<(Index, Broken)>);
 

@@ -11,11 +11,11 @@ use switchyard_workload::generate::{TooManyJobs, UnknownGenerator};
 use thiserror::Error;
 
 use crate::check::Invariant;
-use crate::command::{Intervention, Refusal};
+use crate::command::{CommandError, Intervention};
 use crate::expect::{Expectation, Expected};
 use crate::policies::{Policies, PolicyProblem};
 use crate::sabotage::Sabotage;
-use crate::spelling;
+use crate::scenario_syntax;
 use crate::timing::Timing;
 
 /// The version of the scenario format that this library reads and writes.
@@ -64,9 +64,9 @@ pub struct Scenario {
     pub expect: Vec<Expectation>,
     /// What it is a test of: with these rules broken, it goes wrong.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub without: Option<Without>,
+    pub without: Option<RequiredRules>,
     /// When the run ends; without it, when all jobs have ended and all that is planned and expected has come.
-    #[serde(default, with = "spelling::perhaps_moment", skip_serializing_if = "Option::is_none")]
+    #[serde(default, with = "scenario_syntax::perhaps_moment", skip_serializing_if = "Option::is_none")]
     pub until: Option<SimTime>,
     /// What is done to the world, and when.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -76,7 +76,7 @@ pub struct Scenario {
 /// Rules that prevent harm in a scenario, and the harm.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Without {
+pub struct RequiredRules {
     /// The rules.
     pub rules: Vec<Sabotage>,
     /// What breaks without them.
@@ -86,10 +86,10 @@ pub struct Without {
 /// Where jobs come from.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum WorkloadSource {
     /// A generator of this project.
     Generate {
-        /// Its name.
         name: Arc<str>,
         /// How many jobs.
         jobs: u32,
@@ -125,15 +125,15 @@ impl WorkloadSource {
 #[serde(deny_unknown_fields)]
 pub struct HandJob {
     /// When it is submitted.
-    #[serde(with = "spelling::moment")]
+    #[serde(with = "scenario_syntax::moment")]
     pub at: SimTime,
     /// On how many nodes it runs.
     pub nodes: u32,
     /// How long it runs, if it is let.
-    #[serde(with = "spelling::duration")]
+    #[serde(with = "scenario_syntax::duration")]
     pub runs: SimDuration,
     /// How long it asks for.
-    #[serde(with = "spelling::duration")]
+    #[serde(with = "scenario_syntax::duration")]
     pub limit: SimDuration,
 }
 
@@ -167,6 +167,7 @@ const fn is_none(spares: &u32) -> bool {
 
 /// Why a scenario can't be run, in one sentence.
 #[derive(Debug, Error)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum ScenarioError {
     /// Not the JSON that was expected.
     #[error("scenario, line {line}, column {column}: {problem}")]
@@ -217,10 +218,9 @@ pub enum ScenarioError {
     /// An intervention names what is not there.
     #[error("scenario: the intervention at {at}: {refusal}")]
     Intervention {
-        /// When it was to be.
         at: SimTime,
         /// What is wrong with it.
-        refusal: Refusal,
+        refusal: CommandError,
     },
     /// A duration makes no sense.
     #[error("scenario: {0}")]
@@ -250,7 +250,7 @@ impl Scenario {
 
     /// The same with the rules broken that it is a test of: now the harm must come. `None` if it names no rules.
     pub fn without_its_rules(&self) -> Option<Scenario> {
-        let Without { rules, breaks } = self.without.clone()?;
+        let RequiredRules { rules, breaks } = self.without.clone()?;
         let expect = vec![Expectation { by: None, that: Expected::Breaks(breaks) }];
         Some(Scenario {
             broken: rules,
@@ -263,9 +263,9 @@ impl Scenario {
 
     /// When all that is planned and expected has come.
     pub fn last_moment(&self) -> SimTime {
-        let deeds = self.interventions.iter().map(|deed| deed.at);
+        let interventions = self.interventions.iter().map(|intervention| intervention.at);
         let expected = self.expect.iter().filter_map(|one| one.by);
-        deeds.chain(expected).chain(self.until).max().unwrap_or_default()
+        interventions.chain(expected).chain(self.until).max().unwrap_or_default()
     }
 
     /// The first screen: the yard with its own workload.

@@ -1,4 +1,4 @@
-//! A scenario as a person would write it: only what differs from the usual, and each deed on one line.
+//! A scenario as a person would write it: only what differs from the usual, and each intervention on one line.
 
 use serde_json::{Map, Value};
 
@@ -71,7 +71,7 @@ mod tests {
     use crate::command::{Command, Intervention};
 
     #[test]
-    fn a_deed_is_a_line_and_the_text_is_read_as_it_was_meant() {
+    fn a_command_is_a_line_and_the_text_is_read_as_it_was_meant() {
         let mut scenario = Scenario::yard(3);
         scenario.timing.loss_ppm = 7;
         let at = SimTime::from_secs(90);

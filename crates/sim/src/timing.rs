@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use switchyard_model::SimDuration;
 
-use crate::net::Weather;
+use crate::net::LinkConditions;
 
 /// No duration in a computer room is longer, and sums of such stay far from where numbers end.
 const DAY_MICROS: u64 = 86_400_000_000;
@@ -67,7 +67,7 @@ pub struct Timing {
     pub accounting_micros: u64,
     /// A leader that can't reach the accounting tries again after this long.
     pub accounting_retry_micros: u64,
-    /// A replica puts a snapshot of its book in place of its log whenever it has applied this many more entries.
+    /// A replica puts a snapshot of its cluster state in place of its log whenever it has applied this many more entries.
     pub snapshot_entries: u32,
 }
 
@@ -108,7 +108,6 @@ impl Default for Timing {
 }
 
 impl Timing {
-    /// One tick.
     pub(crate) const fn tick(&self) -> SimDuration {
         SimDuration::from_micros(self.tick_micros)
     }
@@ -136,9 +135,9 @@ impl Timing {
     }
 
     /// How messages fare on a link to which nothing was done.
-    pub fn weather(&self) -> Weather {
-        // In the order of the dials.
-        Weather::new([
+    pub fn conditions(&self) -> LinkConditions {
+        // In the order of the parameters.
+        LinkConditions::new([
             self.latency_micros,
             self.jitter_micros,
             self.tail_ppm.into(),
@@ -191,7 +190,7 @@ impl Timing {
         } else if self.drift_ppm > DRIFT_PPM_MAX {
             Some("timing.drift_ppm is above 333333; no lease holds with clocks that are off by a third")
         } else {
-            self.weather().problem()
+            self.conditions().problem()
         }
     }
 }

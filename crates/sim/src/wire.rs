@@ -7,7 +7,7 @@ use switchyard_model::{
 };
 use switchyard_raft::{ReadMode, Term};
 
-use crate::book::{Reply, Request};
+use crate::cluster_state::{Reply, Request};
 
 /// A message between two endpoints.
 #[derive(Clone, Debug, PartialEq)]
@@ -40,7 +40,7 @@ pub(crate) enum Wire {
     Stopped { node: NodeId, part: Part, with: Option<DeadGpu> },
     /// From a node: that part has ended.
     Ended { node: NodeId, part: Part, outcome: Outcome, at: SimTime },
-    /// To a node: the end of that part is in the book; forget it.
+    /// To a node: the end of that part is in the cluster state; forget it.
     EndHeard { part: Part },
 }
 
@@ -72,23 +72,21 @@ pub(crate) struct Part {
 /// What a leader answers to a report.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ReportHeard {
-    /// Of the report.
     pub incarnation: u32,
     /// Of the report: a granted lease counts from here.
     pub sent_at: SimTime,
-    pub verdict: Verdict,
+    pub verdict: LeaseDecision,
     /// Ended parts that the node may forget.
     pub acknowledged: Vec<Part>,
 }
 
 /// Whether a node may go on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Verdict {
-    /// It has a lease.
+pub(crate) enum LeaseDecision {
     Granted,
-    /// Its new life is not in the book yet.
+    /// Its new life is not in the cluster state yet.
     Wait,
-    /// The book holds this life for over: its last lease has ended.
+    /// The cluster state holds this life for over: its last lease has ended.
     Over,
 }
 

@@ -1,11 +1,11 @@
-//! A rule can be broken while the world runs, and mended: the judge notices, and every replica still reads the log alike.
+//! A rule can be broken while the world runs, and mended: the checker notices, and every replica still reads the log alike.
 #![allow(clippy::unwrap_used)]
 
 mod harness;
 
 use harness::{assert_sound, job, pass, world};
 use switchyard_model::{NodeId, RunDigest, SimDuration, SimTime};
-use switchyard_sim::{Command, History, Invariant, Refusal, Replica, Sabotage, World};
+use switchyard_sim::{Command, CommandError, History, Invariant, Replica, Sabotage, World};
 
 /// Jobs run on the only node that can take them, and some rule is broken after 60 s.
 fn sabotaged(rule: Sabotage) -> World {
@@ -40,26 +40,26 @@ fn what_a_broken_rule_prevented_comes_and_ends_when_it_is_mended() {
 #[test]
 fn replicas_that_read_the_log_later_read_it_by_the_rules_of_its_time() {
     let mut world = sabotaged(Sabotage::RequeuedJobsHoldNothing);
-    // What ran there goes back to the queue, and the book keeps its resources for ever.
+    // What ran there goes back to the queue, and the cluster state keeps its resources for ever.
     world.apply(Command::CrashNode(NodeId(0))).unwrap();
     pass(&mut world, 60);
     assert!(world.violations().iter().any(|seen| seen.invariant == Invariant::Conserved));
     world.apply(Command::MendRule(Sabotage::RequeuedJobsHoldNothing)).unwrap();
-    let follower = world.replicas().iter().find(|replica| replica.lead().is_none()).unwrap().id();
+    let follower = world.replicas().iter().find(|replica| replica.controller().is_none()).unwrap().id();
     world.apply(Command::CrashReplica(follower)).unwrap();
     world.apply(Command::RestartReplica(follower)).unwrap();
     pass(&mut world, 400);
-    let book = |replica: &Replica| {
+    let cluster_state = |replica: &Replica| {
         let mut digest = RunDigest::default();
-        replica.book().unwrap().add_to(&mut digest);
+        replica.cluster_state().unwrap().add_to(&mut digest);
         digest
     };
-    let books: Vec<RunDigest> = world.replicas().iter().map(book).collect();
-    assert!(books.windows(2).all(|pair| pair[0] == pair[1]), "the books differ: {books:?}");
+    let states: Vec<RunDigest> = world.replicas().iter().map(cluster_state).collect();
+    assert!(states.windows(2).all(|pair| pair[0] == pair[1]), "the books differ: {states:?}");
 }
 
 #[test]
-fn breaking_and_mending_belong_to_the_past_like_every_deed() {
+fn breaking_and_mending_belong_to_the_past_like_every_command() {
     let rule = Sabotage::RequeueWaitsForTheLease;
     let mut history = History::new("first", sabotaged(rule), SimDuration::from_secs(1_000), 2);
     history.run_until(SimTime::from_secs(80), u64::MAX);
@@ -76,9 +76,9 @@ fn breaking_and_mending_belong_to_the_past_like_every_deed() {
 fn a_rule_is_broken_once_and_mended_once() {
     let rule = Sabotage::PreVote;
     let mut world = sabotaged(rule);
-    assert_eq!(world.apply(Command::BreakRule(rule)), Err(Refusal::RuleIsBroken));
+    assert_eq!(world.apply(Command::BreakRule(rule)), Err(CommandError::RuleIsBroken));
     world.apply(Command::MendRule(rule)).unwrap();
-    assert_eq!(world.apply(Command::MendRule(rule)), Err(Refusal::RuleIsKept));
+    assert_eq!(world.apply(Command::MendRule(rule)), Err(CommandError::RuleIsKept));
     let written = serde_json::to_string(&Command::BreakRule(rule)).unwrap();
     assert_eq!(written, r#"{"break_rule":"pre_vote"}"#);
 }

@@ -14,7 +14,11 @@ fn leader(world: &World) -> Option<ReplicaId> {
 }
 
 fn finished(world: &World) -> Vec<u64> {
-    let done = world.book().jobs().iter().filter(|(_, record)| matches!(record.state, JobState::Finished(_)));
+    let done = world
+        .cluster_state()
+        .jobs()
+        .iter()
+        .filter(|(_, record)| matches!(record.state, JobState::Finished(_)));
     done.map(|(job, _)| job.0).collect()
 }
 
@@ -24,10 +28,10 @@ fn jobs_are_accepted_started_and_finished() {
     pass(&mut world, 300);
     assert_sound(&world);
     assert!(world.is_done());
-    let ended = |id| world.book().job(JobId(id)).unwrap().state;
+    let ended = |id| world.cluster_state().job(JobId(id)).unwrap().state;
     assert_eq!(ended(1), JobState::Finished(Outcome::Completed));
     assert_eq!(ended(2), JobState::Finished(Outcome::TimeLimit));
-    let started = world.book().job(JobId(1)).unwrap().started_at;
+    let started = world.cluster_state().job(JobId(1)).unwrap().started_at;
     assert!(started < SimTime::from_secs(11), "started at {started}");
 }
 
@@ -69,7 +73,7 @@ fn a_minority_commits_nothing_and_after_healing_all_logs_agree() {
     }
     let new = leader(&world).unwrap();
     assert!(new != old && new != mate, "the majority side has a leader of its own");
-    assert!(world.replicas()[old.index()].lead().is_none(), "the old leader stood down");
+    assert!(world.replicas()[old.index()].controller().is_none(), "the old leader stood down");
     assert!(world.replicas()[new.index()].applied() > before + 5, "the majority goes on");
     world.apply(Command::Heal).unwrap();
     pass(&mut world, 600);
@@ -78,7 +82,7 @@ fn a_minority_commits_nothing_and_after_healing_all_logs_agree() {
         .iter()
         .map(|replica| {
             let log = replica.raft().unwrap().log();
-            (log.last_index(), log.last_term(), replica.applied(), replica.book().unwrap().clone())
+            (log.last_index(), log.last_term(), replica.applied(), replica.cluster_state().unwrap().clone())
         })
         .collect();
     assert!(logs.windows(2).all(|pair| pair[0] == pair[1]));
@@ -91,7 +95,7 @@ fn everything_acknowledged_survives_when_all_replicas_lose_power() {
     let jobs: Vec<_> = (1..=10).map(|id| job(id, id, 400, 500, 1)).collect();
     let mut world = world(5, 5, 4, jobs);
     pass(&mut world, 30);
-    let accepted = world.book().jobs().len();
+    let accepted = world.cluster_state().jobs().len();
     assert_eq!(accepted, 10);
     for id in 0..5 {
         world.apply(Command::CrashReplica(ReplicaId(id))).unwrap();
@@ -104,7 +108,7 @@ fn everything_acknowledged_survives_when_all_replicas_lose_power() {
     }
     pass(&mut world, 12);
     let leader = world.leader().unwrap().0;
-    assert_eq!(leader.book().unwrap().jobs().len(), accepted);
+    assert_eq!(leader.cluster_state().unwrap().jobs().len(), accepted);
     assert_eq!(world.busy_units(), 32);
     pass(&mut world, 3_000);
     assert!(world.is_done());
@@ -123,7 +127,11 @@ fn a_submission_is_retried_without_a_duplicate() {
         world.apply(Command::CutLink(Link::one_way(from, Endpoint::Login))).unwrap();
     }
     pass(&mut world, 10);
-    assert_eq!(world.book().jobs().len(), 1, "it is in the book, but the login host can't know");
+    assert_eq!(
+        world.cluster_state().jobs().len(),
+        1,
+        "it is in the cluster state, but the login host can't know"
+    );
     assert!(world.login().unanswered() > 0);
     world.apply(Command::Heal).unwrap();
     pass(&mut world, 200);
@@ -139,7 +147,7 @@ fn a_submission_is_retried_without_a_duplicate() {
 fn a_node_without_contact_keeps_its_jobs_until_its_lease_must_have_ended() {
     let mut world = world(7, 5, 2, vec![job(1, 5, 3_600, 4_000, 1)]);
     pass(&mut world, 60);
-    let node = world.book().job(JobId(1)).unwrap().placement.0[0].node;
+    let node = world.cluster_state().job(JobId(1)).unwrap().placement.0[0].node;
     let cut = world.now();
     world.apply(Command::Partition(BTreeSet::from([Endpoint::Node(node)]))).unwrap();
     pass(&mut world, 14);
@@ -154,7 +162,7 @@ fn a_node_without_contact_keeps_its_jobs_until_its_lease_must_have_ended() {
     let requeued = told(&world, &|event| matches!(event, Event::JobRequeued { .. })).unwrap();
     assert!(fenced < requeued, "fenced at {fenced}, requeued at {requeued}");
     assert!(fenced <= cut + world.timing().lease());
-    let record = world.book().job(JobId(1)).unwrap();
+    let record = world.cluster_state().job(JobId(1)).unwrap();
     assert_eq!(record.state, JobState::Running, "it runs on the other node");
     assert_ne!(record.placement.0[0].node, node);
     world.apply(Command::Heal).unwrap();

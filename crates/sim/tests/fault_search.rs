@@ -29,7 +29,7 @@ fn first_to_notice(rule: Sabotage) -> Scenario {
     found.unwrap_or_else(|| panic!("{} went unnoticed", rule.word())).1
 }
 
-/// `switchyard check --sabotage all` breaks them all; these take a course of several deeds.
+/// `switchyard check --sabotage all` breaks them all; these take a course of several interventions.
 #[test]
 fn a_broken_rule_is_missed() {
     let sample = [
@@ -64,8 +64,10 @@ fn a_failing_run_becomes_a_small_file_that_fails_alike() {
     let found = (0..1_000).find_map(|seed| explore(seed, Some(rule), STEPS).failure);
     let (failure, scenario) = found.unwrap();
     let small = shrink(&scenario, &failure, 400, STEPS);
-    let deeds = |scenario: &Scenario| scenario.interventions.len();
-    assert!(deeds(&small.scenario) <= deeds(&scenario) && deeds(&small.scenario) <= 12);
+    let interventions = |scenario: &Scenario| scenario.interventions.len();
+    assert!(
+        interventions(&small.scenario) <= interventions(&scenario) && interventions(&small.scenario) <= 12
+    );
     let read = Scenario::from_json(&serde_json::to_string(&small.scenario).unwrap()).unwrap();
     assert_eq!(read, small.scenario);
     assert_eq!(play(&read, STEPS), Some(small.failure));

@@ -24,12 +24,12 @@ fn breaks(world: &mut World, gpu: u32, fault: GpuFault) {
 }
 
 fn state(world: &World, job: u64) -> (JobState, u32) {
-    let record = world.book().job(JobId(job)).unwrap();
+    let record = world.cluster_state().job(JobId(job)).unwrap();
     (record.state, record.attempt)
 }
 
 fn gpus(world: &World, job: u64) -> GpuSet {
-    world.book().job(JobId(job)).unwrap().placement.0[0].gpus
+    world.cluster_state().job(JobId(job)).unwrap().placement.0[0].gpus
 }
 
 #[test]
@@ -39,9 +39,9 @@ fn a_memory_error_takes_one_job_with_it_and_the_gpu_is_left_alone_until_it_is_re
     pass(&mut world, 20);
     assert_eq!((gpus(&world, 1), gpus(&world, 2)), (GpuSet(0b11), GpuSet(0b1_1100)));
     breaks(&mut world, 1, GpuFault::MemoryError);
-    assert_eq!(world.book().gpu_faults(N0).all(), GpuSet(0), "nobody has told the control plane");
+    assert_eq!(world.cluster_state().gpu_faults(N0).all(), GpuSet(0), "nobody has told the control plane");
     pass(&mut world, 1);
-    assert_eq!(world.book().gpu_faults(N0).of(1), Some(GpuFault::MemoryError));
+    assert_eq!(world.cluster_state().gpu_faults(N0).of(1), Some(GpuFault::MemoryError));
     assert_eq!((state(&world, 1), state(&world, 2)), ((JobState::Running, 2), (JobState::Running, 1)));
     assert_eq!(gpus(&world, 1), GpuSet(0b10_0001));
     let evidence = Evidence::DeadGpu { slot: 1, fault: GpuFault::MemoryError };
@@ -53,7 +53,7 @@ fn a_memory_error_takes_one_job_with_it_and_the_gpu_is_left_alone_until_it_is_re
     assert!(!gpus(&world, 3).contains(1) && !gpus(&world, 4).contains(1));
     world.apply(Command::ResetGpu { node: N0, gpu: 1 }).unwrap();
     pass(&mut world, 1);
-    assert!(world.book().gpu_faults(N0).is_empty() && world.is_done());
+    assert!(world.cluster_state().gpu_faults(N0).is_empty() && world.is_done());
     assert_sound(&world);
 }
 
@@ -81,7 +81,7 @@ fn a_job_that_needs_the_broken_gpu_waits_and_says_so_also_under_the_next_leader(
     world.apply(Command::CrashNode(N0)).unwrap();
     world.apply(Command::RestartNode(N0)).unwrap();
     pass(&mut world, 60);
-    assert!(world.is_done() && world.book().gpu_faults(N0).is_empty());
+    assert!(world.is_done() && world.cluster_state().gpu_faults(N0).is_empty());
     assert_sound(&world);
 }
 
@@ -93,10 +93,16 @@ fn what_a_silent_node_lost_is_known_when_it_is_heard_again() {
     breaks(&mut world, 0, GpuFault::MemoryError);
     pass(&mut world, 5);
     assert_eq!(world.agents()[0].running().count(), 0, "the process is dead, whoever knows");
-    assert_eq!((state(&world, 1), world.book().gpu_faults(N0).all()), ((JobState::Running, 1), GpuSet(0)));
+    assert_eq!(
+        (state(&world, 1), world.cluster_state().gpu_faults(N0).all()),
+        ((JobState::Running, 1), GpuSet(0))
+    );
     world.apply(Command::Heal).unwrap();
     pass(&mut world, 15);
-    assert_eq!((state(&world, 1), world.book().gpu_faults(N0).all()), ((JobState::Running, 2), GpuSet(1)));
+    assert_eq!(
+        (state(&world, 1), world.cluster_state().gpu_faults(N0).all()),
+        ((JobState::Running, 2), GpuSet(1))
+    );
     pass(&mut world, 300);
     assert!(world.is_done());
     assert_sound(&world);
@@ -161,11 +167,11 @@ fn it_is_written_in_a_scenario_and_outlasts_a_snapshot() {
     };
     let world = run(vec![intervention.clone()]);
     for replica in world.replicas() {
-        assert_eq!(replica.book().unwrap().gpu_faults(N0).of(5), Some(GpuFault::MemoryError));
+        assert_eq!(replica.cluster_state().unwrap().gpu_faults(N0).of(5), Some(GpuFault::MemoryError));
     }
     assert_sound(&world);
     let reset = run(vec![intervention, serde_json::from_str(back).unwrap()]);
-    assert!(reset.book().gpu_faults(N0).is_empty());
+    assert!(reset.cluster_state().gpu_faults(N0).is_empty());
     assert_ne!(world.digest(), reset.digest());
     assert_sound(&reset);
 }

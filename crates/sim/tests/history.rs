@@ -19,7 +19,7 @@ fn start(scenario: &Scenario) -> World {
 }
 
 /// Faults and orders; those with an odd place come from the scenario, the others from a hand.
-fn deeds() -> Vec<Intervention> {
+fn interventions() -> Vec<Intervention> {
     let at = |millis: u64, command| Intervention { at: SimTime::from_micros(millis * 1_000), command };
     let clock = Command::SetClock { of: Endpoint::Node(NodeId(2)), drift_ppm: 50, ahead: SimDuration::ZERO };
     vec![
@@ -48,16 +48,16 @@ fn deeds() -> Vec<Intervention> {
 fn run(policy: &str, interval: u64, most: usize, moments: &[u64]) -> (History, Vec<RunDigest>) {
     let mut scenario = Scenario { policy: policy.into(), ..scenario(11, 3, 4) };
     let (planned, mut by_hand): (Vec<_>, Vec<_>) =
-        deeds().into_iter().enumerate().partition(|(place, _)| place % 2 == 1);
-    scenario.interventions = planned.into_iter().map(|(_, deed)| deed).collect();
+        interventions().into_iter().enumerate().partition(|(place, _)| place % 2 == 1);
+    scenario.interventions = planned.into_iter().map(|(_, intervention)| intervention).collect();
     let mut history = History::new("first", start(&scenario), SimDuration::from_secs(interval), most);
     let mut digests = Vec::new();
     by_hand.reverse();
     for moment in moments {
         let moment = SimTime::from_micros(*moment);
-        while let Some((_, deed)) = by_hand.pop_if(|(_, deed)| deed.at <= moment) {
-            history.run_until(deed.at, u64::MAX);
-            drop(history.apply(deed.command));
+        while let Some((_, intervention)) = by_hand.pop_if(|(_, intervention)| intervention.at <= moment) {
+            history.run_until(intervention.at, u64::MAX);
+            drop(history.apply(intervention.command));
         }
         history.run_until(moment, u64::MAX);
         digests.push(history.world().digest());
@@ -107,7 +107,7 @@ fn acting_in_the_past_begins_a_branch_and_leaves_the_old_future() {
     assert_eq!(history.run_until(SimTime::from_secs(130), u64::MAX), Progress::Reached);
     let left = history.branches()[1].left().unwrap();
     assert_eq!((history.current(), left.branch, left.at), (1, 0, middle));
-    assert_ne!(history.at(middle).digest(), digests[0], "the deed belongs to the branch");
+    assert_ne!(history.at(middle).digest(), digests[0], "the command belongs to the branch");
     assert_eq!(history.at(SimTime::from_secs(90)).digest(), {
         history.switch_to(0);
         history.at(SimTime::from_secs(90)).digest()
@@ -115,10 +115,11 @@ fn acting_in_the_past_begins_a_branch_and_leaves_the_old_future() {
     assert_eq!(history.at(middle).digest(), digests[0]);
     assert_eq!(history.world().digest(), digests[1]);
     assert_eq!(history.branches()[0].copies().len(), copies);
-    // The scenario's own deeds belong to both futures; those of a hand only to the first.
+    // The scenario's own interventions belong to both futures; those of a hand only to the first.
     let later = |branch: usize| {
         let done = history.branches()[branch].world().interventions().iter();
-        done.filter(|deed| deed.at > middle && deed.at < SimTime::from_secs(130)).count()
+        done.filter(|intervention| intervention.at > middle && intervention.at < SimTime::from_secs(130))
+            .count()
     };
     assert_eq!((later(0), later(1)), (3, 1));
     assert!(!history.switch_to(2));

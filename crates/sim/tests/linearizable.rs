@@ -1,7 +1,7 @@
 //! An independent opinion on what clients see: whole histories of submissions and questions go to a linearizability checker that knows
 //! nothing of logs, leaders or leases.
 //!
-//! The judge follows each answer while the world runs; this is the slow, general search, on a sample.
+//! The checker follows each answer while the world runs; this is the slow, general search, on a sample.
 #![allow(clippy::unwrap_used)]
 
 mod harness;
@@ -13,7 +13,7 @@ use harness::{job, scenario};
 use porcupine::{CheckResult, Model, Operation, check_operations_timeout};
 use rand::RngExt as _;
 use switchyard_model::{ReplicaId, SimDuration, SimTime, stream};
-use switchyard_sim::{Certainty, Command, Endpoint, Event, Link, Sabotage, Scenario, World};
+use switchyard_sim::{Command, Endpoint, Event, Link, ReadConsistency, Sabotage, Scenario, World};
 
 const JOBS: u64 = 30;
 
@@ -22,24 +22,24 @@ const JOBS: u64 = 30;
 struct Counter;
 
 #[derive(Clone, Debug)]
-enum Deed {
+enum Call {
     Submit,
     Ask { answer: u32 },
 }
 
 impl Model for Counter {
     type State = u32;
-    type Op = Deed;
+    type Op = Call;
     type Metadata = ();
 
     fn init() -> u32 {
         0
     }
 
-    fn step(state: &u32, deed: &Deed) -> (bool, u32) {
-        match deed {
-            Deed::Submit => (true, state + 1),
-            Deed::Ask { answer } => (answer == state, *state),
+    fn step(state: &u32, call: &Call) -> (bool, u32) {
+        match call {
+            Call::Submit => (true, state + 1),
+            Call::Ask { answer } => (answer == state, *state),
         }
     }
 }
@@ -56,7 +56,7 @@ struct Clerk {
 }
 
 impl Clerk {
-    fn note(&mut self, client: u32, call_time: i64, return_time: i64, op: Deed) {
+    fn note(&mut self, client: u32, call_time: i64, return_time: i64, op: Call) {
         self.history.push(Operation { client_id: Some(client), call_time, return_time, op, metadata: None });
     }
 
@@ -66,19 +66,19 @@ impl Clerk {
         self.seen = world.submitted();
         while self.submitted.len() > world.login().unanswered() {
             let call = self.submitted.remove(0);
-            self.note(0, call, now + 1, Deed::Submit);
+            self.note(0, call, now + 1, Call::Submit);
         }
         for record in world.events().iter().skip(self.told) {
             if let Event::Answered { replica, accepted, .. } = record.event
                 && let Some(call) = self.asked.remove(&replica)
             {
-                self.note(1 + replica.0, call, now + 1, Deed::Ask { answer: accepted });
+                self.note(1 + replica.0, call, now + 1, Call::Ask { answer: accepted });
             }
         }
         self.told = world.events().len();
     }
 
-    fn ask(&mut self, world: &mut World, at: ReplicaId, by: Certainty) {
+    fn ask(&mut self, world: &mut World, at: ReplicaId, by: ReadConsistency) {
         // One question at a time; after one that got lost, that replica is asked no more.
         if !self.asked.contains_key(&at) && world.apply(Command::Ask { at, by }).is_ok() {
             self.asked.insert(at, world.steps() as i64 * 2);
@@ -88,7 +88,7 @@ impl Clerk {
     /// What nobody heard of may have happened at any time since, or never.
     fn verdict(mut self) -> CheckResult {
         for call in std::mem::take(&mut self.submitted) {
-            self.note(0, call, i64::MAX, Deed::Submit);
+            self.note(0, call, i64::MAX, Call::Submit);
         }
         check_operations_timeout(&self.history, Duration::from_secs(20))
     }
@@ -120,13 +120,13 @@ fn what_clients_see_could_have_come_from_one_machine() {
                 3 => drop(world.apply(Command::Partition([Endpoint::Replica(replica)].into()))),
                 4 => drop(world.apply(Command::Heal)),
                 kind => {
-                    let by = if kind < 8 { Certainty::Quorum } else { Certainty::Lease };
+                    let by = if kind < 8 { ReadConsistency::Quorum } else { ReadConsistency::Lease };
                     clerk.ask(&mut world, replica, by);
                 }
             }
             clerk.look(&world);
         }
-        answers += clerk.history.iter().filter(|one| matches!(one.op, Deed::Ask { .. })).count();
+        answers += clerk.history.iter().filter(|one| matches!(one.op, Call::Ask { .. })).count();
         elections +=
             world.events().iter().filter(|one| matches!(one.event, Event::LeaderElected { .. })).count();
         assert_eq!(clerk.verdict(), CheckResult::Ok, "seed {seed}");
@@ -156,7 +156,7 @@ fn a_stale_answer_is_found_out() {
             world.apply(Command::CutLink(link)).unwrap();
         }
         run(&mut world, &mut clerk, 45);
-        clerk.ask(&mut world, old, Certainty::Quorum);
+        clerk.ask(&mut world, old, ReadConsistency::Quorum);
         run(&mut world, &mut clerk, 50);
         assert_eq!(clerk.verdict(), expected, "{broken:?}");
     }

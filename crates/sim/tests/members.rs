@@ -6,7 +6,8 @@ mod harness;
 use harness::{assert_sound, job, pass, scenario};
 use switchyard_model::ReplicaId;
 use switchyard_sim::{
-    Command, DiskFault, End, Endpoint, Event, Letter, Letters, Link, Objection, Order, Refusal, World,
+    Command, CommandError, DiskFault, End, Endpoint, Event, Link, MessageClass, MessageFilter, Order,
+    OrderError, World,
 };
 
 const A: ReplicaId = ReplicaId(0);
@@ -26,7 +27,7 @@ fn world(seed: u64) -> World {
     world
 }
 
-fn order(world: &mut World, order: Order) -> Result<(), Refusal> {
+fn order(world: &mut World, order: Order) -> Result<(), CommandError> {
     world.apply(Command::Order(order))
 }
 
@@ -34,12 +35,12 @@ fn voters(world: &World) -> String {
     world.voters().map(|replica| replica.id().letter()).collect()
 }
 
-/// All jobs end, nothing broke, and every voter has all of the book.
+/// All jobs end, nothing broke, and every voter has all of the cluster state.
 fn finish(world: &mut World) {
     pass(world, 200);
-    assert!(world.is_done() && world.book().roster().is_settled());
+    assert!(world.is_done() && world.cluster_state().roster().is_settled());
     for replica in world.voters().filter(|replica| replica.is_up()) {
-        assert_eq!(replica.book(), Some(world.book()), "{}", replica.id().letter());
+        assert_eq!(replica.cluster_state(), Some(world.cluster_state()), "{}", replica.id().letter());
     }
     assert_eq!(world.counts().requeued, 0);
     assert_sound(world);
@@ -48,7 +49,7 @@ fn finish(world: &mut World) {
 #[test]
 fn a_spare_host_joins_learns_and_votes() {
     let mut world = world(1);
-    assert_eq!(world.apply(Command::RestartReplica(D)), Err(Refusal::IsSpare(D)));
+    assert_eq!(world.apply(Command::RestartReplica(D)), Err(CommandError::IsSpare(D)));
     order(&mut world, Order::AddReplica(D)).unwrap();
     pass(&mut world, 15);
     assert_eq!(voters(&world), "ABCD");
@@ -61,7 +62,7 @@ fn a_spare_host_joins_learns_and_votes() {
     }
     assert_eq!(voters(&world), "CD");
     assert!([C, D].contains(&world.leader().unwrap().0.id()));
-    let refused = Refusal::Order(Objection::TooFewOthers(C));
+    let refused = CommandError::Order(OrderError::TooFewOthers(C));
     assert_eq!(order(&mut world, Order::ReplaceReplica(C)), Err(refused));
     finish(&mut world);
 }
@@ -77,10 +78,10 @@ fn whoever_leads_can_be_replaced_and_the_change_outlasts_it() {
     pass(&mut world, 20);
     assert_eq!(voters(&world), "ABC");
     assert_eq!(world.replicas()[old.index()].raft().unwrap().id() >> 32, 1, "under a new name");
-    // The order stands in the book; the leader dies before it has done anything about it.
+    // The order stands in the cluster state; the leader dies before it has done anything about it.
     let leader = world.leader().unwrap().0.id();
     order(&mut world, Order::AddReplica(D)).unwrap();
-    while world.book().roster().is_settled() {
+    while world.cluster_state().roster().is_settled() {
         world.step();
     }
     world.apply(Command::CrashReplica(leader)).unwrap();
@@ -112,8 +113,8 @@ fn nobody_leaves_while_a_vote_counts_whose_disk_is_gone() {
     let others: Vec<_> = [A, B, C].into_iter().filter(|id| *id != leader).collect();
     // The new replica can't catch up: the old vote stays.
     let on = Link { from: End::Everyone, ..Link::one_way(Endpoint::Login, Endpoint::Replica(others[1])) };
-    world.apply(Command::Hold(Letters { on, only: Some(Letter::Append) })).unwrap();
-    world.apply(Command::Hold(Letters { on, only: Some(Letter::Snapshot) })).unwrap();
+    world.apply(Command::Hold(MessageFilter { on, only: Some(MessageClass::Append) })).unwrap();
+    world.apply(Command::Hold(MessageFilter { on, only: Some(MessageClass::Snapshot) })).unwrap();
     order(&mut world, Order::AddReplica(D)).unwrap();
     order(&mut world, Order::ReplaceReplica(others[1])).unwrap();
     order(&mut world, Order::RemoveReplica(others[0])).unwrap();

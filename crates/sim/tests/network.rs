@@ -7,7 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use harness::{assert_sound, job, pass, world};
 use switchyard_model::{NodeId, RackId, ReplicaId, SimDuration};
-use switchyard_sim::{Command, Dial, Endpoint, Letter, Letters, Link, Split, Topology, World, swizzle};
+use switchyard_sim::{
+    Command, Endpoint, Link, LinkParameter, MessageClass, MessageFilter, Split, Topology, World, swizzle,
+};
 
 fn link(text: &str) -> Link {
     text.parse().unwrap()
@@ -33,26 +35,26 @@ fn a_clogged_link_lets_nothing_through_and_then_everything() {
     world.apply(Command::Clog { on: link("login > A"), lasts }).unwrap();
     let before = world.losses_total();
     pass(&mut world, 3);
-    assert_eq!(world.book().jobs().len(), 0);
+    assert_eq!(world.cluster_state().jobs().len(), 0);
     assert!(
         world.flights().iter().filter(|flight| flight.from == Endpoint::Login).count() >= 2,
         "it asked again"
     );
     pass(&mut world, 2);
-    assert_eq!((world.book().jobs().len(), world.losses_total()), (1, before));
+    assert_eq!((world.cluster_state().jobs().len(), world.losses_total()), (1, before));
 }
 
 #[test]
 fn a_full_link_drops_what_is_beyond_its_capacity() {
     let mut world = world(2, 3, 2, jobs());
     pass(&mut world, 8);
-    let set = BTreeMap::from([(Dial::Capacity, 1), (Dial::LatencyMicros, 3_000_000)]);
+    let set = BTreeMap::from([(LinkParameter::Capacity, 1), (LinkParameter::LatencyMicros, 3_000_000)]);
     world.apply(Command::Weather { on: link("login > *"), set }).unwrap();
     pass(&mut world, 12);
     assert!(world.losses_total() > 0, "it asks every second, and three would be on the way");
     let full = world.flights().iter().filter(|flight| flight.from == Endpoint::Login).count();
     assert!(full <= 3, "one on each link: {full}");
-    let set = BTreeMap::from([(Dial::LossPpm, 1_000_001)]);
+    let set = BTreeMap::from([(LinkParameter::LossPpm, 1_000_001)]);
     let refused = world.apply(Command::Weather { on: link("* > *"), set }).unwrap_err();
     assert_eq!(
         refused.to_string(),
@@ -63,7 +65,8 @@ fn a_full_link_drops_what_is_beyond_its_capacity() {
 #[test]
 fn doubled_and_late_messages_change_nothing() {
     let mut world = world(3, 5, 4, jobs());
-    let set = BTreeMap::from([(Dial::DuplicatePpm, 500_000), (Dial::ReplayMicros, 20_000_000)]);
+    let set =
+        BTreeMap::from([(LinkParameter::DuplicatePpm, 500_000), (LinkParameter::ReplayMicros, 20_000_000)]);
     world.apply(Command::Weather { on: link("* > *"), set }).unwrap();
     pass(&mut world, 600);
     assert!(world.is_done());
@@ -75,19 +78,23 @@ fn doubled_and_late_messages_change_nothing() {
 fn held_messages_come_when_they_are_released_again_when_replayed_and_never_when_dropped() {
     let mut world = world(4, 3, 2, vec![job(1, 30, 5, 10, 1)]);
     pass(&mut world, 25);
-    let requests = Letters { on: link("login > *"), only: Some(Letter::Request) };
+    let requests = MessageFilter { on: link("login > *"), only: Some(MessageClass::Request) };
     world.apply(Command::Hold(requests)).unwrap();
     pass(&mut world, 10);
     let held = world.network().held();
     assert!(held >= 4, "{held} are held");
-    assert_eq!(world.book().jobs().len(), 0);
+    assert_eq!(world.cluster_state().jobs().len(), 0);
     world.apply(Command::Pass(requests)).unwrap();
     pass(&mut world, 5);
-    assert_eq!((world.book().jobs().len(), world.network().held()), (1, held), "a later one went through");
+    assert_eq!(
+        (world.cluster_state().jobs().len(), world.network().held()),
+        (1, held),
+        "a later one went through"
+    );
     world.apply(Command::Replay(requests)).unwrap();
     pass(&mut world, 1);
     assert_eq!(
-        (world.book().jobs().len(), world.network().held()),
+        (world.cluster_state().jobs().len(), world.network().held()),
         (1, held),
         "an old request is no new job"
     );
@@ -105,7 +112,7 @@ fn a_vote_that_comes_late_elects_nobody() {
     let mut world = world(5, 3, 1, Vec::new());
     pass(&mut world, 10);
     let old = leader(&world).unwrap();
-    let votes = Letters { on: link("* > *"), only: Some(Letter::Vote) };
+    let votes = MessageFilter { on: link("* > *"), only: Some(MessageClass::Vote) };
     world.apply(Command::Hold(votes)).unwrap();
     world.apply(Command::CrashReplica(old)).unwrap();
     pass(&mut world, 30);
@@ -197,9 +204,9 @@ fn the_control_plane_outlives_swizzled_clogs_and_random_cuts() {
     let mut chance = switchyard_model::stream(9, "cuts");
     let all: Vec<_> = (0..5).map(|id| Endpoint::Replica(ReplicaId(id))).collect();
     for _ in 0..10 {
-        for deed in swizzle(&all, world.now(), SimDuration::from_secs(8), &mut chance) {
-            world.run_until(deed.at, u64::MAX);
-            world.apply(deed.command).unwrap();
+        for intervention in swizzle(&all, world.now(), SimDuration::from_secs(8), &mut chance) {
+            world.run_until(intervention.at, u64::MAX);
+            world.apply(intervention.command).unwrap();
         }
         pass(&mut world, 5);
         for split in Split::ALL {

@@ -5,7 +5,7 @@ mod harness;
 
 use harness::{assert_sound, job, pass, world};
 use switchyard_model::{JobId, NodeId, Outcome, SimTime};
-use switchyard_sim::{Command, JobRecord, JobState, Objection, Order, Refusal, World};
+use switchyard_sim::{Command, CommandError, JobRecord, JobState, Order, OrderError, World};
 
 fn order(world: &mut World, order: Order) {
     world.apply(Command::Order(order)).unwrap();
@@ -13,7 +13,7 @@ fn order(world: &mut World, order: Order) {
 }
 
 fn record(world: &World, job: u64) -> &JobRecord {
-    world.book().job(JobId(job)).unwrap()
+    world.cluster_state().job(JobId(job)).unwrap()
 }
 
 fn state(world: &World, job: u64) -> JobState {
@@ -33,14 +33,14 @@ fn nobody_new_starts_on_a_drained_node_and_what_runs_there_runs_on() {
     pass(&mut world, 10);
     let busy = record(&world, 1).placement.nodes().next().unwrap();
     order(&mut world, Order::Drain(busy));
-    assert!(!world.book().node(busy).unwrap().is_idle());
+    assert!(!world.cluster_state().node(busy).unwrap().is_idle());
     kill_the_leader(&mut world);
     pass(&mut world, 60);
     assert_eq!(
         (state(&world, 1), state(&world, 2)),
         (JobState::Finished(Outcome::Completed), JobState::Pending)
     );
-    assert!(world.book().node(busy).unwrap().is_idle());
+    assert!(world.cluster_state().node(busy).unwrap().is_idle());
     order(&mut world, Order::Resume(busy));
     assert_eq!(state(&world, 2), JobState::Running);
     pass(&mut world, 60);
@@ -112,14 +112,17 @@ fn an_order_that_makes_no_sense_is_refused_in_a_sentence() {
     let mut world = world(5, 3, 2, vec![job(1, 5, 10, 60, 1), job(2, 6, 100, 100, 1)]);
     pass(&mut world, 30);
     let refused = |world: &mut World, order| world.apply(Command::Order(order)).unwrap_err();
-    assert_eq!(refused(&mut world, Order::Cancel(JobId(9))), Refusal::Order(Objection::NoSuchJob(JobId(9))));
+    assert_eq!(
+        refused(&mut world, Order::Cancel(JobId(9))),
+        CommandError::Order(OrderError::NoSuchJob(JobId(9)))
+    );
     assert_eq!(refused(&mut world, Order::Hold(JobId(1))).to_string(), "Job 1 has ended.");
     assert_eq!(
         refused(&mut world, Order::Hold(JobId(2))).to_string(),
         "Job 2 runs; cancel or requeue it instead."
     );
     assert_eq!(refused(&mut world, Order::Resume(NodeId(0))).to_string(), "That is so already.");
-    assert!(matches!(refused(&mut world, Order::Drain(NodeId(7))), Refusal::NoSuchNode { .. }));
+    assert!(matches!(refused(&mut world, Order::Drain(NodeId(7))), CommandError::NoSuchNode { .. }));
 }
 
 /// The search found it: the leader hands over and takes no proposals, a job ends, and its node dies before it can say so again.
@@ -139,7 +142,7 @@ fn an_end_that_could_not_be_entered_at_once_is_not_forgotten() {
     {
         world.step();
     }
-    let letters = switchyard_sim::Letters { on: silent, only: None };
+    let letters = switchyard_sim::MessageFilter { on: silent, only: None };
     world.apply(Command::Hold(letters)).unwrap();
     world.apply(Command::Transfer(other)).unwrap();
     while world.agents()[0].running().next().is_some() {

@@ -17,7 +17,7 @@ fn set(world: &mut World, policy: &str) {
 }
 
 fn running(world: &World) -> Vec<u64> {
-    let running = world.book().jobs().iter().filter(|(_, record)| record.state == JobState::Running);
+    let running = world.cluster_state().jobs().iter().filter(|(_, record)| record.state == JobState::Running);
     running.map(|(job, _)| job.0).collect()
 }
 
@@ -41,7 +41,7 @@ fn another_policy_decides_once_it_is_committed() {
 }
 
 #[test]
-fn without_a_leader_a_policy_is_a_wish_and_the_next_leader_follows_it() {
+fn without_a_leader_a_policy_is_a_request_and_the_next_leader_follows_it() {
     let mut world = world(2, 5, 4, Vec::new());
     pass(&mut world, 30);
     let leader = world.leader().unwrap().0.id();
@@ -52,14 +52,14 @@ fn without_a_leader_a_policy_is_a_wish_and_the_next_leader_follows_it() {
     assert_eq!(*world.setting(), world.asked_setting());
     let policy_of = |world: &World| {
         let (leader, _) = world.leader().unwrap();
-        leader.lead().unwrap().policy().clone()
+        leader.controller().unwrap().policy().clone()
     };
     assert_eq!(policy_of(&world), Policy::named("fcfs").unwrap());
     let second = world.leader().unwrap().0.id();
     world.apply(Command::RestartReplica(leader)).unwrap();
     world.apply(Command::CrashReplica(second)).unwrap();
     pass(&mut world, 30);
-    assert_eq!(policy_of(&world), Policy::named("fcfs").unwrap(), "it stands in the book");
+    assert_eq!(policy_of(&world), Policy::named("fcfs").unwrap(), "it stands in the cluster state");
 }
 
 #[test]
@@ -139,7 +139,7 @@ fn an_order_by_use_knows_what_was_used_before_it_was_chosen() {
     pass(&mut world, 7_310 - 3_800);
     assert_eq!(running(&world), [4], "who has used nothing goes before who came first");
     assert_eq!(world.policy().discipline, Discipline::Strict);
-    assert!(world.book().job(JobId(3)).unwrap().attempt == 0);
+    assert!(world.cluster_state().job(JobId(3)).unwrap().attempt == 0);
     world.apply(Command::CrashReplica(ReplicaId(0))).unwrap();
     pass(&mut world, 20_000);
     assert!(world.is_done());

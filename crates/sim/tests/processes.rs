@@ -12,7 +12,7 @@ fn leader(world: &World) -> Option<ReplicaId> {
 }
 
 fn role_is_leader(world: &World, id: ReplicaId) -> bool {
-    world.replicas()[id.index()].lead().is_some()
+    world.replicas()[id.index()].controller().is_some()
 }
 
 #[test]
@@ -57,10 +57,10 @@ fn a_short_nap_costs_nothing() {
 fn a_node_that_sleeps_beyond_its_lease_is_stopped_by_its_watchdog() {
     let mut world = world(3, 3, 2, vec![job(1, 5, 600, 700, 1)]);
     pass(&mut world, 30);
-    let node = world.book().job(JobId(1)).unwrap().placement.0[0].node;
+    let node = world.cluster_state().job(JobId(1)).unwrap().placement.0[0].node;
     world.apply(Command::Pause(Endpoint::Node(node))).unwrap();
     pass(&mut world, 60);
-    let record = world.book().job(JobId(1)).unwrap();
+    let record = world.cluster_state().job(JobId(1)).unwrap();
     assert_eq!((record.state, record.attempt), (JobState::Running, 2), "it runs elsewhere");
     assert_sound(&world);
     world.apply(Command::Resume(Endpoint::Node(node))).unwrap();
@@ -88,10 +88,10 @@ fn cut_off_with_drift(bound: u32, drift: i32) -> World {
         world.apply(Command::SetClock { of, drift_ppm: -drift, ahead }).unwrap();
     }
     pass(&mut world, 60);
-    let node = world.book().job(JobId(1)).unwrap().placement.0[0].node;
+    let node = world.cluster_state().job(JobId(1)).unwrap().placement.0[0].node;
     world.apply(Command::Partition([Endpoint::Node(node)].into())).unwrap();
     pass(&mut world, 100);
-    assert_eq!(world.book().job(JobId(1)).unwrap().attempt, 2, "it was started anew");
+    assert_eq!(world.cluster_state().job(JobId(1)).unwrap().attempt, 2, "it was started anew");
     world
 }
 

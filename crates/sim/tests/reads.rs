@@ -6,7 +6,9 @@ mod harness;
 use harness::{assert_sound, job, pass, scenario};
 use switchyard_model::{JobId, ReplicaId};
 use switchyard_raft::Role;
-use switchyard_sim::{Certainty, Command, Endpoint, Event, Invariant, Refusal, Sabotage, Scenario, World};
+use switchyard_sim::{
+    Command, CommandError, Endpoint, Event, Invariant, ReadConsistency, Sabotage, Scenario, World,
+};
 
 fn answers(world: &World) -> Vec<(ReplicaId, u32, Option<JobId>)> {
     let answer = |event: &Event| match *event {
@@ -31,7 +33,7 @@ fn every_replica_answers_with_all_that_was_accepted() {
     let mut world = start(1, &[]);
     pass(&mut world, 30);
     for at in (0..3).map(ReplicaId) {
-        for by in [Certainty::Quorum, Certainty::Lease] {
+        for by in [ReadConsistency::Quorum, ReadConsistency::Lease] {
             world.apply(Command::Ask { at, by }).unwrap();
             pass(&mut world, 1);
             assert_eq!(answers(&world).last(), Some(&(at, 20, Some(JobId(20)))), "{by:?}");
@@ -42,7 +44,7 @@ fn every_replica_answers_with_all_that_was_accepted() {
 }
 
 /// A leader that is cut off from the other replicas is asked by the login host, after a new one has accepted more.
-fn ask_a_deposed_leader(broken: &[Sabotage], by: Certainty) -> World {
+fn ask_a_deposed_leader(broken: &[Sabotage], by: ReadConsistency) -> World {
     let mut world = start(2, broken);
     for id in (0..3).map(ReplicaId) {
         world.apply(Command::CrashReplica(id)).unwrap();
@@ -66,14 +68,14 @@ fn ask_a_deposed_leader(broken: &[Sabotage], by: Certainty) -> World {
 
 #[test]
 fn a_leader_that_was_deposed_gives_no_answer_and_without_the_rule_a_stale_one() {
-    for by in [Certainty::Quorum, Certainty::Lease] {
+    for by in [ReadConsistency::Quorum, ReadConsistency::Lease] {
         let world = ask_a_deposed_leader(&[], by);
         assert_eq!((answers(&world).len(), world.login().unanswered_questions()), (0, 1));
         assert_sound(&world);
     }
     // It must go on believing that it leads.
     let broken = [Sabotage::ReadsAskQuorum, Sabotage::CheckQuorum];
-    let world = ask_a_deposed_leader(&broken, Certainty::Quorum);
+    let world = ask_a_deposed_leader(&broken, ReadConsistency::Quorum);
     let broke: Vec<_> = world.violations().iter().map(|violation| violation.invariant).collect();
     assert!(broke.contains(&Invariant::FreshReads), "{broke:?}");
 }
@@ -84,7 +86,7 @@ fn the_leadership_is_handed_over_and_no_job_notices() {
     pass(&mut world, 12);
     let old = leader(&world);
     let next = ReplicaId((old.0 + 1) % 3);
-    assert_eq!(world.apply(Command::Transfer(old)), Err(Refusal::CantLead(old)));
+    assert_eq!(world.apply(Command::Transfer(old)), Err(CommandError::CantLead(old)));
     world.apply(Command::Transfer(next)).unwrap();
     pass(&mut world, 1);
     assert_eq!(leader(&world), next, "without waiting for any timer");
@@ -109,6 +111,6 @@ fn a_timer_that_fires_does_not_depose_a_leader_that_is_heard() {
     pass(&mut world, 10);
     assert_eq!(world.leader().map(|(leader, term)| (leader.id(), term)), Some((old, term)));
     world.apply(Command::CrashReplica(old)).unwrap();
-    assert_eq!(world.apply(Command::Campaign(old)), Err(Refusal::ReplicaIsDown(old)));
+    assert_eq!(world.apply(Command::Campaign(old)), Err(CommandError::ReplicaIsDown(old)));
     assert_sound(&world);
 }

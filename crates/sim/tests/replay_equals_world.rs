@@ -17,8 +17,8 @@ use std::sync::Arc;
 use harness::assert_sound;
 use rand::RngExt as _;
 use switchyard_model::{
-    Fleet, FleetSpec, Job, JobId, JobSpec, PerMille, Placement, Resources, Shape, SimDuration, SimTime,
-    Stream, Terms, Truth, stream,
+    Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, PerMille, Placement, Resources, Shape,
+    SimDuration, SimTime, Stream, Truth, stream,
 };
 use switchyard_scheduler::{Policy, ReplayOptions, replay};
 use switchyard_sim::{Event, Scenario, Timing, World};
@@ -90,7 +90,7 @@ fn jobs(seed: u64, count: u64, coarse: bool) -> Vec<Job> {
             limit: SimDuration::from_micros(limit),
             shape: shape(&mut chance),
             qos: PerMille((id % 4 * 250) as u16),
-            terms: Terms::default(),
+            terms: JobConstraints::default(),
         };
         Job { spec: Arc::new(spec), truth: Truth::new(SimDuration::from_micros(runtime)) }
     };
@@ -129,7 +129,7 @@ fn lived(seed: u64, policy: &Policy, jobs: &[Job]) -> Starts {
     });
     placed
         .map(|(job, backfilled)| {
-            let record = world.book().job(job).unwrap();
+            let record = world.cluster_state().job(job).unwrap();
             (job, record.started_at, record.placement.clone(), backfilled)
         })
         .collect()

@@ -60,7 +60,7 @@ proptest! {
 }
 
 #[test]
-fn another_seed_or_another_deed_is_another_run() {
+fn another_seed_or_another_command_is_another_run() {
     let with = |seed, commands: &[Intervention]| {
         let mut scenario = scenario(seed, 3, 3);
         scenario.interventions = commands.to_vec();

@@ -27,7 +27,7 @@ fn the_example_scenario_plays_to_its_end() {
         pass(&mut world, 3_600);
     }
     assert!(world.is_done());
-    assert_eq!(world.interventions().len(), scenario.interventions.len(), "every deed was done");
+    assert_eq!(world.interventions().len(), scenario.interventions.len(), "every intervention was done");
     assert!(world.counts().requeued > 0, "the rack that was cut off gave its jobs back");
     assert_sound(&world);
 }

@@ -5,7 +5,7 @@ mod harness;
 
 use harness::{assert_sound, job, pass, scenario, world};
 use switchyard_model::{Job, JobId, NodeId, Outcome, SimTime};
-use switchyard_sim::{Change, Command, Event, JobState, Refusal, World};
+use switchyard_sim::{Change, Command, CommandError, Event, JobState, World};
 
 fn told(world: &World, wanted: impl Fn(&Event) -> bool) -> usize {
     world.events().iter().filter(|record| wanted(&record.event)).count()
@@ -122,12 +122,12 @@ fn without_storage_new_jobs_are_refused_and_what_runs_runs_on() {
     pass(&mut world, 20);
     assert_eq!((world.login().refused(), world.login().unanswered()), (1, 0));
     assert_eq!(told(&world, |event| *event == Event::SubmissionRefused(JobId(2))), 1);
-    assert!(world.book().job(JobId(2)).is_none(), "it has no number");
-    assert_eq!(world.book().job(JobId(1)).unwrap().state, JobState::Running);
+    assert!(world.cluster_state().job(JobId(2)).is_none(), "it has no number");
+    assert_eq!(world.cluster_state().job(JobId(1)).unwrap().state, JobState::Running);
     world.apply(Command::MakeStorageWritable).unwrap();
     pass(&mut world, 60);
     let done = JobState::Finished(Outcome::Completed);
-    assert_eq!([1, 3].map(|id| world.book().job(JobId(id)).unwrap().state), [done; 2]);
+    assert_eq!([1, 3].map(|id| world.cluster_state().job(JobId(id)).unwrap().state), [done; 2]);
     assert!(world.is_done());
     assert_sound(&world);
 }
@@ -146,7 +146,7 @@ fn a_refusal_stands_even_if_the_request_arrives_again_when_the_storage_is_well()
     assert!(world.now() < SimTime::from_secs(31));
     world.apply(Command::MakeStorageWritable).unwrap();
     pass(&mut world, 20);
-    assert!(world.book().jobs().is_empty());
+    assert!(world.cluster_state().jobs().is_empty());
     assert_sound(&world);
 }
 
@@ -154,18 +154,23 @@ fn a_refusal_stands_even_if_the_request_arrives_again_when_the_storage_is_well()
 fn what_is_so_already_is_refused_in_a_sentence() {
     let mut world = world(1, 1, 1, Vec::new());
     let cases = [
-        (Command::ThawDatabase, Command::FreezeDatabase, Refusal::DatabaseRuns, Refusal::DatabaseIsFrozen),
+        (
+            Command::ThawDatabase,
+            Command::FreezeDatabase,
+            CommandError::DatabaseRuns,
+            CommandError::DatabaseIsFrozen,
+        ),
         (
             Command::RestartAccounting,
             Command::CrashAccounting,
-            Refusal::AccountingIsUp,
-            Refusal::AccountingIsDown,
+            CommandError::AccountingIsUp,
+            CommandError::AccountingIsDown,
         ),
         (
             Command::MakeStorageWritable,
             Command::MakeStorageReadOnly,
-            Refusal::StorageIsWritable,
-            Refusal::StorageIsReadOnly,
+            CommandError::StorageIsWritable,
+            CommandError::StorageIsReadOnly,
         ),
     ];
     for (mend, spoil, sound, broken) in cases {

@@ -5,7 +5,7 @@ mod harness;
 
 use harness::{assert_sound, job, pass, scenario};
 use switchyard_model::{Job, ReplicaId};
-use switchyard_sim::{Command, Endpoint, Event, Letter, Letters, Link, World};
+use switchyard_sim::{Command, Endpoint, Event, Link, MessageClass, MessageFilter, World};
 
 /// A world whose replicas take a snapshot every 16 entries.
 fn world(seed: u64, replicas: u32, jobs: Vec<Job>) -> World {
@@ -35,7 +35,7 @@ fn logs_stay_short_and_a_restart_begins_with_the_snapshot() {
             world.apply(Command::CrashReplica(id)).unwrap();
             world.apply(Command::RestartReplica(id)).unwrap();
             pass(&mut world, 30);
-            assert_eq!(world.replicas()[id.index()].book(), Some(world.book()));
+            assert_eq!(world.replicas()[id.index()].cluster_state(), Some(world.cluster_state()));
         }
         assert_sound(&world);
     }
@@ -53,7 +53,7 @@ fn who_lags_too_far_gets_the_snapshot_of_the_leader() {
     assert!(first_index(&world, leader) > had + 1, "what it lacks is forgotten");
     world.apply(Command::Heal).unwrap();
     pass(&mut world, 20);
-    assert_eq!(world.replicas()[late.index()].book(), Some(world.book()));
+    assert_eq!(world.replicas()[late.index()].cluster_state(), Some(world.cluster_state()));
     assert!(first_index(&world, late) > had + 1);
     assert_sound(&world);
 }
@@ -64,11 +64,13 @@ fn a_request_that_is_repeated_after_a_snapshot_counts_once() {
     pass(&mut world, 6);
     // The first job's request is written down, and nobody hears so: all answers to the login host are held back.
     let on = Link::one_way(Endpoint::Login, Endpoint::Login);
-    let replies =
-        Letters { on: Link { from: switchyard_sim::End::Everyone, ..on }, only: Some(Letter::Reply) };
+    let replies = MessageFilter {
+        on: Link { from: switchyard_sim::End::Everyone, ..on },
+        only: Some(MessageClass::Reply),
+    };
     world.apply(Command::Hold(replies)).unwrap();
     pass(&mut world, 10);
-    assert_eq!((world.book().jobs().len(), world.login().unanswered()), (1, 1));
+    assert_eq!((world.cluster_state().jobs().len(), world.login().unanswered()), (1, 1));
     // Nodes that come and go fill the log until the request is forgotten there.
     for _ in 0..12 {
         world.apply(Command::CrashNode(switchyard_model::NodeId(0))).unwrap();

@@ -9,13 +9,13 @@ use harness::{assert_sound, job, pass, scenario, world};
 use switchyard_model::{Dependency, DependencyKind, Job, JobId, SimDuration, SimTime};
 use switchyard_sim::{Command, JobState, World};
 
-fn with(mut job: Job, change: impl FnOnce(&mut switchyard_model::Terms)) -> Job {
+fn with(mut job: Job, change: impl FnOnce(&mut switchyard_model::JobConstraints)) -> Job {
     change(&mut Arc::get_mut(&mut job.spec).unwrap().terms);
     job
 }
 
 fn started(world: &World, job: u64) -> Option<SimTime> {
-    let record = world.book().job(JobId(job)).unwrap();
+    let record = world.cluster_state().job(JobId(job)).unwrap();
     (record.attempt > 0).then_some(record.started_at)
 }
 
@@ -86,7 +86,7 @@ fn timers_run_while_jobs_wait_and_rest_when_all_is_done() {
     pass(&mut world, 3_000);
     assert_eq!(world.passes() - before, 10);
     pass(&mut world, 1_000);
-    assert!(world.is_done() && world.book().job(JobId(2)).unwrap().state != JobState::Pending);
+    assert!(world.is_done() && world.cluster_state().job(JobId(2)).unwrap().state != JobState::Pending);
     let before = world.passes();
     let until = world.now() + SimDuration::from_secs(86_400);
     world.run_until(until, u64::MAX);

@@ -16,9 +16,9 @@ use switchyard_view::gantt::{GanttView, LaneOf, Lanes};
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::queue::{Column, QueueFilter, QueueView, Sort};
 use switchyard_view::raft::RaftView;
+use switchyard_view::scene_builder::SceneBuilder;
+use switchyard_view::scene_state::Thing;
 use switchyard_view::sizes::yard_of;
-use switchyard_view::stage::Thing;
-use switchyard_view::staging::Staging;
 use switchyard_view::tape::TapeView;
 use switchyard_view::timeline::Timeline;
 use switchyard_view::topbar::TopbarView;
@@ -44,7 +44,7 @@ fn measure(world: World) {
         counts.running
     );
     let accounts = Accounts::of(world.jobs());
-    let first = world.line().iter().last();
+    let first = world.pending_queue().iter().last();
     let queue = |sort| {
         let view = QueueView::of(&world, &accounts, sort, QueueFilter::All, None);
         view.rows(0..ROWS).for_each(|row| drop(black_box(row)));
@@ -66,8 +66,8 @@ fn measure(world: World) {
     });
     let pace = switchyard_view::pace::Pace { playing: true, speed: 60.0, reached: 60.0 };
     time("top bar, each frame", || drop(black_box(TopbarView::of(&world, pace))));
-    let mut staging = Staging::new(world.jobs());
-    time("stage, each frame", || drop(black_box(staging.stage(&world, false))));
+    let mut scene_builder = SceneBuilder::new(world.jobs());
+    time("stage, each frame", || drop(black_box(scene_builder.scene(&world, false))));
     let timeline = Timeline::new(world);
     time("tape", || drop(black_box(TapeView::of(&timeline))));
 }

@@ -7,7 +7,7 @@ use crate::events::sentence;
 use crate::intent::Intent;
 use crate::policy::PolicyView;
 use crate::quorum::Quorum;
-use crate::stage::Thing;
+use crate::scene_state::Thing;
 use crate::status::status;
 use crate::summary::RunSummary;
 use crate::switch::SwitchView;
@@ -19,17 +19,14 @@ const DOWN_SHOWN: usize = 4;
 /// Something dead.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Down {
-    /// What.
     pub thing: Thing,
     /// Its name, as short as it is on the scene.
     pub name: String,
-    /// That it is down, in words.
     pub words: String,
     /// What brings it back.
     pub mend: Intent,
 }
 
-/// The card.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CardView {
     /// The sentence on top.

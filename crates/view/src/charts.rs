@@ -15,7 +15,6 @@ const POINTS: usize = 1_000;
 pub struct TimeMark {
     /// When, in simulated hours.
     pub hours: f64,
-    /// What it is.
     pub mark: Mark,
     /// What happened, in a sentence.
     pub words: String,
@@ -24,7 +23,6 @@ pub struct TimeMark {
 /// What a curve shows, which decides how it is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shows {
-    /// What is busy.
     Busy,
     /// Jobs that run.
     Running,
@@ -39,9 +37,7 @@ pub enum Shows {
 /// A curve. It holds its value until the next point; times are hours since the start.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Curve {
-    /// What it is called.
     pub name: &'static str,
-    /// What it shows.
     pub shows: Shows,
     /// Time and value.
     pub points: Vec<[f64; 2]>,
@@ -50,7 +46,6 @@ pub struct Curve {
 /// Curves on the same scale.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chart {
-    /// What it is about.
     pub title: &'static str,
     /// How the figures are defined.
     pub about: &'static str,
@@ -60,7 +55,6 @@ pub struct Chart {
     pub unit: &'static str,
     /// The top of the scale, if it is fixed.
     pub top: Option<f64>,
-    /// The curves.
     pub curves: Vec<Curve>,
 }
 
@@ -197,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn deeds_elections_and_switches_leave_marks() {
+    fn commands_elections_and_switches_leave_marks() {
         let mut world = world(2, vec![], 30);
         let leader = world.leader().unwrap().0.id();
         world.apply(Command::CrashReplica(leader)).unwrap();

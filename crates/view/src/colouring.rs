@@ -1,4 +1,4 @@
-//! What the colours of jobs in the picture stand for: one thing at a time, and the legend says which.
+//! The colours of pending and running jobs: by one property at a time, which the legend names.
 
 use std::sync::Arc;
 
@@ -87,7 +87,7 @@ impl Colouring {
 
 /// Gives jobs the numbers of their colours.
 #[derive(Clone, Debug, Default)]
-pub struct Dye {
+pub struct JobColours {
     /// What colours stand for.
     pub by: Colouring,
     accounts: Accounts,
@@ -95,10 +95,10 @@ pub struct Dye {
     terms: Vec<(SimTime, u64)>,
 }
 
-impl Dye {
+impl JobColours {
     /// For a run with these accounts.
     pub fn new(accounts: Accounts) -> Self {
-        Dye { accounts, ..Dye::default() }
+        JobColours { accounts, ..JobColours::default() }
     }
 
     /// The accounts of the run.
@@ -195,9 +195,9 @@ mod tests {
     fn colours(by: Colouring) -> Vec<u8> {
         let jobs = vec![job(1, "b", 5, 5_000, 3), job(2, "a", 6, 100, 4), job(3, "a", 7, 50, 1)];
         let world = world(4, jobs, 20);
-        let mut dye = Dye { by, ..Dye::new(Accounts::of(world.jobs())) };
-        world.events().iter().for_each(|record| dye.hear(record));
-        (1..4).map(|id| dye.of(world.book().job(JobId(id)).unwrap(), world.now())).collect()
+        let mut job_colours = JobColours { by, ..JobColours::new(Accounts::of(world.jobs())) };
+        world.events().iter().for_each(|record| job_colours.hear(record));
+        (1..4).map(|id| job_colours.of(world.cluster_state().job(JobId(id)).unwrap(), world.now())).collect()
     }
 
     #[test]
@@ -211,15 +211,15 @@ mod tests {
 
     #[test]
     fn a_node_is_told_by_the_quarters_that_are_busy() {
-        let dye = Dye { by: Colouring::Utilisation, ..Dye::default() };
-        let steps = [1, 2, 3, 6, 7, 8].map(|busy| dye.of_fill(busy, 8).unwrap());
+        let job_colours = JobColours { by: Colouring::Utilisation, ..JobColours::default() };
+        let steps = [1, 2, 3, 6, 7, 8].map(|busy| job_colours.of_fill(busy, 8).unwrap());
         assert_eq!(steps, [0, 0, 1, 2, 3, 4]);
-        assert_eq!(Dye::default().of_fill(1, 8), None, "colours stand for accounts");
+        assert_eq!(JobColours::default().of_fill(1, 8), None, "colours stand for accounts");
     }
 
     #[test]
     fn every_colour_of_an_amount_has_a_name() {
-        let legend = Dye { by: Colouring::Wait, ..Dye::default() }.legend();
+        let legend = JobColours { by: Colouring::Wait, ..JobColours::default() }.legend();
         assert_eq!(legend.colours.len(), WAITS.len() + 1);
         assert_eq!(legend.colours.last().unwrap().1.as_ref(), LONGEST);
     }

@@ -1,10 +1,10 @@
 //! One row for each command: its mark, its target, its entry in menus, and its sentence among the events.
 
 use switchyard_model::{Fleet, GpuFault};
-use switchyard_sim::{Command, DiskFault, End, Endpoint, Letter, Letters, Link, Order, Topology};
+use switchyard_sim::{Command, DiskFault, End, Endpoint, Link, MessageClass, MessageFilter, Order, Topology};
 
 use crate::mark::Mark;
-use crate::stage::Thing;
+use crate::scene_state::Thing;
 use crate::words::{endpoint_name, gpu_name, node_name, rack_name, side_name};
 
 /// All that the page says of a command.
@@ -177,22 +177,22 @@ fn disk_fault(fault: DiskFault) -> String {
     }
 }
 
-fn messages(fleet: &Fleet, filter: Letters) -> String {
+fn messages(fleet: &Fleet, filter: MessageFilter) -> String {
     let class = filter.only.map_or("messages", |class| match class {
-        Letter::VoteRequest => "vote requests",
-        Letter::Vote => "votes",
-        Letter::Append => "log entries",
-        Letter::Snapshot => "snapshots",
-        Letter::Heartbeat => "heartbeats",
-        Letter::Answer => "followers' answers",
-        Letter::Request => "client requests",
-        Letter::Reply => "replies to clients",
-        Letter::Report => "node reports",
-        Letter::Lease => "leases",
-        Letter::Launch => "start orders",
-        Letter::Stop => "stop orders",
-        Letter::Ended => "reports of ended jobs",
-        Letter::Notice => "notices",
+        MessageClass::VoteRequest => "vote requests",
+        MessageClass::Vote => "votes",
+        MessageClass::Append => "log entries",
+        MessageClass::Snapshot => "snapshots",
+        MessageClass::Heartbeat => "heartbeats",
+        MessageClass::Answer => "followers' answers",
+        MessageClass::Request => "client requests",
+        MessageClass::Reply => "replies to clients",
+        MessageClass::Report => "node reports",
+        MessageClass::Lease => "leases",
+        MessageClass::Launch => "start orders",
+        MessageClass::Stop => "stop orders",
+        MessageClass::Ended => "reports of ended jobs",
+        MessageClass::Notice => "notices",
     });
     format!("{class} {}", links(fleet, filter.on))
 }

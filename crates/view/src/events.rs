@@ -2,18 +2,17 @@
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{GpuFault, Outcome, ReplicaId};
-use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, Passed, Record, World};
+use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, OvertakenJob, Record, World};
 
 use crate::commands::{describe_command, describe_order};
 use crate::mark::Mark;
-use crate::stage::Thing;
+use crate::scene_state::Thing;
 use crate::words::{clock, clock_millis, counted, gpu_name, grouped, node_name};
 
 /// Which events are shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum EventFilter {
-    /// All of them.
     #[default]
     All,
     /// What was done from outside, and what became of nodes.
@@ -76,7 +75,6 @@ impl EventFilter {
     }
 }
 
-/// One line.
 #[derive(Clone, Debug, PartialEq)]
 pub struct EventLine {
     /// When, to the millisecond.
@@ -87,7 +85,6 @@ pub struct EventLine {
     pub mark: Mark,
     /// What happened.
     pub words: String,
-    /// What it is about.
     pub thing: Option<Thing>,
 }
 
@@ -96,7 +93,6 @@ pub struct EventLine {
 pub struct EventsView {
     /// What is shown.
     pub filter: EventFilter,
-    /// The lines.
     pub lines: Vec<EventLine>,
     /// How many earlier events there are beyond the lines, in words; empty if none.
     pub earlier: String,
@@ -231,7 +227,9 @@ pub fn sentence(world: &World, event: &Event) -> String {
         Event::JobPlaced { job, attempt, backfilled } => {
             let again = if *attempt > 1 { format!(", attempt {attempt}") } else { String::new() };
             let how = match world.passed(*job, *attempt) {
-                Some(Passed { job, due }) => format!(" past job {job}, which is due by {}", clock(*due)),
+                Some(OvertakenJob { job, due }) => {
+                    format!(" past job {job}, which is due by {}", clock(*due))
+                }
                 None if *backfilled => " past a job that waits before it".to_owned(),
                 None => String::new(),
             };

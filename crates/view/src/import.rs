@@ -7,7 +7,7 @@ use switchyard_workload::{
 };
 
 use crate::intent::FleetChoice;
-use crate::machine::{Machine, about};
+use crate::slurm_conf::{SlurmConfImport, about};
 use crate::words::{counted, grouped, span};
 
 /// A file that was dropped, and what became of it.
@@ -26,7 +26,7 @@ impl Import {
     pub fn new(
         file: String,
         outcome: Result<(Workload, Report), ReadError>,
-        machine: Option<&Machine>,
+        machine: Option<&SlurmConfImport>,
     ) -> Self {
         let view = ImportView::of(&file, &outcome, machine);
         Import { file, outcome, view }
@@ -46,12 +46,11 @@ impl Import {
     }
 
     /// The same file, now that there is a `slurm.conf` beside it.
-    pub fn beside(self, machine: &Machine) -> Self {
+    pub fn beside(self, machine: &SlurmConfImport) -> Self {
         Import::new(self.file, self.outcome, Some(machine))
     }
 }
 
-/// A line of the report.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ReportLine {
     /// How many rows or jobs.
@@ -65,9 +64,7 @@ pub struct ReportLine {
 /// Machines that the trace can run on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FleetOffer {
-    /// Which.
     pub choice: FleetChoice,
-    /// What it is called.
     pub title: &'static str,
     /// What it is made of.
     pub about: String,
@@ -103,7 +100,11 @@ pub enum ImportView {
 }
 
 impl ImportView {
-    fn of(file: &str, outcome: &Result<(Workload, Report), ReadError>, machine: Option<&Machine>) -> Self {
+    fn of(
+        file: &str,
+        outcome: &Result<(Workload, Report), ReadError>,
+        machine: Option<&SlurmConfImport>,
+    ) -> Self {
         let file = file.to_owned();
         match outcome {
             Err(error) => ImportView::Failed { file, sentence: told(error) },
@@ -163,7 +164,7 @@ fn unused(workload: &Workload, report: &Report) -> String {
 }
 
 /// The machines that make sense, those of a `slurm.conf` first.
-fn fleets(workload: &Workload, machine: Option<&Machine>) -> Vec<FleetOffer> {
+fn fleets(workload: &Workload, machine: Option<&SlurmConfImport>) -> Vec<FleetOffer> {
     let fitted = |fleet: &Fleet, mut workload: Workload, mut report: Report| {
         fit_terms(&mut workload, fleet, &Site::default(), &mut report);
         changes(&report)

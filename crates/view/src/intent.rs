@@ -1,4 +1,4 @@
-//! What a visitor may wish for: a closed list that keys, buttons, menus, tests and the host page all send.
+//! What a visitor may ask for: a closed list that keys, buttons, menus, tests and the host page all send.
 
 use std::sync::Arc;
 
@@ -11,10 +11,10 @@ use crate::gantt::LaneOf;
 use crate::kept_run::KeptRun;
 use crate::menu::MenuPlace;
 use crate::queue::{Column, QueueFilter};
-use crate::stage::Thing;
-use crate::timeline::Moment;
+use crate::scene_state::Thing;
+use crate::timeline::StopCondition;
 
-/// A wish, in the visitor's terms. As JSON: `"kill_leader"`, `{"set_speed": 60.0}`, `{"kill": {"node": 5}}`.
+/// An intent, in the visitor's terms. As JSON: `"kill_leader"`, `{"set_speed": 60.0}`, `{"kill": {"node": 5}}`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Intent {
@@ -25,7 +25,7 @@ pub enum Intent {
     /// Stop time.
     Pause,
     /// Go on to the next moment of a kind, and stop time there.
-    RunTo(Moment),
+    RunTo(StopCondition),
     /// Show the run as it was at this simulated time.
     Seek {
         /// In seconds since the start.
@@ -36,10 +36,7 @@ pub enum Intent {
     /// Show another course of events; they are counted from 0 in the order in which they began.
     SwitchBranch(usize),
     /// The past of the run may take so much memory.
-    BoundHistory {
-        /// In MB.
-        mb: u32,
-    },
+    BoundHistory { mb: u32 },
     /// Simulated seconds per second.
     SetSpeed(f64),
     /// One step up the speeds.
@@ -85,7 +82,7 @@ pub enum Intent {
     /// The same for what is selected, or for the whole yard.
     OpenMenu,
     /// The pen that cuts the network is taken up, or put away.
-    TakePen(Option<Ways>),
+    TakePen(Option<CutDirection>),
     /// The browser asks for a trace file.
     OpenFilePicker,
     /// A new run with the trace that was read.
@@ -142,7 +139,7 @@ pub enum Intent {
 /// Which ways a cut stops messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Ways {
+pub enum CutDirection {
     /// Both ways.
     Both,
     /// One way: those who are cut off hear the others, and nobody hears them.

@@ -5,7 +5,6 @@ use switchyard_sim::{Invariant, Sabotage, World};
 use crate::topbar::Figure;
 use crate::words::{clock_millis, counted};
 
-/// One invariant.
 #[derive(Clone, Debug, PartialEq)]
 pub struct InvariantRow {
     /// Its name in the field.
@@ -32,7 +31,6 @@ pub struct Breach {
 /// All invariants, those that broke first.
 #[derive(Clone, Debug, PartialEq)]
 pub struct InvariantsView {
-    /// Each of them.
     pub rows: Vec<InvariantRow>,
     /// How many hold, in words.
     pub summary: String,

@@ -1,7 +1,7 @@
 //! The keys: one row each, for the keyboard, the tooltips of buttons, and the help page.
 
-use crate::intent::{Intent, Tab, Ways};
-use crate::timeline::Moment;
+use crate::intent::{CutDirection, Intent, Tab};
+use crate::timeline::StopCondition;
 
 /// A key, by what it writes rather than where it lies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -10,20 +10,16 @@ pub enum Key {
     Char(char),
     /// The space bar.
     Space,
-    /// Escape.
     Escape,
-    /// Home.
     Home,
 }
 
 /// A key and what it does.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// The key.
     pub key: Key,
-    /// What it wishes for.
+    /// What it asks for.
     pub intent: Intent,
-    /// What that is, in words.
     pub words: &'static str,
 }
 
@@ -34,12 +30,12 @@ const fn row(key: Key, intent: Intent, words: &'static str) -> Row {
 /// All keys, in the order of the help page.
 pub static ROWS: [Row; 31] = [
     row(Key::Space, Intent::PlayPause, "Play or pause"),
-    row(Key::Char('.'), Intent::RunTo(Moment::Event), "Step to the next event"),
-    row(Key::Char('m'), Intent::RunTo(Moment::Message), "To the next message"),
-    row(Key::Char(','), Intent::RunTo(Moment::Pass), "To the next scheduling pass"),
-    row(Key::Char('j'), Intent::RunTo(Moment::Start), "To the next start of a job"),
-    row(Key::Char('e'), Intent::RunTo(Moment::Election), "To the next election"),
-    row(Key::Char('t'), Intent::RunTo(Moment::Trouble), "To the next trouble"),
+    row(Key::Char('.'), Intent::RunTo(StopCondition::Event), "Step to the next event"),
+    row(Key::Char('m'), Intent::RunTo(StopCondition::Message), "To the next message"),
+    row(Key::Char(','), Intent::RunTo(StopCondition::Pass), "To the next scheduling pass"),
+    row(Key::Char('j'), Intent::RunTo(StopCondition::Start), "To the next start of a job"),
+    row(Key::Char('e'), Intent::RunTo(StopCondition::Election), "To the next election"),
+    row(Key::Char('t'), Intent::RunTo(StopCondition::Trouble), "To the next trouble"),
     row(Key::Char('l'), Intent::GoLive, "Back to now"),
     row(Key::Char(']'), Intent::Faster, "Faster"),
     row(Key::Char('['), Intent::Slower, "Slower"),
@@ -47,7 +43,7 @@ pub static ROWS: [Row; 31] = [
     row(Key::Char('a'), Intent::OpenMenu, "All that can be done to what is selected, or to the yard"),
     row(Key::Char('x'), Intent::KillOrRestartSelected, "Kill or restart what is selected"),
     row(Key::Char('p'), Intent::CutSelected, "Cut off what is selected, or the leader with a minority"),
-    row(Key::Char('c'), Intent::TakePen(Some(Ways::Both)), "Draw a cut through the network"),
+    row(Key::Char('c'), Intent::TakePen(Some(CutDirection::Both)), "Draw a cut through the network"),
     row(Key::Char('h'), Intent::Heal, "Heal the network"),
     row(Key::Char('b'), Intent::ToggleBackfill, "Backfill on or off"),
     row(Key::Char('s'), Intent::ShowPolicies(true), "Choose the scheduling policy"),
@@ -82,7 +78,7 @@ pub const PANELS: [(&str, &str); 5] = [
     ("Tab, Shift Tab", "To the next control, or the last"),
     ("Enter, Space", "Press it"),
     ("Arrows on the tape", "Back and forth in time"),
-    ("Up, Down", "From deed to deed in a menu"),
+    ("Up, Down", "From entry to entry in a menu"),
     ("Esc", "Back to the scene; Tab then leaves it"),
 ];
 
@@ -98,12 +94,12 @@ impl Key {
     }
 }
 
-/// What a key wishes for.
+/// What a key asks for.
 pub fn intent_of(key: Key) -> Option<Intent> {
     ROWS.iter().find(|row| row.key == key).map(|row| row.intent.clone())
 }
 
-/// The label of the key for this wish.
+/// The label of the key for this intent.
 pub fn key_for(intent: &Intent) -> Option<String> {
     ROWS.iter().find(|row| row.intent == *intent).map(|row| row.key.label())
 }
@@ -113,7 +109,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_two_rows_share_a_key_or_a_wish() {
+    fn no_two_rows_share_a_key_or_an_intent() {
         for (place, row) in ROWS.iter().enumerate() {
             for other in ROWS.iter().skip(place + 1) {
                 assert_ne!(row.key, other.key, "{} and {} clash", row.words, other.words);
@@ -129,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_and_wishes_find_each_other() {
+    fn keys_and_intents_find_each_other() {
         assert_eq!(intent_of(Key::Char('k')), Some(Intent::KillLeader));
         assert_eq!(intent_of(Key::Char('q')), None);
         assert_eq!(key_for(&Intent::ToggleBackfill).as_deref(), Some("B"));

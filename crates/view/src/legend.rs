@@ -6,7 +6,7 @@ use switchyard_model::GpuFault;
 
 use crate::colouring::Colouring;
 use crate::mark::Mark;
-use crate::stage::{Health, Kind, Stage};
+use crate::scene_state::{Health, Kind, SceneState};
 
 /// The legend of the jobs' colours.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,8 +22,8 @@ pub struct LegendView {
 }
 
 /// The marks that the picture wears now, each with its name.
-pub fn marks_of(stage: &Stage) -> Vec<(Mark, &'static str)> {
-    let nodes = || stage.racks.iter().flat_map(|rack| &rack.nodes);
+pub fn marks_of(scene: &SceneState) -> Vec<(Mark, &'static str)> {
+    let nodes = || scene.racks.iter().flat_map(|rack| &rack.nodes);
     let is = |health| nodes().any(|node| node.health == health);
     let has = |fault| nodes().flat_map(|node| &node.slots).any(|slot| slot.fault == Some(fault));
     let all = [
@@ -34,7 +34,7 @@ pub fn marks_of(stage: &Stage) -> Vec<(Mark, &'static str)> {
         (is(Health::Down), Mark::Cross, "down"),
         (has(GpuFault::MemoryError), Mark::MemoryError, "GPU error"),
         (has(GpuFault::OffBus), Mark::OffBus, "off the bus"),
-        (stage.is_cut() || !stage.dead_leaves.is_empty(), Mark::Cut, "cut"),
+        (scene.is_cut() || !scene.dead_leaves.is_empty(), Mark::Cut, "cut"),
     ];
     all.into_iter().filter(|(worn, ..)| *worn).map(|(_, mark, name)| (mark, name)).collect()
 }
@@ -45,7 +45,7 @@ pub const MESSAGES: [(Kind, &str); 7] = [
     (Kind::Heartbeat, "a sign of life"),
     (Kind::Answer, "an answer"),
     (Kind::Vote, "asks for a vote, or gives one"),
-    (Kind::Snapshot, "a snapshot of the book"),
+    (Kind::Snapshot, "a snapshot of the cluster state"),
     (Kind::Lease, "a lease, or more of it"),
     (Kind::Start, "the order to start a job"),
 ];
@@ -69,7 +69,7 @@ pub const MARKS: [(Mark, &str); 12] = [
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::staging::Staging;
+    use crate::scene_builder::SceneBuilder;
     use crate::testing::{pass, world};
     use switchyard_model::NodeId;
     use switchyard_sim::{Command, Order};
@@ -78,13 +78,13 @@ mod tests {
     #[allow(clippy::unwrap_used)]
     fn only_marks_that_are_worn_are_explained() {
         let mut world = world(4, Vec::new(), 20);
-        let mut staging = Staging::new(&[]);
-        assert_eq!(marks_of(&staging.stage(&world, false)), []);
+        let mut scene_builder = SceneBuilder::new(&[]);
+        assert_eq!(marks_of(&scene_builder.scene(&world, false)), []);
         world.apply(Command::Order(Order::Drain(NodeId(0)))).unwrap();
         let fault = GpuFault::OffBus;
         world.apply(Command::BreakGpu { node: NodeId(1), gpu: 3, fault }).unwrap();
         pass(&mut world, 5);
-        let marks = marks_of(&staging.stage(&world, false));
+        let marks = marks_of(&scene_builder.scene(&world, false));
         assert_eq!(marks, [(Mark::Drained, "drained"), (Mark::OffBus, "off the bus")]);
     }
 }

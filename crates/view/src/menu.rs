@@ -7,10 +7,10 @@ use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId, SimDuration};
 use switchyard_sim::{Command, DiskFault, Endpoint, Order, World};
 
 use crate::inspector::{Act, act, command_act, gpus_of_slot, job_on};
-use crate::intent::{Intent, Ways};
+use crate::intent::{CutDirection, Intent};
 use crate::resolve::{Action, Situation, resolve, side_of};
+use crate::scene_state::Thing;
 use crate::sizes::SIZES;
-use crate::stage::Thing;
 use crate::switch::SwitchView;
 use crate::words::{counted, grouped, node_name, thing_name};
 
@@ -31,7 +31,7 @@ pub struct MenuPlace {
 pub struct MenuView {
     /// Where the menu opens, in logical pixels.
     pub at: (f32, f32),
-    /// Deeds by what they are done to; none is empty.
+    /// Interventions by what they are done to; none is empty.
     pub groups: Vec<MenuGroup>,
 }
 
@@ -40,7 +40,7 @@ pub struct MenuView {
 pub struct MenuGroup {
     /// Its name.
     pub title: String,
-    /// The deeds.
+    /// The interventions.
     pub acts: Vec<Act>,
 }
 
@@ -77,7 +77,7 @@ impl MenuView {
     }
 }
 
-/// Whether a wish would be granted: a copy of the world is asked.
+/// Whether an intent would be granted: a copy of the world is asked.
 fn works(world: &World, intent: &Intent) -> bool {
     let now = Situation { world, selection: &[], playing: true, speed: 1.0 };
     match resolve(intent, &now) {
@@ -201,7 +201,7 @@ fn service(world: &World, thing: Thing) -> MenuGroup {
 fn yard() -> MenuGroup {
     let acts = vec![
         (Intent::KillLeader, "Kill the leader"),
-        (Intent::TakePen(Some(Ways::Both)), "Draw a cut"),
+        (Intent::TakePen(Some(CutDirection::Both)), "Draw a cut"),
         (Intent::Heal, "Heal the network"),
         (Intent::Home, "Show the whole yard"),
     ];
@@ -292,9 +292,9 @@ mod tests {
         let mut world = world(2, vec![], 30);
         let leader = world.leader().unwrap().0.id();
         let other = ReplicaId((leader.0 + 1) % 5);
-        let lead = "Make it the leader".to_owned();
-        assert!(!words(&world, Thing::Replica(leader)).contains(&lead));
-        assert!(words(&world, Thing::Replica(other)).contains(&lead));
+        let controller = "Make it the leader".to_owned();
+        assert!(!words(&world, Thing::Replica(leader)).contains(&controller));
+        assert!(words(&world, Thing::Replica(other)).contains(&controller));
         let mend = "Mend it".to_owned();
         assert!(!words(&world, Thing::Replica(other)).contains(&mend));
         world.apply(Command::BreakDisk { replica: other, fault: DiskFault::Full }).unwrap();

@@ -15,11 +15,9 @@ const NAMED: usize = 4;
 pub struct MessageRow {
     /// Its number, by which it can be read closely.
     pub number: u64,
-    /// Its shape.
     pub shape: Shape,
     /// The letters of sender and receiver.
     pub ends: (char, char),
-    /// Its term.
     pub term: Term,
     /// What matters most in it.
     pub brief: String,
@@ -43,7 +41,6 @@ pub enum Shape {
 /// A message, read closely.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageView {
-    /// Its number.
     pub number: u64,
     /// Its name in the field.
     pub title: &'static str,
@@ -254,7 +251,7 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
     use crate::testing::{job, pass, world};
-    use crate::timeline::{Moment, Timeline};
+    use crate::timeline::{StopCondition, Timeline};
     use switchyard_sim::Command;
 
     /// A leader has just sent the first job to its followers.
@@ -307,9 +304,9 @@ mod tests {
     fn time_stops_at_the_next_word_and_not_at_signs_of_life() {
         let mut time = Timeline::new(world(2, vec![job(7, "a", 35, 10, 1)], 31));
         assert_eq!(last_word(time.world()), None);
-        assert!(time.run_to(Moment::Word));
+        assert!(time.run_to(StopCondition::Word));
         assert_eq!(time.world().now().as_micros() / 1_000_000, 35, "when the job comes");
         let first = last_word(time.world());
-        assert!(first.is_some() && time.run_to(Moment::Word) && last_word(time.world()) > first);
+        assert!(first.is_some() && time.run_to(StopCondition::Word) && last_word(time.world()) > first);
     }
 }

@@ -13,7 +13,7 @@ pub const STEPS: [f64; 15] =
 pub struct Pace {
     /// Whether it passes.
     pub playing: bool,
-    /// The wished speed, in simulated seconds per second.
+    /// The requested speed, in simulated seconds per second.
     pub speed: f64,
     /// The speed that the machine reaches.
     pub reached: f64,

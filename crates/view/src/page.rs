@@ -2,9 +2,9 @@
 
 use crate::events::EventFilter;
 use crate::gantt::LaneOf;
-use crate::intent::{Intent, Tab, Ways};
+use crate::intent::{CutDirection, Intent, Tab};
 use crate::menu::MenuPlace;
-use crate::places::{LOW, Rect, Width};
+use crate::panel_layout::{LOW, Rect, Width};
 use crate::queue::{QueueFilter, Sort};
 
 /// What of the page is open.
@@ -16,7 +16,7 @@ pub struct PageState {
     help: bool,
     policies: bool,
     menu: Option<MenuPlace>,
-    pen: Option<Ways>,
+    pen: Option<CutDirection>,
     filter: EventFilter,
     message: Option<u64>,
     lanes: LaneOf,
@@ -43,13 +43,13 @@ impl PageState {
         self.policies
     }
 
-    /// For what the menu of deeds is open, and where.
+    /// For what the menu of interventions is open, and where.
     pub const fn menu(&self) -> Option<MenuPlace> {
         self.menu
     }
 
     /// Whether the pen that cuts the network is in hand, and what it cuts.
-    pub const fn pen(&self) -> Option<Ways> {
+    pub const fn pen(&self) -> Option<CutDirection> {
         self.pen
     }
 
@@ -89,7 +89,7 @@ impl PageState {
             Intent::ToggleHelp => self.help = !self.help,
             Intent::ShowPolicies(show) => self.policies = *show,
             Intent::ShowMenu(place) => self.menu = *place,
-            Intent::TakePen(ways) => (self.pen, self.menu) = (*ways, None),
+            Intent::TakePen(direction) => (self.pen, self.menu) = (*direction, None),
             Intent::Dismiss if self.menu.is_some() => self.menu = None,
             Intent::Dismiss if self.pen.is_some() => self.pen = None,
             Intent::Dismiss if self.policies => self.policies = false,

@@ -22,11 +22,9 @@ pub const EXPECTED: &str = "When it starts if all jobs run to their time limits 
 /// A policy that can be chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PolicyChoice {
-    /// Its name.
     pub name: Arc<str>,
     /// What it does.
     pub meaning: String,
-    /// Whether it is in force.
     pub in_force: bool,
 }
 

@@ -79,6 +79,6 @@ fn with_majority(world: &World, working: &[&Replica]) -> Vec<ReplicaId> {
 }
 
 fn is_majority(world: &World, working: &[&Replica], counts: impl Fn(ReplicaId) -> bool) -> bool {
-    let group = world.book().roster().group();
+    let group = world.cluster_state().roster().group();
     group.has_quorum(|peer| working.iter().any(|replica| replica.peer() == peer && counts(replica.id())))
 }

@@ -39,7 +39,6 @@ pub struct RaftView {
 /// Neighbouring columns of one term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TermBand {
-    /// The term.
     pub term: u64,
     /// Its first column, from 0.
     pub from: usize,
@@ -52,13 +51,11 @@ pub struct TermBand {
 pub struct RaftRow {
     /// Which replica.
     pub id: ReplicaId,
-    /// Its letter.
     pub letter: char,
     /// What it is, in a word.
     pub role: &'static str,
     /// The mark of what it is, if it has one.
     pub mark: Option<Mark>,
-    /// Its term.
     pub term: u64,
     /// What is left of its election timeout, 0 to 1; none for leaders and the dead.
     pub timer: Option<f32>,
@@ -81,11 +78,9 @@ pub struct RaftRow {
 pub enum Cell {
     /// Nothing there.
     Empty,
-    /// An entry.
     Entry {
         /// In which term a leader wrote it.
         term: u64,
-        /// What it is, in a word.
         word: &'static str,
         /// How safe it is there.
         safety: Safety,

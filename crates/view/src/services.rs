@@ -2,7 +2,7 @@
 
 use switchyard_sim::World;
 
-use crate::stage::{Service, ServiceKind, ServiceState};
+use crate::scene_state::{Service, ServiceKind, ServiceState};
 
 /// With so many records waiting, the pipe to the accounting looks full. More could not be told apart.
 const FULL_PIPE: f32 = 32.0;

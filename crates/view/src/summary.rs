@@ -65,7 +65,7 @@ impl RunSummary {
 fn allocated(world: &World) -> (u64, SimTime) {
     let (mut sum, mut end) = (0_u64, SimTime::ZERO);
     for attempt in (0..).map_while(|place| world.attempts().get(place)) {
-        let last = || world.book().job(attempt.job).map(|record| record.placement.total());
+        let last = || world.cluster_state().job(attempt.job).map(|record| record.placement.total());
         let resources = attempt.lost.as_ref().map(|placement| placement.total()).or_else(last);
         let units = resources.map_or(0, |resources| units_of(world.fleet(), &resources));
         let until = attempt.until.unwrap_or(world.now());

@@ -2,7 +2,6 @@
 
 use switchyard_sim::World;
 
-/// The switch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SwitchView {
     /// Whether backfill is on, by what is committed.

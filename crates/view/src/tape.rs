@@ -32,13 +32,11 @@ pub struct Band {
 pub struct TapeMark {
     /// Where, as a share of the tape.
     pub at: f32,
-    /// What it is.
     pub mark: Mark,
     /// What happened, and when.
     pub words: String,
 }
 
-/// The tape.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TapeView {
     /// The moment at its right end, in simulated seconds.

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use switchyard_model::{
-    FleetSpec, Job, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime, Terms, Truth,
+    FleetSpec, Job, JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime, Truth,
 };
 use switchyard_sim::{Scenario, Timing, WorkloadSource, World};
 
@@ -19,7 +19,7 @@ pub(crate) fn job(id: u64, account: &str, submit: u64, limit: u64, nodes: u32) -
             limit: SimDuration::from_secs(limit),
             shape: Shape::Nodes { nodes, per_node: Resources { cpus: 8, gpus: 8, memory_mib: 0 } },
             qos: PerMille(0),
-            terms: Terms::default(),
+            terms: JobConstraints::default(),
         }),
         truth: Truth::new(SimDuration::from_secs(limit)),
     }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_sim::{Command, Event, History, Progress, Record, Refusal, World};
+use switchyard_sim::{Command, CommandError, Event, History, Progress, Record, World};
 
 use crate::message::last_word;
 use crate::past::FIRST_BOUND;
@@ -18,7 +18,7 @@ const AHEAD: SimDuration = SimDuration::from_secs(1_800);
 /// A kind of moment at which time can stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Moment {
+pub enum StopCondition {
     /// Anything at all happens.
     Event,
     /// A message arrives.
@@ -35,29 +35,29 @@ pub enum Moment {
     Trouble,
 }
 
-impl Moment {
+impl StopCondition {
     /// All of them, from the most frequent to the rarest.
-    pub const ALL: [Moment; 7] =
+    pub const ALL: [StopCondition; 7] =
         [Self::Event, Self::Message, Self::Word, Self::Pass, Self::Start, Self::Election, Self::Trouble];
 
     /// What comes, in words: "the next message".
     pub const fn words(self) -> &'static str {
         match self {
-            Moment::Event => "event",
-            Moment::Message => "message",
-            Moment::Word => "word between replicas",
-            Moment::Pass => "scheduling pass",
-            Moment::Start => "start of a job",
-            Moment::Election => "election",
-            Moment::Trouble => "trouble",
+            StopCondition::Event => "event",
+            StopCondition::Message => "message",
+            StopCondition::Word => "word between replicas",
+            StopCondition::Pass => "scheduling pass",
+            StopCondition::Start => "start of a job",
+            StopCondition::Election => "election",
+            StopCondition::Trouble => "trouble",
         }
     }
 
     const fn is(self, event: &Event) -> bool {
         match self {
-            Moment::Start => matches!(event, Event::JobPlaced { .. }),
-            Moment::Election => matches!(event, Event::LeaderElected { .. }),
-            Moment::Trouble => matches!(
+            StopCondition::Start => matches!(event, Event::JobPlaced { .. }),
+            StopCondition::Election => matches!(event, Event::LeaderElected { .. }),
+            StopCondition::Trouble => matches!(
                 event,
                 Event::NodeSuspect(_)
                     | Event::NodeDown(_)
@@ -68,7 +68,9 @@ impl Moment {
                     | Event::DiskDistrusted { .. }
                     | Event::JobRequeued { .. }
             ),
-            Moment::Event | Moment::Message | Moment::Word | Moment::Pass => false,
+            StopCondition::Event | StopCondition::Message | StopCondition::Word | StopCondition::Pass => {
+                false
+            }
         }
     }
 }
@@ -154,7 +156,7 @@ impl Timeline {
     }
 
     /// Goes on to the next moment of a kind; false if there is none within half an hour.
-    pub fn run_to(&mut self, moment: Moment) -> bool {
+    pub fn run_to(&mut self, moment: StopCondition) -> bool {
         let begin = self.world().now();
         let (passes, broken) = (self.world().passes(), self.world().violations().len());
         let told = |world: &World| world.events_dropped() + world.events().len() as u64;
@@ -165,11 +167,11 @@ impl Timeline {
             let Some(next) = self.world().next_at().filter(|next| *next <= begin + AHEAD) else {
                 return false;
             };
-            if moment == Moment::Event {
+            if moment == StopCondition::Event {
                 self.step();
                 return true;
             }
-            if moment == Moment::Message {
+            if moment == StopCondition::Message {
                 self.run_until(message.unwrap_or(next), u64::MAX, 0.0);
                 return true;
             }
@@ -178,9 +180,9 @@ impl Timeline {
             let new = usize::try_from(told(world) - seen).unwrap_or(usize::MAX);
             seen = told(world);
             let came = world.events().iter().rev().take(new).any(|record: &Record| moment.is(&record.event))
-                || moment == Moment::Word && last_word(world) > word
-                || moment == Moment::Pass && world.passes() > passes
-                || moment == Moment::Trouble && world.violations().len() > broken;
+                || moment == StopCondition::Word && last_word(world) > word
+                || moment == StopCondition::Pass && world.passes() > passes
+                || moment == StopCondition::Trouble && world.violations().len() > broken;
             if came {
                 return true;
             }
@@ -203,7 +205,7 @@ impl Timeline {
     ///
     /// # Errors
     /// When it can't be done; nothing is changed then.
-    pub fn apply(&mut self, command: Command, name: &str) -> Result<(), Refusal> {
+    pub fn apply(&mut self, command: Command, name: &str) -> Result<(), CommandError> {
         match self.past.as_ref().map(World::now) {
             None => self.history.apply(command),
             Some(then) => {
@@ -260,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn a_deed_in_the_past_begins_a_branch_that_bears_its_name() {
+    fn a_command_in_the_past_begins_a_branch_that_bears_its_name() {
         let mut time = timeline();
         time.run_until(at(400), u64::MAX, 60.0);
         time.seek(at(150));
@@ -276,15 +278,15 @@ mod tests {
     #[test]
     fn time_stops_at_the_next_moment_of_a_kind() {
         let mut time = timeline();
-        assert!(time.run_to(Moment::Election));
+        assert!(time.run_to(StopCondition::Election));
         assert!(time.world().leader().is_some());
-        assert!(time.run_to(Moment::Start));
+        assert!(time.run_to(StopCondition::Start));
         assert_eq!((time.world().counts().running, time.world().now().as_micros() / 1_000_000), (1, 100));
         let passes = time.world().passes();
-        assert!(time.run_to(Moment::Pass));
+        assert!(time.run_to(StopCondition::Pass));
         assert_eq!(time.world().passes(), passes + 1);
-        assert!(!time.run_to(Moment::Trouble), "nothing goes wrong here");
+        assert!(!time.run_to(StopCondition::Trouble), "nothing goes wrong here");
         let before = time.world().now();
-        assert!(time.run_to(Moment::Message) && time.world().now() >= before);
+        assert!(time.run_to(StopCondition::Message) && time.world().now() >= before);
     }
 }

@@ -12,7 +12,6 @@ use crate::words::{clock, clock_millis, counted, day, grouped, percent, unit};
 pub struct Figure {
     /// The value with its unit.
     pub value: String,
-    /// What it is.
     pub label: &'static str,
     /// How it is defined.
     pub about: String,
@@ -34,11 +33,10 @@ pub struct Leadership {
 pub struct TopbarView {
     /// Whether time passes, and how fast.
     pub pace: Pace,
-    /// The reached speed in words, and whether it is what was wished.
+    /// The reached speed in words, and whether it is what was requested.
     pub reached: String,
     /// The time of day; with milliseconds while time is slow enough to read them.
     pub clock: String,
-    /// The day.
     pub day: String,
     /// The machines.
     pub fleet: String,
@@ -52,7 +50,6 @@ pub struct TopbarView {
     pub leader: Leadership,
     /// How many invariants hold, or how many broke.
     pub invariants: Figure,
-    /// Whether all of them hold.
     pub all_hold: bool,
     /// Rules that are broken on purpose, in a few words and in sentences.
     pub sabotage: Option<(String, String)>,

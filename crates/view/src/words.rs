@@ -3,7 +3,7 @@
 use switchyard_model::{Fleet, GpuFault, JobId, NodeId, RackId, Resources, Shape, SimDuration, SimTime};
 use switchyard_sim::{Endpoint, World};
 
-use crate::stage::Thing;
+use crate::scene_state::Thing;
 
 /// `n` with commas: `3,600`.
 pub fn grouped(n: u64) -> String {

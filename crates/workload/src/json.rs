@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{JobId, JobSpec, Shape, SimDuration, SimTime, Terms};
+use switchyard_model::{JobConstraints, JobId, JobSpec, Shape, SimDuration, SimTime};
 
 use crate::batsim::json_error;
 use crate::error::{ReadError, shown};
@@ -75,7 +75,7 @@ fn row(
         user: names.get(&job.user),
         account: names.get(&job.account),
         qos: job.qos_factor_per_mille,
-        terms: Terms {
+        terms: JobConstraints {
             partition: terms.partition.as_deref().map(|name| names.get(name)),
             qos: terms.qos.as_deref().map(|name| names.get(name)),
             ..terms

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Job, JobSpec, Site, Terms};
+use switchyard_model::{Fleet, Job, JobConstraints, JobSpec, Site};
 
 use crate::report::{ChangeKind, Place, Report};
 use crate::workload::Workload;
@@ -42,7 +42,7 @@ impl<'a> Known<'a> {
     }
 
     /// The job's terms without what nobody has; `None` if they stay as they are.
-    fn fitted(&self, job: &Job, report: &mut Report) -> Option<Terms> {
+    fn fitted(&self, job: &Job, report: &mut Report) -> Option<JobConstraints> {
         let old = &job.spec.terms;
         let mut count =
             |kind, what: &str| report.changed.add_many(kind, 1, Place::Job(job.spec.id), Some(what));
@@ -61,7 +61,7 @@ impl<'a> Known<'a> {
         if let (None, Some(unknown)) = (&reservation, &old.reservation) {
             count(ChangeKind::NoSuchReservation, unknown);
         }
-        let fitted = Terms { gpu_models, features, reservation, ..old.clone() };
+        let fitted = JobConstraints { gpu_models, features, reservation, ..old.clone() };
         (fitted != *old).then_some(fitted)
     }
 

@@ -4,13 +4,15 @@
 mod common;
 
 use common::read_text;
-use switchyard_model::{AdvanceReservation, Fleet, FleetSpec, NodeClass, Resources, SimTime, Site, Terms};
+use switchyard_model::{
+    AdvanceReservation, Fleet, FleetSpec, JobConstraints, NodeClass, Resources, SimTime, Site,
+};
 use switchyard_workload::{ChangeKind, Report, fit_terms, fleet_for};
 
 const HEADER: &str = "JobID|JobName|Constraints|Submit|Start|Elapsed|Timelimit|State|NNodes|NCPUS|ReqTRES|AllocTRES|Reservation\n";
 
 /// The terms of a job with these fields, and what is said about it.
-fn terms(constraints: &str, requested: &str, allocated: &str) -> (Terms, Vec<ChangeKind>) {
+fn terms(constraints: &str, requested: &str, allocated: &str) -> (JobConstraints, Vec<ChangeKind>) {
     let (workload, report) = read_text(&row(constraints, requested, allocated, "")).unwrap();
     (workload.jobs[0].spec.terms.clone(), report.changed.iter().map(|(kind, _)| kind).collect())
 }
@@ -79,7 +81,7 @@ fn a_job_does_without_what_the_machines_do_not_have() {
         (workload.jobs[0].spec.terms.clone(), report.changes().collect::<Vec<_>>())
     };
     let (terms, said) = fitted(&fleet_for(&workload).build().unwrap(), &Site::default());
-    assert_eq!(terms, Terms::default());
+    assert_eq!(terms, JobConstraints::default());
     assert_eq!(
         said,
         [

@@ -9,8 +9,8 @@ use common::{error_of, read_text, traces};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use switchyard_model::{
-    ArrayTask, Dependency, DependencyKind, Job, JobId, JobSpec, Oracle, PerMille, Resources, Shape,
-    SimDuration, SimTime, Terms, Truth,
+    ArrayTask, Dependency, DependencyKind, Job, JobConstraints, JobId, JobSpec, Oracle, PerMille, Resources,
+    Shape, SimDuration, SimTime, Truth,
 };
 use switchyard_workload::{
     Generator, Lost, Profile, ReadOptions, Recipe, Recorded, SkipReason, Status, Workload, WriteFormat,
@@ -40,7 +40,11 @@ fn held(workload: &Workload, format: WriteFormat) -> Vec<String> {
         let (partition, qos) = (&spec.terms.partition, &spec.terms.qos);
         match format {
             WriteFormat::Swf => {
-                let terms = Terms { partition: partition.clone(), qos: qos.clone(), ..Terms::default() };
+                let terms = JobConstraints {
+                    partition: partition.clone(),
+                    qos: qos.clone(),
+                    ..JobConstraints::default()
+                };
                 let all = (all.0, all.1, all.2, all.3, all.4, &terms);
                 format!("{} {all:?} {} {recorded:?}", spec.id, spec.shape.total().cpus)
             }
@@ -264,10 +268,10 @@ fn job() -> impl Strategy<Value = (Job, Recorded)> {
                     user: user.into(),
                     account: account.into(),
                     qos: PerMille(factor),
-                    terms: Terms {
+                    terms: JobConstraints {
                         partition: partition.map(Arc::from),
                         qos: qos.map(Arc::from),
-                        ..Terms::default()
+                        ..JobConstraints::default()
                     },
                     ..JobSpec::new(
                         JobId(0),
@@ -345,7 +349,7 @@ proptest! {
 
 #[test]
 fn json_keeps_all_terms() {
-    let terms = Terms {
+    let terms = JobConstraints {
         nice: -5,
         begin: SimTime::from_secs(100),
         after: vec![Dependency { job: JobId(1), kind: DependencyKind::AfterOk }],
@@ -353,7 +357,7 @@ fn json_keeps_all_terms() {
         exclusive: true,
         features: vec!["avx".into()],
         reservation: Some("r".into()),
-        ..Terms::default()
+        ..JobConstraints::default()
     };
     let shape = Shape::Tasks { tasks: 1, per_task: Resources::cpus(1) };
     let spec = JobSpec { terms, ..JobSpec::new(JobId(2), SimTime::ZERO, SimDuration::from_secs(9), shape) };

@@ -1,3 +1,3 @@
 void main() {
-    paint(corner(), turned(turn, normal.xyz), hue_of(look), look.y);
+    paint(corner(), turned(turn, normal.xyz), material_of(look), look.y);
 }

@@ -33,7 +33,7 @@ layout(std140) uniform Paints {
     vec4 pools[8];
 } paints;
 
-int hue_of(vec4 look) {
+int material_of(vec4 look) {
     return int(look.x * 255.0 + 0.5);
 }
 

@@ -16,6 +16,6 @@ void main() {
     bool at_b = (gl_VertexID & 1) == 1;
     float up = float(gl_VertexID >> 1);
     place = vec2((at_b ? measures.y : measures.x) + up * measures.z * SLANT, up);
-    colour = encoded(paints.colour[hue_of(look)].rgb);
+    colour = encoded(paints.colour[material_of(look)].rgb);
     gl_Position = seen((at_b ? b : a) + vec3(0.0, up * measures.z, 0.0));
 }

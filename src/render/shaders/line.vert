@@ -3,7 +3,7 @@ layout(location = 0) in vec3 a;
 layout(location = 1) in vec3 b;
 // half width in logical pixels, metres along the line at both ends, period of its dashes (0 = none)
 layout(location = 2) in vec4 measures;
-// hue, opacity at both ends, share of a cap
+// material, opacity at both ends, share of a cap
 layout(location = 3) in vec4 look;
 
 out vec3 world;
@@ -38,7 +38,7 @@ void main() {
     // A line wins against the surface that it lies on.
     gl_Position.z += 0.0008 * (gl_Position.z + gl_Position.w);
 
-    vec4 paint = paints.colour[hue_of(look)];
+    vec4 paint = paints.colour[material_of(look)];
     world = at_b ? b : a;
     across = vec2(reach * side, half_width);
     colour = vec4(encoded(paint.rgb), paint.a * (at_b ? look.z : look.y) * min(wanted / half_width, 1.0));

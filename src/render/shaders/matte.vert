@@ -9,9 +9,9 @@ out vec3 light;
 out vec3 shadow;
 out float alpha;
 
-void paint(vec3 at, vec3 normal, int hue, float opacity) {
-    vec3 base = paints.colour[hue].rgb;
-    vec4 part = paints.part[hue];
+void paint(vec3 at, vec3 normal, int material, float opacity) {
+    vec3 base = paints.colour[material].rgb;
+    vec4 part = paints.part[material];
     vec3 lit = base * part.x / 3.14159265;
     float facing = max(dot(normal, eye.to_light.xyz), 0.0);
     // A surface that the light grazes would lie in its own shadow: it is looked up a little above itself.

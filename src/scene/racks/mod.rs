@@ -5,13 +5,13 @@ mod tray;
 use bevy::prelude::*;
 use switchyard_model::JobId;
 use switchyard_view::layout::racks::{RackPlace, is_far, rack_places, tray_at, tray_scale};
-use switchyard_view::stage::{Health, Node, Rack, Run, Slot, Stage, Thing};
+use switchyard_view::scene_state::{Health, Node, Rack, Run, SceneState, Slot, Thing};
 
 use self::tray::Tray;
+use super::draw_list::DrawList;
+use super::draw_list::solid::Frame;
 use super::flights::{Flights, fly};
-use super::ink::Ink;
-use super::ink::solid::Frame;
-use super::{Hovered, ReducedMotion, StageNow, ease_out};
+use super::{CurrentScene, Hovered, ReducedMotion, ease_out};
 use crate::app::AppSystems;
 use crate::render::{Picture, Zone};
 
@@ -66,7 +66,7 @@ struct SlotView {
 }
 
 fn draw(
-    stage: Res<StageNow>,
+    scene: Res<CurrentScene>,
     hovered: Res<Hovered>,
     flights: Res<Flights>,
     reduced: Res<ReducedMotion>,
@@ -76,7 +76,7 @@ fn draw(
     mut count: Local<usize>,
 ) {
     let seconds = if reduced.0 { f32::INFINITY } else { time.delta_secs().min(0.1) };
-    let racks = &stage.0.racks;
+    let racks = &scene.0.racks;
     if *count != racks.len() {
         *count = racks.len();
         for view in views.drain(..) {
@@ -93,7 +93,7 @@ fn draw(
             });
         }
     }
-    let lifted = hovered_job(&stage.0, hovered.0);
+    let lifted = hovered_job(&scene.0, hovered.0);
     let bright = reduced.0 || time.elapsed_secs().fract() < BRIGHT;
     for (view, rack) in views.iter_mut().zip(racks) {
         let lifted = lifted.filter(|&job| runs_here(rack, job));
@@ -103,18 +103,18 @@ fn draw(
         let same = |drawn: &Drawn| drawn.bright == bright && drawn.nodes == rack.nodes;
         if moves || view.lifted != lifted || !view.drawn.as_ref().is_some_and(same) {
             view.lifted = lifted;
-            let ink = view.ink(rack, bright);
-            picture.print(&mut view.zone, &ink);
+            let draw_list = view.draw_list(rack, bright);
+            picture.print(&mut view.zone, &draw_list);
             view.drawn = Some(Drawn { nodes: rack.nodes.clone(), bright });
         }
     }
 }
 
 /// The job under the pointer, if it runs.
-fn hovered_job(stage: &Stage, thing: Option<Thing>) -> Option<JobId> {
+fn hovered_job(scene: &SceneState, thing: Option<Thing>) -> Option<JobId> {
     let Some(Thing::Slot(node, slot)) = thing else { return None };
-    let (rack, place) = stage.find_node(node)?;
-    let slot = stage.racks[rack].nodes[place].slots.get(usize::from(slot))?;
+    let (rack, place) = scene.find_node(node)?;
+    let slot = scene.racks[rack].nodes[place].slots.get(usize::from(slot))?;
     slot.run.map(|run| run.job)
 }
 
@@ -138,8 +138,8 @@ impl RackView {
         moved
     }
 
-    fn ink(&self, rack: &Rack, bright: bool) -> Ink {
-        let mut ink = Ink::default();
+    fn draw_list(&self, rack: &Rack, bright: bool) -> DrawList {
+        let mut draw_list = DrawList::default();
         let frame = Frame::from(self.place.pose);
         let count = rack.nodes.len();
         for (i, (node, view)) in rack.nodes.iter().zip(&self.nodes).enumerate() {
@@ -152,9 +152,9 @@ impl RackView {
                 bright,
                 parted: node.apart != rack.is_apart(),
             };
-            tray.draw(&mut ink);
+            tray.draw(&mut draw_list);
         }
-        ink
+        draw_list
     }
 }
 

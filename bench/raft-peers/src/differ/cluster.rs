@@ -1,7 +1,7 @@
 //! Replicas of one core and the network between them. Messages travel in rounds until none is left.
 
 use super::core::{Core, View};
-use super::schedule::{Deed, Step, Weather};
+use super::schedule::{Operation, Step, Weather};
 use super::{ELECTION_TICKS, switches};
 
 /// No deed needs nearly as many rounds.
@@ -54,9 +54,9 @@ impl<C: Core> Cluster<C> {
     /// Does the deed and waits until no message is left.
     pub fn play(&mut self, step: &Step) -> Result<(), String> {
         let weather = &step.weather;
-        match step.deed {
-            Deed::Beat => return self.beat(weather),
-            Deed::Propose { leader, commands } => {
+        match step.operation {
+            Operation::Beat => return self.beat(weather),
+            Operation::Propose { leader, commands } => {
                 let Some(leader) = self.nth_leader(leader) else { return Ok(()) };
                 for _ in 0..commands {
                     self.given += 1;
@@ -64,7 +64,7 @@ impl<C: Core> Cluster<C> {
                     self.replica(leader).propose(&command);
                 }
             }
-            Deed::Campaign { who, ref silent } => {
+            Operation::Campaign { who, ref silent } => {
                 if !self.is_up(who) || self.has_late_pre_voters(who) {
                     return Ok(());
                 }
@@ -76,7 +76,7 @@ impl<C: Core> Cluster<C> {
                 }
                 self.replica(who).campaign();
             }
-            Deed::Transfer { leader, to } => {
+            Operation::Transfer { leader, to } => {
                 let Some(leader) = self.nth_leader(leader).filter(|&leader| leader != to) else {
                     return Ok(());
                 };
@@ -91,7 +91,7 @@ impl<C: Core> Cluster<C> {
                     self.silence(leader);
                 }
             }
-            Deed::Read { at } => {
+            Operation::Read { at } => {
                 self.given += 1;
                 let context = self.given;
                 if self.can_read(at) {
@@ -100,10 +100,10 @@ impl<C: Core> Cluster<C> {
                 }
                 return self.beat(weather);
             }
-            Deed::Cut(ref links) => self.cut.extend(links),
-            Deed::Heal => self.cut.clear(),
-            Deed::Crash(id) => self.down[id as usize - 1] = true,
-            Deed::Restart(id) => {
+            Operation::Cut(ref links) => self.cut.extend(links),
+            Operation::Heal => self.cut.clear(),
+            Operation::Crash(id) => self.down[id as usize - 1] = true,
+            Operation::Restart(id) => {
                 self.down[id as usize - 1] = false;
                 self.replica(id).restart();
             }

@@ -7,7 +7,7 @@ use super::core::Kind;
 
 /// Replicas are numbered from 1. "The n-th leader" counts those that take themselves for one.
 #[derive(Debug, Clone)]
-pub enum Deed {
+pub enum Operation {
     /// One tick for everybody: leaders send heartbeats.
     Beat,
     /// The n-th leader is given so many commands.
@@ -50,7 +50,7 @@ pub struct Weather {
 
 #[derive(Debug, Clone)]
 pub struct Step {
-    pub deed: Deed,
+    pub operation: Operation,
     pub weather: Weather,
 }
 
@@ -87,19 +87,19 @@ impl Draw {
         }
     }
 
-    fn deed(&mut self) -> Deed {
+    fn operation(&mut self) -> Operation {
         match self.rng.random_range(0..100) {
-            0..20 => Deed::Beat,
+            0..20 => Operation::Beat,
             20..45 => {
-                Deed::Propose { leader: self.rng.random_range(0..2), commands: self.rng.random_range(1..4) }
+                Operation::Propose { leader: self.rng.random_range(0..2), commands: self.rng.random_range(1..4) }
             }
-            45..65 => Deed::Campaign { who: self.one(), silent: self.some() },
-            65..70 => Deed::Transfer { leader: self.rng.random_range(0..2), to: self.one() },
-            70..76 => Deed::Read { at: self.one() },
-            76..84 => Deed::Cut(self.cut()),
-            84..90 => Deed::Heal,
-            90..94 => Deed::Crash(self.one()),
-            _ => Deed::Restart(self.one()),
+            45..65 => Operation::Campaign { who: self.one(), silent: self.some() },
+            65..70 => Operation::Transfer { leader: self.rng.random_range(0..2), to: self.one() },
+            70..76 => Operation::Read { at: self.one() },
+            76..84 => Operation::Cut(self.cut()),
+            84..90 => Operation::Heal,
+            90..94 => Operation::Crash(self.one()),
+            _ => Operation::Restart(self.one()),
         }
     }
 
@@ -122,16 +122,16 @@ impl Schedule {
         let replicas = if rng.random() { 3 } else { 5 };
         let mut draw = Draw { rng, replicas };
         let length = draw.rng.random_range(5..40);
-        let steps = (0..length).map(|_| Step { deed: draw.deed(), weather: draw.weather() }).collect();
+        let steps = (0..length).map(|_| Step { operation: draw.operation(), weather: draw.weather() }).collect();
         Self { replicas, steps }
     }
 
     /// In the end all is well again, and whoever can lead does.
     pub fn ending(replicas: u64) -> impl Iterator<Item = Step> {
         let everyone: Vec<u64> = (1..=replicas).collect();
-        let repair = std::iter::once(Deed::Heal).chain((1..=replicas).map(Deed::Restart));
-        let elections = (1..=replicas).map(move |who| Deed::Campaign { who, silent: everyone.clone() });
-        let work = [Deed::Beat, Deed::Propose { leader: 0, commands: 1 }, Deed::Beat];
-        repair.chain(elections).chain(work).map(|deed| Step { deed, weather: Weather::default() })
+        let repair = std::iter::once(Operation::Heal).chain((1..=replicas).map(Operation::Restart));
+        let elections = (1..=replicas).map(move |who| Operation::Campaign { who, silent: everyone.clone() });
+        let work = [Operation::Beat, Operation::Propose { leader: 0, commands: 1 }, Operation::Beat];
+        repair.chain(elections).chain(work).map(|operation| Step { operation, weather: Weather::default() })
     }
 }

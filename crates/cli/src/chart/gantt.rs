@@ -32,7 +32,6 @@ struct Block {
     first: u64,
     /// The first row that is not its own.
     after: u64,
-    /// Which of the colours.
     colour: usize,
 }
 

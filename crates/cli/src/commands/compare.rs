@@ -12,7 +12,7 @@ use crate::experiment::trial::{Trial, Wanted};
 use crate::experiment::{Experiment, pool};
 use crate::failure::Failure;
 use crate::paths;
-use crate::setting::{Form, Ground};
+use crate::setting::{Form, MachineOptions};
 use crate::show::progress::Runs;
 use crate::show::{self, Once, compare_html, compare_json, compare_table};
 
@@ -62,10 +62,10 @@ impl Row {
 pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
     paths::check(&paths::read_by(&args.input, &args.machine), &[("--html", args.html.as_deref())])?;
     let mut said = Once::default();
-    let ground = Ground::read(&args.machine)?;
-    let cells = cells(args, &ground, &mut said)?;
+    let machine_options = MachineOptions::read(&args.machine)?;
+    let cells = cells(args, &machine_options, &mut said)?;
     let CompareArgs { input, machine, replicates, slowdown, .. } = args;
-    let experiment = Experiment::prepare(ground, input, machine, replicates, slowdown, &mut said)?;
+    let experiment = Experiment::prepare(machine_options, input, machine, replicates, slowdown, &mut said)?;
     cells.iter().try_for_each(|cell| experiment.say_about_qos(cell, &mut said))?;
     let trials = trials(args, &experiment, &cells)?;
     say_never_started(&experiment, &cells, &trials);
@@ -95,10 +95,14 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
     Ok(if nothing_ran { Exit::NoProgress } else { Exit::Ok })
 }
 
-fn cells(args: &CompareArgs, ground: &Ground, said: &mut Once) -> Result<Vec<Cell>, Failure> {
+fn cells(
+    args: &CompareArgs,
+    machine_options: &MachineOptions,
+    said: &mut Once,
+) -> Result<Vec<Cell>, Failure> {
     let mut cells: Vec<Cell> = Vec::new();
     for text in &args.policies {
-        let mut cell = Cell::written(text.trim(), Form::of(&args.input), ground.conf())?;
+        let mut cell = Cell::written(text.trim(), Form::of(&args.input), machine_options.conf())?;
         cell.change(&args.changes)?;
         let name = &cell.policy.name;
         if cells.iter().any(|other| other.policy.name == *name) {

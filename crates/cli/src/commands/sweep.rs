@@ -9,7 +9,7 @@ use crate::exit::Exit;
 use crate::experiment::trial::Wanted;
 use crate::experiment::{Experiment, pool};
 use crate::failure::Failure;
-use crate::setting::{Ground, weighs_qos};
+use crate::setting::{MachineOptions, weighs_qos};
 use crate::show::progress::Runs;
 use crate::show::{self, Once};
 use crate::sweep::plan::Plan;
@@ -50,17 +50,17 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
 /// One for each set of machines, all with the same workloads.
 fn experiments<'a>(
     args: &'a SweepArgs,
-    machines: Vec<(Ground, MachineArgs)>,
+    machines: Vec<(MachineOptions, MachineArgs)>,
     said: &mut Once,
 ) -> Result<Vec<Experiment<'a>>, Failure> {
     let mut all: Vec<Experiment<'a>> = Vec::with_capacity(machines.len());
-    for (ground, machine) in machines {
+    for (machine_options, machine) in machines {
         let next = match all.first() {
             None => {
                 let SweepArgs { input, replicates, slowdown, .. } = args;
-                Experiment::prepare(ground, input, &machine, replicates, slowdown, said)?
+                Experiment::prepare(machine_options, input, &machine, replicates, slowdown, said)?
             }
-            Some(first) => first.on(ground, &machine, said)?,
+            Some(first) => first.on(machine_options, &machine, said)?,
         };
         all.push(next);
     }

@@ -21,7 +21,7 @@ use crate::args::SlowdownArgs;
 use crate::args_experiment::ReplicateArgs;
 use crate::args_input::{InputArgs, MachineArgs};
 use crate::failure::Failure;
-use crate::setting::{Form, Ground, give_rights, qos_note, weighs_qos};
+use crate::setting::{Form, MachineOptions, give_rights, qos_note, weighs_qos};
 use crate::show::Once;
 use crate::site;
 
@@ -31,7 +31,7 @@ use replicate::Replicate;
 /// What all runs of an experiment on the same machines share.
 pub(crate) struct Experiment<'a> {
     pub(crate) input: &'a InputArgs,
-    pub(crate) ground: Ground,
+    pub(crate) machine_options: MachineOptions,
     pub(crate) fleet: Arc<Fleet>,
     pub(crate) fleet_spec: FleetSpec,
     pub(crate) site: Site,
@@ -47,7 +47,7 @@ impl<'a> Experiment<'a> {
     /// Reads all files, and says what they don't say themselves. Machines that nobody described are derived from the whole
     /// trace, or from the first of the generated workloads.
     pub(crate) fn prepare(
-        ground: Ground,
+        machine_options: MachineOptions,
         input: &'a InputArgs,
         machine: &MachineArgs,
         args: &ReplicateArgs,
@@ -57,28 +57,28 @@ impl<'a> Experiment<'a> {
         let replicates = replicate::all(input, args)?;
         let trace = match replicates.first() {
             Some(Replicate::Seed(_)) => None,
-            _ => Some(Arc::new(ground.load(input)?)),
+            _ => Some(Arc::new(machine_options.load(input)?)),
         };
         let replicates = replicate::cut(replicates, trace.as_deref())?;
         let slowdown = slowdown.rule(input.generate.as_ref());
-        Experiment::furnish(ground, input, machine, (trace, replicates), slowdown, said)
+        Experiment::furnish(machine_options, input, machine, (trace, replicates), slowdown, said)
     }
 
     /// The same on other machines.
     pub(crate) fn on(
         &self,
-        ground: Ground,
+        machine_options: MachineOptions,
         machine: &MachineArgs,
         said: &mut Once,
     ) -> Result<Experiment<'a>, Failure> {
         let jobs = (self.trace.clone(), self.replicates.clone());
-        let other = Experiment::furnish(ground, self.input, machine, jobs, self.slowdown, said)?;
+        let other = Experiment::furnish(machine_options, self.input, machine, jobs, self.slowdown, said)?;
         // The columns of a table have to mean the same in all rows.
         Ok(Experiment { size: self.size, ..other })
     }
 
     fn furnish(
-        ground: Ground,
+        machine_options: MachineOptions,
         input: &'a InputArgs,
         machine: &MachineArgs,
         (trace, replicates): (Option<Arc<Workload>>, Vec<Replicate>),
@@ -86,22 +86,22 @@ impl<'a> Experiment<'a> {
         said: &mut Once,
     ) -> Result<Experiment<'a>, Failure> {
         let first = match (replicates.first(), &trace) {
-            (Some(Replicate::Seed(recipe)), _) => generated(&ground, input, recipe)?,
+            (Some(Replicate::Seed(recipe)), _) => generated(&machine_options, input, recipe)?,
             (_, Some(trace)) => Workload::clone(trace),
             (_, None) => Workload::new("nothing", Vec::new()),
         };
-        let (fleet_spec, fleet) = ground.fleet(&first, said)?;
-        let site = site::of(machine, ground.conf(), &fleet, said)?;
+        let (fleet_spec, fleet) = machine_options.fleet(&first, said)?;
+        let site = site::of(machine, machine_options.conf(), &fleet, said)?;
         let (_, notes) = Form::of(input).give(first, input, &fleet, &site)?;
         notes.into_iter().for_each(|note| said.say(note));
         let (size, fleet) = (SizeOf::natural(&fleet), Arc::new(fleet));
-        Ok(Experiment { input, ground, fleet, fleet_spec, site, slowdown, size, trace, replicates })
+        Ok(Experiment { input, machine_options, fleet, fleet_spec, site, slowdown, size, trace, replicates })
     }
 
     /// The jobs of a replicate, in this form.
     fn workload(&self, replicate: &Replicate, form: &Form) -> Result<Workload, Failure> {
         let workload = match (replicate, &self.trace) {
-            (Replicate::Seed(recipe), _) => generated(&self.ground, self.input, recipe)?,
+            (Replicate::Seed(recipe), _) => generated(&self.machine_options, self.input, recipe)?,
             (&Replicate::Slice { from, to, .. }, Some(trace)) => {
                 let mut part = Workload::clone(trace);
                 Slice::Jobs { from, to }.apply(&mut part)?;
@@ -136,8 +136,12 @@ impl<'a> Experiment<'a> {
 }
 
 /// The jobs of a generator, or some of them.
-fn generated(ground: &Ground, input: &InputArgs, recipe: &Recipe) -> Result<Workload, Failure> {
-    let mut workload = recipe.generate(ground.processors())?;
+fn generated(
+    machine_options: &MachineOptions,
+    input: &InputArgs,
+    recipe: &Recipe,
+) -> Result<Workload, Failure> {
+    let mut workload = recipe.generate(machine_options.processors())?;
     input.change.cut(&mut workload)?;
     Ok(workload)
 }

@@ -62,7 +62,6 @@ pub(crate) struct Plan<'a> {
     /// Of the fleet and of the site, for each set of machines.
     machine_digests: Vec<[String; 2]>,
     metrics: Vec<String>,
-    /// Of all of it.
     pub(crate) digest: String,
 }
 

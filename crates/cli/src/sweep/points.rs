@@ -10,7 +10,7 @@ use crate::experiment::axis::{self, Axis};
 use crate::experiment::cell::Cell;
 use crate::experiment::error::ExperimentError;
 use crate::failure::Failure;
-use crate::setting::{Form, Ground};
+use crate::setting::{Form, MachineOptions};
 use crate::show::Once;
 use crate::{conf, policy};
 
@@ -33,7 +33,7 @@ pub(crate) struct Point {
 /// All combinations, in order, and the machines that they run on, each once.
 pub(crate) struct Points {
     pub(crate) points: Vec<Point>,
-    pub(crate) machines: Vec<(Ground, MachineArgs)>,
+    pub(crate) machines: Vec<(MachineOptions, MachineArgs)>,
 }
 
 impl Points {
@@ -53,7 +53,7 @@ impl Points {
                 None => {
                     let mut machine = args.machine.clone();
                     axes.try_for_each(|(axis, value)| machine.set(&axis.key, value))?;
-                    all.machines.push((Ground::new(conf.clone(), &machine)?, machine));
+                    all.machines.push((MachineOptions::new(conf.clone(), &machine)?, machine));
                     known.push(own);
                     known.len() - 1
                 }
@@ -61,7 +61,7 @@ impl Points {
             let values = values.into_iter().map(str::to_owned).collect();
             all.points.push(Point { values, cell, machines });
         }
-        let nodes = all.machines.iter().map(|(ground, _)| ground.nodes()).sum();
+        let nodes = all.machines.iter().map(|(machine_options, _)| machine_options.nodes()).sum();
         if all.machines.len() > 1 && nodes > NODES_MAX {
             return Err(ExperimentError::TooManyNodes { nodes, most: NODES_MAX }.into());
         }

@@ -5,15 +5,15 @@ use switchyard_view::gantt::Busy;
 
 use super::Scale;
 use crate::charts::time_marks;
-use crate::ink::Ink;
+use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
 
 pub(super) fn busy_ui(ui: &Ui, view: &Busy, scale: &Scale, strip: Rect) {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let name = pos2(strip.left() - 6.0, strip.center().y);
-    ui.painter().text(name, Align2::RIGHT_CENTER, "busy", medium_font(11.0), ink.muted);
+    ui.painter().text(name, Align2::RIGHT_CENTER, "busy", medium_font(11.0), colours.muted);
     let painter = ui.painter_at(strip);
-    painter.rect_filled(strip, CornerRadius::ZERO, ink.panel_alt);
+    painter.rect_filled(strip, CornerRadius::ZERO, colours.panel_alt);
     // The top of the strip is left to the line when all is busy.
     let y = |share: f64| strip.bottom() - (strip.height() - 2.0) * share as f32;
     let mut ground = Mesh::default();
@@ -22,20 +22,20 @@ pub(super) fn busy_ui(ui: &Ui, view: &Busy, scale: &Scale, strip: Rect) {
         let &[(from, share), (to, _)] = pair else { continue };
         let (left, right, top) = (scale.x(from), scale.x(to), y(share));
         let bar = Rect::from_min_max(pos2(left, top), pos2(right, strip.bottom()));
-        ground.add_colored_rect(bar, ink.info.gamma_multiply(0.22));
+        ground.add_colored_rect(bar, colours.info.gamma_multiply(0.22));
         line.extend([pos2(left, top), pos2(right, top)]);
     }
     painter.add(Shape::mesh(ground));
-    painter.add(Shape::line(line, Stroke::new(1.5, ink.info)));
+    painter.add(Shape::line(line, Stroke::new(1.5, colours.info)));
     time_marks(ui, &view.marks, strip, 1, |hours| scale.x(hours));
     if let Some(&(now, _)) = view.points.last() {
-        let words = ui.painter().layout_no_wrap(view.now.clone(), medium_font(11.0), ink.ink);
+        let words = ui.painter().layout_no_wrap(view.now.clone(), medium_font(11.0), colours.text);
         // Right after the start there is no room before the line.
         let before = scale.x(now) - words.size().x - 6.0;
         let x = if before > strip.left() { before } else { scale.x(now) + 6.0 };
         let at = pos2(x, strip.center().y - words.size().y / 2.0);
         let behind = Rect::from_min_size(at, words.size()).expand2(vec2(3.0, 0.0));
-        painter.rect_filled(behind, CornerRadius::same(2), ink.panel);
-        painter.galley(at, words, ink.ink);
+        painter.rect_filled(behind, CornerRadius::same(2), colours.panel);
+        painter.galley(at, words, colours.text);
     }
 }

@@ -6,12 +6,12 @@ use egui::{
 };
 use switchyard_view::gantt::{JobLane, JobLanes, Kind};
 use switchyard_view::intent::Intent;
-use switchyard_view::stage::Thing;
+use switchyard_view::scene_state::Thing;
 
 use super::{Scale, backfilled_mark, block, span_of, told, words_on};
 use crate::charts::time_of;
-use crate::ink::Ink;
 use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
 use crate::widgets::{has_keys, medium_font};
 
 /// Room for the numbers of jobs.
@@ -68,13 +68,13 @@ pub(super) fn lanes_ui(
 }
 
 fn lane_ui(ui: &Ui, lane: &JobLane, (rect, response): (Rect, &Response), scale: &Scale, selected: bool) {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     response.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, selected, about(lane)));
     let all = ui.painter();
     if selected || response.hovered() || response.has_focus() {
-        all.rect_filled(rect, CornerRadius::ZERO, ink.raised);
+        all.rect_filled(rect, CornerRadius::ZERO, colours.raised);
     }
-    let colour = if lane.attempt == 0 { ink.muted } else { ink.ink };
+    let colour = if lane.attempt == 0 { colours.muted } else { colours.text };
     let name = pos2(scale.lanes.left() - 6.0, rect.center().y);
     all.text(name, Align2::RIGHT_CENTER, lane.job.to_string(), medium_font(11.0), colour);
     let painter = all.with_clip_rect(all.clip_rect().intersect(scale.lanes));
@@ -84,39 +84,44 @@ fn lane_ui(ui: &Ui, lane: &JobLane, (rect, response): (Rect, &Response), scale: 
             pos2(left, rect.top() + 1.5),
             pos2(right.max(left + 1.5), rect.bottom() - 1.5),
         );
-        block(&painter, bar, stretch.kind, ink.account(lane.account), ink);
+        block(&painter, bar, stretch.kind, colours.account(lane.account), colours);
         if selected {
-            painter.rect_stroke(bar, CornerRadius::ZERO, Stroke::new(1.5, ink.ink), StrokeKind::Inside);
+            painter.rect_stroke(bar, CornerRadius::ZERO, Stroke::new(1.5, colours.text), StrokeKind::Inside);
         }
         if lane.backfilled && matches!(stretch.kind, Kind::Ran | Kind::Runs) {
-            backfilled_mark(&painter, bar, ink);
+            backfilled_mark(&painter, bar, colours);
         }
     }
-    words(&painter, lane, rect, scale, ink);
+    words(&painter, lane, rect, scale, colours);
 }
 
 /// What the bars of a lane don't tell by themselves.
-fn words(painter: &Painter, lane: &JobLane, rect: Rect, scale: &Scale, ink: &Ink) {
+fn words(painter: &Painter, lane: &JobLane, rect: Rect, scale: &Scale, colours: &UiColours) {
     let middle = rect.center().y;
     let write = |x, align, words: &str, colour| {
         painter.text(pos2(x, middle), align, words, medium_font(11.0), colour);
     };
     match lane.stretches.as_slice() {
         // Nobody can tell when it starts: at least why.
-        [] => write(scale.lanes.left() + 6.0, Align2::LEFT_CENTER, &lane.why, ink.muted),
+        [] => write(scale.lanes.left() + 6.0, Align2::LEFT_CENTER, &lane.why, colours.muted),
         [first, ..] if first.hours.0 > scale.window.1 => {
             let at = time_of(first.hours.0, &(0.0..=1.0));
-            write(scale.lanes.right() - 16.0, Align2::RIGHT_CENTER, &format!("starts by {at}"), ink.muted);
+            write(
+                scale.lanes.right() - 16.0,
+                Align2::RIGHT_CENTER,
+                &format!("starts by {at}"),
+                colours.muted,
+            );
         }
         [first, ..] if first.kind == Kind::Reserved => {
             let bar = scale.x(first.hours.0).max(scale.lanes.left());
-            write(bar + 6.0, Align2::LEFT_CENTER, "reserved", ink.ink);
+            write(bar + 6.0, Align2::LEFT_CENTER, "reserved", colours.text);
         }
         [first, ..] if lane.attempt > 1 => {
             let left = scale.x(first.hours.0).max(scale.lanes.left());
             let room = scale.x(first.hours.1) - left;
-            let colour = ink.account(lane.account);
-            let colour = if first.kind == Kind::Runs { words_on(colour) } else { ink.ink };
+            let colour = colours.account(lane.account);
+            let colour = if first.kind == Kind::Runs { words_on(colour) } else { colours.text };
             if room > 80.0 {
                 write(left + 14.0, Align2::LEFT_CENTER, &format!("attempt {}", lane.attempt), colour);
             }

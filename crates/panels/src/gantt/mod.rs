@@ -8,13 +8,13 @@ use egui::{Align2, Color32, CornerRadius, Painter, Rect, Sense, Shape, Stroke, S
 use switchyard_view::gantt::{GanttView, Kind, LaneOf, Lanes};
 use switchyard_view::intent::Intent;
 use switchyard_view::mark::Mark;
-use switchyard_view::stage::Thing;
+use switchyard_view::scene_state::Thing;
 
 use crate::charts::{time_of, time_step};
-use crate::ink::Ink;
 use crate::marks::paint_mark;
 use crate::outbox::Outbox;
 use crate::style::mix;
+use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, small};
 
 /// Room for the times below the lanes.
@@ -47,7 +47,7 @@ impl Scale {
 pub(crate) fn gantt_ui(ui: &mut Ui, view: &GanttView, selected: Option<Thing>, out: &mut Outbox) {
     let size = vec2(ui.available_width(), ui.available_height().max(80.0));
     let (rect, _) = ui.allocate_exact_size(size, Sense::hover());
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let names = match &view.lanes {
         Lanes::Nodes(_) => nodes::NAMES,
         Lanes::Jobs(_) => jobs::NAMES,
@@ -56,8 +56,8 @@ pub(crate) fn gantt_ui(ui: &mut Ui, view: &GanttView, selected: Option<Thing>, o
     let lanes = Rect::from_min_max(rect.min + vec2(names, strip), rect.max - vec2(4.0, AXIS));
     let scale = Scale { lanes, window: view.window };
     let painter = ui.painter_at(rect);
-    painter.rect_filled(lanes, CornerRadius::ZERO, ink.panel_alt);
-    axis(&painter, &scale, view, ink);
+    painter.rect_filled(lanes, CornerRadius::ZERO, colours.panel_alt);
+    axis(&painter, &scale, view, colours);
     if strip > 0.0 {
         let strip =
             Rect::from_min_max(pos2(lanes.left(), rect.top()), pos2(lanes.right(), lanes.top() - GAP));
@@ -68,10 +68,10 @@ pub(crate) fn gantt_ui(ui: &mut Ui, view: &GanttView, selected: Option<Thing>, o
         Lanes::Jobs(of) => jobs::lanes_ui(ui, of, &scale, selected, out),
     }
     let whole = Rect::from_min_max(pos2(lanes.left(), rect.top()), lanes.max);
-    ui.painter_at(whole).vline(scale.x(view.now), whole.y_range(), Stroke::new(1.5, ink.accent));
+    ui.painter_at(whole).vline(scale.x(view.now), whole.y_range(), Stroke::new(1.5, colours.accent));
     if let Some((at, _)) = view.shadow {
         let line = [pos2(scale.x(at), lanes.top()), pos2(scale.x(at), lanes.bottom())];
-        ui.painter_at(lanes).extend(Shape::dashed_line(&line, Stroke::new(1.3, ink.ink), 4.0, 3.0));
+        ui.painter_at(lanes).extend(Shape::dashed_line(&line, Stroke::new(1.3, colours.text), 4.0, 3.0));
     }
 }
 
@@ -90,9 +90,9 @@ pub(crate) fn lanes_switch(ui: &mut Ui, view: &GanttView, out: &mut Outbox) {
 
 /// What the colours and outlines mean; from the right.
 pub(crate) fn gantt_legend(ui: &mut Ui, view: &GanttView) {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let (rect, response) = mark_of(ui);
-    paint_mark(ui.painter(), rect, Mark::Backfilled, ink);
+    paint_mark(ui.painter(), rect, Mark::Backfilled, colours);
     response
         .on_hover_text("Backfilled: it started past a job that waits before it, without delaying that one");
     let entries = [
@@ -116,7 +116,7 @@ pub(crate) fn gantt_legend(ui: &mut Ui, view: &GanttView) {
         }
         ui.label(small(ui, words)).on_hover_text(about);
         let (rect, _) = ui.allocate_exact_size(vec2(16.0, 9.0), Sense::hover());
-        block(ui.painter(), rect, kind, ink.account(0), ink);
+        block(ui.painter(), rect, kind, colours.account(0), colours);
     }
     if let Lanes::Nodes(lanes) = &view.lanes
         && !lanes.left_out.is_empty()
@@ -150,7 +150,7 @@ fn span_of(hours: (f64, f64)) -> String {
     format!("{} to {}", to(hours.0), to(hours.1))
 }
 
-fn block(painter: &Painter, rect: Rect, kind: Kind, colour: Color32, ink: &Ink) {
+fn block(painter: &Painter, rect: Rect, kind: Kind, colour: Color32, colours: &UiColours) {
     match kind {
         Kind::Ran => {
             painter.rect_filled(rect, CornerRadius::ZERO, colour.gamma_multiply(0.42));
@@ -166,19 +166,19 @@ fn block(painter: &Painter, rect: Rect, kind: Kind, colour: Color32, ink: &Ink) 
             painter.rect_stroke(rect, CornerRadius::same(2), Stroke::new(1.2, colour), StrokeKind::Inside);
         }
         Kind::Reserved => {
-            let edge = Stroke::new(2.4, mix(colour, ink.ink, 0.35));
-            let fill = ink.panel_alt.gamma_multiply(0.6);
+            let edge = Stroke::new(2.4, mix(colour, colours.text, 0.35));
+            let fill = colours.panel_alt.gamma_multiply(0.6);
             painter.rect(rect, CornerRadius::same(2), fill, edge, StrokeKind::Inside);
         }
     }
 }
 
 /// The double chevron at the start of a bar, where there is room for it.
-fn backfilled_mark(painter: &Painter, bar: Rect, ink: &Ink) {
+fn backfilled_mark(painter: &Painter, bar: Rect, colours: &UiColours) {
     if bar.width() > 14.0 && bar.height() >= 4.0 {
         let side = bar.height().min(9.0);
         let corner = pos2(bar.left() + 2.0, bar.center().y - side / 2.0);
-        paint_mark(painter, Rect::from_min_size(corner, vec2(side, side)), Mark::Backfilled, ink);
+        paint_mark(painter, Rect::from_min_size(corner, vec2(side, side)), Mark::Backfilled, colours);
     }
 }
 
@@ -188,7 +188,7 @@ fn words_on(colour: Color32) -> Color32 {
     if 0.3 * r + 0.6 * g + 0.1 * b > 140.0 { Color32::from_rgb(0x10, 0x15, 0x1D) } else { Color32::WHITE }
 }
 
-fn axis(painter: &Painter, scale: &Scale, view: &GanttView, ink: &Ink) {
+fn axis(painter: &Painter, scale: &Scale, view: &GanttView, colours: &UiColours) {
     let ((from, to), lanes) = (view.window, scale.lanes);
     let now = scale.x(view.now);
     let shadow = view.shadow.map(|(at, _)| (scale.x(at), at)).filter(|(x, _)| *x < lanes.right());
@@ -198,19 +198,19 @@ fn axis(painter: &Painter, scale: &Scale, view: &GanttView, ink: &Ink) {
     };
     let range = 0.0..=(to - from);
     let mut taken =
-        vec![write(now, format!("now {}", time_of(view.now, &(view.now..=view.now))), ink.accent)];
+        vec![write(now, format!("now {}", time_of(view.now, &(view.now..=view.now))), colours.accent)];
     if let Some((x, at)) = shadow.filter(|(x, _)| (x - now).abs() > 100.0) {
         // Near the edge the words stand beside the line instead of under it.
         let x = x.min(lanes.right() - 42.0);
-        taken.push(write(x, format!("shadow time {}", time_of(at, &range)), ink.ink));
+        taken.push(write(x, format!("shadow time {}", time_of(at, &range)), colours.text));
     }
     let step = time_step(to - from, f64::from((lanes.width() / 90.0).max(2.0)));
     let mut at = (from / step).ceil() * step;
     while at < to {
         let x = scale.x(at);
-        painter.vline(x, lanes.y_range(), Stroke::new(1.0, ink.line));
+        painter.vline(x, lanes.y_range(), Stroke::new(1.0, colours.line));
         if !taken.iter().any(|other| other.expand(24.0).contains(x)) {
-            write(x, time_of(at, &range), ink.muted);
+            write(x, time_of(at, &range), colours.muted);
         }
         at += step;
     }

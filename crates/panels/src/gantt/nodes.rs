@@ -3,11 +3,11 @@
 use egui::{Align2, CornerRadius, Painter, Pos2, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2};
 use switchyard_view::gantt::{Bar, Kind, NodeLanes};
 use switchyard_view::intent::Intent;
-use switchyard_view::stage::Thing;
+use switchyard_view::scene_state::Thing;
 
 use super::{Scale, backfilled_mark, block, span_of, told, words_on};
-use crate::ink::Ink;
 use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
 
 /// Room for the names of racks.
@@ -39,12 +39,12 @@ pub(super) fn lanes_ui(
     selected: Option<Thing>,
     out: &mut Outbox,
 ) {
-    let (place, ink) = (Places { scale, view }, Ink::of(ui));
-    names(ui.painter(), &place, ink);
+    let (place, colours) = (Places { scale, view }, UiColours::of(ui));
+    names(ui.painter(), &place, colours);
     let response = ui.interact(scale.lanes, ui.id().with("lanes"), Sense::click());
     let painter = ui.painter_at(scale.lanes);
     for bar in &view.bars {
-        paint(&painter, &place, bar, selected == Some(Thing::Job(bar.job)), ink);
+        paint(&painter, &place, bar, selected == Some(Thing::Job(bar.job)), colours);
     }
     let under = response.hover_pos().and_then(|at| place.bar(at));
     if let Some(bar) = under {
@@ -56,39 +56,39 @@ pub(super) fn lanes_ui(
     }
 }
 
-fn paint(painter: &Painter, place: &Places<'_>, bar: &Bar, selected: bool, ink: &Ink) {
+fn paint(painter: &Painter, place: &Places<'_>, bar: &Bar, selected: bool, colours: &UiColours) {
     let corner = |hours, lane| pos2(place.scale.x(hours), place.y(lane));
     let whole = Rect::from_min_max(corner(bar.hours.0, bar.lanes.0), corner(bar.hours.1, bar.lanes.1));
     let gap = if whole.height() > 4.0 { 1.0 } else { 0.0 };
     let rect = Rect::from_min_max(whole.min, pos2(whole.max.x.max(whole.min.x + 1.0), whole.max.y - gap));
-    let colour = ink.account(bar.account);
-    block(painter, rect, bar.kind, colour, ink);
+    let colour = colours.account(bar.account);
+    block(painter, rect, bar.kind, colour, colours);
     if selected {
-        painter.rect_stroke(rect, CornerRadius::ZERO, Stroke::new(1.5, ink.ink), StrokeKind::Inside);
+        painter.rect_stroke(rect, CornerRadius::ZERO, Stroke::new(1.5, colours.text), StrokeKind::Inside);
     }
     let seen = rect.intersect(place.scale.lanes);
     let begins = (seen.left() - rect.left()).abs() < 0.5;
     if matches!(bar.kind, Kind::Ran | Kind::Runs) && bar.backfilled && begins {
-        backfilled_mark(painter, rect, ink);
+        backfilled_mark(painter, rect, colours);
     }
     let (words, room) = match bar.kind {
         Kind::Reserved => (format!("{} reserved", bar.job), 90.0),
         _ => (bar.job.to_string(), 34.0),
     };
     if bar.kind != Kind::UntilLimit && seen.height() >= 11.0 && seen.width() > room {
-        let text = if bar.kind == Kind::Runs { words_on(colour) } else { ink.ink };
+        let text = if bar.kind == Kind::Runs { words_on(colour) } else { colours.text };
         let at = seen.left_center() + vec2(5.0, 0.0);
         painter.text(at, Align2::LEFT_CENTER, words, medium_font(11.0), text);
     }
 }
 
-fn names(painter: &Painter, place: &Places<'_>, ink: &Ink) {
+fn names(painter: &Painter, place: &Places<'_>, colours: &UiColours) {
     let mut free = f32::NEG_INFINITY;
     for group in &place.view.groups {
         let middle = place.y((group.lanes.0 + group.lanes.1) / 2.0);
         if middle - NAME / 2.0 >= free {
             let at = pos2(place.scale.lanes.left() - 6.0, middle);
-            painter.text(at, Align2::RIGHT_CENTER, &group.name, medium_font(11.0), ink.muted);
+            painter.text(at, Align2::RIGHT_CENTER, &group.name, medium_font(11.0), colours.muted);
             free = middle + NAME / 2.0;
         }
     }

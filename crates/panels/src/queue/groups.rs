@@ -3,14 +3,14 @@
 use egui::{Align, CornerRadius, Label, Layout, RichText, Sense, Stroke, StrokeKind, Ui, vec2};
 use egui_extras::{Column, TableBuilder};
 use switchyard_view::intent::Intent;
-use switchyard_view::places::MIDDLE;
+use switchyard_view::panel_layout::MIDDLE;
 use switchyard_view::policy::Expected;
 use switchyard_view::queue::{QueueFilter, QueueView, Tally};
 use switchyard_view::words::{grouped, span};
 
 use super::{ROW, words};
-use crate::ink::Ink;
 use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
 use crate::widgets::{small, strong, swatch};
 
 /// All jobs, or how many there are of each account or reason.
@@ -88,10 +88,16 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, width: f32, out: &mut Out
 
 /// A bar as long as this share of the room.
 fn share_ui(ui: &mut Ui, share: f32, account: Option<u8>) {
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let (rect, response) = ui.allocate_exact_size(vec2(ui.available_width() - 12.0, 9.0), Sense::hover());
     let bar = egui::Rect::from_min_size(rect.min, vec2((rect.width() * share).max(2.0), rect.height()));
-    let fill = account.map_or(ink.muted, |account| ink.account(account));
-    ui.painter().rect(bar, CornerRadius::ZERO, fill, Stroke::new(1.0, ink.swatch_edge), StrokeKind::Inside);
+    let fill = account.map_or(colours.muted, |account| colours.account(account));
+    ui.painter().rect(
+        bar,
+        CornerRadius::ZERO,
+        fill,
+        Stroke::new(1.0, colours.swatch_edge),
+        StrokeKind::Inside,
+    );
     response.on_hover_text(format!("{:.0} %", share * 100.0));
 }

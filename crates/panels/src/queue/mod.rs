@@ -8,14 +8,14 @@ use egui::{
 };
 use egui_extras::{Column, TableBuilder};
 use switchyard_view::intent::Intent;
-use switchyard_view::places::{MIDDLE, WIDE};
+use switchyard_view::panel_layout::{MIDDLE, WIDE};
 use switchyard_view::policy::{EXPECTED, Expected};
 use switchyard_view::queue::{Column as By, QueueRow, QueueView, Sort};
-use switchyard_view::stage::Thing;
+use switchyard_view::scene_state::Thing;
 use switchyard_view::words::{grouped, shape_short, span};
 
-use crate::ink::Ink;
 use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
 pub(crate) use groups::filter_ui;
 
 use crate::widgets::{medium_font, muted, small, strong, swatch};
@@ -49,7 +49,6 @@ const AXIS: f32 = 96.0;
 /// Slices of a job that are painted beside its shape.
 const SLICES: u32 = 6;
 
-/// The queue.
 pub(crate) fn queue_ui(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox) {
     if view.is_empty() {
         ui.label(muted(ui, &view.summary));
@@ -140,16 +139,16 @@ fn head_ui(ui: &mut Ui, (name, about, by): Head, sort: Sort, out: &mut Outbox) {
         ui.label(small(ui, name)).on_hover_text(about);
         return;
     };
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     let sorts = sort.by == by;
     ui.spacing_mut().button_padding.x = 0.0;
-    let words = if sorts { small(ui, name).color(ink.ink) } else { small(ui, name) };
+    let words = if sorts { small(ui, name).color(colours.text) } else { small(ui, name) };
     let response = ui.add(Button::new(words).frame_when_inactive(false).small());
     if sorts && sort != Sort::default() {
         let (rect, _) = ui.allocate_exact_size(vec2(8.0, 6.0), Sense::hover());
         let (flat, tip) = if sort.falls { (rect.top(), rect.bottom()) } else { (rect.bottom(), rect.top()) };
         let corners = [pos2(rect.left(), flat), pos2(rect.right(), flat), pos2(rect.center().x, tip)];
-        ui.painter().add(Shape::convex_polygon(corners.to_vec(), ink.ink, Stroke::NONE));
+        ui.painter().add(Shape::convex_polygon(corners.to_vec(), colours.text, Stroke::NONE));
     }
     if response.on_hover_text(format!("{about}. Click to sort.")).clicked() {
         out.send(Intent::SortQueue(by));
@@ -218,16 +217,16 @@ fn cells(
 /// When a job is expected to start, on an axis that begins now; the first in line stands out.
 fn axis(ui: &mut Ui, start: Option<f32>, first: bool) {
     let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width() - 8.0, 12.0), Sense::hover());
-    let (ink, painter) = (Ink::of(ui), ui.painter());
+    let (colours, painter) = (UiColours::of(ui), ui.painter());
     let middle = rect.center().y;
     let x = |share: f32| rect.left() + share * (rect.width() - 5.0);
-    painter.hline(x(0.0)..=x(1.0), middle, Stroke::new(1.0, ink.line));
+    painter.hline(x(0.0)..=x(1.0), middle, Stroke::new(1.0, colours.line));
     for quarter in 0..=4_u8 {
         let x = x(f32::from(quarter) / 4.0);
-        painter.vline(x, middle - 2.5..=middle + 2.5, Stroke::new(1.0, ink.line_strong));
+        painter.vline(x, middle - 2.5..=middle + 2.5, Stroke::new(1.0, colours.line_strong));
     }
     let Some(start) = start else { return };
-    let (colour, fill) = if first { (ink.ink, ink.ink) } else { (ink.muted, ink.panel) };
+    let (colour, fill) = if first { (colours.text, colours.text) } else { (colours.muted, colours.panel) };
     painter.hline(x(0.0)..=x(start.min(1.0)), middle, Stroke::new(1.6, colour));
     // Beyond the end there is a line and no ring.
     if start <= 1.0 {
@@ -239,12 +238,12 @@ fn axis(ui: &mut Ui, start: Option<f32>, first: bool) {
 fn slices(ui: &mut Ui, job: &QueueRow) {
     let count = job.spec.shape.parts().0.min(SLICES);
     let (rect, _) = ui.allocate_exact_size(vec2(count as f32 * 6.0, 9.0), Sense::hover());
-    let ink = Ink::of(ui);
+    let colours = UiColours::of(ui);
     for slice in 0..count {
         let at = rect.left_top() + vec2(slice as f32 * 6.0, 0.0);
         let slice = egui::Rect::from_min_size(at, vec2(5.0, 9.0));
-        let edge = Stroke::new(1.0, ink.swatch_edge);
-        ui.painter().rect(slice, CornerRadius::ZERO, ink.account(job.account), edge, StrokeKind::Inside);
+        let edge = Stroke::new(1.0, colours.swatch_edge);
+        ui.painter().rect(slice, CornerRadius::ZERO, colours.account(job.account), edge, StrokeKind::Inside);
     }
 }
 
@@ -256,9 +255,9 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
             let thing = Thing::Job(job.spec.id);
             let (rect, response) =
                 ui.allocate_exact_size(vec2(ui.available_width(), TALL_ROW), Sense::click());
-            let ink = Ink::of(ui);
+            let colours = UiColours::of(ui);
             if selected == Some(thing) {
-                ui.painter().rect_filled(rect, CornerRadius::same(4), ink.raised);
+                ui.painter().rect_filled(rect, CornerRadius::same(4), colours.raised);
             }
             let inside = egui::UiBuilder::new().max_rect(rect.shrink2(Vec2::new(4.0, 3.0)));
             ui.scope_builder(inside, |ui| {

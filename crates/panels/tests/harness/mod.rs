@@ -1,4 +1,4 @@
-//! The whole page on a small world, drawn without a browser; what is pressed is answered with wishes.
+//! The whole page on a small world, drawn without a browser; what is pressed is answered with intents.
 #![allow(dead_code, clippy::unwrap_used)]
 
 use egui::Rect;
@@ -13,8 +13,8 @@ use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::pace::Pace;
 use switchyard_view::page::PageState;
 use switchyard_view::queue::QueueFilter;
-use switchyard_view::stage::Thing;
-use switchyard_view::staging::Staging;
+use switchyard_view::scene_builder::SceneBuilder;
+use switchyard_view::scene_state::Thing;
 use switchyard_view::tape::TapeView;
 use switchyard_view::terminal::Session;
 use switchyard_view::timeline::Timeline;
@@ -30,7 +30,7 @@ pub(crate) struct Shown {
     set: SetUp,
     theme: Theme,
     out: Outbox,
-    /// What was wished last.
+    /// What was requested last.
     pub(crate) sent: Vec<Intent>,
     /// What is left to the scene.
     pub(crate) free: Rect,
@@ -77,12 +77,12 @@ pub(crate) fn page(world: World, size: (f32, f32), open: Open) -> Harness<'stati
     let accounts = Accounts::of(world.jobs());
     let time = Timeline::new(world);
     let world = time.world();
-    let narrow = size.0 < switchyard_view::places::MIDDLE;
+    let narrow = size.0 < switchyard_view::panel_layout::MIDDLE;
     let mut state = PageState::default();
     for intent in
         [Intent::ReadMessage(open.message), Intent::GanttBy(open.lanes), Intent::FilterQueue(open.part)]
     {
-        state.apply(&intent, switchyard_view::places::Rect::default());
+        state.apply(&intent, switchyard_view::panel_layout::Rect::default());
     }
     let inspector = open.selected.and_then(|thing| InspectorView::of(world, &accounts, thing));
     let session = Session::default();
@@ -91,7 +91,7 @@ pub(crate) fn page(world: World, size: (f32, f32), open: Open) -> Harness<'stati
         topbar: TopbarView::of(world, Pace { playing: false, speed: 60.0, reached: 60.0 }),
         tape: TapeView::of(&time),
         card: CardView::of(world),
-        legend: Staging::new(world.jobs()).dye().legend(),
+        legend: SceneBuilder::new(world.jobs()).job_colours().legend(),
         selected: open.selected,
         tab: open.tab.map(tab_view),
         inspector: inspector.filter(|_| !narrow),

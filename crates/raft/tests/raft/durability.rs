@@ -14,7 +14,7 @@ fn acknowledged_entries_survive_a_crash_of_all() {
         cluster.propose(1, &format!("command {at}"));
     }
     cluster.deliver_all();
-    let chosen = cluster.judge.chosen();
+    let chosen = cluster.checker.chosen();
     assert_eq!(chosen.len(), 11);
     for id in 1..=3 {
         cluster.crash(id, 0);

@@ -220,7 +220,7 @@ fn a_replica_that_cannot_see_the_leader_does_not_disturb() {
     assert_eq!(cluster.commit(1), cluster.commit(3));
 }
 
-/// The same without pre-vote and loyalty: the rules above are what keeps the leader in power.
+/// The same without pre-vote and leader stickiness: the rules above are what keeps the leader in power.
 #[test]
 fn without_the_guards_it_disturbs() {
     let mut cluster = Cluster::new(3, plain);
@@ -286,9 +286,9 @@ fn a_replica_with_a_higher_term_is_not_shut_out() {
     }
 }
 
-/// A higher term that reaches a follower by another way than a vote doesn't end its loyalty: a lease is a matter of time.
+/// A higher term that reaches a follower by another way than a vote doesn't end its leader stickiness: a lease is a matter of time.
 #[test]
-fn loyalty_outlives_the_term() {
+fn stickiness_outlives_the_term() {
     let mut solo = Solo::new(guarded(1, 5), on_disk(1, None, 0, &[]));
     solo.tick(ELECTION_TICKS);
     solo.tell(2, 1, crate::harness::solo::heartbeat(0));
@@ -307,7 +307,7 @@ fn loyalty_outlives_the_term() {
 
 /// A leader with an active quorum refuses too, and doesn't take over the term.
 #[test]
-fn a_leader_with_its_quorum_is_loyal_to_itself() {
+fn a_leader_with_its_quorum_refuses_votes() {
     let mut cluster = Cluster::new(3, guarded);
     cluster.elect(1);
     cluster.pass(HEARTBEAT_TICKS);

@@ -116,7 +116,7 @@ fn a_restart_does_not_cut_a_lease_short() {
     cluster.cut.insert((3, 1));
     for _ in 0..3 * ELECTION_TICKS {
         cluster.pass(1);
-        cluster.judge.observe_leases(cluster.members.values().filter_map(|m| m.node.as_ref()));
+        cluster.checker.observe_leases(cluster.members.values().filter_map(|m| m.node.as_ref()));
     }
     assert_eq!(cluster.leader(), Some(1));
     cluster.isolate(1);
@@ -125,7 +125,7 @@ fn a_restart_does_not_cut_a_lease_short() {
     let mut lease_ended = false;
     for _ in 0..6 * ELECTION_TICKS {
         cluster.pass(1);
-        cluster.judge.observe_leases(cluster.members.values().filter_map(|m| m.node.as_ref()));
+        cluster.checker.observe_leases(cluster.members.values().filter_map(|m| m.node.as_ref()));
         let holds =
             |node: &crate::harness::Node| node.quorum_contact().is_some_and(|age| age < ELECTION_TICKS);
         lease_ended |= !holds(cluster.node(1));
@@ -135,7 +135,7 @@ fn a_restart_does_not_cut_a_lease_short() {
 }
 
 /// A refusal of an old reign may arrive when the same replica leads again, after a restart even with a lower tick count.
-/// It is no sign of loyalty.
+/// It is no sign that the sender still follows.
 #[test]
 fn a_refusal_of_an_old_reign_is_no_contact() {
     let mut voter = Solo::new(guarded(2, 3), on_disk(2, Some(1), 0, &[]));
@@ -157,7 +157,7 @@ fn a_refusal_of_an_old_reign_is_no_contact() {
 
 /// Whoever has just heard a leader helps nobody else to power, not even itself, though it is told to stand at once.
 #[test]
-fn a_loyal_follower_that_is_made_to_stand_does_not_end_the_lease() {
+fn a_sticky_follower_that_is_made_to_stand_does_not_end_the_lease() {
     let mut cluster = Cluster::new(3, guarded);
     cluster.isolate(3);
     cluster.elect(1);

@@ -42,8 +42,8 @@ fn a_group_of_one_grows_to_three_and_moves_on() {
     assert_eq!(voters(&cluster, leader), [3, 4]);
     cluster.propose(leader, "y");
     cluster.deliver_all();
-    assert_eq!(cluster.members[&3].applied, cluster.judge.chosen());
-    assert_eq!(cluster.members[&4].applied, cluster.judge.chosen());
+    assert_eq!(cluster.members[&3].applied, cluster.checker.chosen());
+    assert_eq!(cluster.members[&4].applied, cluster.checker.chosen());
 }
 
 #[test]

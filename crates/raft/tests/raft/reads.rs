@@ -15,7 +15,7 @@ fn every_replica_can_read() {
     for id in 1..=3 {
         assert!(cluster.read(id, ReadMode::Quorum));
         cluster.deliver_all();
-        assert_eq!(cluster.judge.seen.reads, usize::try_from(id).unwrap());
+        assert_eq!(cluster.checker.seen.reads, usize::try_from(id).unwrap());
     }
 }
 
@@ -29,9 +29,9 @@ fn a_read_waits_for_the_state_machine() {
     cluster.deliver_where(|message| !is_append(message));
     cluster.read(3, ReadMode::Quorum);
     cluster.deliver_where(|message| !is_append(message));
-    assert_eq!((cluster.commit(1), cluster.commit(3), cluster.judge.seen.reads), (2, 1, 0));
+    assert_eq!((cluster.commit(1), cluster.commit(3), cluster.checker.seen.reads), (2, 1, 0));
     cluster.deliver_all();
-    assert_eq!((cluster.commit(3), cluster.judge.seen.reads), (2, 1));
+    assert_eq!((cluster.commit(3), cluster.checker.seen.reads), (2, 1));
 }
 
 /// Reads that are asked together share a round; one that is asked later needs the next.
@@ -72,10 +72,10 @@ fn a_lease_saves_the_round() {
         cluster.elect(1);
         cluster.pass(HEARTBEAT_TICKS);
         cluster.read(1, ReadMode::Lease);
-        let at_once = cluster.judge.seen.reads == 1;
+        let at_once = cluster.checker.seen.reads == 1;
         assert_eq!(cluster.node(1).holds_lease(), at_once);
         cluster.deliver_all();
-        assert_eq!(cluster.judge.seen.reads, 1);
+        assert_eq!(cluster.checker.seen.reads, 1);
         at_once
     };
     assert!(answered_at_once(0));
@@ -91,7 +91,7 @@ fn what_gets_lost() {
     cluster.read(1, ReadMode::Quorum);
     cluster.wire.clear();
     cluster.pass(HEARTBEAT_TICKS);
-    assert_eq!(cluster.judge.seen.reads, 1);
+    assert_eq!(cluster.checker.seen.reads, 1);
 
     cluster.read(3, ReadMode::Quorum);
     cluster.deliver_where(|message| message.to != 3);
@@ -99,7 +99,7 @@ fn what_gets_lost() {
     assert_eq!(late.len(), 1);
     cluster.pass(2 * ELECTION_TICKS + 1);
     late.into_iter().for_each(|message| cluster.deliver(message));
-    assert_eq!((cluster.role(1), cluster.judge.seen.reads), (Role::Leader, 1));
+    assert_eq!((cluster.role(1), cluster.checker.seen.reads), (Role::Leader, 1));
 }
 
 /// The only voter needs nobody, and without a leader there is nobody to ask.
@@ -109,5 +109,5 @@ fn the_extremes() {
     assert_eq!(alone.member(1).node.as_mut().unwrap().read(1, ReadMode::Quorum), Err(ReadError::NoLeader));
     alone.campaign(1);
     alone.read(1, ReadMode::Quorum);
-    assert_eq!(alone.judge.seen.reads, 1);
+    assert_eq!(alone.checker.seen.reads, 1);
 }

@@ -1,6 +1,6 @@
 //! Replication and commit rules that were got wrong elsewhere. Each test names the public reports that it comes from.
 
-use switchyard_raft::{AppendOutcome, Body, Message, Pace, Role, StepError};
+use switchyard_raft::{AppendOutcome, Body, Message, ProgressState, Role, StepError};
 
 use crate::harness::solo::{accepted, append, outcome, rejected};
 use crate::harness::{Cluster, HEARTBEAT_TICKS, Solo, entries, guarded, is_vote, log_terms, on_disk, plain};
@@ -124,7 +124,7 @@ fn late_rejections_are_ignored() {
     solo.win();
     solo.tell(2, 2, accepted(6, solo.now));
     let before = solo.node.status().peers[0].clone();
-    assert_eq!((before.match_index, before.pace), (6, Pace::Replicate));
+    assert_eq!((before.match_index, before.pace), (6, ProgressState::Replicate));
     let answers = solo.tell(2, 2, rejected(5, (0, 0), solo.now));
     assert_eq!(solo.node.status().peers[0].next_index, 7);
     assert!(answers.is_empty(), "{answers:?}");
@@ -172,7 +172,7 @@ fn a_long_divergence_is_skipped_by_terms() {
     cluster.isolate(3);
     cluster.elect(1);
     assert_eq!(cluster.log(2), cluster.log(1));
-    assert!(cluster.judge.seen.rejected_appends <= 2, "{:?}", cluster.judge.seen);
+    assert!(cluster.checker.seen.rejected_appends <= 2, "{:?}", cluster.checker.seen);
 }
 
 /// Proposals made together travel together, within the limits: 4 entries a message, 3 messages unanswered.
@@ -203,7 +203,7 @@ fn appends_respect_the_window() {
     let messages = solo.tell(2, 1, Body::HeartbeatReply { round: solo.now });
     assert_eq!(sizes(&messages, 2), [0]);
     let messages = solo.tell(2, 1, rejected(17, (1, 5), solo.now));
-    assert_eq!(solo.node.status().peers[0].pace, Pace::Probe);
+    assert_eq!(solo.node.status().peers[0].pace, ProgressState::Probe);
     assert_eq!(sizes(&messages, 2), [4]);
 }
 
@@ -223,7 +223,7 @@ fn heartbeats_repair_losses() {
         assert_eq!((cluster.commit(id), cluster.log(id).len()), (21, 21));
     }
     let status = cluster.node(1).status();
-    assert!(status.peers.iter().all(|peer| peer.pace == Pace::Replicate && peer.inflight == 0));
+    assert!(status.peers.iter().all(|peer| peer.pace == ProgressState::Replicate && peer.inflight == 0));
 }
 
 /// A crash forgets how far the log was compared with the leader's; heartbeats tell what is committed, even if nothing is ever

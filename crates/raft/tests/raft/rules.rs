@@ -237,7 +237,7 @@ fn check_quorum() {
     });
 }
 
-/// The answers to a heartbeat come so late that the loyalty they speak of is almost over.
+/// The answers to a heartbeat come so late that the leader stickiness they speak of is almost over.
 #[test]
 fn lease_from_sending() {
     is_needed(Rule::LeaseFromSending, guarded, "two leases", |config| {
@@ -261,7 +261,7 @@ fn lease_from_sending() {
         cluster.deliver_all();
         cluster.pass(HEARTBEAT_TICKS);
         assert_eq!(cluster.role(2), Role::Leader);
-        cluster.judge.observe_leases(cluster.members.values().filter_map(|member| member.node.as_ref()));
+        cluster.checker.observe_leases(cluster.members.values().filter_map(|member| member.node.as_ref()));
     });
 }
 
@@ -297,7 +297,7 @@ fn reads_await_term() {
         cluster.read(2, ReadMode::Quorum);
         cluster.deliver_where(|message| !is_append(message));
         cluster.deliver_all();
-        assert_eq!(cluster.judge.seen.reads, 1);
+        assert_eq!(cluster.checker.seen.reads, 1);
     });
 }
 
@@ -335,7 +335,7 @@ fn transfer_ends_lease() {
     });
 }
 
-/// The wish to hand over arrives long after the leader has given up and gone on.
+/// The request to hand over arrives long after the leader has given up and gone on.
 #[test]
 fn timely_transfers() {
     is_needed(Rule::TimelyTransfers, guarded, "a healthy leader was deposed", |config| {
@@ -343,11 +343,11 @@ fn timely_transfers() {
         cluster.elect(1);
         cluster.pass(HEARTBEAT_TICKS);
         cluster.transfer(1, 2);
-        let is_wish = |message: &Message| matches!(message.body, Body::TimeoutNow { .. });
-        let late = cluster.take_where(is_wish);
+        let is_request = |message: &Message| matches!(message.body, Body::TimeoutNow { .. });
+        let late = cluster.take_where(is_request);
         for _ in 0..=ELECTION_TICKS {
             cluster.ids().into_iter().for_each(|id| cluster.tick(id));
-            cluster.take_where(is_wish);
+            cluster.take_where(is_request);
             cluster.deliver_all();
         }
         assert_eq!(cluster.node(1).status().quorum_contact, Some(2));

@@ -1,5 +1,5 @@
 //! A search by chance: the seed draws the rates of all faults, then the faults; at the end everything heals and progress is
-//! demanded. The judge watches every step.
+//! demanded. The checker watches every step.
 
 use proptest::prelude::*;
 use rand::{RngExt, SeedableRng};
@@ -106,7 +106,7 @@ impl Search {
             }
             if self.rates.guarded {
                 let nodes = self.cluster.members.values().filter_map(|member| member.node.as_ref());
-                self.cluster.judge.observe_leases(nodes);
+                self.cluster.checker.observe_leases(nodes);
             }
         }
     }
@@ -182,11 +182,11 @@ impl Search {
             self.cluster.member(id).fast_disk = true;
             self.cluster.complete_writes(id);
         }
-        let before = self.cluster.judge.chosen().len();
+        let before = self.cluster.checker.chosen().len();
         for _ in 0..20 {
             self.cluster.pass(2 * ELECTION_TICKS);
             if let Some(group) = self.settle() {
-                let chosen = self.cluster.judge.chosen();
+                let chosen = self.cluster.checker.chosen();
                 assert!(chosen.len() > before);
                 assert!(group.iter().all(|id| self.cluster.members[id].applied == chosen));
                 return;
@@ -245,7 +245,7 @@ fn random_faults_break_nothing() {
                 search.round();
             }
             search.heal_and_converge();
-            (search.cluster.judge.seen.clone(), search.cluster.judge.chosen().len())
+            (search.cluster.checker.seen.clone(), search.cluster.checker.chosen().len())
         });
         let (seen, length) = std::panic::catch_unwind(run).unwrap_or_else(|_| panic!("{rates}"));
         sum.add(&seen);
@@ -280,7 +280,7 @@ fn changing_links_never_give_two_leases() {
                 cluster.tick(id);
                 cluster.deliver_all();
                 let nodes = cluster.members.values().filter_map(|member| member.node.as_ref());
-                cluster.judge.observe_leases(nodes);
+                cluster.checker.observe_leases(nodes);
             }
             if rng.random_range(0..30u32) == 0 {
                 let id = rng.random_range(1..=3);
@@ -288,7 +288,7 @@ fn changing_links_never_give_two_leases() {
                 cluster.restart(id);
             }
         }
-        sum.add(&cluster.judge.seen);
+        sum.add(&cluster.checker.seen);
     }
     assert!(sum.elections > 1_000, "{sum:?}");
     assert!(sum.stale_leaders > 10, "{sum:?}");
@@ -311,7 +311,7 @@ fn change_links(cluster: &mut Cluster, rng: &mut ChaCha8Rng) {
 
 /// One thing that a visitor of the cluster can do; numbers are taken modulo what there is.
 #[derive(Debug, Clone)]
-enum Deed {
+enum Operation {
     Tick(u8),
     TimeOut(u8),
     Deliver(u8),
@@ -337,63 +337,63 @@ fn member_change() -> impl Strategy<Value = MemberChange> {
     ]
 }
 
-fn deed() -> impl Strategy<Value = Deed> {
+fn operation() -> impl Strategy<Value = Operation> {
     let at = any::<u8>();
     prop_oneof![
-        2 => at.prop_map(Deed::Tick),
-        2 => at.prop_map(Deed::TimeOut),
-        6 => at.prop_map(Deed::Deliver),
-        6 => at.prop_map(Deed::DeliverTo),
-        1 => at.prop_map(Deed::Duplicate),
-        1 => at.prop_map(Deed::Lose),
-        6 => at.prop_map(Deed::Write),
-        3 => at.prop_map(Deed::Propose),
-        1 => (at, 0u8..3).prop_map(|(at, reached)| Deed::CrashAndRestart(at, reached)),
-        2 => at.prop_map(Deed::Compact),
+        2 => at.prop_map(Operation::Tick),
+        2 => at.prop_map(Operation::TimeOut),
+        6 => at.prop_map(Operation::Deliver),
+        6 => at.prop_map(Operation::DeliverTo),
+        1 => at.prop_map(Operation::Duplicate),
+        1 => at.prop_map(Operation::Lose),
+        6 => at.prop_map(Operation::Write),
+        3 => at.prop_map(Operation::Propose),
+        1 => (at, 0u8..3).prop_map(|(at, reached)| Operation::CrashAndRestart(at, reached)),
+        2 => at.prop_map(Operation::Compact),
         2 => (at, prop::collection::vec(member_change(), 1..3))
-            .prop_map(|(at, changes)| Deed::Change(at, changes)),
+            .prop_map(|(at, changes)| Operation::Change(at, changes)),
     ]
 }
 
-fn carry_out(cluster: &mut Cluster, deed: &Deed) {
+fn carry_out(cluster: &mut Cluster, operation: &Operation) {
     let ids = cluster.ids();
     let id = |at: u8| ids[usize::from(at) % ids.len()];
     let place = |cluster: &Cluster, at: u8| match cluster.wire.len() {
         0 => None,
         length => Some(usize::from(at) % length),
     };
-    match *deed {
-        Deed::Tick(at) => cluster.tick(id(at)),
-        Deed::TimeOut(at) if cluster.role(id(at)) != Role::Leader => cluster.time_out(id(at)),
-        Deed::TimeOut(_) => {}
-        Deed::Deliver(at) => {
+    match *operation {
+        Operation::Tick(at) => cluster.tick(id(at)),
+        Operation::TimeOut(at) if cluster.role(id(at)) != Role::Leader => cluster.time_out(id(at)),
+        Operation::TimeOut(_) => {}
+        Operation::Deliver(at) => {
             if let Some(at) = place(cluster, at) {
                 let message = cluster.wire.remove(at);
                 cluster.deliver(message);
             }
         }
-        Deed::DeliverTo(at) => {
+        Operation::DeliverTo(at) => {
             let waiting = cluster.take_where(|message| message.to == id(at));
             for message in waiting {
                 cluster.deliver(message);
             }
         }
-        Deed::Duplicate(at) => {
+        Operation::Duplicate(at) => {
             if let Some(at) = place(cluster, at) {
                 let message = cluster.wire[at].clone();
                 cluster.deliver(message);
             }
         }
-        Deed::Lose(at) => {
+        Operation::Lose(at) => {
             if let Some(at) = place(cluster, at) {
                 cluster.wire.remove(at);
             }
         }
-        Deed::Write(at) => cluster.complete_writes(id(at)),
-        Deed::Propose(at) => drop(cluster.propose(id(at), "command")),
-        Deed::Compact(at) => drop(cluster.compact(id(at))),
-        Deed::Change(at, ref changes) => drop(cluster.change(id(at), changes)),
-        Deed::CrashAndRestart(at, reached) => {
+        Operation::Write(at) => cluster.complete_writes(id(at)),
+        Operation::Propose(at) => drop(cluster.propose(id(at), "command")),
+        Operation::Compact(at) => drop(cluster.compact(id(at))),
+        Operation::Change(at, ref changes) => drop(cluster.change(id(at), changes)),
+        Operation::CrashAndRestart(at, reached) => {
             let pending = cluster.members[&id(at)].disk.pending();
             cluster.crash(id(at), usize::from(reached).min(pending));
             cluster.restart(id(at));
@@ -404,20 +404,20 @@ fn carry_out(cluster: &mut Cluster, deed: &Deed) {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 400, ..ProptestConfig::default() })]
 
-    /// The same judge over short schedules that shrink to what matters.
+    /// The same checker over short schedules that shrink to what matters.
     #[test]
     fn no_schedule_breaks_a_rule(
         replicas in 1..=ALL,
         guards in any::<bool>(),
-        deeds in prop::collection::vec(deed(), 1..200),
+        operations in prop::collection::vec(operation(), 1..200),
     ) {
         let config: fn(PeerId, PeerId) -> Config = if guards { guarded } else { plain };
         let mut cluster = Cluster::with_spares(replicas, ALL, config, 7);
         for id in cluster.ids() {
             cluster.member(id).fast_disk = false;
         }
-        for deed in &deeds {
-            carry_out(&mut cluster, deed);
+        for operation in &operations {
+            carry_out(&mut cluster, operation);
         }
     }
 }

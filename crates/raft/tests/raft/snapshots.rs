@@ -1,8 +1,8 @@
 //! Logs that have forgotten their beginning, and followers that need it.
 
 use switchyard_raft::{
-    AppendOutcome, Body, CompactError, Config, Membership, Message, NewError, Pace, PeerId, Restored,
-    Snapshot, StepError, Term,
+    AppendOutcome, Body, CompactError, Config, Membership, Message, NewError, PeerId, ProgressState,
+    Restored, Snapshot, StepError, Term,
 };
 
 use crate::harness::solo::{append, outcome};
@@ -17,7 +17,7 @@ fn install(term: Term, index: u64) -> Body {
     Body::Snapshot { snapshot: snapshot(term, index), round: 0 }
 }
 
-fn pace(cluster: &Cluster, leader: PeerId, follower: PeerId) -> Pace {
+fn pace(cluster: &Cluster, leader: PeerId, follower: PeerId) -> ProgressState {
     let peers = cluster.node(leader).status().peers;
     peers.iter().find(|peer| peer.id == follower).unwrap().pace
 }
@@ -75,9 +75,9 @@ fn a_replica_restarts_from_its_snapshot() {
         cluster.crash(1, 0);
         cluster.restart(1);
         assert_eq!(cluster.node(1).log().last_index(), 11);
-        assert_eq!(cluster.members[&1].applied.len(), 10, "the judge compares it with what was chosen");
+        assert_eq!(cluster.members[&1].applied.len(), 10, "the checker compares it with what was chosen");
         cluster.pass(60);
-        assert_eq!(cluster.members[&1].applied, cluster.judge.chosen());
+        assert_eq!(cluster.members[&1].applied, cluster.checker.chosen());
     }
 }
 
@@ -87,9 +87,9 @@ fn a_follower_that_was_left_behind_gets_the_snapshot() {
     let mut cluster = left_behind(guarded);
     cluster.heal();
     cluster.pass(4);
-    assert_eq!(cluster.members[&3].applied, cluster.judge.chosen());
-    assert_eq!(cluster.judge.seen.installs, 1);
-    assert_eq!(pace(&cluster, 1, 3), Pace::Replicate);
+    assert_eq!(cluster.members[&3].applied, cluster.checker.chosen());
+    assert_eq!(cluster.checker.seen.installs, 1);
+    assert_eq!(pace(&cluster, 1, 3), ProgressState::Replicate);
     cluster.propose(1, "after that");
     cluster.deliver_all();
     assert_eq!(cluster.commit(3), 12);
@@ -101,8 +101,8 @@ fn kept_entries_spare_the_snapshot() {
     let mut cluster = left_behind(|id, replicas| Config { keep_entries: 10, ..guarded(id, replicas) });
     cluster.heal();
     cluster.pass(4);
-    assert_eq!(cluster.members[&3].applied, cluster.judge.chosen());
-    assert_eq!(cluster.judge.seen.installs, 0);
+    assert_eq!(cluster.members[&3].applied, cluster.checker.chosen());
+    assert_eq!(cluster.checker.seen.installs, 0);
 }
 
 /// A lost snapshot is sent again, but not with every heartbeat.
@@ -121,7 +121,7 @@ fn a_lost_snapshot_is_sent_again() {
     }
     assert!((2..=3).contains(&sent), "{sent}");
     cluster.pass(15);
-    assert_eq!(cluster.members[&3].applied, cluster.judge.chosen());
+    assert_eq!(cluster.members[&3].applied, cluster.checker.chosen());
 }
 
 /// A snapshot whose acceptance is lost isn't sent twice: the follower is asked first.
@@ -131,17 +131,17 @@ fn a_lost_acceptance_costs_a_question() {
     cluster.heal();
     cluster.pass_for(&[1], 1);
     let mut passed = 0;
-    while cluster.judge.seen.installs == 0 {
+    while cluster.checker.seen.installs == 0 {
         passed += 1;
         assert!(passed < 10);
         cluster.tick(1);
         cluster.deliver_where(|message| message.from != 3 || !is_acceptance(message));
     }
     assert!(!cluster.take_where(is_acceptance).is_empty());
-    assert_eq!(pace(&cluster, 1, 3), Pace::Snapshot);
+    assert_eq!(pace(&cluster, 1, 3), ProgressState::Snapshot);
     cluster.pass(15);
-    assert_eq!(pace(&cluster, 1, 3), Pace::Replicate);
-    assert_eq!(cluster.judge.seen.installs, 1);
+    assert_eq!(pace(&cluster, 1, 3), ProgressState::Replicate);
+    assert_eq!(cluster.checker.seen.installs, 1);
 }
 
 fn is_acceptance(message: &Message) -> bool {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Node, NodeId, Resources, Shape, Site, Terms};
+use switchyard_model::{Fleet, JobConstraints, Node, NodeId, Resources, Shape, Site};
 
 use crate::Request;
 use crate::request::parts_on;
@@ -164,14 +164,14 @@ fn domains(fleet: &Fleet, may: impl Fn(NodeId) -> bool) -> Vec<(Resources, u32)>
 
 /// Which nodes a job's terms leave.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Wish {
+struct NodeRequirements {
     partition: Option<usize>,
     reservation: Option<usize>,
     features: Vec<Arc<str>>,
     gpu_models: Vec<Arc<str>>,
 }
 
-impl Wish {
+impl NodeRequirements {
     fn admits(&self, node: &Node, site: &Site) -> bool {
         let in_partition = self.partition.and_then(|place| site.partitions.get(place));
         let in_partition = in_partition.and_then(|partition| partition.nodes.as_ref());
@@ -191,14 +191,14 @@ fn has_one_of(node: &Node, choice: &str) -> bool {
 
 /// The sets of machines that jobs may use, each made once.
 #[derive(Clone, Debug)]
-pub(super) struct Shelf {
+pub(super) struct MachineSetCache {
     all: Arc<Machines>,
-    some: BTreeMap<Wish, Arc<Machines>>,
+    some: BTreeMap<NodeRequirements, Arc<Machines>>,
 }
 
-impl Shelf {
-    pub(super) fn new(fleet: &Fleet) -> Shelf {
-        Shelf { all: Machines::new(fleet, None), some: BTreeMap::new() }
+impl MachineSetCache {
+    pub(super) fn new(fleet: &Fleet) -> MachineSetCache {
+        MachineSetCache { all: Machines::new(fleet, None), some: BTreeMap::new() }
     }
 
     /// All nodes.
@@ -216,7 +216,7 @@ impl Shelf {
         &mut self,
         fleet: &Fleet,
         site: &Site,
-        terms: &Terms,
+        terms: &JobConstraints,
         partition: Option<usize>,
         reservation: Option<usize>,
     ) -> Arc<Machines> {
@@ -227,20 +227,22 @@ impl Shelf {
             names
         };
         let features = sorted(&terms.features);
-        let wish = Wish { partition, reservation, features, gpu_models: sorted(&terms.gpu_models) };
-        if let Some(known) = self.some.get(&wish) {
+        let requirements =
+            NodeRequirements { partition, reservation, features, gpu_models: sorted(&terms.gpu_models) };
+        if let Some(known) = self.some.get(&requirements) {
             return Arc::clone(known);
         }
-        let nodes = NodeSet::of(fleet, |id| fleet.node(id).is_some_and(|node| wish.admits(node, site)));
+        let nodes =
+            NodeSet::of(fleet, |id| fleet.node(id).is_some_and(|node| requirements.admits(node, site)));
         let machines = match nodes.len() as usize == fleet.nodes().len() {
             true => Arc::clone(&self.all),
             false => self.numbered(Arc::unwrap_or_clone(Machines::new(fleet, Some(nodes)))),
         };
-        self.some.insert(wish, Arc::clone(&machines));
+        self.some.insert(requirements, Arc::clone(&machines));
         machines
     }
 
-    /// Different wishes can come down to the same nodes.
+    /// Different requirements can come down to the same nodes.
     fn numbered(&self, machines: Machines) -> Arc<Machines> {
         let same = self.some.values().find(|other| other.only == machines.only);
         let next = || self.some.values().map(|other| other.number).max().unwrap_or(0) + 1;

@@ -1,7 +1,7 @@
 //! The live state that a policy may know, kept up to date by whoever drives.
 //!
 //! The replay loop tells it about submissions, starts and ends as they happen; the leader rebuilds it from the
-//! replicated book. It knows time limits, never true runtimes: a running job is expected to end at its start plus its limit.
+//! replicated state. It knows time limits, never true runtimes: a running job is expected to end at its start plus its limit.
 
 mod broken;
 mod dependencies;
@@ -10,10 +10,10 @@ mod hold;
 mod holdings;
 mod jobs;
 mod journal;
-mod kept;
-mod look;
 mod machines;
 mod memory;
+mod query;
+mod reserved_window;
 mod rules;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,8 +21,8 @@ use std::sync::Arc;
 
 use slab::Slab;
 use switchyard_model::{
-    Destination, Fleet, GpuSet, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement, Resources, SimTime,
-    Site, Terms,
+    Destination, Fleet, GpuSet, JobConstraints, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement,
+    Resources, SimTime, Site,
 };
 
 use crate::Request;
@@ -38,9 +38,9 @@ pub(crate) use jobs::Handle;
 pub use jobs::{Pending, Running};
 use journal::Journal;
 pub(crate) use journal::{Bookmark, Change};
-pub(crate) use kept::Kept;
-use machines::Shelf;
+use machines::MachineSetCache;
 pub use machines::{Machines, NodeSet};
+pub(crate) use reserved_window::ReservedWindow;
 pub(crate) use rules::Rules;
 
 /// What one node has left.
@@ -87,12 +87,12 @@ pub struct Cluster {
     /// Waiting jobs that have a moment before which they may not start.
     later: BTreeSet<(SimTime, JobId)>,
     /// The machines for each kind of terms that has been seen.
-    machines: Shelf,
+    machines: MachineSetCache,
     sums: Sums,
     /// What the running jobs hold beside their nodes.
     held: Holdings,
     /// The nodes of the site's advance reservations.
-    kept: Arc<[Kept]>,
+    kept: Arc<[ReservedWindow]>,
     /// Whether no rule of the site applies to anybody.
     plain_site: bool,
     journal: Journal,
@@ -114,9 +114,9 @@ impl Cluster {
         Cluster {
             nodes: fleet.nodes().iter().map(|node| idle(node.capacity)).collect(),
             free: fleet.capacity(),
-            machines: Shelf::new(&fleet),
+            machines: MachineSetCache::new(&fleet),
             journal: Journal::new(fleet.nodes().len()),
-            kept: Kept::all(&fleet, &site),
+            kept: ReservedWindow::all(&fleet, &site),
             plain_site: site.is_plain(),
             fleet,
             site,
@@ -281,7 +281,7 @@ impl Cluster {
 
     /// What a job asks for, where, and under which rules.
     fn measure(&mut self, spec: &JobSpec) -> (Request, Arc<Machines>, Option<Arc<Rules>>) {
-        if self.plain_site && spec.terms == Terms::default() {
+        if self.plain_site && spec.terms == JobConstraints::default() {
             let machines = Arc::clone(self.machines.all());
             return (Request::new(spec.shape, &machines), machines, None);
         }

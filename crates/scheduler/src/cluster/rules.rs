@@ -8,8 +8,8 @@ use super::Machines;
 use super::holdings::Sums;
 use crate::Request;
 use crate::consumables::LicenceNeed;
-use crate::eligibility::Hold;
 use crate::limits::{Cap, Holder, LimitScope, Used, exceeded_by_one};
+use crate::pass::eligibility::Ineligible;
 
 /// The rules for a job that needs more than room. The default is a job that doesn't.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -37,7 +37,7 @@ pub(crate) struct Rules {
     /// Its partition starts no jobs.
     pub(crate) down: bool,
     /// Why it can never run, if it can't.
-    pub(crate) never: Option<Hold>,
+    pub(crate) never: Option<Ineligible>,
 }
 
 impl Rules {
@@ -86,7 +86,7 @@ impl Rules {
             }
         }
         rules.never = match destination {
-            Destination::Unknown => Some(Hold::UnknownPartition),
+            Destination::Unknown => Some(Ineligible::UnknownPartition),
             _ => rules.forbids(site, spec, &least, &limits),
         };
         (rules != Rules::default()).then(|| Arc::new(rules))
@@ -99,30 +99,30 @@ impl Rules {
         spec: &JobSpec,
         least: &Used,
         limits: &[(Holder, &Limits)],
-    ) -> Option<Hold> {
+    ) -> Option<Ineligible> {
         let partition = self.partition.and_then(|place| site.partitions.get(place));
         if let Some(partition) = partition {
             if partition.max_time.is_some_and(|most| spec.limit > most) {
-                return Some(Hold::PartitionTime);
+                return Some(Ineligible::PartitionTime);
             }
             if partition.max_nodes.is_some_and(|most| least.nodes > most) {
-                return Some(Hold::PartitionNodes { nodes: least.nodes });
+                return Some(Ineligible::PartitionNodes { nodes: least.nodes });
             }
         }
         if spec.terms.reservation.is_some() {
             let reservation = self.reservation.and_then(|place| site.reservations.get(place));
             match reservation {
-                None => return Some(Hold::ReservationGone),
-                Some(reservation) if !reservation.admits(spec) => return Some(Hold::ReservationDenied),
+                None => return Some(Ineligible::ReservationGone),
+                Some(reservation) if !reservation.admits(spec) => return Some(Ineligible::ReservationDenied),
                 Some(reservation) if spec.limit > reservation.end.since(reservation.start) => {
-                    return Some(Hold::ReservationTooShort);
+                    return Some(Ineligible::ReservationTooShort);
                 }
                 Some(_) => {}
             }
         }
         let exceeded = limits.iter().find_map(|(holder, limits)| {
             let (scope, excess) = exceeded_by_one(limits, spec.limit, least)?;
-            Some(Hold::Limit { holder: *holder, scope, excess })
+            Some(Ineligible::Limit { holder: *holder, scope, excess })
         });
         let known = |name: &Arc<str>| site.licences.get(name).copied().unwrap_or(0);
         let asks = &spec.terms.licences;
@@ -130,7 +130,7 @@ impl Rules {
             asks.iter().filter(|ask| ask.name == *name).map(|ask| u64::from(ask.count)).sum()
         };
         let beyond = asks.iter().position(|ask| in_all(&ask.name) > u64::from(known(&ask.name)));
-        exceeded.or(beyond.map(|ask| Hold::TooManyLicences { ask }))
+        exceeded.or(beyond.map(|ask| Ineligible::TooManyLicences { ask }))
     }
 }
 

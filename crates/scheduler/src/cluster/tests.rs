@@ -1,7 +1,7 @@
 //! The cluster refuses the impossible and counts right.
 #![allow(clippy::unwrap_used)]
 use super::*;
-use switchyard_model::{FleetSpec, PerMille, Shape, SimDuration, Terms};
+use switchyard_model::{FleetSpec, JobConstraints, PerMille, Shape, SimDuration};
 
 const GPU: Resources = Resources { cpus: 1, gpus: 1, memory_mib: 0 };
 
@@ -20,7 +20,7 @@ fn spec(id: u64) -> Arc<JobSpec> {
         limit: SimDuration::from_secs(100),
         shape: Shape::Tasks { tasks: 1, per_task: GPU },
         qos: PerMille(0),
-        terms: Terms::default(),
+        terms: JobConstraints::default(),
     })
 }
 

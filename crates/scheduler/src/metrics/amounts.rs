@@ -3,7 +3,7 @@
 use std::iter::Sum;
 use std::ops::{Add, AddAssign};
 
-use switchyard_model::{Kept, NodeShare, Resources, SimDuration};
+use switchyard_model::{CompactPlacement, NodeShare, Resources, SimDuration};
 
 /// An amount held for a time, exact: CPU-seconds, GPU-seconds, MiB-seconds, node-seconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -89,7 +89,7 @@ impl Resource {
     }
 
     /// How much of it a placement holds.
-    pub(super) fn held(self, placement: &Kept) -> u64 {
+    pub(super) fn held(self, placement: &CompactPlacement) -> u64 {
         self.amount(&placement.total())
     }
 

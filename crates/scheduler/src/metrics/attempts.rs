@@ -16,7 +16,6 @@ impl<'a> Attempts<'a> {
         Attempts { spans }
     }
 
-    /// All attempts.
     pub(super) fn all(&self) -> &[&'a Span] {
         &self.spans
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use proptest::prelude::*;
 use switchyard_model::{
-    Fleet, GpuSet, Job, JobId, Kept, Node, NodeId, NodeShare, Outcome, Placement, SimTime,
+    CompactPlacement, Fleet, GpuSet, Job, JobId, Node, NodeId, NodeShare, Outcome, Placement, SimTime,
 };
 
 use super::testing::{at, fleet, job, run, span};
@@ -16,7 +16,7 @@ use crate::{Reason, Run, Span};
 const END: u64 = 60;
 
 #[derive(Clone, Debug)]
-struct Wish {
+struct DrawnJob {
     job: u64,
     start: u64,
     length: u64,
@@ -26,14 +26,14 @@ struct Wish {
     ends: (u8, u64),
 }
 
-fn wishes() -> impl Strategy<Value = Vec<Wish>> {
+fn drawn_jobs() -> impl Strategy<Value = Vec<DrawnJob>> {
     let nodes = prop::collection::btree_set(0u32..8, 1..4);
-    let wish = (0u64..12, 0u64..50, 0u64..20, nodes, 0u32..4, 0u32..3, (0u8..5, 0u64..20));
-    let wish = wish.prop_map(|(job, start, length, nodes, gpus, cpus, ends)| {
+    let drawn_job = (0u64..12, 0u64..50, 0u64..20, nodes, 0u32..4, 0u32..3, (0u8..5, 0u64..20));
+    let drawn_job = drawn_job.prop_map(|(job, start, length, nodes, gpus, cpus, ends)| {
         let nodes = nodes.into_iter().collect();
-        Wish { job, start, length: length.min(END - start), nodes, gpus, cpus, ends }
+        DrawnJob { job, start, length: length.min(END - start), nodes, gpus, cpus, ends }
     });
-    prop::collection::vec(wish, 0..25)
+    prop::collection::vec(drawn_job, 0..25)
 }
 
 fn fleets() -> impl Strategy<Value = Fleet> {
@@ -54,31 +54,33 @@ fn used(spans: &[Span], node: &Node, second: u64) -> (GpuSet, u32, usize) {
     })
 }
 
-/// Grants the wishes that fit, in order of their starts. An attempt after another one of its job had that one preempted.
-fn schedule(fleet: &Fleet, mut wishes: Vec<Wish>) -> (Run, Vec<Job>) {
-    wishes.sort_by_key(|wish| wish.start);
+/// Starts the jobs that fit, in order of their starts. An attempt after another one of its job had that one preempted.
+fn schedule(fleet: &Fleet, mut drawn_jobs: Vec<DrawnJob>) -> (Run, Vec<Job>) {
+    drawn_jobs.sort_by_key(|drawn_job| drawn_job.start);
     let mut spans: Vec<Span> = Vec::new();
-    for wish in &wishes {
+    for drawn_job in &drawn_jobs {
         let place = |&node: &u32| {
             let node = fleet.node(NodeId(node))?;
-            let seconds = || (wish.start..wish.start + wish.length).map(|second| used(&spans, node, second));
+            let seconds = || {
+                (drawn_job.start..drawn_job.start + drawn_job.length).map(|second| used(&spans, node, second))
+            };
             let taken = seconds().fold(GpuSet(0), |sum, (gpus, _, _)| sum.union(gpus));
-            let gpus = GpuSet::first(node.capacity.gpus).minus(taken).lowest(wish.gpus)?;
-            let fits = seconds().all(|(_, cpus, _)| cpus + wish.cpus <= node.capacity.cpus);
-            fits.then_some(NodeShare { node: node.id, cpus: wish.cpus, memory_mib: 1, gpus })
+            let gpus = GpuSet::first(node.capacity.gpus).minus(taken).lowest(drawn_job.gpus)?;
+            let fits = seconds().all(|(_, cpus, _)| cpus + drawn_job.cpus <= node.capacity.cpus);
+            fits.then_some(NodeShare { node: node.id, cpus: drawn_job.cpus, memory_mib: 1, gpus })
         };
-        let Some(shares) = wish.nodes.iter().map(place).collect::<Option<Vec<_>>>() else { continue };
+        let Some(shares) = drawn_job.nodes.iter().map(place).collect::<Option<Vec<_>>>() else { continue };
         let before =
-            spans.iter_mut().filter(|span| span.job == JobId(wish.job)).max_by_key(|span| span.attempt);
+            spans.iter_mut().filter(|span| span.job == JobId(drawn_job.job)).max_by_key(|span| span.attempt);
         let mut attempt = 1;
         if let Some(before) = before {
-            if before.end > at(wish.start) {
+            if before.end > at(drawn_job.start) {
                 continue;
             }
             attempt = before.attempt + 1;
             take_away(before);
         }
-        spans.push(granted(wish, attempt, &Placement(shares)));
+        spans.push(granted(drawn_job, attempt, &Placement(shares)));
     }
     let jobs: Vec<Job> =
         (0..15).map(|id| job(id, ["a", "b"][id as usize % 2], id, 30, id, 2, id as u32 % 5)).collect();
@@ -87,19 +89,20 @@ fn schedule(fleet: &Fleet, mut wishes: Vec<Wish>) -> (Run, Vec<Job>) {
     (Run { never_started, ..run(fleet, spans) }, jobs)
 }
 
-fn granted(wish: &Wish, attempt: u32, placement: &Placement) -> Span {
-    let (start, end) = (wish.start, wish.start + wish.length);
-    let outcome = match wish.ends.0 {
+fn granted(drawn_job: &DrawnJob, attempt: u32, placement: &Placement) -> Span {
+    let (start, end) = (drawn_job.start, drawn_job.start + drawn_job.length);
+    let outcome = match drawn_job.ends.0 {
         0 => Outcome::NodeFail,
         1 => Outcome::Preempted,
         2 => Outcome::TimeLimit,
         _ => Outcome::Completed,
     };
-    let mut span = Span { attempt, outcome, ..span(wish.job, wish.job.min(start), start, end, &[]) };
-    span.eligible = at(start.saturating_sub(wish.ends.1).max(wish.job.min(start)));
-    span.placement = Kept::from(placement);
+    let mut span =
+        Span { attempt, outcome, ..span(drawn_job.job, drawn_job.job.min(start), start, end, &[]) };
+    span.eligible = at(start.saturating_sub(drawn_job.ends.1).max(drawn_job.job.min(start)));
+    span.placement = CompactPlacement::from(placement);
     if outcome == Outcome::Preempted {
-        span.preempted_at = Some(at((start + wish.ends.1).min(end)));
+        span.preempted_at = Some(at((start + drawn_job.ends.1).min(end)));
     }
     span
 }
@@ -164,9 +167,9 @@ fn stranded(nodes: &[Second], resource: usize, bound: u64) -> u64 {
 proptest! {
     #[test]
     fn fragmentation_is_what_counting_each_second_gives(
-        fleet in fleets(), wishes in wishes(), from in 0u64..30, length in 0u64..50,
+        fleet in fleets(), drawn_jobs in drawn_jobs(), from in 0u64..30, length in 0u64..50,
     ) {
-        let (run, jobs) = schedule(&fleet, wishes);
+        let (run, jobs) = schedule(&fleet, drawn_jobs);
         let window = Window { from: at(from), to: at(from + length) };
         let found = Fragmentation::of(&run, &fleet, &jobs, window);
         let mut expected = [[0; 4]; 3];
@@ -199,8 +202,8 @@ proptest! {
     }
 
     #[test]
-    fn definition_c_never_falls_from_node_to_rack_to_switch(fleet in fleets(), wishes in wishes()) {
-        let (run, jobs) = schedule(&fleet, wishes);
+    fn definition_c_never_falls_from_node_to_rack_to_switch(fleet in fleets(), drawn_jobs in drawn_jobs()) {
+        let (run, jobs) = schedule(&fleet, drawn_jobs);
         let metrics = Metrics::of(&run, &fleet, &jobs, MetricsOptions::default());
         for c in metrics.fragmentation.structural {
             prop_assert!(c.node <= c.rack && c.rack <= c.switch && c.switch <= c.free);
@@ -210,9 +213,9 @@ proptest! {
     /// Idle time is integrated from the state of the machine, the rest from the attempts.
     #[test]
     fn delivered_idle_lost_and_locked_are_the_whole_capacity(
-        fleet in fleets(), wishes in wishes(), horizon in prop::sample::select(Horizon::ALL.to_vec()),
+        fleet in fleets(), drawn_jobs in drawn_jobs(), horizon in prop::sample::select(Horizon::ALL.to_vec()),
     ) {
-        let (run, jobs) = schedule(&fleet, wishes);
+        let (run, jobs) = schedule(&fleet, drawn_jobs);
         let metrics = Metrics::of(&run, &fleet, &jobs, MetricsOptions { horizon, ..MetricsOptions::default() });
         for resource in Resource::ALL {
             let ledger = metrics.ledgers.of(resource);
@@ -223,8 +226,8 @@ proptest! {
     }
 
     #[test]
-    fn curves_say_what_is_in_use_each_second(fleet in fleets(), wishes in wishes()) {
-        let (run, jobs) = schedule(&fleet, wishes);
+    fn curves_say_what_is_in_use_each_second(fleet in fleets(), drawn_jobs in drawn_jobs()) {
+        let (run, jobs) = schedule(&fleet, drawn_jobs);
         let curves = Curves::of(&run, &jobs);
         for now in 0..=END {
             let nodes = second(&fleet, &run.spans, now);
@@ -250,8 +253,8 @@ proptest! {
     }
 
     #[test]
-    fn every_figure_is_a_finite_number_in_its_range(fleet in fleets(), wishes in wishes()) {
-        let (run, jobs) = schedule(&fleet, wishes);
+    fn every_figure_is_a_finite_number_in_its_range(fleet in fleets(), drawn_jobs in drawn_jobs()) {
+        let (run, jobs) = schedule(&fleet, drawn_jobs);
         let metrics = Metrics::of(&run, &fleet, &jobs, MetricsOptions::default());
         for row in metrics.rows() {
             let Some(value) = row.value else { continue };
@@ -264,8 +267,8 @@ proptest! {
     }
 
     #[test]
-    fn the_order_of_the_spans_does_not_matter(fleet in fleets(), wishes in wishes()) {
-        let (run, jobs) = schedule(&fleet, wishes);
+    fn the_order_of_the_spans_does_not_matter(fleet in fleets(), drawn_jobs in drawn_jobs()) {
+        let (run, jobs) = schedule(&fleet, drawn_jobs);
         let mut turned = run.clone();
         turned.spans.reverse();
         let of = |run: &Run| Metrics::of(run, &fleet, &jobs, MetricsOptions::default());

@@ -1,4 +1,4 @@
-//! Who is next.
+//! Queue order: by arrival, by size, by a score, or by multifactor priority.
 
 mod accounting;
 mod factors;

@@ -9,7 +9,7 @@ use super::factors::{Scale, Whole};
 use super::score::{changes_with_time, score};
 use super::shares::Place;
 use super::{Multifactor, Order, PriorityBreakdown};
-use crate::ranking::Rank;
+use crate::pass::ranking::Rank;
 use crate::{Cluster, Pending, Running, Start, Usage};
 
 /// What speaks for a job however long it waits.

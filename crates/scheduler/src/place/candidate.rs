@@ -10,7 +10,6 @@ pub(crate) struct Candidate {
     pub(super) node: NodeId,
     /// How many parts it could take, at least one.
     pub(super) parts: u32,
-    /// What it has free.
     pub(super) free: Resources,
     /// The GPUs that it may give.
     pub(super) slots: GpuSet,

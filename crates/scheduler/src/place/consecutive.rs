@@ -16,7 +16,6 @@ pub(crate) struct Offer {
     pub(crate) node: NodeId,
     /// How many parts it could take.
     pub(crate) parts: u32,
-    /// What it has free.
     pub(crate) free: Resources,
 }
 

@@ -4,14 +4,18 @@ use std::cmp::Reverse;
 
 use super::PlacementRule;
 use super::candidate::{Candidate, Left, Level, Taken, order};
-use super::ground::Ground;
 use super::subtree;
+use super::view::PlacementView;
 
 /// Puts a job into one domain, if one holds it all.
-pub(super) fn in_one(rule: PlacementRule, ground: &Ground<'_>, candidates: &[Candidate]) -> Option<Taken> {
-    let (parts, each) = ground.job.request.shape.parts();
-    let pieces = pieces(ground, candidates);
-    let group = |candidate: &Candidate| Level::Domain.group(ground.fleet, candidate);
+pub(super) fn in_one(
+    rule: PlacementRule,
+    view: &PlacementView<'_>,
+    candidates: &[Candidate],
+) -> Option<Taken> {
+    let (parts, each) = view.job.request.shape.parts();
+    let pieces = pieces(view, candidates);
+    let group = |candidate: &Candidate| Level::Domain.group(view.fleet, candidate);
     let room = |domain: &[Candidate]| domain.iter().map(|piece| u64::from(piece.parts)).sum::<u64>();
     let mut domains =
         pieces.chunk_by(|a, b| group(a) == group(b)).filter(|domain| room(domain) >= u64::from(parts));
@@ -26,28 +30,28 @@ pub(super) fn in_one(rule: PlacementRule, ground: &Ground<'_>, candidates: &[Can
         PlacementRule::WorstFit => domains.min_by_key(|domain| Reverse(free(domain))),
         PlacementRule::Topology | PlacementRule::Domain => {
             drop(domains);
-            subtree::smallest_group(ground, each, &Level::DOMAINS, &pieces, parts)
+            subtree::smallest_group(view, each, &Level::DOMAINS, &pieces, parts)
         }
         PlacementRule::LeastFragmentation => {
             let growth = |taken: &Taken| -> i64 {
-                taken.iter().map(|(candidate, here)| ground.growth(candidate, 0, *here)).sum()
+                taken.iter().map(|(candidate, here)| view.growth(candidate, 0, *here)).sum()
             };
             let choices = domains.filter_map(|domain| {
-                let taken = rule.choose_among(ground, domain)?;
+                let taken = rule.choose_among(view, domain)?;
                 Some((growth(&taken), free(domain), taken))
             });
             return choices.min_by_key(|(growth, free, _)| (*growth, *free)).map(|(.., taken)| taken);
         }
     };
-    rule.choose_among(ground, domain?)
+    rule.choose_among(view, domain?)
 }
 
 /// What the candidates could take within each of their domains, domain by domain.
-fn pieces(ground: &Ground<'_>, candidates: &[Candidate]) -> Vec<Candidate> {
+fn pieces(view: &PlacementView<'_>, candidates: &[Candidate]) -> Vec<Candidate> {
     let mut pieces = Vec::with_capacity(candidates.len());
     for candidate in candidates {
-        let domains = ground.fleet.domains_at(candidate.node);
-        pieces.extend(domains.filter_map(|domain| ground.candidate(candidate.node, domain.gpus)));
+        let domains = view.fleet.domains_at(candidate.node);
+        pieces.extend(domains.filter_map(|domain| view.candidate(candidate.node, domain.gpus)));
     }
     pieces
 }

@@ -5,11 +5,15 @@ use std::cmp::Reverse;
 use switchyard_model::{NodeId, NodeShare, Placement, Resources, Shape};
 
 use crate::Pending;
+use crate::pass::free_capacity::FreeCapacity;
 use crate::request::parts_on;
-use crate::room::Room;
 
 /// First fit on what a room has free, from no more than `cap` on each node; steps over nodes where nothing fits.
-pub(super) fn first_fit_in(job: &Pending, room: &Room, cap: Option<&[Resources]>) -> Option<Placement> {
+pub(super) fn first_fit_in(
+    job: &Pending,
+    room: &FreeCapacity,
+    cap: Option<&[Resources]>,
+) -> Option<Placement> {
     let (mut left, each) = job.request.shape.parts();
     let mut chosen = Vec::new();
     let mut from = NodeId(0);

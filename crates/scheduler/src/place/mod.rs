@@ -1,4 +1,4 @@
-//! Where a job goes.
+//! Placement: which nodes and GPUs a job gets.
 //!
 //! A rule chooses from candidates: the nodes that could take at least one part of the job now. Whether a job finds room
 //! doesn't depend on the rule; only where it goes does.
@@ -8,11 +8,11 @@ mod consecutive;
 mod domain;
 mod first_fit;
 mod greedy;
-mod ground;
 mod mix;
 mod rule;
 mod slots;
 mod subtree;
+mod view;
 
 #[cfg(test)]
 mod cases;

@@ -5,10 +5,10 @@ use switchyard_model::{NodeShare, Placement, Resources};
 
 use super::candidate::{Candidate, Level, Taken, order};
 use super::consecutive::Offer;
-use super::ground::{Ground, Usable};
+use super::view::{PlacementView, Usable};
 use super::{consecutive, domain, first_fit, greedy, slots, subtree};
 use crate::cluster::Pending;
-use crate::room::Room;
+use crate::pass::free_capacity::FreeCapacity;
 
 /// How nodes are chosen.
 ///
@@ -119,7 +119,12 @@ impl PlacementRule {
     }
 
     /// Chooses from what is free; from no more than `cap` on each node, if that is given.
-    pub(crate) fn place(self, job: &Pending, room: &Room, cap: Option<&[Resources]>) -> Option<Placement> {
+    pub(crate) fn place(
+        self,
+        job: &Pending,
+        room: &FreeCapacity,
+        cap: Option<&[Resources]>,
+    ) -> Option<Placement> {
         if !room.free().covers(&job.request.total) {
             return None;
         }
@@ -127,51 +132,56 @@ impl PlacementRule {
             first_fit::first_fit_in(job, room, cap)?
         } else {
             let usable = |node| room.usable_by(job, node);
-            self.place_on(&Ground::now(job, room, &usable, cap)?)?
+            self.place_on(&PlacementView::now(job, room, &usable, cap)?)?
         };
         Some(room.whole(job, placement))
     }
 
     /// Chooses from the nodes as a job may use them at some other time.
-    pub(crate) fn place_then(self, job: &Pending, room: &Room, usable: &Usable<'_>) -> Option<Placement> {
-        self.place_on(&Ground::then(job, room, usable)?)
+    pub(crate) fn place_then(
+        self,
+        job: &Pending,
+        room: &FreeCapacity,
+        usable: &Usable<'_>,
+    ) -> Option<Placement> {
+        self.place_on(&PlacementView::then(job, room, usable)?)
     }
 
-    fn place_on(self, ground: &Ground<'_>) -> Option<Placement> {
-        let (parts, each) = ground.job.request.shape.parts();
+    fn place_on(self, view: &PlacementView<'_>) -> Option<Placement> {
+        let (parts, each) = view.job.request.shape.parts();
         if parts == 0 {
             return Some(Placement::default());
         }
-        let mut taken = self.choose(ground)?;
+        let mut taken = self.choose(view)?;
         taken.sort_unstable_by_key(|(candidate, _)| candidate.node);
         let share = |(candidate, parts): (Candidate, u32)| {
             let give = each.scaled(parts);
-            let gpus = slots::pick(self, ground.fleet, &candidate, give.gpus)?;
+            let gpus = slots::pick(self, view.fleet, &candidate, give.gpus)?;
             Some(NodeShare { node: candidate.node, cpus: give.cpus, memory_mib: give.memory_mib, gpus })
         };
         taken.into_iter().map(share).collect::<Option<_>>().map(Placement)
     }
 
-    fn choose(self, ground: &Ground<'_>) -> Option<Taken> {
-        if self == PlacementRule::FirstFit && !ground.job.wants_one_domain() {
-            return self.choose_among(ground, &ground.first_candidates());
+    fn choose(self, view: &PlacementView<'_>) -> Option<Taken> {
+        if self == PlacementRule::FirstFit && !view.job.wants_one_domain() {
+            return self.choose_among(view, &view.first_candidates());
         }
-        let candidates = ground.candidates();
-        if ground.job.wants_one_domain() {
-            return domain::in_one(self, ground, &candidates);
+        let candidates = view.candidates();
+        if view.job.wants_one_domain() {
+            return domain::in_one(self, view, &candidates);
         }
         if self == PlacementRule::Domain
-            && ground.job.request.shape.parts().1.gpus > 0
-            && let Some(taken) = domain::in_one(self, ground, &candidates)
+            && view.job.request.shape.parts().1.gpus > 0
+            && let Some(taken) = domain::in_one(self, view, &candidates)
         {
             return Some(taken);
         }
-        self.choose_among(ground, &candidates)
+        self.choose_among(view, &candidates)
     }
 
     /// Chooses among candidates of distinct nodes.
-    pub(super) fn choose_among(self, ground: &Ground<'_>, candidates: &[Candidate]) -> Option<Taken> {
-        let (parts, each) = ground.job.request.shape.parts();
+    pub(super) fn choose_among(self, view: &PlacementView<'_>, candidates: &[Candidate]) -> Option<Taken> {
+        let (parts, each) = view.job.request.shape.parts();
         if candidates.iter().map(|candidate| u64::from(candidate.parts)).sum::<u64>() < u64::from(parts) {
             return None;
         }
@@ -180,22 +190,22 @@ impl PlacementRule {
             PlacementRule::BestFit => greedy::least_left(parts, each, candidates),
             PlacementRule::WorstFit => greedy::most_left(parts, each, candidates),
             PlacementRule::Domain if each.gpus > 0 => {
-                subtree::smallest(ground, each, &Level::DOMAINS, candidates, parts)
+                subtree::smallest(view, each, &Level::DOMAINS, candidates, parts)
             }
             PlacementRule::Topology | PlacementRule::Domain => {
-                subtree::smallest(ground, each, &Level::TREE, candidates, parts)
+                subtree::smallest(view, each, &Level::TREE, candidates, parts)
             }
             PlacementRule::LeastFragmentation => {
                 let order = order(each);
                 greedy::by(parts, candidates, |candidate, taken| {
-                    let growth = ground.growth(candidate, taken, taken + 1);
+                    let growth = view.growth(candidate, taken, taken + 1);
                     (growth, candidate.left(each, taken + 1, &order))
                 })
             }
             PlacementRule::Consecutive => {
                 let offer = |&Candidate { node, parts, free, .. }: &Candidate| Offer { node, parts, free };
                 let offers: Vec<Offer> = candidates.iter().map(offer).collect();
-                let chosen = consecutive::choose(&ground.job.request.shape, &offers)?;
+                let chosen = consecutive::choose(&view.job.request.shape, &offers)?;
                 let take = |(place, parts): (usize, u32)| Some((*candidates.get(place)?, parts));
                 chosen.into_iter().map(take).collect::<Option<_>>()?
             }

@@ -6,7 +6,7 @@ use switchyard_model::Resources;
 
 use super::candidate::{Candidate, Level, Taken, order};
 use super::greedy;
-use super::ground::Ground;
+use super::view::PlacementView;
 use crate::amount::Kind;
 
 /// How large a group is, smallest first: how many parts it has room for, and what is free there.
@@ -17,13 +17,13 @@ type Nested = [Size; Level::TREE.len()];
 
 /// Chooses among candidates that have room for all `parts` together. `levels` is what to look at, the nearest first.
 pub(super) fn smallest(
-    ground: &Ground<'_>,
+    view: &PlacementView<'_>,
     each: &Resources,
     levels: &[Level],
     candidates: &[Candidate],
     parts: u32,
 ) -> Taken {
-    let look = Look { ground, each, order: order(each) };
+    let look = Look { view, each, order: order(each) };
     for (at, _) in levels.iter().enumerate() {
         if let Some(group) = look.smallest_at(levels.get(at..).unwrap_or_default(), candidates, parts) {
             let mut taken = Vec::new();
@@ -38,24 +38,24 @@ pub(super) fn smallest(
 
 /// The smallest group of the first of `levels` that has room for all `parts`; the others are what it lies in.
 pub(super) fn smallest_group<'c>(
-    ground: &Ground<'_>,
+    view: &PlacementView<'_>,
     each: &Resources,
     levels: &[Level],
     candidates: &'c [Candidate],
     parts: u32,
 ) -> Option<&'c [Candidate]> {
-    Look { ground, each, order: order(each) }.smallest_at(levels, candidates, parts)
+    Look { view, each, order: order(each) }.smallest_at(levels, candidates, parts)
 }
 
 struct Look<'a> {
-    ground: &'a Ground<'a>,
+    view: &'a PlacementView<'a>,
     each: &'a Resources,
     order: [Kind; 3],
 }
 
 impl Look<'_> {
     fn groups<'c>(&self, level: Level, candidates: &'c [Candidate]) -> impl Iterator<Item = &'c [Candidate]> {
-        let fleet = self.ground.fleet;
+        let fleet = self.view.fleet;
         candidates.chunk_by(move |a, b| level.group(fleet, a) == level.group(fleet, b))
     }
 

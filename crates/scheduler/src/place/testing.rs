@@ -9,7 +9,7 @@ use switchyard_model::{
 };
 
 use super::PlacementRule;
-use crate::room::Room;
+use crate::pass::free_capacity::FreeCapacity;
 use crate::{Cluster, Pending};
 
 pub(super) const fn amount(cpus: u32, gpus: u32) -> Resources {
@@ -61,8 +61,8 @@ impl Yard {
     }
 
     /// The room in which a rule would choose now.
-    pub(super) fn room(&self, rule: PlacementRule) -> Room {
-        let mut room = Room::ruled_by(rule);
+    pub(super) fn room(&self, rule: PlacementRule) -> FreeCapacity {
+        let mut room = FreeCapacity::ruled_by(rule);
         room.rebuild(&self.cluster, SimTime::ZERO);
         let jobs = self.cluster.running().map(|job| job.spec.id);
         let jobs: Vec<_> = jobs.chain(self.cluster.pending().map(|job| job.spec.id)).collect();

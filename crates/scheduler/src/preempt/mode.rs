@@ -20,13 +20,13 @@ pub struct PreemptSetting {
 
 /// Why a text is no `PreemptMode`.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum PreemptSettingError {
     /// More than one mode.
     #[error("PreemptMode={text} sets two modes, {first} and {second}; keep one of them")]
     TwoModes {
         /// What was given.
         text: String,
-        /// One of them.
         first: String,
         /// The other.
         second: String,
@@ -52,7 +52,6 @@ pub enum PreemptSettingError {
     Unknown {
         /// What was given.
         text: String,
-        /// The word.
         word: String,
     },
 }

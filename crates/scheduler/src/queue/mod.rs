@@ -1,4 +1,4 @@
-//! Who may pass whom.
+//! Queue disciplines: FCFS, EASY, conservative, Slurm.
 //!
 //! The first job in the queue that doesn't fit is the *head*. Strictly, nobody passes it. Under EASY (Lifka 1995) others
 //! may, as long as the head still starts by its *shadow time*: when there is room for it if all jobs before it run to their
@@ -7,15 +7,10 @@
 //! Where jobs may use different nodes, a job that no head so far can be in the way of becomes a further head.
 
 mod conservative;
-mod easy_aggregate;
-mod easy_count;
-mod easy_machine;
-mod gate;
+mod easy;
 mod names;
-mod outlook;
 mod reserve;
 mod slurm;
-mod standing;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, SimTime};
@@ -24,8 +19,8 @@ use crate::Cluster;
 use crate::pass::Pass;
 
 use conservative::Conservative;
+use easy::EasyBackfill;
 use slurm::Slurm;
-use standing::Standing;
 
 pub(crate) use reserve::reservation;
 pub use slurm::{ParamProblem, PlanOn, SlurmParams};
@@ -63,54 +58,54 @@ pub enum Discipline {
 
 /// A discipline at work, with what it keeps from pass to pass.
 #[derive(Clone, Debug)]
-pub(crate) enum Desk {
-    Gate(Standing),
+pub(crate) enum DisciplineState {
+    Easy(EasyBackfill),
     Conservative(Box<Conservative>),
     Slurm(Box<Slurm>),
 }
 
-impl Desk {
-    pub(crate) fn new(discipline: &Discipline) -> Desk {
+impl DisciplineState {
+    pub(crate) fn new(discipline: &Discipline) -> DisciplineState {
         match discipline {
             Discipline::Strict
             | Discipline::EasyCount
             | Discipline::EasyMachine
-            | Discipline::EasyAggregate => Desk::Gate(Standing::default()),
-            Discipline::Conservative => Desk::conservative(false, false),
-            Discipline::ConservativeReplan => Desk::conservative(true, false),
-            Discipline::ConservativeMachine => Desk::conservative(false, true),
-            Discipline::Slurm(params) => Desk::Slurm(Box::new(Slurm::new(*params))),
+            | Discipline::EasyAggregate => DisciplineState::Easy(EasyBackfill::default()),
+            Discipline::Conservative => DisciplineState::conservative(false, false),
+            Discipline::ConservativeReplan => DisciplineState::conservative(true, false),
+            Discipline::ConservativeMachine => DisciplineState::conservative(false, true),
+            Discipline::Slurm(params) => DisciplineState::Slurm(Box::new(Slurm::new(*params))),
         }
     }
 
     /// The yardstick of a discipline that has one.
     #[cfg(test)]
-    pub(crate) fn plain(discipline: &Discipline) -> Desk {
+    pub(crate) fn plain(discipline: &Discipline) -> DisciplineState {
         match discipline {
-            Discipline::Slurm(params) => Desk::Slurm(Box::new(Slurm::plain(*params))),
-            _ => Desk::new(discipline),
+            Discipline::Slurm(params) => DisciplineState::Slurm(Box::new(Slurm::plain(*params))),
+            _ => DisciplineState::new(discipline),
         }
     }
 
-    fn conservative(replans: bool, by_node: bool) -> Desk {
-        Desk::Conservative(Box::new(Conservative::new(replans, by_node)))
+    fn conservative(replans: bool, by_node: bool) -> DisciplineState {
+        DisciplineState::Conservative(Box::new(Conservative::new(replans, by_node)))
     }
 
     /// Makes a pass. `planned` is what the last pass wanted to start.
     pub(crate) fn run(&mut self, pass: &mut Pass<'_>, planned: &[JobId]) {
         match self {
-            Desk::Gate(standing) => standing.run(pass, planned),
-            Desk::Conservative(conservative) => conservative.run(pass, planned),
-            Desk::Slurm(slurm) => slurm.run(pass, planned),
+            DisciplineState::Easy(easy) => easy.run(pass, planned),
+            DisciplineState::Conservative(conservative) => conservative.run(pass, planned),
+            DisciplineState::Slurm(slurm) => slurm.run(pass, planned),
         }
     }
 
     /// When it wants to make a pass even if nothing happens.
     pub(crate) fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
         match self {
-            Desk::Gate(_) => None,
-            Desk::Conservative(conservative) => conservative.wake_at(cluster, now),
-            Desk::Slurm(slurm) => slurm.wake_at(cluster, now),
+            DisciplineState::Easy(_) => None,
+            DisciplineState::Conservative(conservative) => conservative.wake_at(cluster, now),
+            DisciplineState::Slurm(slurm) => slurm.wake_at(cluster, now),
         }
     }
 }

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use switchyard_model::{NodeId, Resources, SimTime};
 
-use super::outlook::Outlook;
+use super::easy::earliest_start::EarliestStart;
 use crate::Reservation;
 use crate::cluster::Pending;
 use crate::consumables::Consumables;
+use crate::pass::free_capacity::FreeCapacity;
 use crate::releases::{Release, Releases};
 use crate::request::parts_on;
-use crate::room::Room;
 
 /// Where the head would run at its shadow time, and which jobs have to end there first. `kept` is what is kept for it, if certain
 /// nodes are.
@@ -20,13 +20,13 @@ use crate::room::Room;
 pub(crate) fn reservation(
     head: &Pending,
     shadow: SimTime,
-    room: &Room,
+    room: &FreeCapacity,
     releases: &Releases<'_>,
     kept: Option<Vec<(NodeId, Resources)>>,
 ) -> Reservation {
     let ending: Vec<Release<'_>> = releases.iter().take_while(|release| release.at <= shadow).collect();
     let shape = &head.request.shape;
-    let (nodes, short) = match kept.or_else(|| Outlook::at(head, room, releases, shadow).choose()) {
+    let (nodes, short) = match kept.or_else(|| EarliestStart::at(head, room, releases, shadow).choose()) {
         Some(chosen) => {
             let is_short = |&&(node, need): &&(NodeId, Resources)| {
                 let free = room.free_for(head, node);

@@ -1,4 +1,4 @@
-//! Why a job waits: one dominant reason, in words that can be checked.
+//! Pending reasons: the one dominant reason why a job waits, in words that can be checked.
 
 mod evidence;
 mod remedy;
@@ -20,6 +20,7 @@ pub use shortage::Shortage;
 /// [`Display`](std::fmt::Display) says it in a sentence, [`Reason::evidence`] says what that rests on, and
 /// [`Reason::slurm_code`] is what `squeue` would show.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum Reason {
     /// Not enough is free, even in sum.
     Resources(Shortage),
@@ -56,7 +57,6 @@ pub enum Reason {
     },
     /// Too few of its licences are free.
     Licences {
-        /// Which.
         name: Arc<str>,
         /// How many it needs.
         asked: u32,
@@ -109,7 +109,6 @@ pub enum Reason {
         reservation: Arc<str>,
         /// When that begins.
         start: SimTime,
-        /// When that ends.
         end: SimTime,
         /// Whether it is for nobody.
         maintenance: bool,
@@ -164,7 +163,6 @@ pub enum Reason {
     },
     /// As many tasks of its array run as may at once.
     ArrayTaskLimit {
-        /// The array.
         array: JobId,
         /// How many run.
         running: u32,
@@ -172,18 +170,11 @@ pub enum Reason {
         throttle: u32,
     },
     /// Its partition starts no jobs.
-    PartitionDown {
-        /// The partition.
-        partition: Arc<str>,
-    },
+    PartitionDown { partition: Arc<str> },
     /// There is no such partition.
-    UnknownPartition {
-        /// What it is called.
-        partition: Arc<str>,
-    },
+    UnknownPartition { partition: Arc<str> },
     /// It asks for more time than its partition gives.
     PartitionTimeLimit {
-        /// The partition.
         partition: Arc<str>,
         /// How long it asks for.
         limit: SimDuration,
@@ -192,7 +183,6 @@ pub enum Reason {
     },
     /// It needs more nodes than its partition gives.
     PartitionNodeLimit {
-        /// The partition.
         partition: Arc<str>,
         /// How many it needs.
         nodes: u32,
@@ -210,7 +200,6 @@ pub enum Reason {
     },
     /// The advance reservation that it asks for doesn't let it start.
     Reservation {
-        /// What it is called.
         name: Arc<str>,
         /// Why not.
         problem: ReservationProblem,
@@ -243,28 +232,22 @@ pub enum Predecessor {
 
 /// Whose limit it is.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum LimitOf {
     /// A quality of service.
     Qos(Arc<str>),
     /// An account.
     Account(Arc<str>),
     /// A user in an account.
-    User {
-        /// The user.
-        user: Arc<str>,
-        /// The account.
-        account: Arc<str>,
-    },
+    User { user: Arc<str>, account: Arc<str> },
 }
 
 /// Why an advance reservation does not let a job start that asks for it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum ReservationProblem {
     /// It begins later.
-    Ahead {
-        /// When.
-        start: SimTime,
-    },
+    Ahead { start: SimTime },
     /// There is none of that name.
     Unknown,
     /// It is over.

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 use std::sync::Arc;
 
 use switchyard_model::{
-    Dependency, DependencyKind, Fleet, Job, JobId, Kept, Outcome, PreemptMode, SimDuration, SimTime, Terms,
+    CompactPlacement, Dependency, DependencyKind, Fleet, Job, JobConstraints, JobId, Outcome, PreemptMode,
+    SimDuration, SimTime,
 };
 
 use super::overrun::Planned;
@@ -21,7 +22,6 @@ const SECOND: SimDuration = SimDuration::from_secs(1);
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Live {
     pub(super) end: SimTime,
-    /// Where its span is.
     pub(super) span: usize,
     /// It has to make room: what becomes of it then.
     pub(super) preempted: Option<PreemptMode>,
@@ -202,7 +202,7 @@ impl<'a> Driver<'a> {
             let cpu_seconds = f64::from(placement.total().cpus) * planned.runtime.as_secs_f64();
             self.scheduler.charge(&planned.spec, cpu_seconds, now);
         }
-        let kept = Kept::from(&placement);
+        let kept = CompactPlacement::from(&placement);
         self.cluster.start(job, placement, now).map_err(|source| self.impossible(source))?;
         if self.waited_for.contains(&job) {
             self.turns.entry(job).or_insert((now, None));
@@ -232,7 +232,7 @@ impl<'a> Driver<'a> {
     }
 
     /// When the last of the jobs that these terms wait for started or ended as they had to.
-    fn freed(&self, terms: &Terms) -> SimTime {
+    fn freed(&self, terms: &JobConstraints) -> SimTime {
         let turn = |after: &Dependency| match (after.kind, self.turns.get(&after.job)?) {
             (DependencyKind::After, (started, _)) => Some(*started),
             (_, (_, ended)) => *ended,

@@ -61,7 +61,7 @@ impl Overrun {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard_model::{JobId, PerMille, Resources, Shape, SimTime, Terms, Truth};
+    use switchyard_model::{JobConstraints, JobId, PerMille, Resources, Shape, SimTime, Truth};
 
     fn planned(rule: Overrun, limit: u64, runtime: u64) -> (u64, u64, Outcome) {
         let spec = JobSpec {
@@ -72,7 +72,7 @@ mod tests {
             limit: SimDuration::from_secs(limit),
             shape: Shape::Tasks { tasks: 1, per_task: Resources::cpus(1) },
             qos: PerMille(0),
-            terms: Terms::default(),
+            terms: JobConstraints::default(),
         };
         let job = Job { spec: Arc::new(spec), truth: Truth::new(SimDuration::from_secs(runtime)) };
         let planned = rule.plan(&job);

@@ -2,26 +2,89 @@
 
 use crate::{Order, Policy};
 
+/// Each named policy: its name, what it is, and how it decides.
+const POLICIES: [(&str, &str, &str); Policy::NAMES.len()] = [
+    (
+        "fcfs",
+        "First come, first served; nobody passes anybody.",
+        "First come, first served: nobody passes the first in line.",
+    ),
+    (
+        "sjf",
+        "The shortest time limit first; nobody passes the first that has to wait.",
+        "The shortest time limit first; nobody passes the first in line.",
+    ),
+    (
+        "easy",
+        "EASY backfill that counts resources in sums.",
+        "EASY backfill by sums: others may pass if enough is left in sum when the first can start.",
+    ),
+    (
+        "easy-machine",
+        "EASY backfill that reserves certain nodes for the first that has to wait.",
+        "EASY backfill by nodes: others may pass if the nodes kept for the first stay free.",
+    ),
+    (
+        "easy-aggregate",
+        "EASY backfill by the aggregate shadow time.",
+        "EASY backfill by sums, as the seed lab's first version read it: long jobs may use what is spare now.",
+    ),
+    (
+        "conservative",
+        "A reservation for everyone, which moves up when something becomes free.",
+        "Everybody has a reservation that nobody may delay; when something gets free, they move up in order.",
+    ),
+    (
+        "conservative-replan",
+        "Reservations for everyone, made anew at every event.",
+        "Everybody has a reservation; all are made anew, in order, at every event.",
+    ),
+    (
+        "conservative-machine",
+        "As conservative, on certain nodes even where any processor would do.",
+        "As conservative, but each reservation names its nodes.",
+    ),
+    (
+        "slurm",
+        "Slurm's main passes and backfill cycles with its defaults, by arrival.",
+        "Slurm: a strict pass at each event, and a backfill cycle on a timer that plans for everybody.",
+    ),
+    (
+        "seed-lab-v01-off",
+        "slurm-scheduler-lab 0.1 without backfill.",
+        "The published experiment: priorities by age, use, size and QOS; nobody passes.",
+    ),
+    (
+        "seed-lab-v01",
+        "slurm-scheduler-lab 0.1 with its EASY backfill.",
+        "The published experiment: priorities by age, use, size and QOS, with backfill.",
+    ),
+    (
+        "seed-lab-off",
+        "slurm-scheduler-lab as it is now, without backfill.",
+        "Slurm's priorities with the seed lab's weights; nobody passes the first in line.",
+    ),
+    (
+        "seed-lab-easy",
+        "slurm-scheduler-lab as it is now, with EASY backfill.",
+        "Slurm's priorities with the seed lab's weights, and EASY backfill by sums.",
+    ),
+    (
+        "seed-lab",
+        "slurm-scheduler-lab as it is now, with Slurm's backfill: its default.",
+        "Slurm's priorities with the seed lab's weights, and Slurm's backfill cycles.",
+    ),
+];
+
 impl Policy {
-    /// What the policy with this name does, in a sentence; `None` for a name that is none of [`Policy::NAMES`].
+    /// What the policy with this name is, for help texts; `None` for a name that is none of [`Policy::NAMES`].
     pub fn sentence(name: &str) -> Option<&'static str> {
-        Some(match name {
-            "fcfs" => "First come, first served; nobody passes anybody.",
-            "sjf" => "The shortest time limit first; nobody passes the first that has to wait.",
-            "easy" => "EASY backfill that counts resources in sums.",
-            "easy-machine" => "EASY backfill that reserves certain nodes for the first that has to wait.",
-            "easy-aggregate" => "EASY backfill by the aggregate shadow time.",
-            "conservative" => "A reservation for everyone, which moves up when something becomes free.",
-            "conservative-replan" => "Reservations for everyone, made anew at every event.",
-            "conservative-machine" => "As conservative, on certain nodes even where any processor would do.",
-            "slurm" => "Slurm's main passes and backfill cycles with its defaults, by arrival.",
-            "seed-lab-v01-off" => "slurm-scheduler-lab 0.1 without backfill.",
-            "seed-lab-v01" => "slurm-scheduler-lab 0.1 with its EASY backfill.",
-            "seed-lab-off" => "slurm-scheduler-lab as it is now, without backfill.",
-            "seed-lab-easy" => "slurm-scheduler-lab as it is now, with EASY backfill.",
-            "seed-lab" => "slurm-scheduler-lab as it is now, with Slurm's backfill: its default.",
-            _ => return None,
-        })
+        POLICIES.iter().find(|row| row.0 == name).map(|row| row.1)
+    }
+
+    /// How the policy with this name decides, for readers new to it; empty for a name that is none of [`Policy::NAMES`].
+    pub fn meaning(name: &str) -> &'static str {
+        POLICIES.iter().find(|row| row.0 == name).map_or("", |row| row.2)
     }
 }
 
@@ -54,7 +117,9 @@ mod tests {
     fn every_policy_has_its_sentence() {
         for name in Policy::NAMES {
             assert!(Policy::sentence(name).is_some_and(|sentence| sentence.ends_with('.')), "{name}");
+            let alike = Policy::NAMES.iter().filter(|other| Policy::meaning(other) == Policy::meaning(name));
+            assert!(Policy::meaning(name).ends_with('.') && alike.count() == 1, "{name}");
         }
-        assert_eq!(Policy::sentence("eazy"), None);
+        assert_eq!((Policy::sentence("eazy"), Policy::meaning("eazy")), (None, ""));
     }
 }

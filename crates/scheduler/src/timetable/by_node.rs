@@ -6,8 +6,8 @@ use std::sync::Arc;
 use switchyard_model::{DomainSpan, Fleet, GpuSet, NodeId, Resources, SimTime};
 
 use super::search::Search;
-use super::{Slot, Wish, planned_length};
-use crate::cluster::{Kept, without};
+use super::{Slot, SlotRequest, planned_length};
+use crate::cluster::{ReservedWindow, without};
 use crate::profile::Profile;
 use crate::{Cluster, Pending};
 
@@ -17,7 +17,7 @@ pub(crate) struct ByNode {
     /// Nodes out of service have nothing, and nothing is taken from them or given to them.
     nodes: Vec<Option<Profile>>,
     fleet: Arc<Fleet>,
-    kept: Arc<[Kept]>,
+    kept: Arc<[ReservedWindow]>,
     broken: Arc<BTreeMap<NodeId, GpuSet>>,
 }
 
@@ -100,29 +100,34 @@ impl ByNode {
         from: SimTime,
         to: SimTime,
     ) -> Option<SimTime> {
-        let shuts = |(place, kept): &(usize, &Kept)| {
+        let shuts = |(place, kept): &(usize, &ReservedWindow)| {
             kept.nodes.contains(node) && kept.shuts(from, to) && job.reservation() != Some(*place)
         };
         (0..).zip(self.kept.iter()).filter(shuts).map(|(_, kept)| kept.end).max()
     }
 
     /// The lowest-numbered nodes that are free over the whole slot, at the earliest moment at which there are enough.
-    pub(super) fn earliest(&self, sums: &Profile, wish: &Wish<'_>) -> Option<Slot> {
-        let wish = self.within_its_reservation(wish)?;
-        if !wish.job.wants_one_domain() {
-            return self.earliest_in(None, sums, &wish);
+    pub(super) fn earliest(&self, sums: &Profile, slot_request: &SlotRequest<'_>) -> Option<Slot> {
+        let slot_request = self.within_its_reservation(slot_request)?;
+        if !slot_request.job.wants_one_domain() {
+            return self.earliest_in(None, sums, &slot_request);
         }
         let mut best: Option<Slot> = None;
         for domain in self.fleet.domains() {
-            let before = best.as_ref().map_or(wish.before, |best| best.at);
-            let slot = self.earliest_in(Some(domain), sums, &Wish { before, ..wish });
+            let before = best.as_ref().map_or(slot_request.before, |best| best.at);
+            let slot = self.earliest_in(Some(domain), sums, &SlotRequest { before, ..slot_request });
             best = slot.or(best);
         }
         best
     }
 
-    fn earliest_in(&self, domain: Option<DomainSpan>, sums: &Profile, wish: &Wish<'_>) -> Option<Slot> {
-        let Wish { job, from, before } = *wish;
+    fn earliest_in(
+        &self,
+        domain: Option<DomainSpan>,
+        sums: &Profile,
+        slot_request: &SlotRequest<'_>,
+    ) -> Option<Slot> {
+        let SlotRequest { job, from, before } = *slot_request;
         let length = planned_length(job.spec.limit);
         let total = &job.request.total;
         let mut at = sums.earliest(total, length, from, before, SimTime::MAX)?;
@@ -140,11 +145,15 @@ impl ByNode {
     }
 
     /// Whoever runs in an advance reservation begins and ends in it.
-    fn within_its_reservation<'a>(&self, wish: &Wish<'a>) -> Option<Wish<'a>> {
-        let Some(own) = wish.job.reservation() else { return Some(*wish) };
+    fn within_its_reservation<'a>(&self, slot_request: &SlotRequest<'a>) -> Option<SlotRequest<'a>> {
+        let Some(own) = slot_request.job.reservation() else { return Some(*slot_request) };
         let own = self.kept.get(own)?;
-        let last = own.end.as_micros().checked_sub(wish.job.spec.limit.as_micros())?;
+        let last = own.end.as_micros().checked_sub(slot_request.job.spec.limit.as_micros())?;
         let before = SimTime::from_micros(last.saturating_add(1));
-        Some(Wish { from: wish.from.max(own.start), before: wish.before.min(before), ..*wish })
+        Some(SlotRequest {
+            from: slot_request.from.max(own.start),
+            before: slot_request.before.min(before),
+            ..*slot_request
+        })
     }
 }

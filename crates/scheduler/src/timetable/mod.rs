@@ -31,7 +31,7 @@ pub(crate) struct Slot {
 
 /// What someone looks for.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Wish<'a> {
+pub(crate) struct SlotRequest<'a> {
     pub(crate) job: &'a Pending,
     /// Not before this moment,
     pub(crate) from: SimTime,
@@ -125,7 +125,6 @@ impl Timetable {
         self.nodes.is_some()
     }
 
-    /// The sums.
     pub(crate) const fn sums(&self) -> &Profile {
         &self.sums
     }
@@ -136,15 +135,15 @@ impl Timetable {
     }
 
     /// The earliest slot that is as wished.
-    pub(crate) fn earliest(&self, wish: &Wish<'_>) -> Option<Slot> {
-        let job = wish.job;
+    pub(crate) fn earliest(&self, slot_request: &SlotRequest<'_>) -> Option<Slot> {
+        let job = slot_request.job;
         let length = planned_length(job.spec.limit);
-        let mut from = wish.from;
+        let mut from = slot_request.from;
         loop {
             let claim = Claim { total: &job.request.total, on: &[], licences: job.licences() };
-            let at = self.earliest_in_sum(&claim, length, from, wish.before, SimTime::MAX)?;
+            let at = self.earliest_in_sum(&claim, length, from, slot_request.before, SimTime::MAX)?;
             let Some(nodes) = &self.nodes else { return Some(Slot { at, on: Vec::new() }) };
-            let slot = nodes.earliest(&self.sums, &Wish { from: at, ..*wish })?;
+            let slot = nodes.earliest(&self.sums, &SlotRequest { from: at, ..*slot_request })?;
             from = self.earliest_licences(job.licences(), length, slot.at, SimTime::MAX)?;
             if from == slot.at {
                 return Some(slot);
@@ -155,7 +154,7 @@ impl Timetable {
     /// The slot at just this time, if there is room.
     pub(crate) fn slot_at(&self, job: &Pending, at: SimTime) -> Option<Slot> {
         let before = SimTime::from_micros(at.as_micros().saturating_add(1));
-        self.earliest(&Wish { job, from: at, before })
+        self.earliest(&SlotRequest { job, from: at, before })
     }
 
     /// The earliest moment at which there is enough in sum, and licences: no slot is earlier.

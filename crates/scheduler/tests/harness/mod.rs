@@ -6,7 +6,8 @@ mod drive;
 use std::sync::Arc;
 
 use switchyard_model::{
-    FleetSpec, Job, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime, Site, Terms, Truth,
+    FleetSpec, Job, JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime, Site,
+    Truth,
 };
 use switchyard_scheduler::{Cluster, Plan, Policy, Reason, Scheduler};
 
@@ -37,7 +38,7 @@ pub(crate) fn spec(id: u64, submit: u64, limit: u64, shape: Shape) -> Arc<JobSpe
         limit: SimDuration::from_secs(limit),
         shape,
         qos: PerMille(0),
-        terms: Terms::default(),
+        terms: JobConstraints::default(),
     })
 }
 
@@ -72,7 +73,7 @@ pub(crate) fn pass(policy: &str, cluster: &mut Cluster, now: u64) -> Plan {
 }
 
 /// The same job on terms.
-pub(crate) fn on(terms: Terms, spec: Arc<JobSpec>) -> Arc<JobSpec> {
+pub(crate) fn on(terms: JobConstraints, spec: Arc<JobSpec>) -> Arc<JobSpec> {
     Arc::new(JobSpec { terms, ..Arc::unwrap_or_clone(spec) })
 }
 

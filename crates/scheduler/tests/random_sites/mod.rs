@@ -6,9 +6,9 @@ use std::sync::Arc;
 use proptest::option::weighted;
 use proptest::prelude::*;
 use switchyard_model::{
-    AdvanceReservation, ArrayTask, Association, Dependency, DependencyKind, Fleet, FleetSpec, Job, JobId,
-    JobSpec, LicenceAsk, Limits, NodeClass, NodeId, Oracle, Partition, PerMille, Qos, ResourceCap, Resources,
-    Shape, SimDuration, Site, Terms, Truth,
+    AdvanceReservation, ArrayTask, Association, Dependency, DependencyKind, Fleet, FleetSpec, Job,
+    JobConstraints, JobId, JobSpec, LicenceAsk, Limits, NodeClass, NodeId, Oracle, Partition, PerMille, Qos,
+    ResourceCap, Resources, Shape, SimDuration, Site, Truth,
 };
 
 use crate::harness::at;
@@ -69,13 +69,13 @@ pub(crate) fn simple_cases() -> impl Strategy<Value = Case> {
             reservations,
             ..Site::default()
         });
-        let simple = terms().prop_map(|terms| Terms {
+        let simple = terms().prop_map(|terms| JobConstraints {
             partition: terms.partition,
             licences: terms.licences,
             exclusive: terms.exclusive,
             features: terms.features,
             gpu_models: terms.gpu_models,
-            ..Terms::default()
+            ..JobConstraints::default()
         });
         (Just(fleet), site, jobs(simple.boxed())).prop_map(|(fleet, site, jobs)| Case {
             fleet,
@@ -194,7 +194,7 @@ fn sites(nodes: u32) -> impl Strategy<Value = Site> {
     })
 }
 
-fn terms() -> impl Strategy<Value = Terms> {
+fn terms() -> impl Strategy<Value = JobConstraints> {
     let name = |names: &[&'static str]| prop::sample::select(names.to_vec());
     let kind = prop::sample::select(vec![
         DependencyKind::After,
@@ -222,30 +222,32 @@ fn terms() -> impl Strategy<Value = Terms> {
         weighted(0.12, name(&["r", "r", "s"])),
     )
         .prop_map(
-            |(partition, qos, begin, after, array, licence, exclusive, feature, model, reservation)| Terms {
-                // Most jobs go somewhere.
-                partition: partition.filter(|name| *name != "none").map(Into::into),
-                qos: qos.map(Into::into),
-                begin: begin.map_or(at(0), at),
-                after: after.into_iter().collect(),
-                array: array.map(|task| ArrayTask { throttle: 1 + u32::from(task.array.0 == 0), ..task }),
-                licences: licence
-                    .into_iter()
-                    .map(|(name, count)| LicenceAsk {
-                        name: name.into(),
-                        count: if name == "c" { 0 } else { count },
-                    })
-                    .collect(),
-                exclusive,
-                features: feature.into_iter().map(Into::into).collect(),
-                gpu_models: model.into_iter().map(Into::into).collect(),
-                reservation: reservation.map(Into::into),
-                ..Terms::default()
+            |(partition, qos, begin, after, array, licence, exclusive, feature, model, reservation)| {
+                JobConstraints {
+                    // Most jobs go somewhere.
+                    partition: partition.filter(|name| *name != "none").map(Into::into),
+                    qos: qos.map(Into::into),
+                    begin: begin.map_or(at(0), at),
+                    after: after.into_iter().collect(),
+                    array: array.map(|task| ArrayTask { throttle: 1 + u32::from(task.array.0 == 0), ..task }),
+                    licences: licence
+                        .into_iter()
+                        .map(|(name, count)| LicenceAsk {
+                            name: name.into(),
+                            count: if name == "c" { 0 } else { count },
+                        })
+                        .collect(),
+                    exclusive,
+                    features: feature.into_iter().map(Into::into).collect(),
+                    gpu_models: model.into_iter().map(Into::into).collect(),
+                    reservation: reservation.map(Into::into),
+                    ..JobConstraints::default()
+                }
             },
         )
 }
 
-fn jobs(terms: BoxedStrategy<Terms>) -> impl Strategy<Value = Vec<Job>> {
+fn jobs(terms: BoxedStrategy<JobConstraints>) -> impl Strategy<Value = Vec<Job>> {
     let piece = (1u32..=4, 0u32..=1);
     let piece = piece.prop_map(|(cpus, gpus)| Resources { cpus, gpus, memory_mib: 0 });
     let shape = (1u32..=3, piece, any::<bool>()).prop_map(|(parts, each, nodes)| match nodes {

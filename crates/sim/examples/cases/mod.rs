@@ -65,7 +65,7 @@ fn world(flowing: bool) -> World {
     };
     let (mut world, _) = World::from_scenario(&scenario, None).unwrap();
     if !flowing {
-        world.stop_judging();
+        world.stop_checking();
     }
     world
 }

@@ -5,8 +5,8 @@
 use switchyard_model::{GpuFault, GpuFaults, GpuSet, SimDuration};
 
 use super::{Agent, PartState};
-use crate::ground::{Ground, Happening};
-use crate::net::Endpoint;
+use crate::context::{ScheduledEvent, SimContext};
+use crate::endpoint::Endpoint;
 use crate::wire::{DeadGpu, Part, Wire};
 
 impl Agent {
@@ -15,40 +15,39 @@ impl Agent {
         self.gpus
     }
 
-    /// A GPU breaks.
-    pub(crate) fn break_gpu(&mut self, slot: u32, fault: GpuFault, ground: &mut Ground) {
+    pub(crate) fn break_gpu(&mut self, slot: u32, fault: GpuFault, context: &mut SimContext) {
         let runs_there = |(part, state): (&Part, &PartState)| match state {
             PartState::Running { share, .. } => share.gpus.contains(slot).then_some(*part),
             PartState::Ended { .. } => None,
         };
         let there: Vec<Part> = self.parts.iter().filter_map(runs_there).collect();
         for part in there {
-            self.kill(part, ground);
+            self.kill(part, context);
             self.died.push((part, DeadGpu { slot, fault }));
         }
-        self.set_gpu(slot, Some(fault), ground);
+        self.set_gpu(slot, Some(fault), context);
     }
 
     /// A GPU works again.
-    pub(crate) fn reset_gpu(&mut self, slot: u32, ground: &mut Ground) {
-        self.set_gpu(slot, None, ground);
+    pub(crate) fn reset_gpu(&mut self, slot: u32, context: &mut SimContext) {
+        self.set_gpu(slot, None, context);
     }
 
-    fn set_gpu(&mut self, slot: u32, fault: Option<GpuFault>, ground: &mut Ground) {
+    fn set_gpu(&mut self, slot: u32, fault: Option<GpuFault>, context: &mut SimContext) {
         self.gpus = self.gpus.set(slot, fault);
-        ground.judge.gpus_are(self.node, self.gpus.all());
-        ground.after(SimDuration::ZERO, Happening::GpusChanged { node: self.node, boot: self.boot });
+        context.checker.gpus_are(self.node, self.gpus.all());
+        context.after(SimDuration::ZERO, ScheduledEvent::GpusChanged { node: self.node, boot: self.boot });
     }
 
     /// The driver tells the agent, which tells the leader.
-    pub(crate) fn gpus_changed(&mut self, boot: u32, ground: &mut Ground) {
+    pub(crate) fn gpus_changed(&mut self, boot: u32, context: &mut SimContext) {
         if !self.up || boot != self.boot {
             return;
         }
-        self.report(ground);
+        self.report(context);
         for (part, gpu) in std::mem::take(&mut self.died) {
             let stopped = Wire::Stopped { node: self.node, part, with: Some(gpu) };
-            ground.send(self.endpoint(), Endpoint::Replica(self.leader), stopped);
+            context.send(self.endpoint(), Endpoint::Replica(self.leader), stopped);
         }
     }
 

@@ -14,11 +14,11 @@ use switchyard_model::{
     GpuFaults, JobId, NodeId, NodeShare, Oracle, Outcome, ReplicaId, SimDuration, SimTime,
 };
 
+use crate::context::{ScheduledEvent, SimContext};
+use crate::endpoint::Endpoint;
 use crate::event::Event;
-use crate::ground::{Ground, Happening};
-use crate::net::Endpoint;
 use crate::sabotage::Sabotage;
-use crate::wire::{DeadGpu, LaunchOrder, Part, Report, ReportHeard, Verdict, Wire};
+use crate::wire::{DeadGpu, LaunchOrder, LeaseDecision, Part, Report, ReportHeard, Wire};
 
 /// What an agent knows of a part of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -117,25 +117,25 @@ impl Agent {
     }
 
     /// Begins its rounds of reports; nodes are spread over the interval.
-    pub(crate) fn switch_on(&mut self, ground: &mut Ground) {
-        let spread = ground.timing.report_micros * u64::from(self.node.0 % 64) / 64;
-        self.report_after(SimDuration::from_micros(spread), ground);
+    pub(crate) fn switch_on(&mut self, context: &mut SimContext) {
+        let spread = context.timing.report_micros * u64::from(self.node.0 % 64) / 64;
+        self.report_after(SimDuration::from_micros(spread), context);
     }
 
     /// The next report is due when its own clock has counted so much.
-    fn report_after(&self, wait: SimDuration, ground: &mut Ground) {
-        let wait = ground.clocks.until(self.endpoint(), wait);
-        ground.after(wait, Happening::ReportDue { node: self.node, boot: self.boot });
+    fn report_after(&self, wait: SimDuration, context: &mut SimContext) {
+        let wait = context.clocks.until(self.endpoint(), wait);
+        context.after(wait, ScheduledEvent::ReportDue { node: self.node, boot: self.boot });
     }
 
     /// What its host's clock shows. Leases are counted by it.
-    fn clock(&self, ground: &Ground) -> SimTime {
-        ground.clocks.reading(self.endpoint(), ground.now)
+    fn clock(&self, context: &SimContext) -> SimTime {
+        context.clocks.reading(self.endpoint(), context.now)
     }
 
     /// Power is gone, and all that ran with it.
-    pub(crate) fn crash(&mut self, ground: &mut Ground) {
-        self.stop_running(ground);
+    pub(crate) fn crash(&mut self, context: &mut SimContext) {
+        self.stop_running(context);
         self.parts = Arc::default();
         self.up = false;
         self.fenced = false;
@@ -143,30 +143,30 @@ impl Agent {
         self.barred = Arc::default();
         self.died.clear();
         self.gpus = GpuFaults::default();
-        ground.judge.gpus_are(self.node, self.gpus.all());
+        context.checker.gpus_are(self.node, self.gpus.all());
     }
 
     /// Boots into a new life, with all its GPUs.
-    pub(crate) fn restart(&mut self, ground: &mut Ground) {
+    pub(crate) fn restart(&mut self, context: &mut SimContext) {
         self.up = true;
         self.boot += 1;
         self.incarnation += 1;
-        self.report(ground);
-        self.report_after(SimDuration::from_micros(ground.timing.report_micros), ground);
+        self.report(context);
+        self.report_after(SimDuration::from_micros(context.timing.report_micros), context);
     }
 
-    pub(crate) fn report_due(&mut self, boot: u32, ground: &mut Ground) {
+    pub(crate) fn report_due(&mut self, boot: u32, context: &mut SimContext) {
         if !self.up || boot != self.boot {
             return;
         }
         if self.unanswered {
-            self.leader = ground.next_replica(self.leader);
+            self.leader = context.next_replica(self.leader);
         }
-        self.report(ground);
-        self.report_after(SimDuration::from_micros(ground.timing.report_micros), ground);
+        self.report(context);
+        self.report_after(SimDuration::from_micros(context.timing.report_micros), context);
     }
 
-    fn report(&mut self, ground: &mut Ground) {
+    fn report(&mut self, context: &mut SimContext) {
         self.unanswered = true;
         let ended = self.parts.iter().filter_map(|(part, state)| match *state {
             PartState::Ended { outcome, at } => Some((*part, outcome, at)),
@@ -176,29 +176,29 @@ impl Agent {
         let report = Report {
             node: self.node,
             incarnation: self.incarnation,
-            sent_at: self.clock(ground),
+            sent_at: self.clock(context),
             running: running.map(|(part, _)| *part).collect(),
             ended: ended.collect(),
             gpus: self.gpus,
         };
-        ground.send(self.endpoint(), Endpoint::Replica(self.leader), Wire::Report(report));
+        context.send(self.endpoint(), Endpoint::Replica(self.leader), Wire::Report(report));
     }
 
-    pub(crate) fn receive(&mut self, from: Endpoint, wire: Wire, ground: &mut Ground) {
+    pub(crate) fn receive(&mut self, from: Endpoint, wire: Wire, context: &mut SimContext) {
         match (wire, from) {
             (Wire::Greeting { .. }, Endpoint::Replica(leader)) => {
                 self.leader = leader;
-                self.report(ground);
+                self.report(context);
             }
             (Wire::NotLeader { leader }, Endpoint::Replica(asked)) => {
                 // Only the one who was asked last may send us on, or late answers would send us in circles.
                 if let Some(leader) = leader.filter(|leader| asked == self.leader && *leader != asked) {
                     self.leader = leader;
-                    self.report(ground);
+                    self.report(context);
                 }
             }
-            (Wire::ReportHeard(heard), _) => self.report_heard(&heard, ground),
-            (Wire::Launch(order), _) => self.launch(order, from, ground),
+            (Wire::ReportHeard(heard), _) => self.report_heard(&heard, context),
+            (Wire::Launch(order), _) => self.launch(order, from, context),
             (Wire::Kill { part }, _) => {
                 let answer = match self.parts.get(&part) {
                     // Too late: how it ended must not get lost.
@@ -206,40 +206,40 @@ impl Agent {
                         Wire::Ended { node: self.node, part, outcome: *outcome, at: *at }
                     }
                     _ => {
-                        self.kill(part, ground);
+                        self.kill(part, context);
                         Wire::Stopped { node: self.node, part, with: None }
                     }
                 };
-                ground.send(self.endpoint(), from, answer);
+                context.send(self.endpoint(), from, answer);
             }
             (Wire::EndHeard { part }, _) => self.forget(part),
             _ => {}
         }
     }
 
-    fn report_heard(&mut self, heard: &ReportHeard, ground: &mut Ground) {
+    fn report_heard(&mut self, heard: &ReportHeard, context: &mut SimContext) {
         if heard.incarnation != self.incarnation {
             return;
         }
         self.unanswered = false;
         heard.acknowledged.iter().for_each(|part| self.forget(*part));
         match heard.verdict {
-            Verdict::Granted => {
-                let from_now = ground.broken.has(Sabotage::LeasesCountFromSending);
-                let since = if from_now { self.clock(ground) } else { heard.sent_at };
-                self.lease_granted(since + ground.timing.lease(), ground);
+            LeaseDecision::Granted => {
+                let from_now = context.broken.has(Sabotage::LeasesCountFromSending);
+                let since = if from_now { self.clock(context) } else { heard.sent_at };
+                self.lease_granted(since + context.timing.lease(), context);
             }
             // A life that never got its first lease has none that could end; it must begin anew all the same.
-            Verdict::Over if self.lease_until.is_none() => {
+            LeaseDecision::Over if self.lease_until.is_none() => {
                 self.incarnation += 1;
-                self.report(ground);
+                self.report(context);
             }
-            Verdict::Over | Verdict::Wait => {}
+            LeaseDecision::Over | LeaseDecision::Wait => {}
         }
     }
 
-    fn lease_granted(&mut self, until: SimTime, ground: &mut Ground) {
-        if until <= self.clock(ground) {
+    fn lease_granted(&mut self, until: SimTime, context: &mut SimContext) {
+        if until <= self.clock(context) {
             return;
         }
         self.fenced = false;
@@ -247,42 +247,42 @@ impl Agent {
         let first = self.lease_until.is_none();
         self.lease_until = self.lease_until.max(Some(until));
         if first {
-            self.look_at_lease(ground);
+            self.look_at_lease(context);
         }
     }
 
     /// Looks whether the lease has ended, at the moment when it should have.
-    pub(crate) fn look_at_lease(&self, ground: &mut Ground) {
+    pub(crate) fn look_at_lease(&self, context: &mut SimContext) {
         if let Some(until) = self.lease_until {
-            let left = ground.clocks.until(self.endpoint(), until.since(self.clock(ground)));
-            ground.after(left, Happening::LeaseEnds { node: self.node, boot: self.boot });
+            let left = context.clocks.until(self.endpoint(), until.since(self.clock(context)));
+            context.after(left, ScheduledEvent::LeaseEnds { node: self.node, boot: self.boot });
         }
     }
 
-    pub(crate) fn lease_ends(&mut self, boot: u32, ground: &mut Ground) {
+    pub(crate) fn lease_ends(&mut self, boot: u32, context: &mut SimContext) {
         let Some(until) = self.lease_until.filter(|_| self.up && boot == self.boot) else { return };
-        if self.clock(ground) < until {
-            self.look_at_lease(ground);
+        if self.clock(context) < until {
+            self.look_at_lease(context);
             return;
         }
-        if ground.broken.has(Sabotage::AgentsFenceThemselves) {
+        if context.broken.has(Sabotage::AgentsFenceThemselves) {
             self.lease_until = None;
             return;
         }
         let stopped = self.running().count() as u32;
-        self.stop_running(ground);
+        self.stop_running(context);
         self.lease_until = None;
         self.fenced = true;
         self.incarnation += 1;
         self.barred = Arc::default();
-        ground.tell(Event::NodeFencedItself { node: self.node, stopped });
+        context.tell(Event::NodeFencedItself { node: self.node, stopped });
     }
 
-    fn launch(&mut self, order: LaunchOrder, from: Endpoint, ground: &mut Ground) {
+    fn launch(&mut self, order: LaunchOrder, from: Endpoint, context: &mut SimContext) {
         let LaunchOrder { part, incarnation, share, limit } = order;
-        let leased = self.lease_until.is_some_and(|until| self.clock(ground) < until);
+        let leased = self.lease_until.is_some_and(|until| self.clock(context) < until);
         let barred = self.barred.get(&part.job).is_some_and(|upto| part.attempt <= *upto)
-            && !ground.broken.has(Sabotage::StoppedStaysStopped);
+            && !context.broken.has(Sabotage::StoppedStaysStopped);
         if !leased || incarnation != self.incarnation || self.parts.contains_key(&part) {
             return;
         }
@@ -290,38 +290,38 @@ impl Agent {
         if with.is_some() && !barred {
             // Whoever ordered it doesn't know of the GPU yet. It never starts here, even if that is reset.
             self.bar(part);
-            self.report(ground);
+            self.report(context);
         }
         if barred || with.is_some() {
             // A leader that has gone since may have had it stopped; this one must hear of it.
-            ground.send(self.endpoint(), from, Wire::Stopped { node: self.node, part, with });
+            context.send(self.endpoint(), from, Wire::Stopped { node: self.node, part, with });
             return;
         }
-        let Some(truth) = ground.truths.get(&part.job) else { return };
+        let Some(truth) = context.truths.get(&part.job) else { return };
         let length = Oracle::new().runtime(truth).min(limit);
-        Arc::make_mut(&mut self.parts).insert(part, PartState::Running { share, since: ground.now });
-        let capacity = ground.fleet.node(self.node).map(|node| node.capacity).unwrap_or_default();
-        ground.judge.part_starts(part, share, capacity);
-        ground.after(length, Happening::PartEnds { node: self.node, incarnation, part });
+        Arc::make_mut(&mut self.parts).insert(part, PartState::Running { share, since: context.now });
+        let capacity = context.fleet.node(self.node).map(|node| node.capacity).unwrap_or_default();
+        context.checker.part_starts(part, share, capacity);
+        context.after(length, ScheduledEvent::PartEnds { node: self.node, incarnation, part });
     }
 
-    pub(crate) fn part_ends(&mut self, incarnation: u32, part: Part, ground: &mut Ground) {
+    pub(crate) fn part_ends(&mut self, incarnation: u32, part: Part, context: &mut SimContext) {
         let running = matches!(self.parts.get(&part), Some(PartState::Running { .. }));
         if !self.up || incarnation != self.incarnation || !running {
             return;
         }
-        let Some(truth) = ground.truths.get(&part.job) else { return };
+        let Some(truth) = context.truths.get(&part.job) else { return };
         let Some(PartState::Running { since, .. }) = self.parts.get(&part).copied() else { return };
         let oracle = Oracle::new();
-        let outcome = match ground.now.since(since) >= oracle.runtime(truth) {
+        let outcome = match context.now.since(since) >= oracle.runtime(truth) {
             true if oracle.fails(truth) => Outcome::Failed,
             true => Outcome::Completed,
             false => Outcome::TimeLimit,
         };
-        Arc::make_mut(&mut self.parts).insert(part, PartState::Ended { outcome, at: ground.now });
-        ground.judge.part_ends(part, self.node);
-        let ended = Wire::Ended { node: self.node, part, outcome, at: ground.now };
-        ground.send(self.endpoint(), Endpoint::Replica(self.leader), ended);
+        Arc::make_mut(&mut self.parts).insert(part, PartState::Ended { outcome, at: context.now });
+        context.checker.part_ends(part, self.node);
+        let ended = Wire::Ended { node: self.node, part, outcome, at: context.now };
+        context.send(self.endpoint(), Endpoint::Replica(self.leader), ended);
     }
 
     /// This attempt never starts here again, however late an order for it arrives.
@@ -330,10 +330,10 @@ impl Agent {
         *upto = (*upto).max(part.attempt);
     }
 
-    fn kill(&mut self, part: Part, ground: &mut Ground) {
+    fn kill(&mut self, part: Part, context: &mut SimContext) {
         self.bar(part);
         if let Some(PartState::Running { .. }) = Arc::make_mut(&mut self.parts).remove(&part) {
-            ground.judge.part_ends(part, self.node);
+            context.checker.part_ends(part, self.node);
         }
     }
 
@@ -345,11 +345,11 @@ impl Agent {
     }
 
     /// Stops what runs. What has ended stays known until the leader has confirmed that it knows.
-    fn stop_running(&mut self, ground: &mut Ground) {
+    fn stop_running(&mut self, context: &mut SimContext) {
         Arc::make_mut(&mut self.parts).retain(|part, state| {
             let running = matches!(state, PartState::Running { .. });
             if running {
-                ground.judge.part_ends(*part, self.node);
+                context.checker.part_ends(*part, self.node);
             }
             !running
         });
@@ -365,26 +365,26 @@ mod tests {
     use switchyard_model::{FleetSpec, GpuSet, Truth};
 
     use super::*;
-    use crate::book::Roster;
+    use crate::cluster_state::Roster;
     use crate::policies::Policies;
     use crate::timing::Timing;
 
     const LEADER: Endpoint = Endpoint::Replica(ReplicaId(0));
 
-    fn leased() -> (Agent, Ground) {
+    fn leased() -> (Agent, SimContext) {
         let fleet = Arc::new(FleetSpec::yard().build().unwrap());
         let truths = BTreeMap::from([(JobId(1), Truth::new(SimDuration::from_secs(5)))]);
         let policies = Policies::new(&[], &"fcfs".into()).unwrap();
-        let mut ground = Ground::new(1, Roster::new(3, 0), Timing::default(), fleet, policies, truths);
+        let mut context = SimContext::new(1, Roster::new(3, 0), Timing::default(), fleet, policies, truths);
         let mut agent = Agent::new(NodeId(0), 3);
         let granted = ReportHeard {
             incarnation: 1,
             sent_at: SimTime::ZERO,
-            verdict: Verdict::Granted,
+            verdict: LeaseDecision::Granted,
             acknowledged: vec![],
         };
-        agent.receive(LEADER, Wire::ReportHeard(granted), &mut ground);
-        (agent, ground)
+        agent.receive(LEADER, Wire::ReportHeard(granted), &mut context);
+        (agent, context)
     }
 
     fn order(incarnation: u32) -> Wire {
@@ -396,28 +396,28 @@ mod tests {
     #[test]
     fn an_order_that_arrives_twice_is_carried_out_once() {
         let part = Part { job: JobId(1), attempt: 1 };
-        let (mut agent, mut ground) = leased();
-        agent.receive(LEADER, order(1), &mut ground);
+        let (mut agent, mut context) = leased();
+        agent.receive(LEADER, order(1), &mut context);
         assert_eq!(agent.running().count(), 1);
-        ground.now = SimTime::from_secs(5);
-        agent.part_ends(1, part, &mut ground);
-        agent.receive(LEADER, Wire::EndHeard { part }, &mut ground);
-        agent.receive(LEADER, order(1), &mut ground);
+        context.now = SimTime::from_secs(5);
+        agent.part_ends(1, part, &mut context);
+        agent.receive(LEADER, Wire::EndHeard { part }, &mut context);
+        agent.receive(LEADER, order(1), &mut context);
         assert_eq!(agent.running().count(), 0, "however late the second order comes");
-        assert_eq!(ground.judge.violations(), []);
+        assert_eq!(context.checker.violations(), []);
     }
 
     #[test]
     fn no_lease_another_life_or_an_order_to_stop_keep_a_part_from_starting() {
-        let (mut agent, mut ground) = leased();
-        agent.receive(LEADER, order(2), &mut ground);
+        let (mut agent, mut context) = leased();
+        agent.receive(LEADER, order(2), &mut context);
         assert_eq!(agent.running().count(), 0, "the order is for another life");
-        ground.now = SimTime::from_secs(21);
-        agent.receive(LEADER, order(1), &mut ground);
+        context.now = SimTime::from_secs(21);
+        agent.receive(LEADER, order(1), &mut context);
         assert_eq!(agent.running().count(), 0, "the lease has ended");
-        let (mut agent, mut ground) = leased();
-        agent.receive(LEADER, Wire::Kill { part: Part { job: JobId(1), attempt: 1 } }, &mut ground);
-        agent.receive(LEADER, order(1), &mut ground);
+        let (mut agent, mut context) = leased();
+        agent.receive(LEADER, Wire::Kill { part: Part { job: JobId(1), attempt: 1 } }, &mut context);
+        agent.receive(LEADER, order(1), &mut context);
         assert_eq!(agent.running().count(), 0, "it was stopped before it came");
     }
 }

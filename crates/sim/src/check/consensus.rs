@@ -1,4 +1,4 @@
-//! What the judge holds of the replicas: votes, leaders, every log and what of it is on disk, and the chosen log.
+//! What the checker holds of the replicas: votes, leaders, every log and what of it is on disk, and the chosen log.
 //!
 //! It hears of writes, messages and commits as they happen and computes each log anew from the writes; it takes no
 //! component's word for anything. Each hearing costs a few comparisons, however long the logs are.
@@ -12,11 +12,11 @@ use switchyard_raft::{
     Role, Term,
 };
 
-use super::Docket;
+use super::Findings;
 use super::chain::{Branch, Chain, Link, base, chain};
 use super::groups::Groups;
 use super::invariant::Invariant;
-use crate::book::replica_of;
+use crate::cluster_state::replica_of;
 use crate::disk::{self, Damage, Mark};
 
 /// A write that was handed to the disk and isn't durable yet.
@@ -132,7 +132,7 @@ impl Consensus {
         peer: PeerId,
         found: Result<&Restored, &Damage>,
         destroyed: bool,
-        docket: &mut Docket,
+        findings: &mut Findings,
     ) -> bool {
         let replica = replica_of(peer);
         let Consensus { replicas, chosen, .. } = self;
@@ -142,7 +142,7 @@ impl Consensus {
             Ok(restored) => restored,
             Err(damage) => {
                 if !destroyed {
-                    docket.broken(Invariant::PromisesKept, || {
+                    findings.broken(Invariant::PromisesKept, || {
                         format!("{letter} {damage}, though nothing had befallen its disk")
                     });
                 }
@@ -159,15 +159,15 @@ impl Consensus {
             chosen.at(*index).is_some_and(|first| first.term == link.term && first != **link)
         };
         if hard.term < then.term || hard.term == then.term && then.vote.is_some() && hard.vote != then.vote {
-            docket.broken(Invariant::PromisesKept, || {
+            findings.broken(Invariant::PromisesKept, || {
                 format!("{letter} forgot its vote in term {}", then.term)
             });
         } else if last < promised.last {
-            docket.broken(Invariant::PromisesKept, || {
+            findings.broken(Invariant::PromisesKept, || {
                 format!("{letter} lost entries that it had acknowledged, up to {}", promised.last.1)
             });
         } else if let Some((_, index)) = links.iter().zip(base + 1..).find(other) {
-            docket.broken(Invariant::PromisesKept, || {
+            findings.broken(Invariant::PromisesKept, || {
                 format!("{letter} reads something else in entry {index} than was committed")
             });
         }
@@ -194,7 +194,7 @@ impl Consensus {
     }
 
     /// A replica hands a write to its disk.
-    pub(super) fn writes(&mut self, replica: ReplicaId, persist: &Persist, docket: &mut Docket) {
+    pub(super) fn writes(&mut self, replica: ReplicaId, persist: &Persist, findings: &mut Findings) {
         self.groups.note(persist.snapshot.as_ref(), &persist.entries);
         let Consensus { replicas, chosen, written, .. } = self;
         let Some(seen) = replicas.get_mut(replica.index()) else { return };
@@ -211,7 +211,7 @@ impl Consensus {
                 && !(again.iter().zip(base + 1..).all(stays)
                     && base + again.len() as Index >= seen.written.last())
             {
-                docket.broken(Invariant::LeaderAppendOnly, || {
+                findings.broken(Invariant::LeaderAppendOnly, || {
                     format!("leader {letter} changes its log with a snapshot")
                 });
             }
@@ -219,7 +219,7 @@ impl Consensus {
         }
         if first > 0 {
             if seen.leads.is_some() && first <= seen.written.last() {
-                docket.broken(Invariant::LeaderAppendOnly, || {
+                findings.broken(Invariant::LeaderAppendOnly, || {
                     format!("leader {letter} overwrites entry {first}")
                 });
             }
@@ -231,7 +231,7 @@ impl Consensus {
                     None => *written.entry((index, link.term)).or_insert(*link),
                 };
                 if known != *link {
-                    docket.broken(Invariant::LogMatching, || {
+                    findings.broken(Invariant::LogMatching, || {
                         format!(
                             "the log of {letter} has entry {index} of term {} after others than before",
                             link.term
@@ -240,7 +240,7 @@ impl Consensus {
                 }
             }
             if !seen.written.replace(first, &links, chosen) {
-                docket.broken(Invariant::CommittedStays, || {
+                findings.broken(Invariant::CommittedStays, || {
                     format!("{letter} overwrites the committed entry {first}")
                 });
             }
@@ -267,13 +267,13 @@ impl Consensus {
     }
 
     /// A replica has done something: what does it hold for committed now?
-    pub(super) fn stands<R: Rng>(&mut self, replica: ReplicaId, node: &RawNode<R>, docket: &mut Docket) {
+    pub(super) fn stands<R: Rng>(&mut self, replica: ReplicaId, node: &RawNode<R>, findings: &mut Findings) {
         let Some(seen) = self.replicas.get_mut(replica.index()) else { return };
         let (term, log) = (node.term(), node.log());
         let (commit, applied) = (log.commit(), log.applied());
         let ordered = applied <= commit && commit <= log.last_index();
         if !ordered || term < seen.term || commit < seen.commit {
-            docket.broken(Invariant::StateOrder, || {
+            findings.broken(Invariant::StateOrder, || {
                 let last = log.last_index();
                 format!(
                     "{} has applied {applied}, committed {commit} (before: {}) of {last} in term {term} (before: {})",
@@ -286,11 +286,11 @@ impl Consensus {
         if commit > before {
             // A leader that is no longer in the group stands down with the entry that says so.
             if node.role() == Role::Leader || self.leaders.get(&term) == Some(&replica) {
-                self.leader_commits(replica, term, commit, docket);
+                self.leader_commits(replica, term, commit, findings);
             } else if self.link(replica, commit).is_none()
                 || self.link(replica, commit) != self.chosen.at(commit)
             {
-                docket.broken(Invariant::CommitKnown, || {
+                findings.broken(Invariant::CommitKnown, || {
                     format!(
                         "{} takes its entry {commit} for committed; no leader has committed that",
                         replica.letter()
@@ -299,7 +299,7 @@ impl Consensus {
             }
         }
         if let Some(index) = self.replicas.get_mut(replica.index()).and_then(|seen| seen.regroups.take()) {
-            self.leader_regroups(replica, (term, commit), index, docket);
+            self.leader_regroups(replica, (term, commit), index, findings);
         }
     }
 
@@ -307,10 +307,10 @@ impl Consensus {
         self.replicas.get(replica.index())?.written.at(index, &self.chosen)
     }
 
-    fn leader_commits(&mut self, leader: ReplicaId, term: Term, commit: Index, docket: &mut Docket) {
+    fn leader_commits(&mut self, leader: ReplicaId, term: Term, commit: Index, findings: &mut Findings) {
         let letter = leader.letter();
         let Some(link) = self.link(leader, commit) else {
-            return docket.broken(Invariant::CommitRule, || {
+            return findings.broken(Invariant::CommitRule, || {
                 format!("{letter} commits {commit}, which it hasn't written")
             });
         };
@@ -320,18 +320,18 @@ impl Consensus {
         };
         let group = self.group_of(leader);
         if link.term != term {
-            docket.broken(Invariant::CommitRule, || {
+            findings.broken(Invariant::CommitRule, || {
                 format!("leader {letter} of term {term} commits entry {commit} of term {}", link.term)
             });
         } else if !group.has_quorum(holds) {
-            docket.broken(Invariant::CommitRule, || {
+            findings.broken(Invariant::CommitRule, || {
                 let (on, of) = (group.voters.iter().filter(|peer| holds(**peer)).count(), group.voters.len());
                 format!("leader {letter} commits entry {commit}, which is on {on} of {of} disks")
             });
         }
         let common = commit.min(self.chosen.last());
         if self.link(leader, common) != self.chosen.at(common) {
-            return docket.broken(Invariant::CommittedStays, || {
+            return findings.broken(Invariant::CommittedStays, || {
                 format!("leader {letter} commits another entry {common} than was committed before")
             });
         }
@@ -354,15 +354,15 @@ impl Consensus {
         let later = self.leaders.range(term + 1..).map(|(term, replica)| (*term, *replica));
         for (term, replica) in later.collect::<Vec<_>>() {
             if self.leads(replica) == Some(term) {
-                self.must_be_complete(replica, term, docket);
+                self.must_be_complete(replica, term, findings);
             }
         }
     }
 
-    fn must_be_complete(&self, leader: ReplicaId, term: Term, docket: &mut Docket) {
+    fn must_be_complete(&self, leader: ReplicaId, term: Term, findings: &mut Findings) {
         let last = self.chosen.last();
         if self.link(leader, last) != self.chosen.at(last) {
-            docket.broken(Invariant::LeaderCompleteness, || {
+            findings.broken(Invariant::LeaderCompleteness, || {
                 format!(
                     "leader {} of term {term} lacks an entry up to {last} that was committed",
                     leader.letter()
@@ -371,35 +371,35 @@ impl Consensus {
         }
     }
 
-    fn votes(&mut self, term: Term, voter: PeerId, candidate: PeerId, docket: &mut Docket) {
+    fn votes(&mut self, term: Term, voter: PeerId, candidate: PeerId, findings: &mut Findings) {
         let first = *self.votes.entry((term, voter)).or_insert(candidate);
         if first != candidate {
-            docket.broken(Invariant::SingleVote, || {
+            findings.broken(Invariant::SingleVote, || {
                 let [voter, first, second] = [voter, first, candidate].map(|peer| replica_of(peer).letter());
                 format!("{voter} votes for {first} and for {second} in term {term}")
             });
         }
     }
 
-    pub(super) fn sends(&mut self, message: &Message, docket: &mut Docket) {
+    pub(super) fn sends(&mut self, message: &Message, findings: &mut Findings) {
         let (from, to) = (replica_of(message.from), replica_of(message.to));
         let Some(seen) = self.replicas.get(from.index()) else { return };
         let (disk, letter, kind) = (seen.ballot, from.letter(), message.body.kind());
         let early = |what: String| move || format!("{letter} sends a {kind} that {what}");
         if message.term > disk.0 {
             let what = format!("speaks of term {}; its disk has {}", message.term, disk.0);
-            docket.broken(Invariant::PersistBeforeSend, early(what));
+            findings.broken(Invariant::PersistBeforeSend, early(what));
         }
         match message.body {
-            Body::Vote { .. } => self.votes(message.term, message.from, message.from, docket),
+            Body::Vote { .. } => self.votes(message.term, message.from, message.from, findings),
             Body::VoteReply { granted: true, campaign_term } => {
                 if disk != (campaign_term, Some(message.to)) {
-                    docket.broken(
+                    findings.broken(
                         Invariant::PersistBeforeSend,
                         early("is a vote not yet on its disk".to_owned()),
                     );
                 }
-                self.votes(campaign_term, message.from, message.to, docket);
+                self.votes(campaign_term, message.from, message.to, findings);
             }
             Body::AppendReply { outcome: AppendOutcome::Accepted { index }, .. } => {
                 let on_disk = seen.durable.at(index, &self.chosen);
@@ -407,9 +407,9 @@ impl Consensus {
                 if on_disk.is_none() {
                     let what =
                         format!("acknowledges entry {index}; its disk ends at {}", seen.durable.last());
-                    docket.broken(Invariant::PersistBeforeSend, early(what));
+                    findings.broken(Invariant::PersistBeforeSend, early(what));
                 } else if leads && on_disk != self.link(to, index) {
-                    docket.broken(Invariant::MatchSoundness, || {
+                    findings.broken(Invariant::MatchSoundness, || {
                         format!(
                             "{letter} acknowledges entry {index}, but has another than leader {}",
                             to.letter()
@@ -421,20 +421,20 @@ impl Consensus {
         }
     }
 
-    pub(super) fn leader_elected(&mut self, peer: PeerId, term: Term, docket: &mut Docket) {
+    pub(super) fn leader_elected(&mut self, peer: PeerId, term: Term, findings: &mut Findings) {
         let leader = replica_of(peer);
         let letter = leader.letter();
         let first = *self.leaders.entry(term).or_insert(leader);
         if first != leader {
-            docket.broken(Invariant::ElectionSafety, || {
+            findings.broken(Invariant::ElectionSafety, || {
                 format!("{} and {letter} both lead term {term}", first.letter())
             });
         }
-        self.votes(term, peer, peer, docket);
+        self.votes(term, peer, peer, findings);
         let voted = |voter: PeerId| self.votes.get(&(term, voter)) == Some(&peer);
         let group = self.group_of(leader);
         if !group.has_quorum(voted) {
-            docket.broken(Invariant::QuorumElects, || {
+            findings.broken(Invariant::QuorumElects, || {
                 let (votes, of) =
                     (group.voters.iter().filter(|peer| voted(**peer)).count(), group.voters.len());
                 format!("{letter} leads term {term} with {votes} of {of} votes")
@@ -443,7 +443,7 @@ impl Consensus {
         if let Some(seen) = self.replicas.get_mut(leader.index()) {
             seen.leads = Some(term);
         }
-        self.must_be_complete(leader, term, docket);
+        self.must_be_complete(leader, term, findings);
     }
 
     pub(super) fn leader_stood_down(&mut self, replica: ReplicaId) {
@@ -452,11 +452,17 @@ impl Consensus {
         }
     }
 
-    pub(super) fn snapshot(&mut self, replica: ReplicaId, index: Index, image: &[u8], docket: &mut Docket) {
+    pub(super) fn snapshot(
+        &mut self,
+        replica: ReplicaId,
+        index: Index,
+        image: &[u8],
+        findings: &mut Findings,
+    ) {
         let mut digest = RunDigest::default();
         digest.absorb(image);
         if *self.images.entry(index).or_insert(digest) != digest {
-            docket.broken(Invariant::StateMachineSafety, || {
+            findings.broken(Invariant::StateMachineSafety, || {
                 format!("{} has another state after entry {index} than others had", replica.letter())
             });
         }
@@ -466,19 +472,19 @@ impl Consensus {
         }
     }
 
-    pub(super) fn applies(&mut self, replica: ReplicaId, entry: &Entry, docket: &mut Docket) {
+    pub(super) fn applies(&mut self, replica: ReplicaId, entry: &Entry, findings: &mut Findings) {
         let Some(seen) = self.replicas.get_mut(replica.index()) else { return };
         let (letter, index) = (replica.letter(), entry.index);
         if index != seen.applied + 1 {
             let before = seen.applied;
-            docket.broken(Invariant::StateMachineSafety, || {
+            findings.broken(Invariant::StateMachineSafety, || {
                 format!("{letter} applies entry {index} after {before}")
             });
         }
         seen.applied = index;
         seen.applied_link = seen.applied_link.then(entry);
         if self.chosen.at(index) != Some(seen.applied_link) {
-            docket.broken(Invariant::StateMachineSafety, || {
+            findings.broken(Invariant::StateMachineSafety, || {
                 format!("{letter} applies another entry {index} than was committed")
             });
         }

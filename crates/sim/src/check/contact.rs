@@ -1,14 +1,14 @@
-//! Who hears whom: from this the judge tells whether a leader may stay, and whether somebody disturbs one that should.
+//! Who hears whom: from this the checker tells whether a leader may stay, and whether somebody disturbs one that should.
 //!
 //! Time is counted in each replica's own ticks, as the rules do, so that a pause or a slow clock is nobody's fault.
 
 use switchyard_model::{ReplicaId, SimDuration, SimTime};
 use switchyard_raft::{Body, Index, Membership, Message, Term};
 
-use super::Docket;
+use super::Findings;
 use super::consensus::Consensus;
 use super::invariant::Invariant;
-use crate::book::replica_of;
+use crate::cluster_state::replica_of;
 
 /// In longest election timeouts: after so long without a disturbance somebody leads. Votes are split now and then.
 const PATIENCE: u64 = 20;
@@ -27,7 +27,7 @@ struct Heard {
 }
 
 #[derive(Clone, Debug, Default)]
-struct Ear {
+struct Reception {
     up: bool,
     disk_fails: bool,
     ticks: u64,
@@ -40,7 +40,7 @@ struct Ear {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Contact {
-    ears: Vec<Ear>,
+    receptions: Vec<Reception>,
     election_ticks: u64,
     patience: SimDuration,
     highest: Term,
@@ -51,7 +51,7 @@ pub(super) struct Contact {
 impl Contact {
     pub(super) fn new(replicas: u32, election_ticks: u32, timeout: SimDuration) -> Self {
         Contact {
-            ears: vec![Ear::default(); replicas as usize],
+            receptions: vec![Reception::default(); replicas as usize],
             election_ticks: election_ticks.into(),
             patience: timeout.saturating_mul(PATIENCE),
             highest: 0,
@@ -60,22 +60,27 @@ impl Contact {
     }
 
     pub(super) fn starts(&mut self, replica: ReplicaId) {
-        if let Some(ear) = self.ears.get_mut(replica.index()) {
-            *ear = Ear { up: true, disk_fails: ear.disk_fails, ticks: ear.ticks, ..Ear::default() };
+        if let Some(reception) = self.receptions.get_mut(replica.index()) {
+            *reception = Reception {
+                up: true,
+                disk_fails: reception.disk_fails,
+                ticks: reception.ticks,
+                ..Reception::default()
+            };
         }
     }
 
     pub(super) fn stops(&mut self, replica: ReplicaId, now: SimTime) {
         self.disturbed(now);
-        if let Some(ear) = self.ears.get_mut(replica.index()) {
-            ear.up = false;
-            ear.leader = None;
+        if let Some(reception) = self.receptions.get_mut(replica.index()) {
+            reception.up = false;
+            reception.leader = None;
         }
     }
 
     pub(super) fn disk(&mut self, replica: ReplicaId, fails: bool) {
-        if let Some(ear) = self.ears.get_mut(replica.index()) {
-            ear.disk_fails = fails;
+        if let Some(reception) = self.receptions.get_mut(replica.index()) {
+            reception.disk_fails = fails;
         }
     }
 
@@ -85,9 +90,9 @@ impl Contact {
     }
 
     pub(super) fn leader_elected(&mut self, replica: ReplicaId) {
-        let replicas = self.ears.len();
-        if let Some(ear) = self.ears.get_mut(replica.index()) {
-            ear.peers = vec![ear.ticks; replicas];
+        let replicas = self.receptions.len();
+        if let Some(reception) = self.receptions.get_mut(replica.index()) {
+            reception.peers = vec![reception.ticks; replicas];
         }
     }
 
@@ -96,40 +101,40 @@ impl Contact {
         if let Body::TimeoutNow { last_index } = message.body
             && (message.term, last_index) == (own_term, last)
         {
-            // The leader hands over: nobody needs to be loyal to it any more. A word that comes late changes nothing.
-            self.ears.iter_mut().for_each(|ear| ear.leader = None);
+            // The leader hands over: nobody needs to stick to it any more. A word that comes late changes nothing.
+            self.receptions.iter_mut().for_each(|reception| reception.leader = None);
         }
-        let Some(ear) = self.ears.get_mut(replica_of(message.to).index()) else { return };
+        let Some(reception) = self.receptions.get_mut(replica_of(message.to).index()) else { return };
         let leads = matches!(message.body, Body::Append { .. } | Body::Heartbeat { .. });
         if leads && message.term >= own_term {
-            let now = ear.ticks;
+            let now = reception.ticks;
             let unbroken =
                 |heard: &Heard| heard.term == message.term && now - heard.last < self.election_ticks;
-            let since = ear.leader.filter(unbroken).map_or(now, |heard| heard.since);
-            ear.leader = Some(Heard { term: message.term, from: message.from, since, last: now });
+            let since = reception.leader.filter(unbroken).map_or(now, |heard| heard.since);
+            reception.leader = Some(Heard { term: message.term, from: message.from, since, last: now });
         }
         let from = replica_of(message.from);
-        if let Some(heard) = ear.peers.get_mut(from.index()).filter(|_| message.term == own_term) {
-            *heard = ear.ticks;
+        if let Some(heard) = reception.peers.get_mut(from.index()).filter(|_| message.term == own_term) {
+            *heard = reception.ticks;
         }
     }
 
     /// Whether a replica has heard the leader of this term for at least so many election timeouts, and still does.
-    fn settled(&self, ear: &Ear, timeouts: u64) -> Option<Heard> {
-        let heard = ear.leader.filter(|_| ear.up)?;
-        let hears = ear.ticks - heard.last < self.election_ticks;
+    fn settled(&self, reception: &Reception, timeouts: u64) -> Option<Heard> {
+        let heard = reception.leader.filter(|_| reception.up)?;
+        let hears = reception.ticks - heard.last < self.election_ticks;
         (hears && heard.last - heard.since >= timeouts * self.election_ticks).then_some(heard)
     }
 
     /// Whoever hears a leader helps nobody else to power.
-    pub(super) fn decides(&self, message: &Message, docket: &mut Docket) {
+    pub(super) fn decides(&self, message: &Message, findings: &mut Findings) {
         let Body::PreVoteReply { granted: true, campaign_term } = message.body else { return };
-        let ear = self.ears.get(replica_of(message.from).index());
-        // A leader that was restarted may ask those who are still loyal to it.
-        let hears = ear.and_then(|ear| self.settled(ear, 1));
+        let reception = self.receptions.get(replica_of(message.from).index());
+        // A leader that was restarted may ask those who still stick to it.
+        let hears = reception.and_then(|reception| self.settled(reception, 1));
         let hears = hears.filter(|heard| heard.term < campaign_term && heard.from != message.to);
         if let Some(Heard { term, .. }) = hears {
-            docket.broken(Invariant::NoDisruption, || {
+            findings.broken(Invariant::NoDisruption, || {
                 let (from, to) = (replica_of(message.from).letter(), replica_of(message.to).letter());
                 format!("{from} hears the leader of term {term}, and helps {to} to power")
             });
@@ -142,24 +147,27 @@ impl Contact {
         replica: ReplicaId,
         term: Term,
         consensus: &Consensus,
-        docket: &mut Docket,
+        findings: &mut Findings,
     ) {
         if term <= self.highest {
             return;
         }
         self.highest = term;
         // The highest term may have no leader: a replica that is cut off can raise it alone.
-        let others = (0..self.ears.len() as u32).map(ReplicaId).filter(|other| *other != replica);
+        let others = (0..self.receptions.len() as u32).map(ReplicaId).filter(|other| *other != replica);
         let leader = others.filter_map(|other| consensus.leads(other)).max();
         let leader = leader.and_then(|led| Some((consensus.leader_of(led)?, led)));
         let (Some((leader, before)), Some(group)) = (leader, consensus.settled_group()) else { return };
-        let loyal = |peer| {
-            let ear = self.ears.get(replica_of(peer).index()).filter(|_| replica_of(peer) != replica);
+        let follows = |peer| {
+            let reception =
+                self.receptions.get(replica_of(peer).index()).filter(|_| replica_of(peer) != replica);
             replica_of(peer) == leader
-                || ear.and_then(|ear| self.settled(ear, SETTLED)).is_some_and(|heard| heard.term == before)
+                || reception
+                    .and_then(|reception| self.settled(reception, SETTLED))
+                    .is_some_and(|heard| heard.term == before)
         };
-        if group.has_quorum(loyal) {
-            docket.broken(Invariant::NoDisruption, || {
+        if group.has_quorum(follows) {
+            findings.broken(Invariant::NoDisruption, || {
                 format!(
                     "{} begins term {term} though a quorum hears the leader of term {before}",
                     replica.letter()
@@ -174,19 +182,21 @@ impl Contact {
         replica: ReplicaId,
         consensus: &Consensus,
         linked: impl Fn(ReplicaId, ReplicaId) -> bool,
-        docket: &mut Docket,
+        findings: &mut Findings,
     ) {
-        let Some(ear) = self.ears.get_mut(replica.index()) else { return };
-        ear.ticks += 1;
+        let Some(reception) = self.receptions.get_mut(replica.index()) else { return };
+        reception.ticks += 1;
         let write = consensus.leads(replica).and_then(|_| consensus.write_under_way(replica));
-        ear.write =
-            ear.write.filter(|(known, _)| Some(*known) == write).or(write.map(|new| (new, ear.ticks)));
+        reception.write = reception
+            .write
+            .filter(|(known, _)| Some(*known) == write)
+            .or(write.map(|new| (new, reception.ticks)));
         if let Some(term) = consensus.leads(replica) {
-            self.quiet_since = self.quiet_since.max(docket.now);
-            let recent = |heard: u64| ear.ticks - heard <= 2 * self.election_ticks + 1;
-            if let Some((_, since)) = ear.write.filter(|(_, since)| ear.ticks - since > STUCK) {
-                docket.broken(Invariant::LeaderStepsDown, || {
-                    let waits = ear.ticks - since;
+            self.quiet_since = self.quiet_since.max(findings.now);
+            let recent = |heard: u64| reception.ticks - heard <= 2 * self.election_ticks + 1;
+            if let Some((_, since)) = reception.write.filter(|(_, since)| reception.ticks - since > STUCK) {
+                findings.broken(Invariant::LeaderStepsDown, || {
+                    let waits = reception.ticks - since;
                     format!(
                         "{} still leads term {term}, and waits for its disk for {waits} ticks",
                         replica.letter()
@@ -195,19 +205,19 @@ impl Contact {
             }
             let hears = |peer| {
                 let other = replica_of(peer);
-                other == replica || ear.peers.get(other.index()).is_some_and(|heard| recent(*heard))
+                other == replica || reception.peers.get(other.index()).is_some_and(|heard| recent(*heard))
             };
             // It can't know of a group that its log doesn't have.
             if consensus.settled_group().is_some() && !consensus.group_of(replica).has_quorum(hears) {
-                docket.broken(Invariant::LeaderStepsDown, || {
+                findings.broken(Invariant::LeaderStepsDown, || {
                     format!("{} still leads term {term}, and hears no quorum", replica.letter())
                 });
             }
-        } else if docket.now.since(self.quiet_since) > self.patience {
+        } else if findings.now.since(self.quiet_since) > self.patience {
             // Once for each disturbance; then its time begins anew.
-            self.quiet_since = docket.now;
+            self.quiet_since = findings.now;
             if consensus.settled_group().is_some_and(|group| self.connected_quorum(group, linked)) {
-                docket.broken(Invariant::Progress, || {
+                findings.broken(Invariant::Progress, || {
                     "nobody leads, though a connected majority runs".to_owned()
                 });
             }
@@ -216,7 +226,7 @@ impl Contact {
 
     /// Whether a quorum of the group runs and all in it hear each other.
     fn connected_quorum(&self, group: &Membership, linked: impl Fn(ReplicaId, ReplicaId) -> bool) -> bool {
-        let all = self.ears.len();
+        let all = self.receptions.len();
         let hears = |one: usize| {
             let both = |other: usize| {
                 let (a, b) = (ReplicaId(one as u32), ReplicaId(other as u32));
@@ -226,10 +236,10 @@ impl Contact {
         };
         let hears: Vec<u32> = (0..all).map(hears).collect();
         let up = self
-            .ears
+            .receptions
             .iter()
             .enumerate()
-            .filter(|(_, ear)| ear.up && !ear.disk_fails)
+            .filter(|(_, reception)| reception.up && !reception.disk_fails)
             .fold(0_u32, |set, (place, _)| set | 1 << place);
         let connected = |set: u32| {
             let mut members = hears.iter().enumerate().filter(|(place, _)| set & 1 << place != 0);

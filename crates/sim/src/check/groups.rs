@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_model::ReplicaId;
 use switchyard_raft::{Entry, Index, Membership, Payload, PeerId, Snapshot, Term};
 
-use super::Docket;
+use super::Findings;
 use super::consensus::Consensus;
 use super::invariant::Invariant;
 
@@ -58,12 +58,12 @@ impl Consensus {
         leader: ReplicaId,
         (term, commit): (Term, Index),
         index: Index,
-        docket: &mut Docket,
+        findings: &mut Findings,
     ) {
         let (before, former) = self.group_before(leader, index);
         let too_early = before > commit || self.link(leader, commit).is_none_or(|link| link.term != term);
         if too_early || !overlap(former, self.group_of(leader)) {
-            docket.broken(Invariant::GroupsOverlap, || {
+            findings.broken(Invariant::GroupsOverlap, || {
                 let letter = leader.letter();
                 format!(
                     "{letter} changes the group in entry {index}, and that of entry {before} may still decide"

@@ -7,7 +7,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use crate::spelling::{SpellingError, Word};
+use crate::scenario_syntax::{SpellingError, Word};
 
 macro_rules! invariants {
     ($($variant:ident $word:literal $name:literal $statement:literal $formula:literal)+) => {
@@ -108,8 +108,8 @@ invariants! {
         "When nothing was disturbed for twenty election timeouts, and more than half of the replicas run and all hear each other, somebody leads."
         "quiet for 20 timeouts and a connected quorum runs => some r leads"
     AcceptedSurvives "accepted_survives" "Accepted jobs survive"
-        "A job that was accepted is in the book of every later leader."
-        "answered(accepted, j) before leads(a, t) => j in book(a)"
+        "A job that was accepted is in the cluster state of every later leader."
+        "answered(accepted, j) before leads(a, t) => j in state(a)"
     FreshReads "fresh_reads" "Reads are fresh"
         "An answer of the control plane shows every job that was accepted before the question was asked."
         "asked(q) after answered(accepted, j) => j in answer(q)"
@@ -129,7 +129,7 @@ invariants! {
         "A job starts with all that it asked for, on all its nodes, or not at all."
         "starts(j) => |placement(j)| = nodes(j), and each share covers what j asks of a node"
     Conserved "conserved" "Nothing leaks"
-        "On every node, what the book holds for taken is what running jobs hold; the rest is free, or broken and given to nobody."
+        "On every node, what the cluster state holds for taken is what running jobs hold; the rest is free, or broken and given to nobody."
         "for each node, taken = sum of the shares of running jobs, and taken + free + broken = capacity"
     ReservationKept "reservation_kept" "A reservation is kept"
         "Where nodes are kept for the first in line, a job that passes others leaves it enough at the time when it is to start."

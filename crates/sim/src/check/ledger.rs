@@ -1,4 +1,4 @@
-//! The judge's own accounts of the committed book: requests, jobs and what they hold.
+//! The checker's own accounts of the committed cluster state: requests, jobs and what they hold.
 
 use std::collections::BTreeMap;
 
@@ -6,10 +6,10 @@ use imbl::OrdMap;
 use switchyard_model::{Fleet, GpuSet, JobId, Node, NodeId, NodeShare, Placement, Resources, Shape, SimTime};
 use switchyard_scheduler::{Cluster, Plan, Start};
 
-use super::Docket;
+use super::Findings;
 use super::invariant::Invariant;
 use super::machines::Machines;
-use crate::book::{Applied, Book, Entry, JobState, NodeRecord, NodeState, Op, Order, Reply};
+use crate::cluster_state::{Applied, ClusterState, Entry, JobState, NodeRecord, NodeState, Op, Order, Reply};
 use crate::wire::Part;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,9 +34,9 @@ pub(super) struct Ledger {
 
 impl Ledger {
     /// An answer reaches the login host.
-    pub(super) fn answered(&mut self, seq: u64, reply: Reply, docket: &mut Docket) {
+    pub(super) fn answered(&mut self, seq: u64, reply: Reply, findings: &mut Findings) {
         match self.answered {
-            Some((last, first)) if last == seq && first != reply => docket
+            Some((last, first)) if last == seq && first != reply => findings
                 .broken(Invariant::ExactlyOnce, || {
                     format!("request {seq} is answered with {first:?}, and then with {reply:?}")
                 }),
@@ -45,22 +45,22 @@ impl Ledger {
         }
     }
 
-    /// An entry was applied for the first time, and the book is now like this.
+    /// An entry was applied for the first time, and the cluster state is now like this.
     pub(super) fn committed(
         &mut self,
         entry: &Entry,
         applied: Applied,
-        book: &Book,
+        cluster_state: &ClusterState,
         fleet: &Fleet,
         machines: &Machines,
-        docket: &mut Docket,
+        findings: &mut Findings,
     ) {
         if let Entry::Request(request) = entry
             && applied != Applied::Duplicate
         {
             let last = self.effective.insert(request.session, request.seq);
             if last.is_some_and(|last| last >= request.seq) {
-                docket.broken(Invariant::ExactlyOnce, || {
+                findings.broken(Invariant::ExactlyOnce, || {
                     format!("request {} is taken for a new one", request.seq)
                 });
             }
@@ -70,12 +70,14 @@ impl Ledger {
         }
         match entry {
             Entry::Request(request) => match &request.op {
-                Op::Submit(spec) => self.moves(spec.id, None, (Stage::Waits, 0), docket),
+                Op::Submit(spec) => self.moves(spec.id, None, (Stage::Waits, 0), findings),
                 Op::Order { order: Order::Cancel(job), .. } => {
                     // One that runs ends when all its parts have stopped.
-                    if let Some(record) = book.job(*job).filter(|record| record.state != JobState::Running) {
+                    if let Some(record) =
+                        cluster_state.job(*job).filter(|record| record.state != JobState::Running)
+                    {
                         let attempt = record.attempt;
-                        self.moves(*job, Some((Stage::Waits, attempt)), (Stage::Ended, attempt), docket);
+                        self.moves(*job, Some((Stage::Waits, attempt)), (Stage::Ended, attempt), findings);
                     }
                 }
                 _ => {}
@@ -85,12 +87,12 @@ impl Ledger {
                     *job,
                     Some((Stage::Waits, attempt.saturating_sub(1))),
                     (Stage::Runs, *attempt),
-                    docket,
+                    findings,
                 );
-                if let Some(record) = book.job(*job)
+                if let Some(record) = cluster_state.job(*job)
                     && !is_whole(&record.spec.shape, placement)
                 {
-                    docket.broken(Invariant::GangWhole, || {
+                    findings.broken(Invariant::GangWhole, || {
                         format!(
                             "job {job} starts on {} nodes, with less than it asked for",
                             placement.0.len()
@@ -99,47 +101,55 @@ impl Ledger {
                 }
                 for share in &placement.0 {
                     if self.broken.get(&share.node).is_some_and(|broken| broken.overlaps(share.gpus)) {
-                        docket.broken(Invariant::Conserved, || {
+                        findings.broken(Invariant::Conserved, || {
                             format!("job {job} is given a broken GPU of node {}", share.node.0)
                         });
                     }
                     self.held.entry(share.node).or_default().push((*job, *share));
                 }
-                self.balance(placement, book, fleet, docket);
+                self.balance(placement, cluster_state, fleet, findings);
             }
             Entry::Finish { job, attempt, .. } | Entry::Requeue { job, attempt, .. } => {
                 let ends = matches!(entry, Entry::Finish { .. });
                 let next = if ends { Stage::Ended } else { Stage::Waits };
-                self.moves(*job, Some((Stage::Runs, *attempt)), (next, *attempt), docket);
+                self.moves(*job, Some((Stage::Runs, *attempt)), (next, *attempt), findings);
                 if ends && let Some(node) = machines.runs_on(Part { job: *job, attempt: *attempt }) {
-                    docket.broken(Invariant::EndsOnce, || {
+                    findings.broken(Invariant::EndsOnce, || {
                         format!("job {job} is entered as ended and still runs on node {}", node.0)
                     });
                 }
-                let Some(record) = book.job(*job) else { return };
+                let Some(record) = cluster_state.job(*job) else { return };
                 for node in record.placement.nodes() {
                     if let Some(held) = self.held.get_mut(&node) {
                         held.retain(|(other, _)| other != job);
                     }
                 }
-                self.balance(&record.placement, book, fleet, docket);
+                self.balance(&record.placement, cluster_state, fleet, findings);
             }
             Entry::Node { .. } => {}
             Entry::Gpus { node, faults, .. } => drop(self.broken.insert(*node, faults.all())),
         }
     }
 
-    fn moves(&mut self, job: JobId, from: Option<(Stage, u32)>, to: (Stage, u32), docket: &mut Docket) {
+    fn moves(&mut self, job: JobId, from: Option<(Stage, u32)>, to: (Stage, u32), findings: &mut Findings) {
         let before = self.jobs.insert(job, to);
         if before != from {
-            docket.broken(Invariant::EndsOnce, || format!("job {job} goes from {before:?} to {to:?}"));
+            findings.broken(Invariant::EndsOnce, || format!("job {job} goes from {before:?} to {to:?}"));
         }
     }
 
-    /// What the book has in use on these nodes must be what running jobs hold there.
-    fn balance(&self, placement: &Placement, book: &Book, fleet: &Fleet, docket: &mut Docket) {
+    /// What the cluster state has in use on these nodes must be what running jobs hold there.
+    fn balance(
+        &self,
+        placement: &Placement,
+        cluster_state: &ClusterState,
+        fleet: &Fleet,
+        findings: &mut Findings,
+    ) {
         for node in placement.nodes() {
-            let (Some(record), Some(machine)) = (book.node(node), fleet.node(node)) else { continue };
+            let (Some(record), Some(machine)) = (cluster_state.node(node), fleet.node(node)) else {
+                continue;
+            };
             let mut held = (Resources::default(), GpuSet::default());
             for (_, share) in self.held.get(&node).into_iter().flatten() {
                 held.0.cpus += share.cpus;
@@ -147,7 +157,7 @@ impl Ledger {
                 held.1 = held.1.union(share.gpus);
             }
             if record.taken() != held {
-                docket.broken(Invariant::Conserved, || {
+                findings.broken(Invariant::Conserved, || {
                     let (taken, held) = (record.taken(), &held);
                     format!(
                         "of {}, {} CPUs and {} GPUs are taken, and jobs hold {} and {}",
@@ -197,16 +207,23 @@ impl Free {
 }
 
 /// Whether jobs that pass the first one in the queue leave it what is kept for it, if all use up the limits that they
-/// asked for. `cluster` is as the leader's scheduler saw it; the limits are those of the book.
-pub(super) fn reservation_is_kept(plan: &Plan, cluster: &Cluster, book: &Book, docket: &mut Docket) {
-    let now = docket.now;
+/// asked for. `cluster` is as the leader's scheduler saw it; the limits are those of the cluster state.
+pub(super) fn reservation_is_kept(
+    plan: &Plan,
+    cluster: &Cluster,
+    cluster_state: &ClusterState,
+    findings: &mut Findings,
+) {
+    let now = findings.now;
     let passes = plan.starts.iter().any(|start| start.backfilled);
     let Some(kept) = plan.head_reservation().filter(|kept| passes && !kept.nodes.is_empty()) else { return };
-    let Some(Shape::Nodes { nodes, per_node }) = book.job(kept.job).map(|record| record.spec.shape) else {
+    let Some(Shape::Nodes { nodes, per_node }) = cluster_state.job(kept.job).map(|record| record.spec.shape)
+    else {
         return;
     };
-    let lasts =
-        |job: JobId, since: SimTime| book.job(job).is_some_and(|record| since + record.spec.limit > kept.at);
+    let lasts = |job: JobId, since: SimTime| {
+        cluster_state.job(job).is_some_and(|record| since + record.spec.limit > kept.at)
+    };
     let last = |start: &&Start| lasts(start.job, now);
     let (later, in_order): (Vec<_>, Vec<_>) =
         plan.starts.iter().filter(last).partition(|start| start.backfilled);
@@ -217,14 +234,14 @@ pub(super) fn reservation_is_kept(plan: &Plan, cluster: &Cluster, book: &Book, d
         NodeState::Up => machine.capacity,
         _ => Resources::default(),
     };
-    let mut free = Free(cluster.fleet().nodes().iter().zip(book.nodes()).map(up).collect());
+    let mut free = Free(cluster.fleet().nodes().iter().zip(cluster_state.nodes()).map(up).collect());
     let running = cluster.running().filter(|running| lasts(running.spec.id, running.start));
     running.for_each(|running| free.take(&running.placement));
     in_order.iter().for_each(|start| free.take(&start.placement));
     let before = free.has_room(nodes, &per_node);
     later.iter().for_each(|start| free.take(&start.placement));
     if before && !free.has_room(nodes, &per_node) {
-        docket.broken(Invariant::ReservationKept, || {
+        findings.broken(Invariant::ReservationKept, || {
             format!("what is kept for job {} at {} goes to jobs that came later", kept.job, kept.at)
         });
     }

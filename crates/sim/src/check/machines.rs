@@ -1,11 +1,11 @@
-//! What really runs on the nodes, as the judge heard it from each start and end.
+//! What really runs on the nodes, as the checker heard it from each start and end.
 
 use std::collections::BTreeMap;
 
 use imbl::OrdSet;
 use switchyard_model::{GpuSet, JobId, NodeId, NodeShare, Resources};
 
-use super::Docket;
+use super::Findings;
 use super::invariant::Invariant;
 use crate::wire::Part;
 
@@ -39,11 +39,11 @@ impl Machines {
         part: Part,
         share: NodeShare,
         capacity: Resources,
-        docket: &mut Docket,
+        findings: &mut Findings,
     ) {
         let Part { job, attempt } = part;
         if self.started.insert((part, share.node)).is_some() {
-            docket.broken(Invariant::RunsOnce, || {
+            findings.broken(Invariant::RunsOnce, || {
                 format!("attempt {attempt} of job {job} starts twice on node {}", share.node.0)
             });
         }
@@ -51,7 +51,7 @@ impl Machines {
         let other = attempts.iter().find(|(other, _)| *other != attempt).copied();
         attempts.push((attempt, share.node));
         if let Some((other, node)) = other {
-            docket.broken(Invariant::RunsOnce, || {
+            findings.broken(Invariant::RunsOnce, || {
                 format!(
                     "job {job} runs as attempt {attempt} on node {} while attempt {other} runs on node {}",
                     share.node.0, node.0
@@ -59,7 +59,7 @@ impl Machines {
             });
         }
         if self.broken.get(&share.node).is_some_and(|broken| broken.overlaps(share.gpus)) {
-            docket.broken(Invariant::Exclusive, || {
+            findings.broken(Invariant::Exclusive, || {
                 format!("job {job} starts on a broken GPU of node {}", share.node.0)
             });
         }
@@ -72,7 +72,7 @@ impl Machines {
             || cpus + share.cpus > capacity.cpus
             || memory + share.memory_mib > capacity.memory_mib
         {
-            docket.broken(Invariant::Exclusive, || {
+            findings.broken(Invariant::Exclusive, || {
                 format!("job {job} takes resources of node {} that are in use", share.node.0)
             });
         }

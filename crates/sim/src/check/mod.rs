@@ -1,7 +1,7 @@
-//! The judge: hears what happens, keeps a history of its own, and says when an invariant breaks.
+//! The invariant checker: is told what happens, keeps a history of its own, and records violations.
 //!
 //! It never asks the components what they believe. What it knows of jobs on nodes it heard from their starts and ends,
-//! what it knows of logs it heard from their writes, and what it knows of the book it adds up itself.
+//! what it knows of logs it heard from their writes, and what it knows of the cluster state it adds up itself.
 
 mod chain;
 mod consensus;
@@ -22,9 +22,9 @@ use self::contact::Contact;
 pub use self::invariant::Invariant;
 use self::ledger::{Ledger, reservation_is_kept};
 use self::machines::Machines;
-use crate::book::{Applied, Book, Entry as Line, Reply, replica_of};
+use crate::cluster_state::{Applied, ClusterState, Entry as Line, Reply, replica_of};
 use crate::disk::{Damage, Mark};
-use crate::net::Endpoint;
+use crate::endpoint::Endpoint;
 use crate::timing::Timing;
 use crate::wire::Part;
 
@@ -44,12 +44,12 @@ const KEPT: usize = 5;
 
 /// What was found.
 #[derive(Clone, Debug, Default)]
-struct Docket {
+struct Findings {
     now: SimTime,
     violations: Vec<Violation>,
 }
 
-impl Docket {
+impl Findings {
     fn broken(&mut self, invariant: Invariant, seen: impl FnOnce() -> String) {
         let before = self.violations.iter().filter(|violation| violation.invariant == invariant).count();
         if before < KEPT {
@@ -60,9 +60,9 @@ impl Docket {
 
 /// The history that verdicts rest on.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Judge {
+pub(crate) struct InvariantChecker {
     asleep: bool,
-    docket: Docket,
+    findings: Findings,
     highest_applied: Index,
     consensus: Consensus,
     contact: Contact,
@@ -71,7 +71,7 @@ pub(crate) struct Judge {
     promised: OrdSet<JobId>,
 }
 
-impl Judge {
+impl InvariantChecker {
     pub(crate) fn new(founders: u32, replicas: u32, timing: &Timing) -> Self {
         // Where many messages are lost, or take as long as an election, nobody can promise when there is a leader.
         let shortest = timing.tick_micros * u64::from(timing.election_ticks);
@@ -80,16 +80,20 @@ impl Judge {
             && timing.loss_ppm <= 50_000
             && (timing.latency_micros + timing.jitter_micros) * 4 <= shortest;
         let timeout = if fair { timing.election_timeout_max() } else { SimDuration::MAX };
-        Judge {
+        InvariantChecker {
             consensus: Consensus::new(founders, replicas),
             contact: Contact::new(replicas, timing.election_ticks, timeout),
-            ..Judge::default()
+            ..InvariantChecker::default()
         }
     }
 
     /// It watches no more: for speed. There is no way back, since it would have missed something.
     pub(crate) fn fall_asleep(&mut self) {
-        *self = Judge { asleep: true, highest_applied: self.highest_applied, ..Judge::default() };
+        *self = InvariantChecker {
+            asleep: true,
+            highest_applied: self.highest_applied,
+            ..InvariantChecker::default()
+        };
     }
 
     pub(crate) const fn is_asleep(&self) -> bool {
@@ -97,7 +101,7 @@ impl Judge {
     }
 
     pub(crate) fn violations(&self) -> &[Violation] {
-        &self.docket.violations
+        &self.findings.violations
     }
 
     pub(crate) const fn highest_applied(&self) -> Index {
@@ -106,12 +110,12 @@ impl Judge {
 
     /// Time moves on.
     pub(crate) const fn at(&mut self, now: SimTime) {
-        self.docket.now = now;
+        self.findings.now = now;
     }
 
     /// Somebody from outside did something.
     pub(crate) fn disturbed(&mut self) {
-        self.contact.disturbed(self.docket.now);
+        self.contact.disturbed(self.findings.now);
     }
 
     /// With what a replica starts, or why it doesn't.
@@ -121,7 +125,7 @@ impl Judge {
         found: Result<&Restored, &Damage>,
         destroyed: bool,
     ) {
-        if !self.asleep && self.consensus.starts(peer, found, destroyed, &mut self.docket) {
+        if !self.asleep && self.consensus.starts(peer, found, destroyed, &mut self.findings) {
             self.contact.starts(replica_of(peer));
         }
     }
@@ -129,7 +133,7 @@ impl Judge {
     pub(crate) fn replica_stops(&mut self, replica: ReplicaId) {
         if !self.asleep {
             self.consensus.stops(replica);
-            self.contact.stops(replica, self.docket.now);
+            self.contact.stops(replica, self.findings.now);
         }
     }
 
@@ -147,21 +151,21 @@ impl Judge {
     /// It works again, if it wasn't destroyed, and will have done by then what it was slow to do.
     pub(crate) fn disk_is_mended(&mut self, replica: ReplicaId, destroyed: bool, busy_until: SimTime) {
         self.contact.disk(replica, destroyed);
-        self.contact.disturbed(self.docket.now.max(busy_until));
+        self.contact.disturbed(self.findings.now.max(busy_until));
     }
 
     /// A replica's clock ticks; `linked` tells whether all is well between two.
     pub(crate) fn replica_ticks(&mut self, replica: ReplicaId, linked: impl Fn(Endpoint, Endpoint) -> bool) {
         if !self.asleep {
             let linked = |a, b| linked(Endpoint::Replica(a), Endpoint::Replica(b));
-            self.contact.ticks(replica, &self.consensus, linked, &mut self.docket);
+            self.contact.ticks(replica, &self.consensus, linked, &mut self.findings);
         }
     }
 
     /// A replica hands a write to its disk.
     pub(crate) fn writes(&mut self, replica: ReplicaId, persist: &Persist) {
         if !self.asleep {
-            self.consensus.writes(replica, persist, &mut self.docket);
+            self.consensus.writes(replica, persist, &mut self.findings);
         }
     }
 
@@ -182,14 +186,14 @@ impl Judge {
     /// A replica has dealt with something.
     pub(crate) fn stands<R: Rng>(&mut self, replica: ReplicaId, node: &RawNode<R>) {
         if !self.asleep {
-            self.consensus.stands(replica, node, &mut self.docket);
-            self.contact.stands(replica, node.term(), &self.consensus, &mut self.docket);
+            self.consensus.stands(replica, node, &mut self.findings);
+            self.contact.stands(replica, node.term(), &self.consensus, &mut self.findings);
         }
     }
 
     pub(crate) fn sends(&mut self, message: &Message) {
         if !self.asleep {
-            self.consensus.sends(message, &mut self.docket);
+            self.consensus.sends(message, &mut self.findings);
         }
     }
 
@@ -198,7 +202,7 @@ impl Judge {
         if !self.asleep {
             let later = ready.persist.iter().flat_map(|persist| &persist.messages);
             for message in ready.messages.iter().chain(later) {
-                self.contact.decides(message, &mut self.docket);
+                self.contact.decides(message, &mut self.findings);
             }
         }
     }
@@ -213,7 +217,7 @@ impl Judge {
 
     pub(crate) fn leader_elected(&mut self, peer: PeerId, term: Term) {
         if !self.asleep {
-            self.consensus.leader_elected(peer, term, &mut self.docket);
+            self.consensus.leader_elected(peer, term, &mut self.findings);
             self.contact.leader_elected(replica_of(peer));
         }
     }
@@ -228,7 +232,7 @@ impl Judge {
     pub(crate) fn claims_lease(&mut self, term: Term) {
         let last = self.consensus.last_elected();
         if !self.asleep && last > term {
-            self.docket.broken(Invariant::LeaseDisjoint, || {
+            self.findings.broken(Invariant::LeaseDisjoint, || {
                 format!("the leader of term {term} acts on its lease; that of term {last} is elected")
             });
         }
@@ -237,24 +241,30 @@ impl Judge {
     /// A replica applies an entry; tells whether it is the first to do so.
     pub(crate) fn applies(&mut self, replica: ReplicaId, entry: &Entry) -> bool {
         if !self.asleep {
-            self.consensus.applies(replica, entry, &mut self.docket);
+            self.consensus.applies(replica, entry, &mut self.findings);
         }
         let first = entry.index > self.highest_applied;
         self.highest_applied = self.highest_applied.max(entry.index);
         first
     }
 
-    /// An entry was applied for the first time, and the book is like this now.
-    pub(crate) fn committed(&mut self, line: &Line, applied: Applied, book: &Book, fleet: &Fleet) {
+    /// An entry was applied for the first time, and the cluster state is like this now.
+    pub(crate) fn committed(
+        &mut self,
+        line: &Line,
+        applied: Applied,
+        cluster_state: &ClusterState,
+        fleet: &Fleet,
+    ) {
         if !self.asleep {
-            self.ledger.committed(line, applied, book, fleet, &self.machines, &mut self.docket);
+            self.ledger.committed(line, applied, cluster_state, fleet, &self.machines, &mut self.findings);
         }
     }
 
     /// The login host gets an answer.
     pub(crate) fn answered(&mut self, seq: u64, reply: Reply) {
         if !self.asleep {
-            self.ledger.answered(seq, reply, &mut self.docket);
+            self.ledger.answered(seq, reply, &mut self.findings);
         }
     }
 
@@ -272,7 +282,7 @@ impl Judge {
     /// A replica answers a question that was asked when there were so many promises.
     pub(crate) fn shows(&mut self, replica: ReplicaId, accepted: usize, promises: usize) {
         if accepted < promises {
-            self.docket.broken(Invariant::FreshReads, || {
+            self.findings.broken(Invariant::FreshReads, || {
                 format!("{} knows of {accepted} accepted jobs; there were {promises}", replica.letter())
             });
         }
@@ -281,15 +291,15 @@ impl Judge {
     /// What a replica holds for the state after the entry at `index`: it has taken a snapshot there, or begins with one.
     pub(crate) fn snapshot(&mut self, replica: ReplicaId, index: Index, image: &[u8]) {
         if !self.asleep {
-            self.consensus.snapshot(replica, index, image, &mut self.docket);
+            self.consensus.snapshot(replica, index, image, &mut self.findings);
         }
     }
 
-    /// A leader has caught up with its term and begins to act on this book.
-    pub(crate) fn leader_acts(&mut self, replica: ReplicaId, book: &Book) {
-        if let Some(job) = self.promised.iter().find(|job| book.job(**job).is_none()) {
+    /// A leader has caught up with its term and begins to act on this cluster state.
+    pub(crate) fn leader_acts(&mut self, replica: ReplicaId, cluster_state: &ClusterState) {
+        if let Some(job) = self.promised.iter().find(|job| cluster_state.job(**job).is_none()) {
             let letter = replica.letter();
-            self.docket.broken(Invariant::AcceptedSurvives, || {
+            self.findings.broken(Invariant::AcceptedSurvives, || {
                 format!("leader {letter} does not know the accepted job {job}")
             });
         }
@@ -297,10 +307,16 @@ impl Judge {
 
     /// The leader's scheduler has decided; `cluster` is as it was before. Other disciplines keep sums free and no certain nodes, or
     /// plan anew before the time has come.
-    pub(crate) fn planned(&mut self, discipline: &Discipline, plan: &Plan, cluster: &Cluster, book: &Book) {
+    pub(crate) fn planned(
+        &mut self,
+        discipline: &Discipline,
+        plan: &Plan,
+        cluster: &Cluster,
+        cluster_state: &ClusterState,
+    ) {
         let promises = matches!(discipline, Discipline::EasyMachine | Discipline::ConservativeMachine);
         if !self.asleep && promises {
-            reservation_is_kept(plan, cluster, book, &mut self.docket);
+            reservation_is_kept(plan, cluster, cluster_state, &mut self.findings);
         }
     }
 
@@ -313,7 +329,7 @@ impl Judge {
 
     pub(crate) fn part_starts(&mut self, part: Part, share: NodeShare, capacity: Resources) {
         if !self.asleep {
-            self.machines.part_starts(part, share, capacity, &mut self.docket);
+            self.machines.part_starts(part, share, capacity, &mut self.findings);
         }
     }
 

@@ -8,7 +8,7 @@ use switchyard_model::{FleetSpec, GpuFault, GpuFaults, GpuSet, Placement, Stream
 use switchyard_raft::{AppendOutcome, Body, Config, HardState, Membership, Payload, PersistMark};
 
 use super::*;
-use crate::book::Roster;
+use crate::cluster_state::Roster;
 use crate::policies::Setting;
 
 fn share(node: u32, gpus: u64) -> NodeShare {
@@ -17,80 +17,85 @@ fn share(node: u32, gpus: u64) -> NodeShare {
 
 const NODE: Resources = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
 
-fn broken(judge: &Judge) -> Vec<Invariant> {
-    judge.violations().iter().map(|violation| violation.invariant).collect()
+fn broken(checker: &InvariantChecker) -> Vec<Invariant> {
+    checker.violations().iter().map(|violation| violation.invariant).collect()
 }
 
-fn judge() -> Judge {
-    Judge::new(3, 3, &Timing::default())
+fn checker() -> InvariantChecker {
+    InvariantChecker::new(3, 3, &Timing::default())
 }
 
 #[test]
 fn two_attempts_at_once_are_seen_and_one_after_the_other_is_fine() {
     let part = |attempt| Part { job: JobId(1), attempt };
-    let mut judge = judge();
-    judge.part_starts(part(1), share(0, 1), NODE);
-    judge.part_starts(part(1), share(1, 1), NODE);
-    judge.part_ends(part(1), NodeId(0));
-    judge.part_ends(part(1), NodeId(1));
-    judge.part_starts(part(2), share(0, 1), NODE);
-    assert_eq!(broken(&judge), []);
-    judge.part_starts(part(3), share(1, 1), NODE);
-    assert_eq!(broken(&judge), [Invariant::RunsOnce]);
+    let mut checker = checker();
+    checker.part_starts(part(1), share(0, 1), NODE);
+    checker.part_starts(part(1), share(1, 1), NODE);
+    checker.part_ends(part(1), NodeId(0));
+    checker.part_ends(part(1), NodeId(1));
+    checker.part_starts(part(2), share(0, 1), NODE);
+    assert_eq!(broken(&checker), []);
+    checker.part_starts(part(3), share(1, 1), NODE);
+    assert_eq!(broken(&checker), [Invariant::RunsOnce]);
 }
 
 #[test]
 fn an_attempt_that_starts_again_where_it_ran_is_seen() {
     let part = Part { job: JobId(1), attempt: 1 };
-    let mut judge = judge();
-    judge.part_starts(part, share(0, 1), NODE);
-    judge.part_ends(part, NodeId(0));
-    assert_eq!(broken(&judge), []);
-    judge.part_starts(part, share(0, 1), NODE);
-    assert_eq!(broken(&judge), [Invariant::RunsOnce]);
+    let mut checker = checker();
+    checker.part_starts(part, share(0, 1), NODE);
+    checker.part_ends(part, NodeId(0));
+    assert_eq!(broken(&checker), []);
+    checker.part_starts(part, share(0, 1), NODE);
+    assert_eq!(broken(&checker), [Invariant::RunsOnce]);
 }
 
 #[test]
 fn a_gpu_in_two_jobs_and_too_many_cpus_are_seen() {
     let part = |job| Part { job: JobId(job), attempt: 1 };
-    let mut judge = judge();
-    judge.part_starts(part(1), share(0, 0b011), NODE);
-    judge.part_starts(part(2), share(0, 0b100), NODE);
-    assert_eq!(broken(&judge), []);
-    judge.part_starts(part(3), share(0, 0b110), NODE);
-    assert_eq!(broken(&judge), [Invariant::Exclusive]);
+    let mut checker = checker();
+    checker.part_starts(part(1), share(0, 0b011), NODE);
+    checker.part_starts(part(2), share(0, 0b100), NODE);
+    assert_eq!(broken(&checker), []);
+    checker.part_starts(part(3), share(0, 0b110), NODE);
+    assert_eq!(broken(&checker), [Invariant::Exclusive]);
     let greedy = NodeShare { cpus: 6, ..share(0, 0) };
-    judge.part_starts(part(4), greedy, NODE);
-    assert_eq!(broken(&judge), [Invariant::Exclusive, Invariant::Exclusive]);
+    checker.part_starts(part(4), greedy, NODE);
+    assert_eq!(broken(&checker), [Invariant::Exclusive, Invariant::Exclusive]);
 }
 
 #[test]
 fn a_broken_gpu_that_is_used_or_given_away_is_seen() {
     let part = |job| Part { job: JobId(job), attempt: 1 };
-    let mut judge = judge();
-    judge.gpus_are(NodeId(0), GpuSet(0b10));
-    judge.part_starts(part(1), share(0, 0b101), NODE);
-    judge.part_starts(part(2), share(1, 0b10), NODE);
-    assert_eq!(broken(&judge), []);
-    judge.part_starts(part(3), share(0, 0b10), NODE);
-    assert_eq!(broken(&judge), [Invariant::Exclusive]);
-    judge.gpus_are(NodeId(0), GpuSet(0));
-    judge.part_starts(part(4), share(0, 0b1000), NODE);
-    assert_eq!(broken(&judge).len(), 1);
+    let mut checker = checker();
+    checker.gpus_are(NodeId(0), GpuSet(0b10));
+    checker.part_starts(part(1), share(0, 0b101), NODE);
+    checker.part_starts(part(2), share(1, 0b10), NODE);
+    assert_eq!(broken(&checker), []);
+    checker.part_starts(part(3), share(0, 0b10), NODE);
+    assert_eq!(broken(&checker), [Invariant::Exclusive]);
+    checker.gpus_are(NodeId(0), GpuSet(0));
+    checker.part_starts(part(4), share(0, 0b1000), NODE);
+    assert_eq!(broken(&checker).len(), 1);
 
     let fleet = FleetSpec::yard().build().unwrap();
     let setting = Setting { policy: "fcfs".into(), backfill: false };
-    let book = Book::new(&fleet, setting, Roster::new(3, 0));
+    let cluster_state = ClusterState::new(&fleet, setting, Roster::new(3, 0));
     let faults = GpuFaults::default().set(1, Some(GpuFault::OffBus));
     let (node, at) = (NodeId(0), SimTime::ZERO);
-    let mut judge = Judge::new(3, 3, &Timing::default());
-    judge.committed(&Line::Gpus { node, incarnation: 1, faults, at }, Applied::Done, &book, &fleet);
-    assert_eq!(broken(&judge), []);
+    let mut checker = InvariantChecker::new(3, 3, &Timing::default());
+    checker.committed(
+        &Line::Gpus { node, incarnation: 1, faults, at },
+        Applied::Done,
+        &cluster_state,
+        &fleet,
+    );
+    assert_eq!(broken(&checker), []);
     let placement = Placement(vec![share(0, 0b10)]);
     let start = Line::Start { job: JobId(1), attempt: 1, placement, at, backfilled: false };
-    judge.committed(&start, Applied::Done, &book, &fleet);
+    checker.committed(&start, Applied::Done, &cluster_state, &fleet);
     let seen = |violation: &Violation| violation.seen == "job 1 is given a broken GPU of node 0";
-    assert!(judge.violations().iter().any(seen), "{:?}", judge.violations());
+    assert!(checker.violations().iter().any(seen), "{:?}", checker.violations());
 }
 
 const A: ReplicaId = ReplicaId(0);
@@ -101,13 +106,19 @@ fn entry(index: Index, term: Term, data: &[u8]) -> Entry {
     Entry { term, index, payload: Payload::Command(Arc::from(data)) }
 }
 
-fn write(judge: &mut Judge, replica: ReplicaId, term: Term, vote: Option<u64>, entries: Vec<Entry>) {
+fn write(
+    checker: &mut InvariantChecker,
+    replica: ReplicaId,
+    term: Term,
+    vote: Option<u64>,
+    entries: Vec<Entry>,
+) {
     // Marks come from the core alone; zeros are as good as any here.
     let mark: Result<PersistMark, _> = postcard::from_bytes(&[0]);
     if let Ok(mark) = mark {
         let hard_state = HardState { term, vote, ..HardState::default() };
-        judge.writes(replica, &Persist { hard_state, snapshot: None, entries, mark, messages: vec![] });
-        judge.synced(replica);
+        checker.writes(replica, &Persist { hard_state, snapshot: None, entries, mark, messages: vec![] });
+        checker.synced(replica);
     }
 }
 
@@ -117,58 +128,58 @@ fn message(from: u64, to: u64, term: Term, body: Body) -> Message {
 
 #[test]
 fn a_vote_before_its_write_a_second_vote_and_a_leader_without_votes_are_seen() {
-    let mut judge = judge();
+    let mut checker = checker();
     let grant = Body::VoteReply { granted: true, campaign_term: 1 };
-    write(&mut judge, B, 1, Some(0), vec![]);
-    judge.sends(&message(1, 0, 1, grant.clone()));
-    judge.leader_elected(A.0.into(), 1);
-    assert_eq!(broken(&judge), []);
-    judge.sends(&message(1, 2, 1, grant));
-    assert_eq!(broken(&judge), [Invariant::PersistBeforeSend, Invariant::SingleVote]);
-    judge.leader_elected(2, 1);
-    assert_eq!(broken(&judge)[2..], [Invariant::ElectionSafety, Invariant::QuorumElects]);
+    write(&mut checker, B, 1, Some(0), vec![]);
+    checker.sends(&message(1, 0, 1, grant.clone()));
+    checker.leader_elected(A.0.into(), 1);
+    assert_eq!(broken(&checker), []);
+    checker.sends(&message(1, 2, 1, grant));
+    assert_eq!(broken(&checker), [Invariant::PersistBeforeSend, Invariant::SingleVote]);
+    checker.leader_elected(2, 1);
+    assert_eq!(broken(&checker)[2..], [Invariant::ElectionSafety, Invariant::QuorumElects]);
 }
 
 #[test]
 fn what_is_acknowledged_must_be_on_the_disk_and_what_the_leader_has() {
     let accepted = |index| Body::AppendReply { outcome: AppendOutcome::Accepted { index }, round: 1 };
-    let mut judge = judge();
-    write(&mut judge, A, 1, Some(0), vec![entry(1, 1, b"a")]);
-    write(&mut judge, B, 1, Some(0), vec![entry(1, 1, b"a")]);
-    judge.consensus.leader_elected(A.0.into(), 1, &mut Docket::default());
-    judge.sends(&message(1, 0, 1, accepted(1)));
-    assert_eq!(broken(&judge), []);
-    judge.sends(&message(1, 0, 1, accepted(2)));
-    assert_eq!(broken(&judge), [Invariant::PersistBeforeSend]);
-    write(&mut judge, ReplicaId(2), 1, None, vec![entry(1, 1, b"b")]);
-    judge.sends(&message(2, 0, 1, accepted(1)));
-    assert_eq!(broken(&judge)[1..], [Invariant::LogMatching, Invariant::MatchSoundness]);
-    write(&mut judge, A, 1, Some(0), vec![entry(1, 1, b"c")]);
-    assert_eq!(broken(&judge)[3..], [Invariant::LeaderAppendOnly, Invariant::LogMatching]);
+    let mut checker = checker();
+    write(&mut checker, A, 1, Some(0), vec![entry(1, 1, b"a")]);
+    write(&mut checker, B, 1, Some(0), vec![entry(1, 1, b"a")]);
+    checker.consensus.leader_elected(A.0.into(), 1, &mut Findings::default());
+    checker.sends(&message(1, 0, 1, accepted(1)));
+    assert_eq!(broken(&checker), []);
+    checker.sends(&message(1, 0, 1, accepted(2)));
+    assert_eq!(broken(&checker), [Invariant::PersistBeforeSend]);
+    write(&mut checker, ReplicaId(2), 1, None, vec![entry(1, 1, b"b")]);
+    checker.sends(&message(2, 0, 1, accepted(1)));
+    assert_eq!(broken(&checker)[1..], [Invariant::LogMatching, Invariant::MatchSoundness]);
+    write(&mut checker, A, 1, Some(0), vec![entry(1, 1, b"c")]);
+    assert_eq!(broken(&checker)[3..], [Invariant::LeaderAppendOnly, Invariant::LogMatching]);
 }
 
 /// A has led for long when B hears that it shall take over, and begins a new term.
 fn taken_over(last_index: Index) -> Vec<Invariant> {
-    let mut judge = judge();
+    let mut checker = checker();
     let replicas = [A, B, ReplicaId(2)];
-    replicas.into_iter().for_each(|replica| judge.contact.starts(replica));
-    write(&mut judge, B, 1, Some(0), vec![entry(1, 1, b"a")]);
-    judge.consensus.leader_elected(A.0.into(), 1, &mut Docket::default());
-    judge.contact.leader_elected(A);
+    replicas.into_iter().for_each(|replica| checker.contact.starts(replica));
+    write(&mut checker, B, 1, Some(0), vec![entry(1, 1, b"a")]);
+    checker.consensus.leader_elected(A.0.into(), 1, &mut Findings::default());
+    checker.contact.leader_elected(A);
     for round in 0..100 {
-        replicas.into_iter().for_each(|replica| judge.replica_ticks(replica, |_, _| true));
+        replicas.into_iter().for_each(|replica| checker.replica_ticks(replica, |_, _| true));
         for other in [1, 2] {
-            judge.hears(&message(0, other, 1, Body::Heartbeat { commit: 0, round }), 1);
-            judge.hears(&message(other, 0, 1, Body::HeartbeatReply { round }), 1);
+            checker.hears(&message(0, other, 1, Body::Heartbeat { commit: 0, round }), 1);
+            checker.hears(&message(other, 0, 1, Body::HeartbeatReply { round }), 1);
         }
     }
-    let stands = |judge: &mut Judge, term| {
-        judge.contact.stands(B, term, &judge.consensus, &mut judge.docket);
+    let stands = |checker: &mut InvariantChecker, term| {
+        checker.contact.stands(B, term, &checker.consensus, &mut checker.findings);
     };
-    stands(&mut judge, 1);
-    judge.hears(&message(0, 1, 1, Body::TimeoutNow { last_index }), 1);
-    stands(&mut judge, 2);
-    broken(&judge)
+    stands(&mut checker, 1);
+    checker.hears(&message(0, 1, 1, Body::TimeoutNow { last_index }), 1);
+    stands(&mut checker, 2);
+    broken(&checker)
 }
 
 #[test]
@@ -185,74 +196,74 @@ fn node(replica: ReplicaId, term: Term, commit: Index, entries: &[Entry]) -> Raw
 }
 
 /// A leads term 1, and has committed two entries by the disks of A and B.
-fn two_committed() -> (Judge, [Entry; 2]) {
-    let mut judge = judge();
+fn two_committed() -> (InvariantChecker, [Entry; 2]) {
+    let mut checker = checker();
     let log = [entry(1, 1, b"a"), entry(2, 1, b"b")];
     for replica in [A, B, C] {
-        judge.replica_starts(replica.0.into(), Ok(&Restored::default()), false);
+        checker.replica_starts(replica.0.into(), Ok(&Restored::default()), false);
     }
-    write(&mut judge, A, 1, Some(0), log.to_vec());
-    write(&mut judge, B, 1, Some(0), log.to_vec());
-    judge.consensus.leader_elected(A.0.into(), 1, &mut Docket::default());
-    judge.stands(A, &node(A, 1, 2, &log));
-    assert_eq!(broken(&judge), []);
-    (judge, log)
+    write(&mut checker, A, 1, Some(0), log.to_vec());
+    write(&mut checker, B, 1, Some(0), log.to_vec());
+    checker.consensus.leader_elected(A.0.into(), 1, &mut Findings::default());
+    checker.stands(A, &node(A, 1, 2, &log));
+    assert_eq!(broken(&checker), []);
+    (checker, log)
 }
 
 #[test]
 fn another_entry_a_gap_and_another_state_are_seen() {
-    let (mut judge, log) = two_committed();
+    let (mut checker, log) = two_committed();
     for entry in &log {
-        judge.applies(A, entry);
+        checker.applies(A, entry);
     }
-    judge.applies(B, &log[0]);
-    judge.snapshot(A, 2, b"a, b");
-    assert_eq!(broken(&judge), []);
-    judge.applies(B, &entry(2, 1, b"c"));
-    assert_eq!(broken(&judge), [Invariant::StateMachineSafety]);
-    judge.snapshot(B, 2, b"a, c");
-    assert_eq!(broken(&judge), [Invariant::StateMachineSafety; 2]);
-    let (mut judge, log) = two_committed();
-    judge.applies(C, &log[1]);
-    assert!(judge.violations()[0].seen.contains("applies entry 2 after 0"), "{:?}", judge.violations());
+    checker.applies(B, &log[0]);
+    checker.snapshot(A, 2, b"a, b");
+    assert_eq!(broken(&checker), []);
+    checker.applies(B, &entry(2, 1, b"c"));
+    assert_eq!(broken(&checker), [Invariant::StateMachineSafety]);
+    checker.snapshot(B, 2, b"a, c");
+    assert_eq!(broken(&checker), [Invariant::StateMachineSafety; 2]);
+    let (mut checker, log) = two_committed();
+    checker.applies(C, &log[1]);
+    assert!(checker.violations()[0].seen.contains("applies entry 2 after 0"), "{:?}", checker.violations());
 }
 
 #[test]
 fn a_follower_that_commits_what_no_leader_has_is_seen() {
-    let (mut judge, mut log) = two_committed();
-    judge.stands(B, &node(B, 1, 2, &log));
-    assert_eq!(broken(&judge), []);
+    let (mut checker, mut log) = two_committed();
+    checker.stands(B, &node(B, 1, 2, &log));
+    assert_eq!(broken(&checker), []);
     log[1] = entry(2, 1, b"c");
-    write(&mut judge, C, 1, None, vec![log[0].clone()]);
-    judge.stands(C, &node(C, 1, 1, &log));
-    assert_eq!(broken(&judge), []);
-    judge.stands(C, &node(C, 1, 2, &log));
-    assert_eq!(broken(&judge), [Invariant::CommitKnown]);
+    write(&mut checker, C, 1, None, vec![log[0].clone()]);
+    checker.stands(C, &node(C, 1, 1, &log));
+    assert_eq!(broken(&checker), []);
+    checker.stands(C, &node(C, 1, 2, &log));
+    assert_eq!(broken(&checker), [Invariant::CommitKnown]);
 }
 
 #[test]
 fn a_term_or_a_commit_index_that_falls_is_seen() {
     for (term, commit) in [(1, 2), (2, 1)] {
-        let (mut judge, log) = two_committed();
-        judge.stands(B, &node(B, 2, 2, &log));
-        assert_eq!(broken(&judge), []);
-        judge.stands(B, &node(B, term, commit, &log));
-        assert_eq!(broken(&judge), [Invariant::StateOrder]);
+        let (mut checker, log) = two_committed();
+        checker.stands(B, &node(B, 2, 2, &log));
+        assert_eq!(broken(&checker), []);
+        checker.stands(B, &node(B, term, commit, &log));
+        assert_eq!(broken(&checker), [Invariant::StateOrder]);
     }
 }
 
 #[test]
 fn a_connected_majority_without_a_leader_is_seen() {
     let after_two_minutes = |up: &[ReplicaId], linked: bool| {
-        let mut judge = judge();
+        let mut checker = checker();
         for replica in up {
-            judge.replica_starts(replica.0.into(), Ok(&Restored::default()), false);
+            checker.replica_starts(replica.0.into(), Ok(&Restored::default()), false);
         }
         for secs in 0..120 {
-            judge.at(SimTime::from_secs(secs));
-            judge.replica_ticks(A, |_, _| linked);
+            checker.at(SimTime::from_secs(secs));
+            checker.replica_ticks(A, |_, _| linked);
         }
-        broken(&judge)
+        broken(&checker)
     };
     assert_eq!(after_two_minutes(&[A], true), []);
     assert_eq!(after_two_minutes(&[A, B], false), []);
@@ -267,14 +278,14 @@ fn a_group_that_changes_too_early_or_too_far_is_seen() {
         Entry { term: 1, index, payload }
     };
     let regroups = |groups: &[Entry]| {
-        let (mut judge, log) = two_committed();
+        let (mut checker, log) = two_committed();
         let mut log = log.to_vec();
         for group in groups {
             log.push(group.clone());
-            write(&mut judge, A, 1, Some(0), vec![group.clone()]);
-            judge.stands(A, &node(A, 1, 2, &log));
+            write(&mut checker, A, 1, Some(0), vec![group.clone()]);
+            checker.stands(A, &node(A, 1, 2, &log));
         }
-        broken(&judge)
+        broken(&checker)
     };
     assert_eq!(regroups(&[group(3, &[0, 1], &[0, 1, 2])]), []);
     assert_eq!(regroups(&[group(3, &[0, 1], &[])]), [], "majorities of two and of three meet");

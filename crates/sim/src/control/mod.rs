@@ -1,7 +1,7 @@
 //! The control plane: replicas that drive Raft over the simulated network and disks, and the leader among them.
 
-mod lead;
+mod controller;
 mod replica;
 
-pub use lead::Lead;
+pub use controller::LeaderController;
 pub use replica::Replica;

@@ -4,12 +4,12 @@ use rand::RngExt as _;
 use switchyard_model::{ReplicaId, SimDuration, Stream, stream};
 use switchyard_raft::{Config, Index, Payload, PeerId, RawNode, Role, Snapshot, Term};
 
-use super::lead::Lead;
-use crate::book::{Book, Entry, Roster, peer_id, replica_of};
+use super::controller::LeaderController;
+use crate::cluster_state::{ClusterState, Entry, Roster, peer_id, replica_of};
+use crate::context::{ScheduledEvent, SimContext};
 use crate::disk::{Acknowledgement, Disk, DiskFault, DiskRule, WriteError};
+use crate::endpoint::Endpoint;
 use crate::event::Event;
-use crate::ground::{Ground, Happening};
-use crate::net::Endpoint;
 use crate::sabotage::{Broken, Sabotage};
 use crate::wire::Wire;
 
@@ -38,10 +38,10 @@ pub struct Replica {
 #[derive(Clone, Debug)]
 struct Process {
     node: RawNode<Stream>,
-    book: Book,
+    cluster_state: ClusterState,
     applied: Index,
     applied_term: Term,
-    lead: Option<Lead>,
+    controller: Option<LeaderController>,
 }
 
 impl Replica {
@@ -89,8 +89,8 @@ impl Replica {
     }
 
     /// Its applied state, while the process runs.
-    pub fn book(&self) -> Option<&Book> {
-        self.process.as_ref().map(|process| &process.book)
+    pub fn cluster_state(&self) -> Option<&ClusterState> {
+        self.process.as_ref().map(|process| &process.cluster_state)
     }
 
     /// The last index that it applied.
@@ -99,8 +99,8 @@ impl Replica {
     }
 
     /// Its duties as leader, while it has any and has caught up with its term.
-    pub fn lead(&self) -> Option<&Lead> {
-        self.process.as_ref()?.lead.as_ref()
+    pub fn controller(&self) -> Option<&LeaderController> {
+        self.process.as_ref()?.controller.as_ref()
     }
 
     const fn endpoint(&self) -> Endpoint {
@@ -108,72 +108,76 @@ impl Replica {
     }
 
     /// Starts the process from what the disk holds.
-    pub(crate) fn start(&mut self, ground: &mut Ground) {
+    pub(crate) fn start(&mut self, context: &mut SimContext) {
         self.epoch += 1;
         // Who joins later learns from the leader who is in the group.
-        let founders = if self.life == 0 { ground.roster.founders() } else { 0 };
+        let founders = if self.life == 0 { context.roster.founders() } else { 0 };
         let config = Config {
-            election_ticks: ground.timing.election_ticks,
-            heartbeat_ticks: ground.timing.heartbeat_ticks,
-            max_entries_per_message: ground.timing.entries_per_message as usize,
+            election_ticks: context.timing.election_ticks,
+            heartbeat_ticks: context.timing.heartbeat_ticks,
+            max_entries_per_message: context.timing.entries_per_message as usize,
             max_inflight: MESSAGES_IN_FLIGHT,
-            keep_entries: (ground.timing.snapshot_entries / KEPT_SHARE) as usize,
-            max_drift: ground.timing.tick_drift(),
-            broken: ground.broken.of_consensus(),
+            keep_entries: (context.timing.snapshot_entries / KEPT_SHARE) as usize,
+            max_drift: context.timing.tick_drift(),
+            broken: context.broken.of_consensus(),
             ..Config::new(self.peer(), (0..founders).map(u64::from).collect())
         };
         let timers = stream(self.seed, &format!("timers {} {}", self.id.letter(), self.epoch));
         let recovered = self.disk.recover();
         let found = recovered.as_ref().map(|(restored, _)| restored);
-        ground.judge.replica_starts(self.peer(), found, self.disk.was_destroyed());
+        context.checker.replica_starts(self.peer(), found, self.disk.was_destroyed());
         let restored = match recovered {
             Ok((restored, 0)) => restored,
             Ok((restored, bytes)) => {
-                ground.tell(Event::TornTailCut { replica: self.id, bytes: bytes as u64 });
+                context.tell(Event::TornTailCut { replica: self.id, bytes: bytes as u64 });
                 restored
             }
-            Err(damage) => return ground.tell(Event::DiskDistrusted { replica: self.id, damage }),
+            Err(damage) => return context.tell(Event::DiskDistrusted { replica: self.id, damage }),
         };
         // The scenario's timing was validated, and the log was checked: a failure here would be a broken core, and the
         // replica stays down for everyone to see.
         let Ok(node) = RawNode::new(config, restored, timers) else { return };
-        let book = Book::new(&ground.fleet, ground.policies.first().clone(), Roster::clone(&ground.roster));
-        self.process = Some(Process { node, book, applied: 0, applied_term: 0, lead: None });
+        let cluster_state = ClusterState::new(
+            &context.fleet,
+            context.policies.first().clone(),
+            Roster::clone(&context.roster),
+        );
+        self.process = Some(Process { node, cluster_state, applied: 0, applied_term: 0, controller: None });
         // Clocks of different hosts are not in step.
-        let phase = ground.timing.tick_micros * (u64::from(self.id.0) + 1) / (u64::from(self.replicas) + 1);
-        let tick = Happening::Tick { replica: self.id, epoch: self.epoch };
-        ground.after(SimDuration::from_micros(phase.max(1)), tick);
-        self.carry_out(ground);
+        let phase = context.timing.tick_micros * (u64::from(self.id.0) + 1) / (u64::from(self.replicas) + 1);
+        let tick = ScheduledEvent::Tick { replica: self.id, epoch: self.epoch };
+        context.after(SimDuration::from_micros(phase.max(1)), tick);
+        self.carry_out(context);
     }
 
     /// The host begins a new life as a new member, with an empty disk, if it has power and has not done so yet.
-    fn join(&mut self, life: u32, ground: &mut Ground) {
-        let feed = ground.net.hosts().feed(self.endpoint());
-        if life <= self.life || feed.is_some_and(|feed| ground.dark_feeds.contains(&feed)) {
+    fn join(&mut self, life: u32, context: &mut SimContext) {
+        let feed = context.net.hosts().feed(self.endpoint());
+        if life <= self.life || feed.is_some_and(|feed| context.dark_feeds.contains(&feed)) {
             return;
         }
         self.life = life;
         self.process = None;
         self.disk.format();
-        ground.judge.formatted(self.id);
-        self.start(ground);
+        context.checker.formatted(self.id);
+        self.start(context);
     }
 
     /// The process dies; the disk keeps what was synced.
-    pub(crate) fn crash(&mut self, ground: &mut Ground) {
-        ground.judge.replica_stops(self.id);
+    pub(crate) fn crash(&mut self, context: &mut SimContext) {
+        context.checker.replica_stops(self.id);
         self.process = None;
         self.disk.crash();
     }
 
     /// The process can't write: whatever it said from now on, it could not keep.
-    fn give_up(&mut self, error: WriteError, ground: &mut Ground) {
-        self.crash(ground);
-        ground.tell(Event::DiskFailed { replica: self.id, error });
+    fn give_up(&mut self, error: WriteError, context: &mut SimContext) {
+        self.crash(context);
+        context.tell(Event::DiskFailed { replica: self.id, error });
     }
 
-    pub(crate) fn break_disk(&mut self, fault: DiskFault, ground: &mut Ground) {
-        ground.judge.disk_fails(self.id);
+    pub(crate) fn break_disk(&mut self, fault: DiskFault, context: &mut SimContext) {
+        context.checker.disk_fails(self.id);
         self.disk.suffer(fault);
     }
 
@@ -182,247 +186,256 @@ impl Replica {
     }
 
     /// From now on it breaks these rules, and keeps all others.
-    pub(crate) fn obey(&mut self, broken: Broken) {
-        self.disk.obey(broken.of_disks());
+    pub(crate) fn set_broken_rules(&mut self, broken: Broken) {
+        self.disk.set_broken_rules(broken.of_disks());
         if let Some(process) = &mut self.process {
             process.node.set_broken(broken.of_consensus());
-            process.lead.iter_mut().for_each(|lead| lead.obey(broken));
+            process.controller.iter_mut().for_each(|controller| controller.set_broken_rules(broken));
         }
     }
 
     /// The disk works again, and does what it has left undone.
-    pub(crate) fn mend_disk(&mut self, ground: &mut Ground) {
-        ground.judge.disk_is_mended(self.id, self.disk.was_destroyed(), self.disk.busy_until());
+    pub(crate) fn mend_disk(&mut self, context: &mut SimContext) {
+        context.checker.disk_is_mended(self.id, self.disk.was_destroyed(), self.disk.busy_until());
         for _ in 0..self.disk.mend() {
-            let done = SimDuration::from_micros(ground.timing.fsync_micros);
-            ground.after(done, Happening::Synced { replica: self.id, epoch: self.epoch });
+            let done = SimDuration::from_micros(context.timing.fsync_micros);
+            context.after(done, ScheduledEvent::Synced { replica: self.id, epoch: self.epoch });
         }
     }
 
-    pub(crate) fn tick(&mut self, epoch: u32, ground: &mut Ground) {
+    pub(crate) fn tick(&mut self, epoch: u32, context: &mut SimContext) {
         let Some(process) = self.process.as_mut().filter(|_| epoch == self.epoch) else { return };
         process.node.tick();
-        ground.watch_tick(self.id);
-        let tick = ground.clocks.until(Endpoint::Replica(self.id), ground.timing.tick());
-        ground.after(tick, Happening::Tick { replica: self.id, epoch });
-        if let Some(lead) = &mut process.lead {
-            lead.watch_nodes(&mut process.node, &process.book, ground);
-            lead.tend_group(&mut process.node, &process.book, ground);
-            lead.keep_accounts(&process.book, ground);
+        context.watch_tick(self.id);
+        let tick = context.clocks.until(Endpoint::Replica(self.id), context.timing.tick());
+        context.after(tick, ScheduledEvent::Tick { replica: self.id, epoch });
+        if let Some(controller) = &mut process.controller {
+            controller.watch_nodes(&mut process.node, &process.cluster_state, context);
+            controller.tend_group(&mut process.node, &process.cluster_state, context);
+            controller.keep_accounts(&process.cluster_state, context);
         }
-        self.carry_out(ground);
+        self.carry_out(context);
     }
 
     /// The process stood still, and its next tick is this late: it counts the ticks that it has missed before it does
     /// anything else, or it would believe in promises that have run out.
-    pub(crate) fn make_up_for(&mut self, late: SimDuration, ground: &mut Ground) {
+    pub(crate) fn make_up_for(&mut self, late: SimDuration, context: &mut SimContext) {
         let Some(process) = self.process.as_mut() else { return };
         // After two of the longest timeouts nothing is left that could run out.
-        let most = u64::from(ground.timing.election_ticks) * 4;
-        for _ in 0..(late.as_micros() / ground.timing.tick_micros).min(most) {
+        let most = u64::from(context.timing.election_ticks) * 4;
+        for _ in 0..(late.as_micros() / context.timing.tick_micros).min(most) {
             process.node.tick();
             if process.node.role() != Role::Leader {
-                ground.judge.leader_stood_down(self.id);
+                context.checker.leader_stood_down(self.id);
             }
-            ground.watch_tick(self.id);
+            context.watch_tick(self.id);
         }
-        self.carry_out(ground);
+        self.carry_out(context);
     }
 
-    pub(crate) fn synced(&mut self, epoch: u32, ground: &mut Ground) {
+    pub(crate) fn synced(&mut self, epoch: u32, context: &mut SimContext) {
         let Some(process) = self.process.as_mut().filter(|_| epoch == self.epoch) else { return };
         let before = self.disk.operations();
         let synced = self.disk.synced();
         if self.disk.operations() > before {
-            ground.judge.synced(self.id);
+            context.checker.synced(self.id);
         }
         match synced {
-            Ok(Some(write)) => process.acknowledge(self.id, write, ground),
+            Ok(Some(write)) => process.acknowledge(self.id, write, context),
             Ok(None) => return,
-            Err(error) => return self.give_up(error, ground),
+            Err(error) => return self.give_up(error, context),
         }
-        self.carry_out(ground);
+        self.carry_out(context);
     }
 
-    pub(crate) fn pass(&mut self, epoch: u32, ground: &mut Ground) {
+    pub(crate) fn pass(&mut self, epoch: u32, context: &mut SimContext) {
         let Some(process) = self.process.as_mut().filter(|_| epoch == self.epoch) else { return };
-        if let Some(lead) = &mut process.lead {
-            lead.pass(&mut process.node, &process.book, ground);
+        if let Some(controller) = &mut process.controller {
+            controller.pass(&mut process.node, &process.cluster_state, context);
         }
-        self.carry_out(ground);
+        self.carry_out(context);
     }
 
-    pub(crate) fn receive(&mut self, from: Endpoint, wire: Wire, ground: &mut Ground) {
+    pub(crate) fn receive(&mut self, from: Endpoint, wire: Wire, context: &mut SimContext) {
         let me = self.endpoint();
         if let Wire::Join { life } = wire {
-            return self.join(life, ground);
+            return self.join(life, context);
         }
         let Some(process) = self.process.as_mut() else { return };
         match wire {
             // A message that a core refuses (wrong peer, absurd index) is as good as lost.
             Wire::Raft(message) => {
                 if message.to == process.node.id() {
-                    ground.judge.hears(&message, process.node.term());
+                    context.checker.hears(&message, process.node.term());
                 }
                 drop(process.node.step(message));
             }
             // Without a leader there is no answer; who wants to know asks again.
             Wire::Ask { question, by } => drop(process.node.read(question, by)),
-            wire => match &mut process.lead {
-                Some(lead) => lead.receive(from, wire, &mut process.node, &process.book, ground),
+            wire => match &mut process.controller {
+                Some(controller) => {
+                    controller.receive(from, wire, &mut process.node, &process.cluster_state, context);
+                }
                 None if matches!(wire, Wire::Request(_) | Wire::Report(_)) => {
                     let leader = process.node.leader().map(replica_of).filter(|leader| *leader != self.id);
-                    ground.send(me, from, Wire::NotLeader { leader });
+                    context.send(me, from, Wire::NotLeader { leader });
                 }
                 None => {}
             },
         }
-        self.carry_out(ground);
+        self.carry_out(context);
     }
 
     /// Its election timer fires now.
-    pub(crate) fn campaign(&mut self, ground: &mut Ground) {
+    pub(crate) fn campaign(&mut self, context: &mut SimContext) {
         if let Some(process) = &mut self.process {
             process.node.campaign();
         }
-        self.carry_out(ground);
+        self.carry_out(context);
     }
 
     /// Hands the leadership over; false if that can't be.
-    pub(crate) fn hand_over(&mut self, to: PeerId, ground: &mut Ground) -> bool {
+    pub(crate) fn hand_over(&mut self, to: PeerId, context: &mut SimContext) -> bool {
         let begun = self.process.as_mut().is_some_and(|process| process.node.transfer(to).is_ok());
-        self.carry_out(ground);
+        self.carry_out(context);
         begun
     }
 
     /// Empties the core's outbox: messages that may leave at once, writes, entries to apply.
-    fn carry_out(&mut self, ground: &mut Ground) {
+    fn carry_out(&mut self, context: &mut SimContext) {
         loop {
             let Some(process) = self.process.as_mut() else { return };
-            Self::follow_role(self.id, self.epoch, process, ground);
+            Self::follow_role(self.id, self.epoch, process, context);
             if !process.node.has_ready() {
                 return;
             }
             let ready = process.node.ready();
-            ground.judge.decides(&ready);
+            context.checker.decides(&ready);
             if let Some(persist) = &ready.persist {
-                ground.judge.writes(self.id, persist);
+                context.checker.writes(self.id, persist);
             }
-            ground.judge.stands(self.id, &process.node);
+            context.checker.stands(self.id, &process.node);
             if let Some(persist) = ready.persist {
-                let jitter = self.disk_chance.random_range(0..=ground.timing.fsync_jitter_micros);
-                let latency = SimDuration::from_micros(ground.timing.fsync_micros + jitter);
-                match self.disk.write(persist, ground.now, latency) {
+                let jitter = self.disk_chance.random_range(0..=context.timing.fsync_jitter_micros);
+                let latency = SimDuration::from_micros(context.timing.fsync_micros + jitter);
+                match self.disk.write(persist, context.now, latency) {
                     Ok(Some(done)) => {
-                        ground.queue.push(done, Happening::Synced { replica: self.id, epoch: self.epoch });
+                        context
+                            .queue
+                            .push(done, ScheduledEvent::Synced { replica: self.id, epoch: self.epoch });
                     }
                     Ok(None) => {}
-                    Err(error) => return self.give_up(error, ground),
+                    Err(error) => return self.give_up(error, context),
                 }
                 if let Some(write) = self.disk.too_early() {
-                    process.acknowledge(self.id, write, ground);
+                    process.acknowledge(self.id, write, context);
                 }
             }
             for message in ready.messages {
-                send_raft(self.id, message, ground);
+                send_raft(self.id, message, context);
             }
             if let Some(snapshot) = ready.snapshot {
-                process.begin_with(self.id, &snapshot, ground);
+                process.begin_with(self.id, &snapshot, context);
             }
             for entry in ready.committed {
-                process.apply(self.id, &entry, ground);
+                process.apply(self.id, &entry, context);
             }
             for read in ready.reads {
-                let (accepted, newest) = (process.book.jobs().len() as u32, process.book.newest());
+                let (accepted, newest) =
+                    (process.cluster_state.jobs().len() as u32, process.cluster_state.newest());
                 let answer = Wire::Answer { question: read.context, accepted, newest };
-                ground.send(Endpoint::Replica(self.id), Endpoint::Login, answer);
+                context.send(Endpoint::Replica(self.id), Endpoint::Login, answer);
             }
         }
     }
 
     /// Takes up or lays down the leader's duties as the core's role changes.
-    fn follow_role(id: ReplicaId, epoch: u32, process: &mut Process, ground: &mut Ground) {
+    fn follow_role(id: ReplicaId, epoch: u32, process: &mut Process, context: &mut SimContext) {
         let (role, term) = (process.node.role(), process.node.term());
         let leads = role == Role::Leader;
-        if let Some(lead) = process.lead.take_if(|lead| !leads || lead.term() != term) {
-            ground.judge.leader_stood_down(id);
-            ground.tell(Event::LeaderStoodDown { replica: id, term: lead.term() });
+        if let Some(controller) = process.controller.take_if(|controller| !leads || controller.term() != term)
+        {
+            context.checker.leader_stood_down(id);
+            context.tell(Event::LeaderStoodDown { replica: id, term: controller.term() });
         }
-        if leads && process.lead.is_none() {
-            ground.judge.leader_elected(process.node.id(), term);
-            ground.tell(Event::LeaderElected { replica: id, term });
-            process.lead = Some(Lead::new(id, term, epoch, &process.book, &ground.policies));
+        if leads && process.controller.is_none() {
+            context.checker.leader_elected(process.node.id(), term);
+            context.tell(Event::LeaderElected { replica: id, term });
+            process.controller =
+                Some(LeaderController::new(id, term, epoch, &process.cluster_state, &context.policies));
         }
-        // Entries of earlier terms may still be on their way; acting on an old book could start a job twice.
-        let caught_up = process.applied_term == term || ground.broken.has(Sabotage::LeadersCatchUp);
-        if let Some(lead) = process.lead.as_mut().filter(|lead| caught_up && !lead.acts()) {
-            ground.judge.leader_acts(id, &process.book);
-            lead.begin(&process.book, ground);
+        // Entries of earlier terms may still be on their way; acting on an old cluster state could start a job twice.
+        let caught_up = process.applied_term == term || context.broken.has(Sabotage::LeadersCatchUp);
+        if let Some(controller) =
+            process.controller.as_mut().filter(|controller| caught_up && !controller.acts())
+        {
+            context.checker.leader_acts(id, &process.cluster_state);
+            controller.begin(&process.cluster_state, context);
         }
     }
 }
 
 impl Process {
     /// A write is safe, as far as the disk says: what waited for it may go on.
-    fn acknowledge(&mut self, id: ReplicaId, write: Acknowledgement, ground: &mut Ground) {
-        ground.judge.acknowledged(id, write.promised);
+    fn acknowledge(&mut self, id: ReplicaId, write: Acknowledgement, context: &mut SimContext) {
+        context.checker.acknowledged(id, write.promised);
         self.node.on_persisted(write.mark);
         for message in write.messages {
-            send_raft(id, message, ground);
+            send_raft(id, message, context);
         }
     }
 
-    /// Takes a snapshot for the book: its own after a restart, or a leader's.
-    fn begin_with(&mut self, id: ReplicaId, snapshot: &Snapshot, ground: &mut Ground) {
-        ground.judge.snapshot(id, snapshot.index, &snapshot.data);
-        if let Some(book) = Book::decode(&snapshot.data) {
-            self.book = book;
+    /// Takes a snapshot for the cluster state: its own after a restart, or a leader's.
+    fn begin_with(&mut self, id: ReplicaId, snapshot: &Snapshot, context: &mut SimContext) {
+        context.checker.snapshot(id, snapshot.index, &snapshot.data);
+        if let Some(cluster_state) = ClusterState::decode(&snapshot.data) {
+            self.cluster_state = cluster_state;
             self.applied = snapshot.index;
             self.applied_term = snapshot.term;
         }
     }
 
-    fn apply(&mut self, id: ReplicaId, entry: &switchyard_raft::Entry, ground: &mut Ground) {
-        self.apply_to_book(id, entry, ground);
-        if entry.index.is_multiple_of(ground.timing.snapshot_entries.into())
-            && let Some(image) = self.book.encode()
+    fn apply(&mut self, id: ReplicaId, entry: &switchyard_raft::Entry, context: &mut SimContext) {
+        self.apply_to_state(id, entry, context);
+        if entry.index.is_multiple_of(context.timing.snapshot_entries.into())
+            && let Some(image) = self.cluster_state.encode()
         {
-            ground.judge.snapshot(id, entry.index, &image);
+            context.checker.snapshot(id, entry.index, &image);
             // It was applied a moment ago, and no earlier snapshot reaches as far.
             drop(self.node.compact(entry.index, image));
         }
     }
 
-    fn apply_to_book(&mut self, id: ReplicaId, entry: &switchyard_raft::Entry, ground: &mut Ground) {
-        let first = ground.judge.applies(id, entry);
+    fn apply_to_state(&mut self, id: ReplicaId, entry: &switchyard_raft::Entry, context: &mut SimContext) {
+        let first = context.checker.applies(id, entry);
         self.applied = entry.index;
         self.applied_term = entry.term;
         if let Payload::Membership(group) = &entry.payload {
-            self.book.regroup(group);
+            self.cluster_state.regroup(group);
             if first {
-                ground.recorder.regrouped(ground.now, group);
+                context.recorder.regrouped(context.now, group);
             }
             return;
         }
-        // An entry without a command is a new leader's first word, and says nothing to the book.
+        // An entry without a command is a new leader's first word, and says nothing to the cluster state.
         let command = entry.command();
         let Some(said) = Entry::decode(command).filter(|_| !command.is_empty()) else { return };
-        let broken = ground.broken_since.at(entry.index);
-        let applied = self.book.apply(&said, &ground.fleet, &ground.policies, broken);
+        let broken = context.broken_since.at(entry.index);
+        let applied = self.cluster_state.apply(&said, &context.fleet, &context.policies, broken);
         if first {
-            let Ground { now, fleet, policies, recorder, judge, .. } = ground;
+            let SimContext { now, fleet, policies, recorder, checker, .. } = context;
             let applied = recorder.committed(*now, &said, fleet, policies, broken);
-            judge.committed(&said, applied, recorder.book(), fleet);
+            checker.committed(&said, applied, recorder.cluster_state(), fleet);
         }
-        if let Some(lead) = &mut self.lead {
-            lead.applied(&said, applied, &self.book, ground);
+        if let Some(controller) = &mut self.controller {
+            controller.applied(&said, applied, &self.cluster_state, context);
         }
     }
 }
 
-fn send_raft(from: ReplicaId, message: switchyard_raft::Message, ground: &mut Ground) {
-    ground.judge.sends(&message);
+fn send_raft(from: ReplicaId, message: switchyard_raft::Message, context: &mut SimContext) {
+    context.checker.sends(&message);
     // If another life has begun there, it won't take the message.
     let to = replica_of(message.to);
-    ground.send(Endpoint::Replica(from), Endpoint::Replica(to), Wire::Raft(message));
+    context.send(Endpoint::Replica(from), Endpoint::Replica(to), Wire::Raft(message));
 }

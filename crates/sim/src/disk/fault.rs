@@ -7,14 +7,14 @@ use switchyard_model::SimDuration;
 use switchyard_raft::{Index, Term};
 use thiserror::Error;
 
-use crate::spelling;
+use crate::scenario_syntax;
 
 /// A fault of a replica's disk. It lasts until the disk is mended, unless it says otherwise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum DiskFault {
     /// Every write takes this much longer.
-    Slow(#[serde(with = "spelling::duration")] SimDuration),
+    Slow(#[serde(with = "scenario_syntax::duration")] SimDuration),
     /// No write is ever done. Those that wait are done once the disk is mended.
     Hung,
     /// Nothing more can be written; what was written before is synced.

@@ -115,7 +115,7 @@ impl Disk {
         self.faults.contains(&fault)
     }
 
-    fn keeps(&self, rule: DiskRule) -> bool {
+    fn enforces(&self, rule: DiskRule) -> bool {
         !self.broken.contains(&rule)
     }
 
@@ -125,7 +125,7 @@ impl Disk {
     }
 
     /// From now on these rules aren't kept, and all others are.
-    pub(crate) fn obey(&mut self, broken: impl Iterator<Item = DiskRule>) {
+    pub(crate) fn set_broken_rules(&mut self, broken: impl Iterator<Item = DiskRule>) {
         self.broken = broken.collect();
     }
 
@@ -189,7 +189,7 @@ impl Disk {
     }
 
     fn begin_file(&mut self) {
-        if self.keeps(DiskRule::NewFileDurableFirst) {
+        if self.enforces(DiskRule::NewFileDurableFirst) {
             self.next = Some(File::default());
         } else {
             self.log = File::default();
@@ -199,7 +199,7 @@ impl Disk {
 
     /// What may be told before the fsync of the newest write, by someone who doesn't keep the rule.
     pub(crate) fn too_early(&mut self) -> Option<Acknowledgement> {
-        if self.keeps(DiskRule::AcknowledgeAfterFsync) {
+        if self.enforces(DiskRule::AcknowledgeAfterFsync) {
             return None;
         }
         self.pending.back_mut()?.acknowledgement.take()
@@ -216,7 +216,7 @@ impl Disk {
         }
         let Some(write) = self.pending.pop_front() else { return Ok(None) };
         let fails = self.has(DiskFault::FsyncFails);
-        let (stops, lies) = (self.keeps(DiskRule::StopAfterFailedFsync), self.has(DiskFault::Lies));
+        let (stops, lies) = (self.enforces(DiskRule::StopAfterFailedFsync), self.has(DiskFault::Lies));
         let mut next = self.next.take_if(|_| write.begins);
         let file = next.as_mut().unwrap_or(&mut self.log);
         if fails {
@@ -256,14 +256,14 @@ impl Disk {
     }
 
     fn contents(&self) -> Contents {
-        Contents::read(&self.log.read(), self.keeps(DiskRule::VerifyChecksums))
+        Contents::read(&self.log.read(), self.enforces(DiskRule::VerifyChecksums))
     }
 
     /// What a process finds that starts, and what it had to cut off, in bytes.
     pub(crate) fn recover(&mut self) -> Result<(Restored, usize), Damage> {
         let contents = self.contents();
         let found = contents.mark();
-        if found.number < self.durable.number && self.keeps(DiskRule::KeepAcknowledged) {
+        if found.number < self.durable.number && self.enforces(DiskRule::KeepAcknowledged) {
             return Err(Damage {
                 readable: found.last.1,
                 cut_off: contents.end == self.log.len(),

@@ -1,13 +1,14 @@
-//! What is done to links: partitions, cuts, switches that fail, clogs, other weather. And how it is taken back.
+//! What is done to links: partitions, cuts, switches that fail, clogs, other link conditions. And how it is taken back.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_model::{RackId, ReplicaId, SimTime};
 
 use super::links::LinkState;
-use super::{Dial, Endpoint, Letters, Network};
+use super::{LinkParameter, MessageFilter, Network};
+use crate::endpoint::Endpoint;
 use crate::hosts::Hosts;
-use crate::spelling::{End, Link};
+use crate::scenario_syntax::{End, Link};
 
 /// All cuts in force.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -43,16 +44,18 @@ impl Network {
     /// Whether no message gets through in this direction at `now`: the link is cut, clogged, or holds or loses all.
     pub fn is_blocked(&self, from: Endpoint, to: Endpoint, now: SimTime) -> bool {
         self.links.get(from, to).is_some_and(|link| {
-            let weather = self.weathers.get(usize::from(link.weather));
-            let loses_all = weather.is_some_and(|weather| weather.get(Dial::LossPpm) >= 1_000_000);
+            let conditions = self.all_conditions.get(usize::from(link.conditions));
+            let loses_all =
+                conditions.is_some_and(|conditions| conditions.get(LinkParameter::LossPpm) >= 1_000_000);
             link.cut || link.held == u16::MAX || link.clogged_until > now || loses_all
         })
     }
 
     /// Whether nothing was done to the link between the two that still lasts.
     pub(crate) fn is_well(&self, from: Endpoint, to: Endpoint, now: SimTime) -> bool {
-        let well =
-            |link: &LinkState| !link.cut && link.weather == 0 && link.held == 0 && link.clogged_until <= now;
+        let well = |link: &LinkState| {
+            !link.cut && link.conditions == 0 && link.held == 0 && link.clogged_until <= now
+        };
         self.links.get(from, to).is_some_and(well)
     }
 
@@ -136,26 +139,30 @@ impl Network {
         result
     }
 
-    /// Sets some dials of these links; the others stay where they are.
-    pub(crate) fn set_weather(&mut self, on: Link, set: &BTreeMap<Dial, u64>) -> Result<(), &'static str> {
-        let mut changed = self.weathers.clone();
+    /// Sets some parameters of these links; the others stay where they are.
+    pub(crate) fn set_conditions(
+        &mut self,
+        on: Link,
+        set: &BTreeMap<LinkParameter, u64>,
+    ) -> Result<(), &'static str> {
+        let mut changed = self.all_conditions.clone();
         let mut places = BTreeMap::new();
-        for place in 0..self.weathers.len() {
-            let weather = self.weathers[place].with(set);
-            weather.problem().map_or(Ok(()), Err)?;
-            let known = changed.iter().position(|known| *known == weather);
+        for place in 0..self.all_conditions.len() {
+            let conditions = self.all_conditions[place].with(set);
+            conditions.problem().map_or(Ok(()), Err)?;
+            let known = changed.iter().position(|known| *known == conditions);
             places.insert(place as u16, known.unwrap_or(changed.len()) as u16);
             if known.is_none() {
-                changed.push(weather);
+                changed.push(conditions);
             }
         }
         if changed.len() > usize::from(u16::MAX) {
             return Err("there are too many kinds of weather; heal the network first");
         }
-        self.weathers = changed;
+        self.all_conditions = changed;
         self.links.each_mut(|from, to, link| {
             if on.covers(from, to) {
-                link.weather = places.get(&link.weather).copied().unwrap_or_default();
+                link.conditions = places.get(&link.conditions).copied().unwrap_or_default();
             }
         });
         Ok(())
@@ -175,14 +182,14 @@ impl Network {
         let mut done = self.cuts != Cuts::default() || !self.held.is_empty();
         self.change_cuts(|cuts| *cuts = Cuts::default());
         self.links.each_mut(|_, _, link| {
-            done |= link.weather != 0 || link.held != 0 || link.clogged_until > now;
-            link.weather = 0;
+            done |= link.conditions != 0 || link.held != 0 || link.clogged_until > now;
+            link.conditions = 0;
             link.held = 0;
             link.clogged_until = SimTime::ZERO;
         });
-        self.weathers.truncate(1);
+        self.all_conditions.truncate(1);
         let all = Link { from: End::Everyone, to: End::Everyone, both: false };
-        let freed = self.release(Letters { on: all, only: None }, false, now);
+        let freed = self.release(MessageFilter { on: all, only: None }, false, now);
         done.then_some(freed)
     }
 }

@@ -3,12 +3,12 @@
 use switchyard_model::{JobId, SimTime};
 use switchyard_raft::Term;
 
-use super::Endpoint;
+use crate::endpoint::Endpoint;
 use crate::wire::{MessageKind, Wire};
 
 /// A message on the network.
 #[derive(Clone, Debug)]
-pub(crate) struct Cargo {
+pub(crate) struct InFlightMessage {
     /// Counts messages in the order of sending.
     pub number: u64,
     pub from: Endpoint,
@@ -43,10 +43,10 @@ pub struct Flight {
     pub arrives: SimTime,
 }
 
-impl Cargo {
+impl InFlightMessage {
     /// What can be told from outside.
     pub(crate) fn look(&self) -> Flight {
-        let Cargo { number, from, to, sent, arrives, .. } = *self;
+        let InFlightMessage { number, from, to, sent, arrives, .. } = *self;
         let (term, job) = match &self.wire {
             Wire::Raft(message) => (Some(message.term), None),
             Wire::Launch(order) => (None, Some(order.part.job)),

@@ -1,4 +1,4 @@
-//! Single messages in the hand of whoever plays the scenario: held back, let go, repeated, dropped.
+//! Message filters: a scenario holds back, releases, repeats or drops single messages.
 //!
 //! Holding decides about what *arrives* from now on, so that it catches what is under way. Two things are apart: whether
 //! a link holds (`hold`, `pass`), and what becomes of what it holds (`release`, `replay`, `drop`).
@@ -6,21 +6,21 @@
 use serde::{Deserialize, Serialize};
 use switchyard_model::SimTime;
 
-use super::{Cargo, Network};
-use crate::spelling::Link;
+use super::{InFlightMessage, Network};
+use crate::scenario_syntax::Link;
 use crate::wire::MessageKind;
 
 /// A kind of message that can be held back by itself. In a scenario file: `"vote"`, `"append"` …
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Letter {
+pub enum MessageClass {
     /// Asking for a vote, or for the promise of one.
     VoteRequest,
     /// A vote, or its refusal.
     Vote,
     /// Log entries, or the question where a log matches.
     Append,
-    /// A snapshot of the book.
+    /// A snapshot of the cluster state.
     Snapshot,
     /// A leader's sign of life.
     Heartbeat,
@@ -47,47 +47,47 @@ pub enum Letter {
 /// Messages of one kind, or of all kinds, on some links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Letters {
+pub struct MessageFilter {
     /// The links.
     pub on: Link,
     /// The kind; without, all of them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub only: Option<Letter>,
+    pub only: Option<MessageClass>,
 }
 
-impl Letters {
+impl MessageFilter {
     fn bits(self) -> u16 {
-        self.only.map_or(u16::MAX, |letter| 1 << letter as u16)
+        self.only.map_or(u16::MAX, |class| 1 << class as u16)
     }
 
-    fn include(self, cargo: &Cargo) -> bool {
-        self.on.covers(cargo.from, cargo.to) && self.bits() & cargo.wire.kind().bit() != 0
+    fn include(self, in_flight: &InFlightMessage) -> bool {
+        self.on.covers(in_flight.from, in_flight.to) && self.bits() & in_flight.wire.kind().bit() != 0
     }
 }
 
 impl MessageKind {
     /// What it is held as.
-    pub const fn letter(self) -> Letter {
+    pub const fn class(self) -> MessageClass {
         match self {
-            MessageKind::VoteRequest => Letter::VoteRequest,
-            MessageKind::Vote => Letter::Vote,
-            MessageKind::Append(_) => Letter::Append,
-            MessageKind::Snapshot => Letter::Snapshot,
-            MessageKind::Heartbeat => Letter::Heartbeat,
-            MessageKind::Answer => Letter::Answer,
-            MessageKind::Request => Letter::Request,
-            MessageKind::Reply => Letter::Reply,
-            MessageKind::Report => Letter::Report,
-            MessageKind::Lease => Letter::Lease,
-            MessageKind::Launch => Letter::Launch,
-            MessageKind::Stop => Letter::Stop,
-            MessageKind::Ended => Letter::Ended,
-            MessageKind::Notice => Letter::Notice,
+            MessageKind::VoteRequest => MessageClass::VoteRequest,
+            MessageKind::Vote => MessageClass::Vote,
+            MessageKind::Append(_) => MessageClass::Append,
+            MessageKind::Snapshot => MessageClass::Snapshot,
+            MessageKind::Heartbeat => MessageClass::Heartbeat,
+            MessageKind::Answer => MessageClass::Answer,
+            MessageKind::Request => MessageClass::Request,
+            MessageKind::Reply => MessageClass::Reply,
+            MessageKind::Report => MessageClass::Report,
+            MessageKind::Lease => MessageClass::Lease,
+            MessageKind::Launch => MessageClass::Launch,
+            MessageKind::Stop => MessageClass::Stop,
+            MessageKind::Ended => MessageClass::Ended,
+            MessageKind::Notice => MessageClass::Notice,
         }
     }
 
     pub(super) const fn bit(self) -> u16 {
-        1 << self.letter() as u16
+        1 << self.class() as u16
     }
 }
 
@@ -98,26 +98,29 @@ impl Network {
     }
 
     /// These are held back from now on, or not any more.
-    pub(crate) fn hold(&mut self, letters: Letters, hold: bool) {
+    pub(crate) fn hold(&mut self, filter: MessageFilter, hold: bool) {
         self.links.each_mut(|from, to, link| {
-            if letters.on.covers(from, to) {
-                link.held = if hold { link.held | letters.bits() } else { link.held & !letters.bits() };
+            if filter.on.covers(from, to) {
+                link.held = if hold { link.held | filter.bits() } else { link.held & !filter.bits() };
             }
         });
     }
 
     /// Puts the held ones on their way again, to arrive now in their old order; those that are kept can come again.
-    pub(crate) fn release(&mut self, letters: Letters, keep: bool, now: SimTime) -> Vec<(u32, SimTime)> {
-        let freed: Vec<Cargo> = if keep {
-            self.held.iter().filter(|cargo| letters.include(cargo)).cloned().collect()
+    pub(crate) fn release(&mut self, filter: MessageFilter, keep: bool, now: SimTime) -> Vec<(u32, SimTime)> {
+        let freed: Vec<InFlightMessage> = if keep {
+            self.held.iter().filter(|in_flight| filter.include(in_flight)).cloned().collect()
         } else {
-            self.held.extract_if(.., |cargo| letters.include(cargo)).collect()
+            self.held.extract_if(.., |in_flight| filter.include(in_flight)).collect()
         };
-        freed.into_iter().map(|cargo| self.launch(Cargo { arrives: now, freed: true, ..cargo })).collect()
+        freed
+            .into_iter()
+            .map(|in_flight| self.launch(InFlightMessage { arrives: now, freed: true, ..in_flight }))
+            .collect()
     }
 
     /// The held ones are gone; tells which.
-    pub(crate) fn drop_held(&mut self, letters: Letters) -> Vec<Cargo> {
-        self.held.extract_if(.., |cargo| letters.include(cargo)).collect()
+    pub(crate) fn drop_held(&mut self, filter: MessageFilter) -> Vec<InFlightMessage> {
+        self.held.extract_if(.., |in_flight| filter.include(in_flight)).collect()
     }
 }

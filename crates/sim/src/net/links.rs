@@ -6,15 +6,15 @@ use rand::rngs::Xoshiro128PlusPlus;
 use rand::{Rng as _, SeedableRng as _};
 use switchyard_model::{NodeId, ReplicaId, SimTime, stream};
 
-use super::Endpoint;
+use crate::endpoint::Endpoint;
 
 /// One direction between two endpoints.
 #[derive(Clone, Debug)]
 pub(super) struct LinkState {
-    /// Its own stream, so that nothing on other links changes its weather. Small, since there are many.
+    /// Its own stream, so that nothing on other links changes its link conditions. Small, since there are many.
     pub chance: Xoshiro128PlusPlus,
-    /// Place in the list of kinds of weather.
-    pub weather: u16,
+    /// Place in the list of link conditions.
+    pub conditions: u16,
     /// Kinds of messages that are held back, one bit each.
     pub held: u16,
     /// Whether a cut stands on it.
@@ -50,7 +50,7 @@ impl Links {
             row.into_iter().for_each(|row| {
                 Arc::make_mut(row).push(LinkState {
                     chance: Xoshiro128PlusPlus::seed_from_u64(seed),
-                    weather: 0,
+                    conditions: 0,
                     held: 0,
                     cut: false,
                     flying: 0,

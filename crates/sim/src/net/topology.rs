@@ -10,11 +10,11 @@ use switchyard_model::ReplicaId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Topology {
-    /// The leader and one follower don't see each other; both see all others. Without pre-vote and loyalty to the leader,
+    /// The leader and one follower don't see each other; both see all others. Without pre-vote and leader stickiness,
     /// leadership flaps for ever.
     Chain,
     /// The leader reaches one follower only, and one other replica is alone; the rest are linked to each other and to that
-    /// follower. It must not stay loyal to a leader that has lost its quorum.
+    /// follower. It must not stick to a leader that has lost its quorum.
     Bridge,
     /// All see one follower, and nobody sees anyone else.
     Star,

@@ -1,4 +1,4 @@
-//! What a seed draws: the cluster, its weather, and which kinds of faults it will see.
+//! What a seed draws: the cluster, its link conditions, and which kinds of faults it will see.
 //!
 //! Every option is drawn for each seed (swarm testing): a run with a few kinds of faults gets deeper than one that
 //! has them all, since faults hide each other.
@@ -11,18 +11,19 @@ use switchyard_model::{
 };
 use switchyard_scheduler::Policy;
 
-use crate::book::Order;
-use crate::client::Certainty;
+use crate::client::ReadConsistency;
+use crate::cluster_state::Order;
 use crate::command::{Command, Intervention};
 use crate::control::Replica;
 use crate::disk::DiskFault;
 use crate::draws::Split;
-use crate::net::{Dial, Endpoint, Letter, Letters, Topology};
+use crate::endpoint::Endpoint;
+use crate::net::{LinkParameter, MessageClass, MessageFilter, Topology};
 use crate::scenario::{HandJob, Scenario, WorkloadSource};
-use crate::spelling::{End, Link};
+use crate::scenario_syntax::{End, Link};
 use crate::world::World;
 
-use super::ploys::{Plot, leaders};
+use super::fault_patterns::{FaultPattern, leaders};
 
 const NODE: Resources = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
 
@@ -40,7 +41,7 @@ enum Kind {
     CutLink,
     Heal,
     Topology,
-    Letters,
+    MessageFilter,
     Clog,
     Weather,
     Pause,
@@ -55,7 +56,7 @@ enum Kind {
     Ask,
     Regroup,
     Orders,
-    Ploy,
+    Pattern,
     Gpu,
 }
 
@@ -69,7 +70,7 @@ const KINDS: [(Kind, u32); 25] = [
     (Kind::CutLink, 2),
     (Kind::Heal, 4),
     (Kind::Topology, 2),
-    (Kind::Letters, 4),
+    (Kind::MessageFilter, 4),
     (Kind::Clog, 2),
     (Kind::Weather, 1),
     (Kind::Pause, 2),
@@ -84,7 +85,7 @@ const KINDS: [(Kind, u32); 25] = [
     (Kind::Ask, 4),
     (Kind::Regroup, 2),
     (Kind::Orders, 4),
-    (Kind::Ploy, 8),
+    (Kind::Pattern, 8),
 ];
 
 /// GPUs break in this share of the runs, and then with this weight. A stream of its own decides it, so that the other runs stay as
@@ -102,9 +103,9 @@ pub(super) struct Plan {
     /// How many faults are still to come, and when the next one.
     faults: u32,
     next_fault: SimTime,
-    /// What is left of a ploy.
-    ploy: VecDeque<Intervention>,
-    /// Nothing else happens before a ploy is over.
+    /// What is left of a fault pattern.
+    pattern: VecDeque<Intervention>,
+    /// Nothing else happens before a fault pattern is over.
     undisturbed: bool,
     gap_millis: u64,
     kinds: Vec<(Kind, u32)>,
@@ -126,14 +127,14 @@ impl Plan {
             replicas,
             ..Scenario::yard(seed)
         };
-        weather(&mut scenario, chance);
+        conditions(&mut scenario, chance);
         scenario.spares = if chance.random_bool(0.3) { chance.random_range(1..3) } else { 0 };
         if chance.random_bool(0.5) {
             scenario.timing.snapshot_entries = chance.random_range(1..40);
         }
         let share = if chance.random_bool(0.3) { 0.1 } else { 0.5 };
         let wanted = |(kind, _): &(Kind, u32)| {
-            chance.random_bool(if *kind == Kind::Ploy { 0.5 } else { share }) || mends(*kind)
+            chance.random_bool(if *kind == Kind::Pattern { 0.5 } else { share }) || mends(*kind)
         };
         let mut kinds: Vec<(Kind, u32)> = KINDS.into_iter().filter(wanted).collect();
         if stream(seed, "search gpus").random_bool(GPUS.0) {
@@ -145,7 +146,7 @@ impl Plan {
             scenario,
             faults: chance.random_range(4..40),
             next_fault: SimTime::from_secs(calm),
-            ploy: VecDeque::new(),
+            pattern: VecDeque::new(),
             undisturbed: chance.random_bool(0.5),
             gap_millis: [30, 200, 1_000, 3_000, 9_000][chance.random_range(0..5)],
             kinds,
@@ -156,21 +157,21 @@ impl Plan {
 
     /// When something is to be done next; `None` once that was all.
     pub(super) fn next_at(&self) -> Option<SimTime> {
-        let ploy = self.ploy.front().map(|deed| deed.at);
+        let pattern = self.pattern.front().map(|intervention| intervention.at);
         let fault = (self.faults > 0).then_some(self.next_fault);
-        if self.undisturbed { ploy.or(fault) } else { ploy.into_iter().chain(fault).min() }
+        if self.undisturbed { pattern.or(fault) } else { pattern.into_iter().chain(fault).min() }
     }
 
     /// What is to be done now.
-    pub(super) fn deed(&mut self, world: &World, chance: &mut Stream) -> Option<Command> {
-        if let Some(deed) = self.ploy.pop_front_if(|deed| deed.at <= world.now()) {
-            return Some(deed.command);
+    pub(super) fn intervention(&mut self, world: &World, chance: &mut Stream) -> Option<Command> {
+        if let Some(intervention) = self.pattern.pop_front_if(|intervention| intervention.at <= world.now()) {
+            return Some(intervention.command);
         }
         self.faults = self.faults.saturating_sub(1);
         self.next_fault = world.now() + SimDuration::from_millis(chance.random_range(1..=self.gap_millis));
         match self.kind(chance) {
-            Kind::Ploy if self.ploy.is_empty() => {
-                self.ploy = Plot::new(world, self, chance).draw();
+            Kind::Pattern if self.pattern.is_empty() => {
+                self.pattern = FaultPattern::new(world, self, chance).draw();
                 None
             }
             kind => Some(self.fault(kind, world, chance)),
@@ -233,14 +234,14 @@ impl Plan {
             Kind::CutLink => Command::CutLink(self.link(chance)),
             Kind::Heal => Command::Heal,
             Kind::Topology => Command::Topology(Topology::ALL[chance.random_range(0..Topology::ALL.len())]),
-            Kind::Letters => self.letters(chance),
+            Kind::MessageFilter => self.filter(chance),
             Kind::Gpu => gpu(node, world, chance),
             Kind::Clog => {
                 let lasts = SimDuration::from_millis(chance.random_range(1..20_000));
                 Command::Clog { on: self.link(chance), lasts }
             }
             Kind::Weather => {
-                let set = BTreeMap::from([(Dial::LossPpm, chance.random_range(0..500_000))]);
+                let set = BTreeMap::from([(LinkParameter::LossPpm, chance.random_range(0..500_000))]);
                 Command::Weather { on: self.link(chance), set }
             }
             Kind::Pause => Command::Pause(self.endpoint(chance)),
@@ -263,7 +264,8 @@ impl Plan {
             Kind::Campaign => Command::Campaign(replica),
             Kind::Transfer => Command::Transfer(replica),
             Kind::Ask => {
-                let by = if chance.random_bool(0.5) { Certainty::Quorum } else { Certainty::Lease };
+                let by =
+                    if chance.random_bool(0.5) { ReadConsistency::Quorum } else { ReadConsistency::Lease };
                 // Whoever leads by its own opinion answers, be it deposed or not.
                 let leaders = leaders(world);
                 let at = leaders.get(chance.random_range(0..=leaders.len())).copied().unwrap_or(replica);
@@ -272,7 +274,7 @@ impl Plan {
             Kind::Regroup => Command::Order(self.regroup(chance)),
             Kind::Orders => Command::Order(self.order(node, chance)),
             // It costs little, and gives the log something to quarrel about.
-            Kind::Backfill | Kind::Ploy => Command::SetBackfill(chance.random_bool(0.5)),
+            Kind::Backfill | Kind::Pattern => Command::SetBackfill(chance.random_bool(0.5)),
             Kind::Policy => {
                 Command::SetPolicy(Policy::NAMES[chance.random_range(0..Policy::NAMES.len())].into())
             }
@@ -320,24 +322,24 @@ impl Plan {
     }
 
     /// Messages are held, and come later, or again, or never.
-    fn letters(&self, chance: &mut Stream) -> Command {
+    fn filter(&self, chance: &mut Stream) -> Command {
         let kinds = [
-            Letter::VoteRequest,
-            Letter::Vote,
-            Letter::Append,
-            Letter::Answer,
-            Letter::Reply,
-            Letter::Launch,
-            Letter::Lease,
+            MessageClass::VoteRequest,
+            MessageClass::Vote,
+            MessageClass::Append,
+            MessageClass::Answer,
+            MessageClass::Reply,
+            MessageClass::Launch,
+            MessageClass::Lease,
         ];
         let only = chance.random_bool(0.7).then(|| kinds[chance.random_range(0..kinds.len())]);
-        let letters = Letters { on: self.link(chance), only };
+        let filter = MessageFilter { on: self.link(chance), only };
         match chance.random_range(0..6) {
-            0 | 1 => Command::Hold(letters),
-            2 => Command::Pass(letters),
-            3 => Command::Release(letters),
-            4 => Command::Replay(letters),
-            _ => Command::Drop(letters),
+            0 | 1 => Command::Hold(filter),
+            2 => Command::Pass(filter),
+            3 => Command::Release(filter),
+            4 => Command::Replay(filter),
+            _ => Command::Drop(filter),
         }
     }
 
@@ -389,7 +391,7 @@ fn jobs(chance: &mut Stream, nodes: u32) -> Vec<HandJob> {
     (0..JOBS).map(job).collect()
 }
 
-fn weather(scenario: &mut Scenario, chance: &mut Stream) {
+fn conditions(scenario: &mut Scenario, chance: &mut Stream) {
     let timing = &mut scenario.timing;
     if chance.random_bool(0.3) {
         timing.loss_ppm = chance.random_range(0..100_000);

@@ -1,24 +1,25 @@
-//! The search for trouble: a seed draws a cluster and its troubles, plays them, and says what broke.
+//! Randomised fault search: a seed draws a cluster and its faults, plays them, and reports violations.
 //!
 //! A run has two parts. First everything goes wrong that may, and no invariant may break. Then a core is healed (a
 //! majority of the replicas, the machines and the login host) while the other replicas stay broken for good, and all jobs
 //! have to end within a bound. What fails is a [`Scenario`] like any other, and can be made [smaller](shrink).
 
 mod draw;
-mod ploys;
+mod fault_patterns;
 mod shrink;
 
 use switchyard_model::{ReplicaId, SimDuration, SimTime, stream};
 
 pub use self::shrink::{Shrunk, shrink};
-use crate::book::Order;
 use crate::check::{Invariant, Violation};
+use crate::cluster_state::Order;
 use crate::command::{Command, Intervention};
+use crate::endpoint::Endpoint;
 use crate::expect::{Expectation, Expected, Unmet};
-use crate::net::{Dial, Endpoint};
+use crate::net::LinkParameter;
 use crate::sabotage::Sabotage;
 use crate::scenario::Scenario;
-use crate::spelling::{End, Link};
+use crate::scenario_syntax::{End, Link};
 use crate::world::World;
 
 /// A healthy core needs this many of the longest election timeouts until somebody leads.
@@ -85,9 +86,9 @@ pub fn explore(seed: u64, broken: Option<Sabotage>, steps: u64) -> Explored {
     };
     while let Some(at) = plan.next_at() {
         world.run_until(at.max(world.now()), steps.saturating_sub(world.steps()));
-        if let Some(deed) = plan.deed(&world, &mut chance) {
+        if let Some(intervention) = plan.intervention(&world, &mut chance) {
             // What can't be done now is left out.
-            drop(world.apply(deed));
+            drop(world.apply(intervention));
         }
         let failure = failed(&world, &plan.scenario);
         if failure.is_some() || world.steps() >= steps {
@@ -134,29 +135,29 @@ fn as_it_was(scenario: &Scenario, world: &World, at: SimTime) -> Scenario {
 fn heal_a_core(world: &mut World, plan: &draw::Plan) -> (SimTime, SimTime) {
     let replicas = plan.hosts();
     let everywhere = Link { from: End::Everyone, to: End::Everyone, both: false };
-    let calm = [(Dial::LossPpm, 0), (Dial::TailPpm, 0), (Dial::ClogPpm, 0)].into();
-    let mut deeds = vec![Command::Heal, Command::Weather { on: everywhere, set: calm }];
-    deeds.extend(
+    let calm = [(LinkParameter::LossPpm, 0), (LinkParameter::TailPpm, 0), (LinkParameter::ClogPpm, 0)].into();
+    let mut interventions = vec![Command::Heal, Command::Weather { on: everywhere, set: calm }];
+    interventions.extend(
         (0..world.network().hosts().racks()).map(|rack| Command::RestoreLeaf(switchyard_model::RackId(rack))),
     );
-    deeds.extend((0..world.network().hosts().feeds()).map(Command::RestoreFeed));
+    interventions.extend((0..world.network().hosts().feeds()).map(Command::RestoreFeed));
     for id in (0..replicas).map(ReplicaId) {
-        deeds.push(Command::Resume(Endpoint::Replica(id)));
+        interventions.push(Command::Resume(Endpoint::Replica(id)));
         if plan.is_in_core(id) {
-            deeds.extend([Command::MendDisk(id), Command::RestartReplica(id)]);
+            interventions.extend([Command::MendDisk(id), Command::RestartReplica(id)]);
         } else {
-            deeds.push(Command::CrashReplica(id));
+            interventions.push(Command::CrashReplica(id));
         }
     }
     for (node, agent) in world.fleet().nodes().iter().zip(world.agents()) {
-        deeds.push(Command::Resume(Endpoint::Node(node.id)));
+        interventions.push(Command::Resume(Endpoint::Node(node.id)));
         // Nothing else brings back what is off the bus.
-        deeds.extend((!agent.gpus().is_empty()).then_some(Command::CrashNode(node.id)));
-        deeds.push(Command::RestartNode(node.id));
+        interventions.extend((!agent.gpus().is_empty()).then_some(Command::CrashNode(node.id)));
+        interventions.push(Command::RestartNode(node.id));
     }
-    for deed in deeds {
+    for intervention in interventions {
         // Much of it is whole already.
-        drop(world.apply(deed));
+        drop(world.apply(intervention));
     }
     let timing = world.timing();
     // A disk that was slow has writes to catch up with.
@@ -193,7 +194,8 @@ pub fn play(scenario: &Scenario, steps: u64) -> Option<Failure> {
 /// Whether the first of the broken rules was needed: the others alone do no such harm.
 fn is_due_to_the_first(scenario: &Scenario, failure: &Failure, steps: u64) -> bool {
     let (Failure::Broke(broke), [_, others @ ..]) = (failure, &*scenario.broken) else { return true };
-    let interventions = scenario.interventions.iter().filter(|deed| deed.at <= broke.at).cloned().collect();
+    let interventions =
+        scenario.interventions.iter().filter(|intervention| intervention.at <= broke.at).cloned().collect();
     let others =
         Scenario { broken: others.to_vec(), interventions, until: Some(broke.at), ..scenario.clone() };
     others.broken.is_empty() || !matches!(run(&others, Some(broke.invariant), steps), Some(Failure::Broke(_)))
@@ -210,6 +212,6 @@ fn run(scenario: &Scenario, wanted: Option<Invariant>, steps: u64) -> Option<Fai
         }
     }
     let at_end = |intervention: &&Intervention| intervention.at <= end;
-    debug_assert!(scenario.interventions.iter().all(|deed| at_end(&deed)));
+    debug_assert!(scenario.interventions.iter().all(|intervention| at_end(&intervention)));
     world.unmet().into_iter().next().map(Failure::Stuck)
 }

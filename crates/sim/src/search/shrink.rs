@@ -4,8 +4,8 @@ use switchyard_model::SimTime;
 
 use super::{Failure, play};
 use crate::command::Intervention;
+use crate::endpoint::Endpoint;
 use crate::expect::{Expectation, Expected};
-use crate::net::Endpoint;
 use crate::scenario::{Scenario, WorkloadSource};
 use crate::timing::Timing;
 
@@ -75,8 +75,8 @@ fn end_at(scenario: &mut Scenario, at: SimTime) {
     scenario.interventions.retain(|intervention| intervention.at <= at);
 }
 
-/// Makes it smaller with at most so many runs of at most so many events: fewer deeds, jobs, nodes and replicas, an earlier end,
-/// better weather.
+/// Makes it smaller with at most so many runs of at most so many events: fewer interventions, jobs, nodes and replicas, an earlier end,
+/// better link conditions.
 pub fn shrink(scenario: &Scenario, failure: &Failure, runs: u32, steps: u64) -> Shrunk {
     let mut attempt =
         Attempt { best: scenario.clone(), failure: failure.clone(), runs: 0, most: runs, steps };
@@ -115,7 +115,7 @@ pub fn shrink(scenario: &Scenario, failure: &Failure, runs: u32, steps: u64) -> 
     Shrunk { scenario: best, failure, runs }
 }
 
-/// One trouble of the weather less.
+/// One fault of the links less.
 const CALMER: [fn(&mut Timing, &Timing); 7] = [
     |timing, usual| timing.entries_per_message = usual.entries_per_message,
     |timing, usual| timing.loss_ppm = usual.loss_ppm,
@@ -136,7 +136,9 @@ fn with_fewer_nodes(scenario: &Scenario) -> Scenario {
         left = class.count;
     }
     let there = |endpoint: &Endpoint| !matches!(endpoint, Endpoint::Node(node) if node.0 >= left);
-    smaller.interventions.retain(|deed: &Intervention| deed.command.named().iter().all(there));
+    smaller
+        .interventions
+        .retain(|intervention: &Intervention| intervention.command.named().iter().all(there));
     smaller
 }
 
@@ -144,6 +146,8 @@ fn with_replicas(scenario: &Scenario, replicas: u32) -> Scenario {
     let mut smaller = Scenario { replicas, ..scenario.clone() };
     let there =
         |endpoint: &Endpoint| !matches!(endpoint, Endpoint::Replica(replica) if replica.0 >= replicas);
-    smaller.interventions.retain(|deed: &Intervention| deed.command.named().iter().all(there));
+    smaller
+        .interventions
+        .retain(|intervention: &Intervention| intervention.command.named().iter().all(there));
     smaller
 }

@@ -1,31 +1,32 @@
-//! What a hand from outside does to hosts, processes and the network.
+//! Fault injection: applies commands to hosts, processes and the network.
 
 use switchyard_model::{GpuFault, NodeId, ReplicaId, SimDuration};
 use switchyard_raft::RawNode;
 
 use super::{World, find_agent, find_replica, node_name};
-use crate::command::{Command, Refusal};
-use crate::ground::Happening;
-use crate::net::{Endpoint, Letters};
+use crate::command::{Command, CommandError};
+use crate::context::ScheduledEvent;
+use crate::endpoint::Endpoint;
+use crate::net::MessageFilter;
 
 impl World {
     /// Carries out a command that breaks or mends something.
-    pub(super) fn disturb(&mut self, command: &Command) -> Result<(), Refusal> {
-        let ground = &mut self.ground;
-        let now = ground.now;
+    pub(super) fn disturb(&mut self, command: &Command) -> Result<(), CommandError> {
+        let context = &mut self.context;
+        let now = context.now;
         match command {
             Command::CrashReplica(id) => self.crash(Endpoint::Replica(*id)),
             Command::RestartReplica(id) => self.boot(Endpoint::Replica(*id)),
             Command::BreakDisk { replica, fault } => {
-                find_replica(&mut self.replicas, *replica)?.break_disk(*fault, ground);
+                find_replica(&mut self.replicas, *replica)?.break_disk(*fault, context);
                 Ok(())
             }
             Command::MendDisk(id) => {
                 let replica = find_replica(&mut self.replicas, *id)?;
                 if replica.disk().faults().is_empty() {
-                    return Err(Refusal::DiskIsSound(*id));
+                    return Err(CommandError::DiskIsSound(*id));
                 }
-                replica.mend_disk(ground);
+                replica.mend_disk(context);
                 Ok(())
             }
             Command::CrashNode(id) => self.crash(Endpoint::Node(*id)),
@@ -34,66 +35,68 @@ impl World {
             Command::ResetGpu { node, gpu } => self.set_gpu(*node, *gpu, None),
             Command::Partition(side) | Command::Mute(side) | Command::HealSide(side) => {
                 if side.is_empty() || side.len() == self.replicas.len() + self.agents.len() + 1 {
-                    return Err(Refusal::OneSided);
+                    return Err(CommandError::OneSided);
                 }
                 match command {
-                    Command::Partition(_) => ground.net.partition(side.clone()),
-                    Command::Mute(_) => ground.net.mute(side.clone()),
-                    _ if !ground.net.heal_side(side) => return Err(Refusal::NothingToHeal),
+                    Command::Partition(_) => context.net.partition(side.clone()),
+                    Command::Mute(_) => context.net.mute(side.clone()),
+                    _ if !context.net.heal_side(side) => return Err(CommandError::NothingToHeal),
                     _ => {}
                 }
                 Ok(())
             }
             Command::CutLink(link) => {
-                ground.net.cut(*link);
+                context.net.cut(*link);
                 Ok(())
             }
-            Command::HealLink(link) if !ground.net.heal_link(*link) => Err(Refusal::NothingToHeal),
+            Command::HealLink(link) if !context.net.heal_link(*link) => Err(CommandError::NothingToHeal),
             Command::HealLink(_) => Ok(()),
             Command::Topology(topology) => {
                 let replicas = self.replicas.len() as u32;
                 if replicas < topology.replicas() {
-                    return Err(Refusal::TooFewReplicas { needed: topology.replicas(), replicas });
+                    return Err(CommandError::TooFewReplicas { needed: topology.replicas(), replicas });
                 }
-                let leader = self.leader().ok_or(Refusal::NobodyLeads)?.0.id();
-                let ground = &mut self.ground;
-                ground.net.cut_between(topology.cuts(leader, replicas));
+                let leader = self.leader().ok_or(CommandError::NobodyLeads)?.0.id();
+                let context = &mut self.context;
+                context.net.cut_between(topology.cuts(leader, replicas));
                 Ok(())
             }
-            Command::Weather { on, set } => ground.net.set_weather(*on, set).map_err(Refusal::Weather),
+            Command::Weather { on, set } => {
+                context.net.set_conditions(*on, set).map_err(CommandError::Weather)
+            }
             Command::Clog { on, lasts } => {
-                ground.net.clog(*on, now + *lasts);
+                context.net.clog(*on, now + *lasts);
                 Ok(())
             }
-            Command::Hold(letters) => {
-                ground.net.hold(*letters, true);
+            Command::Hold(filter) => {
+                context.net.hold(*filter, true);
                 Ok(())
             }
-            Command::Pass(letters) => {
-                ground.net.hold(*letters, false);
+            Command::Pass(filter) => {
+                context.net.hold(*filter, false);
                 Ok(())
             }
-            Command::Release(letters) => self.let_go(*letters, false),
-            Command::Replay(letters) => self.let_go(*letters, true),
-            Command::Drop(letters) => {
-                let gone = ground.net.drop_held(*letters);
-                gone.iter().for_each(|cargo| ground.lose(cargo));
-                if gone.is_empty() { Err(Refusal::NothingHeld) } else { Ok(()) }
+            Command::Release(filter) => self.let_go(*filter, false),
+            Command::Replay(filter) => self.let_go(*filter, true),
+            Command::Drop(filter) => {
+                let gone = context.net.drop_held(*filter);
+                gone.iter().for_each(|in_flight| context.lose(in_flight));
+                if gone.is_empty() { Err(CommandError::NothingHeld) } else { Ok(()) }
             }
             Command::Heal => {
-                let freed = ground.net.heal(now).ok_or(Refusal::NothingToHeal)?;
-                ground.fly(freed);
+                let freed = context.net.heal(now).ok_or(CommandError::NothingToHeal)?;
+                context.fly(freed);
                 Ok(())
             }
             Command::FailLeaf(rack) | Command::RestoreLeaf(rack) => {
                 let fails = matches!(command, Command::FailLeaf(_));
-                if rack.0 >= ground.net.hosts().racks() {
-                    return Err(Refusal::NoSuchRack { rack: *rack, racks: ground.net.hosts().racks() });
+                if rack.0 >= context.net.hosts().racks() {
+                    return Err(CommandError::NoSuchRack { rack: *rack, racks: context.net.hosts().racks() });
                 }
-                match ground.net.set_leaf(*rack, !fails) {
+                match context.net.set_leaf(*rack, !fails) {
                     true => Ok(()),
-                    false if fails => Err(Refusal::IsOut),
-                    false => Err(Refusal::IsNotOut),
+                    false if fails => Err(CommandError::IsOut),
+                    false => Err(CommandError::IsNotOut),
                 }
             }
             Command::FailFeed(feed) => self.set_feed(*feed, false),
@@ -101,44 +104,44 @@ impl World {
             Command::Pause(host) => self.pause(*host),
             Command::Resume(host) => self.resume(*host),
             Command::SetClock { of, drift_ppm, ahead } => {
-                ground.clocks.set(*of, *drift_ppm, *ahead, now);
+                context.clocks.set(*of, *drift_ppm, *ahead, now);
                 // The check that is pending was meant for another pace.
                 if let Endpoint::Node(id) = of {
-                    find_agent(&mut self.agents, *id)?.look_at_lease(ground);
+                    find_agent(&mut self.agents, *id)?.look_at_lease(context);
                 }
                 Ok(())
             }
-            Command::FreezeDatabase if ground.accounting.set_frozen(true) => Ok(()),
-            Command::FreezeDatabase => Err(Refusal::DatabaseIsFrozen),
-            Command::ThawDatabase if ground.accounting.set_frozen(false) => Ok(()),
-            Command::ThawDatabase => Err(Refusal::DatabaseRuns),
-            Command::CrashAccounting if ground.accounting.set_down(true) => Ok(()),
-            Command::CrashAccounting => Err(Refusal::AccountingIsDown),
-            Command::RestartAccounting if ground.accounting.set_down(false) => Ok(()),
-            Command::RestartAccounting => Err(Refusal::AccountingIsUp),
+            Command::FreezeDatabase if context.accounting.set_frozen(true) => Ok(()),
+            Command::FreezeDatabase => Err(CommandError::DatabaseIsFrozen),
+            Command::ThawDatabase if context.accounting.set_frozen(false) => Ok(()),
+            Command::ThawDatabase => Err(CommandError::DatabaseRuns),
+            Command::CrashAccounting if context.accounting.set_down(true) => Ok(()),
+            Command::CrashAccounting => Err(CommandError::AccountingIsDown),
+            Command::RestartAccounting if context.accounting.set_down(false) => Ok(()),
+            Command::RestartAccounting => Err(CommandError::AccountingIsUp),
             Command::MakeStorageReadOnly | Command::MakeStorageWritable => {
                 let read_only = *command == Command::MakeStorageReadOnly;
-                match std::mem::replace(&mut ground.storage_is_read_only, read_only) == read_only {
+                match std::mem::replace(&mut context.storage_is_read_only, read_only) == read_only {
                     false => Ok(()),
-                    true if read_only => Err(Refusal::StorageIsReadOnly),
-                    true => Err(Refusal::StorageIsWritable),
+                    true if read_only => Err(CommandError::StorageIsReadOnly),
+                    true => Err(CommandError::StorageIsWritable),
                 }
             }
             Command::Transfer(id) => self.transfer(*id),
             Command::Campaign(id) => {
                 let replica = find_replica(&mut self.replicas, *id)?;
                 if !replica.is_up() {
-                    return Err(Refusal::ReplicaIsDown(*id));
+                    return Err(CommandError::ReplicaIsDown(*id));
                 }
-                replica.campaign(ground);
+                replica.campaign(context);
                 Ok(())
             }
-            Command::BreakRule(rule) if ground.broken.has(*rule) => Err(Refusal::RuleIsBroken),
-            Command::MendRule(rule) if !ground.broken.has(*rule) => Err(Refusal::RuleIsKept),
+            Command::BreakRule(rule) if context.broken.has(*rule) => Err(CommandError::RuleIsBroken),
+            Command::MendRule(rule) if !context.broken.has(*rule) => Err(CommandError::RuleIsKept),
             Command::BreakRule(rule) | Command::MendRule(rule) => {
-                ground.broken = ground.broken.set(*rule, matches!(command, Command::BreakRule(_)));
-                ground.broken_since.turn(ground.judge.highest_applied(), ground.broken);
-                self.replicas.iter_mut().for_each(|replica| replica.obey(ground.broken));
+                context.broken = context.broken.set(*rule, matches!(command, Command::BreakRule(_)));
+                context.broken_since.turn(context.checker.highest_applied(), context.broken);
+                self.replicas.iter_mut().for_each(|replica| replica.set_broken_rules(context.broken));
                 Ok(())
             }
             Command::Ask { .. } | Command::SetBackfill(_) | Command::SetPolicy(_) | Command::Order(_) => {
@@ -147,59 +150,59 @@ impl World {
         }
     }
 
-    fn transfer(&mut self, to: ReplicaId) -> Result<(), Refusal> {
-        let leader = self.leader().ok_or(Refusal::NobodyLeads)?.0.id();
+    fn transfer(&mut self, to: ReplicaId) -> Result<(), CommandError> {
+        let leader = self.leader().ok_or(CommandError::NobodyLeads)?.0.id();
         let target = find_replica(&mut self.replicas, to)?;
-        let peer = target.raft().map(RawNode::id).ok_or(Refusal::CantLead(to))?;
+        let peer = target.raft().map(RawNode::id).ok_or(CommandError::CantLead(to))?;
         let leader = find_replica(&mut self.replicas, leader)?;
-        if leader.hand_over(peer, &mut self.ground) { Ok(()) } else { Err(Refusal::CantLead(to)) }
+        if leader.hand_over(peer, &mut self.context) { Ok(()) } else { Err(CommandError::CantLead(to)) }
     }
 
-    fn crash(&mut self, host: Endpoint) -> Result<(), Refusal> {
+    fn crash(&mut self, host: Endpoint) -> Result<(), CommandError> {
         match host {
             Endpoint::Replica(id) => {
                 let replica = find_replica(&mut self.replicas, id)?;
                 if !replica.is_up() {
-                    return Err(Refusal::ReplicaIsDown(id));
+                    return Err(CommandError::ReplicaIsDown(id));
                 }
-                replica.crash(&mut self.ground);
+                replica.crash(&mut self.context);
             }
             Endpoint::Node(id) => {
                 let agent = find_agent(&mut self.agents, id)?;
                 if !agent.is_up() {
-                    return Err(Refusal::NodeIsDown(node_name(&self.ground.fleet, id)));
+                    return Err(CommandError::NodeIsDown(node_name(&self.context.fleet, id)));
                 }
-                agent.crash(&mut self.ground);
+                agent.crash(&mut self.context);
             }
             Endpoint::Login => {}
         }
         // What waited for a process that is gone finds nobody.
-        self.ground.wake(host);
+        self.context.wake(host);
         Ok(())
     }
 
-    fn boot(&mut self, host: Endpoint) -> Result<(), Refusal> {
-        let ground = &mut self.ground;
-        if let Some(feed) = ground.net.hosts().feed(host).filter(|feed| ground.dark_feeds.contains(feed)) {
-            return Err(Refusal::NoPower { feed });
+    fn boot(&mut self, host: Endpoint) -> Result<(), CommandError> {
+        let context = &mut self.context;
+        if let Some(feed) = context.net.hosts().feed(host).filter(|feed| context.dark_feeds.contains(feed)) {
+            return Err(CommandError::NoPower { feed });
         }
         match host {
             Endpoint::Replica(id) => {
                 let replica = find_replica(&mut self.replicas, id)?;
                 if replica.is_up() {
-                    return Err(Refusal::ReplicaIsUp(id));
+                    return Err(CommandError::ReplicaIsUp(id));
                 }
                 if replica.is_spare() {
-                    return Err(Refusal::IsSpare(id));
+                    return Err(CommandError::IsSpare(id));
                 }
-                replica.start(ground);
+                replica.start(context);
             }
             Endpoint::Node(id) => {
                 let agent = find_agent(&mut self.agents, id)?;
                 if agent.is_up() {
-                    return Err(Refusal::NodeIsUp(node_name(&ground.fleet, id)));
+                    return Err(CommandError::NodeIsUp(node_name(&context.fleet, id)));
                 }
-                agent.restart(ground);
+                agent.restart(context);
             }
             Endpoint::Login => {}
         }
@@ -207,34 +210,36 @@ impl World {
     }
 
     /// A GPU breaks, or is reset.
-    fn set_gpu(&mut self, node: NodeId, gpu: u32, fault: Option<GpuFault>) -> Result<(), Refusal> {
+    fn set_gpu(&mut self, node: NodeId, gpu: u32, fault: Option<GpuFault>) -> Result<(), CommandError> {
         let agent = find_agent(&mut self.agents, node)?;
         if !agent.is_up() {
-            return Err(Refusal::GpuHasNoPower(node_name(&self.ground.fleet, node)));
+            return Err(CommandError::GpuHasNoPower(node_name(&self.context.fleet, node)));
         }
         match (agent.gpus().of(gpu), fault) {
-            (Some(GpuFault::OffBus), _) => return Err(Refusal::GpuIsOffBus),
-            (Some(GpuFault::MemoryError), Some(GpuFault::MemoryError)) => return Err(Refusal::GpuIsBroken),
-            (None, None) => return Err(Refusal::GpuIsSound),
-            (_, Some(fault)) => agent.break_gpu(gpu, fault, &mut self.ground),
-            (_, None) => agent.reset_gpu(gpu, &mut self.ground),
+            (Some(GpuFault::OffBus), _) => return Err(CommandError::GpuIsOffBus),
+            (Some(GpuFault::MemoryError), Some(GpuFault::MemoryError)) => {
+                return Err(CommandError::GpuIsBroken);
+            }
+            (None, None) => return Err(CommandError::GpuIsSound),
+            (_, Some(fault)) => agent.break_gpu(gpu, fault, &mut self.context),
+            (_, None) => agent.reset_gpu(gpu, &mut self.context),
         }
         Ok(())
     }
 
     /// All hosts on a power feed go down together, and boot together.
-    fn set_feed(&mut self, feed: u32, on: bool) -> Result<(), Refusal> {
-        let hosts = self.ground.net.hosts();
+    fn set_feed(&mut self, feed: u32, on: bool) -> Result<(), CommandError> {
+        let hosts = self.context.net.hosts();
         if feed >= hosts.feeds() {
-            return Err(Refusal::NoSuchFeed { feed, feeds: hosts.feeds() });
+            return Err(CommandError::NoSuchFeed { feed, feeds: hosts.feeds() });
         }
         let replicas = (0..self.replicas.len() as u32).map(|id| Endpoint::Replica(ReplicaId(id)));
         let nodes = (0..self.agents.len() as u32).map(|id| Endpoint::Node(NodeId(id)));
         let fed: Vec<_> = replicas.chain(nodes).filter(|host| hosts.feed(*host) == Some(feed)).collect();
-        let dark = &mut self.ground.dark_feeds;
+        let dark = &mut self.context.dark_feeds;
         match on {
-            true if !dark.remove(&feed) => return Err(Refusal::IsNotOut),
-            false if !dark.insert(feed) => return Err(Refusal::IsOut),
+            true if !dark.remove(&feed) => return Err(CommandError::IsNotOut),
+            false if !dark.insert(feed) => return Err(CommandError::IsOut),
             _ => {}
         }
         for host in fed {
@@ -244,38 +249,38 @@ impl World {
         Ok(())
     }
 
-    fn let_go(&mut self, letters: Letters, keep: bool) -> Result<(), Refusal> {
-        let freed = self.ground.net.release(letters, keep, self.ground.now);
+    fn let_go(&mut self, filter: MessageFilter, keep: bool) -> Result<(), CommandError> {
+        let freed = self.context.net.release(filter, keep, self.context.now);
         if freed.is_empty() {
-            return Err(Refusal::NothingHeld);
+            return Err(CommandError::NothingHeld);
         }
-        self.ground.fly(freed);
+        self.context.fly(freed);
         Ok(())
     }
 
-    fn pause(&mut self, host: Endpoint) -> Result<(), Refusal> {
+    fn pause(&mut self, host: Endpoint) -> Result<(), CommandError> {
         let runs = match host {
             Endpoint::Replica(id) => find_replica(&mut self.replicas, id)?.is_up(),
             Endpoint::Node(id) => find_agent(&mut self.agents, id)?.is_up(),
             Endpoint::Login => false,
         };
-        if !runs || self.ground.paused.contains_key(&host) {
-            return Err(Refusal::NothingToPause);
+        if !runs || self.context.paused.contains_key(&host) {
+            return Err(CommandError::NothingToPause);
         }
-        self.ground.paused.insert(host, Vec::new());
+        self.context.paused.insert(host, Vec::new());
         Ok(())
     }
 
     /// The process goes on: first it learns how much time has passed, then it sees what came meanwhile.
-    fn resume(&mut self, host: Endpoint) -> Result<(), Refusal> {
-        let waited = self.ground.paused.get(&host).ok_or(Refusal::NothingToResume)?;
+    fn resume(&mut self, host: Endpoint) -> Result<(), CommandError> {
+        let waited = self.context.paused.get(&host).ok_or(CommandError::NothingToResume)?;
         let missed =
-            waited.iter().find_map(|(at, what)| matches!(what, Happening::Tick { .. }).then_some(*at));
+            waited.iter().find_map(|(at, what)| matches!(what, ScheduledEvent::Tick { .. }).then_some(*at));
         if let (Endpoint::Replica(id), Some(since)) = (host, missed) {
-            let late: SimDuration = self.ground.now.since(since);
-            find_replica(&mut self.replicas, id)?.make_up_for(late, &mut self.ground);
+            let late: SimDuration = self.context.now.since(since);
+            find_replica(&mut self.replicas, id)?.make_up_for(late, &mut self.context);
         }
-        self.ground.wake(host);
+        self.context.wake(host);
         Ok(())
     }
 }

@@ -5,7 +5,7 @@
 
 mod faults;
 mod fingerprint;
-mod look;
+mod query;
 mod weight;
 
 use std::collections::VecDeque;
@@ -16,15 +16,16 @@ use switchyard_workload::{Recipe, Report, Workload, fit_terms, fleet_for, scale_
 
 use self::fingerprint::fingerprint;
 use crate::agent::Agent;
-use crate::book::{Objection, Op, Order, Roster};
 use crate::client::Login;
-use crate::command::{Command, Intervention, Refusal};
+use crate::cluster_state::{Op, Order, OrderError, Roster};
+use crate::command::{Command, CommandError, Intervention};
+use crate::context::{ScheduledEvent, SimContext};
 use crate::control::Replica;
 use crate::disk::DiskRule;
+use crate::endpoint::Endpoint;
 use crate::event::Event;
 use crate::expect::{Expectation, Unmet};
-use crate::ground::{Ground, Happening};
-use crate::net::{Cargo, Endpoint, Weather};
+use crate::net::{InFlightMessage, LinkConditions};
 use crate::scenario::{HandJob, Scenario, ScenarioError, WorkloadSource};
 
 /// No clock is worse than this, in microseconds that it gains or loses in a second.
@@ -34,7 +35,7 @@ const DRIFT_MAX: i32 = 500_000;
 #[derive(Clone, Debug)]
 pub struct World {
     seed: u64,
-    ground: Ground,
+    context: SimContext,
     replicas: Vec<Replica>,
     agents: Vec<Agent>,
     login: Login,
@@ -45,7 +46,7 @@ pub struct World {
     /// Commands that were carried out.
     interventions: Vec<Intervention>,
     /// What was planned and couldn't be done, and why.
-    left_out: Vec<(SimTime, Refusal)>,
+    left_out: Vec<(SimTime, CommandError)>,
     /// What is expected and was not looked at yet, earliest first.
     expected: VecDeque<Expectation>,
     unmet: Vec<Unmet>,
@@ -75,7 +76,7 @@ impl World {
         let mut jobs = jobs;
         jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
         let truths = jobs.iter().map(|job| (job.spec.id, job.truth)).collect();
-        let mut ground = Ground::new(
+        let mut context = SimContext::new(
             seed,
             Roster::new(scenario.replicas, scenario.spares),
             scenario.timing.clone(),
@@ -83,21 +84,21 @@ impl World {
             policies,
             truths,
         );
-        ground.broken = scenario.broken.iter().collect();
-        ground.broken_since.turn(0, ground.broken);
+        context.broken = scenario.broken.iter().collect();
+        context.broken_since.turn(0, context.broken);
         let hosts = scenario.replicas + scenario.spares;
         let replica = |id| Replica::new(ReplicaId(id), hosts, seed);
         let mut replicas: Vec<Replica> = (0..hosts).map(replica).collect();
         for replica in &mut replicas {
-            ground.broken.of_disks().for_each(|rule| replica.break_disk_rule(rule));
+            context.broken.of_disks().for_each(|rule| replica.break_disk_rule(rule));
         }
         let founders = replicas.iter_mut().take(scenario.replicas as usize);
-        founders.for_each(|replica| replica.start(&mut ground));
+        founders.for_each(|replica| replica.start(&mut context));
         let agent = |node: &switchyard_model::Node| Agent::new(node.id, scenario.replicas);
         let mut agents: Vec<Agent> = fleet.nodes().iter().map(agent).collect();
-        agents.iter_mut().for_each(|agent| agent.switch_on(&mut ground));
+        agents.iter_mut().for_each(|agent| agent.switch_on(&mut context));
         if let Some(first) = jobs.first() {
-            ground.queue.push(first.spec.submit, Happening::Submit { next: 0 });
+            context.queue.push(first.spec.submit, ScheduledEvent::Submit { next: 0 });
         }
         let mut expected = scenario.expect.clone();
         expected.sort_by_key(|expectation| expectation.by.unwrap_or(SimTime::MAX));
@@ -105,7 +106,7 @@ impl World {
         planned.sort_by_key(|intervention| intervention.at);
         let world = World {
             seed,
-            ground,
+            context,
             replicas,
             agents,
             login: Login::new(),
@@ -171,13 +172,13 @@ impl World {
     }
 
     /// Stops watching the invariants, for speed; there is no way back.
-    pub fn stop_judging(&mut self) {
-        self.ground.judge.fall_asleep();
+    pub fn stop_checking(&mut self) {
+        self.context.checker.fall_asleep();
     }
 
     /// Moves to the next thing that happens, and lets it happen.
     pub fn step(&mut self) {
-        let event = self.ground.queue.next_at();
+        let event = self.context.queue.next_at();
         match (event, self.planned.front().map(|planned| planned.at)) {
             (Some(event), Some(planned)) if planned < event => self.carry_out_planned(),
             (None, Some(_)) => self.carry_out_planned(),
@@ -189,7 +190,7 @@ impl World {
     /// When the next thing happens.
     pub fn next_at(&self) -> Option<SimTime> {
         let planned = self.planned.front().map(|planned| planned.at);
-        self.ground.queue.next_at().into_iter().chain(planned).min()
+        self.context.queue.next_at().into_iter().chain(planned).min()
     }
 
     /// Lets everything happen up to and including `until`, unless that takes more than `budget` events.
@@ -226,8 +227,8 @@ impl World {
     ///
     /// # Errors
     /// When it can't be done; nothing is changed then.
-    pub fn apply(&mut self, command: Command) -> Result<(), Refusal> {
-        let now = self.ground.now;
+    pub fn apply(&mut self, command: Command) -> Result<(), CommandError> {
+        let now = self.context.now;
         while self.next_at().is_some_and(|at| at <= now) {
             self.step();
         }
@@ -243,7 +244,7 @@ impl World {
     fn look_at_expectations(&mut self, at: SimTime) {
         while let Some(expectation) = self.expected.pop_front_if(|next| next.by.is_some_and(|by| by < at)) {
             let seen = expectation.that.look(self);
-            let at = expectation.by.unwrap_or(self.ground.now);
+            let at = expectation.by.unwrap_or(self.context.now);
             self.unmet.extend(seen.err().map(|seen| Unmet { at, expected: expectation.that, seen }));
         }
     }
@@ -259,39 +260,44 @@ impl World {
     }
 
     fn move_to(&mut self, at: SimTime) {
-        if at > self.ground.now {
+        if at > self.context.now {
             self.look_at_expectations(at);
-            if self.ground.recorder.sample_is_due(at) {
+            if self.context.recorder.sample_is_due(at) {
                 let usage = self.usage();
-                self.ground.recorder.sample(at, usage);
+                self.context.recorder.sample(at, usage);
             }
-            self.ground.now = at;
-            self.ground.judge.at(at);
+            self.context.now = at;
+            self.context.checker.at(at);
         }
     }
 
     /// Whether a command names only what this world has.
-    fn check_targets(&self, command: &Command) -> Result<(), Refusal> {
+    fn check_targets(&self, command: &Command) -> Result<(), CommandError> {
         if let Command::SetPolicy(name) = command {
-            self.ground.policies.get(name).map_err(Refusal::Policy)?;
+            self.context.policies.get(name).map_err(CommandError::Policy)?;
         }
-        let hosts = self.ground.net.hosts();
+        let hosts = self.context.net.hosts();
         let (racks, feeds) = (hosts.racks(), hosts.feeds());
         match command {
             Command::FailLeaf(rack) | Command::RestoreLeaf(rack) if rack.0 >= racks => {
-                return Err(Refusal::NoSuchRack { rack: *rack, racks });
+                return Err(CommandError::NoSuchRack { rack: *rack, racks });
             }
             Command::FailFeed(feed) | Command::RestoreFeed(feed) if *feed >= feeds => {
-                return Err(Refusal::NoSuchFeed { feed: *feed, feeds });
+                return Err(CommandError::NoSuchFeed { feed: *feed, feeds });
             }
             Command::Weather { set, .. } => {
-                Weather::new([0; 11]).with(set).problem().map_or(Ok(()), |why| Err(Refusal::Weather(why)))?;
+                LinkConditions::new([0; 11])
+                    .with(set)
+                    .problem()
+                    .map_or(Ok(()), |why| Err(CommandError::Weather(why)))?;
             }
-            Command::SetClock { drift_ppm, .. } if drift_ppm.abs() > DRIFT_MAX => return Err(Refusal::Clock),
+            Command::SetClock { drift_ppm, .. } if drift_ppm.abs() > DRIFT_MAX => {
+                return Err(CommandError::Clock);
+            }
             Command::Order(
                 Order::Hold(job) | Order::Release(job) | Order::Requeue(job) | Order::Cancel(job),
             ) if self.job(*job).is_none() => {
-                return Err(Objection::NoSuchJob(*job).into());
+                return Err(OrderError::NoSuchJob(*job).into());
             }
             _ => {}
         }
@@ -299,137 +305,137 @@ impl World {
         for endpoint in command.named() {
             match endpoint {
                 Endpoint::Replica(replica) if replica.index() >= replicas => {
-                    return Err(Refusal::NoSuchReplica { replica, replicas });
+                    return Err(CommandError::NoSuchReplica { replica, replicas });
                 }
                 Endpoint::Node(node) if node.index() >= nodes => {
-                    return Err(Refusal::NoSuchNode { node, nodes });
+                    return Err(CommandError::NoSuchNode { node, nodes });
                 }
                 _ => {}
             }
         }
         if let Command::BreakGpu { node, gpu, .. } | Command::ResetGpu { node, gpu } = command {
-            let machine = self.ground.fleet.node(*node);
+            let machine = self.context.fleet.node(*node);
             let gpus = machine.map_or(0, |node| node.capacity.gpus);
             if *gpu >= gpus {
-                let node = node_name(&self.ground.fleet, *node);
-                return Err(Refusal::NoSuchGpu { node, gpu: *gpu, gpus });
+                let node = node_name(&self.context.fleet, *node);
+                return Err(CommandError::NoSuchGpu { node, gpu: *gpu, gpus });
             }
         }
         Ok(())
     }
 
-    fn carry_out(&mut self, command: Command) -> Result<(), Refusal> {
+    fn carry_out(&mut self, command: Command) -> Result<(), CommandError> {
         self.check_targets(&command)?;
-        let ground = &mut self.ground;
+        let context = &mut self.context;
         match &command {
-            Command::SetBackfill(on) => self.login.ask(Op::SetBackfill(*on), ground),
-            Command::SetPolicy(name) => self.login.ask(Op::SetPolicy(Arc::clone(name)), ground),
-            Command::Ask { at, by } => self.login.inquire(*at, *by, ground),
+            Command::SetBackfill(on) => self.login.ask(Op::SetBackfill(*on), context),
+            Command::SetPolicy(name) => self.login.ask(Op::SetPolicy(Arc::clone(name)), context),
+            Command::Ask { at, by } => self.login.inquire(*at, *by, context),
             Command::Order(order) => {
-                if let Some(objection) = ground.recorder.book().objection(*order) {
-                    return Err(objection.into());
+                if let Some(order_error) = context.recorder.cluster_state().order_error(*order) {
+                    return Err(order_error.into());
                 }
-                self.login.ask(Op::Order { order: *order, at: ground.now }, ground);
+                self.login.ask(Op::Order { order: *order, at: context.now }, context);
             }
             command => self.disturb(command)?,
         }
-        let intervention = Intervention { at: self.ground.now, command };
+        let intervention = Intervention { at: self.context.now, command };
         if let Ok(bytes) = serde_json::to_vec(&intervention) {
             self.digest.absorb(&bytes);
         }
-        self.ground.judge.disturbed();
-        self.ground.tell(Event::Intervened(intervention.command.clone()));
+        self.context.checker.disturbed();
+        self.context.tell(Event::Intervened(intervention.command.clone()));
         self.interventions.push(intervention);
         Ok(())
     }
 
     fn process_next(&mut self) {
-        let Some((at, happening)) = self.ground.queue.pop() else { return };
+        let Some((at, scheduled)) = self.context.queue.pop() else { return };
         self.move_to(at);
         self.steps += 1;
-        self.digest.absorb(&fingerprint(at, &happening, &self.ground.net));
-        if !self.ground.paused.is_empty() && self.ground.waits(happening) {
+        self.digest.absorb(&fingerprint(at, &scheduled, &self.context.net));
+        if !self.context.paused.is_empty() && self.context.waits(scheduled) {
             return;
         }
-        let ground = &mut self.ground;
-        match happening {
-            Happening::Arrives { flight } => {
-                let Some(Cargo { from, to, wire, .. }) = ground.land(flight) else { return };
+        let context = &mut self.context;
+        match scheduled {
+            ScheduledEvent::Arrives { flight } => {
+                let Some(InFlightMessage { from, to, wire, .. }) = context.land(flight) else { return };
                 match to {
                     Endpoint::Replica(id) => {
                         if let Some(replica) = self.replicas.get_mut(id.index()) {
-                            replica.receive(from, wire, ground);
+                            replica.receive(from, wire, context);
                         }
                     }
                     Endpoint::Node(id) => {
                         if let Some(agent) = self.agents.get_mut(id.index()).filter(|agent| agent.is_up()) {
-                            agent.receive(from, wire, ground);
+                            agent.receive(from, wire, context);
                         }
                     }
-                    Endpoint::Login => self.login.receive(from, wire, ground),
+                    Endpoint::Login => self.login.receive(from, wire, context),
                 }
             }
-            Happening::Tick { replica, epoch } => {
-                self.with_replica(replica, |replica, ground| replica.tick(epoch, ground));
+            ScheduledEvent::Tick { replica, epoch } => {
+                self.with_replica(replica, |replica, context| replica.tick(epoch, context));
             }
-            Happening::Synced { replica, epoch } => {
-                self.with_replica(replica, |replica, ground| replica.synced(epoch, ground));
+            ScheduledEvent::Synced { replica, epoch } => {
+                self.with_replica(replica, |replica, context| replica.synced(epoch, context));
             }
-            Happening::Pass { replica, epoch } => {
-                self.with_replica(replica, |replica, ground| replica.pass(epoch, ground));
+            ScheduledEvent::Pass { replica, epoch } => {
+                self.with_replica(replica, |replica, context| replica.pass(epoch, context));
             }
-            Happening::ReportDue { node, boot } => {
-                self.with_agent(node, |agent, ground| agent.report_due(boot, ground));
+            ScheduledEvent::ReportDue { node, boot } => {
+                self.with_agent(node, |agent, context| agent.report_due(boot, context));
             }
-            Happening::LeaseEnds { node, boot } => {
-                self.with_agent(node, |agent, ground| agent.lease_ends(boot, ground));
+            ScheduledEvent::LeaseEnds { node, boot } => {
+                self.with_agent(node, |agent, context| agent.lease_ends(boot, context));
             }
-            Happening::PartEnds { node, incarnation, part } => {
-                self.with_agent(node, |agent, ground| agent.part_ends(incarnation, part, ground));
+            ScheduledEvent::PartEnds { node, incarnation, part } => {
+                self.with_agent(node, |agent, context| agent.part_ends(incarnation, part, context));
             }
-            Happening::GpusChanged { node, boot } => {
-                self.with_agent(node, |agent, ground| agent.gpus_changed(boot, ground));
+            ScheduledEvent::GpusChanged { node, boot } => {
+                self.with_agent(node, |agent, context| agent.gpus_changed(boot, context));
             }
-            Happening::Submit { next } => self.submit(next),
-            Happening::Retry { seq, tries } => self.login.retry(seq, tries, ground),
-            Happening::Accounted { write } => {
-                if let Some(records) = ground.accounting.written(write) {
-                    ground.tell(Event::AccountingCaughtUp { records: records as u32 });
+            ScheduledEvent::Submit { next } => self.submit(next),
+            ScheduledEvent::Retry { seq, tries } => self.login.retry(seq, tries, context),
+            ScheduledEvent::Accounted { write } => {
+                if let Some(records) = context.accounting.written(write) {
+                    context.tell(Event::AccountingCaughtUp { records: records as u32 });
                 }
             }
         }
     }
 
-    fn with_replica(&mut self, id: ReplicaId, act: impl FnOnce(&mut Replica, &mut Ground)) {
+    fn with_replica(&mut self, id: ReplicaId, act: impl FnOnce(&mut Replica, &mut SimContext)) {
         if let Some(replica) = self.replicas.get_mut(id.index()) {
-            act(replica, &mut self.ground);
+            act(replica, &mut self.context);
         }
     }
 
-    fn with_agent(&mut self, id: NodeId, act: impl FnOnce(&mut Agent, &mut Ground)) {
+    fn with_agent(&mut self, id: NodeId, act: impl FnOnce(&mut Agent, &mut SimContext)) {
         if let Some(agent) = self.agents.get_mut(id.index()) {
-            act(agent, &mut self.ground);
+            act(agent, &mut self.context);
         }
     }
 
     fn submit(&mut self, next: u32) {
         let Some(job) = self.jobs.get(next as usize) else { return };
         self.submitted = next + 1;
-        self.login.ask(Op::Submit(Arc::clone(&job.spec)), &mut self.ground);
+        self.login.ask(Op::Submit(Arc::clone(&job.spec)), &mut self.context);
         if let Some(following) = self.jobs.get(next as usize + 1) {
-            self.ground.queue.push(following.spec.submit, Happening::Submit { next: next + 1 });
+            self.context.queue.push(following.spec.submit, ScheduledEvent::Submit { next: next + 1 });
         }
     }
 }
 
-fn find_replica(replicas: &mut [Replica], id: ReplicaId) -> Result<&mut Replica, Refusal> {
+fn find_replica(replicas: &mut [Replica], id: ReplicaId) -> Result<&mut Replica, CommandError> {
     let count = replicas.len();
-    replicas.get_mut(id.index()).ok_or(Refusal::NoSuchReplica { replica: id, replicas: count })
+    replicas.get_mut(id.index()).ok_or(CommandError::NoSuchReplica { replica: id, replicas: count })
 }
 
-fn find_agent(agents: &mut [Agent], id: NodeId) -> Result<&mut Agent, Refusal> {
+fn find_agent(agents: &mut [Agent], id: NodeId) -> Result<&mut Agent, CommandError> {
     let count = agents.len();
-    agents.get_mut(id.index()).ok_or(Refusal::NoSuchNode { node: id, nodes: count })
+    agents.get_mut(id.index()).ok_or(CommandError::NoSuchNode { node: id, nodes: count })
 }
 
 fn node_name(fleet: &Fleet, id: NodeId) -> String {

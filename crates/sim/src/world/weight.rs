@@ -1,10 +1,10 @@
-//! What a copy of the world weighs, for those who keep many.
+//! Estimates the memory that a copy of the world takes.
 
 use super::World;
 
 /// What any copy takes that it doesn't share with the one before it, in bytes.
 const BASE: usize = 100_000;
-/// What each node adds: an agent, its lines in the books of all replicas, its reports on their way.
+/// What each node adds: an agent, its lines in the cluster states of all replicas, its reports on their way.
 const PER_NODE: usize = 2_400;
 
 impl World {

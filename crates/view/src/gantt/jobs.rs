@@ -20,7 +20,6 @@ pub struct Stretch {
 /// One attempt to run a job, or a job that waits.
 #[derive(Clone, Debug, PartialEq)]
 pub struct JobLane {
-    /// Which job.
     pub job: JobId,
     /// The number of its account.
     pub account: u8,

@@ -57,12 +57,9 @@ pub enum Kind {
     Reserved,
 }
 
-/// The lanes.
 #[derive(Clone, Debug)]
 pub enum Lanes {
-    /// Of nodes.
     Nodes(NodeLanes),
-    /// Of jobs.
     Jobs(Box<JobLanes>),
 }
 
@@ -110,7 +107,6 @@ impl GanttView {
         }
     }
 
-    /// What has a lane.
     pub const fn lane(&self) -> LaneOf {
         match self.lanes {
             Lanes::Nodes(_) => LaneOf::Node,

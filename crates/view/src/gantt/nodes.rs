@@ -14,7 +14,6 @@ const BARS: usize = 6_000;
 /// A job on neighbouring nodes for a time.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bar {
-    /// Which job.
     pub job: JobId,
     /// The number of its account.
     pub account: u8,
@@ -31,13 +30,11 @@ pub struct Bar {
 /// The nodes of a rack.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Group {
-    /// Its name.
     pub name: String,
     /// Upper and lower edge, in nodes from the top.
     pub lanes: (f32, f32),
 }
 
-/// The lanes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeLanes {
     /// All bars, earliest first.
@@ -65,7 +62,7 @@ impl NodeLanes {
         let mut stacks = Stacks::new(world.fleet());
         let attempts = world.attempts();
         for attempt in attempts.since(begin).into_iter().filter_map(|place| attempts.get(place)) {
-            let Some(record) = world.book().job(attempt.job) else { continue };
+            let Some(record) = world.cluster_state().job(attempt.job) else { continue };
             let bar = |kind, from, to| Bar {
                 job: attempt.job,
                 account: accounts.number(&record.spec.account),
@@ -84,7 +81,7 @@ impl NodeLanes {
             }
         }
         for (place, kept) in world.plan().into_iter().flat_map(|plan| &plan.reservations).enumerate() {
-            let Some(record) = world.book().job(kept.job) else { continue };
+            let Some(record) = world.cluster_state().job(kept.job) else { continue };
             let bar = Bar {
                 job: kept.job,
                 account: accounts.number(&record.spec.account),

@@ -10,7 +10,7 @@ use crate::mark::Mark;
 use crate::policy::PolicyView;
 use crate::queue::{Waiter, Waiters};
 use crate::raft;
-use crate::stage::Thing;
+use crate::scene_state::Thing;
 use crate::switch::SwitchView;
 use crate::words::{counted, span};
 

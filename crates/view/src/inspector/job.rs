@@ -9,13 +9,13 @@ use crate::intent::Intent;
 use crate::mark::Mark;
 use crate::policy::{EXPECTED, Expected};
 use crate::queue::{Waiter, Waiters, Why};
-use crate::stage::Thing;
+use crate::scene_state::Thing;
 use crate::topbar::relative;
 use crate::words::{listed, moment, node_name, node_names, shape, span, unit};
 
 pub(super) fn view(world: &World, accounts: &Accounts, job: JobId) -> Option<InspectorView> {
     let mut view = InspectorView::new(world, Thing::Job(job));
-    let Some(record) = world.book().job(job) else {
+    let Some(record) = world.cluster_state().job(job) else {
         return not_accepted_yet(world, accounts, job, view);
     };
     view.account = Some(accounts.number(&record.spec.account));
@@ -41,7 +41,7 @@ fn about(spec: &JobSpec, now: SimTime, view: &mut InspectorView) {
     view.fact("submitted", moment(spec.submit, now));
 }
 
-/// The workload has it, the book has not.
+/// The workload has it, the cluster state has not.
 fn not_accepted_yet(
     world: &World,
     accounts: &Accounts,
@@ -105,7 +105,7 @@ fn waits(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorView
 }
 
 fn free_bars(world: &World, record: &JobRecord) -> Option<FreeBars> {
-    let cluster = world.leader()?.0.lead()?.cluster()?;
+    let cluster = world.leader()?.0.controller()?.cluster()?;
     let fleet = world.fleet();
     let units = |resources: &switchyard_model::Resources| crate::words::units_of(fleet, resources);
     let free = |state: &switchyard_scheduler::NodeState| if state.available { units(&state.free) } else { 0 };

@@ -8,7 +8,7 @@ use crate::accounts::Accounts;
 use crate::intent::Intent;
 use crate::mark::Mark;
 use crate::resolve::has_power;
-use crate::stage::{SLOTS_PER_NODE, Thing};
+use crate::scene_state::{SLOTS_PER_NODE, Thing};
 use crate::topbar::relative;
 use crate::words::{counted, fault_name, grouped, moment, node_name, rack_name, span, unit, units_of};
 
@@ -31,15 +31,16 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
         view.link("broken", words, Thing::Slot(id, slot_of(all, gpu)));
     }
     if let [only] = agent.running().collect::<Vec<_>>().as_slice() {
-        view.account = world.book().job(only.job).map(|record| accounts.number(&record.spec.account));
+        view.account =
+            world.cluster_state().job(only.job).map(|record| accounts.number(&record.spec.account));
     }
     let lease = |until| format!("until {}, {}", moment(until, world.now()), relative(world.now(), until));
     view.fact("lease", agent.lease_until().map_or_else(|| "none: it may run no job".to_owned(), lease));
-    let life = world.book().node(id).map_or(0, |record| record.incarnation);
+    let life = world.cluster_state().node(id).map_or(0, |record| record.incarnation);
     view.fact("life", format!("{life}, counted up at each boot and self-fencing"));
     view.link("rack", rack_name(node.rack), Thing::Rack(node.rack));
     view.acts_of_hosts(world, is_cut(world, Endpoint::Node(id)));
-    let drained = world.book().node(id).is_some_and(|record| record.drained);
+    let drained = world.cluster_state().node(id).is_some_and(|record| record.drained);
     let order = if drained { Order::Resume(id) } else { Order::Drain(id) };
     view.acts.push(command_act(world, Command::Order(order)));
     let to_reset = agent.gpus().with(GpuFault::MemoryError);
@@ -56,7 +57,7 @@ fn state(world: &World, id: NodeId, agent: &Agent, view: &mut InspectorView) {
         NodeState::Suspect => view.chip("suspect", Tone::Warn, Some(Mark::Suspect)),
         NodeState::Down => view.chip("down", Tone::Bad, Some(Mark::Cross)),
     }
-    if let Some(record) = world.book().node(id).filter(|record| record.drained) {
+    if let Some(record) = world.cluster_state().node(id).filter(|record| record.drained) {
         let (word, mark) =
             if record.is_idle() { ("drained", Mark::Drained) } else { ("draining", Mark::Draining) };
         view.chip(word, Tone::Warn, Some(mark));
@@ -106,7 +107,7 @@ fn state(world: &World, id: NodeId, agent: &Agent, view: &mut InspectorView) {
 /// Whether the control plane has heard what is wrong with a GPU.
 fn knows(world: &World, node: NodeId, gpu: u32) -> bool {
     let truth = world.agents().get(node.index()).and_then(|agent| agent.gpus().of(gpu));
-    world.book().gpu_faults(node).of(gpu) == truth
+    world.cluster_state().gpu_faults(node).of(gpu) == truth
 }
 
 /// Whether a cut stands between this end and the leader, or any replica if nobody leads.
@@ -153,7 +154,8 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
             view.chip("busy", Tone::Plain, None);
             view.headline = format!("Job {} runs here since {}.", part.job, moment(part.since, world.now()));
             view.link("runs", format!("job {}", part.job), Thing::Job(part.job));
-            view.account = world.book().job(part.job).map(|record| accounts.number(&record.spec.account));
+            view.account =
+                world.cluster_state().job(part.job).map(|record| accounts.number(&record.spec.account));
         }
         None => {
             view.chip("idle", Tone::Plain, None);

@@ -15,7 +15,7 @@ use crate::intent::Intent;
 use crate::keymap::key_for;
 use crate::mark::Mark;
 use crate::resolve::has_power;
-use crate::stage::Thing;
+use crate::scene_state::Thing;
 use crate::words::{listed, thing_name};
 
 /// How a chip looks.
@@ -27,25 +27,21 @@ pub enum Tone {
     Warn,
     /// Faulty.
     Bad,
-    /// The leader.
     Leader,
 }
 
 /// A state in a word or two.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chip {
-    /// The words.
     pub words: String,
     /// How it looks.
     pub tone: Tone,
-    /// Its mark.
     pub mark: Option<Mark>,
 }
 
 /// One line of facts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fact {
-    /// What.
     pub label: &'static str,
     /// Its value, with unit.
     pub value: String,
@@ -58,7 +54,6 @@ pub struct Fact {
 /// Something that can be done to the thing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Act {
-    /// The wish.
     pub intent: Intent,
     /// The words on the button.
     pub words: String,
@@ -82,7 +77,6 @@ pub struct FreeBars {
 /// What the inspector shows.
 #[derive(Clone, Debug, PartialEq)]
 pub struct InspectorView {
-    /// What it is about.
     pub thing: Thing,
     /// Its name.
     pub title: String,
@@ -98,7 +92,6 @@ pub struct InspectorView {
     pub evidence: String,
     /// Free units by node, for a job that waits.
     pub bars: Option<FreeBars>,
-    /// Facts.
     pub facts: Vec<Fact>,
     /// What can be done.
     pub acts: Vec<Act>,

@@ -5,7 +5,7 @@ use switchyard_sim::{Command, Event, World};
 use super::{InspectorView, Tone, act, command_act};
 use crate::intent::Intent;
 use crate::mark::Mark;
-use crate::stage::Thing;
+use crate::scene_state::Thing;
 use crate::words::counted;
 
 pub(super) fn accounting(world: &World) -> InspectorView {

@@ -4,7 +4,7 @@ use glam::Vec3;
 
 use super::measures::{CONTROL_RADIUS, CONTROL_STEP_DEG, HEAD_HEIGHT, PLATFORM_HEIGHT, SLAB, SLAB_GAP};
 use super::pose::Pose;
-use crate::stage::{Replica, Role, SLABS_SHOWN, Stage};
+use crate::scene_state::{Replica, Role, SLABS_SHOWN, SceneState};
 
 /// Angle of a replica on its arc, in radians.
 pub fn replica_angle(place: usize, count: usize) -> f32 {
@@ -33,8 +33,8 @@ pub struct LogLevels {
 
 impl LogLevels {
     /// The window that ends at the longest log among the replicas.
-    pub fn of(stage: &Stage) -> Self {
-        let longest = stage.replicas.iter().map(|replica| replica.last).max().unwrap_or(0);
+    pub fn of(scene: &SceneState) -> Self {
+        let longest = scene.replicas.iter().map(|replica| replica.last).max().unwrap_or(0);
         Self { base: longest.saturating_sub(SLABS_SHOWN as u64) }
     }
 
@@ -63,10 +63,10 @@ impl LogLevels {
 }
 
 /// Where the crown's tip is, if somebody wears it.
-pub fn crown(stage: &Stage) -> Option<Vec3> {
-    let place = stage.replicas.iter().position(|replica| replica.role == Role::Leader)?;
-    let head = LogLevels::of(stage).head(&stage.replicas[place]);
-    Some(replica_pose(place, stage.replicas.len()).at + Vec3::Y * (head + HEAD_HEIGHT + CROWN))
+pub fn crown(scene: &SceneState) -> Option<Vec3> {
+    let place = scene.replicas.iter().position(|replica| replica.role == Role::Leader)?;
+    let head = LogLevels::of(scene).head(&scene.replicas[place]);
+    Some(replica_pose(place, scene.replicas.len()).at + Vec3::Y * (head + HEAD_HEIGHT + CROWN))
 }
 
 #[cfg(test)]
@@ -89,18 +89,19 @@ mod tests {
 
     #[test]
     fn who_lags_stands_lower() {
-        let stage = Stage { replicas: vec![replica(20), replica(18), replica(3)], ..Stage::default() };
-        let levels = LogLevels::of(&stage);
+        let scene =
+            SceneState { replicas: vec![replica(20), replica(18), replica(3)], ..SceneState::default() };
+        let levels = LogLevels::of(&scene);
         assert_eq!(levels.base, 9);
         let pitch = SLAB + SLAB_GAP;
-        assert!((levels.head(&stage.replicas[0]) - 11.0 * pitch).abs() < 1e-5);
-        assert!((levels.head(&stage.replicas[1]) - 9.0 * pitch).abs() < 1e-5);
-        assert!((levels.head(&stage.replicas[2]) - 2.0 * pitch).abs() < 1e-5, "below the window: a stub");
+        assert!((levels.head(&scene.replicas[0]) - 11.0 * pitch).abs() < 1e-5);
+        assert!((levels.head(&scene.replicas[1]) - 9.0 * pitch).abs() < 1e-5);
+        assert!((levels.head(&scene.replicas[2]) - 2.0 * pitch).abs() < 1e-5, "below the window: a stub");
         assert!(levels.head(&replica(0)).abs() < 1e-5, "an empty log has no height");
     }
 
     #[test]
     fn an_empty_control_plane_has_levels() {
-        assert_eq!(LogLevels::of(&Stage::default()).base, 0);
+        assert_eq!(LogLevels::of(&SceneState::default()).base, 0);
     }
 }

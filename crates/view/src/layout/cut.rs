@@ -10,7 +10,7 @@ use super::control::replica_angle;
 use super::measures::{CENTRE, CONTROL_RADIUS, PLATFORM_DEPTH, RACK_ROW};
 use super::pose::Pose;
 use super::racks::{rack_places, row_radius};
-use crate::stage::{Passes, Stage};
+use crate::scene_state::{Passes, SceneState};
 
 /// The lines end here to the left and to the right.
 const WIDEST: f32 = 0.86;
@@ -38,11 +38,11 @@ impl Ring {
 }
 
 /// The curtain's lines on the floor; empty without a partition.
-pub fn cut_lines(stage: &Stage) -> Vec<Vec<Vec3>> {
-    if !stage.is_cut() {
+pub fn cut_lines(scene: &SceneState) -> Vec<Vec<Vec3>> {
+    if !scene.is_cut() {
         return Vec::new();
     }
-    let rings = rings(stage);
+    let rings = rings(scene);
     let mut pieces: Vec<Vec<(f32, f32)>> = Vec::new();
     for ring in &rings {
         pieces.extend(ring.borders().map(|angle| vec![(ring.inner, angle), (ring.outer, angle)]));
@@ -54,9 +54,9 @@ pub fn cut_lines(stage: &Stage) -> Vec<Vec<Vec3>> {
 }
 
 /// Arrows across the lines of a one-way cut, the way that messages still take: each one's middle and direction.
-pub fn cut_arrows(stage: &Stage, lines: &[Vec<Vec3>]) -> Vec<(Vec3, Vec3)> {
-    let Some(passes) = stage.passes else { return Vec::new() };
-    let rings = rings(stage);
+pub fn cut_arrows(scene: &SceneState, lines: &[Vec<Vec3>]) -> Vec<(Vec3, Vec3)> {
+    let Some(passes) = scene.passes else { return Vec::new() };
+    let rings = rings(scene);
     let is_apart = |point: Vec3| {
         let from = point - CENTRE;
         let (radius, angle) = (from.length(), from.x.atan2(-from.z));
@@ -92,21 +92,21 @@ pub fn crossing(lines: &[Vec<Vec3>], a: Vec3, b: Vec3) -> Option<f32> {
     shares.min_by(f32::total_cmp)
 }
 
-fn rings(stage: &Stage) -> Vec<Ring> {
-    let places = rack_places(stage.racks.len());
+fn rings(scene: &SceneState) -> Vec<Ring> {
+    let places = rack_places(scene.racks.len());
     let rows = places.last().map_or(0, |place| place.row + 1);
     let first_border = (CONTROL_RADIUS + row_radius(0)) / 2.0 - 0.35;
     let control = Ring {
         inner: CONTROL_RADIUS - PLATFORM_DEPTH,
         outer: first_border,
-        hosts: (stage.replicas.iter().enumerate())
-            .map(|(i, replica)| (replica_angle(i, stage.replicas.len()), replica.apart))
+        hosts: (scene.replicas.iter().enumerate())
+            .map(|(i, replica)| (replica_angle(i, scene.replicas.len()), replica.apart))
             .collect(),
     };
     let racks = (0..rows).map(|row| Ring {
         inner: if row == 0 { first_border } else { row_radius(row) - RACK_ROW / 2.0 },
         outer: row_radius(row) + RACK_ROW / 2.0,
-        hosts: (places.iter().zip(&stage.racks))
+        hosts: (places.iter().zip(&scene.racks))
             .filter(|(place, _)| place.row == row)
             .map(|(place, rack)| (place.angle, rack.is_apart()))
             .collect(),
@@ -175,12 +175,12 @@ fn smooth(line: &[(f32, f32)]) -> Vec<Vec3> {
 mod tests {
     use super::*;
     use crate::layout::control::replica_pose;
-    use crate::stage::{Health, Node, Rack, Replica, Role};
+    use crate::scene_state::{Health, Node, Rack, Replica, Role};
     use proptest::prelude::*;
     use switchyard_model::{NodeId, RackId, ReplicaId};
 
-    fn stage(racks: &[bool], replicas: &[bool]) -> Stage {
-        Stage {
+    fn scene(racks: &[bool], replicas: &[bool]) -> SceneState {
+        SceneState {
             racks: (racks.iter().enumerate())
                 .map(|(i, &apart)| Rack {
                     id: RackId(i as u32),
@@ -207,7 +207,7 @@ mod tests {
                     apart,
                 })
                 .collect(),
-            ..Stage::default()
+            ..SceneState::default()
         }
     }
 
@@ -225,17 +225,17 @@ mod tests {
 
     #[test]
     fn no_partition_no_curtain() {
-        assert!(cut_lines(&stage(&[false; 8], &[false; 5])).is_empty());
-        assert!(cut_lines(&stage(&[true; 8], &[true; 5])).is_empty());
+        assert!(cut_lines(&scene(&[false; 8], &[false; 5])).is_empty());
+        assert!(cut_lines(&scene(&[true; 8], &[true; 5])).is_empty());
     }
 
     #[test]
     fn a_corner_that_is_cut_off_needs_one_line() {
-        let stage = stage(
+        let scene = scene(
             &[true, false, false, false, false, false, false, false],
             &[true, true, false, false, false],
         );
-        assert_eq!(cut_lines(&stage).len(), 1);
+        assert_eq!(cut_lines(&scene).len(), 1);
     }
 
     #[test]
@@ -248,15 +248,15 @@ mod tests {
 
     #[test]
     fn arrows_lead_to_those_who_still_hear() {
-        let mut stage = stage(&[true, false, false, false], &[]);
-        let lines = cut_lines(&stage);
-        assert_eq!(cut_arrows(&stage, &lines), []);
-        stage.passes = Some(Passes::In);
-        let arrows = cut_arrows(&stage, &lines);
+        let mut scene = scene(&[true, false, false, false], &[]);
+        let lines = cut_lines(&scene);
+        assert_eq!(cut_arrows(&scene, &lines), []);
+        scene.passes = Some(Passes::In);
+        let arrows = cut_arrows(&scene, &lines);
         // The first rack stands at the left.
         assert!(!arrows.is_empty() && arrows.iter().all(|(_, way)| way.x < 0.0), "{arrows:?}");
-        stage.passes = Some(Passes::Out);
-        assert!(cut_arrows(&stage, &lines).iter().all(|(_, way)| way.x > 0.0));
+        scene.passes = Some(Passes::Out);
+        assert!(cut_arrows(&scene, &lines).iter().all(|(_, way)| way.x > 0.0));
     }
 
     proptest! {
@@ -265,8 +265,8 @@ mod tests {
             racks in proptest::collection::vec(any::<bool>(), 1..9),
             replicas in proptest::collection::vec(any::<bool>(), 3..8),
         ) {
-            let stage = stage(&racks, &replicas);
-            let lines = cut_lines(&stage);
+            let scene = scene(&racks, &replicas);
+            let lines = cut_lines(&scene);
             let places = rack_places(racks.len());
             for i in 1..racks.len() {
                 let n = crossings(places[i - 1].pose.at, places[i].pose.at, &lines);

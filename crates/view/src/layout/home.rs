@@ -6,7 +6,7 @@ use super::lane::{lane_blocks, lane_pose};
 use super::measures::{RACK, SIGNAL, SPINE, SPINE_HEIGHT};
 use super::pick::Bounds;
 use super::racks::{rack_places, spine_poses};
-use crate::stage::Stage;
+use crate::scene_state::SceneState;
 
 /// Vertical opening of the lens in degrees: a long lens, so that verticals stay upright.
 pub const FOV_DEG: f32 = 22.0;
@@ -76,27 +76,27 @@ const LANE_NUMBERS: f32 = 0.95;
 
 /// The home view: the whole yard, with a little floor about it. Narrow rectangles look from higher up, so that
 /// the depth of the yard fills their height.
-pub fn home(stage: &Stage, free: Vec2, canvas_height: f32) -> View {
-    let rows = rack_places(stage.racks.len()).last().map_or(1, |place| place.row + 1);
+pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
+    let rows = rack_places(scene.racks.len()).last().map_or(1, |place| place.row + 1);
     let narrow = ((1.5 - free.x / free.y.max(1.0)) / 1.1).clamp(0.0, 1.0);
     let pitch = HOME_PITCH_DEG + 9.0 * narrow + (rows - 1).min(3) as f32 * 4.4;
     let inner = free * Vec2::new(0.955 + 0.04 * narrow, 0.92);
-    fit(&yard_points(stage), HOME_YAW_DEG, pitch, inner, canvas_height)
+    fit(&yard_points(scene), HOME_YAW_DEG, pitch, inner, canvas_height)
 }
 
 /// Points that must be seen at home. The far end of a long queue may leave the picture.
-fn yard_points(stage: &Stage) -> Vec<Vec3> {
+fn yard_points(scene: &SceneState) -> Vec<Vec3> {
     let mut points =
         vec![SIGNAL + Vec3::new(0.35, 0.0, 0.6), lane_pose(0.0).world(Vec3::new(0.0, 0.0, LANE_NUMBERS))];
-    for place in rack_places(stage.racks.len()) {
+    for place in rack_places(scene.racks.len()) {
         for (x, y) in [(-0.5, 0.0), (0.5, 0.0), (-0.5, 1.0), (0.5, 1.0)] {
             points.push(place.pose.world(Vec3::new(x * RACK.x, y * RACK.y, RACK.z / 2.0)));
         }
     }
-    for pose in spine_poses(stage.spines.len()) {
+    for pose in spine_poses(scene.spines.len()) {
         points.push(pose.at.with_y(SPINE_HEIGHT + SPINE.y));
     }
-    for block in lane_blocks(&stage.queue).iter().filter(|block| block.along < 4.3) {
+    for block in lane_blocks(&scene.queue).iter().filter(|block| block.along < 4.3) {
         points.push(block.pose().world(Vec3::new(-block.size.x / 2.0, 0.0, LANE_NUMBERS)));
     }
     points
@@ -119,18 +119,18 @@ pub fn frame(bounds: &Bounds, now: &View, free: Vec2, canvas_height: f32) -> Vie
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::Rack;
+    use crate::scene_state::Rack;
     use proptest::prelude::*;
     use switchyard_model::RackId;
 
-    fn stage(racks: u32) -> Stage {
+    fn scene(racks: u32) -> SceneState {
         let rack = |id| Rack { id: RackId(id), name: "R".into(), nodes: Vec::new(), traffic: 0.0 };
-        Stage { racks: (0..racks).map(rack).collect(), spines: vec![0.0; 2], ..Stage::default() }
+        SceneState { racks: (0..racks).map(rack).collect(), spines: vec![0.0; 2], ..SceneState::default() }
     }
 
     #[test]
     fn eight_racks_at_1280_by_720_stand_as_the_art_has_them() {
-        let view = home(&stage(8), Vec2::new(716.0, 460.0), 720.0);
+        let view = home(&scene(8), Vec2::new(716.0, 460.0), 720.0);
         // A little further off, so that the gantry and the numbers of the queue are in the picture.
         assert!((26.0..32.0).contains(&view.distance), "28.4 m in the art, here {}", view.distance);
     }
@@ -142,12 +142,12 @@ mod tests {
             width in 250.0_f32..1600.0,
             height in 250.0_f32..900.0,
         ) {
-            let stage = stage(racks);
+            let scene = scene(racks);
             let canvas = height + 200.0;
-            let view = home(&stage, Vec2::new(width, height), canvas);
+            let view = home(&scene, Vec2::new(width, height), canvas);
             prop_assume!(view.distance < DISTANCE.1);
             let per_plane = canvas / (2.0 * (FOV_DEG / 2.0).to_radians().tan());
-            for point in yard_points(&stage) {
+            for point in yard_points(&scene) {
                 let seen = view.rotation().inverse() * (point - view.target);
                 let depth = view.distance - seen.z;
                 let pixel = Vec2::new(seen.x, seen.y) / depth * per_plane;

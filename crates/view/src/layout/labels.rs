@@ -11,7 +11,7 @@ use super::measures::{
 use super::pose::Pose;
 use super::racks::{is_far, rack_places};
 use super::services::services_platform;
-use crate::stage::{Health, Rack, Role, Service, ServiceKind, ServiceState, Stage, Thing};
+use crate::scene_state::{Health, Rack, Role, SceneState, Service, ServiceKind, ServiceState, Thing};
 
 /// Words at a place.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,7 +28,6 @@ pub struct Label {
     pub until: Option<Vec3>,
 }
 
-/// What a label is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LabelKind {
     /// Name of a rack, on the floor before it.
@@ -58,39 +57,39 @@ pub enum LabelKind {
 /// Metres from the last replica to the words about the committed line.
 const COMMITTED: f32 = COLUMN / 2.0 + 0.55;
 
-/// All labels of a stage.
-pub fn labels(stage: &Stage) -> Vec<Label> {
+/// All labels of a scene state.
+pub fn labels(scene: &SceneState) -> Vec<Label> {
     let mut out = Vec::new();
-    rack_names(stage, &mut out);
-    far_rows(stage, &mut out);
-    replica_names(stage, &mut out);
-    out.extend(service_names(stage));
-    queue_positions(stage, &mut out);
-    out.extend(reservation(stage));
+    rack_names(scene, &mut out);
+    far_rows(scene, &mut out);
+    replica_names(scene, &mut out);
+    out.extend(service_names(scene));
+    queue_positions(scene, &mut out);
+    out.extend(reservation(scene));
     out
 }
 
 /// Words in a box above the rack of a node.
-pub fn tag(stage: &Stage, node: NodeId, text: String) -> Option<Label> {
-    let rack = stage.find_node(node)?.0;
+pub fn tag(scene: &SceneState, node: NodeId, text: String) -> Option<Label> {
+    let rack = scene.find_node(node)?.0;
     let above = Vec3::Y * (RACK.y + 0.24);
-    let at = rack_places(stage.racks.len()).get(rack)?.pose.world(above);
+    let at = rack_places(scene.racks.len()).get(rack)?.pose.world(above);
     Some(Label { at, text, kind: LabelKind::Tag, thing: None, until: None })
 }
 
 /// For whom nodes are kept free, above the rack that has the most of them.
-fn reservation(stage: &Stage) -> Option<Label> {
-    let kept = stage.kept.as_ref()?;
+fn reservation(scene: &SceneState) -> Option<Label> {
+    let kept = scene.kept.as_ref()?;
     let reserved = |rack: &&Rack| rack.nodes.iter().filter(|node| node.kept_for().is_some()).count();
-    let rack = stage.racks.iter().rev().max_by_key(reserved).filter(|rack| reserved(rack) > 0)?;
+    let rack = scene.racks.iter().rev().max_by_key(reserved).filter(|rack| reserved(rack) > 0)?;
     let text = format!("reserved for job {} from {}", kept.job, kept.from);
-    tag(stage, rack.nodes.first()?.id, text)
+    tag(scene, rack.nodes.first()?.id, text)
 }
 
-fn rack_names(stage: &Stage, out: &mut Vec<Label>) {
-    let count = stage.racks.len();
+fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
+    let count = scene.racks.len();
     let places = rack_places(count);
-    for (place, rack) in places.iter().zip(&stage.racks).filter(|(place, _)| !is_far(place, count)) {
+    for (place, rack) in places.iter().zip(&scene.racks).filter(|(place, _)| !is_far(place, count)) {
         let at = place.pose.world(Vec3::new(0.0, 0.0, RACK.z / 2.0 + 0.3));
         let thing = Some(Thing::Rack(rack.id));
         out.push(Label { at, text: rack.name.to_string(), kind: LabelKind::Rack, thing, until: None });
@@ -98,7 +97,7 @@ fn rack_names(stage: &Stage, out: &mut Vec<Label>) {
             let lip = super::racks::tray_at(i, rack.nodes.len()) + Vec3::new(0.0, 0.1, RACK.z / 2.0);
             let edge = place.pose.world(lip - Vec3::X * RACK.x / 2.0);
             // Left of the first rack is the floor; the names of others stand on half of their own trays.
-            let is_first = rack.id == stage.racks[0].id;
+            let is_first = rack.id == scene.racks[0].id;
             out.push(Label {
                 at: if is_first { edge } else { place.pose.world(lip) },
                 text: node_name(node.id),
@@ -111,9 +110,9 @@ fn rack_names(stage: &Stage, out: &mut Vec<Label>) {
 }
 
 /// Far racks have no room for names: each row says left of it which ones stand there.
-fn far_rows(stage: &Stage, out: &mut Vec<Label>) {
-    let places = rack_places(stage.racks.len());
-    let racks: Vec<_> = places.iter().zip(&stage.racks).collect();
+fn far_rows(scene: &SceneState, out: &mut Vec<Label>) {
+    let places = rack_places(scene.racks.len());
+    let racks: Vec<_> = places.iter().zip(&scene.racks).collect();
     for row in racks.chunk_by(|a, b| a.0.row == b.0.row).filter(|row| is_far(row[0].0, racks.len())) {
         let at = row[0].0.pose.world(Vec3::new(-RACK.x * 0.8, 0.0, RACK.z / 2.0));
         let text = format!("{} to {}", row[0].1.name, row[row.len() - 1].1.name);
@@ -126,9 +125,9 @@ pub fn node_name(id: NodeId) -> String {
     format!("n{:02}", u64::from(id.0) + 1)
 }
 
-fn replica_names(stage: &Stage, out: &mut Vec<Label>) {
-    let count = stage.replicas.len();
-    for (i, replica) in stage.replicas.iter().enumerate() {
+fn replica_names(scene: &SceneState, out: &mut Vec<Label>) {
+    let count = scene.replicas.len();
+    for (i, replica) in scene.replicas.iter().enumerate() {
         let pose = replica_pose(i, count);
         let before =
             Pose::on_arc(CONTROL_RADIUS - TIMER_RADIUS - 0.17, super::control::replica_angle(i, count));
@@ -145,18 +144,18 @@ fn replica_names(stage: &Stage, out: &mut Vec<Label>) {
             until: None,
         });
     }
-    if count > 0 && stage.committed > 0 {
-        let y = PLATFORM_HEIGHT + LogLevels::of(stage).top(stage.committed);
+    if count > 0 && scene.committed > 0 {
+        let y = PLATFORM_HEIGHT + LogLevels::of(scene).top(scene.committed);
         // Right of the line's end: see the scene's control plane.
         let angle = super::control::replica_angle(count - 1, count) + COMMITTED / CONTROL_RADIUS;
         let beside = Pose::on_arc(CONTROL_RADIUS, angle).at;
-        let text = format!("committed {}", stage.committed);
+        let text = format!("committed {}", scene.committed);
         out.push(Label { at: beside.with_y(y), text, kind: LabelKind::Committed, thing: None, until: None });
     }
 }
 
 /// One label for all services, on the floor beyond them.
-fn service_names(stage: &Stage) -> Option<Label> {
+fn service_names(scene: &SceneState) -> Option<Label> {
     let name = |service: &Service| {
         let name = match service.kind {
             ServiceKind::Storage => "storage",
@@ -169,25 +168,25 @@ fn service_names(stage: &Stage) -> Option<Label> {
             ServiceState::Down => format!("{name} down"),
         }
     };
-    let names: Vec<String> = stage.services.iter().map(name).collect();
-    let (from, to) = services_platform(stage);
+    let names: Vec<String> = scene.services.iter().map(name).collect();
+    let (from, to) = services_platform(scene);
     let at = Pose::on_arc(CONTROL_RADIUS + STORAGE.z / 2.0 + 0.4, f32::midpoint(from, to)).at;
-    let troubled = stage.services.iter().find(|service| service.state != ServiceState::Up);
-    let thing = troubled.or(stage.services.last())?.kind.thing();
+    let troubled = scene.services.iter().find(|service| service.state != ServiceState::Up);
+    let thing = troubled.or(scene.services.last())?.kind.thing();
     Some(Label { at, text: names.join(", "), kind: LabelKind::Services, thing: Some(thing), until: None })
 }
 
-fn queue_positions(stage: &Stage, out: &mut Vec<Label>) {
-    let blocks = lane_blocks(&stage.queue);
+fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
+    let blocks = lane_blocks(&scene.queue);
     for (i, block) in blocks.iter().enumerate() {
         let at = block.pose().world(Vec3::new(0.0, 0.0, LANE_DEPTH / 2.0 + 0.14));
         let kind = if i == 0 { LabelKind::Head } else { LabelKind::Position };
         // A block is cut into so many slices at most.
-        let wide = stage.queue.get(i).map(|job| job.nodes).filter(|nodes| *nodes > SLICES_SHOWN);
+        let wide = scene.queue.get(i).map(|job| job.nodes).filter(|nodes| *nodes > SLICES_SHOWN);
         let text = wide.map_or_else(|| (i + 1).to_string(), |nodes| format!("{}: {nodes} nodes", i + 1));
         out.push(Label { at, text, kind, thing: Some(Thing::Job(block.job)), until: None });
     }
-    let more = stage.pending.saturating_sub(blocks.len());
+    let more = scene.pending.saturating_sub(blocks.len());
     if more > 0 {
         let end = blocks.last().map_or(0.0, |block| block.along + block.size.x / 2.0);
         // Before the numbers, so that it can move along the lane where a panel covers its end.
@@ -205,15 +204,15 @@ fn queue_positions(stage: &Stage, out: &mut Vec<Label>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::{Node, Waiting};
+    use crate::scene_state::{Node, Waiting};
     use crate::words::rack_name;
     use switchyard_model::{JobId, RackId};
 
     #[test]
     fn what_is_not_drawn_is_counted() {
         let job = |id| Waiting { job: JobId(id), colour: 0, nodes: 4, slots_per_node: 8, limit_min: 60 };
-        let stage = Stage { queue: (0..40).map(job).collect(), pending: 369, ..Stage::default() };
-        let labels = labels(&stage);
+        let scene = SceneState { queue: (0..40).map(job).collect(), pending: 369, ..SceneState::default() };
+        let labels = labels(&scene);
         let drawn = labels.iter().filter(|l| matches!(l.kind, LabelKind::Position | LabelKind::Head)).count();
         let more = labels.iter().find(|l| l.kind == LabelKind::More).map(|l| l.text.clone());
         assert_eq!(more, Some(format!("and {} more", 369 - drawn)));
@@ -222,8 +221,8 @@ mod tests {
     #[test]
     fn a_job_that_is_wider_than_its_block_says_so() {
         let job = |id, nodes| Waiting { job: JobId(id), colour: 0, nodes, slots_per_node: 8, limit_min: 60 };
-        let stage = Stage { queue: vec![job(1, 12), job(2, 100)], pending: 2, ..Stage::default() };
-        let texts: Vec<_> = labels(&stage).into_iter().map(|label| label.text).collect();
+        let scene = SceneState { queue: vec![job(1, 12), job(2, 100)], pending: 2, ..SceneState::default() };
+        let texts: Vec<_> = labels(&scene).into_iter().map(|label| label.text).collect();
         assert_eq!(texts, ["1", "2: 100 nodes"]);
     }
 
@@ -232,8 +231,8 @@ mod tests {
         let rack =
             |id| Rack { id: RackId(id), name: rack_name(RackId(id)).into(), nodes: vec![], traffic: 0.0 };
         let names = |count| {
-            let stage = Stage { racks: (0..count).map(rack).collect(), ..Stage::default() };
-            labels(&stage).into_iter().map(|label| label.text).collect::<Vec<_>>()
+            let scene = SceneState { racks: (0..count).map(rack).collect(), ..SceneState::default() };
+            labels(&scene).into_iter().map(|label| label.text).collect::<Vec<_>>()
         };
         assert_eq!(names(40).len(), 40);
         // 33 racks over rows that hold 10, 12 and 15.
@@ -255,7 +254,7 @@ mod tests {
             nodes: vec![node(2 * id), node(2 * id + 1)],
             traffic: 0.0,
         };
-        let labels = labels(&Stage { racks: (0..2).map(rack).collect(), ..Stage::default() });
+        let labels = labels(&SceneState { racks: (0..2).map(rack).collect(), ..SceneState::default() });
         let named = labels.iter().filter(|label| matches!(label.kind, LabelKind::Trouble(_)));
         let room = |label: &Label| label.until.map(|until| (100.0 * until.distance(label.at)).round());
         let half = Some((50.0 * RACK.x).round());
@@ -269,7 +268,7 @@ mod tests {
             let service = |kind, state| Service { kind, state, queue: 0.0 };
             let services =
                 vec![service(ServiceKind::Storage, storage), service(ServiceKind::Accounting, accounting)];
-            let label = service_names(&Stage { services, ..Stage::default() });
+            let label = service_names(&SceneState { services, ..SceneState::default() });
             label.map(|label| (label.text, label.thing))
         };
         let named = |text: &str, thing| Some((text.to_owned(), Some(thing)));
@@ -277,7 +276,7 @@ mod tests {
         assert_eq!(text(up, up), named("storage, accounting", Thing::Accounting));
         assert_eq!(text(up, frozen), named("storage, accounting frozen", Thing::Accounting));
         assert_eq!(text(ServiceState::ReadOnly, up), named("storage read-only, accounting", Thing::Storage));
-        assert_eq!(service_names(&Stage::default()), None);
+        assert_eq!(service_names(&SceneState::default()), None);
     }
 
     #[test]

@@ -8,12 +8,11 @@ use super::measures::{
     SMALLEST_DEPTH,
 };
 use super::pose::Pose;
-use crate::stage::Waiting;
+use crate::scene_state::Waiting;
 
 /// A job block in the lane.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Block {
-    /// Which job.
     pub job: JobId,
     /// The number of its colour.
     pub colour: u8,

@@ -11,7 +11,6 @@ pub const RACK_RADIUS: f32 = 6.6;
 pub const RACK_ROW: f32 = 2.3;
 /// Distance of neighbouring racks along the arc.
 pub const RACK_SPACING: f32 = 1.14;
-/// Racks in the first row.
 pub const RACKS_IN_FIRST_ROW: usize = 8;
 /// Width, height and depth of a rack.
 pub const RACK: Vec3 = Vec3::new(1.0, 2.34, 0.8);
@@ -63,7 +62,6 @@ pub const CONTROL_RADIUS: f32 = 2.85;
 pub const CONTROL_STEP_DEG: f32 = 20.6;
 /// Depth of the platform under the replicas.
 pub const PLATFORM_DEPTH: f32 = 1.2;
-/// Height of platforms.
 pub const PLATFORM_HEIGHT: f32 = 0.06;
 /// Width and depth of a replica's column.
 pub const COLUMN: f32 = 0.44;
@@ -73,7 +71,6 @@ pub const SLAB: f32 = 0.062;
 pub const SLAB_GAP: f32 = 0.014;
 /// Radius of a head at its widest.
 pub const HEAD_RADIUS: f32 = 0.225;
-/// Height of a head.
 pub const HEAD_HEIGHT: f32 = 0.2;
 /// Radius of the election timer's ring.
 pub const TIMER_RADIUS: f32 = 0.4;

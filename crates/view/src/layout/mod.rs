@@ -1,4 +1,4 @@
-//! Where everything stands: plain geometry over a [`Stage`](crate::stage::Stage), in metres.
+//! Where everything stands: plain geometry over a [`SceneState`](crate::scene_state::SceneState), in metres.
 //!
 //! One round plan about one point, the signal: the queue comes in from the left, the control plane stands in the
 //! middle, the racks stand behind it. The scene draws it, the camera frames it, and the pointer is tested

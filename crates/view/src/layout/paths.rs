@@ -6,7 +6,7 @@ use super::control::{LogLevels, replica_pose};
 use super::measures::{CABLE_SAG, CENTRE, HEAD_HEIGHT, RACK, SIGNAL, SIGNAL_HEIGHT, TRACK_FROM};
 use super::pose::Pose;
 use super::racks::{rack_places, row_radius, slot_at, tray_at, tray_pitch};
-use crate::stage::{End, SLOTS_PER_NODE, Stage};
+use crate::scene_state::{End, SLOTS_PER_NODE, SceneState};
 
 /// A hanging cable from `a` to `b` as `steps` pieces.
 pub fn cable(a: Vec3, b: Vec3, steps: usize) -> Vec<Vec3> {
@@ -34,19 +34,19 @@ pub fn track(angle: f32) -> (Vec3, Vec3) {
 }
 
 /// Where a message leaves or arrives: a replica's head, the lip of a node's tray, or the signal for clients.
-/// `None` if the stage has no such host.
-pub fn end_at(stage: &Stage, levels: &LogLevels, end: End) -> Option<Vec3> {
+/// `None` if the scene state has no such host.
+pub fn end_at(scene: &SceneState, levels: &LogLevels, end: End) -> Option<Vec3> {
     match end {
         End::Client => Some(SIGNAL + Vec3::Y * SIGNAL_HEIGHT * 0.6),
         End::Replica(id) => {
-            let place = stage.replicas.iter().position(|replica| replica.id == id)?;
-            let pose = replica_pose(place, stage.replicas.len());
-            Some(pose.at + Vec3::Y * (levels.head(&stage.replicas[place]) + HEAD_HEIGHT * 0.6))
+            let place = scene.replicas.iter().position(|replica| replica.id == id)?;
+            let pose = replica_pose(place, scene.replicas.len());
+            Some(pose.at + Vec3::Y * (levels.head(&scene.replicas[place]) + HEAD_HEIGHT * 0.6))
         }
         End::Node(id) => {
-            let (rack, place) = stage.find_node(id)?;
-            let pose = rack_places(stage.racks.len()).get(rack)?.pose;
-            let tray = tray_at(place, stage.racks[rack].nodes.len());
+            let (rack, place) = scene.find_node(id)?;
+            let pose = rack_places(scene.racks.len()).get(rack)?.pose;
+            let tray = tray_at(place, scene.racks[rack].nodes.len());
             Some(pose.world(tray + Vec3::new(0.0, 0.1, RACK.z / 2.0)))
         }
     }
@@ -62,9 +62,9 @@ pub struct Way {
 
 impl Way {
     /// The way of a message: between hosts it bows up a little, the farther the higher.
-    pub fn of_message(stage: &Stage, levels: &LogLevels, from: End, to: End) -> Option<Self> {
-        let a = end_at(stage, levels, from)?;
-        let b = end_at(stage, levels, to)?;
+    pub fn of_message(scene: &SceneState, levels: &LogLevels, from: End, to: End) -> Option<Self> {
+        let a = end_at(scene, levels, from)?;
+        let b = end_at(scene, levels, to)?;
         Some(Self { a, b, rise: 0.1 + 0.09 * a.distance(b) })
     }
 
@@ -85,19 +85,19 @@ impl Way {
 }
 
 /// The middle of the underside of a slot in the world, and the pose it stands in.
-pub fn slot_pose(stage: &Stage, node: switchyard_model::NodeId, slot: u8) -> Option<Pose> {
-    let (rack, place) = stage.find_node(node)?;
-    let pose = rack_places(stage.racks.len()).get(rack)?.pose;
-    let nodes = stage.racks[rack].nodes.len();
-    let slots = stage.racks[rack].nodes[place].slots.len().min(SLOTS_PER_NODE);
+pub fn slot_pose(scene: &SceneState, node: switchyard_model::NodeId, slot: u8) -> Option<Pose> {
+    let (rack, place) = scene.find_node(node)?;
+    let pose = rack_places(scene.racks.len()).get(rack)?.pose;
+    let nodes = scene.racks[rack].nodes.len();
+    let slots = scene.racks[rack].nodes[place].slots.len().min(SLOTS_PER_NODE);
     Some(pose.child(tray_at(place, nodes) + slot_at(usize::from(slot), slots)))
 }
 
 /// The middle of a whole node's tray in the world, at half its height.
-pub fn node_middle(stage: &Stage, node: switchyard_model::NodeId) -> Option<Pose> {
-    let (rack, place) = stage.find_node(node)?;
-    let pose = rack_places(stage.racks.len()).get(rack)?.pose;
-    let nodes = stage.racks[rack].nodes.len();
+pub fn node_middle(scene: &SceneState, node: switchyard_model::NodeId) -> Option<Pose> {
+    let (rack, place) = scene.find_node(node)?;
+    let pose = rack_places(scene.racks.len()).get(rack)?.pose;
+    let nodes = scene.racks[rack].nodes.len();
     Some(pose.child(tray_at(place, nodes) + Vec3::Y * tray_pitch(nodes) * 0.3))
 }
 
@@ -115,10 +115,10 @@ pub fn radius(at: Vec3) -> f32 {
 #[allow(clippy::expect_used)]
 mod tests {
     use super::*;
-    use crate::stage::{Health, Node, Rack, Slot};
+    use crate::scene_state::{Health, Node, Rack, Slot};
     use switchyard_model::{NodeId, RackId, ReplicaId};
 
-    fn stage() -> Stage {
+    fn scene() -> SceneState {
         let node = |id| Node {
             id: NodeId(id),
             health: Health::Up,
@@ -132,35 +132,35 @@ mod tests {
             nodes: (id * 4..id * 4 + 4).map(node).collect(),
             traffic: 0.0,
         };
-        Stage { racks: (0..3).map(rack).collect(), ..Stage::default() }
+        SceneState { racks: (0..3).map(rack).collect(), ..SceneState::default() }
     }
 
     #[test]
     fn a_way_begins_and_ends_where_it_should() {
-        let stage = stage();
-        let levels = LogLevels::of(&stage);
+        let scene = scene();
+        let levels = LogLevels::of(&scene);
         let way =
-            Way::of_message(&stage, &levels, End::Client, End::Node(NodeId(5))).expect("both ends exist");
-        assert_eq!(way.at(0.0), end_at(&stage, &levels, End::Client).expect("a client"));
-        assert_eq!(way.at(1.0), end_at(&stage, &levels, End::Node(NodeId(5))).expect("a node"));
+            Way::of_message(&scene, &levels, End::Client, End::Node(NodeId(5))).expect("both ends exist");
+        assert_eq!(way.at(0.0), end_at(&scene, &levels, End::Client).expect("a client"));
+        assert_eq!(way.at(1.0), end_at(&scene, &levels, End::Node(NodeId(5))).expect("a node"));
         assert!(way.at(0.5).y > way.at(0.0).y.min(way.at(1.0).y));
     }
 
     #[test]
     fn hosts_that_do_not_exist_have_no_place() {
-        let stage = stage();
-        let levels = LogLevels::of(&stage);
-        assert_eq!(end_at(&stage, &levels, End::Node(NodeId(99))), None);
-        assert_eq!(end_at(&stage, &levels, End::Replica(ReplicaId(0))), None);
+        let scene = scene();
+        let levels = LogLevels::of(&scene);
+        assert_eq!(end_at(&scene, &levels, End::Node(NodeId(99))), None);
+        assert_eq!(end_at(&scene, &levels, End::Replica(ReplicaId(0))), None);
     }
 
     #[test]
     fn nodes_are_found_in_their_racks() {
-        let mut stage = stage();
-        assert_eq!(stage.find_node(NodeId(0)), Some((0, 0)));
-        assert_eq!(stage.find_node(NodeId(7)), Some((1, 3)));
-        assert_eq!(stage.find_node(NodeId(12)), None);
-        stage.racks.swap(0, 2); // racks that are listed need not follow the numbers of their nodes
-        assert_eq!((stage.find_node(NodeId(0)), stage.find_node(NodeId(9))), (Some((2, 0)), Some((0, 1))));
+        let mut scene = scene();
+        assert_eq!(scene.find_node(NodeId(0)), Some((0, 0)));
+        assert_eq!(scene.find_node(NodeId(7)), Some((1, 3)));
+        assert_eq!(scene.find_node(NodeId(12)), None);
+        scene.racks.swap(0, 2); // racks that are listed need not follow the numbers of their nodes
+        assert_eq!((scene.find_node(NodeId(0)), scene.find_node(NodeId(9))), (Some((2, 0)), Some((0, 1))));
     }
 }

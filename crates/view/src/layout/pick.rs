@@ -1,4 +1,4 @@
-//! What a pointer's ray hits first: upright boxes about the things of the stage.
+//! What a pointer's ray hits first: upright boxes about the things of the scene state.
 
 use glam::Vec3;
 use switchyard_model::JobId;
@@ -11,7 +11,7 @@ use super::measures::{
 use super::pose::Pose;
 use super::racks::{is_far, leaf_at, rack_places, slot_at, spine_poses, tray_at, tray_pitch, tray_scale};
 use super::services::{service_bounds, service_solids};
-use crate::stage::{Rack, Stage, Thing};
+use crate::scene_state::{Rack, SceneState, Thing};
 
 /// A half line.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -55,7 +55,7 @@ impl Bounds {
 }
 
 /// The first thing that the ray hits, and how far away it is.
-pub fn pick(stage: &Stage, ray: &Ray) -> Option<(Thing, f32)> {
+pub fn pick(scene: &SceneState, ray: &Ray) -> Option<(Thing, f32)> {
     let mut best: Option<(Thing, f32)> = None;
     let mut offer = |thing: Thing, hit: Option<f32>| {
         if let Some(distance) = hit
@@ -64,28 +64,28 @@ pub fn pick(stage: &Stage, ray: &Ray) -> Option<(Thing, f32)> {
             best = Some((thing, distance));
         }
     };
-    for (place, rack) in rack_places(stage.racks.len()).iter().zip(&stage.racks) {
+    for (place, rack) in rack_places(scene.racks.len()).iter().zip(&scene.racks) {
         let whole = rack_bounds(&place.pose).hit(ray);
-        if is_far(place, stage.racks.len()) {
+        if is_far(place, scene.racks.len()) {
             offer(Thing::Rack(rack.id), whole);
         } else if whole.is_some() {
             let (thing, distance) = pick_in_rack(rack, &place.pose, ray);
             offer(thing, Some(distance));
         }
     }
-    let levels = LogLevels::of(stage);
-    for i in 0..stage.replicas.len() {
-        offer(Thing::Replica(stage.replicas[i].id), replica_bounds(stage, &levels, i).hit(ray));
+    let levels = LogLevels::of(scene);
+    for i in 0..scene.replicas.len() {
+        offer(Thing::Replica(scene.replicas[i].id), replica_bounds(scene, &levels, i).hit(ray));
     }
-    for block in lane_blocks(&stage.queue) {
+    for block in lane_blocks(&scene.queue) {
         offer(Thing::Job(block.job), Bounds { pose: block.pose(), size: block.size }.hit(ray));
     }
-    for (i, pose) in spine_poses(stage.spines.len()).into_iter().enumerate() {
+    for (i, pose) in spine_poses(scene.spines.len()).into_iter().enumerate() {
         offer(Thing::Spine(i as u8), Bounds { pose, size: SPINE }.hit(ray));
     }
     offer(Thing::Signal, signal_bounds().hit(ray));
-    for service in &stage.services {
-        for solid in service_solids(stage, service.kind) {
+    for service in &scene.services {
+        for solid in service_solids(scene, service.kind) {
             offer(service.kind.thing(), solid.hit(ray));
         }
     }
@@ -140,10 +140,10 @@ fn slot_bounds(rack: &Rack, pose: &Pose, place: usize, slot: usize) -> Bounds {
     }
 }
 
-fn replica_bounds(stage: &Stage, levels: &LogLevels, place: usize) -> Bounds {
-    let height = levels.head(&stage.replicas[place]) + HEAD_HEIGHT;
+fn replica_bounds(scene: &SceneState, levels: &LogLevels, place: usize) -> Bounds {
+    let height = levels.head(&scene.replicas[place]) + HEAD_HEIGHT;
     Bounds {
-        pose: replica_pose(place, stage.replicas.len()),
+        pose: replica_pose(place, scene.replicas.len()),
         size: Vec3::new(COLUMN.max(HEAD_RADIUS * 2.0), height, COLUMN),
     }
 }
@@ -152,49 +152,49 @@ fn signal_bounds() -> Bounds {
     Bounds { pose: Pose::upright(SIGNAL), size: Vec3::new(0.22, SIGNAL_HEIGHT, 0.22) }
 }
 
-/// The box about a thing, for outlines and for framing; `None` if it is not on the stage.
-pub fn bounds_of(stage: &Stage, thing: Thing) -> Option<Bounds> {
-    let rack = |index: usize| rack_places(stage.racks.len()).get(index).map(|place| place.pose);
-    let rack_index = |id| stage.racks.iter().position(|rack| rack.id == id);
+/// The box about a thing, for outlines and for framing; `None` if it is not on the scene state.
+pub fn bounds_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
+    let rack = |index: usize| rack_places(scene.racks.len()).get(index).map(|place| place.pose);
+    let rack_index = |id| scene.racks.iter().position(|rack| rack.id == id);
     match thing {
         Thing::Rack(id) => rack(rack_index(id)?).map(|pose| rack_bounds(&pose)),
         Thing::Leaf(id) => rack(rack_index(id)?).map(|pose| leaf_bounds(&pose)),
         Thing::Node(id) => {
-            let (index, place) = stage.find_node(id)?;
-            let nodes = stage.racks[index].nodes.len();
-            let tray = tray_bounds(&stage.racks[index], &rack(index)?, place);
+            let (index, place) = scene.find_node(id)?;
+            let nodes = scene.racks[index].nodes.len();
+            let tray = tray_bounds(&scene.racks[index], &rack(index)?, place);
             Some(Bounds { size: tray.size.with_y(tray_pitch(nodes).min(0.3)), ..tray })
         }
         Thing::Slot(id, slot) => {
-            let (index, place) = stage.find_node(id)?;
+            let (index, place) = scene.find_node(id)?;
             let slot = usize::from(slot);
-            (slot < stage.racks[index].nodes[place].slots.len())
-                .then(|| rack(index).map(|pose| slot_bounds(&stage.racks[index], &pose, place, slot)))?
+            (slot < scene.racks[index].nodes[place].slots.len())
+                .then(|| rack(index).map(|pose| slot_bounds(&scene.racks[index], &pose, place, slot)))?
         }
         Thing::Replica(id) => {
-            let place = stage.replicas.iter().position(|replica| replica.id == id)?;
-            Some(replica_bounds(stage, &LogLevels::of(stage), place))
+            let place = scene.replicas.iter().position(|replica| replica.id == id)?;
+            Some(replica_bounds(scene, &LogLevels::of(scene), place))
         }
         Thing::Job(id) => {
-            let block = lane_blocks(&stage.queue).into_iter().find(|block| block.job == id)?;
+            let block = lane_blocks(&scene.queue).into_iter().find(|block| block.job == id)?;
             Some(Bounds { pose: block.pose(), size: block.size })
         }
         Thing::Spine(i) => {
-            let pose = *spine_poses(stage.spines.len()).get(usize::from(i))?;
+            let pose = *spine_poses(scene.spines.len()).get(usize::from(i))?;
             Some(Bounds { pose, size: SPINE })
         }
         Thing::Signal => Some(signal_bounds()),
         Thing::Storage | Thing::Accounting => {
-            let service = stage.services.iter().find(|service| service.kind.thing() == thing)?;
-            Some(service_bounds(stage, service.kind))
+            let service = scene.services.iter().find(|service| service.kind.thing() == thing)?;
+            Some(service_bounds(scene, service.kind))
         }
     }
 }
 
 /// The boxes of the slots on which a job runs.
-pub fn slots_of_job(stage: &Stage, job: JobId) -> Vec<Bounds> {
+pub fn slots_of_job(scene: &SceneState, job: JobId) -> Vec<Bounds> {
     let mut out = Vec::new();
-    for (place, rack) in rack_places(stage.racks.len()).iter().zip(&stage.racks) {
+    for (place, rack) in rack_places(scene.racks.len()).iter().zip(&scene.racks) {
         for (i, node) in rack.nodes.iter().enumerate() {
             let slots = node.slots.iter().enumerate();
             let runs = slots.filter(|(_, slot)| slot.run.is_some_and(|run| run.job == job));
@@ -206,8 +206,8 @@ pub fn slots_of_job(stage: &Stage, job: JobId) -> Vec<Bounds> {
 
 /// The box that the camera shows of a thing: of a job that runs, the one about all its slots; of one that waits beyond the
 /// lane, the lane's end.
-pub fn view_of(stage: &Stage, thing: Thing) -> Option<Bounds> {
-    let Thing::Job(job) = thing else { return bounds_of(stage, thing) };
+pub fn view_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
+    let Thing::Job(job) = thing else { return bounds_of(scene, thing) };
     let around = |slots: Vec<Bounds>| {
         let reach = slots.iter().map(|slot| (slot.pose.at, slot.pose.at + slot.size));
         let (low, high) = reach.reduce(|all, one| (all.0.min(one.0), all.1.max(one.1)))?;
@@ -215,26 +215,26 @@ pub fn view_of(stage: &Stage, thing: Thing) -> Option<Bounds> {
         Some(Bounds { pose: Pose::upright(middle), size: high - low })
     };
     let at_the_end = || {
-        let block = lane_blocks(&stage.queue).pop()?;
+        let block = lane_blocks(&scene.queue).pop()?;
         Some(Bounds { pose: block.pose(), size: block.size })
     };
-    bounds_of(stage, thing).or_else(|| around(slots_of_job(stage, job))).or_else(at_the_end)
+    bounds_of(scene, thing).or_else(|| around(slots_of_job(scene, job))).or_else(at_the_end)
 }
 
 #[cfg(test)]
 #[allow(clippy::expect_used)]
 mod tests {
     use super::*;
-    use crate::stage::{Health, Node, Run, Service, ServiceKind, ServiceState, Slot, Waiting};
+    use crate::scene_state::{Health, Node, Run, Service, ServiceKind, ServiceState, Slot, Waiting};
     use switchyard_model::{JobId, NodeId, RackId};
 
     fn down(at: Vec3) -> Ray {
         Ray { origin: at + Vec3::Y * 10.0, direction: Vec3::NEG_Y }
     }
 
-    fn stage() -> Stage {
+    fn scene() -> SceneState {
         let run = Some(Run { job: JobId(7), colour: 0 });
-        Stage {
+        SceneState {
             racks: vec![Rack {
                 id: RackId(0),
                 name: "R1".into(),
@@ -252,67 +252,67 @@ mod tests {
             services: [ServiceKind::Storage, ServiceKind::Accounting]
                 .map(|kind| Service { kind, state: ServiceState::Up, queue: 0.0 })
                 .to_vec(),
-            ..Stage::default()
+            ..SceneState::default()
         }
     }
 
     #[test]
     fn a_ray_from_the_front_hits_the_first_gpu_row() {
-        let stage = stage();
-        let bounds = bounds_of(&stage, Thing::Slot(NodeId(0), 1)).expect("slot 1");
+        let scene = scene();
+        let bounds = bounds_of(&scene, Thing::Slot(NodeId(0), 1)).expect("slot 1");
         let middle = bounds.pose.at + Vec3::Y * bounds.size.y / 2.0;
         let ray = Ray { origin: middle + Vec3::Z * 5.0, direction: Vec3::NEG_Z };
-        assert_eq!(pick(&stage, &ray).map(|hit| hit.0), Some(Thing::Slot(NodeId(0), 1)));
+        assert_eq!(pick(&scene, &ray).map(|hit| hit.0), Some(Thing::Slot(NodeId(0), 1)));
     }
 
     #[test]
     fn a_job_is_shown_where_it_runs() {
-        let stage = stage();
-        assert_eq!(slots_of_job(&stage, JobId(7)).len(), 8);
-        let shown = view_of(&stage, Thing::Job(JobId(7))).expect("it runs");
+        let scene = scene();
+        assert_eq!(slots_of_job(&scene, JobId(7)).len(), 8);
+        let shown = view_of(&scene, Thing::Job(JobId(7))).expect("it runs");
         let rack = rack_places(1)[0].pose.at;
         assert!(shown.pose.at.with_y(0.0).distance(rack) < 0.2 && shown.size.x > 0.7, "{shown:?}");
-        assert_eq!(bounds_of(&stage, Thing::Job(JobId(7))), None, "it has no block in the lane");
+        assert_eq!(bounds_of(&scene, Thing::Job(JobId(7))), None, "it has no block in the lane");
     }
 
     #[test]
     fn from_above_the_leaf_hides_the_trays() {
-        let stage = stage();
+        let scene = scene();
         let rack = rack_places(1)[0].pose.at;
-        assert_eq!(pick(&stage, &down(rack)).map(|hit| hit.0), Some(Thing::Leaf(RackId(0))));
+        assert_eq!(pick(&scene, &down(rack)).map(|hit| hit.0), Some(Thing::Leaf(RackId(0))));
     }
 
     #[test]
     fn the_queue_and_the_empty_floor() {
-        let stage = stage();
-        let block = lane_blocks(&stage.queue)[0];
-        assert_eq!(pick(&stage, &down(block.pose().at)).map(|hit| hit.0), Some(Thing::Job(JobId(9))));
-        assert_eq!(pick(&stage, &down(Vec3::new(9.0, 0.0, 9.0))), None);
+        let scene = scene();
+        let block = lane_blocks(&scene.queue)[0];
+        assert_eq!(pick(&scene, &down(block.pose().at)).map(|hit| hit.0), Some(Thing::Job(JobId(9))));
+        assert_eq!(pick(&scene, &down(Vec3::new(9.0, 0.0, 9.0))), None);
     }
 
     #[test]
     fn a_service_is_hit_at_the_top_of_each_of_its_solids_and_not_between_them() {
-        let stage = stage();
+        let scene = scene();
         for service in [ServiceKind::Storage, ServiceKind::Accounting] {
-            for solid in service_solids(&stage, service) {
+            for solid in service_solids(&scene, service) {
                 let (top, ray) = (solid.pose.at.y + solid.size.y, down(solid.pose.at));
-                let (hit, distance) = pick(&stage, &ray).expect("a hit");
+                let (hit, distance) = pick(&scene, &ray).expect("a hit");
                 assert_eq!(hit, service.thing());
                 assert!((ray.origin.y - distance - top).abs() < 1e-4);
             }
         }
-        let between = service_bounds(&stage, ServiceKind::Accounting).pose.at;
-        assert_eq!(pick(&stage, &down(between + Vec3::Z * 0.03)), None);
+        let between = service_bounds(&scene, ServiceKind::Accounting).pose.at;
+        assert_eq!(pick(&scene, &down(between + Vec3::Z * 0.03)), None);
     }
 
     #[test]
     fn every_thing_that_is_hit_has_bounds() {
-        let stage = stage();
+        let scene = scene();
         for x in -20..20 {
             for z in -30..30 {
                 let ray = down(Vec3::new(x as f32 * 0.2, 0.0, z as f32 * 0.2));
-                if let Some((thing, _)) = pick(&stage, &ray) {
-                    assert!(bounds_of(&stage, thing).is_some(), "{thing:?}");
+                if let Some((thing, _)) = pick(&scene, &ray) {
+                    assert!(bounds_of(&scene, thing).is_some(), "{thing:?}");
                 }
             }
         }

@@ -36,7 +36,6 @@ pub fn is_far(place: &RackPlace, count: usize) -> bool {
     has_far_racks(count) && place.row > 0
 }
 
-/// Radius of a row.
 pub fn row_radius(row: usize) -> f32 {
     RACK_RADIUS + RACK_ROW * row as f32
 }

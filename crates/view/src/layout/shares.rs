@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::stage::{Health, Node, Rack};
+use crate::scene_state::{Health, Node, Rack};
 
 /// Parts of a rack's slots; what is missing to 1 is free.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -13,7 +13,6 @@ pub struct Shares {
     pub down: f32,
     /// The worst that is wrong with any of its nodes.
     pub worst: Health,
-    /// Whether a GPU of it is broken.
     pub has_broken_gpu: bool,
     /// The colour of the job for which a part of it is kept free.
     pub reserved: Option<u8>,
@@ -40,7 +39,7 @@ pub fn shares(rack: &Rack) -> Shares {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::{Run, Slot};
+    use crate::scene_state::{Run, Slot};
     use switchyard_model::{JobId, NodeId, RackId};
 
     #[test]

@@ -11,7 +11,7 @@ use switchyard_sim::Endpoint;
 use super::control::{LogLevels, replica_pose};
 use super::measures::{HEAD_HEIGHT, RACK, SIGNAL, SIGNAL_HEIGHT};
 use super::racks::{rack_places, tray_at, tray_pitch};
-use crate::stage::Stage;
+use crate::scene_state::SceneState;
 
 /// Shorter strokes are slips of the hand, in pixels.
 const SHORTEST: f32 = 24.0;
@@ -23,14 +23,14 @@ const END: f32 = 24.0;
 const FAR: f32 = 20_000.0;
 
 /// Every host with the point that a cut has to pass: the front of its tray, its column, the foot of the signal.
-pub fn hosts(stage: &Stage) -> Vec<(Endpoint, Vec3)> {
-    let levels = LogLevels::of(stage);
-    let replicas = stage.replicas.iter().enumerate().map(|(place, replica)| {
+pub fn hosts(scene: &SceneState) -> Vec<(Endpoint, Vec3)> {
+    let levels = LogLevels::of(scene);
+    let replicas = scene.replicas.iter().enumerate().map(|(place, replica)| {
         let middle = Vec3::Y * (levels.head(replica) + HEAD_HEIGHT) / 2.0;
-        (Endpoint::Replica(replica.id), replica_pose(place, stage.replicas.len()).at + middle)
+        (Endpoint::Replica(replica.id), replica_pose(place, scene.replicas.len()).at + middle)
     });
-    let places = rack_places(stage.racks.len());
-    let nodes = places.iter().zip(&stage.racks).flat_map(|(place, rack)| {
+    let places = rack_places(scene.racks.len());
+    let nodes = places.iter().zip(&scene.racks).flat_map(|(place, rack)| {
         let count = rack.nodes.len();
         let front = Vec3::new(0.0, tray_pitch(count) * 0.3, RACK.z / 2.0);
         let at = move |i| place.pose.world(tray_at(i, count) + front);

@@ -60,8 +60,8 @@ impl Listing {
 
 /// What the leader's scheduler gives each, by place; nothing under a policy without priorities.
 fn priorities(world: &World, waiters: &Waiters) -> Option<Arc<[f64]>> {
-    let lead = world.leader()?.0.lead()?;
-    let of = |job| lead.priority_of(job, world.now()).map(|parts| parts.priority);
+    let controller = world.leader()?.0.controller()?;
+    let of = |job| controller.priority_of(job, world.now()).map(|parts| parts.priority);
     // The first that the scheduler knows tells whether there are any.
     waiters.jobs().find_map(of)?;
     Some(waiters.jobs().map(|job| of(job).unwrap_or(f64::NAN)).collect())

@@ -180,7 +180,7 @@ fn axis(now: SimTime, waiters: &Waiters) -> SimDuration {
 }
 
 fn summary(world: &World, accounts: &Accounts, filter: QueueFilter, part: Option<Tally>) -> String {
-    let line = world.line();
+    let line = world.pending_queue();
     let all =
         Tally { jobs: line.len(), gpus: line.gpus(), cpus: line.cpus(), oldest: line.oldest(), starts: None };
     let tally = part.unwrap_or(all);

@@ -46,9 +46,7 @@ impl PartialEq for Line {
 /// A job that waits.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiter {
-    /// Which.
     pub job: JobId,
-    /// Why.
     pub why: Why,
     /// When the leader's plan expects it to start. Whoever has a reservation is expected to start with it.
     pub planned: Option<SimTime>,
@@ -57,7 +55,7 @@ pub struct Waiter {
 impl Waiters {
     /// Those of a world.
     pub fn of(world: &World) -> Self {
-        let jobs = world.book().jobs().clone();
+        let jobs = world.cluster_state().jobs().clone();
         let waits = |job: &JobId| is_pending(&jobs, *job);
         let plan = world.plan().cloned();
         let starts = plan.iter().flat_map(|plan| &plan.starts).map(|start| start.job);
@@ -66,7 +64,7 @@ impl Waiters {
             Some(_) => {
                 newcomers(world).into_iter().filter(waits).filter(|job| !starting.contains(job)).collect()
             }
-            None => world.line().iter().collect(),
+            None => world.pending_queue().iter().collect(),
         };
         let unseen = match (&plan, world.leader()) {
             (Some(_), _) => Why::NotSeenYet,
@@ -144,7 +142,7 @@ impl Waiters {
         self.jobs().position(|other| other == job)
     }
 
-    /// What stands in the book about a job.
+    /// What stands in the cluster state about a job.
     pub fn record(&self, job: JobId) -> Option<&JobRecord> {
         self.jobs.get(job)
     }
@@ -156,14 +154,14 @@ fn is_pending(jobs: &Jobs, job: JobId) -> bool {
 
 /// Who came after the leader's last pass, or came back, by submission. The plan has all others.
 fn newcomers(world: &World) -> Vec<JobId> {
-    let Some(planned) = world.leader().and_then(|(leader, _)| Some(leader.lead()?.planned_at())) else {
+    let Some(planned) = world.leader().and_then(|(leader, _)| Some(leader.controller()?.planned_at())) else {
         return Vec::new();
     };
     let since = world.events().iter().rev().take_while(|record| record.at > planned);
     let mut came: Vec<_> = since
         .filter_map(|record| match record.event {
             Event::JobAccepted(job) | Event::JobRequeued { job, .. } => {
-                Some((world.book().job(job)?.spec.submit, job))
+                Some((world.cluster_state().job(job)?.spec.submit, job))
             }
             _ => None,
         })
@@ -196,18 +194,19 @@ mod tests {
                     world.apply(Command::CrashReplica(leader)).unwrap();
                 }
                 2_000 | 2_500 => {
-                    let job = world.line().iter().next().unwrap();
+                    let job = world.pending_queue().iter().next().unwrap();
                     world.apply(Command::Order(Order::Cancel(job))).unwrap();
                 }
                 _ => {}
             }
             let waiters = Waiters::of(&world);
             let seen: Vec<JobId> = waiters.all().map(|waiter| waiter.job).collect();
-            let known = world.book().jobs().iter().filter(|(_, record)| record.state == JobState::Pending);
+            let known =
+                world.cluster_state().jobs().iter().filter(|(_, record)| record.state == JobState::Pending);
             let known: BTreeSet<JobId> = known.map(|(job, _)| *job).collect();
             assert_eq!(seen.iter().copied().collect::<BTreeSet<_>>(), known, "{}", world.now());
             assert_eq!(seen.len(), known.len(), "{}", world.now());
-            assert_eq!(world.line().len(), known.len());
+            assert_eq!(world.pending_queue().len(), known.len());
             most = most.max(seen.len());
             late += waiters.others.len();
         }

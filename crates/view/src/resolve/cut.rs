@@ -7,21 +7,21 @@ use switchyard_model::RackId;
 use switchyard_sim::{Command, Endpoint, JobState, World};
 
 use super::{known, nodes_of};
-use crate::refusal::Refusal;
-use crate::stage::Thing;
+use crate::intent_error::IntentError;
+use crate::scene_state::Thing;
 use crate::words::thing_name;
 
-pub(super) fn partition(world: &World, side: BTreeSet<Endpoint>) -> Result<Command, Refusal> {
+pub(super) fn partition(world: &World, side: BTreeSet<Endpoint>) -> Result<Command, IntentError> {
     let other: BTreeSet<Endpoint> = everyone(world).filter(|endpoint| !side.contains(endpoint)).collect();
     let stands = world.network().partitions().iter().any(|cut| *cut == side || *cut == other);
     if stands {
-        return Err(Refusal::CutStands);
+        return Err(IntentError::CutStands);
     }
     Ok(Command::Partition(side))
 }
 
 /// The hosts that are cut off together with a thing.
-pub(crate) fn side_of(world: &World, thing: Thing) -> Result<BTreeSet<Endpoint>, Refusal> {
+pub(crate) fn side_of(world: &World, thing: Thing) -> Result<BTreeSet<Endpoint>, IntentError> {
     let side: BTreeSet<Endpoint> = match known(world, thing)? {
         Thing::Replica(id) => BTreeSet::from([Endpoint::Replica(id)]),
         Thing::Node(id) | Thing::Slot(id, _) => BTreeSet::from([Endpoint::Node(id)]),
@@ -29,14 +29,14 @@ pub(crate) fn side_of(world: &World, thing: Thing) -> Result<BTreeSet<Endpoint>,
             nodes_of(world, rack).iter().copied().map(Endpoint::Node).collect()
         }
         Thing::Job(job) => {
-            let record = world.book().job(job).filter(|record| record.state == JobState::Running);
+            let record = world.cluster_state().job(job).filter(|record| record.state == JobState::Running);
             let nodes = record.into_iter().flat_map(|record| record.placement.nodes());
             nodes.map(Endpoint::Node).collect()
         }
         Thing::Spine(_) | Thing::Signal | Thing::Storage | Thing::Accounting => BTreeSet::new(),
     };
     if side.is_empty() {
-        return Err(Refusal::NotCuttable { thing: thing_name(world, thing) });
+        return Err(IntentError::NotCuttable { thing: thing_name(world, thing) });
     }
     Ok(side)
 }

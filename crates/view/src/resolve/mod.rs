@@ -12,14 +12,14 @@ use switchyard_model::{NodeId, RackId, SimTime};
 use switchyard_sim::{Command, Endpoint, World};
 
 use crate::intent::Intent;
+use crate::intent_error::IntentError;
 use crate::pace;
 use crate::past::BOUNDS;
 use crate::policy::policy_wanted;
-use crate::refusal::Refusal;
+use crate::scene_state::Thing;
 use crate::selection;
-use crate::stage::Thing;
 use crate::switch::backfill_wanted;
-use crate::timeline::Moment;
+use crate::timeline::StopCondition;
 use cut::partition;
 pub(crate) use cut::side_of;
 pub use cut::usual_side;
@@ -34,7 +34,7 @@ pub enum Action {
     /// Time passes from now on, or does not.
     SetPlaying(bool),
     /// Time stops at the next moment of this kind.
-    RunTo(Moment),
+    RunTo(StopCondition),
     /// The run is shown as it was then.
     Seek(SimTime),
     /// The newest moment is shown.
@@ -47,16 +47,15 @@ pub enum Action {
     SetSpeed(f64),
 }
 
-/// What a wish is measured against.
+/// What an intent is measured against.
 #[derive(Clone, Copy, Debug)]
 pub struct Situation<'a> {
-    /// The world.
     pub world: &'a World,
     /// What is selected; the last is the one that is explained.
     pub selection: &'a [Thing],
     /// Whether time passes.
     pub playing: bool,
-    /// The wished speed.
+    /// The requested speed.
     pub speed: f64,
 }
 
@@ -64,7 +63,7 @@ pub struct Situation<'a> {
 ///
 /// # Errors
 /// When it makes no sense here; the refusal says why.
-pub fn resolve(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, Refusal> {
+pub fn resolve(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, IntentError> {
     Ok(Some(match intent {
         Intent::PlayPause => Action::SetPlaying(!now.playing),
         Intent::Play => Action::SetPlaying(true),
@@ -76,7 +75,7 @@ pub fn resolve(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, R
         Intent::SwitchBranch(branch) => Action::SwitchBranch(*branch),
         Intent::BoundHistory { mb } => Action::BoundHistory((*mb).clamp(BOUNDS[0], BOUNDS[BOUNDS.len() - 1])),
         Intent::SetSpeed(speed) if *speed > 0.0 => Action::SetSpeed(pace::clamp(*speed)),
-        Intent::SetSpeed(speed) => return Err(Refusal::Speed { found: *speed }),
+        Intent::SetSpeed(speed) => return Err(IntentError::Speed { found: *speed }),
         Intent::Faster => Action::SetSpeed(pace::faster(now.speed)),
         Intent::Slower => Action::SetSpeed(pace::slower(now.speed)),
         Intent::KillLeader => Action::Apply(vec![kill_leader(now.world)?]),
@@ -97,7 +96,7 @@ pub fn resolve(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, R
         Intent::Heal => Action::Apply(vec![Command::Heal]),
         Intent::ToggleBackfill => Action::Apply(vec![Command::SetBackfill(!backfill_wanted(now.world))]),
         Intent::SetPolicy(name) if *name == policy_wanted(now.world) => {
-            return Err(Refusal::PolicyStands { name: Arc::clone(name) });
+            return Err(IntentError::PolicyStands { name: Arc::clone(name) });
         }
         Intent::SetPolicy(name) => Action::Apply(vec![Command::SetPolicy(Arc::clone(name))]),
         Intent::Order(order) => Action::Apply(vec![Command::Order(*order)]),
@@ -113,18 +112,18 @@ pub(crate) fn nodes_of(world: &World, rack: RackId) -> &[NodeId] {
     rack.map_or(&[], |rack| rack.nodes.as_slice())
 }
 
-/// `thing`, if this run has it: wishes come from outside, too.
-pub(crate) fn known(world: &World, thing: Thing) -> Result<Thing, Refusal> {
+/// `thing`, if this run has it: intents come from outside, too.
+pub(crate) fn known(world: &World, thing: Thing) -> Result<Thing, IntentError> {
     let fleet = world.fleet();
     let (there, kind) = match thing {
         Thing::Node(id) | Thing::Slot(id, _) => (fleet.node(id).is_some(), "node"),
         Thing::Replica(id) => (id.index() < world.replicas().len(), "replica"),
-        Thing::Job(id) => (world.book().job(id).is_some() || world.job(id).is_some(), "job"),
+        Thing::Job(id) => (world.cluster_state().job(id).is_some() || world.job(id).is_some(), "job"),
         Thing::Rack(id) | Thing::Leaf(id) => ((id.0 as usize) < fleet.racks().len(), "rack"),
         Thing::Spine(_) | Thing::Signal => (true, "switch"),
         Thing::Storage | Thing::Accounting => (true, "service"),
     };
-    if there { Ok(thing) } else { Err(Refusal::NoSuchThing { kind }) }
+    if there { Ok(thing) } else { Err(IntentError::NoSuchThing { kind }) }
 }
 
 #[cfg(test)]

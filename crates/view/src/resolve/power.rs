@@ -4,16 +4,16 @@ use switchyard_model::NodeId;
 use switchyard_sim::{Command, World};
 
 use super::{known, nodes_of};
+use crate::intent_error::IntentError;
 use crate::quorum::Quorum;
-use crate::refusal::Refusal;
-use crate::stage::Thing;
+use crate::scene_state::Thing;
 use crate::words::{rack_name, thing_name};
 
-pub(super) fn kill_leader(world: &World) -> Result<Command, Refusal> {
+pub(super) fn kill_leader(world: &World) -> Result<Command, IntentError> {
     if let Some((leader, _)) = world.leader() {
         return Ok(Command::CrashReplica(leader.id()));
     }
-    Err(Quorum::of(world).obstacle().map_or(Refusal::NoLeader, Refusal::NoQuorum))
+    Err(Quorum::of(world).obstacle().map_or(IntentError::NoLeader, IntentError::NoQuorum))
 }
 
 /// Whether a thing has power: a rack has it while any of its nodes has.
@@ -28,7 +28,7 @@ pub fn has_power(world: &World, thing: Thing) -> bool {
     }
 }
 
-pub(super) fn power(world: &World, thing: Thing, on: bool) -> Result<Vec<Command>, Refusal> {
+pub(super) fn power(world: &World, thing: Thing, on: bool) -> Result<Vec<Command>, IntentError> {
     let node = |id| if on { Command::RestartNode(id) } else { Command::CrashNode(id) };
     match known(world, thing)? {
         Thing::Replica(id) if on => Ok(vec![Command::RestartReplica(id)]),
@@ -43,16 +43,16 @@ pub(super) fn power(world: &World, thing: Thing, on: bool) -> Result<Vec<Command
             let commands: Vec<Command> = nodes.map(|id| node(*id)).collect();
             match (commands.is_empty(), on) {
                 (false, _) => Ok(commands),
-                (true, true) => Err(Refusal::RackIsUp { rack: rack_name(rack) }),
-                (true, false) => Err(Refusal::RackIsDown { rack: rack_name(rack) }),
+                (true, true) => Err(IntentError::RackIsUp { rack: rack_name(rack) }),
+                (true, false) => Err(IntentError::RackIsDown { rack: rack_name(rack) }),
             }
         }
-        other => Err(Refusal::NoPowerSwitch { thing: thing_name(world, other) }),
+        other => Err(IntentError::NoPowerSwitch { thing: thing_name(world, other) }),
     }
 }
 
 /// The power of several things, of which some may be parts of others. Those that have no switch are left alone.
-pub(super) fn power_of_all(world: &World, things: &[Thing], on: bool) -> Result<Vec<Command>, Refusal> {
+pub(super) fn power_of_all(world: &World, things: &[Thing], on: bool) -> Result<Vec<Command>, IntentError> {
     let mut commands = Vec::new();
     let mut refused = None;
     for thing in things.iter().filter(|thing| has_power(world, **thing) != on) {

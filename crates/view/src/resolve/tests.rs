@@ -1,4 +1,4 @@
-//! Wishes and what they come to, worked by hand.
+//! Intents and what they come to, worked by hand.
 
 #![allow(clippy::unwrap_used, clippy::panic)]
 use super::cut::everyone;
@@ -10,7 +10,7 @@ fn at<'a>(world: &'a World, selection: &'a [Thing]) -> Situation<'a> {
     Situation { world, selection, playing: true, speed: 60.0 }
 }
 
-fn resolve(intent: &Intent, now: &Situation<'_>) -> Result<Action, Refusal> {
+fn resolve(intent: &Intent, now: &Situation<'_>) -> Result<Action, IntentError> {
     super::resolve(intent, now).map(Option::unwrap)
 }
 
@@ -22,7 +22,7 @@ fn killing_the_leader_names_the_replica_and_without_a_leader_says_so() {
     assert_eq!(action, Action::Apply(vec![Command::CrashReplica(leader)]));
     world.apply(Command::CrashReplica(leader)).unwrap();
     let refusal = resolve(&Intent::KillLeader, &at(&world, &[])).unwrap_err();
-    assert_eq!(refusal, Refusal::NoLeader);
+    assert_eq!(refusal, IntentError::NoLeader);
     for id in (0..5).map(ReplicaId).filter(|id| *id != leader).take(2) {
         world.apply(Command::CrashReplica(id)).unwrap();
     }
@@ -35,16 +35,16 @@ fn killing_the_leader_names_the_replica_and_without_a_leader_says_so() {
 fn one_key_kills_what_runs_and_restarts_what_does_not() {
     let mut world = world(4, vec![], 30);
     let node = Thing::Slot(NodeId(1), 3);
-    let wish = Intent::KillOrRestartSelected;
-    let first = resolve(&wish, &at(&world, &[node])).unwrap();
+    let intent = Intent::KillOrRestartSelected;
+    let first = resolve(&intent, &at(&world, &[node])).unwrap();
     assert_eq!(first, Action::Apply(vec![Command::CrashNode(NodeId(1))]));
     world.apply(Command::CrashNode(NodeId(1))).unwrap();
-    let second = resolve(&wish, &at(&world, &[node])).unwrap();
+    let second = resolve(&intent, &at(&world, &[node])).unwrap();
     assert_eq!(second, Action::Apply(vec![Command::RestartNode(NodeId(1))]));
     // The rack's other node still runs, so the rack is killed, and only that one is.
-    let rack = resolve(&wish, &at(&world, &[Thing::Rack(RackId(0))])).unwrap();
+    let rack = resolve(&intent, &at(&world, &[Thing::Rack(RackId(0))])).unwrap();
     assert_eq!(rack, Action::Apply(vec![Command::CrashNode(NodeId(0))]));
-    assert_eq!(resolve(&wish, &at(&world, &[])), Err(Refusal::NothingSelected));
+    assert_eq!(resolve(&intent, &at(&world, &[])), Err(IntentError::NothingSelected));
     let said = resolve(&Intent::Kill(Thing::Signal), &at(&world, &[])).unwrap_err().to_string();
     assert!(said.starts_with("The signal has no power switch"), "{said}");
 }
@@ -80,7 +80,7 @@ fn the_usual_cut_leaves_the_leader_in_a_minority_and_is_made_once() {
     assert!(side.contains(&Endpoint::Replica(leader)) && side.contains(&Endpoint::Node(NodeId(0))));
     world.apply(commands[0].clone()).unwrap();
     let others = everyone(&world).filter(|end| !side.contains(end)).collect();
-    assert_eq!(resolve(&Intent::Partition(others), &at(&world, &[])), Err(Refusal::CutStands));
+    assert_eq!(resolve(&Intent::Partition(others), &at(&world, &[])), Err(IntentError::CutStands));
 }
 
 #[test]
@@ -100,13 +100,13 @@ fn the_usual_cut_leaves_the_rest_able_to_elect_a_leader_even_when_one_is_dead() 
 #[test]
 fn a_job_is_cut_off_with_its_nodes_while_it_runs() {
     let mut world = world(4, vec![job(7, "a", 1, 600, 2)], 60);
-    let wish = Intent::CutSelected;
-    let Action::Apply(commands) = resolve(&wish, &at(&world, &[Thing::Job(JobId(7))])).unwrap() else {
+    let intent = Intent::CutSelected;
+    let Action::Apply(commands) = resolve(&intent, &at(&world, &[Thing::Job(JobId(7))])).unwrap() else {
         panic!()
     };
     assert!(matches!(commands.as_slice(), [Command::Partition(side)] if side.len() == 2));
     pass(&mut world, 700);
-    assert!(resolve(&wish, &at(&world, &[Thing::Job(JobId(7))])).is_err(), "it has ended");
+    assert!(resolve(&intent, &at(&world, &[Thing::Job(JobId(7))])).is_err(), "it has ended");
     let said = selection::visible(&world, Thing::Job(JobId(7))).unwrap_err().to_string();
     assert_eq!(said, "Job 7 has ended, or has not come yet; there is nothing to look at.");
 }
@@ -124,16 +124,16 @@ fn backfill_toggles_what_was_asked_for_last_even_before_it_is_committed() {
 #[test]
 fn a_policy_is_asked_for_once() {
     let mut world = world(2, vec![], 30);
-    let wish = |name: &str| Intent::SetPolicy(name.into());
+    let intent = |name: &str| Intent::SetPolicy(name.into());
     assert_eq!(
-        resolve(&wish("easy-machine"), &at(&world, &[])).unwrap_err().to_string(),
+        resolve(&intent("easy-machine"), &at(&world, &[])).unwrap_err().to_string(),
         "The policy is easy-machine already, or on its way."
     );
-    let action = resolve(&wish("fcfs"), &at(&world, &[])).unwrap();
+    let action = resolve(&intent("fcfs"), &at(&world, &[])).unwrap();
     assert_eq!(action, Action::Apply(vec![Command::SetPolicy("fcfs".into())]));
     world.apply(Command::SetPolicy("fcfs".into())).unwrap();
-    assert!(resolve(&wish("fcfs"), &at(&world, &[])).is_err(), "it is on its way");
-    assert!(resolve(&wish("easy-machine"), &at(&world, &[])).is_ok(), "a mind can be changed");
+    assert!(resolve(&intent("fcfs"), &at(&world, &[])).is_err(), "it is on its way");
+    assert!(resolve(&intent("easy-machine"), &at(&world, &[])).is_ok(), "a mind can be changed");
 }
 
 #[test]

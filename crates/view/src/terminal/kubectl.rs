@@ -28,7 +28,7 @@ pub(super) fn kubectl(world: &World, arguments: &Arguments<'_>) -> Result<String
         ["get", "pods" | "pod" | "po"] => Ok(pods(world, wide)),
         ["describe", "node" | "nodes" | "no", name] => {
             let found = world.fleet().nodes().iter().find(|node| *node.name == **name);
-            let found = found.and_then(|node| Some((node.id, world.book().node(node.id)?)));
+            let found = found.and_then(|node| Some((node.id, world.cluster_state().node(node.id)?)));
             let (id, record) = found.ok_or_else(|| missing("nodes", name))?;
             Ok(describe_node(world, id, record))
         }
@@ -77,7 +77,7 @@ fn nodes(world: &World) -> String {
     let mut rows = vec![["NAME", "STATUS", "ROLES", "AGE", "VERSION"].map(str::to_owned)];
     let old = age(world.now().since(SimTime::ZERO));
     let version = concat!("v", env!("CARGO_PKG_VERSION"));
-    for (node, record) in world.fleet().nodes().iter().zip(world.book().nodes()) {
+    for (node, record) in world.fleet().nodes().iter().zip(world.cluster_state().nodes()) {
         let name = node.name.to_string();
         rows.push([name, status(record), "<none>".to_owned(), old.clone(), version.to_owned()]);
     }
@@ -92,7 +92,7 @@ fn pods(world: &World, wide: bool) -> String {
     let running = running.filter(|attempt| attempt.until.is_none()).map(|attempt| attempt.job);
     let mut rows = vec![["NAME", "READY", "STATUS", "RESTARTS", "AGE", "NODE"].map(str::to_owned)];
     for record in
-        running.chain(waiters.all().map(|waiter| waiter.job)).filter_map(|job| world.book().job(job))
+        running.chain(waiters.all().map(|waiter| waiter.job)).filter_map(|job| world.cluster_state().job(job))
     {
         let runs = record.state == JobState::Running;
         let on: Vec<NodeId> = if runs { record.placement.nodes().collect() } else { Vec::new() };
@@ -161,7 +161,7 @@ fn describe_node(world: &World, id: NodeId, record: &NodeRecord) -> String {
     );
     let agent = world.agents().get(id.index());
     for part in agent.into_iter().flat_map(switchyard_sim::Agent::running) {
-        let placement = world.book().job(part.job).map(|record| &record.placement);
+        let placement = world.cluster_state().job(part.job).map(|record| &record.placement);
         let place = placement.and_then(|placement| placement.nodes().position(|node| node == id));
         // Writing to a string never fails.
         let _ = writeln!(out, "  job-{}-{}", part.job, place.unwrap_or(0));
@@ -172,7 +172,7 @@ fn describe_node(world: &World, id: NodeId, record: &NodeRecord) -> String {
 fn describe_pod(world: &World, name: &str) -> Option<String> {
     let (job, part) = name.strip_prefix("job-")?.split_once('-')?;
     let (job, part) = (JobId(job.parse().ok()?), part.parse::<usize>().ok()?);
-    let record = world.book().job(job).filter(|record| part < parts(record))?;
+    let record = world.cluster_state().job(job).filter(|record| part < parts(record))?;
     let spec = &record.spec;
     let waiters = Waiters::of(world);
     let waits = waiters.place_of(job).and_then(|place| waiters.get(place));

@@ -32,7 +32,7 @@ pub struct Answer {
     /// What is printed.
     pub text: String,
     /// What is asked of the control plane.
-    pub wish: Option<Intent>,
+    pub intent: Option<Intent>,
 }
 
 /// A command of the terminal.
@@ -40,7 +40,6 @@ pub struct Answer {
 pub struct Tool {
     /// As it is typed.
     pub usage: &'static str,
-    /// What it is for.
     pub about: &'static str,
 }
 
@@ -88,12 +87,12 @@ pub fn answer(world: &World, line: &str) -> Answer {
     let arguments = Arguments::new(name, rest);
     match run(world, name, &arguments) {
         Ok(answer) => answer,
-        Err(Complaint(text)) => Answer { text, wish: None },
+        Err(Complaint(text)) => Answer { text, intent: None },
     }
 }
 
 fn run(world: &World, name: &str, arguments: &Arguments<'_>) -> Result<Answer, Complaint> {
-    let said = |text| Answer { text, wish: None };
+    let said = |text| Answer { text, intent: None };
     match name {
         "help" => return Ok(said(help())),
         "sacct" => return sacct::sacct(world, arguments).map(said),
@@ -141,7 +140,7 @@ fn controller_answers(world: &World) -> bool {
     let net = world.network();
     world.leader().is_some_and(|(leader, _)| {
         let at = Endpoint::Replica(leader.id());
-        leader.lead().is_some_and(switchyard_sim::Lead::acts)
+        leader.controller().is_some_and(switchyard_sim::LeaderController::acts)
             && !net.is_cut(Endpoint::Login, at)
             && !net.is_cut(at, Endpoint::Login)
     })
@@ -158,7 +157,7 @@ pub fn completions(world: &World, line: &str) -> Vec<String> {
     let nodes = || world.fleet().nodes().iter().map(|node| node.name.to_string());
     let jobs = || {
         let live = |state| !matches!(state, switchyard_sim::JobState::Finished(_));
-        let jobs = world.book().jobs().iter();
+        let jobs = world.cluster_state().jobs().iter();
         jobs.filter(move |(_, record)| live(record.state)).map(|(job, _)| job.to_string())
     };
     let fixed = |words: &[&str]| words.iter().map(|word| (*word).to_owned()).collect::<Vec<_>>();

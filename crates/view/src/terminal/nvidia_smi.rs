@@ -34,7 +34,7 @@ pub(super) fn ssh(world: &World, arguments: &Arguments<'_>) -> Result<Answer, Co
     };
     match reset {
         Some(gpu) => reset_gpu(node, agent, gpu),
-        None => Ok(Answer { text: table(node, agent), wish: None }),
+        None => Ok(Answer { text: table(node, agent), intent: None }),
     }
 }
 
@@ -45,8 +45,8 @@ fn reset_gpu(node: &Node, agent: &Agent, gpu: u32) -> Result<Answer, Complaint> 
     let text = format!("GPU {} was successfully reset.\nAll done.\n", address(gpu));
     let command = Command::ResetGpu { node: node.id, gpu };
     // Resetting one that works changes nothing here.
-    let wish = agent.gpus().of(gpu).map(|_| Intent::Do(command));
-    Ok(Answer { text, wish })
+    let intent = agent.gpus().of(gpu).map(|_| Intent::Do(command));
+    Ok(Answer { text, intent })
 }
 
 fn table(node: &Node, agent: &Agent) -> String {

@@ -62,8 +62,8 @@ pub(super) fn sacct(world: &World, arguments: &Arguments<'_>) -> Result<String, 
     // Writing to a string never fails.
     let _ = writeln!(out, "{} {} {2} {2} {2} {2} {3} ", line(12), line(10), line(10), line(8));
     for (job, record) in last {
-        // What was asked for never changes, so that it can be read in the book.
-        let Some(spec) = world.book().job(job).map(|record| &record.spec) else { continue };
+        // What was asked for never changes, so that it can be read in the cluster state.
+        let Some(spec) = world.cluster_state().job(job).map(|record| &record.spec) else { continue };
         let wanted = jobs.as_ref().is_none_or(|jobs| jobs.contains(&job))
             && user.is_none_or(|user| *spec.user == *user)
             && account.is_none_or(|account| *spec.account == *account);

@@ -12,7 +12,7 @@ use crate::intent::Intent;
 use crate::queue::Waiters;
 
 fn order(order: Order) -> Answer {
-    Answer { text: String::new(), wish: Some(Intent::Order(order)) }
+    Answer { text: String::new(), intent: Some(Intent::Order(order)) }
 }
 
 pub(super) fn scancel(arguments: &Arguments<'_>) -> Result<Answer, Complaint> {
@@ -23,13 +23,13 @@ pub(super) fn scancel(arguments: &Arguments<'_>) -> Result<Answer, Complaint> {
 }
 
 pub(super) fn scontrol(world: &World, arguments: &Arguments<'_>) -> Result<Answer, Complaint> {
-    let said = |text| Answer { text, wish: None };
+    let said = |text| Answer { text, intent: None };
     match arguments.words() {
         ["show", "node", name] => Ok(said(show_node(world, find(world, name)?))),
         ["show", "job", word] => {
             let job = arguments.job(word)?;
             let unknown = || Complaint("slurm_load_jobs error: Invalid job id specified\n".to_owned());
-            let record = world.book().job(job).ok_or_else(unknown)?;
+            let record = world.cluster_state().job(job).ok_or_else(unknown)?;
             Ok(said(show_job(world, record)))
         }
         ["hold", job] => Ok(order(Order::Hold(arguments.job(job)?))),
@@ -92,12 +92,13 @@ fn tres(of: &Resources, nodes: Option<usize>) -> String {
 }
 
 fn show_node(world: &World, id: NodeId) -> String {
-    let (Some(node), Some(record)) = (world.fleet().node(id), world.book().node(id)) else {
+    let (Some(node), Some(record)) = (world.fleet().node(id), world.cluster_state().node(id)) else {
         return String::new();
     };
     let (name, all, used) = (&node.name, &node.capacity, record.used());
     let state = sinfo::state(world, node, record).long;
-    let broken: Vec<String> = world.book().gpu_faults(id).all().slots().map(|gpu| gpu.to_string()).collect();
+    let broken: Vec<String> =
+        world.cluster_state().gpu_faults(id).all().slots().map(|gpu| gpu.to_string()).collect();
     let drain = match broken.len() {
         0 => String::new(),
         count => format!("   GresDrain=gpu:{count}(IDX:{})\n", broken.join(",")),

@@ -8,13 +8,13 @@ use super::times::moment;
 pub(super) fn sdiag(world: &World) -> String {
     let counts = world.counts();
     let ended = |wanted: &[Outcome]| {
-        let states = world.book().jobs().values().map(|record| record.state);
+        let states = world.cluster_state().jobs().values().map(|record| record.state);
         states
             .filter(|state| matches!(state, JobState::Finished(outcome) if wanted.contains(outcome)))
             .count()
     };
     let stars = "*".repeat(55);
-    let started: u32 = world.book().jobs().values().map(|record| record.attempt).sum();
+    let started: u32 = world.cluster_state().jobs().values().map(|record| record.attempt).sum();
     format!(
         "{stars}\nsdiag output at {}\nData since      {}\n{stars}\n\
          DBD Agent queue size: {}\n\n\
@@ -25,7 +25,7 @@ pub(super) fn sdiag(world: &World) -> String {
         moment(world.now()),
         moment(switchyard_model::SimTime::ZERO),
         world.accounting_queue(),
-        world.book().jobs().len(),
+        world.cluster_state().jobs().len(),
         ended(&[Outcome::Completed, Outcome::TimeLimit]),
         ended(&[Outcome::Cancelled]),
         ended(&[Outcome::Failed, Outcome::NodeFail]),

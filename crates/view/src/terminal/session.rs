@@ -46,7 +46,7 @@ impl Session {
             self.print("^C");
         }
         self.print(&format!("{PROMPT}{line}"));
-        let wish = if hangs(world, line) {
+        let intent = if hangs(world, line) {
             self.hanging = Some(line.into());
             None
         } else {
@@ -57,13 +57,13 @@ impl Session {
             let surplus = self.entered.len().saturating_sub(ENTERED_KEPT);
             self.entered.drain(..surplus);
         }
-        wish
+        intent
     }
 
     fn answer(&mut self, world: &World, line: &str) -> Option<Intent> {
         let answer = answer(world, line);
         answer.text.lines().for_each(|line| self.print(line));
-        answer.wish
+        answer.intent
     }
 
     /// Prints the answer of a line that hung, as soon as there is one. Another line gives up on it.

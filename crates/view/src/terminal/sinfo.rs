@@ -20,7 +20,7 @@ pub(super) struct StateWord {
 
 /// What a node has that the controller doesn't know to be broken.
 pub(super) fn sound(world: &World, node: &Node) -> Resources {
-    let broken = world.book().gpu_faults(node.id).all().len();
+    let broken = world.cluster_state().gpu_faults(node.id).all().len();
     Resources { gpus: node.capacity.gpus.saturating_sub(broken), ..node.capacity }
 }
 
@@ -50,7 +50,7 @@ pub(super) fn state(world: &World, node: &Node, record: &NodeRecord) -> StateWor
 pub(super) fn sinfo(world: &World, arguments: &Arguments<'_>) -> Result<String, Complaint> {
     let ([], [by_node]) = arguments.parse([], ["-N"])?;
     let states = world.fleet().nodes().iter().filter_map(|node| {
-        let record = world.book().node(node.id)?;
+        let record = world.cluster_state().node(node.id)?;
         Some((node, state(world, node, record)))
     });
     let partition = format!("{PARTITION}*");

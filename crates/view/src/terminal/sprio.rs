@@ -11,13 +11,13 @@ use crate::queue::Waiters;
 pub(super) fn sprio(world: &World, arguments: &Arguments<'_>) -> Result<String, Complaint> {
     let ([jobs], []) = arguments.parse([("-j", "--jobs")], [])?;
     let jobs = arguments.jobs(jobs)?;
-    let lead = world.leader().and_then(|(leader, _)| leader.lead());
+    let controller = world.leader().and_then(|(leader, _)| leader.controller());
     let waiters = Waiters::of(world);
     let rows: Vec<_> = waiters
         .all()
         .map(|waiter| waiter.job)
         .filter(|job| jobs.as_ref().is_none_or(|jobs| jobs.contains(job)))
-        .filter_map(|job| Some((job, lead?.priority_of(job, world.now()))))
+        .filter_map(|job| Some((job, controller?.priority_of(job, world.now()))))
         .collect();
     if rows.iter().any(|(_, priority)| priority.is_none()) {
         let policy = world.policy().name;

@@ -15,7 +15,6 @@ use crate::queue::{Waiter, Waiters};
 /// The name of a job that was given none: that of `sbatch --wrap`.
 pub(super) const NAME: &str = "wrap";
 
-/// One row.
 struct Row<'a> {
     job: JobId,
     record: &'a JobRecord,
@@ -40,10 +39,10 @@ pub(super) fn squeue(world: &World, arguments: &Arguments<'_>) -> Result<String,
     };
     let waiters = Waiters::of(world);
     let waiting = waiters.all().filter_map(|Waiter { job, why, planned }| {
-        let record = world.book().job(job)?;
+        let record = world.cluster_state().job(job)?;
         Some(Row { job, record, planned, last: format!("({})", why.slurm()) })
     });
-    let running = world.book().jobs().iter().filter(|(_, record)| record.state == JobState::Running);
+    let running = world.cluster_state().jobs().iter().filter(|(_, record)| record.state == JobState::Running);
     let running = running.map(|(&job, record)| Row {
         job,
         record,

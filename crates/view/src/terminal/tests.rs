@@ -103,13 +103,13 @@ fn sacct_shows_what_the_database_holds_and_sdiag_what_it_lacks() {
 }
 
 #[test]
-fn orders_are_wishes_that_the_page_carries_out() {
+fn orders_are_intents_that_the_page_carries_out() {
     let world = busy();
-    let wish = |line| answer(&world, line).wish;
-    assert_eq!(wish("scancel 8"), Some(Intent::Order(Order::Cancel(JobId(8)))));
-    assert_eq!(wish("scontrol hold 8"), Some(Intent::Order(Order::Hold(JobId(8)))));
+    let intent = |line| answer(&world, line).intent;
+    assert_eq!(intent("scancel 8"), Some(Intent::Order(Order::Cancel(JobId(8)))));
+    assert_eq!(intent("scontrol hold 8"), Some(Intent::Order(Order::Hold(JobId(8)))));
     assert_eq!(
-        wish("scontrol update NodeName=n2 State=DRAIN Reason=fan"),
+        intent("scontrol update NodeName=n2 State=DRAIN Reason=fan"),
         Some(Intent::Order(Order::Drain(NodeId(1))))
     );
 }
@@ -156,7 +156,7 @@ fn nonsense_gets_a_sentence() {
     ];
     for line in lines {
         let answer = answer(&world, line);
-        assert_eq!((answer.text.trim().is_empty(), answer.wish), (line.trim().is_empty(), None), "{line}");
+        assert_eq!((answer.text.trim().is_empty(), answer.intent), (line.trim().is_empty(), None), "{line}");
     }
     assert!(said(&world, "sprio").contains("Only 'priority/multifactor' is supported."));
 }

@@ -22,7 +22,6 @@ pub(super) fn elapsed_in_full(duration: SimDuration) -> String {
     format!("{days}{:02}:{:02}:{:02}", secs / 3_600 % 24, secs / 60 % 60, secs % 60)
 }
 
-/// A moment.
 pub(super) fn moment(at: SimTime) -> String {
     match day(at) {
         1 => clock(at),

@@ -16,7 +16,9 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Job, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime, Terms, Truth};
+use switchyard_model::{
+    Job, JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime, Truth,
+};
 
 use super::mersenne::PythonRandom;
 use crate::limits::exact_limit;
@@ -72,7 +74,10 @@ impl K8sJob {
                 per_node: Resources { cpus: cpus_per_pod, gpus: self.gpus, memory_mib: 0 },
             },
             qos: PerMille(u16::try_from(factor).unwrap_or(1000)),
-            terms: Terms { qos: Some(format!("p{}", self.priority).into()), ..Terms::default() },
+            terms: JobConstraints {
+                qos: Some(format!("p{}", self.priority).into()),
+                ..JobConstraints::default()
+            },
         };
         Job { spec: Arc::new(spec), truth: Truth::new(self.duration) }
     }

@@ -50,6 +50,7 @@ impl Pace {
 
 /// Why a text is no recipe.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum RecipeError {
     /// Not three or four parts.
     #[error(
@@ -84,16 +85,10 @@ pub enum RecipeError {
     },
     /// A generator that has no single gap.
     #[error("{generator} has gaps of its own; leave GAP out")]
-    NoGap {
-        /// The generator.
-        generator: Generator,
-    },
+    NoGap { generator: Generator },
     /// A generator that knows no machine.
     #[error("{generator} has no load; give the mean gap between submissions in seconds, or choose poisson")]
-    NoLoad {
-        /// The generator.
-        generator: Generator,
-    },
+    NoLoad { generator: Generator },
 }
 
 impl Recipe {

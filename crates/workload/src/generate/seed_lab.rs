@@ -17,7 +17,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Job, JobId, JobSpec, PerMille, Resources, Shape, SimTime, Terms, Truth};
+use switchyard_model::{Job, JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimTime, Truth};
 
 use super::draw::seconds;
 use super::mersenne::PythonRandom;
@@ -109,7 +109,10 @@ impl Draw {
             limit: seconds(self.limit_secs(limit)),
             shape: Shape::Nodes { nodes: self.nodes, per_node },
             qos: self.qos,
-            terms: Terms { qos: Some(names.get(&format!("q{}", self.qos.0))), ..Terms::default() },
+            terms: JobConstraints {
+                qos: Some(names.get(&format!("q{}", self.qos.0))),
+                ..JobConstraints::default()
+            },
         };
         Job { spec: Arc::new(spec), truth: Truth::new(seconds(self.runtime_secs)) }
     }

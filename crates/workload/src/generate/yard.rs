@@ -15,7 +15,7 @@ use std::sync::Arc;
 
 use rand::RngExt as _;
 use switchyard_model::{
-    Job, JobId, JobSpec, PerMille, Resources, Shape, SimTime, Stream, Terms, Truth, stream,
+    Job, JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimTime, Stream, Truth, stream,
 };
 
 use super::draw::{exponential, normal, seconds, uniform, weighted};
@@ -74,7 +74,7 @@ fn job(id: JobId, submit: f64, chance: &mut Stream) -> Job {
         limit: seconds(limit),
         shape: Shape::Nodes { nodes, per_node },
         qos: PerMille(0),
-        terms: Terms::default(),
+        terms: JobConstraints::default(),
     };
     Job { spec: Arc::new(spec), truth: Truth::new(seconds(runtime)) }
 }

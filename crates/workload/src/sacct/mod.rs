@@ -17,7 +17,7 @@ mod vocabulary;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{ArrayTask, JobId, JobSpec, SimTime, Terms};
+use switchyard_model::{ArrayTask, JobConstraints, JobId, JobSpec, SimTime};
 
 use crate::ReadOptions;
 use crate::error::{ReadError, shown};
@@ -206,7 +206,7 @@ fn row(job: &FoundJob<'_>, line: u64, names: &mut Names) -> Row {
     let spec = JobSpec {
         user: names.get(job.user),
         account: names.get(job.account),
-        terms: Terms {
+        terms: JobConstraints {
             partition,
             qos,
             array,
@@ -214,7 +214,7 @@ fn row(job: &FoundJob<'_>, line: u64, names: &mut Names) -> Row {
             features,
             gpu_models,
             reservation,
-            ..Terms::default()
+            ..JobConstraints::default()
         },
         ..JobSpec::new(JobId(job.id), job.submit, job.limit, job.shape)
     };

@@ -16,7 +16,6 @@ const READINGS_MAX: usize = 20_000;
 pub(super) struct Record {
     /// Its first line, from 1.
     pub(super) line: u64,
-    /// All of it.
     pub(super) text: String,
     /// Whether lines were joined.
     joined: bool,

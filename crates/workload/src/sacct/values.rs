@@ -129,9 +129,7 @@ pub(super) fn throttle(range: &str) -> Option<u32> {
 pub(super) enum Per {
     /// Each CPU of the job.
     Cpu,
-    /// Each of its nodes.
     Node,
-    /// All of it.
     Job,
 }
 
@@ -140,7 +138,6 @@ pub(super) enum Per {
 pub(super) struct Memory {
     /// How much, rounded up.
     pub(super) mib: u64,
-    /// For what.
     pub(super) per: Per,
     /// Whether the flag "per CPU" was still in the number.
     pub(super) had_flag: bool,

@@ -7,17 +7,14 @@ use super::Spot;
 
 /// The first thing in a file that can't be read.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum SlurmConfError {
     /// Not text.
     #[error("{at}: a zero byte; this is no text, or it is damaged or written as UTF-16")]
-    ZeroByte {
-        /// Where.
-        at: Spot,
-    },
+    ZeroByte { at: Spot },
     /// Not pairs.
     #[error("{at}: expected Key=value, found \"{found}\"")]
     NoPair {
-        /// Where.
         at: Spot,
         /// What stood there.
         found: String,
@@ -25,9 +22,7 @@ pub enum SlurmConfError {
     /// A value that isn't what it should be.
     #[error("{at}: {key} is {expected}; found \"{found}\"")]
     Value {
-        /// Where.
         at: Spot,
-        /// The key.
         key: String,
         /// What would have been right.
         expected: &'static str,
@@ -37,7 +32,6 @@ pub enum SlurmConfError {
     /// Nodes that no fleet can have.
     #[error("{at}: {source}")]
     Machines {
-        /// Where.
         at: Spot,
         /// What is wrong with them.
         source: FleetError,
@@ -45,7 +39,6 @@ pub enum SlurmConfError {
     /// More hosts than a fleet may have.
     #[error("{at}: \"{found}\" stands for more than {most} nodes")]
     TooManyHosts {
-        /// Where.
         at: Spot,
         /// What stood there.
         found: String,
@@ -55,7 +48,6 @@ pub enum SlurmConfError {
     /// Two machines of one name.
     #[error("{at}: there is a node {node} already; give each node its own name")]
     NodeTwice {
-        /// Where.
         at: Spot,
         /// Its name.
         node: String,
@@ -63,7 +55,6 @@ pub enum SlurmConfError {
     /// Two partitions of one name.
     #[error("{at}: there is a partition {partition} already; give each partition its own name")]
     PartitionTwice {
-        /// Where.
         at: Spot,
         /// Its name.
         partition: String,
@@ -71,9 +62,7 @@ pub enum SlurmConfError {
     /// A file that can't be opened.
     #[error("{at}: can't include {file}: {problem}")]
     Include {
-        /// Where.
         at: Spot,
-        /// The file.
         file: String,
         /// Why not.
         problem: String,
@@ -83,25 +72,18 @@ pub enum SlurmConfError {
         "{at}: {file} is included from a file that is included from a file, and so on {depth} times; files may not include each other"
     )]
     TooDeep {
-        /// Where.
         at: Spot,
-        /// The file.
         file: String,
         /// How deep.
         depth: usize,
     },
     /// A line of a `gres.conf` that names no resource.
     #[error("{at}: expected Name=gpu, as in NodeName=n[1-4] Name=gpu Type=a100 File=/dev/nvidia[0-7]")]
-    NoGresName {
-        /// Where.
-        at: Spot,
-    },
+    NoGresName { at: Spot },
     /// Two numbers for the same devices.
     #[error("{at}: Count={count}, but File names {files} devices; leave Count out, or correct it")]
     GresCount {
-        /// Where.
         at: Spot,
-        /// One.
         count: u32,
         /// The other.
         files: u32,
@@ -109,7 +91,6 @@ pub enum SlurmConfError {
     /// Two switches of one name.
     #[error("{at}: there is a switch {switch} already ({first}); give each switch its own name")]
     SwitchTwice {
-        /// Where.
         at: Spot,
         /// Its name.
         switch: String,
@@ -119,7 +100,6 @@ pub enum SlurmConfError {
     /// Switches above one that isn't there.
     #[error("{at}: there is no switch {switch}; add it, or correct the name")]
     NoSuchSwitch {
-        /// Where.
         at: Spot,
         /// The name.
         switch: String,
@@ -127,7 +107,6 @@ pub enum SlurmConfError {
     /// A switch that is below itself.
     #[error("{at}: {switch} is below itself; switches have to make a tree")]
     SwitchCircle {
-        /// Where.
         at: Spot,
         /// Its name.
         switch: String,
@@ -135,7 +114,6 @@ pub enum SlurmConfError {
     /// A leaf that is none.
     #[error("{at}: {switch} has both Nodes and Switches; give the nodes a leaf switch of their own")]
     NodesAndSwitches {
-        /// Where.
         at: Spot,
         /// Its name.
         switch: String,
@@ -145,7 +123,6 @@ pub enum SlurmConfError {
         "{at}, column {column}: {problem}; expected a list of topologies, each with topology, cluster_default and one of tree, block and flat"
     )]
     TopologyYaml {
-        /// Where.
         at: Spot,
         /// The column, from 1; 0 when it isn't known.
         column: u64,
@@ -155,7 +132,6 @@ pub enum SlurmConfError {
     /// Lines of two plugins.
     #[error("{at}: a block among switches ({first}); a topology has either switches or blocks")]
     SwitchesAndBlocks {
-        /// Where.
         at: Spot,
         /// Where the first switch stands.
         first: Spot,

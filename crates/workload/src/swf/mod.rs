@@ -12,7 +12,7 @@ pub(crate) mod write;
 
 use std::sync::Arc;
 
-use switchyard_model::{JobId, JobSpec, Resources, Shape, SimDuration, SimTime, Terms};
+use switchyard_model::{JobConstraints, JobId, JobSpec, Resources, Shape, SimDuration, SimTime};
 
 use crate::ReadOptions;
 use crate::error::{ReadError, shown};
@@ -202,10 +202,10 @@ impl Values {
             None
         };
         let number = |index: usize| whole(value(index));
-        let terms = Terms {
+        let terms = JobConstraints {
             partition: number(field::PARTITION).and_then(|number| header.partitions.get(number)),
             qos: number(field::QUEUE).and_then(|number| header.qos.get(number)),
-            ..Terms::default()
+            ..JobConstraints::default()
         };
         let spec = JobSpec {
             user: self.name(file, line, field::USER, 'u', &header.users, names)?,

@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use csv::StringRecord;
-use switchyard_model::{FleetSpec, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime, Terms};
+use switchyard_model::{
+    FleetSpec, JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime,
+};
 
 use super::columns::{Columns, Meaning};
 use super::values::{self, Moment};
@@ -207,10 +209,10 @@ impl JobReader {
             let factor: f64 = text.parse().ok()?;
             (0.0..=1.0).contains(&factor).then(|| PerMille(libm::rint(factor * 1000.0) as u16))
         })?;
-        let terms = Terms {
+        let terms = JobConstraints {
             partition: optional(Meaning::Partition, names),
             qos: optional(Meaning::Qos, names),
-            ..Terms::default()
+            ..JobConstraints::default()
         };
         Ok(Some(JobSpec {
             user: name(said, Meaning::User, names),

@@ -19,6 +19,7 @@ pub use slice::Slice;
 
 /// Why a workload can't be changed that way, or a text doesn't say how.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum TransformError {
     /// Not a part.
     #[error(
@@ -33,7 +34,6 @@ pub enum TransformError {
     EmptySlice {
         /// The workload's name.
         workload: String,
-        /// The slice.
         slice: String,
         /// How many jobs there are.
         jobs: u64,

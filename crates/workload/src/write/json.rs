@@ -5,7 +5,9 @@ use std::io;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{FleetSpec, JobSpec, Oracle, PerMille, Resources, Shape, SimDuration, SimTime, Terms};
+use switchyard_model::{
+    FleetSpec, JobConstraints, JobSpec, Oracle, PerMille, Resources, Shape, SimDuration, SimTime,
+};
 
 use super::WriteReport;
 use crate::workload::{Status, Workload};
@@ -42,7 +44,6 @@ struct Head<'a> {
     fleet: Option<&'a FleetSpec>,
 }
 
-/// A job.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct JsonJob<'a> {
@@ -64,7 +65,7 @@ pub(crate) struct JsonJob<'a> {
     #[serde(default, skip_serializing_if = "is_zero")]
     pub(crate) qos_factor_per_mille: PerMille,
     #[serde(default, skip_serializing_if = "is_default")]
-    pub(crate) terms: Cow<'a, Terms>,
+    pub(crate) terms: Cow<'a, JobConstraints>,
     #[serde(default, skip_serializing_if = "str::is_empty")]
     pub(crate) status: Cow<'a, str>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -77,8 +78,8 @@ fn is_zero(factor: &PerMille) -> bool {
     factor.0 == 0
 }
 
-fn is_default(terms: &Terms) -> bool {
-    *terms == Terms::default()
+fn is_default(terms: &JobConstraints) -> bool {
+    *terms == JobConstraints::default()
 }
 
 pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<WriteReport> {
@@ -121,7 +122,7 @@ fn json_job<'a>(
     let terms = if begin == spec.terms.begin {
         Cow::Borrowed(&spec.terms)
     } else {
-        Cow::Owned(Terms { begin, ..spec.terms.clone() })
+        Cow::Owned(JobConstraints { begin, ..spec.terms.clone() })
     };
     JsonJob {
         id: spec.id.0,

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use switchyard_model::{JobId, JobSpec, PerMille, Shape, Terms};
+use switchyard_model::{JobConstraints, JobId, JobSpec, PerMille, Shape};
 
 /// Something that a job has and a format can't say.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -45,9 +45,13 @@ impl Lost {
     }
 }
 
-fn has_other_terms(terms: &Terms) -> bool {
+fn has_other_terms(terms: &JobConstraints) -> bool {
     // Names cost a reference each, and most jobs have nothing else.
-    let named = Terms { partition: terms.partition.clone(), qos: terms.qos.clone(), ..Terms::default() };
+    let named = JobConstraints {
+        partition: terms.partition.clone(),
+        qos: terms.qos.clone(),
+        ..JobConstraints::default()
+    };
     *terms != named
 }
 

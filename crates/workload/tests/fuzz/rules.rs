@@ -87,7 +87,6 @@ pub(crate) fn nodes(bytes: &[u8]) {
     drop(read_nodes("f", bytes));
 }
 
-/// A fleet in YAML.
 pub(crate) fn fleet_yaml(bytes: &[u8]) {
     if let Ok(spec) = read_fleet_yaml("f", &String::from_utf8_lossy(bytes)) {
         let _ = spec.build();

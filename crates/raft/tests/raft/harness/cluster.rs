@@ -1,4 +1,4 @@
-//! Several replicas, the messages on the wire between them, and a judge who sees everything.
+//! Several replicas, the messages on the wire between them, and a checker who sees everything.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,8 +6,8 @@ use switchyard_raft::{
     Body, ChangeError, Config, Entry, Index, MemberChange, Message, PeerId, ReadMode, Restored, Role, Term,
 };
 
+use super::checker::{InvariantChecker, image};
 use super::disk::Disk;
-use super::judge::{Judge, image};
 use super::{Node, log_terms, start};
 
 #[derive(Debug, Clone)]
@@ -28,7 +28,7 @@ pub(crate) struct Cluster {
     pub(crate) wire: Vec<Message>,
     /// Links (from, to) that lose everything.
     pub(crate) cut: BTreeSet<(PeerId, PeerId)>,
-    pub(crate) judge: Judge,
+    pub(crate) checker: InvariantChecker,
     seed: u64,
 }
 
@@ -73,8 +73,13 @@ impl Cluster {
                 (id, member)
             })
             .collect();
-        let mut cluster =
-            Self { members, wire: Vec::new(), cut: BTreeSet::new(), judge: Judge::default(), seed };
+        let mut cluster = Self {
+            members,
+            wire: Vec::new(),
+            cut: BTreeSet::new(),
+            checker: InvariantChecker::default(),
+            seed,
+        };
         for id in cluster.ids() {
             cluster.restart(id);
         }
@@ -135,7 +140,7 @@ impl Cluster {
         let lost = member.disk.pending().saturating_sub(reached);
         member.disk.crash(reached);
         member.node = None;
-        self.judge.on_crash(id, lost);
+        self.checker.on_crash(id, lost);
     }
 
     pub(crate) fn tick(&mut self, id: PeerId) {
@@ -161,7 +166,7 @@ impl Cluster {
 
     /// Returns whether somebody could be asked.
     pub(crate) fn read(&mut self, id: PeerId, mode: ReadMode) -> bool {
-        let context = self.judge.on_read_begun();
+        let context = self.checker.on_read_begun();
         let asked = self.member(id).node.as_mut().is_some_and(|node| node.read(context, mode).is_ok());
         self.carry_out(id);
         asked
@@ -213,7 +218,7 @@ impl Cluster {
     }
 
     fn send(&mut self, message: Message) {
-        self.judge.on_send(&message, &self.members[&message.from].disk);
+        self.checker.on_send(&message, &self.members[&message.from].disk);
         self.wire.push(message);
     }
 
@@ -232,12 +237,12 @@ impl Cluster {
             let is_fast = member.fast_disk;
             let member = self.members.get_mut(&id).unwrap();
             if let Some(snapshot) = &ready.snapshot {
-                member.applied = self.judge.on_install(id, snapshot, &member.disk);
+                member.applied = self.checker.on_install(id, snapshot, &member.disk);
             }
-            self.judge.on_apply(id, member.applied.len(), &ready.committed, &member.disk);
+            self.checker.on_apply(id, member.applied.len(), &ready.committed, &member.disk);
             member.applied.extend(ready.committed);
             for read in ready.reads {
-                self.judge.on_read(id, read, member.applied.len() as Index);
+                self.checker.on_read(id, read, member.applied.len() as Index);
             }
             for message in ready.messages {
                 self.send(message);
@@ -251,10 +256,10 @@ impl Cluster {
     fn observe(&mut self, id: PeerId) {
         let disks = self.members.iter().map(|(&id, member)| (id, &member.disk)).collect();
         if let Some(node) = &self.members[&id].node {
-            self.judge.observe(node, &disks);
+            self.checker.observe(node, &disks);
         }
         let live = self.members.values().filter_map(|member| member.node.as_ref());
-        self.judge.observe_all(&live);
+        self.checker.observe_all(&live);
     }
 
     // What happens on the wire.

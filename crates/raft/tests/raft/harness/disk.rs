@@ -67,7 +67,7 @@ impl Disk {
         self.durable.entries.last().map_or(self.covered(), |entry| entry.index)
     }
 
-    /// Whether the entry is there, or in the snapshot, which the judge checks on its own.
+    /// Whether the entry is there, or in the snapshot, which the checker checks on its own.
     pub(crate) fn holds(&self, entry: &Entry) -> bool {
         let at = |entries: &[Entry]| entries.binary_search_by_key(&entry.index, |entry| entry.index);
         entry.index <= self.covered()

@@ -1,16 +1,16 @@
 //! Replicas whose messages and writes move only when a test says so.
 
+mod checker;
 mod cluster;
 mod disk;
-mod judge;
 pub(crate) mod solo;
 
 use rand::SeedableRng;
 use rand_chacha::ChaCha8Rng;
 use switchyard_raft::{Config, Entry, HardState, Index, Payload, PeerId, RawNode, Restored, Rule, Term};
 
+pub(crate) use checker::Sightings;
 pub(crate) use cluster::{Cluster, is_vote};
-pub(crate) use judge::Sightings;
 pub(crate) use solo::Solo;
 
 pub(crate) type Node = RawNode<ChaCha8Rng>;

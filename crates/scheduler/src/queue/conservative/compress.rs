@@ -2,12 +2,12 @@
 
 use switchyard_model::{NodeId, SimTime};
 
-use super::news::{News, Piece};
-use super::seats::Seat;
+use super::freed_capacity::{FreedCapacity, Piece};
+use super::reservation_list::Booking;
 use super::{Conservative, at_once};
 use crate::Pending;
 use crate::pass::Pass;
-use crate::timetable::{ByNode, Slot, Timetable, Wish};
+use crate::timetable::{ByNode, Slot, SlotRequest, Timetable};
 
 impl Conservative {
     /// Walks the queue: each job is taken out and put back at its earliest slot, on the lowest-numbered nodes.
@@ -18,52 +18,57 @@ impl Conservative {
         if self.replans {
             return;
         }
-        let begin = self.news.next();
-        for seat in self.seats.iter_mut() {
+        let begin = self.freed_capacity.next();
+        for booking in self.reserved.iter_mut() {
             let better = match self.table.is_by_node() {
-                false => better_in_sums(seat, &self.table, &self.news, pass.now),
-                true => pass
-                    .job(seat.who.key)
-                    .and_then(|job| better_on_nodes(seat, job, &mut self.table, &self.news, pass)),
+                false => better_in_sums(booking, &self.table, &self.freed_capacity, pass.now),
+                true => pass.job(booking.who.key).and_then(|job| {
+                    better_on_nodes(booking, job, &mut self.table, &self.freed_capacity, pass)
+                }),
             };
             if let Some(slot) = better {
-                let (at, until) = (seat.slot.at, seat.until());
-                self.table.give(at, until, &seat.who.claim(&seat.slot));
-                self.news.add_all(at, until, &seat.slot.on);
-                seat.slot = slot;
-                self.table.take(seat.slot.at, seat.until(), &seat.who.claim(&seat.slot));
+                let (at, until) = (booking.slot.at, booking.until());
+                self.table.give(at, until, &booking.who.claim(&booking.slot));
+                self.freed_capacity.add_all(at, until, &booking.slot.on);
+                booking.slot = slot;
+                self.table.take(booking.slot.at, booking.until(), &booking.who.claim(&booking.slot));
             }
-            seat.seen = Some(self.news.next());
+            booking.seen = Some(self.freed_capacity.next());
         }
-        self.news.forget_before(begin);
+        self.freed_capacity.forget_before(begin);
     }
 }
 
 /// An earlier slot than the job has.
-fn better_in_sums(seat: &Seat, table: &Timetable, news: &News, now: SimTime) -> Option<Slot> {
-    let old = seat.slot.at;
+fn better_in_sums(
+    booking: &Booking,
+    table: &Timetable,
+    freed_capacity: &FreedCapacity,
+    now: SimTime,
+) -> Option<Slot> {
+    let old = booking.slot.at;
     // A slot that begins later uses nothing that has become free.
-    let before = seat.seen.map_or(old, |seen| old.min(news.until(seen)));
+    let before = booking.seen.map_or(old, |seen| old.min(freed_capacity.until(seen)));
     if before <= now {
         return None;
     }
-    let claim = seat.who.claim(&seat.slot);
-    let at = table.earliest_in_sum(&claim, seat.who.length(), now, before, old)?;
+    let claim = booking.who.claim(&booking.slot);
+    let at = table.earliest_in_sum(&claim, booking.who.length(), now, before, old)?;
     Some(Slot { at, on: Vec::new() })
 }
 
 /// An earlier slot than the job has, or lower-numbered nodes at the same time.
 fn better_on_nodes(
-    seat: &Seat,
+    booking: &Booking,
     job: &Pending,
     table: &mut Timetable,
-    news: &News,
+    freed_capacity: &FreedCapacity,
     pass: &Pass<'_>,
 ) -> Option<Slot> {
-    let (now, old, until) = (pass.now, seat.slot.at, seat.until());
+    let (now, old, until) = (pass.now, booking.slot.at, booking.until());
     let nodes = table.nodes()?;
-    let look = Look { seat, job, nodes, now };
-    let (earlier, elsewhere) = match seat.seen.map(|seen| news.since(seen)) {
+    let look = Look { booking, job, nodes, now };
+    let (earlier, elsewhere) = match booking.seen.map(|seen| freed_capacity.since(seen)) {
         Some([]) => return None,
         Some(pieces) if pieces.len() <= nodes.len() && can_be_seen(job) => {
             let earlier = pieces.iter().filter_map(|piece| look.earlier(piece)).min();
@@ -72,8 +77,8 @@ fn better_on_nodes(
         // Too much to look at each.
         _ => (Some(now), true),
     };
-    let claim = seat.who.claim(&seat.slot);
-    let length = seat.who.length();
+    let claim = booking.who.claim(&booking.slot);
+    let length = booking.who.length();
     let earlier = earlier.and_then(|from| table.earliest_in_sum(&claim, length, from, old, old));
     if earlier.is_none() && !elsewhere {
         return None;
@@ -81,10 +86,11 @@ fn better_on_nodes(
     table.give(old, until, &claim);
     let now_in_domain = || at_once(job, table, pass).filter(|slot| slot.at < old);
     let slot = job.wants_one_domain().then(now_in_domain).flatten();
-    let slot = slot.or_else(|| earlier.and_then(|from| table.earliest(&Wish { job, from, before: old })));
+    let slot =
+        slot.or_else(|| earlier.and_then(|from| table.earliest(&SlotRequest { job, from, before: old })));
     let slot = slot.or_else(|| elsewhere.then(|| table.slot_at(job, old)).flatten());
     table.take(old, until, &claim);
-    slot.filter(|slot| *slot != seat.slot)
+    slot.filter(|slot| *slot != booking.slot)
 }
 
 /// Whether pieces of nodes tell what a job can hope for: not for licences, which are on no node, nor for single GPUs of a node.
@@ -94,7 +100,7 @@ fn can_be_seen(job: &Pending) -> bool {
 
 /// Whether a piece that has become free is of use.
 struct Look<'a> {
-    seat: &'a Seat,
+    booking: &'a Booking,
     job: &'a Pending,
     nodes: &'a ByNode,
     now: SimTime,
@@ -102,30 +108,30 @@ struct Look<'a> {
 
 impl Look<'_> {
     fn own(&self, node: NodeId) -> bool {
-        self.seat.slot.on.binary_search_by_key(&node, |(node, _)| *node).is_ok()
+        self.booking.slot.on.binary_search_by_key(&node, |(node, _)| *node).is_ok()
     }
 
     /// The first moment at which a part of the job might run there, making use of it.
     fn earlier(&self, piece: &Piece) -> Option<SimTime> {
-        let old = self.seat.slot.at;
+        let old = self.booking.slot.at;
         let before = old.min(piece.until);
         if before <= self.now || !self.job.machines.contains(piece.node) {
             return None;
         }
         let own = if self.own(piece.node) { old } else { SimTime::MAX };
-        let (_, each) = self.seat.who.request.shape.parts();
-        let length = self.seat.who.length();
+        let (_, each) = self.booking.who.request.shape.parts();
+        let length = self.booking.who.length();
         self.nodes.node(piece.node)?.earliest(each, length, self.now, before, own)
     }
 
     /// Whether the job, in its place, might use the node more than it does. Nodes above those that it has are of no use.
     fn elsewhere(&self, piece: &Piece) -> bool {
-        let (old, until) = (self.seat.slot.at, self.seat.until());
-        let below = self.seat.slot.on.last().is_some_and(|(last, _)| piece.node < *last);
+        let (old, until) = (self.booking.slot.at, self.booking.until());
+        let below = self.booking.slot.on.last().is_some_and(|(last, _)| piece.node < *last);
         if !below || piece.until <= old || piece.from >= until || !self.job.machines.contains(piece.node) {
             return false;
         }
-        let (_, each) = self.seat.who.request.shape.parts();
+        let (_, each) = self.booking.who.request.shape.parts();
         let least = self.nodes.node(piece.node).map(|node| node.least(old, until));
         least.is_some_and(|least| least.covers(each))
     }

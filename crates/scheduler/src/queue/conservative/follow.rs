@@ -24,16 +24,16 @@ impl Conservative {
         for job in ended {
             let held = self.running.remove(&job)?;
             self.table.give(pass.now, held.until, &held.claim());
-            self.news.add_all(pass.now, held.until, &held.on);
+            self.freed_capacity.add_all(pass.now, held.until, &held.on);
             self.move_up_all(pass);
             freed |= held.until > pass.now;
         }
         for job in &changes.withdrawn {
             self.aside.retain(|who| who.key.job != *job);
-            if let Some(seat) = self.seats.remove(*job) {
-                let (from, until) = (seat.slot.at, seat.until());
-                self.table.give(from, until, &seat.who.claim(&seat.slot));
-                self.news.add_all(from, until, &seat.slot.on);
+            if let Some(booking) = self.reserved.remove(*job) {
+                let (from, until) = (booking.slot.at, booking.until());
+                self.table.give(from, until, &booking.who.claim(&booking.slot));
+                self.freed_capacity.add_all(from, until, &booking.slot.on);
                 self.move_up_all(pass);
                 freed = true;
             }
@@ -51,10 +51,10 @@ impl Conservative {
             (Some(_), None) => pass.cluster.pending_job(job).is_none() && changes.withdrawn.contains(&job),
             _ => false,
         };
-        let went = begun.iter().all(|seat| as_planned(seat.who.key.job))
+        let went = begun.iter().all(|booking| as_planned(booking.who.key.job))
             && begun.len() == planned.len()
             && changes.started.iter().all(|job| planned.contains(job))
-            && self.seats.iter().all(|seat| seat.slot.at >= pass.now);
+            && self.reserved.iter().all(|booking| booking.slot.at >= pass.now);
         if !went {
             self.begun = begun;
         }

@@ -21,11 +21,11 @@
 
 mod compress;
 mod follow;
-mod news;
+mod freed_capacity;
+mod outcome;
 mod replan;
+mod reservation_list;
 mod restore;
-mod seats;
-mod verdict;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -33,14 +33,14 @@ use std::sync::Arc;
 use switchyard_model::{JobId, NodeId, Resources, SimTime};
 
 use crate::cluster::Rules;
-use crate::explain::Verdict;
 use crate::pass::Pass;
-use crate::ranking::Key;
-use crate::timetable::{Claim, Slot, Timetable, Wish, amounts, planned_length};
+use crate::pass::explain::PassOutcome;
+use crate::pass::ranking::Key;
+use crate::timetable::{Claim, Slot, SlotRequest, Timetable, amounts, planned_length};
 use crate::{Cluster, Pending, PlacementRule};
 
-use news::News;
-use seats::{Keys, Seat, Seats, Waiter};
+use freed_capacity::FreedCapacity;
+use reservation_list::{Booking, Keys, ReservationList, Waiter};
 
 /// What a running job is going to hold.
 #[derive(Clone, Debug)]
@@ -67,13 +67,13 @@ pub(crate) struct Conservative {
     /// Name nodes even where sums would do.
     by_node: bool,
     table: Timetable,
-    seats: Seats,
-    news: News,
-    /// In the queue without a reservation: just arrived, or not in the race as things stood, or not yet planned.
+    reserved: ReservationList,
+    freed_capacity: FreedCapacity,
+    /// In the queue without a reservation: just arrived, or not eligible as things stood, or not yet planned.
     aside: Vec<Waiter>,
     running: BTreeMap<JobId, Held>,
     /// What the last pass wanted to start.
-    begun: Vec<Seat>,
+    begun: Vec<Booking>,
     /// Who was to start in this pass, and may not after all.
     refused: Vec<JobId>,
     /// Somebody has started elsewhere than planned, where the others were planned around that.
@@ -86,8 +86,8 @@ impl Conservative {
             replans,
             by_node,
             table: Timetable::default(),
-            seats: Seats::default(),
-            news: News::default(),
+            reserved: ReservationList::default(),
+            freed_capacity: FreedCapacity::default(),
             aside: Vec::new(),
             running: BTreeMap::new(),
             begun: Vec::new(),
@@ -99,7 +99,7 @@ impl Conservative {
     pub(crate) fn run(&mut self, pass: &mut Pass<'_>, planned: &[JobId]) {
         if pass.changes.reordered {
             let keys = Keys::of(pass.ranking);
-            self.seats.reorder(&keys);
+            self.reserved.reorder(&keys);
             self.aside.iter_mut().for_each(|waiter| keys.renew(&mut waiter.key));
         }
         let freed = match self.follow(pass, planned) {
@@ -127,7 +127,7 @@ impl Conservative {
                 self.replan(pass, freed);
             } else {
                 self.drop_nodes(pass);
-                self.seat_all(pass);
+                self.book_all(pass);
             }
             let refused = self.refused.len();
             self.start_due(pass);
@@ -142,16 +142,16 @@ impl Conservative {
 
     /// Whoever has come up against a limit gives up its slot. Whether there was anyone.
     fn vacate(&mut self, pass: &mut Pass<'_>) -> bool {
-        let is_out = |seat: &Seat| {
-            let limited = seat.who.rules.as_ref().is_some_and(|rules| !rules.caps.is_empty());
-            limited && pass.job(seat.who.key).is_some_and(|job| pass.out_of_the_plan(job).is_some())
+        let is_out = |booking: &Booking| {
+            let limited = booking.who.rules.as_ref().is_some_and(|rules| !rules.caps.is_empty());
+            limited && pass.job(booking.who.key).is_some_and(|job| pass.out_of_the_plan(job).is_some())
         };
-        let out = self.seats.take_those(is_out);
+        let out = self.reserved.take_those(is_out);
         let any = !out.is_empty();
-        for Seat { who, slot, .. } in out {
+        for Booking { who, slot, .. } in out {
             let until = slot.at + who.length();
             self.table.give(slot.at, until, &who.claim(&slot));
-            self.news.add_all(slot.at, until, &slot.on);
+            self.freed_capacity.add_all(slot.at, until, &slot.on);
             self.put_aside(who);
         }
         any
@@ -181,30 +181,30 @@ impl Conservative {
     }
 
     /// Gives slots to those who arrived or came into the race, in queue order. They move nobody.
-    fn seat_all(&mut self, pass: &mut Pass<'_>) {
+    fn book_all(&mut self, pass: &mut Pass<'_>) {
         for waiter in std::mem::take(&mut self.aside) {
-            self.seat(waiter, pass);
+            self.booking(waiter, pass);
         }
     }
 
     /// Gives a job the earliest slot that is left, or puts it aside.
-    fn seat(&mut self, who: Waiter, pass: &mut Pass<'_>) {
+    fn booking(&mut self, who: Waiter, pass: &mut Pass<'_>) {
         let Some(job) = pass.job(who.key) else { return };
         let until = self.may_be_planned_until(job, pass).filter(|_| !self.refused.contains(&who.key.job));
-        let in_race = until.is_some();
-        if in_race && !who.fluid && !self.table.is_by_node() {
+        let eligible = until.is_some();
+        if eligible && !who.fluid && !self.table.is_by_node() {
             self.name_nodes(pass);
         }
-        let wish = Wish { job, from: pass.now, before: until.unwrap_or(SimTime::MAX) };
+        let slot_request = SlotRequest { job, from: pass.now, before: until.unwrap_or(SimTime::MAX) };
         let slot = || {
             let by_rule = job.wants_one_domain() || self.places_by_rule(pass);
             let now = if by_rule { at_once(job, &self.table, pass) } else { None };
-            now.or_else(|| self.table.earliest(&wish))
+            now.or_else(|| self.table.earliest(&slot_request))
         };
-        match in_race.then(slot).flatten() {
+        match eligible.then(slot).flatten() {
             Some(slot) => {
-                let seen = Some(self.news.next());
-                self.book(Seat { who, slot, seen });
+                let seen = Some(self.freed_capacity.next());
+                self.book(Booking { who, slot, seen });
             }
             None => self.aside.push(who),
         }
@@ -213,7 +213,7 @@ impl Conservative {
     /// Before which moment a job may have a reservation, if it may. When as many tasks of its array have one as may run beside those
     /// that run, another may start at once or not at all: if it has ended before they begin.
     fn may_be_planned_until(&self, job: &Pending, pass: &mut Pass<'_>) -> Option<SimTime> {
-        if !is_in_race(job, pass) {
+        if !is_eligible(job, pass) {
             return None;
         }
         let Some(left) = self.left_of_its_array(job, pass).filter(|left| self.tasks_of(job) >= *left) else {
@@ -221,9 +221,9 @@ impl Conservative {
         };
         let end = pass.now + planned_length(job.spec.limit);
         let array = job.rules.as_ref()?.array?.array;
-        let begun = |key: &Key| self.seats.get(*key).is_some_and(|seat| seat.slot.at < end);
+        let begun = |key: &Key| self.reserved.get(*key).is_some_and(|booking| booking.slot.at < end);
         let just_now = SimTime::from_micros(pass.now.as_micros().saturating_add(1));
-        (self.seats.tasks(array).filter(begun).count() < left).then_some(just_now)
+        (self.reserved.tasks(array).filter(begun).count() < left).then_some(just_now)
     }
 
     /// How many tasks of the job's array may start beside those that run, if that has a throttle.
@@ -237,7 +237,7 @@ impl Conservative {
         job.rules
             .as_ref()
             .and_then(|rules| rules.array)
-            .map_or(0, |task| self.seats.tasks(task.array).count())
+            .map_or(0, |task| self.reserved.tasks(task.array).count())
     }
 
     /// Whether those who can start now are put where the rule wants them as they are planned, so that those behind them plan
@@ -247,38 +247,38 @@ impl Conservative {
         self.replans && self.table.is_by_node() && pass.policy.placement != PlacementRule::FirstFit
     }
 
-    fn book(&mut self, seat: Seat) {
-        self.table.take(seat.slot.at, seat.until(), &seat.who.claim(&seat.slot));
-        self.seats.insert(seat);
+    fn book(&mut self, booking: Booking) {
+        self.table.take(booking.slot.at, booking.until(), &booking.who.claim(&booking.slot));
+        self.reserved.insert(booking);
     }
 
     /// Starts those whose time has come.
     fn start_due(&mut self, pass: &mut Pass<'_>) {
-        let due = self.seats.take_due(pass.now);
-        let first_left = self.seats.first().map(|seat| seat.who.key);
+        let due = self.reserved.take_due(pass.now);
+        let first_left = self.reserved.first().map(|booking| booking.who.key);
         let refused = self.refused.len();
-        for seat in due {
+        for booking in due {
             if self.replans && (self.moved || self.refused.len() > refused) {
                 // Those behind were planned around somebody who does not start there: they are planned again.
-                self.seats.insert(seat);
+                self.reserved.insert(booking);
                 continue;
             }
-            let backfilled = first_left.is_some_and(|first| first < seat.who.key);
-            self.start(seat, backfilled, pass);
+            let backfilled = first_left.is_some_and(|first| first < booking.who.key);
+            self.start(booking, backfilled, pass);
         }
     }
 
-    fn start(&mut self, mut seat: Seat, backfilled: bool, pass: &mut Pass<'_>) {
-        let (from, until) = (seat.slot.at, seat.until());
-        let Some(job) = pass.job(seat.who.key) else { return };
-        self.table.give(from, until, &seat.who.claim(&seat.slot));
+    fn start(&mut self, mut booking: Booking, backfilled: bool, pass: &mut Pass<'_>) {
+        let (from, until) = (booking.slot.at, booking.until());
+        let Some(job) = pass.job(booking.who.key) else { return };
+        self.table.give(from, until, &booking.who.claim(&booking.slot));
         // Where the rule wants it, but not where someone else is to be before it ends.
         let cap = self.table.nodes().map(|nodes| match self.replans {
-            true => nodes.just(&seat.slot.on),
+            true => nodes.just(&booking.slot.on),
             false => nodes.cap(job, pass.now),
         });
         let mut placement = pass.attempt(job, cap.as_deref());
-        if let (Err(Verdict::Held(_)), Some(nodes)) =
+        if let (Err(PassOutcome::Held(_)), Some(nodes)) =
             (&placement, self.table.nodes().filter(|_| self.replans))
         {
             // A limit refuses these nodes. Others that nobody is to have may be within it.
@@ -287,20 +287,21 @@ impl Conservative {
         }
         let placement = placement.ok();
         let Some(placement) = placement.filter(|_| pass.out_of_the_plan(job).is_none()) else {
-            self.refused.push(seat.who.key.job);
-            self.news.add_all(from, until, &seat.slot.on);
-            return self.put_aside(seat.who);
+            self.refused.push(booking.who.key.job);
+            self.freed_capacity.add_all(from, until, &booking.slot.on);
+            return self.put_aside(booking.who);
         };
         if self.table.is_by_node() {
-            let reserved = std::mem::replace(&mut seat.slot.on, amounts(&placement));
-            if reserved != seat.slot.on {
-                self.news.add_all(pass.now, until, &reserved);
+            let reserved = std::mem::replace(&mut booking.slot.on, amounts(&placement));
+            if reserved != booking.slot.on {
+                self.freed_capacity.add_all(pass.now, until, &reserved);
             }
         }
-        self.table.take(from, until, &seat.who.claim(&seat.slot));
-        let (total, on, rules) = (seat.who.request.total, seat.slot.on.clone(), seat.who.rules.clone());
-        self.running.insert(seat.who.key.job, Held { until, total, on, rules });
-        self.begun.push(seat);
+        self.table.take(from, until, &booking.who.claim(&booking.slot));
+        let (total, on, rules) =
+            (booking.who.request.total, booking.slot.on.clone(), booking.who.rules.clone());
+        self.running.insert(booking.who.key.job, Held { until, total, on, rules });
+        self.begun.push(booking);
         pass.start(job, placement, backfilled);
     }
 
@@ -308,13 +309,13 @@ impl Conservative {
     pub(crate) fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
         let aside = self.aside.iter().filter_map(|who| cluster.pending_at(who.key.submitted, who.key.job));
         let eligible = aside.map(|job| job.not_before).filter(|time| *time > now).min();
-        let begins = self.seats.next_begin().filter(|time| *time > now);
+        let begins = self.reserved.next_begin().filter(|time| *time > now);
         [eligible, begins].into_iter().flatten().min()
     }
 }
 
 /// Whether a job may start now, if there is room: jobs that are not eligible have no reservation.
-fn is_in_race(job: &Pending, pass: &mut Pass<'_>) -> bool {
+fn is_eligible(job: &Pending, pass: &mut Pass<'_>) -> bool {
     job.not_before <= pass.now && pass.out_of_the_plan(job).is_none()
 }
 

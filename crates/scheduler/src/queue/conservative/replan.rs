@@ -2,7 +2,7 @@
 
 use switchyard_model::SimTime;
 
-use super::{Conservative, Waiter, is_in_race};
+use super::{Conservative, Waiter, is_eligible};
 use crate::PlacementRule;
 use crate::pass::Pass;
 use crate::timetable::Claim;
@@ -15,10 +15,10 @@ impl Conservative {
     pub(super) fn replan(&mut self, pass: &mut Pass<'_>, freed: bool) {
         let solid = self.aside.iter().any(|who| !who.fluid);
         let needs_nodes = solid && !self.table.is_by_node();
-        let due = self.seats.iter().any(|seat| seat.slot.at <= pass.now);
+        let due = self.reserved.iter().any(|booking| booking.slot.at <= pass.now);
         let settles = due && self.places_by_rule(pass);
         if freed || settles || needs_nodes || pass.changes.reordered || self.is_overtaken(pass) {
-            let planned = self.seats.take_all().into_iter().map(|seat| seat.who);
+            let planned = self.reserved.take_all().into_iter().map(|booking| booking.who);
             self.aside.extend(planned);
             self.aside.sort_unstable_by_key(|who| who.key);
             let by_node = self.by_node || self.aside.iter().any(|who| !who.fluid);
@@ -27,17 +27,17 @@ impl Conservative {
         self.plan_on(pass);
     }
 
-    /// Whether someone without a slot is in the race ahead of someone who has one.
+    /// Whether someone without a slot is eligible ahead of someone who has one.
     fn is_overtaken(&self, pass: &mut Pass<'_>) -> bool {
-        let last = self.seats.last_key();
+        let last = self.reserved.last_key();
         let mut ahead = self.aside.iter().take_while(|who| Some(who.key) < last);
         ahead.any(|who| {
             let Some(job) = pass.job(who.key) else { return false };
             // Tasks of its array that are further back would give way to it.
-            let before = |array| self.seats.tasks(array).take_while(|task| *task < who.key).count();
+            let before = |array| self.reserved.tasks(array).take_while(|task| *task < who.key).count();
             let array = job.rules.as_ref().and_then(|rules| rules.array).map(|task| task.array);
             let left = self.left_of_its_array(job, pass);
-            is_in_race(job, pass) && left.is_none_or(|left| array.map_or(0, before) < left)
+            is_eligible(job, pass) && left.is_none_or(|left| array.map_or(0, before) < left)
         })
     }
 
@@ -47,10 +47,10 @@ impl Conservative {
         waiters.reverse();
         // From here on whoever is further back can't start now.
         let mut end = 0;
-        let mut lasting = self.seats.iter().any(|seat| seat.slot.at > pass.now);
+        let mut lasting = self.reserved.iter().any(|booking| booking.slot.at > pass.now);
         // Other rules than first fit look at what nodes have left beside all reservations, also of those further back.
         let first_fit = pass.policy.placement == PlacementRule::FirstFit;
-        // Whoever has a slot keeps it while limits or advance reservations take others out of the race.
+        // Whoever has a slot keeps it while limits or advance reservations take others ineligible.
         let plain = pass.cluster.kept().is_empty() && waiters.iter().all(|who| who.rules.is_none());
         let may_stop = !pass.explains && plain && (first_fit || !self.table.is_by_node());
         while !waiters.is_empty() {
@@ -64,8 +64,8 @@ impl Conservative {
             }
             let Some(who) = waiters.pop() else { break };
             end = end.min(waiters.len());
-            self.seat(who, pass);
-            lasting = lasting || self.seats.last().is_some_and(|seat| seat.slot.at > pass.now);
+            self.booking(who, pass);
+            lasting = lasting || self.reserved.last().is_some_and(|booking| booking.slot.at > pass.now);
         }
         waiters.reverse();
         self.aside.extend(waiters);

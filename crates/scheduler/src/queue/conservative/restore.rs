@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use switchyard_model::{JobId, SimTime};
 
-use super::{Conservative, Held, Seat, Waiter};
+use super::{Booking, Conservative, Held, Waiter};
 use crate::pass::Pass;
 use crate::timetable::{Timetable, amounts, in_service, planned_end, planned_length};
 
@@ -14,23 +14,23 @@ impl Conservative {
     /// Reservations stay where they are as far as there is still room; the others get the earliest slots that are left, in queue
     /// order, and everyone moves up. Whoever is in the queue and has none is put aside.
     pub(super) fn restore(&mut self, pass: &mut Pass<'_>) {
-        let seats = self.seats.take_all().into_iter().chain(std::mem::take(&mut self.begun));
-        let mut promised: BTreeMap<JobId, Seat> = BTreeMap::new();
+        let reserved = self.reserved.take_all().into_iter().chain(std::mem::take(&mut self.begun));
+        let mut promised: BTreeMap<JobId, Booking> = BTreeMap::new();
         if !pass.changes.anew && !self.replans {
-            promised.extend(seats.map(|seat| (seat.who.key.job, seat)));
+            promised.extend(reserved.map(|booking| (booking.who.key.job, booking)));
         }
         self.aside.clear();
-        let mut kept: Vec<Seat> = Vec::new();
+        let mut kept: Vec<Booking> = Vec::new();
         for key in pass.ranking.keys() {
             match promised.remove(&key.job) {
-                Some(mut seat) => {
-                    seat.who.key = key;
-                    kept.push(seat);
+                Some(mut booking) => {
+                    booking.who.key = key;
+                    kept.push(booking);
                 }
                 None => self.wait(key, pass),
             }
         }
-        let by_node = self.by_node || kept.iter().any(|seat| !seat.who.fluid);
+        let by_node = self.by_node || kept.iter().any(|booking| !booking.who.fluid);
         self.lay(kept, by_node, pass);
         self.move_up_all(pass);
     }
@@ -59,23 +59,23 @@ impl Conservative {
 
     /// Puts each where it was promised, the first to begin first; those who have no room there any more, at the earliest slots
     /// that are left.
-    fn lay(&mut self, mut seats: Vec<Seat>, by_node: bool, pass: &mut Pass<'_>) {
+    fn lay(&mut self, mut reserved: Vec<Booking>, by_node: bool, pass: &mut Pass<'_>) {
         self.survey(by_node, pass);
-        for seat in &mut seats {
-            seat.slot.at = seat.slot.at.max(pass.now);
+        for booking in &mut reserved {
+            booking.slot.at = booking.slot.at.max(pass.now);
         }
-        seats.sort_by_key(|seat| (seat.slot.at, seat.who.key));
+        reserved.sort_by_key(|booking| (booking.slot.at, booking.who.key));
         let mut displaced: Vec<Waiter> = Vec::new();
-        for Seat { who, slot, .. } in seats {
+        for Booking { who, slot, .. } in reserved {
             let Some(job) = pass.job(who.key) else { continue };
-            let in_race = self.may_be_planned_until(job, pass) == Some(SimTime::MAX);
-            match self.table.slot_at(job, slot.at).filter(|_| in_race) {
-                Some(slot) => self.book(Seat { who, slot, seen: None }),
+            let eligible = self.may_be_planned_until(job, pass) == Some(SimTime::MAX);
+            match self.table.slot_at(job, slot.at).filter(|_| eligible) {
+                Some(slot) => self.book(Booking { who, slot, seen: None }),
                 None => displaced.push(who),
             }
         }
         displaced.sort_unstable_by_key(|who| who.key);
-        displaced.into_iter().for_each(|who| self.seat(who, pass));
+        displaced.into_iter().for_each(|who| self.booking(who, pass));
     }
 
     /// From sums to nodes: everyone keeps the time, and gets nodes that are free then.
@@ -83,17 +83,17 @@ impl Conservative {
     /// Taken in the order in which they begin, units always find room: what is free at the beginning is free to the end, since
     /// nobody who has been placed begins later.
     pub(super) fn name_nodes(&mut self, pass: &mut Pass<'_>) {
-        let seats = self.seats.take_all();
-        self.lay(seats, true, pass);
+        let reserved = self.reserved.take_all();
+        self.lay(reserved, true, pass);
     }
 
     /// From nodes back to sums, when nobody is left who needs certain pieces.
     pub(super) fn drop_nodes(&mut self, pass: &Pass<'_>) {
-        if self.by_node || !self.table.is_by_node() || self.seats.has_solid() {
+        if self.by_node || !self.table.is_by_node() || self.reserved.has_solid() {
             return;
         }
         self.survey(false, pass);
-        for Seat { who, slot, seen } in self.seats.iter_mut() {
+        for Booking { who, slot, seen } in self.reserved.iter_mut() {
             (slot.on, *seen) = (Vec::new(), None);
             self.table.take(slot.at, slot.at + who.length(), &who.claim(slot));
         }

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use proptest::prelude::*;
 use switchyard_model::{
-    AdvanceReservation, Fleet, FleetSpec, Job, JobId, JobSpec, NodeClass, NodeId, PerMille, PreemptMode, Qos,
-    Resources, Shape, SimDuration, SimTime, Site, Terms, Truth,
+    AdvanceReservation, Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, NodeClass, NodeId, PerMille,
+    PreemptMode, Qos, Resources, Shape, SimDuration, SimTime, Site, Truth,
 };
 
 use super::{PlanOn, SlurmParams};
@@ -45,11 +45,11 @@ fn jobs() -> impl Strategy<Value = Vec<Job>> {
                 user: QOS[(id + level) % 3].into(),
                 account: QOS[level].into(),
                 qos: PerMille(qos),
-                terms: Terms {
+                terms: JobConstraints {
                     qos: Some(QOS[level].into()),
                     exclusive: id % 5 == 4,
                     reservation: (id % 11 == 7).then(|| "window".into()),
-                    ..Terms::default()
+                    ..JobConstraints::default()
                 },
                 ..JobSpec::new(JobId(id as u64), SimTime::from_secs(submit), limit, shape)
             };

@@ -13,10 +13,10 @@ use super::partitions::Partitions;
 use super::timeline::{Slot, Timeline, stay};
 use crate::PlacementRule;
 use crate::cluster::Pending;
-use crate::explain::Verdict;
 use crate::pass::Pass;
-use crate::queue::outlook::{Outlook, Promise};
-use crate::ranking::Entry;
+use crate::pass::explain::PassOutcome;
+use crate::pass::ranking::Entry;
+use crate::queue::easy::earliest_start::{EarliestStart, ReservedNodes};
 use crate::releases::Releases;
 
 /// What the cycle found.
@@ -31,7 +31,7 @@ pub(super) struct Outcome {
     /// When and where those that it tested are going to start, if anybody wants to know.
     pub(super) planned: BTreeMap<JobId, Slot>,
     /// What is kept for those who wait: nodes and licences.
-    promises: Vec<Promise>,
+    promises: Vec<ReservedNodes>,
     licences: Licences,
 }
 
@@ -119,7 +119,7 @@ fn test<'a>(
                 return;
             }
             // Nobody knows when others leave it enough.
-            Err(Verdict::Held(_)) => return,
+            Err(PassOutcome::Held(_)) => return,
             // Its nodes are kept, as by Slurm, whatever it is that they lack.
             Err(_) => {}
         }
@@ -130,7 +130,7 @@ fn test<'a>(
     if params.reserves(&pass.policy.order, entry.key) {
         let (from, to) = params.plan_on.stretch(job, slot.at, params.resolution());
         timeline.reserve(&slot.nodes, from, to);
-        outcome.promises.push(Promise { nodes: slot.nodes, from, to });
+        outcome.promises.push(ReservedNodes { nodes: slot.nodes, from, to });
         if params.bf_licenses {
             outcome.licences.keep(job.licences(), from, to);
         }
@@ -155,7 +155,7 @@ fn earliest(
             true => {
                 let chosen = pass.starts.iter().map(|(job, start)| (*job, &start.placement));
                 let releases = Releases::new(pass.cluster, chosen, pass.now);
-                let found = Outlook::beside(&outcome.promises, job, pass.room, &releases, from)?;
+                let found = EarliestStart::beside(&outcome.promises, job, pass.room, &releases, from)?;
                 let nodes = found.choose()?.into_iter().map(|(node, _)| node).collect();
                 Slot { at: found.at, nodes }
             }
@@ -186,7 +186,7 @@ fn place(
     job: &Pending,
     slot: &Slot,
     timeline: &impl Timeline,
-) -> Result<Placement, Verdict> {
+) -> Result<Placement, PassOutcome> {
     let as_planned = pass.policy.rule() == PlacementRule::FirstFit || asks_for_more(job);
     let nodes = (0..).map(NodeId).zip(pass.room.nodes());
     let is_open = |node| if as_planned { slot.nodes.contains(&node) } else { timeline.is_open(job, node) };

@@ -6,7 +6,7 @@ use std::iter::Peekable;
 use switchyard_model::Qos;
 
 use crate::pass::Pass;
-use crate::ranking::Entry;
+use crate::pass::ranking::Entry;
 use crate::{Preempt, PreemptBy};
 
 /// Jobs of one quality of service: its place at the site, if it is known there.

@@ -6,9 +6,9 @@ use super::SlurmParams;
 use super::partitions::Partitions;
 use crate::cluster::Pending;
 use crate::consumables::{Consumables, LicenceNeed};
-use crate::explain::Verdict;
 use crate::pass::Pass;
-use crate::ranking::{Entry, Key};
+use crate::pass::explain::PassOutcome;
+use crate::pass::ranking::{Entry, Key};
 
 /// It was a job's turn.
 pub(super) enum Turn<'a, 'c> {
@@ -48,7 +48,7 @@ pub(super) fn main_pass<'a>(
     let mut depth = 0;
     for entry in queue {
         let Some(job) = pass.job_of(&entry) else { continue };
-        if job.not_before > pass.now || pass.out_of_the_race(job).is_some() {
+        if job.not_before > pass.now || pass.ineligible_now(job).is_some() {
             continue;
         }
         let partition = progress.partitions.of(&job.spec);
@@ -72,7 +72,7 @@ pub(super) fn main_pass<'a>(
                 pass.start(job, placement, false);
                 told(pass, Turn::Starts(entry.key));
             }
-            Err(Verdict::Held(_)) => {}
+            Err(PassOutcome::Held(_)) => {}
             Err(_) => {
                 told(pass, Turn::Blocked { job, key: entry.key, cap: progress.cap.as_deref() });
                 if params.reserves(&pass.policy.order, entry.key) {

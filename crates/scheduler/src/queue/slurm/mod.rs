@@ -15,18 +15,19 @@
 
 #[cfg(test)]
 mod against_plain;
-mod agenda;
+mod availability;
 mod bits;
 mod caps;
 mod completing;
+mod cons_tres;
 mod cycle;
-mod departures;
 mod held;
 mod holdings;
+mod indexed_timeline;
 mod licences;
 mod line;
 mod main_pass;
-mod openings;
+mod outcomes;
 mod params;
 mod partitions;
 #[cfg(test)]
@@ -38,26 +39,25 @@ mod settings;
 mod tests;
 mod timeline;
 mod timer;
-mod verdicts;
 mod will_run;
 #[cfg(test)]
 mod will_run_cases;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use switchyard_model::{JobId, Limits, SimDuration, SimTime, Terms};
+use switchyard_model::{JobConstraints, JobId, Limits, SimDuration, SimTime};
 
 use crate::Cluster;
 use crate::cluster::Pending;
 use crate::pass::Pass;
-use crate::ranking::Entry;
+use crate::pass::ranking::Entry;
 
-use agenda::Agenda;
 use caps::Caps;
 use completing::Completing;
 use cycle::{Outcome, Queue};
 use held::Held;
 use holdings::NeededByAll;
+use indexed_timeline::IndexedTimeline;
 use main_pass::Turn;
 use preemptor::Preemptor;
 use timeline::Slot;
@@ -97,7 +97,7 @@ pub(crate) struct Slurm {
     settled: Option<SimTime>,
     preemptor: Preemptor,
     completing: Completing,
-    agenda: Agenda,
+    indexed_timeline: IndexedTimeline,
     will_run: WillRun,
     /// What the last cycle planned, for onlookers.
     planned: BTreeMap<JobId, Slot>,
@@ -152,7 +152,7 @@ impl Slurm {
         timers.full_pass.iter_mut().for_each(|timer| timer.rewind(now));
         self.timers = Some(timers);
         if pass.explains {
-            verdicts::explain(pass, line.as_deref(), &self.planned);
+            outcomes::explain(pass, line.as_deref(), &self.planned);
         }
     }
 
@@ -207,7 +207,7 @@ impl Slurm {
         if job.not_before > now {
             self.held.insert(id, job.not_before);
         }
-        let Terms { after, array, licences, reservation, .. } = &job.spec.terms;
+        let JobConstraints { after, array, licences, reservation, .. } = &job.spec.terms;
         let conditional =
             !after.is_empty() || array.is_some() || !licences.is_empty() || reservation.is_some();
         if conditional || !job.request.fits_fleet() {
@@ -251,7 +251,7 @@ impl Slurm {
 
     fn cycle(&mut self, pass: &mut Pass<'_>, line: Option<&[Entry]>) {
         let common = self.common();
-        self.agenda.expect(common, self.completing.held());
+        self.indexed_timeline.expect(common, self.completing.held());
         let hasty = !pass.explains && common != NeededByAll::Nothing;
         let settled = self.settled.is_some_and(|until| pass.now < until);
         if hasty && settled && pass.starts.is_empty() && is_plain(pass.cluster) && !self.is_plain_cycle() {
@@ -298,7 +298,7 @@ impl Slurm {
             let mut plain = plain::Plain::expecting(self.completing.held());
             return cycle::cycle(pass, &queue, &self.params, &mut plain);
         }
-        cycle::cycle(pass, &queue, &self.params, &mut self.agenda)
+        cycle::cycle(pass, &queue, &self.params, &mut self.indexed_timeline)
     }
 
     /// The jobs in order, as far as a cycle could get.

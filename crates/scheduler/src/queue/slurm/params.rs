@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::SimDuration;
 
 use crate::Order;
-use crate::ranking::Key;
+use crate::pass::ranking::Key;
 
 /// Slurm's `SchedulerParameters`, as far as they are modelled. Names, units and defaults are Slurm's.
 ///
@@ -98,7 +98,6 @@ impl SlurmParams {
         self.bf_interval > 0
     }
 
-    /// Whether there are main passes.
     pub(crate) const fn has_main_passes(&self) -> bool {
         self.sched_interval >= 0
     }

@@ -8,7 +8,7 @@ use super::PlanOn;
 use super::completing::Held;
 use super::holdings::{Holdings, NeededByAll};
 use super::timeline::{Slot, Timeline, stay};
-use crate::cluster::{Kept, Pending};
+use crate::cluster::{Pending, ReservedWindow};
 use crate::pass::Pass;
 use crate::request::parts_for;
 
@@ -18,7 +18,7 @@ pub(super) struct Plain {
     holdings: Holdings,
     reserved: Vec<(NodeId, SimTime, SimTime)>,
     now: SimTime,
-    kept: Arc<[Kept]>,
+    kept: Arc<[ReservedWindow]>,
 }
 
 impl Plain {
@@ -57,7 +57,7 @@ impl Plain {
     fn parts(&self, job: &Pending, node: NodeId, at: SimTime) -> u32 {
         let until = at + stay(job);
         let clear = |&(of, from, to): &(NodeId, SimTime, SimTime)| of != node || until <= from || at >= to;
-        let shut = |(place, kept): (usize, &Kept)| {
+        let shut = |(place, kept): (usize, &ReservedWindow)| {
             job.reservation() != Some(place) && kept.nodes.contains(node) && kept.shuts(at, until)
         };
         let closed = !self.reserved.iter().all(clear) || self.kept.iter().enumerate().any(shut);

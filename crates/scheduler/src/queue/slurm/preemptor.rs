@@ -6,10 +6,10 @@ use switchyard_model::{JobId, JobSpec, NodeId, Placement, Resources, SimTime};
 
 use crate::cluster::Pending;
 use crate::pass::Pass;
+use crate::pass::queue_tracker::Changes;
+use crate::pass::ranking::Key;
 use crate::plan::Preemption;
 use crate::preempt::{Candidate, Claim, Rights, select};
-use crate::ranking::Key;
-use crate::watch::Changes;
 
 /// What has to be remembered about preemption from pass to pass.
 #[derive(Clone, Debug, Default)]

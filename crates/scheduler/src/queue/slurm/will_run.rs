@@ -21,18 +21,18 @@ use switchyard_model::{NodeId, Placement, Resources, Shape, SimDuration, SimTime
 use super::PlanOn;
 use super::bits;
 use super::completing::Held;
-use super::departures::Departures;
+use super::cons_tres::ConsTresSelector;
 use super::timeline::{Slot, Timeline, floor, stay};
-use crate::cluster::{Kept, Pending};
+use crate::cluster::{Pending, ReservedWindow};
 use crate::pass::Pass;
 
 /// Slurm's plan.
 #[derive(Clone, Debug, Default)]
 pub(super) struct WillRun {
-    departures: Departures,
+    cons_tres: ConsTresSelector,
     now: SimTime,
     resolution: SimDuration,
-    kept: Arc<[Kept]>,
+    kept: Arc<[ReservedWindow]>,
     /// In order, without gaps, from now on.
     table: Vec<Row>,
     /// Until when each node is free of reservations from now on.
@@ -63,7 +63,7 @@ impl WillRun {
 
     /// The next cycle doesn't know yet that these have ended.
     pub(super) fn expect(&mut self, held: &[Held]) {
-        self.departures.expect(held);
+        self.cons_tres.expect(held);
     }
 
     /// Leaves of the `usable` nodes those that the table leaves from `from` to `to`, and says when it is worth while to try again:
@@ -111,17 +111,16 @@ impl WillRun {
 
     /// The nodes that the job may use at all.
     fn usable(&self, job: &Pending) -> Vec<u64> {
-        let mut usable = vec![0; self.departures.nodes().div_ceil(64)];
-        let nodes = (0..).map(NodeId).take(self.departures.nodes());
-        for node in nodes.filter(|&node| self.departures.free(node).is_some() && job.machines.contains(node))
-        {
+        let mut usable = vec![0; self.cons_tres.nodes().div_ceil(64)];
+        let nodes = (0..).map(NodeId).take(self.cons_tres.nodes());
+        for node in nodes.filter(|&node| self.cons_tres.free(node).is_some() && job.machines.contains(node)) {
             bits::insert(&mut usable, node.index());
         }
         usable
     }
 
     /// The advance reservations that keep their nodes from a job that starts then.
-    fn shut(&self, job: &Pending, from: SimTime) -> impl Iterator<Item = &Kept> {
+    fn shut(&self, job: &Pending, from: SimTime) -> impl Iterator<Item = &ReservedWindow> {
         let (own, to) = (job.reservation(), from + stay(job));
         let others = self.kept.iter().enumerate().filter(move |(place, _)| own != Some(*place));
         others.map(|(_, kept)| kept).filter(move |kept| kept.shuts(from, to))
@@ -167,17 +166,17 @@ impl WillRun {
 
 impl Timeline for WillRun {
     fn begin(&mut self, pass: &Pass<'_>) {
-        self.departures.begin(pass);
+        self.cons_tres.begin(pass);
         self.now = pass.now;
         self.kept = Arc::clone(pass.cluster.kept());
-        let nodes = self.departures.nodes();
+        let nodes = self.cons_tres.nodes();
         let mut all = vec![0; nodes.div_ceil(64)];
         (0..nodes).for_each(|node| bits::insert(&mut all, node));
         self.table.clear();
         self.table.push(Row { begin: floor(pass.now, self.resolution), end: SimTime::MAX, left: all });
         self.clear.clear();
         self.clear.resize(nodes, SimTime::MAX);
-        let is_idle = |node: &NodeId| self.departures.free(*node).is_some_and(has_some);
+        let is_idle = |node: &NodeId| self.cons_tres.free(*node).is_some_and(has_some);
         self.idle = (0..).map(NodeId).take(nodes).filter(is_idle).collect();
         self.tightened = true;
         self.stands = SimTime::MAX;
@@ -199,7 +198,7 @@ impl Timeline for WillRun {
             let (left, later) = self.left(&open, least, from, from + stay(job));
             let later = [later, over].into_iter().flatten().min();
             let found = left.and_then(|left| {
-                let found = self.departures.start(job, &left);
+                let found = self.cons_tres.start(job, &left);
                 self.scratch = left;
                 found
             });
@@ -232,7 +231,7 @@ impl Timeline for WillRun {
     }
 
     fn is_open(&self, job: &Pending, node: NodeId) -> bool {
-        let fits = self.departures.parts(job, node) > 0;
+        let fits = self.cons_tres.parts(job, node) > 0;
         fits && self.clear.get(node.index()).is_some_and(|clear| self.now + stay(job) < *clear)
     }
 
@@ -247,15 +246,15 @@ impl Timeline for WillRun {
                 && from < *clear
             {
                 *clear = from;
-                self.tightened |= self.departures.free(*node).is_some_and(has_some);
+                self.tightened |= self.cons_tres.free(*node).is_some_and(has_some);
             }
         }
     }
 
     fn hold(&mut self, placement: &Placement, until: SimTime) {
-        self.departures.hold(placement, until);
-        let departures = &self.departures;
-        self.idle.retain(|node| departures.free(*node).is_some_and(has_some));
+        self.cons_tres.hold(placement, until);
+        let cons_tres = &self.cons_tres;
+        self.idle.retain(|node| cons_tres.free(*node).is_some_and(has_some));
         self.tightened = true;
     }
 
@@ -277,7 +276,7 @@ impl Timeline for WillRun {
     }
 
     fn stands_until(&self) -> SimTime {
-        let (next, overdue) = self.departures.next_end();
+        let (next, overdue) = self.cons_tres.next_end();
         let row = self.table.iter().map(|row| row.end).find(|end| *end > self.now);
         if overdue {
             return self.now;

@@ -1,0 +1,108 @@
+//! Membership change by joint consensus: the leader appends the new configuration, which counts from that moment on, and
+//! leaves the joint one once it is committed.
+
+use std::sync::Arc;
+
+use rand::Rng;
+
+use crate::error::ChangeError;
+use crate::machine::{Machine, RoleState};
+use crate::membership::{MemberChange, Membership};
+use crate::message::{Index, Payload, PeerId, Term};
+use crate::progress::Progress;
+use crate::rule::Rule;
+
+impl<R: Rng> Machine<R> {
+    pub(crate) fn change_members(&mut self, changes: &[MemberChange]) -> Result<(Term, Index), ChangeError> {
+        let RoleState::Leader(leader_state) = &self.role else {
+            return Err(ChangeError::NotLeader { leader: self.leader });
+        };
+        let (commit, index) = (self.log.commit(), self.log.members.current_index());
+        if (index > commit || self.membership().is_joint()) && self.enforces(Rule::OneChangeAtATime) {
+            return Err(ChangeError::UnderWay { index });
+        }
+        // Before that, a configuration of an earlier leader may still win against this one (Ongaro's single-server bug, 2015).
+        if self.log.term_at(commit) != Some(self.term_and_vote.term) {
+            return Err(ChangeError::TooEarly { term: self.term_and_vote.term });
+        }
+        let next = self.membership().changed(changes)?;
+        if let Some(target) = leader_state.transfer.candidate(self.log.last_index()) {
+            return Err(ChangeError::NotLeader { leader: Some(target) });
+        }
+        let next = if self.enforces(Rule::JointChanges) { next } else { next.without_outgoing() };
+        Ok((self.term_and_vote.term, self.append_membership(next)))
+    }
+
+    fn append_membership(&mut self, membership: Membership) -> Index {
+        if let RoleState::Leader(leader_state) = &mut self.role {
+            leader_state.transfer.abort_unless_among(&membership.voters);
+        }
+        let index = self.append_own(Payload::Membership(Arc::new(membership)));
+        let (others, last) = (self.others(), index - 1);
+        if let RoleState::Leader(leader_state) = &mut self.role {
+            for peer in others {
+                leader_state.progress.entry(peer).or_insert_with(|| Progress::new(last));
+            }
+            leader_state.regrouped = self.clock;
+            leader_state.is_settled = false;
+        }
+        index
+    }
+
+    /// Called when a leader's commit index has risen: once the newest configuration is committed, the joint one is left, and those
+    /// who aren't in it are told so and let go, the leader itself included.
+    pub(crate) fn settle_members(&mut self) {
+        let RoleState::Leader(leader_state) = &self.role else {
+            return;
+        };
+        if leader_state.is_settled || self.log.members.current_index() > self.log.commit() {
+            return;
+        }
+        if self.membership().is_joint() {
+            // Otherwise the next leader leaves it, or this one when the entry that aborts the transfer is committed.
+            if leader_state.transfer.candidate(self.log.last_index()).is_none() {
+                let next = self.membership().without_outgoing();
+                self.append_membership(next);
+            }
+            return;
+        }
+        let remaining = self.others();
+        let stays = self.membership().is_voter(self.config.id);
+        if !stays || leader_state.progress.len() > remaining.len() {
+            self.send_heartbeats();
+        }
+        if !stays {
+            self.hand_over();
+            self.become_follower();
+        } else if let RoleState::Leader(leader_state) = &mut self.role {
+            leader_state.progress.retain(|peer, _| remaining.binary_search(peer).is_ok());
+            leader_state.is_settled = true;
+        }
+    }
+
+    /// Whether this replica may stand for election: it is a voter by some configuration that may still be in force. A replica
+    /// that is to be removed may be the only one that can still win, until its removal is committed (Raft thesis, section
+    /// 4.2.2).
+    pub(crate) fn may_lead(&self) -> bool {
+        let id = self.config.id;
+        self.log.members.in_force(self.log.commit()).any(|membership| membership.is_voter(id))
+    }
+
+    /// All others by the configurations that may still be in force, ascending: whoever is to go hears of it.
+    pub(crate) fn others(&self) -> Vec<PeerId> {
+        let id = self.config.id;
+        let in_force = self.log.members.in_force(self.log.commit());
+        let mut others: Vec<PeerId> = in_force.flat_map(Membership::everyone).collect();
+        others.sort_unstable();
+        others.dedup();
+        others.retain(|&member| member != id);
+        others
+    }
+
+    /// The others whose votes count, ascending.
+    pub(crate) fn electorate(&self) -> Vec<PeerId> {
+        let mut electorate = self.others();
+        electorate.retain(|&member| self.membership().is_voter(member));
+        electorate
+    }
+}

@@ -1,0 +1,144 @@
+//! Read-only queries of the cluster.
+
+use std::ops::Bound::{Excluded, Unbounded};
+use std::sync::Arc;
+
+use switchyard_model::{Fleet, JobId, NodeId, Outcome, Resources, Shape, SimTime, Site};
+
+use super::{
+    Bookmark, Change, Cluster, Handle, Holdings, NodeState, Pending, Place, ReservedWindow, Running,
+    reserved_window,
+};
+use crate::Request;
+use crate::consumables::Consumables;
+
+impl Cluster {
+    /// The machines.
+    pub fn fleet(&self) -> &Arc<Fleet> {
+        &self.fleet
+    }
+
+    /// The jobs that wait, by arrival.
+    pub fn pending(&self) -> impl Iterator<Item = &Pending> {
+        self.queue.values().filter_map(|handle| self.pending_by(*handle))
+    }
+
+    /// How many jobs wait.
+    pub fn waiting(&self) -> usize {
+        self.queue.len()
+    }
+
+    /// The jobs that run, by expected end.
+    pub fn running(&self) -> impl ExactSizeIterator<Item = &Running> {
+        self.running.values()
+    }
+
+    /// The waiting job with this number.
+    pub fn pending_job(&self, job: JobId) -> Option<&Pending> {
+        match self.places.get(&job)? {
+            &Place::Pending(handle) => self.pending_by(handle),
+            Place::Running { .. } => None,
+        }
+    }
+
+    /// The waiting job with this number that is queued at this moment.
+    pub(crate) fn pending_at(&self, submitted: SimTime, job: JobId) -> Option<&Pending> {
+        self.pending_by(*self.queue.get(&(submitted, job))?)
+    }
+
+    /// The waiting job with this handle.
+    pub(crate) fn pending_by(&self, Handle(place): Handle) -> Option<&Pending> {
+        self.pending.get(place)
+    }
+
+    /// The running job with this number.
+    pub fn running_job(&self, job: JobId) -> Option<&Running> {
+        match self.places.get(&job)? {
+            &Place::Running { expected_end } => self.running.get(&(expected_end, job)),
+            Place::Pending(_) => None,
+        }
+    }
+
+    /// What a node has left.
+    pub fn node(&self, node: NodeId) -> Option<&NodeState> {
+        self.nodes.get(node.index())
+    }
+
+    /// What each node has left, in node order.
+    pub fn nodes(&self) -> &[NodeState] {
+        &self.nodes
+    }
+
+    /// What is free on the nodes that are in service.
+    pub const fn free(&self) -> Resources {
+        self.free
+    }
+
+    /// What all nodes have, in service or not.
+    pub fn capacity(&self) -> Resources {
+        self.fleet.capacity()
+    }
+
+    /// How many nodes are out of service.
+    pub const fn unavailable(&self) -> u32 {
+        self.unavailable
+    }
+
+    /// How the site is run.
+    pub fn site(&self) -> &Arc<Site> {
+        &self.site
+    }
+
+    /// How a job ended, if it did.
+    pub fn outcome(&self, job: JobId) -> Option<Outcome> {
+        self.past.outcome(job)
+    }
+
+    /// The licences that no running job holds, by place in the site's list.
+    pub(crate) fn licences(&self) -> Consumables {
+        self.licences_beside(&Holdings::default())
+    }
+
+    /// The same without what jobs hold that are about to start.
+    pub(crate) fn licences_beside(&self, taken: &Holdings) -> Consumables {
+        let held = |kind| self.held.licences(kind).saturating_add(taken.licences(kind));
+        let counts = (0..).zip(self.site.licences.values());
+        Consumables::new(counts.map(|(kind, count)| count.saturating_sub(held(kind))))
+    }
+
+    /// Whether the whole fleet could run a job of this shape if it were empty.
+    pub(crate) fn fits_whole_fleet(&self, shape: &Shape) -> bool {
+        Request::new(*shape, self.machines.all()).fits_fleet()
+    }
+
+    /// What the running jobs hold beside their nodes.
+    pub(crate) const fn held(&self) -> &Holdings {
+        &self.held
+    }
+
+    /// The nodes of the site's advance reservations, in its order.
+    pub(crate) const fn kept(&self) -> &Arc<[ReservedWindow]> {
+        &self.kept
+    }
+
+    /// Whether all jobs so far may use all nodes at any time.
+    pub(crate) fn is_uniform(&self) -> bool {
+        self.kept.is_empty() && self.machines.is_uniform()
+    }
+
+    /// The first moment after `now` at which someone who waits may become eligible, or lose or regain the right to nodes.
+    pub(crate) fn next_opening(&self, now: SimTime) -> Option<SimTime> {
+        let after = (Excluded((now, JobId(u64::MAX))), Unbounded);
+        let begins = self.later.range(after).next().map(|&(begin, _)| begin);
+        [begins, reserved_window::next_turn(&self.kept, now)].into_iter().flatten().min()
+    }
+
+    pub(crate) fn bookmark(&self) -> Bookmark {
+        self.journal.bookmark()
+    }
+
+    /// What changed since then, or `None` when that can't be told.
+    pub(crate) fn changes_since(&self, bookmark: &Bookmark) -> Option<impl Iterator<Item = Change> + '_> {
+        self.journal.since(bookmark)
+    }
+}

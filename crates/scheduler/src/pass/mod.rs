@@ -1,0 +1,264 @@
+//! One scheduling pass: what it sees, what it has decided so far.
+
+pub(crate) mod eligibility;
+pub(crate) mod explain;
+pub(crate) mod free_capacity;
+pub(crate) mod queue_tracker;
+pub(crate) mod ranking;
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
+use switchyard_model::{JobId, NodeId, NodeShare, Placement, Resources, Shape, SimTime};
+
+use crate::Cluster;
+use crate::cluster::{Holdings, Pending, Rules, used};
+use crate::consumables::Consumables;
+use crate::pass::eligibility::Ineligible;
+use crate::pass::explain::{Explainer, PassOutcome};
+use crate::pass::free_capacity::FreeCapacity;
+use crate::pass::queue_tracker::Changes;
+use crate::pass::ranking::{Entry, Key, Ranking};
+use crate::place::densest;
+use crate::plan::{Plan, Preemption, Reservation, Start, Waiting};
+use crate::policy::Policy;
+use crate::queue::Discipline;
+use crate::reason::PassingBy;
+use crate::shape_memo::ShapeMemo;
+
+/// So many refusals are remembered; looking through more would cost what it saves.
+const REFUSED_MAX: usize = 64;
+
+/// A pass under way. A queue discipline walks the queue and tells it what it decides.
+pub(crate) struct Pass<'a> {
+    pub(crate) policy: &'a Policy,
+    pub(crate) cluster: &'a Cluster,
+    pub(crate) now: SimTime,
+    /// Whether to compute a reason for each pending job.
+    pub(crate) explains: bool,
+    pub(crate) ranking: &'a Ranking,
+    pub(crate) changes: &'a Changes,
+    pub(crate) room: &'a mut FreeCapacity,
+    pub(crate) starts: Vec<(&'a Pending, Start)>,
+    pub(crate) preemptions: Vec<Preemption>,
+    pub(crate) reservations: Vec<Reservation>,
+    outcomes: Vec<(&'a Pending, PassOutcome)>,
+    /// What was refused for want of room. A pass only takes: who asks for the same later is refused, too.
+    refused: RefCell<Vec<(Shape, u32)>>,
+    /// Whether anybody wants to know when they are going to start.
+    pub(crate) forecasts: bool,
+    /// It looks at the queue not for the first time.
+    over_again: bool,
+    /// When those who stay are expected to start.
+    expected: BTreeMap<JobId, SimTime>,
+    /// How many parts of a shape the nodes in service could hold if they were empty.
+    pub(crate) in_service: ShapeMemo<u64, (Shape, u32, bool)>,
+    /// What the jobs that it starts take beside their nodes.
+    pub(crate) taken: Holdings,
+}
+
+impl<'a> Pass<'a> {
+    pub(crate) fn new(
+        policy: &'a Policy,
+        cluster: &'a Cluster,
+        now: SimTime,
+        explains: bool,
+        ranking: &'a Ranking,
+        changes: &'a Changes,
+        room: &'a mut FreeCapacity,
+    ) -> Self {
+        Pass {
+            policy,
+            cluster,
+            now,
+            explains,
+            ranking,
+            changes,
+            room,
+            starts: Vec::new(),
+            preemptions: Vec::new(),
+            reservations: Vec::new(),
+            outcomes: Vec::new(),
+            refused: RefCell::default(),
+            forecasts: true,
+            over_again: false,
+            expected: BTreeMap::new(),
+            in_service: ShapeMemo::new(),
+            taken: Holdings::default(),
+        }
+    }
+
+    /// The waiting job of a key of the ranking.
+    pub(crate) fn job(&self, key: Key) -> Option<&'a Pending> {
+        self.cluster.pending_at(key.submitted, key.job)
+    }
+
+    /// The waiting job of an entry of the ranking.
+    pub(crate) fn job_of(&self, entry: &Entry) -> Option<&'a Pending> {
+        self.cluster.pending_by(entry.handle)
+    }
+
+    /// Where `job` could start now, from no more than `cap` on each node if that is given, or why it can't.
+    pub(crate) fn attempt(&self, job: &Pending, cap: Option<&[Resources]>) -> Result<Placement, PassOutcome> {
+        let place = || self.policy.rule().place(job, self.room, cap);
+        let Some(rules) = &job.rules else {
+            let slot_request = (job.request.shape, job.machines.number);
+            if cap.is_some() {
+                return place().ok_or(PassOutcome::NoRoom);
+            }
+            if self.refused.borrow().contains(&slot_request) {
+                return Err(PassOutcome::NoRoom);
+            }
+            let placement = place().ok_or(PassOutcome::NoRoom);
+            if placement.is_err() && self.refused.borrow().len() < REFUSED_MAX {
+                self.refused.borrow_mut().push(slot_request);
+            }
+            return placement;
+        };
+        if !self.licences().covers(&rules.licences) {
+            return Err(PassOutcome::NoRoom);
+        }
+        let mut placement = place().ok_or(PassOutcome::NoRoom)?;
+        if rules.max_nodes.is_some_and(|most| placement.0.len() > most as usize) {
+            placement = self.on_few_nodes(job, rules, cap).ok_or(PassOutcome::NoRoom)?;
+        }
+        let Some(hold) = self.exceeds(rules, &used(&placement)) else { return Ok(placement) };
+        match self.on_few_nodes(job, rules, cap) {
+            Some(few) if self.exceeds(rules, &used(&few)).is_none() => Ok(few),
+            _ => Err(PassOutcome::Held(hold)),
+        }
+    }
+
+    /// The same for a job that may not have more nodes than its rules say.
+    fn on_few_nodes(&self, job: &Pending, rules: &Rules, cap: Option<&[Resources]>) -> Option<Placement> {
+        let room = &*self.room;
+        let nodes = (0..).map(NodeId).take(room.nodes().len());
+        let free = nodes.map(|node| match cap {
+            Some(cap) => room.free_for(job, node).min(&cap.get(node.index()).copied().unwrap_or_default()),
+            None => room.free_for(job, node),
+        });
+        let chosen = densest(&job.request.shape, free)?;
+        let is_few = rules.max_nodes.is_none_or(|most| chosen.len() <= most as usize);
+        let share = |(node, give): (NodeId, Resources)| {
+            let gpus = room.nodes().get(node.index())?.free_gpus.lowest(give.gpus)?;
+            Some(NodeShare { node, cpus: give.cpus, memory_mib: give.memory_mib, gpus })
+        };
+        let shares = chosen.into_iter().map(share).collect::<Option<_>>()?;
+        (is_few && !rules.one_domain).then(|| room.whole(job, Placement(shares)))
+    }
+
+    /// The licences that are free now.
+    pub(crate) fn licences(&self) -> Consumables {
+        self.cluster.licences_beside(&self.taken)
+    }
+
+    /// Decides that `job` starts now.
+    pub(crate) fn start(&mut self, job: &'a Pending, placement: Placement, backfilled: bool) {
+        self.room.take(&placement);
+        if let Some(rules) = &job.rules {
+            self.taken.take(rules, &placement);
+        }
+        self.starts.push((job, Start { job: job.spec.id, placement, backfilled }));
+    }
+
+    /// Whether this pass has decided that a job starts.
+    pub(crate) fn has_started(&self, job: JobId) -> bool {
+        self.over_again && self.starts.iter().any(|(_, start)| start.job == job)
+    }
+
+    /// Looks at the queue once more: what has been found out about those who stay no longer counts.
+    pub(crate) fn forget_those_who_stay(&mut self) {
+        self.over_again = true;
+        self.outcomes.clear();
+        self.reservations.clear();
+    }
+
+    /// Notes why `job` stays, if anybody wants to know.
+    pub(crate) fn note(&mut self, job: &'a Pending, outcome: PassOutcome) {
+        if self.explains {
+            self.outcomes.push((job, outcome));
+        }
+    }
+
+    /// Notes when `job`, which stays, is expected to start.
+    pub(crate) fn expect(&mut self, job: JobId, at: SimTime) {
+        self.expected.insert(job, at);
+    }
+
+    /// Those who stay and could start if there were room, in queue order; known after the verdicts.
+    pub(crate) fn eligible_jobs(&self) -> impl Iterator<Item = &'a Pending> + '_ {
+        let eligible = |outcome: &PassOutcome| {
+            matches!(
+                outcome,
+                PassOutcome::NoRoom | PassOutcome::WouldDelay { .. } | PassOutcome::BehindHead { .. }
+            )
+        };
+        self.outcomes.iter().filter(move |(_, outcome)| eligible(outcome)).map(|(job, _)| *job)
+    }
+
+    /// The same verdict, if it holds at the end of the pass; else a truer one.
+    ///
+    /// A job that ends by the time of a head does not delay it. Under Slurm's schedulers, one that fits beside the nodes of the head
+    /// would not either, but waits for a cycle; and one for whom there is room may be first.
+    fn at_the_end(&self, job: &Pending, outcome: PassOutcome) -> PassOutcome {
+        let by_cycles = matches!(self.policy.discipline, Discipline::Slurm(_));
+        match outcome {
+            // It did fit when it was its turn, and others have taken the room since.
+            PassOutcome::WouldDelay { .. } if let Err(now) = self.attempt(job, None) => now,
+            PassOutcome::WouldDelay { head, until }
+                if self.now + job.spec.limit <= until || (by_cycles && self.fits_beside(head, job)) =>
+            {
+                PassOutcome::BehindHead { head }
+            }
+            PassOutcome::BehindHead { head }
+                if !self.policy.has_backfill() && self.attempt(job, None).is_ok() =>
+            {
+                PassOutcome::FitsBehindHead { head }
+            }
+            PassOutcome::NoRoom if by_cycles && self.attempt(job, None).is_ok() => PassOutcome::NotReached,
+            outcome => outcome,
+        }
+    }
+
+    /// Whether a job finds room now on nodes that are not kept for a head.
+    fn fits_beside(&self, head: JobId, job: &Pending) -> bool {
+        let Some(kept) = self.reservations.iter().find(|promise| promise.job == head) else { return false };
+        let nodes = (0..).map(NodeId).zip(self.room.nodes());
+        let cap: Vec<Resources> = nodes
+            .map(|(node, state)| if kept.nodes.contains(&node) { Resources::default() } else { state.free })
+            .collect();
+        self.attempt(job, Some(&cap)).is_ok()
+    }
+
+    /// Those whom something beside room holds back, in queue order; known after the verdicts.
+    pub(crate) fn held_back(&self) -> impl Iterator<Item = (&'a Pending, Ineligible)> + '_ {
+        self.outcomes.iter().filter_map(|(job, outcome)| match outcome {
+            PassOutcome::Held(hold) => Some((*job, *hold)),
+            _ => None,
+        })
+    }
+
+    /// The plan, and the numbers of the jobs that it starts.
+    pub(crate) fn into_plan(mut self) -> (Plan, Vec<JobId>) {
+        let outcomes = std::mem::take(&mut self.outcomes).into_iter();
+        let outcomes: Vec<_> = outcomes.map(|(job, outcome)| (job, self.at_the_end(job, outcome))).collect();
+        let passing = match self.policy.discipline {
+            Discipline::Slurm(_) if self.policy.has_backfill() => PassingBy::Cycle,
+            _ if self.policy.has_backfill() => PassingBy::MovingUp,
+            _ => PassingBy::Nobody,
+        };
+        let mut explainer = Explainer::new(self.cluster, self.room, self.taken, self.now, passing);
+        let expected = self.expected;
+        let waiting = outcomes.into_iter().map(|(job, outcome)| Waiting {
+            job: job.spec.id,
+            reason: explainer.reason(job, outcome),
+            expected: expected.get(&job.spec.id).copied(),
+        });
+        let waiting = waiting.collect();
+        let starts: Vec<Start> = self.starts.into_iter().map(|(_, start)| start).collect();
+        self.room.give_back();
+        let started = starts.iter().map(|start| start.job).collect();
+        let plan = Plan { starts, preemptions: self.preemptions, reservations: self.reservations, waiting };
+        (plan, started)
+    }
+}

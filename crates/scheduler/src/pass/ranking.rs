@@ -1,0 +1,347 @@
+//! The queue in order, in blocks that can be passed over when nobody in them could start.
+//!
+//! A pass looks for jobs that fit into what is free and end in time. In a long queue nearly all are too large or too long, so
+//! each block knows the shortest limit among its small jobs, its middling ones, and so on.
+
+use std::cmp::Reverse;
+
+use switchyard_model::{JobId, Resources, SimDuration, SimTime};
+
+use crate::Pending;
+use crate::cluster::Handle;
+
+const BLOCK_MAX: usize = 128;
+/// Class k holds jobs of up to 2^(k - CLASSES + 1) of the fleet.
+const CLASSES: usize = 12;
+/// A whole fleet, in the unit of [`part`].
+const WHOLE: u32 = 1 << 24;
+
+/// The part of the fleet's `whole` that `amount` is, in 2^-24, rounded down: if one amount fits into another, its part is no
+/// larger.
+fn part(amount: u32, whole: u32) -> u32 {
+    let scaled = u64::from(amount) * u64::from(WHOLE);
+    let part = scaled.checked_div(u64::from(whole)).unwrap_or(0);
+    u32::try_from(part).unwrap_or(WHOLE).min(WHOLE)
+}
+
+/// The smallest class that holds all parts up to this.
+fn class(part: u32) -> usize {
+    let power = part.max(1).next_power_of_two().ilog2() as usize;
+    (power + CLASSES - 1).saturating_sub(WHOLE.ilog2() as usize).min(CLASSES - 1)
+}
+
+/// What jobs are counted in: those that want GPUs in GPUs, all others in processors.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Unit {
+    Cpus,
+    Gpus,
+}
+
+impl Unit {
+    const fn of(total: &Resources) -> Unit {
+        if total.gpus > 0 { Unit::Gpus } else { Unit::Cpus }
+    }
+
+    /// The class of `amount` in this unit.
+    fn class(self, amount: &Resources, fleet: &Resources) -> usize {
+        match self {
+            Unit::Cpus => class(part(amount.cpus, fleet.cpus)),
+            Unit::Gpus => class(part(amount.gpus, fleet.gpus)),
+        }
+    }
+}
+
+/// What decides first about a place in the queue: higher tiers first, then lower values.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Rank {
+    tier: Reverse<u16>,
+    value: u64,
+}
+
+impl Rank {
+    /// `value` in the total order of floats.
+    pub(crate) const fn new(tier: u16, value: f64) -> Rank {
+        let bits = value.to_bits();
+        Rank { tier: Reverse(tier), value: if bits >> 63 == 1 { !bits } else { bits | 1 << 63 } }
+    }
+}
+
+/// A place in the queue: lower ranks first, then earlier arrivals, then lower numbers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Key {
+    rank: Rank,
+    pub(crate) submitted: SimTime,
+    pub(crate) job: JobId,
+}
+
+impl Key {
+    pub(crate) fn new(rank: Rank, job: &Pending) -> Key {
+        Key { rank, submitted: job.submitted, job: job.spec.id }
+    }
+
+    /// The place of the same job with another rank.
+    pub(crate) const fn with(self, rank: Rank) -> Key {
+        Key { rank, ..self }
+    }
+
+    /// The rank's value without the tier, in an order of its own: lower first. Equal where only arrival or number tell two jobs
+    /// apart.
+    pub(crate) const fn value(self) -> u64 {
+        self.rank.value
+    }
+
+    /// The rank's value as it was given.
+    pub(crate) const fn value_as_given(self) -> f64 {
+        let value = self.rank.value;
+        f64::from_bits(if value >> 63 == 1 { value & !(1 << 63) } else { !value })
+    }
+}
+
+/// A waiting job, as much of it as tells whether it is worth a look.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Entry {
+    pub(crate) key: Key,
+    pub(crate) total: Resources,
+    class: u8,
+    pub(crate) limit: SimDuration,
+    /// Where the cluster has it.
+    pub(crate) handle: Handle,
+}
+
+impl Entry {
+    pub(crate) fn new(key: Key, job: &Pending, fleet: &Resources) -> Entry {
+        Entry::of(key, job.request.total, job.spec.limit, job.handle, fleet)
+    }
+
+    fn of(key: Key, total: Resources, limit: SimDuration, handle: Handle, fleet: &Resources) -> Entry {
+        Entry { key, total, class: Unit::of(&total).class(&total, fleet) as u8, limit, handle }
+    }
+}
+
+/// Who could start: what fits into `free`, and either is no longer than `left` or fits into `spare`.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct StartFilter {
+    pub(crate) free: Resources,
+    pub(crate) left: SimDuration,
+    pub(crate) spare: Resources,
+    pub(crate) fleet: Resources,
+}
+
+impl StartFilter {
+    fn lets(&self, entry: &Entry) -> bool {
+        self.free.covers(&entry.total) && (entry.limit <= self.left || self.spare.covers(&entry.total))
+    }
+
+    /// The highest classes of jobs that fit into what is free and into what can be spared, in both units.
+    fn classes(&self) -> [(usize, usize); 2] {
+        let spare = self.spare.min(&self.free);
+        [Unit::Cpus, Unit::Gpus]
+            .map(|unit| (unit.class(&self.free, &self.fleet), unit.class(&spare, &self.fleet)))
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+struct Block {
+    entries: Vec<Entry>,
+    /// By unit: the shortest limit among the jobs of each class and those below.
+    shortest: [[Option<SimDuration>; CLASSES]; 2],
+}
+
+impl Block {
+    fn of(entries: Vec<Entry>) -> Block {
+        let mut block = Block { entries, ..Block::default() };
+        block.survey();
+        block
+    }
+
+    fn survey(&mut self) {
+        self.shortest = Default::default();
+        for entry in &self.entries {
+            let of_unit = self.shortest.get_mut(Unit::of(&entry.total) as usize);
+            if let Some(shortest) = of_unit.and_then(|classes| classes.get_mut(usize::from(entry.class))) {
+                *shortest = Some(shortest.map_or(entry.limit, |least| least.min(entry.limit)));
+            }
+        }
+        for classes in &mut self.shortest {
+            let mut least: Option<SimDuration> = None;
+            for shortest in classes {
+                least = match (least, *shortest) {
+                    (Some(a), Some(b)) => Some(a.min(b)),
+                    (a, b) => a.or(b),
+                };
+                *shortest = least;
+            }
+        }
+    }
+
+    fn may_pass(&self, left: SimDuration, classes: &[(usize, usize); 2]) -> bool {
+        self.shortest.iter().zip(classes).any(|(shortest, &(free, spare))| {
+            let among = |class: usize| shortest.get(class).copied().flatten();
+            among(free).is_some_and(|shortest| shortest <= left) || among(spare).is_some()
+        })
+    }
+
+    fn last(&self) -> Option<Key> {
+        self.entries.last().map(|entry| entry.key)
+    }
+}
+
+/// The waiting jobs in order.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Ranking {
+    blocks: Vec<Block>,
+    len: usize,
+}
+
+impl Ranking {
+    /// All of these, in any order.
+    pub(crate) fn of(mut entries: Vec<Entry>) -> Ranking {
+        entries.sort_unstable_by_key(|entry| entry.key);
+        let blocks = entries.chunks(BLOCK_MAX / 2).map(|chunk| Block::of(chunk.to_vec())).collect();
+        Ranking { blocks, len: entries.len() }
+    }
+
+    pub(crate) const fn len(&self) -> usize {
+        self.len
+    }
+
+    pub(crate) fn insert(&mut self, entry: Entry) {
+        let place = self.blocks.partition_point(|block| block.last() < Some(entry.key));
+        let place = place.min(self.blocks.len().saturating_sub(1));
+        self.len += 1;
+        let Some(block) = self.blocks.get_mut(place) else {
+            self.blocks.push(Block::of(vec![entry]));
+            return;
+        };
+        let at = block.entries.partition_point(|other| other.key < entry.key);
+        block.entries.insert(at, entry);
+        if block.entries.len() > BLOCK_MAX {
+            // Queues mostly grow at the end: a full last block is left as it is.
+            let at_end = at == BLOCK_MAX;
+            let tail = block.entries.split_off(if at_end { BLOCK_MAX } else { BLOCK_MAX / 2 });
+            block.survey();
+            self.blocks.insert(place + 1, Block::of(tail));
+        } else {
+            block.survey();
+        }
+    }
+
+    pub(crate) fn remove(&mut self, key: Key) {
+        let place = self.blocks.partition_point(|block| block.last() < Some(key));
+        let Some(block) = self.blocks.get_mut(place) else { return };
+        let Ok(at) = block.entries.binary_search_by_key(&key, |entry| entry.key) else { return };
+        block.entries.remove(at);
+        self.len -= 1;
+        if block.entries.is_empty() {
+            self.blocks.remove(place);
+        } else {
+            block.survey();
+        }
+    }
+
+    /// All jobs in order.
+    pub(crate) fn entries(&self) -> impl Iterator<Item = &Entry> {
+        self.blocks.iter().flat_map(|block| &block.entries)
+    }
+
+    /// All keys in order.
+    pub(crate) fn keys(&self) -> impl Iterator<Item = Key> + '_ {
+        self.entries().map(|entry| entry.key)
+    }
+
+    /// Gives the jobs behind `after` (all, if `None`) to `look` that the start filter lets through; `look` says how the start filter is from
+    /// then on, or `None` to stop.
+    pub(crate) fn sift(
+        &self,
+        after: Option<Key>,
+        mut start_filter: StartFilter,
+        mut look: impl FnMut(Key) -> Option<StartFilter>,
+    ) {
+        let first = self.blocks.partition_point(|block| block.last() <= after);
+        let mut classes = start_filter.classes();
+        for block in self.blocks.iter().skip(first) {
+            if !block.may_pass(start_filter.left, &classes) {
+                continue;
+            }
+            for entry in &block.entries {
+                if Some(entry.key) > after && start_filter.lets(entry) {
+                    match look(entry.key) {
+                        Some(next) => (start_filter, classes) = (next, next.classes()),
+                        None => return,
+                    }
+                }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    const FLEET: Resources = Resources { cpus: 4096, gpus: 64, memory_mib: 0 };
+
+    fn amount(cpus: u32, gpus: u32) -> Resources {
+        Resources { cpus, gpus, memory_mib: 0 }
+    }
+
+    fn entry(rank: u64, total: Resources, limit: u64) -> Entry {
+        let key = Key { rank: Rank::new(1, rank as f64), submitted: SimTime::ZERO, job: JobId(rank) };
+        Entry::of(key, total, SimDuration::from_secs(limit), Handle::default(), &FLEET)
+    }
+
+    fn amounts() -> impl Strategy<Value = Resources> {
+        (0u32..=12, 0u32..=5000, prop_oneof![Just(0), 1u32..=64])
+            .prop_map(|(shift, cpus, gpus)| amount((cpus >> shift).min(4096), gpus))
+    }
+
+    #[test]
+    fn ranks_are_ordered_as_numbers() {
+        let values = [f64::NEG_INFINITY, -2.5, -0.0, 0.0, 1e-9, 7.0, f64::INFINITY];
+        assert!(values.map(|value| Rank::new(1, value)).is_sorted());
+        assert!(Rank::new(2, 7.0) < Rank::new(1, 1e-9));
+        for value in values {
+            let key = Key { rank: Rank::new(1, value), submitted: SimTime::ZERO, job: JobId(1) };
+            assert_eq!(key.value_as_given().to_bits(), value.to_bits());
+        }
+    }
+
+    proptest! {
+        /// Inserting and removing in any order, then sifting, gives what sorting and filtering gives.
+        #[test]
+        fn sifting_is_filtering(
+            rows in prop::collection::vec((0u64..2000, amounts(), 0u64..100, any::<bool>()), 0..600),
+            free in amounts(), spare in amounts(), left in 0u64..100, after in prop::option::of(0u64..2000),
+        ) {
+            let mut ranking = Ranking::default();
+            let mut kept = std::collections::BTreeMap::new();
+            for (rank, total, limit, _) in &rows {
+                if kept.insert(*rank, (*total, *limit)).is_none() {
+                    ranking.insert(entry(*rank, *total, *limit));
+                } else {
+                    ranking.remove(entry(*rank, Resources::default(), 0).key);
+                    ranking.insert(entry(*rank, *total, *limit));
+                }
+            }
+            for (rank, _, _, removed) in &rows {
+                if *removed && kept.remove(rank).is_some() {
+                    ranking.remove(entry(*rank, Resources::default(), 0).key);
+                }
+            }
+            prop_assert_eq!(ranking.len(), kept.len());
+            let keys: Vec<u64> = ranking.keys().map(|key| key.job.0).collect();
+            prop_assert_eq!(&keys, &kept.keys().copied().collect::<Vec<_>>());
+            let start_filter = StartFilter { free, left: SimDuration::from_secs(left), spare, fleet: FLEET };
+            let mut seen = Vec::new();
+            ranking.sift(after.map(|rank| entry(rank, Resources::default(), 0).key), start_filter, |key| {
+                seen.push(key.job.0);
+                Some(start_filter)
+            });
+            let lets = |total: &Resources, limit: u64| free.covers(total) && (limit <= left || spare.covers(total));
+            let behind = kept.iter().filter(|(rank, _)| after.is_none_or(|after| **rank > after));
+            let expected: Vec<u64> = behind.filter(|(_, (total, limit))| lets(total, *limit)).map(|(rank, _)| *rank).collect();
+            prop_assert_eq!(seen, expected);
+        }
+    }
+}

@@ -1,0 +1,195 @@
+//! The waiting jobs, those with a reservation and those without, in queue order.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use switchyard_model::{JobId, SimDuration, SimTime};
+
+use crate::cluster::Rules;
+use crate::consumables::LicenceNeed;
+use crate::pass::ranking::{Key, Ranking};
+use crate::request::Request;
+use crate::timetable::{Claim, Slot, any_piece_will_do, planned_length};
+use crate::{Cluster, Pending};
+
+/// A waiting job, as much of it as a plan needs.
+#[derive(Clone, Debug)]
+pub(super) struct Waiter {
+    pub(super) key: Key,
+    pub(super) request: Request,
+    pub(super) limit: SimDuration,
+    /// Any free pieces will do for it.
+    pub(super) fluid: bool,
+    pub(super) rules: Option<Arc<Rules>>,
+}
+
+impl Waiter {
+    pub(super) fn new(key: Key, job: &Pending, cluster: &Cluster) -> Waiter {
+        Waiter {
+            key,
+            request: job.request,
+            limit: job.spec.limit,
+            fluid: any_piece_will_do(job, cluster),
+            rules: job.rules.clone(),
+        }
+    }
+
+    pub(super) fn licences(&self) -> &[LicenceNeed] {
+        self.rules.as_ref().map_or(&[], |rules| &rules.licences)
+    }
+
+    /// What it holds in this slot.
+    pub(super) fn claim<'a>(&'a self, slot: &'a Slot) -> Claim<'a> {
+        Claim { total: &self.request.total, on: &slot.on, licences: self.licences() }
+    }
+
+    pub(super) fn length(&self) -> SimDuration {
+        planned_length(self.limit)
+    }
+
+    /// The array whose throttle counts it.
+    fn array(&self) -> Option<JobId> {
+        Some(self.rules.as_ref()?.array?.array)
+    }
+}
+
+/// A waiting job with its reservation.
+#[derive(Clone, Debug)]
+pub(super) struct Booking {
+    pub(super) who: Waiter,
+    pub(super) slot: Slot,
+    /// The number of the first piece of news that it hasn't been asked about; `None`: it has to be looked at anew.
+    pub(super) seen: Option<u64>,
+}
+
+impl Booking {
+    /// When it would end at the latest.
+    pub(super) fn until(&self) -> SimTime {
+        self.slot.at + self.who.length()
+    }
+}
+
+/// The jobs with a reservation.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ReservationList {
+    /// By key.
+    reserved: Vec<Booking>,
+    /// How many of them need certain pieces.
+    solid: usize,
+    /// Those of each array that has a throttle.
+    tasks: BTreeMap<JobId, BTreeSet<Key>>,
+}
+
+impl ReservationList {
+    /// Whether someone needs certain pieces.
+    pub(super) const fn has_solid(&self) -> bool {
+        self.solid > 0
+    }
+
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Booking> {
+        self.reserved.iter()
+    }
+
+    pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Booking> {
+        self.reserved.iter_mut()
+    }
+
+    pub(super) fn first(&self) -> Option<&Booking> {
+        self.reserved.first()
+    }
+
+    pub(super) fn last(&self) -> Option<&Booking> {
+        self.reserved.last()
+    }
+
+    pub(super) fn last_key(&self) -> Option<Key> {
+        self.reserved.last().map(|booking| booking.who.key)
+    }
+
+    /// The tasks of an array that has a throttle, in queue order.
+    pub(super) fn tasks(&self, array: JobId) -> impl Iterator<Item = Key> + '_ {
+        self.tasks.get(&array).into_iter().flatten().copied()
+    }
+
+    /// The booking of this key.
+    pub(super) fn get(&self, key: Key) -> Option<&Booking> {
+        let place = self.reserved.binary_search_by_key(&key, |booking| booking.who.key).ok()?;
+        self.reserved.get(place)
+    }
+
+    pub(super) fn insert(&mut self, booking: Booking) {
+        self.solid += usize::from(!booking.who.fluid);
+        if let Some(array) = booking.who.array() {
+            self.tasks.entry(array).or_default().insert(booking.who.key);
+        }
+        let place = self.reserved.partition_point(|other| other.who.key < booking.who.key);
+        self.reserved.insert(place, booking);
+    }
+
+    pub(super) fn remove(&mut self, job: JobId) -> Option<Booking> {
+        let place = self.reserved.iter().position(|booking| booking.who.key.job == job)?;
+        let booking = self.reserved.remove(place);
+        self.no_longer_counts(&booking);
+        Some(booking)
+    }
+
+    fn no_longer_counts(&mut self, booking: &Booking) {
+        self.solid -= usize::from(!booking.who.fluid);
+        if let Some(array) = booking.who.array()
+            && let Some(tasks) = self.tasks.get_mut(&array)
+        {
+            tasks.remove(&booking.who.key);
+            if tasks.is_empty() {
+                self.tasks.remove(&array);
+            }
+        }
+    }
+
+    /// Takes out those whose reservation begins at `now`, in queue order.
+    pub(super) fn take_due(&mut self, now: SimTime) -> Vec<Booking> {
+        self.take_those(|booking| booking.slot.at <= now)
+    }
+
+    /// Takes out those for whom this is so, in queue order.
+    pub(super) fn take_those(&mut self, mut is_so: impl FnMut(&Booking) -> bool) -> Vec<Booking> {
+        let taken: Vec<Booking> = self.reserved.extract_if(.., |booking| is_so(booking)).collect();
+        taken.iter().for_each(|booking| self.no_longer_counts(booking));
+        taken
+    }
+
+    /// Takes all out, in queue order.
+    pub(super) fn take_all(&mut self) -> Vec<Booking> {
+        std::mem::take(self).reserved
+    }
+
+    /// The first reservation to begin.
+    pub(super) fn next_begin(&self) -> Option<SimTime> {
+        self.reserved.iter().map(|booking| booking.slot.at).min()
+    }
+
+    /// The order of the queue has changed.
+    pub(super) fn reorder(&mut self, keys: &Keys) {
+        self.reserved.iter_mut().for_each(|booking| keys.renew(&mut booking.who.key));
+        self.reserved.sort_unstable_by_key(|booking| booking.who.key);
+        self.tasks.values_mut().for_each(|tasks| {
+            *tasks = tasks.iter().map(|key| keys.renewed(*key)).collect();
+        });
+    }
+}
+
+/// Where everyone stands in the queue now.
+pub(super) struct Keys(BTreeMap<JobId, Key>);
+
+impl Keys {
+    pub(super) fn of(ranking: &Ranking) -> Keys {
+        Keys(ranking.keys().map(|key| (key.job, key)).collect())
+    }
+
+    pub(super) fn renew(&self, key: &mut Key) {
+        *key = self.renewed(*key);
+    }
+
+    fn renewed(&self, key: Key) -> Key {
+        self.0.get(&key.job).copied().unwrap_or(key)
+    }
+}

@@ -1,0 +1,191 @@
+//! What backfilled jobs that run beyond the shadow time must leave for the blocked first job.
+
+use switchyard_model::{NodeId, Placement, Resources, SimTime};
+
+use super::aggregate::{EasyAggregate, without_memory};
+use super::count::EasyCount;
+use super::earliest_start::{EarliestStart, ReservedLicences};
+use super::machine::EasyMachine;
+use crate::Pending;
+use crate::consumables::{Consumables, LicenceNeed};
+use crate::pass::free_capacity::FreeCapacity;
+use crate::queue::Discipline;
+use crate::releases::Releases;
+
+/// The shadow time of one blocked job, and what must be free for it then.
+#[derive(Clone, Debug)]
+pub(crate) struct BackfillConstraint {
+    variant: Variant,
+    /// The licences that the head needs, and what of them is left at the shadow time when it has them.
+    needs: Vec<LicenceNeed>,
+    extra: Consumables,
+    /// When the head ends if it starts at its shadow time.
+    until: SimTime,
+}
+
+#[derive(Clone, Debug)]
+enum Variant {
+    Count(EasyCount),
+    Machine(EasyMachine),
+    Aggregate(EasyAggregate),
+}
+
+impl BackfillConstraint {
+    /// The backfill constraint for this head. `None` when nobody may pass it, or when no end in sight makes room for it. `licences` are free
+    /// now; of those, heads before this one have the `licence_reservations`.
+    pub(crate) fn open(
+        discipline: &Discipline,
+        head: &Pending,
+        room: &FreeCapacity,
+        releases: &Releases<'_>,
+        licences: &Consumables,
+        licence_reservations: &[ReservedLicences],
+        now: SimTime,
+    ) -> Option<BackfillConstraint> {
+        let request = &head.request;
+        let plain = head.is_plain() && room.returns().next().is_none();
+        let variant = match discipline {
+            Discipline::Strict => return None,
+            Discipline::EasyCount if plain => Variant::Count(EasyCount::open(request, room, releases, now)?),
+            Discipline::EasyAggregate if plain => {
+                Variant::Aggregate(EasyAggregate::open(request, room, releases, now)?)
+            }
+            _ => {
+                return BackfillConstraint::open_on_own_nodes(
+                    discipline,
+                    head,
+                    room,
+                    releases,
+                    licences,
+                    licence_reservations,
+                    now,
+                );
+            }
+        };
+        Some(BackfillConstraint::new(variant, head, Consumables::default()))
+    }
+
+    /// For a head to which not all nodes are alike, or that needs licences, or for which certain nodes are kept.
+    fn open_on_own_nodes(
+        discipline: &Discipline,
+        head: &Pending,
+        room: &FreeCapacity,
+        releases: &Releases<'_>,
+        licences: &Consumables,
+        licence_reservations: &[ReservedLicences],
+        now: SimTime,
+    ) -> Option<BackfillConstraint> {
+        let request = &head.request;
+        let few = head.rules.as_ref().is_some_and(|rules| rules.max_nodes.is_some());
+        let on_nodes = head.is_exclusive() || head.wants_one_domain() || few;
+        let in_sum = |need| {
+            EarliestStart::in_sum(need, head, room, releases, licences.clone(), licence_reservations, now)
+        };
+        let (variant, earliest_start) = match discipline {
+            Discipline::EasyCount if !on_nodes => {
+                let earliest_start = in_sum(request.total)?;
+                (Variant::Count(EasyCount::open_at(request, &earliest_start)), earliest_start)
+            }
+            Discipline::EasyAggregate if !on_nodes => {
+                let earliest_start = in_sum(without_memory(request.total))?;
+                (Variant::Aggregate(EasyAggregate::open_at(head, &earliest_start)), earliest_start)
+            }
+            _ => {
+                let earliest_start = EarliestStart::on_nodes(
+                    head,
+                    room,
+                    releases,
+                    licences.clone(),
+                    licence_reservations,
+                    now,
+                )?;
+                (Variant::Machine(EasyMachine::open(&earliest_start)?), earliest_start)
+            }
+        };
+        let mut extra = earliest_start.licences;
+        extra.take(head.licences());
+        licence_reservations
+            .iter()
+            .filter(|reserved_licences| reserved_licences.until > earliest_start.at)
+            .for_each(|reserved_licences| extra.take(&reserved_licences.needs));
+        Some(BackfillConstraint::new(variant, head, extra))
+    }
+
+    fn new(variant: Variant, head: &Pending, extra: Consumables) -> BackfillConstraint {
+        let constraint =
+            BackfillConstraint { variant, needs: head.licences().to_vec(), extra, until: SimTime::ZERO };
+        BackfillConstraint { until: constraint.shadow() + head.spec.limit, ..constraint }
+    }
+
+    /// The licences that are promised to the head.
+    pub(crate) fn reserved_licences(&self) -> ReservedLicences {
+        ReservedLicences { needs: self.needs.clone(), until: self.until }
+    }
+
+    /// Whether certain nodes are kept for the head.
+    pub(crate) const fn is_on_nodes(&self) -> bool {
+        matches!(self.variant, Variant::Machine(_))
+    }
+
+    /// What is kept for the head of which nodes, if certain ones are.
+    pub(crate) fn reserved(&self) -> Option<Vec<(NodeId, Resources)>> {
+        match &self.variant {
+            Variant::Machine(constraint) => Some(constraint.reserved.clone()),
+            Variant::Count(_) | Variant::Aggregate(_) => None,
+        }
+    }
+
+    /// The head's shadow time.
+    pub(crate) const fn shadow(&self) -> SimTime {
+        match &self.variant {
+            Variant::Count(constraint) => constraint.shadow,
+            Variant::Machine(constraint) => constraint.shadow,
+            Variant::Aggregate(constraint) => constraint.shadow,
+        }
+    }
+
+    /// What a job that runs beyond the shadow time may use in sum, of what is `free` now. `None` where that is not a matter of
+    /// sums over all nodes.
+    pub(crate) fn spare(&self, free: &Resources) -> Option<Resources> {
+        match &self.variant {
+            Variant::Count(constraint) => constraint.spare(),
+            Variant::Machine(_) => None,
+            Variant::Aggregate(constraint) => constraint.spare(free),
+        }
+    }
+
+    /// What such a job may use on each node, where that is a matter of nodes.
+    pub(crate) fn cap(&self, job: &Pending, room: &FreeCapacity) -> Option<Vec<Resources>> {
+        match &self.variant {
+            Variant::Count(_) | Variant::Aggregate(_) => None,
+            Variant::Machine(constraint) => Some(constraint.cap(job, room)),
+        }
+    }
+
+    /// Whether such a job may start there.
+    pub(crate) fn lets(&self, job: &Pending, placement: &Placement, room: &FreeCapacity) -> bool {
+        let room_left = match &self.variant {
+            Variant::Count(constraint) => constraint.lets(placement),
+            Variant::Machine(constraint) => constraint.lets(placement),
+            Variant::Aggregate(constraint) => constraint.lets(placement, room),
+        };
+        room_left && self.licences_of(job).all(|need| need.count <= self.extra.of(need.kind))
+    }
+
+    /// Such a job starts there.
+    pub(crate) fn take(&mut self, job: &Pending, placement: &Placement) {
+        match &mut self.variant {
+            Variant::Count(constraint) => constraint.take(placement),
+            Variant::Machine(constraint) => constraint.take(placement),
+            Variant::Aggregate(_) => {}
+        }
+        let taken: Vec<LicenceNeed> = self.licences_of(job).collect();
+        self.extra.take(&taken);
+    }
+
+    /// The licences of a job that the head needs too.
+    fn licences_of(&self, job: &Pending) -> impl Iterator<Item = LicenceNeed> {
+        let of_head = |need: &LicenceNeed| self.needs.iter().any(|other| other.kind == need.kind);
+        job.licences().iter().copied().filter(of_head)
+    }
+}

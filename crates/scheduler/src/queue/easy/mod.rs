@@ -1,0 +1,348 @@
+//! FCFS and EASY backfill: start what fits, in order; the first job that doesn't constrains those behind it.
+
+mod aggregate;
+mod constraint;
+mod count;
+pub(super) mod earliest_start;
+mod machine;
+
+use std::sync::Arc;
+
+use switchyard_model::{JobId, Placement, Resources, Shape, SimTime};
+
+use self::constraint::BackfillConstraint;
+use self::earliest_start::ReservedLicences;
+use super::reserve::add_holders_of_licences;
+use super::{Discipline, reservation};
+use crate::forecast::{Passing, forecast};
+use crate::pass::Pass;
+use crate::pass::explain::PassOutcome;
+use crate::pass::ranking::{Key, StartFilter};
+use crate::releases::Releases;
+use crate::{Machines, Pending, PlacementRule, Reservation};
+
+/// So many refusals are remembered; looking through more would cost what it saves.
+const DELAYS_MAX: usize = 64;
+
+/// A job that has to wait.
+#[derive(Clone, Debug)]
+struct Waiter {
+    key: Key,
+    machines: Arc<Machines>,
+    /// The advance reservation that it runs in.
+    reservation: Option<usize>,
+}
+
+impl Waiter {
+    fn new(key: Key, job: &Pending) -> Waiter {
+        Waiter { key, machines: Arc::clone(&job.machines), reservation: job.reservation() }
+    }
+
+    /// Whether a job could use what it waits for. Nodes of an advance reservation are for nobody else.
+    fn is_in_the_way_of(&self, job: &Pending) -> bool {
+        self.reservation == job.reservation() && self.machines.meets(&job.machines)
+    }
+
+    fn waits_for_the_same_as(&self, other: &Waiter) -> bool {
+        self.reservation == other.reservation && self.machines.number == other.machines.number
+    }
+}
+
+/// The first in line for its nodes.
+#[derive(Clone, Debug)]
+struct Head {
+    waiter: Waiter,
+    /// Who may pass it; `None` when nobody may.
+    constraint: Option<BackfillConstraint>,
+}
+
+/// FCFS and EASY state, reused while only new jobs arrive: until a job ends, whoever was refused would be refused again.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct EasyBackfill {
+    /// In queue order. One is all there is where all jobs may use the same nodes.
+    heads: Vec<Head>,
+    /// Those behind the heads whose nodes are not the same as those of anybody before them.
+    others: Vec<Waiter>,
+    /// A limit refused the nodes that were to be had. Others may be within it.
+    unsettled: bool,
+    /// What was refused in this pass since it would delay a head.
+    delays: Vec<((Shape, u32), PassOutcome)>,
+}
+
+impl EasyBackfill {
+    pub(crate) fn run(&mut self, pass: &mut Pass<'_>, planned: &[JobId]) {
+        self.delays.clear();
+        if !pass.explains && !self.unsettled && pass.changes.only_arrivals(planned) && self.still_stands(pass)
+        {
+            self.consider_arrivals(pass);
+        } else {
+            self.start_over(pass);
+        }
+        // Whoever passed a head may have brought it up against a limit: then it is no longer in anybody's way.
+        while self.heads.iter().any(|head| is_out(head.waiter.key, pass)) {
+            pass.forget_those_who_stay();
+            self.start_over(pass);
+        }
+        if pass.explains {
+            forecast(pass, if pass.policy.has_backfill() { Passing::NoDelay } else { Passing::Nobody });
+        }
+    }
+
+    fn start_over(&mut self, pass: &mut Pass<'_>) {
+        self.heads.clear();
+        self.others.clear();
+        self.delays.clear();
+        self.unsettled = false;
+        self.consider_all(pass);
+    }
+
+    /// Whether everyone who arrived is behind the heads, or there is no head since nobody had to wait.
+    fn still_stands(&self, pass: &mut Pass<'_>) -> bool {
+        match self.heads.last() {
+            Some(last) => {
+                let last = self.others.last().map_or(last.waiter.key, |other| last.waiter.key.max(other.key));
+                let behind = pass.changes.arrived.first().is_none_or(|first| *first > last);
+                let first_fit = pass.policy.rule() == PlacementRule::FirstFit;
+                let on_nodes =
+                    |head: &Head| head.constraint.as_ref().is_some_and(BackfillConstraint::is_on_nodes);
+                behind
+                    // Other rules may choose other nodes for it now that some have gone to others.
+                    && (first_fit || !self.heads.iter().any(on_nodes))
+                    && self.heads.iter().all(|head| is_still_head(head.waiter.key, pass))
+            }
+            None => pass.ranking.len() == pass.changes.arrived.len(),
+        }
+    }
+
+    fn consider_arrivals(&mut self, pass: &mut Pass<'_>) {
+        for &key in &pass.changes.arrived {
+            self.consider(key, pass);
+        }
+        self.promise(pass);
+    }
+
+    fn consider_all(&mut self, pass: &mut Pass<'_>) {
+        let ranking = pass.ranking;
+        if pass.explains || !pass.cluster.is_uniform() {
+            for entry in ranking.entries() {
+                if !pass.explains && !self.heads.is_empty() && is_full(&pass.room.free()) {
+                    break;
+                }
+                self.consider_job(entry.key, pass.job_of(entry), pass);
+            }
+            return self.promise(pass);
+        }
+        let mut keys = ranking.keys();
+        let head = loop {
+            let Some(key) = keys.next() else { return };
+            self.consider(key, pass);
+            if !self.heads.is_empty() {
+                break key;
+            }
+        };
+        self.promise(pass);
+        let Some(start_filter) = self.start_filter(pass) else { return };
+        ranking.sift(Some(head), start_filter, |key| {
+            self.consider(key, pass);
+            self.start_filter(pass)
+        });
+    }
+
+    /// Who behind the head could still start, where all jobs may use the same nodes.
+    fn start_filter(&self, pass: &Pass<'_>) -> Option<StartFilter> {
+        let constraint = self.heads.first()?.constraint.as_ref()?;
+        let fleet = pass.cluster.capacity();
+        let free = pass.room.free();
+        let spare = constraint.spare(&free).unwrap_or(free);
+        (!is_full(&free)).then(|| StartFilter {
+            free,
+            left: constraint.shadow().since(pass.now),
+            spare,
+            fleet,
+        })
+    }
+
+    /// Looks at the next job in the queue.
+    fn consider(&mut self, key: Key, pass: &mut Pass<'_>) {
+        self.consider_job(key, pass.job(key), pass);
+    }
+
+    fn consider_job<'p>(&mut self, key: Key, job: Option<&'p Pending>, pass: &mut Pass<'p>) {
+        let Some(job) = job.filter(|_| !pass.has_started(key.job)) else { return };
+        if let Some(outcome) = pass.out_of_the_plan(job) {
+            return pass.note(job, outcome);
+        }
+        let before = self.heads.iter().map(|head| &head.waiter).chain(&self.others);
+        let in_the_way = before.filter(|waiter| waiter.is_in_the_way_of(job)).map(|waiter| waiter.key).min();
+        let passes = in_the_way.is_some();
+        if let Some(head) = in_the_way
+            && pass.policy.discipline == Discipline::Strict
+        {
+            self.wait_behind(key, job);
+            return pass.note(job, PassOutcome::BehindHead { head: head.job });
+        }
+        match self.way_past(job, pass) {
+            Ok(placement) => {
+                self.tell_gates(job, &placement, pass);
+                pass.start(job, placement, passes);
+            }
+            Err(PassOutcome::NoRoom) if !passes => {
+                pass.note(job, PassOutcome::NoRoom);
+                self.become_head(key, job, pass);
+            }
+            Err(outcome) => {
+                match outcome {
+                    PassOutcome::Held(_) => self.unsettled = true,
+                    _ => self.wait_behind(key, job),
+                }
+                pass.note(job, outcome);
+            }
+        }
+    }
+
+    /// A job waits that is no head. Those behind it that want the same nodes are no heads either.
+    fn wait_behind(&mut self, key: Key, job: &Pending) {
+        let waiter = Waiter::new(key, job);
+        let mut before = self.heads.iter().map(|head| &head.waiter).chain(&self.others);
+        if !before.any(|other| other.waits_for_the_same_as(&waiter)) {
+            self.others.push(waiter);
+        }
+    }
+
+    /// Where a job may start now without delaying a head.
+    fn way_past(&mut self, job: &Pending, pass: &Pass<'_>) -> Result<Placement, PassOutcome> {
+        let end = pass.now + job.spec.limit;
+        // What the backfill constraints leave beside them only shrinks during a pass: who is late for all of them and asks for the same as somebody
+        // who was refused is refused, too.
+        let slot_request = (job.request.shape, job.machines.number);
+        let is_plain =
+            job.rules.is_none() && self.constraints().all(|(_, constraint)| end > constraint.shadow());
+        if let Some((_, outcome)) =
+            self.delays.iter().find(|(refused, _)| is_plain && *refused == slot_request)
+        {
+            return Err(*outcome);
+        }
+        let variant = self.way_beside(job, end, pass);
+        if let Err(outcome @ PassOutcome::WouldDelay { .. }) = variant
+            && is_plain
+            && self.delays.len() < DELAYS_MAX
+        {
+            self.delays.push((slot_request, outcome));
+        }
+        variant
+    }
+
+    /// The same, looked at.
+    fn way_beside(&self, job: &Pending, end: SimTime, pass: &Pass<'_>) -> Result<Placement, PassOutcome> {
+        let mut placement = pass.attempt(job, None)?;
+        let late = || self.constraints().filter(|(_, constraint)| end > constraint.shadow());
+        let refusal = |(head, constraint): (JobId, &BackfillConstraint)| PassOutcome::WouldDelay {
+            head,
+            until: constraint.shadow(),
+        };
+        let mut caps = late().filter_map(|passed| Some((passed, passed.1.cap(job, pass.room)?)));
+        if let Some((first, mut cap)) = caps.next() {
+            for (_, other) in caps {
+                cap.iter_mut().zip(&other).for_each(|(cap, other)| *cap = cap.min(other));
+            }
+            placement = pass.attempt(job, Some(&cap)).map_err(|_| refusal(first))?;
+        }
+        match late().find(|(_, constraint)| !constraint.lets(job, &placement, pass.room)) {
+            Some(passed) => Err(refusal(passed)),
+            None => Ok(placement),
+        }
+    }
+
+    fn constraints(&self) -> impl Iterator<Item = (JobId, &BackfillConstraint)> {
+        self.heads.iter().filter_map(|head| Some((head.waiter.key.job, head.constraint.as_ref()?)))
+    }
+
+    fn tell_gates(&mut self, job: &Pending, placement: &Placement, pass: &Pass<'_>) {
+        let end = pass.now + job.spec.limit;
+        let constraints = self.heads.iter_mut().filter_map(|head| head.constraint.as_mut());
+        constraints
+            .filter(|constraint| end > constraint.shadow())
+            .for_each(|constraint| constraint.take(job, placement));
+    }
+
+    fn become_head(&mut self, key: Key, job: &Pending, pass: &mut Pass<'_>) {
+        let licence_reservations: Vec<ReservedLicences> =
+            self.constraints().map(|(_, constraint)| constraint.reserved_licences()).collect();
+        let constraint = open(pass, job, &licence_reservations);
+        // Without an end in sight there is nothing to keep for it: nobody has to wait behind it.
+        if constraint.is_some() || pass.policy.discipline == Discipline::Strict || job.is_plain() {
+            self.heads.push(Head { waiter: Waiter::new(key, job), constraint });
+        }
+    }
+
+    /// Writes the heads' reservations into the plan, once it is known who starts: for onlookers with the nodes that are kept for
+    /// them, or that will be free for them then.
+    fn promise(&self, pass: &mut Pass<'_>) {
+        let promises: Vec<Reservation> = match pass.explains {
+            true => self.heads.iter().filter_map(|head| in_nodes_and_jobs(head, pass)).collect(),
+            false => self.constraints().map(|(job, constraint)| bare(job, constraint)).collect(),
+        };
+        pass.reservations.extend(promises);
+    }
+}
+
+const fn bare(job: JobId, constraint: &BackfillConstraint) -> Reservation {
+    Reservation { job, at: constraint.shadow(), nodes: Vec::new(), waits_for: Vec::new() }
+}
+
+fn in_nodes_and_jobs(head: &Head, pass: &Pass<'_>) -> Option<Reservation> {
+    let (constraint, job) = (head.constraint.as_ref()?, pass.job(head.waiter.key)?);
+    let releases = releases(pass);
+    let mut promise = reservation(job, constraint.shadow(), pass.room, &releases, constraint.reserved());
+    add_holders_of_licences(&mut promise, job, &pass.licences(), &releases);
+    Some(promise)
+}
+
+/// The ends to come, with those of the jobs that the pass has started.
+fn releases<'p>(pass: &'p Pass<'_>) -> Releases<'p> {
+    let chosen = pass.starts.iter().map(|(job, start)| (*job, &start.placement));
+    Releases::new(pass.cluster, chosen, pass.now)
+}
+
+/// Whether a head still waits for the same, as far as that is not a matter of room. It leaves the race when others reach a limit of
+/// it; its nodes change as advance reservations come near, or, where it may not have many, as others take the best.
+fn is_still_head(key: Key, pass: &mut Pass<'_>) -> bool {
+    let Some(job) = pass.job(key) else { return false };
+    match &job.rules {
+        _ if pass.room.returns().next().is_some() => false,
+        None => true,
+        Some(rules) if rules.max_nodes.is_some() => false,
+        _ => pass.out_of_the_plan(job).is_none(),
+    }
+}
+
+/// Whether something else than room holds a head back by now.
+fn is_out(key: Key, pass: &mut Pass<'_>) -> bool {
+    let limited = |job: &&Pending| job.rules.is_some();
+    pass.job(key).filter(limited).is_some_and(|job| pass.out_of_the_plan(job).is_some())
+}
+
+/// Whether nothing is left that a job could run on.
+const fn is_full(free: &Resources) -> bool {
+    free.cpus == 0 && free.gpus == 0
+}
+
+/// Opens the backfill constraint behind a head. `licence_reservations` are the licences that are promised to those before it.
+fn open(
+    pass: &Pass<'_>,
+    head: &Pending,
+    licence_reservations: &[ReservedLicences],
+) -> Option<BackfillConstraint> {
+    if pass.policy.discipline == Discipline::Strict {
+        return None;
+    }
+    BackfillConstraint::open(
+        &pass.policy.discipline,
+        head,
+        pass.room,
+        &releases(pass),
+        &pass.licences(),
+        licence_reservations,
+        pass.now,
+    )
+}

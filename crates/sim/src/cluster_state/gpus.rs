@@ -1,0 +1,27 @@
+//! What the cluster state holds of single GPUs: which are broken, as their nodes reported.
+
+use switchyard_model::{GpuFaults, NodeId};
+
+use super::{Applied, ClusterState};
+
+impl ClusterState {
+    /// What is wrong with the GPUs of a node, as far as that is committed.
+    pub fn gpu_faults(&self, node: NodeId) -> GpuFaults {
+        self.gpus.get(&node).copied().unwrap_or_default()
+    }
+
+    pub(super) fn apply_gpus(&mut self, node: NodeId, incarnation: u32, faults: GpuFaults) -> Applied {
+        // What an earlier life reported is over: with a boot all GPUs are back.
+        if self.nodes.get(node.index()).is_none_or(|record| incarnation < record.incarnation) {
+            return Applied::Stale;
+        }
+        if self.gpu_faults(node) == faults {
+            return Applied::Duplicate;
+        }
+        match faults.is_empty() {
+            true => self.gpus.remove(&node),
+            false => self.gpus.insert(node, faults),
+        };
+        Applied::Done
+    }
+}

@@ -1,0 +1,42 @@
+//! The cluster state as bytes: for a snapshot, which takes the place of the log that led to it, and for the run's digest.
+
+use std::sync::Arc;
+
+use switchyard_model::RunDigest;
+
+use super::ClusterState;
+
+impl ClusterState {
+    /// As bytes for a snapshot. Sessions are in it, so that a request that is repeated later is still known.
+    pub(crate) fn encode(&self) -> Option<Arc<[u8]>> {
+        let mut image = postcard::to_stdvec(self).ok()?;
+        if !self.gpus.is_empty() {
+            image.extend(postcard::to_stdvec(&self.gpus).ok()?);
+        }
+        Some(image.into())
+    }
+
+    /// From the bytes of a snapshot.
+    pub(crate) fn decode(image: &[u8]) -> Option<ClusterState> {
+        let (mut cluster_state, rest): (ClusterState, &[u8]) = postcard::take_from_bytes(image).ok()?;
+        if !rest.is_empty() {
+            cluster_state.gpus = postcard::from_bytes(rest).ok()?;
+        }
+        Some(cluster_state)
+    }
+
+    /// Lets a digest take in what stands here.
+    pub fn add_to(&self, digest: &mut RunDigest) {
+        let ClusterState { jobs, nodes, sessions, setting, roster, gpus, .. } = self;
+        match postcard::to_stdvec(&(jobs, nodes, sessions, setting)) {
+            Ok(bytes) => digest.absorb(&bytes),
+            Err(error) => digest.absorb(error.to_string().as_bytes()),
+        }
+        if let (false, Ok(bytes)) = (roster.is_as_founded(), postcard::to_stdvec(roster)) {
+            digest.absorb(&bytes);
+        }
+        if let (false, Ok(bytes)) = (gpus.is_empty(), postcard::to_stdvec(gpus)) {
+            digest.absorb(&bytes);
+        }
+    }
+}

@@ -1,0 +1,472 @@
+//! The replicated state machine: all replicas keep it alike by applying the same entries in the same order.
+//!
+//! An entry is a proposal until it is applied. [`ClusterState::apply`] checks each against the cluster state as it stands then, because a
+//! proposal may be old by the time it commits: its leader may have been deposed, its job requeued, its node gone.
+
+mod accounting;
+mod gpus;
+mod image;
+mod jobs;
+mod nodes;
+mod orders;
+mod roster;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use imbl::Vector;
+use serde::{Deserialize, Serialize};
+use switchyard_model::{
+    Fleet, GpuFault, GpuFaults, GpuSet, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement, Resources,
+    SimTime,
+};
+use switchyard_raft::Membership;
+
+use crate::policies::{Policies, Setting};
+use crate::sabotage::{Broken, Sabotage};
+
+use nodes::has_room;
+
+pub use accounting::{AccountingRecord, Change};
+pub use jobs::Jobs;
+pub use nodes::{NodeRecord, NodeState};
+pub use orders::{Order, OrderError, Stop};
+pub use roster::{HostAssignment, Roster, peer_id, replica_of};
+
+/// What a client asks of the control plane.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
+pub enum Op {
+    /// Take this job.
+    Submit(Arc<JobSpec>),
+    /// Switch backfill on or off.
+    SetBackfill(bool),
+    /// Schedule by the policy of this name.
+    SetPolicy(Arc<str>),
+    /// Do something about one job or node.
+    Order {
+        order: Order,
+        /// When it was asked.
+        at: SimTime,
+    },
+    /// From the leader, in place of [`Op::Submit`]: it could not save the script of this job, and refuses it.
+    Unsaved(JobId),
+}
+
+/// A request with its name: `seq` counts up within a session, so that a retry is known for what it is.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Request {
+    /// Who asks.
+    pub session: u64,
+    /// Its how-manieth request this is, from 1.
+    pub seq: u64,
+    /// What is asked.
+    pub op: Op,
+}
+
+/// What a client is told.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Reply {
+    /// It is in the cluster state for good.
+    Accepted,
+    /// There is a job with this number already.
+    DuplicateJob,
+    /// There is no policy of this name.
+    NoSuchPolicy,
+    /// The cluster state has an [`OrderError`].
+    NotPossible,
+    /// An I/O error: the script could not be saved, and the job has no number.
+    NotSaved,
+}
+
+/// Why a node's state is changed, or a job requeued: silence alone is never enough.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Evidence {
+    /// The node reported.
+    Report,
+    /// Nothing was heard since then. Good for suspicion, not for more.
+    Silence {
+        /// When its last report came in, or when this leader began to listen.
+        since: SimTime,
+    },
+    /// Its lease must have ended: an agent stops its jobs by then at the latest.
+    LeaseEnded {
+        /// The end of the last lease that it can hold.
+        at: SimTime,
+    },
+    /// It came back as a new incarnation, which starts without jobs.
+    NewIncarnation {
+        /// The new incarnation.
+        incarnation: u32,
+    },
+    /// The node reported that the process died with one of its GPUs.
+    DeadGpu {
+        /// The GPU's place in the node.
+        slot: u32,
+        /// What befell it.
+        fault: GpuFault,
+    },
+}
+
+/// Why a job that runs goes back to the queue.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
+pub enum Cause {
+    /// A node under it was lost.
+    Lost {
+        node: NodeId,
+        /// How that is known.
+        evidence: Evidence,
+    },
+    /// The operator ordered it.
+    Ordered,
+}
+
+/// One line of the replicated log.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
+pub enum Entry {
+    /// A client's request.
+    Request(Request),
+    /// The leader's scheduler starts a job.
+    Start {
+        job: JobId,
+        /// Its how-manieth attempt, from 1.
+        attempt: u32,
+        placement: Placement,
+        /// When this was decided.
+        at: SimTime,
+        /// Whether it passed a job that waits before it.
+        backfilled: bool,
+    },
+    /// All parts of a job have ended.
+    Finish {
+        job: JobId,
+        attempt: u32,
+        /// How it ended.
+        outcome: Outcome,
+        /// When its last part ended.
+        at: SimTime,
+    },
+    /// A running job goes back to the queue.
+    Requeue {
+        job: JobId,
+        /// The attempt that is over.
+        attempt: u32,
+        cause: Cause,
+        /// When this was decided.
+        at: SimTime,
+    },
+    /// A node changes its state.
+    Node {
+        node: NodeId,
+        /// The life that this is about: a node's restarts and self-fencings are counted.
+        incarnation: u32,
+        /// Its state from now on.
+        state: NodeState,
+        /// See [`Evidence`].
+        evidence: Evidence,
+        /// When this was decided.
+        at: SimTime,
+    },
+    /// Just these GPUs of a node are broken, as it reported: nobody starts on them.
+    Gpus {
+        node: NodeId,
+        /// The life in which it reported.
+        incarnation: u32,
+        /// What is wrong with them.
+        faults: GpuFaults,
+        /// When this was decided.
+        at: SimTime,
+    },
+}
+
+/// Where a job stands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum JobState {
+    /// Waits.
+    Pending,
+    /// Was started and has not ended yet.
+    Running,
+    /// Has ended.
+    Finished(Outcome),
+}
+
+/// What stands in the cluster state about a job.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct JobRecord {
+    /// What was asked.
+    pub spec: Arc<JobSpec>,
+    /// Where it stands.
+    pub state: JobState,
+    /// How often it was started so far.
+    pub attempt: u32,
+    /// What it holds, or held last.
+    pub placement: Placement,
+    /// The life of each node of the placement when the job was started there.
+    pub incarnations: Vec<u32>,
+    /// When its last start was decided.
+    pub started_at: SimTime,
+    /// When it ended.
+    pub ended_at: SimTime,
+    /// Whether its last start passed a job that waits before it.
+    pub backfilled: bool,
+    /// Whether the operator holds it back.
+    pub held: bool,
+    /// What the operator wants of it while it runs.
+    pub stop: Option<Stop>,
+}
+
+/// What became of an entry when it was applied.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Applied {
+    /// It holds.
+    Done,
+    /// A retry of something that holds already.
+    Duplicate,
+    /// It came too late and changes nothing.
+    Stale,
+}
+
+/// The replicated state.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct ClusterState {
+    jobs: Jobs,
+    nodes: Vec<NodeRecord>,
+    sessions: BTreeMap<u64, (u64, Reply)>,
+    setting: Setting,
+    newest: Option<JobId>,
+    roster: Roster,
+    accounting: Vector<AccountingRecord>,
+    /// Nodes without a broken GPU are left out. In an image it comes last, and only if there is any.
+    #[serde(skip)]
+    gpus: BTreeMap<NodeId, GpuFaults>,
+}
+
+impl Entry {
+    /// As bytes for the log.
+    pub fn encode(&self) -> Option<Arc<[u8]>> {
+        postcard::to_stdvec(self).ok().map(Into::into)
+    }
+
+    /// From the bytes of the log.
+    pub fn decode(data: &[u8]) -> Option<Entry> {
+        postcard::from_bytes(data).ok()
+    }
+}
+
+impl ClusterState {
+    /// An empty cluster state for these machines and replicas, with the scheduler set like this.
+    pub fn new(fleet: &Fleet, setting: Setting, roster: Roster) -> Self {
+        let node = NodeRecord {
+            state: NodeState::Joining,
+            incarnation: 0,
+            drained: false,
+            used: Resources::default(),
+            used_gpus: GpuSet::default(),
+        };
+        ClusterState {
+            jobs: Jobs::default(),
+            nodes: vec![node; fleet.nodes().len()],
+            sessions: BTreeMap::new(),
+            setting,
+            newest: None,
+            roster,
+            accounting: Vector::new(),
+            gpus: BTreeMap::new(),
+        }
+    }
+
+    /// All jobs that were ever accepted, by number.
+    pub const fn jobs(&self) -> &Jobs {
+        &self.jobs
+    }
+
+    /// One job.
+    pub fn job(&self, job: JobId) -> Option<&JobRecord> {
+        self.jobs.get(job)
+    }
+
+    /// The job that was accepted last.
+    pub const fn newest(&self) -> Option<JobId> {
+        self.newest
+    }
+
+    /// Which replicas should take part, and which do.
+    pub const fn roster(&self) -> &Roster {
+        &self.roster
+    }
+
+    /// The log has a new group of replicas.
+    pub(crate) fn regroup(&mut self, group: &Membership) {
+        self.roster.regroup(group);
+    }
+
+    /// All nodes, by number.
+    pub fn nodes(&self) -> &[NodeRecord] {
+        &self.nodes
+    }
+
+    /// One node.
+    pub fn node(&self, node: NodeId) -> Option<&NodeRecord> {
+        self.nodes.get(node.index())
+    }
+
+    /// How the operator has set the scheduler.
+    pub const fn setting(&self) -> &Setting {
+        &self.setting
+    }
+
+    /// Every start and end of a job so far, in order, for the accounting.
+    pub const fn accounting(&self) -> &Vector<AccountingRecord> {
+        &self.accounting
+    }
+
+    /// The answer to a request that was applied already.
+    pub fn answer(&self, session: u64, seq: u64) -> Option<Reply> {
+        let (last, reply) = self.sessions.get(&session)?;
+        (*last == seq).then_some(*reply)
+    }
+
+    /// Whether a request of this session is older than what was answered last.
+    pub fn is_past(&self, session: u64, seq: u64) -> bool {
+        self.sessions.get(&session).is_some_and(|(last, _)| seq < *last)
+    }
+
+    /// Applies the next entry of the log. Deterministic: replicas that apply the same entries hold equal cluster states.
+    pub(crate) fn apply(
+        &mut self,
+        entry: &Entry,
+        fleet: &Fleet,
+        policies: &Policies,
+        broken: Broken,
+    ) -> Applied {
+        let applied = match entry {
+            Entry::Request(request) => self.apply_request(request, policies, broken),
+            Entry::Start { job, attempt, placement, at, backfilled } => {
+                self.apply_start(*job, *attempt, placement, *at, *backfilled, fleet)
+            }
+            Entry::Finish { job, attempt, outcome, at } => {
+                self.leave(*job, *attempt, JobState::Finished(*outcome), *at, true)
+            }
+            Entry::Requeue { job, attempt, at, .. } => {
+                let frees = !broken.has(Sabotage::RequeuedJobsHoldNothing);
+                self.leave(*job, *attempt, JobState::Pending, *at, frees)
+            }
+            Entry::Node { node, incarnation, state, .. } => self.apply_node(*node, *incarnation, *state),
+            Entry::Gpus { node, incarnation, faults, .. } => self.apply_gpus(*node, *incarnation, *faults),
+        };
+        if applied == Applied::Done {
+            self.accounting.extend(AccountingRecord::of(entry, &self.jobs));
+        }
+        applied
+    }
+
+    fn apply_request(&mut self, request: &Request, policies: &Policies, broken: Broken) -> Applied {
+        let counts_once = !broken.has(Sabotage::RequestsCountOnce);
+        if counts_once && self.sessions.get(&request.session).is_some_and(|(last, _)| request.seq <= *last) {
+            return Applied::Duplicate;
+        }
+        let reply = match &request.op {
+            op @ (Op::SetBackfill(_) | Op::SetPolicy(_)) => match policies.after(&self.setting, op) {
+                Ok(setting) => {
+                    self.setting = setting;
+                    Reply::Accepted
+                }
+                Err(_) => Reply::NoSuchPolicy,
+            },
+            Op::Order { order, at } => self.apply_order(*order, *at),
+            Op::Submit(spec) if self.jobs.get(spec.id).is_some() => Reply::DuplicateJob,
+            Op::Submit(spec) => {
+                self.jobs.insert(JobRecord::submitted(Arc::clone(spec)));
+                self.newest = Some(spec.id);
+                Reply::Accepted
+            }
+            Op::Unsaved(_) => Reply::NotSaved,
+        };
+        self.sessions.insert(request.session, (request.seq, reply));
+        if reply == Reply::Accepted { Applied::Done } else { Applied::Stale }
+    }
+
+    fn apply_start(
+        &mut self,
+        job: JobId,
+        attempt: u32,
+        placement: &Placement,
+        at: SimTime,
+        backfilled: bool,
+        fleet: &Fleet,
+    ) -> Applied {
+        let sound = |share: &NodeShare| !self.gpu_faults(share.node).all().overlaps(share.gpus);
+        let room = placement.0.iter().all(|share| has_room(&self.nodes, fleet, share) && sound(share));
+        let Some(record) = self.jobs.get_mut(job) else { return Applied::Stale };
+        let due = record.state == JobState::Pending && !record.held && record.attempt + 1 == attempt;
+        if !due || !room || placement.0.is_empty() {
+            return Applied::Stale;
+        }
+        record.state = JobState::Running;
+        record.attempt = attempt;
+        record.started_at = at;
+        record.backfilled = backfilled;
+        record.placement = placement.clone();
+        record.incarnations.clear();
+        for share in &placement.0 {
+            let Some(node) = self.nodes.get_mut(share.node.index()) else { continue };
+            record.incarnations.push(node.incarnation);
+            node.used.cpus += share.cpus;
+            node.used.memory_mib += share.memory_mib;
+            node.used_gpus = node.used_gpus.union(share.gpus);
+        }
+        Applied::Done
+    }
+
+    fn leave(&mut self, job: JobId, attempt: u32, next: JobState, at: SimTime, frees: bool) -> Applied {
+        let Some(record) = self.jobs.get_mut(job) else { return Applied::Stale };
+        if record.state != JobState::Running || record.attempt != attempt {
+            return Applied::Stale;
+        }
+        record.state = next;
+        record.ended_at = at;
+        record.stop = None;
+        for share in record.placement.0.iter().filter(|_| frees) {
+            let Some(node) = self.nodes.get_mut(share.node.index()) else { continue };
+            node.used.cpus -= share.cpus;
+            node.used.memory_mib -= share.memory_mib;
+            node.used_gpus = node.used_gpus.minus(share.gpus);
+        }
+        Applied::Done
+    }
+
+    fn apply_node(&mut self, node: NodeId, incarnation: u32, state: NodeState) -> Applied {
+        let Some(record) = self.nodes.get_mut(node.index()) else { return Applied::Stale };
+        // A node that is down stays so in this life: its agent has stopped everything and must begin a new one.
+        let over = record.state == NodeState::Down && incarnation == record.incarnation;
+        if incarnation < record.incarnation || over {
+            return Applied::Stale;
+        }
+        if record.incarnation == incarnation && record.state == state {
+            return Applied::Duplicate;
+        }
+        record.incarnation = incarnation;
+        record.state = state;
+        Applied::Done
+    }
+}
+
+impl JobRecord {
+    fn submitted(spec: Arc<JobSpec>) -> Self {
+        JobRecord {
+            spec,
+            state: JobState::Pending,
+            attempt: 0,
+            placement: Placement::default(),
+            incarnations: Vec::new(),
+            started_at: SimTime::ZERO,
+            ended_at: SimTime::ZERO,
+            backfilled: false,
+            held: false,
+            stop: None,
+        }
+    }
+}

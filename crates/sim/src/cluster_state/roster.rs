@@ -1,0 +1,164 @@
+//! Which replicas should take part in the control plane, and which do: what the operator ordered, and what the log says.
+//!
+//! The leader brings the two together, one change after the other, and so does the next one if it is deposed meanwhile. A
+//! replica that begins with an empty disk is a new member with a new name: under the old one it could vote a second time.
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::ReplicaId;
+use switchyard_raft::{Membership, PeerId};
+
+use super::{Order, OrderError};
+
+/// The name of a replica in the consensus core: its number, and its life.
+pub const fn peer_id(replica: ReplicaId, life: u32) -> PeerId {
+    (life as PeerId) << 32 | replica.0 as PeerId
+}
+
+/// The replica with this name in the consensus core, in whatever life.
+pub const fn replica_of(peer: PeerId) -> ReplicaId {
+    ReplicaId(peer as u32)
+}
+
+/// What is ordered for one host.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HostAssignment {
+    /// Whether its replica should take part.
+    pub takes_part: bool,
+    /// In which life. Each begins with an empty disk.
+    pub life: u32,
+}
+
+/// The hosts of the control plane, and the group as it was committed last.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Roster {
+    founders: u32,
+    #[serde(rename = "seats")]
+    assignments: Vec<HostAssignment>,
+    group: Membership,
+}
+
+impl Roster {
+    /// A group of the first `founders` replicas, and some hosts to spare.
+    pub(crate) fn new(founders: u32, spares: u32) -> Self {
+        let assignment = |id| HostAssignment { takes_part: id < founders, life: 0 };
+        let group = Membership { voters: (0..founders).map(PeerId::from).collect(), ..Membership::default() };
+        Roster { founders, assignments: (0..founders + spares).map(assignment).collect(), group }
+    }
+
+    /// How many replicas began, with names that are their numbers.
+    pub(crate) const fn founders(&self) -> u32 {
+        self.founders
+    }
+
+    /// The group as it was committed last.
+    pub const fn group(&self) -> &Membership {
+        &self.group
+    }
+
+    /// All hosts, by number.
+    pub fn assignments(&self) -> impl Iterator<Item = (ReplicaId, HostAssignment)> {
+        (0..).map(ReplicaId).zip(self.assignments.iter().copied())
+    }
+
+    /// The names under which replicas should take part.
+    fn wanted(&self) -> impl Iterator<Item = PeerId> {
+        self.assignments()
+            .filter(|(_, assignment)| assignment.takes_part)
+            .map(|(replica, assignment)| peer_id(replica, assignment.life))
+    }
+
+    /// Whether this one should take part, in this life.
+    pub(crate) fn wants(&self, peer: PeerId) -> bool {
+        self.wanted().any(|wanted| wanted == peer)
+    }
+
+    /// Whether just those take part who should.
+    pub fn is_settled(&self) -> bool {
+        let Membership { voters, outgoing, learners } = &self.group;
+        outgoing.is_empty()
+            && learners.is_empty()
+            && self.wanted().count() == voters.len()
+            && voters.iter().all(|peer| self.wants(*peer))
+    }
+
+    /// The next host whose replica votes, in a circle.
+    pub(crate) fn next_voter(&self, after: ReplicaId) -> ReplicaId {
+        let hosts = self.assignments.len() as u32;
+        let others = (1..=hosts).map(|step| ReplicaId((after.0 + step) % hosts));
+        let votes = |id: &ReplicaId| self.group.voters.iter().any(|peer| replica_of(*peer) == *id);
+        others.into_iter().find(votes).unwrap_or(after)
+    }
+
+    /// Whether nothing was ever ordered.
+    pub(super) fn is_as_founded(&self) -> bool {
+        self.assignments()
+            .all(|(id, assignment)| assignment.life == 0 && assignment.takes_part == (id.0 < self.founders))
+    }
+
+    pub(super) fn order_error(&self, order: Order) -> Result<(), OrderError> {
+        let (Order::AddReplica(id) | Order::RemoveReplica(id) | Order::ReplaceReplica(id)) = order else {
+            return Ok(());
+        };
+        let Some(HostAssignment { takes_part, .. }) = self.assignments.get(id.index()).copied() else {
+            return Ok(());
+        };
+        let others = self.wanted().count() - usize::from(takes_part);
+        let needed = match order {
+            Order::AddReplica(_) => 0,
+            Order::RemoveReplica(_) => 1,
+            // A single one couldn't do without its disk.
+            _ => 2,
+        };
+        match order {
+            Order::AddReplica(_) if takes_part => Err(OrderError::IsSo),
+            Order::RemoveReplica(_) if !takes_part => Err(OrderError::IsSo),
+            Order::ReplaceReplica(_) if !takes_part => Err(OrderError::TakesNoPart(id)),
+            _ if others < needed => Err(OrderError::TooFewOthers(id)),
+            _ => Ok(()),
+        }
+    }
+
+    pub(super) fn follow(&mut self, order: Order) {
+        let (Order::AddReplica(id) | Order::RemoveReplica(id) | Order::ReplaceReplica(id)) = order else {
+            return;
+        };
+        let Some(assignment) = self.assignments.get(id.index()).copied() else { return };
+        let next = match order {
+            Order::RemoveReplica(_) => HostAssignment { takes_part: false, ..assignment },
+            _ => HostAssignment { takes_part: true, life: assignment.life + 1 },
+        };
+        self.assignments.iter_mut().skip(id.index()).take(1).for_each(|assignment| *assignment = next);
+    }
+
+    /// The log has a new group.
+    pub(crate) fn regroup(&mut self, group: &Membership) {
+        self.group.clone_from(group);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+
+    #[test]
+    fn a_roster_is_settled_when_just_those_take_part_who_should() {
+        let mut roster = Roster::new(3, 1);
+        let (b, d) = (ReplicaId(1), ReplicaId(3));
+        assert!(roster.is_settled() && roster.is_as_founded());
+        roster.follow(Order::ReplaceReplica(b));
+        assert!(!roster.is_settled());
+        roster.regroup(&Membership { voters: vec![0, 2], ..Membership::default() });
+        assert!(!roster.is_settled(), "B's next life is missing");
+        roster.regroup(&Membership { voters: vec![0, 2, peer_id(b, 1)], ..Membership::default() });
+        assert!(roster.is_settled() && !roster.is_as_founded());
+        assert_eq!(roster.order_error(Order::AddReplica(d)), Ok(()));
+        assert_eq!(roster.order_error(Order::RemoveReplica(d)), Err(OrderError::IsSo));
+        assert_eq!(roster.order_error(Order::ReplaceReplica(d)), Err(OrderError::TakesNoPart(d)));
+        roster.follow(Order::RemoveReplica(b));
+        assert_eq!(
+            roster.order_error(Order::ReplaceReplica(ReplicaId(0))),
+            Err(OrderError::TooFewOthers(ReplicaId(0)))
+        );
+    }
+}

@@ -1,0 +1,241 @@
+//! Shared simulation context: clock, event queue, network, invariant checker.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::Arc;
+
+use switchyard_model::{Fleet, JobId, NodeId, ReplicaId, SimDuration, SimTime, Truth};
+
+use crate::accounting::Accounting;
+use crate::check::InvariantChecker;
+use crate::cluster_state::{ClusterState, Roster};
+use crate::endpoint::Endpoint;
+use crate::event::Event;
+use crate::event_queue::EventQueue;
+use crate::hosts::Clocks;
+use crate::net::{Flight, InFlightMessage, Landed, Network};
+use crate::policies::Policies;
+use crate::record::Recorder;
+use crate::sabotage::{Broken, BrokenSince};
+use crate::timing::Timing;
+use crate::wire::{Part, Wire};
+
+/// An entry of the event queue.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum ScheduledEvent {
+    /// A message arrives.
+    Arrives { flight: u32 },
+    /// A replica's Raft clock ticks.
+    Tick { replica: ReplicaId, epoch: u32 },
+    /// The oldest write of a replica is durable.
+    Synced { replica: ReplicaId, epoch: u32 },
+    /// A leader's scheduler may be due.
+    Pass { replica: ReplicaId, epoch: u32 },
+    /// A node's report is due.
+    ReportDue { node: NodeId, boot: u32 },
+    /// A node's lease may end now.
+    LeaseEnds { node: NodeId, boot: u32 },
+    /// A part has done its work, or is at its limit.
+    PartEnds { node: NodeId, incarnation: u32, part: Part },
+    /// A node's GPU broke or came back.
+    GpusChanged { node: NodeId, boot: u32 },
+    /// The next job of the workload is submitted.
+    Submit { next: u32 },
+    /// The login host has waited long enough for its answer.
+    Retry { seq: u64, tries: u32 },
+    /// What was sent to the accounting is in its database.
+    Accounted { write: u32 },
+}
+
+/// A message that was lost.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Loss {
+    /// The message, as it was under way.
+    pub flight: Flight,
+    /// When.
+    pub at: SimTime,
+}
+
+/// How many lost messages are remembered for the picture.
+const LOSSES_KEPT: usize = 64;
+
+/// The shared part of the world; components get it as an argument and keep no hold of it.
+#[derive(Clone, Debug)]
+pub(crate) struct SimContext {
+    pub(crate) now: SimTime,
+    pub(crate) timing: Arc<Timing>,
+    pub(crate) fleet: Arc<Fleet>,
+    pub(crate) policies: Arc<Policies>,
+    pub(crate) truths: Arc<BTreeMap<JobId, Truth>>,
+    pub(crate) queue: EventQueue<ScheduledEvent>,
+    pub(crate) net: Network,
+    pub(crate) clocks: Clocks,
+    pub(crate) accounting: Accounting,
+    /// Whether the shared file system takes no writes: the controller keeps the scripts of jobs there. What it decides stands in the
+    /// log, on the replicas' own disks.
+    pub(crate) storage_is_read_only: bool,
+    /// Power feeds that are out.
+    pub(crate) dark_feeds: BTreeSet<u32>,
+    /// Processes that stand still, and what waits for them, with the moments when it was due.
+    pub(crate) paused: BTreeMap<Endpoint, Vec<(SimTime, ScheduledEvent)>>,
+    /// The replicas as the scenario has them at the start.
+    pub(crate) roster: Arc<Roster>,
+    pub(crate) recorder: Recorder,
+    pub(crate) checker: InvariantChecker,
+    /// Rules that are broken on purpose.
+    pub(crate) broken: Broken,
+    /// The same for what is read from the log.
+    pub(crate) broken_since: BrokenSince,
+    pub(crate) losses: VecDeque<Loss>,
+    /// Messages that were lost so far.
+    pub(crate) losses_total: u64,
+    /// Messages carried for each node, in both directions.
+    pub(crate) traffic: Vec<u64>,
+    /// Messages carried between each replica and the others, in both directions.
+    pub(crate) replica_traffic: Vec<u64>,
+    /// Scheduling passes that were run.
+    pub(crate) passes: u64,
+}
+
+impl SimContext {
+    pub(crate) fn new(
+        seed: u64,
+        roster: Roster,
+        timing: Timing,
+        fleet: Arc<Fleet>,
+        policies: Policies,
+        truths: BTreeMap<JobId, Truth>,
+    ) -> Self {
+        let replicas = roster.assignments().count() as u32;
+        let recorder = Recorder::new(ClusterState::new(&fleet, policies.first().clone(), roster.clone()));
+        let net = Network::new(seed, replicas, Arc::clone(&fleet), &timing);
+        let traffic = vec![0; fleet.nodes().len()];
+        let checker = InvariantChecker::new(roster.founders(), replicas, &timing);
+        SimContext {
+            now: SimTime::ZERO,
+            timing: Arc::new(timing),
+            fleet,
+            policies: Arc::new(policies),
+            truths: Arc::new(truths),
+            queue: EventQueue::new(),
+            net,
+            clocks: Clocks::default(),
+            accounting: Accounting::default(),
+            storage_is_read_only: false,
+            dark_feeds: BTreeSet::new(),
+            paused: BTreeMap::new(),
+            roster: Arc::new(roster),
+            recorder,
+            checker,
+            broken: Broken::default(),
+            broken_since: BrokenSince::default(),
+            losses: VecDeque::new(),
+            losses_total: 0,
+            traffic,
+            replica_traffic: vec![0; replicas as usize],
+            passes: 0,
+        }
+    }
+
+    /// A leader's scheduler is due at `at`, after everything else that happens then.
+    pub(crate) fn pass_at(&mut self, at: SimTime, replica: ReplicaId, epoch: u32) {
+        self.queue.push_last(at, ScheduledEvent::Pass { replica, epoch });
+    }
+
+    /// The checker hears of a tick of a replica's clock.
+    pub(crate) fn watch_tick(&mut self, replica: ReplicaId) {
+        let SimContext { now, net, paused, checker, .. } = self;
+        let well = |from, to| net.is_well(from, to, *now) && !paused.contains_key(&from);
+        checker.replica_ticks(replica, well);
+    }
+
+    /// Something will happen after `delay`.
+    pub(crate) fn after(&mut self, delay: SimDuration, what: ScheduledEvent) {
+        self.queue.push(self.now + delay, what);
+    }
+
+    /// Whom to ask when this replica doesn't answer: the next one that takes part, by what the site's name service says.
+    pub(crate) fn next_replica(&self, after: ReplicaId) -> ReplicaId {
+        self.recorder.cluster_state().roster().next_voter(after)
+    }
+
+    pub(crate) fn tell(&mut self, event: Event) {
+        self.recorder.tell(self.now, event);
+    }
+
+    /// Puts a message on the network. It may be lost at once, or later if a cut comes before it arrives.
+    pub(crate) fn send(&mut self, from: Endpoint, to: Endpoint, wire: Wire) {
+        let sent = self.net.send(from, to, wire, self.now);
+        if let Some(in_flight) = sent.lost {
+            self.lose(&in_flight);
+            return;
+        }
+        let among_replicas = matches!((from, to), (Endpoint::Replica(_), Endpoint::Replica(_)));
+        for end in [from, to] {
+            let carried = match end {
+                Endpoint::Node(node) => self.traffic.get_mut(node.index()),
+                Endpoint::Replica(replica) if among_replicas => self.replica_traffic.get_mut(replica.index()),
+                Endpoint::Replica(_) | Endpoint::Login => None,
+            };
+            carried.into_iter().for_each(|carried| *carried += 1);
+        }
+        self.fly(sent.flying.into_iter().flatten());
+    }
+
+    /// These messages arrive at these moments.
+    pub(crate) fn fly(&mut self, flights: impl IntoIterator<Item = (u32, SimTime)>) {
+        for (flight, arrives) in flights {
+            self.queue.push(arrives, ScheduledEvent::Arrives { flight });
+        }
+    }
+
+    /// Whether this is for a process that stands still; it waits then.
+    pub(crate) fn waits(&mut self, scheduled: ScheduledEvent) -> bool {
+        let host = match scheduled {
+            ScheduledEvent::Arrives { flight } => self.net.flight(flight).map(|in_flight| in_flight.to),
+            ScheduledEvent::Tick { replica, .. }
+            | ScheduledEvent::Synced { replica, .. }
+            | ScheduledEvent::Pass { replica, .. } => Some(Endpoint::Replica(replica)),
+            ScheduledEvent::ReportDue { node, .. }
+            | ScheduledEvent::PartEnds { node, .. }
+            | ScheduledEvent::GpusChanged { node, .. } => Some(Endpoint::Node(node)),
+            // A lease is kept by a watchdog beside the agent, or a paused one would let jobs run beyond its end.
+            ScheduledEvent::LeaseEnds { .. }
+            | ScheduledEvent::Submit { .. }
+            | ScheduledEvent::Retry { .. }
+            | ScheduledEvent::Accounted { .. } => None,
+        };
+        let waiting = host.and_then(|host| self.paused.get_mut(&host));
+        let waits = waiting.is_some();
+        waiting.into_iter().for_each(|waiting| waiting.push((self.now, scheduled)));
+        waits
+    }
+
+    /// A process doesn't stand still any more: what waited for it comes now, in its old order. Only the tick comes first, which
+    /// completes what the process knows of the time.
+    pub(crate) fn wake(&mut self, host: Endpoint) {
+        let mut waited = self.paused.remove(&host).unwrap_or_default();
+        waited.sort_by_key(|(_, scheduled)| !matches!(scheduled, ScheduledEvent::Tick { .. }));
+        for (_, scheduled) in waited {
+            self.queue.push(self.now, scheduled);
+        }
+    }
+
+    /// A message is due: hands it over, unless something keeps it.
+    pub(crate) fn land(&mut self, flight: u32) -> Option<InFlightMessage> {
+        match self.net.land(flight, self.now) {
+            Landed::Here(in_flight) => return Some(in_flight),
+            Landed::Lost(in_flight) => self.lose(&in_flight),
+            Landed::Later(at) => self.queue.push(at, ScheduledEvent::Arrives { flight }),
+            Landed::Held => {}
+        }
+        None
+    }
+
+    pub(crate) fn lose(&mut self, in_flight: &InFlightMessage) {
+        if self.losses.len() == LOSSES_KEPT {
+            self.losses.pop_front();
+        }
+        self.losses_total += 1;
+        self.losses.push_back(Loss { flight: in_flight.look(), at: self.now });
+    }
+}

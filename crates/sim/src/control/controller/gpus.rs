@@ -1,0 +1,53 @@
+//! The leader and single GPUs: what nodes report of them goes into the cluster state, and the scheduler leaves the broken ones alone.
+
+use switchyard_model::{GpuFaults, NodeId};
+
+use super::{Core, LeaderController};
+use crate::cluster_state::{ClusterState, Entry};
+use crate::context::SimContext;
+use crate::wire::Report;
+
+impl LeaderController {
+    /// Compares what a node says of its GPUs with what the cluster state says, and proposes what is new.
+    pub(super) fn hear_of_gpus(
+        &mut self,
+        report: &Report,
+        core: &mut Core,
+        cluster_state: &ClusterState,
+        context: &SimContext,
+    ) {
+        let node = report.node;
+        let Some(liveness) = self.liveness_of.get_mut(node.index()) else { return };
+        if report.sent_at < liveness.newest {
+            return;
+        }
+        liveness.newest = report.sent_at;
+        let (incarnation, faults) = (report.incarnation, report.gpus);
+        if liveness.gpus.unwrap_or_else(|| cluster_state.gpu_faults(node)) == faults {
+            return;
+        }
+        if Self::propose(core, &Entry::Gpus { node, incarnation, faults, at: context.now }) {
+            liveness.gpus = Some(faults);
+            if let Some(cluster) = &mut self.planner.cluster {
+                cluster.set_broken(node, faults.all());
+            }
+        }
+    }
+
+    /// What was proposed is in the cluster state, or turned out to be old. A later proposal may be under way.
+    pub(super) fn gpus_applied(
+        &mut self,
+        node: NodeId,
+        faults: GpuFaults,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        let Some(liveness) = self.liveness_of.get_mut(node.index()) else { return };
+        liveness.gpus.take_if(|proposed| *proposed == faults);
+        let known = liveness.gpus.unwrap_or_else(|| cluster_state.gpu_faults(node));
+        if let Some(cluster) = &mut self.planner.cluster {
+            cluster.set_broken(node, known.all());
+        }
+        self.want_pass(context);
+    }
+}

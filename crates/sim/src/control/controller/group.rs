@@ -1,0 +1,153 @@
+//! Membership changes: the leader adds and removes replicas as the operator ordered.
+//!
+//! One step at a time, each from what the cluster state and the core say at that moment, so that the next leader goes on where this
+//! one stopped. Who is to begin anew leaves the group first, while its disk still counts; then the disk is formatted, and the new
+//! replica learns until it has caught up, and votes. Other changes wait for that, but only for a time: after it they go on,
+//! except for the replacement of a voter that still answers.
+
+use switchyard_model::{ReplicaId, SimDuration};
+use switchyard_raft::{MemberChange, PeerId, Status};
+
+use super::{Core, LeaderController};
+use crate::cluster_state::{ClusterState, HostAssignment, Roster, peer_id, replica_of};
+use crate::context::SimContext;
+use crate::endpoint::Endpoint;
+use crate::wire::Wire;
+
+/// Between two steps.
+const PAUSE: SimDuration = SimDuration::from_secs(1);
+/// How long a new replica may keep other changes waiting, on top of the longest election timeout.
+const JOIN_TIMEOUT: SimDuration = SimDuration::from_secs(10);
+/// A learner that lacks no more entries than this has caught up.
+const LAG: u64 = 16;
+
+/// What the group can do, by who has answered lately.
+struct Health<'a> {
+    status: &'a Status,
+    roster: &'a Roster,
+    patience: u32,
+}
+
+impl Health<'_> {
+    fn lives(&self, peer: PeerId) -> bool {
+        let answered = |age: u32| age < self.patience;
+        peer == self.status.id
+            || self.status.peers.iter().any(|one| one.id == peer && one.contact.is_some_and(answered))
+    }
+
+    /// Whether a majority of `voters` lives.
+    fn can_decide(&self, voters: &[PeerId]) -> bool {
+        voters.iter().filter(|peer| self.lives(**peer)).count() > voters.len() / 2
+    }
+
+    /// The members that this host is, apart from `wanted`.
+    fn former(&self, replica: ReplicaId, wanted: Option<PeerId>) -> Vec<PeerId> {
+        let mut members = self.status.membership.everyone();
+        members.retain(|peer| replica_of(*peer) == replica && Some(*peer) != wanted);
+        members
+    }
+
+    fn has_caught_up(&self, peer: PeerId) -> bool {
+        let reaches = |matched: u64| matched > 0 && matched + LAG >= self.status.last_index;
+        self.lives(peer) && self.status.peers.iter().any(|one| one.id == peer && reaches(one.match_index))
+    }
+}
+
+impl LeaderController {
+    /// Takes the next step towards the group that the cluster state wants, if it isn't there yet.
+    pub(crate) fn tend_group(
+        &mut self,
+        core: &mut Core,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        if !self.acts || cluster_state.roster().is_settled() || context.now < self.next_step {
+            return;
+        }
+        let status = core.status();
+        // A joint configuration ends by itself.
+        if !Self::holds_quorum(core, context) || status.membership.is_joint() {
+            return;
+        }
+        self.next_step = context.now + PAUSE;
+        let health = Health {
+            status: &status,
+            roster: cluster_state.roster(),
+            patience: context.timing.election_ticks,
+        };
+        let assignments = || cluster_state.roster().assignments();
+        let is_new = |(replica, assignment): &(ReplicaId, HostAssignment)| {
+            assignment.takes_part && !status.membership.is_voter(peer_id(*replica, assignment.life))
+        };
+        let has_left = |(replica, assignment): &(ReplicaId, HostAssignment)| {
+            health.former(*replica, Some(peer_id(*replica, assignment.life))).is_empty()
+        };
+        let mut is_overdue = false;
+        for (replica, assignment) in assignments().filter(is_new).filter(has_left) {
+            let since = *self.joining_since.entry(peer_id(replica, assignment.life)).or_insert(context.now);
+            self.bring_in(replica, assignment.life, &health, core, context);
+            is_overdue = context.now.since(since) > JOIN_TIMEOUT + context.timing.election_timeout_max();
+            if !is_overdue || *core.membership() != status.membership {
+                return;
+            }
+        }
+        assignments().any(|(replica, assignment)| {
+            let former =
+                health.former(replica, assignment.takes_part.then(|| peer_id(replica, assignment.life)));
+            let works = |peer: &PeerId| status.membership.is_voter(*peer) && health.lives(*peer);
+            let waits = is_overdue && assignment.takes_part && former.iter().any(works);
+            !waits && self.let_go(&former, &health, core, context)
+        });
+    }
+
+    /// The next step for a replica that isn't a voter yet; perhaps there is none but to wait.
+    fn bring_in(
+        &self,
+        replica: ReplicaId,
+        life: u32,
+        health: &Health<'_>,
+        core: &mut Core,
+        context: &mut SimContext,
+    ) {
+        let peer = peer_id(replica, life);
+        // A refusal means that the last change isn't committed yet.
+        if !health.status.membership.learners.contains(&peer) {
+            drop(core.change_members(&[MemberChange::Learner(peer)]));
+        } else if health.has_caught_up(peer) {
+            drop(core.change_members(&[MemberChange::Voter(peer)]));
+        } else {
+            context.send(self.endpoint(), Endpoint::Replica(replica), Wire::Join { life });
+        }
+    }
+
+    /// Lets members go, if the others can decide without them. Whether something was done.
+    fn let_go(
+        &mut self,
+        peers: &[PeerId],
+        health: &Health<'_>,
+        core: &mut Core,
+        context: &SimContext,
+    ) -> bool {
+        if peers.is_empty() {
+            return false;
+        }
+        if peers.contains(&health.status.id) {
+            return self.step_aside(health, core, context);
+        }
+        let mut voters = health.status.membership.voters.clone();
+        voters.retain(|peer| !peers.contains(peer));
+        let changes: Vec<_> = peers.iter().copied().map(MemberChange::Remove).collect();
+        health.can_decide(&voters) && core.change_members(&changes).is_ok()
+    }
+
+    /// Who is to go can't lead on: of the voters that stay, the one that has most of the log takes over, and does the rest. If none
+    /// stays as it is, others are renewed first; or they would hand the leadership round for ever.
+    fn step_aside(&mut self, health: &Health<'_>, core: &mut Core, context: &SimContext) -> bool {
+        let votes = |peer| health.status.membership.is_voter(peer);
+        let able = |peer| votes(peer) && health.lives(peer) && health.roster.wants(peer);
+        let others = health.status.peers.iter().filter(|peer| able(peer.id));
+        let Some(next) = others.max_by_key(|peer| peer.match_index) else { return false };
+        self.next_step = context.now + context.timing.election_timeout_max();
+        core.transfer(next.id).is_ok()
+    }
+}

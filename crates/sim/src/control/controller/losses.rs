@@ -1,0 +1,121 @@
+//! The leader and what was lost: stops the rest of a job that lost a part, and requeues it when nothing of it can run.
+
+use std::collections::BTreeSet;
+
+use switchyard_model::{NodeId, Outcome, SimTime};
+
+use super::{Core, LeaderController, Stopping, launch_order, running};
+use crate::cluster_state::{Cause, ClusterState, Entry, Evidence, Stop};
+use crate::context::SimContext;
+use crate::endpoint::Endpoint;
+use crate::wire::{Part, Wire};
+
+impl LeaderController {
+    /// A node is lost: its parts are over.
+    pub(super) fn mark_node_lost(
+        &mut self,
+        node: NodeId,
+        evidence: Evidence,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        if let Some(liveness) = self.liveness_of.get_mut(node.index()) {
+            liveness.lost = Some(evidence);
+            self.calm_until = SimTime::ZERO;
+        }
+        if let Some(cluster) = &mut self.planner.cluster {
+            cluster.set_available(node, false);
+        }
+        let here: Vec<Part> =
+            self.parts.get(node.index()).into_iter().flatten().map(|(part, _)| *part).collect();
+        for part in here {
+            self.lose_part(part, node, evidence, cluster_state, context);
+        }
+    }
+
+    /// What runs of a job on this node is over, and what belongs to it elsewhere must stop. A part whose end was
+    /// reported before is not lost.
+    pub(super) fn lose_part(
+        &mut self,
+        part: Part,
+        node: NodeId,
+        evidence: Evidence,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        if !self.ended.get(&part).is_some_and(|ends| ends.contains_key(&node)) {
+            self.stop(part, Cause::Lost { node, evidence }, cluster_state, context);
+        }
+    }
+
+    /// Stops a job everywhere.
+    pub(super) fn stop(
+        &mut self,
+        part: Part,
+        cause: Cause,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        let Some(record) = running(cluster_state, part) else { return };
+        let new = Stopping { cause, stopped: BTreeSet::new(), proposed: false };
+        let first = !self.stopping.contains_key(&part);
+        let stopping = self.stopping.entry(part).or_insert(new);
+        let gone = match cause {
+            Cause::Lost { node, .. } => Some(node),
+            Cause::Ordered => None,
+        };
+        stopping.stopped.extend(gone);
+        for node in record.placement.nodes().filter(|node| Some(*node) != gone) {
+            let lost = self.liveness_of.get(node.index()).is_some_and(|liveness| liveness.lost.is_some());
+            if lost {
+                stopping.stopped.insert(node);
+            } else if first {
+                context.send(Endpoint::Replica(self.replica), Endpoint::Node(node), Wire::Kill { part });
+            }
+        }
+    }
+
+    /// Parts that were started in an earlier life of this node are over, even if nobody has requeued them yet.
+    pub(super) fn lose_parts_of_past_lives(
+        &mut self,
+        node: NodeId,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        let Some(incarnation) = cluster_state.node(node).map(|record| record.incarnation) else { return };
+        let here: Vec<Part> =
+            self.parts.get(node.index()).into_iter().flatten().map(|(part, _)| *part).collect();
+        for part in here {
+            let order = running(cluster_state, part).and_then(|record| launch_order(part, record, node));
+            if order.is_some_and(|order| order.incarnation < incarnation) {
+                self.lose_part(part, node, Evidence::NewIncarnation { incarnation }, cluster_state, context);
+            }
+        }
+    }
+
+    /// Proposes what is to become of jobs of which every part is known to have stopped: back to the queue, unless they are cancelled.
+    pub(super) fn conclude_stopped(
+        &mut self,
+        core: &mut Core,
+        cluster_state: &ClusterState,
+        context: &SimContext,
+    ) {
+        for (part, stopping) in &mut self.stopping {
+            let Some(record) = running(cluster_state, *part) else { continue };
+            let ends = self.ended.get(part);
+            let over =
+                |node| stopping.stopped.contains(&node) || ends.is_some_and(|ends| ends.contains_key(&node));
+            if stopping.proposed || !record.placement.nodes().all(over) {
+                continue;
+            }
+            let Part { job, attempt } = *part;
+            let at = context.now;
+            let end = if record.stop == Some(Stop::Cancel) {
+                Entry::Finish { job, attempt, outcome: Outcome::Cancelled, at }
+            } else {
+                Entry::Requeue { job, attempt, cause: stopping.cause, at }
+            };
+            stopping.proposed = Self::propose(core, &end);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+//! What a leader does wrong when a rule of scheduling is broken on purpose.
+
+use std::sync::Arc;
+
+use switchyard_model::{JobSpec, Oracle, SimTime};
+use switchyard_scheduler::{Cluster, Plan, Scheduler};
+
+use crate::context::SimContext;
+use crate::sabotage::{Broken, Sabotage};
+
+/// What the scheduler is told of a job: what its user asked for, and nothing else.
+pub(super) fn told(spec: &Arc<JobSpec>, context: &SimContext) -> Arc<JobSpec> {
+    let truth = context.truths.get(&spec.id).filter(|_| context.broken.has(Sabotage::LimitsNotRuntimes));
+    match truth {
+        Some(truth) => {
+            let limit = Oracle::new().runtime(truth).min(spec.limit);
+            Arc::new(JobSpec { limit, ..JobSpec::clone(spec) })
+        }
+        None => Arc::clone(spec),
+    }
+}
+
+/// Spoils a plan.
+pub(super) fn mislead(
+    plan: &mut Plan,
+    scheduler: &Scheduler,
+    cluster: &Cluster,
+    broken: Broken,
+    now: SimTime,
+) {
+    if broken.has(Sabotage::ReservationsHold)
+        && let Some(kept) = plan.head_reservation()
+    {
+        // Without the job that has the reservation, nobody is in the way.
+        let mut others = cluster.clone();
+        drop(others.cancel(kept.job));
+        let greedy = scheduler.clone().plan(&others, now).starts;
+        plan.starts = greedy
+            .into_iter()
+            .map(|start| switchyard_scheduler::Start { backfilled: true, ..start })
+            .collect();
+    }
+    if broken.has(Sabotage::GangsStartWhole) {
+        for start in plan.starts.iter_mut().filter(|start| start.placement.0.len() > 1) {
+            start.placement.0.pop();
+        }
+    }
+}

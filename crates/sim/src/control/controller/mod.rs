@@ -1,0 +1,489 @@
+//! The leader's duties: answer clients, run the scheduler, watch nodes, start and stop jobs, requeue what was lost.
+//!
+//! Everything here is volatile. A decision is real when its entry is committed and applied; orders to nodes go out
+//! only then. A new leader begins from its cluster state and from what nodes report.
+//!
+//! **Why no job runs twice.** A node's agent may run jobs until its lease ends, which it counts from the *sending* of
+//! a report that was granted. The leader counts from *hearing* it, which is later, the same length and what both clocks
+//! can be off by (`Timing::drift_ppm`). It grants only while
+//! a quorum has answered it within an election timeout; with leader stickiness nobody else can have been elected
+//! by then, so a new leader that waits a whole lease from its election outlasts every lease its predecessors granted.
+//! A job is requeued when each of its parts is known to have stopped: by a confirmed stop, by the end of the lease, or
+//! by a new incarnation.
+
+mod accounts;
+mod cluster;
+mod gpus;
+mod group;
+mod losses;
+mod mistakes;
+mod nodes;
+mod orders;
+mod pass_timer;
+mod passes;
+mod planner;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, OnceLock};
+
+use switchyard_model::{GpuFaults, JobId, NodeId, Outcome, ReplicaId, SimDuration, SimTime, Stream};
+use switchyard_raft::{RawNode, Term};
+use switchyard_scheduler::{Cluster, Plan, Policy, PriorityBreakdown, Scheduler};
+
+use self::cluster::{charge_for_the_past, cluster_of};
+use self::mistakes::told;
+use self::pass_timer::PassTimer;
+use self::planner::Planner;
+use crate::cluster_state::{
+    Applied, Cause, ClusterState, Entry, Evidence, JobRecord, JobState, NodeRecord, NodeState, Op, Reply,
+    Request,
+};
+use crate::context::SimContext;
+use crate::endpoint::Endpoint;
+use crate::policies::Policies;
+use crate::sabotage::{Broken, Sabotage};
+use crate::wire::{LaunchOrder, Part, Wire};
+
+/// A start order that a node did not mention after this long is given again.
+const LAUNCH_PATIENCE: SimDuration = SimDuration::from_secs(1);
+
+/// What the leader holds of a node beside the cluster state.
+#[derive(Clone, Debug)]
+struct NodeLiveness {
+    last_heard: SimTime,
+    /// No lease that the node can hold lasts beyond this. By the leader's clock, as the above.
+    lease_bound: SimTime,
+    /// How it is known that its life is over: it gets no new lease in it.
+    lost: Option<Evidence>,
+    /// A change of its state is proposed and not applied yet.
+    proposed: bool,
+    /// When the newest report was sent, by the node's clock: reports overtake each other.
+    newest: SimTime,
+    /// What is proposed to be wrong with its GPUs, and not applied yet.
+    gpus: Option<GpuFaults>,
+}
+
+impl NodeLiveness {
+    /// Heard of just now, with a lease for all that this leader knows.
+    fn new(now: SimTime, context: &SimContext) -> Self {
+        NodeLiveness {
+            last_heard: now,
+            lease_bound: match context.broken.has(Sabotage::NewLeadersWait) {
+                true => now,
+                false => now + context.timing.lease_outlasted(),
+            },
+            lost: None,
+            proposed: false,
+            newest: SimTime::ZERO,
+            gpus: None,
+        }
+    }
+}
+
+/// A job that can't or mustn't run on: its parts are being stopped.
+#[derive(Clone, Debug)]
+struct Stopping {
+    cause: Cause,
+    stopped: BTreeSet<NodeId>,
+    proposed: bool,
+}
+
+/// The leader of a term.
+#[derive(Clone, Debug)]
+pub struct LeaderController {
+    replica: ReplicaId,
+    term: Term,
+    epoch: u32,
+    acts: bool,
+    broken: Broken,
+    pass_timer: PassTimer,
+    planner: Planner,
+    plan: Arc<Plan>,
+    planned_at: SimTime,
+    forecast: OnceLock<Arc<BTreeMap<JobId, SimTime>>>,
+    liveness_of: Vec<NodeLiveness>,
+    /// No node can be silent for too long before this, unless one is lost or changes its state.
+    calm_until: SimTime,
+    /// The highest request proposed for each session.
+    asked: BTreeMap<u64, u64>,
+    /// Parts that the cluster state has running, per node, and when their start order last went out.
+    parts: Vec<BTreeMap<Part, SimTime>>,
+    ended: BTreeMap<Part, BTreeMap<NodeId, (Outcome, SimTime)>>,
+    finishing: BTreeSet<Part>,
+    stopping: BTreeMap<Part, Stopping>,
+    /// The group isn't changed again before this.
+    next_step: SimTime,
+    /// When this leader began to bring in each new replica.
+    joining_since: BTreeMap<switchyard_raft::PeerId, SimTime>,
+    /// The accounting isn't tried again before this.
+    next_try: SimTime,
+}
+
+type Core = RawNode<Stream>;
+
+impl LeaderController {
+    pub(crate) fn new(
+        replica: ReplicaId,
+        term: Term,
+        epoch: u32,
+        cluster_state: &ClusterState,
+        policies: &Policies,
+    ) -> Self {
+        LeaderController {
+            replica,
+            term,
+            epoch,
+            planner: Planner {
+                scheduler: Scheduler::without_forecasts(
+                    policies.in_force(cluster_state.setting()).without_foresight(),
+                ),
+                cluster: None,
+            },
+            acts: false,
+            broken: Broken::default(),
+            pass_timer: PassTimer::default(),
+            plan: Arc::default(),
+            planned_at: SimTime::ZERO,
+            forecast: OnceLock::new(),
+            liveness_of: Vec::new(),
+            calm_until: SimTime::ZERO,
+            asked: BTreeMap::new(),
+            parts: Vec::new(),
+            ended: BTreeMap::new(),
+            finishing: BTreeSet::new(),
+            stopping: BTreeMap::new(),
+            next_step: SimTime::ZERO,
+            joining_since: BTreeMap::new(),
+            next_try: SimTime::ZERO,
+        }
+    }
+
+    /// Its term.
+    pub const fn term(&self) -> Term {
+        self.term
+    }
+
+    /// Whether it has applied everything that earlier leaders left, and so acts.
+    pub const fn acts(&self) -> bool {
+        self.acts
+    }
+
+    /// When those who wait are going to start, as its scheduler reckons after the last pass; worked out when first asked for.
+    pub fn forecast(&self) -> &Arc<BTreeMap<JobId, SimTime>> {
+        let reckon = |cluster| self.planner.scheduler.forecast(cluster, self.planned_at);
+        self.forecast.get_or_init(|| Arc::new(self.planner.cluster.as_ref().map(reckon).unwrap_or_default()))
+    }
+
+    /// What its last scheduling pass decided.
+    pub const fn plan(&self) -> &Arc<Plan> {
+        &self.plan
+    }
+
+    /// When that pass was.
+    pub const fn planned_at(&self) -> SimTime {
+        self.planned_at
+    }
+
+    /// How it schedules.
+    pub const fn policy(&self) -> &Policy {
+        self.planner.scheduler.policy()
+    }
+
+    /// What the priority of a waiting job is made of, where the policy has priorities.
+    pub fn priority_of(&self, job: JobId, now: SimTime) -> Option<PriorityBreakdown> {
+        self.planner.scheduler.priority_of(self.planner.cluster.as_ref()?, job, now)
+    }
+
+    /// What it plans on.
+    pub const fn cluster(&self) -> Option<&Cluster> {
+        self.planner.cluster.as_ref()
+    }
+
+    const fn endpoint(&self) -> Endpoint {
+        Endpoint::Replica(self.replica)
+    }
+
+    /// What its host's clock shows. It counts silence and leases by it.
+    fn clock(&self, context: &SimContext) -> SimTime {
+        context.clocks.reading(self.endpoint(), context.now)
+    }
+
+    /// From now on it breaks these rules, and keeps all others.
+    pub(crate) const fn set_broken_rules(&mut self, broken: Broken) {
+        self.broken = broken;
+    }
+
+    /// Begins to act on a cluster state that holds everything committed before this term.
+    pub(crate) fn begin(&mut self, cluster_state: &ClusterState, context: &mut SimContext) {
+        self.acts = true;
+        self.broken = context.broken;
+        // What it learned as it caught up counts, not what stood in its cluster state when it was elected.
+        self.planner.scheduler = Scheduler::without_forecasts(
+            context.policies.in_force(cluster_state.setting()).without_foresight(),
+        );
+        charge_for_the_past(cluster_state, &mut self.planner.scheduler);
+        self.planner.cluster = Some(cluster_of(cluster_state, context));
+        self.liveness_of = vec![NodeLiveness::new(self.clock(context), context); cluster_state.nodes().len()];
+        self.parts = vec![BTreeMap::new(); cluster_state.nodes().len()];
+        for (job, record) in
+            cluster_state.jobs().iter().filter(|(_, record)| record.state == JobState::Running)
+        {
+            self.note_parts(*job, record, context.now);
+        }
+        for index in 0..self.liveness_of.len() {
+            let node = NodeId(index as u32);
+            if cluster_state.node(node).is_some_and(|record| record.state == NodeState::Down) {
+                self.mark_node_lost(node, Evidence::LeaseEnded { at: context.now }, cluster_state, context);
+            }
+            context.send(self.endpoint(), Endpoint::Node(node), Wire::Greeting { term: self.term });
+        }
+        for index in 0..self.parts.len() {
+            self.lose_parts_of_past_lives(NodeId(index as u32), cluster_state, context);
+        }
+        for (job, _) in cluster_state.jobs().iter().filter(|(_, record)| record.stop.is_some()) {
+            self.stop_as_ordered(*job, cluster_state, context);
+        }
+        self.want_pass(context);
+    }
+
+    fn note_parts(&mut self, job: JobId, record: &JobRecord, now: SimTime) {
+        let part = Part { job, attempt: record.attempt };
+        for node in record.placement.nodes() {
+            if let Some(parts) = self.parts.get_mut(node.index()) {
+                parts.insert(part, now);
+            }
+        }
+    }
+
+    fn forget_parts(&mut self, job: JobId, record: &JobRecord) {
+        let part = Part { job, attempt: record.attempt };
+        for node in record.placement.nodes() {
+            if let Some(parts) = self.parts.get_mut(node.index()) {
+                parts.remove(&part);
+            }
+        }
+        self.ended.remove(&part);
+        self.finishing.remove(&part);
+        self.stopping.remove(&part);
+    }
+
+    /// Whether a quorum has answered recently enough that nobody else can lead, however wrong clocks may be.
+    fn holds_quorum(core: &Core, context: &mut SimContext) -> bool {
+        let holds = core.holds_lease() || context.broken.has(Sabotage::LeadersNeedALease);
+        if holds {
+            context.checker.claims_lease(core.term());
+        }
+        holds
+    }
+
+    fn propose(core: &mut Core, entry: &Entry) -> bool {
+        entry.encode().is_some_and(|data| core.propose(data).is_ok())
+    }
+
+    pub(crate) fn receive(
+        &mut self,
+        from: Endpoint,
+        wire: Wire,
+        core: &mut Core,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        if !self.acts {
+            return;
+        }
+        match wire {
+            Wire::Request(request) => self.request(from, request, core, cluster_state, context),
+            Wire::Report(report) if Self::holds_quorum(core, context) => {
+                self.report(&report, core, cluster_state, context);
+            }
+            Wire::Ended { node, part, outcome, at }
+                if !self.part_ended(node, part, outcome, at, core, cluster_state) =>
+            {
+                context.send(self.endpoint(), from, Wire::EndHeard { part });
+            }
+            Wire::Stopped { node, part, with } => {
+                self.part_stopped(node, part, with, core, cluster_state, context);
+            }
+            _ => {}
+        }
+    }
+
+    fn request(
+        &mut self,
+        from: Endpoint,
+        mut request: Request,
+        core: &mut Core,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        let Request { session, seq, .. } = request;
+        let known = !context.broken.has(Sabotage::RequestsCountOnce);
+        if let Some(reply) = cluster_state.answer(session, seq).filter(|_| known) {
+            context.send(self.endpoint(), from, Wire::Reply { seq, reply });
+            return;
+        }
+        // A job's script is saved before the job is taken. That it could not be stands in the log, too: however often and of whomever
+        // the client asks, it gets one answer.
+        if let Op::Submit(spec) = &request.op
+            && context.storage_is_read_only
+        {
+            request.op = Op::Unsaved(spec.id);
+        }
+        let in_work = self.asked.get(&session).is_some_and(|asked| seq <= *asked);
+        if !(known && (in_work || cluster_state.is_past(session, seq)))
+            && Self::propose(core, &Entry::Request(request))
+        {
+            self.asked.insert(session, seq);
+            if context.broken.has(Sabotage::AnswersWaitForCommit) {
+                context.send(self.endpoint(), from, Wire::Reply { seq, reply: Reply::Accepted });
+            }
+        }
+    }
+
+    /// Hears that an entry was applied to the cluster state.
+    pub(crate) fn applied(
+        &mut self,
+        entry: &Entry,
+        applied: Applied,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        if !self.acts {
+            return;
+        }
+        match entry {
+            Entry::Request(request) => self.request_applied(request, applied, cluster_state, context),
+            Entry::Start { job, .. } => self.start_applied(*job, applied, cluster_state, context),
+            Entry::Finish { job, .. } | Entry::Requeue { job, .. } if applied == Applied::Done => {
+                let requeued = matches!(entry, Entry::Requeue { .. });
+                self.job_left(*job, requeued, cluster_state, context);
+            }
+            Entry::Finish { .. } | Entry::Requeue { .. } => {}
+            Entry::Node { node, state, evidence, .. } => {
+                let now = self.clock(context);
+                let Some(liveness) = self.liveness_of.get_mut(node.index()) else { return };
+                liveness.proposed = false;
+                self.calm_until = SimTime::ZERO;
+                if applied != Applied::Done {
+                    return;
+                }
+                let up = *state == NodeState::Up;
+                if up && matches!(evidence, Evidence::NewIncarnation { .. }) {
+                    *liveness = NodeLiveness::new(now, context);
+                    // It waits for a lease: let it ask again at once.
+                    context.send(self.endpoint(), Endpoint::Node(*node), Wire::Greeting { term: self.term });
+                }
+                if let Some(cluster) = &mut self.planner.cluster {
+                    cluster
+                        .set_available(*node, cluster_state.node(*node).is_some_and(NodeRecord::takes_jobs));
+                }
+                // A start that was proposed for the old life may have been applied a moment ago.
+                self.lose_parts_of_past_lives(*node, cluster_state, context);
+                self.want_pass(context);
+            }
+            Entry::Gpus { node, faults, .. } => self.gpus_applied(*node, *faults, cluster_state, context),
+        }
+    }
+
+    fn request_applied(
+        &mut self,
+        request: &Request,
+        applied: Applied,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        if let Some(reply) = cluster_state.answer(request.session, request.seq) {
+            context.send(self.endpoint(), Endpoint::Login, Wire::Reply { seq: request.seq, reply });
+        }
+        if applied != Applied::Done {
+            return;
+        }
+        match &request.op {
+            Op::Submit(spec) => {
+                if let Some(cluster) = &mut self.planner.cluster {
+                    // The cluster state has accepted it, so its number is new here too.
+                    drop(cluster.submit(told(spec, context), spec.submit));
+                }
+            }
+            Op::SetBackfill(_) | Op::SetPolicy(_) => self.follow_setting(cluster_state, context),
+            Op::Order { order, .. } => self.follow_order(*order, cluster_state, context),
+            Op::Unsaved(_) => {}
+        }
+        self.want_pass(context);
+    }
+
+    fn start_applied(
+        &mut self,
+        job: JobId,
+        applied: Applied,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        if applied != Applied::Done {
+            if let Some(cluster) = &mut self.planner.cluster {
+                // What was planned did not come to be; back to the queue with it, if it is still there to go.
+                drop(cluster.requeue(job));
+            }
+            self.catch_up_with_orders(job, cluster_state);
+            self.want_pass(context);
+            return;
+        }
+        let Some(record) = cluster_state.job(job) else { return };
+        self.note_parts(job, record, context.now);
+        let part = Part { job, attempt: record.attempt };
+        let lost = |node: NodeId| Some((node, self.liveness_of.get(node.index())?.lost?));
+        if let Some((node, evidence)) = record.placement.nodes().find_map(lost) {
+            // It was lost between the decision and now.
+            self.lose_part(part, node, evidence, cluster_state, context);
+            return;
+        }
+        for node in record.placement.nodes() {
+            if let Some(order) = launch_order(part, record, node) {
+                context.send(self.endpoint(), Endpoint::Node(node), Wire::Launch(order));
+            }
+        }
+    }
+
+    fn job_left(
+        &mut self,
+        job: JobId,
+        requeued: bool,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        let Some(record) = cluster_state.job(job) else { return };
+        self.forget_parts(job, record);
+        let Some(cluster) = &mut self.planner.cluster else { return };
+        if requeued {
+            drop(cluster.requeue(job));
+        } else {
+            let outcome = match record.state {
+                JobState::Finished(outcome) => outcome,
+                _ => Outcome::Completed,
+            };
+            drop(cluster.finish(job, outcome));
+            let part = Part { job, attempt: record.attempt };
+            for node in record.placement.nodes() {
+                context.send(self.endpoint(), Endpoint::Node(node), Wire::EndHeard { part });
+            }
+        }
+        self.want_pass(context);
+    }
+}
+
+/// The record of the job, if the cluster state has just this attempt running.
+fn running(cluster_state: &ClusterState, part: Part) -> Option<&JobRecord> {
+    cluster_state
+        .job(part.job)
+        .filter(|record| record.state == JobState::Running && record.attempt == part.attempt)
+}
+
+fn launch_order(part: Part, record: &JobRecord, node: NodeId) -> Option<LaunchOrder> {
+    let place = record.placement.0.iter().position(|share| share.node == node)?;
+    Some(LaunchOrder {
+        part,
+        incarnation: *record.incarnations.get(place)?,
+        share: *record.placement.0.get(place)?,
+        limit: record.spec.limit,
+    })
+}

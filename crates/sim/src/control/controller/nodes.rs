@@ -1,0 +1,235 @@
+//! The leader and the nodes: what it makes of their reports, of their silence, and of parts that ended or were lost.
+
+use switchyard_model::{NodeId, Outcome, SimDuration, SimTime};
+
+use super::{Core, LAUNCH_PATIENCE, LeaderController, launch_order, running};
+use crate::cluster_state::{ClusterState, Entry, Evidence, NodeState};
+use crate::context::SimContext;
+use crate::endpoint::Endpoint;
+use crate::sabotage::{Broken, Sabotage};
+use crate::wire::{DeadGpu, LeaseDecision, Part, Report, ReportHeard, Wire};
+
+impl LeaderController {
+    pub(super) fn report(
+        &mut self,
+        report: &Report,
+        core: &mut Core,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        let (node, now) = (report.node, self.clock(context));
+        let (Some(record), Some(liveness)) =
+            (cluster_state.node(node), self.liveness_of.get_mut(node.index()))
+        else {
+            return;
+        };
+        if report.incarnation < record.incarnation {
+            return;
+        }
+        liveness.last_heard = now;
+        let lost = liveness.lost.is_some() || record.state == NodeState::Down;
+        let known = report.incarnation == record.incarnation;
+        let granted = known && !lost;
+        if granted {
+            liveness.lease_bound = liveness.lease_bound.max(now + context.timing.lease_outlasted());
+        }
+        let mut acknowledged = Vec::new();
+        for (part, outcome, at) in report.ended.iter() {
+            if !self.part_ended(node, *part, *outcome, *at, core, cluster_state) {
+                acknowledged.push(*part);
+            }
+        }
+        if !known {
+            let evidence = Evidence::NewIncarnation { incarnation: report.incarnation };
+            self.mark_node_lost(node, evidence, cluster_state, context);
+            self.conclude_stopped(core, cluster_state, context);
+        }
+        // Up again: after suspicion, or in a new life.
+        if !known || (granted && record.state != NodeState::Up) {
+            let evidence = if known {
+                Evidence::Report
+            } else {
+                Evidence::NewIncarnation { incarnation: report.incarnation }
+            };
+            self.propose_node(node, report.incarnation, NodeState::Up, evidence, core, context);
+        }
+        let verdict = match (granted, known) {
+            (true, _) => LeaseDecision::Granted,
+            (false, true) => LeaseDecision::Over,
+            (false, false) => LeaseDecision::Wait,
+        };
+        let heard = Wire::ReportHeard(ReportHeard {
+            incarnation: report.incarnation,
+            sent_at: report.sent_at,
+            verdict,
+            acknowledged,
+        });
+        context.send(self.endpoint(), Endpoint::Node(node), heard);
+        self.hear_of_gpus(report, core, cluster_state, context);
+        if granted {
+            self.reconcile(report, cluster_state, context);
+        }
+    }
+
+    /// Compares what a node says it runs with what the cluster state says it should.
+    pub(super) fn reconcile(
+        &mut self,
+        report: &Report,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        let to = Endpoint::Node(report.node);
+        let me = self.endpoint();
+        let Some(parts) = self.parts.get_mut(report.node.index()) else { return };
+        for part in report.running.iter().filter(|part| !parts.contains_key(part)) {
+            context.send(me, to, Wire::Kill { part: *part });
+        }
+        for (part, ordered) in parts.iter_mut() {
+            if self.stopping.get(part).is_some_and(|stopping| !stopping.stopped.contains(&report.node)) {
+                context.send(me, to, Wire::Kill { part: *part });
+                continue;
+            }
+            let there = report.running.contains(part) || report.ended.iter().any(|(ended, ..)| ended == part);
+            // By when it was heard: the node's clock may show anything.
+            if !there && *ordered + LAUNCH_PATIENCE < context.now {
+                *ordered = context.now;
+                if let Some(order) =
+                    cluster_state.job(part.job).and_then(|record| launch_order(*part, record, report.node))
+                {
+                    context.send(me, to, Wire::Launch(order));
+                }
+            }
+        }
+    }
+
+    /// Notes the end of a part; false when the cluster state has nothing running that it belongs to.
+    pub(super) fn part_ended(
+        &mut self,
+        node: NodeId,
+        part: Part,
+        outcome: Outcome,
+        at: SimTime,
+        core: &mut Core,
+        cluster_state: &ClusterState,
+    ) -> bool {
+        let Some(record) = running(cluster_state, part) else { return false };
+        if record.placement.share_of(node).is_none() {
+            return false;
+        }
+        self.ended.entry(part).or_default().insert(node, (outcome, at));
+        self.conclude_ended(core, cluster_state);
+        true
+    }
+
+    /// Proposes the end of jobs of which all parts have ended. A proposal may be refused, and the node gone before it says so again.
+    fn conclude_ended(&mut self, core: &mut Core, cluster_state: &ClusterState) {
+        for (part, ends) in &self.ended {
+            let Some(record) = running(cluster_state, *part).filter(|_| !self.finishing.contains(part))
+            else {
+                continue;
+            };
+            let all =
+                ends.len() >= record.placement.0.len() || self.broken.has(Sabotage::JobsEndWithAllParts);
+            // The worst outcome and the last end are the job's.
+            let last = ends.values().copied().reduce(|a, b| (a.0.max(b.0), a.1.max(b.1)));
+            let Some((outcome, at)) = last.filter(|_| all) else { continue };
+            if Self::propose(core, &Entry::Finish { job: part.job, attempt: part.attempt, outcome, at }) {
+                self.finishing.insert(*part);
+            }
+        }
+    }
+
+    pub(super) fn part_stopped(
+        &mut self,
+        node: NodeId,
+        part: Part,
+        with: Option<DeadGpu>,
+        core: &mut Core,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        let evidence =
+            with.map_or(Evidence::Report, |DeadGpu { slot, fault }| Evidence::DeadGpu { slot, fault });
+        match self.stopping.get_mut(&part) {
+            Some(stopping) => drop(stopping.stopped.insert(node)),
+            // It died, or was stopped by order of an earlier leader.
+            None => self.lose_part(part, node, evidence, cluster_state, context),
+        }
+        self.conclude_stopped(core, cluster_state, context);
+    }
+
+    /// Looks for nodes that were silent too long. Silence makes a node suspect; only the end of its lease makes it
+    /// lost.
+    pub(crate) fn watch_nodes(
+        &mut self,
+        core: &mut Core,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        if !self.acts || !Self::holds_quorum(core, context) {
+            return;
+        }
+        let now = self.clock(context);
+        if now > self.calm_until || context.broken != Broken::default() {
+            self.look_for_silence(now, core, cluster_state, context);
+        }
+        self.conclude_ended(core, cluster_state);
+        self.conclude_stopped(core, cluster_state, context);
+    }
+
+    fn look_for_silence(
+        &mut self,
+        now: SimTime,
+        core: &mut Core,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        let patience = SimDuration::from_micros(context.timing.suspect_micros);
+        let mut calm_until = SimTime::MAX;
+        for (index, record) in cluster_state.nodes().iter().enumerate() {
+            let node = NodeId(index as u32);
+            let Some(liveness) = self.liveness_of.get(index) else { continue };
+            let live = matches!(record.state, NodeState::Up | NodeState::Suspect);
+            let silent = now.since(liveness.last_heard).as_micros() > context.timing.suspect_micros;
+            let hasty = silent && context.broken.has(Sabotage::RequeueWaitsForTheLease);
+            if live && liveness.lost.is_none() && (now > liveness.lease_bound || hasty) {
+                let evidence = Evidence::LeaseEnded { at: liveness.lease_bound };
+                self.mark_node_lost(node, evidence, cluster_state, context);
+            }
+            let Some(liveness) = self.liveness_of.get(index) else { continue };
+            let (state, evidence) = if live && liveness.lost.is_some() {
+                (NodeState::Down, Evidence::LeaseEnded { at: liveness.lease_bound })
+            } else if record.state == NodeState::Up && silent {
+                (NodeState::Suspect, Evidence::Silence { since: liveness.last_heard })
+            } else {
+                if live {
+                    // Reports only put these off.
+                    calm_until = calm_until.min(liveness.lease_bound);
+                }
+                if record.state == NodeState::Up {
+                    calm_until = calm_until.min(liveness.last_heard + patience);
+                }
+                continue;
+            };
+            calm_until = SimTime::ZERO;
+            self.propose_node(node, record.incarnation, state, evidence, core, context);
+        }
+        self.calm_until = calm_until;
+    }
+
+    pub(super) fn propose_node(
+        &mut self,
+        node: NodeId,
+        incarnation: u32,
+        state: NodeState,
+        evidence: Evidence,
+        core: &mut Core,
+        context: &SimContext,
+    ) {
+        let Some(liveness) = self.liveness_of.get_mut(node.index()) else { return };
+        if !liveness.proposed {
+            let entry = Entry::Node { node, incarnation, state, evidence, at: context.now };
+            liveness.proposed = Self::propose(core, &entry);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! The leader and the operator's orders: they stand in the cluster state already; what is left is to act on them.
+
+use switchyard_model::{JobId, Outcome};
+
+use super::{LeaderController, Part};
+use crate::cluster_state::{Cause, ClusterState, JobState, NodeRecord, Order};
+use crate::context::SimContext;
+
+impl LeaderController {
+    pub(super) fn follow_order(
+        &mut self,
+        order: Order,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        match order {
+            Order::Drain(node) | Order::Resume(node) => {
+                if let Some(cluster) = &mut self.planner.cluster {
+                    cluster.set_available(node, cluster_state.node(node).is_some_and(NodeRecord::takes_jobs));
+                }
+            }
+            Order::Release(job) => {
+                if let Some(cluster) = &mut self.planner.cluster {
+                    // If its start was proposed before it was held, it comes back when that is applied.
+                    drop(cluster.release(job));
+                }
+            }
+            // The group is tended at every tick.
+            Order::AddReplica(_) | Order::RemoveReplica(_) | Order::ReplaceReplica(_) => {}
+            Order::Hold(job) => self.catch_up_with_orders(job, cluster_state),
+            Order::Cancel(job) | Order::Requeue(job) => {
+                self.catch_up_with_orders(job, cluster_state);
+                self.stop_as_ordered(job, cluster_state, context);
+            }
+        }
+    }
+
+    /// Holds a job in the scheduler's queue, or takes it off, if the cluster state says so.
+    pub(super) fn catch_up_with_orders(&mut self, job: JobId, cluster_state: &ClusterState) {
+        let (Some(record), Some(cluster)) = (cluster_state.job(job), &mut self.planner.cluster) else {
+            return;
+        };
+        // Who isn't pending there was started a moment ago; it comes back when that start turns out to be stale.
+        match record.state {
+            JobState::Finished(Outcome::Cancelled) => drop(cluster.cancel(job)),
+            JobState::Pending if record.held => drop(cluster.hold(job)),
+            _ => {}
+        }
+    }
+
+    pub(super) fn stop_as_ordered(
+        &mut self,
+        job: JobId,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        if let Some(record) = cluster_state.job(job).filter(|record| record.stop.is_some()) {
+            self.stop(Part { job, attempt: record.attempt }, Cause::Ordered, cluster_state, context);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+//! When the leader's next scheduling pass is due.
+//!
+//! Passes follow what happens, and timers: backfill cycles, priorities that are calculated anew, begin times. What was put
+//! on the list of what is to come can't be taken off again, so every event is checked against what is wanted by then.
+
+use switchyard_model::SimTime;
+
+/// Timer for the next scheduling pass; the earliest request counts, and stale events are ignored.
+#[derive(Clone, Debug, Default)]
+pub(super) struct PassTimer {
+    due: Option<SimTime>,
+    /// The moments for which an event is on the list.
+    events: Vec<SimTime>,
+}
+
+impl PassTimer {
+    /// Asks for a pass at `at`, unless one is due before. Tells whether an event has to be scheduled for that.
+    #[must_use]
+    pub(super) fn set(&mut self, at: SimTime) -> bool {
+        if self.due.is_some_and(|due| due <= at) {
+            return false;
+        }
+        self.due = Some(at);
+        let new = !self.events.contains(&at);
+        if new {
+            self.events.push(at);
+        }
+        new
+    }
+
+    /// An event of the timer has come. Tells whether a pass is due, and clears the request if so.
+    #[must_use]
+    pub(super) fn fire(&mut self, now: SimTime) -> bool {
+        self.events.retain(|at| *at > now);
+        self.due.take_if(|due| *due <= now).is_some()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const fn at(secs: u64) -> SimTime {
+        SimTime::from_secs(secs)
+    }
+
+    #[test]
+    fn an_earlier_request_goes_before_a_later_one_and_no_event_is_scheduled_twice() {
+        let mut pass_timer = PassTimer::default();
+        assert!(pass_timer.set(at(30)));
+        assert!(!pass_timer.set(at(40)), "it fires before");
+        assert!(pass_timer.set(at(10)));
+        assert!(pass_timer.fire(at(10)));
+        assert!(!pass_timer.set(at(30)), "that event is on the list still");
+        assert!(pass_timer.fire(at(30)));
+        assert!(!pass_timer.fire(at(30)), "nobody asks for more");
+    }
+
+    #[test]
+    fn a_stale_event_is_ignored() {
+        let mut pass_timer = PassTimer::default();
+        assert!(pass_timer.set(at(30)) && pass_timer.set(at(10)) && pass_timer.fire(at(10)));
+        assert!(pass_timer.set(at(50)), "the timer has moved on");
+        assert!(!pass_timer.fire(at(30)));
+        assert!(pass_timer.fire(at(50)));
+    }
+}

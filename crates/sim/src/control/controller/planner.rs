@@ -1,0 +1,23 @@
+//! The scheduler together with what it plans on.
+
+use switchyard_scheduler::{Cluster, Scheduler};
+
+/// A copy plans on exactly as the original does, so that a copy of the world has the same future.
+#[derive(Debug)]
+pub(super) struct Planner {
+    pub(super) scheduler: Scheduler,
+    /// The cluster state as it will be when everything proposed is applied. `None` until the leader acts.
+    pub(super) cluster: Option<Cluster>,
+}
+
+impl Clone for Planner {
+    fn clone(&self) -> Self {
+        match &self.cluster {
+            Some(cluster) => {
+                let (scheduler, cluster) = self.scheduler.copy_with(cluster);
+                Planner { scheduler, cluster: Some(cluster) }
+            }
+            None => Planner { scheduler: self.scheduler.clone(), cluster: None },
+        }
+    }
+}

@@ -1,0 +1,26 @@
+//! Network addresses: replicas, nodes and the login host.
+
+use std::fmt;
+
+use switchyard_model::{NodeId, ReplicaId};
+
+/// Something with an address.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Endpoint {
+    /// A replica of the control plane, on a host of its own.
+    Replica(ReplicaId),
+    /// The agent on a compute node.
+    Node(NodeId),
+    /// The login host, from where users submit and the operator gives orders.
+    Login,
+}
+
+impl fmt::Display for Endpoint {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Endpoint::Replica(replica) => write!(f, "replica {}", replica.letter()),
+            Endpoint::Node(node) => write!(f, "node {}", node.0),
+            Endpoint::Login => write!(f, "login host"),
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! Link conditions: latency, jitter, loss, duplication, reordering, capacity and clogs.
+
+use std::collections::BTreeMap;
+
+use rand::Rng as _;
+use rand::rngs::Xoshiro128PlusPlus;
+use serde::{Deserialize, Serialize};
+use switchyard_model::SimDuration;
+
+/// More than this is no share.
+const ALL_PPM: u64 = 1_000_000;
+/// No message takes longer by itself, and no link is blocked longer.
+const DAY_MICROS: u64 = 86_400_000_000;
+
+/// What can be set about a link. In a scenario file: `loss_ppm`, and so on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum LinkParameter {
+    /// Shortest time that a message takes.
+    LatencyMicros,
+    /// Added to it, drawn evenly for each message.
+    JitterMicros,
+    /// Share of messages in the heavy tail, in millionths.
+    TailPpm,
+    /// What those take in addition, at the least: `k` times as long for one in `k` of them, up to 1,000 times.
+    TailMicros,
+    /// Share of messages lost, in millionths.
+    LossPpm,
+    /// Share of messages that arrive twice, in millionths.
+    DuplicatePpm,
+    /// The second one comes up to this much later.
+    ReplayMicros,
+    /// Share of messages that may overtake those sent before them, in millionths.
+    ReorderPpm,
+    /// Messages that can be under way at once; what is sent beyond that is dropped. 0 for any number.
+    Capacity,
+    /// Chance that a message finds the link clogged from now on, in millionths.
+    ClogPpm,
+    /// A clogged link lets nothing through for up to this long, and then everything.
+    ClogMicros,
+}
+
+/// The state of all parameters of a link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LinkConditions([u64; 11]);
+
+/// The random draws for one message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct DeliveryOutcome {
+    pub lost: bool,
+    pub takes: SimDuration,
+    /// How much later it comes again.
+    pub again: Option<SimDuration>,
+    pub may_overtake: bool,
+    pub clogs_for: Option<SimDuration>,
+}
+
+/// An even draw from `0..below`.
+fn even(word: u32, below: u64) -> u64 {
+    // Below 2^32 times a number that fits 64 bits, shifted back: fits.
+    ((u128::from(word) * u128::from(below)) >> 32) as u64
+}
+
+impl LinkConditions {
+    pub(crate) const fn new(parameters: [u64; 11]) -> Self {
+        LinkConditions(parameters)
+    }
+
+    /// Where a parameter stands.
+    pub const fn get(&self, parameter: LinkParameter) -> u64 {
+        self.0[parameter as usize]
+    }
+
+    /// The same link conditions with some parameters set anew.
+    #[must_use]
+    pub fn with(mut self, set: &BTreeMap<LinkParameter, u64>) -> Self {
+        for (parameter, value) in set {
+            self.0[*parameter as usize] = *value;
+        }
+        self
+    }
+
+    /// The first parameter that makes no sense, as half a sentence.
+    pub fn problem(&self) -> Option<&'static str> {
+        use LinkParameter::*;
+        let share = |parameter| self.get(parameter) > ALL_PPM;
+        let long = |parameter| self.get(parameter) > DAY_MICROS;
+        if [TailPpm, LossPpm, DuplicatePpm, ReorderPpm, ClogPpm].into_iter().any(share) {
+            Some("a share of messages is above 1000000 millionths")
+        } else if [LatencyMicros, JitterMicros, TailMicros, ReplayMicros, ClogMicros].into_iter().any(long) {
+            Some("a time on the network is longer than a day")
+        } else if self.get(Capacity) > u64::from(u32::MAX) {
+            Some("capacity is larger than any link's; write 0 for a link without bounds")
+        } else {
+            None
+        }
+    }
+
+    /// Rolls for one message. The number of draws never depends on the parameters: turning one leaves all that the others
+    /// decide as it was.
+    pub(super) fn roll(&self, chance: &mut Xoshiro128PlusPlus) -> DeliveryOutcome {
+        use LinkParameter::*;
+        let [lost, jitter, tail, stretch, doubled, later, overtake, clog, length] =
+            std::array::from_fn(|_| chance.next_u32());
+        let hit = |word, parameter| even(word, ALL_PPM) < self.get(parameter);
+        let mut takes = self.get(LatencyMicros) + even(jitter, self.get(JitterMicros) + 1);
+        if hit(tail, TailPpm) {
+            takes += self.get(TailMicros) * 1_000 / (1 + even(stretch, 1_000));
+        }
+        let up_to = |word, parameter| SimDuration::from_micros(1 + even(word, self.get(parameter)));
+        DeliveryOutcome {
+            lost: hit(lost, LossPpm),
+            takes: SimDuration::from_micros(takes),
+            again: hit(doubled, DuplicatePpm).then(|| up_to(later, ReplayMicros)),
+            may_overtake: hit(overtake, ReorderPpm),
+            clogs_for: hit(clog, ClogPpm).then(|| up_to(length, ClogMicros)),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use rand::SeedableRng as _;
+
+    use super::*;
+    use crate::timing::Timing;
+
+    fn rolls(set: &[(LinkParameter, u64)]) -> Vec<DeliveryOutcome> {
+        let conditions = Timing::default().conditions().with(&set.iter().copied().collect());
+        let mut chance = Xoshiro128PlusPlus::seed_from_u64(7);
+        (0..10_000).map(|_| conditions.roll(&mut chance)).collect()
+    }
+
+    #[test]
+    fn a_dial_decides_its_own_share_and_leaves_the_rest_as_it_was() {
+        let usual = rolls(&[]);
+        assert!(
+            usual
+                .iter()
+                .all(|delivery| !delivery.lost && delivery.again.is_none() && delivery.clogs_for.is_none())
+        );
+        let lossy = rolls(&[(LinkParameter::LossPpm, 300_000)]);
+        let lost = lossy.iter().filter(|delivery| delivery.lost).count();
+        assert!((2_800..3_200).contains(&lost), "{lost} of 10,000 lost at 30 %");
+        let rest = |fates: &[DeliveryOutcome]| {
+            fates.iter().map(|delivery| DeliveryOutcome { lost: false, ..*delivery }).collect::<Vec<_>>()
+        };
+        assert_eq!(rest(&usual), rest(&lossy));
+        let doubled = rolls(&[(LinkParameter::DuplicatePpm, 500_000), (LinkParameter::ReplayMicros, 1_000)]);
+        let again: Vec<_> = doubled.iter().filter_map(|delivery| delivery.again).collect();
+        assert!((4_800..5_200).contains(&again.len()));
+        assert!(again.iter().all(|later| (1..=1_000).contains(&later.as_micros())));
+    }
+
+    #[test]
+    fn the_tail_is_heavy() {
+        let tail = rolls(&[(LinkParameter::TailPpm, 1_000_000), (LinkParameter::TailMicros, 10_000)]);
+        let longer = |than: u64| {
+            tail.iter().filter(|delivery| delivery.takes.as_micros() > than * 10_000 + 3_000).count()
+        };
+        // One in k takes k times as long.
+        assert!((4_700..5_300).contains(&longer(2)), "{}", longer(2));
+        assert!((70..130).contains(&longer(100)), "{}", longer(100));
+    }
+}

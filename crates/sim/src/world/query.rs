@@ -1,0 +1,348 @@
+//! Read-only queries of the world.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::Arc;
+
+use imbl::Vector;
+use switchyard_model::{Fleet, Job, JobId, NodeId, RunDigest, SimDuration, SimTime};
+use switchyard_raft::Term;
+use switchyard_scheduler::{Plan, Policy};
+
+use super::World;
+use crate::accounting::Accounting;
+use crate::agent::Agent;
+use crate::attempts::{Attempts, PendingQueue};
+use crate::check::Violation;
+use crate::client::Login;
+use crate::cluster_state::{ClusterState, NodeState};
+use crate::command::{CommandError, Intervention};
+use crate::context::Loss;
+use crate::control::Replica;
+use crate::endpoint::Endpoint;
+use crate::event::Record;
+use crate::expect::{Expectation, Unmet};
+use crate::net::{Flight, InFlightMessage, Network};
+use crate::policies::{Policies, Setting};
+use crate::record::{Counts, OvertakenJob, Sample, Usage};
+use crate::sabotage::Sabotage;
+use crate::timing::Timing;
+use crate::wire::Wire;
+
+impl World {
+    /// The simulated time.
+    pub const fn now(&self) -> SimTime {
+        self.context.now
+    }
+
+    /// The seed.
+    pub const fn seed(&self) -> u64 {
+        self.seed
+    }
+
+    /// How many events have happened.
+    pub const fn steps(&self) -> u64 {
+        self.steps
+    }
+
+    /// The machines.
+    pub fn fleet(&self) -> &Fleet {
+        &self.context.fleet
+    }
+
+    /// The durations in force.
+    pub fn timing(&self) -> &Timing {
+        &self.context.timing
+    }
+
+    /// The fingerprint of the run so far: all that happened, and the committed cluster state.
+    pub fn digest(&self) -> RunDigest {
+        let mut digest = self.digest;
+        digest.absorb(&self.context.now.as_micros().to_le_bytes());
+        self.cluster_state().add_to(&mut digest);
+        digest
+    }
+
+    /// All replicas, by number.
+    pub fn replicas(&self) -> &[Replica] {
+        &self.replicas
+    }
+
+    /// The replicas whose votes count, by what is committed.
+    pub fn voters(&self) -> impl Iterator<Item = &Replica> {
+        self.replicas.iter().filter(|replica| self.cluster_state().roster().group().is_voter(replica.peer()))
+    }
+
+    /// The agents of all nodes, by number.
+    pub fn agents(&self) -> &[Agent] {
+        &self.agents
+    }
+
+    /// The login host.
+    pub const fn login(&self) -> &Login {
+        &self.login
+    }
+
+    /// The network.
+    pub const fn network(&self) -> &Network {
+        &self.context.net
+    }
+
+    /// The accounting daemon and its database.
+    pub const fn accounting(&self) -> &Accounting {
+        &self.context.accounting
+    }
+
+    /// Starts and ends of jobs that are committed and not in the accounting's database: they wait at the controller.
+    pub fn accounting_queue(&self) -> usize {
+        self.accounting().lacks(self.cluster_state())
+    }
+
+    /// Whether the shared file system, where the controller keeps the scripts of jobs, takes no writes.
+    pub const fn storage_is_read_only(&self) -> bool {
+        self.context.storage_is_read_only
+    }
+
+    /// Who leads: the leader of the highest term among running replicas. A deposed one may not know it yet.
+    pub fn leader(&self) -> Option<(&Replica, Term)> {
+        let leading =
+            self.replicas.iter().filter_map(|replica| Some((replica, replica.controller()?.term())));
+        leading.max_by_key(|(_, term)| *term)
+    }
+
+    /// What the leader's last pass decided, while there is a leader that acts.
+    pub fn plan(&self) -> Option<&Arc<Plan>> {
+        let controller = self.leader()?.0.controller()?;
+        controller.acts().then(|| controller.plan())
+    }
+
+    /// When those who wait are going to start, as far as the leader can reckon; empty while nobody leads and acts. That costs as
+    /// much as many passes when it is first asked for after one.
+    pub fn forecast(&self) -> Arc<BTreeMap<JobId, SimTime>> {
+        let controller =
+            self.leader().and_then(|(leader, _)| leader.controller()).filter(|controller| controller.acts());
+        controller.map(|controller| Arc::clone(controller.forecast())).unwrap_or_default()
+    }
+
+    /// The cluster state as it was last committed, known to an onlooker even when no replica runs.
+    pub const fn cluster_state(&self) -> &ClusterState {
+        self.context.recorder.cluster_state()
+    }
+
+    /// The policies that can be chosen here.
+    pub fn policies(&self) -> &Policies {
+        &self.context.policies
+    }
+
+    /// How the scheduler is set, by what is committed.
+    pub const fn setting(&self) -> &Setting {
+        self.cluster_state().setting()
+    }
+
+    /// The policy that is in force, by what is committed: as it was chosen, or with backfill switched.
+    pub fn policy(&self) -> Policy {
+        self.context.policies.in_force(self.setting())
+    }
+
+    /// How the scheduler will be set once all that the operator has asked for is committed.
+    pub fn asked_setting(&self) -> Setting {
+        self.login.asked().fold(self.setting().clone(), |setting, op| {
+            // What was asked for was found possible then.
+            self.context.policies.after(&setting, op).unwrap_or(setting)
+        })
+    }
+
+    /// What the control plane holds of a node.
+    pub fn node_state(&self, node: NodeId) -> Option<NodeState> {
+        self.cluster_state().node(node).map(|record| record.state)
+    }
+
+    /// The workload by submission; those before [`World::submitted`] have been submitted.
+    pub fn jobs(&self) -> &[Job] {
+        &self.jobs
+    }
+
+    /// How many jobs were submitted so far.
+    pub const fn submitted(&self) -> u32 {
+        self.submitted
+    }
+
+    /// How many jobs stand where.
+    pub const fn counts(&self) -> Counts {
+        self.context.recorder.counts()
+    }
+
+    /// Who ran when: every attempt to run a job.
+    pub const fn attempts(&self) -> &Attempts {
+        self.context.recorder.attempts()
+    }
+
+    /// Who waits, by submission.
+    pub const fn pending_queue(&self) -> &PendingQueue {
+        self.context.recorder.pending_queue()
+    }
+
+    /// Mean time from submission to start over all starts so far.
+    pub fn mean_wait(&self) -> Option<SimDuration> {
+        self.context.recorder.mean_wait()
+    }
+
+    /// Units (GPUs, or processors in a fleet without GPUs) on which a job runs now.
+    pub fn busy_units(&self) -> u32 {
+        self.usage().busy
+    }
+
+    /// The job that this attempt of another was started past, where the plan had a time for it.
+    pub fn passed(&self, job: JobId, attempt: u32) -> Option<&OvertakenJob> {
+        self.context.recorder.passed(job, attempt)
+    }
+
+    /// What of the machines is in use now.
+    pub fn usage(&self) -> Usage {
+        let gpus = self.context.fleet.has_gpus();
+        let mut usage = Usage::default();
+        for (agent, node) in self.agents.iter().zip(self.context.fleet.nodes()) {
+            let all = if gpus { node.capacity.gpus } else { node.capacity.cpus };
+            let parts = agent.running();
+            let busy = parts.map(|part| if gpus { part.share.gpus.len() } else { part.share.cpus }).sum();
+            usage.busy += busy;
+            usage.carved += if busy > 0 { all.saturating_sub(busy) } else { 0 };
+        }
+        usage
+    }
+
+    /// The figures of this moment.
+    pub fn figures(&self) -> Sample {
+        self.context.recorder.figures(self.now(), self.usage())
+    }
+
+    /// All units: GPUs, or processors in a fleet without GPUs.
+    pub fn units(&self) -> u32 {
+        let capacity = self.context.fleet.capacity();
+        if self.context.fleet.has_gpus() { capacity.gpus } else { capacity.cpus }
+    }
+
+    /// Whether every job of the workload was submitted, answered and has ended.
+    pub fn is_done(&self) -> bool {
+        self.submitted as usize == self.jobs.len()
+            && self.login.unanswered() == 0
+            && self.counts().pending + self.counts().running == 0
+    }
+
+    /// The story so far; the oldest events may have been dropped.
+    pub const fn events(&self) -> &Vector<Record> {
+        self.context.recorder.events()
+    }
+
+    /// The events of the story by which people find their way in it: what was done, and who led. They outlast the others.
+    pub const fn landmarks(&self) -> &Vector<Record> {
+        self.context.recorder.landmarks()
+    }
+
+    /// How many events were dropped from the story.
+    pub const fn events_dropped(&self) -> u64 {
+        self.context.recorder.events_dropped()
+    }
+
+    /// The figures over time.
+    pub const fn samples(&self) -> &Vector<Sample> {
+        self.context.recorder.samples()
+    }
+
+    /// Invariants that broke.
+    pub fn violations(&self) -> &[Violation] {
+        self.context.checker.violations()
+    }
+
+    /// What the scenario planned and couldn't be done, with the reasons: killing what is dead, handing over to who can't lead.
+    pub fn left_out(&self) -> &[(SimTime, CommandError)] {
+        &self.left_out
+    }
+
+    /// What the scenario expected and was not so, if the run ends now.
+    pub fn unmet(&self) -> Vec<Unmet> {
+        let now = |expectation: &Expectation| {
+            let seen = expectation.that.look(self).err()?;
+            Some(Unmet { at: self.now(), expected: expectation.that, seen })
+        };
+        self.unmet.iter().cloned().chain(self.expected.iter().filter_map(now)).collect()
+    }
+
+    /// Rules that are broken on purpose now.
+    pub fn broken_rules(&self) -> impl Iterator<Item = Sabotage> {
+        let broken = self.context.broken;
+        Sabotage::ALL.into_iter().filter(move |rule| broken.has(*rule))
+    }
+
+    /// Whether a process stands still there.
+    pub fn is_paused(&self, host: Endpoint) -> bool {
+        self.context.paused.contains_key(&host)
+    }
+
+    /// Whether the invariants are watched.
+    pub const fn checks_invariants(&self) -> bool {
+        !self.context.checker.is_asleep()
+    }
+
+    /// Power feeds that are out, by their numbers.
+    pub const fn dark_feeds(&self) -> &BTreeSet<u32> {
+        &self.context.dark_feeds
+    }
+
+    /// Messages on their way, in the order of sending.
+    pub fn flights(&self) -> Vec<Flight> {
+        let mut flying: Vec<_> = self.context.net.flights().collect();
+        flying.sort_by_key(|in_flight| in_flight.number);
+        flying.into_iter().map(InFlightMessage::look).collect()
+    }
+
+    /// What replicas say to each other and has not arrived, in the order of sending.
+    pub fn raft_flights(&self) -> Vec<(Flight, &switchyard_raft::Message)> {
+        let flying = self.context.net.flights().filter_map(|in_flight| match &in_flight.wire {
+            Wire::Raft(message) => Some((in_flight.look(), message)),
+            _ => None,
+        });
+        let mut flying: Vec<_> = flying.collect();
+        flying.sort_by_key(|(flight, _)| flight.number);
+        flying
+    }
+
+    /// The messages that were lost last.
+    pub const fn losses(&self) -> &VecDeque<Loss> {
+        &self.context.losses
+    }
+
+    /// How many messages were lost so far.
+    pub const fn losses_total(&self) -> u64 {
+        self.context.losses_total
+    }
+
+    /// Messages carried so far for each node, in both directions.
+    pub fn traffic(&self) -> &[u64] {
+        &self.context.traffic
+    }
+
+    /// Messages carried so far between each replica and the others, in both directions.
+    pub fn replica_traffic(&self) -> &[u64] {
+        &self.context.replica_traffic
+    }
+
+    /// How many scheduling passes were run.
+    pub const fn passes(&self) -> u64 {
+        self.context.passes
+    }
+
+    /// The highest log index that any replica has applied.
+    pub fn highest_applied(&self) -> u64 {
+        self.context.checker.highest_applied()
+    }
+
+    /// What was done to this world so far.
+    pub fn interventions(&self) -> &[Intervention] {
+        &self.interventions
+    }
+
+    /// The job's description, if the workload has such a job.
+    pub fn job(&self, id: JobId) -> Option<&Job> {
+        self.jobs.iter().find(|job| job.spec.id == id)
+    }
+}

@@ -1,0 +1,46 @@
+//! How much room a job takes in the picture: in the lane while it waits, on the trays when it starts.
+
+use switchyard_model::{JobSpec, NodeId, NodeShare, Placement, Shape};
+use switchyard_sim::World;
+
+use crate::scene_state::SLOTS_PER_NODE;
+
+/// How a waiting job stands in the lane: nodes and slots of each.
+pub(super) fn footprint(world: &World, spec: &JobSpec) -> (u32, u8) {
+    let gpus = world.fleet().has_gpus();
+    let node = world.fleet().nodes().first().map(|node| node.capacity).unwrap_or_default();
+    let per_node = if gpus { node.gpus } else { node.cpus }.max(1);
+    let shown = per_node.min(SLOTS_PER_NODE as u32);
+    let slots =
+        |units: u32| u8::try_from((units * shown).div_ceil(per_node).clamp(1, shown)).unwrap_or(u8::MAX);
+    match spec.shape {
+        Shape::Nodes { nodes, per_node: each } => {
+            (nodes, slots((if gpus { each.gpus } else { each.cpus }).min(per_node)))
+        }
+        Shape::Tasks { .. } => {
+            let total = spec.shape.total();
+            let units = if gpus { total.gpus } else { total.cpus };
+            (units.div_ceil(per_node).max(1), slots(units.min(per_node)))
+        }
+    }
+}
+
+/// The places on the trays to which a starting job flies.
+pub(super) fn slots_of(world: &World, placement: &Placement) -> Vec<(NodeId, u8)> {
+    let gpus = world.fleet().has_gpus();
+    let of_node = |share: &NodeShare| {
+        let node = share.node;
+        let capacity = world.fleet().node(node).map(|node| node.capacity).unwrap_or_default();
+        let units = if gpus { capacity.gpus } else { capacity.cpus }.max(1);
+        let shown = units.min(SLOTS_PER_NODE as u32);
+        let place = move |unit: u32| (node, u8::try_from(unit * shown / units).unwrap_or(u8::MAX));
+        let mut places: Vec<_> = if gpus {
+            share.gpus.slots().map(place).collect()
+        } else {
+            (0..share.cpus.min(units)).map(place).collect()
+        };
+        places.dedup();
+        places
+    };
+    placement.0.iter().flat_map(of_node).collect()
+}

@@ -1,0 +1,373 @@
+//! Builds the scene state from the world and from the events since the last frame.
+
+mod footprint;
+mod parted;
+
+use switchyard_model::{Job, NodeId, Rack as FleetRack};
+use switchyard_raft::Role as RaftRole;
+use switchyard_scheduler::Reservation;
+use switchyard_sim::{
+    Endpoint, Event, Flight, JobRecord, JobState, MessageKind, NodeState, Replica as SimReplica, World,
+};
+
+use crate::accounts::Accounts;
+use crate::colouring::{Colouring, JobColours};
+use crate::glow::Glow;
+use crate::scene_state::{
+    Animation, End, Feed, HeadReservation, Health, Kind, Message, Node, Rack, Replica, Role, Run,
+    SLABS_SHOWN, SLOTS_PER_NODE, SceneState, Signal, Slab, Slot, Tint, Waiting,
+};
+use crate::services::services;
+use crate::words::{moment, rack_name};
+use footprint::{footprint, slots_of};
+use parted::{are_parted, passes, reference};
+
+/// Jobs that stand in the lane; the rest is told as a number.
+const QUEUE_SHOWN: usize = 14;
+/// Happenings shown of one frame: more at once could not be followed anyway.
+const ANIMATIONS_SHOWN: usize = 4;
+/// So many messages per node and picture light the link of its rack fully; so many of a replica the line to the leader.
+const FULL_RACK: f32 = 6.0;
+const FULL_REPLICA: f32 = 1_200.0;
+
+/// What has to be remembered from one scene state to the next.
+#[derive(Clone, Debug, Default)]
+pub struct SceneBuilder {
+    job_colours: JobColours,
+    events_seen: u64,
+    losses_seen: u64,
+    racks: Glow,
+    replicas: Glow,
+}
+
+impl SceneBuilder {
+    /// For a new run.
+    pub fn new(jobs: &[Job]) -> Self {
+        SceneBuilder { job_colours: JobColours::new(Accounts::of(jobs)), ..SceneBuilder::default() }
+    }
+
+    /// The accounts of the run.
+    pub const fn accounts(&self) -> &Accounts {
+        self.job_colours.accounts()
+    }
+
+    /// What the colours of jobs stand for.
+    pub const fn job_colours(&self) -> &JobColours {
+        &self.job_colours
+    }
+
+    /// From now on colours stand for this.
+    pub fn colour_by(&mut self, by: Colouring) {
+        self.job_colours.by = by;
+    }
+
+    /// The scene state now. Messages are shown one by one only if time is slow enough to see them (`messages`).
+    pub fn scene(&mut self, world: &World, messages: bool) -> SceneState {
+        self.follow_traffic(world);
+        let reference = reference(world);
+        let apart = |host: Endpoint| reference.is_some_and(|leader| are_parted(world, leader, host));
+        let reservation = world.plan().and_then(|plan| plan.head_reservation());
+        let glows = self.racks.lights().fold(0.0f32, f32::max);
+        let mut animations = self.starts(world);
+        animations.extend(self.losses(world, messages));
+        SceneState {
+            palette: self.job_colours.by.palette(),
+            racks: self.racks(world, reservation, &apart),
+            replicas: world.replicas().iter().map(|replica| replica_of(world, replica, &apart)).collect(),
+            services: services(world),
+            committed: world.highest_applied(),
+            dead_leaves: world.network().dead_leaves().iter().copied().collect(),
+            feeds: feeds(world),
+            passes: reference.and_then(|leader| passes(world, leader)),
+            replica_traffic: if messages { Vec::new() } else { self.replicas.lights().collect() },
+            spines: vec![glows, glows * 0.8],
+            queue: self.queue(world),
+            kept: reservation
+                .map(|kept| HeadReservation { job: kept.job, from: moment(kept.at, world.now()) }),
+            pending: world.counts().pending as usize,
+            signal: signal(world),
+            messages: if messages { self.messages(world) } else { Vec::new() },
+            animations,
+        }
+    }
+
+    fn follow_traffic(&mut self, world: &World) {
+        let carried = |node: &NodeId| world.traffic().get(node.index()).copied().unwrap_or(0);
+        let rack = |rack: &FleetRack| (rack.nodes.iter().map(carried).sum(), rack.nodes.len());
+        self.racks.follow(world.fleet().racks().iter().map(rack), FULL_RACK);
+        self.replicas.follow(world.replica_traffic().iter().map(|carried| (*carried, 1)), FULL_REPLICA);
+    }
+
+    fn racks(
+        &self,
+        world: &World,
+        reservation: Option<&Reservation>,
+        apart: &impl Fn(Endpoint) -> bool,
+    ) -> Vec<Rack> {
+        let head = reservation.and_then(|reserved| {
+            let record = world.cluster_state().job(reserved.job)?;
+            let slots = usize::from(footprint(world, &record.spec).1);
+            Some((reserved, self.colour_of(world, record), slots))
+        });
+        let mut last = None;
+        let racks = world.fleet().racks().iter().zip(self.racks.lights());
+        racks
+            .map(|(rack, glow)| Rack {
+                id: rack.id,
+                name: rack_name(rack.id).into(),
+                nodes: rack
+                    .nodes
+                    .iter()
+                    .map(|id| {
+                        let mut slots = self.slots(world, *id, &mut last);
+                        let kept = head.filter(|(reserved, ..)| reserved.nodes.contains(id));
+                        let reserved = kept.and_then(|(_, colour, count)| reserve(&mut slots, colour, count));
+                        let apart = apart(Endpoint::Node(*id));
+                        Node { id: *id, health: health(world, *id), slots, reserved, apart }
+                    })
+                    .collect(),
+                traffic: glow,
+            })
+            .collect()
+    }
+
+    /// What stands on a node. `last` is what ran on the one before: large jobs run on many neighbours.
+    fn slots(&self, world: &World, id: NodeId, last: &mut Option<Run>) -> Vec<Slot> {
+        let Some(node) = world.fleet().node(id) else { return Vec::new() };
+        let gpus = world.fleet().has_gpus();
+        let units = if gpus { node.capacity.gpus } else { node.capacity.cpus };
+        let mut slots = vec![Slot::default(); (units as usize).min(SLOTS_PER_NODE)];
+        let Some(agent) = world.agents().get(id.index()) else { return slots };
+        // A slot stands for several units where a node has more than there are places on its tray.
+        let shown = slots.len();
+        let place = |unit: u32| (unit as usize * shown).checked_div(units as usize).unwrap_or(0);
+        for (unit, fault) in agent.gpus().iter() {
+            if let Some(slot) = slots.get_mut(place(unit)) {
+                slot.fault = slot.fault.or(Some(fault));
+            }
+        }
+        let mut next_cpu = 0;
+        for part in agent.running() {
+            let known = last.filter(|run| run.job == part.job);
+            let look = || {
+                Some(Run {
+                    job: part.job,
+                    colour: self.job_colours.of(world.cluster_state().job(part.job)?, world.now()),
+                })
+            };
+            let Some(run) = known.or_else(look) else { continue };
+            *last = Some(run);
+            let mut put = |unit: u32| {
+                if let Some(slot) = slots.get_mut(place(unit)) {
+                    slot.run = Some(run);
+                }
+            };
+            if gpus {
+                part.share.gpus.slots().for_each(&mut put);
+            } else {
+                (next_cpu..next_cpu + part.share.cpus).for_each(&mut put);
+                next_cpu += part.share.cpus;
+            }
+        }
+        let busy = slots.iter().filter(|slot| slot.run.is_some()).count();
+        if let Some(colour) = self.job_colours.of_fill(busy, shown) {
+            slots.iter_mut().filter_map(|slot| slot.run.as_mut()).for_each(|run| run.colour = colour);
+        }
+        slots
+    }
+
+    /// The colour of a job wherever it doesn't stand on a node.
+    fn colour_of(&self, world: &World, record: &JobRecord) -> u8 {
+        let wants = || usize::from(footprint(world, &record.spec).1);
+        let node = world.fleet().nodes().first().map_or(0, |node| node.capacity.gpus as usize);
+        let fill = self
+            .job_colours
+            .of_fill(wants(), if node == 0 { SLOTS_PER_NODE } else { node.min(SLOTS_PER_NODE) });
+        fill.unwrap_or_else(|| self.job_colours.of(record, world.now()))
+    }
+
+    fn queue(&self, world: &World) -> Vec<Waiting> {
+        let waiting = |record: &JobRecord| {
+            let (spec, colour) = (&record.spec, self.colour_of(world, record));
+            let (nodes, slots_per_node) = footprint(world, spec);
+            let limit_min = u32::try_from(spec.limit.as_micros() / 60_000_000).unwrap_or(u32::MAX);
+            Waiting { job: spec.id, colour, nodes, slots_per_node, limit_min }
+        };
+        match world.plan() {
+            Some(plan) => {
+                let jobs = plan.waiting.iter().filter_map(|waiting| world.cluster_state().job(waiting.job));
+                let jobs = jobs.filter(|record| record.state == JobState::Pending);
+                jobs.take(QUEUE_SHOWN).map(waiting).collect()
+            }
+            None => {
+                let jobs = world.pending_queue().iter().filter_map(|job| world.cluster_state().job(job));
+                jobs.take(QUEUE_SHOWN).map(waiting).collect()
+            }
+        }
+    }
+
+    fn messages(&self, world: &World) -> Vec<Message> {
+        let now = world.now();
+        let progress = |flight: &Flight| {
+            let whole = flight.arrives.since(flight.sent).as_micros().max(1);
+            now.since(flight.sent).as_micros() as f32 / whole as f32
+        };
+        world.flights().iter().map(|flight| self.message(world, flight, progress(flight).min(1.0))).collect()
+    }
+
+    fn message(&self, world: &World, flight: &Flight, progress: f32) -> Message {
+        let job = flight.job.and_then(|job| world.cluster_state().job(job));
+        let tint = match (flight.term, job) {
+            (Some(term), _) => Tint::Term(term),
+            (None, Some(record)) => Tint::Job(self.colour_of(world, record)),
+            (None, None) => Tint::Plain,
+        };
+        Message { kind: kind(flight.kind), tint, from: end(flight.from), to: end(flight.to), progress }
+    }
+
+    fn losses(&mut self, world: &World, messages: bool) -> Vec<Animation> {
+        let new = world
+            .losses_total()
+            .saturating_sub(std::mem::replace(&mut self.losses_seen, world.losses_total()));
+        // Without cuts, single losses are seen only in slow motion.
+        let network = world.network();
+        if !messages && !network.is_cut_anywhere() {
+            return Vec::new();
+        }
+        let shown = usize::try_from(new).unwrap_or(usize::MAX).min(ANIMATIONS_SHOWN);
+        let new = world.losses().iter().rev().take(shown);
+        new.map(|loss| Animation::Lost(self.message(world, &loss.flight, 0.5))).collect()
+    }
+
+    fn starts(&mut self, world: &World) -> Vec<Animation> {
+        let first_kept = world.events_dropped();
+        let skip = usize::try_from(self.events_seen.saturating_sub(first_kept)).unwrap_or(usize::MAX);
+        self.events_seen = first_kept + world.events().len() as u64;
+        world.events().iter().skip(skip).for_each(|record| self.job_colours.hear(record));
+        let placed = world.events().iter().skip(skip).filter_map(|record| match record.event {
+            Event::JobPlaced { job, .. } => world.cluster_state().job(job),
+            _ => None,
+        });
+        let placed: Vec<_> = placed.take(ANIMATIONS_SHOWN + 1).collect();
+        if placed.len() > ANIMATIONS_SHOWN {
+            return Vec::new();
+        }
+        let started = |record: &&JobRecord| Animation::Started {
+            job: record.spec.id,
+            colour: self.colour_of(world, record),
+            slots: slots_of(world, &record.placement),
+        };
+        placed.iter().map(started).collect()
+    }
+}
+
+/// Keeps so many slots for a job, free ones first. If those are all, the whole node wears its colour.
+fn reserve(slots: &mut [Slot], colour: u8, count: usize) -> Option<u8> {
+    if count >= slots.len() {
+        return Some(colour);
+    }
+    let mut places: Vec<&mut Slot> = slots.iter_mut().filter(|slot| slot.fault.is_none()).collect();
+    places.sort_by_key(|slot| slot.run.is_some());
+    places.into_iter().take(count).for_each(|slot| slot.reserved = Some(colour));
+    None
+}
+
+/// The power feeds, as the racks hang on them.
+fn feeds(world: &World) -> Vec<Feed> {
+    let hosts = world.network().hosts();
+    let racks: Vec<_> = world.fleet().racks().iter().map(|rack| hosts.feed_of(rack.id)).collect();
+    let mut from = 0;
+    let runs = racks.chunk_by(|one, next| one == next).map(|run| {
+        let racks = from..from + run.len();
+        from = racks.end;
+        Feed { racks, is_live: run.first().is_none_or(|feed| !world.dark_feeds().contains(feed)) }
+    });
+    runs.collect()
+}
+
+fn health(world: &World, node: NodeId) -> Health {
+    let Some(agent) = world.agents().get(node.index()) else { return Health::Down };
+    match world.node_state(node) {
+        _ if !agent.is_up() => Health::Down,
+        _ if agent.is_fenced() => Health::Fenced,
+        Some(NodeState::Down) => Health::Fenced,
+        Some(NodeState::Suspect) => Health::Suspect,
+        _ => match world.cluster_state().node(node) {
+            Some(record) if record.drained && record.is_idle() => Health::Drained,
+            Some(record) if record.drained => Health::Draining,
+            _ => Health::Up,
+        },
+    }
+}
+
+fn replica_of(world: &World, replica: &SimReplica, apart: &impl Fn(Endpoint) -> bool) -> Replica {
+    let apart = apart(Endpoint::Replica(replica.id()));
+    let Some(core) = replica.raft() else {
+        let entries = replica.disk().entries();
+        let log = entries.iter().skip(entries.len().saturating_sub(SLABS_SHOWN));
+        return Replica {
+            id: replica.id(),
+            role: if replica.is_spare() { Role::Spare } else { Role::Down },
+            term: entries.last().map_or(0, |entry| entry.term),
+            last: replica.disk().durable_index(),
+            log: log.map(|entry| Slab { term: entry.term, committed: false }).collect(),
+            timer: 0.0,
+            paused: false,
+            apart,
+        };
+    };
+    let status = core.status();
+    let log = core.log();
+    let first = status.last_index.saturating_sub(SLABS_SHOWN as u64) + 1;
+    let slab = |index| Some(Slab { term: log.term_at(index)?, committed: index <= status.commit });
+    Replica {
+        id: replica.id(),
+        role: match status.role {
+            RaftRole::Follower if status.membership.learners.contains(&status.id) => Role::Learner,
+            RaftRole::Follower => Role::Follower,
+            RaftRole::PreCandidate | RaftRole::Candidate => Role::Candidate,
+            RaftRole::Leader => Role::Leader,
+        },
+        term: status.term,
+        last: status.last_index,
+        log: (first..=status.last_index).filter_map(slab).collect(),
+        timer: 1.0 - status.election_elapsed as f32 / status.election_timeout.max(1) as f32,
+        paused: world.is_paused(Endpoint::Replica(replica.id())),
+        apart,
+    }
+}
+
+fn signal(world: &World) -> Signal {
+    match world.plan() {
+        None => Signal::Dark,
+        Some(plan) if plan.waiting.is_empty() => Signal::Go,
+        Some(_) => Signal::Wait,
+    }
+}
+
+const fn end(endpoint: Endpoint) -> End {
+    match endpoint {
+        Endpoint::Replica(id) => End::Replica(id),
+        Endpoint::Node(id) => End::Node(id),
+        Endpoint::Login => End::Client,
+    }
+}
+
+fn kind(kind: MessageKind) -> Kind {
+    match kind {
+        MessageKind::Append(entries) => Kind::Append(u8::try_from(entries).unwrap_or(u8::MAX)),
+        MessageKind::Snapshot => Kind::Snapshot,
+        MessageKind::Heartbeat | MessageKind::Report => Kind::Heartbeat,
+        MessageKind::VoteRequest | MessageKind::Vote => Kind::Vote,
+        MessageKind::Lease => Kind::Lease,
+        MessageKind::Launch | MessageKind::Request => Kind::Start,
+        MessageKind::Answer
+        | MessageKind::Reply
+        | MessageKind::Stop
+        | MessageKind::Ended
+        | MessageKind::Notice => Kind::Answer,
+    }
+}
+
+#[cfg(test)]
+mod tests;

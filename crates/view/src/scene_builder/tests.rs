@@ -1,0 +1,119 @@
+//! Small yards, and what of them is on the scene state.
+
+#![allow(clippy::unwrap_used)]
+use super::*;
+use crate::scene_state::Passes;
+use crate::testing::{job, pass, world};
+use switchyard_model::{JobId, JobSpec, RackId, Shape};
+use switchyard_sim::{Command, Order};
+
+#[test]
+fn running_jobs_stand_on_their_slots_and_the_head_has_its_frames() {
+    let jobs = vec![job(1, "a", 5, 500, 3), job(2, "b", 6, 100, 2), job(3, "a", 7, 50, 1)];
+    let mut scene_builder = SceneBuilder::new(&jobs);
+    let world = world(4, jobs, 20);
+    let scene = scene_builder.scene(&world, false);
+    let runs: Vec<_> =
+        scene.racks.iter().flat_map(|rack| &rack.nodes).map(|node| node.slots[0].run).collect();
+    let run = |job, colour| Some(Run { job: JobId(job), colour });
+    assert_eq!(runs, [run(1, 0), run(1, 0), run(1, 0), run(3, 0)]);
+    let waiting: Vec<_> = scene.queue.iter().map(|waiting| (waiting.job, waiting.nodes)).collect();
+    assert_eq!(waiting, [(JobId(2), 2)]);
+    let framed = scene.racks.iter().flat_map(|rack| &rack.nodes).filter(|node| node.reserved == Some(1));
+    assert_eq!(framed.count(), 2);
+    let started = scene.animations.iter().filter(|one| matches!(one, Animation::Started { .. }));
+    assert_eq!(started.count(), 2);
+    assert_eq!(scene_builder.scene(&world, false).animations, [], "what was shown is not shown again");
+}
+
+#[test]
+fn a_job_that_needs_less_than_a_node_has_frames_on_as_many_gpus() {
+    let two = |id, submit| {
+        let mut job = job(id, "a", submit, 500, 1);
+        let per_node = switchyard_model::Resources { cpus: 8, gpus: 6, memory_mib: 0 };
+        let shape = Shape::Nodes { nodes: 1, per_node };
+        job.spec = std::sync::Arc::new(JobSpec { shape, ..(*job.spec).clone() });
+        job
+    };
+    let jobs = vec![two(1, 5), two(2, 6)];
+    let mut scene_builder = SceneBuilder::new(&jobs);
+    let scene = scene_builder.scene(&world(1, jobs, 20), false);
+    let node = &scene.racks[0].nodes[0];
+    assert_eq!((node.reserved, node.kept_for()), (None, Some(0)));
+    let kept = |busy: bool| {
+        node.slots.iter().filter(|slot| slot.reserved.is_some() && slot.run.is_some() == busy).count()
+    };
+    assert_eq!((kept(false), kept(true)), (2, 4), "the two that are free, and four of those that will be");
+}
+
+#[test]
+fn a_dead_leaf_and_a_dark_feed_are_on_the_stage() {
+    let mut world = world(8, Vec::new(), 20);
+    let mut scene_builder = SceneBuilder::new(&[]);
+    assert!(scene_builder.scene(&world, false).feeds.iter().all(|feed| feed.is_live));
+    world.apply(Command::FailLeaf(RackId(1))).unwrap();
+    world.apply(Command::FailFeed(0)).unwrap();
+    let scene = scene_builder.scene(&world, false);
+    assert_eq!(scene.dead_leaves, [RackId(1)]);
+    let feeds: Vec<_> = scene.feeds.iter().map(|feed| (feed.racks.clone(), feed.is_live)).collect();
+    assert_eq!(feeds, [(0..2, false), (2..4, true)]);
+}
+
+#[test]
+fn the_leader_wears_the_crown_and_the_dead_lie_down_with_their_logs() {
+    let mut world = world(2, vec![job(1, "a", 5, 500, 1)], 20);
+    let mut scene_builder = SceneBuilder::new(world.jobs());
+    let leader = world.leader().unwrap().0.id();
+    let scene = scene_builder.scene(&world, true);
+    assert_eq!(scene.replicas[leader.index()].role, Role::Leader);
+    assert!(scene.replicas[leader.index()].log.iter().all(|slab| slab.committed));
+    world.apply(Command::CrashReplica(leader)).unwrap();
+    let scene = scene_builder.scene(&world, true);
+    assert_eq!(scene.replicas[leader.index()].role, Role::Down);
+    assert!(!scene.replicas[leader.index()].log.is_empty());
+    assert_eq!(scene.signal, Signal::Dark);
+}
+
+#[test]
+fn a_cut_is_seen_from_the_leader_and_its_losses_burst() {
+    let mut world = world(2, Vec::new(), 20);
+    let mut scene_builder = SceneBuilder::new(&[]);
+    scene_builder.scene(&world, false);
+    let side = [Endpoint::Node(NodeId(1))].into();
+    world.apply(Command::Partition(side)).unwrap();
+    pass(&mut world, 12);
+    let scene = scene_builder.scene(&world, false);
+    let apart: Vec<_> = scene.racks.iter().flat_map(|rack| &rack.nodes).map(|node| node.apart).collect();
+    assert_eq!(apart, [false, true]);
+    assert!(scene.is_cut());
+    assert!(scene.animations.iter().any(|one| matches!(one, Animation::Lost(_))));
+    assert_eq!(scene.racks[0].nodes[1].health, Health::Suspect);
+}
+
+#[test]
+fn a_one_way_cut_says_which_way_is_open() {
+    let mut world = world(2, Vec::new(), 20);
+    let mut scene_builder = SceneBuilder::new(&[]);
+    assert_eq!(scene_builder.scene(&world, false).passes, None);
+    world.apply(Command::Mute([Endpoint::Node(NodeId(1))].into())).unwrap();
+    let scene = scene_builder.scene(&world, false);
+    assert!(scene.is_cut() && scene.racks[0].nodes[1].apart);
+    assert_eq!(scene.passes, Some(Passes::In), "it still hears the leader");
+    world.apply(Command::Partition([Endpoint::Node(NodeId(0))].into())).unwrap();
+    assert_eq!(scene_builder.scene(&world, false).passes, None);
+}
+
+#[test]
+fn a_node_is_draining_while_its_job_runs_and_drained_after_it() {
+    let jobs = vec![job(1, "a", 5, 60, 1)];
+    let mut world = world(2, jobs, 20);
+    let mut scene_builder = SceneBuilder::new(&[]);
+    for node in [0, 1].map(NodeId) {
+        world.apply(Command::Order(Order::Drain(node))).unwrap();
+    }
+    pass(&mut world, 5);
+    let health = |scene: SceneState| scene.racks[0].nodes.iter().map(|node| node.health).collect::<Vec<_>>();
+    assert_eq!(health(scene_builder.scene(&world, false)), [Health::Draining, Health::Drained]);
+    pass(&mut world, 60);
+    assert_eq!(health(scene_builder.scene(&world, false)), [Health::Drained; 2]);
+}

@@ -1,0 +1,100 @@
+//! Skips redraws when nothing changed.
+
+use bevy::prelude::*;
+use bevy::window::WindowEvent;
+use bevy_egui::egui::Event;
+use bevy_egui::{EguiInput, EguiPostUpdateSet};
+
+use crate::app::AppSystems;
+use crate::camera::{InputCapture, Sight};
+use crate::driver::{IntentMessage, Notice, Simulation};
+use crate::scene::CurrentScene;
+
+/// After the last change everything is drawn for so long, in seconds: what fades or glides has come to an end then.
+const SETTLES: f64 = 2.0;
+/// After the last touch the panels are drawn with every frame for so long, in seconds.
+const FOLLOWS: f64 = 0.8;
+/// Then with every third one while the simulation runs, which is more often than figures can be read.
+const PANELS_EVERY: u32 = 3;
+/// But with every frame on a machine that takes this long for one, in seconds: figures must fit the scene beside them.
+const SLOW: f32 = 0.5;
+
+/// What this frame draws.
+#[derive(Resource)]
+pub(crate) struct RedrawState {
+    /// The whole picture, scene and panels.
+    picture: bool,
+    /// The panels are laid out anew.
+    panels: bool,
+    /// Frames since they were.
+    stale: u32,
+    /// When something last changed, in seconds since the start of the page.
+    changed: f64,
+    /// When a hand last touched the page.
+    touched: f64,
+}
+
+impl RedrawState {
+    /// Something on the page has changed `now`, in seconds since the start of the page.
+    pub(crate) fn wake(&mut self, now: f64) {
+        self.changed = self.changed.max(now);
+    }
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.insert_resource(RedrawState { picture: true, panels: true, stale: 0, changed: 0.0, touched: 0.0 });
+    app.add_systems(Update, decide_redraw.after(AppSystems::Present));
+    let panels = |redraw: Res<RedrawState>| redraw.panels;
+    app.configure_sets(
+        PostUpdate,
+        (
+            EguiPostUpdateSet::EndPass.run_if(panels),
+            EguiPostUpdateSet::ProcessOutput.run_if(panels),
+            EguiPostUpdateSet::PostProcessOutput.run_if(panels),
+        ),
+    );
+}
+
+/// Whether there is anything new to draw.
+pub(crate) fn is_awake(redraw: Res<RedrawState>) -> bool {
+    redraw.picture
+}
+
+fn decide_redraw(
+    time: Res<Time<Real>>,
+    mut window: MessageReader<WindowEvent>,
+    mut intents: MessageReader<IntentMessage>,
+    mut notices: MessageReader<Notice>,
+    mut input: Query<&mut EguiInput>,
+    (sight, captured): (Res<Sight>, Res<InputCapture>),
+    scene: Res<CurrentScene>,
+    simulation: Res<Simulation>,
+    mut redraw: ResMut<RedrawState>,
+) {
+    let now = time.elapsed_secs_f64();
+    let touched = window.read().count() + intents.read().count() + notices.read().count();
+    // bevy_egui tells the keys that are held with every frame.
+    let is_new = |event: &Event| !matches!(event, Event::ModifiersChanged(_));
+    if touched > 0 || input.iter().flat_map(|input| &input.events).any(is_new) {
+        redraw.touched = now;
+    }
+    let playing = simulation.playback.playing;
+    // A text field has a cursor that blinks.
+    let moves = sight.is_changed() || captured.keyboard;
+    if playing || moves || scene.is_changed() || redraw.touched >= now {
+        redraw.wake(now);
+    }
+    redraw.picture = now - redraw.changed < SETTLES;
+    redraw.stale += 1;
+    redraw.panels = redraw.picture
+        && (!playing
+            || now - redraw.touched < FOLLOWS
+            || redraw.stale >= PANELS_EVERY
+            || time.delta_secs() > SLOW);
+    if redraw.panels {
+        redraw.stale = 0;
+    } else {
+        // Nobody takes them, and there is nothing new among them.
+        input.iter_mut().for_each(|mut input| input.events.clear());
+    }
+}

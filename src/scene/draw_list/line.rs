@@ -1,0 +1,115 @@
+//! Lines of a constant width in pixels.
+
+use std::f32::consts::TAU;
+
+use bevy::prelude::*;
+
+use super::solid::Frame;
+use crate::render::{Segment, Stroke};
+use crate::theme::palette::MaterialId;
+
+/// The art's widths were drawn at twice the size and scaled down; on the screen they are a little narrower than
+/// written, but never thinner than a pixel.
+const SLIM: f32 = 0.72;
+
+/// How a line looks.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Pen {
+    /// Its colour.
+    pub material: MaterialId,
+    /// Its width in logical pixels.
+    pub px: f32,
+    /// Its opacity, on top of the material's own.
+    pub alpha: f32,
+    /// Period of its dashes in metres; 0 for none.
+    pub dash: f32,
+}
+
+impl Pen {
+    /// An opaque line without dashes.
+    pub(crate) fn new(material: MaterialId, px: f32) -> Self {
+        Self { material, px, alpha: 1.0, dash: 0.0 }
+    }
+
+    /// The same with another opacity.
+    pub(crate) fn alpha(self, alpha: f32) -> Self {
+        Self { alpha, ..self }
+    }
+
+    /// The same with dashes.
+    pub(crate) fn dashed(self, dash: f32) -> Self {
+        Self { dash, ..self }
+    }
+}
+
+/// A list of line segments.
+#[derive(Default)]
+pub(crate) struct Lines(Vec<Segment>);
+
+impl Lines {
+    pub(super) fn segments(&self) -> &[Segment] {
+        &self.0
+    }
+
+    fn piece(&mut self, a: Vec3, b: Vec3, from: f32, pen: &Pen, alphas: (f32, f32), capped: bool) {
+        let stroke = Stroke {
+            material: pen.material,
+            half_px: pen.px * SLIM / 2.0,
+            alphas: (pen.alpha * alphas.0, pen.alpha * alphas.1),
+            along: (from, from + a.distance(b)),
+            dash: pen.dash,
+            capped,
+        };
+        self.0.push(Segment::new(a, b, &stroke));
+    }
+
+    /// A straight line.
+    pub(crate) fn segment(&mut self, a: Vec3, b: Vec3, pen: Pen) {
+        self.piece(a, b, 0.0, &pen, (1.0, 1.0), true);
+    }
+
+    /// A line through points.
+    pub(crate) fn path(&mut self, points: &[Vec3], pen: Pen) {
+        let mut from = 0.0;
+        for pair in points.windows(2) {
+            self.piece(pair[0], pair[1], from, &pen, (1.0, 1.0), false);
+            from += pair[0].distance(pair[1]);
+        }
+    }
+
+    /// A line through points that fades from `alphas.0` at its begin to `alphas.1` at its end.
+    pub(crate) fn fading(&mut self, points: &[Vec3], pen: Pen, alphas: (f32, f32)) {
+        let last = points.len().saturating_sub(1).max(1) as f32;
+        let alpha = |i: usize| alphas.0 + (alphas.1 - alphas.0) * i as f32 / last;
+        let mut from = 0.0;
+        for (i, pair) in points.windows(2).enumerate() {
+            self.piece(pair[0], pair[1], from, &pen, (alpha(i), alpha(i + 1)), false);
+            from += pair[0].distance(pair[1]);
+        }
+    }
+
+    /// A part of a flat circle, as shares of the full turn from the front.
+    pub(crate) fn circle(&mut self, middle: Vec3, radius: f32, from: f32, to: f32, pen: Pen) {
+        let steps = ((to - from).abs() * 56.0).ceil().max(1.0) as usize;
+        let points: Vec<Vec3> = (0..=steps)
+            .map(|i| {
+                let angle = (from + (to - from) * i as f32 / steps as f32) * TAU;
+                middle + radius * Vec3::new(angle.sin(), 0.0, angle.cos())
+            })
+            .collect();
+        self.path(&points, pen);
+    }
+
+    /// The edges of a box that stands on the middle of its underside.
+    pub(crate) fn frame(&mut self, frame: &Frame, size: Vec3, pen: Pen) {
+        let (x, z) = (size.x / 2.0, size.z / 2.0);
+        let corners = [(-x, -z), (x, -z), (x, z), (-x, z)];
+        for i in 0..4 {
+            let ((ax, az), (bx, bz)) = (corners[i], corners[(i + 1) % 4]);
+            let p = |px: f32, py: f32, pz: f32| frame.point(Vec3::new(px, py, pz));
+            self.segment(p(ax, 0.0, az), p(bx, 0.0, bz), pen);
+            self.segment(p(ax, size.y, az), p(bx, size.y, bz), pen);
+            self.segment(p(ax, 0.0, az), p(ax, size.y, az), pen);
+        }
+    }
+}

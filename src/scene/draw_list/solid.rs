@@ -1,0 +1,207 @@
+//! Volumes with flat faces: chamfered boxes, prisms, rings, and what is made of them.
+
+use std::f32::consts::TAU;
+
+use bevy::prelude::*;
+use switchyard_view::layout::pose::Pose;
+
+use crate::render::{Block, Triangle};
+use crate::theme::palette::MaterialId;
+
+/// A frame to build in: y is up, the origin is the middle of the underside.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Frame {
+    at: Vec3,
+    turn: Quat,
+}
+
+impl From<Pose> for Frame {
+    fn from(pose: Pose) -> Self {
+        Self { at: pose.at, turn: Quat::from_rotation_y(pose.yaw) }
+    }
+}
+
+impl Frame {
+    /// A frame at a point, without turn.
+    pub(crate) fn at(at: Vec3) -> Self {
+        Self { at, turn: Quat::IDENTITY }
+    }
+
+    /// A frame at a point that looks along a direction with its -z.
+    pub(crate) fn towards(at: Vec3, direction: Vec3) -> Self {
+        let up = if direction.y.abs() > 0.99 { Vec3::X } else { Vec3::Y };
+        Self { at, turn: Transform::default().looking_to(direction, up).rotation }
+    }
+
+    /// The frame moved within itself.
+    pub(crate) fn moved(&self, by: Vec3) -> Self {
+        Self { at: self.point(by), ..*self }
+    }
+
+    /// The frame turned within itself.
+    pub(crate) fn turned(&self, by: Quat) -> Self {
+        Self { turn: self.turn * by, ..*self }
+    }
+
+    /// A point of the frame in the world.
+    pub(crate) fn point(&self, local: Vec3) -> Vec3 {
+        self.at + self.turn * local
+    }
+}
+
+/// A list of boxes.
+#[derive(Default)]
+pub(crate) struct Boxes {
+    blocks: Vec<Block>,
+    /// Opacity of what is added next, less one; only see-through ones mind.
+    clear: f32,
+}
+
+impl Boxes {
+    pub(super) fn blocks(&self) -> &[Block] {
+        &self.blocks
+    }
+
+    /// Sets the opacity of what is added next.
+    pub(crate) fn opacity(&mut self, alpha: f32) {
+        self.clear = alpha - 1.0;
+    }
+
+    /// A box on the middle of its underside, with a chamfer about its upper face and its upright edges.
+    pub(crate) fn block(&mut self, frame: &Frame, size: Vec3, chamfer: f32, material: MaterialId) {
+        self.blocks.push(Block::new(frame.at, frame.turn, size, chamfer, material, 1.0 + self.clear));
+    }
+}
+
+/// Opaque volumes: boxes, and what has other faces.
+#[derive(Default)]
+pub(crate) struct Solid {
+    boxes: Boxes,
+    triangles: Vec<Triangle>,
+}
+
+impl Solid {
+    /// All boxes.
+    pub(super) fn blocks(&self) -> &[Block] {
+        self.boxes.blocks()
+    }
+
+    pub(super) fn triangles(&self) -> &[Triangle] {
+        &self.triangles
+    }
+
+    /// A box on the middle of its underside, with a chamfer about its upper face and its upright edges.
+    pub(crate) fn block(&mut self, frame: &Frame, size: Vec3, chamfer: f32, material: MaterialId) {
+        self.boxes.block(frame, size, chamfer, material);
+    }
+
+    /// A flat convex face; its winding is turned so that it looks away from `inside`.
+    pub(crate) fn face(&mut self, points: &[Vec3], inside: Vec3, material: MaterialId) {
+        let normal = (points[1] - points[0]).cross(points[2] - points[0]).normalize_or(Vec3::Y);
+        let outward = normal.dot(points[0] - inside) >= 0.0;
+        let normal = if outward { normal } else { -normal };
+        for i in 1..points.len() - 1 {
+            let (b, c) = if outward { (i, i + 1) } else { (i + 1, i) };
+            self.triangles.push(Triangle::new([0, b, c].map(|k| points[k]), normal, material));
+        }
+    }
+
+    /// A prism or a stump of a pyramid with `sides` sides, standing on its underside; a radius of 0 on top makes
+    /// a pyramid.
+    pub(crate) fn prism(
+        &mut self,
+        frame: &Frame,
+        sides: u32,
+        radii: (f32, f32),
+        height: f32,
+        material: MaterialId,
+    ) {
+        let inside = frame.point(Vec3::Y * height * 0.4);
+        let corner = |i: u32, radius: f32, y: f32| {
+            let angle = (i as f32 + 0.5) / sides as f32 * TAU;
+            frame.point(Vec3::new(radius * angle.sin(), y, radius * angle.cos()))
+        };
+        for i in 0..sides {
+            let (a, b) = (corner(i, radii.0, 0.0), corner(i + 1, radii.0, 0.0));
+            if radii.1 <= 0.0 {
+                self.face(&[a, b, frame.point(Vec3::Y * height)], inside, material);
+            } else {
+                self.face(
+                    &[a, b, corner(i + 1, radii.1, height), corner(i, radii.1, height)],
+                    inside,
+                    material,
+                );
+            }
+        }
+        for (radius, y) in [(radii.1, height), (radii.0, 0.0)] {
+            if radius > 0.0 {
+                let lid: Vec<Vec3> = (0..sides).map(|i| corner(i, radius, y)).collect();
+                self.face(&lid, inside, material);
+            }
+        }
+    }
+
+    /// A ball of a few flat faces.
+    pub(crate) fn ball(&mut self, at: Vec3, radius: f32, material: MaterialId) {
+        let (rings, sides) = (5, 10);
+        let point = |i: u32, j: u32| {
+            let (up, around) = (i as f32 / rings as f32 * TAU / 2.0, j as f32 / sides as f32 * TAU);
+            at + radius * Vec3::new(up.sin() * around.cos(), up.cos(), up.sin() * around.sin())
+        };
+        for i in 0..rings {
+            for j in 0..sides {
+                let quad = [point(i, j), point(i, j + 1), point(i + 1, j + 1), point(i + 1, j)];
+                match i {
+                    0 => self.face(&[quad[0], quad[2], quad[3]], at, material),
+                    _ if i == rings - 1 => self.face(&[quad[0], quad[1], quad[2]], at, material),
+                    _ => self.face(&quad, at, material),
+                }
+            }
+        }
+    }
+
+    /// A ring of `sides` pieces with a square section; it lies flat about the frame's y axis.
+    pub(crate) fn ring(&mut self, frame: &Frame, sides: u32, radius: f32, tube: f32, material: MaterialId) {
+        let point = |i: u32, r: f32, y: f32| {
+            let angle = (i as f32 + 0.5) / sides as f32 * TAU;
+            frame.point(Vec3::new(r * angle.sin(), y, r * angle.cos()))
+        };
+        for i in 0..sides {
+            let section = |k: u32| {
+                [(radius - tube, -tube), (radius - tube, tube), (radius + tube, tube), (radius + tube, -tube)]
+                    .map(|(r, y)| point(k, r, y))
+            };
+            let (a, b) = (section(i), section(i + 1));
+            let inside = (a.iter().chain(&b).copied().sum::<Vec3>()) / 8.0;
+            for k in 0..4 {
+                self.face(&[a[k], a[(k + 1) % 4], b[(k + 1) % 4], b[k]], inside, material);
+            }
+        }
+    }
+
+    /// A straight bar with a square section between two points.
+    pub(crate) fn bar(&mut self, a: Vec3, b: Vec3, thick: f32, material: MaterialId) {
+        let frame = Frame::towards((a + b) / 2.0, (b - a).normalize_or(Vec3::Y));
+        let size = Vec3::new(thick, thick, a.distance(b));
+        self.block(&frame.moved(Vec3::Y * -thick / 2.0), size, 0.0, material);
+    }
+
+    /// A slab between two lines of equal length on the floor, for instance two arcs, from its underside to `top`.
+    pub(crate) fn slab(&mut self, inner: &[Vec3], outer: &[Vec3], top: f32, material: MaterialId) {
+        let up = |point: Vec3| point.with_y(top);
+        for i in 1..inner.len().min(outer.len()) {
+            let (a, b, c, d) = (inner[i - 1], inner[i], outer[i], outer[i - 1]);
+            let inside = (a + b + c + d) / 4.0;
+            self.face(&[up(a), up(b), up(c), up(d)], inside, material);
+            self.face(&[a, b, up(b), up(a)], inside, material);
+            self.face(&[d, c, up(c), up(d)], inside, material);
+        }
+        if let (Some(&a), Some(&b), Some(&c), Some(&d)) =
+            (inner.first(), outer.first(), inner.last(), outer.last())
+        {
+            let inside = (a + b + c + d) / 4.0;
+            self.face(&[a, b, up(b), up(a)], inside, material);
+            self.face(&[c, d, up(d), up(c)], inside, material);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+//! The way that the first in line is going to take: a dashed line along the rails to the racks that are kept for it.
+
+use bevy::prelude::*;
+use switchyard_view::layout::measures::PLATFORM_HEIGHT;
+use switchyard_view::layout::paths::track;
+use switchyard_view::layout::racks::rack_places;
+use switchyard_view::scene_state::{Node, SceneState};
+
+use super::CurrentScene;
+use super::draw_list::DrawList;
+use super::draw_list::line::Pen;
+use crate::app::AppSystems;
+use crate::render::{Picture, Zone};
+use crate::theme::palette::MaterialId;
+
+pub(super) fn plugin(app: &mut App) {
+    app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(resource_changed::<CurrentScene>));
+}
+
+fn draw(
+    scene: Res<CurrentScene>,
+    mut picture: ResMut<Picture>,
+    mut zone: Local<Zone>,
+    mut drawn: Local<Vec<(f32, u8)>>,
+) {
+    let ways = ways(&scene.0);
+    if *drawn == ways {
+        return;
+    }
+    let mut draw_list = DrawList::default();
+    for &(angle, colour) in &ways {
+        let (from, to) = track(angle);
+        let above = Vec3::Y * (PLATFORM_HEIGHT + 0.01);
+        draw_list
+            .line
+            .path(&[from + above, to + above], Pen::new(MaterialId::Reserved(colour), 2.0).dashed(0.2));
+    }
+    picture.print(&mut zone, &draw_list);
+    *drawn = ways;
+}
+
+/// The angles of the racks in the first row of which something is kept, with the colour of the job for which it is. Rails lead
+/// to that row alone.
+fn ways(scene: &SceneState) -> Vec<(f32, u8)> {
+    let racks =
+        rack_places(scene.racks.len()).into_iter().zip(&scene.racks).filter(|(place, _)| place.row == 0);
+    racks
+        .filter_map(|(place, rack)| Some((place.angle, rack.nodes.iter().find_map(Node::kept_for)?)))
+        .collect()
+}
