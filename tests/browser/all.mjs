@@ -10,6 +10,7 @@ useBrowser();
 describe('browser', { concurrency: 2 }, () => {
   for (const folder of ['./', '../compatibility/']) {
     const files = readdirSync(new URL(folder, import.meta.url)).filter((name) => name.endsWith('.test.mjs'));
-    for (const file of files.sort()) describe(file, { concurrency: 1 }, () => import(folder + file));
+    // In reverse, so that the long traces.test.mjs does not run alone at the end.
+    for (const file of files.sort().reverse()) describe(file, { concurrency: 1 }, () => import(folder + file));
   }
 });
