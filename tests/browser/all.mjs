@@ -10,7 +10,6 @@ useBrowser();
 describe('browser', { concurrency: 2 }, () => {
   for (const folder of ['./', '../compatibility/']) {
     const files = readdirSync(new URL(folder, import.meta.url)).filter((name) => name.endsWith('.test.mjs'));
-    // In reverse, so that the long traces.test.mjs does not run alone at the end.
-    for (const file of files.sort().reverse()) describe(file, { concurrency: 1 }, () => import(folder + file));
+    for (const file of files.sort()) describe(file, { concurrency: 1 }, () => import(folder + file));
   }
 });
