@@ -84,7 +84,7 @@ fn mouse(
     let rolled: f32 = (wheel.read())
         .map(|wheel| match wheel.unit {
             MouseScrollUnit::Line => wheel.y * PX_PER_LINE,
-            MouseScrollUnit::Pixel => wheel.y,
+            MouseScrollUnit::Pixel => wheel.y / window.scale_factor(),
         })
         .sum();
     if rolled.abs() > 0.0 && !captured.pointer {

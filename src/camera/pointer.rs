@@ -91,7 +91,8 @@ fn touch(
 ) {
     let now = time.elapsed_secs();
     if let Some(touch) = touches.iter_just_pressed().last() {
-        let alone = touches.iter().count() == 1;
+        // In a slow frame the finger may be up again already.
+        let alone = touches.iter().chain(touches.iter_just_pressed()).all(|other| other.id() == touch.id());
         *began = (alone && !captured.pointer).then_some((touch.id(), now));
     }
     let Some((id, since)) = *began else { return };

@@ -1,4 +1,4 @@
-// What a visitor can do to the cluster, each deed asserted on the state that the app exposes.
+// What a visitor can do to the cluster, each command asserted on the state that the app exposes.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -98,7 +98,7 @@ test('a node dies and comes back; what makes no sense is refused in a sentence',
   await visited.until('node 6 is down', (state) => !state.nodes[5].up && state.nodes[5].running === 0);
   await visited.act({ kill: { node: 5 } });
   await visited.until('a refusal', (state) => state.notice.includes('n06 is down already'));
-  await visited.act({ set_speed: 30 });
+  await visited.act({ set_speed: 300 });
   await visited.until('the control plane knows', (state) => state.nodes[5].state === 'down');
   await visited.shot('node-down');
   await visited.act({ restart: { node: 5 } });

@@ -75,7 +75,7 @@ async function assertFullResolution(visited, density, { width, height } = SIZE) 
 async function assertSameLook(t, visited, name, density) {
   await assertFullResolution(visited, density);
   const share = difference(await visited.shot(`density-${name}-${density}`), (await expected(t)).picture);
-  assert.ok(share < 0.03, `${Math.round(100 * share)} % of the picture differs from that at density 1`);
+  assert.ok(share < 0.01, `${Math.round(100 * share)} % of the picture differs from that at density 1`);
 }
 
 /**

@@ -34,6 +34,7 @@ function scenario(interventions) {
     fleet: { name: 'yard', classes: [{ name: 'n', count: 32, node, nodes_per_rack: 4 }] },
     workload: { generate: { name: 'yard', jobs: 2000, seed: 5 } },
     policy: 'easy-machine',
+    timing: { lease_micros: 300 * SECOND },
     interventions,
   };
 }
@@ -66,7 +67,7 @@ async function stopAt(visited, secs) {
 }
 
 /**
- * The same deeds at the same moments, at these speeds.
+ * The same commands at the same moments, at these speeds.
  * @param {TestContext} t
  * @param {number[]} speeds
  */
@@ -86,7 +87,7 @@ async function inTheBrowser(t, speeds) {
   await visited.act({ kill: { replica: 0 } });
   await visited.act({ kill: { node: 3 } });
   await visited.act('toggle_backfill');
-  await visited.until('the deeds are done', (state) => !state.replicas[0].up && !state.nodes[3].up);
+  await visited.until('the commands are done', (state) => !state.replicas[0].up && !state.nodes[3].up);
   await visited.act({ set_speed: speeds[2] });
   const { digest } = await stopAt(visited, END_SECS);
   await visited.page.close();
@@ -95,8 +96,8 @@ async function inTheBrowser(t, speeds) {
 
 test('one run, three ways: command line, from 1x up, fast throughout', async (t) => {
   const at = 12 * SECOND;
-  const deeds = [{ at, do: { crash_replica: 'A' } }, { at, do: { crash_node: 'n3' } }, { at, do: { set_backfill: false } }];
-  const native = await onTheCommandLine(deeds, END_SECS);
+  const commands = [{ at, do: { crash_replica: 'A' } }, { at, do: { crash_node: 'n3' } }, { at, do: { set_backfill: false } }];
+  const native = await onTheCommandLine(commands, END_SECS);
   assert.match(native, /^[0-9a-f]{16}$/);
   assert.equal(await inTheBrowser(t, [1, 30, 300]), native);
   assert.equal(await inTheBrowser(t, [3600, 3600, 3600]), native);

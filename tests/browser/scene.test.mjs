@@ -26,14 +26,14 @@ test('a right click on a rack offers to kill it, and Escape puts the menu away',
   await visited.frames(4);
   assert.equal((await visited.state()).selected, null);
   await ask();
-  // The first deed lies right below the pointer.
+  // The first command lies right below the pointer.
   await visited.click(LAST[0] + 40, LAST[1] + 45);
   const state = await visited.until('its nodes are down', (now) => now.nodes.some((node) => !node.up));
   assert.equal(state.nodes.filter((node) => !node.up).length, 4);
   assertNoErrors(visited);
 });
 
-test('a key opens the menu, arrows walk it, and Enter does the deed', async (t) => {
+test('a key opens the menu, arrows walk it, and Enter does the command', async (t) => {
   const visited = await visitReady(t);
   await visited.act({ select: { node: 5 } });
   await visited.key('a');

@@ -14,8 +14,7 @@ pub(crate) fn check() -> Outcome<PathBuf> {
     })?;
     step("Installing the command", "the first time some minutes", || {
         let root = paths::target().join("installed");
-        let mut install =
-            cargo(&["install", "--path", "crates/cli", "--locked", "--profile", "test", "--force"]);
+        let mut install = cargo(&["install", "--path", "crates/cli", "--locked", "--debug", "--force"]);
         run(install.arg("--root").arg(&root))?;
         let program = paths::program(&root.join("bin"), "switchyard");
         let replay = ["replay", "--generate", "yard:20:1", "--policy", "easy"];

@@ -10,7 +10,7 @@ use crate::problem::{Outcome, Problem};
 use crate::{build, paths};
 
 /// What the page is made from.
-const SOURCES: [&str; 7] = ["index.html", "Cargo.toml", "Cargo.lock", "src", "crates", "assets", "web"];
+const SOURCES: [&str; 6] = ["index.html", "Cargo.toml", "Cargo.lock", "src", "crates", "web"];
 /// How often they are looked at.
 const PAUSE: Duration = Duration::from_secs(1);
 

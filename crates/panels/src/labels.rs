@@ -43,17 +43,7 @@ pub fn paint_labels(painter: &Painter, free: Rect, labels: &[ScreenLabel], colou
                 words(painter, label, medium_font(11.5), colours.muted, colours);
             }
             LabelKind::Committed => beside(painter, free, label, Align2::LEFT_CENTER, colours),
-            LabelKind::Services => {
-                // Right of its place, and as wide as it was reckoned above.
-                let at = label.at + vec2(room.width() / 2.0, 0.0);
-                words(
-                    painter,
-                    &ScreenLabel { at, ..label.clone() },
-                    medium_font(11.5),
-                    colours.muted,
-                    colours,
-                );
-            }
+            LabelKind::Services => beside(painter, painter.clip_rect(), label, Align2::LEFT_CENTER, colours),
             LabelKind::Row => beside(painter, free, label, Align2::RIGHT_CENTER, colours),
             LabelKind::More => {
                 let at = pos2(label.at.x.max(free.left() + 40.0), label.at.y);

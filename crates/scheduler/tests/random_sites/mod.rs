@@ -126,6 +126,7 @@ fn partitions(nodes: u32) -> impl Strategy<Value = Vec<Partition>> {
 fn caps(often: f64) -> impl Strategy<Value = Option<ResourceCap>> {
     let cap = (weighted(0.7, 4u32..20), weighted(0.3, 2u32..8), weighted(0.3, 2u32..6));
     weighted(often, cap.prop_map(|(cpus, gpus, nodes)| ResourceCap { cpus, gpus, nodes, memory_mib: None }))
+        .boxed()
 }
 
 fn limits() -> impl Strategy<Value = Limits> {
@@ -141,6 +142,8 @@ fn limits() -> impl Strategy<Value = Limits> {
             let wall = wall.map(SimDuration::from_secs);
             Limits { jobs, jobs_per_user, running, running_per_user, per_job, wall }
         })
+        // Nested by value, the trees of five of these overflow a test's stack.
+        .boxed()
 }
 
 fn licences() -> impl Strategy<Value = std::collections::BTreeMap<Arc<str>, u32>> {

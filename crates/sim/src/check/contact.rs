@@ -155,7 +155,7 @@ impl Contact {
         self.highest = term;
         // The highest term may have no leader: a replica that is cut off can raise it alone.
         let others = (0..self.receptions.len() as u32).map(ReplicaId).filter(|other| *other != replica);
-        let leader = others.filter_map(|other| consensus.leads(other)).max();
+        let leader = others.filter_map(|other| consensus.leads(other)).filter(|led| *led < term).max();
         let leader = leader.and_then(|led| Some((consensus.leader_of(led)?, led)));
         let (Some((leader, before)), Some(group)) = (leader, consensus.settled_group()) else { return };
         let follows = |peer| {
