@@ -26,12 +26,12 @@ pub(super) fn take_files(mut simulation: ResMut<Simulation>, mut notices: Messag
 
 /// A `slurm.conf` counts for the traces beside it, whichever comes first; of several traces the last one counts.
 fn take_file(file: String, bytes: &[u8], simulation: &mut Simulation, notices: &mut MessageWriter<Notice>) {
-    if let Some(machine) = SlurmConfImport::read(&file, bytes) {
-        match machine {
-            Ok(machine) => {
-                notices.write(Notice(machine.news()));
-                simulation.import = simulation.import.take().map(|import| import.beside(&machine));
-                simulation.machine = Some(machine);
+    if let Some(slurm_conf) = SlurmConfImport::read(&file, bytes) {
+        match slurm_conf {
+            Ok(slurm_conf) => {
+                notices.write(Notice(slurm_conf.news()));
+                simulation.import = simulation.import.take().map(|import| import.beside(&slurm_conf));
+                simulation.slurm_conf = Some(slurm_conf);
             }
             Err(why) => drop(notices.write(Notice(why))),
         }
@@ -39,7 +39,7 @@ fn take_file(file: String, bytes: &[u8], simulation: &mut Simulation, notices: &
     }
     // A damaged row is no reason to refuse the others; the report counts them and shows the first.
     let outcome = read(&file, bytes, &ReadOptions { skip_damaged: true, ..ReadOptions::default() });
-    let import = Import::new(file, outcome, simulation.machine.as_ref());
+    let import = Import::new(file, outcome, simulation.slurm_conf.as_ref());
     notices.write(Notice(import.news()));
     simulation.import = Some(import);
 }

@@ -54,7 +54,7 @@ pub(crate) struct Simulation {
     /// The last file that was opened, until its report is put away.
     pub(crate) import: Option<Import>,
     /// The last `slurm.conf` that was dropped.
-    pub(crate) machine: Option<SlurmConfImport>,
+    pub(crate) slurm_conf: Option<SlurmConfImport>,
     /// What the picture needs to remember.
     pub(crate) scene_builder: SceneBuilder,
 }
@@ -69,7 +69,7 @@ impl Simulation {
             previous: None,
             playback: Playback::default(),
             import: None,
-            machine: None,
+            slurm_conf: None,
             scene_builder,
         }
     }

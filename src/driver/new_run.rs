@@ -27,7 +27,7 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
 /// The visitor's settings outlast a run.
 pub(super) fn replace(current: &mut Simulation, mut next: Simulation) {
     next.playback.set_speed(current.playback.speed);
-    next.machine = current.machine.take();
+    next.slurm_conf = current.slurm_conf.take();
     next.scene_builder.colour_by(current.scene_builder.job_colours().by);
     next.time.set_bound(current.time.bound());
     *current = next;
@@ -57,17 +57,17 @@ fn imported(current: &Simulation, fleet: FleetChoice) -> Result<Simulation, Inte
     let import = current.import.as_ref().ok_or(IntentError::NothingImported)?;
     let (workload, _) = import.outcome.as_ref().map_err(|_| IntentError::NothingImported)?;
     let name: Arc<str> = import.file.as_str().into();
-    let machine = current.machine.as_ref().filter(|_| fleet == FleetChoice::Described);
+    let slurm_conf = current.slurm_conf.as_ref().filter(|_| fleet == FleetChoice::Described);
     let usual = page_scenario(current.world().seed());
     let scenario = Scenario {
-        fleet: match machine {
-            Some(machine) => Some(machine.fleet.clone()),
+        fleet: match slurm_conf {
+            Some(slurm_conf) => Some(slurm_conf.fleet.clone()),
             None => (fleet == FleetChoice::Yard).then(FleetSpec::yard),
         },
-        policy: machine.map_or(usual.policy, |machine| Arc::clone(&machine.policy.name)),
-        policies: machine.map(|machine| machine.policy.clone()).into_iter().collect(),
+        policy: slurm_conf.map_or(usual.policy, |slurm_conf| Arc::clone(&slurm_conf.policy.name)),
+        policies: slurm_conf.map(|slurm_conf| slurm_conf.policy.clone()).into_iter().collect(),
         name: Arc::clone(&name),
-        workload: WorkloadSource::Trace { file: name, as_is: machine.is_some() },
+        workload: WorkloadSource::Trace { file: name, as_is: slurm_conf.is_some() },
         ..usual
     };
     build((scenario, Some(workload.clone())), None)

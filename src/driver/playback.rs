@@ -14,7 +14,7 @@ use crate::app::InSight;
 
 /// Events between two looks at the clock.
 const SLICE: u64 = 64;
-/// A frame that took longer (a hidden tab, a stalled machine) counts as this long: time never jumps.
+/// A frame that took longer (a hidden tab, a stalled machine) counts as this long, except in slow motion.
 const FRAME_MAX_SECS: f64 = 0.1;
 /// At this speed or slower, a message takes long enough to be seen on its way.
 const MESSAGES_UP_TO: f64 = 0.35;
@@ -75,7 +75,7 @@ impl Playback {
 
     /// Has time pass slowly until somebody leads. Tells whether it does.
     pub(super) fn slow_down(&mut self, world: &World) -> bool {
-        self.slow = SlowMotion::begin(world).filter(|_| self.playing && self.speed > 1.0);
+        self.slow = if self.playing && self.speed > 1.0 { SlowMotion::begin(world) } else { None };
         self.slow.is_some()
     }
 
@@ -140,7 +140,7 @@ pub(crate) fn advance(
     if !playback.ended && world.is_done() {
         playback.ended = true;
         playback.playing = false;
-        notices.write(Notice(format!("All {} jobs have ended.", world.jobs().len())));
+        notices.write(Notice(format!("All {} jobs have ended.", world.counts().finished)));
     }
 }
 

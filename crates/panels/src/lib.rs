@@ -1,6 +1,6 @@
 //! Everything flat on the page: bars, cards, the dock, dialogs, and the scene's words.
 //!
-//! Plain egui, drawn from the views of `switchyard-view`. What a visitor intents goes into an [`Outbox`]; nothing here changes the
+//! Plain egui, drawn from the views of `switchyard-view`. A visitor's intents go into an [`Outbox`]; nothing here changes the
 //! world, and nothing knows Bevy or the browser, so each panel can be tested alone.
 #![allow(missing_docs, reason = "internal to the page: comments stand where a name does not say enough")]
 

@@ -5,7 +5,7 @@ use switchyard_view::summary::RunSummary;
 
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{figure, gold_button, intent_button, muted, strong_font};
+use crate::widgets::{figure, gold_button, intent_button, muted, rule, strong_font};
 
 /// `previous` is of the run that this one repeats.
 pub(crate) fn summary_ui(ui: &mut Ui, view: &RunSummary, previous: Option<&RunSummary>, out: &mut Outbox) {
@@ -25,13 +25,16 @@ pub(crate) fn summary_ui(ui: &mut Ui, view: &RunSummary, previous: Option<&RunSu
             about,
         );
     });
-    if let Some(RunSummary { mean_wait, utilisation, .. }) = previous {
-        ui.label(format!("The run before: {mean_wait} and {utilisation}."));
-    }
     ui.label(muted(ui, &view.interventions));
     ui.horizontal_wrapped(|ui| {
         let [first, second] = view.next.clone();
         gold_button(ui, first.0, first.1, out);
         intent_button(ui, second.0, second.1, out);
     });
+    // With what was done to it, or an outage would pass for the effect of backfill.
+    if let Some(RunSummary { mean_wait, utilisation, interventions, .. }) = previous {
+        rule(ui);
+        ui.label(format!("The run before: {mean_wait} and {utilisation}."));
+        ui.label(muted(ui, interventions));
+    }
 }

@@ -1,6 +1,6 @@
 //! What copies of the world weigh: the yard for a day, one copy for each simulated minute, all kept.
 //!
-//! `in_flight run --release -p switchyard-sim --example snapshots [simulated hours] [nodes]`
+//! `cargo run --release -p switchyard-sim --example snapshots [simulated hours] [nodes]`
 #![allow(clippy::unwrap_used, clippy::print_stdout, unsafe_code)]
 
 use std::alloc::{GlobalAlloc, Layout, System};

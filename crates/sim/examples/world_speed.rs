@@ -1,6 +1,6 @@
 //! How many events a second the world processes: 5 replicas, 64 nodes, jobs flowing.
 //!
-//! `in_flight run --release -p switchyard-sim --example world_speed [simulated hours]`
+//! `cargo run --release -p switchyard-sim --example world_speed [simulated hours]`
 #![allow(clippy::unwrap_used, clippy::print_stdout)]
 
 use std::time::Instant;

@@ -55,7 +55,7 @@ fn replicas_that_read_the_log_later_read_it_by_the_rules_of_its_time() {
         digest
     };
     let states: Vec<RunDigest> = world.replicas().iter().map(cluster_state).collect();
-    assert!(states.windows(2).all(|pair| pair[0] == pair[1]), "the books differ: {states:?}");
+    assert!(states.windows(2).all(|pair| pair[0] == pair[1]), "the states differ: {states:?}");
 }
 
 #[test]

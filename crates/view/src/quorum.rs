@@ -12,7 +12,7 @@ pub(crate) enum Quorum {
     Electing,
     /// Enough replicas work, but none of them reaches a majority.
     Split,
-    /// Too many are down, paused, or wait for a hung disk.
+    /// Too many are down, paused, or can't write to their disks.
     TooFew { working: usize, voters: usize },
 }
 
@@ -64,10 +64,12 @@ pub(crate) fn are_connected(world: &World, one: Endpoint, other: Endpoint) -> bo
 }
 
 fn working_replicas(world: &World) -> Vec<&Replica> {
+    let stops_writes =
+        |fault: &DiskFault| matches!(fault, DiskFault::Hung | DiskFault::Full | DiskFault::ReadOnly);
     let works = |replica: &&Replica| {
         replica.is_up()
             && !world.is_paused(Endpoint::Replica(replica.id()))
-            && !replica.disk().faults().contains(&DiskFault::Hung)
+            && !replica.disk().faults().iter().any(stops_writes)
     };
     world.voters().filter(works).collect()
 }

@@ -21,6 +21,8 @@ pub(crate) fn status(world: &World) -> String {
     }
     if matches!(quorum, Quorum::Led(_)) && !reaches(world, Endpoint::Login, &leaders) {
         sentences.push("The login host is cut off: no new job arrives.".to_owned());
+    } else if world.storage_is_read_only() {
+        sentences.push("The storage is read-only: no new job is accepted.".to_owned());
     }
     sentences.join(" ")
 }
@@ -29,6 +31,8 @@ pub(crate) fn status(world: &World) -> String {
 #[derive(Default)]
 struct Nodes {
     connected: u64,
+    /// Connected nodes that take no new jobs.
+    drained: u64,
     disconnected: u64,
     /// Disconnected nodes that still run jobs, and when the last of their leases ends.
     expiring: u64,
@@ -46,6 +50,8 @@ impl Nodes {
             let host = Endpoint::Node(node.id);
             if !world.is_paused(host) && reaches(world, host, leaders) {
                 nodes.connected += 1;
+                nodes.drained +=
+                    u64::from(world.cluster_state().node(node.id).is_some_and(|record| record.drained));
                 continue;
             }
             nodes.disconnected += 1;
@@ -72,11 +78,13 @@ fn starts(world: &World, quorum: Quorum, nodes: &Nodes) -> String {
         return "Nothing starts until a leader is elected.".to_owned();
     };
     if quorum == Quorum::Electing {
-        format!("{leader} has lost its majority. The others can elect a new leader.")
+        format!("{leader} can no longer commit anything. The others can elect a new leader.")
     } else if world.plan().is_none() {
         format!("{leader} is elected, and first applies what is in its log.")
     } else if nodes.connected == 0 {
         format!("{leader} leads but reaches no node: nothing starts.")
+    } else if nodes.drained == nodes.connected {
+        format!("{leader} leads, but every node it reaches is drained: nothing starts.")
     } else if nodes.disconnected > 0 {
         format!(
             "{leader} leads, and starts jobs only on the {} it reaches.",
@@ -90,12 +98,14 @@ fn starts(world: &World, quorum: Quorum, nodes: &Nodes) -> String {
 fn running_jobs(world: &World, nodes: &Nodes) -> Option<String> {
     if nodes.expiring == 0 {
         let all_well = nodes.connected == world.agents().len() as u64
-            && world.agents().iter().all(|agent| agent.gpus().iter().next().is_none());
+            && world.agents().iter().all(|agent| agent.gpus().is_empty() && !agent.is_fenced());
         return (all_well && world.busy_units() > 0).then(|| "Running jobs continue.".to_owned());
     }
     let expiring = counted(nodes.expiring, "node");
     let fences = !world.broken_rules().any(|rule| rule == Sabotage::AgentsFenceThemselves);
-    Some(match nodes.last_lease.filter(|end| fences && *end >= world.now()) {
+    Some(match nodes.last_lease.filter(|_| fences) {
+        // By a clock that is slow.
+        Some(end) if end < world.now() => format!("Jobs on {expiring} stop when the leases end."),
         Some(end) => format!("Jobs on {expiring} stop by {}, when the leases end.", moment(end, world.now())),
         None => format!("Jobs on {expiring} run on, even without a lease."),
     })
@@ -149,7 +159,7 @@ mod tests {
         cut(&mut world, &ids[..2], 2);
         assert_begins(
             &world,
-            "L has lost its majority. The others can elect a new leader. Jobs on 2 nodes stop",
+            "L can no longer commit anything. The others can elect a new leader. Jobs on 2 nodes stop",
         );
         pass(&mut world, 10);
         assert!(ids[2..].contains(&world.leader().unwrap().0.id()));
@@ -193,6 +203,14 @@ mod tests {
         );
         pass(&mut world, 60);
         assert!(world.leader().is_none());
+    }
+
+    #[test]
+    fn nothing_starts_on_drained_nodes() {
+        let mut world = world(1, vec![], 30);
+        world.apply(Command::Order(switchyard_sim::Order::Drain(NodeId(0)))).unwrap();
+        pass(&mut world, 5);
+        assert_begins(&world, "L leads, but every node it reaches is drained");
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! What a seed makes of a run: deeds with the weather in which their messages travel.
+//! What a seed makes of a run: deeds with the conditions in which their messages travel.
 
 use rand::{Rng, RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
@@ -37,7 +37,7 @@ pub enum Operation {
 
 /// What happens to the messages of one deed.
 #[derive(Debug, Clone, Default)]
-pub struct Weather {
+pub struct Conditions {
     /// Kinds that get lost, by sender and recipient.
     pub lost: Vec<(u64, u64, Kind)>,
     /// Kinds that are overtaken by what is sent in the next rounds, likewise.
@@ -51,7 +51,7 @@ pub struct Weather {
 #[derive(Debug, Clone)]
 pub struct Step {
     pub operation: Operation,
-    pub weather: Weather,
+    pub conditions: Conditions,
 }
 
 #[derive(Debug, Clone)]
@@ -90,9 +90,10 @@ impl Draw {
     fn operation(&mut self) -> Operation {
         match self.rng.random_range(0..100) {
             0..20 => Operation::Beat,
-            20..45 => {
-                Operation::Propose { leader: self.rng.random_range(0..2), commands: self.rng.random_range(1..4) }
-            }
+            20..45 => Operation::Propose {
+                leader: self.rng.random_range(0..2),
+                commands: self.rng.random_range(1..4),
+            },
             45..65 => Operation::Campaign { who: self.one(), silent: self.some() },
             65..70 => Operation::Transfer { leader: self.rng.random_range(0..2), to: self.one() },
             70..76 => Operation::Read { at: self.one() },
@@ -110,9 +111,9 @@ impl Draw {
         (0..count).map(|_| (self.one(), self.one(), kind(self))).collect()
     }
 
-    fn weather(&mut self) -> Weather {
+    fn conditions(&mut self) -> Conditions {
         let (lost, late) = (self.some_kinds(), self.some_kinds());
-        Weather { lost, late, twice: self.rng.random_range(0..4) == 0, order: self.rng.next_u64() }
+        Conditions { lost, late, twice: self.rng.random_range(0..4) == 0, order: self.rng.next_u64() }
     }
 }
 
@@ -122,7 +123,9 @@ impl Schedule {
         let replicas = if rng.random() { 3 } else { 5 };
         let mut draw = Draw { rng, replicas };
         let length = draw.rng.random_range(5..40);
-        let steps = (0..length).map(|_| Step { operation: draw.operation(), weather: draw.weather() }).collect();
+        let steps = (0..length)
+            .map(|_| Step { operation: draw.operation(), conditions: draw.conditions() })
+            .collect();
         Self { replicas, steps }
     }
 
@@ -132,6 +135,9 @@ impl Schedule {
         let repair = std::iter::once(Operation::Heal).chain((1..=replicas).map(Operation::Restart));
         let elections = (1..=replicas).map(move |who| Operation::Campaign { who, silent: everyone.clone() });
         let work = [Operation::Beat, Operation::Propose { leader: 0, commands: 1 }, Operation::Beat];
-        repair.chain(elections).chain(work).map(|operation| Step { operation, weather: Weather::default() })
+        repair
+            .chain(elections)
+            .chain(work)
+            .map(|operation| Step { operation, conditions: Conditions::default() })
     }
 }

@@ -38,7 +38,7 @@ pub(super) struct Shares {
     pub(super) members: Vec<Member>,
     accounts: BTreeMap<Arc<str>, Place>,
     users: BTreeMap<Place, BTreeMap<Arc<str>, Place>>,
-    /// The leaves of those who are on the books, in the order of the cluster states.
+    /// The leaves of those who are on the books, in the order of the books.
     on_the_books: Vec<Place>,
 }
 

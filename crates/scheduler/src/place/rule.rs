@@ -16,7 +16,7 @@ use crate::pass::free_capacity::FreeCapacity;
 /// for: GPUs if it asks for any, else CPUs, else memory; where that is equal, in the others, in the order GPUs, CPUs, memory.
 /// All remaining ties go to the lowest node number.
 ///
-/// A job that must have its GPUs in [one NVSwitch domain](switchyard_model::Terms::one_domain) gets them so under every rule. Any other
+/// A job that must have its GPUs in [one NVSwitch domain](switchyard_model::JobConstraints::one_domain) gets them so under every rule. Any other
 /// job finds room under one rule if and only if it does under all others.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

@@ -129,7 +129,7 @@ invariants! {
         "A job starts with all that it asked for, on all its nodes, or not at all."
         "starts(j) => |placement(j)| = nodes(j), and each share covers what j asks of a node"
     Conserved "conserved" "Nothing leaks"
-        "On every node, what the cluster state holds for taken is what running jobs hold; the rest is free, or broken and given to nobody."
+        "On every node, what the cluster state counts as allocated is what running jobs hold; the rest is free, or broken and given to nobody."
         "for each node, taken = sum of the shares of running jobs, and taken + free + broken = capacity"
     ReservationKept "reservation_kept" "A reservation is kept"
         "Where nodes are kept for the first in line, a job that passes others leaves it enough at the time when it is to start."

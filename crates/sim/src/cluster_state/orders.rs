@@ -38,7 +38,7 @@ pub enum Order {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum OrderError {
     /// No such job.
-    #[error("There is no job {0} in the cluster state.")]
+    #[error("There is no job {0}.")]
     NoSuchJob(JobId),
     /// Too late.
     #[error("Job {0} has ended.")]

@@ -32,7 +32,7 @@ use crate::wire::Wire;
 #[derive(Clone, Debug)]
 pub struct Network {
     links: Links,
-    /// Each kind of link conditions that some link has; the first is the usual one.
+    /// Each set of conditions that some link has; the first is the usual one.
     all_conditions: Vec<LinkConditions>,
     cuts: Cuts,
     hosts: Hosts,

@@ -44,7 +44,7 @@ pub(super) fn storage(world: &World) -> InspectorView {
     if world.storage_is_read_only() {
         view.chip("read-only", Tone::Bad, Some(Mark::Cross));
         view.headline = "No script can be saved: new jobs are refused with an I/O error.".to_owned();
-        view.evidence = "What runs runs on, and what waits is started.".to_owned();
+        view.evidence = "This does not affect jobs that were accepted before.".to_owned();
         view.acts.push(command_act(world, Command::MakeStorageWritable));
     } else {
         view.chip("up", Tone::Plain, None);

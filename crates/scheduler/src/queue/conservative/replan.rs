@@ -50,7 +50,7 @@ impl Conservative {
         let mut lasting = self.reserved.iter().any(|booking| booking.slot.at > pass.now);
         // Other rules than first fit look at what nodes have left beside all reservations, also of those further back.
         let first_fit = pass.policy.placement == PlacementRule::FirstFit;
-        // Whoever has a slot keeps it while limits or advance reservations take others ineligible.
+        // Whoever has a slot keeps it while limits or advance reservations make others ineligible.
         let plain = pass.cluster.kept().is_empty() && waiters.iter().all(|who| who.rules.is_none());
         let may_stop = !pass.explains && plain && (first_fit || !self.table.is_by_node());
         while !waiters.is_empty() {

@@ -327,7 +327,7 @@ const fn is_full(free: &Resources) -> bool {
     free.cpus == 0 && free.gpus == 0
 }
 
-/// Opens the backfill constraint behind a head. `licence_reservations` are the licences that are promised to those before it.
+/// Builds the backfill constraint behind a head. `licence_reservations` are the licences that are promised to those before it.
 fn open(
     pass: &Pass<'_>,
     head: &Pending,
