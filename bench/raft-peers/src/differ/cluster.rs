@@ -1,7 +1,7 @@
 //! Replicas of one core and the network between them. Messages travel in rounds until none is left.
 
 use super::core::{Core, View};
-use super::schedule::{Operation, Step, Weather};
+use super::schedule::{Conditions, Operation, Step};
 use super::{ELECTION_TICKS, switches};
 
 /// No deed needs nearly as many rounds.
@@ -53,9 +53,9 @@ impl<C: Core> Cluster<C> {
 
     /// Does the deed and waits until no message is left.
     pub fn play(&mut self, step: &Step) -> Result<(), String> {
-        let weather = &step.weather;
+        let conditions = &step.conditions;
         match step.operation {
-            Operation::Beat => return self.beat(weather),
+            Operation::Beat => return self.beat(conditions),
             Operation::Propose { leader, commands } => {
                 let Some(leader) = self.nth_leader(leader) else { return Ok(()) };
                 for _ in 0..commands {
@@ -80,12 +80,12 @@ impl<C: Core> Cluster<C> {
                 let Some(leader) = self.nth_leader(leader).filter(|&leader| leader != to) else {
                     return Ok(());
                 };
-                self.beat(weather)?;
+                self.beat(conditions)?;
                 // As a candidate, the `raft` crate wouldn't take over.
                 let follows = self.replica(to).leader() == Some(leader);
                 if follows && self.replica(leader).leads() {
                     self.replica(leader).transfer(to);
-                    self.settle(weather)?;
+                    self.settle(conditions)?;
                 }
                 if self.replica(leader).leads() {
                     self.silence(leader);
@@ -96,9 +96,9 @@ impl<C: Core> Cluster<C> {
                 let context = self.given;
                 if self.can_read(at) {
                     self.replica(at).read(context);
-                    self.settle(weather)?;
+                    self.settle(conditions)?;
                 }
-                return self.beat(weather);
+                return self.beat(conditions);
             }
             Operation::Cut(ref links) => self.cut.extend(links),
             Operation::Heal => self.cut.clear(),
@@ -108,7 +108,7 @@ impl<C: Core> Cluster<C> {
                 self.replica(id).restart();
             }
         }
-        self.settle(weather)
+        self.settle(conditions)
     }
 
     /// Whether somebody is in the next term already and free to vote. The `raft` crate then grants a pre-vote for that term; our core
@@ -131,11 +131,11 @@ impl<C: Core> Cluster<C> {
             .is_some_and(|leader| leader.leads() && leader.has_opened_its_term())
     }
 
-    fn beat(&mut self, weather: &Weather) -> Result<(), String> {
+    fn beat(&mut self, conditions: &Conditions) -> Result<(), String> {
         for id in self.up() {
             self.replica(id).tick();
         }
-        self.settle(weather)
+        self.settle(conditions)
     }
 
     /// Time passes for this replica alone, until it has stopped leading and owes nobody its loyalty any more.
@@ -157,7 +157,7 @@ impl<C: Core> Cluster<C> {
         }
     }
 
-    fn settle(&mut self, weather: &Weather) -> Result<(), String> {
+    fn settle(&mut self, conditions: &Conditions) -> Result<(), String> {
         let mut wire = Vec::new();
         // With the round in which they arrive.
         let mut underway: Vec<(usize, C::Message)> = Vec::new();
@@ -165,10 +165,10 @@ impl<C: Core> Cluster<C> {
             for id in self.up() {
                 self.replica(id).carry_out(&mut wire);
             }
-            for message in wire.drain(..).filter(|message| self.passes(message, weather)) {
-                let is_late = weather.late.contains(&C::envelope(&message));
+            for message in wire.drain(..).filter(|message| self.passes(message, conditions)) {
+                let is_late = conditions.late.contains(&C::envelope(&message));
                 let arrival = if is_late { round + DELAY } else { round };
-                if weather.twice {
+                if conditions.twice {
                     underway.push((arrival + 1, message.clone()));
                 }
                 underway.push((arrival, message));
@@ -180,7 +180,7 @@ impl<C: Core> Cluster<C> {
                 .extract_if(.., |(arrival, _)| *arrival == round)
                 .map(|(_, message)| message)
                 .collect();
-            arriving.sort_by_key(|message| rank(C::envelope(message), weather.order));
+            arriving.sort_by_key(|message| rank(C::envelope(message), conditions.order));
             for message in arriving {
                 let (_, to, _) = C::envelope(&message);
                 self.replica(to).step(message)?;
@@ -193,9 +193,9 @@ impl<C: Core> Cluster<C> {
         Err("the messages never end".into())
     }
 
-    fn passes(&self, message: &C::Message, weather: &Weather) -> bool {
+    fn passes(&self, message: &C::Message, conditions: &Conditions) -> bool {
         let (from, to, kind) = C::envelope(message);
-        self.is_up(to) && !self.cut.contains(&(from, to)) && !weather.lost.contains(&(from, to, kind))
+        self.is_up(to) && !self.cut.contains(&(from, to)) && !conditions.lost.contains(&(from, to, kind))
     }
 }
 

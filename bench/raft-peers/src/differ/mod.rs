@@ -9,7 +9,7 @@ mod theirs;
 use std::sync::OnceLock;
 
 use cluster::Cluster;
-use schedule::{Schedule, Step, Weather};
+use schedule::{Conditions, Schedule, Step};
 use switchyard_raft::{Rule, Rules};
 
 use self::core::View;
@@ -92,12 +92,12 @@ fn run(schedule: &Schedule) -> Option<Difference> {
     None
 }
 
-/// Leaves out steps and weather for as long as the runs still come apart.
+/// Leaves out steps and conditions for as long as the runs still come apart.
 fn shrink(mut schedule: Schedule) -> (Schedule, Option<Difference>) {
     for at in (0..schedule.steps.len()).rev() {
         let (mut shorter, mut calmer) = (schedule.clone(), schedule.clone());
         shorter.steps.remove(at);
-        calmer.steps[at].weather = Weather::default();
+        calmer.steps[at].conditions = Conditions::default();
         if let Some(simpler) = [shorter, calmer].into_iter().find(|simpler| run(simpler).is_some()) {
             schedule = simpler;
         }
