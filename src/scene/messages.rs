@@ -125,7 +125,7 @@ fn draw_message(draw_list: &mut DrawList, message: &Message, way: &Way) {
         Kind::Answer => draw_list.solid.prism(&forward, 3, (0.06, 0.0), 0.1, material),
         Kind::Vote => draw_list.solid.ring(&forward, 4, 0.085, 0.02, material),
         Kind::Snapshot => {
-            draw_list.solid.prism(&ahead.moved(Vec3::Y * -0.06), 16, (0.085, 0.085), 0.12, material)
+            draw_list.solid.prism(&ahead.moved(Vec3::Y * -0.06), 16, (0.085, 0.085), 0.12, material);
         }
         Kind::Lease => draw_list.solid.ring(&forward, 16, 0.075, 0.018, material),
         Kind::Start => draw_list.solid.prism(&forward, 4, (0.07, 0.0), 0.18, material),

@@ -55,8 +55,9 @@ test('without a majority the card promises no election, and jobs run until their
   await visited.page.evaluate(() => window.wasmBindings.switchyard_stop_at(880e6));
   await visited.act('play');
   const split = await visited.seek(880);
-  assert.match(split.card, /no side of the cut has a majority.*stop by 00:1[45]/);
+  assert.match(split.card, /no side of the network has a majority.*stop by 00:1[45]/);
   assert.ok(split.busy > 0);
+  await visited.settle();
   await visited.shot('no-majority');
   await visited.act('play');
   assert.equal((await visited.seek(910)).busy, 0);
@@ -78,7 +79,9 @@ test('the end tells what came out, and the same jobs run again without backfill'
   await visited.act({ run_again: { seed: first.seed, backfill: false } });
   const second = await visited.until('the second end', (state) => state.done && !state.backfill);
   assert.match(second.card, /Mean wait 1 min 3\d s, .* backfill to be off\.$/);
-  await visited.frames(3);
+  await visited.settle();
   await visited.shot('end-phone');
+  await visited.tap(120, 188);
+  await visited.until('the first button starts the run with backfill', (state) => state.backfill);
   assertNoErrors(visited);
 });

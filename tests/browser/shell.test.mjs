@@ -55,6 +55,10 @@ test('the browser keeps function keys and its shortcuts; the app gets the rest, 
   assert.equal(await press({ key: 'Tab' }), true, 'from control to control');
   await press({ key: 'Escape' });
   assert.equal(await press({ key: 'Tab' }), false, 'out of the picture');
+  await press({ key: 'Escape' });
+  await visited.page.locator('canvas').blur();
+  await visited.page.locator('canvas').focus();
+  assert.equal(await press({ key: 'Tab' }), true, 'after coming back');
 });
 
 test('the canvas has the keys as soon as the app runs', async (t) => {

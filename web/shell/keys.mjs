@@ -21,6 +21,8 @@ export function isBrowserKey(event) {
  */
 export function keepBrowserKeys(framed = window.top !== window) {
   let leaves = framed;
+  // Who comes back goes from control to control again.
+  addEventListener('focusin', () => { leaves = framed; });
   /** @param {KeyboardEvent} event */
   const isKept = (event) => {
     if (event.key === 'Tab') return leaves;

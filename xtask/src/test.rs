@@ -22,9 +22,9 @@ fn all_steps() -> Outcome {
     step("Lints, JavaScript", "seconds", || run(command("npm").args(["run", "lint"])))?;
     step("Lints, native", "the first time about two minutes", || lint(&["--workspace", "--all-targets"]))?;
     tools::ensure_wasm_target()?;
-    step("Lints, the page", "the first time about ten minutes", lint_page)?;
+    step("Lints, the page", "the first time about two minutes", lint_page)?;
     let native =
-        step("Tests of the crates", "the first time about five minutes, then about two", test_crates)?;
+        step("Tests of the crates", "the first time about ten minutes, then about two", test_crates)?;
     let switchyard = package::check()?;
     // What is tested is what is published.
     build::build(true)?;

@@ -8,6 +8,7 @@ use switchyard_view::charts::{Chart, ChartsView, Curve, Shows, TimeMark};
 use switchyard_view::intent::Intent;
 use switchyard_view::mark::Mark;
 
+use crate::focus::KeyboardScroll;
 use crate::marks::{mark_colour, paint_mark};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
@@ -24,7 +25,7 @@ pub(crate) fn charts_ui(ui: &mut Ui, view: &ChartsView, out: &mut Outbox) {
     let columns = if columns == 3 { 2 } else { columns };
     let rows = view.charts.len().div_ceil(columns);
     let height = (room.y / rows as f32 - 6.0).max(LEAST.y);
-    ScrollArea::vertical().auto_shrink(false).show(ui, |ui| {
+    ScrollArea::vertical().auto_shrink(false).show_with_keys(ui, |ui| {
         for row in view.charts.chunks(columns) {
             ui.allocate_ui(vec2(ui.available_width(), height), |ui| {
                 ui.spacing_mut().item_spacing.x = 24.0;

@@ -10,6 +10,7 @@ use switchyard_view::topbar::TopbarView;
 
 use crate::charts::charts_ui;
 use crate::events::{events_ui, filter_ui};
+use crate::focus::KeyboardScroll;
 use crate::gantt::{gantt_legend, gantt_ui, lanes_switch};
 use crate::inspector::inspector_ui;
 use crate::invariants::invariants_ui;
@@ -76,7 +77,7 @@ fn tab_bar(ui: &mut Ui, tabs: &[Tab], view: Option<&TabView>, topbar: &TopbarVie
         ui.add_space(8.0);
         let (wide, roomy) = (ui.available_width() >= MIDDLE, ui.available_width() >= ROOMY);
         let room = ui.available_width() - 40.0;
-        ScrollArea::horizontal().max_width(room).auto_shrink([true, false]).show(ui, |ui| {
+        ScrollArea::horizontal().max_width(room).auto_shrink([true, false]).show_with_keys(ui, |ui| {
             ui.horizontal_centered(|ui| {
                 for tab in tabs {
                     tab_button(ui, *tab, view.is_some_and(|view| view.tab() == *tab), topbar, out);

@@ -4,6 +4,7 @@ use egui::{Link, RichText, ScrollArea, TextWrapMode, Ui};
 use switchyard_view::events::{EventFilter, EventsView};
 use switchyard_view::intent::Intent;
 
+use crate::focus::scroll_to_if_focused;
 use crate::marks::mark_ui;
 use crate::outbox::Outbox;
 use crate::widgets::muted;
@@ -28,7 +29,7 @@ pub(crate) fn events_ui(ui: &mut Ui, view: &EventsView, out: &mut Outbox) {
                     return;
                 };
                 let time = Link::new(muted(ui, &line.at).monospace());
-                if ui.add(time).on_hover_text("Go to that moment").clicked() {
+                if scroll_to_if_focused(ui.add(time)).on_hover_text("Go to that moment").clicked() {
                     out.send(Intent::Pause);
                     out.send(Intent::Seek { secs: line.secs });
                 }
@@ -36,7 +37,10 @@ pub(crate) fn events_ui(ui: &mut Ui, view: &EventsView, out: &mut Outbox) {
                 match line.thing {
                     Some(thing) => {
                         let words = RichText::new(&line.words).color(ui.visuals().text_color());
-                        if ui.add(Link::new(words)).on_hover_text("Select what it is about").clicked() {
+                        if scroll_to_if_focused(ui.add(Link::new(words)))
+                            .on_hover_text("Select what it is about")
+                            .clicked()
+                        {
                             out.send(Intent::Select(Some(thing)));
                         }
                     }

@@ -1,6 +1,6 @@
-//! The ring around whatever has the keyboard's focus: one mark for all controls, however they paint themselves.
+//! Keeps the keyboard's focus visible: one ring for all controls, and lists that scroll to it.
 
-use egui::{Context, Stroke, StrokeKind};
+use egui::{Align, Context, Key, Response, ScrollArea, Stroke, StrokeKind, Ui, vec2};
 
 use crate::style::CONTROL_RADIUS;
 use crate::ui_colours::UiColours;
@@ -13,5 +13,40 @@ pub(crate) fn paint_focus_ring(ctx: &Context) {
         let stroke = Stroke::new(2.0, UiColours::of_context(ctx).info);
         let ring = control.interact_rect.expand(1.0);
         ctx.layer_painter(control.layer_id).rect_stroke(ring, CONTROL_RADIUS, stroke, StrokeKind::Middle);
+    }
+}
+
+/// For a row of a list that lays out only the rows in sight: in the middle it has neighbours for Tab to reach.
+pub(crate) fn scroll_to_if_focused(row: Response) -> Response {
+    if row.gained_focus() {
+        row.scroll_to_me(Some(Align::Center));
+    }
+    row
+}
+
+pub(crate) trait KeyboardScroll {
+    /// As `ScrollArea::show`, and it follows the focus, Page Up and Page Down.
+    fn show_with_keys(self, ui: &mut Ui, add: impl FnOnce(&mut Ui));
+}
+
+impl KeyboardScroll for ScrollArea {
+    fn show_with_keys(self, ui: &mut Ui, add: impl FnOnce(&mut Ui)) {
+        self.show(ui, |ui| {
+            add(ui);
+            if let Some(control) = ui.memory(egui::Memory::focused).and_then(|id| ui.ctx().read_response(id))
+                && control.interact_rect != control.rect
+                && control.layer_id == ui.layer_id()
+                && ui.min_rect().contains(control.rect.center())
+            {
+                scroll_to_if_focused(control);
+            }
+            for (key, pages) in [(Key::PageUp, 0.8), (Key::PageDown, -0.8)] {
+                if ui.input(|input| input.key_pressed(key))
+                    && ui.memory(|memory| memory.allows_interaction(ui.layer_id()))
+                {
+                    ui.scroll_with_delta(vec2(0.0, pages * ui.clip_rect().height()));
+                }
+            }
+        });
     }
 }

@@ -4,6 +4,7 @@ use egui::{Grid, Modal, RichText, ScrollArea, Ui};
 use switchyard_view::intent::Intent;
 use switchyard_view::{keymap, legend};
 
+use crate::focus::KeyboardScroll;
 use crate::marks::{Icon, mark_ui};
 use crate::message_shape::message_shape_ui;
 use crate::outbox::Outbox;
@@ -22,7 +23,7 @@ pub(crate) fn help_ui(ui: &Ui, out: &mut Outbox) {
                 }
             });
         });
-        ScrollArea::vertical().max_height(room.y - 130.0).min_scrolled_height(room.y - 130.0).show(
+        ScrollArea::vertical().max_height(room.y - 130.0).min_scrolled_height(room.y - 130.0).show_with_keys(
             ui,
             |ui| {
                 let columns = if ui.available_width() < 520.0 { 1 } else { 2 };

@@ -5,6 +5,7 @@ use switchyard_view::import::{FleetOffer, ImportView, ReportLine};
 use switchyard_view::intent::{FleetChoice, Intent};
 use switchyard_view::mark::Mark;
 
+use crate::focus::KeyboardScroll;
 use crate::marks::{Icon, mark_ui};
 use crate::outbox::Outbox;
 use crate::widgets::{card, icon_button, medium_font, muted, strong};
@@ -19,16 +20,16 @@ pub(crate) fn import_ui(ui: &Ui, view: &ImportView, out: &mut Outbox) {
             ImportView::Read { file, headline, skipped, changed, unused, fleets } => {
                 title(ui, file, out);
                 ui.label(strong(headline, 15.0));
-                ScrollArea::vertical().max_height((room.y - 330.0).max(80.0)).min_scrolled_height(80.0).show(
-                    ui,
-                    |ui| {
+                ScrollArea::vertical()
+                    .max_height((room.y - 330.0).max(80.0))
+                    .min_scrolled_height(80.0)
+                    .show_with_keys(ui, |ui| {
                         lines(ui, "Skipped", skipped);
                         lines(ui, "Changed", changed);
                         if !unused.is_empty() {
                             ui.label(muted(ui, unused));
                         }
-                    },
-                );
+                    });
                 ui.separator();
                 for fleet in fleets {
                     offer(ui, fleet, out);

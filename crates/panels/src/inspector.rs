@@ -4,6 +4,7 @@ use egui::{Align, Align2, Layout, Rect, RichText, ScrollArea, Sense, Stroke, Ui,
 use switchyard_view::inspector::{FreeBars, InspectorView, Tone};
 use switchyard_view::intent::Intent;
 
+use crate::focus::KeyboardScroll;
 use crate::marks::Icon;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
@@ -15,7 +16,7 @@ pub(crate) fn inspector_ui(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) 
         ui.label(muted(ui, with));
     }
     rule(ui);
-    ScrollArea::vertical().auto_shrink([false, true]).show(ui, |ui| {
+    ScrollArea::vertical().auto_shrink([false, true]).show_with_keys(ui, |ui| {
         ui.spacing_mut().item_spacing.y = 6.0;
         ui.label(strong(&view.headline, 15.5));
         if !view.evidence.is_empty() {

@@ -7,6 +7,7 @@ use switchyard_view::invariants::{InvariantRow, InvariantsView};
 use switchyard_view::mark::Mark;
 use switchyard_view::panel_layout::MIDDLE;
 
+use crate::focus::KeyboardScroll;
 use crate::marks::mark_ui;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
@@ -27,7 +28,7 @@ pub(crate) fn invariants_ui(ui: &mut Ui, view: &InvariantsView, out: &mut Outbox
         });
         rule(ui);
     }
-    ScrollArea::vertical().auto_shrink(false).show(ui, |ui| {
+    ScrollArea::vertical().auto_shrink(false).show_with_keys(ui, |ui| {
         for row in &view.rows {
             if wide {
                 ui.horizontal_top(|ui| {

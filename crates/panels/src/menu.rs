@@ -8,6 +8,7 @@ use switchyard_view::inspector::Act;
 use switchyard_view::intent::Intent;
 use switchyard_view::menu::MenuView;
 
+use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;
 use crate::rows::follow_arrows;
 use crate::widgets::{card, has_keys, medium_font, muted, rule, small};
@@ -32,7 +33,7 @@ pub(crate) fn menu_ui(ctx: &Context, view: &MenuView, out: &mut Outbox) {
                 ui.spacing_mut().item_spacing.y = 1.0;
                 ScrollArea::vertical()
                     .max_height(page.height() - 12.0)
-                    .show(ui, |ui| groups_ui(ui, view, out));
+                    .show_with_keys(ui, |ui| groups_ui(ui, view, out));
             });
         });
     let elsewhere = ctx.input(|input| {

@@ -6,6 +6,7 @@ use switchyard_view::message::{MessageRow, MessageView, Shape};
 use switchyard_view::raft::RaftView;
 use switchyard_view::timeline::StopCondition;
 
+use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, small, strong, strong_font};
@@ -111,7 +112,7 @@ fn column(ui: &mut Ui, name: &str, width: f32, add: impl FnOnce(&mut Ui)) {
     ui.allocate_ui_with_layout(size, Layout::top_down(Align::Min), |ui| {
         let edge = ui.max_rect();
         ui.painter().vline(edge.left() - 5.0, edge.y_range(), Stroke::new(1.0, UiColours::of(ui).line));
-        ScrollArea::vertical().id_salt(name).auto_shrink(false).show(ui, add);
+        ScrollArea::vertical().id_salt(name).auto_shrink(false).show_with_keys(ui, add);
     });
 }
 

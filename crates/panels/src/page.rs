@@ -16,7 +16,7 @@ use switchyard_view::topbar::TopbarView;
 
 use crate::card::{card_ui, coach_ui, strip_ui};
 use crate::dock::dock_ui;
-use crate::focus::paint_focus_ring;
+use crate::focus::{KeyboardScroll, paint_focus_ring};
 use crate::help::help_ui;
 use crate::import::import_ui;
 use crate::inspector::inspector_ui;
@@ -179,7 +179,7 @@ fn cards(ctx: &Context, view: &PageView, (places, coached): (&PanelLayout, bool)
         floating(ctx, "card", rect, |ui| {
             // When much is down, the card is longer than the scene is high; a bar in sight says so.
             ui.spacing_mut().scroll = egui::style::ScrollStyle::solid();
-            ScrollArea::vertical().max_height(ui.available_height()).show(ui, |ui| match summary {
+            ScrollArea::vertical().max_height(ui.available_height()).show_with_keys(ui, |ui| match summary {
                 Some(summary) => summary_ui(ui, summary, view.card.previous.as_ref(), out),
                 None => card_ui(ui, (&view.card, coached), view.policies, out),
             });

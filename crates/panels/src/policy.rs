@@ -13,6 +13,7 @@ use switchyard_view::keymap;
 use switchyard_view::policy::{PolicyChoice, PolicyView};
 use switchyard_view::switch::SwitchView;
 
+use crate::focus::KeyboardScroll;
 use crate::marks::{Icon, paint_icon};
 use crate::outbox::Outbox;
 use crate::rows::{focus, follow_arrows};
@@ -95,7 +96,7 @@ fn list_ui(ui: &mut Ui, view: &PolicyView, height: f32, fresh: bool, out: &mut O
     ui.spacing_mut().item_spacing.y = 2.0;
     // Always in sight: the end of the list may fall between two rows, and then nothing else says that there is more.
     ui.spacing_mut().scroll = ScrollStyle::solid();
-    ScrollArea::vertical().max_height(height).show(ui, |ui| {
+    ScrollArea::vertical().max_height(height).show_with_keys(ui, |ui| {
         let rows: Vec<Response> = view.choices.iter().map(|choice| row_ui(ui, choice)).collect();
         for (row, choice) in rows.iter().zip(&view.choices) {
             if fresh && choice.in_force {

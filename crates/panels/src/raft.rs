@@ -10,6 +10,7 @@ use switchyard_view::panel_layout::MIDDLE;
 use switchyard_view::raft::{Cell, RaftRow, RaftView, Safety};
 use switchyard_view::scene_state::Thing;
 
+use crate::focus::KeyboardScroll;
 use crate::marks::paint_mark;
 use crate::message::{aside_ui, message_ui, messages_ui};
 use crate::outbox::Outbox;
@@ -34,7 +35,7 @@ const MESSAGE: f32 = 290.0;
 pub(crate) fn raft_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
     let height = ui.available_height();
     if ui.available_width() < MIDDLE {
-        ScrollArea::vertical().auto_shrink(false).show(ui, |ui| {
+        ScrollArea::vertical().auto_shrink(false).show_with_keys(ui, |ui| {
             if let Some(message) = &view.message {
                 message_ui(ui, message, out);
             }
@@ -47,7 +48,7 @@ pub(crate) fn raft_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
     let logs_width = ui.available_width() - aside - 20.0;
     ui.horizontal_top(|ui| {
         ui.allocate_ui_with_layout(vec2(logs_width, height), Layout::top_down(Align::Min), |ui| {
-            ScrollArea::vertical().auto_shrink(false).show(ui, |ui| logs(ui, view, height, out));
+            ScrollArea::vertical().auto_shrink(false).show_with_keys(ui, |ui| logs(ui, view, height, out));
         });
         ui.add_space(6.0);
         aside_ui(ui, view, MESSAGES - 12.0, out);

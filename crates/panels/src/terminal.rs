@@ -6,6 +6,7 @@ use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::keymap::key_for;
 use switchyard_view::terminal::{PROMPT, TerminalView};
 
+use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::muted;
@@ -31,7 +32,7 @@ pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, out: &mut Outbox) {
     ui.spacing_mut().item_spacing.y = 0.0;
     let height = (ui.available_height() - row).max(row);
     let whole = ui.available_rect_before_wrap();
-    ScrollArea::both().max_height(height).auto_shrink([false, true]).stick_to_bottom(true).show(ui, |ui| {
+    ScrollArea::both().max_height(height).auto_shrink([false, true]).stick_to_bottom(true).show_with_keys(ui, |ui| {
         if view.transcript.is_empty() {
             ui.label(muted(
                 ui,
@@ -63,8 +64,10 @@ fn line_ui(ui: &mut Ui, view: &TerminalView, (font, clicked): (FontId, bool), ou
         typed.line = view.completed.1.to_string();
         jump = true;
     }
+    // An empty line has nothing to complete: Tab goes on to the next control.
+    let tab = !typed.line.is_empty();
     let filter =
-        EventFilter { tab: true, vertical_arrows: true, horizontal_arrows: true, ..EventFilter::default() };
+        EventFilter { tab, vertical_arrows: true, horizontal_arrows: true, ..EventFilter::default() };
     let width = ui.available_width();
     let line = TextEdit::singleline(&mut typed.line).id(id.with("edit")).font(font).frame(egui::Frame::NONE);
     let response = ui.add_sized(vec2(width, 20.0), line.margin(vec2(0.0, 2.0)).event_filter(filter));
@@ -86,7 +89,7 @@ fn line_ui(ui: &mut Ui, view: &TerminalView, (font, clicked): (FontId, bool), ou
         typed.back = 0;
         response.request_focus();
     } else if response.has_focus() {
-        if pressed(Key::Tab) {
+        if pressed(Key::Tab) && !typed.line.is_empty() && !response.gained_focus() {
             out.send(Intent::Complete(typed.line.as_str().into()));
         }
         let back = match (pressed(Key::ArrowUp), pressed(Key::ArrowDown)) {

@@ -53,14 +53,47 @@ fn the_focus_ring_has_a_contrast_of_three_to_one() {
 
 #[test]
 fn a_tab_does_not_inherit_the_scroll_position_of_another() {
-    let mut page = page(yard(60), SIZES[0], with_tab(Tab::Invariants));
-    let before = texts(&page);
+    let fresh = page(yard(60), SIZES[0], with_tab(Tab::Invariants));
+    let mut page = long_terminal();
+    page.state_mut().view.tab = fresh.state().view.tab.clone();
+    page.run_steps(4);
+    assert_eq!(texts(&page), texts(&fresh));
+}
+
+fn long_terminal() -> Harness<'static, Shown> {
+    let mut page = page(yard(60), SIZES[0], with_tab(Tab::Terminal));
     let terminal = TerminalView { transcript: "line\n".repeat(40), ..TerminalView::default() };
-    let invariants = page.state_mut().view.tab.replace(TabView::Terminal(terminal));
+    page.state_mut().view.tab = Some(TabView::Terminal(terminal));
     page.run_steps(4);
-    page.state_mut().view.tab = invariants;
-    page.run_steps(4);
-    assert_eq!(texts(&page), before);
+    page
+}
+
+#[test]
+fn page_up_scrolls_the_terminal_and_tab_leaves_its_empty_line() {
+    let mut page = long_terminal();
+    let before = texts(&page);
+    page.key_press(egui::Key::PageUp);
+    page.run_steps(6);
+    assert!(texts(&page) != before);
+    page.get_by_label("Command line").focus();
+    page.run_steps(3);
+    page.key_press(egui::Key::Tab);
+    page.run_steps(3);
+    assert!(!page.ctx.text_edit_focused());
+}
+
+#[test]
+fn what_tab_reaches_is_in_sight() {
+    let world = yard(1_800);
+    for tab in [Tab::Invariants, Tab::Queue, Tab::Events] {
+        let mut page = page(world.clone(), SIZES[0], with_tab(tab));
+        for presses in 1..45 {
+            page.key_press(egui::Key::Tab);
+            page.run_steps(6);
+            let focused = page.ctx.memory(egui::Memory::focused).and_then(|id| page.ctx.read_response(id));
+            assert!(focused.is_none_or(|control| control.interact_rect.is_positive()), "{tab:?}, {presses}");
+        }
+    }
 }
 
 #[test]
@@ -87,6 +120,7 @@ fn the_wait_axis_has_a_unit() {
 #[test]
 fn heal_is_in_sight_after_a_cut_with_a_long_description() {
     let mut world = yard(600);
+    (26..32).for_each(|id| world.apply(Command::CrashNode(NodeId(id))).unwrap());
     let nodes = (0..14).chain([17, 23]).map(|id| Endpoint::Node(NodeId(id)));
     let side = nodes.chain([0, 1].map(|id| Endpoint::Replica(ReplicaId(id)))).chain([Endpoint::Login]);
     world.apply(Command::Partition(side.collect())).unwrap();

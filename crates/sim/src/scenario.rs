@@ -127,7 +127,8 @@ pub struct HandJob {
     /// When it is submitted.
     #[serde(with = "scenario_syntax::moment")]
     pub at: SimTime,
-    /// On how many nodes it runs.
+    /// On how many nodes it runs, at least 1.
+    #[serde(deserialize_with = "at_least_one_node")]
     pub nodes: u32,
     /// How long it runs, if it is let.
     #[serde(with = "scenario_syntax::duration")]
@@ -135,6 +136,13 @@ pub struct HandJob {
     /// How long it asks for.
     #[serde(with = "scenario_syntax::duration")]
     pub limit: SimDuration,
+}
+
+fn at_least_one_node<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<u32, D::Error> {
+    match u32::deserialize(deserializer)? {
+        0 => Err(serde::de::Error::custom("a job needs at least 1 node")),
+        nodes => Ok(nodes),
+    }
 }
 
 impl HandJob {

@@ -50,3 +50,9 @@ fn a_trace_that_nobody_read_is_asked_for() {
     assert!(matches!(refused, ScenarioError::NoTrace { .. }));
     assert_eq!(refused.to_string(), "scenario: workload is the trace \"my.swf\", which was not read");
 }
+
+#[test]
+fn a_job_without_nodes_is_refused() {
+    let text = r#"{"version": 1, "name": "x", "workload": {"jobs": [{"at": 0, "nodes": 0, "runs": 1, "limit": 1}]}}"#;
+    assert!(Scenario::from_json(text).unwrap_err().to_string().contains("at least 1 node"));
+}

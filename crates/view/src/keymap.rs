@@ -74,10 +74,11 @@ pub const CAMERA: [(&str, &str); 7] = [
 ];
 
 /// How panels are used without a pointer. egui reads these itself.
-pub const PANELS: [(&str, &str); 5] = [
+pub const PANELS: [(&str, &str); 6] = [
     ("Tab, Shift Tab", "To the next control, or the last"),
     ("Enter, Space", "Press it"),
     ("Arrows on the tape", "Back and forth in time"),
+    ("Page Up, Page Down", "Scroll"),
     ("Up, Down", "From entry to entry in a menu"),
     ("Esc", "Back to the scene; Tab then leaves it"),
 ];

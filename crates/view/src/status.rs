@@ -17,7 +17,7 @@ pub(crate) fn status(world: &World) -> String {
     let mut sentences = vec![starts(world, quorum, &nodes)];
     sentences.extend(running_jobs(world, &nodes));
     if nodes.fenced > 0 {
-        sentences.push(format!("{} lost the lease and may run nothing.", counted(nodes.fenced, "node")));
+        sentences.push(format!("Without a lease, {} may run nothing.", counted(nodes.fenced, "node")));
     }
     if matches!(quorum, Quorum::Led(_)) && !reaches(world, Endpoint::Login, &leaders) {
         sentences.push("The login host is cut off: no new job arrives.".to_owned());
@@ -150,7 +150,7 @@ mod tests {
         assert_begins(&world, &format!("{leads} Jobs on 1 node stop by {}", moment(end, end)));
         world.run_until(end, u64::MAX);
         assert_eq!(world.busy_units(), 24);
-        assert_begins(&world, &format!("{leads} 1 node lost the lease"));
+        assert_begins(&world, &format!("{leads} Without a lease, 1 node"));
     }
 
     #[test]
@@ -171,11 +171,10 @@ mod tests {
         let (mut world, ids) = busy();
         cut(&mut world, &ids[..2], 0);
         cut(&mut world, &ids[2..4], 0);
-        let split =
-            "Nobody can be elected and nothing starts: no side of the cut has a majority of the replicas.";
+        let split = "Nobody can be elected and nothing starts: no side of the network has a majority of the replicas.";
         assert_begins(&world, &format!("{split} Jobs on 4 nodes stop"));
         pass(&mut world, 60);
-        assert_begins(&world, &format!("{split} 4 nodes lost the lease"));
+        assert_begins(&world, &format!("{split} Without a lease, 4 nodes"));
         world.apply(Command::Heal).unwrap();
         assert_eq!(status(&world), "Nothing starts until a leader is elected.");
         pass(&mut world, 60);

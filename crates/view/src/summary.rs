@@ -49,7 +49,7 @@ impl RunSummary {
                 u64::from(world.units()).saturating_mul(end.as_micros() / 1_000),
             ),
             unit: unit(world.fleet()),
-            interventions: interventions(world),
+            interventions: interventions(world, end),
             next: [
                 (
                     if backfill { "The same jobs without backfill" } else { "The same jobs with backfill" },
@@ -76,8 +76,10 @@ fn allocated(world: &World) -> (u64, SimTime) {
     (sum, end)
 }
 
-fn interventions(world: &World) -> String {
-    let all = world.interventions();
+/// What was done after the last job came and ended has no part in the result.
+fn interventions(world: &World, end: SimTime) -> String {
+    let end = world.jobs().last().map_or(end, |job| job.spec.submit.max(end));
+    let all: Vec<_> = world.interventions().iter().filter(|done| done.at <= end).collect();
     let shown = all.iter().take(INTERVENTIONS_SHOWN);
     let mut sentences: Vec<_> =
         shown.map(|done| sentence(world, &Event::Intervened(done.command.clone()))).collect();
@@ -111,7 +113,7 @@ mod tests {
             [Intent::RunAgain { seed: 3, backfill: false }, Intent::RunAgain { seed: 4, backfill: true }];
         assert_eq!(summary.next.map(|(_, intent)| intent), next);
         world.apply(Command::SetBackfill(false)).unwrap();
-        assert_eq!(RunSummary::of(&world).unwrap().interventions, "You asked for backfill to be off.");
+        assert_eq!(RunSummary::of(&world).unwrap().interventions, "Nothing was done to it.");
     }
 
     #[test]
@@ -120,5 +122,6 @@ mod tests {
         world.apply(Command::MakeStorageReadOnly).unwrap();
         pass(&mut world, 60);
         assert_eq!(RunSummary::of(&world).unwrap().headline, "The run is over: 1 job in 20 s, 1 refused.");
+        assert_eq!(RunSummary::of(&world).unwrap().interventions, "You made the storage read-only.");
     }
 }

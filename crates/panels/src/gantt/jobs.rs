@@ -10,6 +10,7 @@ use switchyard_view::scene_state::Thing;
 
 use super::{Scale, backfilled_mark, block, span_of, told, words_on};
 use crate::charts::time_of;
+use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{has_keys, medium_font};
@@ -47,6 +48,7 @@ pub(super) fn lanes_ui(
             for lane in range.filter_map(|lane| view.lane(lane)) {
                 let size = vec2(ui.available_width(), height);
                 let (rect, response) = ui.allocate_exact_size(size, Sense::click());
+                let response = scroll_to_if_focused(response);
                 lane_ui(ui, &lane, (rect, &response), scale, selected == Some(Thing::Job(lane.job)));
                 if response.clicked() {
                     out.send(Intent::Select(Some(Thing::Job(lane.job))));

@@ -9,6 +9,7 @@ use switchyard_view::queue::{QueueFilter, QueueView, Tally};
 use switchyard_view::words::{grouped, span};
 
 use super::{ROW, words};
+use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{small, strong, swatch};
@@ -60,7 +61,7 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, width: f32, out: &mut Out
                         swatch(ui, account, 9.0);
                     }
                     let name = Label::new(strong(&*group.name, 12.5)).sense(Sense::click()).selectable(false);
-                    named = ui.add(name.truncate()).clicked();
+                    named = scroll_to_if_focused(ui.add(name.truncate())).clicked();
                 });
                 words(&mut row, RichText::new(grouped(tally.jobs as u64)));
                 words(&mut row, RichText::new(grouped(units(tally))));

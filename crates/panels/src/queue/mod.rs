@@ -14,6 +14,7 @@ use switchyard_view::queue::{Column as By, QueueRow, QueueView, Sort};
 use switchyard_view::scene_state::Thing;
 use switchyard_view::words::{grouped, shape_short, span};
 
+use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 pub(crate) use groups::filter_ui;
@@ -176,7 +177,7 @@ fn cells(
     let mut named = false;
     row.col(|ui| {
         let name = Label::new(strong(job.spec.id.to_string(), 12.5)).sense(Sense::click()).selectable(false);
-        named = ui.add(name).clicked();
+        named = scroll_to_if_focused(ui.add(name)).clicked();
     });
     row.col(|ui| {
         swatch(ui, job.account, 9.0);
@@ -255,6 +256,7 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
             let thing = Thing::Job(job.spec.id);
             let (rect, response) =
                 ui.allocate_exact_size(vec2(ui.available_width(), TALL_ROW), Sense::click());
+            let response = scroll_to_if_focused(response);
             let colours = UiColours::of(ui);
             if selected == Some(thing) {
                 ui.painter().rect_filled(rect, CornerRadius::same(4), colours.raised);
