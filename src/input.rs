@@ -34,7 +34,12 @@ fn queue_keys(
         let navigates = matches!(input.logical_key, WindowKey::Tab | WindowKey::Enter | WindowKey::Escape);
         input.state.is_pressed() && !input.repeat && (navigates || !captured.keyboard)
     };
-    let due = waiting.iter().position(may_move_focus).map_or(waiting.len(), |last| last + 1);
+    let due = match waiting.iter().position(may_move_focus) {
+        // What Tab does depends on what was typed before it.
+        Some(place) if place > 0 && waiting[place].logical_key == WindowKey::Tab => place,
+        Some(place) => place + 1,
+        None => waiting.len(),
+    };
     keyboard.write_batch(waiting.drain(..due));
     unread.clear(&keyboard);
 }

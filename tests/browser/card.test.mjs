@@ -39,9 +39,9 @@ test('what is typed within one frame of the terminal’s key goes to the termina
   const { visited, afterFrames } = await slowPage(t);
   // The second time the terminal is open already.
   for (const job of [1, 2]) {
-    await visited.page.keyboard.type(`5kubectl get pods\nscancel ${job}\n`);
+    await visited.page.keyboard.type(`5kubectl get pods\nscanc\t${job}\n`);
     await visited.page.keyboard.press('Escape');
-    const state = await afterFrames(10);
+    const state = await afterFrames(12);
     assert.match(state.card, new RegExp(`^You asked to cancel job ${job}`));
     assert.ok(state.playing && state.backfill && state.partitions === 0 && state.replicas.every((replica) => replica.up));
   }

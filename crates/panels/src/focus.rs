@@ -5,10 +5,14 @@ use egui::{Align, Context, Key, Response, ScrollArea, Stroke, StrokeKind, Ui, ve
 use crate::style::CONTROL_RADIUS;
 use crate::ui_colours::UiColours;
 
-/// Call after all panels are drawn. A text field has its cursor instead.
+/// A text field has its cursor instead. Asking for its response again during a click would also take its focus away.
+fn focused_control(ctx: &Context) -> Option<Response> {
+    ctx.read_response(ctx.memory(egui::Memory::focused).filter(|_| !ctx.text_edit_focused())?)
+}
+
+/// Call after all panels are drawn.
 pub(crate) fn paint_focus_ring(ctx: &Context) {
-    let focused = ctx.memory(egui::Memory::focused).filter(|_| !ctx.text_edit_focused());
-    let Some(control) = focused.and_then(|id| ctx.read_response(id)) else { return };
+    let Some(control) = focused_control(ctx) else { return };
     if control.interact_rect.is_positive() {
         let stroke = Stroke::new(2.0, UiColours::of_context(ctx).info);
         let ring = control.interact_rect.expand(1.0);
@@ -33,7 +37,7 @@ impl KeyboardScroll for ScrollArea {
     fn show_with_keys(self, ui: &mut Ui, add: impl FnOnce(&mut Ui)) {
         self.show(ui, |ui| {
             add(ui);
-            if let Some(control) = ui.memory(egui::Memory::focused).and_then(|id| ui.ctx().read_response(id))
+            if let Some(control) = focused_control(ui.ctx())
                 && control.interact_rect != control.rect
                 && control.layer_id == ui.layer_id()
                 && ui.min_rect().contains(control.rect.center())

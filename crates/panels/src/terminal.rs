@@ -64,8 +64,9 @@ fn line_ui(ui: &mut Ui, view: &TerminalView, (font, clicked): (FontId, bool), ou
         typed.line = view.completed.1.to_string();
         jump = true;
     }
-    // An empty line has nothing to complete: Tab goes on to the next control.
-    let tab = !typed.line.is_empty();
+    // An empty line has nothing to complete: Tab goes on to the next control. The filter counts from the next frame on.
+    let types = ui.input(|input| input.events.iter().any(|event| matches!(event, egui::Event::Text(_))));
+    let tab = types || !typed.line.is_empty();
     let filter =
         EventFilter { tab, vertical_arrows: true, horizontal_arrows: true, ..EventFilter::default() };
     let width = ui.available_width();
