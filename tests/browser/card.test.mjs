@@ -39,7 +39,9 @@ test('what is typed within one frame of the terminal’s key goes to the termina
   const { visited, afterFrames } = await slowPage(t);
   // The second time the terminal is open already.
   for (const job of [1, 2]) {
-    await visited.page.keyboard.type(`5kubectl get pods\nscanc\t${job}\n`);
+    await visited.page.keyboard.type('5kubectl get pods\nscanc');
+    await visited.page.keyboard.press('Tab');
+    await visited.page.keyboard.type(`${job}\n`);
     await visited.page.keyboard.press('Escape');
     const state = await afterFrames(12);
     assert.match(state.card, new RegExp(`^You asked to cancel job ${job}`));

@@ -58,11 +58,10 @@ pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, out: &mut Outbox) {
 fn line_ui(ui: &mut Ui, view: &TerminalView, (font, clicked): (FontId, bool), out: &mut Outbox) {
     let id = Id::new("terminal line");
     let mut typed: Typed = ui.data_mut(|data| data.get_temp(id)).unwrap_or_default();
-    let mut jump = false;
     if typed.completed != view.completed.0 {
         typed.completed = view.completed.0;
         typed.line = view.completed.1.to_string();
-        jump = true;
+        cursor_to_end(ui, id.with("edit"), &typed.line);
     }
     // An empty line has nothing to complete: Tab goes on to the next control. The filter counts from the next frame on.
     let types = ui.input(|input| input.events.iter().any(|event| matches!(event, egui::Event::Text(_))));
@@ -102,15 +101,17 @@ fn line_ui(ui: &mut Ui, view: &TerminalView, (font, clicked): (FontId, bool), ou
             typed.back = back;
             let place = view.entered.len() - back;
             typed.line = view.entered.get(place).map(ToString::to_string).unwrap_or_default();
-            jump = true;
+            cursor_to_end(ui, id.with("edit"), &typed.line);
         }
     }
-    if jump && let Some(mut state) = TextEdit::load_state(ui.ctx(), response.id) {
-        let end = CCursor::new(typed.line.chars().count());
-        state.cursor.set_char_range(Some(CCursorRange::one(end)));
-        state.store(ui.ctx(), response.id);
-    }
     ui.data_mut(|data| data.insert_temp(id, typed));
+}
+
+fn cursor_to_end(ui: &Ui, field: Id, line: &str) {
+    if let Some(mut state) = TextEdit::load_state(ui.ctx(), field) {
+        state.cursor.set_char_range(Some(CCursorRange::one(CCursor::new(line.chars().count()))));
+        state.store(ui.ctx(), field);
+    }
 }
 
 /// What a click enters, and a way to take all of it along; from the right.
