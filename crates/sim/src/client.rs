@@ -3,9 +3,11 @@
 //! A request is repeated, elsewhere if need be, until it is answered. Its number makes the repetition harmless.
 
 use std::collections::{BTreeMap, VecDeque};
+use std::sync::Arc;
 
+use imbl::OrdMap;
 use serde::{Deserialize, Serialize};
-use switchyard_model::{ReplicaId, SimDuration};
+use switchyard_model::{JobId, JobSpec, ReplicaId, SimDuration, SimTime};
 use switchyard_raft::ReadMode;
 
 use crate::cluster_state::{Op, Reply, Request};
@@ -40,10 +42,11 @@ pub struct Login {
     questions: u64,
     /// Questions without an answer so far, with the number of jobs that were known to be accepted when they were asked.
     curious: BTreeMap<u64, usize>,
+    replies: OrdMap<JobId, (Reply, SimTime)>,
 }
 
 impl Login {
-    pub(crate) const fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Login {
             waiting: VecDeque::new(),
             asking: None,
@@ -53,6 +56,7 @@ impl Login {
             refused: 0,
             questions: 0,
             curious: BTreeMap::new(),
+            replies: OrdMap::new(),
         }
     }
 
@@ -70,6 +74,17 @@ impl Login {
     /// about a job that has ended).
     pub const fn refused(&self) -> u32 {
         self.refused
+    }
+
+    /// What the submitter of this job was told, and when; `None` while there is no answer.
+    pub fn reply_to(&self, job: JobId) -> Option<(Reply, SimTime)> {
+        self.replies.get(&job).copied()
+    }
+
+    /// The submissions that are not answered yet.
+    pub(crate) fn submissions_mut(&mut self) -> impl Iterator<Item = &mut Arc<JobSpec>> {
+        let ops = self.asking.iter_mut().map(|request| &mut request.op).chain(&mut self.waiting);
+        ops.filter_map(|op| if let Op::Submit(spec) = op { Some(spec) } else { None })
     }
 
     pub(crate) fn ask(&mut self, op: Op, context: &mut SimContext) {
@@ -132,6 +147,9 @@ impl Login {
             (Wire::Reply { seq, reply }, _) => {
                 context.checker.answered(seq, reply);
                 let Some(request) = self.asking.take_if(|request| request.seq == seq) else { return };
+                if let Op::Submit(spec) = &request.op {
+                    self.replies.insert(spec.id, (reply, context.now));
+                }
                 match (reply, request.op) {
                     (Reply::Accepted, Op::Submit(spec)) => context.checker.promised(spec.id),
                     (Reply::Accepted, _) => {}

@@ -147,6 +147,18 @@ pub enum Command {
     SetPolicy(Arc<str>),
     /// The operator asks the control plane to do something about one job or node.
     Order(Order),
+    /// Waiting and later jobs get their time limits by this [`LimitModel`](switchyard_workload::LimitModel): `exact`, `padded:3`.
+    SetLimits(Arc<str>),
+    /// A job of whole nodes is submitted, with the number after the highest of the workload.
+    Submit {
+        nodes: u32,
+        /// How long it runs, if it is let.
+        #[serde(with = "scenario_syntax::duration")]
+        runs: SimDuration,
+        /// How long it asks for.
+        #[serde(with = "scenario_syntax::duration")]
+        limit: SimDuration,
+    },
 }
 
 impl Command {
@@ -196,6 +208,8 @@ impl Command {
             | Command::MakeStorageWritable
             | Command::BreakRule(_)
             | Command::MendRule(_)
+            | Command::SetLimits(_)
+            | Command::Submit { .. }
             | Command::SetBackfill(_)
             | Command::SetPolicy(_) => Vec::new(),
         }
@@ -366,10 +380,13 @@ pub enum CommandError {
     /// No such policy, or none for a world like this.
     #[error("{}", sentence(.0))]
     Policy(PolicyProblem),
+    /// No such limit model, or a job that this fleet can't run.
+    #[error("{}", sentence(.0))]
+    Workload(String),
 }
 
 /// Half a sentence, made whole.
-fn sentence(problem: &PolicyProblem) -> String {
+fn sentence(problem: &dyn std::fmt::Display) -> String {
     let said = problem.to_string();
     let mut letters = said.chars();
     let first = letters.next().into_iter().flat_map(char::to_uppercase);

@@ -7,7 +7,7 @@ use switchyard_model::{Fleet, JobId, NodeId, ReplicaId, SimDuration, SimTime, Tr
 
 use crate::accounting::Accounting;
 use crate::check::InvariantChecker;
-use crate::cluster_state::{ClusterState, Roster};
+use crate::cluster_state::{Applied, ClusterState, Entry, Roster};
 use crate::endpoint::Endpoint;
 use crate::event::Event;
 use crate::event_queue::EventQueue;
@@ -62,6 +62,10 @@ const LOSSES_KEPT: usize = 64;
 #[derive(Clone, Debug)]
 pub(crate) struct SimContext {
     pub(crate) now: SimTime,
+    /// Up to this moment the schedule is that of a replay; the control plane boots before it, and starts no job.
+    pub(crate) began: SimTime,
+    /// The cluster state before the first entry of the log.
+    pub(crate) initial_state: Arc<ClusterState>,
     pub(crate) timing: Arc<Timing>,
     pub(crate) fleet: Arc<Fleet>,
     pub(crate) policies: Arc<Policies>,
@@ -112,6 +116,8 @@ impl SimContext {
         let checker = InvariantChecker::new(roster.founders(), replicas, &timing);
         SimContext {
             now: SimTime::ZERO,
+            began: SimTime::ZERO,
+            initial_state: Arc::new(recorder.cluster_state().clone()),
             timing: Arc::new(timing),
             fleet,
             policies: Arc::new(policies),
@@ -159,7 +165,15 @@ impl SimContext {
     }
 
     pub(crate) fn tell(&mut self, event: Event) {
-        self.recorder.tell(self.now, event);
+        self.recorder.tell(self.now.max(self.began), event);
+    }
+
+    /// Recorder and checker hear of an entry that is applied for the first time.
+    pub(crate) fn committed(&mut self, entry: &Entry, broken: Broken) -> Applied {
+        let at = self.now.max(self.began);
+        let applied = self.recorder.committed(at, entry, &self.fleet, &self.policies, broken);
+        self.checker.committed(entry, applied, self.recorder.cluster_state(), &self.fleet);
+        applied
     }
 
     /// Puts a message on the network. It may be lost at once, or later if a cut comes before it arrives.

@@ -43,6 +43,14 @@ pub struct Usage {
     pub carved: u32,
 }
 
+impl Usage {
+    /// Counts a node that has `all` units.
+    pub(crate) const fn add_node(&mut self, busy: u32, all: u32) {
+        self.busy += busy;
+        self.carved += if busy > 0 { all.saturating_sub(busy) } else { 0 };
+    }
+}
+
 /// How many jobs stand where, by what is committed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
@@ -185,7 +193,7 @@ impl Recorder {
                     Some(Event::JobFinished { job: *job, outcome: Outcome::Cancelled })
                 }
                 Op::Order { order, .. } => Some(Event::Ordered(*order)),
-                Op::Unsaved(_) => None,
+                Op::Unsaved(_) | Op::SetLimits(_) => None,
             },
             Entry::Start { job, attempt, at, backfilled, .. } => {
                 self.counts.pending -= 1;

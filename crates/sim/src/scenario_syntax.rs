@@ -284,7 +284,11 @@ pub mod duration {
 
     /// From words, or from microseconds.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<SimDuration, D::Error> {
-        deserializer.deserialize_any(Micros).map(SimDuration::from_micros)
+        // The log's format does not describe itself.
+        match deserializer.is_human_readable() {
+            true => deserializer.deserialize_any(Micros).map(SimDuration::from_micros),
+            false => deserializer.deserialize_str(Micros).map(SimDuration::from_micros),
+        }
     }
 }
 

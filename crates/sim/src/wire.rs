@@ -44,7 +44,7 @@ pub(crate) enum Wire {
     EndHeard { part: Part },
 }
 
-/// The order to run a part of a job.
+/// The order to run a part of a job. It is given again when the time limit changes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct LaunchOrder {
     pub part: Part,
@@ -52,6 +52,8 @@ pub(crate) struct LaunchOrder {
     pub incarnation: u32,
     pub share: NodeShare,
     pub limit: SimDuration,
+    /// Of the cluster state that has this limit: orders overtake each other.
+    pub revision: u64,
 }
 
 /// A GPU that took a part of a job with it.
@@ -97,7 +99,8 @@ pub(crate) struct Report {
     pub incarnation: u32,
     /// By the node's clock, at sending: a lease counts from here, so that a slow answer never stretches it.
     pub sent_at: SimTime,
-    pub running: Arc<[Part]>,
+    /// With the time limits that the node knows.
+    pub running: Arc<[(Part, SimDuration)]>,
     /// Ended parts whose end the leader has not confirmed yet.
     pub ended: Arc<[(Part, Outcome, SimTime)]>,
     /// What is wrong with its GPUs.

@@ -21,7 +21,8 @@ use switchyard_model::{
     SimDuration, SimTime, Stream, Truth, stream,
 };
 use switchyard_scheduler::{Policy, ReplayOptions, replay};
-use switchyard_sim::{Event, Scenario, Timing, World};
+use switchyard_sim::{Command, Event, Intervention, Scenario, Timing, World};
+use switchyard_workload::{LimitModel, Workload};
 
 /// The leader is elected and every node has reported by then.
 const BEGIN: u64 = 600;
@@ -116,9 +117,12 @@ fn lived(seed: u64, policy: &Policy, jobs: &[Job]) -> Starts {
     if Policy::named(&policy.name).is_err() {
         scenario.policies = vec![policy.clone()];
     }
-    let mut world = World::new(&scenario, fleet(), jobs.to_vec()).unwrap();
+    starts_of(World::new(&scenario, fleet(), jobs.to_vec()).unwrap())
+}
+
+fn starts_of(mut world: World) -> Starts {
     while !world.is_done() {
-        assert!(world.now() < SimTime::from_secs(30 * 86_400), "{} never ends", policy.name);
+        assert!(world.now() < SimTime::from_secs(30 * 86_400), "{} never ends", world.policy().name);
         harness::pass(&mut world, 3_600);
     }
     assert_sound(&world);
@@ -178,4 +182,45 @@ fn the_workload_is_one_that_tells_policies_apart() {
         let twin = starts.iter().take(place).position(|other| other == starts_of);
         assert_eq!(twin, None, "{} decides like another one", Policy::NAMES[place]);
     }
+}
+
+#[test]
+fn a_world_that_begins_at_any_moment_with_any_limits_goes_on_as_the_replay() {
+    let given = jobs(1, 60, true);
+    for (name, model) in [("fcfs", "as-given"), ("easy", "exact"), ("easy-machine", "padded:3")] {
+        let mut workload = Workload::new("", given.clone());
+        model.parse::<LimitModel>().unwrap().apply(&mut workload);
+        let expected = replayed(&Policy::named(name).unwrap(), &workload.jobs);
+        let interventions =
+            vec![Intervention { at: SimTime::ZERO, command: Command::SetLimits(model.into()) }];
+        let scenario =
+            Scenario { policy: name.into(), timing: instant(), interventions, ..Scenario::yard(1) };
+        for moment in [SimTime::ZERO, expected[15].1, expected[40].1 + SimDuration::from_secs(7)] {
+            let world = World::starting_at(&scenario, fleet(), given.clone(), moment).unwrap();
+            assert_eq!((world.now(), world.began()), (moment, moment));
+            assert_eq!(world.attempts().len(), expected.iter().filter(|start| start.1 <= moment).count());
+            assert_eq!(starts_of(world), expected, "{name} from {moment}");
+        }
+    }
+}
+
+#[test]
+fn a_world_that_begins_late_has_a_leader_and_a_past_and_survives_faults() {
+    let (mut scenario, moment) = (Scenario::yard(1), SimTime::from_secs(3_000));
+    let mut world = World::starting_at(&scenario, fleet(), jobs(4, 30, false), moment).unwrap();
+    assert!(world.plan().is_some_and(|plan| !plan.waiting.is_empty()) && world.steps() < 5_000);
+    assert!(world.busy_units() > 0 && world.events().iter().is_sorted_by_key(|record| record.at));
+    assert_eq!(world.samples().back().unwrap().busy, world.busy_units());
+    let leader = world.leader().unwrap().0.id();
+    let busy = world.agents().iter().find_map(|agent| agent.running().next()).unwrap().share.node;
+    for command in [Command::CrashReplica(leader), Command::RestartReplica(leader), Command::CrashNode(busy)]
+    {
+        world.apply(command).unwrap();
+    }
+    harness::pass(&mut world, 60);
+    assert_sound(&world);
+    assert!(world.counts().requeued > 0);
+    assert!(world.replicas().iter().all(|replica| replica.cluster_state() == Some(world.cluster_state())));
+    scenario.interventions.push(Intervention { at: SimTime::from_secs(9), command: Command::Heal });
+    assert!(World::starting_at(&scenario, fleet(), Vec::new(), moment).is_err());
 }

@@ -21,6 +21,7 @@ pub(crate) fn told(fleet: &Fleet, entry: &switchyard_raft::Entry) -> String {
             Op::SetBackfill(on) => format!("Backfill is switched {}.", if on { "on" } else { "off" }),
             Op::SetPolicy(name) => format!("Jobs are scheduled by {name} from here on."),
             Op::Order { .. } => "The operator's order about a job or node.".to_owned(),
+            Op::SetLimits(_) => "The waiting jobs get other time limits.".to_owned(),
             Op::Unsaved(_) => "A job was refused: its script could not be saved.".to_owned(),
         },
         Some(Entry::Start { job, attempt, placement, .. }) => {
@@ -75,6 +76,7 @@ pub(crate) fn word(entry: &switchyard_raft::Entry) -> &'static str {
             Op::SetBackfill(_) => "switch",
             Op::SetPolicy(_) => "policy",
             Op::Order { .. } => "order",
+            Op::SetLimits(_) => "limits",
             Op::Unsaved(_) => "refusal",
         },
         Some(Entry::Start { .. }) => "start",

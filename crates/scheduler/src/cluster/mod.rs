@@ -15,6 +15,7 @@ mod memory;
 mod query;
 mod reserved_window;
 mod rules;
+mod time_limit;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -26,12 +26,14 @@ enum PartState {
     Running {
         share: NodeShare,
         since: SimTime,
+        limit: SimDuration,
+        /// Of the order that gave the limit.
+        revision: u64,
+        /// Its end, if the limit has changed: a timer that was set for an earlier end is void.
+        rescheduled: Option<SimTime>,
     },
     /// Ended, and the leader has not yet confirmed that it knows.
-    Ended {
-        outcome: Outcome,
-        at: SimTime,
-    },
+    Ended { outcome: Outcome, at: SimTime },
 }
 
 /// The agent on one node.
@@ -105,7 +107,7 @@ impl Agent {
     /// What runs here now.
     pub fn running(&self) -> impl Iterator<Item = RunningPart> {
         self.parts.iter().filter_map(|(part, state)| match *state {
-            PartState::Running { share, since } => {
+            PartState::Running { share, since, .. } => {
                 Some(RunningPart { job: part.job, attempt: part.attempt, share, since })
             }
             PartState::Ended { .. } => None,
@@ -172,12 +174,15 @@ impl Agent {
             PartState::Ended { outcome, at } => Some((*part, outcome, at)),
             PartState::Running { .. } => None,
         });
-        let running = self.parts.iter().filter(|(_, state)| matches!(state, PartState::Running { .. }));
+        let running = self.parts.iter().filter_map(|(part, state)| match *state {
+            PartState::Running { limit, .. } => Some((*part, limit)),
+            PartState::Ended { .. } => None,
+        });
         let report = Report {
             node: self.node,
             incarnation: self.incarnation,
             sent_at: self.clock(context),
-            running: running.map(|(part, _)| *part).collect(),
+            running: running.collect(),
             ended: ended.collect(),
             gpus: self.gpus,
         };
@@ -279,12 +284,15 @@ impl Agent {
     }
 
     fn launch(&mut self, order: LaunchOrder, from: Endpoint, context: &mut SimContext) {
-        let LaunchOrder { part, incarnation, share, limit } = order;
+        let LaunchOrder { part, incarnation, share, .. } = order;
         let leased = self.lease_until.is_some_and(|until| self.clock(context) < until);
         let barred = self.barred.get(&part.job).is_some_and(|upto| part.attempt <= *upto)
             && !context.broken.has(Sabotage::StoppedStaysStopped);
-        if !leased || incarnation != self.incarnation || self.parts.contains_key(&part) {
+        if !leased || incarnation != self.incarnation {
             return;
+        }
+        if self.parts.contains_key(&part) {
+            return self.change_limit(order, context);
         }
         let with = self.dead_gpu_of(share.gpus);
         if with.is_some() && !barred {
@@ -297,12 +305,34 @@ impl Agent {
             context.send(self.endpoint(), from, Wire::Stopped { node: self.node, part, with });
             return;
         }
+        self.run(order, context.now, context);
+    }
+
+    /// The part runs here from `since` on.
+    pub(crate) fn run(&mut self, order: LaunchOrder, since: SimTime, context: &mut SimContext) {
+        let LaunchOrder { part, incarnation, share, limit, revision } = order;
         let Some(truth) = context.truths.get(&part.job) else { return };
         let length = Oracle::new().runtime(truth).min(limit);
-        Arc::make_mut(&mut self.parts).insert(part, PartState::Running { share, since: context.now });
+        Arc::make_mut(&mut self.parts)
+            .insert(part, PartState::Running { share, since, limit, revision, rescheduled: None });
         let capacity = context.fleet.node(self.node).map(|node| node.capacity).unwrap_or_default();
         context.checker.part_starts(part, share, capacity);
-        context.after(length, ScheduledEvent::PartEnds { node: self.node, incarnation, part });
+        context.queue.push(since + length, ScheduledEvent::PartEnds { node: self.node, incarnation, part });
+    }
+
+    fn change_limit(&mut self, order: LaunchOrder, context: &mut SimContext) {
+        let LaunchOrder { part, incarnation, .. } = order;
+        let state = Arc::make_mut(&mut self.parts).get_mut(&part);
+        let Some(PartState::Running { since, limit, revision, rescheduled, .. }) = state else { return };
+        let Some(truth) = context.truths.get(&part.job).filter(|_| order.revision > *revision) else {
+            return;
+        };
+        *revision = order.revision;
+        if std::mem::replace(limit, order.limit) != order.limit {
+            let end = (*since + Oracle::new().runtime(truth).min(order.limit)).max(context.now);
+            *rescheduled = Some(end);
+            context.queue.push(end, ScheduledEvent::PartEnds { node: self.node, incarnation, part });
+        }
     }
 
     pub(crate) fn part_ends(&mut self, incarnation: u32, part: Part, context: &mut SimContext) {
@@ -311,7 +341,12 @@ impl Agent {
             return;
         }
         let Some(truth) = context.truths.get(&part.job) else { return };
-        let Some(PartState::Running { since, .. }) = self.parts.get(&part).copied() else { return };
+        let Some(PartState::Running { since, rescheduled, .. }) = self.parts.get(&part).copied() else {
+            return;
+        };
+        if rescheduled.is_some_and(|end| context.now < end) {
+            return;
+        }
         let oracle = Oracle::new();
         let outcome = match context.now.since(since) >= oracle.runtime(truth) {
             true if oracle.fails(truth) => Outcome::Failed,
@@ -390,7 +425,7 @@ mod tests {
     fn order(incarnation: u32) -> Wire {
         let share = NodeShare { node: NodeId(0), cpus: 8, memory_mib: 0, gpus: GpuSet(1) };
         let part = Part { job: JobId(1), attempt: 1 };
-        Wire::Launch(LaunchOrder { part, incarnation, share, limit: SimDuration::from_secs(60) })
+        Wire::Launch(LaunchOrder { part, incarnation, share, limit: SimDuration::from_secs(60), revision: 2 })
     }
 
     #[test]
@@ -405,6 +440,22 @@ mod tests {
         agent.receive(LEADER, order(1), &mut context);
         assert_eq!(agent.running().count(), 0, "however late the second order comes");
         assert_eq!(context.checker.violations(), []);
+    }
+
+    #[test]
+    fn a_limit_that_was_overtaken_by_a_newer_one_stops_nothing() {
+        let Wire::Launch(first) = order(1) else { unreachable!() };
+        for (revision, running) in [(1, 1), (3, 0)] {
+            let (mut agent, mut context) = leased();
+            let longer = LaunchOrder { limit: SimDuration::from_secs(9), ..first };
+            let shorter = LaunchOrder { limit: SimDuration::from_secs(1), revision, ..first };
+            for order in [LaunchOrder { revision: 0, ..first }, longer, shorter] {
+                agent.receive(LEADER, Wire::Launch(order), &mut context);
+            }
+            context.now = SimTime::from_secs(1);
+            agent.part_ends(1, first.part, &mut context);
+            assert_eq!(agent.running().count(), running);
+        }
     }
 
     #[test]

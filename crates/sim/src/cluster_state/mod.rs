@@ -18,7 +18,7 @@ use imbl::Vector;
 use serde::{Deserialize, Serialize};
 use switchyard_model::{
     Fleet, GpuFault, GpuFaults, GpuSet, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement, Resources,
-    SimTime,
+    SimDuration, SimTime,
 };
 use switchyard_raft::Membership;
 
@@ -30,6 +30,7 @@ use nodes::has_room;
 pub use accounting::{AccountingRecord, Change};
 pub use jobs::Jobs;
 pub use nodes::{NodeRecord, NodeState};
+pub(crate) use orders::check_limit;
 pub use orders::{Order, OrderError, Stop};
 pub use roster::{HostAssignment, Roster, peer_id, replica_of};
 
@@ -51,6 +52,8 @@ pub enum Op {
     },
     /// From the leader, in place of [`Op::Submit`]: it could not save the script of this job, and refuses it.
     Unsaved(JobId),
+    /// Give these time limits to those of these jobs that still wait.
+    SetLimits(Vec<(JobId, SimDuration)>),
 }
 
 /// A request with its name: `seq` counts up within a session, so that a retry is known for what it is.
@@ -384,6 +387,7 @@ impl ClusterState {
                 Reply::Accepted
             }
             Op::Unsaved(_) => Reply::NotSaved,
+            Op::SetLimits(limits) => self.apply_limits(limits),
         };
         self.sessions.insert(request.session, (request.seq, reply));
         if reply == Reply::Accepted { Applied::Done } else { Applied::Stale }

@@ -3,8 +3,10 @@
 //! An order about a job that runs is a request in the cluster state: the leader stops the job's parts, and only when all have stopped does it end or
 //! go back to the queue.
 
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
-use switchyard_model::{JobId, NodeId, Outcome, ReplicaId, SimTime};
+use switchyard_model::{JobId, NodeId, Outcome, ReplicaId, SimDuration, SimTime};
 use thiserror::Error;
 
 use super::{ClusterState, JobState, Reply};
@@ -32,6 +34,14 @@ pub enum Order {
     RemoveReplica(#[serde(with = "scenario_syntax::replica")] ReplicaId),
     /// Its disk is formatted, and it joins again as a new member.
     ReplaceReplica(#[serde(with = "scenario_syntax::replica")] ReplicaId),
+    /// A job that waits or runs gets another time limit (`scontrol update JobId=... TimeLimit=...`).
+    SetLimit {
+        /// Which job.
+        job: JobId,
+        /// Counted from its start. A job that has run for longer is stopped.
+        #[serde(with = "scenario_syntax::duration")]
+        limit: SimDuration,
+    },
 }
 
 /// Why an order can't be followed, in one sentence.
@@ -58,6 +68,15 @@ pub enum OrderError {
     /// It is as it should be.
     #[error("That is so already.")]
     IsSo,
+    /// Too short or too long.
+    #[error("A time limit is between 1 second and 365 days.")]
+    LimitOutOfRange,
+}
+
+/// Whether a job may be given this time limit.
+pub(crate) fn check_limit(limit: SimDuration) -> Result<(), OrderError> {
+    let allowed = SimDuration::from_secs(1)..=SimDuration::from_secs(365 * 86_400);
+    if allowed.contains(&limit) { Ok(()) } else { Err(OrderError::LimitOutOfRange) }
 }
 
 impl ClusterState {
@@ -92,6 +111,11 @@ impl ClusterState {
             Order::AddReplica(_) | Order::RemoveReplica(_) | Order::ReplaceReplica(_) => {
                 self.roster.order_error(order)
             }
+            Order::SetLimit { job, limit } => match record(job)?.state {
+                JobState::Finished(_) => Err(OrderError::HasEnded(job)),
+                _ if record(job)?.spec.limit == limit => Err(OrderError::IsSo),
+                _ => check_limit(limit),
+            },
         };
         check().err()
     }
@@ -109,6 +133,7 @@ impl ClusterState {
             Order::AddReplica(_) | Order::RemoveReplica(_) | Order::ReplaceReplica(_) => {
                 self.roster.follow(order);
             }
+            Order::SetLimit { job, limit } => self.set_limit(job, limit),
             Order::Hold(job) | Order::Release(job) | Order::Requeue(job) | Order::Cancel(job) => {
                 let Some(record) = self.jobs.get_mut(job) else { return Reply::NotPossible };
                 match order {
@@ -126,6 +151,26 @@ impl ClusterState {
             }
         }
         Reply::Accepted
+    }
+
+    pub(super) fn apply_limits(&mut self, limits: &[(JobId, SimDuration)]) -> Reply {
+        for &(job, limit) in limits {
+            if self.job(job).is_some_and(|record| record.state == JobState::Pending) {
+                self.set_limit(job, limit);
+            }
+        }
+        Reply::Accepted
+    }
+
+    fn set_limit(&mut self, job: JobId, limit: SimDuration) {
+        if let Some(record) = self.jobs.get_mut(job) {
+            Arc::make_mut(&mut record.spec).limit = limit;
+        }
+    }
+
+    /// Grows with every request that is applied, alike under all leaders.
+    pub(crate) fn revision(&self) -> u64 {
+        self.sessions.values().map(|(seq, _)| seq).sum()
     }
 }
 

@@ -5,7 +5,7 @@ use switchyard_model::{ReplicaId, SimDuration, Stream, stream};
 use switchyard_raft::{Config, Index, Payload, PeerId, RawNode, Role, Snapshot, Term};
 
 use super::controller::LeaderController;
-use crate::cluster_state::{ClusterState, Entry, Roster, peer_id, replica_of};
+use crate::cluster_state::{ClusterState, Entry, peer_id, replica_of};
 use crate::context::{ScheduledEvent, SimContext};
 use crate::disk::{Acknowledgement, Disk, DiskFault, DiskRule, WriteError};
 use crate::endpoint::Endpoint;
@@ -137,11 +137,7 @@ impl Replica {
         // The scenario's timing was validated, and the log was checked: a failure here would be a broken core, and the
         // replica stays down for everyone to see.
         let Ok(node) = RawNode::new(config, restored, timers) else { return };
-        let cluster_state = ClusterState::new(
-            &context.fleet,
-            context.policies.first().clone(),
-            Roster::clone(&context.roster),
-        );
+        let cluster_state = ClusterState::clone(&context.initial_state);
         self.process = Some(Process { node, cluster_state, applied: 0, applied_term: 0, controller: None });
         // Clocks of different hosts are not in step.
         let phase = context.timing.tick_micros * (u64::from(self.id.0) + 1) / (u64::from(self.replicas) + 1);
@@ -423,9 +419,7 @@ impl Process {
         let broken = context.broken_since.at(entry.index);
         let applied = self.cluster_state.apply(&said, &context.fleet, &context.policies, broken);
         if first {
-            let SimContext { now, fleet, policies, recorder, checker, .. } = context;
-            let applied = recorder.committed(*now, &said, fleet, policies, broken);
-            checker.committed(&said, applied, recorder.cluster_state(), fleet);
+            context.committed(&said, broken);
         }
         if let Some(controller) = &mut self.controller {
             controller.applied(&said, applied, &self.cluster_state, context);

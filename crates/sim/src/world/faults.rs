@@ -144,9 +144,12 @@ impl World {
                 self.replicas.iter_mut().for_each(|replica| replica.set_broken_rules(context.broken));
                 Ok(())
             }
-            Command::Ask { .. } | Command::SetBackfill(_) | Command::SetPolicy(_) | Command::Order(_) => {
-                Ok(())
-            }
+            Command::Ask { .. }
+            | Command::SetBackfill(_)
+            | Command::SetPolicy(_)
+            | Command::Order(_)
+            | Command::SetLimits(_)
+            | Command::Submit { .. } => Ok(()),
         }
     }
 

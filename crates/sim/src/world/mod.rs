@@ -5,19 +5,22 @@
 
 mod faults;
 mod fingerprint;
+mod late_start;
 mod query;
 mod weight;
+mod workload;
 
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, FleetSpec, Job, NodeId, ReplicaId, RunDigest, SimTime, Site};
-use switchyard_workload::{Recipe, Report, Workload, fit_terms, fleet_for, scale_to};
+use switchyard_model::{Fleet, FleetSpec, Job, JobId, NodeId, ReplicaId, RunDigest, SimTime, Site};
+use switchyard_workload::{LimitModel, Recipe, Report, Workload, fit_terms, fleet_for, scale_to};
 
 use self::fingerprint::fingerprint;
+use self::workload::{limit_model, smallest_node};
 use crate::agent::Agent;
 use crate::client::Login;
-use crate::cluster_state::{Op, Order, OrderError, Roster};
+use crate::cluster_state::{Op, Order, OrderError, Roster, check_limit};
 use crate::command::{Command, CommandError, Intervention};
 use crate::context::{ScheduledEvent, SimContext};
 use crate::control::Replica;
@@ -40,6 +43,11 @@ pub struct World {
     agents: Vec<Agent>,
     login: Login,
     jobs: Arc<Vec<Job>>,
+    /// The same with the time limits that they came with.
+    given: Arc<Vec<Job>>,
+    limits: LimitModel,
+    /// Those that a command submitted.
+    added: Vec<JobId>,
     submitted: u32,
     /// Commands of the scenario that are still to come, earliest first.
     planned: VecDeque<Intervention>,
@@ -70,6 +78,12 @@ impl World {
     /// # Errors
     /// When the scenario makes no sense.
     pub fn new(scenario: &Scenario, fleet: Fleet, jobs: Vec<Job>) -> Result<World, ScenarioError> {
+        let mut world = World::switched_off(scenario, fleet, jobs)?;
+        world.switch_on();
+        Ok(world)
+    }
+
+    fn switched_off(scenario: &Scenario, fleet: Fleet, jobs: Vec<Job>) -> Result<World, ScenarioError> {
         let policies = scenario.check()?;
         let fleet = Arc::new(fleet);
         let seed = scenario.seed;
@@ -92,14 +106,8 @@ impl World {
         for replica in &mut replicas {
             context.broken.of_disks().for_each(|rule| replica.break_disk_rule(rule));
         }
-        let founders = replicas.iter_mut().take(scenario.replicas as usize);
-        founders.for_each(|replica| replica.start(&mut context));
-        let agent = |node: &switchyard_model::Node| Agent::new(node.id, scenario.replicas);
-        let mut agents: Vec<Agent> = fleet.nodes().iter().map(agent).collect();
-        agents.iter_mut().for_each(|agent| agent.switch_on(&mut context));
-        if let Some(first) = jobs.first() {
-            context.queue.push(first.spec.submit, ScheduledEvent::Submit { next: 0 });
-        }
+        let agents = fleet.nodes().iter().map(|node| Agent::new(node.id, scenario.replicas)).collect();
+        let jobs = Arc::new(jobs);
         let mut expected = scenario.expect.clone();
         expected.sort_by_key(|expectation| expectation.by.unwrap_or(SimTime::MAX));
         let mut planned = scenario.interventions.clone();
@@ -110,7 +118,10 @@ impl World {
             replicas,
             agents,
             login: Login::new(),
-            jobs: Arc::new(jobs),
+            given: Arc::clone(&jobs),
+            jobs,
+            limits: LimitModel::AsGiven,
+            added: Vec::new(),
             submitted: 0,
             planned: planned.into(),
             interventions: Vec::new(),
@@ -120,11 +131,31 @@ impl World {
             digest: RunDigest::default(),
             steps: 0,
         };
-        for planned in &world.planned {
-            let refused = |refusal| ScenarioError::Intervention { at: planned.at, refusal };
-            world.check_targets(&planned.command).map_err(refused)?;
-        }
+        world.check_planned()?;
         Ok(world)
+    }
+
+    /// Starts all processes, and the submissions.
+    fn switch_on(&mut self) {
+        let context = &mut self.context;
+        let founders = self.replicas.iter_mut().take(context.roster.founders() as usize);
+        founders.for_each(|replica| replica.start(context));
+        self.agents.iter_mut().for_each(|agent| agent.switch_on(context));
+        self.schedule_submission();
+    }
+
+    fn check_planned(&self) -> Result<(), ScenarioError> {
+        let first = self.next_job_id().0;
+        let mut added = first..first;
+        for planned in &self.planned {
+            match self.check_targets(&planned.command) {
+                Err(CommandError::Order(OrderError::NoSuchJob(job))) if added.contains(&job.0) => {}
+                Err(refusal) => return Err(ScenarioError::Intervention { at: planned.at, refusal }),
+                Ok(()) => {}
+            }
+            added.end = added.end.saturating_add(matches!(planned.command, Command::Submit { .. }).into());
+        }
+        Ok(())
     }
 
     /// Sets the world up with the workload that the scenario names. A workload that it names as a trace is read by the
@@ -145,11 +176,7 @@ impl World {
             (WorkloadSource::Jobs(jobs), _) => {
                 let nodes = jobs.iter().map(|job| job.nodes).max().unwrap_or(1);
                 let made_for = FleetSpec::uniform("by hand", nodes, HandJob::NODE);
-                let smallest = chosen.as_ref().and_then(|fleet| {
-                    let capacities = fleet.nodes().iter().map(|node| node.capacity);
-                    capacities.min_by_key(|node| (node.gpus, node.cpus))
-                });
-                let smallest = smallest.unwrap_or(HandJob::NODE);
+                let smallest = chosen.as_ref().map_or(HandJob::NODE, smallest_node);
                 let jobs = (1..).zip(jobs).map(|(number, job)| job.job(number, smallest)).collect();
                 Workload { made_for: Some(made_for), ..Workload::new("by hand", jobs) }
             }
@@ -213,6 +240,18 @@ impl World {
         let mut planned = std::mem::replace(&mut self.planned, again.collect());
         self.run_until(until, u64::MAX);
         planned.retain(|one| one.at > until);
+        self.planned = planned;
+    }
+
+    /// Goes on to the moment of `done[n]`, and does again what was done before that one. What is planned after it still comes.
+    pub(crate) fn replay_before(&mut self, done: &[Intervention], n: usize) {
+        let Some(at) = done.get(n).map(|left_out| left_out.at) else { return };
+        let mut planned = self.planned.clone();
+        // Within a moment, what is planned comes before what is done by hand.
+        for one in done.iter().take(n + 1).skip(self.interventions.len()) {
+            while planned.pop_front_if(|next| next.at <= one.at).is_some_and(|next| next != *one) {}
+        }
+        self.replay(&done[..n], at);
         self.planned = planned;
     }
 
@@ -295,10 +334,17 @@ impl World {
                 return Err(CommandError::Clock);
             }
             Command::Order(
-                Order::Hold(job) | Order::Release(job) | Order::Requeue(job) | Order::Cancel(job),
+                Order::Hold(job)
+                | Order::Release(job)
+                | Order::Requeue(job)
+                | Order::Cancel(job)
+                | Order::SetLimit { job, .. },
             ) if self.job(*job).is_none() => {
                 return Err(OrderError::NoSuchJob(*job).into());
             }
+            Command::Order(Order::SetLimit { limit, .. }) => check_limit(*limit)?,
+            Command::SetLimits(model) => limit_model(model).map(drop)?,
+            Command::Submit { nodes, limit, .. } => self.check_job(*nodes, *limit)?,
             _ => {}
         }
         let (replicas, nodes) = (self.replicas.len(), self.agents.len());
@@ -336,6 +382,10 @@ impl World {
                     return Err(order_error.into());
                 }
                 self.login.ask(Op::Order { order: *order, at: context.now }, context);
+            }
+            Command::SetLimits(model) => self.set_limits(limit_model(model)?),
+            &Command::Submit { nodes, runs, limit } => {
+                self.add_job(HandJob { at: self.now(), nodes, runs, limit });
             }
             command => self.disturb(command)?,
         }
@@ -396,7 +446,7 @@ impl World {
             ScheduledEvent::GpusChanged { node, boot } => {
                 self.with_agent(node, |agent, context| agent.gpus_changed(boot, context));
             }
-            ScheduledEvent::Submit { next } => self.submit(next),
+            ScheduledEvent::Submit { .. } => self.submit_next(),
             ScheduledEvent::Retry { seq, tries } => self.login.retry(seq, tries, context),
             ScheduledEvent::Accounted { write } => {
                 if let Some(records) = context.accounting.written(write) {
@@ -415,15 +465,6 @@ impl World {
     fn with_agent(&mut self, id: NodeId, act: impl FnOnce(&mut Agent, &mut SimContext)) {
         if let Some(agent) = self.agents.get_mut(id.index()) {
             act(agent, &mut self.context);
-        }
-    }
-
-    fn submit(&mut self, next: u32) {
-        let Some(job) = self.jobs.get(next as usize) else { return };
-        self.submitted = next + 1;
-        self.login.ask(Op::Submit(Arc::clone(&job.spec)), &mut self.context);
-        if let Some(following) = self.jobs.get(next as usize + 1) {
-            self.context.queue.push(following.spec.submit, ScheduledEvent::Submit { next: next + 1 });
         }
     }
 }

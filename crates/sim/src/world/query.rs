@@ -204,8 +204,7 @@ impl World {
             let all = if gpus { node.capacity.gpus } else { node.capacity.cpus };
             let parts = agent.running();
             let busy = parts.map(|part| if gpus { part.share.gpus.len() } else { part.share.cpus }).sum();
-            usage.busy += busy;
-            usage.carved += if busy > 0 { all.saturating_sub(busy) } else { 0 };
+            usage.add_node(busy, all);
         }
         usage
     }
@@ -341,7 +340,12 @@ impl World {
         &self.interventions
     }
 
-    /// The job's description, if the workload has such a job.
+    /// What the scenario still plans, earliest first.
+    pub fn planned(&self) -> impl Iterator<Item = &Intervention> {
+        self.planned.iter()
+    }
+
+    /// The job's description, if the workload has such a job. Once it is accepted, the cluster state has the time limit in force.
     pub fn job(&self, id: JobId) -> Option<&Job> {
         self.jobs.iter().find(|job| job.spec.id == id)
     }

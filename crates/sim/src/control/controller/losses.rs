@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use switchyard_model::{NodeId, Outcome, SimTime};
 
-use super::{Core, LeaderController, Stopping, launch_order, running};
+use super::launch::launch_order;
+use super::{Core, LeaderController, Stopping, running};
 use crate::cluster_state::{Cause, ClusterState, Entry, Evidence, Stop};
 use crate::context::SimContext;
 use crate::endpoint::Endpoint;
@@ -86,7 +87,7 @@ impl LeaderController {
         let here: Vec<Part> =
             self.parts.get(node.index()).into_iter().flatten().map(|(part, _)| *part).collect();
         for part in here {
-            let order = running(cluster_state, part).and_then(|record| launch_order(part, record, node));
+            let order = running(cluster_state, part).and_then(|_| launch_order(part, node, cluster_state));
             if order.is_some_and(|order| order.incarnation < incarnation) {
                 self.lose_part(part, node, Evidence::NewIncarnation { incarnation }, cluster_state, context);
             }

@@ -15,6 +15,7 @@ mod accounts;
 mod cluster;
 mod gpus;
 mod group;
+mod launch;
 mod losses;
 mod mistakes;
 mod nodes;
@@ -42,7 +43,7 @@ use crate::context::SimContext;
 use crate::endpoint::Endpoint;
 use crate::policies::Policies;
 use crate::sabotage::{Broken, Sabotage};
-use crate::wire::{LaunchOrder, Part, Wire};
+use crate::wire::{Part, Wire};
 
 /// A start order that a node did not mention after this long is given again.
 const LAUNCH_PATIENCE: SimDuration = SimDuration::from_secs(1);
@@ -106,8 +107,8 @@ pub struct LeaderController {
     calm_until: SimTime,
     /// The highest request proposed for each session.
     asked: BTreeMap<u64, u64>,
-    /// Parts that the cluster state has running, per node, and when their start order last went out.
-    parts: Vec<BTreeMap<Part, SimTime>>,
+    /// Parts that the cluster state has running, per node, with when their start order last went out, and their time limit.
+    parts: Vec<BTreeMap<Part, (SimTime, SimDuration)>>,
     ended: BTreeMap<Part, BTreeMap<NodeId, (Outcome, SimTime)>>,
     finishing: BTreeSet<Part>,
     stopping: BTreeMap<Part, Stopping>,
@@ -250,7 +251,7 @@ impl LeaderController {
         let part = Part { job, attempt: record.attempt };
         for node in record.placement.nodes() {
             if let Some(parts) = self.parts.get_mut(node.index()) {
-                parts.insert(part, now);
+                parts.insert(part, (now, record.spec.limit));
             }
         }
     }
@@ -408,6 +409,9 @@ impl LeaderController {
             Op::SetBackfill(_) | Op::SetPolicy(_) => self.follow_setting(cluster_state, context),
             Op::Order { order, .. } => self.follow_order(*order, cluster_state, context),
             Op::Unsaved(_) => {}
+            Op::SetLimits(limits) => {
+                limits.iter().for_each(|(job, _)| self.follow_limit(*job, cluster_state, context));
+            }
         }
         self.want_pass(context);
     }
@@ -437,11 +441,7 @@ impl LeaderController {
             self.lose_part(part, node, evidence, cluster_state, context);
             return;
         }
-        for node in record.placement.nodes() {
-            if let Some(order) = launch_order(part, record, node) {
-                context.send(self.endpoint(), Endpoint::Node(node), Wire::Launch(order));
-            }
-        }
+        self.launch(record, cluster_state, context);
     }
 
     fn job_left(
@@ -476,14 +476,4 @@ fn running(cluster_state: &ClusterState, part: Part) -> Option<&JobRecord> {
     cluster_state
         .job(part.job)
         .filter(|record| record.state == JobState::Running && record.attempt == part.attempt)
-}
-
-fn launch_order(part: Part, record: &JobRecord, node: NodeId) -> Option<LaunchOrder> {
-    let place = record.placement.0.iter().position(|share| share.node == node)?;
-    Some(LaunchOrder {
-        part,
-        incarnation: *record.incarnations.get(place)?,
-        share: *record.placement.0.get(place)?,
-        limit: record.spec.limit,
-    })
 }

@@ -2,7 +2,8 @@
 
 use switchyard_model::{NodeId, Outcome, SimDuration, SimTime};
 
-use super::{Core, LAUNCH_PATIENCE, LeaderController, launch_order, running};
+use super::launch::launch_order;
+use super::{Core, LAUNCH_PATIENCE, LeaderController, running};
 use crate::cluster_state::{ClusterState, Entry, Evidence, NodeState};
 use crate::context::SimContext;
 use crate::endpoint::Endpoint;
@@ -81,21 +82,20 @@ impl LeaderController {
         let to = Endpoint::Node(report.node);
         let me = self.endpoint();
         let Some(parts) = self.parts.get_mut(report.node.index()) else { return };
-        for part in report.running.iter().filter(|part| !parts.contains_key(part)) {
+        for (part, _) in report.running.iter().filter(|(part, _)| !parts.contains_key(part)) {
             context.send(me, to, Wire::Kill { part: *part });
         }
-        for (part, ordered) in parts.iter_mut() {
+        for (part, (ordered, limit)) in parts.iter_mut() {
             if self.stopping.get(part).is_some_and(|stopping| !stopping.stopped.contains(&report.node)) {
                 context.send(me, to, Wire::Kill { part: *part });
                 continue;
             }
-            let there = report.running.contains(part) || report.ended.iter().any(|(ended, ..)| ended == part);
+            let there = report.running.contains(&(*part, *limit))
+                || report.ended.iter().any(|(ended, ..)| ended == part);
             // By when it was heard: the node's clock may show anything.
             if !there && *ordered + LAUNCH_PATIENCE < context.now {
                 *ordered = context.now;
-                if let Some(order) =
-                    cluster_state.job(part.job).and_then(|record| launch_order(*part, record, report.node))
-                {
+                if let Some(order) = launch_order(*part, report.node, cluster_state) {
                     context.send(me, to, Wire::Launch(order));
                 }
             }

@@ -27,6 +27,7 @@ impl LeaderController {
             }
             // The group is tended at every tick.
             Order::AddReplica(_) | Order::RemoveReplica(_) | Order::ReplaceReplica(_) => {}
+            Order::SetLimit { job, .. } => self.follow_limit(job, cluster_state, context),
             Order::Hold(job) => self.catch_up_with_orders(job, cluster_state),
             Order::Cancel(job) | Order::Requeue(job) => {
                 self.catch_up_with_orders(job, cluster_state);

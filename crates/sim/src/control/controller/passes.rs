@@ -24,6 +24,7 @@ impl LeaderController {
     }
 
     fn want_pass_at(&mut self, at: SimTime, context: &mut SimContext) {
+        let at = at.max(context.began);
         if self.pass_timer.set(at) {
             context.pass_at(at, self.replica, self.epoch);
         }

@@ -1,0 +1,35 @@
+//! Changes the time limit of a job that waits or runs.
+
+use std::sync::Arc;
+
+use switchyard_model::{JobId, SimDuration};
+
+use super::{Change, Cluster, ClusterError, Place};
+
+impl Cluster {
+    /// Gives a job another time limit. One that waits keeps its submission time; one that runs is expected to end at its start plus
+    /// the new limit.
+    ///
+    /// # Errors
+    /// When it neither waits nor runs.
+    pub fn set_limit(&mut self, job: JobId, limit: SimDuration) -> Result<(), ClusterError> {
+        match *self.places.get(&job).ok_or(ClusterError::NotPending { job })? {
+            Place::Pending(_) if self.pending_job(job).is_some_and(|old| old.spec.limit == limit) => {}
+            Place::Pending(handle) => {
+                let mut pending = self.leave_queue(handle, job)?;
+                Arc::make_mut(&mut pending.spec).limit = limit;
+                self.enqueue(pending.spec, pending.submitted, pending.not_before, pending.attempt);
+            }
+            Place::Running { expected_end } => {
+                let mut running =
+                    self.running.remove(&(expected_end, job)).ok_or(ClusterError::NotRunning { job })?;
+                Arc::make_mut(&mut running.spec).limit = limit;
+                running.expected_end = running.start + limit;
+                self.places.insert(job, Place::Running { expected_end: running.expected_end });
+                self.running.insert((running.expected_end, job), running);
+                self.journal.note(Change::Job(job));
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,52 @@
+//! Start orders, which also tell nodes a job's time limit.
+
+use switchyard_model::{JobId, NodeId};
+
+use super::LeaderController;
+use super::mistakes::told;
+use crate::cluster_state::{ClusterState, JobRecord, JobState};
+use crate::context::SimContext;
+use crate::endpoint::Endpoint;
+use crate::wire::{LaunchOrder, Part, Wire};
+
+impl LeaderController {
+    pub(super) fn launch(&self, record: &JobRecord, cluster_state: &ClusterState, context: &mut SimContext) {
+        let part = Part { job: record.spec.id, attempt: record.attempt };
+        for node in record.placement.nodes() {
+            if let Some(order) = launch_order(part, node, cluster_state) {
+                context.send(self.endpoint(), Endpoint::Node(node), Wire::Launch(order));
+            }
+        }
+    }
+
+    /// Tells the scheduler and the job's nodes its time limit. A node that misses it is told again after its next report.
+    pub(super) fn follow_limit(
+        &mut self,
+        job: JobId,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        let (Some(record), Some(cluster)) = (cluster_state.job(job), &mut self.planner.cluster) else {
+            return;
+        };
+        // It may have ended since the limit was asked for.
+        drop(cluster.set_limit(job, told(&record.spec, context).limit));
+        let part = Part { job, attempt: record.attempt };
+        if record.state == JobState::Running && !self.stopping.contains_key(&part) {
+            self.note_parts(job, record, context.now);
+            self.launch(record, cluster_state, context);
+        }
+    }
+}
+
+pub(super) fn launch_order(part: Part, node: NodeId, cluster_state: &ClusterState) -> Option<LaunchOrder> {
+    let record = cluster_state.job(part.job)?;
+    let place = record.placement.0.iter().position(|share| share.node == node)?;
+    Some(LaunchOrder {
+        part,
+        incarnation: *record.incarnations.get(place)?,
+        share: *record.placement.0.get(place)?,
+        limit: record.spec.limit,
+        revision: cluster_state.revision(),
+    })
+}

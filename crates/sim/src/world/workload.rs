@@ -1,0 +1,101 @@
+//! The workload in a running world: submissions, added jobs, and time limits by a model.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_model::{Fleet, JobId, Resources, SimDuration};
+use switchyard_workload::{LimitModel, Workload};
+
+use super::World;
+use crate::cluster_state::{Op, check_limit};
+use crate::command::CommandError;
+use crate::context::ScheduledEvent;
+use crate::scenario::HandJob;
+
+/// The user of jobs that a command submits.
+const VISITOR: &str = "visitor";
+
+impl World {
+    /// Where the time limits of waiting and later jobs come from.
+    pub const fn limits(&self) -> LimitModel {
+        self.limits
+    }
+
+    /// The jobs that [`Command::Submit`](crate::Command::Submit) has added, in order.
+    pub fn added_jobs(&self) -> &[JobId] {
+        &self.added
+    }
+
+    pub(super) fn schedule_submission(&mut self) {
+        if let Some(job) = self.jobs.get(self.submitted as usize) {
+            self.context.queue.push(job.spec.submit, ScheduledEvent::Submit { next: self.submitted });
+        }
+    }
+
+    pub(super) fn submit_next(&mut self) {
+        let Some(job) = self.jobs.get(self.submitted as usize) else { return };
+        self.submitted += 1;
+        self.login.ask(Op::Submit(Arc::clone(&job.spec)), &mut self.context);
+        self.schedule_submission();
+    }
+
+    pub(super) fn next_job_id(&self) -> JobId {
+        JobId(self.context.truths.last_key_value().map_or(1, |(last, _)| last.0.saturating_add(1)))
+    }
+
+    pub(super) fn check_job(&self, nodes: u32, limit: SimDuration) -> Result<(), CommandError> {
+        let most = self.agents.len();
+        if !(1..=most).contains(&(nodes as usize)) {
+            return Err(CommandError::Workload(format!("a job takes 1 to {most} nodes here, not {nodes}")));
+        }
+        if self.context.truths.contains_key(&self.next_job_id()) {
+            return Err(CommandError::Workload("no job number is left; give the jobs lower ones".to_owned()));
+        }
+        Ok(check_limit(limit)?)
+    }
+
+    pub(super) fn add_job(&mut self, job: HandJob) {
+        let id = self.next_job_id();
+        let mut job = job.job(id.0, smallest_node(self.fleet()));
+        Arc::make_mut(&mut job.spec).user = VISITOR.into();
+        Arc::make_mut(&mut self.context.truths).insert(id, job.truth);
+        for jobs in [&mut self.jobs, &mut self.given] {
+            Arc::make_mut(jobs).insert(self.submitted as usize, job.clone());
+        }
+        self.submitted += 1;
+        self.added.push(id);
+        self.login.ask(Op::Submit(job.spec), &mut self.context);
+    }
+
+    /// Users ask for other limits from now on, and have those of their waiting jobs changed by one entry of the log.
+    pub(super) fn set_limits(&mut self, model: LimitModel) {
+        let mut workload = Workload::new("", self.given.to_vec());
+        model.apply(&mut workload);
+        (self.limits, self.jobs) = (model, Arc::new(workload.jobs));
+        let mut places = BTreeMap::new();
+        for (place, job) in self.jobs.iter().take(self.submitted as usize).enumerate() {
+            places.insert(job.spec.id, place);
+        }
+        let spec_of = |job| Some(&self.jobs.get(*places.get(&job)?)?.spec);
+        let mut waiting: Vec<JobId> = self.pending_queue().iter().collect();
+        for spec in self.login.submissions_mut() {
+            // An earlier try may be on its way with the old limit.
+            waiting.push(spec.id);
+            *spec = Arc::clone(spec_of(spec.id).unwrap_or(spec));
+        }
+        let limits: Vec<_> = waiting.into_iter().filter_map(|job| Some((job, spec_of(job)?.limit))).collect();
+        if !limits.is_empty() {
+            self.login.ask(Op::SetLimits(limits), &mut self.context);
+        }
+    }
+}
+
+pub(super) fn limit_model(name: &str) -> Result<LimitModel, CommandError> {
+    name.parse::<LimitModel>().map_err(|error| CommandError::Workload(error.to_string()))
+}
+
+/// What a job of whole nodes takes of each.
+pub(super) fn smallest_node(fleet: &Fleet) -> Resources {
+    let capacities = fleet.nodes().iter().map(|node| node.capacity);
+    capacities.min_by_key(|node| (node.gpus, node.cpus)).unwrap_or(HandJob::NODE)
+}
