@@ -6,6 +6,7 @@ use bevy::ecs::message::MessageCursor;
 use bevy::input::keyboard::{Key as WindowKey, KeyboardInput};
 use bevy::prelude::*;
 use bevy::window::WindowFocused;
+use bevy_egui::EguiContext;
 use switchyard_view::intent::Intent;
 use switchyard_view::keymap::{Key, intent_of};
 use switchyard_view::menu::MenuPlace;
@@ -14,6 +15,7 @@ use crate::app::AppSystems;
 use crate::camera::InputCapture;
 use crate::camera::pointer::Clicked;
 use crate::driver::IntentMessage;
+use crate::panels::Page;
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_systems(First, queue_keys);
@@ -26,13 +28,14 @@ fn queue_keys(
     mut keyboard: ResMut<Messages<KeyboardInput>>,
     mut unread: Local<MessageCursor<KeyboardInput>>,
     mut waiting: Local<VecDeque<KeyboardInput>>,
-    captured: Res<InputCapture>,
+    mut context: Single<&mut EguiContext>,
 ) {
     waiting.extend(unread.read(&keyboard).cloned());
     keyboard.clear();
+    let typing = !waiting.is_empty() && context.get_mut().text_edit_focused();
     let may_move_focus = |input: &KeyboardInput| {
         let navigates = matches!(input.logical_key, WindowKey::Tab | WindowKey::Enter | WindowKey::Escape);
-        input.state.is_pressed() && !input.repeat && (navigates || !captured.keyboard)
+        input.state.is_pressed() && !input.repeat && (navigates || !typing)
     };
     let due = match waiting.iter().position(may_move_focus) {
         // What Tab does depends on what was typed before it.
@@ -61,11 +64,12 @@ const OTHERS: [KeyCode; 5] =
 fn read_keys(
     mut keyboard: MessageReader<KeyboardInput>,
     held: Res<ButtonInput<KeyCode>>,
-    captured: Res<InputCapture>,
+    (captured, page): (Res<InputCapture>, Res<Page>),
+    mut context: Single<&mut EguiContext>,
     mut intents: MessageWriter<IntentMessage>,
 ) {
     for input in keyboard.read() {
-        if !input.state.is_pressed() || input.repeat || captured.keyboard || held.any_pressed(OTHERS) {
+        if !input.state.is_pressed() || input.repeat || held.any_pressed(OTHERS) {
             continue;
         }
         let key = match &input.logical_key {
@@ -78,6 +82,12 @@ fn read_keys(
             },
             _ => None,
         };
+        // A focused button has no use for letters, and a screen reader leaves the focus on whatever it has read.
+        let takes_letters =
+            context.get_mut().text_edit_focused() || page.0.policies() || page.0.menu().is_some();
+        if captured.keyboard && (takes_letters || !matches!(key, Some(Key::Char(_)))) {
+            continue;
+        }
         if let Some(intent) = key.and_then(intent_of) {
             intents.write(IntentMessage(intent));
         }

@@ -10,11 +10,16 @@ interface Window {
     switchyard_state(): string;
     switchyard_run(): string;
     switchyard_report(): string;
+    /** Internal: between src/access and web/shell/controls.mjs. */
+    switchyard_control(action: 'click' | 'focus' | 'blur' | 'number' | 'text' | 'reveal', id: string, value: string): void;
   };
   switchyardShell: {
     fail: typeof import('./shell/failure.mjs').fail;
     loading: typeof import('./shell/loading.mjs');
     mayStart(): boolean;
     pickFile(): void;
+    save: typeof import('./shell/save.mjs');
+    showControls(json: string): void;
+    workers: typeof import('./shell/workers.mjs');
   };
 }

@@ -1,62 +1,101 @@
 //! Tells in words, outside the canvas, what changes: for those who listen instead of looking.
 
 use bevy::prelude::*;
-use switchyard_sim::Event;
-use switchyard_view::events::sentence;
+use switchyard_model::SimTime;
+use switchyard_view::announce::{Announcer, Seen, Topic};
+use switchyard_view::inspector::InspectorView;
+use switchyard_view::intent::Intent;
+use switchyard_view::pace;
+use switchyard_view::words::clock;
 
 use super::element;
+use crate::access::Announce;
 use crate::app::AppSystems;
-use crate::driver::{Notice, Simulation};
-
-/// A speaker needs time: one sentence in this many seconds.
-const PAUSE_SECS: f32 = 1.5;
+use crate::baseline::Baseline;
+use crate::captions::Captioned;
+use crate::driver::{IntentMessage, Notice, Simulation};
+use crate::panels::Page;
 
 #[derive(Default)]
 struct Told {
-    events: u64,
-    wait_secs: f32,
-    next: Option<String>,
+    announcer: Announcer,
+    run: Option<u64>,
+    seen: Seen,
+    /// Whether the world is on its way to another moment; what it passes is no news.
+    jumping: bool,
+    /// The moment of the act whose baseline has been told.
+    compared: Option<SimTime>,
 }
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_systems(Update, tell.in_set(AppSystems::Publish));
 }
 
-/// Ordinary starts and ends are not news; interventions, elections, losses and answers are.
-const fn is_news(event: &Event) -> bool {
-    !matches!(
-        event,
-        Event::JobAccepted(_) | Event::JobPlaced { .. } | Event::JobFinished { .. } | Event::NodeUp(_)
-    )
-}
-
 fn tell(
     mut told: Local<Told>,
-    simulation: Res<Simulation>,
+    (simulation, page, baseline): (Res<Simulation>, Res<Page>, Res<Baseline>),
     time: Res<Time<Real>>,
+    mut intents: MessageReader<IntentMessage>,
     mut notices: MessageReader<Notice>,
+    mut announced: MessageReader<Announce>,
+    mut captions: MessageReader<Captioned>,
 ) {
-    let world = simulation.world();
-    let all = world.events_dropped() + world.events().len() as u64;
-    if all < told.events {
-        told.events = 0; // another run
+    let Told { announcer, run, seen, jumping, compared } = &mut *told;
+    let (world, now) = (simulation.world(), time.elapsed_secs_f64());
+    if run.replace(simulation.run) != Some(simulation.run) {
+        announcer.new_run();
+        (*jumping, *compared) = (true, None);
     }
-    let new = usize::try_from(all - told.events).unwrap_or(usize::MAX).min(world.events().len());
-    let news = world.events().iter().rev().take(new).find(|record| is_news(&record.event));
-    if let Some(record) = news {
-        told.next = Some(sentence(world, &record.event));
-    }
-    told.events = all;
-    if let Some(Notice(words)) = notices.read().last() {
-        told.next = Some(words.clone());
-    }
-    told.wait_secs -= time.delta_secs();
-    if told.wait_secs <= 0.0
-        && let Some(words) = told.next.take()
-    {
-        told.wait_secs = PAUSE_SECS;
-        if let Some(region) = element("live") {
-            region.set_text_content(Some(&words));
+    for IntentMessage(intent) in intents.read() {
+        *jumping |= matches!(
+            intent,
+            Intent::Seek { .. } | Intent::GoLive | Intent::SwitchBranch(_) | Intent::SwapBaseline
+        );
+        if let Some(answer) = answer(intent, &simulation, &page) {
+            announcer.offer(Topic::Answer, &answer, now);
         }
     }
+    let before = std::mem::replace(seen, Seen::of(world));
+    if !std::mem::replace(jumping, simulation.playback.seek.is_some()) {
+        for (topic, text) in before.news(world, page.0.captions()) {
+            announcer.offer(topic, &text, now);
+        }
+    }
+    for Notice(text) in notices.read() {
+        announcer.offer(Topic::Answer, text, now);
+    }
+    for Announce(topic, text) in announced.read() {
+        announcer.offer(*topic, text, now);
+    }
+    for Captioned(text) in captions.read() {
+        announcer.offer(Topic::Caption, text, now);
+    }
+    if let Some(view) = baseline.view().filter(|view| view.telling && *compared != Some(view.since)) {
+        *compared = Some(view.since);
+        announcer.offer(Topic::Baseline, &view.sentence, now);
+    }
+    if let Some(text) = announcer.take(now)
+        && let Some(region) = element("live")
+    {
+        region.set_text_content(Some(&text));
+    }
+}
+
+/// For intents whose effect is otherwise only seen. A refusal replaces the answer.
+fn answer(intent: &Intent, simulation: &Simulation, page: &Page) -> Option<String> {
+    let (world, playback) = (simulation.world(), &simulation.playback);
+    let switch = |name, on| format!("{name} {}.", if on { "on" } else { "off" });
+    Some(match intent {
+        Intent::PlayPause if playback.playing => "Playing.".to_owned(),
+        Intent::PlayPause => format!("Paused at {}.", clock(world.now())),
+        Intent::Faster | Intent::Slower => format!("Speed {}.", pace::words(playback.speed)),
+        Intent::SameStartAgain => "Back at the start, with the same jobs.".to_owned(),
+        Intent::ToggleCaptions => switch("Captions", page.0.captions()),
+        Intent::ToggleProjector => switch("Projector mode", page.0.projector()),
+        Intent::Select(thing) => {
+            let about = InspectorView::of(world, simulation.scene_builder.accounts(), (*thing)?)?;
+            format!("{}: {}", about.title, about.headline)
+        }
+        _ => return None,
+    })
 }

@@ -1,9 +1,11 @@
-//! What the visitor's system asks of pages: dark or light, less motion, and the size of text.
+//! What the visitor's system asks of pages: dark or light, less motion, and the size of text, which projector mode raises too.
 
 use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
 use switchyard_panels::Theme;
+use switchyard_view::page_scale::page_scale;
 
+use crate::panels::Page;
 use crate::scene::ReducedMotion;
 use crate::theme::Look;
 
@@ -15,10 +17,9 @@ const SIZES: (f32, f32) = (0.75, 2.0);
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(PreStartup, ask);
     let size = text_size().unwrap_or(1.0).clamp(SIZES.0, SIZES.1);
-    if (size - 1.0).abs() > f32::EPSILON {
-        let grow = move |window: Single<&mut Window, With<PrimaryWindow>>| grow(window.into_inner(), size);
-        app.add_systems(First, grow);
-    }
+    app.add_systems(Last, move |window: Single<&mut Window, With<PrimaryWindow>>, page: Res<Page>| {
+        grow(window.into_inner(), size, page.0.projector());
+    });
 }
 
 fn ask(mut look: ResMut<Look>, mut reduced: ResMut<ReducedMotion>) {
@@ -28,11 +29,13 @@ fn ask(mut look: ResMut<Look>, mut reduced: ResMut<ReducedMotion>) {
     reduced.0 = prefers("(prefers-reduced-motion: reduce)");
 }
 
-/// Has all that is measured in logical pixels grow with the visitor's text, as the browser's zoom does.
-fn grow(mut window: Mut<Window>, size: f32) {
-    let wished = window.resolution.base_scale_factor() * size;
+/// Has all that is measured in logical pixels grow, as the browser's zoom does.
+fn grow(mut window: Mut<Window>, size: f32, projector: bool) {
+    let density = window.resolution.base_scale_factor();
+    let scale = page_scale((window.physical_size().as_vec2() / density).into(), size, projector);
+    let wished = density * scale;
     if (window.scale_factor() - wished).abs() > 0.001 {
-        window.resolution.set_scale_factor_override(Some(wished));
+        window.resolution.set_scale_factor_override(((scale - 1.0).abs() > f32::EPSILON).then_some(wished));
     }
 }
 

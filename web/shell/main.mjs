@@ -1,6 +1,7 @@
 // The page's own script: everything around the canvas. It runs before the app is fetched and offers the app,
 // the loader and the tests one object, `window.switchyardShell`.
 
+import { showControls, watchControls } from './controls.mjs';
 import { correctDevicePixelSize, reportDensityChanges } from './density.mjs';
 import { find } from './elements.mjs';
 import { fail, watchForFailures } from './failure.mjs';
@@ -8,7 +9,9 @@ import { watchFiles, pickFile } from './files.mjs';
 import { keepBrowserKeys, keepPageStill } from './keys.mjs';
 import { takeUpRun } from './kept.mjs';
 import * as loading from './loading.mjs';
+import * as save from './save.mjs';
 import { hasWebGl2 } from './webgl.mjs';
+import * as workers from './workers.mjs';
 
 /** Whether the app can run here; if not, the page has said so. */
 function mayStart() {
@@ -16,7 +19,7 @@ function mayStart() {
   return !('failed' in document.documentElement.dataset);
 }
 
-window.switchyardShell = { fail, loading, mayStart, pickFile };
+window.switchyardShell = { fail, loading, mayStart, pickFile, save, showControls, workers };
 
 /** The keys work at once, but a page that frames this one keeps its focus. */
 function takeKeys() {
@@ -29,5 +32,6 @@ correctDevicePixelSize(canvas);
 reportDensityChanges();
 keepBrowserKeys();
 keepPageStill(canvas);
+watchControls();
 watchFiles();
 loading.whenReady.then(takeKeys).then(takeUpRun);

@@ -2,12 +2,14 @@
 
 use egui::{Align, CornerRadius, Label, Layout, Rect, RichText, ScrollArea, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_view::intent::{Intent, Tab};
+use switchyard_view::keymap::key_for;
 use switchyard_view::mark::Mark;
 use switchyard_view::panel_layout::MIDDLE;
 use switchyard_view::raft::RaftView;
 use switchyard_view::scene_state::Thing;
 use switchyard_view::topbar::TopbarView;
 
+use crate::access::{Accessible, group};
 use crate::charts::charts_ui;
 use crate::events::{events_ui, filter_ui};
 use crate::focus::KeyboardScroll;
@@ -46,7 +48,11 @@ pub(crate) fn dock_ui(
     // An id for each tab, or they would share one scroll position.
     let scope = egui::UiBuilder::new().id_salt(view.tab().name()).max_rect(body);
     ui.scope_builder(scope.layout(Layout::top_down(Align::Min)), |ui| {
-        let has_tools = !matches!(view, TabView::Charts(_) | TabView::Invariants(_) | TabView::Selected(_));
+        group(ui, || format!("{} panel", view.tab().name()));
+        let has_tools = !matches!(
+            view,
+            TabView::Charts(_) | TabView::Compare(_) | TabView::Invariants(_) | TabView::Selected(_)
+        );
         if body.width() < MIDDLE - 24.0 && has_tools {
             // The tabs take the whole bar there.
             let row = vec2(ui.available_width(), ui.spacing().interact_size.y);
@@ -63,6 +69,7 @@ pub(crate) fn dock_ui(
             TabView::Terminal(view) => terminal_ui(ui, view, out),
             TabView::Events(view) => events_ui(ui, view, out),
             TabView::Invariants(view) => invariants_ui(ui, view, out),
+            TabView::Compare(view) => crate::compare::compare_ui(ui, view, out),
             TabView::Selected(Some(view)) => inspector_ui(ui, view, out),
             TabView::Selected(None) => {
                 ui.label(muted(ui, "Tap a rack, a node, a replica or a job to read what it is."));
@@ -87,7 +94,8 @@ fn tab_bar(ui: &mut Ui, tabs: &[Tab], view: Option<&TabView>, topbar: &TopbarVie
         ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
             ui.add_space(6.0);
             let icon = if view.is_some() { Icon::Down } else { Icon::Up };
-            if icon_button(ui, icon, false, &tooltip("Fold or open", &Intent::ToggleDock)).clicked() {
+            let words = if view.is_some() { "Fold the dock" } else { "Open the dock" };
+            if icon_button(ui, icon, false, &tooltip(words, &Intent::ToggleDock)).clicked() {
                 out.send(Intent::ToggleDock);
             }
             ui.add_space(8.0);
@@ -118,7 +126,7 @@ fn tools_ui(ui: &mut Ui, view: &TabView, playing: bool, roomy: bool, out: &mut O
         TabView::Terminal(view) => shortcuts_ui(ui, view, roomy, out),
         TabView::Events(view) => filter_ui(ui, view.filter, out),
         TabView::Invariants(view) if roomy => drop(ui.label(small(ui, &view.summary))),
-        TabView::Charts(_) | TabView::Invariants(_) | TabView::Selected(_) => {}
+        TabView::Charts(_) | TabView::Compare(_) | TabView::Invariants(_) | TabView::Selected(_) => {}
     }
 }
 
@@ -172,6 +180,7 @@ fn tab_button(ui: &mut Ui, tab: Tab, open: bool, topbar: &TopbarView, out: &mut 
         ui.painter().rect_filled(line, CornerRadius::ZERO, colours.text);
     }
     let words = RichText::new(tooltip(tab.name(), &Intent::OpenTab(tab)));
+    let response = response.shortcut(key_for(&Intent::OpenTab(tab)).as_deref());
     if response.on_hover_text(words).clicked() {
         out.send(if open { Intent::ToggleDock } else { Intent::OpenTab(tab) });
     }

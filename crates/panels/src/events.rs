@@ -4,6 +4,7 @@ use egui::{Link, RichText, ScrollArea, TextWrapMode, Ui};
 use switchyard_view::events::{EventFilter, EventsView};
 use switchyard_view::intent::Intent;
 
+use crate::access::Accessible;
 use crate::focus::scroll_to_if_focused;
 use crate::marks::mark_ui;
 use crate::outbox::Outbox;
@@ -29,7 +30,7 @@ pub(crate) fn events_ui(ui: &mut Ui, view: &EventsView, out: &mut Outbox) {
                     return;
                 };
                 let time = Link::new(muted(ui, &line.at).monospace());
-                if scroll_to_if_focused(ui.add(time)).on_hover_text("Go to that moment").clicked() {
+                if scroll_to_if_focused(ui.add(time)).explained("Go to that moment").clicked() {
                     out.send(Intent::Pause);
                     out.send(Intent::Seek { secs: line.secs });
                 }
@@ -38,7 +39,7 @@ pub(crate) fn events_ui(ui: &mut Ui, view: &EventsView, out: &mut Outbox) {
                     Some(thing) => {
                         let words = RichText::new(&line.words).color(ui.visuals().text_color());
                         if scroll_to_if_focused(ui.add(Link::new(words)))
-                            .on_hover_text("Select what it is about")
+                            .explained("Select what it is about")
                             .clicked()
                         {
                             out.send(Intent::Select(Some(thing)));

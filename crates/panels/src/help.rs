@@ -4,6 +4,7 @@ use egui::{Grid, Modal, RichText, ScrollArea, Ui};
 use switchyard_view::intent::Intent;
 use switchyard_view::{keymap, legend};
 
+use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
 use crate::marks::{Icon, mark_ui};
 use crate::message_shape::message_shape_ui;
@@ -16,7 +17,7 @@ pub(crate) fn help_ui(ui: &Ui, out: &mut Outbox) {
         let room = ui.ctx().content_rect().size();
         ui.set_width((room.x - 60.0).min(660.0));
         ui.horizontal(|ui| {
-            ui.label(strong("Keys and marks", 16.0));
+            ui.label(strong("Keys and marks", 16.0)).heading();
             ui.with_layout(egui::Layout::right_to_left(egui::Align::Center), |ui| {
                 if icon_button(ui, Icon::Close, false, "Close (Esc)").clicked() {
                     out.send(Intent::ToggleHelp);
@@ -72,7 +73,7 @@ fn rest(ui: &mut Ui) {
         });
     }
     ui.add_space(10.0);
-    ui.label(RichText::new("Messages, when time is slow or stands still").font(medium_font(13.0)));
+    ui.label(RichText::new("Messages, when time is slow or stands still").font(medium_font(13.0))).heading();
     for (kind, words) in legend::MESSAGES {
         ui.horizontal(|ui| {
             ui.set_height(18.0);
@@ -83,6 +84,6 @@ fn rest(ui: &mut Ui) {
     ui.add_space(10.0);
     ui.label(muted(
         ui,
-        "Drop a trace anywhere on the page to run it: SWF, sacct, a table or JSON, gzipped or not.",
+        "Drop a file anywhere on the page to run it: a scenario, a lab, or a trace (SWF, sacct, a table or JSON, gzipped or not).",
     ));
 }

@@ -7,6 +7,7 @@ use switchyard_view::invariants::{InvariantRow, InvariantsView};
 use switchyard_view::mark::Mark;
 use switchyard_view::panel_layout::MIDDLE;
 
+use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
 use crate::marks::mark_ui;
 use crate::outbox::Outbox;
@@ -59,7 +60,8 @@ fn column(ui: &mut Ui, share: f32, add: impl FnOnce(&mut Ui)) {
 
 fn invariant(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
     ui.horizontal_wrapped(|ui| {
-        mark_ui(ui, if row.broke.is_none() { Mark::Check } else { Mark::Cross });
+        mark_ui(ui, if row.broke.is_none() { Mark::Check } else { Mark::Cross })
+            .reads(|| if row.broke.is_none() { "Holds:" } else { "Broke:" }.to_owned());
         ui.label(RichText::new(row.name).font(medium_font(13.0)));
         ui.label(muted(ui, row.statement));
     });
@@ -79,7 +81,8 @@ fn invariant(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
 fn rules(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
     for &(rule, broken) in &row.rules {
         let response = ui.horizontal(|ui| {
-            let switch = toggle(ui, broken, rule.word(), UiColours::of(ui).bad);
+            let switch = toggle(ui, broken, rule.word(), UiColours::of(ui).bad)
+                .with_node(|node| node.set_description(format!("Breaks this rule: {}", rule.rule())));
             switch.union(sentence(ui, rule, broken))
         });
         let (hint, intent) = match broken {
@@ -97,5 +100,5 @@ fn sentence(ui: &mut Ui, rule: Sabotage, broken: bool) -> egui::Response {
         true => RichText::new(format!("Broken: {}", rule.rule())).color(UiColours::of(ui).bad),
         false => muted(ui, rule.rule()),
     };
-    ui.add(Label::new(words).wrap().sense(Sense::click()))
+    ui.add(Label::new(words).wrap().sense(Sense::CLICK))
 }

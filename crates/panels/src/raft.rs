@@ -9,7 +9,9 @@ use switchyard_view::mark::Mark;
 use switchyard_view::panel_layout::MIDDLE;
 use switchyard_view::raft::{Cell, RaftRow, RaftView, Safety};
 use switchyard_view::scene_state::Thing;
+use switchyard_view::words::counted;
 
+use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
 use crate::marks::paint_mark;
 use crate::message::{aside_ui, message_ui, messages_ui};
@@ -58,7 +60,10 @@ pub(crate) fn raft_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
 fn logs(ui: &mut Ui, view: &RaftView, height: f32, out: &mut Outbox) {
     let row = ((height - HEAD - FOOT) / view.rows.len().max(1) as f32).clamp(19.0, 30.0);
     let height = HEAD + FOOT + row * view.rows.len() as f32;
-    let (rect, _) = ui.allocate_exact_size(vec2(ui.available_width(), height), Sense::hover());
+    let (rect, response) = ui.allocate_exact_size(vec2(ui.available_width(), height), Sense::hover());
+    response.picture(|| {
+        format!("The logs of the control computers: {} agreed", counted(view.committed, "decision"))
+    });
     let fit = ((rect.width() - NAMES) / CELL).floor().max(1.0) as usize;
     let sheet = Sheet { rect, row, skip: view.columns.saturating_sub(fit), colours: UiColours::of(ui) };
     sheet.bands(ui, view);
@@ -124,7 +129,7 @@ impl Sheet {
             "{}: term {}, committed {}, applied {}, on disk {}",
             row.letter, row.term, row.commit, row.applied, row.durable
         );
-        if response.on_hover_text(about).clicked() {
+        if response.explained(&about).clicked() {
             out.send(Intent::Select(Some(Thing::Replica(row.id))));
         }
         for column in self.skip..view.columns {
@@ -236,9 +241,9 @@ impl Sheet {
         let x = self.x(column) - 1.5;
         let bottom = self.y(view.rows.len());
         ui.painter().vline(x, self.rect.top() + 16.0..=bottom, Stroke::new(2.0, self.colours.text));
-        let words = format!("committed {}", view.committed);
+        let words = format!("{} agreed", counted(view.committed, "decision"));
         // Near the edge the words end at the line instead of standing under it.
-        let (at, anchor) = match self.rect.right() - x < 50.0 {
+        let (at, anchor) = match self.rect.right() - x < 66.0 {
             true => (pos2(x + 2.0, bottom + 1.0), Align2::RIGHT_TOP),
             false => (pos2(x, bottom + 1.0), Align2::CENTER_TOP),
         };
@@ -250,10 +255,10 @@ impl Sheet {
         let y = self.rect.bottom() - FOOT / 2.0;
         let mut x = self.rect.left() + 4.0;
         let words = [
-            (Some(Safety::Committed), "known as committed there"),
+            (Some(Safety::Committed), "known there as agreed"),
             (Some(Safety::Durable), "only on disk"),
             (Some(Safety::Volatile), "not on disk yet"),
-            (None, "agrees up to here, as the leader knows"),
+            (None, "the same up to here, as the leader knows"),
         ];
         for (safety, words) in words {
             match safety {
@@ -274,7 +279,7 @@ impl Sheet {
                 .right()
                 + 14.0;
             // The last room is for the word at the committed line.
-            if x > self.rect.right() - 290.0 {
+            if x > self.rect.right() - 330.0 {
                 return;
             }
         }

@@ -41,7 +41,7 @@ pub fn draw_digits(ctx: &Context) {
                 format!("{d}.{d} %"),
                 format!("{d}{d}.{d} %"),
                 format!("{d} / {d} / {d}"),
-                format!("reached {d}{d}×"),
+                format!("this computer manages {d}{d}×"),
                 format!("{d}{d} / {d}{d} / {d}{d}"),
             ];
             for text in texts {

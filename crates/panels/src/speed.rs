@@ -1,28 +1,29 @@
 //! The speed: a slider on which equal ways are equal factors, with the reached speed beside the requested one.
 
-use egui::{Align2, Rect, Sense, Stroke, Ui, pos2, vec2};
+use egui::{Align2, EventFilter, Key, Rect, Response, Sense, Stroke, Ui, pos2, vec2};
 use switchyard_view::intent::Intent;
 use switchyard_view::pace;
 use switchyard_view::topbar::TopbarView;
 
+use crate::access::{self, Accessible};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
 
 /// Length of the slider.
-const LENGTH: f32 = 112.0;
+const LENGTH: f32 = 88.0;
 
 /// The slider and both speeds.
 pub(crate) fn speed_ui(ui: &mut Ui, view: &TopbarView, out: &mut Outbox) {
     let (rect, response) = ui.allocate_exact_size(vec2(LENGTH + 52.0, 34.0), Sense::hover());
-    response.on_hover_text(
-        "The wished speed, and below it the one that this machine reached lately: simulated seconds per second.",
-    );
+    response
+        .on_hover_text("Simulated seconds per second; below, what this computer manages if that is less.")
+        .reads(|| view.reached.clone());
     let track = Rect::from_min_size(rect.min, vec2(LENGTH, 20.0));
     slider(ui, track, view.pace.speed, out);
     let colours = UiColours::of(ui);
     let painter = ui.painter();
-    let at = track.right_center() + vec2(8.0, 0.0);
+    let at = track.right_center() + vec2(5.0, 0.0);
     painter.text(at, Align2::LEFT_CENTER, pace::words(view.pace.speed), strong_font(14.0), colours.text);
     let at = pos2(rect.left() + 4.0, rect.bottom());
     painter.text(at, Align2::LEFT_BOTTOM, &view.reached, medium_font(11.5), colours.muted);
@@ -32,6 +33,7 @@ fn slider(ui: &mut Ui, rect: Rect, speed: f64, out: &mut Outbox) {
     let response = ui.interact(rect, ui.id().with("speed"), Sense::click_and_drag());
     let response = response.on_hover_text("Speed: simulated seconds per second ([ and ])");
     response.widget_info(|| egui::WidgetInfo::slider(true, speed, "Speed"));
+    step_without_pointer(ui, &response, speed, out);
     let (from, to) = (rect.left() + 5.0, rect.right() - 5.0);
     let x_of = |speed: f64| egui::lerp(from..=to, pace::position(speed) as f32);
     if let Some(at) = response.interact_pointer_pos() {
@@ -52,4 +54,27 @@ fn slider(ui: &mut Ui, rect: Rect, speed: f64, out: &mut Outbox) {
     let handle = Rect::from_center_size(pos2(x_of(speed), middle), vec2(8.0, 14.0));
     let colour = if response.hovered() || response.dragged() { colours.text } else { colours.muted };
     painter.rect_filled(handle, 2.0, colour);
+}
+
+/// Arrow keys and screen readers go from tick to tick.
+fn step_without_pointer(ui: &Ui, slider: &Response, speed: f64, out: &mut Outbox) {
+    let tick = pace::STEPS.partition_point(|step| *step < speed * 0.999);
+    let set =
+        access::slider(slider, tick as f64, 0.0..=(pace::STEPS.len() - 1) as f64, || pace::words(speed));
+    if let Some(speed) = set.and_then(|tick| pace::STEPS.get(tick as usize)) {
+        out.send(Intent::SetSpeed(*speed));
+    }
+    if !slider.has_focus() {
+        return;
+    }
+    let filter = EventFilter { horizontal_arrows: true, vertical_arrows: true, ..EventFilter::default() };
+    ui.memory_mut(|memory| memory.set_focus_lock_filter(slider.id, filter));
+    let pressed = |key| ui.input(|input| input.key_pressed(key));
+    out.send(Intent::SetSpeed(match () {
+        () if pressed(Key::ArrowLeft) || pressed(Key::ArrowDown) => pace::slower(speed),
+        () if pressed(Key::ArrowRight) || pressed(Key::ArrowUp) => pace::faster(speed),
+        () if pressed(Key::Home) => pace::SLOWEST,
+        () if pressed(Key::End) => pace::FASTEST,
+        () => return,
+    }));
 }

@@ -1,53 +1,82 @@
 //! The bar on top: what time does, and the figures that matter.
 
-use egui::{Align, Button, Layout, Response, Ui};
+mod figures;
+
+use egui::{
+    Align, Button, Layout, Popup, PopupCloseBehavior, Response, ScrollArea, Shape, Stroke, Ui, Vec2, vec2,
+};
+use switchyard_view::export::ExportIntent;
 use switchyard_view::intent::Intent;
-use switchyard_view::mark::Mark;
+use switchyard_view::keymap::key_for;
+use switchyard_view::lab::LabIntent;
 use switchyard_view::menu::MenuPlace;
 use switchyard_view::panel_layout::MIDDLE;
 use switchyard_view::timeline::StopCondition;
-use switchyard_view::topbar::{Figure, TopbarView};
+use switchyard_view::topbar::TopbarView;
 
-use crate::marks::{Icon, mark_ui, paint_logo};
+use self::figures::figures_ui;
+use crate::access::Accessible;
+use crate::focus::KeyboardScroll;
+use crate::marks::{Icon, paint_logo};
 use crate::outbox::Outbox;
+use crate::rows::follow_arrows;
 use crate::speed::speed_ui;
+use crate::style::mix;
 use crate::ui_colours::UiColours;
-use crate::widgets::{bar_rule, figure, icon_button, medium_font, small, strong, strong_font, tooltip};
+use crate::widgets::{figure, has_keys, icon_button, medium_font, muted, strong, tooltip};
 
-/// From this width on there is room for words beside the icons.
-const ROOMY: f32 = 1_180.0;
-/// From this width on there is room for all figures with their full names.
-const SPACIOUS: f32 = 900.0;
+/// From this page width on there is room for the page's name and the size of the fleet.
+const FULL: f32 = 1_260.0;
+/// From this one on, for words on the buttons that step.
+const ROOMY: f32 = 1_100.0;
+/// From this one on, for words on "Same start again", the logo and milliseconds.
+const SPACIOUS: f32 = 880.0;
 
 /// The bar.
 pub(crate) fn topbar_ui(ui: &mut Ui, view: &TopbarView, out: &mut Outbox) {
-    let width = ui.available_width();
+    let width = ui.ctx().content_rect().width();
+    let narrow = width < MIDDLE;
     ui.horizontal_centered(|ui| {
-        if width >= MIDDLE {
-            logo(ui, width >= ROOMY);
+        let spacing = ui.spacing_mut();
+        spacing.item_spacing.x = if narrow { 4.0 } else { 6.0 };
+        spacing.button_padding.x = 8.0;
+        spacing.interact_size.y = spacing.interact_size.y.max(28.0);
+        if width >= SPACIOUS {
+            logo(ui, width >= FULL);
         }
         play_or_pause(ui, view, out);
-        if width >= MIDDLE {
+        if !narrow {
             steps(ui, width >= ROOMY, out);
+        }
+        same_start(ui, width >= SPACIOUS, out);
+        ui.add_space(3.0);
+        if !narrow {
             speed_ui(ui, view, out);
-            bar_rule(ui, 26.0);
         }
         clock(ui, view, width);
         ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
-            buttons(ui, view, width, out);
-            figures(ui, view, width);
+            more_menu(ui, view, narrow, out);
+            let help = Intent::ToggleHelp;
+            if width >= FULL
+                && icon_button(ui, Icon::Help, false, &tooltip("Keys and marks", &help)).clicked()
+            {
+                out.send(help);
+            }
+            labs(ui, out);
+            ui.add_space(if narrow { 3.0 } else { 8.0 });
+            figures_ui(ui, view, narrow);
         });
     });
 }
 
 fn logo(ui: &mut Ui, with_name: bool) {
-    let (rect, response) = ui.allocate_exact_size(egui::vec2(24.0, 16.0), egui::Sense::hover());
+    let (rect, response) = ui.allocate_exact_size(vec2(24.0, 16.0), egui::Sense::hover());
     paint_logo(ui.painter(), rect, UiColours::of(ui));
     response.on_hover_text("Switchyard: a GPU cluster that lives in a browser tab");
     if with_name {
-        ui.label(strong("Switchyard", 15.0));
-        bar_rule(ui, 26.0);
+        ui.label(strong("Switchyard", 15.0)).reads(String::new);
     }
+    ui.add_space(6.0);
 }
 
 fn play_or_pause(ui: &mut Ui, view: &TopbarView, out: &mut Outbox) {
@@ -57,162 +86,142 @@ fn play_or_pause(ui: &mut Ui, view: &TopbarView, out: &mut Outbox) {
     }
 }
 
-fn steps(ui: &mut Ui, with_words: bool, out: &mut Outbox) {
-    if with_words {
-        let step = Intent::RunTo(StopCondition::Event);
-        if ui.button("Event").on_hover_text(tooltip("Step to the next event", &step)).clicked() {
-            out.send(step);
-        }
+fn send_on_click(button: Response, about: &str, intent: Intent, out: &mut Outbox) {
+    if button.explained(&tooltip(about, &intent)).clicked() {
+        out.send(intent);
     }
-    let button = match with_words {
-        true => ui.button("Next\u{2026}").on_hover_text("Go on to the next moment of a kind, and stop there"),
-        false => icon_button(ui, Icon::Step, true, "Step"),
-    };
-    egui::Popup::menu(&button).show(|ui| moments(ui, out));
 }
 
-fn moments(ui: &mut Ui, out: &mut Outbox) {
-    for moment in StopCondition::ALL {
-        let intent = Intent::RunTo(moment);
-        if ui.button(tooltip(&format!("To the next {}", moment.words()), &intent)).clicked() {
-            out.send(intent);
-        }
-    }
+fn steps(ui: &mut Ui, with_words: bool, out: &mut Outbox) {
+    let jump = "Jump to\u{2026}";
+    let button = if with_words {
+        send_on_click(ui.button("Step"), "Step to the next event", Intent::RunTo(StopCondition::Event), out);
+        ui.button(jump).explained("Go on to the next moment of a kind, and stop there")
+    } else {
+        icon_button(ui, Icon::Step, true, jump)
+    };
+    menu(&button, |ui| moments(ui, out));
+}
+
+fn same_start(ui: &mut Ui, with_words: bool, out: &mut Outbox) {
+    let name = "Same start again";
+    let button = if with_words {
+        ui.button(name)
+    } else {
+        let button = ui.add(Button::new("").min_size(Vec2::splat(ui.spacing().interact_size.y)));
+        paint_round_arrow(ui, button.rect.center());
+        button.named(|| name.to_owned())
+    };
+    send_on_click(
+        button,
+        "Same start again: the same jobs, without what you did",
+        Intent::SameStartAgain,
+        out,
+    );
+}
+
+fn paint_round_arrow(ui: &Ui, middle: egui::Pos2) {
+    let stroke = Stroke::new(1.6, UiColours::of(ui).text);
+    let arc = (0..=16_u8).map(|step| middle + 6.0 * Vec2::angled(-2.7 + 0.335 * f32::from(step)));
+    let head = [vec2(-6.0, -6.6), vec2(-6.0, -2.0), vec2(-1.4, -2.0)].map(|corner| middle + corner);
+    ui.painter().extend([Shape::line(arc.collect(), stroke), Shape::line(head.to_vec(), stroke)]);
+}
+
+/// Blue, since gold is for the one act that the page asks for.
+fn labs(ui: &mut Ui, out: &mut Outbox) {
+    let colours = UiColours::of(ui);
+    let button = Button::new(strong("Labs", 13.5)).min_size(vec2(44.0, 0.0));
+    let button = button.fill(mix(colours.panel, colours.info, 0.22)).stroke(Stroke::new(1.0, colours.info));
+    let about = "Guided experiments of three minutes: predict, try, compare";
+    send_on_click(ui.add(button), about, Intent::Lab(LabIntent::ShowList), out);
 }
 
 fn clock(ui: &mut Ui, view: &TopbarView, width: f32) {
     let below = match width {
-        _ if width >= ROOMY => format!("{} · {}", view.day, view.fleet),
+        _ if width >= FULL => format!("{} · {}", view.day, view.fleet),
         _ if width >= MIDDLE => view.day.clone(),
         _ => format!("{}, {}", switchyard_view::pace::words(view.pace.speed), view.day),
     };
-    let (size, clock) = match view.clock.split_once('.') {
-        Some((seconds, _)) if width < SPACIOUS => (16.0, seconds),
-        _ => (18.0, view.clock.as_str()),
+    let (size, clock) = match width < SPACIOUS {
+        true => (16.0, view.clock.split('.').next().unwrap_or_default()),
+        false => (18.0, view.clock.as_str()),
     };
     let about = "Simulated time since the start; it passes at the speed beside it.";
     let colours = UiColours::of(ui);
-    figure(ui, (clock, medium_font(size)), colours.text, &below, about);
+    figure(ui, (clock, medium_font(size)), colours.text, &below, about)
+        .reads(|| format!("Time {clock}, {below}"));
 }
 
-/// From the right: least important first.
-fn buttons(ui: &mut Ui, view: &TopbarView, width: f32, out: &mut Outbox) {
-    if width < MIDDLE {
-        more_menu(ui, view, out);
-        return;
-    }
-    let icons = [
-        (Icon::Help, Intent::ToggleHelp, "Keys and marks"),
-        (Icon::Theme, Intent::ToggleTheme, "Dark or light"),
-        (
-            Icon::File,
-            Intent::OpenFilePicker,
-            "Open a trace (SWF, sacct, CSV, JSON, .gz); or drop one anywhere",
-        ),
-    ];
-    ui.spacing_mut().item_spacing.x = 2.0;
-    for (icon, intent, words) in icons {
-        if icon_button(ui, icon, false, &tooltip(words, &intent)).clicked() {
-            out.send(intent);
-        }
-    }
-    ui.spacing_mut().item_spacing.x = 8.0;
-    if width >= ROOMY {
-        let seed = ui.add(Button::new(small(ui, &view.seed)).frame_when_inactive(false));
-        let seed = seed.on_hover_text("All chance of this run is drawn from this seed. Click for a new run.");
-        if seed.clicked() {
-            out.send(new_run(&seed));
-        }
-    }
-}
-
-/// The menu of the yard, where new runs begin, below a button.
-fn new_run(button: &Response) -> Intent {
-    let at = button.rect.left_bottom();
-    Intent::ShowMenu(Some(MenuPlace { on: None, at: (at.x, at.y + 4.0) }))
-}
-
-fn more_menu(ui: &mut Ui, view: &TopbarView, out: &mut Outbox) {
-    let button = icon_button(ui, Icon::More, false, "Speed, steps, files, keys");
-    egui::Popup::menu(&button).close_behavior(egui::PopupCloseBehavior::CloseOnClickOutside).show(|ui| {
-        ui.set_min_width(220.0);
-        speed_ui(ui, view, out);
-        ui.separator();
-        moments(ui, out);
-        ui.separator();
-        let rows = [
-            ("A new run", new_run(&button)),
-            ("Back to now", Intent::GoLive),
-            ("Open a trace", Intent::OpenFilePicker),
-            ("Dark or light", Intent::ToggleTheme),
-            ("Keys and marks", Intent::ToggleHelp),
-        ];
-        for (words, intent) in rows {
-            if ui.button(words).clicked() {
-                out.send(intent);
+/// A menu below its button; `add` returns its rows.
+fn menu(button: &Response, add: impl FnOnce(&mut Ui) -> Vec<Response>) {
+    Popup::menu(button).gap(4.0).close_behavior(PopupCloseBehavior::CloseOnClickOutside).show(|ui| {
+        ui.set_width(236.0);
+        ui.spacing_mut().item_spacing.y = 1.0;
+        ui.spacing_mut().button_padding.x = 8.0;
+        let height = ui.ctx().content_rect().bottom() - button.rect.bottom() - 28.0;
+        ScrollArea::vertical().max_height(height).min_scrolled_height(height).show_with_keys(ui, |ui| {
+            let rows = add(ui);
+            let outside = ui.memory(|memory| memory.focused() == Some(button.id));
+            if let Some(first) = rows.first().filter(|_| outside && ui.is_enabled()) {
+                first.request_focus();
             }
-        }
+            follow_arrows(ui, &rows);
+        });
     });
 }
 
-/// How many invariants hold; and, as long as it is so, that rules are broken on purpose.
-fn invariants(ui: &mut Ui, view: &TopbarView) {
-    let colours = UiColours::of(ui);
-    let Figure { value, label, about } = &view.invariants;
-    let mark = match (view.all_hold, &view.sabotage) {
-        (false, _) => Mark::Cross,
-        (true, Some(_)) => Mark::Broken,
-        (true, None) => Mark::Check,
-    };
-    match &view.sabotage {
-        Some((rules, all)) => {
-            figure(ui, (value, strong_font(15.0)), colours.text, rules, &format!("{about} {all}"));
-        }
-        None => figure(ui, (value, strong_font(15.0)), colours.text, label, about),
+fn row(ui: &mut Ui, words: &str, intent: Intent, out: &mut Outbox) -> Response {
+    let key = key_for(&intent).filter(|_| has_keys(ui));
+    let button = Button::new(words).right_text(muted(ui, key.as_deref().unwrap_or_default()));
+    let response = ui.add(button).named(|| words.to_owned()).shortcut(key.as_deref());
+    if response.clicked() {
+        out.send(intent);
+        ui.close();
     }
-    mark_ui(ui, mark);
+    response
 }
 
-/// From the right, too.
-fn figures(ui: &mut Ui, view: &TopbarView, width: f32) {
-    let colours = UiColours::of(ui);
-    let show = |ui: &mut Ui, one: &Figure, label: &str| {
-        figure(ui, (&one.value, strong_font(15.0)), colours.text, label, &one.about);
-    };
-    let rule = |ui: &mut Ui| match width >= MIDDLE {
-        true => bar_rule(ui, 26.0),
-        false => {
-            ui.add_space(2.0);
+fn switch_row(ui: &mut Ui, words: &str, on: bool, intent: Intent, out: &mut Outbox) -> Response {
+    let row = row(ui, &format!("{words}: {}", if on { "on" } else { "off" }), intent, out);
+    row.widget_info(|| egui::WidgetInfo::selected(egui::WidgetType::Checkbox, true, on, words));
+    row
+}
+
+fn moments(ui: &mut Ui, out: &mut Outbox) -> Vec<Response> {
+    let row =
+        |moment: StopCondition| row(ui, &format!("Next {}", moment.words()), Intent::RunTo(moment), out);
+    StopCondition::ALL.into_iter().map(row).collect()
+}
+
+fn more_menu(ui: &mut Ui, view: &TopbarView, narrow: bool, out: &mut Outbox) {
+    let button = icon_button(ui, Icon::More, !narrow, "Menu");
+    // New runs begin in the menu of the yard.
+    let new_run =
+        Intent::ShowMenu(Some(MenuPlace { on: None, at: (button.rect.left(), button.rect.bottom() + 4.0) }));
+    menu(&button, |ui| {
+        if narrow {
+            ui.horizontal(|ui| speed_ui(ui, view, out));
+            ui.separator();
         }
-    };
-    if width >= ROOMY {
-        rule(ui);
-    }
-    let trouble = !view.all_hold || view.sabotage.is_some();
-    if width >= SPACIOUS || trouble {
-        invariants(ui, view);
-        rule(ui);
-    }
-    let (leader, label) = match view.leader.value.split_once(" · ") {
-        Some((letter, term)) if width < MIDDLE => (letter, term),
-        _ => (view.leader.value.as_str(), "leader"),
-    };
-    let colour = if view.leader.there { colours.text } else { colours.bad };
-    figure(ui, (leader, strong_font(15.0)), colour, label, &view.leader.about);
-    if view.leader.there {
-        mark_ui(ui, Mark::Crown);
-    }
-    rule(ui);
-    match width {
-        _ if width >= SPACIOUS => show(ui, &view.jobs, view.jobs.label),
-        _ if width >= MIDDLE && view.leader.there => show(ui, &view.jobs, "run / wait / done"),
-        _ if width >= MIDDLE => show(ui, &view.jobs, view.jobs.label),
-        _ => show(ui, &view.pending, view.pending.label),
-    }
-    // Trouble takes the place of what matters less.
-    if width < SPACIOUS && trouble {
-        return;
-    }
-    rule(ui);
-    show(ui, &view.utilisation, if width >= SPACIOUS { view.utilisation.label } else { "busy" });
+        let mut rows = vec![
+            row(ui, "New run", new_run, out)
+                .explained(&format!("Other jobs or another size. This run has {}.", view.seed)),
+            row(ui, "Open a file", Intent::OpenFilePicker, out)
+                .explained("A trace (SWF, sacct, CSV, JSON), a scenario or a lab"),
+            row(ui, "Export", Intent::Export(ExportIntent::Open), out),
+        ];
+        ui.separator();
+        rows.extend([
+            switch_row(ui, "Captions", view.captions, Intent::ToggleCaptions, out),
+            switch_row(ui, "Projector mode", view.projector, Intent::ToggleProjector, out),
+            row(ui, "Dark or light", Intent::ToggleTheme, out),
+            row(ui, "Keys and marks", Intent::ToggleHelp, out),
+        ]);
+        if narrow {
+            ui.separator();
+            rows.extend(moments(ui, out));
+            rows.push(row(ui, "Back to now", Intent::GoLive, out));
+        }
+        rows
+    });
 }

@@ -7,6 +7,7 @@ use egui::{
 use switchyard_view::intent::Intent;
 use switchyard_view::keymap;
 
+use crate::access::Accessible;
 use crate::fonts::{MEDIUM, STRONG};
 use crate::marks::{Icon, mark_ui, paint_icon};
 use crate::outbox::Outbox;
@@ -66,7 +67,7 @@ pub(crate) fn tooltip(words: &str, intent: &Intent) -> String {
 /// A button with words, a key cap if there is a key for it, and an intent.
 pub(crate) fn intent_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Outbox) -> Response {
     let key = keymap::key_for(&intent);
-    let response = ui.add(with_key(ui, words, key.as_deref()));
+    let response = ui.add(with_key(ui, words, key.as_deref())).shortcut(key.as_deref());
     if response.clicked() {
         out.send(intent);
     }
@@ -81,10 +82,10 @@ pub(crate) fn gold_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Ou
     let text = strong(words, size + 0.5).color(colours.on_accent);
     let mut button =
         Button::new(text).fill(colours.accent).stroke(Stroke::NONE).wrap_mode(egui::TextWrapMode::Extend);
-    if let Some(key) = key.filter(|_| has_keys(ui)) {
+    if let Some(key) = key.as_deref().filter(|_| has_keys(ui)) {
         button = button.right_text(RichText::new(key).font(strong_font(11.5)).color(colours.on_accent));
     }
-    let response = ui.add(button);
+    let response = ui.add(button).shortcut(key.as_deref());
     if response.clicked() {
         out.send(intent);
     }
@@ -129,7 +130,13 @@ pub(crate) fn icon_button(ui: &mut Ui, icon: Icon, framed: bool, words: &str) ->
 }
 
 /// A value over its name, with its definition on hover. Painted, so that it is as wide as its words in any layout.
-pub(crate) fn figure(ui: &mut Ui, (value, font): (&str, FontId), colour: Color32, label: &str, about: &str) {
+pub(crate) fn figure(
+    ui: &mut Ui,
+    (value, font): (&str, FontId),
+    colour: Color32,
+    label: &str,
+    about: &str,
+) -> Response {
     let colours = UiColours::of(ui);
     let value = ui.painter().layout_no_wrap(value.to_owned(), font, colour);
     let label = ui.painter().layout_no_wrap(label.to_owned(), medium_font(11.5), colours.muted);
@@ -138,7 +145,7 @@ pub(crate) fn figure(ui: &mut Ui, (value, font): (&str, FontId), colour: Color32
     let below = rect.left_top() + vec2(0.0, value.size().y - 1.0);
     ui.painter().galley(rect.left_top(), value, colour);
     ui.painter().galley(below, label, colours.muted);
-    response.on_hover_text(about);
+    response.explained(about)
 }
 
 /// A square in an account's colour.

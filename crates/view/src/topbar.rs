@@ -1,11 +1,14 @@
 //! The top bar: time, speed, and the figures that matter.
 
-use switchyard_model::SimTime;
+use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::World;
 
 use crate::pace::{self, Pace};
 use crate::quorum::Quorum;
-use crate::words::{clock, clock_millis, counted, day, grouped, percent, unit};
+use crate::words::{clock, clock_millis, counted, day, grouped, percent, span, unit};
+
+/// From this share of the requested speed on, the reached one is not worth a word.
+const KEEPS_UP: f64 = 0.85;
 
 /// A figure with its name and its definition, which is shown on hover.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,7 +36,7 @@ pub struct Leadership {
 pub struct TopbarView {
     /// Whether time passes, and how fast.
     pub pace: Pace,
-    /// The reached speed in words, and whether it is what was requested.
+    /// What the speed means, or the reached one if that falls short.
     pub reached: String,
     /// The time of day; with milliseconds while time is slow enough to read them.
     pub clock: String,
@@ -55,6 +58,9 @@ pub struct TopbarView {
     pub sabotage: Option<(String, String)>,
     /// The run's seed.
     pub seed: String,
+    /// Whether captions are on; the page fills it in, as it does `projector`.
+    pub captions: bool,
+    pub projector: bool,
 }
 
 impl TopbarView {
@@ -84,21 +90,23 @@ impl TopbarView {
                     grouped(counts.pending.into()),
                     grouped(counts.finished.into())
                 ),
-                label: if world.leader().is_some() { "running / pending / done" } else { "as last committed" },
+                label: if world.leader().is_some() { "running / waiting / done" } else { "last known" },
                 about: "Jobs by what is committed: started and not ended; waiting; ended. Without a leader nothing is committed, \
                         whatever becomes of them."
                     .to_owned(),
             },
             pending: Figure {
                 value: grouped(counts.pending.into()),
-                label: "pending",
-                about: "Jobs that are accepted and wait to be started.".to_owned(),
+                label: "waiting",
+                about: "Jobs that are accepted and wait to be started: pending, as Slurm says.".to_owned(),
             },
             leader: leadership(world),
             invariants,
             all_hold,
             sabotage: crate::invariants::sabotage(world),
             seed: format!("seed {}", world.seed()),
+            captions: false,
+            projector: false,
         }
     }
 }
@@ -109,13 +117,12 @@ fn clock_at(now: SimTime, pace: Pace) -> String {
 
 fn utilisation(world: &World) -> Figure {
     let (busy, all) = (world.busy_units(), world.units());
-    let (label, noun) =
-        if world.fleet().has_gpus() { ("GPU utilisation", "GPUs") } else { ("CPU utilisation", "CPUs") };
+    let (label, noun) = if world.fleet().has_gpus() { ("GPUs busy", "GPUs") } else { ("CPUs busy", "CPUs") };
     Figure {
         value: percent(busy.into(), all.into()),
         label,
         about: format!(
-            "{noun} on which a job runs now, of all {noun}, also those of dead nodes: {} of {}.",
+            "Utilisation: {noun} on which a job runs now, of all {noun}, also those of dead nodes: {} of {}.",
             grouped(busy.into()),
             grouped(all.into())
         ),
@@ -129,13 +136,18 @@ fn fleet(world: &World) -> String {
 
 fn reached(pace: Pace) -> String {
     match pace.playing {
-        true => format!("reached {}", pace::words(pace.reached)),
+        true if pace.reached > 0.0 && pace.reached < pace.speed * KEEPS_UP => {
+            format!("this computer manages {}", pace::words(pace.reached))
+        }
+        true if (pace.speed - 1.0).abs() < 0.01 => "real time".to_owned(),
+        true if pace.speed < 1.0 => "slow motion".to_owned(),
+        true => format!("{} per second", span(SimDuration::from_secs(pace.speed.round() as u64))),
         false => "paused".to_owned(),
     }
 }
 
 fn leadership(world: &World) -> Leadership {
-    let about = "The replica that leads in the highest term among those that run; only it starts jobs.";
+    let about = "The control computer (Raft replica) that leads; only it starts jobs. Terms count the elections: term 2 is the second.";
     if let Some((leader, term)) = world.leader() {
         let value = format!("{} · term {term}", leader.id().letter());
         return Leadership { value, there: true, about: about.to_owned() };
@@ -157,11 +169,7 @@ pub fn highest_term(world: &World) -> u64 {
 
 /// How long ago something was, or how long it is until then: `in 55 min`, `3 s ago`.
 pub fn relative(now: SimTime, at: SimTime) -> String {
-    if at > now {
-        format!("in {}", crate::words::span(at.since(now)))
-    } else {
-        format!("{} ago", crate::words::span(now.since(at)))
-    }
+    if at > now { format!("in {}", span(at.since(now))) } else { format!("{} ago", span(now.since(at))) }
 }
 
 #[cfg(test)]
@@ -182,7 +190,8 @@ mod tests {
         assert_eq!(view.jobs.value, "1 / 1 / 0");
         assert_eq!((view.clock.as_str(), view.day.as_str()), ("00:01:00", "day 1"));
         assert_eq!(view.fleet, "2 racks, 32 GPUs");
-        assert_eq!(view.reached, "reached 60×");
+        assert_eq!(view.reached, "1 min per second");
+        assert_eq!(reached(Pace { reached: 5.0, ..PACE }), "this computer manages 5×");
         pass(&mut world, 1_300);
         assert_eq!(TopbarView::of(&world, PACE).jobs.value, "0 / 0 / 2");
     }

@@ -201,6 +201,89 @@ export class Visit {
   }
 
   /**
+   * Has the app update the HTML mirror of its controls, after scrolling the one with this id into sight.
+   * @param {string} id
+   */
+  async #refresh(id = '') {
+    await this.page.evaluate((id) => window.wasmBindings.switchyard_control('reveal', id, ''), id);
+    await this.frames(3);
+  }
+
+  /**
+   * Waits for an enabled control, scrolls it into sight, and returns its middle once it stands still.
+   * @param {string | RegExp} name without its key cap
+   * @param {string} [region] the name of a region, dialog or group
+   * @returns {Promise<[number, number]>}
+   */
+  async locate(name, region) {
+    const end = Date.now() + TIMEOUT_MS;
+    for (let last; ;) {
+      await this.#refresh(last?.clipped ? last.id : '');
+      const controls = await this.page.locator(scope(region)).locator(':is(button, input):not([aria-disabled])').evaluateAll((all) => all.map((control) => {
+        const { x, y, width, height } = control.getBoundingClientRect();
+        return { name: control.ariaLabel ?? control.textContent, id: control.dataset.id, clipped: 'clipped' in control.dataset, x: x + width / 2, y: y + height / 2 };
+      }));
+      const found = controls.find((control) => (typeof name === 'string' ? control.name === name : name.test(control.name)));
+      if (found && last && !found.clipped && Math.hypot(found.x - last.x, found.y - last.y) < 3) return [found.x, found.y];
+      assert.ok(Date.now() < end, `no control ${name} in sight among: ${controls.map((control) => control.name).join(' | ')}`);
+      last = found;
+    }
+  }
+
+  /**
+   * Clicks the first control of this name with the mouse. Down and up come at once, or a slow machine would make it a long press.
+   * @param {string | RegExp} name
+   * @param {string} [region]
+   */
+  async press(name, region) {
+    const [x, y] = await this.locate(name, region);
+    await this.page.mouse.move(x, y);
+    await this.frames(2);
+    await this.page.mouse.click(x, y);
+    await this.frames(4);
+  }
+
+  /**
+   * Clicks a text field and types over its text; `\n` is Enter.
+   * @param {string | RegExp} name
+   * @param {string} text
+   */
+  async fill(name, text) {
+    await this.press(name);
+    await this.page.keyboard.down('Control');
+    await this.page.keyboard.press('a');
+    await this.frames(2);
+    await this.page.keyboard.up('Control');
+    await this.frames(2);
+    await this.page.keyboard.type(text);
+    await this.frames(4);
+  }
+
+  /**
+   * The texts and the names of controls, one a line, in reading order.
+   * @param {string} [region] the name of a region, dialog or group; otherwise all that no dialog blocks
+   */
+  async text(region) {
+    await this.#refresh();
+    return this.page.locator(scope(region)).locator('*').evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent).join('\n'));
+  }
+
+  /**
+   * Waits until the text matches, and returns the match.
+   * @param {RegExp} pattern
+   * @param {string} [region]
+   */
+  async untilText(pattern, region) {
+    const end = Date.now() + TIMEOUT_MS;
+    for (;;) {
+      const text = await this.text(region);
+      const match = text.match(pattern);
+      if (match) return match;
+      assert.ok(Date.now() < end, `waited in vain for ${pattern} in:\n${text}`);
+    }
+  }
+
+  /**
    * Drops a file of this machine on the page.
    * @param {string} path
    */
@@ -256,6 +339,11 @@ export class Visit {
     const { data } = await (await this.devtools()).send('Page.captureScreenshot', { optimizeForSpeed: true });
     return Buffer.from(data, 'base64');
   }
+}
+
+/** @param {string} [region] */
+function scope(region) {
+  return region ? `#controls [aria-label=${JSON.stringify(region)}]` : '#controls > :not([inert])';
 }
 
 /**

@@ -93,11 +93,12 @@ pub(crate) fn gantt_legend(ui: &mut Ui, view: &GanttView) {
     let colours = UiColours::of(ui);
     let (rect, response) = mark_of(ui);
     paint_mark(ui.painter(), rect, Mark::Backfilled, colours);
-    response
-        .on_hover_text("Backfilled: it started past a job that waits before it, without delaying that one");
+    response.on_hover_text(
+        "Backfilled: it started past a job that waits before it, which still starts by its promised time",
+    );
     let entries = [
         (
-            "reserved",
+            "kept",
             Kind::Reserved,
             "Kept for the first in line; the dashed line is its shadow time, when it starts at the latest",
         ),
@@ -202,7 +203,7 @@ fn axis(painter: &Painter, scale: &Scale, view: &GanttView, colours: &UiColours)
     if let Some((x, at)) = shadow.filter(|(x, _)| (x - now).abs() > 100.0) {
         // Near the edge the words stand beside the line instead of under it.
         let x = x.min(lanes.right() - 42.0);
-        taken.push(write(x, format!("shadow time {}", time_of(at, &range)), colours.text));
+        taken.push(write(x, format!("promised by {}", time_of(at, &range)), colours.text));
     }
     let step = time_step(to - from, f64::from((lanes.width() / 90.0).max(2.0)));
     let mut at = (from / step).ceil() * step;

@@ -6,6 +6,7 @@ use switchyard_view::intent::Intent;
 use switchyard_view::scene_state::Thing;
 
 use super::{Scale, backfilled_mark, block, span_of, told, words_on};
+use crate::access::Accessible;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
@@ -41,7 +42,9 @@ pub(super) fn lanes_ui(
 ) {
     let (place, colours) = (Places { scale, view }, UiColours::of(ui));
     names(ui.painter(), &place, colours);
-    let response = ui.interact(scale.lanes, ui.id().with("lanes"), Sense::click());
+    let response = ui.interact(scale.lanes, ui.id().with("lanes"), Sense::CLICK).picture(|| {
+        "Which job has which nodes over time. The lanes by job have the same in words.".to_owned()
+    });
     let painter = ui.painter_at(scale.lanes);
     for bar in &view.bars {
         paint(&painter, &place, bar, selected == Some(Thing::Job(bar.job)), colours);
@@ -72,7 +75,7 @@ fn paint(painter: &Painter, place: &Places<'_>, bar: &Bar, selected: bool, colou
         backfilled_mark(painter, rect, colours);
     }
     let (words, room) = match bar.kind {
-        Kind::Reserved => (format!("{} reserved", bar.job), 90.0),
+        Kind::Reserved => (format!("kept for {}", bar.job), 90.0),
         _ => (bar.job.to_string(), 34.0),
     };
     if bar.kind != Kind::UntilLimit && seen.height() >= 11.0 && seen.width() > room {

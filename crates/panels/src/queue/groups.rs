@@ -28,7 +28,7 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, width: f32, out: &mut Out
     ui.spacing_mut().item_spacing.y = 0.0;
     let roomy = width >= MIDDLE;
     let exact = |width: f32| Column::exact(width).clip(true);
-    let first = if view.filter == QueueFilter::ByAccount { "account" } else { "why they wait" };
+    let first = if view.filter == QueueFilter::ByAccount { "team" } else { "why they wait" };
     let by_gpus = view.groups().iter().any(|group| group.tally.gpus > 0);
     let mut heads = vec![first, "jobs", if by_gpus { "GPUs" } else { "CPUs" }, "longest wait"];
     let name = if roomy { exact(270.0) } else { Column::remainder().clip(true) };

@@ -14,6 +14,7 @@ use switchyard_view::queue::{Column as By, QueueRow, QueueView, Sort};
 use switchyard_view::scene_state::Thing;
 use switchyard_view::words::{grouped, shape_short, span};
 
+use crate::access::Accessible;
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
@@ -29,8 +30,8 @@ type Head = (&'static str, &'static str, Option<By>);
 const HEADS: [Head; 6] = [
     ("#", "Place in the queue: who is first starts first, unless others fit beside it", Some(By::Place)),
     ("job", "The job's number", Some(By::Job)),
-    ("account, user", "Who pays, and who submitted it", Some(By::Account)),
-    ("nodes × units", "How many nodes or tasks, and how many GPUs (or CPUs) on each", Some(By::Size)),
+    ("team, user", "The account that pays, and who submitted it", Some(By::Account)),
+    ("nodes × GPUs", "How many nodes or tasks, and how many GPUs (or CPUs) on each", Some(By::Size)),
     ("limit", "How long it may run; then it is stopped", Some(By::Limit)),
     ("waits", "Time since it was submitted", Some(By::Wait)),
 ];
@@ -151,7 +152,7 @@ fn head_ui(ui: &mut Ui, (name, about, by): Head, sort: Sort, out: &mut Outbox) {
         let corners = [pos2(rect.left(), flat), pos2(rect.right(), flat), pos2(rect.center().x, tip)];
         ui.painter().add(Shape::convex_polygon(corners.to_vec(), colours.text, Stroke::NONE));
     }
-    if response.on_hover_text(format!("{about}. Click to sort.")).clicked() {
+    if response.explained(&format!("{about}. Click to sort.")).clicked() {
         out.send(Intent::SortQueue(by));
     }
 }
@@ -177,7 +178,7 @@ fn cells(
     let mut named = false;
     row.col(|ui| {
         let name = Label::new(strong(job.spec.id.to_string(), 12.5)).sense(Sense::click()).selectable(false);
-        named = scroll_to_if_focused(ui.add(name)).clicked();
+        named = scroll_to_if_focused(ui.add(name).named(|| format!("Job {}", job.spec.id))).clicked();
     });
     row.col(|ui| {
         swatch(ui, job.account, 9.0);
@@ -190,8 +191,9 @@ fn cells(
         ui.label(shape_short(&job.spec.shape));
         slices(ui, job);
     });
-    words(row, RichText::new(span(job.spec.limit)));
-    words(row, RichText::new(job.waits(view.now)));
+    for (column, value) in [("limit", span(job.spec.limit)), ("waits", job.waits(view.now))] {
+        row.col(|ui| drop(ui.add(Label::new(&value).truncate()).named(|| format!("{column} {value}"))));
+    }
     if view.has_priorities() {
         words(
             row,
@@ -207,7 +209,9 @@ fn cells(
     }
     row.col(|ui| {
         let starts = Label::new(strong(job.expected.short(view.now), 12.5)).truncate();
-        ui.add(starts).on_hover_text(job.expected.about());
+        ui.add(starts)
+            .named(|| format!("start by {}", job.expected.short(view.now)))
+            .on_hover_text(job.expected.about());
     });
     if wide {
         row.col(|ui| axis(ui, job.start_on(view.now, view.axis), job.place == 1));
@@ -256,7 +260,7 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
             let thing = Thing::Job(job.spec.id);
             let (rect, response) =
                 ui.allocate_exact_size(vec2(ui.available_width(), TALL_ROW), Sense::click());
-            let response = scroll_to_if_focused(response);
+            let response = scroll_to_if_focused(response).named(|| format!("Job {}", job.spec.id));
             let colours = UiColours::of(ui);
             if selected == Some(thing) {
                 ui.painter().rect_filled(rect, CornerRadius::same(4), colours.raised);

@@ -1,0 +1,92 @@
+//! What panels tell screen readers beyond egui's own names: headings, groups, and words for what is only painted.
+//!
+//! Texts are closures because the AccessKit tree is built in few frames only.
+
+mod item;
+mod tree;
+
+use std::ops::RangeInclusive;
+
+use egui::accesskit::{Action, ActionData, Node, Role};
+use egui::{Response, Ui};
+
+pub use item::Item;
+pub use tree::regions;
+
+/// Adds to a widget's AccessKit node. The closures run while egui's context is locked and must not use it.
+pub trait Accessible: Sized {
+    fn with_node(self, edit: impl FnOnce(&mut Node)) -> Self;
+
+    /// A tooltip that screen readers get as the description.
+    fn explained(self, about: &str) -> Self;
+
+    /// Makes a label a heading. The first one also names a dialog.
+    fn heading(self) -> Self {
+        self.with_node(|node| node.set_level(2))
+    }
+
+    /// The name of a control whose visible words are missing or say too little.
+    fn named(self, name: impl FnOnce() -> String) -> Self {
+        self.with_node(|node| node.set_label(name()))
+    }
+
+    /// What painted words say, or a label in other words. An empty text hides the widget from screen readers.
+    fn reads(self, text: impl FnOnce() -> String) -> Self {
+        self.with_node(|node| {
+            node.set_role(Role::Paragraph);
+            node.set_value(text());
+        })
+    }
+
+    /// What a chart or drawing shows.
+    fn picture(self, text: impl FnOnce() -> String) -> Self {
+        self.named(text).with_node(|node| node.set_role(Role::Image))
+    }
+
+    /// The key that does the same; its cap is then left out of the name.
+    fn shortcut(self, key: Option<&str>) -> Self {
+        self.with_node(|node| key.into_iter().for_each(|key| node.set_keyboard_shortcut(key)))
+    }
+}
+
+impl Accessible for Response {
+    fn with_node(self, edit: impl FnOnce(&mut Node)) -> Self {
+        self.ctx.accesskit_node_builder(self.id, edit);
+        self
+    }
+
+    fn explained(self, about: &str) -> Self {
+        self.on_hover_text(about).with_node(|node| node.set_description(about))
+    }
+}
+
+/// Makes all that is in `ui` a group with this name.
+pub fn group(ui: &Ui, name: impl FnOnce() -> String) {
+    ui.ctx().accesskit_node_builder(ui.unique_id(), |node| {
+        node.set_role(Role::Group);
+        node.set_label(name());
+    });
+}
+
+/// Completes a painted slider, which moves in steps of one, and returns the value that a screen reader has set.
+pub fn slider(
+    response: &Response,
+    value: f64,
+    range: RangeInclusive<f64>,
+    in_words: impl FnOnce() -> String,
+) -> Option<f64> {
+    let (min, max) = range.into_inner();
+    response.ctx.accesskit_node_builder(response.id, |node| {
+        node.set_numeric_value(value.round());
+        node.set_min_numeric_value(min);
+        node.set_max_numeric_value(max);
+        node.set_numeric_value_step(1.0);
+        node.set_value(in_words());
+    });
+    response.ctx.input(|input| {
+        match input.accesskit_action_requests(response.id, Action::SetValue).last()?.data {
+            Some(ActionData::NumericValue(value)) => Some(value.max(min).min(max)),
+            _ => None,
+        }
+    })
+}

@@ -1,0 +1,153 @@
+//! egui's AccessKit tree as named regions in reading order, without the containers that only serve the layout.
+
+use std::collections::HashMap;
+
+use egui::accesskit::{Node, NodeId, TreeUpdate};
+use egui::{Context, Id, LayerId, Order, Rect, WidgetRect};
+
+use super::Item;
+
+/// The id of each area and the name of its region, in reading order. `OTHERS` are named by their first heading.
+const REGIONS: [(&str, &str); 12] = [
+    ("lab", "Lab"),
+    ("card", "What is happening"),
+    ("strip", "What is happening"),
+    ("coach", "Try this"),
+    ("captions", "Captions"),
+    ("inspector", "Selection"),
+    ("pen hint", "Draw a cut"),
+    (OTHERS, "Note"),
+    ("top", "Playback and figures"),
+    ("dock", "Details"),
+    ("tape", "Timeline"),
+    ("colouring", "Colours"),
+];
+const OTHERS: &str = "";
+/// Items whose middles differ by less than this stand on one line, in logical pixels.
+const SAME_LINE: f32 = 8.0;
+
+/// The regions and dialogs of the pass that has just ended with this tree.
+pub fn regions(ctx: &Context, update: &TreeUpdate) -> Vec<Item> {
+    let mut tree = Tree {
+        nodes: update.nodes.iter().map(|(id, node)| (*id, (node, None))).collect(),
+        popups: Vec::new(),
+    };
+    ctx.viewport(|viewport| {
+        for (layer, widgets) in viewport.prev_pass.widgets.layers() {
+            if layer.order == Order::Foreground {
+                tree.popups.push((layer.id, None));
+            }
+            for widget in widgets {
+                if let Some((_, place)) = tree.nodes.get_mut(&widget.id.accesskit_id()) {
+                    *place = Some(*widget);
+                }
+            }
+        }
+    });
+    let Some(&(root, _)) = tree.nodes.get(&egui::accesskit_root_id().accesskit_id()) else {
+        return Vec::new();
+    };
+    let mut layers: Vec<(LayerId, Vec<Item>)> = Vec::new();
+    for child in root.children() {
+        let Some(&(_, Some(WidgetRect { layer_id, .. }))) = tree.nodes.get(child) else { continue };
+        let mut items = Vec::new();
+        tree.collect(*child, &mut items);
+        match layers.iter_mut().find(|(layer, _)| *layer == layer_id) {
+            Some((_, earlier)) => earlier.append(&mut items),
+            None if items.is_empty() || layer_id.order == Order::Tooltip => {}
+            None => layers.push((layer_id, items)),
+        }
+    }
+    let mut regions: Vec<(usize, Item)> = Vec::new();
+    for (layer, items) in layers {
+        let (rank, region) = tree.region(ctx, layer, by_lines(items));
+        regions.insert(regions.partition_point(|(other, _)| *other <= rank), (rank, region));
+    }
+    regions.into_iter().map(|(_, region)| region).collect()
+}
+
+struct Tree<'a> {
+    nodes: HashMap<NodeId, (&'a Node, Option<WidgetRect>)>,
+    /// Each area in the foreground, and the name of the button that opened it.
+    popups: Vec<(Id, Option<String>)>,
+}
+
+impl Tree<'_> {
+    fn collect(&mut self, id: NodeId, items: &mut Vec<Item>) {
+        let Some(&(node, Some(widget))) = self.nodes.get(&id) else { return };
+        let Some(mut item) = Item::of(id.0, node, widget.rect) else {
+            return node.children().iter().for_each(|child| self.collect(*child, items));
+        };
+        if let Some((label, _)) = node.labelled_by().first().and_then(|label| self.nodes.get(label)) {
+            item.name = label.value().unwrap_or(&item.name).to_owned();
+        }
+        if item.role == "group" {
+            node.children().iter().for_each(|child| self.collect(*child, &mut item.children));
+            item.children = by_lines(item.children);
+        } else if !widget.interact_rect.shrink(2.0).contains(widget.rect.center()) {
+            item.set("data-clipped", Some(""));
+        }
+        if let Some((_, opener)) = self.popups.iter_mut().find(|(popup, _)| *popup == widget.id.with("popup"))
+        {
+            *opener = Some(item.name.clone());
+            item.set("aria-expanded", Some("true"));
+        }
+        items.push(item);
+    }
+
+    /// A layer's region with its rank in the reading order; dialogs come first.
+    fn region(&self, ctx: &Context, layer: LayerId, children: Vec<Item>) -> (usize, Item) {
+        let listed = |id: Id| {
+            REGIONS
+                .iter()
+                .zip(1..)
+                .find(|((area, _), _)| Id::new(area) == id)
+                .map(|((_, name), rank)| (rank, *name))
+        };
+        let heading = children.iter().find(|item| item.role == "heading").map(|item| item.name.as_str());
+        let has_controls = children.iter().any(|item| !matches!(item.role, "text" | "paragraph" | "heading"));
+        let popup = self.popups.iter().find(|(popup, _)| has_controls && *popup == layer.id);
+        let (role, (rank, name)) = match (listed(layer.id), popup) {
+            (Some(known), _) => ("region", known),
+            (None, Some((_, opener))) => ("dialog", (0, opener.as_deref().or(heading).unwrap_or("Menu"))),
+            (None, None) => {
+                let (rank, name) = listed(Id::new(OTHERS)).unwrap_or_default();
+                ("region", (rank, heading.unwrap_or(name)))
+            }
+        };
+        let (rect, modal, usable) = ctx.memory(|memory| {
+            (
+                memory.area_rect(layer.id),
+                memory.top_modal_layer() == Some(layer),
+                memory.allows_interaction(layer),
+            )
+        });
+        let mut region = Item::new(layer.id.with("region").value(), role, name, rect.unwrap_or(Rect::ZERO));
+        region.set("aria-modal", modal.then_some("true"));
+        region.set("inert", (!usable).then_some(""));
+        region.children = children;
+        (rank, region)
+    }
+}
+
+/// Orders each line from the left, also where it was laid out from the right, and joins its labels: a table is read by rows.
+fn by_lines(items: Vec<Item>) -> Vec<Item> {
+    let same_line = |a: &Item, b: &Item| (a.rect.center().y - b.rect.center().y).abs() < SAME_LINE;
+    let mut ordered: Vec<Item> = Vec::with_capacity(items.len());
+    for item in items {
+        let is_right =
+            |other: &&Item| same_line(other, &item) && other.rect.left() >= item.rect.right() - 1.0;
+        let after = ordered.iter().rev().take_while(is_right).count();
+        ordered.insert(ordered.len() - after, item);
+    }
+    ordered.dedup_by(|next, line| {
+        let joins = line.role == "text" && next.role == "text" && same_line(line, next);
+        if joins {
+            line.name += if line.name.ends_with(['.', ',', ':', ';', '?']) { " " } else { ", " };
+            line.name += &next.name;
+            line.rect = line.rect.union(next.rect);
+        }
+        joins
+    });
+    ordered
+}

@@ -1,0 +1,63 @@
+//! What a listener hears, and what not.
+#![allow(clippy::unwrap_used)]
+
+use switchyard_sim::Command;
+
+use super::*;
+use crate::testing::{job, pass, world};
+
+fn listen(announcer: &mut Announcer, secs: std::ops::Range<u32>) -> Vec<String> {
+    secs.filter_map(|now| announcer.take(now.into())).collect()
+}
+
+#[test]
+fn answers_come_first_and_a_newer_sentence_replaces_its_topic() {
+    let mut announcer = Announcer::default();
+    announcer.offer(Topic::Leader, "None leads.", 0.0);
+    announcer.offer(Topic::Leader, "B leads.", 0.0);
+    announcer.offer(Topic::Act, "You killed A.", 0.0);
+    assert_eq!(listen(&mut announcer, 0..60), ["You killed A.", "B leads."]);
+}
+
+#[test]
+fn trouble_of_one_kind_is_told_once_but_an_answer_each_time() {
+    let mut announcer = Announcer::default();
+    let mut heard = Vec::new();
+    for now in [0, 10, 100] {
+        announcer.offer(Topic::Trouble, &format!("n{now} is down."), now.into());
+        announcer.offer(Topic::Answer, "No.", now.into());
+        heard.extend(listen(&mut announcer, now..now + 10));
+    }
+    assert_eq!(heard, ["No.", "n0 is down.", "No.", "No.", "n100 is down."]);
+}
+
+#[test]
+fn a_long_text_is_not_interrupted_and_what_grew_stale_meanwhile_is_dropped() {
+    let mut announcer = Announcer::default();
+    announcer.offer(Topic::Lab, &"word ".repeat(90), 0.0);
+    announcer.offer(Topic::Caption, "B asks for votes.", 0.0);
+    announcer.offer(Topic::Baseline, "20 wait instead of 4.", 0.0);
+    assert_eq!(listen(&mut announcer, 0..15).len(), 1);
+    assert_eq!(listen(&mut announcer, 15..60), ["20 wait instead of 4."]);
+}
+
+#[test]
+fn ordinary_jobs_are_no_news_but_the_death_of_a_leader_and_its_successor_are() {
+    let mut world = world(4, vec![job(1, "a", 40, 20, 3), job(2, "a", 41, 600, 2)], 30);
+    let topics = |seen: Seen, world: &_| {
+        seen.news(world, false).into_iter().map(|(topic, _)| topic).collect::<Vec<_>>()
+    };
+    let seen = Seen::of(&world);
+    pass(&mut world, 100);
+    assert_eq!(topics(seen, &world), []);
+    let leader = world.leader().unwrap().0.id();
+    world.apply(Command::CrashReplica(leader)).unwrap();
+    assert_eq!(topics(seen, &world), [Topic::Leader, Topic::Act]);
+    let [racks, control, _] = describe_scene(&world);
+    assert_eq!(racks, "2 racks with 4 nodes: jobs run on 16 of 32 GPUs.");
+    assert!(control.ends_with(&format!("None leads. Switched off: {}.", leader.letter())));
+    let seen = Seen::of(&world);
+    assert_eq!(topics(seen, &world), []);
+    pass(&mut world, 30);
+    assert_eq!(topics(seen, &world), [Topic::Leader]);
+}

@@ -1,0 +1,59 @@
+//! Finds what is worth announcing in a running world.
+
+use switchyard_sim::{Event, World};
+
+use super::Topic;
+use crate::captions::covers;
+use crate::events::{is_news, sentence};
+
+/// How a world stood when it was last looked at.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Seen {
+    events: u64,
+    had_leader: bool,
+    violations: usize,
+}
+
+impl Seen {
+    pub fn of(world: &World) -> Self {
+        Seen {
+            events: world.events_dropped() + world.events().len() as u64,
+            had_leader: world.leader().is_some(),
+            violations: world.violations().len(),
+        }
+    }
+
+    /// The newest sentence of each topic since then. With `captions` on, trouble that they tell is left to them.
+    pub fn news(self, world: &World, captions: bool) -> Vec<(Topic, String)> {
+        let now = Seen::of(world);
+        let mut news = Vec::new();
+        if self.had_leader && !now.had_leader {
+            news.push((Topic::Leader, "There is no leader now, so no job can start.".to_owned()));
+        }
+        if let Some(violation) = world.violations().get(self.violations) {
+            news.push((Topic::Safety, format!("A safety rule broke: {}.", violation.invariant.name())));
+        }
+        let fresh = usize::try_from(now.events.saturating_sub(self.events)).unwrap_or(usize::MAX);
+        for record in world.events().iter().rev().take(fresh) {
+            if let Some(topic) = topic(&record.event)
+                && !(captions && topic == Topic::Trouble && covers(&record.event))
+                && news.iter().all(|(other, _)| *other != topic)
+            {
+                news.push((topic, sentence(world, &record.event)));
+            }
+        }
+        news
+    }
+}
+
+fn topic(event: &Event) -> Option<Topic> {
+    match event {
+        Event::Intervened(_) | Event::Ordered(_) | Event::BackfillSet(_) | Event::PolicySet(_) => {
+            Some(Topic::Act)
+        }
+        Event::Answered { .. } | Event::Regrouped { .. } => Some(Topic::Answer),
+        Event::LeaderElected { .. } => Some(Topic::Leader),
+        Event::LeaderStoodDown { .. } => None,
+        event => is_news(event).then_some(Topic::Trouble),
+    }
+}

@@ -1,0 +1,33 @@
+//! How much the whole page is enlarged: for the visitor's text size, and in projector mode.
+
+/// Projector mode enlarges until the page is this wide or this high, in logical pixels: the card and an open dock still fit.
+const PROJECTED: (f32, f32) = (1_120.0, 600.0);
+/// The panels need this width.
+const NARROWEST: f32 = 320.0;
+
+/// CSS pixels for each logical one, on a page of this size in CSS pixels. `text_size` is 1 for a browser's usual text.
+pub fn page_scale((width, height): (f32, f32), text_size: f32, projector: bool) -> f32 {
+    let projected = if projector { (width / PROJECTED.0).min(height / PROJECTED.1).max(1.0) } else { 0.0 };
+    text_size.max(projected).min((width / NARROWEST).max(1.0))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_page_grows_as_far_as_its_panels_fit() {
+        for (size, text_size, projector, logical_width) in [
+            ((1_920.0, 1_080.0), 1.0, false, 1_920.0),
+            ((1_920.0, 1_080.0), 1.0, true, 1_120.0),
+            ((3_840.0, 2_160.0), 1.0, true, 1_120.0),
+            ((1_920.0, 900.0), 1.0, true, 1_280.0),
+            ((1_920.0, 1_080.0), 2.0, true, 960.0),
+            ((800.0, 450.0), 1.0, true, 800.0),
+            ((390.0, 844.0), 2.0, false, 320.0),
+        ] {
+            let width = size.0 / page_scale(size, text_size, projector);
+            assert!((width - logical_width).abs() < 0.1, "{size:?}: {width}");
+        }
+    }
+}

@@ -1,0 +1,124 @@
+//! Hands egui's AccessKit tree to the page, which mirrors it as HTML for screen readers.
+
+mod requests;
+
+use std::fmt::Write;
+
+use bevy::prelude::*;
+use bevy::window::PrimaryWindow;
+use bevy_egui::{EguiContext, EguiInput, EguiOutput, EguiPostUpdateSet};
+use egui::Event;
+use serde_json::Value;
+use switchyard_panels::access::{Item, regions};
+use switchyard_view::announce::{Topic, describe_scene};
+use wasm_bindgen::prelude::*;
+
+use crate::app::AppSystems;
+use crate::camera::FreeRect;
+use crate::driver::{IntentMessage, Simulation};
+
+/// Without input the tree is built once in this many seconds.
+const EVERY_SECS: f64 = 1.0;
+/// After a key or a click it is built in this many passes: an intent, its view and a new area's size take one each.
+const PASSES_AFTER_INPUT: u8 = 5;
+
+/// A sentence for the live region.
+#[derive(Message, Clone, Debug)]
+pub(crate) struct Announce(pub(crate) Topic, pub(crate) String);
+
+#[derive(Resource, Default)]
+struct Mirrored {
+    at_secs: f64,
+    passes_due: u8,
+}
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = switchyardShell, js_name = showControls)]
+    fn show_controls(json: &str);
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.add_message::<Announce>().insert_resource(Mirrored { passes_due: PASSES_AFTER_INPUT, ..default() });
+    app.add_systems(Update, prepare.in_set(AppSystems::Decide));
+    app.add_systems(PostUpdate, publish.after(EguiPostUpdateSet::ProcessOutput));
+}
+
+/// Decides whether this frame's pass builds the tree.
+fn prepare(
+    context: Single<(&mut EguiContext, &mut EguiInput)>,
+    mut intents: MessageReader<IntentMessage>,
+    time: Res<Time<Real>>,
+    mut mirrored: ResMut<Mirrored>,
+) {
+    let (mut context, mut input) = context.into_inner();
+    let ctx = context.get_mut();
+    requests::deliver(ctx, &mut input.events);
+    let acts = |event: &Event| {
+        matches!(
+            event,
+            Event::Key { .. }
+                | Event::Text(_)
+                | Event::PointerButton { .. }
+                | Event::AccessKitActionRequest(_)
+        )
+    };
+    // A drag sends an intent with every frame.
+    if (intents.read().count() > 0 && !ctx.egui_is_using_pointer()) || input.events.iter().any(acts) {
+        mirrored.passes_due = PASSES_AFTER_INPUT;
+    }
+    if mirrored.passes_due > 0 || time.elapsed_secs_f64() - mirrored.at_secs >= EVERY_SECS {
+        ctx.enable_accesskit();
+    }
+}
+
+fn publish(
+    context: Single<(&mut EguiContext, &mut EguiOutput)>,
+    window: Single<&Window, With<PrimaryWindow>>,
+    (simulation, free): (Res<Simulation>, Res<FreeRect>),
+    time: Res<Time<Real>>,
+    mut mirrored: ResMut<Mirrored>,
+) {
+    let (mut context, mut output) = context.into_inner();
+    let (Some(update), Some(free)) = (output.platform_output.accesskit_update.take(), free.0) else { return };
+    let ctx = context.get_mut();
+    ctx.disable_accesskit();
+    *mirrored =
+        Mirrored { at_secs: time.elapsed_secs_f64(), passes_due: mirrored.passes_due.saturating_sub(1) };
+    let mut regions = regions(ctx, &update);
+    regions.push(scene(&simulation, free, ctx.memory(|memory| memory.top_modal_layer().is_some())));
+    let mut json = format!(r#"{{"focus":"{}","regions":"#, update.focus.0);
+    write_items(&mut json, &regions, window.scale_factor() / window.resolution.base_scale_factor());
+    json.push('}');
+    show_controls(&json);
+}
+
+fn scene(simulation: &Simulation, free: Rect, behind_dialog: bool) -> Item {
+    let rect = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
+    let mut scene = Item::new(0, "region", "Scene", rect);
+    let lines = describe_scene(simulation.world());
+    scene.children = lines.iter().zip(1..).map(|(line, id)| Item::new(id, "paragraph", line, rect)).collect();
+    scene.attributes.extend(behind_dialog.then(|| ("inert", String::new())));
+    scene
+}
+
+/// The `Item`s of `web/shell/mirror.mjs`; `scale` is the CSS pixels of a logical one.
+fn write_items(json: &mut String, items: &[Item], scale: f32) {
+    let comma = |place: usize| if place > 0 { "," } else { "" };
+    json.push('[');
+    for (place, Item { id, role, name, rect, attributes, children }) in items.iter().enumerate() {
+        let edges = [rect.left(), rect.top(), rect.width(), rect.height()]
+            .map(|length| (length * scale).round() as i32);
+        let name = Value::from(name.as_str());
+        let _ =
+            write!(json, r#"{}{{"id":"{id}","role":"{role}","name":{name},"box":{edges:?},"#, comma(place));
+        json.push_str(r#""attributes":{"#);
+        for (place, (key, value)) in attributes.iter().enumerate() {
+            let _ = write!(json, r#"{}"{key}":{}"#, comma(place), Value::from(value.as_str()));
+        }
+        json.push_str(r#"},"children":"#);
+        write_items(json, children, scale);
+        json.push('}');
+    }
+    json.push(']');
+}

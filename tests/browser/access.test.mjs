@@ -1,0 +1,150 @@
+// The page as a screen reader gets it, from the browser's accessibility tree; and in projector mode.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { PHONE, useBrowser } from './harness/browser.mjs';
+import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+/** @import { Visit } from './harness/visit.mjs' */
+
+useBrowser();
+
+/**
+ * The nodes of Chromium's accessibility tree, in reading order.
+ * @param {Visit} visited
+ */
+async function tree(visited) {
+  await visited.frames(8);
+  const { nodes } = await (await visited.devtools()).send('Accessibility.getFullAXTree');
+  const byId = new Map(nodes.map((node) => [node.nodeId, node]));
+  /** @type {(node?: typeof nodes[0]) => typeof nodes} */
+  const walk = (node) => (node ? [node, ...(node.childIds ?? []).flatMap((id) => walk(byId.get(id)))] : []);
+  return walk(nodes[0]).slice(1).filter((node) => !node.ignored).map((node) => ({
+    role: node.role?.value,
+    name: node.name?.value,
+    value: node.value?.value,
+    is: Object.fromEntries((node.properties ?? []).map(({ name, value }) => [name, value.value])),
+  }));
+}
+
+/** @param {Visit} visited */
+async function focused(visited) {
+  const node = (await tree(visited)).find((node) => node.is.focused);
+  return `${node?.role} ${node?.name}`;
+}
+
+/**
+ * What a screen reader does to press a control: focus and a click without a pointer.
+ * @param {Visit} visited
+ * @param {'button' | 'switch'} role
+ * @param {string | RegExp} name
+ */
+async function activate(visited, role, name) {
+  const control = visited.page.getByRole(role, { name, exact: true, disabled: false }).first();
+  await control.focus();
+  await control.dispatchEvent('click');
+  await visited.frames(6);
+}
+
+test('regions come in reading order, and every control of every tab has a name', async (t) => {
+  const visited = await visitReady(t);
+  await visited.act('pause');
+  const first = await tree(visited);
+  const regions = first.filter((node) => node.role === 'region').map((node) => node.name);
+  assert.match(regions.join(), /^What is happening,.*Playback and figures,Details,Timeline,.*Scene$/);
+  assert.ok(first.some((node) => /^\d+ safety rules hold$/.test(node.name)));
+  assert.equal(first.find((node) => node.name === 'Kill the leader')?.is.keyshortcuts, 'K');
+  for (const tab of ['Gantt', 'Queue', 'Raft', 'Terminal', 'Events', /Invariants|Safety/, 'Compare', 'Charts']) {
+    await activate(visited, 'button', tab);
+    const nodes = await tree(visited);
+    assert.ok(nodes.some((node) => node.is.pressed === 'true' && node.name.match(tab)), `${tab} is open`);
+    assert.deepEqual(nodes.filter((node) => node.is.focusable && !node.name), [], `${tab}`);
+  }
+  assertNoErrors(visited);
+});
+
+test('the focus follows Tab, goes into a dialog and back, and sliders and shortcuts work from it', async (t) => {
+  const visited = await visitReady(t);
+  const { page } = visited;
+  await visited.key('Tab');
+  assert.equal(await focused(visited), 'button Pause');
+  await page.keyboard.press('Space');
+  assert.equal(await focused(visited), 'button Play');
+  await page.keyboard.press('Tab');
+  assert.equal(await focused(visited), 'button Step');
+  await page.keyboard.press('?');
+  assert.equal(await focused(visited), 'dialog Keys and marks');
+  assert.ok((await tree(visited)).every((node) => node.role !== 'region'), 'nothing behind it can be reached');
+  await page.keyboard.press('Escape');
+  assert.equal(await focused(visited), 'button Step');
+  const speed = page.getByRole('slider', { name: 'Speed' });
+  await speed.fill('6');
+  await visited.until('real time', (state) => state.speed === 1);
+  await visited.frames(3);
+  await page.keyboard.press('ArrowRight');
+  assert.equal(await focused(visited), 'slider Speed');
+  assert.equal(await speed.getAttribute('aria-valuetext'), '3×');
+  await page.keyboard.press('Escape');
+  assert.match(await focused(visited), /^application/);
+  await page.keyboard.press('Space');
+  await visited.until('time passes', (state) => state.playing);
+  assertNoErrors(visited);
+});
+
+test('an act, what came of it and a new leader are each announced once', async (t) => {
+  const visited = await visitReady(t);
+  /** @type {string[]} */
+  const heard = [];
+  await visited.page.exposeFunction('hear', (/** @type {string} */ text) => heard.push(text));
+  await visited.page.locator('#live').evaluate((live) => {
+    new MutationObserver(() => Reflect.get(window, 'hear')(live.textContent)).observe(live, { childList: true });
+  });
+  /** @param {RegExp} pattern */
+  const count = (pattern) => heard.filter((text) => pattern.test(text)).length;
+  /** @param {RegExp} pattern */
+  const listenFor = async (pattern) => {
+    for (let round = 0; round < 40 && count(pattern) === 0; round += 1) await visited.settle();
+    await visited.settle();
+  };
+  const [answer, baseline, leader] = [/^Backfill is off/, /instead of/, /elected|\b[A-E] leads/];
+  await activate(visited, 'switch', /Backfill/);
+  await listenFor(baseline);
+  assert.equal(count(baseline), 1, heard.join('\n'));
+  const backfill = (await tree(visited)).find((node) => node.role === 'switch' && /Backfill/.test(node.name));
+  assert.equal(backfill?.is.checked, 'false');
+  await visited.page.keyboard.press('k');
+  await listenFor(leader);
+  assert.deepEqual([answer, leader].map(count), [1, 1], heard.join('\n'));
+  assertNoErrors(visited);
+});
+
+test('on a phone the terminal is a real text field, and what is typed stays text', async (t) => {
+  const visited = await visitReady(t, { settings: PHONE });
+  const { page } = visited;
+  await visited.act('pause');
+  await visited.tap(...await visited.locate('Terminal'));
+  await visited.tap(...await visited.locate('Command line'));
+  assert.equal(await focused(visited), 'textbox Command line');
+  // A soft keyboard sends text without keys.
+  await page.keyboard.insertText('<img>');
+  await page.keyboard.press('x');
+  assert.equal((await tree(visited)).find((node) => node.role === 'textbox')?.value, '<img>x');
+  await page.keyboard.press('Enter');
+  await visited.untilText(/<img>x/, 'Terminal panel');
+  assert.equal(await page.locator('#controls img').count(), 0);
+  assert.equal(await page.getByRole('textbox').inputValue(), '');
+  assertNoErrors(visited);
+});
+
+test('projector mode enlarges the page, and clicks still land', async (t) => {
+  const visited = await visitReady(t);
+  await visited.page.setViewportSize({ width: 1920, height: 1080 });
+  await visited.press('Pause');
+  for (const height of [48, 28]) {
+    await visited.press('Menu');
+    await visited.press('Projector mode');
+    await visited.locate('Play');
+    assert.equal((await visited.page.getByRole('button', { name: 'Play', exact: true }).boundingBox())?.height, height);
+  }
+  assertNoErrors(visited);
+});

@@ -1,0 +1,125 @@
+// Connects the elements of mirror.mjs with the app: their clicks, values and keys go to it, and the browser's focus follows the app's.
+
+import { element } from './elements.mjs';
+import { mirror } from './mirror.mjs';
+
+/** @import { Item } from './mirror.mjs' */
+
+const stage = element('stage');
+const canvas = element('switchyard-canvas');
+const controls = element('controls');
+const CLIPBOARD_KEYS = new Set(['c', 'v', 'x']);
+
+/** Whether the focus moves because the app's has. */
+let following = false;
+/** Whether the app has yet to learn where the focus is. */
+let focusPending = false;
+/** Who works with a pointer keeps the focus on the canvas. */
+let usesPointer = false;
+/** @type {Element | null} where the focus was before a dialog took it */
+let opener = null;
+
+/**
+ * Takes the app's regions, and the id of its focused control.
+ * @param {string} json
+ */
+export function showControls(json) {
+  /** @type {{ focus: string, regions: Item[] }} */
+  const { focus, regions } = JSON.parse(json);
+  const active = document.activeElement;
+  const hadFocus = stage.contains(active) && document.hasFocus();
+  const region = active?.closest('#controls > *');
+  const dialogBefore = topDialog();
+  following = true;
+  mirror(controls, regions);
+  const dialog = topDialog();
+  if (dialog && !dialogBefore) opener = active;
+  const focused = controls.querySelector(`[data-id="${focus}"]`);
+  const opened = dialog !== dialogBefore && !dialog?.contains(focused) && dialog;
+  const closed = !dialog && dialogBefore && opener !== canvas && opener;
+  // A control that has gone or lost the app's focus hands it to its region, where a screen reader can read on.
+  const stays = active === canvas ? canvas : region;
+  const places = usesPointer ? [focused, canvas] : [opened, focused, closed, stays, controls.firstElementChild, canvas];
+  const place = places.find((one) => one instanceof Element && one.isConnected && !one.closest('[inert]'));
+  const moves = hadFocus && place instanceof HTMLElement && place !== document.activeElement;
+  if (moves) place.focus({ preventScroll: true });
+  following = false;
+  focusPending = false;
+  if (moves && place !== focused && place !== canvas) request('focus', place);
+}
+
+function topDialog() {
+  return [...controls.querySelectorAll(':scope > [role="dialog"]:not([inert])')].at(-1);
+}
+
+/** Hands what is done to the elements on to the app. */
+export function watchControls() {
+  controls.addEventListener('click', ({ target }) => {
+    if (!(target instanceof HTMLButtonElement)) return;
+    usesPointer = false;
+    request('click', target);
+  });
+  controls.addEventListener('input', ({ target }) => {
+    if (target instanceof HTMLInputElement) request(target.type === 'range' ? 'number' : 'text', target, target.value);
+  });
+  for (const kind of /** @type {const} */ (['keydown', 'keyup'])) controls.addEventListener(kind, forwardKey);
+  // The app hears these on the document and edits the text itself.
+  for (const kind of ['cut', 'paste']) controls.addEventListener(kind, (event) => event.preventDefault());
+  canvas.addEventListener('pointerdown', () => { usesPointer = true; });
+  canvas.addEventListener('keydown', () => { usesPointer = false; });
+  for (const kind of /** @type {const} */ (['focus', 'blur'])) stage.addEventListener(kind, onFocusChange, true);
+}
+
+/**
+ * For the app the canvas has the focus as long as it or any of the controls has.
+ * @param {FocusEvent} event
+ */
+function onFocusChange(event) {
+  if (!event.isTrusted || !(event.target instanceof HTMLElement)) return;
+  const within = following || (event.relatedTarget instanceof Node && stage.contains(event.relatedTarget));
+  if (event.target === canvas) {
+    if (within) event.stopPropagation();
+    if (within && !following && event.type === 'focus') request('focus', canvas);
+    return;
+  }
+  if (!within) canvas.dispatchEvent(new FocusEvent(event.type));
+  if (event.type === 'focus' && !following) {
+    usesPointer = false;
+    focusPending = true;
+    request('focus', event.target);
+  }
+}
+
+/**
+ * All keys take one way, through the canvas, so that they keep their order while the focus moves.
+ * @param {KeyboardEvent} event
+ */
+function forwardKey(event) {
+  event.stopPropagation();
+  // What a soft keyboard or an input method writes comes as an input event.
+  if (event.isComposing || ['Unidentified', 'Process', 'Dead'].includes(event.key)) return;
+  // The app would take this space for Pause.
+  if (focusPending && event.key === ' ' && event.target instanceof HTMLButtonElement) {
+    event.preventDefault();
+    if (event.type === 'keydown') event.target.click();
+    return;
+  }
+  if (!((event.ctrlKey || event.metaKey) && CLIPBOARD_KEYS.has(event.key.toLowerCase()))) event.preventDefault();
+  if (event.type === 'keydown' && event.key === 'Escape' && !topDialog()) {
+    following = true;
+    canvas.focus();
+    following = false;
+  }
+  const { key, code, location, repeat, shiftKey, ctrlKey, altKey, metaKey } = event;
+  const modifierAltGraph = event.getModifierState('AltGraph');
+  canvas.dispatchEvent(new KeyboardEvent(event.type, { key, code, location, repeat, shiftKey, ctrlKey, altKey, metaKey, modifierAltGraph }));
+}
+
+/**
+ * @param {Parameters<Window['wasmBindings']['switchyard_control']>[0]} action
+ * @param {HTMLElement} target
+ */
+function request(action, target, value = '') {
+  const isControl = target.matches('button, input');
+  window.wasmBindings.switchyard_control(action === 'focus' && !isControl ? 'blur' : action, target.dataset.id ?? '', value);
+}

@@ -1,0 +1,96 @@
+// Keeps invisible HTML elements over the canvas, one for each control and text that the app paints. They stay from one
+// update to the next, so that a screen reader keeps its place.
+
+/**
+ * @typedef {object} Item
+ * @property {string} id
+ * @property {string} role an ARIA role, or `text`
+ * @property {string} name
+ * @property {number[]} box left, top, width and height in CSS pixels
+ * @property {Record<string, string>} attributes
+ * @property {Item[]} children
+ */
+
+/** @type {Record<string, string>} */
+const TAGS = {
+  text: 'p', paragraph: 'p', heading: 'h2', region: 'section', button: 'button', link: 'button', switch: 'button', radio: 'button',
+  slider: 'input', textbox: 'input', spinbutton: 'input',
+};
+const NAMED_BY_CONTENT = new Set(['p', 'h2', 'button']);
+const ROLES_OF_TAGS = new Set(['text', 'paragraph', 'heading', 'region', 'button', 'slider', 'textbox']);
+const TEXT_FIELD = { type: 'text', autocomplete: 'off', autocapitalize: 'off', autocorrect: 'off', spellcheck: 'false' };
+/** @type {Record<string, Record<string, string>>} */
+const FIXED = { slider: { type: 'range' }, textbox: TEXT_FIELD, spinbutton: TEXT_FIELD, region: { tabindex: '-1' }, dialog: { tabindex: '-1' } };
+
+/** @type {WeakMap<Element, { attributes: Record<string, string>, place: string }>} */
+const written = new WeakMap();
+
+/**
+ * Makes the children of `parent` stand for `items`, and touches only what has changed.
+ * @param {HTMLElement} parent
+ * @param {Item[]} items
+ * @param {number[]} origin the parent's place
+ */
+export function mirror(parent, items, origin = [0, 0]) {
+  const tags = new Map(items.map((item) => [item.id, tagOf(item)]));
+  /** @type {Map<string | undefined, HTMLElement>} */
+  const kept = new Map();
+  for (const child of [...parent.children]) {
+    if (child instanceof HTMLElement && tags.get(child.dataset.id ?? '') === child.localName) kept.set(child.dataset.id, child);
+    else child.remove();
+  }
+  let next = parent.firstElementChild;
+  for (const item of items) {
+    const element = kept.get(item.id) ?? document.createElement(tagOf(item));
+    update(element, item, origin);
+    // Moving an element takes its focus away, so the others move around it.
+    if (element === next || element.contains(document.activeElement)) next = element.nextElementSibling;
+    else parent.insertBefore(element, next);
+  }
+}
+
+/** @param {Item} item */
+function tagOf(item) {
+  return TAGS[item.role] ?? 'div';
+}
+
+/**
+ * @param {HTMLElement} element
+ * @param {Item} item
+ * @param {number[]} origin
+ */
+function update(element, item, origin) {
+  const before = written.get(element) ?? { attributes: {}, place: '' };
+  /** @type {Record<string, string>} */
+  const attributes = { 'data-id': item.id, ...FIXED[item.role], ...item.attributes };
+  if (!ROLES_OF_TAGS.has(item.role)) attributes.role = item.role;
+  if (!NAMED_BY_CONTENT.has(element.localName)) {
+    attributes['aria-label'] = item.name;
+    mirror(element, item.children, item.box);
+  } else if (element.textContent !== item.name) {
+    element.textContent = item.name;
+  }
+  for (const name of Object.keys(before.attributes)) if (!(name in attributes)) element.removeAttribute(name);
+  for (const [name, value] of Object.entries(attributes)) if (before.attributes[name] !== value) element.setAttribute(name, value);
+  const [left, top, width, height] = item.box;
+  const place = `left:${left - origin[0]}px;top:${top - origin[1]}px;width:${width}px;height:${height}px`;
+  if (place !== before.place) element.style.cssText = place;
+  if (element instanceof HTMLInputElement) updateField(element, attributes, before.attributes);
+  written.set(element, { attributes, place });
+}
+
+/**
+ * @param {HTMLInputElement} field
+ * @param {Record<string, string>} now
+ * @param {Record<string, string>} before
+ */
+function updateField(field, now, before) {
+  const value = now.value ?? '';
+  // The app repeats what a soft keyboard wrote here; setting it again would end the word that is being composed.
+  if (field.value === value && before.value !== value) return;
+  if (field.value !== value) field.value = value;
+  const ends = ['data-anchor', 'data-caret'];
+  if (!(ends[0] in now) || ['value', ...ends].every((name) => now[name] === before[name])) return;
+  const [anchor, caret] = ends.map((name) => [...value].slice(0, Number(now[name])).join('').length);
+  field.setSelectionRange(Math.min(anchor, caret), Math.max(anchor, caret), caret < anchor ? 'backward' : 'forward');
+}
