@@ -1,0 +1,81 @@
+//! The list of labs, over everything else.
+
+use egui::{
+    Align, Button, Context, Frame, Id, Layout, Modal, RichText, ScrollArea, TextFormat, Ui, text::LayoutJob,
+    vec2,
+};
+use switchyard_view::intent::Intent;
+use switchyard_view::lab::{LabIntent, LabList, ListEntry};
+
+use crate::access::Accessible;
+use crate::focus::{KeyboardScroll, scroll_to_if_focused};
+use crate::marks::Icon;
+use crate::outbox::Outbox;
+use crate::style::CARD_RADIUS;
+use crate::ui_colours::UiColours;
+use crate::widgets::{icon_button, muted, small, strong, strong_font};
+
+/// The labs to choose from. `problem` is why a lab or the list can't be had.
+pub fn list_ui(ctx: &Context, list: &LabList, is_loading: bool, problem: Option<&str>, out: &mut Outbox) {
+    let colours = UiColours::of_context(ctx);
+    let frame = Frame::new()
+        .fill(colours.panel)
+        .stroke((1.0, colours.line))
+        .corner_radius(CARD_RADIUS)
+        .inner_margin(14);
+    let modal = Modal::new(Id::new("labs")).frame(frame).show(ctx, |ui| {
+        let room = ctx.content_rect().size();
+        ui.set_width((room.x - 60.0).clamp(100.0, 680.0));
+        ui.horizontal(|ui| {
+            ui.label(strong("Labs", 16.0)).heading();
+            ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
+                if icon_button(ui, Icon::Close, false, "Close (Esc)").clicked() {
+                    out.send(Intent::Lab(LabIntent::CloseList));
+                }
+            });
+        });
+        let height = (room.y - 110.0).max(60.0);
+        ScrollArea::vertical().max_height(height).min_scrolled_height(height).show_with_keys(ui, |ui| {
+            ui.label(match problem {
+                Some(problem) => RichText::new(problem).color(colours.bad),
+                None if is_loading => muted(ui, "Loading\u{2026}"),
+                None => muted(ui, "One idea each, in about three minutes: guess, try it, see."),
+            });
+            let count = if ui.available_width() < 560.0 { 1 } else { 2 };
+            ui.columns(count, |columns| {
+                for (index, entry) in list.0.iter().enumerate() {
+                    entry_ui(&mut columns[index * count / list.0.len()], index + 1, entry, out);
+                }
+            });
+            if list.0.is_empty() && !is_loading && ui.button("Try again").clicked() {
+                out.send(Intent::Lab(LabIntent::ShowList));
+            }
+            ui.label(small(ui, "A lab is one JSON file. Drop your own on the page to play it."));
+        });
+    });
+    if modal.should_close() {
+        out.send(Intent::Lab(LabIntent::CloseList));
+    }
+}
+
+fn entry_ui(ui: &mut Ui, number: usize, entry: &ListEntry, out: &mut Outbox) {
+    let colours = UiColours::of(ui);
+    let mut text = LayoutJob::default();
+    text.append(
+        &format!("{number}. {}", entry.title),
+        0.0,
+        TextFormat::simple(strong_font(14.5), colours.text),
+    );
+    if entry.is_done {
+        text.append(" done", 4.0, TextFormat::simple(strong_font(12.0), colours.ok));
+    }
+    text.append(
+        &format!("\n{}", entry.about),
+        0.0,
+        TextFormat::simple(egui::FontId::proportional(13.0), colours.muted),
+    );
+    let button = Button::new(text).right_text("").wrap().min_size(vec2(ui.available_width(), 52.0));
+    if scroll_to_if_focused(ui.add(button)).clicked() {
+        out.send(Intent::Lab(LabIntent::Open(entry.name.clone())));
+    }
+}

@@ -1,0 +1,121 @@
+//! The two kinds of strings in a lab file that name figures: conditions, and texts with figures in braces.
+
+use std::cmp::Ordering;
+
+use serde::Deserialize;
+use serde::de::value::{Error, StrDeserializer};
+use switchyard_sim::scenario_syntax;
+
+use super::figure::{Facts, Figure, Unit};
+
+/// What a visitor reads at a glance.
+const MOST_WORDS: usize = 25;
+const MOST_CHARACTERS: usize = 300;
+
+/// Comparisons joined by `and`, and those by `or`: `replicas_off >= 3 and leaders == 0`.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(try_from = "String")]
+pub(super) struct Condition(Vec<Vec<Comparison>>);
+
+#[derive(Clone, Debug)]
+struct Comparison {
+    figure: Figure,
+    allowed: &'static [Ordering],
+    value: u64,
+}
+
+impl Condition {
+    pub(super) fn holds(&self, facts: Facts<'_>) -> bool {
+        let holds = |one: &Comparison| {
+            one.figure.value(facts).is_some_and(|value| one.allowed.contains(&value.cmp(&one.value)))
+        };
+        self.0.iter().any(|all| all.iter().all(holds))
+    }
+}
+
+impl TryFrom<String> for Condition {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        check_length(&text)?;
+        let alternatives = text.split(" or ").map(|all| all.split(" and ").map(comparison).collect());
+        alternatives.collect::<Result<_, _>>().map(Condition)
+    }
+}
+
+fn comparison(text: &str) -> Result<Comparison, String> {
+    use Ordering::{Equal, Greater, Less};
+    const SIGNS: [(&str, &[Ordering]); 6] = [
+        ("<=", &[Less, Equal]),
+        (">=", &[Greater, Equal]),
+        ("==", &[Equal]),
+        ("!=", &[Less, Greater]),
+        ("<", &[Less]),
+        (">", &[Greater]),
+    ];
+    let split = SIGNS.iter().find_map(|(sign, allowed)| Some((text.split_once(sign)?, *allowed)));
+    let ((figure, value), allowed) =
+        split.ok_or_else(|| format!("\"{text}\" compares nothing; write it like \"waiting == 0\""))?;
+    let (figure, value) = (Figure::parse(figure)?, value.trim());
+    let word = StrDeserializer::<Error>::new(value);
+    let (number, example) = match figure.unit {
+        Unit::Count => (value.parse().ok(), "3"),
+        Unit::Replica => (scenario_syntax::replica::deserialize(word).ok().map(|id| id.0.into()), "B"),
+        Unit::Duration | Unit::Moment => (
+            scenario_syntax::duration::deserialize(word).ok().map(switchyard_model::SimDuration::as_micros),
+            "10 min",
+        ),
+    };
+    let value = number
+        .ok_or_else(|| format!("\"{value}\" doesn't fit in \"{text}\"; write a value like {example}"))?;
+    Ok(Comparison { figure, allowed, value })
+}
+
+/// Words with figures of the run in them: `{waiting} jobs wait.`
+#[derive(Clone, Debug, Deserialize)]
+#[serde(try_from = "String")]
+pub(super) struct Text {
+    /// Each figure with the words before it.
+    parts: Vec<(String, Figure)>,
+    end: String,
+}
+
+impl Text {
+    pub(super) fn fill(&self, facts: Facts<'_>) -> String {
+        let mut text = String::new();
+        for (before, figure) in &self.parts {
+            text += before;
+            text += &figure.value(facts).map_or_else(|| "none".to_owned(), |value| figure.unit.words(value));
+        }
+        text + &self.end
+    }
+}
+
+impl TryFrom<String> for Text {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        check_length(&text)?;
+        let (mut parts, mut rest, mut plain) = (Vec::new(), text.as_str(), String::new());
+        while let Some((before, after)) = rest.split_once('{') {
+            let (figure, after) = after.split_once('}').ok_or("a { is not closed; end the figure with }")?;
+            parts.push((before.to_owned(), Figure::parse(figure)?));
+            plain = plain + before + "0";
+            rest = after;
+        }
+        match (plain + rest).split_whitespace().count() {
+            0 => Err("the text is empty; write a few words".to_owned()),
+            1..=MOST_WORDS => Ok(Text { parts, end: rest.to_owned() }),
+            words => Err(format!(
+                "the text has {words} words; shorten it to {MOST_WORDS}, or make two steps of it"
+            )),
+        }
+    }
+}
+
+fn check_length(text: &str) -> Result<(), String> {
+    if text.chars().count() > MOST_CHARACTERS {
+        return Err(format!("the string is too long; shorten it to {MOST_CHARACTERS} characters"));
+    }
+    Ok(())
+}

@@ -1,0 +1,265 @@
+//! A lab file: its shape, and what is checked as it is read. `docs/labs.md` explains each key.
+
+use serde::Deserialize;
+use switchyard_model::{SimDuration, SimTime};
+use switchyard_sim::{Scenario, WorkloadSource, scenario_syntax};
+use switchyard_workload::{ReadOptions, read};
+
+use super::expression::{Condition, Text};
+use super::tuning::Tuning;
+use crate::intent::Intent;
+use crate::pace::{FASTEST, SLOWEST};
+use crate::run_source::{JobSource, RunSource, TraceFile};
+use crate::scene_state::Thing;
+
+const VERSION: u32 = 1;
+const MOST_BYTES: usize = 256 * 1024;
+/// The player copies and rewinds its world between two frames.
+const MOST_NODES: u64 = 256;
+const MOST_JOBS: u32 = 2_000;
+/// The name of the inline table of jobs, in messages and exports.
+const JOBS_FILE: &str = "jobs.csv";
+
+/// A lesson: a scenario, and steps through it.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Lab {
+    #[serde(rename = "lab", deserialize_with = "known_version")]
+    _version: (),
+    pub title: String,
+    pub(super) scenario: Scenario,
+    /// The lines of a table of jobs, which take the place of the scenario's.
+    #[serde(default)]
+    jobs: Vec<String>,
+    pub(super) steps: Vec<Step>,
+    pub measured: Option<Measured>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Step {
+    pub id: String,
+    pub text: Text,
+    /// The scenario begins anew, without any acts, and stands at this moment.
+    #[serde(default, with = "scenario_syntax::perhaps_moment")]
+    pub start_at: Option<SimTime>,
+    /// The run goes back to where it stood when this step last began.
+    pub resume: Option<String>,
+    #[serde(default, rename = "do")]
+    pub intents: Vec<Intent>,
+    /// What the text takes for granted.
+    pub assert: Option<Condition>,
+    #[serde(default)]
+    pub point: Vec<(Thing, Text)>,
+    #[serde(default)]
+    pub answers: Vec<Button>,
+    #[serde(default)]
+    pub buttons: Vec<Button>,
+    /// Beginnings of commands that end the step too.
+    #[serde(default)]
+    pub accepts: Vec<String>,
+    pub run: Option<Run>,
+    /// Shows the last answer with its reply.
+    #[serde(default)]
+    pub reply: bool,
+    /// Heads of two columns: this run, and the scenario without any acts.
+    pub columns: Option<(String, String)>,
+    #[serde(default)]
+    pub rows: Vec<(String, Text)>,
+    #[serde(default)]
+    pub goals: Vec<(Text, Condition)>,
+    pub tuning: Option<Tuning>,
+    /// The first that holds names the next step.
+    #[serde(default)]
+    pub branches: Vec<(Condition, String)>,
+    pub then: Option<String>,
+}
+
+/// How time passes during a step.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Run {
+    pub speed: f64,
+    /// The step ends after this at the latest.
+    #[serde(rename = "for", with = "scenario_syntax::duration")]
+    pub lasts: SimDuration,
+    pub until: Option<Condition>,
+    /// Whatever the visitor does belongs to the lab.
+    #[serde(default)]
+    pub free: bool,
+    /// Shows the page's comparison with the run without the last act.
+    #[serde(default)]
+    pub baseline: bool,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Button {
+    pub text: Text,
+    #[serde(default, rename = "do")]
+    pub intents: Vec<Intent>,
+    pub reply: Option<Text>,
+    /// The step goes on.
+    #[serde(default)]
+    pub stay: bool,
+    pub then: Option<String>,
+}
+
+/// Figures over many seeds.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Measured {
+    pub text: String,
+    /// A label, a value with its spread, and the words in the commands' output from which that is taken.
+    pub rows: Vec<(String, String, String)>,
+    pub commands: Vec<String>,
+}
+
+fn known_version<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<(), D::Error> {
+    match u32::deserialize(deserializer)? {
+        VERSION => Ok(()),
+        found => Err(serde::de::Error::custom(format!(
+            "the lab's version is {found}; this program reads version {VERSION}"
+        ))),
+    }
+}
+
+impl Lab {
+    /// Whether a file is meant as a lab, sound or not: JSON with the key `lab` or `steps`.
+    pub fn is_lab(bytes: &[u8]) -> bool {
+        let text = String::from_utf8_lossy(&bytes[..bytes.len().min(MOST_BYTES)]);
+        let has = |key| text.split(key).skip(1).any(|after| after.trim_start().starts_with(':'));
+        let Some(keys) = text.trim_start_matches('\u{feff}').trim_start().strip_prefix('{') else {
+            return false;
+        };
+        keys.trim_start().starts_with("\"lab\"") || has("\"steps\"") && has("\"scenario\"")
+    }
+
+    /// # Errors
+    /// With the place of the first mistake, and its remedy.
+    pub fn read(bytes: &[u8]) -> Result<Lab, String> {
+        if bytes.len() > MOST_BYTES {
+            return Err(format!("a lab has at most {} KiB; use fewer jobs or steps", MOST_BYTES / 1024));
+        }
+        let text = String::from_utf8_lossy(bytes);
+        let lab: Lab = serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| {
+            let said = error.to_string();
+            let problem = said.rsplit_once(" at line ").map_or(said.as_str(), |(problem, _)| problem);
+            format!("line {}, column {}: {problem}", error.line(), error.column())
+        })?;
+        lab.check_scenario()?;
+        if lab.steps.is_empty() {
+            return Err("steps: there are none; write at least one".to_owned());
+        }
+        for (index, step) in lab.steps.iter().enumerate() {
+            lab.check_step(index, step).map_err(|problem| step.error(&problem))?;
+        }
+        Ok(lab)
+    }
+
+    /// The names of its steps.
+    pub fn step_ids(&self) -> Vec<&str> {
+        self.steps.iter().map(|step| step.id.as_str()).collect()
+    }
+
+    pub(super) fn index_of(&self, id: &str) -> Option<usize> {
+        self.steps.iter().position(|step| step.id == id)
+    }
+
+    /// Its run without any acts.
+    pub(super) fn source(&self) -> RunSource {
+        let mut scenario = self.scenario.clone();
+        if self.jobs.is_empty() {
+            return RunSource::new(scenario, JobSource::Scenario);
+        }
+        scenario.workload = WorkloadSource::Trace { file: JOBS_FILE.into(), as_is: true };
+        let bytes = (self.jobs.join("\n") + "\n").into_bytes().into();
+        RunSource::new(scenario, JobSource::File(TraceFile { name: JOBS_FILE.into(), bytes }))
+    }
+
+    fn check_scenario(&self) -> Result<(), String> {
+        if self.scenario.version != switchyard_sim::SCENARIO_VERSION {
+            return Err(switchyard_sim::ScenarioError::Version { found: self.scenario.version }.to_string());
+        }
+        let classes = self.scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
+        if !(1..=MOST_NODES).contains(&classes.map(|class| u64::from(class.count)).sum()) {
+            return Err(format!("scenario: give it a fleet of 1 to {MOST_NODES} nodes"));
+        }
+        match (&self.scenario.workload, self.source().jobs) {
+            // Strictly: the page would skip a damaged row.
+            (_, JobSource::File(file)) => read(JOBS_FILE, &file.bytes, &ReadOptions::default())
+                .map(drop)
+                .map_err(|error| error.to_string()),
+            (WorkloadSource::Trace { .. }, _) => {
+                Err("scenario: a lab is one file; put the lines of the trace into \"jobs\"".to_owned())
+            }
+            (WorkloadSource::Generate { jobs, .. }, _) if *jobs > MOST_JOBS => {
+                Err(format!("scenario: generate at most {MOST_JOBS} jobs"))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn check_step(&self, index: usize, step: &Step) -> Result<(), String> {
+        let buttons = || step.answers.iter().chain(&step.buttons);
+        let targets =
+            buttons().filter_map(|button| button.then.as_ref()).chain(&step.then).chain(&step.resume);
+        let mut targets = targets.chain(step.branches.iter().map(|(_, id)| id));
+        if let Some(id) = targets.find(|id| self.index_of(id).is_none()) {
+            return Err(format!("there is no step \"{id}\"; choose one of {}", self.step_ids().join(", ")));
+        }
+        if step.run.as_ref().is_some_and(|run| !(SLOWEST..=FASTEST).contains(&run.speed)) {
+            return Err(format!("give it a speed from {SLOWEST} to {FASTEST}"));
+        }
+        let mut intents = buttons().flat_map(|button| &button.intents).chain(&step.intents);
+        let problem = if self.index_of(&step.id) != Some(index) {
+            "another step has this id; give each its own"
+        } else if !intents.all(is_allowed) {
+            "\"do\" has an intent that a lab can't send; docs/labs.md lists those that it can"
+        } else if step.answers.iter().any(|answer| answer.reply.is_none() && answer.then.is_none()) {
+            "an answer has no reply; give it \"reply\", or \"then\" with a step that replies"
+        } else if index + 1 == self.steps.len() && (step.run.is_some() || buttons().next().is_some()) {
+            "the last step ends the lab and can't run or ask; add one after it"
+        } else if step.columns.is_some() && step.run.is_some() {
+            "\"columns\" compare at one moment; move them to a step without \"run\""
+        } else {
+            return step.tuning.as_ref().map_or(Ok(()), Tuning::check);
+        };
+        Err(problem.to_owned())
+    }
+}
+
+impl Step {
+    pub(super) fn error(&self, problem: &str) -> String {
+        format!("step \"{}\": {problem}", self.id)
+    }
+
+    pub(super) fn is_free(&self) -> bool {
+        self.run.as_ref().is_some_and(|run| run.free)
+    }
+}
+
+/// A lab acts on its own run and chooses what is shown. It can't save files, open them, or start other runs.
+const fn is_allowed(intent: &Intent) -> bool {
+    use Intent::*;
+    matches!(
+        intent,
+        Do(_)
+            | KillLeader
+            | Kill(_)
+            | Restart(_)
+            | Heal
+            | ToggleBackfill
+            | Enter(_)
+            | RunTo(_)
+            | Select(_)
+            | Show(_)
+            | Home
+            | OpenTab(_)
+            | GanttBy(_)
+            | ColourBy(_)
+            | TakePen(_)
+            | OpenMenu
+            | CloseBaseline
+    )
+}

@@ -1,0 +1,44 @@
+//! Runs a copy of a world ahead, a slice at a time, to find the exact moment at which a step ends.
+
+use switchyard_model::SimTime;
+use switchyard_sim::{Progress, World};
+
+/// Events of one step at most: about three hours of the yard with its usual timing.
+const MOST_EVENTS: u64 = 600_000;
+/// Events of one slice: a few milliseconds.
+const SLICE: u64 = 3_000;
+const TOO_LONG: &str =
+    "it takes too many events to get there; shorten it, or give the scenario a calmer \"timing\"";
+
+#[derive(Clone, Debug)]
+pub(super) struct Lookahead {
+    pub world: World,
+    pub is_done: bool,
+    limit: SimTime,
+    first_event: u64,
+}
+
+impl Lookahead {
+    pub(super) fn new(world: World, limit: SimTime) -> Self {
+        Lookahead { first_event: world.steps(), world, is_done: false, limit }
+    }
+
+    /// Goes on for a slice. `ends` is asked between moments only, where the page's clock can stop too.
+    pub(super) fn advance(&mut self, ends: &dyn Fn(&World) -> bool) -> Result<(), String> {
+        let pause = self.world.steps() + SLICE;
+        while !self.is_done && self.world.steps() < pause {
+            let next = self.world.next_at().map_or(self.limit, |next| next.min(self.limit));
+            let reached = self.world.run_until(next, SLICE) == Progress::Reached;
+            self.is_done = reached && (next == self.limit || ends(&self.world));
+        }
+        if self.world.steps() - self.first_event > MOST_EVENTS { Err(TOO_LONG.to_owned()) } else { Ok(()) }
+    }
+}
+
+/// Runs a world to a moment in one go.
+pub(super) fn run_to(world: &mut World, at: SimTime) -> Result<(), String> {
+    match world.run_until(at, MOST_EVENTS) {
+        Progress::Reached => Ok(()),
+        Progress::OutOfBudget => Err(TOO_LONG.to_owned()),
+    }
+}

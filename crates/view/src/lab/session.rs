@@ -1,0 +1,265 @@
+//! A lab on the page: brings the page's run to where the player is, and takes the visitor's own acts as the lab's.
+
+use std::sync::Arc;
+
+use switchyard_model::SimTime;
+use switchyard_sim::{Command, Intervention, World};
+
+use super::LabIntent;
+use super::figure::begins_with;
+use super::file::{Button, Lab};
+use super::lookahead::run_to;
+use super::player::Player;
+use super::view::{Control, LabView};
+use crate::intent::Intent;
+use crate::run_source::RunSource;
+
+/// Steps that "Back" remembers.
+const MOST_BACK: usize = 40;
+/// An act counts early across so many steps that are only read.
+const EARLY_STEPS: usize = 4;
+
+/// What the page is to do. It must have done so before the next [`Session::update`].
+#[derive(Clone, Debug)]
+pub enum Effect {
+    /// A new run, which stands at its beginning.
+    Start(Box<RunSource>),
+    /// As fast as it can, and stop there. It is repeated until the moment is reached.
+    Hurry(SimTime),
+    Play {
+        speed: f64,
+        until: SimTime,
+    },
+    Pause,
+    Send(Intent),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Phase {
+    /// The page still has another run.
+    Starting,
+    /// The page's run is on its way to the player's.
+    Syncing,
+    Showing,
+}
+
+/// A lab that is being played. Errors of its methods are mistakes in the lab's file.
+#[derive(Clone, Debug)]
+pub struct Session {
+    player: Player,
+    phase: Phase,
+    earlier: Vec<Player>,
+    /// The visitor's acts that are not the lab's.
+    stray: Vec<Intervention>,
+}
+
+impl Session {
+    /// # Errors
+    /// When the scenario or the first step can't be run.
+    pub fn new(lab: Arc<Lab>) -> Result<Self, String> {
+        Ok(Session {
+            player: Player::new(lab, None)?,
+            phase: Phase::Starting,
+            earlier: Vec::new(),
+            stray: Vec::new(),
+        })
+    }
+
+    pub fn lab(&self) -> Arc<Lab> {
+        Arc::clone(&self.player.lab)
+    }
+
+    /// Whether the page shows the step.
+    pub fn is_ready(&self) -> bool {
+        self.phase == Phase::Showing
+    }
+
+    /// Does what a control of the card asks for.
+    ///
+    /// # Errors
+    /// When the step's acts or the next step can't be carried out.
+    pub fn press(&mut self, intent: &LabIntent, page: &World) -> Result<(), String> {
+        let mut next = self.player.clone();
+        let step = self.player.step();
+        let button = if let LabIntent::Press(number) = intent { step.buttons.get(*number) } else { None };
+        if let Some(button) = button.filter(|button| button.stay) {
+            // As if the visitor had done it: the page says why if it can't be done.
+            let intents = button.intents.clone();
+            self.player.outbox.extend(intents);
+            return Ok(());
+        }
+        match intent {
+            LabIntent::Set(..) => return self.player.press(intent),
+            LabIntent::Back => self.player = self.earlier.pop().unwrap_or(next),
+            LabIntent::Return => {}
+            _ => {
+                if self.is_ready() && step.is_free() {
+                    next.world = page.clone();
+                } else if self.is_ready() && button.is_some() {
+                    run_to(&mut next.world, page.now().min(self.end()))?;
+                }
+                next.press(intent)?;
+                self.go_on(next);
+            }
+        }
+        self.sync_again();
+        Ok(())
+    }
+
+    /// Looks at the page's run, once a frame.
+    ///
+    /// # Errors
+    /// When a step can't be carried out.
+    pub fn update(&mut self, page: &World) -> Result<Vec<Effect>, String> {
+        if self.is_ready() {
+            self.watch(page)?;
+        }
+        let mut effects = Vec::new();
+        if !self.is_ready() {
+            let is_prepared = self.player.prepare()?;
+            effects = self.catch_up(page);
+            if !effects.is_empty() || !is_prepared {
+                effects.insert(0, Effect::Pause);
+                return Ok(effects);
+            }
+            self.phase = Phase::Showing;
+            let run = self.player.step().run.as_ref();
+            effects
+                .push(run.map_or(Effect::Pause, |run| Effect::Play { speed: run.speed, until: self.end() }));
+        }
+        effects.extend(self.player.outbox.drain(..).map(Effect::Send));
+        Ok(effects)
+    }
+
+    /// The card, while the page shows `page`.
+    pub fn view(&self, page: &World, playing: bool) -> LabView {
+        let is_live = self.is_ready() && self.player.step().run.is_some();
+        let mut view = self.player.view_of(if is_live { page } else { &self.player.world });
+        view.can_go_back = !self.earlier.is_empty();
+        if is_live {
+            let since = |at: SimTime| at.since(self.player.world.now()).as_secs_f64();
+            view.progress = Some((since(page.now()) / since(self.end()).max(1e-6)).min(1.0) as f32);
+        }
+        if !self.is_ready() {
+            view.pointers.clear();
+        } else if !self.stray.is_empty() || !is_live && page.now() != self.player.world.now() {
+            view.pointers.clear();
+            let back = Control::new("Return to the lab", LabIntent::Return);
+            view.note = Some(("The scene has left the lab's run. Look around as you like.", back));
+        } else if is_live && !playing {
+            let play = Control {
+                text: "Go on".to_owned(),
+                intent: Intent::Play,
+                key: None,
+                is_main: false,
+                leads_on: false,
+            };
+            view.buttons.push(play);
+        }
+        view
+    }
+
+    /// Where the clock stops in this step.
+    fn end(&self) -> SimTime {
+        let ahead = self.player.ahead.as_ref().filter(|_| self.player.step().run.is_some());
+        ahead.map_or(self.player.deadline, |ahead| ahead.world.now())
+    }
+
+    fn sync_again(&mut self) {
+        self.stray.clear();
+        if self.is_ready() {
+            self.phase = Phase::Syncing;
+        }
+    }
+
+    fn go_on(&mut self, next: Player) {
+        let left = std::mem::replace(&mut self.player, next);
+        if left.step().run.is_none() && left.visits != self.player.visits {
+            if self.earlier.len() == MOST_BACK {
+                self.earlier.remove(0);
+            }
+            self.earlier.push(left);
+        }
+        self.sync_again();
+    }
+
+    /// What brings the page's run closer to the player's; nothing once they are the same.
+    fn catch_up(&mut self, page: &World) -> Vec<Effect> {
+        let (world, planned) = (&self.player.world, &self.player.source.scenario.interventions);
+        let missing = world
+            .interventions()
+            .strip_prefix(page.interventions())
+            .filter(|_| self.phase != Phase::Starting);
+        let next_act = missing.into_iter().flatten().find(|act| !planned.contains(act));
+        let stop = next_act.map_or(world.now(), |act| act.at);
+        let Some(missing) = missing.filter(|_| page.now() <= stop) else {
+            self.phase = Phase::Syncing;
+            return vec![Effect::Start(Box::new(self.player.source.clone()))];
+        };
+        if page.now() < stop || page.next_at().is_some_and(|next| next <= stop) {
+            return vec![Effect::Hurry(stop)];
+        }
+        let due = missing.iter().take_while(|act| act.at == stop);
+        due.map(|act| Effect::Send(Intent::Do(act.command.clone()))).collect()
+    }
+
+    /// Ends the step when its time is over, or when the visitor has done what it asks for.
+    fn watch(&mut self, page: &World) -> Result<(), String> {
+        let player = &self.player;
+        if let Some(run) = player.step().run.as_ref().filter(|run| run.free) {
+            if page.now() >= player.deadline
+                || run.until.as_ref().is_some_and(|until| until.holds(player.facts(page)))
+            {
+                let mut next = Player { world: page.clone(), ..player.clone() };
+                next.leave(None)?;
+                self.go_on(next);
+            }
+            return Ok(());
+        }
+        let shared =
+            page.interventions().iter().zip(player.world.interventions()).take_while(|(a, b)| a == b).count();
+        let planned = &player.source.scenario.interventions;
+        let acts: Vec<_> =
+            page.interventions()[shared..].iter().filter(|act| !planned.contains(act)).cloned().collect();
+        if acts != self.stray {
+            match self.after_acts(&acts) {
+                Some(next) => self.go_on(next),
+                None => self.stray = acts,
+            }
+        } else if acts.is_empty() && player.step().run.is_some() && page.now() >= self.end() {
+            self.press(&LabIntent::Next, page)?;
+        }
+        Ok(())
+    }
+
+    /// The player after the visitor's own acts, if this step asks for them or one that soon follows.
+    fn after_acts(&self, acts: &[Intervention]) -> Option<Player> {
+        let last = acts.last()?;
+        let mut next = self.player.clone();
+        run_to(&mut next.world, last.at.min(self.end())).ok()?;
+        for _ in 0..=EARLY_STEPS {
+            let is_done = |button: &Button| {
+                let commands = button.intents.iter().filter_map(|intent| next.commands_of(intent).ok()?);
+                let commands: Vec<Command> = commands.flatten().collect();
+                !button.stay
+                    && !commands.is_empty()
+                    && commands.iter().all(|one| acts.iter().any(|act| act.command == *one))
+            };
+            let step = next.step();
+            if let Some(number) = step.buttons.iter().position(is_done) {
+                return next.press(&LabIntent::Press(number)).ok().map(|()| next);
+            }
+            if step.accepts.iter().any(|words| begins_with(&last.command, words)) {
+                next.world.apply(last.command.clone()).ok()?;
+                return next.leave(None).ok().map(|()| next);
+            }
+            if step.run.is_some() || !step.buttons.is_empty() {
+                break;
+            }
+            next.leave(None)
+                .ok()
+                .filter(|()| next.step().start_at.is_none() && next.step().resume.is_none())?;
+        }
+        None
+    }
+}

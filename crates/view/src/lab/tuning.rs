@@ -1,0 +1,108 @@
+//! A goal on many jobs: the visitor sets parameters of a policy, and the scheduler's replay tells the waits.
+
+use std::sync::Arc;
+
+use serde::Deserialize;
+use switchyard_model::SimDuration;
+use switchyard_scheduler::{Policy, ReplayOptions, replay};
+use switchyard_sim::scenario_syntax;
+use switchyard_workload::{Recipe, fleet_for};
+
+use super::figure::Unit;
+
+/// A replay runs between two frames.
+const MOST_JOBS: u32 = 500;
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Tuning {
+    generator: String,
+    jobs: u32,
+    seed: u64,
+    policy: String,
+    /// Each has a label and options, an option a label and `KEY=VALUE` parameters. The one without any is set at first.
+    pub settings: Vec<(String, Vec<(String, String)>)>,
+    #[serde(with = "scenario_syntax::duration")]
+    mean_wait_under: SimDuration,
+    /// Jobs of at least so many nodes count as large.
+    large_from_nodes: u32,
+}
+
+/// The options that are set, and what comes of them.
+#[derive(Clone, Debug)]
+pub(super) struct Trial {
+    pub chosen: Vec<usize>,
+    /// Mean waits of all, of small and of large jobs, in microseconds.
+    waits: [Option<u64>; 3],
+}
+
+impl Tuning {
+    pub(super) fn check(&self) -> Result<(), String> {
+        if !(1..=MOST_JOBS).contains(&self.jobs) {
+            return Err(format!("give the tuning 1 to {MOST_JOBS} jobs"));
+        }
+        let mut options = self.settings.iter().flat_map(|(_, options)| options);
+        options.try_for_each(|(_, parameters)| self.policy_with(parameters).map(drop))
+    }
+
+    fn policy_with(&self, parameters: &str) -> Result<Policy, String> {
+        let mut policy = Policy::named(&self.policy).map_err(|error| error.to_string())?;
+        for parameter in parameters.split_whitespace() {
+            let (key, value) =
+                parameter.split_once('=').ok_or_else(|| format!("write \"{parameter}\" as KEY=VALUE"))?;
+            policy.set(key, value).map_err(|error| error.to_string())?;
+        }
+        policy.check().map_err(|error| error.to_string())?;
+        Ok(policy)
+    }
+
+    pub(super) fn first_trial(&self) -> Result<Trial, String> {
+        let plain =
+            self.settings.iter().map(|(_, options)| options.iter().position(|option| option.1.is_empty()));
+        self.trial(plain.map(Option::unwrap_or_default).collect())
+    }
+
+    pub(super) fn trial(&self, chosen: Vec<usize>) -> Result<Trial, String> {
+        let waits = self.waits(&chosen).map_err(|error| error.to_string())?;
+        Ok(Trial { chosen, waits })
+    }
+
+    fn waits(&self, chosen: &[usize]) -> Result<[Option<u64>; 3], Box<dyn std::error::Error>> {
+        let options =
+            self.settings.iter().zip(chosen).filter_map(|((_, options), index)| options.get(*index));
+        let policy =
+            self.policy_with(&options.map(|option| option.1.as_str()).collect::<Vec<_>>().join(" "))?;
+        let workload = Recipe::new(self.generator.parse()?, self.jobs, self.seed).generate(None)?;
+        let fleet = Arc::new(fleet_for(&workload).build()?);
+        let mut sums = [(0u64, 0); 3];
+        for span in replay(fleet, &workload.jobs, &policy, ReplayOptions::default())?.spans {
+            let job = workload.jobs.iter().find(|job| job.spec.id == span.job);
+            let is_large = job.is_some_and(|job| job.spec.shape.parts().0 >= self.large_from_nodes);
+            for group in [0, 1 + usize::from(is_large)] {
+                sums[group].0 += span.start.since(span.submit).as_micros();
+                sums[group].1 += 1;
+            }
+        }
+        Ok(sums.map(|(sum, jobs)| sum.checked_div(jobs)))
+    }
+
+    /// The goal in words, and whether it is met.
+    pub(super) fn goal(&self, trial: &Trial) -> (String, bool) {
+        let bound = self.mean_wait_under.as_micros();
+        (format!("Mean wait under {}", self.mean_wait_under), trial.waits[0].is_some_and(|wait| wait < bound))
+    }
+
+    /// The waits by size, now and at first.
+    pub(super) fn table(&self, now: &Trial, first: &Trial) -> Vec<Vec<String>> {
+        let labels =
+            ["All jobs".to_owned(), "Small jobs".to_owned(), format!("{}+ machines", self.large_from_nodes)];
+        let words =
+            |wait: Option<u64>| wait.map_or_else(|| "none".to_owned(), |wait| Unit::Duration.words(wait));
+        let waits = now.waits.into_iter().zip(first.waits);
+        labels
+            .into_iter()
+            .zip(waits)
+            .map(|(label, (now, first))| vec![label, words(now), words(first)])
+            .collect()
+    }
+}

@@ -1,0 +1,53 @@
+//! Fetches a file of the site without waiting for it.
+
+use std::cell::RefCell;
+
+use js_sys::{Promise, Uint8Array};
+use wasm_bindgen::prelude::*;
+
+/// A path, and its bytes or why there are none.
+type Fetched = (String, Result<Vec<u8>, String>);
+
+thread_local! {
+    static ARRIVED: RefCell<Vec<Fetched>> = const { RefCell::new(Vec::new()) };
+}
+
+#[wasm_bindgen]
+extern "C" {
+    fn fetch(path: &str) -> Thenable;
+
+    type Thenable;
+    #[wasm_bindgen(method)]
+    fn then(this: &Thenable, fulfilled: &JsValue, rejected: &JsValue) -> Thenable;
+
+    type Reply;
+    #[wasm_bindgen(method, getter)]
+    fn status(this: &Reply) -> u16;
+    #[wasm_bindgen(method, js_name = arrayBuffer)]
+    fn array_buffer(this: &Reply) -> Promise;
+}
+
+/// Asks for a file; it comes out of [`arrived`].
+pub(super) fn request(path: String) {
+    let body = Closure::once_into_js(|reply: JsValue| -> JsValue {
+        let reply: Reply = reply.unchecked_into();
+        if reply.status() == 200 { reply.array_buffer().into() } else { reply.status().into() }
+    });
+    let answer = fetch(&path).then(&body, &JsValue::UNDEFINED);
+    let settled = Closure::once_into_js(move |outcome: JsValue| {
+        let bytes = match outcome.as_f64() {
+            Some(status) => Err(format!(
+                "the site answered with status {status}. It needs the folder labs/ beside the page"
+            )),
+            None if outcome.is_instance_of::<js_sys::ArrayBuffer>() => Ok(Uint8Array::new(&outcome).to_vec()),
+            None => Err("it could not be fetched. Check the connection, and try again".to_owned()),
+        };
+        ARRIVED.with_borrow_mut(|arrived| arrived.push((path, bytes)));
+    });
+    answer.then(&settled, &settled);
+}
+
+/// What has come since the last call.
+pub(super) fn arrived() -> Vec<Fetched> {
+    ARRIVED.take()
+}

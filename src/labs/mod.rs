@@ -1,0 +1,256 @@
+//! Plays labs: fetches their files, and has the driver do what the lab's session asks for.
+
+mod fetch;
+
+use std::cell::RefCell;
+use std::sync::Arc;
+
+use bevy::prelude::*;
+use bevy_egui::{EguiContexts, EguiPrimaryContextPass};
+use serde_json::json;
+use switchyard_model::SimTime;
+use switchyard_panels::lab::list_ui;
+use switchyard_view::announce::Topic;
+use switchyard_view::intent::Intent;
+use switchyard_view::lab::{Effect, Lab, LabIntent, LabList, LabView, Session};
+use switchyard_view::run_source::RunSource;
+use switchyard_view::sizes::{FIRST_MOMENT, FIRST_SEED};
+
+use crate::access::Announce;
+use crate::app::AppSystems;
+use crate::camera::FreeRect;
+use crate::captions::Pointer;
+use crate::driver::{IntentMessage, Playback, Simulation, StartRun};
+use crate::panels::{Drawing, PanelIntents};
+use crate::redraw::RedrawState;
+use crate::web::StateExtras;
+
+const LIST: &str = "labs/index.json";
+
+thread_local! {
+    static DROPPED: RefCell<Option<(String, Result<Lab, String>)>> = const { RefCell::new(None) };
+}
+
+/// The lab that is played, and the list of all.
+#[derive(Resource, Default)]
+pub(crate) struct Labs {
+    current: Option<Current>,
+    view: Option<LabView>,
+    list: LabList,
+    shows_list: bool,
+    /// The name of the lab that is being fetched.
+    wanted: Option<String>,
+    /// Why a lab or the list can't be had.
+    problem: Option<String>,
+}
+
+struct Current {
+    /// In the list, or of the dropped file.
+    name: String,
+    session: Session,
+    /// The number of its run, once that is asked for.
+    run: Option<u64>,
+}
+
+impl Labs {
+    /// The card of the lab that is played.
+    pub(crate) fn view(&self) -> Option<&LabView> {
+        self.view.as_ref()
+    }
+
+    fn begin(&mut self, name: String, lab: Result<Arc<Lab>, String>) {
+        self.wanted = None;
+        match lab.and_then(Session::new) {
+            Ok(session) => {
+                (self.current, self.shows_list) = (Some(Current { name, session, run: None }), false)
+            }
+            Err(problem) => self.refuse(&name, &problem),
+        }
+    }
+
+    fn show_list(&mut self) {
+        (self.shows_list, self.problem) = (true, None);
+        if self.list.0.is_empty() {
+            fetch::request(LIST.to_owned());
+        }
+    }
+
+    /// In the list and not as a notice: an author needs time to find the place.
+    fn refuse(&mut self, name: &str, problem: &str) {
+        self.show_list();
+        self.problem = Some(format!("The lab {name} can't be played: {}.", problem.trim_end_matches('.')));
+    }
+
+    fn open(&mut self, name: &str) {
+        match LabList::path_of(name) {
+            Ok(path) => {
+                // Where a slow connection shows that something is on its way.
+                self.show_list();
+                self.wanted = Some(name.to_owned());
+                fetch::request(path);
+            }
+            Err(problem) => self.refuse("of that name", &problem),
+        }
+    }
+
+    fn receive(&mut self, path: &str, bytes: Result<Vec<u8>, String>) {
+        if path == LIST {
+            match bytes.and_then(|bytes| LabList::read(&bytes)) {
+                Ok(list) => self.list = list,
+                Err(problem) => drop(self.problem.get_or_insert(format!("{LIST}: {problem}."))),
+            }
+        } else if let Some(name) =
+            self.wanted.take_if(|name| LabList::path_of(name).is_ok_and(|own| own == path))
+        {
+            self.begin(name, bytes.and_then(|bytes| Lab::read(&bytes)).map(Arc::new));
+        }
+    }
+
+    /// Ends a lab whose file turns out to have a mistake.
+    fn fail(&mut self, problem: &str) {
+        if let Some(current) = self.current.take() {
+            self.refuse(&current.name, problem);
+        }
+    }
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.init_resource::<Labs>();
+    app.add_systems(Update, (take_input, direct).chain().after(AppSystems::Input).before(AppSystems::Decide));
+    app.add_systems(Update, show.after(AppSystems::Simulate).before(AppSystems::Mirror));
+    app.add_systems(EguiPrimaryContextPass, draw_list.after(Drawing));
+}
+
+/// Takes a dropped file if it is meant as a lab.
+pub(crate) fn offer(name: &str, bytes: &[u8]) -> bool {
+    let is_lab = Lab::is_lab(bytes);
+    if is_lab {
+        DROPPED.set(Some((name.to_owned(), Lab::read(bytes))));
+    }
+    is_lab
+}
+
+fn take_input(
+    mut intents: MessageReader<IntentMessage>,
+    mut labs: ResMut<Labs>,
+    mut simulation: ResMut<Simulation>,
+    mut runs: MessageWriter<StartRun>,
+    mut redraw: ResMut<RedrawState>,
+    time: Res<Time<Real>>,
+) {
+    if labs.current.take_if(|current| current.run.is_some_and(|run| run != simulation.run)).is_some() {
+        simulation.playback.set_speed(Playback::default().speed);
+    }
+    for (path, bytes) in fetch::arrived() {
+        labs.receive(&path, bytes);
+        redraw.wake(time.elapsed_secs_f64());
+    }
+    if let Some((name, lab)) = DROPPED.take() {
+        labs.begin(name, lab.map(Arc::new));
+        redraw.wake(time.elapsed_secs_f64());
+    }
+    for IntentMessage(intent) in intents.read() {
+        match (intent, &mut labs.current) {
+            (Intent::Lab(LabIntent::ShowList), _) => labs.show_list(),
+            (Intent::Lab(LabIntent::CloseList) | Intent::Dismiss, _) => {
+                (labs.shows_list, labs.wanted) = (false, None)
+            }
+            (Intent::Lab(LabIntent::Open(name)), _) => labs.open(name),
+            (Intent::Lab(LabIntent::Leave), Some(_)) => {
+                labs.current = None;
+                simulation.playback.set_speed(Playback::default().speed);
+                runs.write(StartRun {
+                    source: RunSource::yard(None, FIRST_SEED),
+                    at: FIRST_MOMENT,
+                    paused: false,
+                });
+            }
+            (Intent::SameStartAgain, Some(current)) => {
+                let (name, lab) = (current.name.clone(), current.session.lab());
+                labs.begin(name, Ok(lab));
+            }
+            (Intent::Lab(intent), Some(current)) => {
+                if let Err(problem) = current.session.press(intent, simulation.world()) {
+                    labs.fail(&problem);
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Before the driver's turn, so that all effects have come about by the next frame.
+fn direct(
+    mut labs: ResMut<Labs>,
+    mut simulation: ResMut<Simulation>,
+    mut runs: MessageWriter<StartRun>,
+    mut intents: MessageWriter<IntentMessage>,
+) {
+    let Some(current) = &mut labs.current else { return };
+    let effects = match current.session.update(simulation.world()) {
+        Ok(effects) => effects,
+        Err(problem) => return labs.fail(&problem),
+    };
+    let Simulation { playback, time, run, .. } = &mut *simulation;
+    for effect in effects {
+        match effect {
+            Effect::Start(source) => {
+                current.run = Some(*run + 1);
+                runs.write(StartRun { source: *source, at: SimTime::ZERO, paused: true });
+            }
+            Effect::Hurry(at) => playback.hurry_to(at, true),
+            Effect::Pause => (playback.playing, playback.seek, playback.stop_at) = (false, None, None),
+            Effect::Play { speed, until } => {
+                playback.set_speed(speed);
+                (playback.playing, playback.seek, playback.stop_at) = (true, None, Some(until));
+                if time.world().now() > SimTime::ZERO {
+                    playback.slow_down(time.world());
+                }
+            }
+            Effect::Send(intent) => drop(intents.write(IntentMessage(intent))),
+        }
+    }
+}
+
+fn show(
+    mut labs: ResMut<Labs>,
+    simulation: Res<Simulation>,
+    mut pointer: ResMut<Pointer>,
+    mut extras: ResMut<StateExtras>,
+    mut announce: MessageWriter<Announce>,
+    mut redraw: ResMut<RedrawState>,
+    time: Res<Time<Real>>,
+) {
+    let Labs { current, view: shown, list, .. } = &mut *labs;
+    let view = current.as_ref().map(|current| {
+        let mut view = current.session.view(simulation.world(), simulation.playback.playing);
+        list.place(&current.name, &mut view);
+        view
+    });
+    extras.set("lab", || {
+        let state = |(lab, view): (&Current, &LabView)| json!({ "name": lab.name, "step": view.step, "ready": lab.session.is_ready() });
+        current.as_ref().zip(view.as_ref()).map(state).unwrap_or_default()
+    });
+    if view == *shown {
+        return;
+    }
+    if let Some(news) = view.as_ref().and_then(|view| view.news(shown.as_ref())) {
+        announce.write(Announce(Topic::Lab, news));
+    }
+    pointer.0 = view.as_ref().map(|view| view.pointers.clone()).unwrap_or_default();
+    redraw.wake(time.elapsed_secs_f64());
+    *shown = view;
+}
+
+fn draw_list(
+    mut contexts: EguiContexts,
+    labs: Res<Labs>,
+    free: Res<FreeRect>,
+    mut intents: ResMut<PanelIntents>,
+) -> Result {
+    if labs.shows_list && free.0.is_some() {
+        let is_loading = labs.problem.is_none() && (labs.wanted.is_some() || labs.list.0.is_empty());
+        list_ui(contexts.ctx_mut()?, &labs.list, is_loading, labs.problem.as_deref(), &mut intents.0);
+    }
+    Ok(())
+}
