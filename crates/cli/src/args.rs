@@ -3,10 +3,11 @@
 use std::path::PathBuf;
 
 use clap::{Parser, Subcommand, ValueEnum};
+use switchyard_experiment::figure::usual_slowdown;
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_scheduler::metrics::Horizon;
 use switchyard_scheduler::{Overrun, SlowdownRule};
-use switchyard_workload::{Generator, Recipe};
+use switchyard_workload::Recipe;
 
 use crate::args_check::CheckArgs;
 use crate::args_experiment::{CompareArgs, MergeArgs, SweepArgs};
@@ -54,6 +55,9 @@ pub(crate) enum Command {
     /// Search for trouble: random faults on random clusters, watched by every invariant; or break a rule on purpose
     #[command(after_help = examples::check())]
     Check(CheckArgs),
+    /// Check a lab file and print its steps, or measure its figures over many seeds
+    #[command(after_help = crate::commands::lab::after_help())]
+    Lab(crate::commands::lab::LabArgs),
     /// Tell what a file is and what is in it: shape, load, limits, quirks
     #[command(after_help = examples::inspect())]
     Inspect(InspectArgs),
@@ -138,11 +142,7 @@ pub(crate) struct SlowdownArgs {
 impl SlowdownArgs {
     /// The rule for the workload of this generator, or of a trace.
     pub(crate) fn rule(&self, recipe: Option<&Recipe>) -> SlowdownRule {
-        let of_workload = match recipe.map(|recipe| recipe.generator) {
-            Some(Generator::SeedLab | Generator::SeedLabV01) => SlowdownRule::SEED_LAB,
-            _ => SlowdownRule::CLASSICAL,
-        };
-        let rule = self.slowdown.map_or(of_workload, SlowdownArg::rule);
+        let rule = self.slowdown.map_or(usual_slowdown(recipe), SlowdownArg::rule);
         self.bsld_threshold.map_or(rule, |threshold| rule.with_threshold(threshold))
     }
 }
@@ -208,6 +208,14 @@ pub(crate) struct RunArgs {
     /// Stop at this simulated time, in seconds [default: when all jobs have ended, or 30 days and the longest time limit after the last submission]
     #[arg(long, value_name = "SECS", value_parser = moment)]
     pub(crate) until: Option<SimTime>,
+
+    /// Replay the scheduler alone up to this simulated time, in seconds, and simulate the whole cluster from there
+    #[arg(long, value_name = "SECS", value_parser = moment)]
+    pub(crate) from: Option<SimTime>,
+
+    /// Show the run beside the same run without its last intervention
+    #[arg(long, conflicts_with = "events")]
+    pub(crate) baseline: bool,
 
     /// Print what happens, one event a line; the summary goes to standard error
     #[arg(long)]

@@ -21,7 +21,7 @@ pub(crate) struct CompareArgs {
     /// The policies; the others are compared with the first
     ///
     /// Each by its name (`switchyard policies` lists them), perhaps with changes: easy+order=shortest,
-    /// slurm+bf_window=2880, seed-lab+preempt=qos. slurm-conf stands for the settings of --slurm-conf.
+    /// slurm+bf_window=2880, seed-lab+preempt=qos, easy+limits=exact. slurm-conf stands for the settings of --slurm-conf.
     #[arg(long, value_name = "NAME,...", value_delimiter = ',', required = true, help_heading = "Policy")]
     pub(crate) policies: Vec<String>,
 

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use clap::ArgGroup;
+use switchyard_experiment::form::Form;
 use switchyard_workload::{LimitModel, Recipe};
 
 use crate::args::OverrunArg;
@@ -39,6 +40,12 @@ pub(crate) struct InputArgs {
 
     #[command(flatten)]
     pub(crate) format: FormatArgs,
+}
+
+impl InputArgs {
+    pub(crate) fn form(&self) -> Form {
+        Form { load: self.change.load, shake: self.change.shake, scale: self.scale, limits: self.limits }
+    }
 }
 
 /// The fleet. Without any of these it is that of --slurm-conf, else derived from the workload. Which of them go together is

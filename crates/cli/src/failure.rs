@@ -86,6 +86,8 @@ pub(crate) enum Failure {
     TooEarly { given: String, first: String },
     #[error("{file}: {source}")]
     Scenario { file: String, source: ScenarioError },
+    #[error("{file}: {problem}")]
+    Lab { file: String, problem: String },
     #[error("{file} is no test of a rule; it needs \"without\" for that, or leave out --without-rule")]
     NoRule { file: String },
     #[error(transparent)]
@@ -121,6 +123,7 @@ impl Failure {
             | Failure::Row { .. }
             | Failure::NoJobs { .. }
             | Failure::Scenario { .. }
+            | Failure::Lab { .. }
             | Failure::Json { .. }
             | Failure::NoObject { .. }
             | Failure::ConfFleet { .. }

@@ -2,16 +2,15 @@
 
 use std::path::Path;
 
-use switchyard_model::{Fleet, FleetSpec, Resources};
+pub(crate) use switchyard_experiment::form::AMPLE_MEMORY_MIB;
+pub(crate) use switchyard_experiment::text::described;
+use switchyard_model::{FleetSpec, Resources};
 use switchyard_workload::{Workload, fleet_for, read_fleet_yaml};
 use thiserror::Error;
 
 use crate::args_input::MachineArgs;
 use crate::failure::Failure;
 use crate::open;
-
-/// No option limits memory, so that it is more than any job asks for; a fleet's sum still fits in 64 bits.
-pub(crate) const AMPLE_MEMORY_MIB: u64 = 1 << 40;
 
 /// Options that together describe no machines.
 #[derive(Debug, Error)]
@@ -109,14 +108,4 @@ pub(crate) fn procs_of(workload: &Workload) -> u32 {
 /// How many processors it has.
 pub(crate) fn processors(spec: &FleetSpec) -> u32 {
     spec.classes.iter().fold(0, |all: u32, class| all.saturating_add(class.node.scaled(class.count).cpus))
-}
-
-/// `16 nodes, 128 CPUs, 32 GPUs`.
-pub(crate) fn described(fleet: &Fleet) -> String {
-    let all = fleet.capacity();
-    let nodes = match fleet.nodes().len() {
-        1 => "1 node".to_owned(),
-        nodes => format!("{nodes} nodes"),
-    };
-    format!("{nodes}, {} CPUs, {} GPUs", all.cpus, all.gpus)
 }

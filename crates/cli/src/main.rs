@@ -32,6 +32,7 @@ mod sweep;
 use std::process::ExitCode;
 
 use clap::Parser;
+use switchyard_experiment::text::quoted;
 
 use args::{Args, Command};
 
@@ -45,6 +46,7 @@ fn main() -> ExitCode {
         Command::Policies => commands::policies::run(),
         Command::Run(args) => commands::run::run(&args),
         Command::Check(args) => commands::check::run(&args),
+        Command::Lab(args) => commands::lab::run(&args),
         Command::Inspect(args) => commands::inspect::run(&args),
         Command::Convert(args) => commands::convert::run(&args),
         Command::Generate(args) => commands::generate::run(&args),
@@ -63,6 +65,6 @@ fn main() -> ExitCode {
 fn command_line() -> String {
     let arguments = std::env::args_os().skip(1);
     let arguments: Vec<String> =
-        arguments.map(|argument| sweep::submit::quoted(&argument.to_string_lossy())).collect();
+        arguments.map(|argument| quoted(&argument.to_string_lossy())).collect();
     format!("switchyard {}", arguments.join(" "))
 }

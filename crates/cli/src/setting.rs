@@ -5,9 +5,7 @@ use std::sync::Arc;
 
 use switchyard_model::{Fleet, FleetSpec, Job, Qos, Site};
 use switchyard_scheduler::{Order, Policy, PreemptBy};
-use switchyard_workload::{
-    LimitModel, LoadScale, Report, Shake, SlurmConf, Workload, fit_terms, limit_by_partition, scale_to,
-};
+use switchyard_workload::{SlurmConf, Workload};
 
 use crate::args_input::{InputArgs, MachineArgs};
 use crate::args_policy::PolicyArgs;
@@ -36,8 +34,8 @@ pub(crate) fn prepare(
     let workload = machine_options.load(input)?;
     let (_, fleet) = machine_options.fleet(&workload, &mut said)?;
     let mut site = site::of(machine, machine_options.conf(), &fleet, &mut said)?;
-    let form = Form::of(input);
-    let (workload, notes) = form.give(workload, input, &fleet, &site)?;
+    let form = input.form();
+    let (workload, notes) = form.give(workload, &fleet, &site)?;
     notes.into_iter().for_each(|note| said.say(note));
     if changes.changes.preempt.is_some()
         && let Some(note) = give_rights(&mut site, &workload.jobs, &policy)
@@ -120,53 +118,6 @@ impl MachineOptions {
     }
 }
 
-/// What is made of the jobs, once the machines are known.
-#[derive(Clone, Debug)]
-pub(crate) struct Form {
-    pub(crate) load: Option<LoadScale>,
-    pub(crate) shake: Option<Shake>,
-    pub(crate) limits: LimitModel,
-}
-
-impl Form {
-    pub(crate) fn of(input: &InputArgs) -> Form {
-        Form { load: input.change.load, shake: input.change.shake, limits: input.limits }
-    }
-
-    /// The jobs in this form, and what there is to say about it.
-    pub(crate) fn give(
-        &self,
-        mut workload: Workload,
-        input: &InputArgs,
-        fleet: &Fleet,
-        site: &Site,
-    ) -> Result<(Workload, Vec<String>), Failure> {
-        let mut notes = Vec::new();
-        if let Some(load) = &self.load {
-            load.apply(&mut workload, fleet.capacity().cpus)?;
-        }
-        if let Some(shake) = &self.shake {
-            shake.apply(&mut workload);
-        }
-        if input.scale {
-            let (scaled, report) = scale_to(&workload, fleet);
-            notes.push(format!("Fitted to {}: {report}", described(fleet)));
-            workload = scaled;
-        }
-        let mut unknown = Report::default();
-        fit_terms(&mut workload, fleet, site, &mut unknown);
-        notes.extend(unknown.changes());
-        match limit_by_partition(&mut workload, site) {
-            0 => {}
-            1 => notes.push("1 job without a limit gets that of its partition.".to_owned()),
-            jobs => notes.push(format!("{jobs} jobs without a limit get that of their partition.")),
-        }
-        notes.extend(memory_note(&workload, fleet));
-        self.limits.apply(&mut workload);
-        Ok((workload, notes))
-    }
-}
-
 /// Qualities of service for a site that lists none: each may preempt those of lower priority. Tells what came of it.
 pub(crate) fn give_rights(site: &mut Site, jobs: &[Job], policy: &Policy) -> Option<String> {
     let by_qos = policy.preempt.as_ref().is_some_and(|rules| rules.by == PreemptBy::Qos);
@@ -213,15 +164,4 @@ pub(crate) fn qos_note(site: &Site, jobs: &[Job], policy: &Policy) -> Option<Str
 /// Whether its priorities look at qualities of service.
 pub(crate) fn weighs_qos(policy: &Policy) -> bool {
     matches!(&policy.order, Order::Multifactor(rules) if rules.weights.qos > 0)
-}
-
-/// What to say where jobs ask for memory that the machines are not described with.
-fn memory_note(workload: &Workload, fleet: &Fleet) -> Option<String> {
-    let asks = |job: &&Job| job.spec.shape.total().memory_mib > 0;
-    let jobs = workload.jobs.iter().filter(asks).count();
-    let any_amount = fleet.nodes().iter().all(|node| node.capacity.memory_mib >= fleet::AMPLE_MEMORY_MIB);
-    (jobs > 0 && any_amount).then(|| {
-        let ask = if jobs == 1 { "1 job asks".to_owned() } else { format!("{jobs} jobs ask") };
-        format!("{ask} for memory, which limits nothing here: the machines are described without it; a --fleet file can say how much they have.")
-    })
 }

@@ -4,15 +4,16 @@ use super::Finding;
 use super::files::File;
 
 /// Each crate, and the crates of this house that it may depend on. Tests may reach wider.
-const MAY_IMPORT: [(&str, &[&str]); 8] = [
+const MAY_IMPORT: [(&str, &[&str]); 9] = [
     ("model", &[]),
     ("workload", &["model"]),
     ("scheduler", &["model"]),
+    ("experiment", &["model", "workload", "scheduler"]),
     ("raft", &[]),
     ("sim", &["model", "workload", "scheduler", "raft"]),
-    ("view", &["model", "workload", "scheduler", "raft", "sim"]),
+    ("view", &["model", "workload", "scheduler", "experiment", "raft", "sim"]),
     ("panels", &["model", "raft", "sim", "view"]),
-    ("cli", &["model", "workload", "scheduler", "raft", "sim", "view"]),
+    ("cli", &["model", "workload", "scheduler", "experiment", "raft", "sim", "view"]),
 ];
 
 /// Foreign crates that only the app may use.

@@ -7,7 +7,7 @@ use super::files::File;
 const MOST_LINES: usize = 500;
 
 /// Crates whose results must be the same bits everywhere.
-const DETERMINISTIC: [&str; 6] = ["model", "workload", "scheduler", "raft", "sim", "view"];
+const DETERMINISTIC: [&str; 7] = ["model", "workload", "scheduler", "experiment", "raft", "sim", "view"];
 
 /// What they may not name, and why.
 const BANNED: [(&str, &str); 6] = [

@@ -2,12 +2,13 @@
 
 use plotters::coord::Shift;
 use plotters::prelude::*;
+use switchyard_experiment::chart::axis::{Clock, tick};
 use switchyard_model::{Fleet, SimTime};
 use switchyard_scheduler::{Run, Span};
 
+use super::font;
 use super::picture::{Drawing, Failed};
 use super::theme::Theme;
-use super::{Clock, font, tick};
 
 /// Nobody can tell more rows apart than this, and names below each other need this much room.
 const NAME_PIXELS: u32 = 14;

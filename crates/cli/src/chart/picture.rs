@@ -47,15 +47,15 @@ pub(crate) fn svg(drawing: &impl Drawing) -> Result<String, Failed> {
 }
 
 /// As PNG, with two pixels for each of the drawing's, so that it is sharp on paper and on fine screens.
-fn png(drawing: &impl Drawing) -> Result<Vec<u8>, Failed> {
+fn png(svg: &str) -> Result<Vec<u8>, Failed> {
     const SCALE: u8 = 2;
     let mut options = usvg::Options::default();
     let fonts = options.fontdb_mut();
     fonts.load_font_data(epaint_default_fonts::UBUNTU_LIGHT.to_vec());
     let family = fonts.faces().next().and_then(|face| face.families.first()).map(|(name, _)| name.clone());
     fonts.set_sans_serif_family(family.unwrap_or_default());
-    let tree = usvg::Tree::from_str(&svg(drawing)?, &options)?;
-    let (width, height) = drawing.size();
+    let tree = usvg::Tree::from_str(svg, &options)?;
+    let (width, height) = tree.size().to_int_size().dimensions();
     let pixels = Pixmap::new(width * u32::from(SCALE), height * u32::from(SCALE));
     let mut pixels = pixels.ok_or("the picture is too large for PNG; give it a name that ends in .svg")?;
     let scale = Transform::from_scale(SCALE.into(), SCALE.into());
@@ -64,9 +64,9 @@ fn png(drawing: &impl Drawing) -> Result<Vec<u8>, Failed> {
 }
 
 /// Writes it as the file is named: `.png`, or else SVG.
-pub(crate) fn write(path: &Path, drawing: &impl Drawing) -> Result<(), Failure> {
+pub(crate) fn write(path: &Path, svg: Result<String, Failed>) -> Result<(), Failure> {
     let as_png = path.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("png"));
-    let drawn = if as_png { png(drawing) } else { svg(drawing).map(String::into_bytes) };
+    let drawn = svg.and_then(|svg| if as_png { png(&svg) } else { Ok(svg.into_bytes()) });
     let failed = |source| Failure::Write { path: path.to_owned(), source };
     let bytes = drawn.map_err(|error| failed(std::io::Error::other(error.to_string())))?;
     std::fs::write(path, bytes).map_err(failed)

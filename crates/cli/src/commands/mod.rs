@@ -7,6 +7,7 @@ pub(crate) mod convert;
 pub(crate) mod explain;
 pub(crate) mod generate;
 pub(crate) mod inspect;
+pub(crate) mod lab;
 pub(crate) mod man;
 pub(crate) mod merge;
 pub(crate) mod pods;

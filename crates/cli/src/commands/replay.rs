@@ -1,7 +1,10 @@
 //! `switchyard replay`: a workload against a policy, as fast as it goes.
 
+use std::fs::File;
+use std::io::BufWriter;
 use std::sync::Arc;
 
+use switchyard_experiment::csv;
 use switchyard_model::JobId;
 use switchyard_scheduler::metrics::{Metrics, MetricsOptions};
 use switchyard_scheduler::{Progress, Reason, ReplayOptions, Run, Summary, SummaryOptions, UtilisationOf};
@@ -11,7 +14,7 @@ use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::paths;
 use crate::setting::{Setting, prepare};
-use crate::show::{self, never, pictures, progress::Bar, replay_json, replay_table, starts};
+use crate::show::{self, never, pictures, progress::Bar, replay_json, replay_table};
 
 /// What is shown.
 pub(crate) struct Figures {
@@ -32,7 +35,8 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let run = replay(args, &setting)?;
     say_never_started(&run);
     if let Some(path) = &args.starts {
-        starts::write(path, &setting.workload, &run)?;
+        let write = || csv::starts(&mut BufWriter::new(File::create(path)?), setting.workload.origin, &run);
+        write().map_err(|source| Failure::Write { path: path.clone(), source })?;
     }
     pictures::write(args, &setting, &run)?;
     let figures = figures(args, &setting, &run);

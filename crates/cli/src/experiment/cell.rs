@@ -1,5 +1,6 @@
 //! One combination of what is compared or varied: a policy, time limits, a load.
 
+use switchyard_experiment::form::Form;
 use switchyard_scheduler::Policy;
 use switchyard_workload::SlurmConf;
 
@@ -7,7 +8,6 @@ use super::error::ExperimentError;
 use crate::args_policy::PolicyChangeArgs;
 use crate::failure::Failure;
 use crate::policy;
-use crate::setting::Form;
 
 /// What is run on each of the workloads.
 #[derive(Clone, Debug)]

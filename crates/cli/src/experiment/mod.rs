@@ -2,9 +2,7 @@
 
 pub(crate) mod axis;
 pub(crate) mod cell;
-pub(crate) mod digest;
 pub(crate) mod error;
-pub(crate) mod figure;
 pub(crate) mod list;
 pub(crate) mod pool;
 pub(crate) mod replicate;
@@ -12,21 +10,22 @@ pub(crate) mod trial;
 
 use std::sync::Arc;
 
+use switchyard_experiment::form::Form;
+use switchyard_experiment::replicate::Replicate;
 use switchyard_model::{Fleet, FleetSpec, Job, Site};
 use switchyard_scheduler::metrics::SizeOf;
 use switchyard_scheduler::{Policy, SlowdownRule};
-use switchyard_workload::{Recipe, Slice, Workload};
+use switchyard_workload::{Recipe, Workload};
 
 use crate::args::SlowdownArgs;
 use crate::args_experiment::ReplicateArgs;
 use crate::args_input::{InputArgs, MachineArgs};
 use crate::failure::Failure;
-use crate::setting::{Form, MachineOptions, give_rights, qos_note, weighs_qos};
+use crate::setting::{MachineOptions, give_rights, qos_note, weighs_qos};
 use crate::show::Once;
 use crate::site;
 
 use cell::Cell;
-use replicate::Replicate;
 
 /// What all runs of an experiment on the same machines share.
 pub(crate) struct Experiment<'a> {
@@ -92,7 +91,7 @@ impl<'a> Experiment<'a> {
         };
         let (fleet_spec, fleet) = machine_options.fleet(&first, said)?;
         let site = site::of(machine, machine_options.conf(), &fleet, said)?;
-        let (_, notes) = Form::of(input).give(first, input, &fleet, &site)?;
+        let (_, notes) = input.form().give(first, &fleet, &site)?;
         notes.into_iter().for_each(|note| said.say(note));
         let (size, fleet) = (SizeOf::natural(&fleet), Arc::new(fleet));
         Ok(Experiment { input, machine_options, fleet, fleet_spec, site, slowdown, size, trace, replicates })
@@ -102,15 +101,10 @@ impl<'a> Experiment<'a> {
     fn workload(&self, replicate: &Replicate, form: &Form) -> Result<Workload, Failure> {
         let workload = match (replicate, &self.trace) {
             (Replicate::Seed(recipe), _) => generated(&self.machine_options, self.input, recipe)?,
-            (&Replicate::Slice { from, to, .. }, Some(trace)) => {
-                let mut part = Workload::clone(trace);
-                Slice::Jobs { from, to }.apply(&mut part)?;
-                part
-            }
-            (_, Some(trace)) => Workload::clone(trace),
+            (_, Some(trace)) => replicate.cut_from(trace)?,
             (_, None) => Workload::new("nothing", Vec::new()),
         };
-        Ok(form.give(workload, self.input, &self.fleet, &self.site)?.0)
+        Ok(form.give(workload, &self.fleet, &self.site)?.0)
     }
 
     /// The site, where `--preempt` may give rights that it doesn't list.

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use switchyard_experiment::replicate::Replicate;
+use switchyard_experiment::trial::Trial;
 use switchyard_scheduler::metrics::{Curves, Metrics, MetricsOptions, Row};
-use switchyard_scheduler::{ReplayOptions, Run, Summary, SummaryOptions, UtilisationOf};
+use switchyard_scheduler::{ReplayOptions, Run};
 
 use super::Experiment;
 use super::cell::Cell;
-use super::replicate::Replicate;
 use crate::failure::Failure;
 use crate::show::never;
 
@@ -18,20 +19,6 @@ pub(crate) struct Wanted {
     pub(crate) metrics: bool,
     /// What happened in time.
     pub(crate) curves: bool,
-}
-
-/// What came of a run.
-#[derive(Debug)]
-pub(crate) struct Trial {
-    pub(crate) summary: Summary,
-    /// Where the fleet has GPUs.
-    pub(crate) gpu_utilisation: Option<f64>,
-    /// Why the first job that never started didn't.
-    pub(crate) never: Option<String>,
-    /// Where they are asked for.
-    pub(crate) metrics: Vec<Row>,
-    /// Where they are asked for.
-    pub(crate) curves: Option<Curves>,
 }
 
 impl Experiment<'_> {
@@ -47,15 +34,13 @@ impl Experiment<'_> {
         let run =
             switchyard_scheduler::replay(Arc::clone(&self.fleet), &workload.jobs, &cell.policy, options)?;
         let slowdown = self.slowdown;
-        let summary = |utilisation| Summary::of(&run, SummaryOptions { slowdown, utilisation });
         let options = MetricsOptions { slowdown, size: Some(self.size), ..MetricsOptions::default() };
         let metrics = || Metrics::of(&run, &self.fleet, &workload.jobs, options).rows();
         Ok(Trial {
-            summary: summary(UtilisationOf::Cpus),
-            gpu_utilisation: self.fleet.has_gpus().then(|| summary(UtilisationOf::Gpus).utilisation),
             never: run.never_started.first().map(|(job, reason)| never::sentence(*job, reason)),
             metrics: if wanted.metrics { metrics() } else { Vec::new() },
             curves: wanted.curves.then(|| Curves::of(&run, &workload.jobs)),
+            ..Trial::of(&run, slowdown)
         })
     }
 

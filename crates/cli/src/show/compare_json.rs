@@ -1,13 +1,11 @@
 //! A comparison as one JSON object; docs/experiments.md describes it.
 
 use serde::Serialize;
+use switchyard_experiment::comparison::{Compared, Comparison, Row};
+use switchyard_experiment::digest;
+use switchyard_experiment::replicate::Replicate;
+use switchyard_experiment::trial::Trial;
 use switchyard_scheduler::metrics::{Better, INTERVAL_RULE, Paired, SIGN_TEST_RULE};
-
-use crate::commands::compare::{Compared, Comparison, Row};
-use crate::experiment::cell::Cell;
-use crate::experiment::digest;
-use crate::experiment::replicate::Replicate;
-use crate::experiment::trial::Trial;
 
 /// Times are in seconds, utilisation is a fraction of 1.
 #[derive(Serialize)]
@@ -91,23 +89,23 @@ struct Run<'a> {
 }
 
 pub(crate) fn page(comparison: &Comparison<'_>) -> String {
-    let Comparison { args, experiment, cells, trials, figures, metrics } = comparison;
-    let capacity = experiment.fleet.capacity();
-    let runs = cells.iter().zip(*trials).flat_map(|(cell, of_cell)| {
-        experiment.replicates.iter().zip(of_cell).map(|(replicate, trial)| run(cell, replicate, trial))
+    let Comparison { design, trials, figures, metrics } = comparison;
+    let capacity = design.fleet.capacity();
+    let runs = comparison.names().zip(*trials).flat_map(|(name, of_policy)| {
+        design.replicates.iter().zip(of_policy).map(|(replicate, trial)| run(name, replicate, trial))
     });
     super::json(&Page {
         version: env!("CARGO_PKG_VERSION"),
         workload: comparison.workloads(),
-        input_digest: experiment.trace.as_deref().map(digest::of_jobs),
-        replicates: experiment.replicates.iter().map(ToString::to_string).collect(),
-        nodes: experiment.fleet.nodes().len(),
+        input_digest: design.trace.as_deref().map(digest::of_jobs),
+        replicates: design.replicates.iter().map(ToString::to_string).collect(),
+        nodes: design.fleet.nodes().len(),
         cpus: capacity.cpus,
         gpus: capacity.gpus,
-        limits: args.input.limits.to_string(),
-        overrun: args.input.overrun.name(),
-        baseline: cells.first().map_or("", |cell| &cell.policy.name),
-        policies: cells.iter().map(policy).collect(),
+        limits: design.limits.to_string(),
+        overrun: design.overrun,
+        baseline: comparison.names().next().unwrap_or_default(),
+        policies: design.policies.iter().map(policy).collect(),
         interval_rule: INTERVAL_RULE,
         sign_test_rule: SIGN_TEST_RULE,
         figures: figures.iter().chain(metrics).map(|compared| figure(comparison, compared)).collect(),
@@ -116,8 +114,7 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
     })
 }
 
-fn policy(cell: &Cell) -> Policy<'_> {
-    let policy = &cell.policy;
+fn policy(policy: &switchyard_scheduler::Policy) -> Policy<'_> {
     Policy {
         name: &policy.name,
         order: policy.order.name(),
@@ -129,8 +126,8 @@ fn policy(cell: &Cell) -> Policy<'_> {
 fn figure<'a>(comparison: &'a Comparison<'_>, compared: &'a Compared) -> Figure<'a> {
     let figure = &compared.figure;
     let judged = figure.better.is_some();
-    let of = |(cell, row): (&'a Cell, &Row)| Of {
-        policy: &cell.policy.name,
+    let of = |(policy, row): (&'a str, &Row)| Of {
+        policy,
         n: row.sample.n,
         mean: row.sample.mean,
         sd: row.sample.sd,
@@ -141,7 +138,7 @@ fn figure<'a>(comparison: &'a Comparison<'_>, compared: &'a Compared) -> Figure<
         unit: figure.unit.name(),
         better: figure.better.map(Better::name),
         definition: &figure.definition,
-        policies: comparison.cells.iter().zip(&compared.rows).map(of).collect(),
+        policies: comparison.names().zip(&compared.rows).map(of).collect(),
     }
 }
 
@@ -158,10 +155,10 @@ fn difference(paired: &Paired, judged: bool) -> Difference {
     }
 }
 
-fn run<'a>(cell: &'a Cell, replicate: &Replicate, trial: &Trial) -> Run<'a> {
+fn run<'a>(policy: &'a str, replicate: &Replicate, trial: &Trial) -> Run<'a> {
     let summary = &trial.summary;
     Run {
-        policy: &cell.policy.name,
+        policy,
         seed: replicate.seed(),
         slice: replicate.slice(),
         jobs: summary.jobs,

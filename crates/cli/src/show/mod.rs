@@ -1,13 +1,10 @@
 //! What is written where: results on standard output, everything else on standard error.
 
-pub(crate) mod compare_html;
 pub(crate) mod compare_json;
 pub(crate) mod compare_table;
 pub(crate) mod events;
 pub(crate) mod explanation;
 pub(crate) mod explanation_json;
-pub(crate) mod glance_html;
-pub(crate) mod html;
 pub(crate) mod inspect_json;
 pub(crate) mod inspect_page;
 pub(crate) mod inspect_slurm;
@@ -22,11 +19,11 @@ pub(crate) mod progress;
 pub(crate) mod replay_json;
 pub(crate) mod replay_table;
 pub(crate) mod run_page;
-pub(crate) mod starts;
 
 use std::io::{self, ErrorKind, IsTerminal, Write};
 
-use switchyard_model::{JobId, SimTime};
+pub(crate) use switchyard_experiment::text::seconds;
+use switchyard_model::JobId;
 
 use crate::failure::Failure;
 
@@ -107,15 +104,6 @@ pub(crate) fn table(rows: &[(&str, String)]) -> String {
     rows.iter().map(line).collect::<Vec<_>>().join("\n")
 }
 
-/// In seconds, without needless digits.
-pub(crate) fn seconds(at: SimTime) -> String {
-    let (whole, rest) = (at.as_micros() / 1_000_000, at.as_micros() % 1_000_000);
-    if rest == 0 {
-        return whole.to_string();
-    }
-    format!("{whole}.{rest:06}").trim_end_matches('0').to_owned()
-}
-
 /// `figures` as indented JSON.
 pub(crate) fn json(figures: &impl serde::Serialize) -> String {
     // Plain structs of numbers and texts always serialise.
@@ -151,12 +139,4 @@ mod tests {
         assert_eq!((rows.len(), rows[3].len()), (4, 105));
     }
 
-    #[test]
-    fn whole_seconds_have_no_decimals() {
-        let said = |micros| seconds(SimTime::from_micros(micros));
-        assert_eq!(said(599_850_000_000), "599850");
-        assert_eq!(said(2_500_000), "2.5");
-        assert_eq!(said(87_772_443), "87.772443");
-        assert_eq!(said(10_000_000), "10");
-    }
 }

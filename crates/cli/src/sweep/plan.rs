@@ -1,13 +1,14 @@
 //! Which runs a sweep has, in which order, and what identifies each of them.
 
+use switchyard_experiment::digest;
+use switchyard_experiment::replicate::Replicate;
+use switchyard_experiment::trial::Trial;
 use switchyard_model::RunDigest;
 
 use super::points::{PARTS, Point};
 use super::table;
+use crate::experiment::Experiment;
 use crate::experiment::axis::Axis;
-use crate::experiment::replicate::Replicate;
-use crate::experiment::trial::Trial;
-use crate::experiment::{Experiment, digest};
 use crate::fleet::described;
 
 /// Columns that identify a run, but for those of varied parameters.

@@ -10,7 +10,7 @@ use crate::experiment::axis::{self, Axis};
 use crate::experiment::cell::Cell;
 use crate::experiment::error::ExperimentError;
 use crate::failure::Failure;
-use crate::setting::{Form, MachineOptions};
+use crate::setting::MachineOptions;
 use crate::show::Once;
 use crate::{conf, policy};
 
@@ -116,7 +116,7 @@ fn check(args: &SweepArgs, has_conf: bool) -> Result<(), Failure> {
 fn cell(args: &SweepArgs, conf: Option<&SlurmConf>, values: &[&str]) -> Result<Cell, Failure> {
     let axes = || args.vary.iter().zip(values);
     let of = |key: &str| axes().find(|(axis, _)| axis.key == key).map(|(_, value)| *value);
-    let form = || Form::of(&args.input);
+    let form = || args.input.form();
     let mut cell = match (of("policy"), &args.policy, conf) {
         (Some(text), _, _) => Cell::written(text, form(), conf)?,
         (None, Some(policy), _) => Cell::new(policy.clone(), form()),

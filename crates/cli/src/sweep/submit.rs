@@ -3,6 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use super::plan::Plan;
+use switchyard_experiment::text::quoted;
+
 use crate::args_experiment::{Submit, SweepArgs};
 use crate::experiment::error::ExperimentError;
 use crate::failure::Failure;
@@ -97,15 +99,6 @@ fn own_arguments(arguments: impl Iterator<Item = String>) -> String {
         }
     }
     kept.join(" ")
-}
-
-/// For a shell.
-pub(crate) fn quoted(text: &str) -> String {
-    let plain = |c: char| c.is_ascii_alphanumeric() || "-_=./:,+@".contains(c);
-    if !text.is_empty() && text.chars().all(plain) {
-        return text.to_owned();
-    }
-    format!("'{}'", text.replace('\'', "'\\''"))
 }
 
 fn slurm(parts: &Parts) -> String {

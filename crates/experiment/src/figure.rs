@@ -2,20 +2,21 @@
 
 use switchyard_scheduler::metrics::{Better, P95_RULE, Row, Unit, definition};
 use switchyard_scheduler::{SlowdownRule, UtilisationOf};
+use switchyard_workload::{Generator, Recipe};
 
-use super::trial::Trial;
+use crate::trial::Trial;
 
 /// A figure of a run.
-pub(crate) struct Figure {
+pub struct Figure {
     /// The name in JSON, as `replay --json` has it.
-    pub(crate) key: String,
+    pub key: String,
     /// The name for people.
-    pub(crate) name: String,
-    pub(crate) unit: FigureUnit,
+    pub name: String,
+    pub unit: FigureUnit,
     /// Which way it should go; none where neither is better by itself.
-    pub(crate) better: Option<Better>,
+    pub better: Option<Better>,
     /// What it means, in words.
-    pub(crate) definition: String,
+    pub definition: String,
     value: Value,
 }
 
@@ -27,7 +28,7 @@ enum Value {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum FigureUnit {
+pub enum FigureUnit {
     Seconds,
     Minutes,
     Hours,
@@ -39,7 +40,7 @@ pub(crate) enum FigureUnit {
 }
 
 impl FigureUnit {
-    pub(crate) const fn name(self) -> &'static str {
+    pub const fn name(self) -> &'static str {
         match self {
             FigureUnit::Seconds => "s",
             FigureUnit::Minutes => "min",
@@ -51,7 +52,7 @@ impl FigureUnit {
     }
 
     /// What stands behind the name in a table.
-    pub(crate) fn head(self) -> String {
+    pub fn head(self) -> String {
         match self {
             FigureUnit::Ratio => String::new(),
             FigureUnit::Share => ", %".to_owned(),
@@ -62,7 +63,7 @@ impl FigureUnit {
     }
 
     /// A unit that keeps numbers short, given the largest of them.
-    pub(crate) fn for_people(self, largest: f64) -> FigureUnit {
+    pub fn for_people(self, largest: f64) -> FigureUnit {
         match self {
             FigureUnit::Seconds if largest >= 60_000.0 * 60.0 => FigureUnit::Hours,
             FigureUnit::Seconds if largest >= 6_000.0 => FigureUnit::Minutes,
@@ -71,7 +72,7 @@ impl FigureUnit {
     }
 
     /// The value, which is in the figure's own unit, as tables show it.
-    pub(crate) fn shown(self, value: f64) -> String {
+    pub fn shown(self, value: f64) -> String {
         let (value, decimals) = self.scaled(value);
         format!("{value:.decimals$}")
     }
@@ -89,7 +90,7 @@ impl FigureUnit {
     }
 
     /// A difference, with its sign; four digits say enough about it.
-    pub(crate) fn signed(self, value: f64) -> String {
+    pub fn signed(self, value: f64) -> String {
         let (value, most) = self.scaled(value);
         let decimals = match value.abs() {
             size if size >= 999.5 => 0,
@@ -107,8 +108,16 @@ impl FigureUnit {
     }
 }
 
+/// The definition of bounded slowdown that is usual for the workload of this generator, or for a trace.
+pub fn usual_slowdown(recipe: Option<&Recipe>) -> SlowdownRule {
+    match recipe.map(|recipe| recipe.generator) {
+        Some(Generator::SeedLab | Generator::SeedLabV01) => SlowdownRule::SEED_LAB,
+        _ => SlowdownRule::CLASSICAL,
+    }
+}
+
 /// The usual figures that say something about a fleet with or without GPUs.
-pub(crate) fn usual(gpus: bool, slowdown: SlowdownRule) -> Vec<Figure> {
+pub fn usual(gpus: bool, slowdown: SlowdownRule) -> Vec<Figure> {
     let wait = definition::WAIT.formula;
     let figure = |key: &str, name: &str, (unit, better), definition: String, value| Figure {
         key: key.to_owned(),
@@ -156,7 +165,7 @@ pub(crate) fn usual(gpus: bool, slowdown: SlowdownRule) -> Vec<Figure> {
 }
 
 /// All that `replay --metrics` lists, in its order.
-pub(crate) fn metrics(rows: &[Row]) -> Vec<Figure> {
+pub fn metrics(rows: &[Row]) -> Vec<Figure> {
     let figure = |(place, row): (usize, &Row)| Figure {
         key: row.key(),
         name: row.key(),
@@ -175,7 +184,7 @@ pub(crate) fn metrics(rows: &[Row]) -> Vec<Figure> {
 
 impl Figure {
     /// Of this run; none where there is nothing to tell.
-    pub(crate) fn of(&self, trial: &Trial) -> Option<f64> {
+    pub fn of(&self, trial: &Trial) -> Option<f64> {
         match self.value {
             Value::Usual(value) => Some(value(trial)),
             Value::Metric(place) => trial.metrics.get(place)?.value,

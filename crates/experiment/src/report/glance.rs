@@ -2,41 +2,34 @@
 
 use switchyard_scheduler::metrics::Better;
 
-use super::html::escaped;
-use crate::commands::compare::{Compared, Comparison};
-use crate::experiment::figure::FigureUnit;
+use crate::comparison::{Compared, Comparison, ENOUGH};
+use crate::figure::FigureUnit;
+use crate::html::escaped;
+use crate::text::capital;
 
 /// The figures of the panel.
 const SHOWN: [&str; 4] = ["mean_wait_s", "mean_bounded_slowdown", "utilisation", "gpu_utilisation"];
-/// Fewer workloads than this prove nothing.
-const ENOUGH: usize = 5;
 
 /// A row for each policy, and for each figure a bar, the mean, and what it is against the first policy.
-pub(crate) fn panel(comparison: &Comparison<'_>) -> String {
-    let Some(first) = comparison.cells.first() else { return String::new() };
+pub(super) fn panel(comparison: &Comparison<'_>) -> String {
+    let Some(first) = comparison.design.policies.first() else { return String::new() };
     let shown = || comparison.figures.iter().filter(|compared| SHOWN.contains(&compared.figure.key.as_str()));
     let heads: String = shown().map(head).collect();
     let row = |(index, name): (usize, &str)| {
         let cells: String = shown().map(|compared| cell(comparison, compared, index)).collect();
         format!("<tr><th scope=\"row\">{}{}</th>{cells}</tr>", key(index), escaped(name))
     };
-    let rows: String = comparison.cells.iter().map(|cell| &*cell.policy.name).enumerate().map(row).collect();
+    let rows: String = comparison.names().enumerate().map(row).collect();
     format!(
         "<h2>In short</h2>\n<div class=\"panel\"><table class=\"glance\"><thead><tr><th></th>{heads}</tr></thead><tbody>{rows}</tbody></table></div>\n\
          <p class=\"small\">Below each mean: the change against the baseline, {}, on the same jobs.</p>",
-        escaped(&first.policy.name)
+        escaped(&first.name)
     )
 }
 
 fn head(compared: &Compared) -> String {
     let better = compared.figure.better.map_or("", Better::name);
     format!("<th>{}<small>{better} is better</small></th>", escaped(&capital(&compared.figure.name)))
-}
-
-/// With its first letter in capitals.
-pub(super) fn capital(text: &str) -> String {
-    let mut chars = text.chars();
-    chars.next().map(|first| first.to_uppercase().chain(chars).collect()).unwrap_or_default()
 }
 
 /// The colour of a policy.
@@ -69,7 +62,7 @@ fn change(comparison: &Comparison<'_>, compared: &Compared, index: usize) -> Str
     let (Some(base), Some((row, paired))) = (compared.rows.first(), paired) else {
         return "baseline".to_owned();
     };
-    let n = comparison.experiment.replicates.len();
+    let n = comparison.design.replicates.len();
     if paired.equal as usize == n {
         return "the same".to_owned();
     }

@@ -4,7 +4,7 @@ use switchyard_model::RunDigest;
 use switchyard_workload::{Workload, WriteFormat, write};
 
 /// Of the jobs that were read.
-pub(crate) fn of_jobs(workload: &Workload) -> String {
+pub fn of_jobs(workload: &Workload) -> String {
     let mut digest = Digesting::default();
     // What takes digests refuses nothing.
     let _ = write(workload, WriteFormat::Json, &mut digest);
@@ -12,7 +12,7 @@ pub(crate) fn of_jobs(workload: &Workload) -> String {
 }
 
 /// Of what can be written as JSON.
-pub(crate) fn of(what: &impl serde::Serialize) -> String {
+pub fn of(what: &impl serde::Serialize) -> String {
     let mut digest = RunDigest::default();
     digest.absorb(&serde_json::to_vec(what).unwrap_or_default());
     digest.to_string()

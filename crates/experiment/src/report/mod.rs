@@ -1,20 +1,22 @@
 //! A comparison as a report for people who were not there: one file that needs no network.
 
-use switchyard_model::{SimDuration, SimTime};
-use switchyard_scheduler::metrics::{Curves, INTERVAL_RULE, SIGN_TEST_RULE, Series};
+mod glance;
 
-use super::compare_table::{interval, probability, signs};
-use super::glance_html::{capital, key, panel};
-use super::html::{Forest, Tag, escaped};
-use crate::chart::{Chart, Theme, declarations, svg, variables};
-use crate::commands::compare::{Compared, Comparison, Row};
-use crate::experiment::digest;
-use crate::fleet::described;
+use switchyard_scheduler::metrics::{INTERVAL_RULE, SIGN_TEST_RULE};
+
+use crate::chart::theme::{declarations, variables};
+use crate::chart::{self, Chart};
+use crate::comparison::{Compared, Comparison, Row, interval, probability, signs};
+use crate::digest;
+use crate::html::{Forest, Tag, escaped};
+use crate::text::{capital, described};
+use glance::{key, panel};
 
 const CSS: &str = include_str!("report.css");
-const SIZE: (u32, u32) = (920, 260);
+const WIDTH: u32 = 920;
 
-pub(crate) fn page(comparison: &Comparison<'_>) -> String {
+/// The report; `command` is the command line that gives the same.
+pub fn page(comparison: &Comparison<'_>, command: &str) -> String {
     let (light, dark) = declarations();
     let css = CSS.replace("/*light*/", &light).replace("/*dark*/", &dark);
     let title = title(comparison);
@@ -28,7 +30,7 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
         all_figures(comparison),
         curves(comparison),
         definitions(comparison),
-        identity(comparison),
+        identity(comparison, command),
     ];
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
@@ -39,12 +41,8 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
     )
 }
 
-fn names<'a>(comparison: &'a Comparison<'_>) -> impl Iterator<Item = &'a str> {
-    comparison.cells.iter().map(|cell| &*cell.policy.name)
-}
-
 fn title(comparison: &Comparison<'_>) -> String {
-    let names: Vec<&str> = names(comparison).collect();
+    let names: Vec<&str> = comparison.names().collect();
     match names.split_last() {
         Some((last, rest)) if rest.len() < 4 => format!("{} and {last}", rest.join(", ")),
         _ => format!("{} scheduling policies", names.len()),
@@ -52,7 +50,7 @@ fn title(comparison: &Comparison<'_>) -> String {
 }
 
 fn subtitle(comparison: &Comparison<'_>) -> String {
-    let fleet = described(&comparison.experiment.fleet);
+    let fleet = described(&comparison.design.fleet);
     format!("Scheduling policies, simulated on {fleet}. Workload: {}.", comparison.workloads())
 }
 
@@ -62,8 +60,8 @@ fn caution(comparison: &Comparison<'_>) -> String {
 }
 
 fn reading(comparison: &Comparison<'_>) -> String {
-    let n = comparison.experiment.replicates.len();
-    let base = names(comparison).next().unwrap_or_default();
+    let n = comparison.design.replicates.len();
+    let base = comparison.names().next().unwrap_or_default();
     let base = escaped(base);
     if n < 2 {
         return format!("<p>Differences are to {base}, on the same jobs.</p>");
@@ -82,11 +80,12 @@ fn table(comparison: &Comparison<'_>, compared: &Compared) -> String {
     });
     let forest = Forest::new(ends);
     let rows: String = comparison
-        .cells
+        .design
+        .policies
         .iter()
         .zip(&compared.rows)
         .enumerate()
-        .map(|(index, (cell, row))| line(compared, index, &cell.policy.name, row, &forest))
+        .map(|(index, (policy, row))| line(compared, index, &policy.name, row, &forest))
         .collect();
     let better = compared.figure.better.map(|better| format!("{} is better", better.name()));
     let columns: String =
@@ -108,7 +107,7 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     if comparison.metrics.is_empty() {
         return String::new();
     }
-    let heads: String = names(comparison).map(|name| Tag("th").with(name)).collect();
+    let heads: String = comparison.names().map(|name| Tag("th").with(name)).collect();
     let cell = |compared: &Compared, row: &Row| {
         let better = row.paired.as_ref().map(|paired| paired.better > paired.worse);
         let class = match (better, compared.figure.better) {
@@ -167,57 +166,19 @@ fn line(compared: &Compared, index: usize, name: &str, row: &Row, forest: &Fores
 
 /// The course of the first workload under each policy.
 fn curves(comparison: &Comparison<'_>) -> String {
-    let Some(first) = comparison.experiment.replicates.first() else { return String::new() };
-    let of_policy: Vec<(&str, &Curves)> = names(comparison)
-        .zip(comparison.trials)
-        .filter_map(|(name, trials)| Some((name, trials.first()?.curves.as_ref()?)))
-        .collect();
-    let ends = of_policy.iter().flat_map(|(_, curves)| [&curves.running, &curves.pending]);
-    let until =
-        ends.filter_map(|series| series.steps().last()).map(|step| step.at).max().unwrap_or(SimTime::ZERO);
-    let fleet = comparison.experiment.fleet.capacity();
-    let legend: String = of_policy
-        .iter()
-        .enumerate()
-        .map(|(index, (name, _))| format!("<span>{}{}</span>", key(index), escaped(name)))
-        .collect();
-    let chart = |caption: &str, whole: Option<f64>, series: fn(&Curves) -> &Series| {
-        let stretch = whole.map(|_| stretch(until));
-        let curves: Vec<&Series> = of_policy.iter().map(|(_, curves)| series(curves)).collect();
-        let theme = Theme::light();
-        let chart = Chart { caption: None, curves, until, whole, stretch, size: SIZE, theme };
-        let svg = svg(&chart).unwrap_or_default();
-        let svg = svg.replacen("<svg ", &format!("<svg role=\"img\" aria-label=\"{caption}\" "), 1);
-        format!(
-            "<figure class=\"panel\"><figcaption>{caption}{}</figcaption>{}</figure>\n",
-            means(stretch),
-            variables(&svg)
-        )
+    let Some(first) = comparison.design.replicates.first() else { return String::new() };
+    let entry = |(index, name)| format!("<span>{}{}</span>", key(index), escaped(name));
+    let legend: String = comparison.names().enumerate().map(entry).collect();
+    let figure = |chart: &Chart<'_>| {
+        let (caption, svg) = (escaped(&chart.caption()), variables(&chart.svg(WIDTH)));
+        format!("<figure class=\"panel\"><figcaption>{caption}</figcaption>{svg}</figure>\n")
     };
-    let mut charts = vec![
-        chart("Jobs that wait", None, |curves| &curves.pending),
-        chart("CPUs in use", Some(f64::from(fleet.cpus.max(1))), |curves| &curves.cpus),
-    ];
-    if fleet.gpus > 0 {
-        charts.push(chart("GPUs in use", Some(f64::from(fleet.gpus)), |curves| &curves.gpus));
-    }
+    let charts: Vec<String> = chart::overlaid(comparison).iter().map(figure).collect();
     format!(
         "<h2>Over time</h2>\n<p>The course of one workload, {}, under each policy.</p>\n<div class=\"legend\">{legend}</div>\n{}",
         escaped(&first.to_string()),
         charts.concat()
     )
-}
-
-/// How long the stretches are that means are taken over: a curve of every single start is only noise.
-fn stretch(until: SimTime) -> SimDuration {
-    let minutes = until.as_micros() / 60_000_000;
-    let usual = [1, 5, 10, 15, 30, 60, 120, 240, 720, 1440, 10_080];
-    let stretch = usual.into_iter().find(|stretch| stretch * 150 >= minutes).unwrap_or(43_200);
-    SimDuration::from_secs(stretch * 60)
-}
-
-fn means(stretch: Option<SimDuration>) -> String {
-    stretch.map(|stretch| format!(", means of {stretch}")).unwrap_or_default()
 }
 
 fn definitions(comparison: &Comparison<'_>) -> String {
@@ -235,10 +196,10 @@ fn definitions(comparison: &Comparison<'_>) -> String {
 }
 
 /// What it takes to get the same figures again.
-fn identity(comparison: &Comparison<'_>) -> String {
-    let experiment = comparison.experiment;
-    let replicates: Vec<String> = experiment.replicates.iter().map(ToString::to_string).collect();
-    let jobs = experiment.trace.as_ref().map_or_else(
+fn identity(comparison: &Comparison<'_>, command: &str) -> String {
+    let design = comparison.design;
+    let replicates: Vec<String> = design.replicates.iter().map(ToString::to_string).collect();
+    let jobs = design.trace.as_ref().map_or_else(
         || "made by the generator from the recipe and its seed".to_owned(),
         |trace| format!("{} jobs, digest {}", trace.jobs.len(), digest::of_jobs(trace)),
     );
@@ -247,31 +208,29 @@ fn identity(comparison: &Comparison<'_>) -> String {
         ("Workload", comparison.workloads()),
         ("Workloads", replicates.join(", ")),
         ("Jobs", jobs),
-        ("Fleet", described(&experiment.fleet)),
-        ("Time limits", comparison.args.input.limits.to_string()),
-        ("Overrun", comparison.args.input.overrun.name().to_owned()),
+        ("Fleet", described(&design.fleet)),
+        ("Time limits", design.limits.to_string()),
+        ("Overrun", design.overrun.to_owned()),
     ];
     let rows: String =
         rows.iter().map(|(name, text)| format!("<dt>{name}</dt><dd>{}</dd>", escaped(text))).collect();
-    let policies: String = comparison
-        .cells
+    let policies: String = comparison.design.policies
         .iter()
-        .map(|cell| {
-            let json = serde_json::to_string(&cell.policy).unwrap_or_default();
+        .map(|policy| {
+ let json = serde_json::to_string(&policy).unwrap_or_default();
             format!(
                 "<dt>{}</dt><dd>{} / {} / {}<details><summary>All parameters</summary><pre>{}</pre></details></dd>",
-                escaped(&cell.policy.name),
-                cell.policy.order.name(),
-                cell.policy.discipline.name(),
-                cell.policy.placement.name(),
+                escaped(&policy.name),
+                policy.order.name(),
+                policy.discipline.name(),
+                policy.placement.name(),
                 escaped(&json)
             )
         })
         .collect();
-    let command = crate::command_line();
     format!(
         "<h2>The experiment</h2>\n<dl>{rows}</dl>\n<h2>The policies: order / discipline / placement</h2>\n<dl>{policies}</dl>\n\
          <h2>The same again</h2>\n<p>The simulation is deterministic: the same command gives the same figures.</p>\n<pre>{}</pre>",
-        escaped(&command)
+        escaped(command)
     )
 }

@@ -13,7 +13,7 @@ impl Tag {
 }
 
 /// Text that stands for itself.
-pub(crate) fn escaped(text: &str) -> String {
+pub fn escaped(text: &str) -> String {
     let mut page = String::with_capacity(text.len());
     for c in text.chars() {
         match c {

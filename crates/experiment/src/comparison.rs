@@ -1,0 +1,234 @@
+//! Policies side by side: each figure's spread over the workloads, and its paired differences to the first policy.
+
+use std::sync::Arc;
+
+use switchyard_model::Fleet;
+use switchyard_scheduler::metrics::{Better, Interval, Paired, Sample};
+use switchyard_scheduler::{Policy, SlowdownRule};
+use switchyard_workload::{LimitModel, Workload};
+
+use crate::figure::{self, Figure, FigureUnit};
+use crate::replicate::Replicate;
+use crate::trial::Trial;
+
+/// Stands in a table where there is no value.
+pub const NOTHING: &str = "-";
+/// Fewer workloads than this prove nothing.
+pub const ENOUGH: usize = 5;
+
+/// What is compared, and on what.
+pub struct Design {
+    /// The others are compared with the first.
+    pub policies: Vec<Policy>,
+    pub fleet: Arc<Fleet>,
+    /// None where workloads are generated.
+    pub trace: Option<Arc<Workload>>,
+    pub replicates: Vec<Replicate>,
+    /// Of the policies that have none of their own.
+    pub limits: LimitModel,
+    pub overrun: &'static str,
+    pub slowdown: SlowdownRule,
+}
+
+/// The policies; one that runs under several limit models has the model in its name.
+pub fn named_apart(variants: &[(Policy, LimitModel)]) -> Vec<Policy> {
+    let named = |(policy, limits): &(Policy, LimitModel)| {
+        let mut policy = policy.clone();
+        if variants.iter().any(|(other, its)| other.name == policy.name && its != limits) {
+            policy.name = with_limits(&policy.name, *limits).into();
+        }
+        policy
+    };
+    variants.iter().map(named).collect()
+}
+
+/// `easy+limits=exact`.
+pub fn with_limits(policy: &str, limits: LimitModel) -> String {
+    format!("{policy}+limits={limits}")
+}
+
+/// What came of a design.
+pub struct Comparison<'a> {
+    pub design: &'a Design,
+    /// By policy, then by workload.
+    pub trials: &'a [Vec<Trial>],
+    pub figures: Vec<Compared>,
+    /// All the others, where the trials have them.
+    pub metrics: Vec<Compared>,
+}
+
+/// One figure under all policies.
+pub struct Compared {
+    pub figure: Figure,
+    /// What tables for people show it in.
+    pub unit: FigureUnit,
+    pub rows: Vec<Row>,
+}
+
+/// One figure under one policy.
+pub struct Row {
+    pub sample: Sample,
+    /// Against the first policy; none for itself.
+    pub paired: Option<Paired>,
+}
+
+impl Compared {
+    /// Whether any policy has another value than the first on any workload.
+    pub fn differs(&self) -> bool {
+        let mut paired = self.rows.iter().filter_map(|row| row.paired.as_ref());
+        paired.any(|paired| paired.better + paired.worse > 0)
+    }
+}
+
+impl Row {
+    /// Its text under [`Comparison::columns`]; `several` tells whether there is more than one workload.
+    pub fn cells(&self, unit: FigureUnit, several: bool) -> Vec<String> {
+        let mut cells = vec![unit.shown(self.sample.mean)];
+        if several {
+            cells.push(self.sample.sd.map_or_else(|| NOTHING.to_owned(), |sd| unit.shown(sd)));
+        }
+        if let Some(paired) = &self.paired {
+            cells.push(unit.signed(paired.difference.mean));
+            if several {
+                cells.extend([interval(unit, paired.interval), signs(paired), probability(paired.sign_p)]);
+            }
+        }
+        cells
+    }
+
+    /// Whether the interval of its difference excludes 0.
+    pub fn is_clear(&self) -> bool {
+        let interval = self.paired.as_ref().and_then(|paired| paired.interval);
+        interval.is_some_and(|interval| interval.excludes(0.0))
+    }
+}
+
+/// The figure under all policies; none where it has no value in any run.
+fn compared(figure: Figure, policies: &[Policy], trials: &[Vec<Trial>]) -> Option<Compared> {
+    let values: Vec<Vec<Option<f64>>> =
+        trials.iter().map(|of_policy| of_policy.iter().map(|trial| figure.of(trial)).collect()).collect();
+    let baseline = values.first()?;
+    values.iter().flatten().any(Option::is_some).then_some(())?;
+    let row = |(index, (policy, own)): (usize, (&Policy, &Vec<Option<f64>>))| {
+        let stream = format!("{} {}", figure.key, policy.name);
+        let pairs = baseline.iter().zip(own).filter_map(|(base, own)| Some(((*base)?, (*own)?)));
+        let (base, paired): (Vec<f64>, Vec<f64>) = pairs.unzip();
+        // Where neither way is better, nobody is told the signs.
+        let better = figure.better.unwrap_or(Better::Higher);
+        Row {
+            sample: Sample::of(&own.iter().copied().flatten().collect::<Vec<_>>()),
+            paired: (index > 0).then(|| Paired::of(&base, &paired, better, &stream)),
+        }
+    };
+    let rows: Vec<Row> = policies.iter().zip(&values).enumerate().map(row).collect();
+    let largest = rows.iter().map(|row| row.sample.mean).fold(0.0, f64::max);
+    let unit = figure.unit.for_people(largest);
+    Some(Compared { figure, unit, rows })
+}
+
+impl<'a> Comparison<'a> {
+    pub fn new(design: &'a Design, trials: &'a [Vec<Trial>]) -> Self {
+        let all = |figures: Vec<Figure>| {
+            figures.into_iter().filter_map(|figure| compared(figure, &design.policies, trials)).collect()
+        };
+        let usual = figure::usual(design.fleet.has_gpus(), design.slowdown);
+        let rows = trials.iter().flatten().next().map_or(&[][..], |trial| &trial.metrics);
+        Comparison { design, trials, figures: all(usual), metrics: all(figure::metrics(rows)) }
+    }
+
+    /// Of the policies.
+    pub fn names(&self) -> impl Iterator<Item = &'a str> + use<'a> {
+        self.design.policies.iter().map(|policy| &*policy.name)
+    }
+
+    /// The heads of a figure's table.
+    pub fn columns(&self) -> &'static [&'static str] {
+        let several = self.design.replicates.len() > 1;
+        if several { &["mean", "sd", "change", "95 % interval", "b/w/e", "p"] } else { &["value", "change"] }
+    }
+
+    /// How to read the table.
+    pub fn reading(&self) -> String {
+        let first = self.names().next().unwrap_or("the first");
+        let n = self.design.replicates.len();
+        if n < 2 {
+            return format!("The change is the difference to {first}, on the same jobs.");
+        }
+        format!(
+            "sd is the standard deviation over the {n} workloads. The change is the mean of the {n} differences to {first} on the same jobs, \
+         with its 95 % bootstrap interval: one that contains 0 shows no difference. b/w/e counts the workloads in which the policy did \
+         better/worse/equally well; p is that of the sign test."
+        )
+    }
+
+    /// Whether any job had to wait under any policy.
+    pub fn any_waited(&self) -> bool {
+        self.trials.iter().flatten().any(|trial| trial.summary.jobs > 0 && trial.summary.max_wait_secs > 0.0)
+    }
+
+    /// What a reader has to know before believing anything.
+    pub fn caution(&self) -> Option<String> {
+        if !self.any_waited() {
+            return Some(
+                "No job waited under any policy: these machines are too large for the jobs to tell policies apart. Add --load 90% for as many jobs \
+                 as keep them busy, or describe smaller machines."
+                    .to_owned(),
+            );
+        }
+        let n = self.design.replicates.len();
+        let more = match self.design.replicates.first() {
+            Some(Replicate::Seed(_)) => "--seeds 0..9 for ten workloads of the same kind",
+            _ => "--slices 10 to compare on ten parts of the trace",
+        };
+        match (n, self.design.replicates.first()) {
+            (1, Some(Replicate::Seed(_))) => Some(format!(
+                "One seed is an anecdote: the next workload of the same kind may turn every difference around; add {more}."
+            )),
+            (1, _) => Some(format!(
+                "One trace is an anecdote: another week of the same cluster may turn every difference around; add {more}."
+            )),
+            (2..=4, _) => Some(format!(
+                "With {n} workloads the intervals are too narrow to rely on, and even {n} equal signs come by chance; take 5 or more, for example {more}."
+            )),
+            _ => None,
+        }
+    }
+
+    /// Which workloads, in words.
+    pub fn workloads(&self) -> String {
+        let replicates = &self.design.replicates;
+        let (first, last) = (replicates.first(), replicates.last());
+        match (first, last) {
+            (Some(Replicate::Seed(a)), Some(Replicate::Seed(b))) if replicates.len() > 1 => {
+                let kind = a.to_string().replacen(&format!(":{}", a.seed), ":SEED", 1);
+                format!("{kind} with {} seeds from {} to {}", replicates.len(), a.seed, b.seed)
+            }
+            (Some(Replicate::Seed(recipe)), _) => recipe.to_string(),
+            (Some(Replicate::Slice { of, .. }), _) => format!("{}, {of} slices", self.trace_name()),
+            _ => self.trace_name(),
+        }
+    }
+
+    fn trace_name(&self) -> String {
+        self.design.trace.as_ref().map(|trace| trace.name.to_string()).unwrap_or_default()
+    }
+}
+
+pub(crate) fn interval(unit: FigureUnit, interval: Option<Interval>) -> String {
+    interval.map_or_else(
+        || NOTHING.to_owned(),
+        |interval| format!("{} to {}", unit.signed(interval.low), unit.signed(interval.high)),
+    )
+}
+
+pub(crate) fn signs(paired: &Paired) -> String {
+    format!("{}/{}/{}", paired.better, paired.worse, paired.equal)
+}
+
+pub(crate) fn probability(p: Option<f64>) -> String {
+    match p {
+        Some(p) if p < 0.001 => "<0.001".to_owned(),
+        Some(p) => format!("{p:.3}"),
+        None => NOTHING.to_owned(),
+    }
+}

@@ -1,0 +1,33 @@
+//! The first decision in which two schedules of the same jobs differ.
+
+use std::collections::BTreeMap;
+
+use switchyard_scheduler::{Run, Span};
+
+/// A start that one schedule has and the other has not.
+#[derive(Debug)]
+pub struct Difference<'a> {
+    pub start: &'a Span,
+    /// Whether the first of the two schedules has it.
+    pub in_first: bool,
+    /// The same attempt in the other one: later, or on other nodes; none if it never starts there.
+    pub otherwise: Option<&'a Span>,
+}
+
+/// None if every job starts at the same time on the same nodes. Within one instant another time counts before other nodes,
+/// which mostly follow from it.
+pub fn first<'a>(first: &'a Run, second: &'a Run) -> Option<Difference<'a>> {
+    let only_in = |own: &'a Run, other: &'a Run, in_first| {
+        let mut theirs = BTreeMap::new();
+        theirs.extend(other.spans.iter().map(|span| ((span.job, span.attempt), span)));
+        own.spans.iter().filter_map(move |start| {
+            let otherwise = theirs.get(&(start.job, start.attempt)).copied();
+            let same = otherwise.is_some_and(|span| {
+                span.start == start.start && span.placement.nodes().eq(start.placement.nodes())
+            });
+            (!same).then_some(Difference { start, in_first, otherwise })
+        })
+    };
+    let all = only_in(second, first, false).chain(only_in(first, second, true));
+    all.min_by_key(|one| (one.start.start, one.otherwise.is_some_and(|span| span.start == one.start.start)))
+}

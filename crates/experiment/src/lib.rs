@@ -1,0 +1,17 @@
+//! Policies on the same workloads: figures, paired differences, charts and reports. The page and the command both call this,
+//! so that they agree to the digit. Its names are internal to Switchyard.
+#![allow(missing_docs, reason = "internal; many fields need no more than their names")]
+
+pub mod chart;
+pub mod comparison;
+pub mod csv;
+pub mod difference;
+pub mod digest;
+pub mod figure;
+pub mod form;
+pub mod html;
+pub mod replicate;
+pub mod report;
+pub mod text;
+pub mod trial;
+pub mod waits;

@@ -1,0 +1,58 @@
+//! Workloads of one kind: the same recipe with several seeds, or parts of one trace.
+
+use std::fmt;
+
+use switchyard_workload::{Recipe, Slice, TransformError, Workload};
+
+/// One of the workloads of an experiment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Replicate {
+    /// Generated.
+    Seed(Recipe),
+    /// Some of a trace's jobs: which part, counted from 1, of how many, and the places of its jobs.
+    Slice { index: u32, of: u32, from: u64, to: u64 },
+    /// The whole trace.
+    Whole,
+}
+
+impl Replicate {
+    /// One of `of` parts of a trace of `jobs` jobs; they are as equal in their numbers of jobs as can be.
+    pub fn nth_slice(index: u32, of: u32, jobs: usize) -> Replicate {
+        let end = |index: u32| u64::from(index) * jobs as u64 / u64::from(of.max(1));
+        Replicate::Slice { index, of, from: end(index.saturating_sub(1)), to: end(index) }
+    }
+
+    /// Its jobs among those of a trace.
+    pub fn cut_from(&self, trace: &Workload) -> Result<Workload, TransformError> {
+        let mut part = trace.clone();
+        if let &Replicate::Slice { from, to, .. } = self {
+            Slice::Jobs { from, to }.apply(&mut part)?;
+        }
+        Ok(part)
+    }
+
+    /// Of generated ones.
+    pub const fn seed(&self) -> Option<u64> {
+        if let Replicate::Seed(recipe) = self { Some(recipe.seed) } else { None }
+    }
+
+    /// Which part of a trace.
+    pub const fn slice(&self) -> Option<u32> {
+        if let Replicate::Slice { index, .. } = self { Some(*index) } else { None }
+    }
+
+    /// The part of a trace, as `2/10`.
+    pub fn part(&self) -> Option<String> {
+        if let Replicate::Slice { index, of, .. } = self { Some(format!("{index}/{of}")) } else { None }
+    }
+}
+
+impl fmt::Display for Replicate {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Replicate::Seed(recipe) => write!(f, "seed {}", recipe.seed),
+            Replicate::Slice { index, of, .. } => write!(f, "slice {index}/{of}"),
+            Replicate::Whole => f.write_str("the whole trace"),
+        }
+    }
+}

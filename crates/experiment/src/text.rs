@@ -1,0 +1,51 @@
+//! Small things as tables, reports and command lines write them.
+
+use switchyard_model::{Fleet, SimTime};
+
+/// In seconds, without needless digits.
+pub fn seconds(at: SimTime) -> String {
+    let (whole, rest) = (at.as_micros() / 1_000_000, at.as_micros() % 1_000_000);
+    if rest == 0 {
+        return whole.to_string();
+    }
+    format!("{whole}.{rest:06}").trim_end_matches('0').to_owned()
+}
+
+/// `16 nodes, 128 CPUs, 32 GPUs`.
+pub fn described(fleet: &Fleet) -> String {
+    let all = fleet.capacity();
+    let nodes = match fleet.nodes().len() {
+        1 => "1 node".to_owned(),
+        nodes => format!("{nodes} nodes"),
+    };
+    format!("{nodes}, {} CPUs, {} GPUs", all.cpus, all.gpus)
+}
+
+/// For a shell.
+pub fn quoted(text: &str) -> String {
+    let plain = |c: char| c.is_ascii_alphanumeric() || "-_=./:,+@".contains(c);
+    if !text.is_empty() && text.chars().all(plain) {
+        return text.to_owned();
+    }
+    format!("'{}'", text.replace('\'', "'\\''"))
+}
+
+/// With its first letter in capitals.
+pub fn capital(text: &str) -> String {
+    let mut chars = text.chars();
+    chars.next().map(|first| first.to_uppercase().chain(chars).collect()).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn whole_seconds_have_no_decimals() {
+        let said = |micros| seconds(SimTime::from_micros(micros));
+        assert_eq!(said(599_850_000_000), "599850");
+        assert_eq!(said(2_500_000), "2.5");
+        assert_eq!(said(87_772_443), "87.772443");
+        assert_eq!(said(10_000_000), "10");
+    }
+}
