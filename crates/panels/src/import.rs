@@ -1,10 +1,12 @@
 //! The report on a dropped trace, and the choice of machines.
 
 use egui::{Modal, RichText, ScrollArea, Ui};
+use switchyard_view::compare::{CompareIntent, TO_END};
 use switchyard_view::import::{FleetOffer, ImportView, ReportLine};
-use switchyard_view::intent::{FleetChoice, Intent};
+use switchyard_view::intent::{FleetChoice, Intent, Tab};
 use switchyard_view::mark::Mark;
 
+use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
 use crate::marks::{Icon, mark_ui};
 use crate::outbox::Outbox;
@@ -44,7 +46,7 @@ pub(crate) fn import_ui(ui: &Ui, view: &ImportView, out: &mut Outbox) {
 
 fn title(ui: &mut Ui, file: &str, out: &mut Outbox) {
     ui.horizontal(|ui| {
-        ui.label(muted(ui, file));
+        ui.label(muted(ui, file)).heading();
         ui.with_layout(egui::Layout::right_to_left(egui::Align::Center), |ui| {
             if icon_button(ui, Icon::Close, false, "Close (Esc)").clicked() {
                 out.send(Intent::CloseImport);
@@ -89,7 +91,17 @@ fn offer(ui: &mut Ui, fleet: &FleetOffer, out: &mut Outbox) {
             FleetChoice::Yard => "Run on the yard",
         };
         if ui.button(run).clicked() {
-            out.send(intent);
+            out.send(intent.clone());
+        }
+        if ui
+            .button("To the end")
+            .explained(TO_END)
+            .named(|| format!("To the end: {}", fleet.title))
+            .clicked()
+        {
+            for intent in [intent, Intent::OpenTab(Tab::Compare), Intent::Compare(CompareIntent::ToEnd)] {
+                out.send(intent);
+            }
         }
         ui.label(muted(ui, &fleet.about)).on_hover_text(fleet.title);
     });

@@ -1,0 +1,73 @@
+//! The row of choices and buttons above the results.
+
+use egui::{
+    Button, Id, Popup, PopupCloseBehavior, Rect, ScrollArea, TextWrapMode, Ui, Vec2, WidgetInfo, WidgetType,
+    vec2,
+};
+use switchyard_view::compare::{CompareIntent, CompareView, Menu, Stage, TO_END};
+use switchyard_view::intent::Intent;
+
+use crate::access::Accessible;
+use crate::focus::KeyboardScroll;
+use crate::marks::{Icon, paint_icon};
+use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
+use crate::widgets::{gold_button, intent_button, small};
+
+pub(super) fn controls_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
+    ui.horizontal_wrapped(|ui| {
+        ui.spacing_mut().item_spacing.x = 6.0;
+        for menu in &view.menus {
+            menu_ui(ui, menu, out);
+        }
+        if let Some(Stage::Running { .. }) = view.stage {
+            intent_button(ui, "Cancel", Intent::Compare(CompareIntent::Cancel), out);
+            return;
+        }
+        gold_button(ui, "Run comparison", Intent::Compare(CompareIntent::Run), out);
+        intent_button(ui, "To the end", Intent::Compare(CompareIntent::ToEnd), out).explained(TO_END);
+        if let Some(Stage::Done(finished)) = &view.stage {
+            menu_ui(ui, &finished.save, out);
+        }
+    });
+}
+
+fn menu_ui(ui: &mut Ui, menu: &Menu, out: &mut Outbox) {
+    dropdown(ui, menu.name, &menu.label, &mut |ui| {
+        ui.label(small(ui, menu.about));
+        for item in &menu.items {
+            let clicked = if menu.multiple {
+                ui.checkbox(&mut { item.chosen }, &item.words).explained(item.about).clicked()
+            } else {
+                choice(ui, item.chosen, &item.words)
+            };
+            if clicked {
+                out.send(Intent::Compare(item.intent.clone()));
+            }
+        }
+    });
+}
+
+/// An item that closes its menu; tells whether it was clicked.
+pub(super) fn choice(ui: &mut Ui, chosen: bool, words: &str) -> bool {
+    let clicked = ui.add(Button::selectable(chosen, words)).clicked();
+    if clicked {
+        ui.close();
+    }
+    clicked
+}
+
+/// A button with an arrow, and the menu that it opens.
+pub(super) fn dropdown(ui: &mut Ui, id: &str, label: &str, items: &mut dyn FnMut(&mut Ui)) {
+    // The spaces leave room for the arrow.
+    let button = ui.add(Button::new(format!("{label}     ")).wrap_mode(TextWrapMode::Extend));
+    button.widget_info(|| WidgetInfo::labeled(WidgetType::ComboBox, true, label));
+    let arrow = Rect::from_center_size(button.rect.right_center() - vec2(14.0, 0.0), Vec2::splat(9.0));
+    paint_icon(ui.painter(), arrow, Icon::Down, UiColours::of(ui).text);
+    let height = ui.ctx().content_rect().height() * 0.45;
+    let popup = Popup::menu(&button).id(Id::new(("compare", id))).gap(4.0);
+    popup.close_behavior(PopupCloseBehavior::CloseOnClickOutside).show(|ui| {
+        ui.set_max_width(300.0);
+        ScrollArea::vertical().max_height(height).min_scrolled_height(height).show_with_keys(ui, items);
+    });
+}

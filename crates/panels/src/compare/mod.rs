@@ -1,0 +1,168 @@
+//! The Compare tab: choices on top, then one sentence, a table beside the curves, and the command line.
+
+mod controls;
+mod plot;
+mod table;
+
+use egui::{Color32, Id, Label, ProgressBar, RichText, ScrollArea, Ui};
+use switchyard_view::compare::{CompareIntent, CompareView, Finished, Stage, curve_colours};
+use switchyard_view::intent::Intent;
+
+use crate::access::Accessible;
+use crate::focus::KeyboardScroll;
+use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
+use crate::widgets::{muted, rule, small, strong};
+use controls::{choice, controls_ui, dropdown};
+use plot::{plot_ui, variant_button};
+
+/// From this width on, the curves stand beside the table.
+const WIDE: f32 = 900.0;
+
+/// Which part of the results is looked at.
+#[derive(Clone, Copy, Default)]
+struct Shown {
+    table: usize,
+    plot: usize,
+    /// The one that a click on the curves opens.
+    variant: usize,
+    /// The chosen moment, as a share of the time.
+    share: f64,
+}
+
+/// The tab.
+pub fn compare_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
+    let height = ui.available_height();
+    ScrollArea::vertical().auto_shrink(false).show_with_keys(ui, |ui| {
+        let bottom = ui.cursor().top() + height;
+        ui.set_max_width(ui.available_width() - 8.0);
+        ui.spacing_mut().item_spacing.y = 4.0;
+        controls_ui(ui, view, out);
+        ui.add_space(2.0);
+        match &view.stage {
+            None => {}
+            Some(Stage::Idle { headline, about }) => {
+                ui.set_max_width(ui.available_width().min(640.0));
+                ui.label(strong(headline, 16.0)).heading();
+                ui.label(muted(ui, about));
+            }
+            Some(Stage::Running { share, words }) => {
+                ui.label(strong(words, 16.0));
+                let bar = ProgressBar::new(*share).fill(UiColours::of(ui).info).desired_height(6.0);
+                ui.add(bar.desired_width(ui.available_width().min(640.0))).named(|| "Runs done".to_owned());
+            }
+            Some(Stage::Done(finished)) => finished_ui(ui, finished, bottom, out),
+        }
+    });
+}
+
+/// `bottom` is where the tab ends before it is scrolled.
+fn finished_ui(ui: &mut Ui, finished: &Finished, bottom: f32, out: &mut Outbox) {
+    let results = &finished.results;
+    // Other results have other tables and variants.
+    let id = Id::new((&finished.command, results.tables.len(), results.plots.len()));
+    let kept = ui.data(|data| data.get_temp(id));
+    let mut shown = kept.unwrap_or(Shown { share: 0.5, ..Shown::default() });
+    let headline = ui.label(strong(&results.headline, 16.0)).heading();
+    if kept.is_none() && ui.available_width() < WIDE {
+        headline.scroll_to_me(Some(egui::Align::Min));
+    }
+    ui.label(small(ui, &results.scope));
+    for caution in &results.cautions {
+        ui.label(small(ui, caution).color(UiColours::of(ui).warn));
+    }
+    if ui.available_width() < WIDE {
+        figures_ui(ui, finished, &mut shown, out);
+        rule(ui);
+        plot_ui(ui, finished, 140.0, &mut shown, out);
+    } else {
+        // Three rows of buttons: above the curves, below them, and that of the command.
+        let height =
+            (bottom - ui.cursor().top() - 3.0 * (ui.spacing().interact_size.y + 8.0)).clamp(110.0, 420.0);
+        let gap = std::mem::replace(&mut ui.spacing_mut().item_spacing.x, 28.0);
+        ui.columns_const(|[left, right]| {
+            left.spacing_mut().item_spacing.x = gap;
+            right.spacing_mut().item_spacing.x = gap;
+            left.vertical(|ui| figures_ui(ui, finished, &mut shown, out));
+            right.vertical(|ui| plot_ui(ui, finished, height, &mut shown, out));
+        });
+        ui.spacing_mut().item_spacing.x = gap;
+    }
+    command_ui(ui, finished);
+    ui.data_mut(|data| data.insert_temp(id, shown));
+}
+
+fn figures_ui(ui: &mut Ui, finished: &Finished, shown: &mut Shown, out: &mut Outbox) {
+    let tables = &finished.results.tables;
+    let Some(table) = tables.get(shown.table) else { return };
+    ui.horizontal_wrapped(|ui| {
+        dropdown(ui, "table", &format!("Table: {}", table.title), &mut |ui| {
+            for (place, table) in tables.iter().enumerate() {
+                if choice(ui, place == shown.table, &table.title) {
+                    shown.table = place;
+                }
+            }
+        });
+        dropdown(ui, "about", "How to read it", &mut |ui| {
+            ui.vertical(|ui| ui.add(Label::new(&table.about).wrap()));
+        });
+    });
+    table::table_ui(ui, table);
+    decisions_ui(ui, finished, shown, out);
+}
+
+fn decisions_ui(
+    ui: &mut Ui,
+    Finished { results, names, .. }: &Finished,
+    shown: &mut Shown,
+    out: &mut Outbox,
+) {
+    if !results.decisions.is_empty() {
+        ui.add_space(4.0);
+        ui.label(strong(format!("The first decision that differs, in {}", results.workload), 13.0)).heading();
+    }
+    for (other, decision) in (1..).zip(&results.decisions) {
+        ui.horizontal_wrapped(|ui| {
+            ui.label(&decision.words);
+            let Some((micros, job)) = decision.place else { return };
+            for variant in [other, 0] {
+                let Some(name) = names.get(variant) else { continue };
+                let words = if variant == 0 { format!("with {name}") } else { "Show".to_owned() };
+                if ui
+                    .add(variant_button(ui, variant, &words))
+                    .named(|| format!("Show job {job} with {name}"))
+                    .clicked()
+                {
+                    (shown.variant, shown.share) =
+                        (variant, micros as f64 / results.until_micros.max(1) as f64);
+                    out.send(Intent::Compare(CompareIntent::Open { variant, micros, job: Some(job) }));
+                }
+            }
+        });
+    }
+}
+
+fn command_ui(ui: &mut Ui, finished: &Finished) {
+    ui.horizontal_wrapped(|ui| {
+        let (id, now) = (Id::new("command copied"), ui.input(|input| input.time));
+        let copied = ui.data(|data| data.get_temp(id)).is_some_and(|at: f64| now - at < 1.5);
+        let button = ui.button(if copied { "Copied" } else { "Copy command" });
+        if button.explained("The same figures from a shell").clicked() {
+            ui.copy_text(finished.command.clone());
+            ui.data_mut(|data| data.insert_temp(id, now));
+        }
+        ui.add(
+            Label::new(RichText::new(&finished.command).monospace().color(UiColours::of(ui).muted))
+                .selectable(true),
+        );
+    });
+    for remark in &finished.remarks {
+        ui.label(small(ui, remark));
+    }
+}
+
+/// The same as in the saved report.
+fn variant_colour(ui: &Ui, variant: usize) -> Color32 {
+    let (light, dark) = curve_colours(variant);
+    Color32::from_hex(if ui.visuals().dark_mode { dark } else { light }).unwrap_or(UiColours::of(ui).text)
+}

@@ -1,0 +1,132 @@
+//! The variants' curves over each other. The plot is also the slider that chooses a moment to open in the scene.
+
+use egui::{
+    Align2, CursorIcon, EventFilter, Key, Rect, Response, RichText, Sense, Shape, Stroke, Ui, WidgetInfo,
+    pos2, vec2,
+};
+use switchyard_model::SimTime;
+use switchyard_view::compare::axis::{Clock, tick, ticks};
+use switchyard_view::compare::{CompareIntent, Finished, Plot};
+use switchyard_view::intent::Intent;
+use switchyard_view::words::moment;
+
+use super::{Shown, variant_colour};
+use crate::access::{self, Accessible};
+use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
+use crate::widgets::{medium_font, small};
+
+/// Positions of the slider for keys and screen readers.
+const STEPS: f64 = 400.0;
+
+pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut Shown, out: &mut Outbox) {
+    let Finished { results, names, .. } = finished;
+    ui.horizontal_wrapped(|ui| {
+        for (place, plot) in results.plots.iter().enumerate() {
+            ui.selectable_value(&mut shown.plot, place, &plot.title);
+        }
+        ui.label(small(ui, format!("{}; a click opens that moment", results.workload)));
+    });
+    let Some(plot) = results.plots.get(shown.plot) else { return };
+    let (rect, response) = ui.allocate_exact_size(vec2(ui.available_width(), height), Sense::click());
+    let frame = Rect::from_min_max(rect.min + vec2(38.0, 6.0), rect.max - vec2(8.0, 17.0));
+    let until = results.until_micros as f64 / 1e6;
+    paint(ui, plot, frame, until);
+
+    let share_at = |x: f32| f64::from((x - frame.left()) / frame.width()).clamp(0.0, 1.0);
+    let time = |share: f64| SimTime::from_secs((share * until) as u64);
+    let readings = |share: f64, between: &str| {
+        let each = names
+            .iter()
+            .enumerate()
+            .map(|(variant, name)| format!("{between}{name}: {}", plot.reading(variant, share)));
+        moment(time(share), SimTime::ZERO) + &each.collect::<String>()
+    };
+    response.widget_info(|| WidgetInfo::slider(true, 0.0, format!("Moment in: {}", plot.title)));
+    let set = access::slider(&response, shown.share * STEPS, 0.0..=STEPS, || readings(shown.share, "; "));
+    let pointed = response.interact_pointer_pos().filter(|_| response.clicked()).map(|at| share_at(at.x));
+    shown.share =
+        pointed.or(set.map(|step| step / STEPS)).unwrap_or_else(|| stepped(ui, &response, shown.share));
+
+    let colours = UiColours::of(ui);
+    let x = |share: f64| frame.left() + share as f32 * frame.width();
+    ui.painter().vline(x(shown.share), frame.y_range(), Stroke::new(1.5, colours.accent));
+    let mut open = response.clicked();
+    if open {
+        response.request_focus();
+    }
+    if let Some(share) = response.hover_pos().map(|at| share_at(at.x)) {
+        ui.painter().vline(x(share), frame.y_range(), Stroke::new(1.0, colours.muted));
+        response.on_hover_cursor(CursorIcon::PointingHand).on_hover_text_at_pointer(readings(share, "\n"));
+    }
+    let at = time(shown.share);
+    ui.horizontal_wrapped(|ui| {
+        let label = format!("Open the scene at {} with", moment(at, SimTime::ZERO));
+        ui.label(small(ui, &label)).reads(String::new);
+        for (variant, name) in names.iter().enumerate() {
+            let edge = if variant == shown.variant { variant_colour(ui, variant) } else { colours.line };
+            let button = variant_button(ui, variant, name).stroke(Stroke::new(1.0, edge));
+            if ui.add(button).named(|| format!("{label} {name}")).clicked() {
+                (shown.variant, open) = (variant, true);
+            }
+        }
+    });
+    if open {
+        out.send(Intent::Compare(CompareIntent::Open {
+            variant: shown.variant,
+            micros: at.as_micros(),
+            job: None,
+        }));
+    }
+}
+
+/// A button in the colour of a variant's curve.
+pub(super) fn variant_button(ui: &Ui, variant: usize, words: &str) -> egui::Button<'static> {
+    egui::Button::new(RichText::new(words).color(variant_colour(ui, variant)))
+        .wrap_mode(egui::TextWrapMode::Extend)
+}
+
+/// Left and right move by one step, up and down by twenty.
+fn stepped(ui: &Ui, slider: &Response, share: f64) -> f64 {
+    if !slider.has_focus() {
+        return share;
+    }
+    let filter = EventFilter { horizontal_arrows: true, vertical_arrows: true, ..EventFilter::default() };
+    ui.memory_mut(|memory| memory.set_focus_lock_filter(slider.id, filter));
+    let keys = [
+        (Key::ArrowLeft, -1.0),
+        (Key::ArrowRight, 1.0),
+        (Key::ArrowDown, -20.0),
+        (Key::ArrowUp, 20.0),
+        (Key::Home, -STEPS),
+        (Key::End, STEPS),
+    ];
+    let steps: f64 =
+        ui.input(|input| keys.iter().map(|(key, steps)| input.num_presses(*key) as f64 * steps).sum());
+    (share + steps / STEPS).clamp(0.0, 1.0)
+}
+
+fn paint(ui: &Ui, plot: &Plot, frame: Rect, until_secs: f64) {
+    let (painter, colours) = (ui.painter(), UiColours::of(ui));
+    let label = |at, align, words: String| painter.text(at, align, words, medium_font(11.0), colours.muted);
+    let top = if plot.unit.is_empty() { plot.highest().max(1.0) * 1.05 } else { 100.0 };
+    let y = |value: f32| frame.bottom() - value / top * frame.height();
+    for value in ticks(top.into(), (frame.height() / 24.0).clamp(3.0, 6.0) as u32, 1.0) {
+        painter.hline(frame.x_range(), y(value as f32), Stroke::new(1.0, colours.line));
+        label(pos2(frame.left() - 5.0, y(value as f32)), Align2::RIGHT_CENTER, tick(value) + &plot.unit);
+    }
+    let clock = Clock::of(until_secs);
+    let end = until_secs.max(1.0) / clock.secs;
+    for time in ticks(end * 0.98, (frame.width() / 55.0).max(3.0) as u32, 0.1) {
+        let at = frame.left_bottom() + vec2((time / end) as f32 * frame.width(), 3.0);
+        label(at, Align2::CENTER_TOP, format!("{} {}", tick(time), clock.symbol));
+    }
+    for (variant, curve) in plot.curves.iter().enumerate() {
+        let width = frame.width() / curve.len() as f32;
+        let points = curve
+            .iter()
+            .enumerate()
+            .map(|(place, value)| pos2(frame.left() + (place as f32 + 0.5) * width, y(*value)));
+        painter.add(Shape::line(points.collect(), Stroke::new(1.5, variant_colour(ui, variant))));
+    }
+}

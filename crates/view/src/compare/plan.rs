@@ -1,0 +1,93 @@
+//! What the visitor has chosen to compare, and how much may be chosen.
+
+use serde::{Deserialize, Serialize};
+use switchyard_experiment::comparison::with_limits;
+use switchyard_workload::LimitModel;
+
+use super::Subject;
+
+/// Policies times limit models: as many as there are colours for curves.
+pub(super) const MOST_VARIANTS: usize = 8;
+/// Seeds, or parts of a trace.
+pub(super) const MOST_WORKLOADS: u32 = 30;
+/// Jobs of one workload times variants. Each variant's curves are kept, so this bounds the worker's memory.
+pub(super) const MOST_JOBS: usize = 1_000_000;
+
+/// The limit models that are offered, each with its name on the page and its meaning.
+pub(super) const LIMITS: [(LimitModel, &str, &str); 3] = [
+    (LimitModel::AsGiven, "as given", "What the users asked for."),
+    (LimitModel::Exact, "exact", "Each job asks for its true runtime, rounded up to a minute."),
+    (LimitModel::Padded { factor: 3.0 }, "three times", "Each job asks for three times its runtime."),
+];
+
+/// Each policy runs under each limit model; such a pair is a variant.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Plan {
+    /// The others are compared with the first.
+    pub(super) policies: Vec<String>,
+    /// As `--limits` spells them.
+    pub(super) limits: Vec<String>,
+    /// How many seeds, or parts of a trace.
+    pub(super) workloads: u32,
+}
+
+impl Plan {
+    /// One policy on all jobs, as `replay` runs it.
+    pub(super) fn single(policy: &str) -> Plan {
+        Plan {
+            policies: vec![policy.to_owned()],
+            limits: vec![LimitModel::AsGiven.to_string()],
+            workloads: 1,
+        }
+    }
+
+    /// Without backfill against the run's own policy. Conservative backfill can take minutes on a trace, so it is only
+    /// among those for generated jobs.
+    pub(super) fn usual(subject: &Subject) -> Plan {
+        let own = &*subject.source().scenario.policy;
+        let mut plan = Plan::single("fcfs");
+        plan.policies.push(if own == "fcfs" { "easy-machine" } else { own }.to_owned());
+        if subject.recipe().is_some() {
+            plan.policies.extend((own != "conservative").then(|| "conservative".to_owned()));
+            plan.workloads = 10;
+        }
+        plan
+    }
+
+    pub(super) fn variants(&self) -> Vec<(&str, LimitModel)> {
+        let models = || self.limits.iter().filter_map(|name| name.parse().ok());
+        self.policies.iter().flat_map(|policy| models().map(|limits| (policy.as_str(), limits))).collect()
+    }
+
+    /// Of the variants, as `--policies` takes them.
+    pub(super) fn names(&self) -> Vec<String> {
+        let name = |(policy, limits)| {
+            if self.limits.len() > 1 { with_limits(policy, limits) } else { policy.to_owned() }
+        };
+        self.variants().into_iter().map(name).collect()
+    }
+
+    /// How many replays it takes.
+    pub const fn runs(&self) -> usize {
+        self.policies.len() * self.limits.len() * self.workloads as usize
+    }
+
+    /// Refuses what is unknown or beyond the limits.
+    pub(super) fn check(&self, subject: &Subject) -> Result<(), String> {
+        self.policies.iter().try_for_each(|name| subject.policy(name).map(drop))?;
+        let is_offered = |name: &String| LIMITS.iter().any(|(model, ..)| model.to_string() == *name);
+        if !self.limits.iter().all(is_offered) {
+            return Err("The page has the limit models as-given, exact and padded:3.".to_owned());
+        }
+        if !(1..=MOST_WORKLOADS).contains(&self.workloads) {
+            return Err(format!("Choose 1 to {MOST_WORKLOADS} seeds or parts; the command line takes more."));
+        }
+        match self.policies.len() * self.limits.len() {
+            0 => Err("One has to stay: choose another first.".to_owned()),
+            1..=MOST_VARIANTS => Ok(()),
+            _ => Err(format!(
+                "At most {MOST_VARIANTS} combinations of policy and time limits: take one out first."
+            )),
+        }
+    }
+}

@@ -1,0 +1,223 @@
+//! The worker's side of a comparison: one replay for each request, then the results, and files on demand.
+
+use std::error::Error;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_experiment::comparison::{Comparison, Design, named_apart};
+use switchyard_experiment::figure::usual_slowdown;
+use switchyard_experiment::form::Form;
+use switchyard_experiment::replicate::Replicate;
+use switchyard_experiment::trial::Trial;
+use switchyard_experiment::waits::GroupWaits;
+use switchyard_experiment::{chart, csv, report};
+use switchyard_model::{FleetSpec, SimTime, Site};
+use switchyard_scheduler::metrics::{Curves, Series};
+use switchyard_scheduler::{Overrun, ReplayOptions, Run, replay};
+use switchyard_workload::{Recipe, Workload, WriteFormat, write};
+
+use super::plan::MOST_JOBS;
+use super::results::{Decision, Results};
+use super::{Download, Plan, Subject, command, sentences};
+use crate::words::{counted, grouped};
+
+type Outcome<T> = Result<T, Box<dyn Error>>;
+
+#[derive(Debug, Serialize, Deserialize)]
+pub enum Request {
+    /// The next replay of this plan.
+    Next(Plan),
+    Save(Download),
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub enum Reply {
+    /// One more replay is done.
+    Progress,
+    /// The last one is.
+    Done(Box<Results>),
+    File(Download, String),
+}
+
+/// Answers the requests about one plan.
+pub struct Runner {
+    subject: Subject,
+    /// A failure is kept, since further requests are on their way.
+    work: Option<Result<Work, String>>,
+}
+
+impl Runner {
+    pub const fn new(subject: Subject) -> Runner {
+        Runner { subject, work: None }
+    }
+
+    pub fn handle(&mut self, request: &Request) -> Result<Reply, String> {
+        if let (None, Request::Next(plan)) = (&self.work, request) {
+            self.work = Some(Work::new(&self.subject, plan).map_err(|error| error.to_string()));
+        }
+        let work =
+            self.work.as_mut().ok_or("nothing has run yet")?.as_mut().map_err(|error| error.clone())?;
+        let reply = match *request {
+            Request::Next(_) => work.next(),
+            Request::Save(download) => {
+                work.file(&self.subject, download).map(|text| Reply::File(download, text))
+            }
+        };
+        reply.map_err(|error| error.to_string())
+    }
+}
+
+/// A comparison as far as it has come. Of a schedule only figures stay, and curves for the first workload.
+pub(super) struct Work {
+    plan: Plan,
+    fleet_spec: FleetSpec,
+    /// What a generator is told about the machines.
+    processors: Option<u32>,
+    /// Of each variant.
+    forms: Vec<Form>,
+    /// The first schedule, until the other variants have been held against it.
+    reference: Option<Run>,
+    pub(super) design: Design,
+    pub(super) trials: Vec<Vec<Trial>>,
+    pub(super) accounts: GroupWaits,
+    pub(super) users: GroupWaits,
+    pub(super) decisions: Vec<Decision>,
+    /// From then on the scene, which has the whole trace, has more jobs than the first part of it.
+    pub(super) next_part: Option<SimTime>,
+}
+
+impl Work {
+    fn new(subject: &Subject, plan: &Plan) -> Outcome<Work> {
+        let mut variants = Vec::new();
+        for (name, limits) in plan.variants() {
+            variants.push((subject.policy(name)?, limits));
+        }
+        let (count, recipe) = (variants.len(), subject.recipe());
+        let (fleet_spec, trace) = subject.load()?;
+        let jobs = trace.as_ref().map_or(&[][..], |trace| &trace.jobs);
+        let each = recipe.map_or(jobs.len() / plan.workloads.max(1) as usize, |recipe| recipe.jobs as usize);
+        if each.saturating_mul(count) > MOST_JOBS {
+            let [each, most] = [each, MOST_JOBS].map(|jobs| grouped(jobs as u64));
+            return Err(format!("{count} times {each} jobs are more than the {most} that the page keeps; choose fewer policies, or use the command line").into());
+        }
+        let replicates = replicates(recipe, jobs.len(), plan.workloads)?;
+        let next_part = replicates.get(1).and_then(|_| jobs.get(each)).map(|job| job.spec.submit);
+        let fleet = Arc::new(fleet_spec.build()?);
+        let form = |&(_, limits): &_| Form { limits, scale: subject.is_scaled(), ..Form::default() };
+        Ok(Work {
+            plan: plan.clone(),
+            fleet_spec,
+            processors: subject.source().scenario.fleet.as_ref().map(|_| fleet.capacity().cpus),
+            forms: variants.iter().map(form).collect(),
+            reference: None,
+            design: Design {
+                policies: named_apart(&variants),
+                fleet,
+                trace: trace.map(Arc::new),
+                replicates,
+                limits: if let [only] = &plan.limits[..] { only.parse()? } else { Default::default() },
+                overrun: "kill",
+                slowdown: usual_slowdown(recipe.as_ref()),
+            },
+            trials: variants.iter().map(|_| Vec::new()).collect(),
+            accounts: GroupWaits::new(count, |job| &job.account),
+            users: GroupWaits::new(count, |job| &job.user),
+            decisions: Vec::new(),
+            next_part,
+        })
+    }
+
+    fn replay(&self, variant: usize, workload: usize) -> Outcome<(Workload, Run)> {
+        let Design { policies, fleet, trace, replicates, .. } = &self.design;
+        let (policy, form) =
+            policies.get(variant).zip(self.forms.get(variant)).ok_or("no such policy was run")?;
+        let jobs = match (replicates.get(workload), trace) {
+            (Some(Replicate::Seed(recipe)), _) => recipe.generate(self.processors)?,
+            (Some(part), Some(trace)) => part.cut_from(trace)?,
+            _ => return Err("all workloads have been run".into()),
+        };
+        let (jobs, _) = form.give(jobs, fleet, &Site::default())?;
+        let options =
+            ReplayOptions { overrun: Overrun::Kill, unix_start: jobs.unix_start, ..ReplayOptions::default() };
+        let run = replay(Arc::clone(fleet), &jobs.jobs, policy, options)?;
+        Ok((jobs, run))
+    }
+
+    /// Workload by workload, each under all variants.
+    fn next(&mut self) -> Outcome<Reply> {
+        let (done, variants) = (self.trials.iter().map(Vec::len).sum::<usize>(), self.trials.len().max(1));
+        let (variant, workload) = (done % variants, done / variants);
+        let (Workload { jobs, .. }, run) = self.replay(variant, workload)?;
+        let mut trial = Trial::of(&run, self.design.slowdown);
+        trial.never = run.never_started.first().map(|(job, reason)| format!("job {job}: {reason}"));
+        self.accounts.add(variant, &run, &jobs);
+        self.users.add(variant, &run, &jobs);
+        if workload == 0 {
+            trial.curves = Some(Curves {
+                memory: Series::default(),
+                nodes: Series::default(),
+                ..Curves::of(&run, &jobs)
+            });
+            match &self.reference {
+                Some(reference) => {
+                    self.decisions.push(sentences::decision(&self.design.fleet, reference, &run));
+                }
+                None => self.reference = Some(run),
+            }
+        }
+        if variant + 1 == variants {
+            self.reference = None;
+        }
+        if let Some(trials) = self.trials.get_mut(variant) {
+            trials.push(trial);
+        }
+        Ok(if done + 1 < self.plan.runs() {
+            Reply::Progress
+        } else {
+            Reply::Done(Box::new(Results::of(self)))
+        })
+    }
+
+    fn file(&self, subject: &Subject, download: Download) -> Outcome<String> {
+        let comparison = Comparison::new(&self.design, &self.trials);
+        let mut bytes = Vec::new();
+        Ok(match download {
+            Download::Report => report::page(&comparison, &command::line(subject, &self.plan)),
+            Download::Charts => {
+                chart::sheet(&chart::overlaid(&comparison), &comparison.names().collect::<Vec<_>>(), 1_200)
+            }
+            Download::Metrics => csv::metrics(&comparison),
+            Download::Fleet => serde_json::to_string(&self.fleet_spec)?,
+            Download::Starts(variant) => {
+                let (jobs, run) = self.replay(variant, 0)?;
+                csv::starts(&mut bytes, jobs.origin, &run)?;
+                String::from_utf8(bytes)?
+            }
+            Download::Jobs => {
+                write(
+                    self.design.trace.as_ref().ok_or("a generator makes these jobs")?,
+                    WriteFormat::Json,
+                    &mut bytes,
+                )?;
+                String::from_utf8(bytes)?
+            }
+        })
+    }
+}
+
+fn replicates(recipe: Option<Recipe>, jobs: usize, count: u32) -> Result<Vec<Replicate>, String> {
+    match recipe {
+        Some(recipe) => {
+            let nth =
+                |index| Some(Replicate::Seed(Recipe { seed: recipe.seed.checked_add(index)?, ..recipe }));
+            let all: Option<_> = (0..u64::from(count)).map(nth).collect();
+            all.ok_or_else(|| format!("there are not {count} seeds from {} on; choose fewer", recipe.seed))
+        }
+        None if jobs == 0 => Err("this run has no jobs; choose others under Jobs".to_owned()),
+        None if count == 1 => Ok(vec![Replicate::Whole]),
+        None if count as usize > jobs => {
+            Err(format!("{} can't be cut into {count} parts; choose fewer", counted(jobs as u64, "job")))
+        }
+        None => Ok((1..=count).map(|index| Replicate::nth_slice(index, count, jobs)).collect()),
+    }
+}

@@ -1,0 +1,117 @@
+//! The choices above the results: which jobs, policies, time limits and how many seeds.
+
+use switchyard_scheduler::Policy;
+
+use super::plan::{LIMITS, MOST_WORKLOADS};
+use super::{CompareIntent, Menu, MenuItem, Plan, Subject};
+
+/// What can be chosen, and what is.
+#[derive(Debug)]
+pub(super) struct Setup {
+    /// The scene's jobs first.
+    offered: Vec<Subject>,
+    pub(super) subject: Subject,
+    pub(super) plan: Plan,
+}
+
+impl Setup {
+    pub(super) fn new(subject: Subject) -> Setup {
+        Setup { offered: Vec::new(), plan: Plan::usual(&subject), subject }
+    }
+
+    /// Chooses the first of these. The other choices stay if its jobs were chosen already.
+    pub(super) fn offer(&mut self, subjects: Vec<Subject>) {
+        self.offered.clear();
+        for subject in subjects {
+            if self.offered.iter().all(|other| other.name() != subject.name()) {
+                self.offered.push(subject);
+            }
+        }
+        self.choose_jobs(0);
+    }
+
+    fn choose_jobs(&mut self, place: usize) {
+        if let Some(subject) = self.offered.get(place).filter(|subject| !subject.is(&self.subject)) {
+            (self.plan, self.subject) = (Plan::usual(subject), subject.clone());
+        }
+    }
+
+    /// A choice that is refused changes nothing.
+    pub(super) fn choose(&mut self, intent: &CompareIntent) -> Result<(), String> {
+        let mut plan = self.plan.clone();
+        match intent {
+            CompareIntent::Jobs(place) => {
+                self.choose_jobs(*place);
+                return Ok(());
+            }
+            CompareIntent::TogglePolicy(name) => toggle(&mut plan.policies, name),
+            CompareIntent::ToggleLimits(name) => toggle(&mut plan.limits, name),
+            CompareIntent::Against(name) => {
+                plan.policies.retain(|other| other != name);
+                plan.policies.insert(0, name.clone());
+            }
+            CompareIntent::Workloads(count) => plan.workloads = *count,
+            _ => {}
+        }
+        plan.check(&self.subject)?;
+        self.plan = plan;
+        Ok(())
+    }
+
+    pub(super) fn menus(&self) -> Vec<Menu> {
+        let Setup { offered, subject, plan } = self;
+        let jobs = offered
+            .iter()
+            .enumerate()
+            .map(|(place, one)| MenuItem::new(one.name(), "", one.is(subject), CompareIntent::Jobs(place)));
+        let policies = subject.policy_names().map(|name| {
+            let about = Policy::sentence(name).unwrap_or("As the dropped file describes it.");
+            let chosen = plan.policies.iter().any(|other| other == name);
+            MenuItem::new(name, about, chosen, CompareIntent::TogglePolicy(name.to_owned()))
+        });
+        let against =
+            plan.policies.iter().enumerate().map(|(place, name)| {
+                MenuItem::new(name, "", place == 0, CompareIntent::Against(name.clone()))
+            });
+        let limits = LIMITS.iter().map(|(model, words, about)| {
+            let name = model.to_string();
+            MenuItem::new(words, about, plan.limits.contains(&name), CompareIntent::ToggleLimits(name))
+        });
+        let counts = (1..=MOST_WORKLOADS)
+            .filter(|count| [1, 5, 10, 20, MOST_WORKLOADS, plan.workloads].contains(count));
+        let counts = counts.map(|count| {
+            MenuItem::new(&count.to_string(), "", count == plan.workloads, CompareIntent::Workloads(count))
+        });
+        let (workloads, about) = match subject.recipe() {
+            Some(_) => ("Seeds", "Each seed makes other jobs of the same kind; the first is the scene's."),
+            None => ("Parts", "The jobs are cut into parts; each begins on empty machines."),
+        };
+        vec![
+            menu("Jobs", "Drop a trace on the page to compare on your own jobs.", false, jobs.collect()),
+            menu("Policies", "Each schedules the same jobs.", true, policies.collect()),
+            menu("Against", "The others are compared with this one.", false, against.collect()),
+            menu("Time limits", "Each policy runs once with each of these.", true, limits.collect()),
+            menu(workloads, about, false, counts.collect()),
+        ]
+    }
+}
+
+fn toggle(names: &mut Vec<String>, name: &String) {
+    if names.contains(name) {
+        names.retain(|other| other != name);
+    } else {
+        names.push(name.clone());
+    }
+}
+
+/// Its button says what is chosen, or how many if that is too long.
+fn menu(name: &'static str, about: &'static str, multiple: bool, items: Vec<MenuItem>) -> Menu {
+    const LONGEST: usize = 34;
+    let chosen: Vec<&str> = items.iter().filter(|item| item.chosen).map(|item| &*item.words).collect();
+    let value = match chosen.join(", ") {
+        all if all.chars().count() <= LONGEST => all,
+        _ if chosen.len() > 1 => chosen.len().to_string(),
+        one => one.chars().take(LONGEST).chain(['…']).collect(),
+    };
+    Menu { name, label: format!("{name}: {value}"), about, multiple, items }
+}

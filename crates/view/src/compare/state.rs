@@ -1,0 +1,223 @@
+//! The page's side of a comparison: what is chosen, how far the worker is, and what an intent leads to.
+
+use std::sync::Arc;
+
+use switchyard_model::{JobId, SimTime};
+
+use super::command::{self, FLEET_FILE, JOBS_FILE};
+use super::plan::{MOST_JOBS, MOST_VARIANTS, MOST_WORKLOADS};
+use super::setup::Setup;
+use super::{
+    CompareIntent, CompareView, Download, Finished, Menu, MenuItem, Plan, Reply, Results, Stage, Subject,
+};
+use crate::run_source::RunSource;
+use crate::words::{counted, grouped};
+
+/// What the app has to do.
+#[derive(Debug)]
+pub enum Effect {
+    /// Start a new worker and ask it for all runs of the plan.
+    Start(RunSource, Plan),
+    /// Ask the worker for a file.
+    Fetch(Download),
+    Save {
+        name: String,
+        mime: &'static str,
+        text: String,
+    },
+    /// Show this run in the scene, paused.
+    Open {
+        source: RunSource,
+        at: SimTime,
+        job: Option<JobId>,
+        notice: String,
+    },
+    Announce(String),
+}
+
+#[derive(Debug)]
+enum Phase {
+    Idle,
+    Stopped(String),
+    Running { plan: Plan, done: usize },
+    Done { plan: Plan, results: Arc<Results> },
+}
+
+#[derive(Debug)]
+pub struct CompareState {
+    setup: Setup,
+    phase: Phase,
+}
+
+impl Default for CompareState {
+    fn default() -> Self {
+        CompareState { setup: Setup::new(Subject::of(&RunSource::yard(None, 0))), phase: Phase::Idle }
+    }
+}
+
+impl CompareState {
+    /// The scene shows another run, or a file was dropped.
+    pub fn follow(&mut self, scene: &RunSource, dropped: Option<&RunSource>) {
+        let yard = RunSource::yard(None, scene.scenario.seed);
+        let subjects = [scene, &yard].into_iter().chain(dropped).map(Subject::of).collect();
+        self.change(|setup| setup.offer(subjects));
+    }
+
+    /// Results go with their jobs.
+    fn change<T>(&mut self, change: impl FnOnce(&mut Setup) -> T) -> T {
+        let before = self.setup.subject.clone();
+        let outcome = change(&mut self.setup);
+        if !before.is(&self.setup.subject) {
+            self.phase = Phase::Idle;
+        }
+        outcome
+    }
+
+    /// The worker stays for as long as its results, to make their files.
+    pub const fn needs_worker(&self) -> bool {
+        matches!(self.phase, Phase::Running { .. } | Phase::Done { .. })
+    }
+
+    /// `in_force` is the scene's policy. A refusal is a sentence.
+    pub fn apply(&mut self, intent: &CompareIntent, in_force: &str) -> Result<Option<Effect>, String> {
+        let Setup { subject, plan, .. } = &self.setup;
+        Ok(match (intent, &self.phase) {
+            (CompareIntent::Run, _) if plan.variants().len() == 1 => {
+                Some(self.start(Plan { workloads: 1, ..plan.clone() }))
+            }
+            (CompareIntent::Run, _) => Some(self.start(plan.clone())),
+            (CompareIntent::ToEnd, _) => {
+                let known = subject.policy(in_force).is_ok();
+                Some(self.start(Plan::single(if known {
+                    in_force
+                } else {
+                    &subject.source().scenario.policy
+                })))
+            }
+            (CompareIntent::Cancel, Phase::Running { plan, done }) => {
+                Some(self.stop(format!("Cancelled after {done} of {}.", counted(plan.runs() as u64, "run"))))
+            }
+            (CompareIntent::Save(download), Phase::Done { plan, .. }) => {
+                let offered = downloads(subject, plan, "").iter().any(|item| item.intent == *intent);
+                Some(offered.then_some(Effect::Fetch(*download)).ok_or("These results have no such file.")?)
+            }
+            (&CompareIntent::Open { variant, micros, job }, Phase::Done { plan, results }) => {
+                let found = plan.variants().into_iter().zip(plan.names()).nth(variant);
+                let ((policy, limits), name) = found.ok_or("No such policy was compared.")?;
+                let at = SimTime::from_micros(micros.min(results.until_micros));
+                let notice =
+                    format!("The scene shows {name} at {}, paused.", crate::words::moment(at, SimTime::ZERO));
+                Some(Effect::Open { source: subject.opened_at(policy, limits, at), at, job, notice })
+            }
+            (CompareIntent::Save(_) | CompareIntent::Open { .. }, _) => {
+                return Err("There are no results yet: compare first.".to_owned());
+            }
+            _ => self.change(|setup| setup.choose(intent)).map(|()| None)?,
+        })
+    }
+
+    fn start(&mut self, plan: Plan) -> Effect {
+        self.phase = Phase::Running { plan: plan.clone(), done: 0 };
+        Effect::Start(self.setup.subject.source().clone(), plan)
+    }
+
+    fn stop(&mut self, why: String) -> Effect {
+        self.phase = Phase::Stopped(why.clone());
+        Effect::Announce(why)
+    }
+
+    /// Takes a reply of the worker.
+    pub fn receive(&mut self, reply: Result<Reply, String>) -> Option<Effect> {
+        match (reply, &mut self.phase) {
+            (Ok(Reply::Progress), Phase::Running { done, .. }) => {
+                *done += 1;
+                None
+            }
+            (Ok(Reply::Done(results)), Phase::Running { plan, .. }) => {
+                let headline = results.headline.clone();
+                self.phase = Phase::Done { plan: plan.clone(), results: results.into() };
+                Some(Effect::Announce(headline))
+            }
+            (Ok(Reply::File(download, text)), Phase::Done { plan, .. }) => {
+                let (name, mime) = file_name(plan, download);
+                Some(Effect::Save { name, mime, text })
+            }
+            (Err(why), Phase::Running { .. } | Phase::Done { .. }) => {
+                Some(self.stop(format!("Stopped: {why}.")))
+            }
+            _ => None,
+        }
+    }
+
+    pub fn view(&self) -> CompareView {
+        let subject = &self.setup.subject;
+        let stage = match &self.phase {
+            Phase::Idle => {
+                Stage::Idle { headline: "Which policy serves these jobs better?".to_owned(), about: about() }
+            }
+            Phase::Stopped(why) => Stage::Idle { headline: why.clone(), about: about() },
+            Phase::Running { plan, done } => {
+                let name = plan.names().into_iter().cycle().nth(*done).unwrap_or_default();
+                Stage::Running {
+                    share: *done as f32 / plan.runs() as f32,
+                    words: format!("Run {} of {}: {name}", done + 1, plan.runs()),
+                }
+            }
+            Phase::Done { plan, results } => Stage::Done(Finished {
+                results: Arc::clone(results),
+                names: plan.names(),
+                save: Menu {
+                    name: "Save",
+                    label: "Save results".to_owned(),
+                    about: "Made in this browser; nothing is sent anywhere.",
+                    multiple: false,
+                    items: downloads(subject, plan, &results.workload),
+                },
+                command: command::line(subject, plan),
+                remarks: command::remarks(subject, plan),
+            }),
+        };
+        CompareView { menus: self.setup.menus(), stage: Some(stage) }
+    }
+}
+
+fn about() -> String {
+    format!(
+        "Each policy schedules the same jobs from the first to the last, in the background. You get the waits side by side, and the \
+         first decision in which the policies differ.\n\nThe page takes up to {MOST_VARIANTS} combinations of policy and time limits, \
+         {MOST_WORKLOADS} seeds or parts, and {} jobs of a workload over all combinations. The command line takes more.",
+        grouped(MOST_JOBS as u64)
+    )
+}
+
+fn downloads(subject: &Subject, plan: &Plan, workload: &str) -> Vec<MenuItem> {
+    let item = |words: &str, download| MenuItem::new(words, "", false, CompareIntent::Save(download));
+    let mut items = Vec::new();
+    items.extend((plan.runs() > 1).then(|| item("Report (HTML)", Download::Report)));
+    items.push(item("Charts (SVG)", Download::Charts));
+    items.push(item("Metrics of each run (CSV)", Download::Metrics));
+    for (variant, name) in plan.names().iter().enumerate() {
+        items.push(item(&format!("Starts with {name}, {workload} (CSV)"), Download::Starts(variant)));
+    }
+    items.extend(subject.is_listed().then(|| item("Jobs for the command line (JSON)", Download::Jobs)));
+    let own_fleet = command::fleet(subject) == Some(FLEET_FILE);
+    items.extend(own_fleet.then(|| item("Machines for the command line (JSON)", Download::Fleet)));
+    items
+}
+
+/// With its media type.
+fn file_name(plan: &Plan, download: Download) -> (String, &'static str) {
+    let (name, mime) = match download {
+        Download::Report => ("switchyard-report.html", "text/html"),
+        Download::Charts => ("switchyard-curves.svg", "image/svg+xml"),
+        Download::Metrics => ("switchyard-metrics.csv", "text/csv"),
+        Download::Jobs => (JOBS_FILE, "application/json"),
+        Download::Fleet => (FLEET_FILE, "application/json"),
+        Download::Starts(variant) => {
+            let policy = plan.names().into_iter().nth(variant).unwrap_or_default();
+            let plain = policy.replace(|c: char| !c.is_ascii_alphanumeric(), "-");
+            return (format!("switchyard-starts-{plain}.csv"), "text/csv");
+        }
+    };
+    (name.to_owned(), mime)
+}

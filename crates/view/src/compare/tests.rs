@@ -1,0 +1,127 @@
+//! The tab from choice to scene, on jobs whose schedules can be worked out on paper.
+#![allow(clippy::unwrap_used, clippy::panic)]
+
+use switchyard_model::{FleetSpec, Resources};
+use switchyard_sim::{JobState, Scenario, WorkloadSource};
+
+use super::CompareIntent::*;
+use super::*;
+use crate::run_source::{JobSource, RunSource, TraceFile};
+
+/// Submission, runtime, processors, limit and user. On four processors job 2 waits for job 1, and job 3 fits beside job 1.
+const JOBS: [[u32; 5]; 3] = [[0, 600, 3, 600, 1], [60, 300, 4, 300, 1], [120, 60, 1, 120, 2]];
+
+fn source(jobs: &[[u32; 5]]) -> RunSource {
+    let row = |(id, [at, runs, procs, limit, user]): (u32, &[u32; 5])| {
+        format!("{id} {at} -1 {runs} {procs} -1 -1 {procs} {limit} -1 1 {user} 1 -1 -1 -1 -1 -1\n")
+    };
+    let text: String = (1..).zip(jobs).map(row).collect();
+    let file = TraceFile { name: "t.swf".into(), bytes: text.as_bytes().into() };
+    let workload = WorkloadSource::Trace { file: "t.swf".into(), as_is: true };
+    let fleet = Some(FleetSpec::uniform("four", 4, Resources::cpus(1)));
+    RunSource::new(
+        Scenario { name: "t.swf".into(), fleet, workload, ..Scenario::yard(1) },
+        JobSource::File(file),
+    )
+}
+
+fn after(source: &RunSource, intents: &[CompareIntent]) -> CompareState {
+    let mut state = CompareState::default();
+    state.follow(source, None);
+    for intent in intents {
+        if let Some(Effect::Start(source, plan)) = state.apply(intent, "easy").unwrap() {
+            let mut runner = Runner::new(Subject::of(&source));
+            (0..plan.runs()).for_each(|_| drop(state.receive(runner.handle(&Request::Next(plan.clone())))));
+        }
+    }
+    state
+}
+
+fn results(state: &CompareState) -> Arc<Results> {
+    let Some(Stage::Done(finished)) = state.view().stage else { panic!("{state:?}") };
+    finished.results
+}
+
+fn headline(state: &CompareState) -> String {
+    match state.view().stage.unwrap() {
+        Stage::Idle { headline, .. } | Stage::Running { words: headline, .. } => headline,
+        Stage::Done(finished) => finished.results.headline.clone(),
+    }
+}
+
+#[test]
+fn one_click_tells_the_waits_who_gains_and_the_first_decision() {
+    let results = results(&after(&source(&JOBS), &[Run]));
+    assert_eq!(results.headline, "With easy-machine jobs wait 3 min on average, with fcfs 7 min 20 s.");
+    assert!(results.cautions[0].starts_with("Only 1 workload"));
+    assert_eq!(
+        results.decisions[0].words,
+        "At 00:02:00 easy-machine starts job 3 out of turn; with fcfs it waits 13 min longer."
+    );
+    let users = &results.tables.last().unwrap().rows;
+    assert_eq!([&users[1][1..], &users[2][1..]], [["2", "270.0", "270.0"], ["1", "780.0", "0.0"]]);
+    assert_eq!([0, 1].map(|variant| results.plots[0].reading(variant, 0.5)), ["up to 2", "up to 1"]);
+}
+
+#[test]
+fn the_sentence_claims_no_more_than_there_is() {
+    let said = |jobs: &[[u32; 5]], intents: &[CompareIntent]| headline(&after(&source(jobs), intents));
+    let days = |count| {
+        (0..count)
+            .flat_map(|day| JOBS.map(|[at, a, b, c, d]| [at + day * 86_400, a, b, c, d]))
+            .collect::<Vec<_>>()
+    };
+    assert!(said(&days(5), &[Workloads(5), Run]).ends_with(": shorter in 5 of 5 parts."));
+    assert!(
+        said(&days(2), &[Workloads(2), Against("easy-machine".into()), Run])
+            .ends_with("longer in 2 of 2 parts, which may be chance.")
+    );
+    assert!(said(&JOBS[..2], &[Run]).ends_with("with easy-machine as with fcfs."));
+    assert!(said(&JOBS[..1], &[Run]).starts_with("No job waits"));
+    assert!(said(&[[0, 60, 9, 60, 1]], &[Run]).starts_with("No job could start"));
+    assert_eq!(said(&JOBS, &[ToEnd]), "With easy, 3 jobs ran in 15 min and waited 3 min on average.");
+}
+
+#[test]
+fn the_scene_opens_at_the_decision_with_the_variants_policy_and_limits() {
+    // Job 3 asks for too long to pass, unless limits are exact.
+    let jobs = [JOBS[0], JOBS[1], [120, 60, 1, 3_600, 2]];
+    let mut state = after(&source(&jobs), &[ToggleLimits("exact".into()), Run]);
+    let decisions = &results(&state).decisions;
+    assert_eq!(decisions[1].place, None);
+    let (micros, job) = decisions[2].place.unwrap();
+    for (variant, expected) in [(1, JobState::Pending), (2, JobState::Pending), (3, JobState::Running)] {
+        let Ok(Some(Effect::Open { source, .. })) = state.apply(&Open { variant, micros, job: None }, "")
+        else {
+            panic!()
+        };
+        assert_eq!(source.world().unwrap().cluster_state().job(job).unwrap().state, expected);
+        state.follow(&source, None);
+    }
+    assert!(state.needs_worker(), "the results outlast the jump");
+    state.apply(&Jobs(1), "").unwrap();
+    assert!(!state.needs_worker(), "but not other jobs");
+}
+
+#[test]
+fn what_is_beyond_the_limits_is_refused() {
+    let mut state = after(&RunSource::yard(None, 1), &[ToggleLimits("exact".into())]);
+    for (intent, why) in [
+        (ToggleLimits("padded:3".into()), "At most 8"),
+        (Workloads(31), "1 to 30"),
+        (TogglePolicy("fast".into()), "no policy"),
+        (Save(Download::Report), "no results"),
+    ] {
+        assert!(state.apply(&intent, "").unwrap_err().contains(why), "{why}");
+    }
+    state.apply(&Run, "").unwrap();
+    state.receive(Ok(Reply::Progress));
+    assert_eq!(headline(&state), "Run 2 of 60: fcfs+limits=exact");
+    state.apply(&Cancel, "").unwrap();
+    assert_eq!((&*headline(&state), state.needs_worker()), ("Cancelled after 1 of 60 runs.", false));
+
+    assert!(headline(&after(&source(&JOBS), &[Workloads(5), Run])).contains("3 jobs can't be cut into 5"));
+    let mut large = RunSource::yard(None, 1);
+    large.scenario.workload = WorkloadSource::Generate { name: "yard".into(), jobs: 400_000, seed: 1 };
+    assert!(headline(&after(&large, &[Run])).contains("more than the 1,000,000"));
+}

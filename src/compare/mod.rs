@@ -1,0 +1,144 @@
+//! Connects the Compare tab with its web worker, the scene and downloads.
+
+use std::sync::Arc;
+
+use bevy::ecs::system::SystemParam;
+use bevy::prelude::*;
+use serde_json::{Value, json};
+use switchyard_view::announce::Topic;
+use switchyard_view::compare::{CompareState, CompareView, Effect, Reply, Request, Runner, Stage, Subject};
+use switchyard_view::intent::{FleetChoice, Intent};
+use switchyard_view::run_source::RunSource;
+use switchyard_view::scene_state::Thing;
+
+use crate::access::Announce;
+use crate::app::AppSystems;
+use crate::driver::{IntentMessage, Notice, Simulation, StartRun, imported_source};
+use crate::redraw::RedrawState;
+use crate::web::StateExtras;
+use crate::worker::{Service, Worker};
+
+pub(crate) struct CompareService(Runner);
+
+impl Service for CompareService {
+    const NAME: &str = "compare";
+    type Request = Request;
+    type Reply = Reply;
+
+    fn new(source: RunSource) -> Result<Self, String> {
+        Ok(Self(Runner::new(Subject::of(&source))))
+    }
+
+    fn handle(&mut self, request: Request) -> Result<Reply, String> {
+        self.0.handle(&request)
+    }
+}
+
+#[derive(Resource, Default)]
+pub(crate) struct Comparison {
+    state: CompareState,
+    view: Arc<CompareView>,
+    worker: Option<Worker<CompareService>>,
+    /// The run, and the address of the dropped file, that the tab last heard of.
+    followed: Option<(u64, Option<usize>)>,
+    /// To be selected once the run that was asked for has started.
+    to_select: Option<Thing>,
+}
+
+#[derive(SystemParam)]
+struct Outputs<'w> {
+    runs: MessageWriter<'w, StartRun>,
+    notices: MessageWriter<'w, Notice>,
+    announcements: MessageWriter<'w, Announce>,
+}
+
+impl Comparison {
+    pub(crate) fn view(&self) -> Arc<CompareView> {
+        Arc::clone(&self.view)
+    }
+
+    fn carry_out(&mut self, effect: Option<Effect>, out: &mut Outputs) {
+        match effect {
+            Some(Effect::Start(source, plan)) => {
+                let worker = self.worker.insert(Worker::start(&source));
+                // All at once, so that the worker never waits for a frame.
+                let (runs, request) = (plan.runs(), Request::Next(plan));
+                (0..runs).for_each(|_| worker.send(&request));
+            }
+            Some(Effect::Fetch(download)) => {
+                self.worker.iter().for_each(|worker| worker.send(&Request::Save(download)));
+            }
+            Some(Effect::Save { name, mime, text }) => crate::export::save(&name, mime, text.as_bytes()),
+            Some(Effect::Open { source, at, job, notice }) => {
+                out.runs.write(StartRun { source, at, paused: true });
+                out.notices.write(Notice(notice));
+                self.to_select = job.map(Thing::Job);
+            }
+            Some(Effect::Announce(words)) => drop(out.announcements.write(Announce(Topic::Answer, words))),
+            None => {}
+        }
+    }
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.init_resource::<Comparison>();
+    // After the driver has decided: "To the end" in the import report means the run that the same click starts.
+    app.add_systems(Update, (select_job.in_set(AppSystems::Input), update.in_set(AppSystems::Simulate)));
+}
+
+fn select_job(mut comparison: ResMut<Comparison>, mut intents: MessageWriter<IntentMessage>) {
+    if comparison.to_select.is_some() {
+        intents.write(IntentMessage(Intent::Select(comparison.to_select.take())));
+    }
+}
+
+fn update(
+    mut comparison: ResMut<Comparison>,
+    simulation: Res<Simulation>,
+    mut intents: MessageReader<IntentMessage>,
+    mut out: Outputs,
+    (time, mut redraw): (Res<Time<Real>>, ResMut<RedrawState>),
+    mut extras: ResMut<StateExtras>,
+) {
+    let now = Some((simulation.run, simulation.trace.as_ref().map(|file| file.bytes.as_ptr().addr())));
+    let mut changed = comparison.followed != now;
+    if changed {
+        comparison.followed = now;
+        let dropped = imported_source(&simulation, FleetChoice::Derived).ok();
+        comparison.state.follow(&simulation.source, dropped.as_ref());
+    }
+    for IntentMessage(intent) in intents.read() {
+        let Intent::Compare(intent) = intent else { continue };
+        match comparison.state.apply(intent, &simulation.world().setting().policy) {
+            Ok(effect) => comparison.carry_out(effect, &mut out),
+            Err(why) => drop(out.notices.write(Notice(why))),
+        }
+        changed = true;
+    }
+    while let Some(reply) = comparison.worker.as_ref().and_then(Worker::receive) {
+        let effect = comparison.state.receive(reply);
+        comparison.carry_out(effect, &mut out);
+        changed = true;
+    }
+    if changed {
+        if !comparison.state.needs_worker() {
+            comparison.worker = None;
+        }
+        comparison.view = Arc::new(comparison.state.view());
+        redraw.wake(time.elapsed_secs_f64());
+    }
+    extras.set("compare", || exported(&comparison.view));
+}
+
+/// For `switchyard_state()`.
+fn exported(view: &CompareView) -> Value {
+    match &view.stage {
+        None => Value::Null,
+        Some(Stage::Idle { headline, .. }) => json!({ "stage": "idle", "words": headline }),
+        Some(Stage::Running { words, .. }) => json!({ "stage": "running", "words": words }),
+        Some(Stage::Done(done)) => {
+            let tables: Vec<_> = done.results.tables.iter().map(|table| &table.rows).collect();
+            json!({ "stage": "done", "words": done.results.headline, "command": done.command, "tables": tables })
+        }
+    }
+}

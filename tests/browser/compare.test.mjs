@@ -1,0 +1,132 @@
+// The Compare tab: its figures are those of the command line that it shows, and it opens the scene where it says.
+
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { useBrowser } from './harness/browser.mjs';
+import { CHECKOUT, CLI } from './harness/first-yard.mjs';
+import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+/** @import { Visit } from './harness/visit.mjs' */
+
+useBrowser();
+
+const KTH = 'KTH-SP2-1996-2.1-cln.swf';
+const TRACES = fileURLToPath(new URL('../../../shared/traces/', import.meta.url));
+
+/**
+ * Runs a command line of the page, and returns what it prints and the file that `option` has it write.
+ * @param {string} command
+ * @param {string} option
+ * @param {string} name
+ */
+async function run(command, option, name) {
+  const folder = await mkdtemp(join(tmpdir(), 'switchyard-'));
+  try {
+    const words = command.split(' ').slice(1).map((word) => (word === KTH ? TRACES + KTH : word));
+    const [program, ...args] = [...CLI, ...words, option, join(folder, name)];
+    const { stdout } = await promisify(execFile)(program, args, { cwd: CHECKOUT });
+    return { printed: stdout.replace(/\s+/g, ' '), written: await readFile(join(folder, name), 'utf8') };
+  } finally {
+    await rm(folder, { recursive: true });
+  }
+}
+
+/** @param {Visit} visited */
+async function results(visited) {
+  return (await visited.until('the results', (state) => state.compare.stage === 'done')).compare;
+}
+
+/**
+ * @param {Visit} visited
+ * @param {RegExp} item
+ */
+async function save(visited, item) {
+  await visited.press('Save results');
+  const [download] = await Promise.all([visited.page.waitForEvent('download'), visited.press(item)]);
+  return readFile(await download.path(), 'utf8');
+}
+
+test('a comparison can be cancelled, equals its command line, and leads to its first decision', async (t) => {
+  const visited = await visitReady(t, { settings: { permissions: ['clipboard-read', 'clipboard-write'] } });
+  const { page } = visited;
+  await visited.act('pause');
+  await visited.key('8');
+
+  // A worker that hears only its first requests can't finish before it is cancelled.
+  const restore = await page.evaluateHandle(() => {
+    const { workers } = Object(window.switchyardShell);
+    let sent = 0;
+    const send = (/** @type {unknown[]} */ ...request) => sent++ < 2 && workers.send(...request);
+    Object.assign(window.switchyardShell, { workers: { ...workers, send } });
+    return () => void Object.assign(window.switchyardShell, { workers });
+  });
+  await visited.press('Run comparison');
+  await visited.untilText(/Run 3 of 30: conservative/);
+  assert.equal(page.workers().length, 1);
+  await visited.press('Cancel');
+  await visited.untilText(/Cancelled after 2 of 30 runs/);
+  await visited.until('the end of the worker', () => page.workers().length === 0);
+  await restore.evaluate((undo) => undo());
+
+  await visited.press(/^Policies:/);
+  await visited.press('conservative');
+  await visited.press(/^Seeds:/);
+  await visited.press('5');
+  await visited.press('Run comparison');
+  const { words, command, tables } = await results(visited);
+  assert.match(words, /^With easy-machine jobs wait .* shorter in 5 of 5 seeds\.$/);
+  await visited.press('Copy command');
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), command);
+  const { printed, written } = await run(command, '--html', 'report.html');
+  for (const [[figure], ...rows] of tables.slice(0, 5)) {
+    assert.equal(rows.length, 2);
+    assert.ok(printed.includes([figure, ...rows.flat()].join(' ')), `${figure} ${rows} in ${printed}`);
+  }
+  await visited.untilText(new RegExp(`easy-machine: mean ${tables[0][2][1]}, sd`));
+  assert.ok((await save(visited, /^Report/)) === written.replace(/ --html [^<]*/, ''), 'the same report');
+
+  const [, minutes, seconds, job] = (await visited.untilText(/At 00:(\d+):(\d+) easy-machine starts job (\d+)/)).map(Number);
+  for (const policy of ['fcfs', 'easy-machine']) {
+    await visited.press(`Show job ${job} with ${policy}`);
+    const state = await visited.until('the decision', (state) => state.policy === policy && !state.playing);
+    assert.equal(Math.floor(state.now_micros / 1e6), minutes * 60 + seconds);
+    assert.deepEqual(state.selected, { job });
+    assert.equal(state.waiting.some(([id]) => id === job), policy === 'fcfs');
+  }
+  assertNoErrors(visited);
+});
+
+const skip = existsSync(TRACES + KTH) ? false : `${KTH} is not beside the checkout`;
+test('a year of jobs runs to the end, and opens at any moment', { skip }, async (t) => {
+  const visited = await visitReady(t);
+  await visited.drop(TRACES + KTH);
+  await visited.press('To the end: The machine of the trace');
+  const { words, command } = await results(visited);
+  assert.match(words, /^With easy-machine, 28,4\d\d jobs ran/);
+  const { written } = await run(command, '--starts', 'starts.csv');
+  assert.ok((await save(visited, /^Starts/)) === written, 'the same schedule');
+
+  const spans = written.trim().split('\n').slice(1).map((row) => row.split(',').slice(1, 4).map(Number));
+  /** @param {number} afterMicros */
+  const opened = async (afterMicros) => {
+    const state = await visited.until('the moment', (state) => state.now_micros > afterMicros && !state.playing);
+    const now = spans[0][0] + state.now_micros / 1e6;
+    const [submitted, started, ended] = [0, 1, 2].map((column) => spans.filter((span) => span[column] <= now).length);
+    assert.deepEqual([state.pending, state.running, state.finished], [submitted - started, started - ended, ended]);
+    assert.deepEqual(state.violations, []);
+    return state.now_micros;
+  };
+  await visited.press(/^Moment in/);
+  const clicked = await opened(100 * 86_400e6);
+  await visited.key('ArrowUp');
+  await visited.key('Enter');
+  await opened(clicked);
+  assertNoErrors(visited);
+});
