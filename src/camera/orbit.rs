@@ -10,7 +10,7 @@ use switchyard_view::layout::racks::{rack_places, row_radius};
 use switchyard_view::layout::sight;
 use switchyard_view::scene_state::SceneState;
 
-use super::{FreeRect, LookAt, Sight};
+use super::{CloseUp, FreeRect, LookAt, Sight};
 use crate::app::AppSystems;
 use crate::driver::IntentMessage;
 use crate::render::{FrameEnvironment, Picture};
@@ -64,6 +64,7 @@ struct Fitted {
     canvas: Vec2,
     racks: usize,
     replicas: usize,
+    close_up: bool,
 }
 
 impl Default for Orbit {
@@ -145,6 +146,7 @@ fn steer(
     mut orbit: ResMut<Orbit>,
     mut requests: MessageReader<LookAt>,
     mut intents: MessageReader<IntentMessage>,
+    close_up: Res<CloseUp>,
     scene: Res<CurrentScene>,
     free: Res<FreeRect>,
     window: Single<&Window, With<PrimaryWindow>>,
@@ -155,12 +157,17 @@ fn steer(
         canvas,
         racks: scene.0.racks.len(),
         replicas: scene.0.replicas.len(),
+        close_up: close_up.0,
     };
     let size = fitted.free.size();
     // Before the panels are there it is not known what they leave, and the first view would be another's.
     let is_known = free.0.is_some() && fitted.racks + fitted.replicas > 0;
     if orbit.at_home && orbit.fitted != Some(fitted) && is_known {
-        let view = home::home(&scene.0, size, canvas.y);
+        let fit = if close_up.0 { home::control_plane } else { home::home };
+        let view = fit(&scene.0, size, canvas.y);
+        if orbit.fitted.is_some_and(|old| old.close_up != close_up.0) {
+            orbit.send(view);
+        }
         // The first view is there at once, and so is one for a canvas of another size.
         if orbit.fitted.is_none_or(|old| old.canvas != canvas) {
             orbit.now = view;

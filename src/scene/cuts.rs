@@ -1,7 +1,7 @@
-//! The curtain along a partition: it rises from a line on the floor.
+//! The curtain along a partition: it rises from a line about the striped floor of those who are cut off.
 
 use bevy::prelude::*;
-use switchyard_view::layout::cut::{cut_arrows, cut_lines};
+use switchyard_view::layout::cut::{cut_arrows, cut_lines, cut_stripes};
 use switchyard_view::layout::measures::WALL_HEIGHT;
 
 use super::draw_list::DrawList;
@@ -46,7 +46,7 @@ fn draw(
             view.arrows = arrows;
             view.begin = now;
             view.risen = false;
-            draw_lines(&mut picture, &mut view);
+            draw_lines(&mut picture, &mut view, &cut_stripes(&scene.0));
         }
     }
     if view.risen {
@@ -59,8 +59,11 @@ fn draw(
     picture.print(&mut view.curtain, &draw_list);
 }
 
-fn draw_lines(picture: &mut Picture, view: &mut View) {
+fn draw_lines(picture: &mut Picture, view: &mut View, stripes: &[Vec<Vec3>]) {
     let mut draw_list = DrawList::default();
+    for stripe in stripes {
+        draw_list.line.path(stripe, Pen::new(MaterialId::CutWall, 2.2).alpha(0.4));
+    }
     for line in &view.lines {
         let floor: Vec<Vec3> = line.iter().map(|point| point.with_y(0.012)).collect();
         draw_list.line.path(&floor, Pen::new(MaterialId::CutWall, 3.0));

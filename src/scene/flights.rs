@@ -110,13 +110,13 @@ fn take_off(
     }
 }
 
-/// `4131 to n06`, or how many more nodes it goes to.
+/// `Job 11 starts on n17`, or how many more nodes it goes to.
 fn words(job: JobId, slots: &[(NodeId, u8)]) -> String {
     let nodes: BTreeSet<NodeId> = slots.iter().map(|slot| slot.0).collect();
     let first = nodes.first().map_or_else(String::new, |node| node_name(*node));
     match nodes.len() {
-        0 | 1 => format!("{job} to {first}"),
-        several => format!("{job} to {first} and {} more", several - 1),
+        0 | 1 => format!("Job {job} starts on {first}"),
+        several => format!("Job {job} starts on {first} and {} more", several - 1),
     }
 }
 

@@ -19,7 +19,10 @@ use crate::theme::palette::MaterialId;
 /// Seconds of a burst.
 const BURST: f32 = 0.38;
 /// The reach of a burst's rays.
-const BURST_RADIUS: f32 = 0.24;
+const BURST_RADIUS: f32 = 0.17;
+/// Bursts that are closer than this, or more than these, would merge into a blob.
+const BURSTS_APART: f32 = 0.8;
+const MOST_BURSTS: usize = 4;
 /// So many messages have their shapes and ways; the rest would only be a cloud, and is drawn as specks.
 const SHAPED: usize = 240;
 
@@ -51,7 +54,12 @@ fn draw(
     let now = time.elapsed_secs();
     let levels = LogLevels::of(&scene.0);
     if scene.is_changed() {
-        view.bursts.extend(lost(&scene.0, &levels, now));
+        for burst in lost(&scene.0, &levels, now) {
+            let is_apart = |other: &Burst| other.at().distance(burst.at()) > BURSTS_APART;
+            if view.bursts.len() < MOST_BURSTS && view.bursts.iter().all(is_apart) {
+                view.bursts.push(burst);
+            }
+        }
     }
     view.bursts.retain(|burst| now - burst.begin < BURST);
     let bursting = !view.bursts.is_empty();
@@ -138,12 +146,16 @@ fn draw_speck(draw_list: &mut DrawList, message: &Message, way: &Way) {
 }
 
 impl Burst {
+    fn at(&self) -> Vec3 {
+        self.way.at(self.progress)
+    }
+
     /// Short rays that fly apart and fade; the way that was not made is dashed.
     fn draw(&self, draw_list: &mut DrawList, t: f32) {
-        let (at, out) = (self.way.at(self.progress), ease_out(t));
+        let (at, out) = (self.at(), ease_out(t));
         let pen = Pen::new(MaterialId::Burst, 2.2).alpha(1.0 - t * t);
-        for i in 0..12 {
-            let angle = i as f32 / 12.0 * TAU;
+        for i in 0..8 {
+            let angle = i as f32 / 8.0 * TAU;
             let tilt = if i % 2 == 0 { 0.35 } else { -0.2 };
             let ray = Vec3::new(angle.cos(), angle.sin(), tilt).normalize();
             let (from, to) = (BURST_RADIUS * (0.2 + 0.55 * out), BURST_RADIUS * (0.4 + 0.8 * out));
@@ -152,6 +164,6 @@ impl Burst {
         let left = 1.0 - self.progress;
         let rest: Vec<Vec3> = (0..=16).map(|k| self.way.at(self.progress + left * k as f32 / 16.0)).collect();
         draw_list.line.path(&rest, Pen::new(MaterialId::Bad, 1.2).dashed(0.14).alpha(0.8 * (1.0 - t)));
-        draw_list.glow.halo(at, 0.55, MaterialId::Bad, 0.6 * (1.0 - t));
+        draw_list.glow.halo(at, 0.4, MaterialId::Bad, 0.4 * (1.0 - t));
     }
 }

@@ -22,6 +22,7 @@ mod services;
 mod yard;
 
 use bevy::prelude::*;
+use switchyard_model::JobId;
 use switchyard_view::layout::labels::{Label, labels};
 use switchyard_view::scene_state::{SceneState, Thing};
 
@@ -51,6 +52,10 @@ impl Selected {
     }
 }
 
+/// Waiting jobs that wear a dashed ring: in the baseline they have started.
+#[derive(Resource, Default, PartialEq)]
+pub(crate) struct Ringed(pub Vec<JobId>);
+
 /// Whether the visitor asked for less motion: then everything changes at once.
 #[derive(Resource, Default)]
 pub(crate) struct ReducedMotion(pub bool);
@@ -59,6 +64,7 @@ pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<CurrentScene>()
         .init_resource::<Labels>()
         .init_resource::<Hovered>()
+        .init_resource::<Ringed>()
         .init_resource::<Selected>()
         .init_resource::<ReducedMotion>();
     app.add_plugins((

@@ -2,7 +2,7 @@
 
 use bevy::prelude::*;
 use switchyard_view::layout::measures::{LEAF, SPINE};
-use switchyard_view::layout::paths::cable;
+use switchyard_view::layout::paths::{cable, spine_plug};
 use switchyard_view::layout::racks::{is_far, leaf_at, rack_places, spine_poses};
 use switchyard_view::scene_state::{Rack, SceneState};
 
@@ -80,8 +80,7 @@ fn draw(
         }
         let socket = leaf.point(Vec3::new(0.0, LEAF.y, 0.0));
         for (pose, &carried) in spines.iter().zip(&now.spines) {
-            let across = (place.angle * 1.6).clamp(-0.48, 0.48);
-            let plug = Frame::from(*pose).point(Vec3::new(across * SPINE.x, 0.0, SPINE.z * 0.3));
+            let plug = spine_plug(pose, place.angle);
             strand(&mut draw_list, plug, socket, traffic.min(carried), cut || dead);
         }
     }

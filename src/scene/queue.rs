@@ -12,7 +12,7 @@ use super::draw_list::DrawList;
 use super::draw_list::line::Pen;
 use super::draw_list::solid::Frame;
 use super::flights::fly;
-use super::{CurrentScene, Hovered, ReducedMotion};
+use super::{CurrentScene, Hovered, ReducedMotion, Ringed};
 use crate::app::AppSystems;
 use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
@@ -47,7 +47,7 @@ struct View {
 
 fn draw(
     scene: Res<CurrentScene>,
-    hovered: Res<Hovered>,
+    (hovered, ringed): (Res<Hovered>, Res<Ringed>),
     reduced: Res<ReducedMotion>,
     time: Res<Time<Real>>,
     mut places: ResMut<LanePlaces>,
@@ -63,7 +63,7 @@ fn draw(
     let blocks = lane_blocks(queue);
     let settled =
         blocks.iter().all(|block| places.of(block.job).is_some_and(|at| (at - block.along).abs() < 1e-4));
-    if same && settled {
+    if same && settled && !ringed.is_changed() {
         return;
     }
     let seconds = if reduced.0 || view.drawn.is_none() { f32::INFINITY } else { time.delta_secs().min(0.1) };
@@ -79,6 +79,9 @@ fn draw(
         let lift = if lifted == Some(block.job) { LIFT } else { 0.0 };
         let frame = Frame::from(lane_pose(along)).moved(Vec3::Y * lift);
         draw_block(&mut draw_list, &frame, block);
+        if ringed.0.contains(&block.job) {
+            draw_ring(&mut draw_list, &Frame::from(lane_pose(along)), block);
+        }
         if i == 0 {
             let margin = Vec3::new(0.05, 0.04, 0.05);
             draw_list.line.frame(
@@ -91,6 +94,18 @@ fn draw(
     places.0 = now;
     picture.print(&mut view.zone, &draw_list);
     view.drawn = Some((queue.clone(), lifted));
+}
+
+/// A dashed ring about the foot of a block: rounder than its corners, squarer than an ellipse, which those would pierce.
+fn draw_ring(draw_list: &mut DrawList, foot: &Frame, block: &Block) {
+    let point = |step: u8| {
+        let round = Vec2::from_angle(f32::from(step) / 32.0 * std::f32::consts::TAU);
+        let at = round.signum() * round.abs().powf(0.6) * block.ring_radii();
+        foot.point(Vec3::new(at.x, 0.01, at.y))
+    };
+    draw_list
+        .line
+        .path(&(0..=32).map(point).collect::<Vec<_>>(), Pen::new(MaterialId::CableBusy, 2.8).dashed(0.14));
 }
 
 /// A block of slices, one per node, with a groove for each GPU.

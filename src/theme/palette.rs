@@ -257,7 +257,7 @@ const PLAIN_DARK: [Material; PLAIN] = [
     Material::new(0xFF_6A55, 0.2, 0.85, 1.0), // Bad
     Material::new(0xFF_B65C, 0.2, 0.85, 1.0), // Warn
     Material::new(0xFF_6A55, 0.0, 1.0, 1.0), // CutWall
-    Material::new(0xFF_D9CF, 0.0, 1.0, 1.0), // Burst
+    Material::new(0xFF_9C88, 0.0, 1.0, 1.0), // Burst
     Material::new(0xFF_8A3D, 0.45, 0.6, 1.0), // Cone
     Material::new(0xFF_F3E8, 0.45, 0.6, 1.0), // ConeBand
     Material::new(0xDC_E5F2, 0.4, 0.55, 1.0), // Fence

@@ -1,9 +1,13 @@
 //! What is selected, explained.
 
+mod limit;
+
 use egui::{Align, Align2, Layout, Rect, RichText, ScrollArea, Sense, Stroke, Ui, pos2, vec2};
+use switchyard_view::captions::glossary::about_thing;
 use switchyard_view::inspector::{FreeBars, InspectorView, Tone};
 use switchyard_view::intent::Intent;
 
+use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
 use crate::marks::Icon;
 use crate::outbox::Outbox;
@@ -22,6 +26,9 @@ pub(crate) fn inspector_ui(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) 
         if !view.evidence.is_empty() {
             ui.label(muted(ui, &view.evidence));
         }
+        if let Some(limit) = &view.limit {
+            limit::limit_ui(ui, limit, out);
+        }
         if let Some(bars) = &view.bars {
             free_bars(ui, bars);
         }
@@ -34,6 +41,7 @@ pub(crate) fn inspector_ui(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) 
                 intent_button(ui, &act.words, act.intent.clone(), out);
             }
         });
+        ui.label(muted(ui, about_thing(view.thing).1));
     });
 }
 
@@ -42,7 +50,7 @@ fn title(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
         if let Some(account) = view.account {
             swatch(ui, account, 12.0);
         }
-        ui.label(strong(&view.title, 16.0));
+        ui.label(strong(&view.title, 16.0)).heading();
         ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
             if icon_button(ui, Icon::Close, false, "Close (Esc)").clicked() {
                 out.send(Intent::Select(None));
@@ -93,7 +101,7 @@ fn facts(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
                     None => {
                         let value = ui.add(egui::Label::new(words).wrap());
                         if let Some(about) = &fact.about {
-                            value.on_hover_text(about);
+                            value.explained(about);
                         }
                     }
                 }

@@ -27,6 +27,7 @@ pub fn paint_labels(painter: &Painter, free: Rect, labels: &[ScreenLabel], colou
     let (first, others): (Vec<_>, Vec<_>) =
         labels.iter().partition(|label| matches!(label.kind, LabelKind::Leader | LabelKind::Head));
     let mut taken: Vec<Rect> = Vec::new();
+    let mut tags: Vec<Rect> = Vec::new();
     for label in first.into_iter().chain(others) {
         let is_name = !matches!(label.kind, LabelKind::Tag | LabelKind::Trouble(_));
         let room = Rect::from_center_size(label.at, vec2(6.0 * label.words.len() as f32, 11.0));
@@ -42,8 +43,9 @@ pub fn paint_labels(painter: &Painter, free: Rect, labels: &[ScreenLabel], colou
             LabelKind::Rack | LabelKind::Position => {
                 words(painter, label, medium_font(11.5), colours.muted, colours);
             }
-            LabelKind::Committed => beside(painter, free, label, Align2::LEFT_CENTER, colours),
-            LabelKind::Services => beside(painter, painter.clip_rect(), label, Align2::LEFT_CENTER, colours),
+            LabelKind::Committed | LabelKind::Services => {
+                beside(painter, painter.clip_rect(), label, Align2::LEFT_CENTER, colours);
+            }
             LabelKind::Row => beside(painter, free, label, Align2::RIGHT_CENTER, colours),
             LabelKind::More => {
                 let at = pos2(label.at.x.max(free.left() + 40.0), label.at.y);
@@ -55,7 +57,7 @@ pub fn paint_labels(painter: &Painter, free: Rect, labels: &[ScreenLabel], colou
                     colours,
                 );
             }
-            LabelKind::Tag => tag(painter, free, label, colours),
+            LabelKind::Tag => tag(painter, free, label, &mut tags, colours),
             LabelKind::Trouble(health) => trouble(painter, label, health, colours),
         }
     }
@@ -79,8 +81,8 @@ fn beside(painter: &Painter, free: Rect, label: &ScreenLabel, align: Align2, col
     }
 }
 
-/// Words in a box that stays on the free part of the page.
-fn tag(painter: &Painter, free: Rect, label: &ScreenLabel, colours: &UiColours) {
+/// Words in a box that stays on the free part of the page, unless one of the `others` is there.
+fn tag(painter: &Painter, free: Rect, label: &ScreenLabel, others: &mut Vec<Rect>, colours: &UiColours) {
     let galley = painter.layout_no_wrap(label.words.clone(), medium_font(11.5), colours.text);
     let size = galley.size() + vec2(14.0, 6.0);
     let room = free.shrink2(size / 2.0 + Vec2::splat(4.0));
@@ -88,6 +90,10 @@ fn tag(painter: &Painter, free: Rect, label: &ScreenLabel, colours: &UiColours) 
         return;
     }
     let rect = Rect::from_center_size(room.clamp(label.at), size);
+    if others.iter().any(|other| other.intersects(rect)) {
+        return;
+    }
+    others.push(rect);
     painter.rect(
         rect,
         CornerRadius::same(3),
@@ -125,25 +131,4 @@ fn trouble(painter: &Painter, label: &ScreenLabel, health: Health, colours: &UiC
     painter.galley(pos2(rect.left() + 5.0, middle - galley.size().y / 2.0), galley, colours.text);
     let at = pos2(rect.right() - 9.0, middle);
     paint_mark(painter, Rect::from_center_size(at, Vec2::splat(11.0)), mark, colours);
-}
-
-/// A tag beside the pointer: what is under it.
-pub fn paint_tag(painter: &Painter, pointer: Pos2, free: Rect, title: &str, line: &str, colours: &UiColours) {
-    let title = painter.layout_no_wrap(title.to_owned(), strong_font(12.5), colours.text);
-    let line = painter.layout(line.to_owned(), medium_font(11.5), colours.muted, 260.0);
-    let size = vec2(title.size().x.max(line.size().x), title.size().y + line.size().y) + vec2(18.0, 12.0);
-    let mut rect = Rect::from_min_size(pointer + vec2(16.0, 14.0), size);
-    rect = rect
-        .translate(vec2((free.right() - rect.right()).min(0.0), (free.bottom() - rect.bottom()).min(0.0)));
-    painter.rect(
-        rect,
-        CornerRadius::same(4),
-        colours.panel,
-        Stroke::new(1.0, colours.line_strong),
-        StrokeKind::Inside,
-    );
-    let at = rect.left_top() + vec2(9.0, 6.0);
-    let below = at + vec2(0.0, title.size().y);
-    painter.galley(at, title, colours.text);
-    painter.galley(below, line, colours.muted);
 }

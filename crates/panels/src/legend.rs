@@ -60,6 +60,8 @@ pub(crate) fn paint_legend(
     let top = corner - legend_size(view, room);
     // Close to the racks, their colours are behind the words.
     let back = Rect::from_min_max(top, corner).expand2(vec2(8.0, 3.0));
+    let pass = painter.ctx().cumulative_pass_nr();
+    painter.ctx().data_mut(|data| data.insert_temp(egui::Id::new("legend"), (pass, back)));
     painter.rect_filled(back, 6.0, colours.panel.gamma_multiply(BACK));
     for (number, (mark, name)) in view.marks.iter().enumerate() {
         let (x, y) = ((number % in_row) as f32 * MARK, (number / in_row) as f32 * LINE);
@@ -85,6 +87,12 @@ pub(crate) fn paint_legend(
         let words = format!("and {} more", view.more);
         painter.text(place(count - 1), Align2::LEFT_CENTER, words, medium_font(11.5), colours.muted);
     }
+}
+
+/// Where the legend was painted in this pass, if it was.
+pub(crate) fn painted_legend(ctx: &egui::Context) -> Option<Rect> {
+    let (pass, rect): (u64, Rect) = ctx.data(|data| data.get_temp(egui::Id::new("legend")))?;
+    (pass == ctx.cumulative_pass_nr()).then_some(rect)
 }
 
 /// The chip at the edge of the scene that says what colours stand for, with a menu of the others. Where the scene has no room

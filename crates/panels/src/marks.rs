@@ -1,6 +1,6 @@
 //! Flat marks and icons, painted: the fonts have none, and a mark must look the same everywhere.
 
-use egui::{Color32, Painter, Pos2, Rect, Response, Sense, Shape, Stroke, Ui, Vec2, pos2, vec2};
+use egui::{Color32, Painter, Pos2, Rect, Response, Sense, Shape, Stroke, Ui, Vec2, pos2};
 use switchyard_view::mark::Mark;
 
 use crate::ui_colours::UiColours;
@@ -19,12 +19,8 @@ pub(crate) enum Icon {
     Down,
     /// Fold up.
     Up,
-    /// Dark and light.
-    Theme,
     /// Keys and marks.
     Help,
-    /// Open a file.
-    File,
     More,
 }
 
@@ -97,7 +93,10 @@ pub(crate) fn paint_mark(painter: &Painter, rect: Rect, mark: Mark, colours: &Ui
             pen.line(&[(0.12, 0.5), (0.88, 0.5)]);
         }
         Mark::Switch => pen.closed(&[(0.18, 0.18), (0.82, 0.18), (0.82, 0.82), (0.18, 0.82)]),
-        Mark::Election => pen.fill(&[(0.5, 0.12), (0.92, 0.86), (0.08, 0.86)]),
+        Mark::Election => {
+            pen.line(&[(0.2, 0.05), (0.2, 1.0)]);
+            pen.fill(&[(0.2, 0.1), (0.92, 0.1), (0.92, 0.54), (0.2, 0.54)]);
+        }
         Mark::Check => pen.line(&[(0.12, 0.54), (0.4, 0.82), (0.9, 0.2)]),
         Mark::Job => pen.fill(&[(0.12, 0.32), (0.88, 0.32), (0.88, 0.7), (0.12, 0.7)]),
         Mark::Backfilled => {
@@ -147,22 +146,10 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
         }
         Icon::Down => pen.line(&[(0.15, 0.35), (0.5, 0.7), (0.85, 0.35)]),
         Icon::Up => pen.line(&[(0.15, 0.65), (0.5, 0.3), (0.85, 0.65)]),
-        Icon::Theme => {
-            painter.circle_stroke(rect.center(), rect.width() * 0.45, pen.stroke);
-            let half = (0..=12).map(|step| {
-                let angle = std::f32::consts::PI * (0.5 - step as f32 / 12.0);
-                rect.center() + vec2(angle.cos(), angle.sin()) * rect.width() * 0.45
-            });
-            painter.add(Shape::convex_polygon(half.collect(), colour, Stroke::NONE));
-        }
         Icon::Help => {
             painter.circle_stroke(rect.center(), rect.width() * 0.48, pen.stroke);
             pen.line(&[(0.36, 0.38), (0.42, 0.28), (0.56, 0.27), (0.64, 0.37), (0.5, 0.52), (0.5, 0.6)]);
             painter.circle_filled(pen.at(0.5, 0.74), 1.0, colour);
-        }
-        Icon::File => {
-            pen.closed(&[(0.14, 0.0), (0.56, 0.0), (0.88, 0.32), (0.88, 1.0), (0.14, 1.0)]);
-            pen.line(&[(0.54, 0.02), (0.54, 0.34), (0.86, 0.34)]);
         }
         Icon::More => {
             for x in [0.15, 0.5, 0.85] {

@@ -8,6 +8,7 @@ use switchyard_view::inspector::Act;
 use switchyard_view::intent::Intent;
 use switchyard_view::menu::MenuView;
 
+use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;
 use crate::rows::follow_arrows;
@@ -53,7 +54,7 @@ fn groups_ui(ui: &mut Ui, view: &MenuView, out: &mut Outbox) {
             rule(ui);
         }
         Frame::new().inner_margin(Margin { left: 10, top: 6, bottom: 3, right: 6 }).show(ui, |ui| {
-            ui.label(small(ui, &group.title));
+            ui.label(small(ui, &group.title)).heading();
         });
         for act in &group.acts {
             let row = row_ui(ui, act);
@@ -80,7 +81,7 @@ fn row_ui(ui: &mut Ui, act: &Act) -> Response {
         if let Some(key) = act.key.as_ref().filter(|_| has_keys(ui)) {
             button = button.right_text(muted(ui, key));
         }
-        ui.add(button)
+        ui.add(button).shortcut(act.key.as_deref())
     })
     .inner
 }

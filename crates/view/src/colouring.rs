@@ -66,7 +66,7 @@ impl Colouring {
     /// What the colour stands for, in a word.
     pub const fn name(self) -> &'static str {
         match self {
-            Colouring::Account => "account",
+            Colouring::Account => "team",
             Colouring::Job => "job",
             Colouring::State => "state",
             Colouring::Utilisation => "utilisation",

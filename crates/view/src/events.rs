@@ -6,8 +6,9 @@ use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, OvertakenJob, R
 
 use crate::commands::{describe_command, describe_order};
 use crate::mark::Mark;
+use crate::policy::policy_title;
 use crate::scene_state::Thing;
-use crate::words::{clock, clock_millis, counted, gpu_name, grouped, node_name};
+use crate::words::{clock, clock_millis, counted, gpu_name, grouped, node_name, term_name};
 
 /// Which events are shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -195,7 +196,7 @@ pub fn sentence(world: &World, event: &Event) -> String {
     match event {
         Event::Intervened(command) => describe_command(fleet, command).sentence,
         Event::LeaderElected { replica, term } => {
-            format!("{} was elected leader of term {term}.", replica.letter())
+            format!("{} was elected leader of {}.", replica.letter(), term_name(*term))
         }
         Event::LeaderStoodDown { replica, term } => {
             format!("{} no longer leads term {term}.", replica.letter())
@@ -258,20 +259,20 @@ pub fn sentence(world: &World, event: &Event) -> String {
         }
         Event::Ordered(order) => describe_order(fleet, *order).committed,
         Event::NodeFencedItself { node, stopped } => format!(
-            "{} could not renew its lease: it stopped {} and fenced itself.",
+            "{} got no answer from a leader in time, and stopped {} by itself.",
             node_name(fleet, *node),
             counted((*stopped).into(), "job")
         ),
         Event::NodeUp(node) => format!("{} reports and takes jobs.", node_name(fleet, *node)),
         Event::NodeSuspect(node) => {
             let name = node_name(fleet, *node);
-            format!("{name} is silent: suspect. Silence is not death, so nothing is requeued.")
+            format!("{name} is silent. It may still run its jobs, so they don't start elsewhere yet.")
         }
         Event::NodeDown(node) if !lease_rules_were_kept(world) => {
             format!("The leader declared {} down.", node_name(fleet, *node))
         }
         Event::NodeDown(node) => {
-            format!("The lease of {} has ended: down, nothing runs there.", node_name(fleet, *node))
+            format!("{} must have stopped its jobs by now, and counts as down.", node_name(fleet, *node))
         }
         Event::GpusChanged { node, broke, mended } => {
             let broke = broke.iter().map(|(gpu, fault)| (gpu, Some(fault)));
@@ -295,14 +296,14 @@ pub fn sentence(world: &World, event: &Event) -> String {
         }
         Event::BackfillSet(true) => "Backfill is on from now on.".to_owned(),
         Event::PolicySet(name) if name.trim().is_empty() => "The scheduling policy has changed.".to_owned(),
-        Event::PolicySet(name) => format!("The scheduling policy is {name} from now on."),
+        Event::PolicySet(name) => format!("The scheduling policy is {} from now on.", policy_title(name)),
         Event::BackfillSet(false) => "Backfill is off from now on: jobs start strictly in order.".to_owned(),
     }
 }
 
 /// Whether a node that the leader declares down has stopped its jobs for sure. A rule that was mended counts as broken: the
 /// events from before are still shown.
-fn lease_rules_were_kept(world: &World) -> bool {
+pub(crate) fn lease_rules_were_kept(world: &World) -> bool {
     let mended = world.interventions().iter().filter_map(|done| match done.command {
         Command::MendRule(rule) => Some(rule),
         _ => None,
@@ -312,7 +313,7 @@ fn lease_rules_were_kept(world: &World) -> bool {
 }
 
 /// How the loss of a node is known.
-fn lost_because(world: &World, node: &str, evidence: Evidence) -> String {
+pub(crate) fn lost_because(world: &World, node: &str, evidence: Evidence) -> String {
     match evidence {
         Evidence::Report => format!("{node} reported that it is not running there"),
         Evidence::Silence { since } => format!("{node} is silent since {}", clock(since)),
@@ -320,14 +321,14 @@ fn lost_because(world: &World, node: &str, evidence: Evidence) -> String {
             format!("the leader declared {node} down, and puts the end of its lease at {}", clock(at))
         }
         Evidence::LeaseEnded { at } => {
-            format!("the lease of {node} ended by {}, so it can't be running there", clock(at))
+            format!("{node} must have stopped by {}, so it can safely start again", clock(at))
         }
         Evidence::NewIncarnation { .. } => format!("{node} came back without jobs"),
         Evidence::DeadGpu { slot, fault: GpuFault::MemoryError } => {
             format!("its process died of a memory error on GPU {} of {node}", u64::from(slot) + 1)
         }
         Evidence::DeadGpu { slot, fault: GpuFault::OffBus } => {
-            format!("its process died when GPU {} of {node} fell off the bus", u64::from(slot) + 1)
+            format!("its process died when GPU {} of {node} was disconnected", u64::from(slot) + 1)
         }
     }
 }
@@ -339,7 +340,7 @@ fn became(gpu: &str, fault: Option<GpuFault>) -> String {
             format!("{gpu} has an uncorrectable memory error: no job gets it before it is reset.")
         }
         Some(GpuFault::OffBus) => {
-            format!("{gpu} has fallen off the bus: no job gets it before its node restarts.")
+            format!("{gpu} is disconnected: no job gets it before its node restarts.")
         }
         None => format!("{gpu} works again and takes jobs."),
     }
@@ -394,8 +395,8 @@ mod tests {
         let told = words(&world, EventFilter::Faults);
         let find = |start: &str| told.iter().position(|line| line.starts_with(start)).unwrap();
         let order = [
-            "Job 7 went back to the queue: the lease of n2",
-            "The lease of n2",
+            "Job 7 went back to the queue: n2 must have stopped by",
+            "n2 must have stopped its jobs",
             "n2 is silent",
             "You killed n2.",
         ];

@@ -95,19 +95,31 @@ pub fn sabotage(world: &World) -> Option<(String, String)> {
     (!rules.is_empty()).then(|| (few, format!("Broken on purpose: {}", rules.join(" "))))
 }
 
-/// "6 hold", or how many broke; and whether all hold.
+/// How many safety rules hold, or how many broke; and whether all hold.
 pub fn figure(world: &World) -> (Figure, bool) {
     let all = Invariant::ALL.len();
     let broken = Invariant::ALL
         .iter()
         .filter(|one| world.violations().iter().any(|seen| seen.invariant == **one))
         .count();
-    let (value, about) = match broken {
-        0 => (format!("{all} hold"), format!("All {all} invariants held at every moment so far.")),
-        1 => ("1 broke".to_owned(), format!("1 of {all} invariants was broken at some moment.")),
-        _ => (format!("{broken} broke"), format!("{broken} of {all} invariants were broken at some moment.")),
+    let (count, label, about) = match broken {
+        0 => (
+            all,
+            "safety rules hold",
+            format!("All {all} safety rules (invariants) held at every moment so far."),
+        ),
+        1 => (
+            1,
+            "safety rule broke",
+            format!("1 of {all} safety rules (invariants) was broken at some moment."),
+        ),
+        _ => (
+            broken,
+            "safety rules broke",
+            format!("{broken} of {all} safety rules (invariants) were broken at some moment."),
+        ),
     };
-    (Figure { value, label: "invariants", about }, broken == 0)
+    (Figure { value: count.to_string(), label, about }, broken == 0)
 }
 
 #[cfg(test)]
@@ -122,7 +134,7 @@ mod tests {
         let view = InvariantsView::of(&world(2, vec![], 30));
         assert_eq!(view.rows.len(), Invariant::ALL.len());
         assert!(view.rows.iter().all(|row| row.broke.is_none() && row.statement.ends_with('.')));
-        let held = format!("All {} invariants held", Invariant::ALL.len());
+        let held = format!("All {} safety rules (invariants) held", Invariant::ALL.len());
         assert!(view.summary.starts_with(&held), "{}", view.summary);
     }
     #[test]

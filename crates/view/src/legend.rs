@@ -27,13 +27,13 @@ pub fn marks_of(scene: &SceneState) -> Vec<(Mark, &'static str)> {
     let is = |health| nodes().any(|node| node.health == health);
     let has = |fault| nodes().flat_map(|node| &node.slots).any(|slot| slot.fault == Some(fault));
     let all = [
-        (is(Health::Suspect), Mark::Suspect, "suspect"),
-        (is(Health::Fenced), Mark::Fence, "fenced"),
+        (is(Health::Suspect), Mark::Suspect, "silent"),
+        (is(Health::Fenced), Mark::Fence, "stopped"),
         (is(Health::Draining), Mark::Draining, "draining"),
         (is(Health::Drained), Mark::Drained, "drained"),
         (is(Health::Down), Mark::Cross, "down"),
         (has(GpuFault::MemoryError), Mark::MemoryError, "GPU error"),
-        (has(GpuFault::OffBus), Mark::OffBus, "off the bus"),
+        (has(GpuFault::OffBus), Mark::OffBus, "GPU gone"),
         (scene.is_cut() || !scene.dead_leaves.is_empty(), Mark::Cut, "cut"),
     ];
     all.into_iter().filter(|(worn, ..)| *worn).map(|(_, mark, name)| (mark, name)).collect()
@@ -53,13 +53,13 @@ pub const MESSAGES: [(Kind, &str); 7] = [
 /// The marks, for the help page.
 pub const MARKS: [(Mark, &str); 12] = [
     (Mark::Crown, "leader"),
-    (Mark::Suspect, "suspect: silent, but its lease may still run"),
-    (Mark::Fence, "fenced: stopped its jobs itself"),
+    (Mark::Suspect, "silent: its jobs may still run (suspect)"),
+    (Mark::Fence, "stopped its own jobs (fenced)"),
     (Mark::Draining, "draining: takes no new job, and still runs old ones"),
     (Mark::Drained, "drained: out of service"),
     (Mark::Cross, "down: nothing runs there"),
     (Mark::MemoryError, "GPU with a memory error: to be reset"),
-    (Mark::OffBus, "GPU off the bus: gone until its node restarts"),
+    (Mark::OffBus, "GPU disconnected: gone until its node restarts"),
     (Mark::Cut, "cut in the network"),
     (Mark::Election, "election"),
     (Mark::Backfilled, "started past a job that waits before it"),
@@ -85,6 +85,6 @@ mod tests {
         world.apply(Command::BreakGpu { node: NodeId(1), gpu: 3, fault }).unwrap();
         pass(&mut world, 5);
         let marks = marks_of(&scene_builder.scene(&world, false));
-        assert_eq!(marks, [(Mark::Drained, "drained"), (Mark::OffBus, "off the bus")]);
+        assert_eq!(marks, [(Mark::Drained, "drained"), (Mark::OffBus, "GPU gone")]);
     }
 }

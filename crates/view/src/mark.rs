@@ -23,7 +23,7 @@ pub enum Mark {
     Mended,
     /// A switch was thrown: a hollow square.
     Switch,
-    /// An election: a triangle.
+    /// An election: the flag of a candidate.
     Election,
     /// All is well: a check.
     Check,

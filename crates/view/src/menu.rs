@@ -106,7 +106,7 @@ fn of_hosts(world: &World, thing: Thing, commands: impl IntoIterator<Item = Comm
         acts.push(command_act(world, Command::HealSide(side)));
     }
     acts.extend(commands.into_iter().map(|command| command_act(world, command)));
-    acts.push(act(Intent::Show(thing), "Frame"));
+    acts.push(act(Intent::Show(thing), "Zoom to"));
     MenuGroup { title: thing_name(world, thing), acts }
 }
 
@@ -193,7 +193,7 @@ fn service(world: &World, thing: Thing) -> MenuGroup {
         _ => vec![Command::MakeStorageReadOnly, Command::MakeStorageWritable],
     };
     let mut group = command_group(world, thing_name(world, thing), commands);
-    group.acts.push(act(Intent::Show(thing), "Frame"));
+    group.acts.push(act(Intent::Show(thing), "Zoom to"));
     group
 }
 
@@ -204,6 +204,7 @@ fn yard() -> MenuGroup {
         (Intent::TakePen(Some(CutDirection::Both)), "Draw a cut"),
         (Intent::Heal, "Heal the network"),
         (Intent::Home, "Show the whole yard"),
+        (Intent::ExplainNext, "Explain the next object"),
     ];
     group("The yard".to_owned(), acts)
 }
@@ -237,14 +238,14 @@ mod tests {
     fn a_node_is_killed_or_restarted_and_drained_or_resumed_as_it_stands() {
         let mut world = world(4, vec![], 30);
         let node = Thing::Node(NodeId(1));
-        let gpus = ["Break the memory of GPU 1", "Take off the bus: GPU 1"];
-        let usual = ["Kill", "Cut off", "Pause its process", "Drain", "Frame"];
+        let gpus = ["Break the memory of GPU 1", "Disconnect GPU 1"];
+        let usual = ["Kill", "Cut off", "Pause its process", "Drain", "Zoom to"];
         assert_eq!(words(&world, node), [&usual[..], &gpus].concat());
         world.apply(Command::Order(Order::Drain(NodeId(1)))).unwrap();
         world.apply(Command::Partition([Endpoint::Node(NodeId(1))].into())).unwrap();
         pass(&mut world, 5);
         world.apply(Command::CrashNode(NodeId(1))).unwrap();
-        assert_eq!(words(&world, node), ["Restart", "Mend its cut", "Resume", "Frame"]);
+        assert_eq!(words(&world, node), ["Restart", "Mend its cut", "Resume", "Zoom to"]);
     }
 
     #[test]
@@ -268,9 +269,9 @@ mod tests {
             let group = menu.groups.into_iter().find(|group| group.title == "GPU 6 of n2");
             group.map_or_else(Vec::new, |group| group.acts.into_iter().map(|act| act.words).collect())
         };
-        assert_eq!(offered(&world), ["Break the memory of GPU 6", "Take off the bus: GPU 6"]);
+        assert_eq!(offered(&world), ["Break the memory of GPU 6", "Disconnect GPU 6"]);
         world.apply(Command::BreakGpu { node, gpu, fault: GpuFault::MemoryError }).unwrap();
-        assert_eq!(offered(&world), ["Take off the bus: GPU 6", "Reset GPU 6"]);
+        assert_eq!(offered(&world), ["Disconnect GPU 6", "Reset GPU 6"]);
         world.apply(Command::BreakGpu { node, gpu, fault: GpuFault::OffBus }).unwrap();
         assert_eq!(offered(&world), Vec::<String>::new(), "only its node can bring it back");
     }
@@ -278,13 +279,13 @@ mod tests {
     #[test]
     fn a_service_is_spoiled_or_mended_as_it_stands() {
         let mut world = world(2, vec![], 30);
-        assert_eq!(words(&world, Thing::Storage), ["Make it read-only", "Frame"]);
-        assert_eq!(words(&world, Thing::Accounting), ["Freeze its database", "Kill its daemon", "Frame"]);
+        assert_eq!(words(&world, Thing::Storage), ["Make it read-only", "Zoom to"]);
+        assert_eq!(words(&world, Thing::Accounting), ["Freeze its database", "Kill its daemon", "Zoom to"]);
         world.apply(Command::MakeStorageReadOnly).unwrap();
         world.apply(Command::FreezeDatabase).unwrap();
         world.apply(Command::CrashAccounting).unwrap();
-        assert_eq!(words(&world, Thing::Storage), ["Make it writable", "Frame"]);
-        assert_eq!(words(&world, Thing::Accounting), ["Thaw its database", "Restart its daemon", "Frame"]);
+        assert_eq!(words(&world, Thing::Storage), ["Make it writable", "Zoom to"]);
+        assert_eq!(words(&world, Thing::Accounting), ["Thaw its database", "Restart its daemon", "Zoom to"]);
     }
 
     #[test]

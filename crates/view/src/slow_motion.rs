@@ -11,6 +11,8 @@ use crate::quorum::Quorum;
 /// Wall-clock seconds for the wait for election timeouts, at most, and for the votes.
 const WAITING_SECS: f64 = 3.5;
 const VOTING_SECS: f64 = 4.0;
+/// The wait is stretched so that its caption can be read, but not below this speed.
+const SLOWEST_WAIT: f64 = 0.4;
 /// A vote that has arrived is written to a disk before the next one leaves.
 const WRITING: SimDuration = SimDuration::from_millis(20);
 /// An election that takes longer is not slowed down.
@@ -40,7 +42,8 @@ impl SlowMotion {
             let phases = phases.iter().filter(|phase| phase.voting == voting);
             phases.map(|phase| phase.until.since(phase.from).as_secs_f64()).sum::<f64>()
         };
-        let (waiting_speed, voting_speed) = ((secs(false) / WAITING_SECS).max(1.0), secs(true) / VOTING_SECS);
+        let (waiting_speed, voting_speed) =
+            ((secs(false) / WAITING_SECS).max(SLOWEST_WAIT), secs(true) / VOTING_SECS);
         Some(SlowMotion { phases, waiting_speed, voting_speed })
     }
 

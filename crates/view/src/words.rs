@@ -24,6 +24,26 @@ pub fn counted(n: u64, noun: &str) -> String {
     format!("{} {noun}{plural}", grouped(n))
 }
 
+/// A small number as a word, a larger one in digits.
+pub fn number_word(n: usize) -> String {
+    let words = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+    words.get(n).map_or_else(|| grouped(n as u64), |word| (*word).to_owned())
+}
+
+/// A term, and for the first few what that means: `term 2 (second election)`.
+pub fn term_name(term: u64) -> String {
+    match (1..).zip(["first", "second", "third"]).find(|(number, _)| *number == term) {
+        Some((_, which)) => format!("term {term} ({which} election)"),
+        None => format!("term {term}"),
+    }
+}
+
+/// Words as they begin a sentence.
+pub fn capitalised(words: &str) -> String {
+    let mut letters = words.chars();
+    letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
+}
+
 /// `part` of `whole` in per cent with one digit: `92.2 %`.
 pub fn percent(part: u64, whole: u64) -> String {
     if whole == 0 {
@@ -53,6 +73,13 @@ pub fn moment(at: SimTime, now: SimTime) -> String {
     if day(at) == day(now) { clock(at) } else { format!("day {}, {}", day(at), clock(at)) }
 }
 
+/// The same without the seconds.
+pub fn minute(at: SimTime, now: SimTime) -> String {
+    let mut words = moment(at, now);
+    words.truncate(words.len() - ":SS".len());
+    words
+}
+
 /// The time of day with milliseconds, `HH:MM:SS.mmm`.
 pub fn clock_millis(at: SimTime) -> String {
     format!("{}.{:03}", clock(at), at.as_micros() / 1_000 % 1_000)
@@ -66,6 +93,9 @@ pub fn day(at: SimTime) -> u64 {
 /// A duration without the digits that don't matter: whole seconds, from a second on.
 pub fn span(duration: SimDuration) -> String {
     let micros = duration.as_micros();
+    if micros == 0 {
+        return "0 s".to_owned();
+    }
     let whole = if micros >= 1_000_000 { micros - micros % 1_000_000 } else { micros };
     SimDuration::from_micros(whole).to_string()
 }
@@ -84,7 +114,7 @@ pub fn gpu_name(fleet: &Fleet, node: NodeId, gpu: u32) -> String {
 pub const fn fault_name(fault: GpuFault) -> &'static str {
     match fault {
         GpuFault::MemoryError => "memory error",
-        GpuFault::OffBus => "off the bus",
+        GpuFault::OffBus => "disconnected",
     }
 }
 

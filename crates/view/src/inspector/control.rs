@@ -76,8 +76,10 @@ fn running(world: &World, status: &switchyard_raft::Status, applied: u64, view: 
     view.headline = headline;
     view.evidence = evidence;
     view.fact("term", status.term.to_string());
+    view.about("The number of the election: each one begins a new term.");
     view.fact("log", format!("{} written, {} on disk", status.last_index, status.durable_index));
-    view.fact("committed", format!("{}, applied {applied}", status.commit));
+    view.fact("agreed", format!("{}, {applied} applied", counted(status.commit, "decision")));
+    view.about("The commit index: log entries that a majority has written.");
     if let Some(vote) = status.vote {
         view.fact("voted for", letter(vote).to_string());
     }
@@ -119,7 +121,7 @@ pub(super) fn signal(world: &World) -> InspectorView {
         "backfill",
         match (backfill.asked, backfill.on) {
             (Some(_), _) => backfill.state(),
-            (None, true) => "on: jobs may pass the first if they don't delay it".to_owned(),
+            (None, true) => "on: jobs may pass the first if it still starts by its promised time".to_owned(),
             (None, false) => "off: strictly in order".to_owned(),
         },
     );

@@ -63,7 +63,7 @@ fn state(world: &World, id: NodeId, agent: &Agent, view: &mut InspectorView) {
         view.chip(word, Tone::Warn, Some(mark));
     }
     if agent.is_fenced() {
-        view.chip("fenced", Tone::Bad, Some(Mark::Fence));
+        view.chip("stopped its own jobs", Tone::Bad, Some(Mark::Fence));
     }
     if let Some((_, fault)) = agent.gpus().iter().next() {
         let broken = counted(agent.gpus().all().len().into(), "broken GPU");
@@ -82,7 +82,7 @@ fn state(world: &World, id: NodeId, agent: &Agent, view: &mut InspectorView) {
             format!("Silence is not death: its jobs are requeued when its lease of {lease} must have ended."),
         ),
         (_, true, true) => (
-            "It could not renew its lease, stopped its jobs and fenced itself.",
+            "No leader answered before its lease ended, so it stopped its own jobs (it is fenced).",
             "So its jobs can safely start elsewhere. It takes jobs again once a leader hears it.".to_owned(),
         ),
         (NodeState::Suspect, true, false) => (
@@ -138,7 +138,9 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
                 "An uncorrectable memory error. It has to be reset.",
                 Some(command_act(world, Command::ResetGpu { node: id, gpu })),
             ),
-            GpuFault::OffBus => ("It has fallen off the bus. It comes back when its node restarts.", None),
+            GpuFault::OffBus => {
+                ("It is disconnected (off the bus). It comes back when its node restarts.", None)
+            }
         };
         view.chip(fault_name(fault), Tone::Bad, Some(Mark::of_fault(fault)));
         view.headline = headline.to_owned();

@@ -2,6 +2,7 @@
 
 mod control;
 mod job;
+pub mod limit;
 mod machine;
 mod service;
 
@@ -92,6 +93,8 @@ pub struct InspectorView {
     pub evidence: String,
     /// Free units by node, for a job that waits.
     pub bars: Option<FreeBars>,
+    /// The time limit of a job that waits or runs.
+    pub limit: Option<limit::LimitView>,
     pub facts: Vec<Fact>,
     /// What can be done.
     pub acts: Vec<Act>,
@@ -135,8 +138,9 @@ impl InspectorView {
             headline: String::new(),
             evidence: String::new(),
             bars: None,
+            limit: limit::LimitView::of(world, thing),
             facts: Vec::new(),
-            acts: vec![act(Intent::Frame, "Frame")],
+            acts: vec![act(Intent::Frame, "Zoom to")],
         }
     }
 

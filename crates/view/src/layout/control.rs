@@ -18,7 +18,7 @@ pub fn replica_pose(place: usize, count: usize) -> Pose {
 }
 
 /// Height of the crown over the head.
-const CROWN: f32 = 0.3;
+pub const CROWN: f32 = 0.3;
 
 /// Slabs that a replica keeps under its head, however far it lags.
 const STUB: u64 = 2;

@@ -1,4 +1,4 @@
-//! Where a partition's curtain stands: lines on the floor that separate the two groups of hosts.
+//! Where a partition's curtain stands: closed lines on the floor about the hosts that are cut off.
 //!
 //! The plan is cut into rings, the replicas' and one per row of racks, and each ring into sectors by the side of
 //! what stands there. A line runs between neighbouring sectors of one ring, and between two rings wherever their
@@ -7,13 +7,15 @@
 use glam::Vec3;
 
 use super::control::replica_angle;
-use super::measures::{CENTRE, CONTROL_RADIUS, PLATFORM_DEPTH, RACK_ROW};
+use super::measures::{CENTRE, CONTROL_RADIUS, PLATFORM_DEPTH, PLATFORM_HEIGHT, RACK_ROW, RACK_SPACING};
+use super::paths::arc;
 use super::pose::Pose;
 use super::racks::{rack_places, row_radius};
 use crate::scene_state::{Passes, SceneState};
 
-/// The lines end here to the left and to the right.
-const WIDEST: f32 = 0.86;
+/// Metres between the points of a line, which decides how round its corners are, and between the stripes on the floor.
+const STEP: f32 = 0.5;
+const STRIPES_APART: f32 = 0.22;
 /// Metres from arrow to arrow.
 const ARROWS_APART: f32 = 0.8;
 
@@ -25,6 +27,16 @@ struct Ring {
 }
 
 impl Ring {
+    /// The floor beyond both ends of `hosts` is not cut off, so that lines close there.
+    fn new(inner: f32, outer: f32, mut hosts: Vec<(f32, bool)>) -> Self {
+        let beyond = 1.3 * RACK_SPACING / f32::midpoint(inner, outer);
+        if let (Some(&(first, _)), Some(&(last, _))) = (hosts.first(), hosts.last()) {
+            hosts.insert(0, (first - beyond, false));
+            hosts.push((last + beyond, false));
+        }
+        Ring { inner, outer, hosts }
+    }
+
     /// Angles at which the side changes.
     fn borders(&self) -> impl Iterator<Item = f32> + '_ {
         self.hosts.windows(2).filter(|pair| pair[0].1 != pair[1].1).map(|pair| (pair[0].0 + pair[1].0) / 2.0)
@@ -45,12 +57,28 @@ pub fn cut_lines(scene: &SceneState) -> Vec<Vec<Vec3>> {
     let rings = rings(scene);
     let mut pieces: Vec<Vec<(f32, f32)>> = Vec::new();
     for ring in &rings {
-        pieces.extend(ring.borders().map(|angle| vec![(ring.inner, angle), (ring.outer, angle)]));
+        let radii = [ring.inner, ring.inner + STEP, ring.outer - STEP, ring.outer];
+        pieces.extend(ring.borders().map(|angle| radii.map(|radius| (radius, angle)).into()));
     }
     for pair in rings.windows(2) {
         pieces.extend(between(&pair[0], &pair[1]));
     }
     join(pieces).into_iter().map(|line| smooth(&line)).collect()
+}
+
+/// Stripes over the floor that is cut off.
+pub fn cut_stripes(scene: &SceneState) -> Vec<Vec<Vec3>> {
+    let mut stripes = Vec::new();
+    for ring in rings(scene).iter().filter(|_| scene.is_cut()) {
+        let borders: Vec<f32> = ring.borders().collect();
+        for step in 0..((ring.outer - ring.inner) / STRIPES_APART) as u16 {
+            let radius = ring.inner + STRIPES_APART * (f32::from(step) + 0.7);
+            let y =
+                if (radius - CONTROL_RADIUS).abs() < PLATFORM_DEPTH / 2.0 { PLATFORM_HEIGHT } else { 0.0 };
+            stripes.extend(borders.chunks_exact(2).map(|ends| arc(radius, ends[0], ends[1], y + 0.01)));
+        }
+    }
+    stripes
 }
 
 /// Arrows across the lines of a one-way cut, the way that messages still take: each one's middle and direction.
@@ -96,34 +124,32 @@ fn rings(scene: &SceneState) -> Vec<Ring> {
     let places = rack_places(scene.racks.len());
     let rows = places.last().map_or(0, |place| place.row + 1);
     let first_border = (CONTROL_RADIUS + row_radius(0)) / 2.0 - 0.35;
-    let control = Ring {
-        inner: CONTROL_RADIUS - PLATFORM_DEPTH,
-        outer: first_border,
-        hosts: (scene.replicas.iter().enumerate())
-            .map(|(i, replica)| (replica_angle(i, scene.replicas.len()), replica.apart))
-            .collect(),
-    };
-    let racks = (0..rows).map(|row| Ring {
-        inner: if row == 0 { first_border } else { row_radius(row) - RACK_ROW / 2.0 },
-        outer: row_radius(row) + RACK_ROW / 2.0,
-        hosts: (places.iter().zip(&scene.racks))
-            .filter(|(place, _)| place.row == row)
-            .map(|(place, rack)| (place.angle, rack.is_apart()))
-            .collect(),
-    });
-    std::iter::once(control).chain(racks).filter(|ring| !ring.hosts.is_empty()).collect()
+    let (inmost, outmost) = (CONTROL_RADIUS - PLATFORM_DEPTH * 0.75, row_radius(rows) - RACK_ROW / 2.0);
+    let replicas = scene.replicas.iter().enumerate();
+    let replicas = replicas.map(|(i, replica)| (replica_angle(i, scene.replicas.len()), replica.apart));
+    // Empty rings within and without close the lines in front and behind.
+    let mut rings =
+        vec![Ring::new(0.0, inmost, Vec::new()), Ring::new(inmost, first_border, replicas.collect())];
+    for row in 0..rows {
+        let racks = places.iter().zip(&scene.racks).filter(|(place, _)| place.row == row);
+        let inner = if row == 0 { first_border } else { row_radius(row) - RACK_ROW / 2.0 };
+        let hosts = racks.map(|(place, rack)| (place.angle, rack.is_apart())).collect();
+        rings.push(Ring::new(inner, row_radius(row) + RACK_ROW / 2.0, hosts));
+    }
+    rings.push(Ring::new(outmost, outmost, Vec::new()));
+    rings
 }
 
 /// Arcs along the border of two rings where their sides differ.
 fn between(inner: &Ring, outer: &Ring) -> Vec<Vec<(f32, f32)>> {
-    let mut stops: Vec<f32> = inner.borders().chain(outer.borders()).chain([-WIDEST, WIDEST]).collect();
+    let mut stops: Vec<f32> = inner.borders().chain(outer.borders()).collect();
     stops.sort_by(f32::total_cmp);
     let arcs = stops.windows(2).filter(|pair| {
         let middle = (pair[0] + pair[1]) / 2.0;
         pair[1] - pair[0] > 1e-4 && inner.side(middle) != outer.side(middle)
     });
     arcs.map(|pair| {
-        let steps = ((pair[1] - pair[0]) / 0.12).ceil().max(1.0) as usize;
+        let steps = ((pair[1] - pair[0]) * outer.inner / STEP).ceil().max(1.0) as usize;
         let angle = |i: usize| pair[0] + (pair[1] - pair[0]) * i as f32 / steps as f32;
         (0..=steps).map(|i| (outer.inner, angle(i))).collect()
     })
@@ -155,17 +181,16 @@ fn join(mut pieces: Vec<Vec<(f32, f32)>>) -> Vec<Vec<(f32, f32)>> {
     lines
 }
 
-/// Rounds the corners of a line on the polar plan (Chaikin's corner cutting) and puts it onto the floor.
+/// Rounds the corners of a closed line on the polar plan (Chaikin's corner cutting) and puts it onto the floor.
 fn smooth(line: &[(f32, f32)]) -> Vec<Vec3> {
     let mut points: Vec<Vec3> = line.iter().map(|&(radius, angle)| Pose::on_arc(radius, angle).at).collect();
     for _ in 0..3 {
-        let (first, last) = (points[0], points[points.len() - 1]);
-        let mut next = vec![first];
+        let mut next = Vec::new();
         for pair in points.windows(2) {
             next.push(pair[0].lerp(pair[1], 0.25));
             next.push(pair[0].lerp(pair[1], 0.75));
         }
-        next.push(last);
+        next.extend(next.first().copied());
         points = next;
     }
     points
@@ -253,10 +278,10 @@ mod tests {
         assert_eq!(cut_arrows(&scene, &lines), []);
         scene.passes = Some(Passes::In);
         let arrows = cut_arrows(&scene, &lines);
-        // The first rack stands at the left.
-        assert!(!arrows.is_empty() && arrows.iter().all(|(_, way)| way.x < 0.0), "{arrows:?}");
+        let rack = rack_places(4)[0].pose.at;
+        assert!(!arrows.is_empty() && arrows.iter().all(|(at, way)| way.dot(rack - *at) > 0.0), "{arrows:?}");
         scene.passes = Some(Passes::Out);
-        assert!(cut_arrows(&scene, &lines).iter().all(|(_, way)| way.x > 0.0));
+        assert!(cut_arrows(&scene, &lines).iter().all(|(at, way)| way.dot(rack - *at) < 0.0));
     }
 
     proptest! {
@@ -268,6 +293,10 @@ mod tests {
             let scene = scene(&racks, &replicas);
             let lines = cut_lines(&scene);
             let places = rack_places(racks.len());
+            for (place, apart) in places.iter().zip(&racks).filter(|_| scene.is_cut()) {
+                let from_outside = crossings(Vec3::new(31.0, 0.0, 7.0), place.pose.at, &lines);
+                prop_assert_eq!(from_outside % 2 == 1, *apart, "what is cut off is enclosed");
+            }
             for i in 1..racks.len() {
                 let n = crossings(places[i - 1].pose.at, places[i].pose.at, &lines);
                 prop_assert_eq!(n % 2 == 1, racks[i - 1] != racks[i], "racks {} and {}", i - 1, i);

@@ -2,6 +2,7 @@
 
 use glam::{Quat, Vec2, Vec3};
 
+use super::control::replica_pose;
 use super::lane::{lane_blocks, lane_pose};
 use super::measures::{RACK, SIGNAL, SPINE, SPINE_HEIGHT};
 use super::pick::Bounds;
@@ -82,6 +83,15 @@ pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     let pitch = HOME_PITCH_DEG + 9.0 * narrow + (rows - 1).min(3) as f32 * 4.4;
     let inner = free * Vec2::new(0.955 + 0.04 * narrow, 0.92);
     fit(&yard_points(scene), HOME_YAW_DEG, pitch, inner, canvas_height)
+}
+
+/// The view of an election: the replicas, with room for captions above them and the phases below.
+pub fn control_plane(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
+    let count = scene.replicas.len();
+    let about = [Vec3::new(-0.6, 0.0, 0.0), Vec3::new(0.6, 0.0, 0.0), Vec3::Y * 3.2, Vec3::Y * -1.0];
+    let points: Vec<Vec3> =
+        (0..count).flat_map(|place| about.map(|by| replica_pose(place, count).at + by)).collect();
+    fit(&points, HOME_YAW_DEG, HOME_PITCH_DEG, free, canvas_height)
 }
 
 /// Points that must be seen at home. The far end of a long queue may leave the picture.

@@ -12,6 +12,7 @@ use super::pose::Pose;
 use super::racks::{is_far, rack_places};
 use super::services::services_platform;
 use crate::scene_state::{Health, Rack, Role, SceneState, Service, ServiceKind, ServiceState, Thing};
+use crate::words::counted;
 
 /// Words at a place.
 #[derive(Clone, Debug, PartialEq)]
@@ -82,17 +83,21 @@ fn reservation(scene: &SceneState) -> Option<Label> {
     let kept = scene.kept.as_ref()?;
     let reserved = |rack: &&Rack| rack.nodes.iter().filter(|node| node.kept_for().is_some()).count();
     let rack = scene.racks.iter().rev().max_by_key(reserved).filter(|rack| reserved(rack) > 0)?;
-    let text = format!("reserved for job {} from {}", kept.job, kept.from);
+    let is_first = scene.queue.first().is_some_and(|first| first.job == kept.job);
+    let whom = if is_first { "the first in line".to_owned() } else { format!("job {}", kept.job) };
+    let text = format!("Kept for {whom}, by {} at the latest", kept.from);
     tag(scene, rack.nodes.first()?.id, text)
 }
 
 fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
-    let count = scene.racks.len();
+    let (count, is_cut) = (scene.racks.len(), scene.is_cut());
     let places = rack_places(count);
     for (place, rack) in places.iter().zip(&scene.racks).filter(|(place, _)| !is_far(place, count)) {
         let at = place.pose.world(Vec3::new(0.0, 0.0, RACK.z / 2.0 + 0.3));
         let thing = Some(Thing::Rack(rack.id));
-        out.push(Label { at, text: rack.name.to_string(), kind: LabelKind::Rack, thing, until: None });
+        let text =
+            if is_cut && rack.is_apart() { format!("{} cut off", rack.name) } else { rack.name.to_string() };
+        out.push(Label { at, text, kind: LabelKind::Rack, thing, until: None });
         for (i, node) in rack.nodes.iter().enumerate().filter(|(_, node)| node.health != Health::Up) {
             let lip = super::racks::tray_at(i, rack.nodes.len()) + Vec3::new(0.0, 0.1, RACK.z / 2.0);
             let edge = place.pose.world(lip - Vec3::X * RACK.x / 2.0);
@@ -149,7 +154,7 @@ fn replica_names(scene: &SceneState, out: &mut Vec<Label>) {
         // Right of the line's end: see the scene's control plane.
         let angle = super::control::replica_angle(count - 1, count) + COMMITTED / CONTROL_RADIUS;
         let beside = Pose::on_arc(CONTROL_RADIUS, angle).at;
-        let text = format!("committed {}", scene.committed);
+        let text = format!("{} agreed", counted(scene.committed, "decision"));
         out.push(Label { at: beside.with_y(y), text, kind: LabelKind::Committed, thing: None, until: None });
     }
 }

@@ -1,6 +1,6 @@
 //! The queue's lane: a curved track that comes in from the left; the first job stands at the gate.
 
-use glam::Vec3;
+use glam::{Vec2, Vec3};
 use switchyard_model::JobId;
 
 use super::measures::{
@@ -30,6 +30,11 @@ impl Block {
     /// Where it stands.
     pub fn pose(&self) -> Pose {
         lane_pose(self.along)
+    }
+
+    /// Half the width and half the depth of a ring about its foot.
+    pub fn ring_radii(&self) -> Vec2 {
+        Vec2::new(self.size.x + LANE_GAP * 0.85, self.size.z + 0.34) / 2.0
     }
 }
 

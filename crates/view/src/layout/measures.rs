@@ -118,4 +118,4 @@ pub const SIGNAL: Vec3 = Vec3::new(0.52, 0.0, 3.0);
 pub const SIGNAL_HEIGHT: f32 = 0.86;
 
 /// Height of the curtain along a partition.
-pub const WALL_HEIGHT: f32 = 1.65;
+pub const WALL_HEIGHT: f32 = 0.8;

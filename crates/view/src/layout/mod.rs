@@ -6,6 +6,7 @@
 
 pub mod control;
 pub mod cut;
+pub mod details;
 pub mod home;
 pub mod labels;
 pub mod lane;

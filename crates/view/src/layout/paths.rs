@@ -3,7 +3,7 @@
 use glam::Vec3;
 
 use super::control::{LogLevels, replica_pose};
-use super::measures::{CABLE_SAG, CENTRE, HEAD_HEIGHT, RACK, SIGNAL, SIGNAL_HEIGHT, TRACK_FROM};
+use super::measures::{CABLE_SAG, CENTRE, HEAD_HEIGHT, RACK, SIGNAL, SIGNAL_HEIGHT, SPINE, TRACK_FROM};
 use super::pose::Pose;
 use super::racks::{rack_places, row_radius, slot_at, tray_at, tray_pitch};
 use crate::scene_state::{End, SLOTS_PER_NODE, SceneState};
@@ -17,6 +17,11 @@ pub fn cable(a: Vec3, b: Vec3, steps: usize) -> Vec<Vec3> {
             a.lerp(b, t) - Vec3::Y * sag
         })
         .collect()
+}
+
+/// Where the cable of the rack at `angle` leaves a spine switch.
+pub fn spine_plug(spine: &Pose, angle: f32) -> Vec3 {
+    spine.world(Vec3::new((angle * 1.6).clamp(-0.48, 0.48) * SPINE.x, 0.0, SPINE.z * 0.3))
 }
 
 /// A flat arc about the centre at height `y`, from angle to angle in radians.

@@ -3,7 +3,7 @@
 use glam::Vec3;
 use switchyard_model::JobId;
 
-use super::control::{LogLevels, replica_pose};
+use super::control::{CROWN, LogLevels, replica_pose};
 use super::lane::lane_blocks;
 use super::measures::{
     COLUMN, GPU, GPU_IDLE, HEAD_HEIGHT, HEAD_RADIUS, LEAF, RACK, SIGNAL, SIGNAL_HEIGHT, SPINE, TRAY,
@@ -11,7 +11,7 @@ use super::measures::{
 use super::pose::Pose;
 use super::racks::{is_far, leaf_at, rack_places, slot_at, spine_poses, tray_at, tray_pitch, tray_scale};
 use super::services::{service_bounds, service_solids};
-use crate::scene_state::{Rack, SceneState, Thing};
+use crate::scene_state::{Rack, Role, SceneState, Thing};
 
 /// A half line.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -75,7 +75,11 @@ pub fn pick(scene: &SceneState, ray: &Ray) -> Option<(Thing, f32)> {
     }
     let levels = LogLevels::of(scene);
     for i in 0..scene.replicas.len() {
-        offer(Thing::Replica(scene.replicas[i].id), replica_bounds(scene, &levels, i).hit(ray));
+        let (replica, mut bounds) = (&scene.replicas[i], replica_bounds(scene, &levels, i));
+        // With its crown or flag, and with the log from which a dead one's head has fallen.
+        let worn = if matches!(replica.role, Role::Leader | Role::Candidate) { CROWN } else { 0.0 };
+        bounds.size.y = levels.height(replica) + HEAD_HEIGHT + worn;
+        offer(Thing::Replica(replica.id), bounds.hit(ray));
     }
     for block in lane_blocks(&scene.queue) {
         offer(Thing::Job(block.job), Bounds { pose: block.pose(), size: block.size }.hit(ray));

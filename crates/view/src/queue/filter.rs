@@ -34,7 +34,7 @@ impl QueueFilter {
     pub const fn name(self) -> &'static str {
         match self {
             Self::All => "all",
-            Self::ByAccount | Self::Account(_) => "by account",
+            Self::ByAccount | Self::Account(_) => "by team",
             Self::ByReason | Self::Cause(_) => "by reason",
         }
     }

@@ -18,7 +18,7 @@ use crate::scene_state::{
     SLABS_SHOWN, SLOTS_PER_NODE, SceneState, Signal, Slab, Slot, Tint, Waiting,
 };
 use crate::services::services;
-use crate::words::{moment, rack_name};
+use crate::words::{minute, rack_name};
 use footprint::{footprint, slots_of};
 use parted::{are_parted, passes, reference};
 
@@ -65,7 +65,7 @@ impl SceneBuilder {
     pub fn scene(&mut self, world: &World, messages: bool) -> SceneState {
         self.follow_traffic(world);
         let reference = reference(world);
-        let apart = |host: Endpoint| reference.is_some_and(|leader| are_parted(world, leader, host));
+        let apart = |host: Endpoint| reference.is_some_and(|from| are_parted(world, from, host));
         let reservation = world.plan().and_then(|plan| plan.head_reservation());
         let glows = self.racks.lights().fold(0.0f32, f32::max);
         let mut animations = self.starts(world);
@@ -78,12 +78,12 @@ impl SceneBuilder {
             committed: world.highest_applied(),
             dead_leaves: world.network().dead_leaves().iter().copied().collect(),
             feeds: feeds(world),
-            passes: reference.and_then(|leader| passes(world, leader)),
+            passes: reference.and_then(|from| passes(world, from)),
             replica_traffic: if messages { Vec::new() } else { self.replicas.lights().collect() },
             spines: vec![glows, glows * 0.8],
             queue: self.queue(world),
             kept: reservation
-                .map(|kept| HeadReservation { job: kept.job, from: moment(kept.at, world.now()) }),
+                .map(|kept| HeadReservation { job: kept.job, from: minute(kept.at, world.now()) }),
             pending: world.counts().pending as usize,
             signal: signal(world),
             messages: if messages { self.messages(world) } else { Vec::new() },

@@ -1,0 +1,106 @@
+//! "What is this?", asked by hovering, by a click or tap, or by key.
+
+use bevy::prelude::*;
+use bevy::window::PrimaryWindow;
+use switchyard_panels::captions::HoverTag;
+use switchyard_view::announce::Topic;
+use switchyard_view::captions::Caption;
+use switchyard_view::captions::glossary::{Tour, about_detail, about_thing, explain};
+use switchyard_view::inspector::InspectorView;
+use switchyard_view::intent::Intent;
+use switchyard_view::layout::details::pick_detail;
+use switchyard_view::scene_state::{SceneState, Thing};
+
+use super::EVERY;
+use crate::access::Announce;
+use crate::camera::pointer::Clicked;
+use crate::camera::{InputCapture, Sight};
+use crate::driver::{IntentMessage, Simulation};
+use crate::scene::{CurrentScene, Hovered};
+
+#[derive(Resource, Default)]
+pub(super) struct Explanation {
+    tour: Tour,
+    /// The detail that was clicked, and for how many more seconds of play it is explained. Things have the inspector.
+    clicked: Option<(Caption, f64)>,
+    pub(super) hover: Option<HoverTag>,
+}
+
+impl Explanation {
+    pub(super) fn caption(&self, scene: &SceneState) -> Option<Caption> {
+        self.clicked.as_ref().map(|(caption, _)| caption.clone()).or_else(|| self.tour.current(scene))
+    }
+}
+
+pub(super) fn answer(
+    (simulation, scene, sight): (Res<Simulation>, Res<CurrentScene>, Res<Sight>),
+    time: Res<Time<Real>>,
+    mut intents: MessageReader<IntentMessage>,
+    mut clicks: MessageReader<Clicked>,
+    mut explanation: ResMut<Explanation>,
+    mut spoken: MessageWriter<Announce>,
+) {
+    let Explanation { tour, clicked, .. } = &mut *explanation;
+    if let Some((_, left)) = clicked.as_mut().filter(|_| simulation.playback.playing) {
+        *left -= time.delta_secs_f64();
+    }
+    clicked.take_if(|(_, left)| *left < 0.0);
+    for IntentMessage(intent) in intents.read() {
+        match intent {
+            Intent::ExplainNext => {
+                *clicked = None;
+                tour.advance(&scene.0);
+                let text = tour.current(&scene.0).map(|stop| stop.text());
+                spoken.write(Announce(Topic::Answer, text.unwrap_or_else(|| "That was all.".to_owned())));
+            }
+            // These come with the question itself, or help to look at the answer.
+            Intent::Select(_)
+            | Intent::ShowMenu(_)
+            | Intent::OpenMenu
+            | Intent::PlayPause
+            | Intent::Pause => {}
+            _ => (*tour, *clicked) = (Tour::default(), None),
+        }
+    }
+    if let Some(click) = clicks.read().filter(|click| click.button == MouseButton::Left).last() {
+        *tour = Tour::default();
+        *clicked = pick_detail(&scene.0, &sight.ray(click.at)).map(|(detail, at)| {
+            let caption = explain(detail, at);
+            let secs = 1.5 * caption.reading_secs();
+            (caption, secs)
+        });
+    }
+}
+
+pub(super) fn hover(
+    (simulation, scene, sight): (Res<Simulation>, Res<CurrentScene>, Res<Sight>),
+    (hovered, captured, buttons): (Res<Hovered>, Res<InputCapture>, Res<ButtonInput<MouseButton>>),
+    window: Single<&Window, With<PrimaryWindow>>,
+    time: Res<Time<Real>>,
+    mut last: Local<f64>,
+    mut explanation: ResMut<Explanation>,
+) {
+    let is_free = !captured.pointer && buttons.get_pressed().len() == 0;
+    let Some(at) = window.cursor_position().filter(|_| is_free) else { return explanation.hover = None };
+    if time.elapsed_secs_f64() - *last < EVERY && !hovered.is_changed() {
+        return;
+    }
+    *last = time.elapsed_secs_f64();
+    let detail = pick_detail(&scene.0, &sight.ray(at)).map(|(detail, _)| about_detail(detail));
+    // A node keeps its name and state beside what it wears.
+    let thing =
+        hovered.0.filter(|thing| detail.is_none() || matches!(thing, Thing::Node(_) | Thing::Slot(..)));
+    let of_thing = thing.and_then(|thing| {
+        let view = InspectorView::of(simulation.world(), simulation.scene_builder.accounts(), thing)?;
+        Some(HoverTag {
+            title: view.title,
+            state: view.headline,
+            about: detail.unwrap_or(about_thing(thing)).1,
+        })
+    });
+    let tag = of_thing.or_else(|| {
+        detail.map(|(name, about)| HoverTag { title: name.to_owned(), state: String::new(), about })
+    });
+    explanation.hover =
+        tag.filter(|tag| explanation.clicked.as_ref().is_none_or(|(said, _)| said.body != tag.about));
+}
