@@ -32,6 +32,15 @@ pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workl
         !skipped
     });
     let mut workload = assemble(&file, rows, report);
+    if document.from_zero {
+        let lead = std::mem::take(&mut workload.origin).since(SimTime::ZERO);
+        for spec in workload.jobs.iter_mut().map(|job| Arc::make_mut(&mut job.spec)) {
+            spec.submit += lead;
+            if spec.terms.begin > SimTime::ZERO {
+                spec.terms.begin += lead;
+            }
+        }
+    }
     if !document.name.is_empty() {
         workload.name = document.name.into();
     }

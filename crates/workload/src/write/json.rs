@@ -28,6 +28,9 @@ pub(crate) struct JsonFile {
     pub(crate) processors: Option<u32>,
     #[serde(default)]
     pub(crate) fleet: Option<FleetSpec>,
+    /// Whether the run begins at second 0, and not with the first submission.
+    #[serde(default)]
+    pub(crate) from_zero: bool,
     pub(crate) jobs: Vec<JsonJob<'static>>,
 }
 
