@@ -68,7 +68,7 @@ test('a comparison can be cancelled, equals its command line, and leads to its f
     return () => void Object.assign(window.switchyardShell, { workers });
   });
   await visited.press('Run comparison');
-  await visited.untilText(/Run 3 of 30: conservative/);
+  await visited.untilText(/Run 3 of 30: Conservative/);
   assert.equal(page.workers().length, 1);
   await visited.press('Cancel');
   await visited.untilText(/Cancelled after 2 of 30 runs/);
@@ -76,25 +76,25 @@ test('a comparison can be cancelled, equals its command line, and leads to its f
   await restore.evaluate((undo) => undo());
 
   await visited.press(/^Policies:/);
-  await visited.press('conservative');
+  await visited.press('Conservative');
   await visited.press(/^Seeds:/);
   await visited.press('5');
   await visited.press('Run comparison');
   const { words, command, tables } = await results(visited);
-  assert.match(words, /^With easy-machine jobs wait .* shorter in 5 of 5 seeds\.$/);
+  assert.match(words, /^Jobs wait .* with Backfill \(EASY\), .* shorter in 5 of 5 seeds\.$/);
   await visited.press('Copy command');
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), command);
   const { printed, written } = await run(command, '--html', 'report.html');
-  for (const [[figure], ...rows] of tables.slice(0, 5)) {
-    assert.equal(rows.length, 2);
-    assert.ok(printed.includes([figure, ...rows.flat()].join(' ')), `${figure} ${rows} in ${printed}`);
+  for (const [[figure], [, ...strict], [, ...easy]] of tables.slice(0, 5)) {
+    const block = [figure, 'fcfs', ...strict, 'easy-machine', ...easy].join(' ');
+    assert.ok(printed.includes(block), `${block} in ${printed}`);
   }
-  await visited.untilText(new RegExp(`easy-machine: mean ${tables[0][2][1]}, sd`));
+  await visited.untilText(new RegExp(`EASY.: mean ${tables[0][2][1]}, sd`));
   assert.ok((await save(visited, /^Report/)) === written.replace(/ --html [^<]*/, ''), 'the same report');
 
-  const [, minutes, seconds, job] = (await visited.untilText(/At 00:(\d+):(\d+) easy-machine starts job (\d+)/)).map(Number);
-  for (const policy of ['fcfs', 'easy-machine']) {
-    await visited.press(`Show job ${job} with ${policy}`);
+  const [, minutes, seconds, job] = (await visited.untilText(/At 00:(\d+):(\d+), Backfill \(EASY\) starts job (\d+)/)).map(Number);
+  for (const [policy, title] of [['fcfs', 'Strict order'], ['easy-machine', 'Backfill (EASY)']]) {
+    await visited.press(`Show job ${job} with ${title}`);
     const state = await visited.until('the decision', (state) => state.policy === policy && !state.playing);
     assert.equal(Math.floor(state.now_micros / 1e6), minutes * 60 + seconds);
     assert.deepEqual(state.selected, { job });
@@ -109,7 +109,7 @@ test('a year of jobs runs to the end, and opens at any moment', { skip }, async 
   await visited.drop(TRACES + KTH);
   await visited.press('To the end: The machine of the trace');
   const { words, command } = await results(visited);
-  assert.match(words, /^With easy-machine, 28,4\d\d jobs ran/);
+  assert.match(words, /^With Backfill \(EASY\), 28,4\d\d jobs ran/);
   const { written } = await run(command, '--starts', 'starts.csv');
   assert.ok((await save(visited, /^Starts/)) === written, 'the same schedule');
 
@@ -125,8 +125,11 @@ test('a year of jobs runs to the end, and opens at any moment', { skip }, async 
   };
   await visited.press(/^Moment in/);
   const clicked = await opened(100 * 86_400e6);
-  await visited.key('ArrowUp');
-  await visited.key('Enter');
+  await visited.page.getByRole('slider', { name: /^Moment in/ }).focus();
+  for (const key of ['ArrowRight', 'Tab', 'Enter']) {
+    await visited.frames(4);
+    await visited.page.keyboard.press(key);
+  }
   await opened(clicked);
   assertNoErrors(visited);
 });

@@ -70,8 +70,11 @@ impl Saved {
 
     fn assert_same_figures(&self) {
         let printed = self.shell("--html cli.html").split_whitespace().collect::<Vec<_>>().join(" ");
+        let names = self.finished.command.split(' ').skip_while(|word| *word != "--policies").nth(1).unwrap();
         for table in &self.finished.results.tables[..4] {
-            let block = format!("{} {}", table.rows[0][0], table.rows[1..].concat().join(" "));
+            let rows = table.rows[1..].iter().zip(names.split(','));
+            let rows: String = rows.map(|(row, name)| format!(" {name} {}", row[1..].join(" "))).collect();
+            let block = format!("{}{rows}", table.rows[0][0]);
             assert!(printed.contains(&block), "{block}\n{printed}");
         }
         let json: Value = serde_json::from_str(&self.shell("--json")).unwrap();
@@ -114,7 +117,7 @@ fn seeds_and_several_limit_models() {
     let intents =
         [CompareIntent::ToggleLimits("exact".into()), CompareIntent::Workloads(5), CompareIntent::Run];
     let saved = Saved::of("page-seeds", &source, &intents);
-    assert_eq!(saved.finished.names[3], "easy-machine+limits=exact");
+    assert_eq!(saved.finished.names[3], "Backfill (EASY) · limits exact");
     saved.assert_same_report();
 }
 

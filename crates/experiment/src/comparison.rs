@@ -147,9 +147,8 @@ impl<'a> Comparison<'a> {
         if several { &["mean", "sd", "change", "95 % interval", "b/w/e", "p"] } else { &["value", "change"] }
     }
 
-    /// How to read the table.
-    pub fn reading(&self) -> String {
-        let first = self.names().next().unwrap_or("the first");
+    /// How to read the table, whose first policy is called `first`.
+    pub fn reading(&self, first: &str) -> String {
         let n = self.design.replicates.len();
         if n < 2 {
             return format!("The change is the difference to {first}, on the same jobs.");

@@ -22,7 +22,8 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
     ]);
     let rest = if comparison.metrics.is_empty() { String::new() } else { all_figures(comparison) };
     let caution = comparison.caution().map(|caution| format!("\n\n{}", wrapped(&caution)));
-    let (figures, reading) = (figures(comparison), wrapped(&comparison.reading()));
+    let first = comparison.names().next().unwrap_or_default();
+    let (figures, reading) = (figures(comparison), wrapped(&comparison.reading(first)));
     format!("{head}\n\n{figures}\n\n{reading}{rest}{}", caution.unwrap_or_default())
 }
 

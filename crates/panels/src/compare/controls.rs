@@ -37,7 +37,7 @@ fn menu_ui(ui: &mut Ui, menu: &Menu, out: &mut Outbox) {
         ui.label(small(ui, menu.about));
         for item in &menu.items {
             let clicked = if menu.multiple {
-                ui.checkbox(&mut { item.chosen }, &item.words).explained(item.about).clicked()
+                ui.checkbox(&mut { item.chosen }, &item.words).explained(&item.about).clicked()
             } else {
                 choice(ui, item.chosen, &item.words)
             };

@@ -42,9 +42,11 @@ pub fn compare_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
         match &view.stage {
             None => {}
             Some(Stage::Idle { headline, about }) => {
-                ui.set_max_width(ui.available_width().min(640.0));
-                ui.label(strong(headline, 16.0)).heading();
-                ui.label(muted(ui, about));
+                ui.vertical(|ui| {
+                    ui.set_max_width(ui.available_width().min(640.0));
+                    ui.label(strong(headline, 16.0)).heading();
+                    ui.label(muted(ui, about));
+                });
             }
             Some(Stage::Running { share, words }) => {
                 ui.label(strong(words, 16.0));
@@ -119,24 +121,30 @@ fn decisions_ui(
 ) {
     if !results.decisions.is_empty() {
         ui.add_space(4.0);
-        ui.label(strong(format!("The first decision that differs, in {}", results.workload), 13.0)).heading();
+        ui.label(strong(format!("The first decision that differs ({})", results.workload), 13.0)).heading();
     }
     for (other, decision) in (1..).zip(&results.decisions) {
-        ui.horizontal_wrapped(|ui| {
+        let (Some((micros, job)), Some(name)) = (decision.place, names.get(other)) else {
             ui.label(&decision.words);
-            let Some((micros, job)) = decision.place else { return };
-            for variant in [other, 0] {
-                let Some(name) = names.get(variant) else { continue };
-                let words = if variant == 0 { format!("with {name}") } else { "Show".to_owned() };
-                if ui
-                    .add(variant_button(ui, variant, &words))
-                    .named(|| format!("Show job {job} with {name}"))
-                    .clicked()
+            continue;
+        };
+        let beside = ui.available_width() >= WIDE / 2.0;
+        if !beside {
+            ui.label(&decision.words);
+        }
+        ui.horizontal(|ui| {
+            let first = names.first().unwrap_or(name);
+            for (variant, words, name) in [(other, "Show", name), (0, "Show the other", first)] {
+                let about = format!("Show job {job} with {name}");
+                if ui.add(variant_button(ui, variant, words)).on_hover_text(&about).named(|| about).clicked()
                 {
                     (shown.variant, shown.share) =
                         (variant, micros as f64 / results.until_micros.max(1) as f64);
                     out.send(Intent::Compare(CompareIntent::Open { variant, micros, job: Some(job) }));
                 }
+            }
+            if beside {
+                ui.add(Label::new(&decision.words).wrap());
             }
         });
     }

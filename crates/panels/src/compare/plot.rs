@@ -52,9 +52,6 @@ pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut
     let x = |share: f64| frame.left() + share as f32 * frame.width();
     ui.painter().vline(x(shown.share), frame.y_range(), Stroke::new(1.5, colours.accent));
     let mut open = response.clicked();
-    if open {
-        response.request_focus();
-    }
     if let Some(share) = response.hover_pos().map(|at| share_at(at.x)) {
         ui.painter().vline(x(share), frame.y_range(), Stroke::new(1.0, colours.muted));
         response.on_hover_cursor(CursorIcon::PointingHand).on_hover_text_at_pointer(readings(share, "\n"));

@@ -61,7 +61,7 @@ pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
 /// What else it takes to run the line, and where it can't give the same.
 pub(super) fn remarks(subject: &Subject, plan: &Plan) -> Vec<String> {
     let needs_files = subject.is_listed() || fleet(subject) == Some(FLEET_FILE);
-    let files = needs_files.then(|| "Save has the JSON files that the command reads.".to_owned());
+    let files = needs_files.then(|| "\"Save results\" has the JSON files that the command reads.".to_owned());
     let own = plan.policies.iter().filter(|name| Policy::named(name).is_err()).map(|name| match name.as_str() {
         OF_CONF => "The command also applies the partitions, licences and preemption of the slurm.conf; the page does not, \
                     so their figures differ where those matter.".to_owned(),

@@ -107,13 +107,13 @@ pub struct Menu {
 #[derive(Debug)]
 pub struct MenuItem {
     pub words: String,
-    pub about: &'static str,
+    pub about: String,
     pub chosen: bool,
     pub intent: CompareIntent,
 }
 
 impl MenuItem {
-    fn new(words: &str, about: &'static str, chosen: bool, intent: CompareIntent) -> MenuItem {
-        MenuItem { words: words.to_owned(), about, chosen, intent }
+    fn new(words: &str, about: &str, chosen: bool, intent: CompareIntent) -> MenuItem {
+        MenuItem { words: words.to_owned(), about: about.to_owned(), chosen, intent }
     }
 }

@@ -5,6 +5,7 @@ use switchyard_experiment::comparison::with_limits;
 use switchyard_workload::LimitModel;
 
 use super::Subject;
+use crate::policy::{LimitChoice, policy_title};
 
 /// Policies times limit models: as many as there are colours for curves.
 pub(super) const MOST_VARIANTS: usize = 8;
@@ -12,13 +13,6 @@ pub(super) const MOST_VARIANTS: usize = 8;
 pub(super) const MOST_WORKLOADS: u32 = 30;
 /// Jobs of one workload times variants. Each variant's curves are kept, so this bounds the worker's memory.
 pub(super) const MOST_JOBS: usize = 1_000_000;
-
-/// The limit models that are offered, each with its name on the page and its meaning.
-pub(super) const LIMITS: [(LimitModel, &str, &str); 3] = [
-    (LimitModel::AsGiven, "as given", "What the users asked for."),
-    (LimitModel::Exact, "exact", "Each job asks for its true runtime, rounded up to a minute."),
-    (LimitModel::Padded { factor: 3.0 }, "three times", "Each job asks for three times its runtime."),
-];
 
 /// Each policy runs under each limit model; such a pair is a variant.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -41,8 +35,7 @@ impl Plan {
         }
     }
 
-    /// Without backfill against the run's own policy. Conservative backfill can take minutes on a trace, so it is only
-    /// among those for generated jobs.
+    /// Without backfill against the run's own policy. Generated jobs are few, so they get a third policy and ten seeds.
     pub(super) fn usual(subject: &Subject) -> Plan {
         let own = &*subject.source().scenario.policy;
         let mut plan = Plan::single("fcfs");
@@ -67,6 +60,18 @@ impl Plan {
         self.variants().into_iter().map(name).collect()
     }
 
+    /// Of the variants, as the page calls them.
+    pub(super) fn titles(&self) -> Vec<String> {
+        let title = |(policy, limits): (&str, LimitModel)| {
+            let said = limits != LimitModel::AsGiven;
+            match LimitChoice::ALL.iter().find(|choice| said && choice.model == limits.to_string()) {
+                Some(choice) => format!("{} · limits {}", policy_title(policy), choice.title.to_lowercase()),
+                None => policy_title(policy).to_owned(),
+            }
+        };
+        self.variants().into_iter().map(title).collect()
+    }
+
     /// How many replays it takes.
     pub const fn runs(&self) -> usize {
         self.policies.len() * self.limits.len() * self.workloads as usize
@@ -75,7 +80,7 @@ impl Plan {
     /// Refuses what is unknown or beyond the limits.
     pub(super) fn check(&self, subject: &Subject) -> Result<(), String> {
         self.policies.iter().try_for_each(|name| subject.policy(name).map(drop))?;
-        let is_offered = |name: &String| LIMITS.iter().any(|(model, ..)| model.to_string() == *name);
+        let is_offered = |name: &String| LimitChoice::ALL.iter().any(|choice| choice.model == name);
         if !self.limits.iter().all(is_offered) {
             return Err("The page has the limit models as-given, exact and padded:3.".to_owned());
         }

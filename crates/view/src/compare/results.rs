@@ -66,12 +66,13 @@ pub struct Decision {
 impl Results {
     pub(super) fn of(work: &mut Work) -> Results {
         let comparison = &Comparison::new(&work.design, &work.trials);
+        let titles = &work.titles;
         let mut tables: Vec<Table> = match work.trials.len() {
-            1 => vec![overview(comparison)],
-            _ => comparison.figures.iter().map(|compared| figure(comparison, compared)).collect(),
+            1 => vec![overview(comparison, titles)],
+            _ => comparison.figures.iter().map(|compared| figure(comparison, titles, compared)).collect(),
         };
-        tables.extend(groups(comparison, "account", &work.accounts));
-        tables.extend(groups(comparison, "user", &work.users));
+        tables.extend(groups(titles, "team", &work.accounts));
+        tables.extend(groups(titles, "user", &work.users));
         let mut charts = chart::overlaid(comparison);
         if let Some(next_part) = work.next_part {
             charts.iter_mut().for_each(|chart| chart.until = chart.until.min(next_part));
@@ -81,11 +82,11 @@ impl Results {
             }
         }
         Results {
-            headline: sentences::headline(comparison),
+            headline: sentences::headline(comparison, titles),
             scope: sentences::scope(comparison),
-            cautions: sentences::cautions(comparison),
+            cautions: sentences::cautions(comparison, titles),
             tables,
-            workload: work.design.replicates.first().map(ToString::to_string).unwrap_or_default(),
+            workload: sentences::first_workload(comparison),
             plots: charts.iter().map(plot).collect(),
             until_micros: charts.first().map_or(0, |chart| chart.until.as_micros()),
             decisions: std::mem::take(&mut work.decisions),
@@ -128,26 +129,34 @@ fn row(name: &str, mut cells: Vec<String>) -> Vec<String> {
 }
 
 /// A block of `switchyard compare`.
-fn figure(comparison: &Comparison<'_>, Compared { figure, unit, rows }: &Compared) -> Table {
+fn figure(
+    comparison: &Comparison<'_>,
+    titles: &[String],
+    Compared { figure, unit, rows }: &Compared,
+) -> Table {
     let n = comparison.design.replicates.len();
-    let heads = comparison.columns().iter().map(|&head| head.to_owned()).collect();
+    let heads = comparison.columns().iter().map(|head| head.replace("b/w/e", "better/worse/equal")).collect();
     let mut lines = vec![row(&format!("{}{}", figure.name, unit.head()), heads)];
-    lines.extend(comparison.names().zip(rows).map(|(name, of)| row(name, of.cells(*unit, n > 1))));
+    lines.extend(titles.iter().zip(rows).map(|(name, of)| row(name, of.cells(*unit, n > 1))));
     let better = |row: &Row| {
         let verdict = figure.better?.judge(row.paired?.difference.mean);
         (n >= ENOUGH && row.is_clear()).then_some(verdict == Verdict::Better)
     };
     Table {
         title: capital(&figure.name),
-        about: format!("{}. {}", capital(&figure.definition), comparison.reading()),
+        about: format!(
+            "{}. {}",
+            capital(&figure.definition),
+            comparison.reading(titles.first().map_or("", String::as_str)).replace("b/w/e", "The next column")
+        ),
         rows: lines,
         better: rows.iter().map(better).collect(),
     }
 }
 
 /// The figures of a single replay.
-fn overview(comparison: &Comparison<'_>) -> Table {
-    let mut rows = vec![row("figure", comparison.names().map(str::to_owned).collect())];
+fn overview(comparison: &Comparison<'_>, titles: &[String]) -> Table {
+    let mut rows = vec![row("figure", titles.to_vec())];
     let mut about = String::new();
     for Compared { figure, unit, rows: values } in &comparison.figures {
         let cells = values.iter().map(|value| unit.shown(value.sample.mean)).collect();
@@ -163,14 +172,14 @@ fn overview(comparison: &Comparison<'_>) -> Table {
 }
 
 /// None where the jobs name no such groups.
-fn groups(comparison: &Comparison<'_>, noun: &str, waits: &GroupWaits) -> Option<Table> {
+fn groups(titles: &[String], noun: &str, waits: &GroupWaits) -> Option<Table> {
     let mut groups = waits.by_size();
     groups.iter().find(|(name, _)| !name.is_empty())?;
     let all = groups.len();
     groups.truncate(MOST_GROUPS);
     let means = groups.iter().flat_map(|(_, tallies)| *tallies).filter_map(Tally::mean_wait_secs);
     let unit = FigureUnit::Seconds.for_people(means.fold(0.0, f64::max));
-    let heads = row("jobs", comparison.names().map(str::to_owned).collect());
+    let heads = row("jobs", titles.to_vec());
     let mut rows = vec![row(&format!("mean wait{}", unit.head()), heads)];
     for (name, tallies) in groups {
         let mean = |tally: &Tally| {

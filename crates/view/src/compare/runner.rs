@@ -77,6 +77,7 @@ pub(super) struct Work {
     forms: Vec<Form>,
     /// The first schedule, until the other variants have been held against it.
     reference: Option<Run>,
+    pub(super) titles: Vec<String>,
     pub(super) design: Design,
     pub(super) trials: Vec<Vec<Trial>>,
     pub(super) accounts: GroupWaits,
@@ -110,6 +111,7 @@ impl Work {
             processors: subject.source().scenario.fleet.as_ref().map(|_| fleet.capacity().cpus),
             forms: variants.iter().map(form).collect(),
             reference: None,
+            titles: plan.titles(),
             design: Design {
                 policies: named_apart(&variants),
                 fleet,
@@ -140,7 +142,9 @@ impl Work {
         let options =
             ReplayOptions { overrun: Overrun::Kill, unix_start: jobs.unix_start, ..ReplayOptions::default() };
         let run = replay(Arc::clone(fleet), &jobs.jobs, policy, options)?;
-        Ok((jobs, run))
+        // Sentences take its name from there.
+        let policy = self.titles.get(variant).map_or("", String::as_str).into();
+        Ok((jobs, Run { policy, ..run }))
     }
 
     /// Workload by workload, each under all variants.

@@ -5,13 +5,16 @@ use switchyard_experiment::difference;
 use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::text::described;
 use switchyard_model::{Fleet, SimDuration, SimTime};
-use switchyard_scheduler::{Run, Span};
+use switchyard_scheduler::{Charge, Policy, Run, Span};
 
 use super::results::Decision;
 use crate::words::{counted, moment, node_names, span};
 
 /// Rounded to seconds, from ten minutes on to minutes.
 pub(super) fn duration(secs: f64) -> String {
+    if secs < 0.5 {
+        return "0 s".to_owned();
+    }
     let unit = if secs < 600.0 { 1.0 } else { 60.0 };
     span(SimDuration::from_secs(((secs / unit).round() * unit) as u64))
 }
@@ -22,9 +25,9 @@ fn noun(comparison: &Comparison<'_>) -> &'static str {
 }
 
 /// The mean wait of the best of the other policies, against that of the first.
-pub(super) fn headline(comparison: &Comparison<'_>) -> String {
+pub(super) fn headline(comparison: &Comparison<'_>, titles: &[String]) -> String {
     let waits = comparison.figures.first().map_or(&[][..], |compared| &compared.rows);
-    let mut rows = comparison.names().zip(waits);
+    let mut rows = titles.iter().zip(waits);
     let ran = comparison.trials.iter().flatten().find(|trial| trial.summary.jobs > 0);
     let (Some((first, base)), Some(trial)) = (rows.next(), ran) else {
         return "No job could start on these machines.".to_owned();
@@ -51,12 +54,13 @@ pub(super) fn headline(comparison: &Comparison<'_>) -> String {
         _ if row.is_clear() && n >= ENOUGH as u64 => format!(": {signs}"),
         _ => format!(": {signs}, which may be chance"),
     };
-    format!("With {name} jobs wait {own} on average, with {first} {theirs}{evidence}.")
+    format!("Jobs wait {own} on average with {name}, {theirs} with {first}{evidence}.")
 }
 
 /// What was run.
 pub(super) fn scope(comparison: &Comparison<'_>) -> String {
     let design = comparison.design;
+    let file = design.trace.as_ref().map_or("", |trace| &trace.name);
     let jobs = match &design.replicates[..] {
         [Replicate::Seed(only)] => format!("{} of seed {}", counted(only.jobs.into(), "job"), only.seed),
         [Replicate::Seed(first), .., Replicate::Seed(last)] => {
@@ -67,28 +71,42 @@ pub(super) fn scope(comparison: &Comparison<'_>) -> String {
                 last.seed
             )
         }
-        _ => comparison.workloads(),
+        [_] => file.to_owned(),
+        parts => format!("{file} in {} parts", parts.len()),
     };
-    let limits = if design.limits == Default::default() {
-        String::new()
+    format!("{jobs}, on {}. The scheduler alone: no faults, none of your acts.", described(&design.fleet))
+}
+
+/// The workload that curves and decisions are of.
+pub(super) fn first_workload(comparison: &Comparison<'_>) -> String {
+    match comparison.design.replicates.first() {
+        Some(Replicate::Slice { of, .. }) => format!("part 1 of {of}"),
+        Some(seed @ Replicate::Seed(_)) => seed.to_string(),
+        _ => "all jobs".to_owned(),
+    }
+}
+
+/// What the scene was opened at, and why it may depart from the results.
+pub(super) fn opened(title: &str, policy: &Policy, at: SimTime) -> String {
+    let caveat = if at < SimTime::from_secs(60) {
+        " The cluster first elects a leader, so the earliest jobs may start some seconds later here."
+    } else if policy.charge() == Some(Charge::AtDispatch) {
+        " Here teams are charged as a job ends, not as it starts, so the order may differ from the results."
     } else {
-        format!(", time limits {}", design.limits)
+        ""
     };
-    format!(
-        "{jobs}{limits}, on {}. The scheduler alone: no faults, none of your acts.",
-        described(&design.fleet)
-    )
+    format!("The scene shows {title} at {}, paused.{caveat}", moment(at, SimTime::ZERO))
 }
 
 /// What a reader has to know before believing the figures.
-pub(super) fn cautions(comparison: &Comparison<'_>) -> Vec<String> {
+pub(super) fn cautions(comparison: &Comparison<'_>, titles: &[String]) -> Vec<String> {
     let mut all = Vec::new();
     let (n, noun) = (comparison.design.replicates.len(), noun(comparison));
     if comparison.trials.len() > 1 && n < ENOUGH {
         let few = counted(n as u64, "workload");
         all.push(format!("Only {few}: other jobs may turn the differences around. Choose {ENOUGH} {noun}s or more to see the spread."));
     }
-    for (name, trials) in comparison.names().zip(comparison.trials) {
+    for (name, trials) in titles.iter().zip(comparison.trials) {
         if let Some(first) = trials.iter().find_map(|trial| trial.never.as_ref()) {
             let jobs = counted(trials.iter().map(|trial| trial.summary.never_started as u64).sum(), "job");
             all.push(format!(
@@ -119,6 +137,6 @@ pub(super) fn decision(fleet: &Fleet, reference: &Run, other: &Run) -> Decision 
         Some(later) => format!("{passing}; with {waits} it waits {} longer", span(later.start.since(start))),
         None => format!("{passing}; with {waits} it never starts"),
     };
-    let words = format!("At {} {acts} starts job {job}{rest}.", moment(start, SimTime::ZERO));
+    let words = format!("At {}, {acts} starts job {job}{rest}.", moment(start, SimTime::ZERO));
     Decision { words, place: Some((start.as_micros(), job)) }
 }

@@ -2,8 +2,9 @@
 
 use switchyard_scheduler::Policy;
 
-use super::plan::{LIMITS, MOST_WORKLOADS};
+use super::plan::MOST_WORKLOADS;
 use super::{CompareIntent, Menu, MenuItem, Plan, Subject};
+use crate::policy::{LimitChoice, policy_title};
 
 /// What can be chosen, and what is.
 #[derive(Debug)]
@@ -67,15 +68,24 @@ impl Setup {
         let policies = subject.policy_names().map(|name| {
             let about = Policy::sentence(name).unwrap_or("As the dropped file describes it.");
             let chosen = plan.policies.iter().any(|other| other == name);
-            MenuItem::new(name, about, chosen, CompareIntent::TogglePolicy(name.to_owned()))
+            MenuItem::new(
+                policy_title(name),
+                &format!("{name}: {about}"),
+                chosen,
+                CompareIntent::TogglePolicy(name.to_owned()),
+            )
         });
-        let against =
-            plan.policies.iter().enumerate().map(|(place, name)| {
-                MenuItem::new(name, "", place == 0, CompareIntent::Against(name.clone()))
-            });
-        let limits = LIMITS.iter().map(|(model, words, about)| {
-            let name = model.to_string();
-            MenuItem::new(words, about, plan.limits.contains(&name), CompareIntent::ToggleLimits(name))
+        let against = plan.policies.iter().enumerate().map(|(place, name)| {
+            MenuItem::new(policy_title(name), "", place == 0, CompareIntent::Against(name.clone()))
+        });
+        let limits = LimitChoice::ALL.iter().map(|choice| {
+            let name = choice.model.to_owned();
+            MenuItem::new(
+                choice.title,
+                choice.meaning,
+                plan.limits.contains(&name),
+                CompareIntent::ToggleLimits(name),
+            )
         });
         let counts = (1..=MOST_WORKLOADS)
             .filter(|count| [1, 5, 10, 20, MOST_WORKLOADS, plan.workloads].contains(count));
@@ -106,7 +116,7 @@ fn toggle(names: &mut Vec<String>, name: &String) {
 
 /// Its button says what is chosen, or how many if that is too long.
 fn menu(name: &'static str, about: &'static str, multiple: bool, items: Vec<MenuItem>) -> Menu {
-    const LONGEST: usize = 34;
+    const LONGEST: usize = 44;
     let chosen: Vec<&str> = items.iter().filter(|item| item.chosen).map(|item| &*item.words).collect();
     let value = match chosen.join(", ") {
         all if all.chars().count() <= LONGEST => all,

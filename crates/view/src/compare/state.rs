@@ -9,6 +9,7 @@ use super::plan::{MOST_JOBS, MOST_VARIANTS, MOST_WORKLOADS};
 use super::setup::Setup;
 use super::{
     CompareIntent, CompareView, Download, Finished, Menu, MenuItem, Plan, Reply, Results, Stage, Subject,
+    sentences,
 };
 use crate::run_source::RunSource;
 use crate::words::{counted, grouped};
@@ -102,11 +103,10 @@ impl CompareState {
                 Some(offered.then_some(Effect::Fetch(*download)).ok_or("These results have no such file.")?)
             }
             (&CompareIntent::Open { variant, micros, job }, Phase::Done { plan, results }) => {
-                let found = plan.variants().into_iter().zip(plan.names()).nth(variant);
+                let found = plan.variants().into_iter().zip(plan.titles()).nth(variant);
                 let ((policy, limits), name) = found.ok_or("No such policy was compared.")?;
                 let at = SimTime::from_micros(micros.min(results.until_micros));
-                let notice =
-                    format!("The scene shows {name} at {}, paused.", crate::words::moment(at, SimTime::ZERO));
+                let notice = sentences::opened(&name, &subject.policy(policy)?, at);
                 Some(Effect::Open { source: subject.opened_at(policy, limits, at), at, job, notice })
             }
             (CompareIntent::Save(_) | CompareIntent::Open { .. }, _) => {
@@ -157,7 +157,7 @@ impl CompareState {
             }
             Phase::Stopped(why) => Stage::Idle { headline: why.clone(), about: about() },
             Phase::Running { plan, done } => {
-                let name = plan.names().into_iter().cycle().nth(*done).unwrap_or_default();
+                let name = plan.titles().into_iter().cycle().nth(*done).unwrap_or_default();
                 Stage::Running {
                     share: *done as f32 / plan.runs() as f32,
                     words: format!("Run {} of {}: {name}", done + 1, plan.runs()),
@@ -165,7 +165,7 @@ impl CompareState {
             }
             Phase::Done { plan, results } => Stage::Done(Finished {
                 results: Arc::clone(results),
-                names: plan.names(),
+                names: plan.titles(),
                 save: Menu {
                     name: "Save",
                     label: "Save results".to_owned(),
@@ -196,7 +196,7 @@ fn downloads(subject: &Subject, plan: &Plan, workload: &str) -> Vec<MenuItem> {
     items.extend((plan.runs() > 1).then(|| item("Report (HTML)", Download::Report)));
     items.push(item("Charts (SVG)", Download::Charts));
     items.push(item("Metrics of each run (CSV)", Download::Metrics));
-    for (variant, name) in plan.names().iter().enumerate() {
+    for (variant, name) in plan.titles().iter().enumerate() {
         items.push(item(&format!("Starts with {name}, {workload} (CSV)"), Download::Starts(variant)));
     }
     items.extend(subject.is_listed().then(|| item("Jobs for the command line (JSON)", Download::Jobs)));

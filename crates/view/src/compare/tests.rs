@@ -52,11 +52,14 @@ fn headline(state: &CompareState) -> String {
 #[test]
 fn one_click_tells_the_waits_who_gains_and_the_first_decision() {
     let results = results(&after(&source(&JOBS), &[Run]));
-    assert_eq!(results.headline, "With easy-machine jobs wait 3 min on average, with fcfs 7 min 20 s.");
+    assert_eq!(
+        results.headline,
+        "Jobs wait 3 min on average with Backfill (EASY), 7 min 20 s with Strict order."
+    );
     assert!(results.cautions[0].starts_with("Only 1 workload"));
     assert_eq!(
         results.decisions[0].words,
-        "At 00:02:00 easy-machine starts job 3 out of turn; with fcfs it waits 13 min longer."
+        "At 00:02:00, Backfill (EASY) starts job 3 out of turn; with Strict order it waits 13 min longer."
     );
     let users = &results.tables.last().unwrap().rows;
     assert_eq!([&users[1][1..], &users[2][1..]], [["2", "270.0", "270.0"], ["1", "780.0", "0.0"]]);
@@ -76,10 +79,13 @@ fn the_sentence_claims_no_more_than_there_is() {
         said(&days(2), &[Workloads(2), Against("easy-machine".into()), Run])
             .ends_with("longer in 2 of 2 parts, which may be chance.")
     );
-    assert!(said(&JOBS[..2], &[Run]).ends_with("with easy-machine as with fcfs."));
+    assert!(said(&JOBS[..2], &[Run]).ends_with("with Backfill (EASY) as with Strict order."));
     assert!(said(&JOBS[..1], &[Run]).starts_with("No job waits"));
     assert!(said(&[[0, 60, 9, 60, 1]], &[Run]).starts_with("No job could start"));
-    assert_eq!(said(&JOBS, &[ToEnd]), "With easy, 3 jobs ran in 15 min and waited 3 min on average.");
+    assert_eq!(
+        said(&JOBS, &[ToEnd]),
+        "With EASY by totals, 3 jobs ran in 15 min and waited 3 min on average."
+    );
 }
 
 #[test]
@@ -116,7 +122,7 @@ fn what_is_beyond_the_limits_is_refused() {
     }
     state.apply(&Run, "").unwrap();
     state.receive(Ok(Reply::Progress));
-    assert_eq!(headline(&state), "Run 2 of 60: fcfs+limits=exact");
+    assert_eq!(headline(&state), "Run 2 of 60: Strict order · limits exact");
     state.apply(&Cancel, "").unwrap();
     assert_eq!((&*headline(&state), state.needs_worker()), ("Cancelled after 1 of 60 runs.", false));
 
