@@ -64,7 +64,6 @@ fn main() -> ExitCode {
 /// This call as it can be given again.
 fn command_line() -> String {
     let arguments = std::env::args_os().skip(1);
-    let arguments: Vec<String> =
-        arguments.map(|argument| quoted(&argument.to_string_lossy())).collect();
+    let arguments: Vec<String> = arguments.map(|argument| quoted(&argument.to_string_lossy())).collect();
     format!("switchyard {}", arguments.join(" "))
 }

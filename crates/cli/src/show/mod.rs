@@ -138,5 +138,4 @@ mod tests {
         assert_eq!(rows[2], format!("      {}", "word ".repeat(5).trim_end()));
         assert_eq!((rows.len(), rows[3].len()), (4, 105));
     }
-
 }
