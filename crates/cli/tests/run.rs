@@ -164,3 +164,24 @@ fn events_do_not_say_that_a_running_lease_has_ended() {
     let said = led_by_a("early-requeue", ONE_JOB, interventions, &["--events", "--until", "60"]);
     assert!(!said.out.contains("lease of n1") && said.out.matches("declared").count() == 2, "{}", said.out);
 }
+
+#[test]
+fn the_baseline_is_the_run_without_all_that_was_done_last() {
+    let yard = |name: &str, acts: &str| {
+        let workload = r#""workload": {"generate": {"name": "yard", "jobs": 200, "seed": 56}}"#;
+        let first = r#"{"at": "5 min", "do": {"crash_replica": "A"}}"#;
+        file(name, &format!(r#"{{"version": 1, "name": "t", {workload}, "interventions": [{first}{acts}]}}"#))
+    };
+    let acts =
+        r#", {"at": "10 min", "do": {"set_backfill": false}}, {"at": "10 min", "do": {"crash_node": "n0"}}"#;
+    let (with, without) = (yard("with.json", acts), yard("without.json", ""));
+    for from in ["0", "200"] {
+        let both = figures(&["run", &with, "--from", from, "--until", "1800", "--baseline"]);
+        let alone = figures(&["run", &without, "--from", from, "--until", "1800"]);
+        for (course, run) in [(&both["baseline"]["with"], &both), (&both["baseline"]["without"], &alone)] {
+            assert_eq!((&course["digest"], &course["waiting"]), (&run["digest"], &run["pending"]));
+        }
+        assert!(both["pending"].as_u64() > alone["pending"].as_u64());
+    }
+    assert!(figures(&["run", &with, "--until", "60", "--baseline"]).get("baseline").is_none());
+}

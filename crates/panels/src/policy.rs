@@ -10,27 +10,30 @@ use egui::{
 };
 use switchyard_view::intent::Intent;
 use switchyard_view::keymap;
-use switchyard_view::policy::{PolicyChoice, PolicyView};
+use switchyard_view::policy::{LimitChoice, PolicyChoice, PolicyView, policy_title};
 use switchyard_view::switch::SwitchView;
 
+use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
 use crate::marks::{Icon, paint_icon};
 use crate::outbox::Outbox;
 use crate::rows::{focus, follow_arrows};
 use crate::ui_colours::UiColours;
-use crate::widgets::{has_keys, medium_font, muted, strong_font, toggle};
+use crate::widgets::{has_keys, medium_font, muted, rule, strong_font, toggle};
 
 /// Width of the list, and its greatest height, where the page has room for them.
 const LIST: Vec2 = vec2(344.0, 420.0);
 /// What the list leaves free above and below it: more than the bar on top is high.
 const EDGE: f32 = 72.0;
+/// The height of the choice of time limits, below the list.
+const LIMITS: f32 = 64.0;
 /// The arrow on the button.
 const ARROW: Vec2 = vec2(12.0, 12.0);
 
-/// The chooser, as wide as `width`. Where the backfill switch has no place of its own it stands above the list.
+/// The chooser, as wide as `width`.
 pub(crate) fn policy_ui(
     ui: &mut Ui,
-    (view, backfill): (&PolicyView, Option<&SwitchView>),
+    (view, _): (&PolicyView, Option<&SwitchView>),
     open: bool,
     width: f32,
     out: &mut Outbox,
@@ -41,17 +44,16 @@ pub(crate) fn policy_ui(
     }
     let page = ui.ctx().content_rect();
     let room = (page.bottom() - button.rect.bottom()).max(button.rect.top() - page.top());
-    let edge = if backfill.is_some() { EDGE + 36.0 } else { EDGE };
-    let size = LIST.min(vec2(page.width() - 24.0, room - edge));
+    let size = LIST.min(vec2(page.width() - 24.0, room - EDGE - LIMITS));
     let popup = Popup::from_response(&button).kind(PopupKind::Menu).open(open).gap(4.0).width(size.x);
     // Opened a moment ago: the keyboard begins at the one in force.
     let fresh = ui.ctx().read_response(popup.get_id()).is_none();
     let list = popup.show(|ui| {
         ui.set_width(size.x - 14.0);
-        if let Some(backfill) = backfill {
-            switch_ui(ui, backfill, out);
-        }
+        // Tab goes round in here, not on to what the list covers.
+        ui.memory_mut(|memory| memory.set_modal_layer(ui.layer_id()));
         list_ui(ui, view, size.y, fresh, out);
+        limits_ui(ui, view, out);
     });
     let Some(list) = list else { return };
     let elsewhere = list.response.clicked_elsewhere() && !button.clicked();
@@ -76,7 +78,7 @@ fn button(ui: &mut Ui, view: &PolicyView, width: f32) -> Response {
         info.current_text_value = Some(view.state());
         info
     });
-    button.on_hover_text(view.words())
+    button.explained(&view.words())
 }
 
 /// The backfill switch, with how it stands.
@@ -85,7 +87,7 @@ pub(crate) fn switch_ui(ui: &mut Ui, view: &SwitchView, out: &mut Outbox) {
         if toggle(ui, view.on, "Backfill", UiColours::of(ui).info).clicked() {
             out.send(Intent::ToggleBackfill);
         }
-        ui.label(RichText::new(view.state()).font(medium_font(13.0))).on_hover_text(&view.words);
+        ui.label(RichText::new(view.state()).font(medium_font(13.0))).explained(&view.words);
         if has_keys(ui) {
             ui.label(muted(ui, "B"));
         }
@@ -95,7 +97,7 @@ pub(crate) fn switch_ui(ui: &mut Ui, view: &SwitchView, out: &mut Outbox) {
 fn list_ui(ui: &mut Ui, view: &PolicyView, height: f32, fresh: bool, out: &mut Outbox) {
     ui.spacing_mut().item_spacing.y = 2.0;
     // Always in sight: the end of the list may fall between two rows, and then nothing else says that there is more.
-    ui.spacing_mut().scroll = ScrollStyle::solid();
+    ui.spacing_mut().scroll = ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
     ScrollArea::vertical().max_height(height).show_with_keys(ui, |ui| {
         let rows: Vec<Response> = view.choices.iter().map(|choice| row_ui(ui, choice)).collect();
         for (row, choice) in rows.iter().zip(&view.choices) {
@@ -113,10 +115,34 @@ fn list_ui(ui: &mut Ui, view: &PolicyView, height: f32, fresh: bool, out: &mut O
     });
 }
 
+fn limits_ui(ui: &mut Ui, view: &PolicyView, out: &mut Outbox) {
+    ui.spacing_mut().item_spacing.y = 5.0;
+    rule(ui);
+    ui.label(muted(ui, "Time limits of waiting and later jobs"));
+    ui.horizontal(|ui| {
+        for choice in LimitChoice::ALL {
+            let in_force = choice.model == view.limits;
+            let button = Button::selectable(in_force, choice.title).frame_when_inactive(true);
+            let button = if in_force { button.stroke((1.5, UiColours::of(ui).info)) } else { button };
+            if ui
+                .add(button)
+                .named(|| format!("Time limits: {}", choice.title))
+                .explained(choice.meaning)
+                .clicked()
+            {
+                if !in_force {
+                    out.send(choice.intent());
+                }
+                out.send(Intent::ShowPolicies(false));
+            }
+        }
+    });
+}
+
 fn row_ui(ui: &mut Ui, choice: &PolicyChoice) -> Response {
     ui.with_layout(Layout::top_down_justified(Align::LEFT), |ui| {
         let words = words(ui, choice, ui.available_width() - 20.0);
-        ui.add(Button::selectable(choice.in_force, words).wrap())
+        ui.add(Button::selectable(choice.in_force, words).wrap()).explained(&choice.name)
     })
     .inner
 }
@@ -126,7 +152,7 @@ fn words(ui: &Ui, choice: &PolicyChoice, width: f32) -> LayoutJob {
     let colours = UiColours::of(ui);
     let format = |font_id, color| TextFormat { font_id, color, ..TextFormat::default() };
     let mut job = LayoutJob { wrap: TextWrapping::wrap_at_width(width), ..LayoutJob::default() };
-    job.append(&choice.name, 0.0, format(strong_font(13.0), colours.text));
+    job.append(policy_title(&choice.name), 0.0, format(strong_font(13.0), colours.text));
     job.append("\n", 0.0, format(medium_font(12.0), colours.muted));
     job.append(&choice.meaning, 0.0, format(medium_font(12.0), colours.muted));
     job

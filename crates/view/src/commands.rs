@@ -4,8 +4,9 @@ use switchyard_model::{Fleet, GpuFault};
 use switchyard_sim::{Command, DiskFault, End, Endpoint, Link, MessageClass, MessageFilter, Order, Topology};
 
 use crate::mark::Mark;
+use crate::policy::policy_title;
 use crate::scene_state::Thing;
-use crate::words::{endpoint_name, gpu_name, node_name, rack_name, side_name};
+use crate::words::{counted, endpoint_name, gpu_name, node_name, rack_name, side_name};
 
 /// All that the page says of a command.
 pub(crate) struct CommandRow {
@@ -51,8 +52,8 @@ pub(crate) fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
             &format!("Break the memory of GPU {}", from_one(gpu)),
             format!("You broke the memory of {}.", gpu_name(fleet, *node, *gpu))),
         Command::BreakGpu { node, gpu, fault: GpuFault::OffBus } => row(Mark::OffBus, Some(Node(*node)),
-            &format!("Take off the bus: GPU {}", from_one(gpu)),
-            format!("You took {} off the bus.", gpu_name(fleet, *node, *gpu))),
+            &format!("Disconnect GPU {}", from_one(gpu)),
+            format!("You disconnected {}.", gpu_name(fleet, *node, *gpu))),
         Command::ResetGpu { node, gpu } => row(Mended, Some(Node(*node)), &format!("Reset GPU {}", from_one(gpu)),
             format!("You reset {}.", gpu_name(fleet, *node, *gpu))),
         Command::Partition(side) => row(Cut, None, "Cut off",
@@ -120,9 +121,17 @@ pub(crate) fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
         Command::Ask { at, .. } => row(Switch, Some(Replica(*at)), "Ask it for the accepted jobs",
             format!("You asked replica {} how many jobs are accepted.", at.letter())),
         Command::SetBackfill(on) => row(Switch, None, "Switch backfill",
-            format!("You asked for backfill to be {}.", if *on { "on" } else { "off" })),
+            format!("You switched backfill {}.", if *on { "on" } else { "off" })),
         Command::SetPolicy(name) => row(Switch, None, name,
-            format!("You asked for the scheduling policy {name}.")),
+            format!("You chose the scheduling policy {}.", policy_title(name))),
+        Command::SetLimits(model) => row(Switch, None, "Switch time limits", match (&**model, model.strip_prefix("padded:")) {
+            ("exact", _) => "You made the time limits exact.".to_owned(),
+            ("as-given", _) => "You set the time limits back to those given.".to_owned(),
+            (_, Some(factor)) => format!("You set the time limits to {factor} times the runtime."),
+            _ => format!("You set the time limits by the model {model}."),
+        }),
+        Command::Submit { nodes, limit, .. } => row(Mark::Job, None, "Submit a job",
+            format!("You submitted a job: {} for up to {limit}.", counted((*nodes).into(), "node"))),
         Command::Order(order) => {
             let OrderRow { target, label, asked, .. } = describe_order(fleet, *order);
             row(Switch, Some(target), label, format!("You asked to {asked}."))
@@ -149,6 +158,8 @@ pub(crate) fn describe_order(fleet: &Fleet, order: Order) -> OrderRow {
             format!("requeue job {job}"), format!("Job {job} has to stop.")),
         Order::Cancel(job) => row(Job(job), "Cancel",
             format!("cancel job {job}"), format!("Job {job} has to stop.")),
+        Order::SetLimit { job, limit } => row(Job(job), "Change its time limit",
+            format!("limit job {job} to {limit}"), format!("The time limit of job {job} is now {limit}.")),
         Order::AddReplica(id) => row(Replica(id), "Add it to the group",
             format!("add replica {}", id.letter()), format!("Replica {} is to take part.", id.letter())),
         Order::RemoveReplica(id) => row(Replica(id), "Take it out of the group",

@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use switchyard_model::SimTime;
 use switchyard_scheduler::{Charge, Policy, Reason};
-use switchyard_sim::World;
+use switchyard_sim::{Command, World};
 
+use crate::intent::Intent;
 use crate::queue::Why;
 use crate::switch::on_its_way;
 use crate::topbar::relative;
@@ -13,11 +14,60 @@ use crate::words::moment;
 
 /// What is different here from a replay, for policies of which that is so.
 const CHARGED_AT_THE_END: &str =
-    "Here accounts are charged as a job ends: as it starts, nobody knows how long it will run.";
+    "Here teams are charged as a job ends: as it starts, nobody knows how long it will run.";
 
 /// What a predicted start is.
 pub const EXPECTED: &str = "When it starts if all jobs run to their time limits and nothing else arrives. Most jobs end before, \
                             so that most start earlier.";
+
+/// Not "isn't delayed": jobs end before their limits, and without backfill the first might have started earlier.
+pub(crate) const EASY: &str =
+    "Small jobs may go first, as long as the first in line starts at its promised time at the latest.";
+
+/// What the page calls the published policies, and what they do in plain words.
+#[rustfmt::skip]
+const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len()] = [
+    ("fcfs", "Strict order", None),
+    ("sjf", "Shortest first", None),
+    ("easy", "EASY by totals", Some("Backfill that keeps enough free in total for the first in line, on whichever nodes.")),
+    ("easy-machine", "Backfill (EASY)", Some(EASY)),
+    ("easy-aggregate", "EASY, loose", Some("As EASY by totals, but long jobs may also take what is spare now.")),
+    ("conservative", "Conservative", Some("Every job is promised a start time. Others go first only if all promises hold.")),
+    ("conservative-replan", "Conservative, replanned", Some("Every job gets a start time, planned anew whenever something happens.")),
+    ("conservative-machine", "Conservative by nodes", Some("As Conservative, but each promise names its nodes.")),
+    ("slurm", "Slurm's backfill", Some("Strict order when something happens, and backfill on a timer.")),
+    ("seed-lab-v01-off", "Priorities 0.1, strict", Some("Simpler priorities, of slurm-scheduler-lab 0.1; nobody passes.")),
+    ("seed-lab-v01", "Priorities 0.1, EASY", Some("Simpler priorities, of slurm-scheduler-lab 0.1, with backfill.")),
+    ("seed-lab-off", "Priorities, strict", Some("Age, fair share, size and QOS decide the order; nobody passes the first in line.")),
+    ("seed-lab-easy", "Priorities, EASY", Some("Age, fair share, size and QOS decide the order; small jobs may go first.")),
+    ("seed-lab", "Priorities, Slurm", Some("Age, fair share, size and QOS decide the order, with Slurm's backfill.")),
+];
+
+/// What the page calls a policy. The terminal and the command line have its exact name.
+pub fn policy_title(name: &str) -> &str {
+    TITLES.iter().find(|row| row.0 == name).map_or(name, |row| row.1)
+}
+
+/// A way to set the time limits of all waiting and later jobs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LimitChoice {
+    /// As `--limits` takes it.
+    pub model: &'static str,
+    pub title: &'static str,
+    pub meaning: &'static str,
+}
+
+impl LimitChoice {
+    pub const ALL: [LimitChoice; 3] = [
+        LimitChoice { model: "as-given", title: "As given", meaning: "What the users asked for." },
+        LimitChoice { model: "exact", title: "Exact", meaning: "The real runtime, rounded up to a minute." },
+        LimitChoice { model: "padded:3", title: "3 × runtime", meaning: "Three times the real runtime." },
+    ];
+
+    pub fn intent(&self) -> Intent {
+        Intent::Do(Command::SetLimits(self.model.into()))
+    }
+}
 
 /// A policy that can be chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,6 +89,8 @@ pub struct PolicyView {
     pub asked: Option<(Arc<str>, &'static str)>,
     /// All that can be chosen.
     pub choices: Vec<PolicyChoice>,
+    /// The model of the workload's time limits.
+    pub limits: String,
 }
 
 impl PolicyView {
@@ -57,29 +109,30 @@ impl PolicyView {
             asked: (asked != policy.name).then(|| (asked, on_its_way(world))),
             choices: world.policies().names().map(choice).collect(),
             name: policy.name,
+            limits: world.limits().to_string(),
         }
     }
 
     /// How it stands, in a few words.
     pub fn state(&self) -> String {
         match &self.asked {
-            None => self.name.to_string(),
-            Some((asked, _)) => format!("{}, {asked} asked", self.name),
+            None => policy_title(&self.name).to_owned(),
+            Some((asked, _)) => format!("{}; {} asked", policy_title(&self.name), policy_title(asked)),
         }
     }
 
     /// The same where there is little room: what was asked for, or else what is in force.
     pub fn short(&self) -> String {
         match &self.asked {
-            None => self.name.to_string(),
-            Some((asked, _)) => format!("{asked} asked"),
+            None => policy_title(&self.name).to_owned(),
+            Some((asked, _)) => format!("{} asked", policy_title(asked)),
         }
     }
 
     /// What that means.
     pub fn words(&self) -> String {
         match &self.asked {
-            None => self.meaning.clone(),
+            None => format!("{}: {}", self.name, self.meaning),
             Some((asked, still)) => format!("{asked} is asked for. {still}"),
         }
     }
@@ -91,7 +144,8 @@ pub fn policy_wanted(world: &World) -> Arc<str> {
 }
 
 fn meaning(policy: &Policy) -> String {
-    let published = match Policy::meaning(&policy.name) {
+    let plain = TITLES.iter().find(|row| *row.0 == *policy.name).and_then(|row| row.2);
+    let published = match plain.unwrap_or_else(|| Policy::meaning(&policy.name)) {
         "" => own_meaning(policy),
         published => published.to_owned(),
     };
@@ -171,13 +225,13 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
     use crate::testing::{pass, world};
-    use switchyard_sim::Command;
 
     #[test]
     fn every_policy_says_what_it_means_and_what_is_different_here() {
         let view = PolicyView::of(&world(2, vec![], 30));
         let names: Vec<&str> = view.choices.iter().map(|choice| &*choice.name).collect();
         assert_eq!(names, Policy::NAMES);
+        assert_eq!(TITLES.map(|row| row.0), Policy::NAMES);
         assert!(view.choices.iter().all(|choice| choice.meaning.ends_with('.')));
         assert!(view.choices.iter().all(|choice| choice.in_force == (&*choice.name == "easy-machine")));
         let of = |name: &str| &view.choices.iter().find(|choice| &*choice.name == name).unwrap().meaning;
@@ -190,8 +244,8 @@ mod tests {
         let mut world = world(2, vec![], 30);
         world.apply(Command::SetPolicy("easy".into())).unwrap();
         let view = PolicyView::of(&world);
-        assert_eq!((&*view.name, &*view.state()), ("easy-machine", "easy-machine, easy asked"));
-        assert_eq!(view.short(), "easy asked");
+        assert_eq!((&*view.name, &*view.state()), ("easy-machine", "Backfill (EASY); EASY by totals asked"));
+        assert_eq!(view.short(), "EASY by totals asked");
         assert!(
             view.words().starts_with("easy is asked for. That counts once a majority"),
             "{}",
@@ -199,9 +253,9 @@ mod tests {
         );
         pass(&mut world, 1);
         let view = PolicyView::of(&world);
-        assert_eq!((&*view.state(), view.asked), ("easy", None));
+        assert_eq!((&*view.state(), view.asked), ("EASY by totals", None));
         world.apply(Command::SetBackfill(false)).unwrap();
         pass(&mut world, 1);
-        assert_eq!(PolicyView::of(&world).state(), "fcfs", "backfill off is a policy with a name");
+        assert_eq!(PolicyView::of(&world).state(), "Strict order", "backfill off is a policy with a name");
     }
 }

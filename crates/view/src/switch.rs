@@ -2,6 +2,8 @@
 
 use switchyard_sim::World;
 
+use crate::policy::EASY;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SwitchView {
     /// Whether backfill is on, by what is committed.
@@ -21,8 +23,8 @@ impl SwitchView {
         let wanted = backfill_wanted(world);
         let asked = (wanted != on).then_some(wanted);
         let meaning = match on {
-            true => "Jobs may pass the first in line if it still starts by its promised time.",
-            false => "Jobs start strictly in order.",
+            true => EASY,
+            false => "Jobs start strictly in order, even while machines stand idle.",
         };
         SwitchView {
             on,

@@ -2,8 +2,9 @@
 
 use std::path::Path;
 
-use switchyard_model::{SimDuration, SimTime};
-use switchyard_sim::{Op, Scenario, WorkloadSource, World};
+use switchyard_model::{Oracle, SimDuration, SimTime};
+use switchyard_sim::{Command, Op, Order, Scenario, ScenarioError, WorkloadSource, World};
+use switchyard_view::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_workload::{ReadOptions, Workload};
 
 use crate::args::RunArgs;
@@ -35,7 +36,20 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     }
     scenario.seed = args.seed.unwrap_or(scenario.seed);
     let trace = trace_of(&scenario, &args.scenario)?;
-    let (mut world, fitted) = World::from_scenario(&scenario, trace).map_err(refused)?;
+    let (first, fitted) = World::from_scenario(&scenario, trace).map_err(refused)?;
+    let begin = |scenario: &Scenario| {
+        let (fleet, jobs) = (first.fleet().clone(), first.jobs().to_vec());
+        match args.from {
+            Some(from) => World::starting_at(scenario, fleet, jobs, from),
+            None => World::new(scenario, fleet, jobs),
+        }
+    };
+    let until = args.until.or(scenario.until);
+    if until.is_some_and(|until| args.from > Some(until)) {
+        show::say("--from is after the end of the run; give a later --until.");
+        return Ok(Exit::Usage);
+    }
+    let mut world = if args.from.is_some() { begin(&scenario).map_err(refused)? } else { first.clone() };
     let machines = described(world.fleet());
     match &scenario.fleet {
         None => show::say(&format!("The fleet is derived from the workload: {machines}.")),
@@ -44,7 +58,6 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         }
         Some(_) => {}
     }
-    let until = args.until.or(scenario.until);
     let mut told = 0;
     let mut events = args.events.then(|| EventPrinter::new(args.json));
     // Where a rule is broken on purpose, jobs that never end may be part of the harm that was expected.
@@ -62,12 +75,14 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         }
     }
     tell(&world, &mut told);
+    let baseline = if args.baseline { baseline(&scenario, &world, &begin).map_err(refused)? } else { None };
     if args.events {
         show::say(&run_page::table(&scenario, &world));
     } else if args.json {
-        show::result(&run_page::json(&scenario, &world))?;
+        show::result(&run_page::json(&scenario, &world, baseline.as_ref()))?;
     } else {
-        show::result(&run_page::table(&scenario, &world))?;
+        let beside = baseline.as_ref().map(run_page::baseline_table).unwrap_or_default();
+        show::result(&(run_page::table(&scenario, &world) + &beside))?;
     }
     for (at, refusal) in world.left_out() {
         show::say(&format!("{at}: an intervention is left out: {refusal}"));
@@ -91,6 +106,22 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         return Ok(Exit::NoProgress);
     }
     Ok(Exit::Ok)
+}
+
+/// The run beside the same run without its last act, if it had one.
+fn baseline(
+    scenario: &Scenario,
+    world: &World,
+    begin: &dyn Fn(&Scenario) -> Result<World, ScenarioError>,
+) -> Result<Option<BaselineView>, ScenarioError> {
+    let (earlier, act) = split_last_act(world.interventions());
+    let Some(since) = act.first().map(|first| first.at) else {
+        show::say("There is no baseline: no intervention was carried out in this run.");
+        return Ok(None);
+    };
+    let mut without = begin(&Scenario { interventions: earlier.to_vec(), ..scenario.clone() })?;
+    without.run_until(world.now(), u64::MAX);
+    Ok(Some(BaselineView::of(world.fleet(), act, Difference::of(world, &without, since).into(), false)))
 }
 
 /// The trace that the scenario names, if it names one.
@@ -117,6 +148,17 @@ fn step(world: &mut World, events: &mut Option<EventPrinter>) -> Result<(), Fail
     events.as_mut().map_or(Ok(()), |events| events.print_new(world))
 }
 
+/// No job runs for longer: the longest time limit that a job has, or is given by an intervention.
+fn longest_run(world: &World) -> SimDuration {
+    let given = world.interventions().iter().chain(world.planned()).filter_map(|one| match one.command {
+        Command::Submit { limit, .. } | Command::Order(Order::SetLimit { limit, .. }) => Some(limit),
+        // Every model lets jobs run to their ends.
+        Command::SetLimits(_) => world.jobs().iter().map(|job| Oracle::new().runtime(&job.truth)).max(),
+        _ => None,
+    });
+    world.jobs().iter().map(|job| job.spec.limit).chain(given).max().unwrap_or_default()
+}
+
 /// Runs to `until` exactly, or without it to the event with which all is done, unless nothing moves any more. Either way the end
 /// doesn't depend on how the time is cut here, so that the digest can be compared.
 fn advance(
@@ -126,8 +168,15 @@ fn advance(
     told: &mut usize,
     events: &mut Option<EventPrinter>,
 ) -> Result<(), Failure> {
-    let last = world.jobs().iter().map(|job| job.spec.submit).max().unwrap_or_default().max(planned);
-    let longest = world.jobs().iter().map(|job| job.spec.limit).max().unwrap_or_default();
+    let last = world
+        .jobs()
+        .iter()
+        .map(|job| job.spec.submit)
+        .max()
+        .unwrap_or_default()
+        .max(planned)
+        .max(world.began());
+    let longest = longest_run(world);
     let latest = until.unwrap_or(last + PATIENCE + longest);
     // A bar would be drawn between the lines of the events.
     let bar = events.is_none().then(|| Bar::new("jobs ended", world.jobs().len() as u64));

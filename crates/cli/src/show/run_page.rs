@@ -1,8 +1,10 @@
 //! The end of a run of the whole cluster: its figures and its digest.
 
 use serde::Serialize;
+use serde_json::{Value, json};
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Expected, Scenario, Violation, World};
+use switchyard_view::baseline::{BaselineView, Course};
 
 /// Times are in seconds.
 #[derive(Serialize)]
@@ -32,6 +34,9 @@ struct Figures<'a> {
     /// `as expected`, or what was not.
     verdict: String,
     digest: String,
+    /// With the keys of the page's state, and so in microseconds.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    baseline: Option<Value>,
 }
 
 fn figures<'a>(scenario: &'a Scenario, world: &World) -> Figures<'a> {
@@ -59,6 +64,7 @@ fn figures<'a>(scenario: &'a Scenario, world: &World) -> Figures<'a> {
         violations: world.violations().len(),
         verdict: verdict(scenario, world),
         digest: world.digest().to_string(),
+        baseline: None,
     }
 }
 
@@ -91,8 +97,29 @@ fn verdict(scenario: &Scenario, world: &World) -> String {
     }
 }
 
-pub(crate) fn json(scenario: &Scenario, world: &World) -> String {
-    super::json(&figures(scenario, world))
+pub(crate) fn json(scenario: &Scenario, world: &World, baseline: Option<&BaselineView>) -> String {
+    super::json(&Figures { baseline: baseline.map(baseline_json), ..figures(scenario, world) })
+}
+
+fn baseline_json(view: &BaselineView) -> Value {
+    let course = |Course { waiting, running, idle, mean_wait, digest, .. }: &Course| json!({ "waiting": waiting, "running": running, "idle": idle, "mean_wait_micros": mean_wait, "digest": digest });
+    json!({
+        "since_micros": view.since,
+        "at_micros": view.difference.at,
+        "swapped": view.swapped,
+        "sentence": view.sentence,
+        "with": course(&view.difference.with),
+        "without": course(&view.difference.without),
+    })
+}
+
+/// What follows the table of the run.
+pub(crate) fn baseline_table(view: &BaselineView) -> String {
+    let mut rows = vec![("baseline", format!("{}, from {} on", view.label, view.since))];
+    rows.extend(view.rows.iter().map(|row| (&*row.name, format!("{} (baseline: {})", row.shown, row.other))));
+    rows.push(("baseline's digest", view.difference.without.digest.clone()));
+    rows.push(("difference", view.sentence.clone()));
+    format!("\n\n{}", super::table(&rows))
 }
 
 pub(crate) fn table(scenario: &Scenario, world: &World) -> String {

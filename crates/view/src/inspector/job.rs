@@ -1,7 +1,7 @@
 //! A job, explained.
 
 use switchyard_model::{JobId, JobSpec, NodeId, Outcome, SimTime};
-use switchyard_sim::{Command, JobRecord, JobState, Order, World};
+use switchyard_sim::{Command, JobRecord, JobState, Order, Reply, World};
 
 use super::{FreeBars, InspectorView, Tone, act, command_act};
 use crate::accounts::Accounts;
@@ -36,7 +36,7 @@ fn about(spec: &JobSpec, now: SimTime, view: &mut InspectorView) {
     let owners: Vec<&str> =
         [&*spec.account, &*spec.user].into_iter().filter(|name| !name.is_empty()).collect();
     if !owners.is_empty() {
-        view.fact("account", owners.join(" · "));
+        view.fact("team", owners.join(" · "));
     }
     view.fact("submitted", moment(spec.submit, now));
 }
@@ -50,8 +50,17 @@ fn not_accepted_yet(
 ) -> Option<InspectorView> {
     let spec = &world.job(job)?.spec;
     view.account = Some(accounts.number(&spec.account));
-    view.chip("not accepted yet", Tone::Plain, None);
-    view.headline = if spec.submit > world.now() {
+    let reply = world.login().reply_to(job).map(|(reply, _)| reply);
+    match reply {
+        None => view.chip("not accepted yet", Tone::Plain, None),
+        Some(Reply::Accepted) => view.chip("not recorded", Tone::Bad, None),
+        Some(_) => view.chip("refused", Tone::Bad, None),
+    }
+    view.headline = if reply == Some(Reply::Accepted) {
+        "Its user was told that it is accepted, but no agreed decision has it.".to_owned()
+    } else if reply.is_some() {
+        "Its user got an error: the job's script could not be saved.".to_owned()
+    } else if spec.submit > world.now() {
         format!("Will be submitted at {}.", moment(spec.submit, world.now()))
     } else {
         "Submitted; the login host asks until a leader accepts it.".to_owned()
@@ -157,13 +166,13 @@ fn runs(world: &World, record: &JobRecord, view: &mut InspectorView) {
 fn has_ended(world: &World, record: &JobRecord, outcome: Outcome, view: &mut InspectorView) {
     let (chip, headline) = match outcome {
         Outcome::Completed => ("completed", "It ran to its end."),
-        Outcome::TimeLimit => ("time limit", "It was stopped at its time limit."),
+        Outcome::TimeLimit => ("timed out", "It was stopped at its time limit, unfinished."),
         Outcome::Failed => ("failed", "It ended with an error of its own."),
         Outcome::NodeFail => ("node failure", "A node under it was lost."),
         Outcome::Preempted => ("preempted", "It had to make room for another job."),
         Outcome::Cancelled => ("cancelled", "It was taken back."),
     };
-    view.chip(chip, Tone::Plain, None);
+    view.chip(chip, if outcome == Outcome::TimeLimit { Tone::Warn } else { Tone::Plain }, None);
     view.headline = headline.to_owned();
     view.fact("ended", moment(record.ended_at, world.now()));
     view.fact("ran", span(record.ended_at.since(record.started_at)));

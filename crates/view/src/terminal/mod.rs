@@ -48,7 +48,7 @@ const fn tool(usage: &'static str, about: &'static str) -> Tool {
 }
 
 /// All commands, in the order of `help`.
-pub const TOOLS: [Tool; 16] = [
+pub const TOOLS: [Tool; 17] = [
     tool("sinfo [-N]", "nodes by state, or one by one"),
     tool(
         "squeue [-u USER] [-A ACCOUNT] [-j JOB] [-t STATE] [--start]",
@@ -61,6 +61,7 @@ pub const TOOLS: [Tool; 16] = [
     tool("scontrol show job JOB", "one job in full"),
     tool("scontrol ping", "which replicas of the controller answer"),
     tool("scontrol hold|release|requeue JOB", "keep a job back, let it go, send it back to the queue"),
+    tool("scontrol update JobId=JOB TimeLimit=TIME", "change a time limit: 30 (minutes), 1:30:00, +10"),
     tool("scontrol update nodename=NAME state=drain|resume", "take a node out of service, or back"),
     tool("scancel JOB", "take a job back"),
     tool("ssh NAME nvidia-smi", "the GPUs of a node"),
@@ -175,7 +176,12 @@ pub fn completions(world: &World, line: &str) -> Vec<String> {
         ["scontrol"] => fixed(&["hold", "ping", "release", "requeue", "show", "update"]),
         ["scontrol", "show"] => fixed(&["job", "node"]),
         ["scontrol", "show", "node"] | ["ssh"] => nodes().collect(),
-        ["scontrol", "update"] => nodes().map(|name| format!("nodename={name}")).collect(),
+        ["scontrol", "update"] if !last.contains('=') => fixed(&["JobId=", "nodename="]),
+        ["scontrol", "update"] => jobs()
+            .map(|job| format!("JobId={job}"))
+            .chain(nodes().map(|name| format!("nodename={name}")))
+            .collect(),
+        ["scontrol", "update", what] if what.starts_with(['J', 'j']) => fixed(&["TimeLimit="]),
         ["scontrol", "update", _] => fixed(&["state=drain", "state=resume"]),
         ["ssh", _] => fixed(&["nvidia-smi"]),
         ["scontrol", "show", "job"] | ["scontrol", "hold" | "release" | "requeue"] | ["scancel"] => {
@@ -186,7 +192,14 @@ pub fn completions(world: &World, line: &str) -> Vec<String> {
         _ => Vec::new(),
     };
     let whole = |word: String| if before.is_empty() { word } else { format!("{before} {word}") };
-    next.into_iter().filter(|word| word.starts_with(last) && word != last).map(whole).collect()
+    // Slurm's keys may be written in any case.
+    let is_key = |word: &str| {
+        word.contains('=') && word.get(..last.len()).is_some_and(|head| head.eq_ignore_ascii_case(last))
+    };
+    next.into_iter()
+        .filter(|word| (word.starts_with(last) || is_key(word)) && word != last)
+        .map(whole)
+        .collect()
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! `scontrol` and `scancel`: one node or job in full, and orders.
 
-use switchyard_model::{NodeId, Resources};
-use switchyard_sim::{JobRecord, JobState, Order, World};
+use switchyard_model::{JobId, NodeId, Resources, SimDuration, slurm_time};
+use switchyard_sim::{JobRecord, JobState, Order, OrderError, World};
 
 use super::arguments::{Arguments, Complaint};
 use super::hostlist::hostlist;
@@ -10,6 +10,9 @@ use super::times::{elapsed_in_full, moment};
 use super::{Answer, PARTITION, sacct, sinfo};
 use crate::intent::Intent;
 use crate::queue::Waiters;
+
+const TIME_FORMATS: &str =
+    "Write MIN, MIN:SEC, H:MIN:SEC or DAYS-H[:MIN[:SEC]]; with + or - it is added or taken off.";
 
 fn order(order: Order) -> Answer {
     Answer { text: String::new(), intent: Some(Intent::Order(order)) }
@@ -35,7 +38,7 @@ pub(super) fn scontrol(world: &World, arguments: &Arguments<'_>) -> Result<Answe
         ["hold", job] => Ok(order(Order::Hold(arguments.job(job)?))),
         ["release", job] => Ok(order(Order::Release(arguments.job(job)?))),
         ["requeue", job] => Ok(order(Order::Requeue(arguments.job(job)?))),
-        ["update", settings @ ..] => update(world, settings),
+        ["update", settings @ ..] => update(world, arguments, settings),
         [] => Err(Complaint("scontrol: say what: show, hold, release, requeue, update or ping\n".to_owned())),
         [word, ..] => {
             Err(Complaint(format!("invalid keyword: {word}\nhelp says how scontrol is used here.\n")))
@@ -48,13 +51,19 @@ fn find(world: &World, name: &str) -> Result<NodeId, Complaint> {
     node.map(|node| node.id).ok_or_else(|| Complaint(format!("Node {name} not found\n")))
 }
 
-fn update(world: &World, settings: &[&str]) -> Result<Answer, Complaint> {
+fn update(world: &World, arguments: &Arguments<'_>, settings: &[&str]) -> Result<Answer, Complaint> {
     let value = |wanted: &str| {
         let mut pairs = settings.iter().filter_map(|setting| setting.split_once('='));
         pairs.find(|(key, _)| key.eq_ignore_ascii_case(wanted)).map(|(_, value)| value)
     };
+    if let Some(job) = value("jobid").or_else(|| value("job")) {
+        return update_job(world, arguments.job(job)?, settings);
+    }
     let (Some(name), Some(state)) = (value("nodename"), value("state")) else {
-        return Err(Complaint("scontrol: error: say nodename=NAME state=drain or state=resume\n".to_owned()));
+        return Err(Complaint(
+            "scontrol: error: say JobId=JOB TimeLimit=MINUTES, or nodename=NAME state=drain|resume\n"
+                .to_owned(),
+        ));
     };
     let node = find(world, name)?;
     match state.to_ascii_lowercase().as_str() {
@@ -62,6 +71,47 @@ fn update(world: &World, settings: &[&str]) -> Result<Answer, Complaint> {
         "resume" => Ok(order(Order::Resume(node))),
         _ => Err(Complaint(format!("Invalid input: state={state}; a node can be set to drain or resume\n"))),
     }
+}
+
+fn update_job(world: &World, job: JobId, settings: &[&str]) -> Result<Answer, Complaint> {
+    let refused = |why: &str| Complaint(format!("{why} for job {job}\n"));
+    let record = world.cluster_state().job(job).ok_or_else(|| refused("Invalid job id specified"))?;
+    let mut limit = None;
+    for setting in settings {
+        match setting.to_ascii_lowercase().split_once('=') {
+            Some(("jobid" | "job", _)) => {}
+            Some((key @ ("timelimit" | "timelimit+" | "timelimit-"), time)) => {
+                let sign = key.trim_start_matches("timelimit");
+                let invalid =
+                    || Complaint(format!("scontrol: error: Invalid TimeLimit value\n{TIME_FORMATS}\n"));
+                limit = Some(time_limit(&format!("{sign}{time}"), record.spec.limit).ok_or_else(invalid)?);
+            }
+            _ => {
+                return Err(Complaint(format!(
+                    "Update of this parameter is not supported: {setting}\nRequest aborted\n"
+                )));
+            }
+        }
+    }
+    let limit = limit.ok_or_else(|| Complaint("No changes specified; say TimeLimit=MINUTES\n".to_owned()))?;
+    let wanted = Order::SetLimit { job, limit };
+    match world.cluster_state().order_error(wanted) {
+        None => Ok(order(wanted)),
+        Some(OrderError::IsSo) => Ok(Answer { text: String::new(), intent: None }),
+        Some(OrderError::HasEnded(_)) => Err(refused("Job has already finished")),
+        Some(error) => Err(Complaint(format!("Requested time limit is invalid for job {job}\n{error}\n"))),
+    }
+}
+
+/// A time, rounded up to whole minutes as Slurm keeps limits. With a sign it is added to `old`, or taken from it.
+fn time_limit(text: &str, old: SimDuration) -> Option<SimDuration> {
+    let time = slurm_time(text.strip_prefix(['+', '-']).unwrap_or(text))?;
+    let time = SimDuration::from_secs(time.as_micros().div_ceil(60_000_000) * 60);
+    Some(match text.chars().next() {
+        Some('+') => old + time,
+        Some('-') => old - time,
+        _ => time,
+    })
 }
 
 /// Which replicas answer, the leader first.
@@ -133,14 +183,14 @@ fn show_job(world: &World, record: &JobRecord) -> String {
         JobState::Pending => {
             let planned = waits.and_then(|waits| waits.planned);
             let said = |at| planned.map_or_else(|| "Unknown".to_owned(), |start| moment(start + at));
-            (said(switchyard_model::SimDuration::ZERO), said(spec.limit), switchyard_model::SimDuration::ZERO)
+            (said(SimDuration::ZERO), said(spec.limit), SimDuration::ZERO)
         }
         JobState::Running => {
             let end = record.started_at + spec.limit;
             (moment(record.started_at), moment(end), now.since(record.started_at))
         }
         JobState::Finished(_) if record.placement.0.is_empty() => {
-            ("Unknown".to_owned(), moment(record.ended_at), switchyard_model::SimDuration::ZERO)
+            ("Unknown".to_owned(), moment(record.ended_at), SimDuration::ZERO)
         }
         JobState::Finished(_) => {
             (moment(record.started_at), moment(record.ended_at), record.ended_at.since(record.started_at))

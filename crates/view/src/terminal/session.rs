@@ -79,7 +79,7 @@ impl Session {
         let Some(first) = possible.first() else { return };
         let common = possible.iter().fold(first.as_str(), |common, other| shared(common, other));
         if common.len() > line.len() || possible.len() == 1 {
-            let end = if possible.len() == 1 { " " } else { "" };
+            let end = if possible.len() == 1 && !common.ends_with('=') { " " } else { "" };
             self.completed = (self.completed.0 + 1, format!("{common}{end}").into());
             self.changes += 1;
         } else {

@@ -1,7 +1,7 @@
 //! What the tools print, line by line.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_model::{JobId, NodeId};
+use switchyard_model::{JobId, NodeId, SimDuration};
 use switchyard_sim::{Command, Order, World};
 
 use super::{answer, completions};
@@ -171,4 +171,31 @@ fn lines_are_completed_with_what_there_is() {
     );
     assert_eq!(completions(&world, "scancel "), ["scancel 7", "scancel 8", "scancel 9"]);
     assert!(completions(&world, "nothing ").is_empty());
+}
+
+#[test]
+fn a_time_limit_is_changed_in_slurms_formats() {
+    let world = busy();
+    let old = world.cluster_state().job(JobId(8)).unwrap().spec.limit.as_micros() / 60_000_000;
+    for (time, minutes) in
+        [("=30", 30), ("=4:01", 5), ("=1:30:00", 90), ("=1-2", 1_560), ("=+5", old + 5), ("-=1", old - 1)]
+    {
+        let order = Order::SetLimit { job: JobId(8), limit: SimDuration::from_secs(minutes * 60) };
+        let answer = answer(&world, &format!("scontrol update JobId=8 TimeLimit{time}"));
+        assert_eq!(answer.intent, Some(Intent::Order(order)), "{time}");
+    }
+    for (settings, complaint) in [
+        ("jobid=99 timelimit=5", "Invalid job id specified"),
+        ("JobId=8 TimeLimit=soon", "Invalid TimeLimit value"),
+        ("JobId=8 TimeLimit=UNLIMITED", "between 1 second and 365 days"),
+        ("JobId=8 TimeLimit=-999", "between 1 second and 365 days"),
+        ("JobId=8 TimeLimit=5 Nice=1", "not supported: Nice=1"),
+        ("JobId=8", "No changes specified"),
+    ] {
+        let answer = answer(&world, &format!("scontrol update {settings}"));
+        assert!(answer.text.contains(complaint) && answer.intent.is_none(), "{}", answer.text);
+    }
+    assert_eq!(completions(&world, "scontrol update j"), ["scontrol update JobId="]);
+    assert_eq!(completions(&world, "scontrol update JobId=").len(), 3);
+    assert_eq!(completions(&world, "scontrol update JobId=8 t"), ["scontrol update JobId=8 TimeLimit="]);
 }

@@ -1,0 +1,49 @@
+//! The field in which a job's time limit is changed.
+
+use egui::{Align, Button, Id, Key, TextEdit, Ui, Vec2};
+use switchyard_view::inspector::limit::LimitView;
+
+use crate::access::Accessible;
+use crate::outbox::Outbox;
+use crate::widgets::{muted, small};
+
+pub(super) fn limit_ui(ui: &mut Ui, view: &LimitView, out: &mut Outbox) {
+    // What was typed is kept until another job or another limit is shown.
+    let (id, about) = (Id::new("time limit"), Id::new((view.job.0, view.limit.as_micros())));
+    let draft = ui.data(|data| data.get_temp::<(Id, String)>(id)).filter(|(of, _)| *of == about);
+    let mut text = draft.map_or_else(|| view.text(), |(_, text)| text);
+    ui.horizontal(|ui| {
+        ui.spacing_mut().item_spacing.x = 4.0;
+        ui.label(muted(ui, "limit"));
+        step_ui(ui, view, &mut text, false);
+        let field = TextEdit::singleline(&mut text)
+            .id(id)
+            .char_limit(16)
+            .horizontal_align(Align::Center)
+            .vertical_align(Align::Center);
+        let field = ui
+            .add_sized([56.0, ui.spacing().interact_size.y], field)
+            .named(|| "Time limit in minutes".into());
+        let entered = field.lost_focus() && ui.input(|input| input.key_pressed(Key::Enter));
+        step_ui(ui, view, &mut text, true);
+        ui.label(muted(ui, "min"));
+        let intent = view.intent(&text);
+        let set = ui.add_enabled(intent.is_some(), Button::new("Set")).named(|| "Set time limit".into());
+        if let Some(intent) = intent.filter(|_| entered || set.clicked()) {
+            out.send(intent);
+        }
+    });
+    if let Some(note) = view.note(&text) {
+        ui.label(small(ui, note));
+    }
+    ui.data_mut(|data| data.insert_temp(id, (about, text)));
+}
+
+fn step_ui(ui: &mut Ui, view: &LimitView, text: &mut String, longer: bool) {
+    let (sign, name) = if longer { ("+", "Longer limit") } else { ("\u{2212}", "Shorter limit") };
+    let next = view.step(text, longer);
+    let button = Button::new(sign).min_size(Vec2::splat(ui.spacing().interact_size.y));
+    if ui.add_enabled(next.is_some(), button).named(|| name.into()).clicked() {
+        *text = next.unwrap_or_default();
+    }
+}

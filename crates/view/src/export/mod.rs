@@ -1,0 +1,181 @@
+//! What can be taken out of the page: tables, pictures, and the files with which the command line repeats the run.
+
+mod charts;
+mod tables;
+
+use serde::{Deserialize, Serialize};
+use switchyard_experiment::text::{quoted, seconds};
+use switchyard_model::SimTime;
+use switchyard_sim::{Scenario, WorkloadSource, World};
+use switchyard_workload::{Workload, WriteFormat, write};
+
+use crate::baseline::BaselineView;
+use crate::charts::ChartsView;
+use crate::run_source::RunSource;
+use crate::words::{clock, day};
+
+/// Letters of a scenario's name that titles and file names keep.
+const NAME_LETTERS: usize = 40;
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ExportIntent {
+    Open,
+    Close,
+    /// While the dialog is open.
+    Save(File),
+    CopyCommand,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum File {
+    Starts,
+    Metrics,
+    ChartsSvg,
+    ChartsPng,
+    Scene,
+    Scenario,
+    Jobs,
+}
+
+impl File {
+    /// What its button says, and its media type.
+    pub const fn format(self) -> (&'static str, &'static str) {
+        match self {
+            File::Starts | File::Metrics => ("CSV", "text/csv"),
+            File::ChartsSvg => ("SVG", "image/svg+xml"),
+            File::ChartsPng | File::Scene => ("PNG", "image/png"),
+            File::Scenario | File::Jobs => ("JSON", "application/json"),
+        }
+    }
+}
+
+/// A line of the dialog.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Row {
+    pub title: &'static str,
+    pub about: &'static str,
+    pub files: &'static [File],
+}
+
+/// A run at one moment.
+#[derive(Clone, Debug)]
+pub struct Export {
+    source: RunSource,
+    world: World,
+    pub digest: String,
+}
+
+impl Export {
+    pub fn of(source: &RunSource, world: &World) -> Self {
+        // A step may end amid the events of one moment; `--until` does not.
+        let mut world = world.clone();
+        world.run_until(world.now(), u64::MAX);
+        Export { source: source.clone(), digest: world.digest().to_string(), world }
+    }
+
+    /// Which run, and how far.
+    pub fn title(&self) -> String {
+        let (name, now) = (charts::one_line(&self.source.scenario.name, NAME_LETTERS), self.world.now());
+        format!("{name}, seed {}, up to day {}, {}", self.world.seed(), day(now), clock(now))
+    }
+
+    pub fn rows(&self, has_baseline: bool) -> Vec<Row> {
+        let row = |title, about, files| Row { title, about, files };
+        let charts = if has_baseline {
+            "With and without your last act."
+        } else {
+            "Utilisation, jobs and waits over time."
+        };
+        let mut rows = vec![
+            row("Starts", "When and where each job ran.", &[File::Starts][..]),
+            row("Metrics", "Waits, slowdown and utilisation so far.", &[File::Metrics]),
+            row("Charts", charts, &[File::ChartsSvg, File::ChartsPng]),
+            row("Scene", "As you see it now.", &[File::Scene]),
+            row("Scenario", "With all that you did. Drop it on this page to play it.", &[File::Scenario]),
+        ];
+        rows.extend(
+            self.has_jobs_file()
+                .then(|| row("Jobs", "The scenario needs this file beside it.", &[File::Jobs])),
+        );
+        rows
+    }
+
+    /// The command that comes to the same digest.
+    pub fn command(&self) -> String {
+        let from = self.source.from.map(|from| format!(" --from {}", seconds(from))).unwrap_or_default();
+        format!(
+            "switchyard run {}{from} --until {}",
+            quoted(&self.name(File::Scenario)),
+            seconds(self.world.now())
+        )
+    }
+
+    /// It has a part of the digest: a browser renames a second file of one name, and the command would find the first.
+    pub fn name(&self, file: File) -> String {
+        let name = charts::one_line(&self.source.scenario.name, NAME_LETTERS).to_ascii_lowercase();
+        let words = name.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+        let ending = match file {
+            File::Starts => "-starts.csv",
+            File::Metrics => "-metrics.csv",
+            File::ChartsSvg => "-charts.svg",
+            File::ChartsPng => "-charts.png",
+            File::Scene => "-scene.png",
+            File::Scenario => ".json",
+            File::Jobs => "-jobs.json",
+        };
+        words.chain(self.digest.get(..6)).collect::<Vec<_>>().join("-") + ending
+    }
+
+    /// What a file holds. Pixels are the browser's work: for the charts' PNG this is their SVG, and for the scene nothing.
+    ///
+    /// # Errors
+    /// When the run's trace can't be read again, or there is none to write.
+    pub fn bytes(&self, file: File, baseline: Option<&BaselineView>) -> Result<Vec<u8>, String> {
+        let world = &self.world;
+        Ok(match file {
+            File::Starts => {
+                let origin = self.source.trace()?.map_or(SimTime::ZERO, |trace| trace.origin);
+                tables::starts(world, origin).map_err(|error| error.to_string())?
+            }
+            File::Metrics => tables::metrics(world, &self.source.scenario.workload).into(),
+            File::ChartsSvg | File::ChartsPng => {
+                let both = baseline.map(|baseline| ChartsView::with_baseline(world, baseline));
+                charts::sheet(&self.title(), &both.unwrap_or_else(|| ChartsView::of(world, world))).into()
+            }
+            File::Scene => Vec::new(),
+            File::Scenario => self.scenario().to_json().into(),
+            File::Jobs => jobs_file(&self.source.trace()?.ok_or("the scenario has its jobs in it")?)?.into(),
+        })
+    }
+
+    const fn has_jobs_file(&self) -> bool {
+        matches!(self.source.scenario.workload, WorkloadSource::Trace { .. })
+    }
+
+    /// Without expectations: they were for the whole run, and for no act of the visitor.
+    fn scenario(&self) -> Scenario {
+        let mut scenario = Scenario { expect: Vec::new(), without: None, ..self.source.scenario.clone() };
+        scenario.interventions =
+            self.world.interventions().iter().chain(self.world.planned()).cloned().collect();
+        scenario.until = scenario.until.map(|until| until.max(self.world.now()));
+        if let WorkloadSource::Trace { file, .. } = &mut scenario.workload {
+            *file = self.name(File::Jobs).into();
+        }
+        scenario
+    }
+}
+
+/// Written anew: the page skips damaged rows, at which `switchyard run` would stop.
+fn jobs_file(trace: &Workload) -> Result<String, String> {
+    let mut bytes = Vec::new();
+    write(trace, WriteFormat::Json, &mut bytes).map_err(|error| error.to_string())?;
+    let text = String::from_utf8_lossy(&bytes);
+    // Generated jobs begin a little after 0, and a reader would move them there.
+    let begins_late = trace.jobs.first().is_some_and(|job| job.spec.submit > SimTime::ZERO);
+    Ok(if begins_late { text.replacen(',', ",\"from_zero\":true,", 1) } else { text.into_owned() })
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,66 @@
+//! What is exported gives the same run, and reads as the command line's tables do.
+#![allow(clippy::unwrap_used)]
+
+use switchyard_model::{FleetSpec, NodeId};
+use switchyard_sim::Command;
+use switchyard_workload::{ReadOptions, read};
+
+use super::*;
+use crate::run_source::{JobSource, TraceFile};
+use crate::testing::pass;
+
+/// Its clock begins at 1000 s, and its last row is damaged.
+const TRACE: &str = "; MaxProcs: 4
+1 1000 -1 50 4 -1 -1 4 60 -1 1 7 3 -1 -1 -1 -1 -1
+2 1030 -1 900 4 -1 -1 4 -1 -1 0 7 3 -1 -1 -1 -1 -1
+3 1040 -1 50 2 -1 -1 2 60 -1 1 8 3 -1 -1 -1 -1 -1
+4 damaged
+";
+
+fn dropped(name: &str, fleet: Option<FleetSpec>) -> RunSource {
+    let workload = WorkloadSource::Trace { file: name.into(), as_is: false };
+    let scenario = Scenario { name: name.into(), fleet, workload, ..Scenario::yard(1) };
+    RunSource::new(scenario, JobSource::File(TraceFile { name: name.into(), bytes: TRACE.as_bytes().into() }))
+}
+
+fn text(export: &Export, file: File) -> String {
+    String::from_utf8(export.bytes(file, None).unwrap()).unwrap()
+}
+
+#[test]
+fn the_exported_files_give_the_same_digest() {
+    let yards = [None, Some(1), Some(40)].map(|nodes| RunSource::yard(nodes, 3));
+    for source in yards.into_iter().chain([dropped("a.swf", None), dropped("a.swf", Some(FleetSpec::yard()))])
+    {
+        let mut world = source.world().unwrap();
+        pass(&mut world, 45);
+        world.apply(Command::CrashNode(NodeId(0))).unwrap();
+        pass(&mut world, 45);
+        world.apply(Command::SetLimits("exact".into())).unwrap();
+        let export = Export::of(&source, &world);
+        let scenario = Scenario::from_json(&text(&export, File::Scenario)).unwrap();
+        let jobs = || {
+            read(&export.name(File::Jobs), text(&export, File::Jobs).as_bytes(), &ReadOptions::default())
+                .unwrap()
+                .0
+        };
+        let (mut again, _) = World::from_scenario(&scenario, export.has_jobs_file().then(jobs)).unwrap();
+        pass(&mut again, 90);
+        assert_eq!(again.digest(), world.digest(), "{} on {} nodes", scenario.name, world.agents().len());
+    }
+}
+
+#[test]
+fn tables_have_the_clock_of_the_trace_and_names_stay_text() {
+    let source = RunSource { from: Some(SimTime::from_secs(100)), ..dropped("-<b>'\u{1} $(x).swf", None) };
+    let export = Export::of(&source, &source.world().unwrap());
+    let times = |row: &str| row.rsplit_once(',').unwrap().0.to_owned();
+    let starts: Vec<_> = text(&export, File::Starts).lines().map(times).collect();
+    assert_eq!(starts, ["job_id,submit,start,end", "1,1000,1000,1050", "2,1030,1050,"]);
+    let metrics = text(&export, File::Metrics);
+    assert!(metrics.contains("\neasy-machine,,,2,1,0,0,10,"), "{metrics}");
+    let stem = format!("b-x-swf-{}", &export.digest[..6]);
+    assert_eq!(export.command(), format!("switchyard run {stem}.json --from 100 --until 100"));
+    let svg = text(&export, File::ChartsSvg);
+    assert!(svg.contains("&lt;b&gt;") && !svg.contains(['\u{1}']) && !svg.contains("NaN"));
+}

@@ -1,0 +1,104 @@
+//! The export dialog: stops time while it is open, and hands its files to the browser.
+
+mod shell;
+
+use bevy::prelude::*;
+use bevy::window::PrimaryWindow;
+use bevy_egui::{EguiContexts, EguiPrimaryContextPass};
+use switchyard_model::SimTime;
+use switchyard_panels::export::export_ui;
+use switchyard_view::export::{Export, ExportIntent, File};
+use switchyard_view::intent::Intent;
+
+pub(crate) use shell::{copy, save, save_as_png};
+
+use crate::app::AppSystems;
+use crate::baseline::Baseline;
+use crate::camera::FreeRect;
+use crate::driver::{IntentMessage, Notice, Simulation};
+use crate::panels::{Drawing, PanelIntents};
+use crate::redraw::is_awake;
+use crate::render::Painting;
+
+#[derive(Resource, Default)]
+struct Dialog {
+    /// While it is open.
+    export: Option<Export>,
+    /// The run, branch, moment and number of interventions that it was made of.
+    made_of: (u64, usize, SimTime, usize),
+    was_playing: bool,
+    /// The name under which this frame's scene is saved.
+    picture: Option<String>,
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.init_resource::<Dialog>();
+    app.add_systems(Update, carry_out.after(AppSystems::Simulate).before(AppSystems::Mirror));
+    app.add_systems(EguiPrimaryContextPass, draw.after(Drawing));
+    app.add_systems(Last, save_scene.after(Painting).run_if(is_awake));
+}
+
+fn carry_out(
+    dialog: ResMut<Dialog>,
+    mut simulation: ResMut<Simulation>,
+    baseline: Res<Baseline>,
+    mut intents: MessageReader<IntentMessage>,
+    mut notices: MessageWriter<Notice>,
+) {
+    let (dialog, world) = (dialog.into_inner(), simulation.world());
+    let shown =
+        (simulation.run, simulation.time.history().current(), world.now(), world.interventions().len());
+    // Keys and the host page can change the run behind the dialog.
+    if dialog.export.is_some() && dialog.made_of != shown && !simulation.playback.playing {
+        (dialog.export, dialog.made_of) = (Some(Export::of(&simulation.source, world)), shown);
+    }
+    for IntentMessage(intent) in intents.read() {
+        match (intent, &dialog.export) {
+            (Intent::Export(ExportIntent::Open), None) => {
+                (dialog.export, dialog.made_of) =
+                    (Some(Export::of(&simulation.source, simulation.world())), shown);
+                dialog.was_playing = std::mem::take(&mut simulation.playback.playing);
+            }
+            (Intent::Export(ExportIntent::Close) | Intent::Dismiss, Some(_)) => {
+                dialog.export = None;
+                simulation.playback.playing |= dialog.was_playing;
+            }
+            (Intent::Export(ExportIntent::CopyCommand), Some(export)) => copy(&export.command()),
+            (&Intent::Export(ExportIntent::Save(file)), Some(export)) => {
+                let name = export.name(file);
+                match (file, export.bytes(file, baseline.view())) {
+                    (_, Err(why)) => drop(notices.write(Notice(format!("{name} can't be made: {why}.")))),
+                    (File::Scene, _) => dialog.picture = Some(name),
+                    (File::ChartsPng, Ok(svg)) => save_as_png(&name, &String::from_utf8_lossy(&svg)),
+                    (_, Ok(bytes)) => save(&name, file.format().1, &bytes),
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+fn draw(
+    mut contexts: EguiContexts,
+    (dialog, baseline, free): (Res<Dialog>, Res<Baseline>, Res<FreeRect>),
+    mut intents: ResMut<PanelIntents>,
+) -> Result {
+    if let (Some(export), Some(_)) = (&dialog.export, free.0) {
+        export_ui(
+            contexts.ctx_mut()?,
+            export,
+            baseline.view().is_some(),
+            dialog.picture.is_some(),
+            &mut intents.0,
+        );
+    }
+    Ok(())
+}
+
+/// The scene's room, and all to its right: captions and the legend lie there.
+fn save_scene(mut dialog: ResMut<Dialog>, free: Res<FreeRect>, window: Single<&Window, With<PrimaryWindow>>) {
+    if let (Some(name), Some(free)) = (dialog.picture.take(), free.0) {
+        let (corner, size) = (free.min / window.size(), free.size() / window.size());
+        shell::save_canvas(&name, &[corner.x, corner.y, 1.0 - corner.x, size.y]);
+    }
+}
