@@ -1,6 +1,7 @@
 //! Hands egui's AccessKit tree to the page, which mirrors it as HTML for screen readers.
 
 mod requests;
+mod tab_stops;
 
 use std::fmt::Write;
 
@@ -30,6 +31,7 @@ pub(crate) struct Announce(pub(crate) Topic, pub(crate) String);
 struct Mirrored {
     at_secs: f64,
     passes_due: u8,
+    tab_stops: tab_stops::TabStops,
 }
 
 #[wasm_bindgen]
@@ -54,6 +56,7 @@ fn prepare(
     let (mut context, mut input) = context.into_inner();
     let ctx = context.get_mut();
     requests::deliver(ctx, &mut input.events);
+    mirrored.tab_stops.before_pass(&mut input.events);
     let acts = |event: &Event| {
         matches!(
             event,
@@ -83,8 +86,12 @@ fn publish(
     let (Some(update), Some(free)) = (output.platform_output.accesskit_update.take(), free.0) else { return };
     let ctx = context.get_mut();
     ctx.disable_accesskit();
-    *mirrored =
-        Mirrored { at_secs: time.elapsed_secs_f64(), passes_due: mirrored.passes_due.saturating_sub(1) };
+    mirrored.at_secs = time.elapsed_secs_f64();
+    mirrored.passes_due = mirrored.passes_due.saturating_sub(1);
+    mirrored.tab_stops.after_pass(&update);
+    if mirrored.tab_stops.is_skipping() {
+        return;
+    }
     let mut regions = regions(ctx, &update);
     regions.push(scene(&simulation, free, ctx.memory(|memory| memory.top_modal_layer().is_some())));
     let mut json = format!(r#"{{"focus":"{}","regions":"#, update.focus.0);

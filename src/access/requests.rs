@@ -35,7 +35,7 @@ pub fn switchyard_control(action: &str, id: &str, value: &str) {
     });
 }
 
-fn stroke(key: Key, modifiers: Modifiers) -> [Event; 2] {
+pub(super) fn stroke(key: Key, modifiers: Modifiers) -> [Event; 2] {
     [true, false].map(|pressed| Event::Key { key, physical_key: None, pressed, repeat: false, modifiers })
 }
 

@@ -67,7 +67,8 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   const visited = await visitReady(t);
   const { page } = visited;
   await visited.key('Tab');
-  assert.equal(await focused(visited), 'button Pause');
+  assert.equal(await focused(visited), 'switch Backfill');
+  await page.getByRole('button', { name: 'Pause' }).focus();
   await page.keyboard.press('Space');
   assert.equal(await focused(visited), 'button Play');
   await page.keyboard.press('Tab');
@@ -77,6 +78,18 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   assert.ok((await tree(visited)).every((node) => node.role !== 'region'), 'nothing behind it can be reached');
   await page.keyboard.press('Escape');
   assert.equal(await focused(visited), 'button Step');
+  await activate(visited, 'button', 'Menu');
+  assert.equal(await focused(visited), 'button New run');
+  await page.keyboard.press('Escape');
+  assert.equal(await focused(visited), 'button Menu');
+  assert.ok((await tree(visited)).every((node) => !node.is.expanded));
+  await page.getByRole('button', { name: 'Fold the dock' }).focus();
+  await visited.frames(3);
+  for (const [key, next] of [['Tab', 'slider'], ['Shift+Tab', 'button Fold']]) {
+    await page.keyboard.press(key);
+    await visited.frames(20);
+    assert.match(await focused(visited), new RegExp(`^${next}`), 'the axes of the charts are no stops');
+  }
   const speed = page.getByRole('slider', { name: 'Speed' });
   await speed.fill('6');
   await visited.until('real time', (state) => state.speed === 1);
@@ -88,6 +101,11 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   assert.match(await focused(visited), /^application/);
   await page.keyboard.press('Space');
   await visited.until('time passes', (state) => state.playing);
+  await activate(visited, 'button', 'Labs');
+  assert.equal(await focused(visited), 'dialog Labs');
+  await activate(visited, 'button', /^1\./);
+  await visited.untilText(/Lab 1/);
+  assert.equal(await focused(visited), 'region What is happening');
   assertNoErrors(visited);
 });
 
@@ -140,7 +158,7 @@ test('projector mode enlarges the page, and clicks still land', async (t) => {
   const visited = await visitReady(t);
   await visited.page.setViewportSize({ width: 1920, height: 1080 });
   await visited.press('Pause');
-  for (const height of [48, 28]) {
+  for (const height of [47, 28]) {
     await visited.press('Menu');
     await visited.press('Projector mode');
     await visited.locate('Play');

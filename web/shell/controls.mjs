@@ -26,26 +26,38 @@ let opener = null;
 export function showControls(json) {
   /** @type {{ focus: string, regions: Item[] }} */
   const { focus, regions } = JSON.parse(json);
+  // For one pass before a modal dialog shows and after it closes, nothing could hold the focus.
+  if (regions.every((region) => 'inert' in region.attributes)) return;
   const active = document.activeElement;
   const hadFocus = stage.contains(active) && document.hasFocus();
-  const region = active?.closest('#controls > *');
-  const dialogBefore = topDialog();
+  const before = { region: active?.closest('#controls > *'), dialog: topDialog(), lab: labCard() };
   following = true;
   mirror(controls, regions);
-  const dialog = topDialog();
-  if (dialog && !dialogBefore) opener = active;
+  const [dialog, lab] = [topDialog(), labCard()];
+  if (dialog && !before.dialog) opener = active;
   const focused = controls.querySelector(`[data-id="${focus}"]`);
-  const opened = dialog !== dialogBefore && !dialog?.contains(focused) && dialog;
-  const closed = !dialog && dialogBefore && opener !== canvas && opener;
-  // A control that has gone or lost the app's focus hands it to its region, where a screen reader can read on.
-  const stays = active === canvas ? canvas : region;
-  const places = usesPointer ? [focused, canvas] : [opened, focused, closed, stays, controls.firstElementChild, canvas];
+  const places = usesPointer ? [focused, canvas] : [
+    dialog !== before.dialog && !dialog?.contains(focused) && dialog,
+    !dialog && !before.lab && lab?.parentElement,
+    focused,
+    !dialog && before.dialog && opener,
+    // A control that has gone hands the focus to its region, where a screen reader can read on.
+    active === canvas ? canvas : before.region,
+    dialog,
+    controls.querySelector('section'),
+    canvas,
+  ];
   const place = places.find((one) => one instanceof Element && one.isConnected && !one.closest('[inert]'));
   const moves = hadFocus && place instanceof HTMLElement && place !== document.activeElement;
   if (moves) place.focus({ preventScroll: true });
   following = false;
   focusPending = false;
-  if (moves && place !== focused && place !== canvas) request('focus', place);
+  // Where the browser's focus has gone its own way, the app's follows.
+  if (moves && place !== focused && (focused || place.matches('button, input'))) request('focus', place);
+}
+
+function labCard() {
+  return controls.querySelector('section > [aria-label="Lab"]');
 }
 
 function topDialog() {

@@ -4,7 +4,7 @@ use egui::{Align, CornerRadius, Label, Layout, Rect, RichText, ScrollArea, Sense
 use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::keymap::key_for;
 use switchyard_view::mark::Mark;
-use switchyard_view::panel_layout::MIDDLE;
+use switchyard_view::panel_layout::WIDE;
 use switchyard_view::raft::RaftView;
 use switchyard_view::scene_state::Thing;
 use switchyard_view::topbar::TopbarView;
@@ -28,6 +28,8 @@ use crate::widgets::{icon_button, medium_font, muted, small, tooltip};
 
 /// From this width on, the tools of a tab have all the room that they want beside the tabs.
 const ROOMY: f32 = 1_120.0;
+/// From this width on they stand beside the tabs at all, which move closer together for it up to `WIDE`.
+const BESIDE: f32 = 790.0;
 
 /// The dock. `view` is none while it is folded.
 pub(crate) fn dock_ui(
@@ -53,7 +55,7 @@ pub(crate) fn dock_ui(
             view,
             TabView::Charts(_) | TabView::Compare(_) | TabView::Invariants(_) | TabView::Selected(_)
         );
-        if body.width() < MIDDLE - 24.0 && has_tools {
+        if bar.width() < BESIDE && has_tools {
             // The tabs take the whole bar there.
             let row = vec2(ui.available_width(), ui.spacing().interact_size.y);
             ui.allocate_ui_with_layout(row, Layout::right_to_left(Align::Center), |ui| {
@@ -82,7 +84,7 @@ fn tab_bar(ui: &mut Ui, tabs: &[Tab], view: Option<&TabView>, topbar: &TopbarVie
     ui.spacing_mut().item_spacing.x = 0.0;
     ui.horizontal_centered(|ui| {
         ui.add_space(8.0);
-        let (wide, roomy) = (ui.available_width() >= MIDDLE, ui.available_width() >= ROOMY);
+        let (wide, roomy) = (ui.max_rect().width() >= BESIDE, ui.available_width() >= ROOMY);
         let room = ui.available_width() - 40.0;
         ScrollArea::horizontal().max_width(room).auto_shrink([true, false]).show_with_keys(ui, |ui| {
             ui.horizontal_centered(|ui| {
@@ -125,7 +127,7 @@ fn tools_ui(ui: &mut Ui, view: &TabView, playing: bool, roomy: bool, out: &mut O
         TabView::Raft(view) => frozen_ui(ui, view, playing, out),
         TabView::Terminal(view) => shortcuts_ui(ui, view, roomy, out),
         TabView::Events(view) => filter_ui(ui, view.filter, out),
-        TabView::Invariants(view) if roomy => drop(ui.label(small(ui, &view.summary))),
+        TabView::Invariants(view) if roomy => drop(ui.add(Label::new(small(ui, &view.summary)).truncate())),
         TabView::Charts(_) | TabView::Compare(_) | TabView::Invariants(_) | TabView::Selected(_) => {}
     }
 }
@@ -138,9 +140,9 @@ fn frozen_ui(ui: &mut Ui, view: &RaftView, playing: bool, out: &mut Outbox) {
             out.send(Intent::Play);
         }
         let words = RichText::new("time is frozen on this message").font(medium_font(12.5));
-        ui.label(words.color(UiColours::of(ui).accent));
+        ui.add(Label::new(words.color(UiColours::of(ui).accent)).truncate());
     } else {
-        ui.label(small(ui, &view.traffic));
+        ui.add(Label::new(small(ui, &view.traffic)).truncate());
     }
 }
 
@@ -153,13 +155,14 @@ fn tab_button(ui: &mut Ui, tab: Tab, open: bool, topbar: &TopbarView, out: &mut 
         .then(|| ui.painter().layout_no_wrap(pending.clone(), medium_font(11.0), colours.muted));
     let sabotaged = tab == Tab::Invariants && topbar.sabotage.is_some();
     let badge = count.as_ref().map_or(if sabotaged { 19.0 } else { 0.0 }, |count| count.size().x + 18.0);
-    let size = vec2(galley.size().x + badge + 22.0, ui.available_height());
+    let padding = if (BESIDE..WIDE).contains(&ui.ctx().content_rect().width()) { 7.0 } else { 11.0 };
+    let size = vec2(galley.size().x + badge + 2.0 * padding, ui.available_height());
     let (rect, response) = ui.allocate_exact_size(size, Sense::click());
     response.widget_info(|| egui::WidgetInfo::selected(egui::WidgetType::Button, true, open, tab.name()));
     if response.hovered() || response.has_focus() {
         ui.painter().rect_filled(rect.shrink2(vec2(2.0, 3.0)), CornerRadius::same(4), colours.panel_alt);
     }
-    let at = pos2(rect.left() + 11.0, rect.center().y - galley.size().y / 2.0);
+    let at = pos2(rect.left() + padding, rect.center().y - galley.size().y / 2.0);
     let right = at.x + galley.size().x;
     ui.painter().galley(at, galley, colour);
     if let Some(count) = count {

@@ -1,6 +1,6 @@
 //! Keys and marks, over everything else.
 
-use egui::{Grid, Modal, RichText, ScrollArea, Ui};
+use egui::{Grid, Label, Modal, RichText, ScrollArea, Ui};
 use switchyard_view::intent::Intent;
 use switchyard_view::{keymap, legend};
 
@@ -15,7 +15,7 @@ use crate::widgets::{card, icon_button, medium_font, muted, strong};
 pub(crate) fn help_ui(ui: &Ui, out: &mut Outbox) {
     let modal = Modal::new(egui::Id::new("help")).frame(card(ui)).show(ui.ctx(), |ui| {
         let room = ui.ctx().content_rect().size();
-        ui.set_width((room.x - 60.0).min(660.0));
+        ui.set_width((room.x - 60.0).min(740.0));
         ui.horizontal(|ui| {
             ui.label(strong("Keys and marks", 16.0)).heading();
             ui.with_layout(egui::Layout::right_to_left(egui::Align::Center), |ui| {
@@ -49,7 +49,7 @@ fn keys(ui: &mut Ui) {
     Grid::new("keys").num_columns(2).spacing([14.0, 3.0]).min_row_height(18.0).show(ui, |ui| {
         for row in &keymap::ROWS {
             ui.label(RichText::new(row.key.label()).font(medium_font(13.0)));
-            ui.label(muted(ui, row.words));
+            ui.add(Label::new(muted(ui, row.words)).wrap());
             ui.end_row();
         }
     });
@@ -60,25 +60,25 @@ fn rest(ui: &mut Ui) {
     Grid::new("camera").num_columns(2).spacing([14.0, 3.0]).min_row_height(18.0).show(ui, |ui| {
         for (key, words) in keymap::CAMERA.into_iter().chain(keymap::PANELS) {
             ui.label(RichText::new(key).font(medium_font(13.0)));
-            ui.label(muted(ui, words));
+            ui.add(Label::new(muted(ui, words)).wrap());
             ui.end_row();
         }
     });
     ui.add_space(10.0);
     for (mark, words) in legend::MARKS {
         ui.horizontal(|ui| {
-            ui.set_height(18.0);
+            ui.set_min_height(18.0);
             mark_ui(ui, mark);
-            ui.label(muted(ui, words));
+            ui.add(Label::new(muted(ui, words)).wrap());
         });
     }
     ui.add_space(10.0);
     ui.label(RichText::new("Messages, when time is slow or stands still").font(medium_font(13.0))).heading();
     for (kind, words) in legend::MESSAGES {
         ui.horizontal(|ui| {
-            ui.set_height(18.0);
+            ui.set_min_height(18.0);
             message_shape_ui(ui, kind);
-            ui.label(muted(ui, words));
+            ui.add(Label::new(muted(ui, words)).wrap());
         });
     }
     ui.add_space(10.0);

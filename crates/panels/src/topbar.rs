@@ -31,6 +31,7 @@ const FULL: f32 = 1_260.0;
 const ROOMY: f32 = 1_100.0;
 /// From this one on, for words on "Same start again", the logo and milliseconds.
 const SPACIOUS: f32 = 880.0;
+const LABS_WIDTH: f32 = 46.0;
 
 /// The bar.
 pub(crate) fn topbar_ui(ui: &mut Ui, view: &TopbarView, out: &mut Outbox) {
@@ -55,17 +56,24 @@ pub(crate) fn topbar_ui(ui: &mut Ui, view: &TopbarView, out: &mut Outbox) {
         }
         clock(ui, view, width);
         ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
-            more_menu(ui, view, narrow, out);
-            let help = Intent::ToggleHelp;
-            if width >= FULL
-                && icon_button(ui, Icon::Help, false, &tooltip("Keys and marks", &help)).clicked()
-            {
-                out.send(help);
-            }
-            labs(ui, out);
+            end_buttons(ui, view, width, out);
             ui.add_space(if narrow { 3.0 } else { 8.0 });
             figures_ui(ui, view, narrow);
         });
+    });
+}
+
+/// Laid out from the left, which is the order of Tab.
+fn end_buttons(ui: &mut Ui, view: &TopbarView, width: f32, out: &mut Outbox) {
+    let icon = ui.spacing().interact_size.y + ui.spacing().item_spacing.x;
+    let size = vec2(LABS_WIDTH + if width >= FULL { 2.0 * icon } else { icon }, ui.available_height());
+    ui.allocate_ui_with_layout(size, Layout::left_to_right(Align::Center), |ui| {
+        labs(ui, out);
+        let help = Intent::ToggleHelp;
+        if width >= FULL && icon_button(ui, Icon::Help, false, &tooltip("Keys and marks", &help)).clicked() {
+            out.send(help);
+        }
+        more_menu(ui, view, width < MIDDLE, out);
     });
 }
 
@@ -130,7 +138,7 @@ fn paint_round_arrow(ui: &Ui, middle: egui::Pos2) {
 /// Blue, since gold is for the one act that the page asks for.
 fn labs(ui: &mut Ui, out: &mut Outbox) {
     let colours = UiColours::of(ui);
-    let button = Button::new(strong("Labs", 13.5)).min_size(vec2(44.0, 0.0));
+    let button = Button::new(strong("Labs", 13.5)).min_size(vec2(LABS_WIDTH, 0.0));
     let button = button.fill(mix(colours.panel, colours.info, 0.22)).stroke(Stroke::new(1.0, colours.info));
     let about = "Guided experiments of three minutes: predict, try, compare";
     send_on_click(ui.add(button), about, Intent::Lab(LabIntent::ShowList), out);

@@ -1,7 +1,7 @@
 //! How much the whole page is enlarged: for the visitor's text size, and in projector mode.
 
 /// Projector mode enlarges until the page is this wide or this high, in logical pixels: the card and an open dock still fit.
-const PROJECTED: (f32, f32) = (1_120.0, 600.0);
+const PROJECTED: (f32, f32) = (1_152.0, 640.0);
 /// The panels need this width.
 const NARROWEST: f32 = 320.0;
 
@@ -19,9 +19,9 @@ mod tests {
     fn the_page_grows_as_far_as_its_panels_fit() {
         for (size, text_size, projector, logical_width) in [
             ((1_920.0, 1_080.0), 1.0, false, 1_920.0),
-            ((1_920.0, 1_080.0), 1.0, true, 1_120.0),
-            ((3_840.0, 2_160.0), 1.0, true, 1_120.0),
-            ((1_920.0, 900.0), 1.0, true, 1_280.0),
+            ((1_920.0, 1_080.0), 1.0, true, 1_152.0),
+            ((3_840.0, 2_160.0), 1.0, true, 1_152.0),
+            ((1_920.0, 960.0), 1.0, true, 1_280.0),
             ((1_920.0, 1_080.0), 2.0, true, 960.0),
             ((800.0, 450.0), 1.0, true, 800.0),
             ((390.0, 844.0), 2.0, false, 320.0),

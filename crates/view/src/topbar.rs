@@ -9,6 +9,7 @@ use crate::words::{clock, clock_millis, counted, day, grouped, percent, span, un
 
 /// From this share of the requested speed on, the reached one is not worth a word.
 const KEEPS_UP: f64 = 0.85;
+const LAST_KNOWN: &str = "last known";
 
 /// A figure with its name and its definition, which is shown on hover.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -90,7 +91,7 @@ impl TopbarView {
                     grouped(counts.pending.into()),
                     grouped(counts.finished.into())
                 ),
-                label: if world.leader().is_some() { "running / waiting / done" } else { "last known" },
+                label: if world.leader().is_some() { "running / waiting / done" } else { LAST_KNOWN },
                 about: "Jobs by what is committed: started and not ended; waiting; ended. Without a leader nothing is committed, \
                         whatever becomes of them."
                     .to_owned(),
@@ -108,6 +109,20 @@ impl TopbarView {
             captions: false,
             projector: false,
         }
+    }
+}
+
+/// A figure as it is read aloud: each number beside its name.
+pub fn spoken(value: &str, label: &str) -> String {
+    if !value.starts_with(|c: char| c.is_ascii_digit()) {
+        return format!("{label}: {}", value.replace(" ·", ","));
+    }
+    match value.split(" / ").collect::<Vec<_>>()[..] {
+        [running, waiting, done] => {
+            let what = if label == LAST_KNOWN { "Jobs, last known" } else { "Jobs" };
+            format!("{what}: {running} running, {waiting} waiting, {done} done")
+        }
+        _ => format!("{value} {label}"),
     }
 }
 
@@ -188,6 +203,7 @@ mod tests {
         assert_eq!(view.utilisation.value, "75.0 %");
         assert!(view.utilisation.about.ends_with("24 of 32."));
         assert_eq!(view.jobs.value, "1 / 1 / 0");
+        assert_eq!(spoken(&view.jobs.value, view.jobs.label), "Jobs: 1 running, 1 waiting, 0 done");
         assert_eq!((view.clock.as_str(), view.day.as_str()), ("00:01:00", "day 1"));
         assert_eq!(view.fleet, "2 racks, 32 GPUs");
         assert_eq!(view.reached, "1 min per second");

@@ -41,8 +41,18 @@ impl Item {
         item.set("aria-disabled", (node.is_disabled() && !is_text).then_some("true"));
         let toggled = node.toggled().map(|toggled| if toggled == Toggled::True { "true" } else { "false" });
         item.set(if role == "button" { "aria-pressed" } else { "aria-checked" }, toggled);
+        let is_read_only = item.is_text() || role == "img";
+        item.set("tabindex", (is_read_only && node.supports_action(Action::Focus)).then_some("-1"));
         item.set_value(node);
         Some(item)
+    }
+
+    pub(super) fn is_text(&self) -> bool {
+        matches!(self.role, "text" | "paragraph" | "heading")
+    }
+
+    pub(super) fn is_usable(&self) -> bool {
+        !self.is_text() && self.attributes.iter().all(|(name, _)| *name != "aria-disabled")
     }
 
     fn set_value(&mut self, node: &Node) {

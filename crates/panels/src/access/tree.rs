@@ -8,8 +8,7 @@ use egui::{Context, Id, LayerId, Order, Rect, WidgetRect};
 use super::Item;
 
 /// The id of each area and the name of its region, in reading order. `OTHERS` are named by their first heading.
-const REGIONS: [(&str, &str); 12] = [
-    ("lab", "Lab"),
+const REGIONS: [(&str, &str); 11] = [
     ("card", "What is happening"),
     ("strip", "What is happening"),
     ("coach", "Try this"),
@@ -34,7 +33,7 @@ pub fn regions(ctx: &Context, update: &TreeUpdate) -> Vec<Item> {
     };
     ctx.viewport(|viewport| {
         for (layer, widgets) in viewport.prev_pass.widgets.layers() {
-            if layer.order == Order::Foreground {
+            if layer.order == Order::Foreground && !widgets.is_empty() {
                 tree.popups.push((layer.id, None));
             }
             for widget in widgets {
@@ -61,6 +60,10 @@ pub fn regions(ctx: &Context, update: &TreeUpdate) -> Vec<Item> {
     let mut regions: Vec<(usize, Item)> = Vec::new();
     for (layer, items) in layers {
         let (rank, region) = tree.region(ctx, layer, by_lines(items));
+        // In its first pass a dialog is only measured, with all controls disabled.
+        if region.role == "dialog" && !region.children.iter().any(Item::is_usable) {
+            continue;
+        }
         regions.insert(regions.partition_point(|(other, _)| *other <= rank), (rank, region));
     }
     regions.into_iter().map(|(_, region)| region).collect()
@@ -105,7 +108,7 @@ impl Tree<'_> {
                 .map(|((_, name), rank)| (rank, *name))
         };
         let heading = children.iter().find(|item| item.role == "heading").map(|item| item.name.as_str());
-        let has_controls = children.iter().any(|item| !matches!(item.role, "text" | "paragraph" | "heading"));
+        let has_controls = children.iter().any(|item| !item.is_text());
         let popup = self.popups.iter().find(|(popup, _)| has_controls && *popup == layer.id);
         let (role, (rank, name)) = match (listed(layer.id), popup) {
             (Some(known), _) => ("region", known),

@@ -2,7 +2,7 @@
 
 use egui::{Color32, Ui};
 use switchyard_view::mark::Mark;
-use switchyard_view::topbar::{Figure, TopbarView};
+use switchyard_view::topbar::{self, Figure, TopbarView};
 
 use crate::access::Accessible;
 use crate::marks::mark_ui;
@@ -78,7 +78,7 @@ pub(super) fn figures_ui(ui: &mut Ui, view: &TopbarView, narrow: bool) {
             _ => bar_rule(ui, 26.0),
         }
         let Entry { value, label, about, mark, colour } = entry;
-        figure(ui, (value, strong_font(15.0)), colour, label, about).reads(|| format!("{value} {label}"));
+        figure(ui, (value, strong_font(15.0)), colour, label, about).reads(|| topbar::spoken(value, label));
         if let Some(mark) = mark {
             mark_ui(ui, mark);
         }

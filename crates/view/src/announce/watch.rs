@@ -52,7 +52,8 @@ fn topic(event: &Event) -> Option<Topic> {
             Some(Topic::Act)
         }
         Event::Answered { .. } | Event::Regrouped { .. } => Some(Topic::Answer),
-        Event::LeaderElected { .. } => Some(Topic::Leader),
+        // Every run begins with an election.
+        Event::LeaderElected { term, .. } => (*term > 1).then_some(Topic::Leader),
         Event::LeaderStoodDown { .. } => None,
         event => is_news(event).then_some(Topic::Trouble),
     }
