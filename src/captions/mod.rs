@@ -117,7 +117,11 @@ fn narrate(
         let viewing =
             Viewing { speed: playback.playing.then_some(playback.pace), most, only_urgent: is_busy };
         let chosen = hovered.0.or(selected.thing());
-        let ring = baseline.view().and_then(|view| ring_caption(&ringed, &view.label, chosen, world.now()));
+        let compared = baseline.view().filter(|_| captions.narrator.phases().is_none());
+        if compared.is_none() {
+            captions.narrator.forget(Topic::Baseline);
+        }
+        let ring = compared.and_then(|view| ring_caption(&ringed, &view.label, chosen, world.now()));
         for new in captions.narrator.update(world, viewing, ring, wall_secs) {
             if new.is_spoken() {
                 spoken.write(Captioned(new.text()));

@@ -5,6 +5,7 @@ use switchyard_view::layout::labels::LabelKind;
 use switchyard_view::mark::Mark;
 use switchyard_view::scene_state::Health;
 
+use crate::legend::painted_legend;
 use crate::marks::paint_mark;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
@@ -76,7 +77,8 @@ fn words(painter: &Painter, label: &ScreenLabel, font: egui::FontId, colour: Col
 fn beside(painter: &Painter, free: Rect, label: &ScreenLabel, align: Align2, colours: &UiColours) {
     let galley = painter.layout_no_wrap(label.words.clone(), medium_font(11.5), colours.muted);
     let rect = align.anchor_size(label.at, galley.size());
-    if free.contains_rect(rect) {
+    if free.contains_rect(rect) && painted_legend(painter.ctx()).is_none_or(|legend| !legend.intersects(rect))
+    {
         painter.galley(rect.min, galley, colours.muted);
     }
 }

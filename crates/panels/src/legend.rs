@@ -30,7 +30,7 @@ fn count(view: &LegendView) -> usize {
 }
 
 /// In a scene that is narrower than this the legend is, too, or it would lie on the queue.
-const ROOMY: f32 = 760.0;
+const ROOMY: f32 = 1_000.0;
 /// Marks stand in a row of their own above the colours.
 const MARK: f32 = 84.0;
 

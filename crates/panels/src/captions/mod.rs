@@ -22,7 +22,7 @@ use crate::ui_colours::UiColours;
 const IMPROVE_SECS: f64 = 0.5;
 
 /// A scene that is narrower than this has floor above and below the yard, and none beside it.
-const UPRIGHT: f32 = 500.0;
+const UPRIGHT: f32 = 560.0;
 
 /// What is to be drawn, in egui's points.
 pub struct CaptionsView<'a> {

@@ -23,7 +23,7 @@ struct Subject {
 
 impl Subject {
     fn of(world: &World, nodes: &[NodeId]) -> Option<Self> {
-        let (fleet, thing) = (world.fleet(), Thing::Node(*nodes.first()?));
+        let (fleet, thing) = (world.fleet(), Thing::Node(*nodes.last()?));
         let (name, is_one) = match fleet.racks().iter().find(|rack| nodes.len() > 1 && *rack.nodes == *nodes)
         {
             Some(rack) => (format!("Rack {}", rack_name(rack.id)), true),
@@ -70,14 +70,15 @@ pub(super) fn cut_off_nodes(world: &World, deciders: &[ReplicaId]) -> Option<Cap
     let (nodes, agents): (Vec<NodeId>, Vec<&Agent>) = apart.unzip();
     let Subject { name, thing, is, it, its } = Subject::of(world, &nodes)?;
     let busy = || agents.iter().filter(|agent| agent.running().next().is_some());
-    let state = if deciders.is_empty() { "without a leader" } else { "cut off" };
+    let (state, doubt) =
+        if deciders.is_empty() { ("without a leader", "") } else { ("cut off", "Silent is not dead. ") };
     let lease = span(world.timing().lease());
     let (mark, title, body) = if busy().next().is_some() {
         let end = busy().filter_map(|agent| agent.lease_until()).max();
         let body = match end.filter(|_| !is_broken(world, Sabotage::AgentsFenceThemselves)) {
             Some(end) if end >= world.now() => {
                 let end = moment(end, world.now());
-                format!("Silent is not dead. After {lease} without an answer {it} must stop them: by {end}.")
+                format!("{doubt}After {lease} without an answer {it} must stop them: by {end}.")
             }
             Some(_) => format!("After {lease} without an answer {it} must stop them."),
             None => "The rule that would stop them is switched off.".to_owned(),
@@ -98,7 +99,7 @@ pub(super) fn requeued(world: &World, job: JobId, node: NodeId, evidence: Eviden
     let (title, body) = match evidence {
         Evidence::LeaseEnded { at } if lease_rules_were_kept(world) => {
             let at = moment(at, world.now());
-            let body = "The leader waited that long so that no job runs twice.";
+            let body = "Any sooner, and it might have run twice.";
             (
                 format!("{name} must have stopped by {at}, so job {job} can safely start again."),
                 body.to_owned(),

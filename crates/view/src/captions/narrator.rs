@@ -14,6 +14,8 @@ const NEWS_WAITS_SECS: f64 = 15.0;
 /// Routine news is dropped sooner, and comes only after the scene was quiet for a while.
 const ROUTINE_WAITS_SECS: f64 = 2.0;
 const QUIET_SECS: f64 = 5.0;
+/// The last phase of an election is shown this long.
+const LAST_PHASE_SECS: f64 = 3.5;
 /// After a jump in time, what happened this shortly before is told.
 const RECENT: SimDuration = SimDuration::from_secs(2);
 
@@ -120,6 +122,11 @@ impl Narrator {
         self.entries.iter_mut().for_each(|entry| entry.is_shown = false);
     }
 
+    /// Drops the captions of a topic, read or not.
+    pub fn forget(&mut self, topic: Topic) {
+        self.entries.retain(|entry| entry.caption.topic != topic);
+    }
+
     pub fn shown(&self) -> impl Iterator<Item = &Caption> {
         self.entries.iter().filter(|entry| entry.is_shown).map(|entry| &entry.caption)
     }
@@ -198,10 +205,11 @@ impl Narrator {
         }
     }
 
-    /// An election that was followed step by step shows its last phase as long as its result is told.
+    /// An election that was followed step by step shows its last phase beside its result.
     fn last_phase(&self, world: &World) -> Option<Phases> {
         self.phases.as_ref()?;
-        self.shown().find(|caption| caption.topic == Topic::Election)?;
+        let is_result = |entry: &&Entry| entry.is_shown && entry.caption.topic == Topic::Election;
+        self.entries.iter().find(is_result).filter(|entry| entry.shown_secs < LAST_PHASE_SECS)?;
         let Quorum::Led(leader) = Quorum::of(world) else { return None };
         Some(Phases::new(world, Some(leader), 3))
     }

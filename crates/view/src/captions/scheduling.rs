@@ -113,10 +113,14 @@ pub fn ring_caption(
     chosen: Option<Thing>,
     now: SimTime,
 ) -> Option<Caption> {
-    let (block, at) =
-        ringed.iter().find(|(block, _)| chosen == Some(Thing::Job(block.job))).or(ringed.first())?;
+    let chosen = ringed.iter().find(|(block, _)| chosen == Some(Thing::Job(block.job)));
+    // Not at the first in line, which has a caption of its own.
+    let (block, _) = chosen.or(ringed.get(ringed.len() * 2 / 3))?;
     let title = format!("Ringed: started by now, {label}.");
-    let body = format!("Job {} started {} in that run.", block.job, minute(*at, now));
+    let body = match chosen {
+        Some((_, at)) => format!("Job {} started {} in that run.", block.job, minute(*at, now)),
+        None => "Point at one to see when.".to_owned(),
+    };
     let anchor = Anchor::Point(block.pose().world(glam::Vec3::Z * block.ring_radii().y));
     let caption = Caption::new(Topic::Baseline, Thing::Job(block.job), &title, &body);
     Some(Caption { anchor, ..caption.with_lifetime(Lifetime::Lasting) })

@@ -117,7 +117,7 @@ fn of_change(world: &World, Record { at, event }: &Record, deciders: &[ReplicaId
         Event::BackfillSet(on) => Some(scheduling::backfill_set(world, on)),
         Event::GpusChanged { node, .. } => Some(as_told(Topic::NodeNews, Thing::Node(node))),
         // The first reports of a run are no news.
-        Event::NodeUp(_) if at.as_micros() <= world.timing().suspect_micros => None,
+        Event::NodeUp(_) if at.since(world.began()).as_micros() <= world.timing().suspect_micros => None,
         Event::NodeUp(node)
         | Event::NodeSuspect(node)
         | Event::NodeDown(node)

@@ -258,7 +258,8 @@ fn only_waiting_jobs_are_ringed() {
     let world = backfill(30);
     let scene = SceneBuilder::new(world.jobs()).scene(&world, false);
     let rings = ringed(&scene, &[(JobId(1), SimTime::ZERO), (JobId(2), SimTime::from_secs(130))]);
-    let caption = ring_caption(&rings, "with backfill", Some(Thing::Job(JobId(1))), world.now()).unwrap();
+    assert_eq!(rings.len(), 1);
+    let caption = ring_caption(&rings, "with backfill", Some(Thing::Job(JobId(2))), world.now()).unwrap();
     assert_eq!(caption.text(), "Ringed: started by now, with backfill. Job 2 started 00:02 in that run.");
 }
 
