@@ -10,7 +10,10 @@ use bevy::window::{WindowOccluded, WindowResolution};
 use bevy::winit::WinitPlugin;
 use tracing_wasm::WASMLayerConfigBuilder;
 
-use crate::{camera, driver, input, panels, redraw, render, scene, theme, web};
+use crate::{
+    access, baseline, camera, captions, compare, driver, export, input, labs, panels, redraw, render, scene,
+    theme, web,
+};
 
 /// The order of a frame.
 #[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -69,6 +72,8 @@ pub(crate) fn run() {
     );
     app.add_plugins((theme::plugin, render::plugin, scene::plugin, camera::plugin, driver::plugin));
     app.add_plugins((input::plugin, panels::plugin, web::plugin, redraw::plugin));
+    app.add_plugins((baseline::plugin, compare::plugin, labs::plugin, captions::plugin));
+    app.add_plugins((export::plugin, access::plugin));
     app.run();
 }
 

@@ -6,13 +6,25 @@
 )]
 
 #[cfg(target_arch = "wasm32")]
+mod access;
+#[cfg(target_arch = "wasm32")]
 mod app;
+#[cfg(target_arch = "wasm32")]
+mod baseline;
 #[cfg(target_arch = "wasm32")]
 mod camera;
 #[cfg(target_arch = "wasm32")]
+mod captions;
+#[cfg(target_arch = "wasm32")]
+mod compare;
+#[cfg(target_arch = "wasm32")]
 mod driver;
 #[cfg(target_arch = "wasm32")]
+mod export;
+#[cfg(target_arch = "wasm32")]
 mod input;
+#[cfg(target_arch = "wasm32")]
+mod labs;
 #[cfg(target_arch = "wasm32")]
 mod panels;
 #[cfg(target_arch = "wasm32")]
@@ -25,6 +37,8 @@ mod scene;
 mod theme;
 #[cfg(target_arch = "wasm32")]
 mod web;
+#[cfg(target_arch = "wasm32")]
+mod worker;
 
 /// The simulation allocates a lot, and the allocator that comes with Rust for browsers is a slow one.
 #[cfg(target_arch = "wasm32")]
@@ -38,7 +52,10 @@ mod arena;
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    app::run();
+    // A web worker runs this module too, and only answers requests.
+    if web_sys::window().is_some() {
+        app::run();
+    }
 }
 
 #[cfg(not(target_arch = "wasm32"))]

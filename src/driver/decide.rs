@@ -1,17 +1,18 @@
 //! Carries out the intents that concern world, playback, selection and camera. `panels` applies those for the page.
 
 use bevy::prelude::*;
-use switchyard_sim::{Command, Event, World as SimWorld};
-use switchyard_view::events::sentence;
+use switchyard_sim::{Command, Intervention, World as SimWorld};
+use switchyard_view::baseline::act_name;
 use switchyard_view::intent::Intent;
 use switchyard_view::intent_error::IntentError;
 use switchyard_view::resolve::{Action, Situation, resolve};
 use switchyard_view::selection;
-use switchyard_view::words::clock;
 
 use super::playback::run_to;
 use super::{IntentMessage, Notice, Simulation, new_run};
 use crate::camera::LookAt;
+use crate::labs::Labs;
+use crate::panels::Page;
 use crate::scene::Selected;
 use crate::web;
 
@@ -22,9 +23,16 @@ pub(super) fn decide(
     mut selected: ResMut<Selected>,
     mut look: MessageWriter<LookAt>,
     mut notices: MessageWriter<Notice>,
+    (labs, page): (Res<Labs>, Res<Page>),
 ) {
     for IntentMessage(intent) in intents.read() {
-        if let Err(error) = carry_out(intent, &mut simulation, &mut selected, &mut look, &mut notices) {
+        // A lab starts again by itself.
+        if *intent == Intent::SameStartAgain && labs.view().is_some() {
+            continue;
+        }
+        if let Err(error) =
+            carry_out(intent, page.0.captions(), &mut simulation, &mut selected, &mut look, &mut notices)
+        {
             notices.write(Notice(error.to_string()));
         }
     }
@@ -32,14 +40,14 @@ pub(super) fn decide(
 
 fn carry_out(
     intent: &Intent,
+    captions: bool,
     simulation: &mut Simulation,
     selected: &mut ResMut<Selected>,
     look: &mut MessageWriter<LookAt>,
     notices: &mut MessageWriter<Notice>,
 ) -> Result<(), IntentError> {
     if let Some(next) = new_run::requested(intent, simulation)? {
-        new_run::replace(simulation, next);
-        selected.0.clear();
+        new_run::replace(simulation, next, selected);
         return Ok(());
     }
     let world = simulation.world();
@@ -53,6 +61,7 @@ fn carry_out(
         Intent::Home => drop(look.write(LookAt::Home)),
         Intent::ColourBy(by) => simulation.scene_builder.colour_by(*by),
         Intent::OpenFilePicker => web::pick_file(),
+        Intent::SwapBaseline => simulation.swap_baseline()?,
         Intent::CloseImport => simulation.import = None,
         _ => {
             let (playing, speed) = (simulation.playback.playing, simulation.playback.speed);
@@ -61,7 +70,16 @@ fn carry_out(
             {
                 act(simulation, action, notices);
             }
-            if *intent == Intent::KillLeader && simulation.playback.slow_down(simulation.time.world()) {
+            let may_depose = matches!(
+                intent,
+                Intent::KillLeader
+                    | Intent::Kill(_)
+                    | Intent::KillOrRestartSelected
+                    | Intent::Partition(_)
+                    | Intent::CutSelected
+            );
+            // Captions tell of the election by themselves.
+            if may_depose && simulation.playback.slow_down(simulation.time.world()) && !captions {
                 notices.write(Notice("Slow motion, until the others have elected a new leader.".to_owned()));
             }
         }
@@ -80,14 +98,13 @@ fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<
                 }
             }
             if past && simulation.time.is_live() {
-                let words =
-                    "Another course of events begins here. The old one is kept: choose it beside the tape.";
+                let words = "Another timeline begins here. The old one is kept: choose it beside the tape.";
                 notices.write(Notice(words.to_owned()));
             }
         }
         Action::Seek(at) => {
             simulation.time.seek(at);
-            simulation.playback.ended = false;
+            (simulation.playback.ended, simulation.playback.seek) = (false, None);
         }
         Action::GoLive => simulation.time.go_live(),
         Action::SwitchBranch(branch) => simulation.time.switch_to(branch),
@@ -104,6 +121,6 @@ fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<
 
 /// What a course of events is called that begins with this intervention.
 fn branch_name(world: &SimWorld, command: &Command) -> String {
-    let intervention = sentence(world, &Event::Intervened(command.clone()));
-    format!("{} {intervention}", clock(world.now()))
+    let [name, _] = act_name(world.fleet(), &[Intervention { at: world.now(), command: command.clone() }]);
+    name
 }

@@ -3,11 +3,17 @@
 use std::cell::RefCell;
 
 use bevy::prelude::*;
+use switchyard_sim::Scenario;
 use switchyard_view::import::Import;
+use switchyard_view::intent::{Intent, Tab};
+use switchyard_view::run_source::TraceFile;
+use switchyard_view::scenario_file;
 use switchyard_view::slurm_conf::SlurmConfImport;
-use switchyard_workload::{ReadOptions, read};
+use switchyard_workload::read;
 
-use super::{Notice, Simulation};
+use super::{IntentMessage, Notice, Simulation, new_run};
+use crate::labs;
+use crate::scene::Selected;
 
 thread_local! {
     static OFFERED: RefCell<Vec<(String, Vec<u8>)>> = const { RefCell::new(Vec::new()) };
@@ -18,9 +24,42 @@ pub(crate) fn offer_file(name: String, bytes: Vec<u8>) {
     OFFERED.with_borrow_mut(|offered| offered.push((name, bytes)));
 }
 
-pub(super) fn take_files(mut simulation: ResMut<Simulation>, mut notices: MessageWriter<Notice>) {
+/// `scenario` is one that was dropped before the trace that it names.
+pub(super) fn take_files(
+    mut simulation: ResMut<Simulation>,
+    mut selected: ResMut<Selected>,
+    mut scenario: Local<Option<Scenario>>,
+    mut notices: MessageWriter<Notice>,
+    mut intents: MessageWriter<IntentMessage>,
+) {
     for (file, bytes) in OFFERED.take() {
-        take_file(file, &bytes, &mut simulation, &mut notices);
+        if labs::offer(&file, &bytes) {
+            continue;
+        }
+        let read = scenario_file::read(&file, &bytes);
+        let is_scenario = read.is_some();
+        match read {
+            Some(read) => *scenario = read.map_err(|why| notices.write(Notice(why))).ok(),
+            None => take_file(file, &bytes, &mut simulation, &mut notices),
+        }
+        match scenario.as_ref().map(|scenario| scenario_file::source(scenario, simulation.trace.as_ref())) {
+            Some(Ok(source)) => {
+                *scenario = None;
+                let (speed, name) = (scenario_file::speed(&source.scenario), source.scenario.name.clone());
+                match new_run::scenario_file(source) {
+                    Ok(next) => {
+                        new_run::replace(&mut simulation, next, &mut selected);
+                        let setup =
+                            speed.map(Intent::SetSpeed).into_iter().chain([Intent::OpenTab(Tab::Events)]);
+                        intents.write_batch(setup.map(IntentMessage));
+                        notices.write(Notice(format!("Playing the scenario \"{name}\".")));
+                    }
+                    Err(error) => drop(notices.write(Notice(error.to_string()))),
+                }
+            }
+            Some(Err(missing)) if is_scenario => drop(notices.write(Notice(missing))),
+            Some(Err(_)) | None => {}
+        }
     }
 }
 
@@ -37,8 +76,10 @@ fn take_file(file: String, bytes: &[u8], simulation: &mut Simulation, notices: &
         }
         return;
     }
-    // A damaged row is no reason to refuse the others; the report counts them and shows the first.
-    let outcome = read(&file, bytes, &ReadOptions { skip_damaged: true, ..ReadOptions::default() });
+    let outcome = read(&file, bytes, &TraceFile::options());
+    if outcome.is_ok() {
+        simulation.trace = Some(TraceFile { name: file.as_str().into(), bytes: bytes.into() });
+    }
     let import = Import::new(file, outcome, simulation.slurm_conf.as_ref());
     notices.write(Notice(import.news()));
     simulation.import = Some(import);

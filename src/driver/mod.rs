@@ -6,29 +6,40 @@ mod frame;
 mod intake;
 mod new_run;
 mod playback;
+mod swap;
 
 use bevy::prelude::*;
 use switchyard_model::SimTime;
-use switchyard_sim::{Scenario, World as SimWorld};
+use switchyard_sim::World as SimWorld;
+use switchyard_view::baseline::Swap;
 use switchyard_view::colouring::Colouring;
 use switchyard_view::import::Import;
 use switchyard_view::intent::Intent;
+use switchyard_view::intent_error::IntentError;
 use switchyard_view::layout::racks::has_far_racks;
+use switchyard_view::run_source::{RunSource, TraceFile};
 use switchyard_view::scene_builder::SceneBuilder;
-use switchyard_view::sizes::page_scenario;
 use switchyard_view::slurm_conf::SlurmConfImport;
 use switchyard_view::summary::RunSummary;
 use switchyard_view::timeline::Timeline;
 
 pub(crate) use check_cost::CheckCost;
 pub(crate) use intake::offer_file;
+pub(crate) use new_run::imported_source;
 pub(crate) use playback::Playback;
 
 use crate::app::AppSystems;
 use crate::scene::CurrentScene;
 
-/// The seed of the first screen.
-const FIRST_SEED: u64 = 5;
+/// Starts another run, before this frame's intents are carried out.
+#[derive(Message, Clone, Debug)]
+pub(crate) struct StartRun {
+    pub(crate) source: RunSource,
+    /// The world runs as fast as it can up to this moment.
+    pub(crate) at: SimTime,
+    /// Whether time stops there.
+    pub(crate) paused: bool,
+}
 
 /// A visitor's intent, from a key, a panel, the scene or the host page.
 #[derive(Message, Clone, Debug, PartialEq)]
@@ -43,16 +54,24 @@ pub(crate) struct Notice(pub(crate) String);
 pub(crate) struct Simulation {
     /// The world with its past, and which moment is shown.
     pub(crate) time: Timeline,
+    /// Counts the runs of this visit.
+    pub(crate) run: u64,
     /// What the run was made from.
-    pub(crate) scenario: Scenario,
-    /// The yard of how many nodes it is, if it is one that can be made again; `Some(None)` is the usual one.
-    pub(crate) yard: Option<Option<u32>>,
+    pub(crate) source: RunSource,
+    /// Whether that is a scenario file that was dropped.
+    pub(crate) is_scenario_file: bool,
+    /// The moment at which it was first shown.
+    opened_at: SimTime,
+    /// The courses that changed places last.
+    swap: Option<Swap>,
     /// What came out of the run that this one repeats.
     pub(crate) previous: Option<RunSummary>,
     /// How time passes.
     pub(crate) playback: Playback,
     /// The last file that was opened, until its report is put away.
     pub(crate) import: Option<Import>,
+    /// The last trace that could be read.
+    pub(crate) trace: Option<TraceFile>,
     /// The last `slurm.conf` that was dropped.
     pub(crate) slurm_conf: Option<SlurmConfImport>,
     /// What the picture needs to remember.
@@ -60,18 +79,23 @@ pub(crate) struct Simulation {
 }
 
 impl Simulation {
-    fn new(scenario: Scenario, world: SimWorld, yard: Option<Option<u32>>) -> Self {
+    fn new(source: RunSource) -> Result<Self, IntentError> {
+        let world = source.world().map_err(IntentError::CannotRun)?;
         let scene_builder = SceneBuilder::new(world.jobs());
-        Simulation {
+        Ok(Simulation {
+            opened_at: world.now(),
             time: Timeline::new(world),
-            scenario,
-            yard,
+            run: 0,
+            is_scenario_file: false,
+            swap: None,
+            source,
+            trace: None,
             previous: None,
             playback: Playback::default(),
             import: None,
             slurm_conf: None,
             scene_builder,
-        }
+        })
     }
 
     /// The world at the moment that is shown.
@@ -81,18 +105,17 @@ impl Simulation {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    let scenario = page_scenario(FIRST_SEED);
     // The first screen's scenario is the project's own, and a test runs it: if it can't be built there is no page.
-    match SimWorld::from_scenario(&scenario, None) {
-        Ok((world, _)) => app.insert_resource(Simulation::new(scenario, world, Some(None))),
+    match new_run::first() {
+        Ok(simulation) => app.insert_resource(simulation),
         Err(error) => {
             error!("the first screen's scenario can't be run: {error}");
             return;
         }
     };
-    app.add_message::<IntentMessage>().add_message::<Notice>();
+    app.add_message::<IntentMessage>().add_message::<Notice>().add_message::<StartRun>();
     app.add_systems(Update, intake::take_files.in_set(AppSystems::Input));
-    app.add_systems(Update, decide::decide.in_set(AppSystems::Decide));
+    app.add_systems(Update, (new_run::start, decide::decide).chain().in_set(AppSystems::Decide));
     app.init_resource::<CheckCost>();
     app.add_plugins(frame::plugin);
     app.add_systems(
@@ -107,8 +130,7 @@ struct Source {
     steps: u64,
     now: SimTime,
     interventions: usize,
-    seed: u64,
-    jobs: usize,
+    run: u64,
     branch: usize,
     colours: Colouring,
     messages: bool,
@@ -126,14 +148,13 @@ fn update_scene(
     mut settled: Local<Option<Source>>,
     mut frames: Local<u32>,
 ) {
-    let Simulation { time, playback, scene_builder, .. } = &mut *simulation;
+    let Simulation { time, playback, scene_builder, run, .. } = &mut *simulation;
     let (world, messages) = (time.world(), playback.shows_messages());
     let source = Source {
         steps: world.steps(),
         now: world.now(),
         interventions: world.interventions().len(),
-        seed: world.seed(),
-        jobs: world.jobs().len(),
+        run: *run,
         branch: time.history().current(),
         colours: scene_builder.job_colours().by,
         messages,

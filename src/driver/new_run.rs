@@ -2,61 +2,99 @@
 
 use std::sync::Arc;
 
+use bevy::prelude::*;
 use switchyard_model::{FleetSpec, SimTime};
-use switchyard_sim::{Command, Scenario, ScenarioError, WorkloadSource, World};
+use switchyard_sim::{Command, Scenario, WorkloadSource};
 use switchyard_view::intent::{FleetChoice, Intent};
 use switchyard_view::intent_error::IntentError;
 use switchyard_view::kept_run::KeptRun;
-use switchyard_view::sizes::{page_scenario, yard_of};
+use switchyard_view::run_source::{JobSource, RunSource};
+use switchyard_view::scenario_file;
+use switchyard_view::sizes::{FIRST_MOMENT, FIRST_SEED, page_scenario};
 use switchyard_view::summary::RunSummary;
-use switchyard_workload::Workload;
 
-use super::Simulation;
+use super::{Notice, Simulation, StartRun};
+use crate::scene::Selected;
+
+/// The run that a visitor arrives at: its first picture already has a queue.
+pub(super) fn first() -> Result<Simulation, IntentError> {
+    let mut first = Simulation::new(RunSource::yard(None, FIRST_SEED))?;
+    first.time.run_until(FIRST_MOMENT, u64::MAX, 0.0);
+    first.opened_at = FIRST_MOMENT;
+    Ok(first)
+}
+
+pub(super) fn start(
+    mut requests: MessageReader<StartRun>,
+    mut simulation: ResMut<Simulation>,
+    mut selected: ResMut<Selected>,
+    mut notices: MessageWriter<Notice>,
+) {
+    let Some(StartRun { source, at, paused }) = requests.read().last() else { return };
+    match open(source.clone(), *at, *paused) {
+        Ok(next) => replace(&mut simulation, next, &mut selected),
+        Err(error) => drop(notices.write(Notice(error.to_string()))),
+    }
+}
 
 /// The run that an intent asks for, if it asks for one.
 pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<Simulation>, IntentError> {
     Ok(Some(match intent {
-        Intent::NewRun { seed, nodes } => build(yard_of(*nodes, *seed), Some(*nodes))?,
+        Intent::NewRun { seed, nodes } => Simulation::new(RunSource::yard(*nodes, *seed))?,
         Intent::TakeUp(run) => kept(run)?,
-        Intent::RunImported { fleet } => imported(current, *fleet)?,
+        Intent::RunImported { fleet } => {
+            current
+                .import
+                .as_ref()
+                .filter(|import| import.outcome.is_ok())
+                .ok_or(IntentError::NothingImported)?;
+            Simulation::new(imported_source(current, *fleet)?)?
+        }
         Intent::RunAgain { seed, backfill } => again(current, *seed, *backfill)?,
+        Intent::SameStartAgain if current.is_scenario_file => scenario_file(current.source.clone())?,
+        Intent::SameStartAgain => {
+            let paused = !current.playback.playing && !current.playback.ended;
+            open(source_again(current, current.source.scenario.seed), current.opened_at, paused)?
+        }
         _ => return Ok(None),
     }))
 }
 
-/// The visitor's settings outlast a run.
-pub(super) fn replace(current: &mut Simulation, mut next: Simulation) {
+/// The visitor's settings and files outlast a run.
+pub(super) fn replace(current: &mut Simulation, mut next: Simulation, selected: &mut Selected) {
+    next.run = current.run + 1;
     next.playback.set_speed(current.playback.speed);
     next.slurm_conf = current.slurm_conf.take();
+    next.trace = current.trace.take();
     next.scene_builder.colour_by(current.scene_builder.job_colours().by);
     next.time.set_bound(current.time.bound());
     *current = next;
+    selected.0.clear();
 }
 
-fn build(
-    (scenario, trace): (Scenario, Option<Workload>),
-    yard: Option<Option<u32>>,
-) -> Result<Simulation, IntentError> {
-    let (world, _) = World::from_scenario(&scenario, trace).map_err(cannot_run)?;
-    Ok(Simulation::new(scenario, world, yard))
-}
-
-fn cannot_run(error: ScenarioError) -> IntentError {
-    IntentError::CannotRun(error.to_string())
-}
-
-fn kept(run: &KeptRun) -> Result<Simulation, IntentError> {
-    let mut next = build(run.scenario(), Some(run.nodes))?;
-    let at = SimTime::from_micros(run.at_micros);
-    next.playback.seek = Some(at);
-    next.playback.stop_at = run.paused.then_some(at);
+fn open(source: RunSource, at: SimTime, paused: bool) -> Result<Simulation, IntentError> {
+    let mut next = Simulation::new(source)?;
+    next.opened_at = at;
+    next.playback.hurry_to(at, paused);
     Ok(next)
 }
 
-fn imported(current: &Simulation, fleet: FleetChoice) -> Result<Simulation, IntentError> {
-    let import = current.import.as_ref().ok_or(IntentError::NothingImported)?;
-    let (workload, _) = import.outcome.as_ref().map_err(|_| IntentError::NothingImported)?;
-    let name: Arc<str> = import.file.as_str().into();
+pub(super) fn scenario_file(source: RunSource) -> Result<Simulation, IntentError> {
+    let mut next = Simulation::new(source)?;
+    next.is_scenario_file = true;
+    next.playback.stop_at = scenario_file::end(&next.source.scenario, next.world());
+    Ok(next)
+}
+
+fn kept(run: &KeptRun) -> Result<Simulation, IntentError> {
+    let mut next = Simulation::new(RunSource::new(run.scenario().0, JobSource::Yard { nodes: run.nodes }))?;
+    next.playback.hurry_to(SimTime::from_micros(run.at_micros), run.paused);
+    Ok(next)
+}
+
+/// A run of the last trace that was read.
+pub(crate) fn imported_source(current: &Simulation, fleet: FleetChoice) -> Result<RunSource, IntentError> {
+    let file = current.trace.clone().ok_or(IntentError::NothingImported)?;
     let slurm_conf = current.slurm_conf.as_ref().filter(|_| fleet == FleetChoice::Described);
     let usual = page_scenario(current.world().seed());
     let scenario = Scenario {
@@ -66,24 +104,28 @@ fn imported(current: &Simulation, fleet: FleetChoice) -> Result<Simulation, Inte
         },
         policy: slurm_conf.map_or(usual.policy, |slurm_conf| Arc::clone(&slurm_conf.policy.name)),
         policies: slurm_conf.map(|slurm_conf| slurm_conf.policy.clone()).into_iter().collect(),
-        name: Arc::clone(&name),
-        workload: WorkloadSource::Trace { file: name, as_is: slurm_conf.is_some() },
+        name: Arc::clone(&file.name),
+        workload: WorkloadSource::Trace { file: Arc::clone(&file.name), as_is: slurm_conf.is_some() },
         ..usual
     };
-    build((scenario, Some(workload.clone())), None)
+    Ok(RunSource::new(scenario, JobSource::File(file)))
+}
+
+/// A yard is made anew, since a kept run has the visitor's acts in its scenario.
+fn source_again(current: &Simulation, seed: u64) -> RunSource {
+    if let JobSource::Yard { nodes } = current.source.jobs
+        && current.source.from.is_none()
+    {
+        return RunSource::yard(nodes, seed);
+    }
+    let mut source = current.source.clone();
+    source.scenario.seed = seed;
+    source
 }
 
 fn again(current: &Simulation, seed: u64, backfill: bool) -> Result<Simulation, IntentError> {
     let old = current.world();
-    let mut next = match current.yard {
-        Some(nodes) => build(yard_of(nodes, seed), current.yard)?,
-        None => {
-            let scenario = Scenario { seed, ..current.scenario.clone() };
-            let world =
-                World::new(&scenario, old.fleet().clone(), old.jobs().to_vec()).map_err(cannot_run)?;
-            Simulation::new(scenario, world, None)
-        }
-    };
+    let mut next = Simulation::new(source_again(current, seed))?;
     // Commands, not a changed scenario, so that a kept run has them. At the newest moment they begin no branch to name.
     if next.world().setting().policy != old.setting().policy {
         next.time.apply(Command::SetPolicy(Arc::clone(&old.setting().policy)), "")?;

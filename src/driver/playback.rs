@@ -11,6 +11,7 @@ use switchyard_view::timeline::StopCondition;
 use super::frame::FrameCost;
 use super::{Notice, Simulation};
 use crate::app::InSight;
+use crate::labs::Labs;
 
 /// Events between two looks at the clock.
 const SLICE: u64 = 64;
@@ -69,12 +70,21 @@ impl Playback {
     }
 
     /// The requested speed, from now on.
-    pub(super) fn set_speed(&mut self, speed: f64) {
+    pub(crate) fn set_speed(&mut self, speed: f64) {
         (self.speed, self.pace, self.slow) = (speed, speed, None);
     }
 
+    /// Has time pass as fast as it can up to a moment, and stop there if `paused`.
+    pub(crate) fn hurry_to(&mut self, at: SimTime, paused: bool) {
+        (self.playing, self.ended, self.slow) = (true, false, None);
+        self.seek = Some(at);
+        if paused {
+            self.stop_at = Some(at);
+        }
+    }
+
     /// Has time pass slowly until somebody leads. Tells whether it does.
-    pub(super) fn slow_down(&mut self, world: &World) -> bool {
+    pub(crate) fn slow_down(&mut self, world: &World) -> bool {
         self.slow = if self.playing && self.speed > 1.0 { SlowMotion::begin(world) } else { None };
         self.slow.is_some()
     }
@@ -101,7 +111,7 @@ impl Playback {
 pub(crate) fn advance(
     mut simulation: ResMut<Simulation>,
     time: Res<Time<Real>>,
-    seen: Res<InSight>,
+    (seen, labs): (Res<InSight>, Res<Labs>),
     mut cost: ResMut<FrameCost>,
     mut notices: MessageWriter<Notice>,
 ) {
@@ -113,7 +123,7 @@ pub(crate) fn advance(
         simulation.playback.reached = 0.0;
         return;
     }
-    let Simulation { time: line, playback, .. } = &mut *simulation;
+    let Simulation { time: line, playback, source, .. } = &mut *simulation;
     let before = line.world().now();
     let until = playback.target(line.world(), real_secs);
     let speed = playback.pace;
@@ -137,7 +147,9 @@ pub(crate) fn advance(
         playback.stop_at = None;
         playback.playing = false;
     }
-    if !playback.ended && world.is_done() {
+    // A lab stops time by itself, and a scenario may plan more after its last job.
+    let has_goal = labs.view().is_some() || world.now() < source.scenario.last_moment();
+    if !playback.ended && !has_goal && !world.jobs().is_empty() && world.is_done() {
         playback.ended = true;
         playback.playing = false;
         notices.write(Notice(format!("All {} jobs have ended.", world.counts().finished)));

@@ -1,8 +1,11 @@
 //! Makes the page's views of the world, each as often as it is worth.
 
 use bevy::prelude::*;
+use switchyard_model::SimTime;
 use switchyard_panels::{PageView, TabView};
+use switchyard_view::captions::covers;
 use switchyard_view::card::CardView;
+use switchyard_view::charts::ChartsView;
 use switchyard_view::colouring::Colouring;
 use switchyard_view::events::{is_news, mark, sentence};
 use switchyard_view::inspector::InspectorView;
@@ -11,14 +14,18 @@ use switchyard_view::legend::{LegendView, marks_of};
 use switchyard_view::menu::MenuView;
 use switchyard_view::pace::Pace;
 use switchyard_view::page::PageState;
+use switchyard_view::scenario_file;
 use switchyard_view::scene_state::Thing;
 use switchyard_view::tape::TapeView;
 use switchyard_view::topbar::TopbarView;
 
 use super::{News, Page, PageRect, Terminal};
+use crate::baseline::Baseline;
+use crate::compare::Comparison;
 use crate::driver::{CheckCost, Simulation};
+use crate::labs::Labs;
 use crate::redraw::RedrawState;
-use crate::scene::{CurrentScene, Hovered, Selected};
+use crate::scene::{CurrentScene, Selected};
 
 /// Views that cost something are made at most this often, in seconds.
 const EVERY: f64 = 0.1;
@@ -27,21 +34,16 @@ const EVERY: f64 = 0.1;
 #[derive(Resource, Default)]
 pub(super) struct Shown {
     pub page: Option<PageView>,
-    /// What is under the pointer.
-    pub hover: Option<HoverTag>,
     made: Option<Made>,
-}
-
-/// A tag beside the pointer.
-pub(super) struct HoverTag {
-    pub title: String,
-    /// How it stands.
-    pub line: String,
 }
 
 /// What the costly views were made of.
 #[derive(Clone, PartialEq)]
 struct Made {
+    run: u64,
+    /// The moment of the baseline, and whether the scene shows it.
+    baseline: Option<(SimTime, bool)>,
+    in_lab: bool,
     steps: u64,
     /// What was done to the world: that counts while time stands still, too.
     interventions: usize,
@@ -51,7 +53,6 @@ struct Made {
     page: PageState,
     tab: Option<Tab>,
     selected: Vec<Thing>,
-    hovered: Option<Thing>,
     colours: Colouring,
     /// Changes in the terminal.
     typed: u32,
@@ -66,21 +67,23 @@ pub(super) fn refresh(
     terminal: Res<Terminal>,
     rect: Res<PageRect>,
     selected: Res<Selected>,
-    hovered: Res<Hovered>,
     time: Res<Time<Real>>,
     (cost, scene): (Res<CheckCost>, Res<CurrentScene>),
+    (baseline, labs, comparison): (Res<Baseline>, Res<Labs>, Res<Comparison>),
     mut shown: ResMut<Shown>,
 ) {
     let world = simulation.world();
     let open = page.0.open_tab(rect.0);
     let now = Made {
+        run: simulation.run,
+        baseline: baseline.view().map(|view| (view.difference.at, view.swapped)),
+        in_lab: labs.view().is_some(),
         steps: world.steps(),
         interventions: world.interventions().len(),
         branch: simulation.time.history().current(),
         page: page.0,
         tab: open,
         selected: selected.0.clone(),
-        hovered: hovered.0,
         colours: simulation.scene_builder.job_colours().by,
         typed: terminal.0.changes(),
         bound: simulation.time.bound(),
@@ -93,7 +96,7 @@ pub(super) fn refresh(
     let playback = &simulation.playback;
     let pace = Pace { playing: playback.playing, speed: playback.pace, reached: playback.reached };
     let import = simulation.import.as_ref();
-    let Shown { page: view, hover, made } = &mut *shown;
+    let Shown { page: view, made } = &mut *shown;
     match view {
         // Time runs with every frame; that costs next to nothing.
         Some(view) if !due => {
@@ -110,13 +113,17 @@ pub(super) fn refresh(
             *view = Some(PageView {
                 topbar: TopbarView::of(world, pace),
                 tape: TapeView::of(&simulation.time),
-                card: CardView { previous: simulation.previous.clone(), ..CardView::of(world) },
+                card: card(&simulation, &baseline, now.in_lab),
+                lab: None,
                 legend: LegendView {
                     marks: marks_of(&scene.0),
                     ..simulation.scene_builder.job_colours().legend()
                 },
                 selected: selected.thing(),
                 tab: open.map(|tab| {
+                    if let Some(baseline) = baseline.view().filter(|_| tab == Tab::Charts) {
+                        return TabView::Charts(ChartsView::with_baseline(world, baseline));
+                    }
                     let mut view = TabView::of(
                         tab,
                         &simulation.time,
@@ -137,30 +144,55 @@ pub(super) fn refresh(
                 policies: page.0.policies(),
                 menu: page.0.menu().map(|place| MenuView::of(world, place)),
             });
-            *hover = hovered
-                .0
-                .and_then(|thing| InspectorView::of(world, accounts, thing))
-                .map(|about| HoverTag { title: about.title, line: about.headline });
             *made = Some(now);
         }
     }
+    let Some(view) = view else { return };
+    (view.topbar.captions, view.topbar.projector) = (page.0.captions(), page.0.projector());
+    view.card.progress = baseline.progress();
+    if view.lab.as_ref() != labs.view() {
+        view.lab = labs.view().cloned();
+    }
+    if let Some(TabView::Compare(compare)) = &mut view.tab {
+        *compare = comparison.view();
+    }
+}
+
+fn card(simulation: &Simulation, baseline: &Baseline, in_lab: bool) -> CardView {
+    let mut card = CardView::of(simulation.world());
+    card.previous.clone_from(&simulation.previous);
+    card.baseline = baseline.view().cloned();
+    if in_lab {
+        card.summary = None;
+    } else if simulation.is_scenario_file {
+        scenario_file::tell(&mut card, &simulation.source.scenario, simulation.world());
+    }
+    card
 }
 
 /// Puts the last event that is worth it over the scene.
 pub(super) fn tell_news(
     simulation: Res<Simulation>,
     time: Res<Time<Real>>,
-    mut heard: Local<u64>,
+    page: Res<Page>,
+    mut heard: Local<Option<(u64, usize, u64)>>,
     mut stood: Local<bool>,
     mut news: ResMut<News>,
     mut redraw: ResMut<RedrawState>,
 ) {
     let world = simulation.world();
     let told = world.events_dropped() + world.events().len() as u64;
-    // Fewer than before: this is another run. Its first events are not news to interrupt for.
-    let fresh = told.saturating_sub(std::mem::replace(&mut *heard, told));
+    let (run, branch) = (simulation.run, simulation.time.history().current());
+    // What happened before another run or branch came into sight is not news to interrupt for.
+    let before = heard.replace((run, branch, told)).filter(|before| (before.0, before.1) == (run, branch));
+    let fresh = before.map_or(0, |before| told.saturating_sub(before.2));
     let fresh = usize::try_from(fresh).unwrap_or(usize::MAX).min(world.events().len());
-    let last = world.events().iter().rev().take(fresh).find(|record| is_news(&record.event));
+    let last = world
+        .events()
+        .iter()
+        .rev()
+        .take(fresh)
+        .find(|record| is_news(&record.event) && !(page.0.captions() && covers(&record.event)));
     if let Some(record) = last {
         let words = sentence(world, &record.event);
         news.0.tell(words, mark(world, &record.event), time.elapsed_secs_f64());

@@ -14,8 +14,7 @@ use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
 use bevy_egui::{EguiContexts, EguiPlugin, EguiPrimaryContextPass, egui};
 use switchyard_panels::{
-    Outbox, PenView, ScreenLabel, SetUp, Toast, UiColours, draw_digits, page_ui, paint_labels, paint_tag,
-    pen_ui, plain,
+    Outbox, PenView, ScreenLabel, SetUp, Toast, UiColours, draw_digits, page_ui, paint_labels, pen_ui, plain,
 };
 use switchyard_sim::Endpoint;
 use switchyard_view::intent::Intent;
@@ -29,7 +28,7 @@ use switchyard_view::panel_layout;
 use switchyard_view::terminal::Session;
 use switchyard_view::words::side_name;
 
-use self::mirror::{HoverTag, Shown};
+use self::mirror::Shown;
 use crate::app::AppSystems;
 use crate::camera::{FreeRect, InputCapture, Sight};
 use crate::driver::{IntentMessage, Notice, Simulation};
@@ -38,11 +37,15 @@ use crate::theme::Look;
 
 /// What of the page is open.
 #[derive(Resource, Default)]
-struct Page(PageState);
+pub(crate) struct Page(pub(crate) PageState);
+
+/// The system that draws the page; what lies over it is drawn after.
+#[derive(SystemSet, Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Drawing;
 
 /// Intents of the last drawing.
 #[derive(Resource, Default)]
-struct PanelIntents(Outbox);
+pub(crate) struct PanelIntents(pub(crate) Outbox);
 
 /// What just happened.
 #[derive(Resource, Default)]
@@ -70,7 +73,7 @@ pub(crate) fn plugin(app: &mut App) {
         (carry_out, mirror::refresh, mirror::tell_news).chain().in_set(AppSystems::Mirror),
     );
     app.add_systems(Update, capture_input.before(AppSystems::Input));
-    app.add_systems(EguiPrimaryContextPass, draw);
+    app.add_systems(EguiPrimaryContextPass, draw.in_set(Drawing));
     app.add_systems(PreStartup, spawn_camera);
     app.add_systems(First, fit_camera);
 }
@@ -107,7 +110,11 @@ fn carry_out(
     mut news: ResMut<News>,
     mut terminal: ResMut<Terminal>,
     mut commands: Commands,
+    mut run: Local<u64>,
 ) {
+    if std::mem::replace(&mut *run, simulation.run) != simulation.run {
+        page.0.forget_run();
+    }
     terminal.0.wait(simulation.world());
     for IntentMessage(intent) in intents.read() {
         match intent {
@@ -198,11 +205,6 @@ fn draw(
     let crown = crown(&scene.0).and_then(|at| seen(at, &sight));
     let free = page_ui(ctx, view, (&news.0, crown), time.elapsed_secs_f64(), &mut intents.0);
     paint_labels(&painter, free, &on_screen(&scene_labels, &sight), colours);
-    if let Some(HoverTag { title, line }) = &shown.hover
-        && let Some(pointer) = ctx.pointer_latest_pos().filter(|at| free.contains(*at))
-    {
-        paint_tag(&painter, pointer, free, title, line, colours);
-    }
     if let Some(direction) = page.0.pen() {
         let hosts: Vec<_> =
             hosts(&scene.0).into_iter().filter_map(|(host, at)| Some((host, seen(at, &sight)?))).collect();

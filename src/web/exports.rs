@@ -14,6 +14,7 @@ use switchyard_view::import::ImportView;
 use switchyard_view::intent::Intent;
 use switchyard_view::policy::policy_wanted;
 use switchyard_view::scene_state::Thing;
+use switchyard_view::sizes::FIRST_MOMENT;
 use wasm_bindgen::prelude::*;
 
 use crate::app::AppSystems;
@@ -30,6 +31,19 @@ thread_local! {
 
 /// The state is kept for so many frames after somebody asked for it: writing it down costs.
 const FRAMES_WATCHED: u32 = 30;
+
+/// Keys that other plugins add to the state.
+#[derive(Resource, Default)]
+pub(crate) struct StateExtras(serde_json::Map<String, serde_json::Value>);
+
+impl StateExtras {
+    /// To be called with every frame; `value` is made only while somebody asks for the state.
+    pub(crate) fn set(&mut self, key: &str, value: impl FnOnce() -> serde_json::Value) {
+        if WATCHED.get() > 0 {
+            self.0.insert(key.to_owned(), value());
+        }
+    }
+}
 
 /// Hands over a trace file that was dropped or picked.
 #[wasm_bindgen]
@@ -71,7 +85,8 @@ pub fn switchyard_state() -> String {
 
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, take_intents.in_set(AppSystems::Input));
-    app.add_systems(Update, (say_ready, publish).in_set(AppSystems::Publish));
+    app.add_systems(Update, (say_ready, publish).after(AppSystems::Publish));
+    app.init_resource::<StateExtras>();
 }
 
 fn take_intents(mut simulation: ResMut<Simulation>, mut intents: MessageWriter<IntentMessage>) {
@@ -81,6 +96,10 @@ fn take_intents(mut simulation: ResMut<Simulation>, mut intents: MessageWriter<I
     let moment = |micros: f64| (micros >= 0.0).then(|| SimTime::from_micros(micros as u64));
     if let Some(at) = STOP_AT.take() {
         simulation.playback.stop_at = moment(at);
+        // The first screen opens later than at zero; a script may want to stop before that.
+        if let Some(early) = moment(at).filter(|at| simulation.run == 0 && *at < FIRST_MOMENT) {
+            simulation.time.seek(early);
+        }
     }
     if let Some(at) = SEEK.take() {
         simulation.playback.seek = moment(at);
@@ -140,6 +159,8 @@ struct State<'a> {
     card: String,
     notice: &'a str,
     frames: u64,
+    #[serde(flatten)]
+    extras: &'a serde_json::Map<String, serde_json::Value>,
 }
 
 #[derive(Serialize)]
@@ -169,6 +190,7 @@ fn publish(
     simulation: Res<Simulation>,
     selected: Res<Selected>,
     mut notices: MessageReader<Notice>,
+    extras: Res<StateExtras>,
     mut last_notice: Local<String>,
     mut frames: Local<u64>,
 ) {
@@ -187,7 +209,7 @@ fn publish(
     let leader = world.leader();
     let waiting = world.plan().map(|plan| plan.waiting.as_slice()).unwrap_or_default();
     let state = State {
-        scenario: &simulation.scenario.name,
+        scenario: &simulation.source.scenario.name,
         seed: world.seed(),
         now_micros: world.now().as_micros(),
         playing: simulation.playback.playing,
@@ -231,6 +253,7 @@ fn publish(
         card: CardView::of(world).text(),
         notice: &last_notice,
         frames: *frames,
+        extras: &extras.0,
     };
     let json = serde_json::to_string(&state).unwrap_or_default();
     STATE.with_borrow_mut(|kept| *kept = json);

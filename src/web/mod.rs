@@ -8,6 +8,8 @@ mod report;
 use bevy::prelude::*;
 use wasm_bindgen::prelude::*;
 
+pub(crate) use exports::StateExtras;
+
 pub(crate) fn plugin(app: &mut App) {
     app.add_plugins((exports::plugin, live_region::plugin, preferences::plugin, report::plugin));
 }

@@ -6,6 +6,7 @@ use std::cell::RefCell;
 use bevy::prelude::*;
 use switchyard_view::events::sentence;
 use switchyard_view::kept_run::KeptRun;
+use switchyard_view::run_source::JobSource;
 use wasm_bindgen::prelude::*;
 
 use crate::app::AppSystems;
@@ -48,7 +49,7 @@ fn renew(mut wait_secs: Local<f32>, simulation: Res<Simulation>, time: Res<Time<
     let mut report = format!(
         "version {}\nscenario {}\ninterventions {}\nat {} ({} µs)\n",
         env!("CARGO_PKG_VERSION"),
-        json(serde_json::to_string(&simulation.scenario)),
+        json(serde_json::to_string(&simulation.source.scenario)),
         json(serde_json::to_string(world.interventions())),
         world.now(),
         world.now().as_micros(),
@@ -57,6 +58,11 @@ fn renew(mut wait_secs: Local<f32>, simulation: Res<Simulation>, time: Res<Time<
         report.push_str(&format!("{} {}\n", record.at, sentence(world, &record.event)));
     }
     REPORT.with_borrow_mut(|kept| *kept = report);
-    let run = simulation.yard.map(|nodes| json(serde_json::to_string(&KeptRun::of(world, nodes))));
-    RUN.with_borrow_mut(|kept| *kept = run.unwrap_or_default());
+    let run = match simulation.source.jobs {
+        JobSource::Yard { nodes } if simulation.source.from.is_none() => {
+            json(serde_json::to_string(&KeptRun::of(world, nodes)))
+        }
+        _ => String::new(),
+    };
+    RUN.with_borrow_mut(|kept| *kept = run);
 }

@@ -1,14 +1,9 @@
 // The same run has the same digest in the browser and on the command line, at any speed.
 
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { useBrowser } from './harness/browser.mjs';
+import { onTheCommandLine } from './harness/first-yard.mjs';
 import { visitReady } from './harness/visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
@@ -16,45 +11,8 @@ import { visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
-const CHECKOUT = fileURLToPath(new URL('../../', import.meta.url));
-const CLI = process.env.SWITCHYARD ? [process.env.SWITCHYARD] : ['cargo', 'run', '--quiet', '--profile', 'test', '-p', 'switchyard-cli', '--'];
 const SECOND = 1e6;
 const END_SECS = 900;
-
-/**
- * The run of the page's first screen, as a scenario file for the command line.
- * @param {object[]} interventions
- */
-function scenario(interventions) {
-  const node = { cpus: 64, gpus: 8, memory_mib: 1 << 20 };
-  return {
-    version: 1,
-    name: 'The yard',
-    seed: 5,
-    fleet: { name: 'yard', classes: [{ name: 'n', count: 32, node, nodes_per_rack: 4 }] },
-    workload: { generate: { name: 'yard', jobs: 2000, seed: 5 } },
-    policy: 'easy-machine',
-    timing: { lease_micros: 300 * SECOND },
-    interventions,
-  };
-}
-
-/**
- * @param {object[]} interventions
- * @param {number} untilSecs
- */
-async function onTheCommandLine(interventions, untilSecs) {
-  const folder = await mkdtemp(join(tmpdir(), 'switchyard-'));
-  try {
-    const file = join(folder, 'run.json');
-    await writeFile(file, JSON.stringify(scenario(interventions)));
-    const [program, ...args] = [...CLI, 'run', file, '--until', String(untilSecs), '--json'];
-    const { stdout } = await promisify(execFile)(program, args, { cwd: CHECKOUT });
-    return JSON.parse(stdout).digest;
-  } finally {
-    await rm(folder, { recursive: true });
-  }
-}
 
 /**
  * @param {Visit} visited
@@ -76,7 +34,7 @@ async function inTheBrowser(t, speeds) {
   // A run begins at the speed of the one before: slowly, so that the first stop is not missed.
   await visited.act({ set_speed: 0.01 });
   await visited.until('it creeps', (state) => state.speed === 0.01);
-  await visited.act({ new_run: { seed: 5 } });
+  await visited.act({ new_run: { seed: 56 } });
   await visited.frames(2);
   await visited.until('a new run', (state) => state.now_micros < SECOND);
   await visited.act('pause');
@@ -97,7 +55,7 @@ async function inTheBrowser(t, speeds) {
 test('one run, three ways: command line, from 1x up, fast throughout', async (t) => {
   const at = 12 * SECOND;
   const commands = [{ at, do: { crash_replica: 'A' } }, { at, do: { crash_node: 'n3' } }, { at, do: { set_backfill: false } }];
-  const native = await onTheCommandLine(commands, END_SECS);
+  const { digest: native } = await onTheCommandLine(commands, END_SECS);
   assert.match(native, /^[0-9a-f]{16}$/);
   assert.equal(await inTheBrowser(t, [1, 30, 300]), native);
   assert.equal(await inTheBrowser(t, [3600, 3600, 3600]), native);

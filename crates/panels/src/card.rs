@@ -1,61 +1,100 @@
 //! The card beside the scene: the one act that is asked for, the switches, and what can be mended.
 
-use egui::{Align2, Area, Context, Id, LayerId, Order, Pos2, RichText, Stroke, Ui, vec2};
+use egui::{Align2, Area, Context, Id, LayerId, Order, Pos2, RichText, Stroke, Ui, UiBuilder, vec2};
 use switchyard_view::card::CardView;
 use switchyard_view::intent::{CutDirection, Intent};
+use switchyard_view::lab::LabIntent;
 use switchyard_view::mark::Mark;
 
+use crate::access::Accessible;
+use crate::baseline::{buttons_ui, table_ui};
 use crate::marks::mark_ui;
 use crate::outbox::Outbox;
 use crate::policy::{policy_ui, switch_ui};
 use crate::ui_colours::UiColours;
-use crate::widgets::{gold_button, intent_button, medium_font, muted, rule};
+use crate::widgets::{gold_button, intent_button, medium_font, muted, rule, strong};
 
-/// From this width on the strip has room for the backfill switch; below, it stands above the list of policies.
-const ROOM_FOR_THE_SWITCH: f32 = 770.0;
+/// From this width on all buttons of the strip fit into one row.
+const ONE_ROW: f32 = 600.0;
 /// How far the coach mark floats above the crown.
 const COACH_ABOVE: f32 = 22.0;
 
 /// The card of a wide page. While the coach mark at the crown asks for the first act (`coached`), nothing else does.
 pub(crate) fn card_ui(ui: &mut Ui, (view, coached): (&CardView, bool), policies: bool, out: &mut Outbox) {
-    ui.spacing_mut().item_spacing.y = 8.0;
-    ui.label(RichText::new(&view.headline).size(14.5));
-    ui.label(muted(ui, &view.hint));
-    if !coached {
-        kill(ui, view, out);
+    ui.spacing_mut().item_spacing.y = 6.0;
+    if let Some(baseline) = view.main_baseline() {
+        ui.label(strong(&baseline.headline, 15.5)).heading();
+        ui.label(muted(ui, &baseline.intro));
+        table_ui(ui, baseline);
+        ui.label(muted(ui, &baseline.winners));
+    } else {
+        ui.label(RichText::new(&view.headline).size(14.5)).heading();
+        ui.label(muted(ui, &view.hint));
+        if let Some(baseline) = &view.baseline {
+            ui.label(RichText::new(&baseline.sentence).color(UiColours::of(ui).info));
+        }
+    }
+    if view.baseline.is_some() || view.progress.is_some() {
+        section(ui, "baseline", |ui| {
+            drop(ui.horizontal(|ui| buttons_ui(ui, view.baseline.as_ref(), view.progress, out)))
+        });
     }
     // What mends comes first, and explanations make room for it: the card may be longer than the page is high.
-    let explains = view.cut.is_none() && view.down.is_empty();
-    if view.cut.is_some() {
+    if view.cut.is_some() || !view.down.is_empty() {
         rule(ui);
-        network(ui, view, out);
-    }
-    if !view.down.is_empty() {
-        rule(ui);
-        down(ui, view, out);
+        section(ui, "broken", |ui| {
+            cut(ui, view, out);
+            down(ui, view, out);
+        });
     }
     rule(ui);
-    ui.horizontal(|ui| {
-        ui.label(RichText::new("Policy").font(medium_font(13.0)));
-        policy_ui(ui, (&view.policy, None), policies, ui.available_width(), out);
+    section(ui, "scheduler", |ui| {
+        switch_ui(ui, &view.backfill, out);
+        if view.baseline.is_none() && view.down.is_empty() || view.backfill.asked.is_some() {
+            ui.label(muted(ui, &view.backfill.words));
+        }
     });
-    if explains {
-        ui.label(muted(ui, view.policy.words()));
-        rule(ui);
-    }
-    switch_ui(ui, &view.backfill, out);
-    if explains {
-        ui.label(muted(ui, &view.backfill.words));
-    }
-    if view.cut.is_none() {
-        rule(ui);
-        network(ui, view, out);
+    section(ui, "policy", |ui| {
+        ui.horizontal(|ui| {
+            ui.label(RichText::new("Policy").font(medium_font(13.0))).explained(&view.policy.words());
+            policy_ui(ui, &view.policy, policies, ui.available_width(), out);
+        });
+    });
+    rule(ui);
+    section(ui, "faults", |ui| {
+        ui.spacing_mut().item_spacing.x = 4.0;
+        ui.spacing_mut().button_padding.x = 6.0;
+        ui.horizontal(|ui| cutters(ui, if view.cut.is_some() { "Cut more" } else { "Cut the network" }, out));
+        if !coached {
+            kill(ui, view, out);
+        }
+    });
+    if !view.touched && ui.link("Or take a lab: one idea in three minutes").clicked() {
+        out.send(Intent::Lab(LabIntent::ShowList));
     }
 }
 
-/// The acts of a page that has no room for the card.
+/// Controls keep their ids, and so the keyboard's focus, when text above them comes and goes.
+fn section(ui: &mut Ui, name: &str, add: impl FnOnce(&mut Ui)) {
+    ui.scope_builder(UiBuilder::new().id(Id::new(("card", name))), add);
+}
+
+/// The card of a small page, below the scene. Its first buttons stay where they are, whatever the text says.
 pub(crate) fn strip_ui(ui: &mut Ui, (view, coached): (&CardView, bool), policies: bool, out: &mut Outbox) {
+    ui.spacing_mut().item_spacing = vec2(6.0, 5.0);
+    ui.spacing_mut().button_padding.x = 8.0;
+    let one_row = ui.available_width() >= ONE_ROW;
+    let more = |ui: &mut Ui, out: &mut Outbox| {
+        policy_ui(ui, &view.policy, policies, 128.0, out);
+        if let Some(first) = view.down.first()
+            && ui.button(format!("Restart {}", first.name)).explained(&first.words).clicked()
+        {
+            out.send(first.mend.clone());
+        }
+        buttons_ui(ui, view.baseline.as_ref(), view.progress, out);
+    };
     ui.horizontal_wrapped(|ui| {
+        intent_button(ui, &view.backfill.act, Intent::ToggleBackfill, out).explained(&view.backfill.words);
         if !coached {
             kill(ui, view, out);
         }
@@ -63,20 +102,19 @@ pub(crate) fn strip_ui(ui: &mut Ui, (view, coached): (&CardView, bool), policies
             None => intent_button(ui, "Cut network", Intent::CutSelected, out),
             Some(_) => intent_button(ui, "Heal", Intent::Heal, out),
         };
-        let roomy = ui.max_rect().width() >= ROOM_FOR_THE_SWITCH;
-        if roomy {
-            let backfill = &view.backfill;
-            intent_button(ui, &backfill.act, Intent::ToggleBackfill, out).on_hover_text(&backfill.words);
-        }
-        let backfill = (!roomy).then_some(&view.backfill);
-        let width = if roomy { 124.0 } else { 138.0 };
-        policy_ui(ui, (&view.policy, backfill), policies, width, out);
-        if let Some(first) = view.down.first()
-            && ui.button(format!("Restart {}", first.name)).on_hover_text(&first.words).clicked()
-        {
-            out.send(first.mend.clone());
+        if one_row {
+            more(ui, out);
         }
     });
+    if let Some(baseline) = view.main_baseline() {
+        ui.label(format!("{} {}", baseline.sentence, baseline.winners));
+    } else {
+        let sentence = view.baseline.as_ref().map_or("", |baseline| &baseline.sentence);
+        ui.label(format!("{} {sentence}", view.text()).trim_end());
+    }
+    if !one_row {
+        section(ui, "more", |ui| drop(ui.horizontal_wrapped(|ui| more(ui, out))));
+    }
 }
 
 /// The one act that the first screen asks for, at the crown that it is about.
@@ -88,46 +126,29 @@ pub(crate) fn coach_ui(ctx: &Context, crown: Pos2, out: &mut Outbox) {
     mark.fade_in(false).show(ctx, |ui| gold_button(ui, "Kill the leader", Intent::KillLeader, out));
 }
 
+/// Without a leader the button stays, and its answer says why there is nobody to kill.
 fn kill(ui: &mut Ui, view: &CardView, out: &mut Outbox) {
-    match (view.can_kill, view.killed_before) {
-        (true, false) => gold_button(ui, "Kill the leader", Intent::KillLeader, out),
-        (true, true) => intent_button(ui, "Kill the leader", Intent::KillLeader, out),
-        (false, _) => {
-            ui.horizontal(|ui| {
-                mark_ui(ui, Mark::Election);
-                ui.label("No leader now.");
-            })
-            .response
-        }
-    };
+    let button = if view.asks() { gold_button } else { intent_button };
+    button(ui, "Kill the leader", Intent::KillLeader, out);
 }
 
-fn network(ui: &mut Ui, view: &CardView, out: &mut Outbox) {
-    let Some(cut) = &view.cut else {
-        ui.horizontal(|ui| cutters(ui, "Cut the network", out));
-        return;
-    };
+fn cut(ui: &mut Ui, view: &CardView, out: &mut Outbox) {
+    let Some(cut) = &view.cut else { return };
     ui.horizontal(|ui| {
         mark_ui(ui, Mark::Cut);
         ui.add(
             egui::Label::new(RichText::new(cut).font(medium_font(13.0)).color(UiColours::of(ui).bad)).wrap(),
         );
     });
-    ui.horizontal(|ui| {
-        ui.spacing_mut().item_spacing.x = 4.0;
-        ui.spacing_mut().button_padding.x = 8.0;
-        intent_button(ui, "Heal", Intent::Heal, out);
-        cutters(ui, "Cut more", out);
-    });
+    intent_button(ui, "Heal", Intent::Heal, out);
 }
 
 /// Two ways to cut: at once, or by hand.
 fn cutters(ui: &mut Ui, words: &str, out: &mut Outbox) {
-    intent_button(ui, words, Intent::CutSelected, out).on_hover_text(
-        "Cuts off what is selected; without a selection, the leader with a minority and rack R1.",
-    );
-    intent_button(ui, "Draw", Intent::TakePen(Some(CutDirection::Both)), out)
-        .on_hover_text("Draw a line between hosts, or a ring round some: they are parted from the others.");
+    intent_button(ui, words, Intent::CutSelected, out)
+        .explained("Cuts off what is selected; without a selection, the leader with a minority and rack R1.");
+    intent_button(ui, "Draw a cut", Intent::TakePen(Some(CutDirection::Both)), out)
+        .explained("Draw a line between hosts, or a ring round some: they are parted from the others.");
 }
 
 fn down(ui: &mut Ui, view: &CardView, out: &mut Outbox) {
@@ -138,7 +159,7 @@ fn down(ui: &mut Ui, view: &CardView, out: &mut Outbox) {
                 out.send(Intent::Select(Some(down.thing)));
             }
             ui.with_layout(egui::Layout::right_to_left(egui::Align::Center), |ui| {
-                if ui.button("Restart").clicked() {
+                if ui.button("Restart").named(|| format!("Restart {}", down.name)).clicked() {
                     out.send(down.mend.clone());
                 }
             });

@@ -3,11 +3,14 @@
 use std::ops::RangeInclusive;
 
 use egui::{Align, Color32, Layout, Rect, RichText, ScrollArea, Sense, Stroke, Ui, Vec2, pos2, vec2};
-use egui_plot::{AxisHints, GridMark, HoverPosition, Line, LineStyle, Plot, PlotPoint, PlotPoints, VLine};
+use egui_plot::{
+    AxisHints, GridMark, HoverPosition, Line, LineStyle, Plot, PlotPoint, PlotPoints, PlotTransform, VLine,
+};
 use switchyard_view::charts::{Chart, ChartsView, Curve, Shows, TimeMark};
 use switchyard_view::intent::Intent;
 use switchyard_view::mark::Mark;
 
+use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
 use crate::marks::{mark_colour, paint_mark};
 use crate::outbox::Outbox;
@@ -15,7 +18,7 @@ use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
 
 /// A chart needs this much room.
-const LEAST: Vec2 = vec2(250.0, 88.0);
+const LEAST: Vec2 = vec2(250.0, 100.0);
 
 /// The charts, beside each other where there is room. A click shows that moment.
 pub(crate) fn charts_ui(ui: &mut Ui, view: &ChartsView, out: &mut Outbox) {
@@ -46,6 +49,8 @@ const fn style(shows: Shows, colours: &UiColours) -> (Color32, bool, bool) {
         Shows::Busy => (colours.info, false, true),
         Shows::Running | Shows::Wait => (colours.text, false, false),
         Shows::Pending => (colours.warn, true, false),
+        Shows::Shown => (colours.warn, false, false),
+        Shows::Other => (colours.info, true, false),
         Shows::Carved => (colours.muted, false, true),
     }
 }
@@ -54,12 +59,16 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
     let colours = UiColours::of(ui);
     ui.spacing_mut().item_spacing.y = 2.0;
     let top = ui.cursor().top();
+    ui.spacing_mut().interact_size.y = 20.0;
     ui.horizontal(|ui| {
         ui.label(RichText::new(chart.title).font(medium_font(13.0))).on_hover_text(chart.about);
         ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
             ui.label(RichText::new(&chart.now).font(medium_font(13.0))).on_hover_text(chart.about);
         });
     });
+    if chart.curves.len() > 1 {
+        keys(ui, chart);
+    }
     ui.style_mut().text_styles.insert(egui::TextStyle::Body, medium_font(11.0));
     // A label of the time axis is about 60 px wide, and wants as much air.
     let labels = f64::from((ui.available_width() / 90.0).max(2.0));
@@ -67,7 +76,7 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
     let highest =
         chart.curves.iter().flat_map(|curve| &curve.points).map(|point| point[1]).fold(1.0, f64::max);
     let highest = chart.top.unwrap_or(highest) * 1.08;
-    let last = view.end.max(1e-3);
+    let hours = (view.end - view.begin).max(1e-3);
     // As close as the labels are high: a low chart would have none otherwise.
     let values = AxisHints::new_y().min_thickness(34.0).label_spacing(10.0..=11.0);
     let values = values.formatter(move |mark, _| format!("{:.0}{unit} ", mark.value));
@@ -79,18 +88,20 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
         .allow_boxed_zoom(false)
         .allow_axis_zoom_drag(false)
         .allow_double_click_reset(false)
-        .sense(Sense::click())
+        .sense(Sense::CLICK)
         .link_cursor("charts", [true, false])
         .show_background(false)
         .grid_spacing(8.0..=24.0)
         .grid_color(colours.line)
-        .x_grid_spacer(move |input| steps(input.bounds, time_step(last, labels)))
+        .x_grid_spacer(move |input| steps(input.bounds, time_step(hours, labels)))
         .y_grid_spacer(move |input| steps(input.bounds, round_step(highest / 2.5)))
         .custom_y_axes(vec![values])
-        .x_axis_formatter(move |mark: GridMark, range: &RangeInclusive<f64>| match mark.value > 1e-9 {
-            true => time_of(mark.value, range),
-            // The other axis begins here, too.
-            false => String::new(),
+        .x_axis_formatter(move |mark: GridMark, range: &RangeInclusive<f64>| {
+            match mark.value > range.start() + hours / 20.0 {
+                true => time_of(mark.value, range),
+                // The other axis begins here, too.
+                false => String::new(),
+            }
         })
         .label_formatter(move |at: &HoverPosition<'_>| match at {
             HoverPosition::NearDataPoint { plot_name, position, .. } if !plot_name.is_empty() => {
@@ -99,9 +110,9 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
             _ => None,
         })
         .show(ui, |plot| {
-            plot.set_plot_bounds_x(0.0..=last * 1.04);
+            plot.set_plot_bounds_x(view.begin..=view.begin + hours * 1.04);
             plot.set_plot_bounds_y(0.0..=highest);
-            for curve in &chart.curves {
+            for curve in chart.curves.iter().rev() {
                 plot.line(line_of(curve, colours));
             }
             for mark in &view.marks {
@@ -112,29 +123,39 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
             plot.vline(VLine::new("", view.now).color(colours.accent).width(1.5).allow_hover(false));
         });
     if let Some(at) = plot.response.interact_pointer_pos().filter(|_| plot.response.clicked()) {
-        let hours = plot.transform.value_from_position(at).x.clamp(0.0, view.end);
+        let hours = plot.transform.value_from_position(at).x.max(view.begin).min(view.end);
         out.send(Intent::Seek { secs: hours * 3_600.0 });
     }
-    if chart.curves.len() > 1 {
-        keys(ui, chart, plot.transform.frame());
+    plot.response.picture(|| format!("Chart of {}: {}", chart.title, chart.now));
+    if let [shown, other @ Curve { shows: Shows::Other, .. }] = &chart.curves[..] {
+        shade_between(ui, shown, other, &plot.transform);
     }
     let x = |hours| plot.transform.position_from_point(&PlotPoint::new(hours, 0.0)).x;
     time_marks(ui, &view.marks, *plot.transform.frame(), 2, x);
 }
 
-/// What the curves of a chart are called, at its lower edge, far from what they show now.
-fn keys(ui: &Ui, chart: &Chart, frame: &Rect) {
-    let (colours, mut left) = (UiColours::of(ui), frame.left() + 6.0);
+/// Fills what lies between two curves whose points have the same times.
+fn shade_between(ui: &Ui, shown: &Curve, other: &Curve, transform: &PlotTransform) {
+    let colour = UiColours::of(ui).warn.gamma_multiply(0.14);
+    let place = |hours: f64, value: f64| transform.position_from_point(&PlotPoint::new(hours, value));
+    let mut mesh = egui::Mesh::default();
+    for ([from, to], there) in shown.points.array_windows().zip(&other.points) {
+        mesh.add_colored_rect(Rect::from_two_pos(place(from[0], from[1]), place(to[0], there[1])), colour);
+    }
+    ui.painter().add(mesh);
+}
+
+/// What the curves of a chart are called, in a row above it.
+fn keys(ui: &mut Ui, chart: &Chart) {
+    let (frame, _) = ui.allocate_exact_size(vec2(ui.available_width(), 11.0), Sense::hover());
+    let (colours, mut left) = (UiColours::of(ui), frame.left() + 34.0);
     for curve in &chart.curves {
         let (colour, dashed, _) = style(curve.shows, colours);
-        let name = ui.painter().layout_no_wrap(curve.name.to_owned(), medium_font(11.0), colours.muted);
+        let name = ui.painter().layout_no_wrap(curve.name.clone(), medium_font(11.0), colours.muted);
         let corner = pos2(left + 19.0, frame.bottom() - name.size().y - 1.0);
         let middle = corner.y + name.size().y / 2.0;
         let ends = [pos2(left, middle), pos2(left + 15.0, middle)];
         let stroke = Stroke::new(1.6, colour);
-        // The curves may run here, too.
-        let room = Rect::from_min_max(pos2(ends[0].x - 4.0, corner.y), corner + name.size());
-        ui.painter().rect_filled(room, 2.0, colours.panel);
         if dashed {
             ui.painter().extend(egui::Shape::dashed_line(&ends, stroke, 4.0, 2.0));
         } else {
@@ -156,7 +177,7 @@ fn line_of<'a>(curve: &Curve, colours: &UiColours) -> Line<'a> {
     }
     points.extend(curve.points.last());
     let (colour, dashed, filled) = style(curve.shows, colours);
-    let line = Line::new(curve.name, PlotPoints::from(points)).color(colour).width(1.5);
+    let line = Line::new(&curve.name, PlotPoints::from(points)).color(colour).width(1.5);
     let line = if dashed { line.style(LineStyle::Dashed { length: 5.0 }) } else { line };
     if filled { line.fill(0.0).fill_alpha(0.18) } else { line }
 }

@@ -4,11 +4,16 @@
 //! world, and nothing knows Bevy or the browser, so each panel can be tested alone.
 #![allow(missing_docs, reason = "internal to the page: comments stand where a name does not say enough")]
 
+pub mod access;
+mod baseline;
+pub mod captions;
 mod card;
 mod charts;
 pub mod colours;
+pub mod compare;
 mod dock;
 mod events;
+pub mod export;
 mod focus;
 mod fonts;
 mod gantt;
@@ -16,6 +21,7 @@ mod help;
 mod import;
 mod inspector;
 mod invariants;
+pub mod lab;
 mod labels;
 mod legend;
 mod marks;
@@ -43,7 +49,7 @@ mod topbar;
 mod ui_colours;
 mod widgets;
 
-pub use labels::{ScreenLabel, paint_labels, paint_tag};
+pub use labels::{ScreenLabel, paint_labels};
 pub use outbox::Outbox;
 pub use page::{PageView, page_ui, plain};
 pub use pen::{PenView, pen_ui};

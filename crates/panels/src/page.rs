@@ -7,9 +7,10 @@ use switchyard_view::card::CardView;
 use switchyard_view::import::ImportView;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::intent::Tab;
+use switchyard_view::lab::LabView;
 use switchyard_view::legend::LegendView;
 use switchyard_view::menu::MenuView;
-use switchyard_view::panel_layout::{self, PanelLayout, Width, places};
+use switchyard_view::panel_layout::{self, Contents, PanelLayout, Width, places};
 use switchyard_view::scene_state::Thing;
 use switchyard_view::tape::TapeView;
 use switchyard_view::topbar::TopbarView;
@@ -20,6 +21,7 @@ use crate::focus::{KeyboardScroll, paint_focus_ring};
 use crate::help::help_ui;
 use crate::import::import_ui;
 use crate::inspector::inspector_ui;
+use crate::lab::lab_ui;
 use crate::legend::{colouring_ui, legend_size, paint_legend};
 use crate::menu::menu_ui;
 use crate::outbox::Outbox;
@@ -40,6 +42,8 @@ pub struct PageView {
     pub tape: TapeView,
     /// The card beside the scene.
     pub card: CardView,
+    /// The lab that takes its place.
+    pub lab: Option<LabView>,
     /// What the colours of jobs stand for.
     pub legend: LegendView,
     pub selected: Option<Thing>,
@@ -67,15 +71,27 @@ pub fn page_ui(
     out: &mut Outbox,
 ) -> Rect {
     let page = plain(ctx.content_rect());
-    let places = places(page, view.tab.is_some(), view.inspector.is_some());
+    let places = places(
+        page,
+        Contents {
+            tab: view.tab.as_ref().map(TabView::tab),
+            inspecting: view.inspector.is_some(),
+            lab: view.lab.is_some(),
+        },
+    );
     let free = rect(places.free);
-    bars(ctx, view, &places, out);
-    let asks = view.card.asks() && view.inspector.is_none() && places.width != Width::Narrow;
+    let asks =
+        view.card.asks() && view.lab.is_none() && view.inspector.is_none() && places.width != Width::Narrow;
     let crown = crown.filter(|at| asks && free.contains(*at));
-    let Cards { strip, inspector } = cards(ctx, view, (&places, crown.is_some()), out);
+    // In the order in which Tab goes through them.
+    card_area(ctx, view, (&places, crown.is_some()), out);
     if let Some(crown) = crown {
         coach_ui(ctx, crown, out);
     }
+    bars(ctx, view, &places, out);
+    let inspector = places.inspector.map(rect).zip(view.inspector.as_ref());
+    let inspector = inspector
+        .map(|(rect, inspector)| floating(ctx, "inspector", rect, |ui| inspector_ui(ui, inspector, out)));
     let legend = legend_size(&view.legend, free.width());
     let corner = match places.width {
         // Beside the lane, not on it: as far right as the inspector lets it.
@@ -85,14 +101,9 @@ pub fn page_ui(
             let is_free = inspector.is_none_or(|inspector| inspector.bottom() < top);
             Some(pos2(if is_free { right - 14.0 } else { free.right() - 2.0 }, bottom))
         }
-        // Beside the strip of buttons, or above it if that is long.
-        Width::Middle => strip.map(|strip| {
-            let right = free.right() - 8.0;
-            let beside = strip.right() + 8.0 < right - legend.x;
-            pos2(right, if beside { strip.bottom() + 4.0 } else { strip.top() - 4.0 })
-        }),
+        Width::Middle if places.card.is_none() => Some(free.right_bottom() - vec2(8.0, 6.0)),
         // There its menu has the legend.
-        Width::Narrow => None,
+        Width::Middle | Width::Narrow => None,
     };
     if let Some(corner) = corner {
         // Above the words of the scene, which may come to lie there when the camera moves.
@@ -167,36 +178,30 @@ fn bars(ctx: &Context, view: &PageView, places: &PanelLayout, out: &mut Outbox) 
     edges.hline(top.x_range(), top.bottom() - 0.5, line);
 }
 
-/// Where cards lie, if there are such.
-struct Cards {
-    strip: Option<Rect>,
-    inspector: Option<Rect>,
-}
-
-fn cards(ctx: &Context, view: &PageView, (places, coached): (&PanelLayout, bool), out: &mut Outbox) -> Cards {
+/// The lab, the summary or the card: beside the scene, or in the strip below it.
+fn card_area(ctx: &Context, view: &PageView, (places, coached): (&PanelLayout, bool), out: &mut Outbox) {
     let summary = view.card.summary.as_ref();
-    if let Some(rect) = summary.map_or(places.card, |_| Some(places.summary)).map(rect) {
-        floating(ctx, "card", rect, |ui| {
-            // When much is down, the card is longer than the scene is high; a bar in sight says so.
-            ui.spacing_mut().scroll = egui::style::ScrollStyle::solid();
-            ScrollArea::vertical().max_height(ui.available_height()).show_with_keys(ui, |ui| match summary {
-                Some(summary) => summary_ui(ui, summary, view.card.previous.as_ref(), out),
-                None => card_ui(ui, (&view.card, coached), view.policies, out),
-            });
+    let contents = |ui: &mut Ui| {
+        // It may be longer than its room; a bar in sight says so.
+        ui.spacing_mut().scroll = egui::style::ScrollStyle::solid();
+        let scroll = ScrollArea::vertical()
+            .auto_shrink([false, true])
+            .min_scrolled_height(0.0)
+            .max_height(ui.available_height());
+        scroll.show_with_keys(ui, |ui| match (&view.lab, summary) {
+            (Some(lab), _) => lab_ui(ui, lab, view.card.baseline.as_ref(), out),
+            (None, Some(summary)) => summary_ui(ui, summary, view.card.previous.as_ref(), out),
+            (None, None) if places.card.is_some() => card_ui(ui, (&view.card, coached), view.policies, out),
+            (None, None) => strip_ui(ui, (&view.card, coached), view.policies, out),
         });
+    };
+    if let Some(card) = summary.map_or(places.card, |_| Some(places.summary)) {
+        floating(ctx, "card", rect(card), contents);
+    } else if let Some(strip) = places.strip {
+        let frame =
+            Frame::new().fill(UiColours::of_context(ctx).panel).inner_margin(Margin::symmetric(12, 6));
+        area(ctx, "strip", rect(strip), frame, contents);
     }
-    let strip = places.strip.filter(|_| summary.is_none()).map(rect).map(|rect| {
-        let area = Area::new(Id::new("strip")).order(Order::Middle).pivot(egui::Align2::LEFT_BOTTOM);
-        let shown = area.fixed_pos(rect.left_bottom()).show(ctx, |ui| {
-            ui.set_max_width(rect.width());
-            strip_ui(ui, (&view.card, coached), view.policies, out);
-        });
-        shown.response.rect
-    });
-    let inspector = places.inspector.map(rect).zip(view.inspector.as_ref());
-    let inspector = inspector
-        .map(|(rect, inspector)| floating(ctx, "inspector", rect, |ui| inspector_ui(ui, inspector, out)));
-    Cards { strip, inspector }
 }
 
 /// A plain rectangle, as egui has it.

@@ -9,7 +9,7 @@ use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, strong};
 
 /// Room for the button.
-pub(crate) const WIDTH: f32 = 58.0;
+pub(crate) const WIDTH: f32 = 88.0;
 
 /// The button, and what it opens.
 pub(crate) fn past_ui(ui: &mut Ui, rect: Rect, view: &PastView, out: &mut Outbox) {
@@ -21,7 +21,7 @@ pub(crate) fn past_ui(ui: &mut Ui, rect: Rect, view: &PastView, out: &mut Outbox
         let edge = Stroke::new(1.0, colours.line_strong);
         ui.painter().rect(rect, CornerRadius::same(4), colours.raised, edge, StrokeKind::Inside);
     }
-    let words = format!("{} MB", view.taken);
+    let words = format!("History: {} MB", view.taken);
     ui.painter().text(rect.center(), Align2::CENTER_CENTER, words, medium_font(11.5), colours.muted);
     let popup = Popup::menu(&response).close_behavior(PopupCloseBehavior::CloseOnClickOutside).width(260.0);
     popup.show(|ui| {

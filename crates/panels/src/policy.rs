@@ -31,13 +31,7 @@ const LIMITS: f32 = 64.0;
 const ARROW: Vec2 = vec2(12.0, 12.0);
 
 /// The chooser, as wide as `width`.
-pub(crate) fn policy_ui(
-    ui: &mut Ui,
-    (view, _): (&PolicyView, Option<&SwitchView>),
-    open: bool,
-    width: f32,
-    out: &mut Outbox,
-) {
+pub(crate) fn policy_ui(ui: &mut Ui, view: &PolicyView, open: bool, width: f32, out: &mut Outbox) {
     let button = button(ui, view, width);
     if button.clicked() {
         out.send(Intent::ShowPolicies(!open));

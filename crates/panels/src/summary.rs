@@ -3,6 +3,7 @@
 use egui::{RichText, Ui};
 use switchyard_view::summary::RunSummary;
 
+use crate::access::Accessible;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{figure, gold_button, intent_button, muted, rule, strong_font};
@@ -10,7 +11,7 @@ use crate::widgets::{figure, gold_button, intent_button, muted, rule, strong_fon
 /// `previous` is of the run that this one repeats.
 pub(crate) fn summary_ui(ui: &mut Ui, view: &RunSummary, previous: Option<&RunSummary>, out: &mut Outbox) {
     ui.spacing_mut().item_spacing.y = 8.0;
-    ui.label(RichText::new(&view.headline).size(14.5));
+    ui.label(RichText::new(&view.headline).size(14.5)).heading();
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 20.0;
         let colour = UiColours::of(ui).text;

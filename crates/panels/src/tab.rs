@@ -1,7 +1,10 @@
 //! What the open tab of the dock shows.
 
+use std::sync::Arc;
+
 use switchyard_view::accounts::Accounts;
 use switchyard_view::charts::ChartsView;
+use switchyard_view::compare::CompareView;
 use switchyard_view::events::EventsView;
 use switchyard_view::gantt::GanttView;
 use switchyard_view::inspector::InspectorView;
@@ -30,6 +33,8 @@ pub enum TabView {
     Events(EventsView),
     /// Rules.
     Invariants(InvariantsView),
+    /// Policies side by side.
+    Compare(Arc<CompareView>),
     /// What is selected; on a narrow page.
     Selected(Option<InspectorView>),
 }
@@ -61,6 +66,7 @@ impl TabView {
             Tab::Terminal => TabView::Terminal(terminal.view()),
             Tab::Events => TabView::Events(EventsView::of(world, page.filter())),
             Tab::Invariants => TabView::Invariants(InvariantsView::of(world)),
+            Tab::Compare => TabView::Compare(Arc::default()),
             Tab::Selected => TabView::Selected(inspector.cloned()),
         }
     }
@@ -74,6 +80,7 @@ impl TabView {
             TabView::Terminal(_) => Tab::Terminal,
             TabView::Events(_) => Tab::Events,
             TabView::Invariants(_) => Tab::Invariants,
+            TabView::Compare(_) => Tab::Compare,
             TabView::Selected(_) => Tab::Selected,
         }
     }

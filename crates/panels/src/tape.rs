@@ -6,6 +6,7 @@ use egui::{
 use switchyard_view::intent::Intent;
 use switchyard_view::tape::TapeView;
 
+use crate::access;
 use crate::marks::paint_mark;
 use crate::outbox::Outbox;
 use crate::past::{self, past_ui};
@@ -15,7 +16,7 @@ use crate::widgets::{medium_font, strong_font, tooltip};
 /// Room for the button that returns to now.
 const LIVE: f32 = 66.0;
 /// Room for the button that chooses a branch.
-const BRANCHES: f32 = 150.0;
+const BRANCHES: f32 = 190.0;
 /// An arrow key goes this part of the run.
 const STEPS: f32 = 100.0;
 /// Height of the bands of terms.
@@ -25,12 +26,17 @@ const BAND: f32 = 11.0;
 pub(crate) fn tape_ui(ui: &mut Ui, view: &TapeView, out: &mut Outbox) {
     let colours = UiColours::of(ui);
     let (all, _) = ui.allocate_exact_size(ui.available_size(), Sense::hover());
-    let branches = if view.branches.len() > 1 { BRANCHES.min(all.width() / 3.0) } else { 0.0 };
+    let branches = if view.branches.len() > 1 { BRANCHES.min(all.width() / 4.0) } else { 0.0 };
     let tape =
         Rect::from_min_max(all.min + vec2(12.0, 0.0), all.max - vec2(LIVE + past::WIDTH + branches, 0.0));
     let response = ui.interact(tape, ui.id().with("tape"), Sense::click_and_drag());
     let words = format!("The run up to now, {} of it shown", if view.live { "all" } else { "a part" });
     response.widget_info(|| egui::WidgetInfo::slider(true, view.secs_at(view.shown), &words));
+    let step = f64::from(view.shown / view.reached.max(f32::EPSILON) * STEPS);
+    let spoken = || if view.live { "now".to_owned() } else { view.clock_at(view.shown) };
+    if let Some(step) = access::slider(&response, step, 0.0..=f64::from(STEPS), spoken) {
+        out.send(go_to(view, step as f32 / STEPS * view.reached));
+    }
     let share = |x: f32| (x - tape.left()) / tape.width();
     if let Some(pointer) =
         response.interact_pointer_pos().filter(|_| response.dragged() || response.clicked())
@@ -81,10 +87,14 @@ fn keys(ui: &Ui, tape: &Response, view: &TapeView, out: &mut Outbox) {
         () if pressed(Key::End) => view.reached,
         () => return,
     };
-    out.send(match to >= view.reached {
+    out.send(go_to(view, to));
+}
+
+fn go_to(view: &TapeView, to: f32) -> Intent {
+    match to >= view.reached {
         true => Intent::GoLive,
         false => Intent::Seek { secs: view.secs_at(to) },
-    });
+    }
 }
 
 fn paint(painter: &Painter, tape: Rect, view: &TapeView, colours: &UiColours) {
@@ -153,7 +163,9 @@ fn branches_ui(ui: &mut Ui, rect: Rect, view: &TapeView, out: &mut Outbox) {
     let colours = UiColours::of(ui);
     let response = ui.interact(rect, ui.id().with("branches"), Sense::click());
     let name = view.branches.get(view.branch).map_or("", String::as_str);
-    response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::ComboBox, true, name));
+    response.widget_info(|| {
+        egui::WidgetInfo::labeled(egui::WidgetType::ComboBox, true, format!("Timeline: {name}"))
+    });
     ui.painter().rect(
         rect,
         CornerRadius::same(4),
@@ -161,7 +173,10 @@ fn branches_ui(ui: &mut Ui, rect: Rect, view: &TapeView, out: &mut Outbox) {
         Stroke::new(1.0, if response.has_focus() { colours.info } else { colours.line_strong }),
         egui::StrokeKind::Inside,
     );
-    let words = format!("{} of {}: {name}", view.branch + 1, view.branches.len());
+    let words = match rect.width() > 150.0 {
+        true => format!("Timeline {}: {name}", view.branch + 1),
+        false => format!("Timeline {}", view.branch + 1),
+    };
     let inner = rect.shrink2(vec2(7.0, 0.0));
     ui.painter().with_clip_rect(inner).text(
         inner.left_center(),
@@ -172,10 +187,11 @@ fn branches_ui(ui: &mut Ui, rect: Rect, view: &TapeView, out: &mut Outbox) {
     );
     egui::Popup::menu(&response).show(|ui| {
         for (place, name) in view.branches.iter().enumerate() {
-            if ui.selectable_label(place == view.branch, name).clicked() {
+            if ui.selectable_label(place == view.branch, format!("Timeline {}: {name}", place + 1)).clicked()
+            {
                 out.send(Intent::SwitchBranch(place));
             }
         }
     });
-    response.on_hover_text("What was done in the past began another course of events; each is kept.");
+    response.on_hover_text("What was done in the past began another timeline; each is kept.");
 }

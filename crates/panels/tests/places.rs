@@ -9,7 +9,7 @@ use harness::{Open, SIZES, page, pass, until_entries, yard};
 use switchyard_model::RackId;
 use switchyard_sim::{Command, Sabotage, World};
 use switchyard_view::intent::Tab;
-use switchyard_view::panel_layout::{MIDDLE, Width, places};
+use switchyard_view::panel_layout::{Contents, MIDDLE, Width, places};
 use switchyard_view::scene_state::Thing;
 
 /// Words with the place where they were painted and what can be seen there.
@@ -53,8 +53,7 @@ fn words_are_whole_and_lie_beside_each_other() {
             let page = page(world, size, open);
             let places = places(
                 switchyard_view::panel_layout::Rect { left: 0.0, top: 0.0, right: size.0, bottom: size.1 },
-                true,
-                open.selected.is_some(),
+                Contents { tab: open.tab, inspecting: open.selected.is_some(), lab: false },
             );
             let words = words(&page.output().shapes);
             assert!(words.len() > 10, "{tab:?} at {size:?}");

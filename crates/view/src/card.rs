@@ -3,6 +3,7 @@
 use switchyard_model::RackId;
 use switchyard_sim::{Command, Endpoint, NodeState, World};
 
+use crate::baseline::BaselineView;
 use crate::events::sentence;
 use crate::intent::Intent;
 use crate::policy::PolicyView;
@@ -11,7 +12,7 @@ use crate::scene_state::Thing;
 use crate::status::status;
 use crate::summary::RunSummary;
 use crate::switch::SwitchView;
-use crate::words::{counted, node_name, rack_name, side_name};
+use crate::words::{counted, node_name, rack_name, side_name, unit};
 
 /// How many dead things get a button of their own.
 const DOWN_SHOWN: usize = 4;
@@ -37,12 +38,14 @@ pub struct CardView {
     pub summary: Option<RunSummary>,
     /// What came out of the run that this one repeats.
     pub previous: Option<RunSummary>,
+    /// What the last act has changed.
+    pub baseline: Option<BaselineView>,
+    /// Per cent of that which are computed, while it takes long.
+    pub progress: Option<u8>,
     /// Whether there is a leader to kill.
     pub can_kill: bool,
     /// Whether anything was done to this cluster yet.
     pub touched: bool,
-    /// Whether a leader was killed already, so that the button need not ask for it.
-    pub killed_before: bool,
     /// How jobs are scheduled.
     pub policy: PolicyView,
     /// The backfill switch.
@@ -59,8 +62,6 @@ impl CardView {
     /// The card of a world.
     pub fn of(world: &World) -> Self {
         let can_kill = world.leader().is_some();
-        let killed_before =
-            world.interventions().iter().any(|done| matches!(done.command, Command::CrashReplica(_)));
         let mut down = dead(world);
         let more_down = down.len().saturating_sub(DOWN_SHOWN);
         down.truncate(DOWN_SHOWN);
@@ -69,9 +70,10 @@ impl CardView {
             hint: hint(world),
             summary: RunSummary::of(world),
             previous: None,
+            baseline: None,
+            progress: None,
             can_kill,
             touched: !world.interventions().is_empty(),
-            killed_before,
             policy: PolicyView::of(world),
             backfill: SwitchView::of(world),
             cut: cut(world),
@@ -90,6 +92,11 @@ impl CardView {
         }
     }
 
+    /// The comparison, if it takes the place of headline and hint: not during a cut or without a leader.
+    pub fn main_baseline(&self) -> Option<&BaselineView> {
+        self.baseline.as_ref().filter(|view| view.is_main_news && self.can_kill && self.cut.is_none())
+    }
+
     /// Whether the page asks for the first act: only while there was none.
     pub const fn asks(&self) -> bool {
         self.can_kill && !self.touched && self.summary.is_none()
@@ -101,15 +108,20 @@ fn headline(world: &World) -> String {
     if let Some(done) = world.interventions().last() {
         return sentence(world, &switchyard_sim::Event::Intervened(done.command.clone()));
     }
-    let leads = if world.leader().is_some() { "One of them leads" } else { "None leads yet" };
-    format!("{} replicas run this cluster. {leads}.", world.voters().count())
+    format!(
+        "The boxes in the racks are {}s, lit by the jobs that run on them. In front, jobs wait in line.",
+        unit(world.fleet())
+    )
 }
 
 fn hint(world: &World) -> String {
     let has_successor =
         world.leader().is_some_and(|(leader, _)| Quorum::without(world, leader.id()) == Quorum::Electing);
     if has_successor && world.interventions().is_empty() {
-        "Kill it: running jobs continue, and the others elect a new leader.".to_owned()
+        format!(
+            "{} control computers decide which job runs where. The crowned one leads. Switch it off: running jobs continue, the others elect a new leader.",
+            world.voters().count()
+        )
     } else {
         status(world)
     }
@@ -183,7 +195,7 @@ mod tests {
     fn the_card_asks_for_one_act_and_then_says_what_became_of_it() {
         let mut world = world(8, vec![], 30);
         let card = CardView::of(&world);
-        assert!(card.can_kill && !card.killed_before && card.down.is_empty() && card.cut.is_none());
+        assert!(card.can_kill && card.down.is_empty() && card.cut.is_none());
         let leader = world.leader().unwrap().0.id();
         world.apply(Command::CrashReplica(leader)).unwrap();
         let card = CardView::of(&world);
@@ -204,7 +216,7 @@ mod tests {
     #[test]
     fn the_card_invites_to_kill_only_between_the_first_election_and_the_last_job() {
         let mut world = world(1, vec![crate::testing::job(1, "a", 1, 60, 1)], 0);
-        assert_eq!(CardView::of(&world).headline, "5 replicas run this cluster. None leads yet.");
+        assert!(!CardView::of(&world).asks());
         pass(&mut world, 30);
         assert!(CardView::of(&world).asks());
         pass(&mut world, 60);

@@ -3,6 +3,7 @@
 use switchyard_model::SimTime;
 use switchyard_sim::{Sample, World};
 
+use crate::baseline::{BaselineView, Point};
 use crate::events::{axis_mark, sentence};
 use crate::mark::Mark;
 use crate::words::{grouped, percent, span};
@@ -32,12 +33,16 @@ pub enum Shows {
     Wait,
     /// What is free only between jobs.
     Carved,
+    /// The course in the scene, beside its baseline.
+    Shown,
+    /// The course that the scene does not show.
+    Other,
 }
 
 /// A curve. It holds its value until the next point; times are hours since the start.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Curve {
-    pub name: &'static str,
+    pub name: String,
     pub shows: Shows,
     /// Time and value.
     pub points: Vec<[f64; 2]>,
@@ -65,6 +70,8 @@ pub struct ChartsView {
     pub charts: Vec<Chart>,
     /// What was done and what followed.
     pub marks: Vec<TimeMark>,
+    /// Where the time axis begins, in hours.
+    pub begin: f64,
     /// The moment that is shown, in hours.
     pub now: f64,
     /// The newest moment, in hours.
@@ -79,9 +86,9 @@ impl ChartsView {
         // More points than pixels say nothing more.
         let stride = newest.samples().len().div_ceil(POINTS).max(1);
         let samples = || newest.samples().iter().step_by(stride).chain([&last]);
-        let curve = |name, shows, value: &dyn Fn(&Sample) -> f64| {
+        let curve = |name: &str, shows, value: &dyn Fn(&Sample) -> f64| {
             let points = samples().map(|sample| [hours(sample.at), value(sample)]).collect();
-            Curve { name, shows, points }
+            Curve { name: name.to_owned(), shows, points }
         };
         let gpus = world.fleet().has_gpus();
         let share = |part: u32, whole: u32| f64::from(part) * 100.0 / f64::from(whole.max(1));
@@ -95,13 +102,13 @@ impl ChartsView {
         };
         let jobs = Chart {
             title: "Jobs",
-            about: "Running: started and not ended. Pending: accepted, and not started. By what is committed.",
-            now: format!("{} running, {} pending", grouped(now.running.into()), grouped(now.pending.into())),
+            about: "Running: started and not ended. Waiting (pending): accepted, and not started. By what is committed.",
+            now: format!("{} running, {} waiting", grouped(now.running.into()), grouped(now.pending.into())),
             unit: "",
             top: None,
             curves: vec![
                 curve("running", Shows::Running, &|sample| sample.running.into()),
-                curve("pending", Shows::Pending, &|sample| sample.pending.into()),
+                curve("waiting", Shows::Pending, &|sample| sample.pending.into()),
             ],
         };
         let wait = Chart {
@@ -113,7 +120,7 @@ impl ChartsView {
             curves: vec![curve("mean wait", Shows::Wait, &|sample| sample.mean_wait.as_secs_f64() / 60.0)],
         };
         let fragmentation = Chart {
-            title: "Fragmentation",
+            title: "Fragmentation: free on busy nodes",
             about: "What is free on nodes where a job runs, of all there is: whole nodes are not to be had there. Other \
                     definitions give other figures.",
             now: percent(now.carved.into(), all.into()),
@@ -124,8 +131,52 @@ impl ChartsView {
         ChartsView {
             charts: vec![utilisation, jobs, wait, fragmentation],
             marks: marks(newest),
+            begin: hours(newest.samples().front().map_or(newest.now(), |first| first.at)),
             now: hours(world.now()),
             end: hours(newest.now()),
+        }
+    }
+
+    /// The charts of two courses, from shortly before the act that parted them.
+    pub fn with_baseline(world: &World, baseline: &BaselineView) -> Self {
+        let [shown, other] = baseline.courses().map(|course| &course.curve[..]);
+        let chart = |title, about, unit, digits: usize, value: &dyn Fn(&Point) -> f64| {
+            let last = |points: &[Point]| format!("{:.digits$}{unit}", points.last().map_or(0.0, value));
+            let curve = |name: &str, shows, points: &[Point]| Curve {
+                name: name.to_owned(),
+                shows,
+                points: points.iter().map(|point| [hours(point.at), value(point)]).collect(),
+            };
+            let (here, there) = (last(shown), last(other));
+            Chart {
+                title,
+                about,
+                now: if here == there {
+                    format!("{here} either way")
+                } else {
+                    format!("{here} instead of {there}")
+                },
+                unit,
+                top: None,
+                curves: vec![curve("now", Shows::Shown, shown), curve(&baseline.label, Shows::Other, other)],
+            }
+        };
+        let busy = if world.fleet().has_gpus() { "Busy GPUs" } else { "Busy CPUs" };
+        let charts = vec![
+            chart("Jobs that wait", "Submitted and not running.", "", 0, &|point| point.waiting.into()),
+            chart("Waited since then", "By all jobs together, since your act.", " h", 1, &|point| {
+                point.waited.as_secs_f64() / 3_600.0
+            }),
+            chart("Jobs that run", "Started and not ended.", "", 0, &|point| point.running.into()),
+            chart(busy, "What a job runs on.", "", 0, &|point| point.busy.into()),
+        ];
+        let end = hours(baseline.difference.at);
+        ChartsView {
+            charts,
+            marks: marks(world),
+            begin: shown.first().map_or(end, |first| hours(first.at)),
+            now: end,
+            end,
         }
     }
 }
@@ -161,7 +212,7 @@ mod tests {
         assert!((at - 95.0 / 3_600.0).abs() < 1e-9 && (busy - 75.0).abs() < 1e-9);
         assert!((last(1, 1)[1] - 1.0).abs() < 1e-9);
         let now: Vec<&str> = view.charts.iter().map(|chart| chart.now.as_str()).collect();
-        assert_eq!(now[..2], ["75.0 %", "1 running, 1 pending"]);
+        assert_eq!(now[..2], ["75.0 %", "1 running, 1 waiting"]);
         assert_eq!(now[3], "0.0 %", "the fourth node is free as a whole");
         assert!(last(2, 0)[1] > 0.0 && last(2, 0)[1] < 0.1, "job 1 waited for its first pass: {}", now[2]);
     }

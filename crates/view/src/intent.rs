@@ -6,9 +6,12 @@ use serde::{Deserialize, Serialize};
 use switchyard_sim::{Command, Endpoint, Order, Sabotage};
 
 use crate::colouring::Colouring;
+use crate::compare::CompareIntent;
 use crate::events::EventFilter;
+use crate::export::ExportIntent;
 use crate::gantt::LaneOf;
 use crate::kept_run::KeptRun;
+use crate::lab::LabIntent;
 use crate::menu::MenuPlace;
 use crate::queue::{Column, QueueFilter};
 use crate::scene_state::Thing;
@@ -132,6 +135,24 @@ pub enum Intent {
     FilterQueue(QueueFilter),
     /// The dock folds away or comes back.
     ToggleDock,
+    /// The run, or the lab, begins again as it began.
+    SameStartAgain,
+    /// The run that is shown and its baseline change places.
+    SwapBaseline,
+    /// The baseline is no longer computed or shown, until the next act.
+    CloseBaseline,
+    /// Captions in the scene go on or off.
+    ToggleCaptions,
+    /// The scene explains its next kind of object.
+    ExplainNext,
+    /// Large text for a lecture room goes on or off.
+    ToggleProjector,
+    /// Concerns the labs.
+    Lab(LabIntent),
+    /// Concerns the Compare tab.
+    Compare(CompareIntent),
+    /// Concerns what is saved to a file.
+    Export(ExportIntent),
     /// Whatever is on top goes away: help, import report, selection.
     Dismiss,
 }
@@ -179,6 +200,8 @@ pub enum Tab {
     Events,
     /// The rules that must hold.
     Invariants,
+    /// Policies side by side on the same jobs.
+    Compare,
 }
 
 impl Tab {
@@ -193,15 +216,24 @@ impl Tab {
             Tab::Terminal => "Terminal",
             Tab::Events => "Events",
             Tab::Invariants => "Invariants",
+            Tab::Compare => "Compare",
         }
     }
 
     /// The tabs of a wide page, in their order.
-    pub const WIDE: [Tab; 7] =
-        [Tab::Charts, Tab::Gantt, Tab::Queue, Tab::Raft, Tab::Terminal, Tab::Events, Tab::Invariants];
+    pub const WIDE: [Tab; 8] = [
+        Tab::Charts,
+        Tab::Gantt,
+        Tab::Queue,
+        Tab::Raft,
+        Tab::Terminal,
+        Tab::Events,
+        Tab::Invariants,
+        Tab::Compare,
+    ];
 
     /// The tabs of a narrow page, in their order.
-    pub const NARROW: [Tab; 8] = [
+    pub const NARROW: [Tab; 9] = [
         Tab::Selected,
         Tab::Charts,
         Tab::Gantt,
@@ -210,6 +242,7 @@ impl Tab {
         Tab::Terminal,
         Tab::Events,
         Tab::Invariants,
+        Tab::Compare,
     ];
 }
 

@@ -1,6 +1,7 @@
 //! The keys: one row each, for the keyboard, the tooltips of buttons, and the help page.
 
 use crate::intent::{CutDirection, Intent, Tab};
+use crate::lab::LabIntent;
 use crate::timeline::StopCondition;
 
 /// A key, by what it writes rather than where it lies.
@@ -28,7 +29,7 @@ const fn row(key: Key, intent: Intent, words: &'static str) -> Row {
 }
 
 /// All keys, in the order of the help page.
-pub static ROWS: [Row; 31] = [
+pub static ROWS: [Row; 38] = [
     row(Key::Space, Intent::PlayPause, "Play or pause"),
     row(Key::Char('.'), Intent::RunTo(StopCondition::Event), "Step to the next event"),
     row(Key::Char('m'), Intent::RunTo(StopCondition::Message), "To the next message"),
@@ -47,9 +48,15 @@ pub static ROWS: [Row; 31] = [
     row(Key::Char('h'), Intent::Heal, "Heal the network"),
     row(Key::Char('b'), Intent::ToggleBackfill, "Backfill on or off"),
     row(Key::Char('s'), Intent::ShowPolicies(true), "Choose the scheduling policy"),
+    row(Key::Char('w'), Intent::SwapBaseline, "Show the run without your last act, or with it"),
+    row(Key::Char('r'), Intent::SameStartAgain, "Same start again"),
+    row(Key::Char('g'), Intent::Lab(LabIntent::ShowList), "Labs: guided lessons"),
+    row(Key::Char('n'), Intent::ToggleCaptions, "Captions on or off"),
+    row(Key::Char('i'), Intent::ExplainNext, "What is what: explain the next object"),
+    row(Key::Char('z'), Intent::ToggleProjector, "Projector mode on or off"),
     row(Key::Home, Intent::Home, "Show the whole yard"),
-    row(Key::Char('f'), Intent::Frame, "Frame what is selected"),
-    row(Key::Char('o'), Intent::OpenFilePicker, "Open a trace"),
+    row(Key::Char('f'), Intent::Frame, "Zoom to what is selected"),
+    row(Key::Char('o'), Intent::OpenFilePicker, "Open a trace, a scenario or a lab"),
     row(Key::Char('1'), Intent::OpenTab(Tab::Charts), "Charts"),
     row(Key::Char('2'), Intent::OpenTab(Tab::Gantt), "Gantt"),
     row(Key::Char('3'), Intent::OpenTab(Tab::Queue), "Queue"),
@@ -57,6 +64,7 @@ pub static ROWS: [Row; 31] = [
     row(Key::Char('5'), Intent::OpenTab(Tab::Terminal), "Terminal"),
     row(Key::Char('6'), Intent::OpenTab(Tab::Events), "Events"),
     row(Key::Char('7'), Intent::OpenTab(Tab::Invariants), "Invariants"),
+    row(Key::Char('8'), Intent::OpenTab(Tab::Compare), "Compare"),
     row(Key::Char('d'), Intent::ToggleDock, "Fold the dock or open it"),
     row(Key::Char('?'), Intent::ToggleHelp, "These keys"),
     row(Key::Escape, Intent::Dismiss, "Put away what is on top"),
@@ -70,7 +78,7 @@ pub const CAMERA: [(&str, &str); 7] = [
     ("Shift click", "Select one more"),
     ("Right click, long press", "What can be done"),
     ("Wheel, pinch", "Zoom"),
-    ("Double click", "Frame"),
+    ("Double click", "Zoom to"),
 ];
 
 /// How panels are used without a pointer. egui reads these itself.

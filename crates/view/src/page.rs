@@ -14,6 +14,8 @@ pub struct PageState {
     /// Whether the dock shows more than its tabs; nothing until the visitor decides.
     open: Option<bool>,
     help: bool,
+    captions_off: bool,
+    projector: bool,
     policies: bool,
     menu: Option<MenuPlace>,
     pen: Option<CutDirection>,
@@ -36,6 +38,16 @@ impl PageState {
     /// Whether keys and marks are shown.
     pub const fn help(&self) -> bool {
         self.help
+    }
+
+    /// Whether the scene has captions.
+    pub const fn captions(&self) -> bool {
+        !self.captions_off
+    }
+
+    /// Whether all is drawn large, for a lecture room.
+    pub const fn projector(&self) -> bool {
+        self.projector
     }
 
     /// Whether the policies to choose from are shown.
@@ -87,6 +99,11 @@ impl PageState {
             }
             Intent::ToggleDock => self.open = Some(self.open_tab(page).is_none()),
             Intent::ToggleHelp => self.help = !self.help,
+            Intent::ToggleCaptions => self.captions_off = !self.captions_off,
+            Intent::ToggleProjector => {
+                self.projector = !self.projector;
+                self.captions_off &= !self.projector;
+            }
             Intent::ShowPolicies(show) => self.policies = *show,
             Intent::ShowMenu(place) => self.menu = *place,
             Intent::TakePen(direction) => (self.pen, self.menu) = (*direction, None),
@@ -99,14 +116,14 @@ impl PageState {
             Intent::GanttBy(lane) => self.lanes = *lane,
             Intent::SortQueue(column) => self.sort = self.sort.after(*column),
             Intent::FilterQueue(part) => self.part = *part,
-            // Accounts are numbered anew.
-            Intent::NewRun { .. }
-            | Intent::RunAgain { .. }
-            | Intent::RunImported { .. }
-            | Intent::TakeUp(_) => self.part = QueueFilter::All,
             _ => return false,
         }
         true
+    }
+
+    /// Another run has begun: its accounts and messages are numbered anew.
+    pub const fn forget_run(&mut self) {
+        (self.part, self.message, self.menu) = (QueueFilter::All, None, None);
     }
 
     /// Something was selected: a narrow page explains it in the sheet, since there is no room beside the scene.

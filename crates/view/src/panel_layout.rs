@@ -1,5 +1,7 @@
 //! Where each panel lies on pages of every size, and what is left to the scene.
 
+use crate::intent::Tab;
+
 /// Space between cards and edges, in logical pixels, as all lengths here.
 const MARGIN: f32 = 12.0;
 /// Width of the card on the left.
@@ -8,8 +10,12 @@ const CARD: f32 = 262.0;
 const SUMMARY: f32 = 380.0;
 /// Width of the inspector.
 const INSPECTOR: f32 = 278.0;
-/// Height of the strip of buttons that stands in for the card.
-const STRIP: f32 = 50.0;
+/// Height of the strip that stands in for the card: with one row of buttons, with two, and with a lab.
+const STRIP: f32 = 94.0;
+const STRIP_UPRIGHT: f32 = 168.0;
+const STRIP_LAB: f32 = 300.0;
+/// The scene keeps this height, whatever is open.
+const LEAST_SCENE: f32 = 90.0;
 /// Height of the tape.
 const TAPE: f32 = 28.0;
 /// A page that is lower than this keeps its dock folded until it is opened, and its bar low.
@@ -51,7 +57,7 @@ impl Rect {
 pub enum Width {
     /// Room for the card, the inspector and the dock.
     Wide,
-    /// The card becomes a strip of buttons; the inspector lies over the dock.
+    /// The card becomes a strip; the inspector lies over the dock.
     Middle,
     /// A sheet below the scene holds everything.
     Narrow,
@@ -84,7 +90,7 @@ pub struct PanelLayout {
     pub card: Option<Rect>,
     /// The summary at the end of a run, which takes the place of card and strip.
     pub summary: Rect,
-    /// The strip of buttons, which stands on the rectangle's lower edge.
+    /// The strip between scene and dock, which stands in for the card.
     pub strip: Option<Rect>,
     /// The inspector, if it is shown and has a place of its own.
     pub inspector: Option<Rect>,
@@ -92,20 +98,43 @@ pub struct PanelLayout {
     pub free: Rect,
 }
 
-/// Places all panels of a page. `open` is whether the dock shows more than its tabs, `inspecting` whether something is
-/// selected.
-pub fn places(page: Rect, open: bool, inspecting: bool) -> PanelLayout {
+/// What asks for room.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Contents {
+    /// The open tab; none while the dock is folded.
+    pub tab: Option<Tab>,
+    /// Whether something is selected.
+    pub inspecting: bool,
+    /// Whether a lab takes the place of the card.
+    pub lab: bool,
+}
+
+/// Places all panels of a page.
+pub fn places(page: Rect, Contents { tab, inspecting, lab }: Contents) -> PanelLayout {
     let width = Width::of(page.width());
     let (bar, tabs) = match width {
         Width::Narrow => (50.0, 38.0),
         Width::Middle if page.height() < LOW => (42.0, 30.0),
         Width::Middle | Width::Wide => (48.0, 30.0),
     };
-    let shown = match (open, width) {
-        (false, _) => tabs,
-        (true, Width::Narrow) => page.height() * (1.0 - 0.578) - TAPE,
-        (true, Width::Middle | Width::Wide) => (page.height() * 0.34).clamp(124.0, 184.0),
-    };
+    let upright = page.width() < page.height();
+    let has_card = width == Width::Wide || lab && !upright && page.width() >= 2.0 * CARD;
+    let room = (page.height() - bar - TAPE - LEAST_SCENE).max(tabs);
+    let shown = match (tab, width) {
+        (None, _) => tabs,
+        (Some(Tab::Compare), _) => page.height() * 0.55,
+        (Some(Tab::Charts), Width::Narrow) => tabs + 124.0,
+        (Some(_), Width::Narrow) => page.height() * if lab { 0.24 } else { 0.36 },
+        (Some(_), Width::Middle | Width::Wide) => (page.height() * 0.34).clamp(124.0, 184.0),
+    }
+    .min(room);
+    let strip = match () {
+        () if has_card => 0.0,
+        () if lab => STRIP_LAB,
+        () if upright && width == Width::Narrow => STRIP_UPRIGHT,
+        () => STRIP,
+    }
+    .min(room - shown);
     let top = Rect { bottom: page.top + bar, ..page };
     let tape = Rect { top: page.bottom - TAPE, ..page };
     let dock = Rect { top: tape.top - shown, bottom: tape.top, ..page };
@@ -124,33 +153,25 @@ pub fn places(page: Rect, open: bool, inspecting: bool) -> PanelLayout {
         dock,
         tabs,
         tape,
-        card: (width == Width::Wide).then_some(Rect { right: inner.left + CARD, ..inner }),
+        card: has_card.then_some(Rect { right: inner.left + CARD, ..inner }),
         summary: Rect {
             right: inner.right.min(inner.left + if width == Width::Wide { CARD } else { SUMMARY }),
             ..inner
         },
-        strip: (width != Width::Wide).then_some(Rect { top: between.bottom - STRIP, ..inner }),
+        strip: (strip >= STRIP / 2.0).then_some(Rect { top: between.bottom - strip, ..between }),
         inspector: inspector.filter(|_| inspecting),
-        free: free(between, width, inspecting),
+        free: free(Rect { bottom: between.bottom - strip, ..between }, width, has_card, inspecting),
     }
 }
 
 /// The part in which the camera centres the yard. On a page with room on both sides it does not change when something
 /// is selected, so that the picture stands still.
-fn free(between: Rect, width: Width, inspecting: bool) -> Rect {
-    let beside = INSPECTOR + MARGIN;
-    let (left, right) = match width {
-        Width::Wide if between.width() >= 1_200.0 => (CARD + MARGIN, beside),
-        Width::Wide => (CARD + MARGIN, if inspecting { beside } else { 0.0 }),
-        Width::Middle => (0.0, if inspecting { beside } else { 0.0 }),
-        Width::Narrow => (0.0, 0.0),
-    };
-    let strip = if width == Width::Wide { 0.0 } else { STRIP };
+fn free(between: Rect, width: Width, has_card: bool, inspecting: bool) -> Rect {
+    let has_inspector = between.width() >= 1_200.0 || inspecting && width != Width::Narrow;
     Rect {
-        left: between.left + left,
-        top: between.top,
-        right: between.right - right,
-        bottom: between.bottom - strip,
+        left: between.left + if has_card { CARD + MARGIN } else { 0.0 },
+        right: between.right - if has_inspector { INSPECTOR + MARGIN } else { 0.0 },
+        ..between
     }
 }
 
@@ -163,13 +184,17 @@ mod tests {
         Rect { left: 0.0, top: 0.0, right: width, bottom: height }
     }
 
+    fn charts(inspecting: bool) -> Contents {
+        Contents { tab: Some(Tab::Charts), inspecting, lab: false }
+    }
+
     fn overlap(a: Rect, b: Rect) -> bool {
         a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
     }
 
     #[test]
     fn the_first_screen_is_laid_out_as_the_art_has_it() {
-        let places = places(page(1_280.0, 720.0), true, true);
+        let places = places(page(1_280.0, 720.0), charts(true));
         assert_eq!(places.top, Rect { bottom: 48.0, ..page(1_280.0, 720.0) });
         assert!((places.dock.height() - 184.0).abs() < 1e-3);
         assert_eq!(places.card.map(|card| (card.left, card.top, card.right)), Some((12.0, 60.0, 274.0)));
@@ -178,23 +203,24 @@ mod tests {
 
     #[test]
     fn selecting_does_not_move_the_picture_of_a_wide_page() {
-        let free = |inspecting| places(page(1_280.0, 720.0), true, inspecting).free;
+        let free = |inspecting| places(page(1_280.0, 720.0), charts(inspecting)).free;
         assert_eq!(free(false), free(true));
     }
 
     #[test]
     fn an_embedded_page_leaves_the_scene_more_than_half_its_height() {
-        let places = places(page(800.0, 450.0), false, false);
+        let places = places(page(800.0, 450.0), Contents::default());
         assert!(places.free.height() > 225.0 && places.card.is_none() && places.strip.is_some());
     }
 
     proptest! {
         #[test]
         fn no_panel_covers_the_scene_or_another(
-            width in 320.0f32..4_000.0, height in 400.0f32..2_200.0, open: bool, inspecting: bool,
+            width in 320.0f32..4_000.0, height in 400.0f32..2_200.0, inspecting: bool, lab: bool,
+            tab in proptest::option::of(proptest::sample::select(&Tab::NARROW[..])),
         ) {
             let page = page(width, height);
-            let places = places(page, open, inspecting);
+            let places = places(page, Contents { tab, inspecting, lab });
             let bars = [places.top, places.dock, places.tape];
             let cards = [places.card, places.strip, places.inspector];
             let panels: Vec<Rect> = bars.into_iter().chain(cards.into_iter().flatten()).collect();

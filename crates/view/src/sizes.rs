@@ -6,6 +6,10 @@ use switchyard_model::{FleetSpec, JobSpec, SimDuration, SimTime};
 use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_workload::{Generator, LoadScale, Recipe, Workload};
 
+/// The seed of the first screen: its queue answers within seconds when backfill is switched off.
+pub const FIRST_SEED: u64 = 56;
+/// Where the first screen opens: all GPUs are busy, and jobs wait.
+pub const FIRST_MOMENT: SimTime = SimTime::from_secs(600);
 /// Nodes of the yards that the menu offers.
 pub const SIZES: [u32; 4] = [1, 32, 256, 2_048];
 /// Nodes of the first screen's yard, for which its jobs are made.

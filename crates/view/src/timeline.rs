@@ -45,7 +45,7 @@ impl StopCondition {
         match self {
             StopCondition::Event => "event",
             StopCondition::Message => "message",
-            StopCondition::Word => "word between replicas",
+            StopCondition::Word => "message between replicas",
             StopCondition::Pass => "scheduling pass",
             StopCondition::Start => "start of a job",
             StopCondition::Election => "election",
@@ -214,6 +214,12 @@ impl Timeline {
                 Ok(())
             }
         }
+    }
+
+    /// Begins a branch that has only the first `kept` interventions of the current one, at the moment of the next.
+    pub fn branch_before(&mut self, kept: usize, name: &str) {
+        self.history.branch_from(name, self.history.before(kept));
+        self.past = None;
     }
 
     /// The names of all branches, and which one is shown.

@@ -38,6 +38,18 @@ export interface State {
   waiting: [number, string][];
   import: { Read?: object; Failed?: object } | null;
   selected: string | Record<string, number | number[]> | null;
+  baseline: { since_micros: number; at_micros: number; swapped: boolean; sentence: string; with: Course; without: Course } | null;
+  compare: { stage: 'idle' | 'running' | 'done'; words: string; command: string; tables: string[][][] };
+  lab: { name: string; step: string; ready: boolean } | null;
+  captions: { bubbles: { text: string; rect: number[]; anchor: number[] }[]; panels: number[][]; phase: string | null; hover: string | null; ringed: number[] };
+}
+
+interface Course {
+  waiting: number;
+  running: number;
+  idle: number;
+  mean_wait_micros: number;
+  digest: string;
 }
 
 declare global {

@@ -31,6 +31,9 @@ for (const [run, begin] of RUNS) {
   const busy = await begin(visited);
   await visited.act({ set_speed: 3600 });
   await visited.until('jobs have started', (state) => state.running > busy, 300_000);
+  // With an act, a worker computes the baseline and the page shows both courses.
+  await visited.act({ kill: { node: 0 } });
+  await visited.until('the baseline is there', (state) => state.baseline !== null, 300_000);
   for (const [pace, intent] of PACES) {
     await visited.act(intent);
     if (intent !== 'pause') await visited.act('play');

@@ -95,6 +95,7 @@ pub(crate) fn page(world: World, size: (f32, f32), open: Open) -> Harness<'stati
         selected: open.selected,
         tab: open.tab.map(tab_view),
         inspector: inspector.filter(|_| !narrow),
+        lab: None,
         import: None,
         help: false,
         policies: false,

@@ -1,0 +1,48 @@
+//! Who waited how long since some moment.
+
+use std::collections::BTreeMap;
+
+use switchyard_model::{JobId, SimDuration, SimTime};
+use switchyard_sim::{JobState, Op, World};
+
+/// A stretch of time in which a job waited. A job that was requeued has several.
+pub(super) struct Wait {
+    pub job: JobId,
+    from: SimTime,
+    /// None while it still waits.
+    pub until: Option<SimTime>,
+}
+
+impl Wait {
+    pub(super) fn lasts_at(&self, at: SimTime) -> bool {
+        self.from <= at && self.until.is_none_or(|until| at < until)
+    }
+
+    /// How much of it lies between two moments.
+    pub(super) fn between(&self, from: SimTime, to: SimTime) -> SimDuration {
+        self.until.map_or(to, |until| until.min(to)).since(self.from.max(from))
+    }
+}
+
+/// All waits that were not over before `since`. A job waits from its submission on, even while no leader accepts it.
+pub(super) fn waits(world: &World, since: SimTime) -> Vec<Wait> {
+    let records = world.cluster_state().jobs();
+    let unanswered =
+        world.login().asked().filter_map(|op| if let Op::Submit(spec) = op { Some(spec) } else { None });
+    let specs = records.values().map(|record| &record.spec).chain(unanswered);
+    let mut open: BTreeMap<_, _> = specs.map(|spec| (spec.id, spec.submit)).collect();
+    let mut all = Vec::new();
+    for attempt in (0..).map_while(|place| world.attempts().get(place)) {
+        let job = attempt.job;
+        all.extend(open.remove(&job).map(|from| Wait { job, from, until: Some(attempt.from) }));
+        if let Some(requeued) = attempt.until.filter(|_| attempt.lost.is_some()) {
+            open.insert(job, requeued);
+        }
+    }
+    for (job, from) in open {
+        let cancelled = records.get(job).filter(|record| matches!(record.state, JobState::Finished(_)));
+        all.push(Wait { job, from, until: cancelled.map(|record| record.ended_at) });
+    }
+    all.retain(|wait| wait.until.is_none_or(|until| until >= since));
+    all
+}

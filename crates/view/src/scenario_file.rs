@@ -1,0 +1,155 @@
+//! A scenario file that is dropped on the page: how it is told from a trace, how fast it plays, and what the card says of it.
+
+use switchyard_model::SimTime;
+use switchyard_sim::{Scenario, WorkloadSource, World};
+
+use crate::baseline::visitor_acts;
+use crate::card::CardView;
+use crate::run_source::{JobSource, RunSource, TraceFile};
+use crate::words::{clock, grouped};
+
+/// Larger files are traces.
+const MOST_BYTES: usize = 8_000_000;
+/// With more, setting the world up would freeze the page.
+const MOST_JOBS: u32 = 100_000;
+const MOST_NODES: u64 = 16_384;
+/// A scenario's interventions take about this long to watch, in seconds.
+const WATCH_SECS: f64 = 30.0;
+
+/// Nothing if the file is not meant as a scenario; else the scenario, or what is wrong with it.
+pub fn read(file: &str, bytes: &[u8]) -> Option<Result<Scenario, String>> {
+    let text = (bytes.len() <= MOST_BYTES).then(|| decode(bytes))?;
+    let has = |key: &str| text.contains(&format!("\"{key}\""));
+    match Scenario::from_json(&text) {
+        Ok(scenario) => Some(within_limits(scenario)),
+        Err(error) => {
+            let is_trace = ["switchyard-jobs", "profiles", "meta"].into_iter().any(has);
+            let is_meant = ["interventions", "workload", "replicas", "expect", "policy"].into_iter().any(has);
+            (text.trim_start().starts_with('{') && is_meant && !is_trace).then(|| Err(error.to_string()))
+        }
+    }
+    .map(|read| read.map_err(|why| format!("{file}: {why}")))
+}
+
+/// UTF-8, or UTF-16 with a byte order mark, as editors on Windows save it.
+fn decode(bytes: &[u8]) -> String {
+    let utf16 = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
+        String::from_utf16_lossy(&rest.as_chunks().0.iter().copied().map(unit).collect::<Vec<_>>())
+    };
+    match bytes {
+        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
+        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
+        [0xef, 0xbb, 0xbf, rest @ ..] | rest => String::from_utf8_lossy(rest).into_owned(),
+    }
+}
+
+fn within_limits(scenario: Scenario) -> Result<Scenario, String> {
+    let classes = scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
+    let too_large = classes.map(|class| u64::from(class.count)).sum::<u64>() > MOST_NODES
+        || match &scenario.workload {
+            WorkloadSource::Generate { jobs, .. } => *jobs > MOST_JOBS,
+            WorkloadSource::Jobs(jobs) => jobs.iter().any(|job| u64::from(job.nodes) > MOST_NODES),
+            WorkloadSource::Trace { .. } => false,
+        };
+    if too_large {
+        let (jobs, nodes) = (grouped(MOST_JOBS.into()), grouped(MOST_NODES));
+        return Err(format!(
+            "the page plays at most {jobs} generated jobs and {nodes} nodes. Use `switchyard run`."
+        ));
+    }
+    Ok(scenario)
+}
+
+/// The run of a scenario; `trace` is the last one that was dropped.
+///
+/// # Errors
+/// When the scenario names another trace.
+pub fn source(scenario: &Scenario, trace: Option<&TraceFile>) -> Result<RunSource, String> {
+    let WorkloadSource::Trace { file, .. } = &scenario.workload else {
+        return Ok(RunSource::new(scenario.clone(), JobSource::Scenario));
+    };
+    let name = file.rsplit(['/', '\\']).next().unwrap_or(file);
+    let trace = trace.filter(|trace| *trace.name == *name);
+    let trace =
+        trace.ok_or_else(|| format!("The scenario takes its jobs from {name}: drop that file too."))?;
+    Ok(RunSource::new(scenario.clone(), JobSource::File(trace.clone())))
+}
+
+/// Where a scenario ends, unless it ends with its last job.
+pub fn end(scenario: &Scenario, world: &World) -> Option<SimTime> {
+    scenario
+        .until
+        .or(world.jobs().is_empty().then(|| scenario.last_moment()))
+        .filter(|end| *end > SimTime::ZERO)
+}
+
+/// The speed at which what a scenario plans can be followed; nothing if it plans nothing.
+pub fn speed(scenario: &Scenario) -> Option<f64> {
+    let last = scenario.interventions.iter().map(|one| one.at).max()?;
+    Some((last.as_secs_f64() / WATCH_SECS).round().clamp(1.0, 60.0))
+}
+
+/// Has the card speak of the scenario, until the visitor acts.
+pub fn tell(card: &mut CardView, scenario: &Scenario, world: &World) {
+    if !visitor_acts(world, scenario).is_empty() {
+        return;
+    }
+    let is_over = end(scenario, world)
+        .map_or(world.is_done() && world.now() >= scenario.last_moment(), |end| world.now() >= end);
+    card.touched = true;
+    card.headline = scenario.name.to_string();
+    if let Some(about) = &scenario.about {
+        card.hint = about.to_string();
+    }
+    card.summary.take_if(|_| !is_over || !scenario.expect.is_empty());
+    if is_over && !scenario.expect.is_empty() {
+        card.headline += &match world.unmet().first() {
+            None => ": all came as the file expects.".to_owned(),
+            Some(unmet) => {
+                format!(": at {} the file expects that {}; {}.", clock(unmet.at), unmet.expected, unmet.seen)
+            }
+        };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+
+    fn with(rest: &str) -> Result<Scenario, String> {
+        read("a.json", format!(r#"{{"version": 1, "name": "Größe", {rest}}}"#).as_bytes()).unwrap()
+    }
+
+    #[test]
+    fn a_scenario_is_the_same_however_it_was_saved() {
+        let text = "\u{feff}{\"version\": 1,\r\n\"name\": \"Größe\"}";
+        let utf16 = |unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect::<Vec<_>>();
+        for bytes in [text.into(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
+            assert_eq!(read("a.txt", &bytes).unwrap(), with(r#""seed": 0"#));
+        }
+    }
+
+    #[test]
+    fn traces_are_left_to_their_readers() {
+        for trace in ["id,\"workload\"\n1,2", r#"{"jobs": [], "profiles": {"workload": {}}}"#, ""] {
+            assert_eq!(read("a.json", trace.as_bytes()), None);
+        }
+    }
+
+    #[test]
+    fn a_mistake_is_named_with_its_place_and_a_limit_with_its_remedy() {
+        assert!(with(r#""replicas": 3,"#).unwrap_err().starts_with("a.json: scenario, line 1, column"));
+        let huge = with(r#""workload": {"generate": {"name": "yard", "jobs": 100001, "seed": 1}}"#);
+        assert!(huge.unwrap_err().ends_with("Use `switchyard run`."));
+    }
+
+    #[test]
+    fn a_named_trace_is_found_by_its_file_name() {
+        let scenario = with(r#""workload": {"trace": {"file": "../logs/may.swf"}}"#).unwrap();
+        let dropped =
+            |name: &str| source(&scenario, Some(&TraceFile { name: name.into(), bytes: [].into() }));
+        assert!(dropped("may.swf").is_ok());
+        assert!(dropped("june.swf").unwrap_err().contains("may.swf: drop that file too"));
+    }
+}

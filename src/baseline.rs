@@ -1,0 +1,155 @@
+//! Keeps the baseline of the visitor's last act up with the scene, by asking a web worker.
+
+use std::sync::Arc;
+
+use bevy::prelude::*;
+use serde_json::json;
+use switchyard_sim::Intervention;
+use switchyard_view::baseline::{BaselineView, Course, Replayer, Reply, Request, split_last_act};
+use switchyard_view::intent::Intent;
+use switchyard_view::run_source::RunSource;
+
+use crate::app::AppSystems;
+use crate::driver::{IntentMessage, Notice, Simulation};
+use crate::redraw::RedrawState;
+use crate::web::StateExtras;
+use crate::worker::{Service, Worker};
+
+/// Seconds between two requests while time passes: nobody reads figures faster.
+const EVERY: f64 = 0.25;
+
+pub(crate) struct BaselineService(Replayer);
+
+impl Service for BaselineService {
+    const NAME: &str = "baseline";
+    type Request = Request;
+    type Reply = Reply;
+
+    fn new(source: RunSource) -> Result<Self, String> {
+        source.world().map(Replayer::new).map(Self)
+    }
+
+    fn handle(&mut self, request: Request) -> Result<Reply, String> {
+        Ok(self.0.step(&request))
+    }
+}
+
+#[derive(Resource, Default)]
+pub(crate) struct Baseline {
+    run: u64,
+    worker: Option<Worker<BaselineService>>,
+    /// The acts that `view` and `progress` are about.
+    acts: Vec<Intervention>,
+    /// Whether the visitor has put their baseline away.
+    closed: bool,
+    /// The request that the worker is busy with.
+    asked: Option<Request>,
+    /// When it was made, in seconds since the start of the page.
+    asked_at: f64,
+    view: Option<BaselineView>,
+    progress: Option<u8>,
+}
+
+impl Baseline {
+    pub(crate) const fn view(&self) -> Option<&BaselineView> {
+        self.view.as_ref()
+    }
+
+    /// Per cent that are done, while the worker is far behind the scene.
+    pub(crate) const fn progress(&self) -> Option<u8> {
+        self.progress
+    }
+
+    fn close(&mut self) {
+        *self = Baseline { run: self.run, acts: std::mem::take(&mut self.acts), closed: true, ..default() };
+    }
+
+    /// Takes the worker's reply and sends the next request. Tells whether there was a reply.
+    fn follow(&mut self, simulation: &Simulation, now: f64) -> Result<bool, String> {
+        if self.run != simulation.run {
+            *self = Baseline { run: simulation.run, ..default() };
+        }
+        let (mut wanted, swapped) = simulation.baseline_request();
+        if self.acts != wanted.acts {
+            self.acts.clone_from(&wanted.acts);
+            (self.closed, self.view, self.progress) = (false, None, None);
+        }
+        if self.closed || self.acts.is_empty() {
+            return Ok(false);
+        }
+        let worker = self.worker.get_or_insert_with(|| Worker::start(&simulation.source));
+        let reply = worker.receive().transpose()?;
+        let replied = reply.is_some();
+        let answered = self.asked.take_if(|_| replied).filter(|asked| asked.acts == self.acts);
+        let mut difference = self
+            .view
+            .as_ref()
+            .filter(|view| view.swapped != swapped)
+            .map(|view| Arc::clone(&view.difference));
+        match reply.zip(answered) {
+            Some((Reply::Done(done), _)) => (difference, self.progress) = (Some(done.into()), None),
+            // The same goal again: a worker that is slower than the scene would never reach a moving one.
+            Some((Reply::Progress(percent), asked)) => {
+                (self.progress, wanted.at) = (Some(percent), wanted.at.min(asked.at))
+            }
+            None => {}
+        }
+        if let Some(difference) = difference {
+            let act = split_last_act(&self.acts).1;
+            self.view = Some(BaselineView::of(simulation.world().fleet(), act, difference, swapped));
+        }
+        let is_old = |view: &BaselineView| view.difference.at != wanted.at && now - self.asked_at >= EVERY;
+        if self.asked.is_none() && (self.progress.is_some() || self.view.as_ref().is_none_or(is_old)) {
+            worker.send(&wanted);
+            (self.asked, self.asked_at) = (Some(wanted), now);
+        }
+        Ok(replied)
+    }
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.init_resource::<Baseline>();
+    app.add_systems(Update, follow.after(AppSystems::Simulate).before(AppSystems::Mirror));
+    app.add_systems(Update, publish.in_set(AppSystems::Publish));
+}
+
+fn follow(
+    mut baseline: ResMut<Baseline>,
+    simulation: Res<Simulation>,
+    time: Res<Time<Real>>,
+    mut intents: MessageReader<IntentMessage>,
+    mut notices: MessageWriter<Notice>,
+    mut redraw: ResMut<RedrawState>,
+) {
+    let now = time.elapsed_secs_f64();
+    match baseline.follow(&simulation, now) {
+        Ok(true) => redraw.wake(now),
+        Ok(false) => {}
+        Err(why) => {
+            baseline.close();
+            notices.write(Notice(format!("The run without your last act can't be computed: {why}.")));
+        }
+    }
+    for IntentMessage(intent) in intents.read() {
+        match intent {
+            Intent::CloseBaseline => baseline.close(),
+            Intent::SwapBaseline => baseline.closed = false,
+            _ => {}
+        }
+    }
+}
+
+fn publish(baseline: Res<Baseline>, mut extras: ResMut<StateExtras>) {
+    let course = |Course { waiting, running, idle, mean_wait, digest, .. }: &Course| json!({ "waiting": waiting, "running": running, "idle": idle, "mean_wait_micros": mean_wait, "digest": digest });
+    let whole = |view: &BaselineView| {
+        json!({
+            "since_micros": view.since,
+            "at_micros": view.difference.at,
+            "swapped": view.swapped,
+            "sentence": view.sentence,
+            "with": course(&view.difference.with),
+            "without": course(&view.difference.without),
+        })
+    };
+    extras.set("baseline", || baseline.view().map(whole).unwrap_or_default());
+}

@@ -1,0 +1,35 @@
+//! Which two courses are compared, and which of them the scene shows.
+
+use switchyard_model::SimTime;
+use switchyard_view::baseline::{Request, Swap, visitor_acts};
+use switchyard_view::intent_error::IntentError;
+
+use super::Simulation;
+
+impl Simulation {
+    /// What to ask about the moment that is shown, and whether the scene shows the baseline.
+    pub(crate) fn baseline_request(&self) -> (Request, bool) {
+        let scenario = &self.source.scenario;
+        let swap = self.swap.as_ref().filter(|swap| swap.shows_baseline(&self.time, scenario));
+        let acts = swap.map_or_else(|| visitor_acts(self.world(), scenario), |swap| swap.acts.clone());
+        (Request { acts, at: self.compared_at() }, swap.is_some())
+    }
+
+    /// While the scene catches up after a swap, the figures stay at the moment of the swap.
+    fn compared_at(&self) -> SimTime {
+        let catching_up = self
+            .swap
+            .as_ref()
+            .map(|swap| swap.at)
+            .filter(|at| self.playback.playing && self.playback.seek == Some(*at));
+        catching_up.unwrap_or(self.world().now())
+    }
+
+    pub(super) fn swap_baseline(&mut self) -> Result<(), IntentError> {
+        let at = self.compared_at();
+        let swap = Swap::toggle(self.swap.as_ref(), &mut self.time, &self.source.scenario, at);
+        self.swap = Some(swap.ok_or(IntentError::NoAct)?);
+        self.playback.hurry_to(at, !self.playback.playing);
+        Ok(())
+    }
+}

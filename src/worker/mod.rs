@@ -1,0 +1,68 @@
+//! Work that must stay out of the frame: a web worker runs this same module and answers requests in their order.
+//!
+//! Requests and replies travel as JSON; no memory is shared, so the site needs no special headers.
+
+mod serve;
+
+use std::marker::PhantomData;
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use switchyard_view::run_source::{JobSource, RunSource};
+use wasm_bindgen::prelude::*;
+
+/// What a worker computes about one run. `serve` lists all services.
+pub(crate) trait Service: Sized + 'static {
+    const NAME: &str;
+    type Request: Serialize + DeserializeOwned;
+    type Reply: Serialize + DeserializeOwned;
+
+    fn new(source: RunSource) -> Result<Self, String>;
+    fn handle(&mut self, request: Self::Request) -> Result<Self::Reply, String>;
+}
+
+#[wasm_bindgen(js_namespace = ["switchyardShell", "workers"])]
+extern "C" {
+    fn start(module: JsValue, service: &str, source: &str, trace: &[u8]) -> u32;
+    fn send(id: u32, request: &str);
+    fn receive(id: u32) -> Option<String>;
+    fn stop(id: u32);
+}
+
+/// The page's end of a worker. Dropping it stops the work and frees its memory.
+pub(crate) struct Worker<S> {
+    id: u32,
+    service: PhantomData<fn() -> S>,
+}
+
+impl<S: Service> Worker<S> {
+    /// A failure to start comes as a reply.
+    pub(crate) fn start(source: &RunSource) -> Self {
+        let trace = if let JobSource::File(file) = &source.jobs { &file.bytes[..] } else { &[] };
+        Worker { id: start(wasm_bindgen::module(), S::NAME, &json(source), trace), service: PhantomData }
+    }
+
+    pub(crate) fn send(&self, request: &S::Request) {
+        send(self.id, &json(request));
+    }
+
+    /// The oldest reply that has not been taken yet.
+    pub(crate) fn receive(&self) -> Option<Result<S::Reply, String>> {
+        receive(self.id).map(|reply| parse(&reply).flatten())
+    }
+}
+
+impl<S> Drop for Worker<S> {
+    fn drop(&mut self) {
+        stop(self.id);
+    }
+}
+
+/// What can't be written arrives empty, and the other end reports that.
+fn json(value: &impl Serialize) -> String {
+    serde_json::to_string(value).unwrap_or_default()
+}
+
+fn parse<T: DeserializeOwned>(text: &str) -> Result<T, String> {
+    serde_json::from_str(text).map_err(|error| format!("unreadable message between page and worker: {error}"))
+}

@@ -1,0 +1,92 @@
+// The run without the visitor's last act: computed in a worker, shown beside the run, equal to the command line's.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { PHONE, useBrowser } from './harness/browser.mjs';
+import { onTheCommandLine } from './harness/first-yard.mjs';
+import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+/** @import { Visit } from './harness/visit.mjs' */
+
+useBrowser();
+
+/** @param {Visit} visited */
+async function atTheFirstMoment(visited) {
+  await visited.act('pause');
+  await visited.key('r');
+  return visited.until('00:10 again', (state) => !state.playing && state.now_micros === 600e6);
+}
+
+/**
+ * Goes on to a moment, and waits until the worker is there too.
+ * @param {Visit} visited
+ * @param {number} secs
+ */
+async function compareAt(visited, secs) {
+  await visited.page.evaluate((micros) => {
+    window.wasmBindings.switchyard_stop_at(micros);
+    window.wasmBindings.switchyard_seek(micros);
+    window.wasmBindings.switchyard_act('"play"');
+  }, secs * 1e6);
+  const { baseline, digest } = await visited.until('both courses', (state) => !state.playing && state.baseline?.at_micros === secs * 1e6);
+  assert.ok(baseline);
+  assert.equal(baseline.with.digest, digest);
+  return baseline;
+}
+
+test('backfill off and on again: the page says the difference that the command line says', async (t) => {
+  const visited = await visitReady(t);
+  assert.ok((await visited.state()).pending > 5, 'a queue waits on arrival');
+  assert.equal(await visited.page.evaluate(() => crossOriginIsolated), false);
+  assert.equal((await atTheFirstMoment(visited)).pending, 16);
+  const done = [];
+  for (const [from, to] of [[600, 1800], [1800, 2400]]) {
+    await visited.press(/^Backfill o/);
+    done.push({ at: `${from} s`, do: { set_backfill: from > 600 } });
+    const page = await compareAt(visited, to);
+    const { baseline } = await onTheCommandLine(done, to, '--baseline');
+    assert.deepEqual([page.sentence, page.with, page.without], [baseline.sentence, baseline.with, baseline.without]);
+    assert.equal(page.without.digest, (await onTheCommandLine(done.slice(0, -1), to)).digest);
+    await visited.untilText(from === 600 ? /20 jobs wait\. With backfill: 4\./ : /Without backfill: \d+\./);
+  }
+  assertNoErrors(visited);
+});
+
+test('a click swaps the courses, and another one stops the worker', async (t) => {
+  const visited = await visitReady(t);
+  await atTheFirstMoment(visited);
+  assert.equal(visited.page.workers().length, 0);
+  await visited.act({ kill: { rack: 2 } });
+  const both = await compareAt(visited, 1200);
+  for (const course of [both.without, both.with]) {
+    await visited.press('Show the other');
+    await visited.until('the other course', (state) => state.digest === course.digest && state.baseline?.swapped === (course === both.without));
+  }
+  const closed = new Promise((resolve) => visited.page.workers()[0].once('close', resolve));
+  await visited.press('Stop comparing');
+  await closed;
+  await visited.until('no comparison', (state) => state.baseline === null);
+  assertNoErrors(visited);
+});
+
+test('a phone has the explanation, the switch and the difference', async (t) => {
+  const visited = await visitReady(t, { settings: PHONE });
+  await atTheFirstMoment(visited);
+  await visited.untilText(/The boxes in the racks are GPUs/);
+  await visited.press('Turn backfill off');
+  await compareAt(visited, 1800);
+  await visited.untilText(/Without backfill: 20 jobs wait instead of 4, .* 12 min instead of 6 min/);
+});
+
+test('where no worker starts, the page says so and goes on', async (t) => {
+  const visited = await visitReady(t, { prepare: (page) => page.route('**/worker.mjs', (route) => route.abort()) });
+  await visited.act('toggle_backfill');
+  const { now_micros } = await visited.until('the reason', (state) => state.notice.includes('could not start a web worker'));
+  await visited.until('time passes', (state) => state.now_micros > now_micros);
+});
+
+test('a script may stop the first run before the moment at which it opens', async (t) => {
+  const visited = await visitReady(t);
+  await visited.page.evaluate(() => window.wasmBindings.switchyard_stop_at(120e6));
+  await visited.until('the stop', (state) => !state.playing && state.now_micros === 120e6);
+});

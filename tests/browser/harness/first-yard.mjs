@@ -1,0 +1,48 @@
+// The run of the first screen, on the command line.
+
+import { execFile } from 'node:child_process';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+
+export const CHECKOUT = fileURLToPath(new URL('../../../', import.meta.url));
+export const CLI = process.env.SWITCHYARD ? [process.env.SWITCHYARD] : ['cargo', 'run', '--quiet', '--profile', 'test', '-p', 'switchyard-cli', '--'];
+const SECOND = 1e6;
+
+/**
+ * The run of the page's first screen, as a scenario file for the command line.
+ * @param {object[]} interventions
+ */
+function scenario(interventions) {
+  const node = { cpus: 64, gpus: 8, memory_mib: 1 << 20 };
+  return {
+    version: 1,
+    name: 'The yard',
+    seed: 56,
+    fleet: { name: 'yard', classes: [{ name: 'n', count: 32, node, nodes_per_rack: 4 }] },
+    workload: { generate: { name: 'yard', jobs: 2000, seed: 56 } },
+    policy: 'easy-machine',
+    timing: { lease_micros: 300 * SECOND },
+    interventions,
+  };
+}
+
+/**
+ * @param {object[]} interventions
+ * @param {number} untilSecs
+ * @param {string[]} flags
+ */
+export async function onTheCommandLine(interventions, untilSecs, ...flags) {
+  const folder = await mkdtemp(join(tmpdir(), 'switchyard-'));
+  try {
+    const file = join(folder, 'run.json');
+    await writeFile(file, JSON.stringify(scenario(interventions)));
+    const [program, ...args] = [...CLI, 'run', file, '--until', String(untilSecs), '--json', ...flags];
+    const { stdout } = await promisify(execFile)(program, args, { cwd: CHECKOUT });
+    return JSON.parse(stdout);
+  } finally {
+    await rm(folder, { recursive: true });
+  }
+}

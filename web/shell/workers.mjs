@@ -1,0 +1,57 @@
+// Starts and stops web workers for the app (src/worker/), and keeps their replies until a frame takes them.
+
+/** @type {Map<number, { worker?: Worker, replies: string[] }>} */
+const running = new Map();
+let lastId = 0;
+
+/**
+ * The worker gets the compiled module, so that it is fetched and compiled once.
+ * @param {WebAssembly.Module} module
+ * @param {string} service
+ * @param {string} source
+ * @param {Uint8Array} bytes a view into the app's memory
+ */
+export function start(module, service, source, bytes) {
+  /** @type {string[]} */
+  const replies = [];
+  const fail = () => replies.push(JSON.stringify({ Err: 'the browser could not start a web worker' }));
+  let worker;
+  try {
+    // Both Trunk and xtask name the bindings in such a link.
+    const link = document.querySelector('link[rel=modulepreload][href*=switchyard-app]');
+    const bindings = link instanceof HTMLLinkElement ? link.href : '';
+    const trace = bytes.slice();
+    worker = new Worker(new URL('./worker.mjs', import.meta.url), { type: 'module', name: service });
+    worker.onmessage = ({ data }) => replies.push(data);
+    worker.onerror = (event) => {
+      // Or it would reach the window and count as a crash of the page.
+      event.preventDefault();
+      fail();
+    };
+    worker.postMessage({ bindings, module, service, source, trace }, [trace.buffer]);
+  } catch {
+    fail();
+  }
+  lastId += 1;
+  running.set(lastId, { worker, replies });
+  return lastId;
+}
+
+/**
+ * @param {number} id
+ * @param {string} request
+ */
+export function send(id, request) {
+  running.get(id)?.worker?.postMessage(request);
+}
+
+/** @param {number} id */
+export function receive(id) {
+  return running.get(id)?.replies.shift();
+}
+
+/** @param {number} id */
+export function stop(id) {
+  running.get(id)?.worker?.terminate();
+  running.delete(id);
+}
