@@ -4,7 +4,8 @@
 mod harness;
 
 use harness::{assert_sound, job, pass, scenario, world};
-use switchyard_model::{JobId, Outcome, SimDuration, SimTime};
+use rand::RngExt as _;
+use switchyard_model::{JobId, Outcome, SimDuration, SimTime, stream};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Command, History, Intervention, JobState, Order, Reply, Scenario, World};
 
@@ -53,19 +54,23 @@ fn the_scheduler_plans_with_the_new_limit_of_a_waiting_or_running_job() {
 }
 
 #[test]
-fn every_policy_goes_on_after_limits_have_changed() {
-    for name in Policy::NAMES {
-        let (policy, padded) = (Command::SetPolicy(name.into()), Command::SetLimits("padded:3".into()));
-        let mut world = blocked(&[
-            (0, policy),
-            (70, limit(1, 500)),
-            (80, padded),
-            (90, limit(2, 20)),
-            (100, limit(1, 5)),
-        ]);
-        pass(&mut world, 900);
+fn every_policy_keeps_the_invariants_while_limits_change_at_random() {
+    for (seed, name) in (0..4 * Policy::NAMES.len() as u64).zip(Policy::NAMES.iter().cycle()) {
+        let mut chance = stream(seed, "limits");
+        let mut draw = |most: u64| chance.random_range(1..=most);
+        let jobs = (1..=12).map(|id| job(id, id, draw(120), draw(200), draw(4) as u32)).collect();
+        let mut world = world(seed, 3, 4, jobs);
+        world.apply(Command::SetPolicy((*name).into())).unwrap();
+        for model in ["exact", "padded:3", "as-given"].repeat(5) {
+            pass(&mut world, draw(20));
+            // The job may have ended.
+            drop(world.apply(limit(draw(12), draw(200))));
+            pass(&mut world, draw(2) - 1);
+            world.apply(Command::SetLimits(model.into())).unwrap();
+        }
+        pass(&mut world, 1_500);
+        assert_sound(&world);
         assert!(world.is_done(), "{name}");
-        assert_eq!([1, 2].map(|job| ran(&world, job).2), [Outcome::TimeLimit; 2], "{name}");
     }
 }
 

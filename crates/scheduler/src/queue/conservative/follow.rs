@@ -2,7 +2,7 @@
 
 use switchyard_model::JobId;
 
-use super::Conservative;
+use super::{Booking, Conservative};
 use crate::pass::Pass;
 use crate::timetable::planned_length;
 
@@ -12,7 +12,13 @@ impl Conservative {
     pub(super) fn follow(&mut self, pass: &Pass<'_>, planned: &[JobId]) -> Option<bool> {
         let changes = pass.changes;
         let late = pass.cluster.running().next().is_some_and(|job| job.expected_end <= pass.now);
-        if changes.anew || changes.service || late || !self.went_as_planned(pass, planned) {
+        // A job with a new time limit has left the queue and come back.
+        let has_new_limit = |booking: &Booking| {
+            let job = pass.cluster.pending_job(booking.who.key.job);
+            job.is_some_and(|job| planned_length(job.spec.limit) != booking.who.length())
+        };
+        let resized = !changes.withdrawn.is_empty() && self.reserved.iter().any(has_new_limit);
+        if changes.anew || changes.service || late || resized || !self.went_as_planned(pass, planned) {
             return None;
         }
         self.table.forget_before(pass.now);

@@ -22,12 +22,15 @@ impl Conservative {
         self.aside.clear();
         let mut kept: Vec<Booking> = Vec::new();
         for key in pass.ranking.keys() {
-            match promised.remove(&key.job) {
-                Some(mut booking) => {
-                    booking.who.key = key;
-                    kept.push(booking);
+            match promised.remove(&key.job).zip(pass.job(key)) {
+                // With a longer time limit it would push others out of their slots.
+                Some((booking, job)) if planned_length(job.spec.limit) <= booking.who.length() => {
+                    kept.push(Booking {
+                        who: Waiter { key, limit: job.spec.limit, ..booking.who },
+                        ..booking
+                    });
                 }
-                None => self.wait(key, pass),
+                _ => self.wait(key, pass),
             }
         }
         let by_node = self.by_node || kept.iter().any(|booking| !booking.who.fluid);
