@@ -41,6 +41,8 @@ impl<T: Copy + Zeroable> Arena<T> {
             let start = start.unwrap_or(self.items.len());
             if self.free.remove(&start).is_none() {
                 self.items.resize(start + room, T::zeroed());
+                // The GPU's copy may still hold the end of a longer list there.
+                self.changed.push(start..start + room);
             }
             *span = Span { start, room, used: 0 };
         }
@@ -126,6 +128,13 @@ mod tests {
         arena.clear(&mut c);
         arena.clear(&mut b);
         assert!(arena.items().is_empty() && arena.take_changes().is_empty());
+    }
+
+    #[test]
+    fn new_room_is_told_whole() {
+        let mut arena = Arena::<u32>::default();
+        arena.write(&mut Span::default(), &[1, 2, 3]);
+        assert_eq!(arena.take_changes(), [0..4]);
     }
 
     #[test]
