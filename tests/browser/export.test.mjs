@@ -7,16 +7,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { PNG } from 'pngjs';
+import { useBrowser } from './harness/browser.mjs';
 import { CLI } from './harness/first-yard.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
 
+useBrowser();
+
 /** @param {TestContext} t */
 async function visitWithDownloads(t) {
   const folder = await mkdtemp(join(tmpdir(), 'switchyard-'));
   t.after(() => rm(folder, { recursive: true }));
-  const visited = await visitReady(t, { settings: { permissions: ['clipboard-read', 'clipboard-write'] } });
+  const visited = await visitReady(t);
   /** @param {string} button */
   async function download(button) {
     const [file] = await Promise.all([visited.page.waitForEvent('download'), visited.press(button)]);

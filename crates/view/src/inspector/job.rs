@@ -83,7 +83,7 @@ fn waits(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorView
         world.plan().and_then(|plan| plan.head_reservation()).is_some_and(|first| first.job == job);
     if !promised {
         let expected = Expected::of(planned, &why);
-        view.fact("expected", format!("to start: {}", expected.long(world.now())));
+        view.fact("expected", format!("start {}", expected.long(world.now())));
         view.about(expected.about());
     }
     if let Some(reservation) = world.plan().and_then(|plan| plan.head_reservation())
