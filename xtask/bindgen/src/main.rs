@@ -56,5 +56,29 @@ fn generate(arguments: &[&str]) -> Result<(), String> {
     }
     let (module, folder) = module.zip(folder).ok_or(USAGE)?;
     bindgen.input_path(module).typescript(false);
-    bindgen.web(true).and_then(|bindgen| bindgen.generate(folder)).map_err(|error| format!("{error:#}"))
+    let explain = |error| format!("{error:#}");
+    let mut output = bindgen.web(true).and_then(Bindgen::generate_output).map_err(explain)?;
+    for function in output.wasm_mut().funcs.iter_mut() {
+        function.name = function.name.as_deref().and_then(short_name).map(str::to_owned);
+    }
+    output.emit(folder).map_err(explain)
+}
+
+/// What a stack trace calls a function. Hashes and the names of dependencies' functions would be a tenth of the download.
+fn short_name(name: &str) -> Option<&str> {
+    let is_hash = |hash: &str| hash.len() == 16 && hash.bytes().all(|digit| digit.is_ascii_hexdigit());
+    let path = name.rsplit_once("::h").filter(|(_, hash)| is_hash(hash)).map_or(name, |(path, _)| path);
+    path.contains("switchyard").then_some(path)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn our_functions_keep_their_names_without_the_hash() {
+        assert_eq!(short_name("switchyard_sim::heal::h0123456789abcdef"), Some("switchyard_sim::heal"));
+        assert_eq!(short_name("switchyard_sim::heal"), Some("switchyard_sim::heal"));
+        assert_eq!(short_name("egui::Ui::label::h0123456789abcdef"), None);
+    }
 }
