@@ -38,7 +38,7 @@ test('at five frames a second an election takes five to eight seconds', async (t
 test('what is typed within one frame of the terminal’s key goes to the terminal', async (t) => {
   const { visited, afterFrames } = await slowPage(t);
   // The second time the terminal is open already.
-  for (const job of [1, 2]) {
+  for (const job of [36, 38]) {
     await visited.page.keyboard.type('5kubectl get pods\nscanc');
     await visited.page.keyboard.press('Tab');
     await visited.page.keyboard.type(`${job}\n`);
@@ -80,7 +80,7 @@ test('the end tells what came out, and the same jobs run again without backfill'
   assert.match(first.card, /^The run is over: 3 jobs .* Mean wait 3\d s, .* Nothing was done to it\.$/);
   await visited.act({ run_again: { seed: first.seed, backfill: false } });
   const second = await visited.until('the second end', (state) => state.done && !state.backfill);
-  assert.match(second.card, /Mean wait 1 min 3\d s, .* backfill to be off\.$/);
+  assert.match(second.card, /Mean wait 1 min 3\d s, .* switched backfill off\.$/);
   await visited.settle();
   await visited.shot('end-phone');
   await visited.tap(120, 188);

@@ -24,6 +24,8 @@ const PLAY_BUTTON = [30, 25];
  */
 async function pausedYard(t, options) {
   const visited = await visitReady(t, options);
+  // Captions follow the wall clock, and would differ between pictures.
+  await visited.act('toggle_captions');
   await visited.pauseAt(600);
   return visited;
 }

@@ -40,7 +40,7 @@ test('a policy that is asked for counts once it is committed, and the live regio
   assert.equal(set.backfill, false);
   await visited.act({ set_policy: 'seed-lab-easy' });
   await visited.until('and the next one', (state) => state.policy === 'seed-lab-easy' && state.backfill);
-  await visited.page.waitForFunction(() => document.getElementById('live')?.textContent === 'The scheduling policy is seed-lab-easy from now on.');
+  await visited.page.waitForFunction(() => document.getElementById('live')?.textContent?.includes('Priorities, EASY'));
   await visited.act({ set_policy: 'eazy' });
   await visited.until('a refusal', (state) => state.notice.startsWith('There is no policy "eazy"; choose one of fcfs, '));
   await visited.act({ set_policy: 'seed-lab-easy' });

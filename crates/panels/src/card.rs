@@ -36,7 +36,7 @@ pub(crate) fn card_ui(ui: &mut Ui, (view, coached): (&CardView, bool), policies:
     }
     if view.baseline.is_some() || view.progress.is_some() {
         section(ui, "baseline", |ui| {
-            drop(ui.horizontal(|ui| buttons_ui(ui, view.baseline.as_ref(), view.progress, out)))
+            ui.horizontal(|ui| buttons_ui(ui, view.baseline.as_ref(), view.progress, out));
         });
     }
     // What mends comes first, and explanations make room for it: the card may be longer than the page is high.

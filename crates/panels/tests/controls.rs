@@ -110,10 +110,11 @@ fn a_resized_page_is_laid_out_as_a_fresh_one() {
 }
 
 #[test]
-fn the_wait_axis_has_a_unit() {
-    for size in [SIZES[0], SIZES[2]] {
+fn the_value_axis_has_a_unit() {
+    // A phone has one chart in sight.
+    for (size, unit) in [(SIZES[0], " min "), (SIZES[2], " % ")] {
         let page = page(yard(1_800), size, with_tab(Tab::Charts));
-        assert!(texts(&page).iter().any(|(text, _)| text.ends_with(" min ")), "{size:?}");
+        assert!(texts(&page).iter().any(|(text, _)| text.ends_with(unit)), "{size:?}");
     }
 }
 

@@ -160,7 +160,7 @@ export class Visit {
    * @param {string} name
    */
   async key(name) {
-    await this.page.focus(CANVAS);
+    if (!(await this.page.evaluate(() => Boolean(document.activeElement?.closest('#controls'))))) await this.page.focus(CANVAS);
     await this.page.keyboard.down(name);
     await this.frames(2);
     await this.page.keyboard.up(name);

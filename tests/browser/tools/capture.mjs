@@ -18,15 +18,15 @@ const DOCS = new URL('../../../docs/', import.meta.url);
 /** @type {Record<string, Film>} What is done, and after how many seconds of the film. Before it begins, the run goes on to `from`, in simulated seconds. */
 const FILMS = {
   'leader-lost': {
-    from: 43_200,
+    from: 600,
     seconds: 10,
     acts: [[0, { set_speed: 60 }], [1, 'kill_leader']],
   },
   backfill: {
     // The machine is full and jobs wait.
-    from: 72_600,
+    from: 600,
     seconds: 9,
-    acts: [[0, { set_speed: 600 }], [1, 'toggle_backfill'], [6, 'toggle_backfill']],
+    acts: [[0, { set_speed: 240 }], [1, 'toggle_backfill'], [6, 'toggle_backfill']],
   },
 };
 
