@@ -13,12 +13,13 @@ use switchyard_panels::lab::list_ui;
 use switchyard_view::announce::Topic;
 use switchyard_view::intent::Intent;
 use switchyard_view::lab::{Effect, Lab, LabIntent, LabList, LabView, Session};
+use switchyard_view::panel_layout::LOW;
 use switchyard_view::run_source::RunSource;
 use switchyard_view::sizes::{FIRST_MOMENT, FIRST_SEED};
 
 use crate::access::Announce;
 use crate::app::AppSystems;
-use crate::camera::FreeRect;
+use crate::camera::{FreeRect, LookAt};
 use crate::captions::Pointer;
 use crate::driver::{IntentMessage, Playback, Simulation, StartRun};
 use crate::panels::{Drawing, PanelIntents};
@@ -62,7 +63,7 @@ impl Labs {
         self.wanted = None;
         match lab.and_then(Session::new) {
             Ok(session) => {
-                (self.current, self.shows_list) = (Some(Current { name, session, run: None }), false)
+                (self.current, self.shows_list) = (Some(Current { name, session, run: None }), false);
             }
             Err(problem) => self.refuse(&name, &problem),
         }
@@ -84,8 +85,10 @@ impl Labs {
     fn open(&mut self, name: &str) {
         match LabList::path_of(name) {
             Ok(path) => {
-                // Where a slow connection shows that something is on its way.
-                self.show_list();
+                // The list says that it is loading; between two labs the card does.
+                if self.current.is_none() || self.shows_list {
+                    self.show_list();
+                }
                 self.wanted = Some(name.to_owned());
                 fetch::request(path);
             }
@@ -134,7 +137,7 @@ fn take_input(
     mut intents: MessageReader<IntentMessage>,
     mut labs: ResMut<Labs>,
     mut simulation: ResMut<Simulation>,
-    mut runs: MessageWriter<StartRun>,
+    (mut runs, mut look): (MessageWriter<StartRun>, MessageWriter<LookAt>),
     mut redraw: ResMut<RedrawState>,
     time: Res<Time<Real>>,
 ) {
@@ -153,11 +156,12 @@ fn take_input(
         match (intent, &mut labs.current) {
             (Intent::Lab(LabIntent::ShowList), _) => labs.show_list(),
             (Intent::Lab(LabIntent::CloseList) | Intent::Dismiss, _) => {
-                (labs.shows_list, labs.wanted) = (false, None)
+                (labs.shows_list, labs.wanted) = (false, None);
             }
             (Intent::Lab(LabIntent::Open(name)), _) => labs.open(name),
             (Intent::Lab(LabIntent::Leave), Some(_)) => {
                 labs.current = None;
+                look.write(LookAt::Home);
                 simulation.playback.set_speed(Playback::default().speed);
                 runs.write(StartRun {
                     source: RunSource::yard(None, FIRST_SEED),
@@ -185,6 +189,7 @@ fn direct(
     mut simulation: ResMut<Simulation>,
     mut runs: MessageWriter<StartRun>,
     mut intents: MessageWriter<IntentMessage>,
+    window: Single<&Window>,
 ) {
     let Some(current) = &mut labs.current else { return };
     let effects = match current.session.update(simulation.world()) {
@@ -207,6 +212,8 @@ fn direct(
                     playback.slow_down(time.world());
                 }
             }
+            // On a low page the dock would take the room of the card.
+            Effect::Send(Intent::OpenTab(_)) if window.height() < LOW => {}
             Effect::Send(intent) => drop(intents.write(IntentMessage(intent))),
         }
     }
@@ -221,10 +228,10 @@ fn show(
     mut redraw: ResMut<RedrawState>,
     time: Res<Time<Real>>,
 ) {
-    let Labs { current, view: shown, list, .. } = &mut *labs;
+    let Labs { current, view: shown, list, wanted, .. } = &mut *labs;
     let view = current.as_ref().map(|current| {
         let mut view = current.session.view(simulation.world(), simulation.playback.playing);
-        list.place(&current.name, &mut view);
+        list.place(&current.name, wanted.is_some(), &mut view);
         view
     });
     extras.set("lab", || {

@@ -3,9 +3,12 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
+import { useBrowser } from './harness/browser.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { Visit } from './harness/visit.mjs' */
+
+useBrowser();
 
 /**
  * The step to wait for, the button to press there (a single letter is a key), and what the card must say before.
@@ -16,28 +19,28 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 const WAYS = {
   backfill: [
     ['look', 'Next', /10 machines stand idle, 8 jobs wait/], ['guess', 'Later.'], ['act', 'b'],
-    ['see', 'Next', /Mean wait\s34 min\s130 min\sYou said: Later.\sIt would, if/], ['goal', '10 min'],
+    ['see', 'Next', /Mean wait.+34 min.+130 min\sYou said: Later.\sIt would, if/], ['goal', '10 min'],
     ['too-short', 'Try another limit', /stopped unfinished/], ['goal', '30 min'], ['met', 'Next', /00:25/],
     ['why', 'Show the command', /26.2 ± 4.7 h/], ['why', 'Next lab', /switchyard compare/],
   ],
   'time-limits': [
     ['look', 'Next'], ['guess', 'Shorter.'], ['act', 'Make all limits exact'], ['gap', 'Next'],
-    ['see', 'Next', /103 min\s7 min/], ['because', 'Next'], ['story', 'Next'], ['why', 'Next lab'],
+    ['see', 'Next', /103 min.+7 min/], ['because', 'Next'], ['story', 'Next'], ['why', 'Next lab'],
   ],
   priorities: [
-    ['look', 'Next'], ['guess', 'Grows.'], ['act', 'Small first'], ['see', 'Next', /77 min\s173 min/],
-    ['goal', 'Size: small', /Not met/], ['goal', 'Next', /4.5 h\s7.8 h/], ['why', 'Next lab'],
+    ['look', 'Next'], ['guess', 'Grows.'], ['act', 'Small first'], ['see', 'Next', /77 min.+173 min/],
+    ['goal', 'Size: small', /Not met/], ['goal', 'Next', /4.5 h.+7.8 h/], ['why', 'Next lab'],
   ],
   'fair-share': [
     ['look', 'Next'], ['guess', 'Two each.'], ['act', 'Switch fair share on'], ['places', 'Next', /remembers/],
-    ['see', 'Next', /30 min\s150 min/], ['why', 'Next lab'],
+    ['see', 'Next', /30 min.+150 min/], ['why', 'Next lab'],
   ],
   'leader-lost': [
     ['look', 'Next'], ['guess', 'They stop.'], ['act', 'k'], ['see', 'Next', /They would, if/], ['guess-count', 'Just show me'],
     ['second', 'Switch the leader off'], ['third', 'k'], ['stuck', 'Switch C on again'], ['recovered', 'Next'], ['why', 'Next lab'],
   ],
   partition: [
-    ['look', 'Cut R1 off'], ['guess', 'At once.'], ['twice', 'How is it done here?', /Copies of job 1\s2/],
+    ['look', 'Cut R1 off'], ['guess', 'At once.'], ['twice', 'How is it done here?', /Copies of job 1, 2/],
     ['stopped', 'Next'], ['why', 'Next lab'],
   ],
   durable: [
@@ -51,7 +54,7 @@ const WAYS = {
     ['promised', 'A off, E on'], ['broken', 'Next'], ['why', 'Next lab'],
   ],
   'accounting-down': [
-    ['look', 'Next'], ['guess', 'Everything.'], ['act', 'Freeze the database'], ['see', 'Thaw the database', /4 records wait/],
+    ['look', 'Next'], ['guess', 'Everything.'], ['act', 'Freeze the database'], ['see', 'Thaw the database', /four records wait/],
     ['guess-storage', 'New jobs.'], ['act-storage', 'Make it read-only'], ['refused', 'Next', /Yes\./], ['why', 'Next lab'],
   ],
   sandbox: [

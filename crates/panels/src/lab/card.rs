@@ -6,7 +6,7 @@ use switchyard_view::intent::Intent;
 use switchyard_view::lab::{Control, LabIntent, LabView, Measured};
 use switchyard_view::mark::Mark;
 
-use crate::access::Accessible;
+use crate::access::{Accessible, group};
 use crate::baseline;
 use crate::focus::scroll_to_if_focused;
 use crate::marks::{Icon, paint_mark};
@@ -19,6 +19,7 @@ const COLUMN: f32 = 58.0;
 
 /// The step, in place of the page's card.
 pub fn lab_ui(ui: &mut Ui, view: &LabView, baseline: Option<&BaselineView>, out: &mut Outbox) {
+    group(ui, || "Lab".to_owned());
     ui.spacing_mut().item_spacing = vec2(6.0, 7.0);
     let hands_on_focus = begin_step(ui, view);
     header(ui, view, out);
@@ -146,7 +147,15 @@ fn settings(ui: &mut Ui, view: &LabView, out: &mut Outbox) {
                 cell(ui, COLUMN, Align::Min, muted(ui, label));
                 let width = (ui.available_width() / options.len() as f32 - 3.0).max(0.0);
                 for option in options {
-                    let button = Button::new(RichText::new(&option.text).size(12.0)).selected(option.is_main);
+                    let colours = UiColours::of(ui);
+                    let (ink, fill) = if option.is_main {
+                        (colours.panel, colours.text)
+                    } else {
+                        (colours.text, colours.raised)
+                    };
+                    let button = Button::new(RichText::new(&option.text).size(12.0).color(ink))
+                        .selected(option.is_main)
+                        .fill(fill);
                     if ui
                         .add_sized([width, height], button)
                         .named(|| format!("{label}: {}", option.text))
@@ -160,11 +169,12 @@ fn settings(ui: &mut Ui, view: &LabView, out: &mut Outbox) {
     }
 }
 
-fn cell(ui: &mut Ui, width: f32, align: Align, text: RichText) {
+fn cell(ui: &mut Ui, width: f32, align: Align, text: RichText) -> egui::Response {
     ui.allocate_ui_with_layout(vec2(width, 16.0), Layout::top_down(align), |ui| {
         ui.set_width(width);
-        ui.label(text);
-    });
+        ui.label(text)
+    })
+    .inner
 }
 
 /// Labels on the left, figures on the right; those of this run are strong.
@@ -179,16 +189,21 @@ fn table(ui: &mut Ui, columns: &[String], rows: &[Vec<String>]) {
         if !columns.is_empty() {
             ui.horizontal_top(|ui| {
                 ui.add_space(labels);
-                columns.iter().for_each(|head| cell(ui, width, Align::Max, small(ui, head)));
+                for head in columns {
+                    cell(ui, width, Align::Max, small(ui, head));
+                }
             });
         }
         for row in rows {
             ui.horizontal_top(|ui| {
                 for (place, words) in row.iter().enumerate() {
-                    match place {
+                    let shown = match place {
                         0 => cell(ui, labels, Align::Min, muted(ui, words)),
                         1 => cell(ui, width, Align::Max, strong(words, 13.5)),
                         _ => cell(ui, width, Align::Max, muted(ui, words).size(13.5)),
+                    };
+                    if let Some(head) = place.checked_sub(1).and_then(|column| columns.get(column)) {
+                        shown.named(|| format!("{head}: {words}"));
                     }
                 }
             });

@@ -42,17 +42,18 @@ impl LabList {
     }
 
     /// Gives the card of the lab of this name its number, and at its end the way to the next.
-    pub fn place(&mut self, name: &str, view: &mut LabView) {
+    pub fn place(&mut self, name: &str, is_loading: bool, view: &mut LabView) {
         let index = self.0.iter().position(|entry| entry.name == name);
         if let Some(index) = index {
             view.title = format!("Lab {} of {}: {}", index + 1, self.0.len(), view.title);
             self.0[index].is_done |= view.is_last;
         }
         if view.is_last {
+            let words = if is_loading { "Loading\u{2026}" } else { "Next lab" };
             let next = index.and_then(|index| self.0.get(index + 1));
             view.buttons.extend(next.map(|next| Control {
                 is_main: true,
-                ..Control::new("Next lab", LabIntent::Open(next.name.clone()))
+                ..Control::new(words, LabIntent::Open(next.name.clone()))
             }));
             view.buttons.push(Control::new("All labs", LabIntent::ShowList));
         }

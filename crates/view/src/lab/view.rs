@@ -66,11 +66,10 @@ impl LabView {
     pub fn news(&self, before: Option<&LabView>) -> Option<String> {
         let Some(before) = before.filter(|before| before.step == self.step && before.title == self.title)
         else {
-            return Some(
-                self.reply
-                    .as_ref()
-                    .map_or_else(|| self.text.clone(), |(_, reply)| format!("{} {reply}", self.text)),
-            );
+            return Some(self.reply.as_ref().map_or_else(
+                || self.text.clone(),
+                |(answer, reply)| format!("{} You said: {answer} {reply}", self.text),
+            ));
         };
         let met = self.goals.iter().zip(&before.goals).find(|(now, then)| now.1 && !then.1);
         let note = self.note.as_ref().filter(|_| before.note.is_none());
