@@ -21,7 +21,7 @@ use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::camera::{FreeRect, LookAt};
 use crate::captions::Pointer;
-use crate::driver::{IntentMessage, Playback, Simulation, StartRun};
+use crate::driver::{IntentMessage, Notice, Playback, Simulation, StartRun};
 use crate::panels::{Drawing, PanelIntents};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
@@ -189,6 +189,7 @@ fn direct(
     mut simulation: ResMut<Simulation>,
     mut runs: MessageWriter<StartRun>,
     mut intents: MessageWriter<IntentMessage>,
+    mut notices: MessageWriter<Notice>,
     window: Single<&Window>,
 ) {
     let Some(current) = &mut labs.current else { return };
@@ -212,6 +213,7 @@ fn direct(
                     playback.slow_down(time.world());
                 }
             }
+            Effect::Notice(words) => drop(notices.write(Notice(words))),
             // On a low page the dock would take the room of the card.
             Effect::Send(Intent::OpenTab(_)) if window.height() < LOW => {}
             Effect::Send(intent) => drop(intents.write(IntentMessage(intent))),

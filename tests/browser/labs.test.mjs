@@ -64,17 +64,23 @@ const WAYS = {
 };
 
 /**
- * Waits for a step. Steps that are only watched pass as fast as the machine can.
+ * Waits for a step, and stops its clock. Steps that are only watched pass as fast as the machine can.
  * @param {Visit} visited
  * @param {string} name
  * @param {string} step
  */
-function reach(visited, name, step) {
-  return visited.until(`${name} at ${step}`, ({ lab, playing }) => {
-    const isThere = lab?.name === name && lab.step === step;
-    if (lab?.ready && playing && !isThere) visited.page.evaluate(() => window.wasmBindings.switchyard_seek(1e12));
-    return isThere && lab.ready;
-  });
+async function reach(visited, name, step) {
+  await visited.page.waitForFunction(([name, step]) => {
+    // Within the page, so that no frame passes between the look and the act.
+    const app = window.wasmBindings;
+    const { lab, playing } = JSON.parse(app.switchyard_state() || '{}');
+    if (!lab?.ready) return false;
+    const isThere = lab.name === name && lab.step === step;
+    if (playing && isThere) app.switchyard_act('"pause"');
+    else if (playing) app.switchyard_seek(1e12);
+    return isThere && !playing;
+  }, [name, step]);
+  return visited.state();
 }
 
 test('all ten labs, one after the other', async (t) => {

@@ -1,16 +1,13 @@
 //! The dialog from which the run is saved as files.
 
-use egui::style::ScrollStyle;
-use egui::{Align, Button, Context, Frame, Id, Label, Layout, Modal, RichText, ScrollArea, Ui, vec2};
+use egui::{Button, Context, Frame, Id, Label, Modal, RichText, Ui, vec2};
 use switchyard_view::export::{Export, ExportIntent, Row};
 use switchyard_view::intent::Intent;
 
 use crate::access::Accessible;
-use crate::focus::KeyboardScroll;
-use crate::marks::Icon;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{card, icon_button, muted, rule, strong};
+use crate::widgets::{dialog, muted, rule, strong};
 
 const BUTTON_WIDTH: f32 = 56.0;
 
@@ -22,48 +19,34 @@ pub fn export_ui(ctx: &Context, export: &Export, has_baseline: bool, hidden: boo
     }
     let modal = modal.show(ctx, |ui| {
         ui.multiply_opacity(if hidden { 0.0 } else { 1.0 });
-        card(ui).show(ui, |ui| contents_ui(ui, export, has_baseline, out));
+        dialog(ui, "Export", 520.0, &mut |ui| contents_ui(ui, export, has_baseline, out))
     });
-    if modal.should_close() {
+    if modal.inner || modal.should_close() {
         out.send(Intent::Export(ExportIntent::Close));
     }
 }
 
 fn contents_ui(ui: &mut Ui, export: &Export, has_baseline: bool, out: &mut Outbox) {
-    let room = ui.ctx().content_rect().size();
-    ui.set_width((room.x - 60.0).clamp(100.0, 520.0));
-    ui.horizontal(|ui| {
-        ui.label(strong("Export", 16.0)).heading();
-        ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
-            if icon_button(ui, Icon::Close, false, "Close (Esc)").clicked() {
-                out.send(Intent::Export(ExportIntent::Close));
-            }
+    ui.label(muted(ui, export.title()));
+    rule(ui);
+    for Row { title, about, files } in export.rows(has_baseline) {
+        let buttons = files.iter().map(|&file| {
+            (file.format().0, format!("{title} as {}", file.format().0), ExportIntent::Save(file))
         });
-    });
-    let height = (room.y - 110.0).max(60.0);
-    ui.spacing_mut().scroll = ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
-    ScrollArea::vertical().max_height(height).min_scrolled_height(height).show_with_keys(ui, |ui| {
-        ui.label(muted(ui, export.title()));
-        rule(ui);
-        for Row { title, about, files } in export.rows(has_baseline) {
-            let buttons = files.iter().map(|&file| {
-                (file.format().0, format!("{title} as {}", file.format().0), ExportIntent::Save(file))
-            });
-            row_ui(ui, title, about, buttons.collect(), out);
-        }
-        rule(ui);
-        let about = format!("Repeats the saved scenario, to the digest {}.", export.digest);
-        row_ui(
-            ui,
-            "Command line",
-            &about,
-            vec![("Copy", "Copy the command".to_owned(), ExportIntent::CopyCommand)],
-            out,
-        );
-        Frame::NONE.fill(UiColours::of(ui).panel_alt).inner_margin(8).corner_radius(4).show(ui, |ui| {
-            ui.set_width(ui.available_width());
-            ui.add(Label::new(RichText::new(export.command()).monospace()).wrap());
-        });
+        row_ui(ui, title, about, buttons.collect(), out);
+    }
+    rule(ui);
+    let about = format!("Repeats the saved scenario, to the digest {}.", export.digest);
+    row_ui(
+        ui,
+        "Command line",
+        &about,
+        vec![("Copy", "Copy the command".to_owned(), ExportIntent::CopyCommand)],
+        out,
+    );
+    Frame::NONE.fill(UiColours::of(ui).panel_alt).inner_margin(8).corner_radius(4).show(ui, |ui| {
+        ui.set_width(ui.available_width());
+        ui.add(Label::new(RichText::new(export.command()).monospace()).wrap());
     });
 }
 

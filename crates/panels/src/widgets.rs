@@ -1,13 +1,15 @@
 //! Small things that several panels are made of.
 
+use egui::style::ScrollStyle;
 use egui::{
-    Button, Color32, CornerRadius, FontFamily, FontId, Frame, Margin, Rect, Response, RichText, Sense,
-    Stroke, StrokeKind, Ui, Vec2, pos2, vec2,
+    Align, Button, Color32, CornerRadius, FontFamily, FontId, Frame, Layout, Margin, Rect, Response,
+    RichText, ScrollArea, Sense, Stroke, StrokeKind, Ui, Vec2, pos2, vec2,
 };
 use switchyard_view::intent::Intent;
 use switchyard_view::keymap;
 
 use crate::access::Accessible;
+use crate::focus::KeyboardScroll;
 use crate::fonts::{MEDIUM, STRONG};
 use crate::marks::{Icon, mark_ui, paint_icon};
 use crate::outbox::Outbox;
@@ -48,6 +50,26 @@ pub(crate) fn card(ui: &Ui) -> Frame {
         .corner_radius(CornerRadius::same(CARD_RADIUS))
         .inner_margin(Margin::same(14))
         .shadow(shadow(colours))
+}
+
+/// The card of a modal dialog: a title, a button that closes it, and contents that scroll. Tells whether that button was pressed.
+pub(crate) fn dialog(ui: &mut Ui, title: &str, widest: f32, contents: &mut dyn FnMut(&mut Ui)) -> bool {
+    let room = ui.ctx().content_rect().size();
+    let mut closes = false;
+    card(ui).show(ui, |ui| {
+        ui.set_width((room.x - 60.0).clamp(100.0, widest));
+        ui.horizontal(|ui| {
+            ui.label(strong(title, 16.0)).heading();
+            ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
+                closes = icon_button(ui, Icon::Close, false, "Close (Esc)").clicked();
+            });
+        });
+        let height = (room.y - 110.0).max(60.0);
+        ui.spacing_mut().scroll =
+            ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
+        ScrollArea::vertical().max_height(height).min_scrolled_height(height).show_with_keys(ui, contents);
+    });
+    closes
 }
 
 /// A rule across a card, from edge to edge.

@@ -1,41 +1,19 @@
 //! The list of labs, over everything else.
 
-use egui::{
-    Align, Button, Context, Frame, Id, Layout, Modal, RichText, ScrollArea, TextFormat, Ui, text::LayoutJob,
-    vec2,
-};
+use egui::{Button, Context, Frame, Id, Modal, RichText, TextFormat, Ui, text::LayoutJob, vec2};
 use switchyard_view::intent::Intent;
 use switchyard_view::lab::{LabIntent, LabList, ListEntry};
 
-use crate::access::Accessible;
-use crate::focus::{KeyboardScroll, scroll_to_if_focused};
-use crate::marks::Icon;
+use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
-use crate::style::CARD_RADIUS;
 use crate::ui_colours::UiColours;
-use crate::widgets::{icon_button, muted, small, strong, strong_font};
+use crate::widgets::{dialog, muted, small, strong_font};
 
 /// The labs to choose from. `problem` is why a lab or the list can't be had.
 pub fn list_ui(ctx: &Context, list: &LabList, is_loading: bool, problem: Option<&str>, out: &mut Outbox) {
     let colours = UiColours::of_context(ctx);
-    let frame = Frame::new()
-        .fill(colours.panel)
-        .stroke((1.0, colours.line))
-        .corner_radius(CARD_RADIUS)
-        .inner_margin(14);
-    let modal = Modal::new(Id::new("labs")).frame(frame).show(ctx, |ui| {
-        let room = ctx.content_rect().size();
-        ui.set_width((room.x - 60.0).clamp(100.0, 680.0));
-        ui.horizontal(|ui| {
-            ui.label(strong("Labs", 16.0)).heading();
-            ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
-                if icon_button(ui, Icon::Close, false, "Close (Esc)").clicked() {
-                    out.send(Intent::Lab(LabIntent::CloseList));
-                }
-            });
-        });
-        let height = (room.y - 110.0).max(60.0);
-        ScrollArea::vertical().max_height(height).min_scrolled_height(height).show_with_keys(ui, |ui| {
+    let modal = Modal::new(Id::new("labs")).frame(Frame::NONE).show(ctx, |ui| {
+        dialog(ui, "Labs", 680.0, &mut |ui| {
             ui.label(match problem {
                 Some(problem) => RichText::new(problem).color(colours.bad),
                 None if is_loading => muted(ui, "Loading\u{2026}"),
@@ -51,9 +29,9 @@ pub fn list_ui(ctx: &Context, list: &LabList, is_loading: bool, problem: Option<
                 out.send(Intent::Lab(LabIntent::ShowList));
             }
             ui.label(small(ui, "A lab is one JSON file. Drop your own on the page to play it."));
-        });
+        })
     });
-    if modal.should_close() {
+    if modal.inner || modal.should_close() {
         out.send(Intent::Lab(LabIntent::CloseList));
     }
 }

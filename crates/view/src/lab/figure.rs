@@ -10,7 +10,7 @@ use switchyard_sim::{
 
 use crate::commands::describe_command;
 use crate::mark::Mark;
-use crate::words::grouped;
+use crate::words::{grouped, minute};
 
 /// What figures are read from.
 #[derive(Clone, Copy, Debug)]
@@ -130,7 +130,7 @@ impl Unit {
         match self {
             Unit::Count => grouped(value),
             Unit::Replica => ReplicaId(value as u32).letter().to_string(),
-            Unit::Moment => format!("{:02}:{:02}", minutes / 60, minutes % 60),
+            Unit::Moment => minute(SimTime::from_micros(value), SimTime::ZERO),
             Unit::Duration => match value {
                 0 => "0 s".to_owned(),
                 1..100_000 => format!("{} ms", rounded(1_000)),

@@ -10,6 +10,7 @@ use super::tuning::Tuning;
 use crate::intent::Intent;
 use crate::pace::{FASTEST, SLOWEST};
 use crate::run_source::{JobSource, RunSource, TraceFile};
+use crate::scenario_file::decode;
 use crate::scene_state::Thing;
 
 const VERSION: u32 = 1;
@@ -127,9 +128,9 @@ fn known_version<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<()
 impl Lab {
     /// Whether a file is meant as a lab, sound or not: JSON with the key `lab` or `steps`.
     pub fn is_lab(bytes: &[u8]) -> bool {
-        let text = String::from_utf8_lossy(&bytes[..bytes.len().min(MOST_BYTES)]);
+        let text = decode(&bytes[..bytes.len().min(MOST_BYTES)]);
         let has = |key| text.split(key).skip(1).any(|after| after.trim_start().starts_with(':'));
-        let Some(keys) = text.trim_start_matches('\u{feff}').trim_start().strip_prefix('{') else {
+        let Some(keys) = text.trim_start().strip_prefix('{') else {
             return false;
         };
         keys.trim_start().starts_with("\"lab\"") || has("\"steps\"") && has("\"scenario\"")
@@ -141,8 +142,8 @@ impl Lab {
         if bytes.len() > MOST_BYTES {
             return Err(format!("a lab has at most {} KiB; use fewer jobs or steps", MOST_BYTES / 1024));
         }
-        let text = String::from_utf8_lossy(bytes);
-        let lab: Lab = serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| {
+        let text = decode(bytes);
+        let lab: Lab = serde_json::from_str(&text).map_err(|error| {
             let said = error.to_string();
             let problem = said.rsplit_once(" at line ").map_or(said.as_str(), |(problem, _)| problem);
             format!("line {}, column {}: {problem}", error.line(), error.column())
@@ -220,6 +221,8 @@ impl Lab {
             "an answer has no reply; give it \"reply\", or \"then\" with a step that replies"
         } else if index + 1 == self.steps.len() && (step.run.is_some() || buttons().next().is_some()) {
             "the last step ends the lab and can't run or ask; add one after it"
+        } else if step.start_at.is_some() && step.resume.is_some() {
+            "it has both \"start_at\" and \"resume\"; keep one"
         } else if step.columns.is_some() && step.run.is_some() {
             "\"columns\" compare at one moment; move them to a step without \"run\""
         } else {

@@ -22,6 +22,8 @@ pub struct Player {
     pub(super) index: usize,
     /// As the step began; in a free step, as it was last looked at.
     pub(super) world: World,
+    /// On its way to the moment at which the step starts; until then the step is not set up.
+    pub(super) approach: Option<Lookahead>,
     /// When the step's time is over.
     pub(super) deadline: SimTime,
     /// The end of a step that runs, or the second column of a step that compares.
@@ -54,6 +56,7 @@ impl Player {
             source,
             index: 0,
             deadline: SimTime::ZERO,
+            approach: None,
             ahead: None,
             guess: None,
             trials: None,
@@ -85,6 +88,15 @@ impl Player {
     /// # Errors
     /// When the step takes too long.
     pub fn prepare(&mut self) -> Result<bool, String> {
+        if let Some(mut approach) = self.approach.take() {
+            approach.advance(&|_| false).map_err(|problem| self.step().error(&problem))?;
+            if !approach.is_done {
+                self.approach = Some(approach);
+                return Ok(false);
+            }
+            self.world = approach.world;
+            self.arrive()?;
+        }
         let Some(ahead) = &mut self.ahead else { return Ok(true) };
         let (step, visits) = (&self.lab.steps[self.index], self.visits[self.index]);
         let ends = |world: &World| match &step.run {
@@ -100,6 +112,9 @@ impl Player {
     /// # Errors
     /// When the step's acts or the next step can't be carried out.
     pub fn press(&mut self, intent: &LabIntent) -> Result<(), String> {
+        while self.approach.is_some() {
+            self.prepare()?;
+        }
         let lab = Arc::clone(&self.lab);
         let step = &lab.steps[self.index];
         match *intent {
@@ -151,7 +166,7 @@ impl Player {
         })
     }
 
-    fn carry_out(&mut self, intents: &[Intent]) -> Result<(), String> {
+    pub(super) fn carry_out(&mut self, intents: &[Intent]) -> Result<(), String> {
         for intent in intents {
             let Some(commands) = self.commands_of(intent)? else {
                 self.outbox.push(intent.clone());
@@ -178,21 +193,25 @@ impl Player {
     fn enter(&mut self, index: usize) -> Result<(), String> {
         self.index = index;
         self.visits[index] += 1;
+        let Some(at) = self.step().start_at else { return self.arrive() };
+        self.approach = Some(Lookahead::new(self.source.world()?, at));
+        Ok(())
+    }
+
+    fn arrive(&mut self) -> Result<(), String> {
         let lab = Arc::clone(&self.lab);
-        let step = &lab.steps[index];
+        let step = &lab.steps[self.index];
         self.set_up(step).map_err(|problem| step.error(&problem))
     }
 
     fn set_up(&mut self, step: &Step) -> Result<(), String> {
-        if step.start_at.is_some() {
-            self.world = self.source.world()?;
-        } else if let Some(index) = step.resume.as_ref().and_then(|id| self.lab.index_of(id)) {
+        if let Some(index) = step.resume.as_ref().and_then(|id| self.lab.index_of(id)) {
             let kept = self.kept[index]
                 .as_deref()
                 .ok_or("it resumes a step that has not come; name one that comes before it")?;
             self.world = kept.clone();
         }
-        let now = step.start_at.unwrap_or(self.world.now());
+        let now = self.world.now();
         run_to(&mut self.world, now)?;
         self.carry_out(&step.intents)?;
         if step.assert.as_ref().is_some_and(|claim| !claim.holds(self.facts(&self.world))) {

@@ -24,7 +24,7 @@ const EARLY_STEPS: usize = 4;
 pub enum Effect {
     /// A new run, which stands at its beginning.
     Start(Box<RunSource>),
-    /// As fast as it can, and stop there. It is repeated until the moment is reached.
+    /// As fast as it can, and stop there.
     Hurry(SimTime),
     Play {
         speed: f64,
@@ -32,6 +32,8 @@ pub enum Effect {
     },
     Pause,
     Send(Intent),
+    /// Why a button did nothing.
+    Notice(String),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,6 +53,10 @@ pub struct Session {
     earlier: Vec<Player>,
     /// The visitor's acts that are not the lab's.
     stray: Vec<Intervention>,
+    /// What a press has asked of the page.
+    asked: Option<Effect>,
+    /// The card that stays while the next step's figures are not known.
+    interim: LabView,
 }
 
 impl Session {
@@ -58,6 +64,12 @@ impl Session {
     /// When the scenario or the first step can't be run.
     pub fn new(lab: Arc<Lab>) -> Result<Self, String> {
         Ok(Session {
+            asked: None,
+            interim: LabView {
+                title: lab.title.clone(),
+                text: "Loading\u{2026}".to_owned(),
+                ..LabView::default()
+            },
             player: Player::new(lab, None)?,
             phase: Phase::Starting,
             earlier: Vec::new(),
@@ -79,6 +91,9 @@ impl Session {
     /// # Errors
     /// When the step's acts or the next step can't be carried out.
     pub fn press(&mut self, intent: &LabIntent, page: &World) -> Result<(), String> {
+        if self.player.approach.is_some() {
+            return Ok(());
+        }
         let mut next = self.player.clone();
         let step = self.player.step();
         let button = if let LabIntent::Press(number) = intent { step.buttons.get(*number) } else { None };
@@ -92,9 +107,19 @@ impl Session {
             LabIntent::Set(..) => return self.player.press(intent),
             LabIntent::Back => self.player = self.earlier.pop().unwrap_or(next),
             LabIntent::Return => {}
+            // Where the step ends is not known yet, and too far to find out within a frame.
+            LabIntent::Next if step.is_free() || step.run.is_some() && !self.is_ready() => {
+                self.asked = Some(Effect::Hurry(self.player.deadline));
+                return Ok(());
+            }
             _ => {
                 if self.is_ready() && step.is_free() {
                     next.world = page.clone();
+                    // The visitor's own acts may stand in the way, which is no mistake of the file.
+                    if let Some(Err(why)) = button.map(|button| next.clone().carry_out(&button.intents)) {
+                        self.asked = Some(Effect::Notice(why));
+                        return Ok(());
+                    }
                 } else if self.is_ready() && button.is_some() {
                     run_to(&mut next.world, page.now().min(self.end()))?;
                 }
@@ -117,6 +142,9 @@ impl Session {
         let mut effects = Vec::new();
         if !self.is_ready() {
             let is_prepared = self.player.prepare()?;
+            if self.player.approach.is_some() {
+                return Ok(vec![Effect::Pause]);
+            }
             effects = self.catch_up(page);
             if !effects.is_empty() || !is_prepared {
                 effects.insert(0, Effect::Pause);
@@ -127,12 +155,19 @@ impl Session {
             effects
                 .push(run.map_or(Effect::Pause, |run| Effect::Play { speed: run.speed, until: self.end() }));
         }
+        effects.extend(self.asked.take().map(|asked| match asked {
+            Effect::Hurry(at) => Effect::Hurry(at.min(self.end())),
+            other => other,
+        }));
         effects.extend(self.player.outbox.drain(..).map(Effect::Send));
         Ok(effects)
     }
 
     /// The card, while the page shows `page`.
     pub fn view(&self, page: &World, playing: bool) -> LabView {
+        if self.player.approach.is_some() {
+            return self.interim.clone();
+        }
         let is_live = self.is_ready() && self.player.step().run.is_some();
         let mut view = self.player.view_of(if is_live { page } else { &self.player.world });
         view.can_go_back = !self.earlier.is_empty();
@@ -167,6 +202,7 @@ impl Session {
 
     fn sync_again(&mut self) {
         self.stray.clear();
+        self.asked = None;
         if self.is_ready() {
             self.phase = Phase::Syncing;
         }
@@ -174,6 +210,7 @@ impl Session {
 
     fn go_on(&mut self, next: Player) {
         let left = std::mem::replace(&mut self.player, next);
+        self.interim = LabView { can_go_back: !self.earlier.is_empty(), ..left.view() };
         if left.step().run.is_none() && left.visits != self.player.visits {
             if self.earlier.len() == MOST_BACK {
                 self.earlier.remove(0);
@@ -234,7 +271,9 @@ impl Session {
 
     /// The player after the visitor's own acts, if this step asks for them or one that soon follows.
     fn after_acts(&self, acts: &[Intervention]) -> Option<Player> {
-        let last = acts.last()?;
+        let step = self.player.step();
+        let is_watched = step.run.is_some() && step.buttons.is_empty() && step.accepts.is_empty();
+        let last = acts.last().filter(|_| !is_watched)?;
         let mut next = self.player.clone();
         run_to(&mut next.world, last.at.min(self.end())).ok()?;
         for _ in 0..=EARLY_STEPS {

@@ -29,8 +29,12 @@ struct Page {
 
 impl Page {
     fn open(name: &str) -> Page {
+        Page::of(lab(name))
+    }
+
+    fn of(lab: Arc<Lab>) -> Page {
         let time = Timeline::new(crate::testing::world(1, vec![], 0));
-        let mut page = Page { session: Session::new(lab(name)).unwrap(), time, playing: None };
+        let mut page = Page { session: Session::new(lab).unwrap(), time, playing: None };
         page.settle();
         page
     }
@@ -44,7 +48,7 @@ impl Page {
                     Effect::Play { speed, until } => self.playing = Some((speed, until)),
                     Effect::Pause => self.playing = None,
                     Effect::Send(Intent::Do(command)) => self.time.apply(command, "").unwrap(),
-                    Effect::Send(_) => {}
+                    Effect::Send(_) | Effect::Notice(_) => {}
                 }
             }
             if self.session.is_ready() {
@@ -299,4 +303,19 @@ fn a_mistake_is_told_with_its_place_and_remedy() {
     }
     assert!(!Lab::is_lab(text_of("traces/scenarios/leader-lost.json").as_bytes()));
     assert!(LabList::path_of("../index").is_err());
+}
+
+#[test]
+fn a_button_that_the_visitor_made_impossible_leaves_a_free_step_as_it_is() {
+    let free = r#""id": "act", "run": {"speed": 1, "for": "1 min", "free": true}"#;
+    let text = format!("\u{feff}{}", documented_lab().replace(r#""id": "act""#, free));
+    let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    assert!(Lab::is_lab(&utf16));
+    let mut page = Page::of(Arc::new(Lab::read(&utf16).unwrap()));
+    page.press("At once.").act(r#"{"crash_node":"n0"}"#);
+    page.session.press(&LabIntent::Press(0), page.time.world()).unwrap();
+    let effects = page.session.update(page.time.world()).unwrap();
+    assert!(matches!(&effects[..], [Effect::Notice(why)] if why.contains("down already")), "{effects:?}");
+    page.is_at("act").send(&LabIntent::Next).settle();
+    page.is_at("watch");
 }

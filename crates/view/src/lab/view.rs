@@ -78,7 +78,7 @@ impl LabView {
 }
 
 impl Player {
-    /// The card as the step begins.
+    /// The card as the step begins, once it is prepared.
     pub fn view(&self) -> LabView {
         self.view_of(&self.world)
     }
