@@ -3,9 +3,8 @@
 use std::sync::Arc;
 
 use bevy::prelude::*;
-use serde_json::json;
 use switchyard_sim::Intervention;
-use switchyard_view::baseline::{BaselineView, Course, Replayer, Reply, Request, split_last_act};
+use switchyard_view::baseline::{BaselineView, Replayer, Reply, Request, split_last_act};
 use switchyard_view::intent::Intent;
 use switchyard_view::run_source::RunSource;
 
@@ -40,8 +39,8 @@ pub(crate) struct Baseline {
     worker: Option<Worker<BaselineService>>,
     /// The acts that `view` and `progress` are about.
     acts: Vec<Intervention>,
-    /// Whether the visitor has put their baseline away.
-    closed: bool,
+    /// The acts when the visitor stopped comparing: only a new one begins it again.
+    closed: Vec<Intervention>,
     /// The request that the worker is busy with.
     asked: Option<Request>,
     /// When it was made, in seconds since the start of the page.
@@ -61,7 +60,7 @@ impl Baseline {
     }
 
     fn close(&mut self) {
-        *self = Baseline { run: self.run, acts: std::mem::take(&mut self.acts), closed: true, ..default() };
+        *self = Baseline { run: self.run, closed: std::mem::take(&mut self.acts), ..default() };
     }
 
     /// Takes the worker's reply and sends the next request. Tells whether there was a reply.
@@ -72,9 +71,9 @@ impl Baseline {
         let (mut wanted, swapped) = simulation.baseline_request();
         if self.acts != wanted.acts {
             self.acts.clone_from(&wanted.acts);
-            (self.closed, self.view, self.progress) = (false, None, None);
+            (self.view, self.progress) = (None, None);
         }
-        if self.closed || self.acts.is_empty() {
+        if self.closed.starts_with(&self.acts) {
             return Ok(false);
         }
         let worker = self.worker.get_or_insert_with(|| Worker::start(&simulation.source));
@@ -90,7 +89,7 @@ impl Baseline {
             Some((Reply::Done(done), _)) => (difference, self.progress) = (Some(done.into()), None),
             // The same goal again: a worker that is slower than the scene would never reach a moving one.
             Some((Reply::Progress(percent), asked)) => {
-                (self.progress, wanted.at) = (Some(percent), wanted.at.min(asked.at))
+                (self.progress, wanted.at) = (Some(percent), wanted.at.min(asked.at));
             }
             None => {}
         }
@@ -133,23 +132,12 @@ fn follow(
     for IntentMessage(intent) in intents.read() {
         match intent {
             Intent::CloseBaseline => baseline.close(),
-            Intent::SwapBaseline => baseline.closed = false,
+            Intent::SwapBaseline => baseline.closed.clear(),
             _ => {}
         }
     }
 }
 
 fn publish(baseline: Res<Baseline>, mut extras: ResMut<StateExtras>) {
-    let course = |Course { waiting, running, idle, mean_wait, digest, .. }: &Course| json!({ "waiting": waiting, "running": running, "idle": idle, "mean_wait_micros": mean_wait, "digest": digest });
-    let whole = |view: &BaselineView| {
-        json!({
-            "since_micros": view.since,
-            "at_micros": view.difference.at,
-            "swapped": view.swapped,
-            "sentence": view.sentence,
-            "with": course(&view.difference.with),
-            "without": course(&view.difference.without),
-        })
-    };
-    extras.set("baseline", || baseline.view().map(whole).unwrap_or_default());
+    extras.set("baseline", || baseline.view().map(BaselineView::json).unwrap_or_default());
 }

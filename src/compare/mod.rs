@@ -109,7 +109,7 @@ fn update(
     }
     for IntentMessage(intent) in intents.read() {
         let Intent::Compare(intent) = intent else { continue };
-        match comparison.state.apply(intent, &simulation.world().setting().policy) {
+        match comparison.state.apply(intent, &simulation.world().policy().name, simulation.world().limits()) {
             Ok(effect) => comparison.carry_out(effect, &mut out),
             Err(why) => drop(out.notices.write(Notice(why))),
         }

@@ -82,12 +82,17 @@ fn open(source: RunSource, at: SimTime, paused: bool) -> Result<Simulation, Inte
 pub(super) fn scenario_file(source: RunSource) -> Result<Simulation, IntentError> {
     let mut next = Simulation::new(source)?;
     next.is_scenario_file = true;
-    next.playback.stop_at = scenario_file::end(&next.source.scenario, next.world());
+    next.playback.end = scenario_file::end(&next.source.scenario, next.world());
     Ok(next)
 }
 
 fn kept(run: &KeptRun) -> Result<Simulation, IntentError> {
     let mut next = Simulation::new(RunSource::new(run.scenario().0, JobSource::Yard { nodes: run.nodes }))?;
+    // The world has them in its plan; to all else they are the visitor's acts.
+    next.source.scenario.interventions.clear();
+    if (run.seed, run.nodes) == (FIRST_SEED, None) {
+        next.opened_at = FIRST_MOMENT;
+    }
     next.playback.hurry_to(SimTime::from_micros(run.at_micros), run.paused);
     Ok(next)
 }
@@ -111,7 +116,7 @@ pub(crate) fn imported_source(current: &Simulation, fleet: FleetChoice) -> Resul
     Ok(RunSource::new(scenario, JobSource::File(file)))
 }
 
-/// A yard is made anew, since a kept run has the visitor's acts in its scenario.
+/// On a yard the seed draws the jobs, too.
 fn source_again(current: &Simulation, seed: u64) -> RunSource {
     if let JobSource::Yard { nodes } = current.source.jobs
         && current.source.from.is_none()
@@ -125,10 +130,14 @@ fn source_again(current: &Simulation, seed: u64) -> RunSource {
 
 fn again(current: &Simulation, seed: u64, backfill: bool) -> Result<Simulation, IntentError> {
     let old = current.world();
-    let mut next = Simulation::new(source_again(current, seed))?;
+    let start = if current.is_scenario_file { scenario_file } else { Simulation::new };
+    let mut next = start(source_again(current, seed))?;
     // Commands, not a changed scenario, so that a kept run has them. At the newest moment they begin no branch to name.
     if next.world().setting().policy != old.setting().policy {
         next.time.apply(Command::SetPolicy(Arc::clone(&old.setting().policy)), "")?;
+    }
+    if next.world().limits() != old.limits() {
+        next.time.apply(Command::SetLimits(old.limits().to_string().into()), "")?;
     }
     if next.world().asked_setting().backfill != backfill {
         next.time.apply(Command::SetBackfill(backfill), "")?;

@@ -37,6 +37,8 @@ pub(crate) struct Playback {
     pub(crate) ended: bool,
     /// Time stops here.
     pub(crate) stop_at: Option<SimTime>,
+    /// The end of a scenario file: time stops whenever it gets there.
+    pub(super) end: Option<SimTime>,
     /// Until this moment, time passes as fast as the machine can, whatever the speed.
     pub(crate) seek: Option<SimTime>,
     /// Time passes slowly for a while.
@@ -55,6 +57,7 @@ impl Default for Playback {
             reached: 0.0,
             ended: false,
             stop_at: None,
+            end: None,
             seek: None,
             slow: None,
             pace: FIRST_SPEED,
@@ -103,6 +106,8 @@ impl Playback {
             self.carry = micros.fract();
             self.seek.unwrap_or(now + SimDuration::from_micros(micros as u64))
         };
+        let until =
+            self.end.filter(|end| now < *end && self.seek.is_none()).map_or(until, |end| until.min(end));
         self.stop_at.map_or(until, |stop| until.min(stop.max(now)))
     }
 }
@@ -147,6 +152,7 @@ pub(crate) fn advance(
         playback.stop_at = None;
         playback.playing = false;
     }
+    playback.playing &= !(before < world.now() && playback.end == Some(world.now()));
     // A lab stops time by itself, and a scenario may plan more after its last job.
     let has_goal = labs.view().is_some() || world.now() < source.scenario.last_moment();
     if !playback.ended && !has_goal && !world.jobs().is_empty() && world.is_done() {

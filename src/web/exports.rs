@@ -15,6 +15,7 @@ use switchyard_view::intent::Intent;
 use switchyard_view::policy::policy_wanted;
 use switchyard_view::scene_state::Thing;
 use switchyard_view::sizes::FIRST_MOMENT;
+use switchyard_view::timeline::Timeline;
 use wasm_bindgen::prelude::*;
 
 use crate::app::AppSystems;
@@ -89,21 +90,27 @@ pub(super) fn plugin(app: &mut App) {
     app.init_resource::<StateExtras>();
 }
 
-fn take_intents(mut simulation: ResMut<Simulation>, mut intents: MessageWriter<IntentMessage>) {
+fn take_intents(
+    mut simulation: ResMut<Simulation>,
+    mut intents: MessageWriter<IntentMessage>,
+    mut scripted: Local<bool>,
+) {
     for intent in INTENTS.with_borrow_mut(std::mem::take) {
         intents.write(IntentMessage(intent));
     }
     let moment = |micros: f64| (micros >= 0.0).then(|| SimTime::from_micros(micros as u64));
-    if let Some(at) = STOP_AT.take() {
-        simulation.playback.stop_at = moment(at);
-        // The first screen opens later than at zero; a script may want to stop before that.
-        if let Some(early) = moment(at).filter(|at| simulation.run == 0 && *at < FIRST_MOMENT) {
-            simulation.time.seek(early);
-        }
+    let [stop_at, seek] = [STOP_AT.take(), SEEK.take()].map(|asked| asked.map(moment));
+    // The first screen opens later than at zero. A script whose first moment lies before that gets the run from its start.
+    if let Some(first) = [stop_at, seek].into_iter().flatten().flatten().min()
+        && !std::mem::replace(&mut *scripted, true)
+        && first < FIRST_MOMENT
+        && simulation.run == 0
+        && simulation.world().interventions().is_empty()
+    {
+        simulation.time = Timeline::new(simulation.time.history().at(SimTime::ZERO));
     }
-    if let Some(at) = SEEK.take() {
-        simulation.playback.seek = moment(at);
-    }
+    let playback = &mut simulation.playback;
+    (playback.stop_at, playback.seek) = (stop_at.unwrap_or(playback.stop_at), seek.unwrap_or(playback.seek));
 }
 
 /// Frames until the picture has certainly been drawn once.

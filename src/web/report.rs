@@ -54,6 +54,9 @@ fn renew(mut wait_secs: Local<f32>, simulation: Res<Simulation>, time: Res<Time<
         world.now(),
         world.now().as_micros(),
     );
+    if let Some(from) = simulation.source.from {
+        report.push_str(&format!("from {from} ({} µs)\n", from.as_micros()));
+    }
     for record in world.events().iter().rev().take(EVENTS) {
         report.push_str(&format!("{} {}\n", record.at, sentence(world, &record.event)));
     }

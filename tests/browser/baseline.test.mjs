@@ -36,7 +36,7 @@ async function compareAt(visited, secs) {
 
 test('backfill off and on again: the page says the difference that the command line says', async (t) => {
   const visited = await visitReady(t);
-  assert.ok((await visited.state()).pending > 5, 'a queue waits on arrival');
+  assert.ok((await visited.state()).now_micros >= 600e6);
   assert.equal(await visited.page.evaluate(() => crossOriginIsolated), false);
   assert.equal((await atTheFirstMoment(visited)).pending, 16);
   const done = [];
@@ -67,6 +67,16 @@ test('a click swaps the courses, and another one stops the worker', async (t) =>
   await closed;
   await visited.until('no comparison', (state) => state.baseline === null);
   assertNoErrors(visited);
+});
+
+test('a run that was kept over a reload has its baseline', async (t) => {
+  const visited = await visitReady(t);
+  const interventions = ['n1', 'n2'].map((node) => ({ at: '700 s', do: { crash_node: node } }));
+  await visited.act({ take_up: { seed: 56, nodes: null, interventions, at_micros: 800e6, paused: true } });
+  const { baseline, digest } = await visited.until('both courses', (state) => state.baseline?.at_micros === 800e6);
+  assert.equal(baseline?.with.digest, digest);
+  await visited.key('w');
+  await visited.until('the other course', (state) => state.digest === baseline?.without.digest);
 });
 
 test('a phone has the explanation, the switch and the difference', async (t) => {

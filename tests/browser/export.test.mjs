@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { PNG } from 'pngjs';
 import { useBrowser } from './harness/browser.mjs';
-import { CLI } from './harness/first-yard.mjs';
+import { CHECKOUT, CLI } from './harness/first-yard.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
@@ -32,7 +32,7 @@ async function visitWithDownloads(t) {
     await visited.press('Copy the command');
     const [program, command, file, ...flags] = (await visited.page.evaluate(() => navigator.clipboard.readText())).split(' ');
     assert.equal(program, 'switchyard');
-    const run = JSON.parse(String(execFileSync(CLI[0], [...CLI.slice(1), command, join(folder, file), ...flags, '--json'], { stdio: 'pipe' })));
+    const run = JSON.parse(String(execFileSync(CLI[0], [...CLI.slice(1), command, join(folder, file), ...flags, '--json'], { stdio: 'pipe', cwd: CHECKOUT })));
     assert.equal(run.digest, (await visited.state()).digest);
     assert.match(await visited.text('Export'), new RegExp(run.digest));
     return run;

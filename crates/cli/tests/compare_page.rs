@@ -15,6 +15,7 @@ use switchyard_view::compare::{
     CompareIntent, CompareState, Effect, Finished, Request, Runner, Stage, Subject,
 };
 use switchyard_view::run_source::{JobSource, RunSource, TraceFile};
+use switchyard_workload::LimitModel::AsGiven;
 
 /// The tab's results, and a folder with all files that it offers.
 struct Saved {
@@ -28,7 +29,7 @@ impl Saved {
         let mut state = CompareState::default();
         state.follow(source, None);
         let mut effects: Vec<_> =
-            intents.iter().filter_map(|intent| state.apply(intent, "slurm").unwrap()).collect();
+            intents.iter().filter_map(|intent| state.apply(intent, "slurm", AsGiven).unwrap()).collect();
         let Some(Effect::Start(source, plan)) = effects.pop() else { panic!() };
         let mut runner = Runner::new(Subject::of(&source));
         for _ in 0..plan.runs() {
@@ -42,7 +43,7 @@ impl Saved {
             fs::write(folder.join(&*file.name), &file.bytes).unwrap();
         }
         for item in &finished.save.items {
-            let Ok(Some(Effect::Fetch(download))) = state.apply(&item.intent, "") else { panic!() };
+            let Ok(Some(Effect::Fetch(download))) = state.apply(&item.intent, "", AsGiven) else { panic!() };
             let Some(Effect::Save { name, text, .. }) =
                 state.receive(runner.handle(&Request::Save(download)))
             else {

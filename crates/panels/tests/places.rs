@@ -106,7 +106,11 @@ fn panels_own_the_pointer_and_the_scene_has_the_rest() {
                 assert!(points(rect).all(owned), "{name} of {size:?} {tab:?}");
             }
             assert!(seen >= 4, "{size:?} {tab:?}");
-            assert!(!points(page.state().free).any(owned), "{size:?} {tab:?}");
+            let chip = page.ctx.memory(|memory| memory.area_rect(egui::Id::new("colouring"))).unwrap();
+            assert!(
+                !points(page.state().free).filter(|at| !chip.contains(*at)).any(owned),
+                "{size:?} {tab:?}"
+            );
         }
     }
 }

@@ -207,36 +207,21 @@ impl History {
         Ok(())
     }
 
-    /// The world at the moment of intervention `n` (from 0) of the current branch, with only the `n` before it done. What the
-    /// scenario plans after it still comes. Without such an intervention it is the world as it is; for one that is older than
-    /// this history, the oldest world.
-    pub fn before(&self, n: usize) -> World {
+    /// Begins a branch at the moment of intervention `n` (from 0) of the current one, with only the `n` before it done. What the
+    /// scenario plans for later moments still comes. False if this history has no such intervention.
+    pub fn branch_before(&mut self, name: &str, n: usize) -> bool {
         let done = self.world().interventions();
-        let mut branch = &self.branches[self.current];
-        while n < done.len() {
-            if let Some(copy) = branch.copies.iter().rfind(|copy| copy.interventions().len() <= n) {
-                let mut past = copy.clone();
-                past.replay_before(done, n);
-                return past;
-            }
-            let Some(left) = branch.left else {
-                return branch.copies.first().unwrap_or(&branch.world).clone();
-            };
-            branch = &self.branches[left.branch];
-        }
-        self.world().clone()
-    }
-
-    /// Begins a branch with a world from [`History::before`], which may have run on since. It goes on from now on; the old one stays.
-    pub fn branch_from(&mut self, name: &str, mut world: World) {
-        let done = self.world().interventions();
-        let shared = done.iter().zip(world.interventions()).take_while(|(ours, its)| ours == its).count();
-        let has_run_on = done.get(shared).is_some_and(|left_out| left_out.at < world.now())
-            || world.interventions().len() > shared;
-        let first = if has_run_on { self.before(shared) } else { world.clone() };
-        // `again` takes all that is planned up to now for done.
-        world.run_until(world.now(), u64::MAX);
-        self.add_branch(name, first, world);
+        let parent = |branch: &&Branch| self.branches.get(branch.left?.branch);
+        let mut copies = std::iter::successors(self.branches.get(self.current), parent)
+            .flat_map(|branch| branch.copies.iter().rev());
+        let Some((left_out, copy)) = done.get(n).zip(copies.find(|copy| copy.interventions().len() <= n))
+        else {
+            return false;
+        };
+        let mut world = copy.clone();
+        world.replay(&done[..n], left_out.at);
+        self.add_branch(name, world.clone(), world);
+        true
     }
 
     fn add_branch(&mut self, name: &str, first: World, world: World) {

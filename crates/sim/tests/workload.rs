@@ -137,7 +137,7 @@ fn an_added_job_runs_among_the_others_and_its_submitter_gets_an_answer() {
         world.login().reply_to(JobId(job)).map(|(reply, at)| (reply, at.as_micros() / 1_000_000))
     };
     pass(&mut world, 30);
-    assert_eq!((world.added_jobs(), told(&world, 5)), (&[JobId(5)][..], None));
+    assert_eq!((world.job(JobId(5)).is_some(), told(&world, 5)), (true, None));
     pass(&mut world, 600);
     assert_eq!(
         [told(&world, 5), told(&world, 6)],
@@ -178,23 +178,26 @@ fn a_branch_without_one_intervention_is_the_run_that_never_had_it() {
         (90, limit(1, 80)),
     ];
     let end = SimTime::from_secs(120);
-    for (n, by_hand, runs_on) in (0..20).map(|case| (case / 4, case & 1 > 0, case & 2 > 0)) {
+    for (n, by_hand) in (0..10).map(|case| (case / 2, case & 1 > 0)) {
         let mut history =
             History::new("", blocked(if by_hand { &[] } else { &acts }), SimDuration::from_secs(20), 50);
         for (secs, command) in acts.iter().filter(|_| by_hand) {
-            // Each act begins a branch, so that `before` has to find its way back.
+            // Each act begins a branch, so that `branch_before` has to find its way back.
             history.run_until(SimTime::from_secs(*secs), u64::MAX);
             history.branch("", SimTime::from_secs(*secs), command.clone()).unwrap();
         }
         history.run_until(end, u64::MAX);
-        let mut before = history.before(n);
+        assert!(!history.branch_before("", acts.len()) && history.branch_before("", n));
+        let before = history.world();
         assert_eq!((before.interventions().len(), before.now()), (n, SimTime::from_secs(acts[n].0)));
-        if runs_on {
-            pass(&mut before, 25);
-        }
-        history.branch_from("", before);
         history.run_until(end, u64::MAX);
-        let mut expected = blocked(&[&acts[..n], if by_hand { &[] } else { &acts[n + 1..] }].concat());
+        let mut expected = blocked(
+            &[
+                &acts[..n],
+                if by_hand { &[] } else { &acts[acts.partition_point(|act| act.0 <= acts[n].0)..] },
+            ]
+            .concat(),
+        );
         for at in [0, 39, 40, 50, 95, 120].map(SimTime::from_secs) {
             expected.run_until(at, u64::MAX);
             assert_eq!(history.at(at).digest(), expected.digest(), "without {n}, at {at}");

@@ -3,7 +3,7 @@
 use switchyard_sim::{Invariant, Sabotage, World};
 
 use crate::topbar::Figure;
-use crate::words::{clock_millis, counted};
+use crate::words::{capitalised, clock_millis, counted};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct InvariantRow {
@@ -79,13 +79,8 @@ fn breach(world: &World, invariant: Invariant) -> Option<Breach> {
     Some(Breach {
         secs: first.at.as_secs_f64(),
         clock: clock_millis(first.at),
-        seen: format!("{}.{also}", capital(&first.seen)),
+        seen: format!("{}.{also}", capitalised(&first.seen)),
     })
-}
-
-fn capital(words: &str) -> String {
-    let mut letters = words.chars();
-    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }
 
 /// The rules that are broken on purpose, in a few words and in sentences; nothing while all are kept.

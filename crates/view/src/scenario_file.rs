@@ -12,6 +12,7 @@ use crate::words::{clock, grouped};
 const MOST_BYTES: usize = 8_000_000;
 /// With more, setting the world up would freeze the page.
 const MOST_JOBS: u32 = 100_000;
+const MOST_INTERVENTIONS: usize = 5_000;
 const MOST_NODES: u64 = 16_384;
 /// A scenario's interventions take about this long to watch, in seconds.
 const WATCH_SECS: f64 = 30.0;
@@ -32,7 +33,7 @@ pub fn read(file: &str, bytes: &[u8]) -> Option<Result<Scenario, String>> {
 }
 
 /// UTF-8, or UTF-16 with a byte order mark, as editors on Windows save it.
-fn decode(bytes: &[u8]) -> String {
+pub(crate) fn decode(bytes: &[u8]) -> String {
     let utf16 = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
         String::from_utf16_lossy(&rest.as_chunks().0.iter().copied().map(unit).collect::<Vec<_>>())
     };
@@ -51,10 +52,10 @@ fn within_limits(scenario: Scenario) -> Result<Scenario, String> {
             WorkloadSource::Jobs(jobs) => jobs.iter().any(|job| u64::from(job.nodes) > MOST_NODES),
             WorkloadSource::Trace { .. } => false,
         };
-    if too_large {
+    if too_large || scenario.interventions.len() > MOST_INTERVENTIONS {
         let (jobs, nodes) = (grouped(MOST_JOBS.into()), grouped(MOST_NODES));
         return Err(format!(
-            "the page plays at most {jobs} generated jobs and {nodes} nodes. Use `switchyard run`."
+            "the page plays at most {jobs} generated jobs, {nodes} nodes and {MOST_INTERVENTIONS} interventions. Use `switchyard run`."
         ));
     }
     Ok(scenario)

@@ -218,8 +218,9 @@ impl Timeline {
 
     /// Begins a branch that has only the first `kept` interventions of the current one, at the moment of the next.
     pub fn branch_before(&mut self, kept: usize, name: &str) {
-        self.history.branch_from(name, self.history.before(kept));
-        self.past = None;
+        if self.history.branch_before(name, kept) {
+            self.past = None;
+        }
     }
 
     /// The names of all branches, and which one is shown.

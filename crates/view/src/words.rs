@@ -1,5 +1,6 @@
 //! Names, figures and times in writing, so that every part of the page says them in the same way.
 
+pub use switchyard_experiment::text::capital as capitalised;
 use switchyard_model::{Fleet, GpuFault, JobId, NodeId, RackId, Resources, Shape, SimDuration, SimTime};
 use switchyard_sim::{Endpoint, World};
 
@@ -36,12 +37,6 @@ pub fn term_name(term: u64) -> String {
         Some((_, which)) => format!("term {term} ({which} election)"),
         None => format!("term {term}"),
     }
-}
-
-/// Words as they begin a sentence.
-pub fn capitalised(words: &str) -> String {
-    let mut letters = words.chars();
-    letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
 }
 
 /// `part` of `whole` in per cent with one digit: `92.2 %`.

@@ -1,10 +1,10 @@
 //! The end of a run of the whole cluster: its figures and its digest.
 
 use serde::Serialize;
-use serde_json::{Value, json};
+use serde_json::Value;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Expected, Scenario, Violation, World};
-use switchyard_view::baseline::{BaselineView, Course};
+use switchyard_view::baseline::BaselineView;
 
 /// Times are in seconds.
 #[derive(Serialize)]
@@ -98,19 +98,7 @@ fn verdict(scenario: &Scenario, world: &World) -> String {
 }
 
 pub(crate) fn json(scenario: &Scenario, world: &World, baseline: Option<&BaselineView>) -> String {
-    super::json(&Figures { baseline: baseline.map(baseline_json), ..figures(scenario, world) })
-}
-
-fn baseline_json(view: &BaselineView) -> Value {
-    let course = |Course { waiting, running, idle, mean_wait, digest, .. }: &Course| json!({ "waiting": waiting, "running": running, "idle": idle, "mean_wait_micros": mean_wait, "digest": digest });
-    json!({
-        "since_micros": view.since,
-        "at_micros": view.difference.at,
-        "swapped": view.swapped,
-        "sentence": view.sentence,
-        "with": course(&view.difference.with),
-        "without": course(&view.difference.without),
-    })
+    super::json(&Figures { baseline: baseline.map(BaselineView::json), ..figures(scenario, world) })
 }
 
 /// What follows the table of the run.

@@ -13,7 +13,7 @@ mod workload;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, FleetSpec, Job, JobId, NodeId, ReplicaId, RunDigest, SimTime, Site};
+use switchyard_model::{Fleet, FleetSpec, Job, NodeId, ReplicaId, RunDigest, SimTime, Site};
 use switchyard_workload::{LimitModel, Recipe, Report, Workload, fit_terms, fleet_for, scale_to};
 
 use self::fingerprint::fingerprint;
@@ -46,8 +46,6 @@ pub struct World {
     /// The same with the time limits that they came with.
     given: Arc<Vec<Job>>,
     limits: LimitModel,
-    /// Those that a command submitted.
-    added: Vec<JobId>,
     submitted: u32,
     /// Commands of the scenario that are still to come, earliest first.
     planned: VecDeque<Intervention>,
@@ -121,7 +119,6 @@ impl World {
             given: Arc::clone(&jobs),
             jobs,
             limits: LimitModel::AsGiven,
-            added: Vec::new(),
             submitted: 0,
             planned: planned.into(),
             interventions: Vec::new(),
@@ -240,18 +237,6 @@ impl World {
         let mut planned = std::mem::replace(&mut self.planned, again.collect());
         self.run_until(until, u64::MAX);
         planned.retain(|one| one.at > until);
-        self.planned = planned;
-    }
-
-    /// Goes on to the moment of `done[n]`, and does again what was done before that one. What is planned after it still comes.
-    pub(crate) fn replay_before(&mut self, done: &[Intervention], n: usize) {
-        let Some(at) = done.get(n).map(|left_out| left_out.at) else { return };
-        let mut planned = self.planned.clone();
-        // Within a moment, what is planned comes before what is done by hand.
-        for one in done.iter().take(n + 1).skip(self.interventions.len()) {
-            while planned.pop_front_if(|next| next.at <= one.at).is_some_and(|next| next != *one) {}
-        }
-        self.replay(&done[..n], at);
         self.planned = planned;
     }
 

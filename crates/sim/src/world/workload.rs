@@ -21,11 +21,6 @@ impl World {
         self.limits
     }
 
-    /// The jobs that [`Command::Submit`](crate::Command::Submit) has added, in order.
-    pub fn added_jobs(&self) -> &[JobId] {
-        &self.added
-    }
-
     pub(super) fn schedule_submission(&mut self) {
         if let Some(job) = self.jobs.get(self.submitted as usize) {
             self.context.queue.push(job.spec.submit, ScheduledEvent::Submit { next: self.submitted });
@@ -63,7 +58,6 @@ impl World {
             Arc::make_mut(jobs).insert(self.submitted as usize, job.clone());
         }
         self.submitted += 1;
-        self.added.push(id);
         self.login.ask(Op::Submit(job.spec), &mut self.context);
     }
 

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_sim::{JobState, Sample, World};
 
-use super::waits::{Wait, waits};
+use super::waits::{Wait, submissions, waits};
 
 /// A curve has at most this many points, and one for now.
 const POINTS: usize = 200;
@@ -24,7 +24,7 @@ pub struct Difference {
     pub since: SimTime,
     /// The moment of the figures.
     pub at: SimTime,
-    /// Jobs that waited at the act or at any time after it, in either course.
+    /// Jobs that waited at the act or at any time after it, in either course, and that both courses have.
     pub jobs: u32,
     pub with: Course,
     pub without: Course,
@@ -46,6 +46,8 @@ pub struct Course {
     pub best_gain: Option<(JobId, SimDuration)>,
     /// Jobs that have started here and still wait in the other course, with their starts; the first few.
     pub started: Vec<(JobId, SimTime)>,
+    /// Jobs that the other course has refused, or was never given. Waits leave them out.
+    pub own_jobs: u32,
     pub digest: String,
     pub curve: Vec<Point>,
 }
@@ -64,7 +66,7 @@ pub struct Point {
 impl Difference {
     /// Compares two worlds that stand at the same moment and were the same until `since`.
     pub fn of(with: &World, without: &World, since: SimTime) -> Self {
-        let (with, without) = (Side::of(with, since), Side::of(without, since));
+        let (with, without) = (Side::of(with, without, since), Side::of(without, with, since));
         let only_without = without.by_job.keys().filter(|job| !with.by_job.contains_key(job));
         let jobs = (with.by_job.len() + only_without.count()) as u32;
         Difference {
@@ -83,25 +85,31 @@ struct Side<'a> {
     /// Where the curve begins.
     from: SimTime,
     waits: Vec<Wait>,
+    /// Those of jobs that both courses have.
+    shared: Vec<Wait>,
+    own_jobs: u32,
     /// How long each job has waited since the act.
     by_job: BTreeMap<JobId, SimDuration>,
 }
 
 impl<'a> Side<'a> {
-    fn of(world: &'a World, since: SimTime) -> Self {
+    fn of(world: &'a World, other: &World, since: SimTime) -> Self {
         let from = SimTime::from_micros(since.as_micros().saturating_sub(LEAD_IN.as_micros()));
         let waits = waits(world, from);
         let mut by_job = BTreeMap::new();
         for wait in waits.iter().filter(|wait| wait.until.is_none_or(|until| until >= since)) {
             *by_job.entry(wait.job).or_default() += wait.between(since, world.now());
         }
-        Side { world, since, from, waits, by_job }
+        let (there, all) = (submissions(other), by_job.len());
+        by_job.retain(|job, _| there.contains_key(job));
+        let shared = waits.iter().filter(|wait| by_job.contains_key(&wait.job)).copied().collect();
+        Side { world, since, from, waits, shared, own_jobs: (all - by_job.len()) as u32, by_job }
     }
 
     fn point(&self, &Sample { at, running, busy, .. }: &Sample) -> Point {
         let waiting = self.waits.iter().filter(|wait| wait.lasts_at(at)).count() as u32;
         let waited =
-            self.waits.iter().fold(SimDuration::ZERO, |sum, wait| sum + wait.between(self.since, at));
+            self.shared.iter().fold(SimDuration::ZERO, |sum, wait| sum + wait.between(self.since, at));
         Point { at, waiting, running, busy, waited }
     }
 
@@ -131,6 +139,7 @@ impl<'a> Side<'a> {
             gainers: gains.clone().count() as u32,
             best_gain: gains.max_by_key(|(_, gain)| *gain),
             started: started.take(JOBS_NAMED).collect(),
+            own_jobs: self.own_jobs,
             digest: world.digest().to_string(),
             curve: samples().step_by(stride).map(|sample| self.point(sample)).chain([now]).collect(),
         }

@@ -19,8 +19,11 @@ pub use view::{BaselineView, Row, act_name};
 /// What was done to a world apart from what its scenario plans.
 pub fn visitor_acts(world: &World, scenario: &Scenario) -> Vec<Intervention> {
     let mut planned: Vec<_> = scenario.interventions.iter().collect();
+    planned.sort_by_key(|one| one.at);
+    let mut planned = planned.into_iter().peekable();
+    // What is planned comes in this order, unless it is refused, and within a moment before what is done by hand.
     let by_hand = |done: &&Intervention| {
-        planned.iter().position(|one| one == done).map(|place| planned.remove(place)).is_none()
+        !std::iter::from_fn(|| planned.next_if(|one| one.at <= done.at)).any(|one| one == *done)
     };
     world.interventions().iter().filter(by_hand).cloned().collect()
 }

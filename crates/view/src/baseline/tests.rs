@@ -64,6 +64,21 @@ fn jobs_wait_while_nobody_accepts_them_and_after_a_requeue() {
 }
 
 #[test]
+fn a_refused_job_is_no_gain() {
+    let full = || world(1, vec![job(1, "a", 10, 3_600, 1), job(2, "a", 120, 60, 1)], 60);
+    let mut shown = full();
+    shown.apply(Command::MakeStorageReadOnly).unwrap();
+    pass(&mut shown, 540);
+    let seen = view(&mut Replayer::new(full()), &shown, false);
+    assert_eq!((seen.difference.with.gainers, seen.telling), (0, false));
+    assert!(
+        seen.sentence.ends_with("1 job that the cluster took only without the fault."),
+        "{}",
+        seen.sentence
+    );
+}
+
+#[test]
 fn digests_are_those_of_plain_runs_in_whatever_order_they_are_asked_for() {
     let (mut shown, mut cases) = (gap(), Vec::new());
     for command in [Command::SetBackfill(false), Command::CrashNode(NodeId(0)), Command::SetBackfill(true)] {
@@ -98,10 +113,10 @@ fn the_first_yard_answers_within_twenty_minutes() {
 #[test]
 fn what_a_scenario_plans_is_no_act_of_the_visitor() {
     let mut shown = gap();
-    shown.apply(Command::Heal).unwrap();
+    shown.apply(Command::SetLimits("exact".into())).unwrap();
     let scenario = Scenario { interventions: shown.interventions().to_vec(), ..Scenario::yard(0) };
     assert_eq!(visitor_acts(&shown, &scenario), []);
-    shown.apply(Command::Heal).unwrap();
+    shown.apply(Command::SetLimits("exact".into())).unwrap();
     assert_eq!(visitor_acts(&shown, &scenario).len(), 1);
 }
 

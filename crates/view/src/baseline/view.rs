@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use serde_json::{Value, json};
 use switchyard_model::{Fleet, JobId, SimDuration, SimTime};
 use switchyard_sim::{Command, Intervention};
 
 use super::{Course, Difference};
 use crate::commands::describe_command;
 use crate::mark::Mark;
-use crate::words::{counted, grouped, node_name, span, unit};
+use crate::words::{capitalised, counted, grouped, node_name, span, unit};
 
 /// A line of the table.
 #[derive(Clone, Debug, PartialEq)]
@@ -73,8 +74,8 @@ impl BaselineView {
                 |course| rounded(course.mean_wait),
             ),
         ];
-        let sentence = if rows.iter().all(|row| row.shown == row.other) {
-            format!("{}, the queue would be the same so far.", capital(&label))
+        let mut sentence = if rows.iter().all(|row| row.shown == row.other) {
+            format!("{}, the queue would be the same so far.", capitalised(&label))
         } else {
             let instead = |row: &Row| match row.shown == row.other {
                 true => "either way".to_owned(),
@@ -82,7 +83,7 @@ impl BaselineView {
             };
             format!(
                 "{}: {} {}, on average {} idle {}; mean wait since then {} {}.",
-                capital(&name),
+                capitalised(&name),
                 wait(shown.waiting),
                 instead(&rows[0]),
                 counted(shown.idle.into(), unit(fleet)),
@@ -91,9 +92,17 @@ impl BaselineView {
                 instead(&rows[3]),
             )
         };
+        for (course, name) in
+            [(shown, &name), (other, &label)].into_iter().filter(|(course, _)| course.own_jobs > 0)
+        {
+            sentence += &format!(
+                " Not in the mean: {} that the cluster took only {name}.",
+                counted(course.own_jobs.into(), "job")
+            );
+        }
         let is_switch = |one: &Intervention| describe_command(fleet, &one.command).mark == Mark::Switch;
         BaselineView {
-            headline: format!("{}. {}: {}.", wait(shown.waiting), capital(&label), rows[0].other),
+            headline: format!("{}. {}: {}.", wait(shown.waiting), capitalised(&label), rows[0].other),
             intro: format!("The same jobs, after {} {name}:", rounded(difference.at.since(difference.since))),
             winners: winners(shown, other),
             telling: shown.mean_wait.as_micros().abs_diff(other.mean_wait.as_micros()) >= 60_000_000,
@@ -106,6 +115,27 @@ impl BaselineView {
             sentence,
             difference,
         }
+    }
+
+    /// For `switchyard_state()` and `switchyard run --baseline --json`.
+    pub fn json(&self) -> Value {
+        let course = |course: &Course| {
+            json!({
+                "waiting": course.waiting,
+                "running": course.running,
+                "idle": course.idle,
+                "mean_wait_micros": course.mean_wait,
+                "digest": course.digest,
+            })
+        };
+        json!({
+            "since_micros": self.since,
+            "at_micros": self.difference.at,
+            "swapped": self.swapped,
+            "sentence": self.sentence,
+            "with": course(&self.difference.with),
+            "without": course(&self.difference.without),
+        })
     }
 
     /// The course in the scene, and the other one.
@@ -160,9 +190,4 @@ fn rounded(duration: SimDuration) -> String {
     let secs = duration.as_secs_f64();
     let step = if secs < 60.0 { 1.0 } else { 60.0 };
     span(SimDuration::from_secs(((secs / step).round() * step) as u64))
-}
-
-fn capital(words: &str) -> String {
-    let mut letters = words.chars();
-    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }

@@ -6,6 +6,7 @@ use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_sim::{JobState, Op, World};
 
 /// A stretch of time in which a job waited. A job that was requeued has several.
+#[derive(Clone, Copy)]
 pub(super) struct Wait {
     pub job: JobId,
     from: SimTime,
@@ -24,13 +25,17 @@ impl Wait {
     }
 }
 
-/// All waits that were not over before `since`. A job waits from its submission on, even while no leader accepts it.
-pub(super) fn waits(world: &World, since: SimTime) -> Vec<Wait> {
-    let records = world.cluster_state().jobs();
+/// When each job was submitted, unless it was refused.
+pub(super) fn submissions(world: &World) -> BTreeMap<JobId, SimTime> {
     let unanswered =
         world.login().asked().filter_map(|op| if let Op::Submit(spec) = op { Some(spec) } else { None });
-    let specs = records.values().map(|record| &record.spec).chain(unanswered);
-    let mut open: BTreeMap<_, _> = specs.map(|spec| (spec.id, spec.submit)).collect();
+    let accepted = world.cluster_state().jobs().values().map(|record| &record.spec);
+    accepted.chain(unanswered).map(|spec| (spec.id, spec.submit)).collect()
+}
+
+/// All waits that were not over before `since`. A job waits from its submission on, even while no leader accepts it.
+pub(super) fn waits(world: &World, since: SimTime) -> Vec<Wait> {
+    let (records, mut open) = (world.cluster_state().jobs(), submissions(world));
     let mut all = Vec::new();
     for attempt in (0..).map_while(|place| world.attempts().get(place)) {
         let job = attempt.job;

@@ -20,15 +20,18 @@ impl Setup {
         Setup { offered: Vec::new(), plan: Plan::usual(&subject), subject }
     }
 
-    /// Chooses the first of these. The other choices stay if its jobs were chosen already.
+    /// Chooses the first of these, the scene's jobs, when they have changed or the chosen ones are gone.
     pub(super) fn offer(&mut self, subjects: Vec<Subject>) {
+        let same_scene = self.offered.first().zip(subjects.first()).is_some_and(|(old, new)| old.is(new));
         self.offered.clear();
         for subject in subjects {
             if self.offered.iter().all(|other| other.name() != subject.name()) {
                 self.offered.push(subject);
             }
         }
-        self.choose_jobs(0);
+        if !(same_scene && self.offered.iter().any(|one| one.is(&self.subject))) {
+            self.choose_jobs(0);
+        }
     }
 
     fn choose_jobs(&mut self, place: usize) {

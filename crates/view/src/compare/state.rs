@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_model::{JobId, SimTime};
+use switchyard_workload::LimitModel;
 
 use super::command::{self, FLEET_FILE, JOBS_FILE};
 use super::plan::{MOST_JOBS, MOST_VARIANTS, MOST_WORKLOADS};
@@ -79,8 +80,13 @@ impl CompareState {
         matches!(self.phase, Phase::Running { .. } | Phase::Done { .. })
     }
 
-    /// `in_force` is the scene's policy. A refusal is a sentence.
-    pub fn apply(&mut self, intent: &CompareIntent, in_force: &str) -> Result<Option<Effect>, String> {
+    /// `policy` and `limits` are in force in the scene. A refusal is a sentence.
+    pub fn apply(
+        &mut self,
+        intent: &CompareIntent,
+        policy: &str,
+        limits: LimitModel,
+    ) -> Result<Option<Effect>, String> {
         let Setup { subject, plan, .. } = &self.setup;
         Ok(match (intent, &self.phase) {
             (CompareIntent::Run, _) if plan.variants().len() == 1 => {
@@ -88,12 +94,10 @@ impl CompareState {
             }
             (CompareIntent::Run, _) => Some(self.start(plan.clone())),
             (CompareIntent::ToEnd, _) => {
-                let known = subject.policy(in_force).is_ok();
-                Some(self.start(Plan::single(if known {
-                    in_force
-                } else {
-                    &subject.source().scenario.policy
-                })))
+                let known = subject.policy(policy).is_ok();
+                let plain = Plan::single(if known { policy } else { &subject.source().scenario.policy });
+                let limited = Plan { limits: vec![limits.to_string()], ..plain.clone() };
+                Some(self.start(if limited.check(subject).is_ok() { limited } else { plain }))
             }
             (CompareIntent::Cancel, Phase::Running { plan, done }) => {
                 Some(self.stop(format!("Cancelled after {done} of {}.", counted(plan.runs() as u64, "run"))))

@@ -3,6 +3,7 @@
 
 use switchyard_model::{FleetSpec, Resources};
 use switchyard_sim::{JobState, Scenario, WorkloadSource};
+use switchyard_workload::LimitModel::AsGiven;
 
 use super::CompareIntent::*;
 use super::*;
@@ -29,7 +30,7 @@ fn after(source: &RunSource, intents: &[CompareIntent]) -> CompareState {
     let mut state = CompareState::default();
     state.follow(source, None);
     for intent in intents {
-        if let Some(Effect::Start(source, plan)) = state.apply(intent, "easy").unwrap() {
+        if let Some(Effect::Start(source, plan)) = state.apply(intent, "easy", AsGiven).unwrap() {
             let mut runner = Runner::new(Subject::of(&source));
             (0..plan.runs()).for_each(|_| drop(state.receive(runner.handle(&Request::Next(plan.clone())))));
         }
@@ -97,7 +98,8 @@ fn the_scene_opens_at_the_decision_with_the_variants_policy_and_limits() {
     assert_eq!(decisions[1].place, None);
     let (micros, job) = decisions[2].place.unwrap();
     for (variant, expected) in [(1, JobState::Pending), (2, JobState::Pending), (3, JobState::Running)] {
-        let Ok(Some(Effect::Open { source, .. })) = state.apply(&Open { variant, micros, job: None }, "")
+        let Ok(Some(Effect::Open { source, .. })) =
+            state.apply(&Open { variant, micros, job: None }, "", AsGiven)
         else {
             panic!()
         };
@@ -105,7 +107,7 @@ fn the_scene_opens_at_the_decision_with_the_variants_policy_and_limits() {
         state.follow(&source, None);
     }
     assert!(state.needs_worker(), "the results outlast the jump");
-    state.apply(&Jobs(1), "").unwrap();
+    state.apply(&Jobs(1), "", AsGiven).unwrap();
     assert!(!state.needs_worker(), "but not other jobs");
 }
 
@@ -118,12 +120,12 @@ fn what_is_beyond_the_limits_is_refused() {
         (TogglePolicy("fast".into()), "no policy"),
         (Save(Download::Report), "no results"),
     ] {
-        assert!(state.apply(&intent, "").unwrap_err().contains(why), "{why}");
+        assert!(state.apply(&intent, "", AsGiven).unwrap_err().contains(why), "{why}");
     }
-    state.apply(&Run, "").unwrap();
+    state.apply(&Run, "", AsGiven).unwrap();
     state.receive(Ok(Reply::Progress));
     assert_eq!(headline(&state), "Run 2 of 60: Strict order · limits exact");
-    state.apply(&Cancel, "").unwrap();
+    state.apply(&Cancel, "", AsGiven).unwrap();
     assert_eq!((&*headline(&state), state.needs_worker()), ("Cancelled after 1 of 60 runs.", false));
 
     assert!(headline(&after(&source(&JOBS), &[Workloads(5), Run])).contains("3 jobs can't be cut into 5"));

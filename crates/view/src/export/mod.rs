@@ -88,12 +88,16 @@ impl Export {
         } else {
             "Utilisation, jobs and waits over time."
         };
+        let scenario = match self.source.from {
+            Some(_) => "With all that you did. The moment at which this run began is only in the command.",
+            None => "With all that you did. Drop it on this page to play it.",
+        };
         let mut rows = vec![
             row("Starts", "When and where each job ran.", &[File::Starts][..]),
             row("Metrics", "Waits, slowdown and utilisation so far.", &[File::Metrics]),
             row("Charts", charts, &[File::ChartsSvg, File::ChartsPng]),
             row("Scene", "As you see it now.", &[File::Scene]),
-            row("Scenario", "With all that you did. Drop it on this page to play it.", &[File::Scenario]),
+            row("Scenario", scenario, &[File::Scenario]),
         ];
         rows.extend(
             self.has_jobs_file()
