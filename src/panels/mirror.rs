@@ -90,8 +90,8 @@ pub(super) fn refresh(
         at: time.elapsed_secs_f64(),
     };
     let due = shown.made.as_ref().is_none_or(|made| {
-        let asked = Made { steps: made.steps, at: made.at, ..now.clone() } != *made;
-        asked || (made.steps != now.steps && now.at - made.at >= EVERY)
+        let asked = Made { steps: made.steps, baseline: made.baseline, at: made.at, ..now.clone() } != *made;
+        asked || ((made.steps, made.baseline) != (now.steps, now.baseline) && now.at - made.at >= EVERY)
     });
     let playback = &simulation.playback;
     let pace = Pace { playing: playback.playing, speed: playback.pace, reached: playback.reached };
@@ -133,6 +133,11 @@ pub(super) fn refresh(
                         inspector.as_ref(),
                         before.as_ref(),
                     );
+                    if let TabView::Events(events) = &mut view {
+                        for line in &mut events.lines {
+                            scenario_file::attribute(&mut line.words, &simulation.source.scenario, line.secs);
+                        }
+                    }
                     if let TabView::Invariants(invariants) = &mut view {
                         invariants.tell_cost(cost.0);
                     }
@@ -174,7 +179,7 @@ fn card(simulation: &Simulation, baseline: &Baseline, in_lab: bool) -> CardView 
 pub(super) fn tell_news(
     simulation: Res<Simulation>,
     time: Res<Time<Real>>,
-    page: Res<Page>,
+    (page, labs): (Res<Page>, Res<Labs>),
     mut heard: Local<Option<(u64, usize, u64)>>,
     mut stood: Local<bool>,
     mut news: ResMut<News>,
@@ -193,8 +198,10 @@ pub(super) fn tell_news(
         .rev()
         .take(fresh)
         .find(|record| is_news(&record.event) && !(page.0.captions() && covers(&record.event)));
-    if let Some(record) = last {
-        let words = sentence(world, &record.event);
+    // A lab tells its own story.
+    if let Some(record) = last.filter(|_| labs.view().is_none()) {
+        let mut words = sentence(world, &record.event);
+        scenario_file::attribute(&mut words, &simulation.source.scenario, record.at.as_secs_f64());
         news.0.tell(words, mark(world, &record.event), time.elapsed_secs_f64());
     }
     let now = time.elapsed_secs_f64();

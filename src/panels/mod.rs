@@ -114,6 +114,7 @@ fn carry_out(
 ) {
     if std::mem::replace(&mut *run, simulation.run) != simulation.run {
         page.0.forget_run();
+        news.0.forget_old(time.elapsed_secs_f64());
     }
     terminal.0.wait(simulation.world());
     for IntentMessage(intent) in intents.read() {

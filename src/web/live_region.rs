@@ -6,6 +6,7 @@ use switchyard_view::announce::{Announcer, Seen, Topic};
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::intent::Intent;
 use switchyard_view::pace;
+use switchyard_view::scenario_file::attribute;
 use switchyard_view::words::clock;
 
 use super::element;
@@ -14,6 +15,7 @@ use crate::app::AppSystems;
 use crate::baseline::Baseline;
 use crate::captions::Captioned;
 use crate::driver::{IntentMessage, Notice, Simulation};
+use crate::labs::Labs;
 use crate::panels::Page;
 
 #[derive(Default)]
@@ -33,7 +35,7 @@ pub(crate) fn plugin(app: &mut App) {
 
 fn tell(
     mut told: Local<Told>,
-    (simulation, page, baseline): (Res<Simulation>, Res<Page>, Res<Baseline>),
+    (simulation, page, baseline, labs): (Res<Simulation>, Res<Page>, Res<Baseline>, Res<Labs>),
     time: Res<Time<Real>>,
     mut intents: MessageReader<IntentMessage>,
     mut notices: MessageReader<Notice>,
@@ -57,7 +59,12 @@ fn tell(
     }
     let before = std::mem::replace(seen, Seen::of(world));
     if !std::mem::replace(jumping, simulation.playback.seek.is_some()) {
-        for (topic, text) in before.news(world, page.0.captions()) {
+        // A lab's step says what its button has done.
+        let news = before.news(world, page.0.captions()).into_iter();
+        for (topic, mut text) in news.filter(|(topic, _)| *topic != Topic::Act || labs.view().is_none()) {
+            if let Some(last) = world.interventions().last() {
+                attribute(&mut text, &simulation.source.scenario, last.at.as_secs_f64());
+            }
             announcer.offer(topic, &text, now);
         }
     }

@@ -41,7 +41,7 @@ test('backfill off and on again: the page says the difference that the command l
   assert.equal((await atTheFirstMoment(visited)).pending, 16);
   const done = [];
   for (const [from, to] of [[600, 1800], [1800, 2400]]) {
-    await visited.press(/^Backfill o/);
+    await visited.press('Backfill');
     done.push({ at: `${from} s`, do: { set_backfill: from > 600 } });
     const page = await compareAt(visited, to);
     const { baseline } = await onTheCommandLine(done, to, '--baseline');

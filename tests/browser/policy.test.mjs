@@ -68,3 +68,15 @@ test('the keyboard opens the list, walks it and chooses', async (t) => {
   await visited.until('keys are the page\'s again', (state) => state.policy_asked === 'fcfs');
   assertNoErrors(visited);
 });
+
+test('the list opens during a lab too, and Escape gives the keys back', async (t) => {
+  const visited = await visitReady(t);
+  await visited.act({ lab: { open: 'backfill' } });
+  await visited.until('the lab', (state) => state.lab?.ready);
+  await visited.key('s');
+  await visited.locate(/^Backfill \(EASY\)/);
+  await visited.key('Escape');
+  await visited.key('b');
+  await visited.until('the key works', (state) => state.backfill);
+  assertNoErrors(visited);
+});

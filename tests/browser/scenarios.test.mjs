@@ -14,7 +14,7 @@ test('a scenario plays to its end, tells its story, and starts again', async (t)
   await visited.act({ set_speed: 60 });
   const { digest } = await visited.until('its end', (state) => !state.playing);
   await visited.untilText(/all came as the file expects/);
-  await visited.untilText(/term \d/, 'Events');
+  await visited.untilText(/term \d/, 'Events panel');
   await visited.act({ set_speed: 0.01 });
   await visited.press('Same start again');
   await visited.until('its start', (state) => state.playing);

@@ -2,6 +2,7 @@
 //!
 //! Plain egui: views in, intents out, and what is left to the scene.
 
+use egui::style::ScrollStyle;
 use egui::{Area, Context, Frame, Id, Margin, Order, Pos2, Rect, ScrollArea, Stroke, Ui, pos2, vec2};
 use switchyard_view::card::CardView;
 use switchyard_view::import::ImportView;
@@ -25,6 +26,7 @@ use crate::lab::lab_ui;
 use crate::legend::{colouring_ui, legend_size, paint_legend};
 use crate::menu::menu_ui;
 use crate::outbox::Outbox;
+use crate::policy::policy_ui;
 use crate::summary::summary_ui;
 use crate::tab::TabView;
 use crate::tape::tape_ui;
@@ -183,7 +185,8 @@ fn card_area(ctx: &Context, view: &PageView, (places, coached): (&PanelLayout, b
     let summary = view.card.summary.as_ref();
     let contents = |ui: &mut Ui| {
         // It may be longer than its room; a bar in sight says so.
-        ui.spacing_mut().scroll = egui::style::ScrollStyle::solid();
+        ui.spacing_mut().scroll =
+            ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
         let scroll = ScrollArea::vertical()
             .auto_shrink([false, true])
             .min_scrolled_height(0.0)
@@ -201,6 +204,14 @@ fn card_area(ctx: &Context, view: &PageView, (places, coached): (&PanelLayout, b
         let frame =
             Frame::new().fill(UiColours::of_context(ctx).panel).inner_margin(Margin::symmetric(12, 6));
         area(ctx, "strip", rect(strip), frame, contents);
+    }
+    // The open list has the keyboard, so it must be seen even where no card has its button.
+    let has_button = view.lab.is_none() && summary.is_none() && places.card.or(places.strip).is_some();
+    if view.policies && !has_button {
+        let chooser = Area::new(Id::new("policy"))
+            .order(Order::Foreground)
+            .fixed_pos(rect(places.free).min + vec2(12.0, 12.0));
+        chooser.fade_in(false).show(ctx, |ui| policy_ui(ui, &view.card.policy, true, 180.0, out));
     }
 }
 

@@ -50,6 +50,11 @@ impl Toast {
         self.line = Some(Line { words, mark: None, answer: true, since: now, until });
     }
 
+    /// Another run has begun: only an answer of a moment ago can be about it.
+    pub fn forget_old(&mut self, now: f64) {
+        self.line.take_if(|line| !line.answer || now > line.since + ANSWER_ALONE);
+    }
+
     /// Another line is another area: egui places an area by the size that it had before.
     pub(crate) fn id(&self) -> egui::Id {
         egui::Id::new(("toast", self.line.as_ref().map(|line| &line.words)))

@@ -45,7 +45,9 @@ pub enum IntentError {
     /// No trace was read.
     #[error("There is no trace to run; drop a file on the page first.")]
     NothingImported,
-    #[error("There is no other run to show yet. Do something first: switch backfill off, or kill a node.")]
+    #[error(
+        "Up to this moment you have done nothing, so there is no other run. Go on in time, or act: switch backfill off, or kill a node."
+    )]
     NoAct,
     #[error("This can't be run: {0}.")]
     CannotRun(String),

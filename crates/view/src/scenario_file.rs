@@ -1,5 +1,7 @@
 //! A scenario file that is dropped on the page: how it is told from a trace, how fast it plays, and what the card says of it.
 
+use std::collections::BTreeSet;
+
 use switchyard_model::SimTime;
 use switchyard_sim::{Scenario, WorkloadSource, World};
 
@@ -14,8 +16,8 @@ const MOST_BYTES: usize = 8_000_000;
 const MOST_JOBS: u32 = 100_000;
 const MOST_INTERVENTIONS: usize = 5_000;
 const MOST_NODES: u64 = 16_384;
-/// A scenario's interventions take about this long to watch, in seconds.
-const WATCH_SECS: f64 = 30.0;
+/// Playback is not slowed down so far that a scenario's interventions take longer than this, in seconds.
+const WATCH_SECS: f64 = 90.0;
 
 /// Nothing if the file is not meant as a scenario; else the scenario, or what is wrong with it.
 pub fn read(file: &str, bytes: &[u8]) -> Option<Result<Scenario, String>> {
@@ -84,10 +86,28 @@ pub fn end(scenario: &Scenario, world: &World) -> Option<SimTime> {
         .filter(|end| *end > SimTime::ZERO)
 }
 
-/// The speed at which what a scenario plans can be followed; nothing if it plans nothing.
+/// The speed at which a scenario's interventions come about two seconds apart; nothing if it plans none.
 pub fn speed(scenario: &Scenario) -> Option<f64> {
-    let last = scenario.interventions.iter().map(|one| one.at).max()?;
-    Some((last.as_secs_f64() / WATCH_SECS).round().clamp(1.0, 60.0))
+    let moments: BTreeSet<_> =
+        scenario.interventions.iter().map(|one| one.at).chain([SimTime::ZERO]).collect();
+    let mut gaps: Vec<_> =
+        moments.iter().zip(moments.iter().skip(1)).map(|(one, next)| next.since(*one)).collect();
+    gaps.sort();
+    let least =
+        (gaps.get(gaps.len() / 2)?.as_secs_f64() / 2.0).max(moments.last()?.as_secs_f64() / WATCH_SECS);
+    Some([0.1, 0.3, 1.0, 3.0, 10.0, 30.0].into_iter().find(|speed| *speed >= least).unwrap_or(60.0))
+}
+
+/// Whether the scenario plans something for this moment, in seconds.
+fn plans_at(scenario: &Scenario, secs: f64) -> bool {
+    scenario.interventions.iter().any(|one| one.at.as_secs_f64().total_cmp(&secs).is_eq())
+}
+
+/// Sentences call every intervention the visitor's. This names the scenario where it was that.
+pub fn attribute(words: &mut String, scenario: &Scenario, secs: f64) {
+    if let Some(rest) = words.strip_prefix("You ").filter(|_| plans_at(scenario, secs)) {
+        *words = format!("Scenario: {rest}");
+    }
 }
 
 /// Has the card speak of the scenario, until the visitor acts.
@@ -128,6 +148,19 @@ mod tests {
         let utf16 = |unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect::<Vec<_>>();
         for bytes in [text.into(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
             assert_eq!(read("a.txt", &bytes).unwrap(), with(r#""seed": 0"#));
+        }
+    }
+
+    #[test]
+    fn what_a_scenario_plans_plays_slowly_enough_and_in_its_own_name() {
+        let scenario =
+            with(r#""interventions": [{"at": "500 ms", "do": "heal"}, {"at": "1 s", "do": "heal"}]"#)
+                .unwrap();
+        assert_eq!(speed(&scenario), Some(0.3));
+        for (secs, expected) in [(0.5, "Scenario: healed it."), (0.7, "You healed it.")] {
+            let mut words = "You healed it.".to_owned();
+            attribute(&mut words, &scenario, secs);
+            assert_eq!(words, expected);
         }
     }
 

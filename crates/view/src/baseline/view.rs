@@ -69,7 +69,7 @@ impl BaselineView {
                 |course| grouped(course.idle.into()),
             ),
             row(
-                "mean wait since",
+                "mean wait",
                 "Time waited since your act, per job that waited then or came later. Those that still wait count too. One run, with one seed.",
                 |course| rounded(course.mean_wait),
             ),

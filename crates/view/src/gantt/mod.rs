@@ -93,8 +93,11 @@ impl GanttView {
             .or(past.next_back())
             .unwrap_or_default();
         let begin = SimTime::ZERO + now.since(SimTime::ZERO + past);
-        let window = (hours(begin), hours(now + past).max(hours(begin) + 0.25));
         let reservation = world.plan().and_then(|plan| plan.head_reservation());
+        // Early in a run, the start of the first in line would be out of sight.
+        let is_far = reservation.is_some_and(|first| first.at > now + past);
+        let ahead = if is_far { past.max(SimDuration::from_secs(3_600)) } else { past };
+        let window = (hours(begin), hours(now + ahead));
         GanttView {
             window,
             now: hours(now),
