@@ -71,7 +71,7 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
     }
     ui.style_mut().text_styles.insert(egui::TextStyle::Body, medium_font(11.0));
     // A label of the time axis is about 60 px wide, and wants as much air.
-    let labels = f64::from((ui.available_width() / 90.0).max(2.0));
+    let labels = f64::from((ui.available_width() / 80.0).max(2.0));
     let unit = chart.unit;
     let highest =
         chart.curves.iter().flat_map(|curve| &curve.points).map(|point| point[1]).fold(1.0, f64::max);

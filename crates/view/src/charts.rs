@@ -147,20 +147,18 @@ impl ChartsView {
                 shows,
                 points: points.iter().map(|point| [hours(point.at), value(point)]).collect(),
             };
-            let (here, there) = (last(shown), last(other));
             Chart {
                 title,
                 about,
-                now: if here == there {
-                    format!("{here} either way")
-                } else {
-                    format!("{here} instead of {there}")
-                },
+                now: instead(&last(shown), &last(other)),
                 unit,
                 top: None,
                 curves: vec![curve("now", Shows::Shown, shown), curve(&baseline.label, Shows::Other, other)],
             }
         };
+        // The figure of one moment swings with every large job.
+        let [mean_here, mean_there] =
+            baseline.courses().map(|course| world.units().saturating_sub(course.idle).to_string());
         let busy = if world.fleet().has_gpus() { "Busy GPUs" } else { "Busy CPUs" };
         let charts = vec![
             chart("Jobs that wait", "Submitted and not running.", "", 0, &|point| point.waiting.into()),
@@ -168,7 +166,12 @@ impl ChartsView {
                 point.waited.as_secs_f64() / 3_600.0
             }),
             chart("Jobs that run", "Started and not ended.", "", 0, &|point| point.running.into()),
-            chart(busy, "What a job runs on.", "", 0, &|point| point.busy.into()),
+            Chart {
+                now: format!("mean {}", instead(&mean_here, &mean_there)),
+                ..chart(busy, "What a job runs on. The mean is since your act.", "", 0, &|point| {
+                    point.busy.into()
+                })
+            },
         ];
         let end = hours(baseline.difference.at);
         ChartsView {
@@ -190,6 +193,10 @@ pub(crate) fn marks(world: &World) -> Vec<TimeMark> {
             Some(TimeMark { hours: hours(record.at), mark, words: sentence(world, &record.event) })
         })
         .collect()
+}
+
+fn instead(here: &str, there: &str) -> String {
+    if here == there { format!("{here} either way") } else { format!("{here} instead of {there}") }
 }
 
 fn hours(at: SimTime) -> f64 {

@@ -13,7 +13,7 @@ const INSPECTOR: f32 = 278.0;
 /// Height of the strip that stands in for the card: with one row of buttons, with two, and with a lab.
 const STRIP: f32 = 94.0;
 const STRIP_UPRIGHT: f32 = 168.0;
-const STRIP_LAB: f32 = 300.0;
+const STRIP_LAB: f32 = 270.0;
 /// The scene keeps this height, whatever is open.
 const LEAST_SCENE: f32 = 90.0;
 /// Height of the tape.

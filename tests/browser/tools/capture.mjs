@@ -19,7 +19,7 @@ const DOCS = new URL('../../../docs/', import.meta.url);
 const FILMS = {
   'leader-lost': {
     from: 600,
-    seconds: 10,
+    seconds: 11,
     acts: [[0, { set_speed: 60 }], [1, 'kill_leader']],
   },
   backfill: {

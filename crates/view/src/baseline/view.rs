@@ -103,7 +103,7 @@ impl BaselineView {
         let is_switch = |one: &Intervention| describe_command(fleet, &one.command).mark == Mark::Switch;
         BaselineView {
             headline: format!("{}. {}: {}.", wait(shown.waiting), capitalised(&label), rows[0].other),
-            intro: format!("The same jobs, after {} {name}:", rounded(difference.at.since(difference.since))),
+            intro: format!("Same jobs, {} {name}:", rounded(difference.at.since(difference.since))),
             winners: winners(shown, other),
             telling: shown.mean_wait.as_micros().abs_diff(other.mean_wait.as_micros()) >= 60_000_000,
             started_there: other.started.clone(),
