@@ -43,6 +43,8 @@ pub(crate) struct Labs {
     wanted: Option<String>,
     /// Why a lab or the list can't be had.
     problem: Option<String>,
+    /// Whether screen readers have been told the problem.
+    is_problem_told: bool,
 }
 
 struct Current {
@@ -70,7 +72,7 @@ impl Labs {
     }
 
     fn show_list(&mut self) {
-        (self.shows_list, self.problem) = (true, None);
+        (self.shows_list, self.problem, self.is_problem_told) = (true, None, false);
         if self.list.0.is_empty() {
             fetch::request(LIST.to_owned());
         }
@@ -230,7 +232,12 @@ fn show(
     mut redraw: ResMut<RedrawState>,
     time: Res<Time<Real>>,
 ) {
-    let Labs { current, view: shown, list, wanted, .. } = &mut *labs;
+    let Labs { current, view: shown, list, wanted, problem, is_problem_told, .. } = &mut *labs;
+    if let Some(problem) = problem
+        && !std::mem::replace(is_problem_told, true)
+    {
+        announce.write(Announce(Topic::Lab, problem.clone()));
+    }
     let view = current.as_ref().map(|current| {
         let mut view = current.session.view(simulation.world(), simulation.playback.playing);
         list.place(&current.name, wanted.is_some(), &mut view);

@@ -25,7 +25,7 @@ const WAYS = {
   ],
   'time-limits': [
     ['look', 'Next'], ['guess', 'Shorter.'], ['act', 'Make all limits exact'], ['gap', 'Next'],
-    ['see', 'Next', /103 min.+7 min/], ['because', 'Next'], ['story', 'Next'], ['why', 'Next lab'],
+    ['see', 'Next', /103 min.+7 min/], ['because', 'Next'], ['story', 'Next'], ['real-log', 'Next'], ['why', 'Next lab'],
   ],
   priorities: [
     ['look', 'Next'], ['guess', 'Grows.'], ['act', 'Small first'], ['see', 'Next', /77 min.+173 min/],
@@ -46,16 +46,16 @@ const WAYS = {
   durable: [
     ['look', 'Submit my job'], ['accepted', 'Pull the plug', /after 2.0 s/], ['dark', 'Power on'], ['kept', 'Make it faster'],
     ['guess', 'On some of them.'], ['hasty', 'Submit my job'], ['fast', 'Next'], ['started', 'Pull the plug'],
-    ['dark-hasty', 'Power on'], ['lost', 'Next', /0 of 5/], ['why', 'Next lab'],
+    ['dark-hasty', 'Power on'], ['lost', 'Next', /0 of 5/], ['counted', 'Next'], ['why', 'Next lab'],
   ],
   'figure-8': [
     ['look', 'Cut, and submit my job'], ['two', 'k'], ['rival', 'E off, A on'], ['guess', 'No, a majority has it.'],
-    ['silent', 'A off, E on', /4 of 5/], ['gone', 'Again, without that caution'], ['choose', 'Drop the rule'],
-    ['promised', 'A off, E on'], ['broken', 'Next'], ['why', 'Next lab'],
+    ['silent', 'A off, E on', /4 of 5/], ['gone', 'Again, without that caution'], ['choose', 'Drop both rules'],
+    ['promised', 'A off, E on'], ['broken', 'Next'], ['counted', 'Next'], ['why', 'Next lab'],
   ],
   'accounting-down': [
     ['look', 'Next'], ['guess', 'Everything.'], ['act', 'Freeze the database'], ['see', 'Thaw the database', /four records wait/],
-    ['guess-storage', 'New jobs.'], ['act-storage', 'Make it read-only'], ['refused', 'Next', /Yes\./], ['why', 'Next lab'],
+    ['complete', 'Next'], ['guess-storage', 'New jobs.'], ['act-storage', 'Make it read-only'], ['refused', 'Next', /Yes\./], ['why', 'Next lab'],
   ],
   sandbox: [
     ['dares', 'Twenty faults in an hour'], ['faults', 'k'], ['faults', 'Other dares', /1 so far/], ['dares', 'Lose an accepted job'],
@@ -128,6 +128,7 @@ test('a missing lab and a mistake are told; a dropped lab plays until another ru
   const example = (await readFile(new URL('../../docs/labs.md', import.meta.url), 'utf8')).split(/```(?:json\n)?/)[1];
   await visited.dropBytes('mine.json', example.replace('{since_act}', '{since}'));
   await visited.untilText(/mine.json can't be played: line 13, column \d+: there is no figure "since"/);
+  await visited.page.locator('#live', { hasText: "mine.json can't be played" }).waitFor({ state: 'attached' });
   await visited.dropBytes('mine.json', example);
   await visited.press('At once.');
   await visited.press('Switch it off');

@@ -5,6 +5,7 @@ use switchyard_view::baseline::BaselineView;
 use switchyard_view::intent::Intent;
 use switchyard_view::lab::{Control, LabIntent, LabView, Measured};
 use switchyard_view::mark::Mark;
+use switchyard_view::panel_layout::LOW;
 
 use crate::access::{Accessible, group};
 use crate::baseline;
@@ -20,7 +21,9 @@ const COLUMN: f32 = 58.0;
 /// The step, in place of the page's card.
 pub fn lab_ui(ui: &mut Ui, view: &LabView, baseline: Option<&BaselineView>, out: &mut Outbox) {
     group(ui, || "Lab".to_owned());
-    ui.spacing_mut().item_spacing = vec2(6.0, 7.0);
+    // On a low page, a tuning's button would be below the edge.
+    let is_tight = !view.settings.is_empty() && ui.ctx().content_rect().height() < LOW;
+    ui.spacing_mut().item_spacing = vec2(6.0, if is_tight { 3.0 } else { 7.0 });
     let hands_on_focus = begin_step(ui, view);
     header(ui, view, out);
     if let Some((words, back)) = &view.note {
@@ -233,7 +236,7 @@ fn measured_ui(ui: &mut Ui, measured: &Measured) {
             measured.rows.iter().map(|(label, value, _)| vec![label.clone(), value.clone()]).collect();
         table(ui, &[], &rows);
         ui.spacing_mut().interact_size.y = 18.0;
-        let id = egui::Id::new(("lab command", &measured.text));
+        let id = egui::Id::new(("lab command", &measured.commands));
         let is_open = ui.data(|data| data.get_temp(id)).unwrap_or(false);
         let commands = measured.commands.join("\n");
         if ui.link(if is_open { "Copy the command" } else { "Show the command" }).clicked() {

@@ -47,17 +47,19 @@ enum Argument {
 type Read = fn(Facts<'_>, &str) -> Option<u64>;
 
 #[rustfmt::skip]
-static FIGURES: [(&str, Argument, Unit, Read); 30] = [
+static FIGURES: [(&str, Argument, Unit, Read); 32] = [
     ("time", Argument::None, Unit::Moment, |f, _| Some(f.world.now().as_micros())),
     ("since_act", Argument::None, Unit::Duration, |f, _| Some(f.world.now().since(f.world.interventions().last()?.at).as_micros())),
     ("visits", Argument::None, Unit::Count, |f, _| Some(f.visits)),
     ("waiting", Argument::None, Unit::Count, |f, _| Some(f.world.counts().pending.into())),
     ("running", Argument::None, Unit::Count, |f, _| distinct(f.world.agents().iter().flat_map(Agent::running).map(|part| part.job.0))),
+    ("starting", Argument::None, Unit::Count, |f, _| count(records(f).filter(|job| is_starting(f, job)))),
     ("finished", Argument::None, Unit::Count, |f, _| Some(f.world.counts().finished.into())),
     ("backfilled", Argument::None, Unit::Count, |f, _| count(records(f).filter(|job| job.backfilled))),
     ("cut_short", Argument::None, Unit::Count, |f, _| count(records(f).filter(|job| is_cut_short(job)))),
     ("idle_nodes", Argument::None, Unit::Count, |f, _| count(f.world.agents().iter().filter(|node| node.is_up() && node.running().next().is_none()))),
     ("mean_wait", Argument::Account, Unit::Duration, mean_wait),
+    ("mean_wait_secs", Argument::Account, Unit::Count, |f, account| Some(mean_wait(f, account)? / 1_000_000)),
     ("start", Argument::Job, Unit::Moment, |f, job| started(record(f, job)?).map(SimTime::as_micros)),
     ("wait", Argument::Job, Unit::Duration, |f, job| Some(wait(f, record(f, job)?))),
     ("limit", Argument::Job, Unit::Duration, |f, job| Some(record(f, job)?.spec.limit.as_micros())),
@@ -173,6 +175,13 @@ fn record<'a>(facts: Facts<'a>, job: &str) -> Option<&'a JobRecord> {
 
 fn is_cut_short(job: &JobRecord) -> bool {
     matches!(job.state, JobState::Finished(Outcome::Cancelled | Outcome::TimeLimit))
+}
+
+/// Whether the job counts as running while some of its nodes don't run it.
+fn is_starting(facts: Facts<'_>, job: &JobRecord) -> bool {
+    let parts = facts.world.agents().iter().flat_map(Agent::running);
+    job.state == JobState::Running
+        && parts.filter(|part| part.job == job.spec.id).count() < job.incarnations.len()
 }
 
 fn started(job: &JobRecord) -> Option<SimTime> {

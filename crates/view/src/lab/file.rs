@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_sim::{Scenario, WorkloadSource, scenario_syntax};
+use switchyard_sim::{Scenario, WorkloadSource, World, scenario_syntax};
 use switchyard_workload::{ReadOptions, read};
 
 use super::expression::{Condition, Text};
@@ -235,6 +235,28 @@ impl Lab {
 impl Step {
     pub(super) fn error(&self, problem: &str) -> String {
         format!("step \"{}\": {problem}", self.id)
+    }
+
+    /// Whether the cluster has what the step points at, shows or selects. Jobs may be yet to come.
+    pub(super) fn check_things(&self, world: &World) -> Result<(), String> {
+        let intents = self.answers.iter().chain(&self.buttons).flat_map(|button| &button.intents);
+        let shown = intents.chain(&self.intents).filter_map(|intent| match intent {
+            Intent::Show(thing) | Intent::Select(Some(thing)) => Some(thing),
+            _ => None,
+        });
+        for thing in self.point.iter().map(|(thing, _)| thing).chain(shown) {
+            let (kind, number, count) = match thing {
+                Thing::Node(node) | Thing::Slot(node, _) => ("node", node.0, world.fleet().nodes().len()),
+                Thing::Rack(rack) | Thing::Leaf(rack) => ("rack", rack.0, world.fleet().racks().len()),
+                Thing::Replica(replica) => ("replica", replica.0, world.replicas().len()),
+                _ => continue,
+            };
+            if number as usize >= count {
+                let last = count.saturating_sub(1);
+                return Err(self.error(&format!("there is no {kind} {number}; choose one from 0 to {last}")));
+            }
+        }
+        Ok(())
     }
 
     pub(super) fn is_free(&self) -> bool {

@@ -62,6 +62,7 @@ impl Player {
             trials: None,
             outbox: Vec::new(),
         };
+        player.lab.steps.iter().try_for_each(|step| step.check_things(&player.world))?;
         player.enter(0)?;
         Ok(player)
     }

@@ -177,21 +177,24 @@ impl Session {
         }
         if !self.is_ready() {
             view.pointers.clear();
-        } else if !self.stray.is_empty() || !is_live && page.now() != self.player.world.now() {
+        } else if self.has_left(page) {
             view.pointers.clear();
             let back = Control::new("Return to the lab", LabIntent::Return);
             view.note = Some(("The scene has left the lab's run. Look around as you like.", back));
-        } else if is_live && !playing {
-            let play = Control {
-                text: "Go on".to_owned(),
-                intent: Intent::Play,
-                key: None,
-                is_main: false,
-                leads_on: false,
-            };
+        } else if is_live && (!playing || self.player.step().is_free()) {
+            let (text, intent) = if playing { ("Pause", Intent::Pause) } else { ("Go on", Intent::Play) };
+            let play = Control { text: text.to_owned(), intent, key: None, is_main: false, leads_on: false };
             view.buttons.push(play);
         }
         view
+    }
+
+    /// Whether the page has acts that are not the lab's, lacks some that are, or shows another moment.
+    fn has_left(&self, page: &World) -> bool {
+        let (step, world) = (self.player.step(), &self.player.world);
+        !self.stray.is_empty()
+            || !step.is_free() && !page.interventions().starts_with(world.interventions())
+            || step.run.is_none() && page.now() != world.now()
     }
 
     /// Where the clock stops in this step.

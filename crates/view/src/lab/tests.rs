@@ -121,6 +121,17 @@ fn explore(name: &str) -> Vec<LabView> {
             view.note.is_none() && (view.is_last || view.buttons.iter().any(|button| button.leads_on)),
             "{view:?}"
         );
+        // Under these faults, the nodes and the record of jobs are meant to differ.
+        if page.playing.is_none() && !["partition", "durable"].contains(&name) && view.step != "stuck" {
+            let facts = figure::Facts { world: page.time.world(), visits: 1 };
+            let starting = Figure::parse("starting").unwrap().value(facts);
+            assert_eq!(
+                starting,
+                Some(0),
+                "{name}, {}: the clock stops before a job has its nodes",
+                view.step
+            );
+        }
         for control in
             view.answers.iter().chain(&view.buttons).filter(|one| one.leads_on && one.text != "Skip ahead")
         {
@@ -205,6 +216,15 @@ fn what_else_a_visitor_does_is_taken_back() {
         assert_eq!(page.press("Skip ahead").watch(1.0).is_at("see").time.world().digest(), usual);
         assert!(page.send(&LabIntent::Back).is_at("act").time.world().replicas()[2].is_up());
     }
+}
+
+#[test]
+fn the_run_without_the_labs_act_is_not_the_labs() {
+    let mut page = Page::open("backfill");
+    let without = page.time.clone();
+    page.act(r#"{"set_backfill":true}"#).is_at("watch").time = without;
+    assert!(page.frame(1.0).view().note.is_some());
+    assert!(page.send(&LabIntent::Return).frame(1.0).is_at("watch").time.world().setting().backfill);
 }
 
 #[test]
@@ -294,6 +314,7 @@ fn a_mistake_is_told_with_its_place_and_remedy() {
         ("\"id\": \"act\"", "\"id\": \"act\", \"do\": [\"open_file_picker\"]", "step \"act\"", "can't send"),
         ("\"id\": \"act\"", "\"id\": \"guess\"", "step \"guess\"", "its own"),
         ("\"n0\"", "\"n9\"", "step \"act\"", "this fleet has 4"),
+        ("{\"job\": 1}", "{\"node\": 4}", "step \"guess\"", "no node 4; choose one from 0 to 3"),
         ("violations == 0", "violations == 1", "step \"why\"", "correct it"),
         ("\"start_at\": \"30 s\"", "\"start_at\": \"900 d\"", "step \"guess\"", "shorten it"),
         ("\"count\": 4", "\"count\": 4000000", "scenario", "256 nodes"),
