@@ -4,9 +4,10 @@ use bevy::prelude::*;
 use bevy_egui::{EguiContexts, EguiPrimaryContextPass, egui};
 use serde_json::json;
 use switchyard_panels::captions::{
-    CaptionsView, DrawnBubble, DrawnCaptions, captions_ui, hover_tag_ui, room_for,
+    CaptionsView, DrawnBubble, DrawnCaptions, captions_ui, hover_tag_ui, more_position, room_for,
 };
 use switchyard_view::captions::placement::{anchor_point, label_parts, scene_parts};
+use switchyard_view::layout::labels::LabelKind;
 
 use super::Captions;
 use super::explain::Explanation;
@@ -44,9 +45,15 @@ fn draw(
         drawn.0 = DrawnCaptions::default();
         return Ok(());
     }
-    let project = |at: Vec3| sight.point(at);
-    let seen =
-        captions.shown.iter().filter_map(|one| Some((one, project(anchor_point(&scene.0, one.anchor)?)?)));
+    let more = labels.0.iter().find(|label| label.kind == LabelKind::More).map(|label| label.at);
+    let project = |at: Vec3| {
+        let seen = corner(sight.point(at)?);
+        let seen = if more == Some(at) { more_position(ctx, free, seen) } else { seen };
+        Some(Vec2::new(seen.x, seen.y))
+    };
+    // A line to those words ends just above them.
+    let tip = |at: Vec3| Some(project(at)? - Vec2::Y * if more == Some(at) { 12.0 } else { 0.0 });
+    let seen = captions.shown.iter().filter_map(|one| Some((one, tip(anchor_point(&scene.0, one.anchor)?)?)));
     let mut parts = scene_parts(&scene.0, &project);
     parts.extend(label_parts(&labels.0, &project));
     let view =

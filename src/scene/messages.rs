@@ -13,6 +13,7 @@ use super::draw_list::line::Pen;
 use super::draw_list::solid::Frame;
 use super::{CurrentScene, ReducedMotion, ease_out};
 use crate::app::AppSystems;
+use crate::redraw::is_awake;
 use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
@@ -27,7 +28,8 @@ const MOST_BURSTS: usize = 4;
 const SHAPED: usize = 240;
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, draw.in_set(AppSystems::Mirror));
+    let is_needed = is_awake.or_eager(resource_changed::<CurrentScene>);
+    app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(is_needed));
 }
 
 /// A message that was lost at a point of its way.

@@ -92,7 +92,7 @@ test('objects explain themselves by key, hover and click; jobs that backfill wou
   await visited.page.evaluate(() => window.wasmBindings.switchyard_stop_at(1200e6));
   await visited.act('play');
   await visited.seek(1200);
-  const { state } = await captioned(visited, /^Ringed: started by now, with backfill/);
+  const { state } = await captioned(visited, /^Jobs in a ring would have started with backfill/);
   assert.ok(state.captions.ringed.length > 0 && state.captions.ringed.length < state.pending);
   assertNoErrors(visited);
 });

@@ -31,7 +31,8 @@ pub fn paint_labels(painter: &Painter, free: Rect, labels: &[ScreenLabel], colou
     let mut tags: Vec<Rect> = Vec::new();
     for label in first.into_iter().chain(others) {
         let is_name = !matches!(label.kind, LabelKind::Tag | LabelKind::Trouble(_));
-        let room = Rect::from_center_size(label.at, vec2(6.0 * label.words.len() as f32, 11.0));
+        let gap = if label.kind == LabelKind::Position { 8.0 } else { 0.0 };
+        let room = Rect::from_center_size(label.at, vec2(6.0 * label.words.len() as f32 + gap, 11.0));
         if is_name && taken.iter().any(|other| other.intersects(room)) {
             continue;
         }
@@ -49,7 +50,7 @@ pub fn paint_labels(painter: &Painter, free: Rect, labels: &[ScreenLabel], colou
             }
             LabelKind::Row => beside(painter, free, label, Align2::RIGHT_CENTER, colours),
             LabelKind::More => {
-                let at = pos2(label.at.x.max(free.left() + 40.0), label.at.y);
+                let at = more_position(painter.ctx(), free, label.at);
                 words(
                     painter,
                     &ScreenLabel { at, ..label.clone() },
@@ -62,6 +63,16 @@ pub fn paint_labels(painter: &Painter, free: Rect, labels: &[ScreenLabel], colou
             LabelKind::Trouble(health) => trouble(painter, label, health, colours),
         }
     }
+}
+
+/// Where "and 6 more" stands: `at` its place, unless that is under a panel or off the page.
+pub fn more_position(ctx: &egui::Context, free: Rect, at: Pos2) -> Pos2 {
+    const HALF_WIDTH: f32 = 40.0;
+    let is_covered = |x: f32| {
+        ctx.layer_id_at(at + vec2(x, -16.0)).is_some_and(|layer| layer.order != egui::Order::Background)
+    };
+    let is_hidden = at.x < HALF_WIDTH || is_covered(-HALF_WIDTH) || is_covered(HALF_WIDTH);
+    if is_hidden { pos2(at.x.max(free.left() + HALF_WIDTH), at.y) } else { at }
 }
 
 /// Words with a thin edge in the background's colour, so that they read over lines.

@@ -95,12 +95,27 @@ impl Sheet {
     fn bands(&self, ui: &Ui, view: &RaftView) {
         for band in view.bands.iter().filter(|band| band.to > self.skip) {
             let (left, right) = (self.x(band.from), self.x(band.to) - 2.0);
-            let rect = Rect::from_x_y_ranges(left..=right, self.rect.top()..=self.rect.top() + 14.0);
-            ui.painter().rect_filled(rect, CornerRadius::same(2), self.colours.term(band.term));
-            let words = format!("term {}", band.term);
-            let clip = ui.painter().with_clip_rect(rect);
-            let at = rect.left_center() + vec2(5.0, 0.0);
-            clip.text(at, Align2::LEFT_CENTER, words, medium_font(11.0), self.colours.on_term);
+            // Where logs disagree, each column is shared by its terms.
+            let is_shared = band.terms.len() > 1;
+            let (columns, width) = match is_shared {
+                true => (band.from.max(self.skip)..band.to, (CELL - 2.0) / band.terms.len() as f32),
+                false => (band.from..band.from + 1, right - left),
+            };
+            for column in columns {
+                for (place, term) in band.terms.iter().enumerate() {
+                    let corner = pos2(self.x(column) + place as f32 * width, self.rect.top());
+                    let rect = Rect::from_min_size(corner, vec2(width, 14.0));
+                    ui.painter().rect_filled(rect, CornerRadius::same(2), self.colours.term(*term));
+                    let (at, align, words) = match is_shared {
+                        true => (rect.center(), Align2::CENTER_CENTER, term.to_string()),
+                        false => {
+                            (rect.left_center() + vec2(5.0, 0.0), Align2::LEFT_CENTER, format!("term {term}"))
+                        }
+                    };
+                    let clip = ui.painter().with_clip_rect(rect);
+                    clip.text(at, align, words, medium_font(11.0), self.colours.on_term);
+                }
+            }
         }
         for column in self.skip..view.columns {
             let at = pos2(self.x(column) + CELL / 2.0 - 1.0, self.rect.top() + 24.0);
@@ -251,7 +266,7 @@ impl Sheet {
     }
 
     fn legend(&self, ui: &Ui, view: &RaftView) {
-        let term = view.bands.last().map_or(1, |band| band.term);
+        let term = view.bands.last().and_then(|band| band.terms.last().copied()).unwrap_or(1);
         let y = self.rect.bottom() - FOOT / 2.0;
         let mut x = self.rect.left() + 4.0;
         let words = [

@@ -14,6 +14,9 @@ use crate::widgets::muted;
 /// Lines that a click enters; the first two only where there is room.
 const SHORTCUTS: [&str; 5] = ["sdiag", "sacct", "help", "squeue", "sinfo"];
 
+/// Stands in place of the prompt while a command hangs.
+const WAITING: &str = "(no answer yet; Enter gives up) ";
+
 /// The line that is being typed.
 #[derive(Clone, Default)]
 struct Typed {
@@ -48,7 +51,9 @@ pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, out: &mut Outbox) {
     });
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 0.0;
-        ui.label(RichText::new(PROMPT).font(font.clone()).color(UiColours::of(ui).info));
+        let colours = UiColours::of(ui);
+        let (prompt, colour) = if view.is_waiting { (WAITING, colours.warn) } else { (PROMPT, colours.info) };
+        ui.label(RichText::new(prompt).font(font.clone()).color(colour));
         // Whoever clicks anywhere in a terminal wants to type.
         let clicked = ui.rect_contains_pointer(whole) && ui.input(|input| input.pointer.primary_clicked());
         line_ui(ui, view, (font, clicked), out);

@@ -7,6 +7,8 @@ use switchyard_model::Job;
 
 /// Accounts with a colour of their own; the ninth and later ones share them.
 pub const COLOURS: usize = 8;
+/// The colours of a run with this few accounts. Neighbours in the palette are too alike to be the only ones.
+const FAR_APART: [u8; 5] = [0, 5, 7, 2, 6];
 
 /// All accounts of a workload, by name. The order never changes in a run, so a colour stays with its account.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -26,12 +28,14 @@ impl Accounts {
         self.names.binary_search_by(|name| (**name).cmp(account)).ok()
     }
 
-    /// The account's number. Numbers start again at 0 after 255; an account that is not of this run has 0.
+    /// The number of the account's colour. Numbers start again at 0 after 255; an account that is not of this run has 0.
     pub fn number(&self, account: &str) -> u8 {
-        (self.place(account).unwrap_or(0) % 256) as u8
+        let place = self.place(account).unwrap_or(0);
+        let spread = FAR_APART.get(place).filter(|_| self.names.len() <= FAR_APART.len());
+        spread.copied().unwrap_or((place % 256) as u8)
     }
 
-    /// All names, by number.
+    /// All names, by place.
     pub fn names(&self) -> &[Arc<str>] {
         &self.names
     }
@@ -46,7 +50,7 @@ mod tests {
     fn numbers_follow_the_names_and_not_the_jobs() {
         let jobs = [job(1, "vision", 0, 60, 1), job(2, "climate", 5, 60, 1), job(3, "vision", 9, 60, 1)];
         let accounts = Accounts::of(&jobs);
-        assert_eq!((accounts.number("climate"), accounts.number("vision")), (0, 1));
+        assert_eq!((accounts.number("climate"), accounts.number("vision")), (0, 5));
         assert_eq!(accounts.names().len(), 2);
     }
 }

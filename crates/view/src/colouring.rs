@@ -158,8 +158,8 @@ impl JobColours {
             |colours: Vec<(u8, Arc<str>)>, more| LegendView { by: self.by, colours, more, marks: Vec::new() };
         match self.by {
             Colouring::Account => {
-                let shown = self.accounts.names().iter().take(COLOURS).enumerate();
-                let colours = shown.map(|(number, name)| (number as u8, Arc::clone(name))).collect();
+                let shown = self.accounts.names().iter().take(COLOURS);
+                let colours = shown.map(|name| (self.accounts.number(name), Arc::clone(name))).collect();
                 named(colours, self.accounts.names().len().saturating_sub(COLOURS))
             }
             Colouring::Job => named(Vec::new(), 0),
@@ -202,7 +202,7 @@ mod tests {
 
     #[test]
     fn each_colouring_tells_jobs_apart_by_what_it_says() {
-        assert_eq!(colours(Colouring::Account), [1, 0, 0]);
+        assert_eq!(colours(Colouring::Account), [5, 0, 0]);
         assert_eq!(colours(Colouring::Job), [1, 2, 3]);
         assert_eq!(colours(Colouring::State), [0, 1, 3], "started in turn, waits, backfilled");
         assert_eq!(colours(Colouring::Wait), [0; 3], "nobody waited a minute");
@@ -215,6 +215,12 @@ mod tests {
         let steps = [1, 2, 3, 6, 7, 8].map(|busy| job_colours.of_fill(busy, 8).unwrap());
         assert_eq!(steps, [0, 0, 1, 2, 3, 4]);
         assert_eq!(JobColours::default().of_fill(1, 8), None, "colours stand for accounts");
+    }
+
+    #[test]
+    fn the_legend_has_the_colours_of_few_teams() {
+        let accounts = Accounts::of(&[job(1, "a", 0, 60, 1), job(2, "b", 0, 60, 1)]);
+        assert_eq!(JobColours::new(accounts).legend().colours, [(0, "a".into()), (5, "b".into())]);
     }
 
     #[test]

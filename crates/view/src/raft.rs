@@ -18,7 +18,7 @@ pub struct RaftView {
     pub first: u64,
     /// Number of columns.
     pub columns: usize,
-    /// The term of each column, by the longest committed knowledge there is.
+    /// The terms that stand in the columns.
     pub bands: Vec<TermBand>,
     /// What the entry of each column says, and the term in which a leader wrote it, by the log that reaches furthest.
     pub entries: Vec<Option<(u64, String)>>,
@@ -36,10 +36,11 @@ pub struct RaftView {
     pub secs: f64,
 }
 
-/// Neighbouring columns of one term.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Neighbouring columns of the same terms.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TermBand {
-    pub term: u64,
+    /// Ascending; several where logs disagree, none where only snapshots are left.
+    pub terms: Vec<u64>,
     /// Its first column, from 0.
     pub from: usize,
     /// One past its last column.
@@ -234,21 +235,24 @@ pub fn timer_words(world: &World, status: &Status) -> String {
     format!("{:.1} s", f64::from(left) * world.timing().tick_micros as f64 / 1e6)
 }
 
-/// The bands over the columns: each column has the highest term that stands there.
+/// The bands over the columns: each column has all terms that stand there.
 fn bands(rows: &[RaftRow], columns: usize) -> Vec<TermBand> {
-    let term_at = |column: usize| {
+    let terms_at = |column: usize| {
         let terms = rows.iter().filter_map(|row| match row.cells.get(column)? {
             Cell::Entry { term, .. } => Some(*term),
             Cell::Empty | Cell::InSnapshot => None,
         });
-        terms.max().unwrap_or(0)
+        let mut terms: Vec<u64> = terms.collect();
+        terms.sort_unstable();
+        terms.dedup();
+        terms
     };
     let mut bands: Vec<TermBand> = Vec::new();
     for column in 0..columns {
-        let term = term_at(column);
+        let terms = terms_at(column);
         match bands.last_mut() {
-            Some(band) if band.term == term => band.to = column + 1,
-            _ => bands.push(TermBand { term, from: column, to: column + 1 }),
+            Some(band) if band.terms == terms => band.to = column + 1,
+            _ => bands.push(TermBand { terms, from: column, to: column + 1 }),
         }
     }
     bands
@@ -310,6 +314,14 @@ mod tests {
         assert_eq!(view.bands.len(), 2);
         assert_eq!(view.bands.last().unwrap().to, view.columns);
         assert!(view.rows.iter().filter(|row| row.matched.is_some()).count() == 3);
+    }
+
+    #[test]
+    fn where_logs_disagree_the_band_has_both_terms() {
+        let mut view = RaftView::of(&world(2, vec![], 30), None);
+        view.rows[4].cells[1] = Cell::Entry { term: 2, word: "no-op", safety: Safety::Durable };
+        let terms: Vec<_> = bands(&view.rows, 2).into_iter().map(|band| band.terms).collect();
+        assert_eq!(terms, [vec![1], vec![1, 2]]);
     }
 
     #[test]

@@ -143,7 +143,7 @@ pub enum Health {
     Draining,
     /// Out of service, empty.
     Drained,
-    /// Silent, but its lease may still run: unknown, not dead.
+    /// Silent, but its jobs may still run: unknown, not dead.
     Suspect,
     /// Could not renew its lease and stopped its jobs itself.
     Fenced,

@@ -19,6 +19,9 @@ pub(crate) fn status(world: &World) -> String {
     if nodes.fenced > 0 {
         sentences.push(format!("Without a lease, {} may run nothing.", counted(nodes.fenced, "node")));
     }
+    if nodes.fenced + nodes.expiring > 0 {
+        sentences.push("A lease is a permit to run jobs.".to_owned());
+    }
     if matches!(quorum, Quorum::Led(_)) && !reaches(world, Endpoint::Login, &leaders) {
         sentences.push("The login host is cut off: no new job arrives.".to_owned());
     } else if world.storage_is_read_only() {
@@ -217,6 +220,6 @@ mod tests {
         let (mut world, _) = busy();
         world.apply(Command::BreakRule(Sabotage::AgentsFenceThemselves)).unwrap();
         cut(&mut world, &[], 1);
-        assert!(status(&world).ends_with("Jobs on 1 node run on, even without a lease."));
+        assert!(status(&world).contains("Jobs on 1 node run on, even without a lease. A lease is "));
     }
 }

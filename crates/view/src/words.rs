@@ -19,6 +19,18 @@ pub fn grouped(n: u64) -> String {
     out
 }
 
+/// `1st`, `12th`.
+pub(crate) fn ordinal(n: u64) -> String {
+    let suffix = match (n % 10, n % 100) {
+        (_, 11..=13) => "th",
+        (1, _) => "st",
+        (2, _) => "nd",
+        (3, _) => "rd",
+        _ => "th",
+    };
+    format!("{n}{suffix}")
+}
+
 /// `1 node`, `3 nodes`.
 pub fn counted(n: u64, noun: &str) -> String {
     let plural = if n == 1 { "" } else { "s" };
@@ -259,5 +271,11 @@ mod tests {
         assert_eq!(side_name(&fleet, &side), "A, rack R1 and n08");
         assert_eq!(node_names(&fleet, &[4, 5, 6].map(NodeId)), "n05 to n07");
         assert_eq!(node_names(&fleet, &[4, 6, 9, 11].map(NodeId)), "n05, n07 and 2 more");
+    }
+
+    #[test]
+    fn places_are_counted_as_people_do() {
+        let said = [1, 2, 3, 4, 11, 12, 13, 21, 112].map(ordinal);
+        assert_eq!(said, ["1st", "2nd", "3rd", "4th", "11th", "12th", "13th", "21st", "112th"]);
     }
 }

@@ -14,6 +14,7 @@ use switchyard_view::scene_state::Thing;
 use self::bubble::{BubbleText, paint_line};
 pub use self::tag::{HoverTag, hover_tag_ui};
 use crate::access::Accessible;
+pub use crate::labels::more_position;
 use crate::legend::painted_legend;
 use crate::page::plain;
 use crate::ui_colours::UiColours;

@@ -18,6 +18,8 @@ use crate::widgets::{medium_font, small};
 
 /// Positions of the slider for keys and screen readers.
 const STEPS: f64 = 400.0;
+/// Pixels by which a click may miss a peak.
+const REACH: f32 = 3.0;
 
 pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut Shown, out: &mut Outbox) {
     let Finished { results, names, .. } = finished;
@@ -43,16 +45,26 @@ pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut
         moment(time(share), SimTime::ZERO) + &each.collect::<String>()
     };
     response.widget_info(|| WidgetInfo::slider(true, 0.0, format!("Moment in: {}", plot.title)));
-    let set = access::slider(&response, shown.share * STEPS, 0.0..=STEPS, || readings(shown.share, "; "));
-    let pointed = response.interact_pointer_pos().filter(|_| response.clicked()).map(|at| share_at(at.x));
-    shown.share =
-        pointed.or(set.map(|step| step / STEPS)).unwrap_or_else(|| stepped(ui, &response, shown.share));
+    let step = (shown.share * STEPS).floor();
+    let set = access::slider(&response, step, 0.0..=STEPS, || readings(shown.share, "; "));
+    let keyed =
+        set.map(|step| ((step + 0.5) / STEPS).min(1.0)).or_else(|| stepped(ui, &response, shown.share));
+    let chosen = shown.variant;
+    let pointed = |at: egui::Pos2| {
+        let (share, value) = (share_at(at.x), (frame.bottom() - at.y) / frame.height() * top(plot));
+        plot.pointed_peak(chosen, share, (REACH / frame.width()).into(), value).unwrap_or((chosen, share))
+    };
+    if let Some(at) = response.interact_pointer_pos().filter(|_| response.clicked()) {
+        (shown.variant, shown.share) = pointed(at);
+    } else if let Some(share) = keyed {
+        shown.share = plot.peak_near(chosen, share, 0.0).map_or(share, |(peak, _)| peak);
+    }
 
     let colours = UiColours::of(ui);
     let x = |share: f64| frame.left() + share as f32 * frame.width();
     ui.painter().vline(x(shown.share), frame.y_range(), Stroke::new(1.5, colours.accent));
     let mut open = response.clicked();
-    if let Some(share) = response.hover_pos().map(|at| share_at(at.x)) {
+    if let Some(share) = response.hover_pos().map(|at| pointed(at).1) {
         ui.painter().vline(x(share), frame.y_range(), Stroke::new(1.0, colours.muted));
         response.on_hover_cursor(CursorIcon::PointingHand).on_hover_text_at_pointer(readings(share, "\n"));
     }
@@ -84,9 +96,9 @@ pub(super) fn variant_button(ui: &Ui, variant: usize, words: &str) -> egui::Butt
 }
 
 /// Left and right move by one step, up and down by twenty.
-fn stepped(ui: &Ui, slider: &Response, share: f64) -> f64 {
+fn stepped(ui: &Ui, slider: &Response, share: f64) -> Option<f64> {
     if !slider.has_focus() {
-        return share;
+        return None;
     }
     let filter = EventFilter { horizontal_arrows: true, vertical_arrows: true, ..EventFilter::default() };
     ui.memory_mut(|memory| memory.set_focus_lock_filter(slider.id, filter));
@@ -100,13 +112,18 @@ fn stepped(ui: &Ui, slider: &Response, share: f64) -> f64 {
     ];
     let steps: f64 =
         ui.input(|input| keys.iter().map(|(key, steps)| input.num_presses(*key) as f64 * steps).sum());
-    (share + steps / STEPS).clamp(0.0, 1.0)
+    (steps != 0.0).then(|| (share + steps / STEPS).clamp(0.0, 1.0))
+}
+
+/// The value at the upper edge.
+fn top(plot: &Plot) -> f32 {
+    if plot.unit.is_empty() { plot.highest().max(1.0) * 1.05 } else { 100.0 }
 }
 
 fn paint(ui: &Ui, plot: &Plot, frame: Rect, until_secs: f64) {
     let (painter, colours) = (ui.painter(), UiColours::of(ui));
     let label = |at, align, words: String| painter.text(at, align, words, medium_font(11.0), colours.muted);
-    let top = if plot.unit.is_empty() { plot.highest().max(1.0) * 1.05 } else { 100.0 };
+    let top = top(plot);
     let y = |value: f32| frame.bottom() - value / top * frame.height();
     for value in ticks(top.into(), (frame.height() / 24.0).clamp(3.0, 6.0) as u32, 1.0) {
         painter.hline(frame.x_range(), y(value as f32), Stroke::new(1.0, colours.line));

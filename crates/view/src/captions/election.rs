@@ -111,7 +111,9 @@ fn silence(world: &World, listener: ReplicaId, until: SimTime) -> Option<SimDura
         _ => false,
     };
     let secs = (until.since(at).as_micros() + 500_000) / 1_000_000;
-    (silenced && at >= elected && secs > 0).then(|| SimDuration::from_secs(secs))
+    // The silence began with the last heartbeat, before the act, and has lasted a timeout at least.
+    let shortest = world.timing().election_timeout_max().as_micros() / 2 / 1_000_000;
+    (silenced && at >= elected && secs > 0).then(|| SimDuration::from_secs(secs.max(shortest)))
 }
 
 /// The whole election in one caption, for whom it went by too fast.
@@ -146,7 +148,11 @@ pub(super) fn dead(world: &World) -> Option<Caption> {
     let at = Thing::Replica(*dead.last()?);
     let (are, they, count) = if dead.len() == 1 { ("is", "It", "counts") } else { ("are", "They", "count") };
     let (some, all) = (number_word(dead.len()), number_word(majority(world).1));
-    let body = format!("{they} can't vote, but still {count} as {some} of {all}.");
+    let body = if some == all {
+        "Only what is on their disks is left.".to_owned()
+    } else {
+        format!("{they} can't vote, but still {count} as {some} of {all}.")
+    };
     let title = format!("{} {are} off.", letters(&dead));
     Some(Caption::new(Topic::DeadReplicas, at, &title, &body).marked(Mark::Cross))
 }

@@ -4,10 +4,10 @@ use glam::{Vec2, Vec3};
 
 use super::caption::Anchor;
 use crate::layout::control::{CROWN, LogLevels, replica_pose};
-use crate::layout::labels::{Label, LabelKind};
+use crate::layout::labels::{Label, LabelKind, rest_of_queue};
 use crate::layout::lane::lane_blocks;
 use crate::layout::measures::{COLUMN, HEAD_HEIGHT};
-use crate::layout::pick::{Bounds, bounds_of, rack_bounds, slots_of_job, view_of};
+use crate::layout::pick::{Bounds, bounds_of, rack_bounds, slots_of_job};
 use crate::layout::racks::rack_places;
 use crate::panel_layout::Rect;
 use crate::scene_state::{Health, Rack, Role, SceneState, Thing};
@@ -140,7 +140,12 @@ pub fn anchor_point(scene: &SceneState, anchor: Anchor) -> Option<Vec3> {
         Anchor::Thing(thing) => thing,
     };
     let bounds = match thing {
-        Thing::Job(job) => slots_of_job(scene, job).first().copied().or_else(|| view_of(scene, thing))?,
+        Thing::Job(job) => {
+            match slots_of_job(scene, job).first().copied().or_else(|| bounds_of(scene, thing)) {
+                Some(bounds) => bounds,
+                None => return rest_of_queue(scene).map(|label| label.at),
+            }
+        }
         Thing::Replica(id) => {
             let place = scene.replicas.iter().position(|replica| replica.id == id)?;
             let replica = &scene.replicas[place];
@@ -189,7 +194,14 @@ pub fn label_parts(labels: &[Label], project: &dyn Fn(Vec3) -> Option<Vec2>) -> 
     let seen = |label: &Label| {
         let size = Vec2::new(5.5 * label.text.len() as f32 + 6.0, 16.0);
         let begins_there = matches!(label.kind, LabelKind::Committed | LabelKind::Services);
-        let weight = if matches!(label.kind, LabelKind::Replica | LabelKind::Leader) { 30.0 } else { 6.0 };
+        let weight = if matches!(
+            label.kind,
+            LabelKind::Replica | LabelKind::Leader | LabelKind::Head | LabelKind::More
+        ) {
+            30.0
+        } else {
+            6.0
+        };
         Some((
             rect(project(label.at)? - size * Vec2::new(if begins_there { 0.0 } else { 0.5 }, 0.5), size),
             weight,

@@ -116,9 +116,9 @@ pub fn ring_caption(
     let chosen = ringed.iter().find(|(block, _)| chosen == Some(Thing::Job(block.job)));
     // Not at the first in line, which has a caption of its own.
     let (block, _) = chosen.or(ringed.get(ringed.len() * 2 / 3))?;
-    let title = format!("Ringed: started by now, {label}.");
+    let title = format!("Jobs in a ring would have started {label}.");
     let body = match chosen {
-        Some((_, at)) => format!("Job {} started {} in that run.", block.job, minute(*at, now)),
+        Some((_, at)) => format!("In that run, job {} started {}.", block.job, minute(*at, now)),
         None => "Point at one to see when.".to_owned(),
     };
     let anchor = Anchor::Point(block.pose().world(glam::Vec3::Z * block.ring_radii().y));

@@ -260,7 +260,10 @@ fn only_waiting_jobs_are_ringed() {
     let rings = ringed(&scene, &[(JobId(1), SimTime::ZERO), (JobId(2), SimTime::from_secs(130))]);
     assert_eq!(rings.len(), 1);
     let caption = ring_caption(&rings, "with backfill", Some(Thing::Job(JobId(2))), world.now()).unwrap();
-    assert_eq!(caption.text(), "Ringed: started by now, with backfill. Job 2 started 00:02 in that run.");
+    assert_eq!(
+        caption.text(),
+        "Jobs in a ring would have started with backfill. In that run, job 2 started 00:02."
+    );
 }
 
 #[test]
@@ -288,4 +291,25 @@ fn every_kind_of_detail_can_be_pointed_at_and_is_on_the_tour() {
         assert!(picked.contains(&outline.detail), "{:?}", outline.detail);
         assert!(stops.iter().any(|stop| stop.body == about_detail(outline.detail).1));
     }
+}
+
+#[test]
+fn a_job_that_is_not_drawn_is_never_taken_for_another() {
+    let scene_of = |jobs| {
+        let world = world(4, (1..=jobs).map(|id| job(id, "a", id, 600, 4)).collect(), 40);
+        SceneBuilder::new(world.jobs()).scene(&world, false)
+    };
+    let (long, last) = (scene_of(30), Caption::pointer(Thing::Job(JobId(30)), "Last").anchor);
+    let more = crate::layout::labels::rest_of_queue(&long).unwrap();
+    assert_eq!(placement::anchor_point(&long, last), Some(more.at));
+    assert_eq!(placement::anchor_point(&scene_of(3), last), None);
+}
+
+#[test]
+fn no_silence_is_shorter_than_an_election_timeout() {
+    let mut world = world(2, vec![], 30);
+    let next = ReplicaId((leader(&world).0 + 1) % 5);
+    world.apply(Command::Partition([Endpoint::Replica(leader(&world))].into())).unwrap();
+    let said = election::won(&world, next, world.now() + SimDuration::from_micros(1_400_000)).body;
+    assert!(said.starts_with("It heard nothing for 2 s"), "{said}");
 }

@@ -6,8 +6,8 @@ use switchyard_experiment::comparison::{Compared, Comparison, ENOUGH, NOTHING, R
 use switchyard_experiment::figure::FigureUnit;
 use switchyard_experiment::text::capital;
 use switchyard_experiment::waits::{GroupWaits, Tally};
-use switchyard_model::JobId;
-use switchyard_scheduler::metrics::Verdict;
+use switchyard_model::{JobId, SimTime};
+use switchyard_scheduler::metrics::{Series, Verdict};
 
 use super::runner::Work;
 use super::sentences::{self, duration};
@@ -53,6 +53,8 @@ pub struct Plot {
     pub unit: String,
     /// For each variant, its values in equal stretches of time.
     pub curves: Vec<Vec<f32>>,
+    /// When each of those values is reached, as a share of the time; empty where they are means.
+    pub peaks: Vec<Vec<f64>>,
 }
 
 /// The first decision in which a variant differs from the first one.
@@ -108,6 +110,24 @@ impl Plot {
         self.curves.iter().flatten().copied().fold(0.0, f32::max)
     }
 
+    /// Moment and value of a variant's maximum in the stretches within `reach` of `share`; of equal ones the nearest.
+    pub fn peak_near(&self, variant: usize, share: f64, reach: f64) -> Option<(f64, f32)> {
+        let (curve, peaks) = (self.curves.get(variant)?, self.peaks.get(variant)?);
+        let stretch = |share: f64| ((share * curve.len() as f64) as usize).min(curve.len().saturating_sub(1));
+        let near = (stretch(share - reach)..=stretch(share + reach))
+            .filter_map(|place| Some((*peaks.get(place)?, *curve.get(place)?)));
+        near.max_by(|a, b| a.1.total_cmp(&b.1).then((b.0 - share).abs().total_cmp(&(a.0 - share).abs())))
+    }
+
+    /// The variant and the moment of the peak that is nearest to a pointer at the height `value`; `chosen` wins a tie.
+    pub fn pointed_peak(&self, chosen: usize, share: f64, reach: f64, value: f32) -> Option<(usize, f64)> {
+        let peaks = std::iter::once(chosen).chain(0..self.curves.len()).filter_map(|variant| {
+            let (share, peak) = self.peak_near(variant, share, reach)?;
+            Some(((variant, share), (peak - value).abs()))
+        });
+        peaks.min_by(|a, b| a.1.total_cmp(&b.1)).map(|(nearest, _)| nearest)
+    }
+
     /// A variant's value at this share of the time.
     pub fn reading(&self, variant: usize, share: f64) -> String {
         let curve = self.curves.get(variant).map_or(&[][..], Vec::as_slice);
@@ -120,7 +140,23 @@ impl Plot {
 fn plot(chart: &Chart<'_>) -> Plot {
     let count = if chart.stretch.is_some() { MEANS } else { PEAKS };
     let curves = chart.curves.iter().map(|curve| chart.columns(curve, count)).collect();
-    Plot { title: chart.title.clone(), unit: chart.unit().to_owned(), curves }
+    let of_peaks = chart.curves.iter().filter(|_| chart.stretch.is_none());
+    let peaks = of_peaks.map(|curve| peaks(curve, chart.until.as_micros())).collect();
+    Plot { title: chart.title.clone(), unit: chart.unit().to_owned(), curves, peaks }
+}
+
+/// For each stretch the middle of its highest step, as a share of the time.
+fn peaks(curve: &Series, until_micros: u64) -> Vec<f64> {
+    let length = until_micros / u64::from(PEAKS);
+    let after = |at| curve.steps().iter().skip(curve.steps().partition_point(|step| step.at <= at));
+    let peak = |stretch: u64| {
+        let [from, to] = [stretch, stretch + 1].map(|edge| SimTime::from_micros(edge * length));
+        let steps = after(from).take_while(|step| step.at < to);
+        let (_, begin) = steps.map(|step| (step.value, step.at)).fold((curve.at(from), from), Ord::max);
+        let end = after(begin).next().map_or(to, |step| step.at.min(to));
+        begin.as_micros().midpoint(end.as_micros()) as f64 / until_micros.max(1) as f64
+    };
+    (0..PEAKS.into()).map(peak).collect()
 }
 
 fn row(name: &str, mut cells: Vec<String>) -> Vec<String> {

@@ -133,3 +133,13 @@ fn what_is_beyond_the_limits_is_refused() {
     large.scenario.workload = WorkloadSource::Generate { name: "yard".into(), jobs: 400_000, seed: 1 };
     assert!(headline(&after(&large, &[Run])).contains("more than the 1,000,000"));
 }
+
+#[test]
+fn a_click_beside_a_short_spike_finds_its_moment_and_its_curve() {
+    let results = results(&after(&source(&[JOBS[0], JOBS[1], JOBS[2], [4_000_000, 60, 1, 60, 1]]), &[Run]));
+    let pointed = |value| results.plots[0].pointed_peak(1, 0.004, 0.005, value).unwrap();
+    let secs = pointed(2.0).1 * results.until_micros as f64 / 1e6;
+    assert!((120.0..600.0).contains(&secs), "two jobs wait at {secs}");
+    assert_eq!([pointed(2.0).0, pointed(1.0).0], [0, 1]);
+    assert_eq!(results.plots[1].peak_near(0, 0.5, 0.0), None, "means have no peaks");
+}

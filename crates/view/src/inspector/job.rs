@@ -11,7 +11,7 @@ use crate::policy::{EXPECTED, Expected};
 use crate::queue::{Waiter, Waiters, Why};
 use crate::scene_state::Thing;
 use crate::topbar::relative;
-use crate::words::{listed, moment, node_name, node_names, shape, span, unit};
+use crate::words::{listed, moment, node_name, node_names, ordinal, shape, span, unit};
 
 pub(super) fn view(world: &World, accounts: &Accounts, job: JobId) -> Option<InspectorView> {
     let mut view = InspectorView::new(world, Thing::Job(job));
@@ -177,26 +177,4 @@ fn has_ended(world: &World, record: &JobRecord, outcome: Outcome, view: &mut Ins
     view.fact("ended", moment(record.ended_at, world.now()));
     view.fact("ran", span(record.ended_at.since(record.started_at)));
     view.fact("waited", span(record.started_at.since(record.spec.submit)));
-}
-
-fn ordinal(n: u64) -> String {
-    let suffix = match (n % 10, n % 100) {
-        (_, 11..=13) => "th",
-        (1, _) => "st",
-        (2, _) => "nd",
-        (3, _) => "rd",
-        _ => "th",
-    };
-    format!("{n}{suffix}")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn places_are_counted_as_people_do() {
-        let said = [1, 2, 3, 4, 11, 12, 13, 21, 112].map(ordinal);
-        assert_eq!(said, ["1st", "2nd", "3rd", "4th", "11th", "12th", "13th", "21st", "112th"]);
-    }
 }

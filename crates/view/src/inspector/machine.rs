@@ -89,6 +89,10 @@ fn state(world: &World, id: NodeId, agent: &Agent, view: &mut InspectorView) {
             "Nothing was heard of it for a while: unknown, not dead.",
             format!("It gets no new jobs. Those it has are safe until its lease of {lease} ends."),
         ),
+        (NodeState::Down, true, false) if agent.running().next().is_some() => (
+            "The leader declared it down, but its jobs still run.",
+            "A job that is started elsewhere now runs twice.".to_owned(),
+        ),
         (NodeState::Down, true, false) => {
             ("It runs, and is to be welcomed back.", "Its next report begins a new life.".to_owned())
         }

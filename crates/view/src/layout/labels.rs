@@ -12,7 +12,7 @@ use super::pose::Pose;
 use super::racks::{is_far, rack_places};
 use super::services::services_platform;
 use crate::scene_state::{Health, Rack, Role, SceneState, Service, ServiceKind, ServiceState, Thing};
-use crate::words::counted;
+use crate::words::{counted, ordinal};
 
 /// Words at a place.
 #[derive(Clone, Debug, PartialEq)]
@@ -66,6 +66,7 @@ pub fn labels(scene: &SceneState) -> Vec<Label> {
     replica_names(scene, &mut out);
     out.extend(service_names(scene));
     queue_positions(scene, &mut out);
+    out.extend(rest_of_queue(scene));
     out.extend(reservation(scene));
     out
 }
@@ -188,22 +189,19 @@ fn queue_positions(scene: &SceneState, out: &mut Vec<Label>) {
         let kind = if i == 0 { LabelKind::Head } else { LabelKind::Position };
         // A block is cut into so many slices at most.
         let wide = scene.queue.get(i).map(|job| job.nodes).filter(|nodes| *nodes > SLICES_SHOWN);
-        let text = wide.map_or_else(|| (i + 1).to_string(), |nodes| format!("{}: {nodes} nodes", i + 1));
+        let text = ordinal(i as u64 + 1) + &wide.map(|nodes| format!(": {nodes} nodes")).unwrap_or_default();
         out.push(Label { at, text, kind, thing: Some(Thing::Job(block.job)), until: None });
     }
-    let more = scene.pending.saturating_sub(blocks.len());
-    if more > 0 {
-        let end = blocks.last().map_or(0.0, |block| block.along + block.size.x / 2.0);
-        // Before the numbers, so that it can move along the lane where a panel covers its end.
-        let at = lane_pose(end).world(Vec3::new(0.0, 0.0, LANE_DEPTH / 2.0 + 1.1));
-        out.push(Label {
-            at,
-            text: format!("and {more} more"),
-            kind: LabelKind::More,
-            thing: None,
-            until: None,
-        });
-    }
+}
+
+/// Stands for the waiting jobs that the lane has no room for.
+pub fn rest_of_queue(scene: &SceneState) -> Option<Label> {
+    let blocks = lane_blocks(&scene.queue);
+    let more = scene.pending.checked_sub(blocks.len()).filter(|more| *more > 0)?;
+    let end = blocks.last().map_or(0.0, |block| block.along + block.size.x / 2.0);
+    // Before the numbers, so that it can move along the lane where a panel covers its end.
+    let at = lane_pose(end).world(Vec3::new(0.0, 0.0, LANE_DEPTH / 2.0 + 1.1));
+    Some(Label { at, text: format!("and {more} more"), kind: LabelKind::More, thing: None, until: None })
 }
 
 #[cfg(test)]
@@ -228,7 +226,7 @@ mod tests {
         let job = |id, nodes| Waiting { job: JobId(id), colour: 0, nodes, slots_per_node: 8, limit_min: 60 };
         let scene = SceneState { queue: vec![job(1, 12), job(2, 100)], pending: 2, ..SceneState::default() };
         let texts: Vec<_> = labels(&scene).into_iter().map(|label| label.text).collect();
-        assert_eq!(texts, ["1", "2: 100 nodes"]);
+        assert_eq!(texts, ["1st", "2nd: 100 nodes"]);
     }
 
     #[test]

@@ -234,7 +234,7 @@ mod tests {
         assert_eq!(view.summary, "2 jobs wait for 40 GPUs; longest 58 s");
         let rows: Vec<_> = view.rows(0..view.len()).collect();
         let [first, second] = rows.as_slice() else { panic!("{rows:?}") };
-        assert_eq!((first.spec.id.0, first.account, first.place), (2, 1, 1));
+        assert_eq!((first.spec.id.0, first.account, first.place), (2, 5, 1));
         assert_eq!(first.why.sentence(), "Needs 4 empty nodes; 1 is.");
         assert_eq!(first.expected.short(view.now), "00:10:03", "when job 1 must have ended");
         assert_eq!(second.expected.short(view.now), "00:20:03", "when job 2 must have ended");

@@ -290,8 +290,8 @@ fn health(world: &World, node: NodeId) -> Health {
     match world.node_state(node) {
         _ if !agent.is_up() => Health::Down,
         _ if agent.is_fenced() => Health::Fenced,
-        Some(NodeState::Down) => Health::Fenced,
-        Some(NodeState::Suspect) => Health::Suspect,
+        // Declaring a node down stops nothing on it.
+        Some(NodeState::Suspect | NodeState::Down) => Health::Suspect,
         _ => match world.cluster_state().node(node) {
             Some(record) if record.drained && record.is_idle() => Health::Drained,
             Some(record) if record.drained => Health::Draining,

@@ -19,7 +19,7 @@ fn running_jobs_stand_on_their_slots_and_the_head_has_its_frames() {
     assert_eq!(runs, [run(1, 0), run(1, 0), run(1, 0), run(3, 0)]);
     let waiting: Vec<_> = scene.queue.iter().map(|waiting| (waiting.job, waiting.nodes)).collect();
     assert_eq!(waiting, [(JobId(2), 2)]);
-    let framed = scene.racks.iter().flat_map(|rack| &rack.nodes).filter(|node| node.reserved == Some(1));
+    let framed = scene.racks.iter().flat_map(|rack| &rack.nodes).filter(|node| node.reserved == Some(5));
     assert_eq!(framed.count(), 2);
     let started = scene.animations.iter().filter(|one| matches!(one, Animation::Started { .. }));
     assert_eq!(started.count(), 2);
@@ -116,4 +116,18 @@ fn a_node_is_draining_while_its_job_runs_and_drained_after_it() {
     assert_eq!(health(scene_builder.scene(&world, false)), [Health::Draining, Health::Drained]);
     pass(&mut world, 60);
     assert_eq!(health(scene_builder.scene(&world, false)), [Health::Drained; 2]);
+}
+
+#[test]
+fn a_node_is_marked_as_stopped_only_if_it_stopped() {
+    for (fences, expected) in [(true, Health::Fenced), (false, Health::Suspect)] {
+        let mut world = world(1, vec![job(1, "a", 5, 500, 1)], 20);
+        if !fences {
+            world.apply(Command::BreakRule(switchyard_sim::Sabotage::AgentsFenceThemselves)).unwrap();
+        }
+        world.apply(Command::Partition([Endpoint::Node(NodeId(0))].into())).unwrap();
+        pass(&mut world, 60);
+        assert_eq!(world.node_state(NodeId(0)), Some(NodeState::Down));
+        assert_eq!(health(&world, NodeId(0)), expected);
+    }
 }

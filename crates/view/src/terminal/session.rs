@@ -36,6 +36,8 @@ pub struct TerminalView {
     pub entered: Vec<Arc<str>>,
     /// A new number means that the line is to become this.
     pub completed: (u32, Arc<str>),
+    /// Whether the last line still waits for its answer, so that there is no prompt.
+    pub is_waiting: bool,
 }
 
 impl Session {
@@ -100,6 +102,7 @@ impl Session {
             transcript: self.lines.iter().map(|line| format!("{line}\n")).collect(),
             entered: self.entered.clone(),
             completed: self.completed.clone(),
+            is_waiting: self.hanging.is_some(),
         }
     }
 
@@ -135,10 +138,12 @@ mod tests {
         session.enter(&world, "sacct");
         session.wait(&world);
         assert_eq!(session.view().transcript, "login:~$ sacct\n");
+        assert!(session.view().is_waiting);
         session.enter(&world, "sacct -j 7");
         assert_eq!(session.view().transcript, "login:~$ sacct\n^C\nlogin:~$ sacct -j 7\n");
         world.apply(Command::ThawDatabase).unwrap();
         session.wait(&world);
+        assert!(!session.view().is_waiting);
         let said = session.view().transcript;
         assert_eq!(said.matches("RUNNING").count(), 1, "{said}");
         session.wait(&world);
