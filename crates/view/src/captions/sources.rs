@@ -109,7 +109,7 @@ fn of_change(world: &World, Record { at, event }: &Record, deciders: &[ReplicaId
         |topic, thing| Caption::of_text(topic, thing, &sentence(world, event)).marked(mark(world, event));
     match *event {
         Event::LeaderElected { replica, .. } => {
-            (deciders == [replica]).then(|| election::won(world, replica, *at))
+            (deciders == [replica] && *at > world.began()).then(|| election::won(world, replica, *at))
         }
         Event::JobRequeued { job, cause: Cause::Lost { node, evidence }, .. } => {
             Some(faults::requeued(world, job, node, evidence))

@@ -95,7 +95,8 @@ impl GanttView {
         let begin = SimTime::ZERO + now.since(SimTime::ZERO + past);
         let reservation = world.plan().and_then(|plan| plan.head_reservation());
         // Early in a run, the start of the first in line would be out of sight.
-        let is_far = reservation.is_some_and(|first| first.at > now + past);
+        // Without backfill nothing is reserved, so a line may reach that far.
+        let is_far = reservation.map_or(world.counts().pending > 1, |first| first.at > now + past);
         let ahead = if is_far { past.max(SimDuration::from_secs(3_600)) } else { past };
         let window = (hours(begin), hours(now + ahead));
         GanttView {
