@@ -47,7 +47,9 @@ async function activate(visited, role, name) {
 }
 
 test('regions come in reading order, and every control of every tab has a name', async (t) => {
-  const visited = await visitReady(t);
+  // However long the loading card takes to fade, it is no region of the running page.
+  const fadeSlowly = () => addEventListener('DOMContentLoaded', () => document.getElementById('curtain')?.style.setProperty('transition-duration', '1000s'));
+  const visited = await visitReady(t, { prepare: (page) => page.addInitScript(fadeSlowly) });
   await visited.act('pause');
   const first = await tree(visited);
   const regions = first.filter((node) => node.role === 'region').map((node) => node.name);

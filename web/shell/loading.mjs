@@ -28,6 +28,8 @@ export const whenReady = new Promise((resolve) => {
   const observer = new MutationObserver(() => {
     if (root.dataset.ready !== '1') return;
     observer.disconnect();
+    // The card fades out for a while; screen readers lose it at once.
+    element('loading').inert = true;
     resolve();
   });
   observer.observe(root, { attributeFilter: ['data-ready'] });
