@@ -8,11 +8,12 @@ import { allowSkippingTime } from './clock.mjs';
 import { deferDrawing } from './drawing.mjs';
 
 /** @import { TestContext } from 'node:test' */
-/** @import { BrowserContextOptions, CDPSession, Page } from 'playwright-core' */
+/** @import { BrowserContextOptions, CDPSession, Frame, Page } from 'playwright-core' */
 /** @import { Intent, State } from './types.js' */
 
 /**
  * @typedef {object} VisitOptions
+ * @property {string} [query] the part of the address after `?`
  * @property {string} [hash] the part of the address after `#`
  * @property {(page: Page) => Promise<unknown>} [prepare] runs before anything is loaded
  * @property {BrowserContextOptions} [settings]
@@ -24,11 +25,11 @@ const ARTEFACTS = new URL('../../../artefacts/', import.meta.url);
 const CANVAS = '#switchyard-canvas';
 
 /**
- * Opens the page in a fresh tab.
+ * A fresh tab that collects errors, and whose frames all get the harness's clock and drawing.
  * @param {TestContext} t
  * @param {VisitOptions} [options]
  */
-export async function visit(t, { hash = '', prepare, settings, flags, drawEveryFrame = false } = {}) {
+export async function preparedTab(t, { prepare, settings, flags, drawEveryFrame = false } = {}) {
   const page = await newTab(t, settings, flags);
   /** @type {string[]} */
   const errors = [];
@@ -37,7 +38,17 @@ export async function visit(t, { hash = '', prepare, settings, flags, drawEveryF
   await page.addInitScript(allowSkippingTime);
   if (!drawEveryFrame) await page.addInitScript(deferDrawing);
   await prepare?.(page);
-  await page.goto((await siteAddress()) + (hash && `#${hash}`));
+  return { page, errors };
+}
+
+/**
+ * Opens the page in a fresh tab.
+ * @param {TestContext} t
+ * @param {VisitOptions} [options]
+ */
+export async function visit(t, { query = '', hash = '', ...options } = {}) {
+  const { page, errors } = await preparedTab(t, options);
+  await page.goto((await siteAddress()) + (query && `?${query}`) + (hash && `#${hash}`));
   return new Visit(page, errors);
 }
 
@@ -59,17 +70,19 @@ export class Visit {
   /**
    * @param {Page} page
    * @param {string[]} errors
+   * @param {Frame} frame where the app runs; positions count from its corner
    */
-  constructor(page, errors) {
+  constructor(page, errors, frame = page.mainFrame()) {
     this.page = page;
+    this.frame = frame;
     /** What the page printed as errors, and exceptions that nobody caught. */
     this.errors = errors;
   }
 
   /** Waits for the first picture; a failure page ends the wait with its text. */
   async ready() {
-    await this.page.waitForSelector(':root[data-ready="1"], :root[data-failed]', { state: 'attached', timeout: TIMEOUT_MS });
-    const failed = await this.page.evaluate(() => 'failed' in document.documentElement.dataset && document.getElementById('report')?.textContent);
+    await this.frame.waitForSelector(':root[data-ready="1"], :root[data-failed]', { state: 'attached', timeout: TIMEOUT_MS });
+    const failed = await this.frame.evaluate(() => 'failed' in document.documentElement.dataset && document.getElementById('report')?.textContent);
     assert.equal(failed, false, `the page failed: ${failed}\n${this.errors.join('\n')}`);
   }
 
@@ -78,7 +91,7 @@ export class Visit {
    * @returns {Promise<State>}
    */
   state() {
-    return this.page.evaluate(async () => {
+    return this.frame.evaluate(async () => {
       // Nobody asked before: it begins to keep its state with the next frame.
       while (window.wasmBindings.switchyard_state() === '') await new Promise(requestAnimationFrame);
       return JSON.parse(window.wasmBindings.switchyard_state());
@@ -90,7 +103,7 @@ export class Visit {
    * @param {Intent} intent
    */
   act(intent) {
-    return this.page.evaluate((json) => window.wasmBindings.switchyard_act(json), JSON.stringify(intent));
+    return this.frame.evaluate((json) => window.wasmBindings.switchyard_act(json), JSON.stringify(intent));
   }
 
   /**
@@ -113,7 +126,7 @@ export class Visit {
    * @param {number} secs
    */
   async seek(secs) {
-    await this.page.evaluate((micros) => window.wasmBindings.switchyard_seek(micros), secs * 1e6);
+    await this.frame.evaluate((micros) => window.wasmBindings.switchyard_seek(micros), secs * 1e6);
     return this.until(`second ${secs}`, (state) => state.now_micros >= secs * 1e6);
   }
 
@@ -123,7 +136,7 @@ export class Visit {
    */
   async pauseAt(secs) {
     const { seed } = await this.state();
-    await this.page.evaluate(async ([seed, micros]) => {
+    await this.frame.evaluate(async ([seed, micros]) => {
       const app = window.wasmBindings;
       app.switchyard_act(JSON.stringify({ new_run: { seed } }));
       app.switchyard_act('"pause"');
@@ -141,7 +154,7 @@ export class Visit {
 
   /** Lets 15 seconds pass on the page's clock within 30 frames, so that animations and notices end. */
   settle() {
-    return this.page.evaluate(async () => {
+    return this.frame.evaluate(async () => {
       for (let frame = 0; frame < 30; frame += 1) {
         window.skipTime(500);
         await new Promise(requestAnimationFrame);
@@ -160,11 +173,22 @@ export class Visit {
    * @param {string} name
    */
   async key(name) {
-    if (!(await this.page.evaluate(() => Boolean(document.activeElement?.closest('#controls'))))) await this.page.focus(CANVAS);
+    if (!(await this.frame.evaluate(() => Boolean(document.activeElement?.closest('#controls'))))) await this.frame.focus(CANVAS);
     await this.page.keyboard.down(name);
     await this.frames(2);
     await this.page.keyboard.up(name);
     await this.frames(2);
+  }
+
+  /**
+   * Where a point of the app is for `page.mouse`.
+   * @param {number} x
+   * @param {number} y
+   * @returns {Promise<[number, number]>}
+   */
+  async onPage(x, y) {
+    const corner = this.frame.parentFrame() && (await this.frame.locator(':root').boundingBox());
+    return corner ? [corner.x + x, corner.y + y] : [x, y];
   }
 
   /**
@@ -174,7 +198,7 @@ export class Visit {
    * @param {'left' | 'right'} button
    */
   async click(x, y, button = 'left') {
-    await this.page.mouse.move(x, y);
+    await this.page.mouse.move(...(await this.onPage(x, y)));
     await this.frames(2);
     await this.page.mouse.down({ button });
     await this.frames(2);
@@ -188,16 +212,17 @@ export class Visit {
    * @param {number} y
    */
   async tap(x, y) {
+    const [left, top] = await this.onPage(x, y);
     const devtools = await this.devtools();
-    await this.page.evaluate(() => {
+    await this.frame.evaluate(() => {
       const now = performance.now();
       performance.now = () => now;
     });
-    await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] });
+    await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: left, y: top }] });
     await this.frames(2);
     await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
     await this.frames(3);
-    await this.page.evaluate(() => Reflect.deleteProperty(performance, 'now'));
+    await this.frame.evaluate(() => Reflect.deleteProperty(performance, 'now'));
   }
 
   /**
@@ -205,7 +230,7 @@ export class Visit {
    * @param {string} id
    */
   async #refresh(id = '') {
-    await this.page.evaluate((id) => window.wasmBindings.switchyard_control('reveal', id, ''), id);
+    await this.frame.evaluate((id) => window.wasmBindings.switchyard_control('reveal', id, ''), id);
     await this.frames(3);
   }
 
@@ -219,7 +244,7 @@ export class Visit {
     const end = Date.now() + TIMEOUT_MS;
     for (let last; ;) {
       await this.#refresh(last?.clipped ? last.id : '');
-      const controls = await this.page.locator(scope(region)).locator(':is(button, input):not([aria-disabled])').evaluateAll((all) => all.map((control) => {
+      const controls = await this.frame.locator(scope(region)).locator(':is(button, input):not([aria-disabled])').evaluateAll((all) => all.map((control) => {
         const { x, y, width, height } = control.getBoundingClientRect();
         return { name: control.ariaLabel ?? control.textContent, id: control.dataset.id, clipped: 'clipped' in control.dataset, x: x + width / 2, y: y + height / 2 };
       }));
@@ -236,7 +261,7 @@ export class Visit {
    * @param {string} [region]
    */
   async press(name, region) {
-    const [x, y] = await this.locate(name, region);
+    const [x, y] = await this.onPage(...(await this.locate(name, region)));
     await this.page.mouse.move(x, y);
     await this.frames(2);
     await this.page.mouse.click(x, y);
@@ -265,7 +290,7 @@ export class Visit {
    */
   async text(region) {
     await this.#refresh();
-    return this.page.locator(scope(region)).locator('*').evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent).join('\n'));
+    return this.frame.locator(scope(region)).locator('*').evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent).join('\n'));
   }
 
   /**
@@ -298,7 +323,7 @@ export class Visit {
    */
   async dropBytes(name, bytes) {
     const base64 = Buffer.from(bytes).toString('base64');
-    await this.page.evaluate(
+    await this.frame.evaluate(
       async ({ canvas, name, base64 }) => {
         const blob = await (await fetch(`data:application/octet-stream;base64,${base64}`)).blob();
         const dataTransfer = new DataTransfer();
@@ -316,7 +341,7 @@ export class Visit {
    * @param {number} count
    */
   frames(count) {
-    return this.page.evaluate(async (count) => {
+    return this.frame.evaluate(async (count) => {
       for (let frame = 0; frame < count; frame += 1) await new Promise(requestAnimationFrame);
     }, count);
   }
@@ -327,7 +352,7 @@ export class Visit {
    */
   async shot(name) {
     await mkdir(ARTEFACTS, { recursive: true });
-    await this.page.evaluate(() => window.deferredDrawing?.draw());
+    for (const frame of this.page.frames()) await frame.evaluate(() => window.deferredDrawing?.draw());
     const png = await this.#screenshot();
     await writeFile(new URL(`${name}.png`, ARTEFACTS), png);
     return png;
@@ -348,7 +373,7 @@ function scope(region) {
 
 /**
  * Asserts that nothing went wrong that a visitor could find in the console.
- * @param {Visit} visited
+ * @param {{ errors: string[] }} visited
  */
 export function assertNoErrors(visited) {
   assert.deepEqual(visited.errors, []);
