@@ -1,0 +1,36 @@
+// The options in the page's query, `?embed=1&controls=minimal&theme=dark`, which a host may change later.
+
+export const THEMES = /** @type {const} */ (['auto', 'dark', 'light']);
+export const CONTROLS = /** @type {const} */ (['full', 'minimal', 'none']);
+
+const query = new URLSearchParams(location.search);
+const embed = query.get('embed') === '1';
+/** @type {(() => void)[]} */
+const listeners = [];
+
+export const options = {
+  embed,
+  /** Whether the page stands in another, with or without `embed=1`. */
+  framed: window.top !== window,
+  theme: THEMES.find((word) => word === query.get('theme')) ?? 'auto',
+  controls: CONTROLS.find((word) => word === query.get('controls')) ?? (embed ? 'minimal' : 'full'),
+};
+
+/**
+ * Changes options while the page runs. A missing or unknown word leaves its option as it is.
+ * @param {{ theme?: unknown, controls?: unknown }} changes
+ */
+export function setOptions({ theme, controls }) {
+  options.theme = THEMES.find((word) => word === theme) ?? options.theme;
+  options.controls = CONTROLS.find((word) => word === controls) ?? options.controls;
+  for (const listener of listeners) listener();
+}
+
+/**
+ * Calls `listener` now and after each `setOptions`.
+ * @param {() => void} listener
+ */
+export function followOptions(listener) {
+  listeners.push(listener);
+  listener();
+}
