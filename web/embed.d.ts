@@ -1,0 +1,140 @@
+// The types of <switch-yard>, which embed.js defines. Times are simulated seconds.
+
+/** Each is an attribute and a property. */
+export interface Attributes {
+  /** The name of a lab, such as `backfill`. */
+  lab?: string | null;
+  seed?: number | string | null;
+  /** The moment to open at. It does not follow the run; `current.t` does. */
+  t?: number | string | null;
+  policy?: string | null;
+  /** A link, or its fragment. `lab`, `seed`, `t` and `policy` override it. */
+  state?: string | null;
+  controls?: 'minimal' | 'full' | 'none' | null;
+  /** `auto` follows the page around the element. */
+  theme?: 'auto' | 'dark' | 'light' | null;
+  start?: 'click' | 'visible' | null;
+  /** Pixels, or a CSS length. */
+  width?: number | string | null;
+  height?: number | string | null;
+  /** The address of the picture that is shown before the start. */
+  poster?: string | null;
+  /** The site folder, if embed.js is not loaded from it. */
+  src?: string | null;
+  /** Sandboxes the frame with `allow-scripts` and the tokens given here. */
+  sandbox?: boolean | string | null;
+  /** The title on the poster, and the name for screen readers. */
+  label?: string | null;
+}
+
+/** All but `unload` load the app if need be. They resolve once the request has taken effect, or reject with a `Problem`. */
+export interface Methods {
+  readonly status: Status;
+  /** The last state that the app reported. */
+  readonly current: State | undefined;
+  load(): Promise<State>;
+  /** Shows the poster again, and remembers where the run was. */
+  unload(): Promise<void>;
+  play(): Promise<State>;
+  pause(): Promise<State>;
+  seek(t: number): Promise<State>;
+  /** Simulated seconds per second. */
+  setSpeed(speed: number): Promise<State>;
+  setPolicy(policy: string): Promise<State>;
+  command(command: Command): Promise<State>;
+  getState(): Promise<State>;
+  /** Takes a link, or its fragment, such as the `link` of a state. */
+  setState(link: string): Promise<State>;
+}
+
+export type Status = 'idle' | 'loading' | 'ready' | 'failed';
+
+export type Command =
+  | { name: 'killLeader' | 'heal' | 'clearSelection' | 'resetCamera' }
+  | { name: 'killReplica' | 'restartReplica'; replica: string }
+  | { name: 'killNode' | 'restartNode' | 'drainNode' | 'resumeNode' | 'selectNode'; node: number }
+  | { name: 'killRack' | 'restartRack'; rack: number }
+  | { name: 'partition'; replicas: string[]; nodes?: number[] }
+  | { name: 'setBackfill'; on: boolean }
+  | { name: 'submitJob'; nodes: number; runtime: number; limit: number }
+  | { name: 'setTimeLimit'; job: number; limit: number }
+  | { name: 'holdJob' | 'releaseJob' | 'cancelJob' | 'selectJob'; job: number }
+  | { name: 'openTab'; tab: 'charts' | 'gantt' | 'queue' | 'raft' | 'terminal' | 'events' | 'invariants' | 'compare' }
+  | { name: 'colourBy'; by: 'account' | 'job' | 'state' | 'utilisation' | 'wait' | 'term' };
+
+/** The figures are missing while the run comes from a file of the visitor's. */
+export type State = Playback & (({ private: false } & Figures) | ({ private: true } & { [Key in keyof Figures]?: undefined }));
+
+export interface Playback {
+  t: number;
+  playing: boolean;
+  speed: number;
+  link: string;
+}
+
+export interface Figures {
+  seeking: boolean;
+  policy: string;
+  policyInForce: string;
+  backfill: boolean;
+  leader: string | null;
+  pending: number;
+  running: number;
+  finished: number;
+  backfilled: number;
+  nodes: number;
+  idleNodes: number;
+  /** 0 to 1. */
+  utilisation: number;
+  /** The first 20 pending jobs. */
+  queue: Job[];
+  selectedJob: Job | null;
+}
+
+export interface Job {
+  id: number;
+  account: string;
+  limit: number;
+  submitted: number;
+  state: 'pending' | 'running' | 'completed' | 'timeout' | 'cancelled' | 'failed';
+  started: number | null;
+  reason: string | null;
+  why: string | null;
+  expected: number | null;
+}
+
+export interface RunEvent {
+  kind: string;
+  t: number;
+  text: string;
+  job?: number;
+  count?: number;
+}
+
+export interface Problem {
+  code: string;
+  message: string;
+}
+
+export interface Events {
+  ready: CustomEvent<State>;
+  state: CustomEvent<State>;
+  event: CustomEvent<RunEvent>;
+  error: CustomEvent<Problem>;
+}
+
+/** The attributes, and listeners as React names them: `onready`, `onstate`. */
+export type Props = Attributes & { [Type in keyof Events as `on${Type}`]?: (event: Events[Type]) => void };
+
+export interface SwitchYardElement extends HTMLElement, Attributes, Methods {
+  addEventListener: Listen & HTMLElement['addEventListener'];
+  removeEventListener: Listen & HTMLElement['removeEventListener'];
+}
+
+type Listen = <Type extends keyof Events>(type: Type, listener: (event: Events[Type]) => void, options?: boolean | AddEventListenerOptions) => void;
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'switch-yard': SwitchYardElement;
+  }
+}

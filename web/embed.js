@@ -1,0 +1,348 @@
+// <switch-yard> shows a poster, and loads Switchyard in a frame on intent. See embed.d.ts.
+
+/** @import { Command, Methods, Problem, State, Status } from './embed.js' */
+
+(() => {
+  if (!globalThis.customElements || customElements.get('switch-yard')) return;
+
+  // A phone allows about 8 WebGL contexts. Frames out of view stay only while there are few.
+  const MAX_FRAMES = 6;
+  const FEW_FRAMES = 3;
+  const LINK_KEYS = ['lab', 'seed', 't', 'policy'];
+  const WORDS = { controls: ['minimal', 'full', 'none'], theme: ['auto', 'dark', 'light'], start: ['click', 'visible'] };
+  const ATTRIBUTES = [...LINK_KEYS, ...Object.keys(WORDS), 'state', 'width', 'height', 'poster', 'src', 'sandbox', 'label'];
+  // A module has no currentScript, and a classic script no import.meta.
+  const SCRIPT = Object(document.currentScript).src || new Error().stack?.match(/https?:\S+/)?.[0];
+  const STYLE = `
+    :host { display: block; position: relative; max-width: 100%; border-radius: 8px; outline: 1px solid #8884; --height: 520px }
+    @media (width < 600px) { :host(:is([lab], [state*="lab="], [controls=full])) { --height: 640px } }
+    :host([controls=none]) { --height: 440px }
+    :host([hidden]), [hidden] { display: none }
+    div, iframe, button, img, i { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; border-radius: inherit }
+    div, button { overflow: clip; font: 16px/1.3 system-ui, sans-serif; color: light-dark(#1a2230, #e9eef6); background: light-dark(#e9e8e4, #0a0f18) }
+    img { object-fit: cover }
+    span, p { position: absolute; inset: auto 0 0; margin: 0; padding: 12px 16px; background: light-dark(#fffe, #121a28ee); text-align: start; overflow-wrap: anywhere }
+    span { display: flex; gap: 16px; align-items: center; justify-content: space-between }
+    p { inset: 0 0 auto; border-left: 4px solid #e55 }
+    b { flex: none; padding: 12px 24px; border-radius: 8px; color: #1b1503; background: #f4c550 }
+    button:hover { cursor: pointer; filter: brightness(1.05) }
+    :focus-visible b { outline: 2px solid CanvasText; outline-offset: 2px }
+    i { pointer-events: none; transition: color 1ms; border-color: color-mix(in srgb, currentcolor, currentcolor) }`;
+
+  /** @type {Set<SwitchYard>} */
+  const yards = new Set();
+  let lastId = 0;
+
+  /** @type {<K extends keyof HTMLElementTagNameMap>(tag: K, parent: Node, properties?: object) => HTMLElementTagNameMap[K]} */
+  const add = (tag, parent, properties) => parent.appendChild(Object.assign(document.createElement(tag), properties));
+  /** @type {(code: string, message: string) => Problem} */
+  const problem = (code, message) => Object.assign(new Error(message), { code });
+  /** @param {string} link */
+  const fragment = (link) => link.replace(/^[^#]*#|^https?:.*/, '');
+
+  /** @implements {Methods} */
+  class SwitchYard extends HTMLElement {
+    static observedAttributes = ATTRIBUTES;
+
+    #root = this.attachShadow({ mode: 'open' });
+    #sheet = new CSSStyleSheet();
+    #box = add('div', this.#root);
+    #stage = add('div', this.#box);
+    #button = add('button', this.#box, { onclick: () => this.load().catch(() => {}) });
+    #poster = add('img', this.#button, { alt: '', loading: 'lazy' });
+    #bar = add('span', this.#button);
+    #label = add('strong', this.#bar);
+    #action = add('b', this.#bar);
+    #alert = add('p', this.#box, { role: 'alert', hidden: true });
+    // Takes the focus after Esc. Its transition reports each change of the host's text colour.
+    #exit = add('i', this.#root, { role: 'group', tabIndex: -1, ontransitionend: () => this.#update() });
+    #observer = new IntersectionObserver((entries) => {
+      for (const entry of entries) this.#visible = entry.isIntersecting;
+      if (!this.#visible) this.#save();
+      // Scrolling past loads nothing.
+      setTimeout(() => this.#update(), 200);
+    });
+
+    /** @type {Map<number, { type: string, payload?: object, resolve(state: State): void, reject(error: Problem): void }>} */
+    #requests = new Map();
+    /** @type {Record<string, string>} */
+    #settings = {};
+    /** @type {HTMLIFrameElement | undefined} */
+    #frame;
+    /** @type {State | undefined} */
+    #current;
+    /** @type {Status} */
+    #status = 'idle';
+    /** @type {boolean | undefined} */
+    #wanted;
+    #visible = false;
+    #used = 0;
+    #link = '';
+    #invalid = '';
+
+    get status() { return this.#status; }
+    get current() { return this.#current; }
+
+    load() { return this.getState(); }
+    getState() { return this.#call('getState'); }
+    play() { return this.#call('play'); }
+    pause() { return this.#call('pause'); }
+    /** @param {number} t */
+    seek(t) { return this.#call('seek', { t }); }
+    /** @param {number} speed */
+    setSpeed(speed) { return this.#call('setSpeed', { speed }); }
+    /** @param {string} policy */
+    setPolicy(policy) { return this.#call('setPolicy', { policy }); }
+    /** @param {Command} command */
+    command(command) { return this.#call('command', command); }
+    /** @param {string} link */
+    async setState(link) { return this.#call('setState', { link: fragment(link) }); }
+
+    async unload() {
+      this.#wanted = false;
+      await this.#save();
+      if (!this.#wanted) this.#stop();
+    }
+
+    connectedCallback() {
+      // Properties set before the upgrade hide the accessors.
+      for (const [name, value] of Object.entries(this)) {
+        if (ATTRIBUTES.includes(name) && Reflect.deleteProperty(this, name)) Reflect.set(this, name, value);
+      }
+      this.#root.adoptedStyleSheets = [this.#sheet];
+      this.#sheet.replaceSync(STYLE);
+      this.#poster.onerror = () => this.#report(problem('poster', `Could not load ${this.#poster.src}. Check src and poster.`));
+      yards.add(this);
+      this.#observer.observe(this);
+      addEventListener('message', this.#receive);
+      this.attributeChangedCallback();
+    }
+
+    disconnectedCallback() {
+      yards.delete(this);
+      this.#observer.disconnect();
+      this.#visible = false;
+      removeEventListener('message', this.#receive);
+      this.#stop();
+    }
+
+    attributeChangedCallback() {
+      queueMicrotask(() => this.#update());
+    }
+
+    /** Reads and checks the attributes. */
+    #read() {
+      const settings = Object.fromEntries(ATTRIBUTES.map((name) => [name, this.getAttribute(name) ?? '']));
+      /** @type {(name: string, valid: boolean, expected: string) => void} */
+      const check = (name, valid, expected) => {
+        if (!valid) settings.invalid = `${name}="${settings[name].slice(0, 80)}" must be ${expected}.`;
+      };
+      for (const [name, words] of Object.entries(WORDS)) {
+        settings[name] ||= words[0];
+        check(name, words.includes(settings[name]), words.join(' or '));
+      }
+      check('seed', /^\d*$/.test(settings.seed), 'a whole number');
+      check('t', +settings.t >= 0, 'a number of seconds');
+      check('state', /^$|=|^https?:/.test(settings.state), 'a link');
+      for (const name of ['width', 'height']) {
+        if (+settings[name]) settings[name] += 'px';
+        check(name, CSS.supports(name, settings[name] || '0'), 'a CSS length');
+      }
+      const site = document.createElement('a');
+      site.href = settings.src || SCRIPT?.replace(/[^/]*(\?.*)?$/, '');
+      if (!/(\/|\.html)$/.test(site.pathname)) site.pathname += '/';
+      check('src', /^https?:/.test(site.protocol), 'the site folder on a web server');
+      settings.site = site.origin + site.pathname;
+      if (/^https?:/.test(site.protocol)) settings.poster ||= new URL('poster.svg', settings.site).href;
+      if (this.hasAttribute('sandbox')) settings.sandbox += ' allow-scripts';
+      settings.origin = settings.sandbox || origin === 'null' ? '*' : site.origin;
+      // Light text means a dark page.
+      const [, red, green] = getComputedStyle(this.#exit).borderColor.split(' ');
+      if (settings.theme === 'auto') settings.theme = +red + 2 * +green > 1.5 ? 'dark' : 'light';
+      settings.label ||= `Switchyard: ${settings.lab ? `the ${settings.lab} lab` : 'a simulated GPU cluster'}`;
+      return settings;
+    }
+
+    #update() {
+      if (!yards.has(this)) return;
+      const settings = this.#read();
+      const { width, height, theme, controls, poster, label, invalid = '' } = settings;
+      Object.assign(Object(this.#sheet.cssRules[0]).style, { width: width || '100%', height: height || 'var(--height)' });
+      this.#box.style.colorScheme = theme;
+      this.#label.textContent = this.#exit.ariaLabel = label;
+      if (this.#frame) this.#frame.title = label;
+      this.#show(this.#status);
+      if (poster && poster !== this.#poster.getAttribute('src')) this.#poster.src = poster;
+      if (invalid !== this.#invalid) {
+        this.#invalid = invalid;
+        this.#alert.hidden = true;
+        if (invalid) this.#report(problem('attribute', invalid));
+      }
+      if (invalid) return;
+
+      const old = this.#settings;
+      this.#settings = settings;
+      /** @param {string[]} names */
+      const changed = (...names) => names.some((name) => settings[name] !== old[name]);
+      /** @type {(type: string, payload: object) => unknown} */
+      const apply = (type, payload) => this.#frame && this.#request(type, payload).catch((error) => /link|invalid|refused/.test(error.code) && this.#report(error));
+      if (changed('site', 'poster', 'state', ...LINK_KEYS)) this.#alert.hidden = true;
+      if (changed('site', 'sandbox')) this.#close();
+      if (changed('state', ...LINK_KEYS)) {
+        const seek = settings.t && !changed('state', 'lab', 'seed', 'policy');
+        const link = new URLSearchParams(seek ? this.#link : fragment(settings.state));
+        for (const name of seek ? ['t'] : LINK_KEYS) if (settings[name]) link.set(name, settings[name]);
+        this.#link = `${link}` || 'v=1';
+        if (seek) apply('seek', { t: +settings.t });
+        else apply('setState', { link: this.#link });
+      }
+      if (changed('theme', 'controls')) apply('setOptions', { theme, controls });
+      const reduced = Object(navigator).connection?.saveData || matchMedia('(prefers-reduced-motion), (prefers-reduced-data)').matches;
+      if (settings.start === 'visible' && this.#visible && !reduced) this.#wanted ??= true;
+      SwitchYard.#share();
+    }
+
+    /** A run without a link would be lost by unloading, so it ranks highest. */
+    get #rank() {
+      if (this.#frame && (this.#requests.size || this.#current?.link === '')) return 3;
+      return this.#requests.size ? 2 : +this.#visible;
+    }
+
+    static #share() {
+      const ranked = [...yards].filter((yard) => yard.#frame || (yard.#wanted && yard.#rank));
+      ranked.sort((a, b) => b.#rank - a.#rank || b.#used - a.#used).forEach((yard, index) => {
+        if (index >= (yard.#rank ? MAX_FRAMES : FEW_FRAMES)) yard.#close();
+        else if (!yard.#frame) yard.#open();
+      });
+    }
+
+    /** Always a new frame: navigating one would add to the host's history. */
+    #open() {
+      const { site, theme, controls, sandbox, label } = this.#settings;
+      const src = `${site}?${new URLSearchParams({ embed: '1', theme, controls, origin })}#${this.#link}`;
+      const frame = add('iframe', this.#stage, { src, title: label, allow: 'fullscreen *; clipboard-write *', ...(sandbox && { sandbox }) });
+      frame.onload = async () => {
+        this.#post({ type: 'hello' });
+        // Many short waits, so that a busy page is not taken for a missing one.
+        for (let wait = 0; wait < 50; wait++) await new Promise((resolve) => setTimeout(resolve, 100));
+        if (frame !== this.#frame || this.#button.hidden) return;
+        const error = problem('site', `No answer from ${site}. Check that src is the site folder, and that frames are allowed.`);
+        this.#wanted = false;
+        this.#stop(error);
+        this.#report(error);
+      };
+      this.#frame = frame;
+      this.#alert.hidden = !this.#invalid;
+      this.#show('loading');
+    }
+
+    #close() {
+      this.#button.hidden = false;
+      this.#stage.inert = true;
+      this.#moveFocus(this.#frame, this.#button);
+      this.#frame?.remove();
+      this.#frame = undefined;
+      this.#show('idle');
+    }
+
+    #stop(error = problem('unloaded', 'The element was unloaded.')) {
+      for (const request of this.#requests.values()) request.reject(error);
+      this.#requests.clear();
+      this.#close();
+      SwitchYard.#share();
+    }
+
+    #save() {
+      return this.#status === 'ready' && this.#request('getState').catch(() => {});
+    }
+
+    /** @param {string} type @param {object} [payload] */
+    async #call(type, payload) {
+      this.#update();
+      if (!yards.has(this)) throw problem('unloaded', 'The element is not in the document.');
+      if (this.#invalid) throw problem('attribute', this.#invalid);
+      this.#wanted = true;
+      this.#used = ++lastId;
+      // Vue's proxies cannot be posted.
+      return this.#request(type, payload && JSON.parse(JSON.stringify(payload)));
+    }
+
+    /** @param {string} type @param {object} [payload] @returns {Promise<State>} */
+    #request(type, payload) {
+      const id = ++lastId;
+      let timer = 0;
+      return new Promise((resolve, reject) => {
+        timer = window.setTimeout(reject, 120_000, problem('timeout', 'No answer in two minutes.'));
+        this.#requests.set(id, { type, payload, resolve, reject });
+        if (this.#button.hidden) this.#post({ id, type, payload });
+        SwitchYard.#share();
+      }).finally(() => {
+        clearTimeout(timer);
+        this.#requests.delete(id);
+        // Later, as the caller may have a next request.
+        setTimeout(SwitchYard.#share);
+      });
+    }
+
+    /** @param {object} message */
+    #post(message) {
+      this.#frame?.contentWindow?.postMessage({ target: 'switchyard', version: 1, ...message }, this.#settings.origin);
+    }
+
+    /** @param {MessageEvent} event */
+    #receive = ({ source, origin, data }) => {
+      if (source !== this.#frame?.contentWindow || data?.source !== 'switchyard' || !['*', origin].includes(this.#settings.origin)) return;
+      const { id, type, payload } = data;
+      if (!this.#button.hidden) {
+        this.#stage.inert = false;
+        this.#moveFocus(this.#button, this.#frame);
+        this.#button.hidden = true;
+        for (const [id, { type, payload }] of this.#requests) this.#post({ id, type, payload });
+      }
+      const request = this.#requests.get(id);
+      if (type === 'error') {
+        const error = problem(payload.code, payload.message);
+        if (id) return request?.reject(error);
+        if (error.code !== 'failed') return this.#report(error);
+        if (this.#status === 'failed') return;
+        this.#show('failed');
+      } else if (type === 'ready' || type === 'state') {
+        this.#current = payload;
+        this.#link = payload.link || this.#link;
+        request?.resolve(payload);
+        if (type === this.#status) return;
+        if (type === 'ready') this.#show(type);
+      } else if (payload.kind === 'leave') this.#moveFocus(this.#frame, this.#exit);
+      this.dispatchEvent(new CustomEvent(type, { detail: payload }));
+    };
+
+    /** @param {HTMLElement} [from] @param {HTMLElement} [to] */
+    #moveFocus(from, to) {
+      if (this.#root.activeElement === from) to?.focus({ preventScroll: true });
+    }
+
+    /** @param {Status} status */
+    #show(status) {
+      this.#status = status;
+      this.#action.textContent = this.#frame ? 'Loading' : this.#current ? 'Continue' : 'Start';
+    }
+
+    /** @param {Problem} error */
+    #report(error) {
+      this.#alert.hidden = false;
+      this.#alert.textContent = `<switch-yard>: ${error.message}`;
+      this.dispatchEvent(new CustomEvent('error', { detail: error }));
+    }
+  }
+
+  for (const name of ATTRIBUTES) {
+    Object.defineProperty(SwitchYard.prototype, name, {
+      get() { return this.getAttribute(name); },
+      set(value) {
+        if ((value ?? false) === false) this.removeAttribute(name);
+        else this.setAttribute(name, value === true ? '' : value);
+      },
+    });
+  }
+  customElements.define('switch-yard', SwitchYard);
+})();
