@@ -5,6 +5,7 @@
 
 mod arena;
 mod cube;
+mod first_picture;
 mod gl;
 mod list;
 mod panels;
@@ -17,6 +18,7 @@ use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
 use bevy_egui::{EguiOutput, EguiRenderOutput};
 
+use self::first_picture::{Painted, is_due};
 use self::gl::Gl;
 use self::panels::PanelPainter;
 pub(crate) use self::picture::{FrameEnvironment, Lists, Picture, Zone};
@@ -39,11 +41,12 @@ struct Painters {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Picture>();
+    app.init_resource::<Picture>().init_resource::<Painted>();
     match open() {
         Ok(painters) => {
             app.insert_non_send(painters);
-            app.add_systems(Last, paint.in_set(Painting).run_if(is_awake));
+            let systems = (paint.run_if(is_awake.or_else(is_due)), first_picture::count.run_if(is_due));
+            app.add_systems(Last, systems.chain().in_set(Painting));
         }
         Err((kind, why)) => fail(kind, &why),
     }
@@ -61,12 +64,15 @@ fn paint(
     painters: NonSendMut<Painters>,
     mut picture: ResMut<Picture>,
     sight: Res<Sight>,
+    painted: Res<Painted>,
     window: Single<&Window, With<PrimaryWindow>>,
     mut panels: Query<(&mut EguiRenderOutput, &EguiOutput)>,
 ) {
     let Painters { gl, scene, panels: panel_painter } = painters.into_inner();
     let size = gl.fit(window.physical_size());
-    scene.paint(gl, &mut picture, &sight, size);
+    if painted.is_shown() {
+        scene.paint(gl, &mut picture, &sight, size);
+    }
     for (mut output, settings) in &mut panels {
         panel_painter.paint(gl, &mut output, settings.pixels_per_point, window.physical_size(), size);
     }
