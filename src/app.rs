@@ -6,13 +6,13 @@ use bevy::input::InputPlugin;
 use bevy::log::Level;
 use bevy::prelude::*;
 use bevy::time::TimePlugin;
-use bevy::window::{WindowOccluded, WindowResolution};
+use bevy::window::WindowResolution;
 use bevy::winit::WinitPlugin;
 use tracing_wasm::WASMLayerConfigBuilder;
 
 use crate::{
-    access, baseline, camera, captions, compare, driver, export, input, labs, panels, redraw, render, scene,
-    theme, web,
+    access, baseline, camera, captions, compare, driver, export, host, input, labs, link, panels, redraw,
+    render, scene, theme, web,
 };
 
 /// The order of a frame.
@@ -32,15 +32,9 @@ pub(crate) enum AppSystems {
     Publish,
 }
 
-/// Whether anybody can see the page: not in a hidden tab, nor scrolled away.
+/// Whether anybody could see the page since the last frame: not in a hidden tab, nor scrolled away.
 #[derive(Resource, PartialEq)]
 pub(crate) struct InSight(pub(crate) bool);
-
-fn look_whether_seen(mut changes: MessageReader<WindowOccluded>, mut seen: ResMut<InSight>) {
-    if let Some(change) = changes.read().last() {
-        seen.set_if_neq(InSight(!change.occluded));
-    }
-}
 
 /// Builds the app and runs it.
 pub(crate) fn run() {
@@ -57,7 +51,7 @@ pub(crate) fn run() {
         AccessibilityPlugin,
         WinitPlugin::default(),
     ));
-    app.insert_resource(InSight(true)).add_systems(First, look_whether_seen);
+    app.insert_resource(InSight(true));
     app.configure_sets(
         Update,
         (
@@ -73,7 +67,7 @@ pub(crate) fn run() {
     app.add_plugins((theme::plugin, render::plugin, scene::plugin, camera::plugin, driver::plugin));
     app.add_plugins((input::plugin, panels::plugin, web::plugin, redraw::plugin));
     app.add_plugins((baseline::plugin, compare::plugin, labs::plugin, captions::plugin));
-    app.add_plugins((export::plugin, access::plugin));
+    app.add_plugins((export::plugin, access::plugin, link::plugin, host::plugin));
     app.run();
 }
 

@@ -7,6 +7,7 @@ use bevy::input::keyboard::{Key as WindowKey, KeyboardInput};
 use bevy::prelude::*;
 use bevy::window::WindowFocused;
 use bevy_egui::EguiContext;
+use switchyard_view::embed::Controls;
 use switchyard_view::intent::Intent;
 use switchyard_view::keymap::{Key, intent_of};
 use switchyard_view::menu::MenuPlace;
@@ -16,6 +17,8 @@ use crate::camera::InputCapture;
 use crate::camera::pointer::Clicked;
 use crate::driver::IntentMessage;
 use crate::panels::Page;
+use crate::scene::Selected;
+use crate::web::guest::{Around, leave};
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_systems(First, queue_keys);
@@ -65,6 +68,7 @@ fn read_keys(
     mut keyboard: MessageReader<KeyboardInput>,
     held: Res<ButtonInput<KeyCode>>,
     (captured, page): (Res<InputCapture>, Res<Page>),
+    (around, selected): (Res<Around>, Res<Selected>),
     mut context: Single<&mut EguiContext>,
     mut intents: MessageWriter<IntentMessage>,
 ) {
@@ -82,6 +86,17 @@ fn read_keys(
             },
             _ => None,
         };
+        // Without controls the host alone decides what happens and what is selected.
+        let is_driven = around.0.controls == Controls::None;
+        if key == Some(Key::Escape) {
+            let has_selection = !is_driven && !selected.0.is_empty();
+            if around.0.framed && !has_selection && !has_overlay(context.get_mut(), &page) {
+                leave();
+                continue;
+            }
+        } else if is_driven {
+            continue;
+        }
         // A focused button has no use for letters, and a screen reader leaves the focus on whatever it has read.
         let takes_letters =
             context.get_mut().text_edit_focused() || page.0.policies() || page.0.menu().is_some();
@@ -94,8 +109,22 @@ fn read_keys(
     }
 }
 
-fn read_clicks(mut clicks: MessageReader<Clicked>, mut intents: MessageWriter<IntentMessage>) {
-    for click in clicks.read() {
+/// Whether a dialog, a menu or the pen is there for Escape to put away.
+fn has_overlay(ctx: &egui::Context, Page(page): &Page) -> bool {
+    page.help()
+        || page.policies()
+        || page.menu().is_some()
+        || page.pen().is_some()
+        || egui::Popup::is_any_open(ctx)
+        || ctx.memory(|memory| memory.top_modal_layer().is_some())
+}
+
+fn read_clicks(
+    mut clicks: MessageReader<Clicked>,
+    around: Res<Around>,
+    mut intents: MessageWriter<IntentMessage>,
+) {
+    for click in clicks.read().filter(|_| around.0.controls != Controls::None) {
         intents.write(IntentMessage(match (click.button, click.thing) {
             (MouseButton::Right, on) => {
                 Intent::ShowMenu(Some(MenuPlace { on, at: (click.at.x, click.at.y) }))

@@ -9,6 +9,7 @@ use crate::app::AppSystems;
 use crate::camera::{InputCapture, Sight};
 use crate::driver::{IntentMessage, Notice, Simulation};
 use crate::scene::CurrentScene;
+use crate::web::guest::Around;
 
 /// After the last change everything is drawn for so long, in seconds: what fades or glides has come to an end then.
 const SETTLES: f64 = 2.0;
@@ -66,7 +67,7 @@ fn decide_redraw(
     mut intents: MessageReader<IntentMessage>,
     mut notices: MessageReader<Notice>,
     mut input: Query<&mut EguiInput>,
-    (sight, captured): (Res<Sight>, Res<InputCapture>),
+    (sight, captured, around): (Res<Sight>, Res<InputCapture>, Res<Around>),
     scene: Res<CurrentScene>,
     simulation: Res<Simulation>,
     mut redraw: ResMut<RedrawState>,
@@ -75,7 +76,7 @@ fn decide_redraw(
     let touched = window.read().count() + intents.read().count() + notices.read().count();
     // bevy_egui tells the keys that are held with every frame.
     let is_new = |event: &Event| !matches!(event, Event::ModifiersChanged(_));
-    if touched > 0 || input.iter().flat_map(|input| &input.events).any(is_new) {
+    if touched > 0 || around.is_changed() || input.iter().flat_map(|input| &input.events).any(is_new) {
         redraw.touched = now;
     }
     let playing = simulation.playback.playing;
@@ -84,7 +85,7 @@ fn decide_redraw(
     if playing || moves || scene.is_changed() || redraw.touched >= now {
         redraw.wake(now);
     }
-    redraw.picture = now - redraw.changed < SETTLES;
+    redraw.picture = now - redraw.changed < SETTLES && around.0.in_sight;
     redraw.stale += 1;
     redraw.panels = redraw.picture
         && (!playing

@@ -18,7 +18,7 @@ use crate::scene::{CurrentScene, Labels, Ringed};
 use crate::web::StateExtras;
 
 #[derive(Resource, Default)]
-struct Drawn(DrawnCaptions);
+pub(crate) struct Drawn(pub(crate) DrawnCaptions);
 
 pub(super) fn plugin(app: &mut App) {
     app.init_resource::<Drawn>();

@@ -9,6 +9,7 @@ use switchyard_view::captions::{Caption, Narrator, Topic, Viewing, ring_caption,
 use switchyard_view::intent::Intent;
 use switchyard_view::scene_state::Thing;
 
+pub(crate) use self::draw::Drawn;
 use self::explain::Explanation;
 use crate::app::AppSystems;
 use crate::baseline::Baseline;

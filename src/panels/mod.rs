@@ -13,10 +13,12 @@ use bevy::input::touch::{Touch, Touches};
 use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
 use bevy_egui::{EguiContexts, EguiPlugin, EguiPrimaryContextPass, egui};
+use switchyard_panels::embed::Figure;
 use switchyard_panels::{
     Outbox, PenView, ScreenLabel, SetUp, Toast, UiColours, draw_digits, page_ui, paint_labels, pen_ui, plain,
 };
 use switchyard_sim::Endpoint;
+use switchyard_view::embed::Controls;
 use switchyard_view::intent::Intent;
 use switchyard_view::layout::control::crown;
 use switchyard_view::layout::labels::Label;
@@ -31,9 +33,11 @@ use switchyard_view::words::side_name;
 use self::mirror::Shown;
 use crate::app::AppSystems;
 use crate::camera::{FreeRect, InputCapture, Sight};
+use crate::captions::Drawn;
 use crate::driver::{IntentMessage, Notice, Simulation};
 use crate::scene::{CurrentScene, Labels, Selected};
 use crate::theme::Look;
+use crate::web::guest::{Around, enlarge};
 
 /// What of the page is open.
 #[derive(Resource, Default)]
@@ -179,7 +183,8 @@ fn draw(
     mut contexts: EguiContexts,
     mut set: Local<SetUp>,
     mut warm: Local<bool>,
-    look: Res<Look>,
+    mut figure: Local<Figure>,
+    (look, around, captions): (Res<Look>, Res<Around>, Res<Drawn>),
     shown: Res<Shown>,
     news: Res<News>,
     time: Res<Time<Real>>,
@@ -191,7 +196,7 @@ fn draw(
     mut page_rect: ResMut<PageRect>,
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
-    if !set.follow(ctx, look.0) {
+    if !set.follow(ctx, look.0, around.0) {
         return Ok(());
     }
     // A frame may be drawn twice; only the last drawing counts.
@@ -204,8 +209,18 @@ fn draw(
     let colours = UiColours::of_context(ctx);
     let painter = ctx.layer_painter(egui::LayerId::background());
     let crown = crown(&scene.0).and_then(|at| seen(at, &sight));
-    let free = page_ui(ctx, view, (&news.0, crown), time.elapsed_secs_f64(), &mut intents.0);
-    paint_labels(&painter, free, &on_screen(&scene_labels, &sight), colours);
+    let now = time.elapsed_secs_f64();
+    let free = if around.0.controls == Controls::Full {
+        page_ui(ctx, view, (&news.0, crown), now, &mut intents.0)
+    } else {
+        let toast = news.0.is_shown(now).then_some(&news.0);
+        figure.ui(ctx, view, (around.0, page.0.asked_tab()), toast, &mut intents.0)
+    };
+    if let Some(how) = figure.enlarge.take() {
+        enlarge(how);
+    }
+    let bubbles: Vec<_> = captions.0.bubbles.iter().map(|bubble| bubble.rect).collect();
+    paint_labels(&painter, free, &on_screen(&scene_labels, &sight), &bubbles, colours);
     if let Some(direction) = page.0.pen() {
         let hosts: Vec<_> =
             hosts(&scene.0).into_iter().filter_map(|(host, at)| Some((host, seen(at, &sight)?))).collect();

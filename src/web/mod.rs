@@ -1,6 +1,7 @@
 //! The page around the canvas: what it may ask and hand over, and what it is told.
 
 mod exports;
+pub(crate) mod guest;
 mod live_region;
 mod preferences;
 mod report;
@@ -11,7 +12,7 @@ use wasm_bindgen::prelude::*;
 pub(crate) use exports::StateExtras;
 
 pub(crate) fn plugin(app: &mut App) {
-    app.add_plugins((exports::plugin, live_region::plugin, preferences::plugin, report::plugin));
+    app.add_plugins((exports::plugin, guest::plugin, live_region::plugin, preferences::plugin, report::plugin));
 }
 
 #[wasm_bindgen]

@@ -1,13 +1,12 @@
-//! What the visitor's system asks of pages: dark or light, less motion, and the size of text, which projector mode raises too.
+//! The size of the visitor's text, which projector mode and a figure in full screen raise too.
 
 use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
-use switchyard_panels::Theme;
+use switchyard_view::embed::Controls;
 use switchyard_view::page_scale::page_scale;
 
+use super::guest::Around;
 use crate::panels::Page;
-use crate::scene::ReducedMotion;
-use crate::theme::Look;
 
 /// The text size that browsers begin with, in pixels.
 const USUAL_PX: f32 = 16.0;
@@ -15,18 +14,14 @@ const USUAL_PX: f32 = 16.0;
 const SIZES: (f32, f32) = (0.75, 2.0);
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(PreStartup, ask);
     let size = text_size().unwrap_or(1.0).clamp(SIZES.0, SIZES.1);
-    app.add_systems(Last, move |window: Single<&mut Window, With<PrimaryWindow>>, page: Res<Page>| {
-        grow(window.into_inner(), size, page.0.projector());
-    });
-}
-
-fn ask(mut look: ResMut<Look>, mut reduced: ResMut<ReducedMotion>) {
-    if prefers("(prefers-color-scheme: light)") {
-        look.0 = Theme::Light;
-    }
-    reduced.0 = prefers("(prefers-reduced-motion: reduce)");
+    app.add_systems(
+        Last,
+        move |window: Single<&mut Window, With<PrimaryWindow>>, page: Res<Page>, around: Res<Around>| {
+            let is_shown_large = around.0.full_screen == Some(true) && around.0.controls != Controls::Full;
+            grow(window.into_inner(), size, page.0.projector() || is_shown_large);
+        },
+    );
 }
 
 /// Has all that is measured in logical pixels grow, as the browser's zoom does.
@@ -45,9 +40,4 @@ fn text_size() -> Option<f32> {
     let root = window.document()?.document_element()?;
     let size = window.get_computed_style(&root).ok()??.get_property_value("font-size").ok()?;
     Some(size.strip_suffix("px")?.parse::<f32>().ok()? / USUAL_PX)
-}
-
-fn prefers(query: &str) -> bool {
-    let answer = web_sys::window().and_then(|window| window.match_media(query).ok().flatten());
-    answer.is_some_and(|list| list.matches())
 }

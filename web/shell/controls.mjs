@@ -2,6 +2,7 @@
 
 import { element } from './elements.mjs';
 import { mirror } from './mirror.mjs';
+import { options } from './options.mjs';
 
 /** @import { Item } from './mirror.mjs' */
 
@@ -16,6 +17,8 @@ let following = false;
 let focusPending = false;
 /** Who works with a pointer keeps the focus on the canvas. */
 let usesPointer = false;
+/** In a frame, Tab has reached the canvas, the last stop: a menu must not pull the focus back. */
+let isLeaving = false;
 /** @type {Element | null} where the focus was before a dialog took it */
 let opener = null;
 
@@ -48,7 +51,7 @@ export function showControls(json) {
     canvas,
   ];
   const place = places.find((one) => one instanceof Element && one.isConnected && !one.closest('[inert]'));
-  const moves = hadFocus && place instanceof HTMLElement && place !== document.activeElement;
+  const moves = hadFocus && !isLeaving && place instanceof HTMLElement && place !== document.activeElement;
   if (moves) place.focus({ preventScroll: true });
   following = false;
   focusPending = false;
@@ -77,8 +80,8 @@ export function watchControls() {
   for (const kind of /** @type {const} */ (['keydown', 'keyup'])) controls.addEventListener(kind, forwardKey);
   // The app hears these on the document and edits the text itself.
   for (const kind of ['cut', 'paste']) controls.addEventListener(kind, (event) => event.preventDefault());
-  canvas.addEventListener('pointerdown', () => { usesPointer = true; });
-  canvas.addEventListener('keydown', () => { usesPointer = false; });
+  canvas.addEventListener('pointerdown', () => { [usesPointer, isLeaving] = [true, false]; });
+  canvas.addEventListener('keydown', () => { [usesPointer, isLeaving] = [false, false]; });
   for (const kind of /** @type {const} */ (['focus', 'blur'])) stage.addEventListener(kind, onFocusChange, true);
 }
 
@@ -89,6 +92,7 @@ export function watchControls() {
 function onFocusChange(event) {
   if (!event.isTrusted || !(event.target instanceof HTMLElement)) return;
   const within = following || (event.relatedTarget instanceof Node && stage.contains(event.relatedTarget));
+  isLeaving = options.framed && event.target === canvas && event.type === 'focus' && within && !following && !usesPointer;
   if (event.target === canvas) {
     if (within) event.stopPropagation();
     if (within && !following && event.type === 'focus') request('focus', canvas);

@@ -1,5 +1,10 @@
 // Keys and focus: what belongs to the browser or the page stays there, although the app's window library would take it.
 
+import { listScrolls } from './claims.mjs';
+import { leave } from './guest.mjs';
+import { options } from './options.mjs';
+import { isInSight } from './sight.mjs';
+
 /** With these, text fields of the app copy, cut, paste, select all and undo. */
 const EDITING = new Set(['a', 'c', 'v', 'x', 'z']);
 
@@ -17,21 +22,47 @@ export function isBrowserKey(event) {
 
 /**
  * Hides the browser's keys from the app, which would call preventDefault on them. Tab goes from control to control within the
- * app; after Escape it leaves it, and in a page that frames this one it always does.
+ * app; after Escape it leaves it. In a frame the browser moves the focus, so that it goes on into the host.
  */
-export function keepBrowserKeys(framed = window.top !== window) {
-  let leaves = framed;
+export function keepBrowserKeys() {
+  let last = '';
   // Who comes back goes from control to control again.
-  addEventListener('focusin', () => { leaves = framed; });
+  addEventListener('focusin', () => { last = ''; });
   /** @param {KeyboardEvent} event */
-  const isKept = (event) => {
-    if (event.key === 'Tab') return leaves;
-    if (event.type === 'keydown' && !isModifier(event.key)) leaves = framed || event.key === 'Escape';
-    return isBrowserKey(event);
+  const filter = (event) => {
+    // The copies that controls.mjs sends to the canvas have passed here as originals.
+    if (options.framed && !event.isTrusted) return;
+    if (document.querySelector('dialog[open]')) return;
+    const isKept = options.framed ? isHostKey(event, last) : event.key === 'Tab' && last === 'Escape';
+    const counts = event.type === 'keydown' && !isModifier(event.key) && (options.framed || event.key !== 'Tab');
+    if (counts) last = event.key;
+    if (isKept && event.key === 'Escape') leave();
+    if (isKept || isBrowserKey(event)) event.stopImmediatePropagation();
   };
-  for (const kind of /** @type {const} */ (['keydown', 'keyup'])) {
-    addEventListener(kind, (event) => isKept(event) && event.stopImmediatePropagation(), true);
+  addEventListener('keydown', filter, true);
+  addEventListener('keyup', filter, true);
+}
+
+/**
+ * Whether a framed page has no use for a key, so that it scrolls the host or moves the focus.
+ * @param {KeyboardEvent} event
+ * @param {string} last the key before it
+ */
+function isHostKey({ type, key, target, shiftKey }, last) {
+  if (type === 'keyup' || !(target instanceof Element)) return false;
+  if (!isInSight() || !document.documentElement.matches('[data-ready]:not([data-failed])')) return true;
+  const isField = target instanceof HTMLInputElement;
+  // Right after a letter it completes a command; the next one moves on.
+  if (key === 'Tab') return shiftKey || last.length !== 1 || target.ariaLabel !== 'Command line';
+  const dialog = document.querySelector('#controls > [role="dialog"]:not([inert])');
+  if (key === 'PageUp' || key === 'PageDown') {
+    const { x, y, width, height } = (dialog ?? target.closest('#controls > *') ?? target).getBoundingClientRect();
+    return !listScrolls({ x: x + width / 2, y: y + height / 2 }, key === 'PageUp' ? -1 : 1);
   }
+  if (isField || dialog) return false;
+  // Who has pressed a button in an article reads on with these. With Shift they still tilt the camera.
+  if (key === 'ArrowUp' || key === 'ArrowDown') return !shiftKey;
+  return key === 'End' || (key === ' ' && options.controls === 'none' && !(target instanceof HTMLButtonElement));
 }
 
 /**

@@ -6,9 +6,12 @@ import { correctDevicePixelSize, reportDensityChanges } from './density.mjs';
 import { find } from './elements.mjs';
 import { fail, watchForFailures } from './failure.mjs';
 import { watchFiles, pickFile } from './files.mjs';
+import * as guest from './guest.mjs';
 import { keepBrowserKeys, keepPageStill } from './keys.mjs';
 import { takeUpRun } from './kept.mjs';
+import * as link from './link.mjs';
 import * as loading from './loading.mjs';
+import * as messages from './messages.mjs';
 import * as save from './save.mjs';
 import { hasWebGl2 } from './webgl.mjs';
 import * as workers from './workers.mjs';
@@ -19,7 +22,7 @@ function mayStart() {
   return !('failed' in document.documentElement.dataset);
 }
 
-window.switchyardShell = { fail, loading, mayStart, pickFile, save, showControls, workers };
+window.switchyardShell = { fail, guest, link, loading, mayStart, messages, pickFile, save, showControls, workers };
 
 /** The keys work at once, but a page that frames this one keeps its focus. */
 function takeKeys() {
@@ -32,6 +35,9 @@ correctDevicePixelSize(canvas);
 reportDensityChanges();
 keepBrowserKeys();
 keepPageStill(canvas);
+guest.settleIn(canvas);
 watchControls();
 watchFiles();
+link.watchAddress();
+messages.watchMessages();
 loading.whenReady.then(takeKeys).then(takeUpRun);

@@ -9,10 +9,12 @@ let timer = 0;
 /**
  * Shows the sentence for a while, in place of the last one.
  * @param {string} sentence
+ * @param {string} [toCopy] stands below it, and one click selects it
  */
-export function notify(sentence) {
+export function notify(sentence, toCopy) {
   clearTimeout(timer);
   notice.textContent = sentence;
+  if (toCopy) notice.append(Object.assign(document.createElement('code'), { textContent: toCopy }));
   notice.hidden = false;
-  timer = window.setTimeout(() => { notice.hidden = true; }, SECONDS * 1000);
+  timer = window.setTimeout(() => { notice.hidden = true; }, SECONDS * (toCopy ? 3000 : 1000));
 }

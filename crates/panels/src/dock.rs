@@ -63,21 +63,25 @@ pub(crate) fn dock_ui(
                 tools_ui(ui, view, topbar.pace.playing, false, out);
             });
         }
-        match view {
-            TabView::Charts(view) => charts_ui(ui, view, out),
-            TabView::Gantt(view) => gantt_ui(ui, view, selected, out),
-            TabView::Queue(view) => queue_ui(ui, view, selected, out),
-            TabView::Raft(view) => raft_ui(ui, view, out),
-            TabView::Terminal(view) => terminal_ui(ui, view, out),
-            TabView::Events(view) => events_ui(ui, view, out),
-            TabView::Invariants(view) => invariants_ui(ui, view, out),
-            TabView::Compare(view) => crate::compare::compare_ui(ui, view, out),
-            TabView::Selected(Some(view)) => inspector_ui(ui, view, out),
-            TabView::Selected(None) => {
-                ui.label(muted(ui, "Tap a rack, a node, a replica or a job to read what it is."));
-            }
-        }
+        tab_ui(ui, view, selected, out);
     });
+}
+
+pub(crate) fn tab_ui(ui: &mut Ui, view: &TabView, selected: Option<Thing>, out: &mut Outbox) {
+    match view {
+        TabView::Charts(view) => charts_ui(ui, view, out),
+        TabView::Gantt(view) => gantt_ui(ui, view, selected, out),
+        TabView::Queue(view) => queue_ui(ui, view, selected, out),
+        TabView::Raft(view) => raft_ui(ui, view, out),
+        TabView::Terminal(view) => terminal_ui(ui, view, out),
+        TabView::Events(view) => events_ui(ui, view, out),
+        TabView::Invariants(view) => invariants_ui(ui, view, out),
+        TabView::Compare(view) => crate::compare::compare_ui(ui, view, out),
+        TabView::Selected(Some(view)) => inspector_ui(ui, view, out),
+        TabView::Selected(None) => {
+            ui.label(muted(ui, "Tap a rack, a node, a replica or a job to read what it is."));
+        }
+    }
 }
 
 fn tab_bar(ui: &mut Ui, tabs: &[Tab], view: Option<&TabView>, topbar: &TopbarView, out: &mut Outbox) {

@@ -8,6 +8,7 @@ use crate::access::Accessible;
 use crate::focus::scroll_to_if_focused;
 use crate::marks::mark_ui;
 use crate::outbox::Outbox;
+use crate::overflow::note_overflow;
 use crate::widgets::muted;
 
 const ROW: f32 = 22.0;
@@ -20,7 +21,7 @@ pub(crate) fn events_ui(ui: &mut Ui, view: &EventsView, out: &mut Outbox) {
         return;
     }
     ui.spacing_mut().item_spacing.y = 0.0;
-    ScrollArea::vertical().auto_shrink(false).show_rows(ui, ROW, rows, |ui, range| {
+    let list = ScrollArea::vertical().auto_shrink(false).show_rows(ui, ROW, rows, |ui, range| {
         for place in range {
             ui.horizontal(|ui| {
                 ui.set_height(ROW);
@@ -52,6 +53,7 @@ pub(crate) fn events_ui(ui: &mut Ui, view: &EventsView, out: &mut Outbox) {
             });
         }
     });
+    note_overflow(ui, &list);
 }
 
 /// Which events are shown; from the right.

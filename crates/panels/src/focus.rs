@@ -2,6 +2,7 @@
 
 use egui::{Align, Context, Key, Response, ScrollArea, Stroke, StrokeKind, Ui, vec2};
 
+use crate::overflow::note_overflow;
 use crate::style::CONTROL_RADIUS;
 use crate::ui_colours::UiColours;
 
@@ -35,7 +36,7 @@ pub(crate) trait KeyboardScroll {
 
 impl KeyboardScroll for ScrollArea {
     fn show_with_keys(self, ui: &mut Ui, add: impl FnOnce(&mut Ui)) {
-        self.show(ui, |ui| {
+        let list = self.show(ui, |ui| {
             add(ui);
             if let Some(control) = focused_control(ui.ctx())
                 && control.interact_rect != control.rect
@@ -52,5 +53,6 @@ impl KeyboardScroll for ScrollArea {
                 }
             }
         });
+        note_overflow(ui, &list);
     }
 }

@@ -21,19 +21,28 @@ pub struct ScreenLabel {
     pub room: f32,
 }
 
-/// Paints labels; `free` is what no panel covers.
-pub fn paint_labels(painter: &Painter, free: Rect, labels: &[ScreenLabel], colours: &UiColours) {
-    // Where the picture is small, names of small things make way for each other; those of the leader and the first job
-    // stay.
-    let (first, others): (Vec<_>, Vec<_>) =
-        labels.iter().partition(|label| matches!(label.kind, LabelKind::Leader | LabelKind::Head));
+/// Paints labels; `free` is what no panel covers, `bubbles` are where captions lie.
+pub fn paint_labels(
+    painter: &Painter,
+    free: Rect,
+    labels: &[ScreenLabel],
+    bubbles: &[Rect],
+    colours: &UiColours,
+) {
+    // Where the picture is small, names make way for more important ones.
+    let rank = |label: &ScreenLabel| match label.kind {
+        LabelKind::Leader | LabelKind::Head => 0,
+        LabelKind::Replica | LabelKind::More => 1,
+        _ => 2,
+    };
     let mut taken: Vec<Rect> = Vec::new();
-    let mut tags: Vec<Rect> = Vec::new();
-    for label in first.into_iter().chain(others) {
+    let mut tags: Vec<Rect> = bubbles.to_vec();
+    for label in (0..3).flat_map(|turn| labels.iter().filter(move |label| rank(label) == turn)) {
+        let label = &fitted(painter.ctx(), free, label, labels);
         let is_name = !matches!(label.kind, LabelKind::Tag | LabelKind::Trouble(_));
-        let gap = if label.kind == LabelKind::Position { 8.0 } else { 0.0 };
-        let room = Rect::from_center_size(label.at, vec2(6.0 * label.words.len() as f32 + gap, 11.0));
-        if is_name && taken.iter().any(|other| other.intersects(room)) {
+        let room = room_of(label);
+        let is_cut = !painter.clip_rect().with_max_y(free.bottom() + 2.0).contains_rect(room);
+        if is_name && (is_cut || taken.iter().chain(bubbles).any(|other| other.intersects(room))) {
             continue;
         }
         taken.push(room);
@@ -42,27 +51,41 @@ pub fn paint_labels(painter: &Painter, free: Rect, labels: &[ScreenLabel], colou
                 words(painter, label, strong_font(12.5), colours.text, colours);
             }
             LabelKind::Replica => words(painter, label, strong_font(12.0), colours.text, colours),
-            LabelKind::Rack | LabelKind::Position => {
+            LabelKind::Rack | LabelKind::Position | LabelKind::More => {
                 words(painter, label, medium_font(11.5), colours.muted, colours);
             }
             LabelKind::Committed | LabelKind::Services => {
                 beside(painter, painter.clip_rect(), label, Align2::LEFT_CENTER, colours);
             }
             LabelKind::Row => beside(painter, free, label, Align2::RIGHT_CENTER, colours),
-            LabelKind::More => {
-                let at = more_position(painter.ctx(), free, label.at);
-                words(
-                    painter,
-                    &ScreenLabel { at, ..label.clone() },
-                    medium_font(11.5),
-                    colours.muted,
-                    colours,
-                );
-            }
             LabelKind::Tag => tag(painter, free, label, &mut tags, colours),
             LabelKind::Trouble(health) => trouble(painter, label, health, colours),
         }
     }
+}
+
+/// About where a label's words lie.
+fn room_of(label: &ScreenLabel) -> Rect {
+    let (align, letter, gap) = match label.kind {
+        LabelKind::Committed | LabelKind::Services => (Align2::LEFT_CENTER, 5.2, 0.0),
+        LabelKind::Row => (Align2::RIGHT_CENTER, 5.2, 0.0),
+        LabelKind::Position => (Align2::CENTER_CENTER, 6.0, 8.0),
+        _ => (Align2::CENTER_CENTER, 6.0, 2.0),
+    };
+    align.anchor_size(label.at, vec2(letter * label.words.len() as f32 + gap, 11.0))
+}
+
+/// The label as it is painted. The leader keeps only its letter where the word would hide a neighbour's.
+fn fitted(ctx: &egui::Context, free: Rect, label: &ScreenLabel, all: &[ScreenLabel]) -> ScreenLabel {
+    let hides =
+        |other: &ScreenLabel| other.kind == LabelKind::Replica && room_of(other).intersects(room_of(label));
+    let mut fitted = label.clone();
+    match label.kind {
+        LabelKind::More => fitted.at = more_position(ctx, free, label.at),
+        LabelKind::Leader if all.iter().any(hides) => fitted.words = label.words.chars().take(1).collect(),
+        _ => {}
+    }
+    fitted
 }
 
 /// Where "and 6 more" stands: `at` its place, unless that is under a panel or off the page.

@@ -22,6 +22,11 @@ pub(crate) enum Icon {
     /// Keys and marks.
     Help,
     More,
+    /// From the start.
+    Again,
+    /// Full screen.
+    Expand,
+    NewTab,
 }
 
 /// A mark of 14 px in a row of words.
@@ -150,6 +155,23 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
             painter.circle_stroke(rect.center(), rect.width() * 0.48, pen.stroke);
             pen.line(&[(0.36, 0.38), (0.42, 0.28), (0.56, 0.27), (0.64, 0.37), (0.5, 0.52), (0.5, 0.6)]);
             painter.circle_filled(pen.at(0.5, 0.74), 1.0, colour);
+        }
+        Icon::Again => {
+            let arc = (0..=16_u8).map(|step| 0.43 * Vec2::angled(-2.7 + 0.335 * f32::from(step)));
+            pen.line(&arc.map(|at| (0.5 + at.x, 0.5 + at.y)).collect::<Vec<_>>());
+            pen.line(&[(0.07, 0.03), (0.07, 0.36), (0.4, 0.36)]);
+        }
+        Icon::Expand => {
+            for (x, inner_x) in [(0.07, 0.36), (0.93, 0.64)] {
+                for (y, inner_y) in [(0.07, 0.36), (0.93, 0.64)] {
+                    pen.line(&[(x, inner_y), (x, y), (inner_x, y)]);
+                }
+            }
+        }
+        Icon::NewTab => {
+            pen.line(&[(0.38, 0.14), (0.07, 0.14), (0.07, 0.93), (0.86, 0.93), (0.86, 0.62)]);
+            pen.line(&[(0.58, 0.05), (0.95, 0.05), (0.95, 0.42)]);
+            pen.line(&[(0.95, 0.05), (0.45, 0.55)]);
         }
         Icon::More => {
             for x in [0.15, 0.5, 0.85] {

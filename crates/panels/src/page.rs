@@ -131,13 +131,19 @@ pub fn page_ui(
             // Below the choice of colours.
             Width::Narrow => (free.center_top() + vec2(0.0, 46.0), egui::Align2::CENTER_TOP),
         };
-        Area::new(toast.id())
-            .order(Order::Foreground)
-            .pivot(pivot)
-            .fixed_pos(at)
-            .interactable(false)
-            .show(ctx, |ui| toast_ui(ui, toast));
+        toast_area(ctx, toast, at, pivot);
     }
+    dialogs(ctx, view, out);
+    free
+}
+
+pub(crate) fn toast_area(ctx: &Context, toast: &Toast, at: Pos2, pivot: egui::Align2) {
+    let area = Area::new(toast.id()).order(Order::Foreground).pivot(pivot).fixed_pos(at);
+    area.interactable(false).show(ctx, |ui| toast_ui(ui, toast));
+}
+
+/// What lies over all panels.
+pub(crate) fn dialogs(ctx: &Context, view: &PageView, out: &mut Outbox) {
     Area::new(Id::new("dialogs")).order(Order::Background).fixed_pos(Pos2::ZERO).interactable(false).show(
         ctx,
         |ui| {
@@ -153,7 +159,6 @@ pub fn page_ui(
         menu_ui(ctx, menu, out);
     }
     paint_focus_ring(ctx);
-    free
 }
 
 fn bars(ctx: &Context, view: &PageView, places: &PanelLayout, out: &mut Outbox) {
@@ -184,15 +189,8 @@ fn bars(ctx: &Context, view: &PageView, places: &PanelLayout, out: &mut Outbox) 
 fn card_area(ctx: &Context, view: &PageView, (places, coached): (&PanelLayout, bool), out: &mut Outbox) {
     let summary = view.card.summary.as_ref();
     let contents = |ui: &mut Ui| {
-        // It may be longer than its room; a bar in sight says so.
-        ui.spacing_mut().scroll =
-            ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
-        let scroll = ScrollArea::vertical()
-            .auto_shrink([false, true])
-            .min_scrolled_height(0.0)
-            .max_height(ui.available_height());
-        scroll.show_with_keys(ui, |ui| match (&view.lab, summary) {
-            (Some(lab), _) => lab_ui(ui, lab, view.card.baseline.as_ref(), out),
+        scrolling(ui, &mut |ui| match (&view.lab, summary) {
+            (Some(lab), _) => lab_ui(ui, lab, view.card.baseline.as_ref(), false, out),
             (None, Some(summary)) => summary_ui(ui, summary, view.card.previous.as_ref(), out),
             (None, None) if places.card.is_some() => card_ui(ui, (&view.card, coached), view.policies, out),
             (None, None) => strip_ui(ui, (&view.card, coached), view.policies, out),
@@ -208,15 +206,25 @@ fn card_area(ctx: &Context, view: &PageView, (places, coached): (&PanelLayout, b
     // The open list has the keyboard, so it must be seen even where no card has its button.
     let has_button = view.lab.is_none() && summary.is_none() && places.card.or(places.strip).is_some();
     if view.policies && !has_button {
-        let chooser = Area::new(Id::new("policy"))
-            .order(Order::Foreground)
-            .fixed_pos(rect(places.free).min + vec2(12.0, 12.0));
-        chooser.fade_in(false).show(ctx, |ui| policy_ui(ui, &view.card.policy, true, 180.0, out));
+        lone_policies(ctx, view, rect(places.free), out);
     }
 }
 
+pub(crate) fn lone_policies(ctx: &Context, view: &PageView, free: Rect, out: &mut Outbox) {
+    let chooser =
+        Area::new(Id::new("policy")).order(Order::Foreground).fixed_pos(free.min + vec2(12.0, 12.0));
+    chooser.fade_in(false).show(ctx, |ui| policy_ui(ui, &view.card.policy, true, 180.0, out));
+}
+
+/// A card's contents may be longer than their room; a bar in sight says so.
+pub(crate) fn scrolling(ui: &mut Ui, add: &mut dyn FnMut(&mut Ui)) {
+    ui.spacing_mut().scroll = ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
+    let scroll = ScrollArea::vertical().auto_shrink([false, true]).min_scrolled_height(0.0);
+    scroll.max_height(ui.available_height()).show_with_keys(ui, add);
+}
+
 /// A plain rectangle, as egui has it.
-fn rect(of: panel_layout::Rect) -> Rect {
+pub(crate) fn rect(of: panel_layout::Rect) -> Rect {
     Rect::from_min_max(pos2(of.left, of.top), pos2(of.right, of.bottom))
 }
 
@@ -226,7 +234,7 @@ pub fn plain(of: Rect) -> panel_layout::Rect {
 }
 
 /// A panel that fills its rectangle.
-fn area(ctx: &Context, name: &str, rect: Rect, frame: Frame, add: impl FnOnce(&mut Ui)) {
+pub(crate) fn area(ctx: &Context, name: &str, rect: Rect, frame: Frame, add: impl FnOnce(&mut Ui)) {
     let area =
         Area::new(Id::new(name)).order(Order::Middle).fixed_pos(rect.min).movable(false).constrain(false);
     area.fade_in(false).show(ctx, |ui| {

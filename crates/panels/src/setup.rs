@@ -1,28 +1,30 @@
 //! Makes an egui context ready for the page: fonts, both looks, and the digits that run.
 
 use egui::{Color32, Context};
-use switchyard_view::panel_layout::Width;
+use switchyard_view::embed::{BESIDE, Controls, Surroundings};
+use switchyard_view::panel_layout::MIDDLE;
 
 use crate::theme::Theme;
 use crate::widgets::{medium_font, strong_font};
 use crate::{fonts, style};
 
-/// How a context was set up last: nothing yet, or theme and room for fingers.
+/// How a context was set up last: nothing yet, or theme, room for fingers, and reduced motion.
 #[derive(Debug, Default, PartialEq, Eq, Clone, Copy)]
-pub struct SetUp(Option<(Theme, bool)>);
+pub struct SetUp(Option<(Theme, bool, bool)>);
 
 impl SetUp {
     /// Fonts and styles. Tells whether words can be drawn: fonts count from the next pass on.
-    pub fn follow(&mut self, ctx: &Context, theme: Theme) -> bool {
-        let roomy = Width::of(ctx.content_rect().width()) == Width::Narrow;
-        let now = SetUp(Some((theme, roomy)));
+    pub fn follow(&mut self, ctx: &Context, theme: Theme, around: Surroundings) -> bool {
+        let roomy =
+            ctx.content_rect().width() < if around.controls == Controls::Full { MIDDLE } else { BESIDE };
+        let now = SetUp(Some((theme, roomy, around.reduced_motion)));
         let first = self.0.is_none();
         if first {
             ctx.set_fonts(fonts::definitions());
         }
         if *self != now {
-            ctx.set_style_of(egui::Theme::Dark, style::style(Theme::Dark, roomy));
-            ctx.set_style_of(egui::Theme::Light, style::style(Theme::Light, roomy));
+            ctx.set_style_of(egui::Theme::Dark, style::style(Theme::Dark, roomy, around.reduced_motion));
+            ctx.set_style_of(egui::Theme::Light, style::style(Theme::Light, roomy, around.reduced_motion));
             ctx.set_theme(if theme == Theme::Dark { egui::Theme::Dark } else { egui::Theme::Light });
             *self = now;
         }

@@ -15,7 +15,7 @@ pub(crate) const CARD_RADIUS: u8 = 8;
 pub(crate) const CONTROL_RADIUS: u8 = 5;
 
 /// The style of a theme; `roomy` is for fingers.
-pub(crate) fn style(theme: Theme, roomy: bool) -> Style {
+pub(crate) fn style(theme: Theme, roomy: bool, reduced_motion: bool) -> Style {
     let colours = UiColours::of_theme(theme);
     let base = match theme {
         Theme::Dark => Visuals::dark(),
@@ -24,6 +24,9 @@ pub(crate) fn style(theme: Theme, roomy: bool) -> Style {
     let mut style =
         Style { text_styles: text_styles(roomy), visuals: visuals(colours, base), ..Style::default() };
     style.animation_time = 0.12;
+    if reduced_motion {
+        (style.animation_time, style.scroll_animation) = (0.0, egui::style::ScrollAnimation::none());
+    }
     style.interaction.tooltip_delay = 0.25;
     style.interaction.selectable_labels = false;
     let spacing = &mut style.spacing;

@@ -29,6 +29,40 @@ pub(crate) fn tape_ui(ui: &mut Ui, view: &TapeView, out: &mut Outbox) {
     let branches = if view.branches.len() > 1 { BRANCHES.min(all.width() / 4.0) } else { 0.0 };
     let tape =
         Rect::from_min_max(all.min + vec2(12.0, 0.0), all.max - vec2(LIVE + past::WIDTH + branches, 0.0));
+    paint(ui.painter(), tape, view, colours);
+    seek_ui(ui, tape, view, out);
+    let button = Rect::from_min_size(pos2(all.right() - LIVE, all.top()), vec2(LIVE, all.height()));
+    live_ui(ui, button, view, out);
+    let past =
+        Rect::from_min_size(pos2(button.left() - past::WIDTH, all.top()), vec2(past::WIDTH, all.height()));
+    past_ui(ui, past.shrink2(vec2(2.0, 4.0)), &view.past, out);
+    if branches > 0.0 {
+        let rect = Rect::from_min_max(pos2(tape.right(), all.top()), pos2(past.left(), all.bottom()));
+        branches_ui(ui, rect.shrink2(vec2(6.0, 3.0)), view, out);
+    }
+}
+
+/// The tape of a figure: a line with a knob, and marks for what happened.
+pub(crate) fn slim_tape_ui(ui: &Ui, tape: Rect, view: &TapeView, out: &mut Outbox) {
+    let (colours, painter) = (UiColours::of(ui), ui.painter());
+    let at = |share: f32| tape.lerp_inside(vec2(share, 0.5));
+    for (until, colour) in
+        [(1.0, colours.raised), (view.reached, colours.line_strong), (view.shown, colours.info)]
+    {
+        painter.rect_filled(Rect::from_min_max(at(0.0), at(until)).expand(2.0), 2.0, colour);
+    }
+    // Every run begins with an election.
+    for mark in view.marks.iter().filter(|mark| mark.at > 0.02) {
+        painter.circle_filled(at(mark.at), 7.0, colours.panel);
+        paint_mark(painter, Rect::from_center_size(at(mark.at), vec2(9.0, 9.0)), mark.mark, colours);
+    }
+    painter.circle(at(view.shown), 5.5, colours.text, Stroke::new(1.5, colours.panel));
+    seek_ui(ui, tape, view, out);
+}
+
+/// What pointer, keys and screen readers do with a tape.
+fn seek_ui(ui: &Ui, tape: Rect, view: &TapeView, out: &mut Outbox) {
+    let colours = UiColours::of(ui);
     let response = ui.interact(tape, ui.id().with("tape"), Sense::click_and_drag());
     let words = format!("The run up to now, {} of it shown", if view.live { "all" } else { "a part" });
     response.widget_info(|| egui::WidgetInfo::slider(true, view.secs_at(view.shown), &words));
@@ -44,7 +78,6 @@ pub(crate) fn tape_ui(ui: &mut Ui, view: &TapeView, out: &mut Outbox) {
         out.send(Intent::Seek { secs: view.secs_at(share(pointer.x)) });
     }
     keys(ui, &response, view, out);
-    paint(ui.painter(), tape, view, colours);
     if response.has_focus() {
         let edge = Stroke::new(1.0, colours.info);
         ui.painter().rect_stroke(tape, CornerRadius::same(2), edge, egui::StrokeKind::Outside);
@@ -59,15 +92,6 @@ pub(crate) fn tape_ui(ui: &mut Ui, view: &TapeView, out: &mut Outbox) {
                 None => format!("{}: drag to go there", view.clock_at(at)),
             });
         });
-    }
-    let button = Rect::from_min_size(pos2(all.right() - LIVE, all.top()), vec2(LIVE, all.height()));
-    live_ui(ui, button, view, out);
-    let past =
-        Rect::from_min_size(pos2(button.left() - past::WIDTH, all.top()), vec2(past::WIDTH, all.height()));
-    past_ui(ui, past.shrink2(vec2(2.0, 4.0)), &view.past, out);
-    if branches > 0.0 {
-        let rect = Rect::from_min_max(pos2(tape.right(), all.top()), pos2(past.left(), all.bottom()));
-        branches_ui(ui, rect.shrink2(vec2(6.0, 3.0)), view, out);
     }
 }
 

@@ -60,6 +60,10 @@ impl Toast {
         egui::Id::new(("toast", self.line.as_ref().map(|line| &line.words)))
     }
 
+    pub(crate) fn is_answer(&self) -> bool {
+        self.line.as_ref().is_some_and(|line| line.answer)
+    }
+
     /// Whether there is something to show.
     pub fn is_shown(&self, now: f64) -> bool {
         self.line.as_ref().is_some_and(|line| now < line.until)

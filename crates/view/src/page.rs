@@ -1,5 +1,6 @@
 //! What of the page is open, apart from the run: tab, help, filter.
 
+use crate::embed::Controls;
 use crate::events::EventFilter;
 use crate::gantt::LaneOf;
 use crate::intent::{CutDirection, Intent, Tab};
@@ -13,6 +14,7 @@ pub struct PageState {
     tab: Tab,
     /// Whether the dock shows more than its tabs; nothing until the visitor decides.
     open: Option<bool>,
+    controls: Controls,
     help: bool,
     captions_off: bool,
     projector: bool,
@@ -30,9 +32,35 @@ impl PageState {
     /// The tab that is open on a page of this size; nothing while the dock is folded. Low pages keep it folded until
     /// the visitor opens it, and only narrow ones have a tab for the selection.
     pub fn open_tab(&self, page: Rect) -> Option<Tab> {
+        if self.controls != Controls::Full {
+            return (self.open == Some(true)).then_some(self.tab);
+        }
         let narrow = Width::of(page.width()) == Width::Narrow;
         let tab = if self.tab == Tab::Selected && !narrow { Tab::Charts } else { self.tab };
         self.open.unwrap_or(page.height() >= LOW).then_some(tab)
+    }
+
+    /// The tab that somebody has opened, even if it is folded now. A figure shows no other.
+    pub fn asked_tab(&self) -> Option<Tab> {
+        self.open.map(|_| self.tab)
+    }
+
+    /// The tab that was chosen: `Some(None)` if the dock was folded, nothing if that is left to the page's size.
+    pub fn dock(&self) -> Option<Option<Tab>> {
+        self.open.map(|open| open.then_some(self.tab))
+    }
+
+    pub fn set_dock(&mut self, dock: Option<Option<Tab>>) {
+        (self.open, self.tab) = (dock.map(|tab| tab.is_some()), dock.flatten().unwrap_or_default());
+    }
+
+    /// How much of the page is shown around the scene.
+    pub const fn controls(&self) -> Controls {
+        self.controls
+    }
+
+    pub const fn set_controls(&mut self, controls: Controls) {
+        self.controls = controls;
     }
 
     /// Whether keys and marks are shown.
@@ -128,7 +156,7 @@ impl PageState {
 
     /// Something was selected: a narrow page explains it in the sheet, since there is no room beside the scene.
     pub fn selected(&mut self, page: Rect) {
-        if Width::of(page.width()) == Width::Narrow {
+        if self.controls == Controls::Full && Width::of(page.width()) == Width::Narrow {
             self.apply(&Intent::OpenTab(Tab::Selected), page);
         }
     }
@@ -161,6 +189,18 @@ mod tests {
         page.selected(PHONE);
         assert_eq!(page.open_tab(PHONE), Some(Tab::Selected));
         assert_eq!(page.open_tab(DESK), Some(Tab::Charts), "after turning the phone there is an inspector");
+    }
+
+    #[test]
+    fn a_figure_has_a_tab_only_when_one_is_asked_for() {
+        let mut page = PageState::default();
+        page.set_controls(Controls::Minimal);
+        page.selected(PHONE);
+        assert_eq!((page.open_tab(DESK), page.asked_tab()), (None, None));
+        page.apply(&Intent::OpenTab(Tab::Queue), EMBED);
+        assert_eq!(page.open_tab(EMBED), Some(Tab::Queue));
+        page.apply(&Intent::ToggleDock, EMBED);
+        assert_eq!((page.open_tab(EMBED), page.asked_tab()), (None, Some(Tab::Queue)));
     }
 
     #[test]

@@ -137,7 +137,10 @@ pub fn places(page: Rect, Contents { tab, inspecting, lab }: Contents) -> PanelL
     .min(room - shown);
     let top = Rect { bottom: page.top + bar, ..page };
     let tape = Rect { top: page.bottom - TAPE, ..page };
-    let dock = Rect { top: tape.top - shown, bottom: tape.top, ..page };
+    // On a low page a lab's card needs the whole height, and the open dock stands beside it.
+    let beside = lab && has_card && tab.is_some() && page.height() < LOW;
+    let left = page.left + if beside { CARD + 2.0 * MARGIN } else { 0.0 };
+    let dock = Rect { left, top: tape.top - shown, bottom: tape.top, ..page };
     let between = Rect { top: top.bottom, bottom: dock.top, ..page };
     let inner = between.shrunk(MARGIN);
     let inspector = Rect { left: inner.right - INSPECTOR, ..inner };
@@ -153,7 +156,11 @@ pub fn places(page: Rect, Contents { tab, inspecting, lab }: Contents) -> PanelL
         dock,
         tabs,
         tape,
-        card: has_card.then_some(Rect { right: inner.left + CARD, ..inner }),
+        card: has_card.then_some(Rect {
+            right: inner.left + CARD,
+            bottom: if beside { tape.top - MARGIN } else { inner.bottom },
+            ..inner
+        }),
         summary: Rect {
             right: inner.right.min(inner.left + if width == Width::Wide { CARD } else { SUMMARY }),
             ..inner

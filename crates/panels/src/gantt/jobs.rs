@@ -12,6 +12,7 @@ use super::{Scale, backfilled_mark, block, span_of, told, words_on};
 use crate::charts::time_of;
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
+use crate::overflow::note_overflow;
 use crate::ui_colours::UiColours;
 use crate::widgets::{has_keys, medium_font};
 
@@ -56,6 +57,7 @@ pub(super) fn lanes_ui(
                 response.on_hover_ui_at_pointer(|ui| drop(ui.label(about(&lane))));
             }
         });
+        note_overflow(ui, &shown);
         let scrolled = (shown.state.offset.y - at_now).abs() > 0.5;
         if scrolled && !held {
             ui.data_mut(|data| data.insert_temp(id, true));

@@ -18,14 +18,20 @@ use crate::widgets::{has_keys, icon_button, medium_font, muted, rule, small, str
 /// The width of a column of figures, where there are two.
 const COLUMN: f32 = 58.0;
 
-/// The step, in place of the page's card.
-pub fn lab_ui(ui: &mut Ui, view: &LabView, baseline: Option<&BaselineView>, out: &mut Outbox) {
+/// The step, in place of the page's card. A figure is there for its lab, so in one it can't be left.
+pub fn lab_ui(
+    ui: &mut Ui,
+    view: &LabView,
+    baseline: Option<&BaselineView>,
+    in_figure: bool,
+    out: &mut Outbox,
+) {
     group(ui, || "Lab".to_owned());
     // On a low page, a tuning's button would be below the edge.
-    let is_tight = !view.settings.is_empty() && ui.ctx().content_rect().height() < LOW;
+    let is_tight = !view.settings.is_empty() && (in_figure || ui.ctx().content_rect().height() < LOW);
     ui.spacing_mut().item_spacing = vec2(6.0, if is_tight { 3.0 } else { 7.0 });
     let hands_on_focus = begin_step(ui, view);
-    header(ui, view, out);
+    header(ui, view, in_figure, out);
     if let Some((words, back)) = &view.note {
         well(ui, &mut |ui| {
             ui.label(*words);
@@ -97,10 +103,11 @@ fn begin_step(ui: &Ui, view: &LabView) -> bool {
     had_focus
 }
 
-fn header(ui: &mut Ui, view: &LabView, out: &mut Outbox) {
-    ui.horizontal(|ui| {
+fn header(ui: &mut Ui, view: &LabView, in_figure: bool, out: &mut Outbox) {
+    let height = if in_figure { 20.0 } else { ui.spacing().interact_size.y };
+    ui.allocate_ui(vec2(ui.available_width(), height), |ui| {
         ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
-            if icon_button(ui, Icon::Close, false, "Leave the lab").clicked() {
+            if !in_figure && icon_button(ui, Icon::Close, false, "Leave the lab").clicked() {
                 out.send(Intent::Lab(LabIntent::Leave));
             }
             if view.can_go_back && ui.link("Back").named(|| "Back a step".into()).clicked() {

@@ -11,6 +11,7 @@ use switchyard_view::words::{grouped, span};
 use super::{ROW, words};
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
+use crate::overflow::note_overflow;
 use crate::ui_colours::UiColours;
 use crate::widgets::{small, strong, swatch};
 
@@ -45,7 +46,7 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, width: f32, out: &mut Out
     }
     let units = |tally: &Tally| if by_gpus { tally.gpus } else { tally.cpus };
     let all = view.groups().iter().map(|group| units(&group.tally)).sum::<u64>().max(1);
-    table
+    let list = table
         .header(ROW, |mut row| {
             for head in heads {
                 row.col(|ui| drop(ui.label(small(ui, head))));
@@ -85,6 +86,7 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, width: f32, out: &mut Out
                 }
             });
         });
+    note_overflow(ui, &list);
 }
 
 /// A bar as long as this share of the room.

@@ -17,6 +17,7 @@ use switchyard_view::words::{grouped, shape_short, span};
 use crate::access::Accessible;
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
+use crate::overflow::note_overflow;
 use crate::ui_colours::UiColours;
 pub(crate) use groups::filter_ui;
 
@@ -104,7 +105,7 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
     if wide {
         table = table.column(exact(AXIS));
     }
-    table
+    let list = table
         .header(ROW, |mut row| {
             for head in heads {
                 row.col(|ui| head_ui(ui, head, view.sort, out));
@@ -129,6 +130,7 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
                 }
             });
         });
+    note_overflow(ui, &list);
 }
 
 fn words(row: &mut egui_extras::TableRow<'_, '_>, words: RichText) {
@@ -255,7 +257,7 @@ fn slices(ui: &mut Ui, job: &QueueRow) {
 /// Two lines for each job.
 fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox) {
     ui.spacing_mut().item_spacing.y = 0.0;
-    ScrollArea::vertical().auto_shrink(false).show_rows(ui, TALL_ROW, view.len(), |ui, range| {
+    let list = ScrollArea::vertical().auto_shrink(false).show_rows(ui, TALL_ROW, view.len(), |ui, range| {
         for job in view.rows(range) {
             let thing = Thing::Job(job.spec.id);
             let (rect, response) =
@@ -290,4 +292,5 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
             }
         }
     });
+    note_overflow(ui, &list);
 }

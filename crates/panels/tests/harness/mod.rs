@@ -7,6 +7,7 @@ use switchyard_panels::{Outbox, PageView, SetUp, TabView, Theme, Toast, page_ui}
 use switchyard_sim::{Scenario, World};
 use switchyard_view::accounts::Accounts;
 use switchyard_view::card::CardView;
+use switchyard_view::embed::Surroundings;
 use switchyard_view::gantt::LaneOf;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::intent::{Intent, Tab};
@@ -113,7 +114,7 @@ pub(crate) fn page(world: World, size: (f32, f32), open: Open) -> Harness<'stati
     };
     let draw = |ui: &mut egui::Ui, shown: &mut Shown| {
         let ctx = ui.ctx().clone();
-        if !shown.set.follow(&ctx, shown.theme) {
+        if !shown.set.follow(&ctx, shown.theme, Surroundings::default()) {
             ctx.request_repaint();
             return;
         }

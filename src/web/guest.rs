@@ -1,0 +1,105 @@
+//! The page in its surroundings (`web/shell/guest.mjs`): follows options and preferences, and leaves a host what is the host's.
+
+use bevy::prelude::*;
+use bevy::window::PrimaryWindow;
+use bevy::winit::WinitSettings;
+use bevy_egui::{EguiContext, EguiPostUpdateSet};
+use switchyard_panels::embed::Enlarge;
+use switchyard_panels::{Theme, take_overflows};
+use switchyard_view::embed::Surroundings;
+use switchyard_view::intent::Intent;
+use wasm_bindgen::prelude::*;
+
+use crate::app::{AppSystems, InSight};
+use crate::driver::{IntentMessage, Simulation};
+use crate::labs::Labs;
+use crate::panels::Page;
+use crate::scene::ReducedMotion;
+use crate::theme::Look;
+
+#[wasm_bindgen(js_namespace = ["switchyardShell", "guest"])]
+extern "C" {
+    fn surroundings() -> u8;
+
+    fn claim(lists: &[f32], has_pen: bool);
+
+    /// Gives the keys back to the host.
+    pub(crate) fn leave();
+
+    #[wasm_bindgen(js_name = toggleFullScreen)]
+    fn toggle_full_screen();
+
+    #[wasm_bindgen(js_name = openFullPage)]
+    fn open_full_page();
+}
+
+/// The surroundings in this frame.
+#[derive(Resource, Default, PartialEq)]
+pub(crate) struct Around(pub(crate) Surroundings);
+
+pub(super) fn plugin(app: &mut App) {
+    if Surroundings::from_bits(surroundings()).framed {
+        // Without the focus Bevy would go by a timer, which does not stop out of view.
+        app.insert_resource(WinitSettings::continuous());
+    }
+    app.init_resource::<Around>().add_systems(PreStartup, follow).add_systems(First, follow);
+    app.add_systems(Update, hold_autoplay.after(AppSystems::Decide).before(AppSystems::Simulate));
+    app.add_systems(PostUpdate, tell_claims.in_set(EguiPostUpdateSet::PostProcessOutput));
+}
+
+pub(crate) fn enlarge(how: Enlarge) {
+    match how {
+        Enlarge::ToggleFullScreen => toggle_full_screen(),
+        Enlarge::OpenFullPage => open_full_page(),
+    }
+}
+
+fn follow(
+    mut around: ResMut<Around>,
+    mut look: ResMut<Look>,
+    mut reduced: ResMut<ReducedMotion>,
+    mut seen: ResMut<InSight>,
+    mut page: ResMut<Page>,
+) {
+    let now = Surroundings::from_bits(surroundings());
+    let Some(Around(before)) = around.replace_if_neq(Around(now)) else { return };
+    // The visitor's own choice of a theme stands until the surroundings change theirs.
+    if now.light != before.light {
+        look.0 = if now.light { Theme::Light } else { Theme::Dark };
+    }
+    (reduced.0, seen.0) = (now.reduced_motion, now.in_sight);
+    page.0.set_controls(now.controls);
+}
+
+/// Under reduced motion a framed page plays only once somebody asks for it. A lab plays only after a press anyway.
+fn hold_autoplay(
+    around: Res<Around>,
+    labs: Res<Labs>,
+    mut intents: MessageReader<IntentMessage>,
+    mut simulation: ResMut<Simulation>,
+    mut was_asked: Local<bool>,
+) {
+    let holds = around.0.framed && around.0.reduced_motion;
+    let asks =
+        intents.read().filter(|intent| matches!(intent.0, Intent::Play | Intent::PlayPause)).count() > 0;
+    *was_asked = holds && (*was_asked || asks);
+    let has_arrived = simulation.playback.seek.is_none_or(|at| at <= simulation.world().now());
+    if holds && !*was_asked && has_arrived && simulation.playback.stop_at.is_none() && labs.view().is_none() {
+        simulation.playback.playing = false;
+    }
+}
+
+fn tell_claims(
+    mut context: Single<&mut EguiContext>,
+    window: Single<&Window, With<PrimaryWindow>>,
+    page: Res<Page>,
+    mut told: Local<(Vec<f32>, bool)>,
+) {
+    let scale = window.scale_factor() / window.resolution.base_scale_factor();
+    let lists = take_overflows(context.get_mut()).into_iter().map(|length| length * scale);
+    let claims = (lists.collect(), page.0.pen().is_some());
+    if *told != claims {
+        *told = claims;
+        claim(&told.0, told.1);
+    }
+}

@@ -1,0 +1,73 @@
+// What the app asks of its surroundings (src/web/guest.rs): options, the visitor's preferences, and ways out of a frame.
+
+import { element } from './elements.mjs';
+import { shareGestures } from './gestures.mjs';
+import { tell } from './messages.mjs';
+import { notify } from './notice.mjs';
+import { followOptions, options } from './options.mjs';
+import { stayedInSight, stopOutOfSight } from './sight.mjs';
+
+export { claim } from './claims.mjs';
+
+const root = document.documentElement;
+const light = matchMedia('(prefers-color-scheme: light)');
+const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+
+/** One bit for each member of `Surroundings` in crates/view/src/embed.rs, from the lowest. Asked once a frame. */
+export function surroundings() {
+  return [
+    options.controls === 'minimal',
+    options.controls === 'none',
+    options.framed,
+    root.dataset.theme === 'light',
+    reducedMotion.matches,
+    stayedInSight(),
+    document.fullscreenEnabled,
+    document.fullscreenElement,
+  ].reduce((bits, isSet, place) => (isSet ? bits | (1 << place) : bits), 0);
+}
+
+/** Gives the keys back to the host. */
+export function leave() {
+  // After the app's frame, which must not be entered again by an event.
+  queueMicrotask(() => {
+    if (!document.hasFocus()) return;
+    if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+    window.parent.focus();
+    tell('leave');
+  });
+}
+
+export function toggleFullScreen() {
+  const change = document.fullscreenElement ? document.exitFullscreen() : root.requestFullscreen();
+  change.catch(() => notify('The browser did not allow full screen.'));
+}
+
+/** Opens what is shown in a new tab, with all controls. */
+export function openFullPage() {
+  queueMicrotask(() => {
+    const address = new URL(location.href);
+    address.search = options.theme === 'auto' ? '' : `theme=${options.theme}`;
+    address.hash = window.wasmBindings.switchyard_link();
+    if (!window.open(address)) notify('No new tab may be opened from here. Copy this address:', address.href);
+  });
+}
+
+/** @param {HTMLCanvasElement} canvas */
+export function settleIn(canvas) {
+  const showOptions = () => {
+    const preferred = light.matches ? 'light' : 'dark';
+    root.dataset.theme = options.theme === 'auto' ? preferred : options.theme;
+    root.dataset.controls = options.controls;
+  };
+  followOptions(showOptions);
+  light.addEventListener('change', showOptions);
+  if (!options.framed) return;
+  root.dataset.framed = '';
+  // bevy_egui adds a field with `autofocus`, which browsers follow or complain of.
+  Object.defineProperty(HTMLInputElement.prototype, 'autofocus', { get: () => false, set() {} });
+  canvas.addEventListener('pointerdown', () => root.toggleAttribute('data-pointer', true));
+  addEventListener('keyup', ({ key }) => key === 'Tab' && root.removeAttribute('data-pointer'), true);
+  stopOutOfSight(element('stage'));
+  shareGestures(canvas);
+}
