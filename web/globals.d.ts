@@ -10,12 +10,17 @@ interface Window {
     switchyard_state(): string;
     switchyard_run(): string;
     switchyard_report(): string;
+    switchyard_link(): string;
+    switchyard_open_link(fragment: string): string | undefined;
     /** Internal: between src/access and web/shell/controls.mjs. */
     switchyard_control(action: 'click' | 'focus' | 'blur' | 'number' | 'text' | 'reveal', id: string, value: string): void;
   };
   switchyardShell: {
     fail: typeof import('./shell/failure.mjs').fail;
+    guest: typeof import('./shell/guest.mjs');
     loading: typeof import('./shell/loading.mjs');
+    link: typeof import('./shell/link.mjs');
+    messages: typeof import('./shell/messages.mjs');
     mayStart(): boolean;
     pickFile(): void;
     save: typeof import('./shell/save.mjs');

@@ -86,7 +86,7 @@ pub fn switchyard_state() -> String {
 
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, take_intents.in_set(AppSystems::Input));
-    app.add_systems(Update, (say_ready, publish).after(AppSystems::Publish));
+    app.add_systems(Update, publish.after(AppSystems::Publish));
     app.init_resource::<StateExtras>();
 }
 
@@ -111,21 +111,6 @@ fn take_intents(
     }
     let playback = &mut simulation.playback;
     (playback.stop_at, playback.seek) = (stop_at.unwrap_or(playback.stop_at), seek.unwrap_or(playback.seek));
-}
-
-/// Frames until the picture has certainly been drawn once.
-const FRAMES_UNTIL_READY: u32 = 3;
-
-fn say_ready(mut frames: Local<u32>) {
-    if *frames > FRAMES_UNTIL_READY {
-        return;
-    }
-    *frames += 1;
-    if *frames == FRAMES_UNTIL_READY
-        && let Some(root) = web_sys::window().and_then(|window| window.document()?.document_element())
-    {
-        drop(root.set_attribute("data-ready", "1"));
-    }
 }
 
 #[derive(Serialize)]

@@ -1,0 +1,90 @@
+//! A host's request as the page's script hands it over, and whether this run can carry it out.
+
+use switchyard_model::SimTime;
+use switchyard_sim::{Command, World};
+
+use crate::intent::Intent;
+use crate::intent_error::IntentError;
+use crate::policy::policy_wanted;
+use crate::resolve::{Action, Situation, resolve};
+use crate::selection;
+use crate::switch::backfill_wanted;
+
+/// What is to be done before the host is answered.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Request<'a> {
+    /// Nothing.
+    State,
+    Seek(SimTime),
+    /// Open the link with this fragment.
+    Open(&'a str),
+    Act(Intent),
+}
+
+/// The payload of an `error`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Refusal {
+    pub code: &'static str,
+    pub message: String,
+}
+
+impl<'a> Request<'a> {
+    /// Reads `state`, `seek MICROSECONDS`, `open FRAGMENT` or `act INTENT`. `world` is none if the run is private.
+    ///
+    /// # Errors
+    /// When the driver or the world would refuse it.
+    pub fn admit(line: &'a str, world: Option<&World>) -> Result<Self, Refusal> {
+        let refusal = |code, message: &str| Refusal { code, message: message.to_owned() };
+        let request = Self::read(line)
+            .ok_or_else(|| refusal("invalid", "The request holds text that can't be read."))?;
+        match (&request, world) {
+            (
+                Self::State | Self::Open(_) | Self::Act(Intent::Play | Intent::Pause | Intent::SetSpeed(_)),
+                _,
+            )
+            | (Self::Seek(_), Some(_)) => Ok(request),
+            // Even a refusal would tell which jobs and nodes the file has.
+            (_, None) => {
+                Err(refusal("private", "The run comes from a file of the visitor's; setState replaces it."))
+            }
+            (Self::Act(intent), Some(world)) if stands(intent, world) => Ok(Self::State),
+            (Self::Act(intent), Some(world)) => match dry_run(intent, world) {
+                Ok(()) => Ok(request),
+                Err(error) => Err(refusal("refused", &error.to_string())),
+            },
+        }
+    }
+
+    fn read(line: &'a str) -> Option<Self> {
+        match line.split_once(' ').unwrap_or((line, "")) {
+            ("state", _) => Some(Self::State),
+            ("seek", micros) => Some(Self::Seek(SimTime::from_micros(micros.parse().ok()?))),
+            ("open", link) => Some(Self::Open(link.trim_start_matches('#'))),
+            ("act", intent) => serde_json::from_str(intent).ok().map(Self::Act),
+            _ => None,
+        }
+    }
+}
+
+fn stands(intent: &Intent, world: &World) -> bool {
+    match intent {
+        Intent::SetPolicy(name) => *name == policy_wanted(world),
+        Intent::Do(Command::SetBackfill(on)) => *on == backfill_wanted(world),
+        _ => false,
+    }
+}
+
+/// On a copy, so that a refusal goes to the host and not to the visitor, who did not ask.
+fn dry_run(intent: &Intent, world: &World) -> Result<(), IntentError> {
+    if let Intent::Select(thing) = intent {
+        selection::only(world, *thing)?;
+    }
+    let situation = Situation { world, selection: &[], playing: false, speed: 1.0 };
+    if let Some(Action::Apply(commands)) = resolve(intent, &situation)? {
+        let mut copy = world.clone();
+        for command in commands {
+            copy.apply(command)?;
+        }
+    }
+    Ok(())
+}
