@@ -7,6 +7,8 @@ pub(crate) mod pointer;
 use bevy::prelude::*;
 use switchyard_view::layout::sight;
 
+pub(crate) use orbit::Orbit;
+
 /// How the scene falls onto the canvas in this frame.
 #[derive(Resource, Deref, Clone, Copy, PartialEq)]
 pub(crate) struct Sight(sight::Sight);
@@ -35,6 +37,8 @@ pub(crate) enum LookAt {
     /// The whole yard.
     Home,
     Thing(switchyard_view::scene_state::Thing),
+    /// Where a link has it, at once.
+    Linked(switchyard_view::link::Camera),
 }
 
 pub(crate) fn plugin(app: &mut App) {

@@ -8,7 +8,8 @@ use switchyard_view::layout::measures::RACK_RADIUS;
 use switchyard_view::layout::pick::view_of;
 use switchyard_view::layout::racks::{rack_places, row_radius};
 use switchyard_view::layout::sight;
-use switchyard_view::scene_state::SceneState;
+use switchyard_view::link::Camera;
+use switchyard_view::scene_state::{SceneState, Thing};
 
 use super::{CloseUp, FreeRect, LookAt, Sight};
 use crate::app::AppSystems;
@@ -39,7 +40,7 @@ pub(super) fn plugin(app: &mut App) {
 
 /// Where the camera is and where it wants to be.
 #[derive(Resource, Debug)]
-pub(super) struct Orbit {
+pub(crate) struct Orbit {
     now: View,
     goal: View,
     glide: Option<Glide>,
@@ -49,6 +50,8 @@ pub(super) struct Orbit {
     untouched: bool,
     swing: f32,
     fitted: Option<Fitted>,
+    /// What a link has named: it is kept in view as the panels settle, until the camera is moved.
+    linked: Option<Thing>,
 }
 
 #[derive(Debug)]
@@ -75,11 +78,39 @@ impl Default for Orbit {
             pitch_deg: home::HOME_PITCH_DEG,
             distance: 28.4,
         };
-        Self { now: view, goal: view, glide: None, at_home: true, untouched: true, swing: 0.0, fitted: None }
+        Self {
+            now: view,
+            goal: view,
+            glide: None,
+            at_home: true,
+            untouched: true,
+            swing: 0.0,
+            fitted: None,
+            linked: None,
+        }
     }
 }
 
 impl Orbit {
+    /// The camera for a link. One that keeps something in view fits the receiver's screen, too.
+    pub(crate) fn for_link(&self) -> Camera {
+        self.linked.map_or(if self.at_home { Camera::Home } else { Camera::At(self.goal) }, Camera::On)
+    }
+
+    fn take_link(&mut self, camera: Camera) {
+        (self.at_home, self.linked, self.fitted, self.glide) = (true, None, None, None);
+        self.untouched &= camera == Camera::Home;
+        match camera {
+            Camera::Home => {}
+            Camera::On(thing) => self.linked = Some(thing),
+            Camera::At(view) => {
+                (self.goal, self.at_home) = (view, false);
+                self.keep_within();
+                self.now = self.goal;
+            }
+        }
+    }
+
     /// Turns by degrees.
     pub(super) fn turn(&mut self, yaw_deg: f32, pitch_deg: f32) {
         self.take();
@@ -111,7 +142,7 @@ impl Orbit {
         if self.glide.take().is_some() || self.untouched {
             self.goal = self.now;
         }
-        self.at_home = false;
+        (self.at_home, self.linked) = (false, None);
         self.untouched = false;
     }
 
@@ -164,7 +195,9 @@ fn steer(
     let is_known = free.0.is_some() && fitted.racks + fitted.replicas > 0;
     if orbit.at_home && orbit.fitted != Some(fitted) && is_known {
         let fit = if close_up.0 { home::control_plane } else { home::home };
-        let view = fit(&scene.0, size, canvas.y);
+        let whole = fit(&scene.0, size, canvas.y);
+        let linked = orbit.linked.and_then(|thing| view_of(&scene.0, thing));
+        let view = linked.map_or(whole, |bounds| home::frame(&bounds, &whole, size, canvas.y));
         if orbit.fitted.is_some_and(|old| old.close_up != close_up.0) {
             orbit.send(view);
         }
@@ -181,16 +214,17 @@ fn steer(
     }
     for request in requests.read() {
         match request {
+            LookAt::Linked(camera) => orbit.take_link(*camera),
             LookAt::Home => {
                 orbit.send(home::home(&scene.0, size, canvas.y));
-                orbit.at_home = true;
+                (orbit.at_home, orbit.linked) = (true, None);
                 orbit.fitted = Some(fitted);
             }
             LookAt::Thing(thing) => {
                 if let Some(bounds) = view_of(&scene.0, *thing) {
                     let now = orbit.goal;
                     orbit.send(home::frame(&bounds, &now, size, canvas.y));
-                    orbit.at_home = false;
+                    (orbit.at_home, orbit.linked) = (false, None);
                 }
             }
         }

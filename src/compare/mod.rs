@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use switchyard_view::announce::Topic;
 use switchyard_view::compare::{CompareState, CompareView, Effect, Reply, Request, Runner, Stage, Subject};
 use switchyard_view::intent::{FleetChoice, Intent};
+use switchyard_view::link::Compared;
 use switchyard_view::run_source::RunSource;
 use switchyard_view::scene_state::Thing;
 
@@ -43,6 +44,8 @@ pub(crate) struct Comparison {
     followed: Option<(u64, Option<usize>)>,
     /// To be selected once the run that was asked for has started.
     to_select: Option<Thing>,
+    /// To be set up once the tab follows the link's run.
+    linked: Option<Compared>,
 }
 
 #[derive(SystemParam)]
@@ -55,6 +58,14 @@ struct Outputs<'w> {
 impl Comparison {
     pub(crate) fn view(&self) -> Arc<CompareView> {
         Arc::clone(&self.view)
+    }
+
+    pub(crate) fn compared(&self, is_open: bool) -> Option<Compared> {
+        self.state.compared(is_open)
+    }
+
+    pub(crate) fn take_link(&mut self, linked: Option<Compared>) {
+        *self = Comparison { linked, ..default() };
     }
 
     fn carry_out(&mut self, effect: Option<Effect>, out: &mut Outputs) {
@@ -106,6 +117,8 @@ fn update(
         comparison.followed = now;
         let dropped = imported_source(&simulation, FleetChoice::Derived).ok();
         comparison.state.follow(&simulation.source, dropped.as_ref());
+        let effect = comparison.linked.take().and_then(|linked| comparison.state.restore(linked));
+        comparison.carry_out(effect, &mut out);
     }
     for IntentMessage(intent) in intents.read() {
         let Intent::Compare(intent) = intent else { continue };

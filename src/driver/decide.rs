@@ -50,6 +50,10 @@ fn carry_out(
         new_run::replace(simulation, next, selected);
         return Ok(());
     }
+    // The visitor's hand on the clock ends a long way to a host's moment.
+    if matches!(intent, Intent::PlayPause | Intent::Seek { .. } | Intent::RunTo(_) | Intent::GoLive) {
+        simulation.playback.goal = None;
+    }
     let world = simulation.world();
     match intent {
         Intent::Select(thing) => selected.0 = selection::only(world, *thing)?,

@@ -1,11 +1,14 @@
 //! Files that the visitor drops or picks: bytes come in from the page between two frames, and are read in the next.
 
 use std::cell::RefCell;
+use std::sync::Arc;
 
 use bevy::prelude::*;
 use switchyard_sim::Scenario;
 use switchyard_view::import::Import;
 use switchyard_view::intent::{Intent, Tab};
+use switchyard_view::lab::Lab;
+use switchyard_view::link::{Base, Files, checksum};
 use switchyard_view::run_source::TraceFile;
 use switchyard_view::scenario_file;
 use switchyard_view::slurm_conf::SlurmConfImport;
@@ -17,6 +20,27 @@ use crate::scene::Selected;
 
 thread_local! {
     static OFFERED: RefCell<Vec<(String, Vec<u8>)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// What links need to know of the files that were dropped.
+#[derive(Default)]
+pub(crate) struct Dropped {
+    pub(crate) count: u32,
+    /// The checksum of the last `slurm.conf`.
+    slurm_conf: u32,
+    /// The last scenario, with its checksum.
+    scenario: Option<(u32, Scenario)>,
+}
+
+impl Simulation {
+    pub(crate) fn files<'a>(&'a self, lab: Option<&'a (Base, Arc<Lab>)>) -> Files<'a> {
+        Files {
+            trace: self.trace.as_ref(),
+            slurm_conf: self.slurm_conf.as_ref().map(|conf| (self.dropped.slurm_conf, conf)),
+            scenario: self.dropped.scenario.as_ref(),
+            lab,
+        }
+    }
 }
 
 /// Takes a file from the page.
@@ -38,6 +62,10 @@ pub(super) fn take_files(
         }
         let read = scenario_file::read(&file, &bytes);
         let is_scenario = read.is_some();
+        simulation.dropped.count += 1;
+        if let Some(Ok(read)) = &read {
+            simulation.dropped.scenario = Some((checksum(&bytes), read.clone()));
+        }
         match read {
             Some(read) => *scenario = read.map_err(|why| notices.write(Notice(why))).ok(),
             None => take_file(file, &bytes, &mut simulation, &mut notices),
@@ -71,6 +99,7 @@ fn take_file(file: String, bytes: &[u8], simulation: &mut Simulation, notices: &
                 notices.write(Notice(slurm_conf.news()));
                 simulation.import = simulation.import.take().map(|import| import.beside(&slurm_conf));
                 simulation.slurm_conf = Some(slurm_conf);
+                simulation.dropped.slurm_conf = checksum(bytes);
             }
             Err(why) => drop(notices.write(Notice(why))),
         }

@@ -4,6 +4,7 @@ mod check_cost;
 mod decide;
 mod frame;
 mod intake;
+mod memory;
 mod new_run;
 mod playback;
 mod swap;
@@ -17,6 +18,7 @@ use switchyard_view::import::Import;
 use switchyard_view::intent::Intent;
 use switchyard_view::intent_error::IntentError;
 use switchyard_view::layout::racks::has_far_racks;
+use switchyard_view::link::LAST_MOMENT;
 use switchyard_view::run_source::{RunSource, TraceFile};
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::slurm_conf::SlurmConfImport;
@@ -25,6 +27,7 @@ use switchyard_view::timeline::Timeline;
 
 pub(crate) use check_cost::CheckCost;
 pub(crate) use intake::offer_file;
+pub(crate) use memory::MemoryWatch;
 pub(crate) use new_run::imported_source;
 pub(crate) use playback::Playback;
 
@@ -60,6 +63,10 @@ pub(crate) struct Simulation {
     pub(crate) source: RunSource,
     /// Whether that is a scenario file that was dropped.
     pub(crate) is_scenario_file: bool,
+    /// Whether it only stands in, unseen and unsimulated, while the page's first link opens.
+    pub(crate) is_placeholder: bool,
+    /// Whether a link described it.
+    is_linked: bool,
     /// The moment at which it was first shown.
     opened_at: SimTime,
     /// The courses that changed places last.
@@ -74,6 +81,7 @@ pub(crate) struct Simulation {
     pub(crate) trace: Option<TraceFile>,
     /// The last `slurm.conf` that was dropped.
     pub(crate) slurm_conf: Option<SlurmConfImport>,
+    pub(crate) dropped: intake::Dropped,
     /// What the picture needs to remember.
     pub(crate) scene_builder: SceneBuilder,
 }
@@ -81,10 +89,17 @@ pub(crate) struct Simulation {
 impl Simulation {
     fn new(source: RunSource) -> Result<Self, IntentError> {
         let world = source.world().map_err(IntentError::CannotRun)?;
-        let scene_builder = SceneBuilder::new(world.jobs());
-        Ok(Simulation {
-            opened_at: world.now(),
-            time: Timeline::new(world),
+        Ok(Self::of(source, Timeline::new(world)))
+    }
+
+    fn of(source: RunSource, time: Timeline) -> Self {
+        let scene_builder = SceneBuilder::new(time.history().at(SimTime::ZERO).jobs());
+        Simulation {
+            opened_at: time.world().now(),
+            time,
+            is_placeholder: false,
+            is_linked: false,
+            dropped: default(),
             run: 0,
             is_scenario_file: false,
             swap: None,
@@ -95,7 +110,12 @@ impl Simulation {
             import: None,
             slurm_conf: None,
             scene_builder,
-        })
+        }
+    }
+
+    /// Goes to any moment, back or forward, over as many frames as that takes. Time then passes or stands as before.
+    pub(crate) fn go_to(&mut self, at: SimTime) {
+        self.playback.go_to(at.min(LAST_MOMENT));
     }
 
     /// The world at the moment that is shown.
@@ -147,6 +167,7 @@ fn update_scene(
     mut scene: ResMut<CurrentScene>,
     mut settled: Local<Option<Source>>,
     mut frames: Local<u32>,
+    mut shown_run: Local<u64>,
 ) {
     let Simulation { time, playback, scene_builder, run, .. } = &mut *simulation;
     let (world, messages) = (time.world(), playback.shows_messages());
@@ -164,7 +185,9 @@ fn update_scene(
     }
     *frames = frames.wrapping_add(1);
     let seldom = has_far_racks(world.fleet().racks().len()) || playback.pace > FAST;
-    if seldom && playback.playing && !messages && !frames.is_multiple_of(SELDOM) {
+    // A link's camera looks for its thing in the first picture of the run.
+    let is_new = std::mem::replace(&mut *shown_run, *run) != *run;
+    if seldom && !is_new && playback.playing && !messages && !frames.is_multiple_of(SELDOM) {
         return;
     }
     let now = scene_builder.scene(world, messages);

@@ -3,14 +3,16 @@
 use std::sync::Arc;
 
 use bevy::prelude::*;
-use switchyard_model::{FleetSpec, SimTime};
-use switchyard_sim::{Command, Scenario, WorkloadSource};
+use switchyard_model::SimTime;
+use switchyard_sim::Command;
 use switchyard_view::intent::{FleetChoice, Intent};
 use switchyard_view::intent_error::IntentError;
 use switchyard_view::kept_run::KeptRun;
+use switchyard_view::lab::Session;
+use switchyard_view::link::Opening;
 use switchyard_view::run_source::{JobSource, RunSource};
 use switchyard_view::scenario_file;
-use switchyard_view::sizes::{FIRST_MOMENT, FIRST_SEED, page_scenario};
+use switchyard_view::sizes::{FIRST_MOMENT, FIRST_SEED};
 use switchyard_view::summary::RunSummary;
 
 use super::{Notice, Simulation, StartRun};
@@ -19,9 +21,35 @@ use crate::scene::Selected;
 /// The run that a visitor arrives at: its first picture already has a queue.
 pub(super) fn first() -> Result<Simulation, IntentError> {
     let mut first = Simulation::new(RunSource::yard(None, FIRST_SEED))?;
-    first.time.run_until(FIRST_MOMENT, u64::MAX, 0.0);
-    first.opened_at = FIRST_MOMENT;
+    if crate::link::open_first() {
+        (first.is_placeholder, first.playback.playing) = (true, false);
+    } else {
+        first.become_first_screen();
+    }
     Ok(first)
+}
+
+impl Simulation {
+    pub(crate) fn become_first_screen(&mut self) {
+        self.time.run_until(FIRST_MOMENT, u64::MAX, 0.0);
+        (self.opened_at, self.is_placeholder, self.playback.playing) = (FIRST_MOMENT, false, true);
+    }
+
+    /// Shows the run of a link, and hands its lab on.
+    pub(crate) fn take_link(&mut self, opening: Opening, selected: &mut Selected) -> Option<Session> {
+        let ((speed, playing, stop_at), selection) = (opening.playback(), opening.selection());
+        let mut next = Simulation::of(opening.source, opening.time);
+        (next.swap, next.opened_at, next.is_linked) = (opening.swap, opening.start, true);
+        if opening.link.origin.is_scenario() && opening.session.is_none() {
+            next.is_scenario_file = true;
+            next.playback.end = scenario_file::end(&next.source.scenario, next.world());
+        }
+        (next.playback.playing, next.playback.stop_at) = (playing, stop_at);
+        replace(self, next, selected);
+        self.playback.set_speed(speed);
+        selected.0 = selection;
+        opening.session
+    }
 }
 
 pub(super) fn start(
@@ -51,7 +79,12 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
             Simulation::new(imported_source(current, *fleet)?)?
         }
         Intent::RunAgain { seed, backfill } => again(current, *seed, *backfill)?,
-        Intent::SameStartAgain if current.is_scenario_file => scenario_file(current.source.clone())?,
+        Intent::SameStartAgain if current.is_scenario_file => {
+            let mut next = scenario_file(current.source.clone())?;
+            next.opened_at = current.opened_at;
+            next.playback.hurry_to(next.opened_at, false);
+            next
+        }
         Intent::SameStartAgain => {
             let paused = !current.playback.playing && !current.playback.ended;
             open(source_again(current, current.source.scenario.seed), current.opened_at, paused)?
@@ -66,6 +99,10 @@ pub(super) fn replace(current: &mut Simulation, mut next: Simulation, selected: 
     next.playback.set_speed(current.playback.speed);
     next.slurm_conf = current.slurm_conf.take();
     next.trace = current.trace.take();
+    next.dropped = std::mem::take(&mut current.dropped);
+    next.is_linked |= current.is_linked
+        && next.is_scenario_file
+        && next.source.scenario.name == current.source.scenario.name;
     next.scene_builder.colour_by(current.scene_builder.job_colours().by);
     next.time.set_bound(current.time.bound());
     *current = next;
@@ -100,20 +137,7 @@ fn kept(run: &KeptRun) -> Result<Simulation, IntentError> {
 /// A run of the last trace that was read.
 pub(crate) fn imported_source(current: &Simulation, fleet: FleetChoice) -> Result<RunSource, IntentError> {
     let file = current.trace.clone().ok_or(IntentError::NothingImported)?;
-    let slurm_conf = current.slurm_conf.as_ref().filter(|_| fleet == FleetChoice::Described);
-    let usual = page_scenario(current.world().seed());
-    let scenario = Scenario {
-        fleet: match slurm_conf {
-            Some(slurm_conf) => Some(slurm_conf.fleet.clone()),
-            None => (fleet == FleetChoice::Yard).then(FleetSpec::yard),
-        },
-        policy: slurm_conf.map_or(usual.policy, |slurm_conf| Arc::clone(&slurm_conf.policy.name)),
-        policies: slurm_conf.map(|slurm_conf| slurm_conf.policy.clone()).into_iter().collect(),
-        name: Arc::clone(&file.name),
-        workload: WorkloadSource::Trace { file: Arc::clone(&file.name), as_is: slurm_conf.is_some() },
-        ..usual
-    };
-    Ok(RunSource::new(scenario, JobSource::File(file)))
+    Ok(RunSource::imported(file, fleet, current.slurm_conf.as_ref(), current.world().seed()))
 }
 
 /// On a yard the seed draws the jobs, too.
@@ -121,7 +145,9 @@ fn source_again(current: &Simulation, seed: u64) -> RunSource {
     if let JobSource::Yard { nodes } = current.source.jobs
         && current.source.from.is_none()
     {
-        return RunSource::yard(nodes, seed);
+        let mut source = RunSource::yard(nodes, seed);
+        source.scenario.policy = Arc::clone(&current.source.scenario.policy);
+        return source;
     }
     let mut source = current.source.clone();
     source.scenario.seed = seed;

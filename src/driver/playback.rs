@@ -5,11 +5,12 @@ use bevy::prelude::*;
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Progress, World};
 use switchyard_view::layout::racks::has_far_racks;
+use switchyard_view::link::is_flooded;
 use switchyard_view::slow_motion::SlowMotion;
 use switchyard_view::timeline::StopCondition;
 
 use super::frame::FrameCost;
-use super::{Notice, Simulation};
+use super::{MemoryWatch, Notice, Simulation};
 use crate::app::InSight;
 use crate::labs::Labs;
 
@@ -23,6 +24,8 @@ const MESSAGES_UP_TO: f64 = 0.35;
 const SMOOTHING_SECS: f64 = 0.5;
 /// The speed of the first screen: a minute per second.
 const FIRST_SPEED: f64 = 60.0;
+const TOO_MUCH: &str =
+    "Time has stopped, since this run would fill the memory. Heal the network, or begin another run.";
 
 /// How time passes.
 #[derive(Clone, Debug)]
@@ -41,6 +44,8 @@ pub(crate) struct Playback {
     pub(super) end: Option<SimTime>,
     /// Until this moment, time passes as fast as the machine can, whatever the speed.
     pub(crate) seek: Option<SimTime>,
+    /// The run is on its way to this moment, back or forward, whether time passes or not.
+    pub(crate) goal: Option<SimTime>,
     /// Time passes slowly for a while.
     slow: Option<SlowMotion>,
     /// The speed now: the requested one, or that of slow motion.
@@ -59,6 +64,7 @@ impl Default for Playback {
             stop_at: None,
             end: None,
             seek: None,
+            goal: None,
             slow: None,
             pace: FIRST_SPEED,
             carry: 0.0,
@@ -84,6 +90,11 @@ impl Playback {
         if paused {
             self.stop_at = Some(at);
         }
+    }
+
+    pub(super) fn go_to(&mut self, at: SimTime) {
+        (self.goal, self.seek, self.ended) = (Some(at), None, false);
+        self.set_speed(self.speed);
     }
 
     /// Has time pass slowly until somebody leads. Tells whether it does.
@@ -120,10 +131,28 @@ pub(crate) fn advance(
     mut cost: ResMut<FrameCost>,
     mut notices: MessageWriter<Notice>,
 ) {
-    if !seen.0 {
+    if crate::link::is_opening() {
         return;
     }
-    let real_secs = time.delta_secs_f64();
+    let (real_secs, memory) = (time.delta_secs_f64(), MemoryWatch::new());
+    let is_guarded = simulation.is_linked || simulation.playback.goal.is_some();
+    let is_too_much = |world: &World| is_guarded && (memory.is_exceeded() || is_flooded(world));
+    if let Some(goal) = simulation.playback.goal {
+        let (budget, began) = (cost.budget(real_secs, false, true), Instant::now());
+        while simulation.playback.goal.is_some() && began.elapsed().as_secs_f64() < budget {
+            if simulation.time.approach(goal, None) {
+                simulation.playback.goal = None;
+            } else if is_too_much(simulation.world()) {
+                (simulation.playback.goal, simulation.playback.playing) = (None, false);
+                notices.write(Notice(TOO_MUCH.to_owned()));
+            }
+        }
+        return cost.simulated(began.elapsed().as_secs_f64());
+    }
+    // Out of sight only a moment that somebody waits for is still reached.
+    if !seen.0 && simulation.playback.seek.is_none_or(|at| at <= simulation.world().now()) {
+        return;
+    }
     if !simulation.playback.playing {
         simulation.playback.reached = 0.0;
         return;
@@ -142,6 +171,10 @@ pub(crate) fn advance(
     {}
     cost.simulated(began.elapsed().as_secs_f64());
     let world = line.world();
+    if is_too_much(world) {
+        playback.playing = false;
+        notices.write(Notice(TOO_MUCH.to_owned()));
+    }
     if real_secs > 0.0 {
         let now = world.now().since(before).as_secs_f64() / real_secs;
         playback.reached += (now - playback.reached) * (real_secs / SMOOTHING_SECS).min(1.0);

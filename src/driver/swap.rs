@@ -7,10 +7,15 @@ use switchyard_view::intent_error::IntentError;
 use super::Simulation;
 
 impl Simulation {
+    /// The last swap, if the scene shows its baseline.
+    pub(crate) fn shown_swap(&self) -> Option<&Swap> {
+        self.swap.as_ref().filter(|swap| swap.shows_baseline(&self.time, &self.source.scenario))
+    }
+
     /// What to ask about the moment that is shown, and whether the scene shows the baseline.
     pub(crate) fn baseline_request(&self) -> (Request, bool) {
         let scenario = &self.source.scenario;
-        let swap = self.swap.as_ref().filter(|swap| swap.shows_baseline(&self.time, scenario));
+        let swap = self.shown_swap();
         let acts = swap.map_or_else(|| visitor_acts(self.world(), scenario), |swap| swap.acts.clone());
         (Request { acts, at: self.compared_at() }, swap.is_some())
     }

@@ -11,9 +11,10 @@ use serde_json::json;
 use switchyard_model::SimTime;
 use switchyard_panels::lab::list_ui;
 use switchyard_view::announce::Topic;
+use switchyard_view::embed::Controls;
 use switchyard_view::intent::Intent;
 use switchyard_view::lab::{Effect, Lab, LabIntent, LabList, LabView, Session};
-use switchyard_view::panel_layout::LOW;
+use switchyard_view::link::Base;
 use switchyard_view::run_source::RunSource;
 use switchyard_view::sizes::{FIRST_MOMENT, FIRST_SEED};
 
@@ -22,7 +23,7 @@ use crate::app::AppSystems;
 use crate::camera::{FreeRect, LookAt};
 use crate::captions::Pointer;
 use crate::driver::{IntentMessage, Notice, Playback, Simulation, StartRun};
-use crate::panels::{Drawing, PanelIntents};
+use crate::panels::{Drawing, Page, PanelIntents};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
 
@@ -45,6 +46,10 @@ pub(crate) struct Labs {
     problem: Option<String>,
     /// Whether screen readers have been told the problem.
     is_problem_told: bool,
+    last: Option<(Base, Arc<Lab>)>,
+    /// The file that a link waits for, and what came of it.
+    link_path: Option<String>,
+    for_link: Option<Result<Arc<Lab>, String>>,
 }
 
 struct Current {
@@ -61,9 +66,49 @@ impl Labs {
         self.view.as_ref()
     }
 
-    fn begin(&mut self, name: String, lab: Result<Arc<Lab>, String>) {
+    /// The last lab that was opened, and how a link names it. Runs made of it may outlast its card.
+    pub(crate) const fn last(&self) -> Option<&(Base, Arc<Lab>)> {
+        self.last.as_ref()
+    }
+
+    /// The session that directs this run.
+    pub(crate) fn session(&self, run: u64) -> Option<&Session> {
+        self.current.as_ref().filter(|current| current.run == Some(run)).map(|current| &current.session)
+    }
+
+    /// Fetches a lab without showing anything; it comes out of [`Labs::take_for_link`].
+    pub(crate) fn fetch_for_link(&mut self, name: &str) {
+        (self.link_path, self.for_link) = (LabList::path_of(name).ok(), None);
+        self.link_path.iter().cloned().for_each(fetch::request);
+    }
+
+    pub(crate) const fn take_for_link(&mut self) -> Option<Result<Arc<Lab>, String>> {
+        self.for_link.take()
+    }
+
+    /// A link has put its run on the page, perhaps that of a lab.
+    pub(crate) fn take_link(&mut self, lab: Option<(Base, Arc<Lab>)>, session: Option<Session>, run: u64) {
+        let name = if let Some((Base::Lab(name), _)) = &lab { name } else { "of the link" }.to_owned();
+        self.current = session.map(|session| Current { name, session, run: Some(run) });
+        (self.last, self.shows_list, self.wanted) = (lab.or(self.last.take()), false, None);
+        if self.current.is_some() && self.list.0.is_empty() {
+            fetch::request(LIST.to_owned());
+        }
+    }
+
+    fn begin(&mut self, name: String, lab: Result<Arc<Lab>, String>, is_dropped: bool) {
+        let session = lab.and_then(Session::new);
+        if let Ok(lab) = session.as_ref().map(Session::lab) {
+            let base =
+                if is_dropped { Base::LabFile(Arc::clone(&lab)) } else { Base::Lab(name.as_str().into()) };
+            self.last = Some((base, lab));
+        }
+        self.play(name, session);
+    }
+
+    fn play(&mut self, name: String, session: Result<Session, String>) {
         self.wanted = None;
-        match lab.and_then(Session::new) {
+        match session {
             Ok(session) => {
                 (self.current, self.shows_list) = (Some(Current { name, session, run: None }), false);
             }
@@ -99,7 +144,9 @@ impl Labs {
     }
 
     fn receive(&mut self, path: &str, bytes: Result<Vec<u8>, String>) {
-        if path == LIST {
+        if self.link_path.take_if(|wanted| wanted == path).is_some() {
+            self.for_link = Some(bytes.and_then(|bytes| Lab::read(&bytes)).map(Arc::new));
+        } else if path == LIST {
             match bytes.and_then(|bytes| LabList::read(&bytes)) {
                 Ok(list) => self.list = list,
                 Err(problem) => drop(self.problem.get_or_insert(format!("{LIST}: {problem}."))),
@@ -107,7 +154,7 @@ impl Labs {
         } else if let Some(name) =
             self.wanted.take_if(|name| LabList::path_of(name).is_ok_and(|own| own == path))
         {
-            self.begin(name, bytes.and_then(|bytes| Lab::read(&bytes)).map(Arc::new));
+            self.begin(name, bytes.and_then(|bytes| Lab::read(&bytes)).map(Arc::new), false);
         }
     }
 
@@ -151,7 +198,7 @@ fn take_input(
         redraw.wake(time.elapsed_secs_f64());
     }
     if let Some((name, lab)) = DROPPED.take() {
-        labs.begin(name, lab.map(Arc::new));
+        labs.begin(name, lab.map(Arc::new), true);
         redraw.wake(time.elapsed_secs_f64());
     }
     for IntentMessage(intent) in intents.read() {
@@ -172,8 +219,8 @@ fn take_input(
                 });
             }
             (Intent::SameStartAgain, Some(current)) => {
-                let (name, lab) = (current.name.clone(), current.session.lab());
-                labs.begin(name, Ok(lab));
+                let (name, session) = (current.name.clone(), current.session.again());
+                labs.play(name, session);
             }
             (Intent::Lab(intent), Some(current)) => {
                 if let Err(problem) = current.session.press(intent, simulation.world()) {
@@ -192,7 +239,7 @@ fn direct(
     mut runs: MessageWriter<StartRun>,
     mut intents: MessageWriter<IntentMessage>,
     mut notices: MessageWriter<Notice>,
-    window: Single<&Window>,
+    page: Res<Page>,
 ) {
     let Some(current) = &mut labs.current else { return };
     let effects = match current.session.update(simulation.world()) {
@@ -200,6 +247,9 @@ fn direct(
         Err(problem) => return labs.fail(&problem),
     };
     let Simulation { playback, time, run, .. } = &mut *simulation;
+    if !current.session.is_ready() {
+        playback.goal = None;
+    }
     for effect in effects {
         match effect {
             Effect::Start(source) => {
@@ -216,8 +266,7 @@ fn direct(
                 }
             }
             Effect::Notice(words) => drop(notices.write(Notice(words))),
-            // On a low page the dock would take the room of the card.
-            Effect::Send(Intent::OpenTab(_)) if window.height() < LOW => {}
+            Effect::Send(Intent::OpenTab(_)) if page.0.controls() == Controls::None => {}
             Effect::Send(intent) => drop(intents.write(IntentMessage(intent))),
         }
     }

@@ -31,7 +31,10 @@ const FULL: f32 = 1_260.0;
 const ROOMY: f32 = 1_100.0;
 /// From this one on, for words on "Same start again", the logo and milliseconds.
 const SPACIOUS: f32 = 880.0;
+/// Below this one, Share is only in the menu.
+const PHONE: f32 = 360.0;
 const LABS_WIDTH: f32 = 46.0;
+const SHARE_WIDTH: f32 = 52.0;
 
 /// The bar.
 pub(crate) fn topbar_ui(ui: &mut Ui, view: &TopbarView, out: &mut Outbox) {
@@ -66,9 +69,21 @@ pub(crate) fn topbar_ui(ui: &mut Ui, view: &TopbarView, out: &mut Outbox) {
 /// Laid out from the left, which is the order of Tab.
 fn end_buttons(ui: &mut Ui, view: &TopbarView, width: f32, out: &mut Outbox) {
     let icon = ui.spacing().interact_size.y + ui.spacing().item_spacing.x;
-    let size = vec2(LABS_WIDTH + if width >= FULL { 2.0 * icon } else { icon }, ui.available_height());
+    let share = match width {
+        _ if width >= ROOMY => SHARE_WIDTH + ui.spacing().item_spacing.x,
+        _ if width >= PHONE => icon,
+        _ => 0.0,
+    };
+    let size =
+        vec2(LABS_WIDTH + share + if width >= FULL { 2.0 * icon } else { icon }, ui.available_height());
     ui.allocate_ui_with_layout(size, Layout::left_to_right(Align::Center), |ui| {
         labs(ui, out);
+        if width >= ROOMY {
+            let button = ui.add(Button::new("Share").min_size(vec2(SHARE_WIDTH, 0.0)));
+            send_on_click(button, "A link to just what you see, or HTML to embed it", Intent::Share, out);
+        } else if width >= PHONE && icon_button(ui, Icon::Share, width >= MIDDLE, "Share").clicked() {
+            out.send(Intent::Share);
+        }
         let help = Intent::ToggleHelp;
         if width >= FULL && icon_button(ui, Icon::Help, false, &tooltip("Keys and marks", &help)).clicked() {
             out.send(help);
@@ -218,6 +233,7 @@ fn more_menu(ui: &mut Ui, view: &TopbarView, narrow: bool, out: &mut Outbox) {
                 .explained("A trace (SWF, sacct, CSV, JSON), a scenario or a lab"),
             row(ui, "Export", Intent::Export(ExportIntent::Open), out),
         ];
+        rows.extend(narrow.then(|| row(ui, "Share", Intent::Share, out)));
         ui.separator();
         rows.extend([
             switch_row(ui, "Captions", view.captions, Intent::ToggleCaptions, out),

@@ -181,6 +181,14 @@ impl History {
         past
     }
 
+    /// The moment of the latest copy before `time`, or of the very first: [`History::again`] gets there without a replay.
+    pub fn copy_before(&self, time: SimTime) -> SimTime {
+        let before = SimTime::from_micros(time.as_micros().saturating_sub(1));
+        let branch = &self.branches[self.branch_at(before)];
+        let earlier = branch.copies.partition_point(|copy| copy.now() <= before);
+        branch.copies.get(earlier.saturating_sub(1)).unwrap_or(&branch.world).now()
+    }
+
     /// Copies are this far apart from now on: fast runs need them less often.
     pub fn space_copies(&mut self, interval: SimDuration) {
         self.interval = interval.max(SimDuration::from_micros(1));

@@ -16,6 +16,7 @@ use crate::expect::{Expectation, Expected};
 use crate::policies::{Policies, PolicyProblem};
 use crate::sabotage::Sabotage;
 use crate::scenario_syntax;
+use crate::scenario_text::without_schema;
 use crate::timing::Timing;
 
 /// The version of the scenario format that this library reads and writes.
@@ -245,7 +246,7 @@ impl Scenario {
             let problem = "the file is empty; expected a JSON object".to_owned();
             return Err(ScenarioError::Syntax { line: 1, column: 1, problem });
         }
-        let scenario: Scenario = serde_json::from_str(text).map_err(|error| {
+        let scenario: Scenario = serde_json::from_str(&without_schema(text)).map_err(|error| {
             let said = error.to_string();
             let problem = said.split(" at line ").next().unwrap_or(&said).to_owned();
             ScenarioError::Syntax { line: error.line(), column: error.column(), problem }

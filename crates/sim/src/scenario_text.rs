@@ -1,5 +1,8 @@
 //! A scenario as a person would write it: only what differs from the usual, and each intervention on one line.
 
+use std::borrow::Cow;
+use std::ops::Range;
+
 use serde_json::{Map, Value};
 
 use crate::scenario::Scenario;
@@ -46,6 +49,27 @@ impl Scenario {
     }
 }
 
+/// The text with spaces in place of `"$schema": "…"`, which is for editors. Errors keep their lines and columns.
+pub(crate) fn without_schema(text: &str) -> Cow<'_, str> {
+    let Some(member) = schema_member(text) else { return text.into() };
+    let blank: String =
+        text[member.clone()].bytes().map(|byte| if byte == b'\n' { '\n' } else { ' ' }).collect();
+    [&text[..member.start], &blank, &text[member.end..]].concat().into()
+}
+
+/// With one of the commas beside it.
+fn schema_member(text: &str) -> Option<Range<usize>> {
+    let (before, rest) = text.split_once("\"$schema\"")?;
+    let (_, after) = rest.trim_start().strip_prefix(':')?.trim_start().strip_prefix('"')?.split_once('"')?;
+    Some(match before.trim_end().strip_suffix(',') {
+        Some(before) => before.len()..text.len() - after.len(),
+        None => {
+            before.trim_end().strip_suffix('{')?.len() + 1
+                ..text.len() - after.trim_start().strip_prefix(',')?.len()
+        }
+    })
+}
+
 /// Lists of objects take a line for each, everything else stays on one.
 fn text(value: &Value, depth: usize) -> String {
     let indent = "  ".repeat(depth);
@@ -69,6 +93,16 @@ mod tests {
 
     use super::*;
     use crate::command::{Command, Intervention};
+
+    #[test]
+    fn a_schema_is_ignored_first_and_last_and_moves_no_error() {
+        let read =
+            |members: &str| Scenario::from_json(&format!("{{{members}}}")).map_err(|error| error.to_string());
+        let (plain, schema) = (r#""version": 1, "name": "a""#, r#""$schema" : "ü.json""#);
+        assert_eq!(read(&format!("{schema},\n{plain}")), read(plain));
+        assert_eq!(read(&format!("{plain},\n{schema}")), read(plain));
+        assert_eq!(read(&format!("{schema},\n\"sed\": 1")), read("\n\"sed\": 1"));
+    }
 
     #[test]
     fn a_command_is_a_line_and_the_text_is_read_as_it_was_meant() {

@@ -153,6 +153,8 @@ pub enum Intent {
     Compare(CompareIntent),
     /// Concerns what is saved to a file.
     Export(ExportIntent),
+    /// The dialog with the link to what is shown.
+    Share,
     /// Whatever is on top goes away: help, import report, selection.
     Dismiss,
 }

@@ -1,5 +1,7 @@
 //! A run that outlives the page: what made it and what was done, so that it can be played again up to where it stood.
 
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
 use switchyard_sim::{Intervention, Scenario, Timing, World};
 use switchyard_workload::Workload;
@@ -22,6 +24,8 @@ pub struct KeptRun {
     pub paused: bool,
     /// The lease of its nodes. A run that was kept without it had the default of scenario files.
     pub lease_micros: Option<u64>,
+    /// The policy with which it began. A run that was kept without it had the yard's.
+    pub policy: Option<Arc<str>>,
 }
 
 impl KeptRun {
@@ -34,6 +38,7 @@ impl KeptRun {
             at_micros: world.now().as_micros(),
             paused: false,
             lease_micros: Some(world.timing().lease_micros),
+            policy: Some(Arc::clone(&world.policies().first().policy)),
         }
     }
 
@@ -41,6 +46,7 @@ impl KeptRun {
     pub fn scenario(&self) -> (Scenario, Option<Workload>) {
         let (mut scenario, workload) = yard_of(self.nodes, self.seed);
         scenario.timing.lease_micros = self.lease_micros.unwrap_or(Timing::default().lease_micros);
+        scenario.policy = self.policy.clone().unwrap_or(scenario.policy);
         (Scenario { interventions: self.interventions.clone(), ..scenario }, workload)
     }
 }

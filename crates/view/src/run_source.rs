@@ -3,11 +3,13 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{Fleet, SimTime};
-use switchyard_sim::{Scenario, World};
+use switchyard_model::{Fleet, FleetSpec, SimTime};
+use switchyard_sim::{Scenario, WorkloadSource, World};
 use switchyard_workload::{ReadOptions, Workload, read};
 
-use crate::sizes::yard_of;
+use crate::intent::FleetChoice;
+use crate::sizes::{page_scenario, yard_of, yard_scenario};
+use crate::slurm_conf::SlurmConfImport;
 
 /// A scenario, and the jobs that it only names.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -52,7 +54,30 @@ impl RunSource {
 
     /// The yard of so many nodes, or the usual one.
     pub fn yard(nodes: Option<u32>, seed: u64) -> Self {
-        Self::new(yard_of(nodes, seed).0, JobSource::Yard { nodes })
+        Self::new(yard_scenario(nodes, seed), JobSource::Yard { nodes })
+    }
+
+    /// A dropped trace on the machines that were chosen for it.
+    pub fn imported(
+        file: TraceFile,
+        fleet: FleetChoice,
+        slurm_conf: Option<&SlurmConfImport>,
+        seed: u64,
+    ) -> Self {
+        let slurm_conf = slurm_conf.filter(|_| fleet == FleetChoice::Described);
+        let usual = page_scenario(seed);
+        let scenario = Scenario {
+            fleet: match slurm_conf {
+                Some(slurm_conf) => Some(slurm_conf.fleet.clone()),
+                None => (fleet == FleetChoice::Yard).then(FleetSpec::yard),
+            },
+            policy: slurm_conf.map_or(usual.policy, |slurm_conf| Arc::clone(&slurm_conf.policy.name)),
+            policies: slurm_conf.map(|slurm_conf| slurm_conf.policy.clone()).into_iter().collect(),
+            name: Arc::clone(&file.name),
+            workload: WorkloadSource::Trace { file: Arc::clone(&file.name), as_is: slurm_conf.is_some() },
+            ..usual
+        };
+        Self::new(scenario, JobSource::File(file))
     }
 
     /// The jobs that the scenario names as a trace.

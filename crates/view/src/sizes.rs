@@ -31,28 +31,38 @@ pub fn page_scenario(seed: u64) -> Scenario {
     scenario
 }
 
-/// The first screen's scenario on `nodes` nodes, or on its own, with its workload where that has to be made anew.
-pub fn yard_of(nodes: Option<u32>, seed: u64) -> (Scenario, Option<Workload>) {
-    let nodes = nodes.unwrap_or(USUAL).clamp(1, SIZES[SIZES.len() - 1]);
-    let usual = page_scenario(seed);
-    let recipe =
-        Recipe::new(Generator::Yard, JOBS.saturating_mul(nodes.div_ceil(USUAL)).min(MOST_JOBS), seed);
-    let mut workload = match recipe.generate(None) {
-        Ok(workload) if nodes != USUAL => workload,
-        _ => return (usual, None),
-    };
+fn size_of(nodes: Option<u32>) -> u32 {
+    nodes.unwrap_or(USUAL).clamp(1, SIZES[SIZES.len() - 1])
+}
+
+/// The first screen's scenario on `nodes` nodes, or on its own.
+pub fn yard_scenario(nodes: Option<u32>, seed: u64) -> Scenario {
+    let (nodes, usual) = (size_of(nodes), page_scenario(seed));
+    if nodes == USUAL {
+        return usual;
+    }
     let mut fleet = FleetSpec::yard();
     fleet.classes.iter_mut().for_each(|class| class.count = nodes);
     // Only jobs that never fit into a small yard are made smaller.
-    let as_is = nodes >= USUAL;
-    if as_is {
+    let workload = WorkloadSource::Trace { file: "yard".into(), as_is: nodes > USUAL };
+    Scenario { fleet: Some(fleet), workload, ..usual }
+}
+
+/// The same with its workload, where that has to be made anew.
+pub fn yard_of(nodes: Option<u32>, seed: u64) -> (Scenario, Option<Workload>) {
+    let (scenario, nodes) = (yard_scenario(nodes, seed), size_of(nodes));
+    let recipe =
+        Recipe::new(Generator::Yard, JOBS.saturating_mul(nodes.div_ceil(USUAL)).min(MOST_JOBS), seed);
+    let Some(Ok(mut workload)) = (nodes != USUAL).then(|| recipe.generate(None)) else {
+        return (scenario, None);
+    };
+    if nodes > USUAL {
         let faster = LoadScale::Times(f64::from(nodes) / f64::from(USUAL));
         // It has a load, so it can be scaled.
         drop(faster.apply(&mut workload, 0));
         fill(&mut workload, (FIRST_JOBS * nodes / USUAL) as usize);
     }
-    let source = WorkloadSource::Trace { file: "yard".into(), as_is };
-    (Scenario { fleet: Some(fleet), workload: source, ..usual }, Some(workload))
+    (scenario, Some(workload))
 }
 
 /// Has the first jobs come within the first minutes, as on the first screen; the others follow at their own pace.

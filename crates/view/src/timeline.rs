@@ -15,6 +15,9 @@ const CLOSEST: SimDuration = SimDuration::from_secs(60);
 /// A search for the next moment of a kind looks this far ahead at most: one frame must do.
 const AHEAD: SimDuration = SimDuration::from_secs(1_800);
 
+/// Events of one slice of [`Timeline::approach`].
+const SLICE: u64 = 64;
+
 /// A kind of moment at which time can stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -153,6 +156,35 @@ impl Timeline {
         let apart = SimDuration::from_micros((speed * COPY_SECS * 1e6) as u64);
         self.history.space_copies(apart.max(CLOSEST));
         self.history.run_until(until, budget)
+    }
+
+    /// How many events and interventions there have been up to what is shown.
+    pub fn position(&self) -> u64 {
+        self.world().steps() + self.world().interventions().len() as u64
+    }
+
+    /// Comes a slice closer to a moment, back or forward, and tells whether it is there. With a `position`, the events of that
+    /// very moment happen only up to it.
+    pub fn approach(&mut self, at: SimTime, position: Option<u64>) -> bool {
+        let at = at.max(self.history.copy_before(SimTime::ZERO));
+        let (now, copy) = (self.world().now(), self.history.copy_before(at));
+        if at < now || now < copy {
+            self.seek(copy);
+            return false;
+        }
+        let short_of = SimTime::from_micros(at.as_micros().saturating_sub(1));
+        let goal = match position {
+            Some(_) if now < short_of || self.world().next_at().is_some_and(|next| next < at) => short_of,
+            Some(position) if self.position() < position && self.world().next_at() == Some(at) => {
+                self.step();
+                return false;
+            }
+            Some(_) if now == at => return true,
+            _ => at,
+        };
+        // Copies cost even where nothing happens.
+        let until = goal.min(now + AHEAD);
+        self.run_until(until, SLICE, 0.0) == Progress::Reached && until == at
     }
 
     /// Goes on to the next moment of a kind; false if there is none within half an hour.

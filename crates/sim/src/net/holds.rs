@@ -97,6 +97,11 @@ impl Network {
         self.held.len()
     }
 
+    /// How many messages are on their way.
+    pub fn under_way(&self) -> usize {
+        self.flights.len()
+    }
+
     /// These are held back from now on, or not any more.
     pub(crate) fn hold(&mut self, filter: MessageFilter, hold: bool) {
         self.links.each_mut(|from, to, link| {

@@ -18,11 +18,11 @@ pub(super) const MOST_JOBS: usize = 1_000_000;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Plan {
     /// The others are compared with the first.
-    pub(super) policies: Vec<String>,
+    pub(crate) policies: Vec<String>,
     /// As `--limits` spells them.
-    pub(super) limits: Vec<String>,
+    pub(crate) limits: Vec<String>,
     /// How many seeds, or parts of a trace.
-    pub(super) workloads: u32,
+    pub(crate) workloads: u32,
 }
 
 impl Plan {
@@ -33,6 +33,22 @@ impl Plan {
             limits: vec![LimitModel::AsGiven.to_string()],
             workloads: 1,
         }
+    }
+
+    /// From lists with commas: each name once, and no more of anything than the page takes.
+    pub(crate) fn clamped(policies: &str, limits: &str, workloads: u64) -> Plan {
+        let names = |list: &str, most: usize| {
+            let mut names: Vec<String> = Vec::new();
+            for name in list.split(',') {
+                if names.len() < most && names.iter().all(|other| other != name) {
+                    names.push(name.to_owned());
+                }
+            }
+            names
+        };
+        let policies = names(policies, MOST_VARIANTS);
+        let limits = names(limits, MOST_VARIANTS / policies.len().max(1));
+        Plan { policies, limits, workloads: workloads.clamp(1, MOST_WORKLOADS.into()) as u32 }
     }
 
     /// Without backfill against the run's own policy. Generated jobs are few, so they get a third policy and ten seeds.
@@ -78,7 +94,7 @@ impl Plan {
     }
 
     /// Refuses what is unknown or beyond the limits.
-    pub(super) fn check(&self, subject: &Subject) -> Result<(), String> {
+    pub(crate) fn check(&self, subject: &Subject) -> Result<(), String> {
         self.policies.iter().try_for_each(|name| subject.policy(name).map(drop))?;
         let is_offered = |name: &String| LimitChoice::ALL.iter().any(|choice| choice.model == name);
         if !self.limits.iter().all(is_offered) {

@@ -34,7 +34,12 @@ impl Setup {
         }
     }
 
-    fn choose_jobs(&mut self, place: usize) {
+    /// Whether the chosen jobs are the scene's.
+    pub(super) fn is_on_scene(&self) -> bool {
+        self.offered.first().is_none_or(|scene| scene.name() == self.subject.name())
+    }
+
+    pub(super) fn choose_jobs(&mut self, place: usize) {
         if let Some(subject) = self.offered.get(place).filter(|subject| !subject.is(&self.subject)) {
             (self.plan, self.subject) = (Plan::usual(subject), subject.clone());
         }

@@ -12,6 +12,7 @@ use super::{
     CompareIntent, CompareView, Download, Finished, Menu, MenuItem, Plan, Reply, Results, Stage, Subject,
     sentences,
 };
+use crate::link::Compared;
 use crate::run_source::RunSource;
 use crate::words::{counted, grouped};
 
@@ -63,6 +64,33 @@ impl CompareState {
         let yard = RunSource::yard(None, scene.scenario.seed);
         let subjects = [scene, &yard].into_iter().chain(dropped).map(Subject::of).collect();
         self.change(|setup| setup.offer(subjects));
+    }
+
+    /// What a link says of the tab: nothing while it is closed and as it began, or about a trace that the scene does not show.
+    pub fn compared(&self, is_open: bool) -> Option<Compared> {
+        let (plan, has_results) = match &self.phase {
+            Phase::Running { plan, .. } | Phase::Done { plan, .. } => (plan, true),
+            Phase::Idle | Phase::Stopped(_) => (&self.setup.plan, false),
+        };
+        let (subject, on_yard) = (&self.setup.subject, !self.setup.is_on_scene());
+        let matters = is_open || has_results || on_yard || *plan != Plan::usual(subject);
+        (matters && !(on_yard && subject.file().is_some())).then(|| Compared {
+            plan: plan.clone(),
+            on_yard,
+            has_results,
+        })
+    }
+
+    /// Sets the tab up as a link says, once it follows the link's run.
+    pub fn restore(&mut self, Compared { plan, on_yard, has_results }: Compared) -> Option<Effect> {
+        self.setup.choose_jobs(on_yard.into());
+        if !self.setup.is_on_scene() && self.setup.subject.file().is_some() {
+            self.setup.choose_jobs(0);
+        }
+        plan.check(&self.setup.subject).ok()?;
+        self.setup.plan = plan.clone();
+        let workloads = if plan.variants().len() == 1 { 1 } else { plan.workloads };
+        has_results.then(|| self.start(Plan { workloads, ..plan }))
     }
 
     /// Results go with their jobs.

@@ -91,7 +91,7 @@ impl Subject {
     }
 
     /// The run that shows a moment of the replay in the scene.
-    pub(super) fn opened_at(&self, policy: &str, limits: LimitModel, at: SimTime) -> RunSource {
+    pub(crate) fn opened_at(&self, policy: &str, limits: LimitModel, at: SimTime) -> RunSource {
         let mut source = RunSource { from: Some(at), ..self.0.clone() };
         source.scenario.policy = policy.into();
         if limits != LimitModel::AsGiven {

@@ -27,13 +27,25 @@ const JOBS_FILE: &str = "jobs.csv";
 pub struct Lab {
     #[serde(rename = "lab", deserialize_with = "known_version")]
     _version: (),
+    /// For editors.
+    #[serde(rename = "$schema")]
+    _schema: Option<String>,
     pub title: String,
-    pub(super) scenario: Scenario,
+    pub(crate) scenario: Scenario,
     /// The lines of a table of jobs, which take the place of the scenario's.
     #[serde(default)]
     jobs: Vec<String>,
     pub(super) steps: Vec<Step>,
     pub measured: Option<Measured>,
+    /// The file as it was read, for links.
+    #[serde(skip)]
+    pub(crate) text: String,
+}
+
+impl PartialEq for Lab {
+    fn eq(&self, other: &Lab) -> bool {
+        std::ptr::eq(self, other) || self.text == other.text
+    }
 }
 
 #[derive(Debug, Deserialize)]
@@ -155,7 +167,7 @@ impl Lab {
         for (index, step) in lab.steps.iter().enumerate() {
             lab.check_step(index, step).map_err(|problem| step.error(&problem))?;
         }
-        Ok(lab)
+        Ok(Lab { text, ..lab })
     }
 
     /// The names of its steps.
@@ -163,12 +175,27 @@ impl Lab {
         self.steps.iter().map(|step| step.id.as_str()).collect()
     }
 
+    /// All that its steps, answers and buttons may send.
+    pub(crate) fn intents(&self) -> impl Iterator<Item = &Intent> {
+        self.steps.iter().flat_map(|step| {
+            step.answers.iter().chain(&step.buttons).flat_map(|button| &button.intents).chain(&step.intents)
+        })
+    }
+
+    pub(crate) fn first_moment(&self) -> Option<SimTime> {
+        self.steps.first()?.start_at
+    }
+
+    pub(crate) fn job_lines(&self) -> usize {
+        self.jobs.iter().map(|line| line.lines().count()).sum()
+    }
+
     pub(super) fn index_of(&self, id: &str) -> Option<usize> {
         self.steps.iter().position(|step| step.id == id)
     }
 
     /// Its run without any acts.
-    pub(super) fn source(&self) -> RunSource {
+    pub(crate) fn source(&self) -> RunSource {
         let mut scenario = self.scenario.clone();
         if self.jobs.is_empty() {
             return RunSource::new(scenario, JobSource::Scenario);

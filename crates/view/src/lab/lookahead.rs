@@ -6,7 +6,7 @@ use switchyard_sim::{Progress, World};
 /// Events of one step at most: about three hours of the yard with its usual timing.
 const MOST_EVENTS: u64 = 600_000;
 /// Events of one slice: a few milliseconds.
-const SLICE: u64 = 3_000;
+pub(super) const SLICE: u64 = 3_000;
 const TOO_LONG: &str =
     "it takes too many events to get there; shorten it, or give the scenario a calmer \"timing\"";
 

@@ -8,6 +8,7 @@ mod file;
 mod list;
 mod lookahead;
 mod player;
+mod retrace;
 mod session;
 #[cfg(test)]
 mod tests;
@@ -20,6 +21,8 @@ pub use figure::{Figure, Unit};
 pub use file::{Lab, Measured};
 pub use list::{LabList, ListEntry};
 pub use player::Player;
+pub use retrace::Move;
+pub(crate) use retrace::Retrace;
 pub use session::{Effect, Session};
 pub use view::{Control, LabView};
 

@@ -9,6 +9,7 @@ use super::LabIntent;
 use super::figure::{Facts, Figure};
 use super::file::{Button, Lab, Step};
 use super::lookahead::{Lookahead, run_to};
+use super::retrace::Move;
 use super::tuning::Trial;
 use crate::intent::Intent;
 use crate::resolve::{Action, Situation, resolve};
@@ -38,6 +39,8 @@ pub struct Player {
     pub(super) visits: Vec<u64>,
     /// For each step that another resumes, its world.
     pub(super) kept: Vec<Option<Arc<World>>>,
+    /// The moves that led here.
+    pub(super) path: Vec<Move>,
 }
 
 impl Player {
@@ -48,7 +51,12 @@ impl Player {
     pub fn new(lab: Arc<Lab>, seed: Option<u64>) -> Result<Self, String> {
         let mut source = lab.source();
         source.scenario.seed = seed.unwrap_or(source.scenario.seed);
+        Self::on(lab, source)
+    }
+
+    pub(super) fn on(lab: Arc<Lab>, source: RunSource) -> Result<Self, String> {
         let mut player = Player {
+            path: Vec::new(),
             world: source.world()?,
             visits: vec![0; lab.steps.len()],
             kept: vec![None; lab.steps.len()],

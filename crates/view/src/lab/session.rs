@@ -8,8 +8,8 @@ use switchyard_sim::{Command, Intervention, World};
 use super::LabIntent;
 use super::figure::begins_with;
 use super::file::{Button, Lab};
-use super::lookahead::run_to;
 use super::player::Player;
+use super::retrace::Move;
 use super::view::{Control, LabView};
 use crate::intent::Intent;
 use crate::run_source::RunSource;
@@ -48,7 +48,7 @@ enum Phase {
 /// A lab that is being played. Errors of its methods are mistakes in the lab's file.
 #[derive(Clone, Debug)]
 pub struct Session {
-    player: Player,
+    pub(super) player: Player,
     phase: Phase,
     earlier: Vec<Player>,
     /// The visitor's acts that are not the lab's.
@@ -63,18 +63,60 @@ impl Session {
     /// # Errors
     /// When the scenario or the first step can't be run.
     pub fn new(lab: Arc<Lab>) -> Result<Self, String> {
-        Ok(Session {
+        Player::new(lab, None).map(Session::of)
+    }
+
+    pub(super) fn of(player: Player) -> Self {
+        Session {
             asked: None,
             interim: LabView {
-                title: lab.title.clone(),
+                title: player.lab.title.clone(),
                 text: "Loading\u{2026}".to_owned(),
                 ..LabView::default()
             },
-            player: Player::new(lab, None)?,
+            player,
             phase: Phase::Starting,
             earlier: Vec::new(),
             stray: Vec::new(),
-        })
+        }
+    }
+
+    /// The lab from its first step, with the same seed.
+    ///
+    /// # Errors
+    /// As [`Session::new`].
+    pub fn again(&self) -> Result<Self, String> {
+        Player::on(self.lab(), self.player.source.clone()).map(Session::of)
+    }
+
+    pub(crate) fn path(&self) -> &[Move] {
+        &self.player.path
+    }
+
+    pub(crate) fn step_id(&self) -> &str {
+        &self.player.step().id
+    }
+
+    /// As the step began.
+    pub(crate) const fn world(&self) -> &World {
+        &self.player.world
+    }
+
+    pub(crate) const fn outbox(&mut self) -> &mut Vec<Intent> {
+        &mut self.player.outbox
+    }
+
+    /// The speed and the end of a step in which time passes.
+    pub(crate) fn run(&self) -> Option<(f64, SimTime)> {
+        self.player.step().run.as_ref().map(|run| (run.speed, self.end()))
+    }
+
+    /// Goes on with the page as a link has set it up. Acts that are not the lab's were not taken from the sender either.
+    pub(crate) fn adopt(&mut self, page: &World) {
+        self.phase = Phase::Showing;
+        if !self.player.step().is_free() {
+            self.stray = self.other_acts(page);
+        }
     }
 
     pub fn lab(&self) -> Arc<Lab> {
@@ -104,9 +146,12 @@ impl Session {
             return Ok(());
         }
         match intent {
-            LabIntent::Set(..) => return self.player.press(intent),
+            LabIntent::Set(..) => return self.player.make(Move::Press(intent.clone())),
             LabIntent::Back => self.player = self.earlier.pop().unwrap_or(next),
             LabIntent::Return => {}
+            LabIntent::ShowList | LabIntent::CloseList | LabIntent::Open(_) | LabIntent::Leave => {
+                return Ok(());
+            }
             // Where the step ends is not known yet, and too far to find out within a frame.
             LabIntent::Next if step.is_free() || step.run.is_some() && !self.is_ready() => {
                 self.asked = Some(Effect::Hurry(self.player.deadline));
@@ -114,16 +159,16 @@ impl Session {
             }
             _ => {
                 if self.is_ready() && step.is_free() {
-                    next.world = page.clone();
+                    next.take_world(page);
                     // The visitor's own acts may stand in the way, which is no mistake of the file.
                     if let Some(Err(why)) = button.map(|button| next.clone().carry_out(&button.intents)) {
                         self.asked = Some(Effect::Notice(why));
                         return Ok(());
                     }
                 } else if self.is_ready() && button.is_some() {
-                    run_to(&mut next.world, page.now().min(self.end()))?;
+                    next.make(Move::Wait(page.now().min(self.end())))?;
                 }
-                next.press(intent)?;
+                next.make(Move::Press(intent.clone()))?;
                 self.go_on(next);
             }
         }
@@ -211,7 +256,7 @@ impl Session {
         }
     }
 
-    fn go_on(&mut self, next: Player) {
+    pub(super) fn go_on(&mut self, next: Player) {
         let left = std::mem::replace(&mut self.player, next);
         self.interim = LabView { can_go_back: !self.earlier.is_empty(), ..left.view() };
         if left.step().run.is_none() && left.visits != self.player.visits {
@@ -250,17 +295,14 @@ impl Session {
             if page.now() >= player.deadline
                 || run.until.as_ref().is_some_and(|until| until.holds(player.facts(page)))
             {
-                let mut next = Player { world: page.clone(), ..player.clone() };
-                next.leave(None)?;
+                let mut next = player.clone();
+                next.take_world(page);
+                next.make(Move::EndStep)?;
                 self.go_on(next);
             }
             return Ok(());
         }
-        let shared =
-            page.interventions().iter().zip(player.world.interventions()).take_while(|(a, b)| a == b).count();
-        let planned = &player.source.scenario.interventions;
-        let acts: Vec<_> =
-            page.interventions()[shared..].iter().filter(|act| !planned.contains(act)).cloned().collect();
+        let acts = self.other_acts(page);
         if acts != self.stray {
             match self.after_acts(&acts) {
                 Some(next) => self.go_on(next),
@@ -272,13 +314,20 @@ impl Session {
         Ok(())
     }
 
+    /// The page's acts that are neither the lab's nor its scenario's.
+    fn other_acts(&self, page: &World) -> Vec<Intervention> {
+        let (done, planned) = (page.interventions(), &self.player.source.scenario.interventions);
+        let shared = done.iter().zip(self.player.world.interventions()).take_while(|(a, b)| a == b).count();
+        done[shared..].iter().filter(|act| !planned.contains(act)).cloned().collect()
+    }
+
     /// The player after the visitor's own acts, if this step asks for them or one that soon follows.
     fn after_acts(&self, acts: &[Intervention]) -> Option<Player> {
         let step = self.player.step();
         let is_watched = step.run.is_some() && step.buttons.is_empty() && step.accepts.is_empty();
         let last = acts.last().filter(|_| !is_watched)?;
         let mut next = self.player.clone();
-        run_to(&mut next.world, last.at.min(self.end())).ok()?;
+        next.make(Move::Wait(last.at.min(self.end()))).ok()?;
         for _ in 0..=EARLY_STEPS {
             let is_done = |button: &Button| {
                 let commands = button.intents.iter().filter_map(|intent| next.commands_of(intent).ok()?);
@@ -289,16 +338,17 @@ impl Session {
             };
             let step = next.step();
             if let Some(number) = step.buttons.iter().position(is_done) {
-                return next.press(&LabIntent::Press(number)).ok().map(|()| next);
+                return next.make(Move::Press(LabIntent::Press(number))).ok().map(|()| next);
             }
             if step.accepts.iter().any(|words| begins_with(&last.command, words)) {
-                next.world.apply(last.command.clone()).ok()?;
-                return next.leave(None).ok().map(|()| next);
+                next.make(Move::Act(Intervention { at: next.world.now(), command: last.command.clone() }))
+                    .ok()?;
+                return next.make(Move::EndStep).ok().map(|()| next);
             }
             if step.run.is_some() || !step.buttons.is_empty() {
                 break;
             }
-            next.leave(None)
+            next.make(Move::EndStep)
                 .ok()
                 .filter(|()| next.step().start_at.is_none() && next.step().resume.is_none())?;
         }

@@ -1,0 +1,180 @@
+//! Computes a link's run a slice at a time. The page takes it over at the end, so a link that fails on the way changes nothing.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use switchyard_model::SimTime;
+use switchyard_sim::Intervention;
+
+use super::values::moment_text;
+use super::{Files, Link, LinkError, SPEED, is_flooded};
+use crate::baseline::{Swap, visitor_acts};
+use crate::compare::Subject;
+use crate::intent::Intent;
+use crate::lab::{Retrace, Session};
+use crate::resolve::known;
+use crate::run_source::RunSource;
+use crate::scene_state::Thing;
+use crate::timeline::Timeline;
+use crate::words::span;
+
+#[derive(Debug)]
+enum Task {
+    Act(Intervention),
+    Swap,
+    Reach(SimTime, Option<u64>),
+}
+
+/// A link on its way to the screen.
+#[derive(Debug)]
+pub struct Opening {
+    /// Its display gains what the lab has chosen on the way.
+    pub link: Link,
+    pub source: RunSource,
+    pub time: Timeline,
+    pub swap: Option<Swap>,
+    pub session: Option<Session>,
+    /// Where "Same start again" leads.
+    pub start: SimTime,
+    retrace: Option<Retrace>,
+    tasks: VecDeque<Task>,
+    /// The latest moment that has to be computed.
+    farthest: SimTime,
+}
+
+impl Opening {
+    /// `source` is that of the link's origin.
+    ///
+    /// # Errors
+    /// When its scenario, its lab or its comparison can't be run.
+    pub fn new(link: Link, source: RunSource, files: Files<'_>) -> Result<Self, LinkError> {
+        if let Some(compared) = &link.compared {
+            compared.plan.check(&Subject::of(&source))?;
+        }
+        let has_steps =
+            link.questions || link.origin.policy.is_none() && (link.step.is_some() || !link.path.is_empty());
+        let lab = link.origin.lab(files).filter(|_| has_steps && source.from.is_none());
+        let retrace =
+            lab.map(|lab| Retrace::new(Arc::clone(lab), source.clone(), &link.path, link.step.clone()));
+        let mut opening = Opening {
+            retrace: retrace.transpose()?,
+            time: Timeline::new(source.world()?),
+            start: link.origin.opens_at(files),
+            link,
+            source,
+            swap: None,
+            session: None,
+            tasks: VecDeque::new(),
+            farthest: SimTime::ZERO,
+        };
+        if opening.retrace.is_none() {
+            opening.plan(&[], opening.start);
+        }
+        Ok(opening)
+    }
+
+    /// `acts` and `at` count where the link has none.
+    fn plan(&mut self, acts: &[Intervention], at: SimTime) {
+        let Link { moment, baseline, .. } = self.link;
+        let (acts, at) = (self.link.acts.as_deref().unwrap_or(acts), moment.at.unwrap_or(at));
+        let end = moment.end.filter(|end| *end > at);
+        self.farthest = end.unwrap_or(at).max(acts.last().map_or(at, |act| act.at));
+        self.start = self.start.min(at);
+        self.tasks.extend(acts.iter().cloned().map(Task::Act));
+        let rest = [
+            baseline.then_some(Task::Swap),
+            end.map(|end| Task::Reach(end, None)),
+            Some(Task::Reach(at, moment.event)),
+        ];
+        self.tasks.extend(rest.into_iter().flatten());
+    }
+
+    /// Works for a slice, and tells whether the run is ready.
+    ///
+    /// # Errors
+    /// When the world refuses an act, the lab has no such way, or messages flood the network.
+    pub fn advance(&mut self) -> Result<bool, LinkError> {
+        if let Some(retrace) = &mut self.retrace {
+            if retrace.advance()?
+                && let Some(retrace) = self.retrace.take()
+            {
+                self.take_lab(retrace);
+            }
+            return Ok(false);
+        }
+        let is_done = match self.tasks.front() {
+            None => {
+                self.session.iter_mut().for_each(|session| session.adopt(self.time.world()));
+                return Ok(true);
+            }
+            Some(Task::Act(act)) => {
+                let is_due = self.time.approach(act.at, None);
+                if is_due {
+                    let refused = |why| {
+                        format!("its act at {} s is refused ({why})", moment_text(act.at)).replace(".)", ")")
+                    };
+                    self.time.apply(act.command.clone(), "").map_err(refused)?;
+                }
+                is_due
+            }
+            Some(Task::Swap) => {
+                let at = self.time.world().now();
+                self.swap = Swap::toggle(None, &mut self.time, &self.source.scenario, at);
+                true
+            }
+            Some(&Task::Reach(at, event)) => self.time.approach(at, event),
+        };
+        if is_done {
+            self.tasks.pop_front();
+        }
+        if is_flooded(self.time.world()) {
+            Err(LinkError::Limit("more than 50,000 messages under way"))
+        } else {
+            Ok(false)
+        }
+    }
+
+    fn take_lab(&mut self, retrace: Retrace) {
+        let Retrace { mut session, earlier_intents, .. } = retrace;
+        let (display, last) = (&mut self.link.display, session.outbox());
+        for intent in earlier_intents.iter().chain(last.iter()).rev() {
+            display.fill(intent);
+        }
+        // The link has the moment, too.
+        last.retain(|intent| !display.fill(intent) && !matches!(intent, Intent::RunTo(_)));
+        self.plan(&visitor_acts(session.world(), &self.source.scenario), session.world().now());
+        self.session = self.link.questions.then_some(session);
+    }
+
+    /// Ends the work where it is: the run stands still there.
+    pub fn stop(&mut self) {
+        self.tasks.clear();
+        (self.retrace, self.link.paused) = (None, Some(true));
+    }
+
+    /// The share that is done, and the same in words.
+    pub fn progress(&self) -> (f64, String) {
+        if self.retrace.is_some() {
+            return (0.0, "Going through the lab's steps…".to_owned());
+        }
+        let world = self.time.history().world();
+        let (done, all) = (world.now().since(world.began()), self.farthest.since(world.began()));
+        (
+            done.as_secs_f64() / all.as_secs_f64().max(1.0),
+            format!("Simulated {} of {}.", span(done), span(all)),
+        )
+    }
+
+    /// The speed, whether time passes, and where a lab's step stops it.
+    pub fn playback(&self) -> (f64, bool, Option<SimTime>) {
+        let run = self.session.as_ref().and_then(Session::run);
+        let paused = self.link.paused.unwrap_or(self.session.is_some() && run.is_none());
+        (self.link.speed.or(run.map(|run| run.0)).unwrap_or(SPEED), !paused, run.map(|run| run.1))
+    }
+
+    /// Those things of the link's selection that the run has.
+    pub fn selection(&self) -> Vec<Thing> {
+        let things = self.link.display.selection.iter().flatten();
+        things.filter_map(|thing| known(self.time.world(), *thing).ok()).collect()
+    }
+}

@@ -1,0 +1,205 @@
+//! What a link's run is made of. Of a trace and the files beside it a link has checksums and nothing else.
+
+use std::sync::Arc;
+
+use switchyard_model::{RunDigest, SimTime};
+use switchyard_sim::{Command, Scenario, WorkloadSource};
+use switchyard_workload::LimitModel;
+
+use crate::compare::Subject;
+use crate::intent::FleetChoice;
+use crate::lab::Lab;
+use crate::run_source::{JobSource, RunSource, TraceFile};
+use crate::slurm_conf::SlurmConfImport;
+
+// The format's defaults for yards and traces. They stay when the first screen changes.
+pub(super) const NODES: u32 = 32;
+const SEED: u64 = 56;
+const LEASE_SECS: u64 = 300;
+const POLICY: &str = "easy-machine";
+const YARD_OPENS_AT: SimTime = SimTime::from_secs(600);
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Base {
+    /// Of so many nodes.
+    Yard(u32),
+    /// One of the site.
+    Lab(Arc<str>),
+    LabFile(Arc<Lab>),
+    Scenario(Arc<Scenario>),
+    Trace(u32, Machines),
+}
+
+impl Default for Base {
+    fn default() -> Self {
+        Base::Yard(NODES)
+    }
+}
+
+/// What a trace runs on; a number is the checksum of the file that says so.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Machines {
+    Derived,
+    Yard,
+    SlurmConf(u32),
+    Scenario(u32),
+}
+
+/// A base, and what differs from it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Origin {
+    pub base: Base,
+    pub seed: Option<u64>,
+    pub policy: Option<Arc<str>>,
+    pub lease_secs: Option<u64>,
+    /// The run begins late, as the Compare tab opens it, with this limit model.
+    pub from: Option<SimTime>,
+    pub limits: Option<LimitModel>,
+}
+
+/// The last files that the page was given, some with their checksums.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Files<'a> {
+    pub trace: Option<&'a TraceFile>,
+    pub slurm_conf: Option<(u32, &'a SlurmConfImport)>,
+    pub scenario: Option<&'a (u32, Scenario)>,
+    pub lab: Option<&'a (Base, Arc<Lab>)>,
+}
+
+/// Enough to tell a wrong file from the right one.
+pub fn checksum(bytes: &[u8]) -> u32 {
+    let mut digest = RunDigest::default();
+    digest.absorb(bytes);
+    digest.0 as u32
+}
+
+fn with_defaults(mut source: RunSource) -> RunSource {
+    source.scenario.timing.lease_micros = LEASE_SECS * 1_000_000;
+    if source.scenario.policies.is_empty() {
+        source.scenario.policy = POLICY.into();
+    }
+    source
+}
+
+fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunSource, &'static str> {
+    let file = files.trace.ok_or("Drop the same trace here, or choose it, to see the same run.")?;
+    if checksum(&file.bytes) != trace {
+        return Err("The trace that this page has is another one. Drop the very file that the sender used.");
+    }
+    let (fleet, conf) = match machines {
+        Machines::Derived => (FleetChoice::Derived, None),
+        Machines::Yard => (FleetChoice::Yard, None),
+        Machines::SlurmConf(wanted) => {
+            let conf = files.slurm_conf.filter(|conf| conf.0 == wanted);
+            (
+                FleetChoice::Described,
+                Some(conf.ok_or("That is the trace. Now drop the slurm.conf that the sender used.")?.1),
+            )
+        }
+        Machines::Scenario(wanted) => {
+            let scenario = files.scenario.filter(|scenario| scenario.0 == wanted);
+            let (_, scenario) =
+                scenario.ok_or("That is the trace. Now drop the scenario file that the sender used.")?;
+            return Ok(RunSource::new(scenario.clone(), JobSource::File(file.clone())));
+        }
+    };
+    Ok(with_defaults(RunSource::imported(file.clone(), fleet, conf, SEED)))
+}
+
+impl Origin {
+    pub(super) fn lab<'a>(&'a self, files: Files<'a>) -> Option<&'a Arc<Lab>> {
+        match &self.base {
+            Base::LabFile(lab) => Some(lab),
+            base => files.lab.filter(|lab| lab.0 == *base).map(|lab| &lab.1),
+        }
+    }
+
+    /// The moment of a link that names none.
+    pub(super) fn opens_at(&self, files: Files<'_>) -> SimTime {
+        let of_yard = matches!(self.base, Base::Yard(_)).then_some(YARD_OPENS_AT);
+        self.from.or(of_yard).or_else(|| self.lab(files)?.first_moment()).unwrap_or_default()
+    }
+
+    /// Whether the page's card is to speak of a scenario, not of the yard or a trace.
+    pub fn is_scenario(&self) -> bool {
+        self.from.is_none()
+            && match self.base {
+                Base::Yard(_) => false,
+                Base::Trace(_, machines) => matches!(machines, Machines::Scenario(_)),
+                _ => true,
+            }
+    }
+
+    /// Whether the visitor is asked first: the replay before a late start can't be split over frames, and only for the usual
+    /// yard is it known to be short. Whoever drops a trace has agreed by that.
+    pub fn needs_consent(&self) -> bool {
+        self.from.is_some() && !matches!(self.base, Base::Yard(NODES) | Base::Lab(_) | Base::Trace(..))
+    }
+
+    /// # Errors
+    /// Says which file is missing.
+    pub fn source(&self, files: Files<'_>) -> Result<RunSource, &'static str> {
+        let mut source = match &self.base {
+            &Base::Yard(nodes) => {
+                with_defaults(RunSource::yard((nodes != NODES).then_some(nodes), self.seed.unwrap_or(SEED)))
+            }
+            Base::Lab(_) | Base::LabFile(_) => self.lab(files).ok_or("Fetching the lab…")?.source(),
+            Base::Scenario(scenario) => RunSource::new(Scenario::clone(scenario), JobSource::Scenario),
+            &Base::Trace(trace, machines) => trace_source(trace, machines, files)?,
+        };
+        let Scenario { seed, policy, timing, .. } = &mut source.scenario;
+        *seed = self.seed.unwrap_or(*seed);
+        *policy = Arc::clone(self.policy.as_ref().unwrap_or(policy));
+        timing.lease_micros = self.lease_secs.map_or(timing.lease_micros, |secs| secs * 1_000_000);
+        let Some(from) = self.from else { return Ok(source) };
+        Ok(Subject::of(&source).opened_at(
+            &source.scenario.policy,
+            self.limits.unwrap_or(LimitModel::AsGiven),
+            from,
+        ))
+    }
+
+    /// The first origin that gives just this run. None if it came from files that others have replaced since.
+    pub fn of(source: &RunSource, files: Files<'_>) -> Option<Origin> {
+        let trace = if let JobSource::File(file) = &source.jobs { Some(file) } else { None };
+        let mut bases = Vec::new();
+        match source.jobs {
+            JobSource::Yard { nodes } => {
+                bases.push(Base::Yard(nodes.unwrap_or(NODES).clamp(1, super::limits::MOST_NODES as u32)))
+            }
+            JobSource::Scenario if source.from.is_some() => bases.push(Base::default()),
+            _ => {}
+        }
+        bases.extend(files.lab.map(|lab| lab.0.clone()));
+        if let Some(trace) = trace.map(|file| checksum(&file.bytes)) {
+            let described = [
+                files.slurm_conf.map(|conf| Machines::SlurmConf(conf.0)),
+                files.scenario.map(|scenario| Machines::Scenario(scenario.0)),
+            ];
+            let all = [Machines::Derived, Machines::Yard].into_iter().chain(described.into_iter().flatten());
+            bases.extend(all.map(|machines| Base::Trace(trace, machines)));
+        } else if !matches!(source.scenario.workload, WorkloadSource::Trace { .. }) {
+            bases.push(Base::Scenario(Arc::new(source.scenario.clone())));
+        }
+        bases.into_iter().find_map(|base| Origin::varied(base, source, Files { trace, ..files }))
+    }
+
+    fn varied(base: Base, source: &RunSource, files: Files<'_>) -> Option<Origin> {
+        let (mut origin, own) = (Origin { base, from: source.from, ..Origin::default() }, &source.scenario);
+        let plain = origin.source(files).ok()?.scenario;
+        origin.seed = (own.seed != plain.seed).then_some(own.seed);
+        origin.policy = (own.policy != plain.policy).then(|| Arc::clone(&own.policy));
+        origin.lease_secs = (own.timing != plain.timing).then_some(own.timing.lease_micros / 1_000_000);
+        if let (Some(_), Some(Command::SetLimits(model))) =
+            (source.from, own.interventions.first().map(|act| &act.command))
+        {
+            origin.limits = model.parse().ok();
+        }
+        let made = origin.source(files).ok()?;
+        let has_same_jobs = match &made.jobs {
+            JobSource::File(file) => files.trace.is_some_and(|trace| trace.bytes == file.bytes),
+            _ => true,
+        };
+        (has_same_jobs && made.scenario == *own).then_some(origin)
+    }
+}

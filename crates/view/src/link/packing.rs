@@ -1,0 +1,61 @@
+//! Between a fragment and its keys: what mail and chat programs do to it, and compression.
+
+use std::io::Write as _;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use flate2::write::ZlibEncoder;
+use flate2::{Compression, Decompress, FlushDecompress, Status};
+
+use super::LinkError;
+use super::limits::{MOST_CHARS, MOST_INFLATED, TOO_LARGE, TOO_LONG};
+
+/// Keys with their values, in their order.
+pub(super) type Pairs = Vec<(String, String)>;
+
+pub(super) fn pairs(text: &str) -> Pairs {
+    form_urlencoded::parse(text.as_bytes()).into_owned().collect()
+}
+
+/// The keys of a fragment, or of a whole address, as it may come out of a message.
+pub(super) fn repaired_pairs(text: &str) -> Result<Pairs, LinkError> {
+    if text.len() > MOST_CHARS {
+        return Err(TOO_LONG);
+    }
+    let mut text = text.split_once('#').map_or(text, |(_, fragment)| fragment).to_owned();
+    // Encoded as a whole, once or twice.
+    for _ in 0..2 {
+        if !text.contains(['=', '&']) {
+            text = pairs(&text).pop().unwrap_or_default().0;
+        }
+    }
+    let mut pairs = pairs(&text);
+    for (key, value) in &mut pairs {
+        *key = key.trim().trim_start_matches("amp;").to_owned();
+        // Lines that were wrapped. In JSON a space counts.
+        if !value.contains('{') && !["policy", "step", "compare"].contains(&key.as_str()) {
+            value.retain(|c| !c.is_whitespace());
+        }
+    }
+    if let Some((_, last)) = pairs.last_mut() {
+        last.truncate(last.trim_end_matches(|c| ".,;:!?)]>\"'*”’» \r\n".contains(c)).len());
+    }
+    Ok(pairs)
+}
+
+pub(super) fn deflate(text: &str) -> String {
+    let mut encoder = ZlibEncoder::new(Vec::new(), Compression::best());
+    // Writing to memory does not fail.
+    let bytes = encoder.write_all(text.as_bytes()).and_then(|()| encoder.finish());
+    URL_SAFE_NO_PAD.encode(bytes.unwrap_or_default())
+}
+
+pub(super) fn inflate(packed: &str) -> Result<String, LinkError> {
+    let bytes = URL_SAFE_NO_PAD.decode(packed.trim_end_matches('=')).map_err(|_| LinkError::Damaged)?;
+    let mut text = Vec::with_capacity(MOST_INFLATED + 1);
+    match Decompress::new(true).decompress_vec(&bytes, &mut text, FlushDecompress::None) {
+        _ if text.len() > MOST_INFLATED => Err(TOO_LARGE),
+        Ok(Status::StreamEnd) => String::from_utf8(text).map_err(|_| LinkError::Damaged),
+        _ => Err(LinkError::Damaged),
+    }
+}

@@ -1,0 +1,72 @@
+//! What the Share dialog says of a link, and its report. Neither names a trace, its users, accounts or machines.
+
+use switchyard_sim::World;
+
+use super::values::text_of;
+use super::{Base, Machines, Origin};
+use crate::words::{clock_millis, counted, day, percent, span, unit};
+
+/// A report lists so many interventions; the link has all.
+const MOST_LISTED: usize = 50;
+
+impl Origin {
+    /// What the link carries, for whoever is about to send it.
+    pub const fn about(&self) -> &'static str {
+        match self.base {
+            Base::Yard(_) => {
+                "The link opens this run at this moment, with all that you did, as you see it now."
+            }
+            Base::Lab(_) => "The link opens this lab where you are now, with all that you chose and did.",
+            Base::LabFile(_) => {
+                "The link contains your whole lab file, with its jobs, and all that you chose and did."
+            }
+            Base::Scenario(_) => "The link contains your whole scenario file, and all that you did.",
+            Base::Trace(_, Machines::Derived | Machines::Yard) => {
+                "Your trace stays private. The link has only its checksum and what you did: no file name, users or accounts. \
+                 Whoever opens it needs the same file."
+            }
+            Base::Trace(..) => {
+                "Your trace and the file that describes its machines stay private. The link has only their checksums and what \
+                 you did: no file names, users or accounts. Whoever opens it needs both files."
+            }
+        }
+    }
+}
+
+/// The run at the moment that is shown, as text for a mail or a bug report.
+pub fn report(origin: Option<&Origin>, world: &World) -> String {
+    let name = match origin.map(|origin| &origin.base) {
+        Some(Base::Yard(_)) => "the yard".to_owned(),
+        Some(Base::Lab(name)) => format!("lab {name}"),
+        Some(Base::LabFile(lab)) => format!("lab {}", lab.title),
+        Some(Base::Scenario(scenario)) => format!("scenario {}", scenario.name),
+        Some(Base::Trace(..)) | None => "a private trace".to_owned(),
+    };
+    let (counts, done) = (world.counts(), world.interventions());
+    let when = |at| format!("day {}, {}", day(at), clock_millis(at));
+    let mut lines = vec![
+        format!(
+            "Switchyard {}: {name}, {}, seed {}",
+            env!("CARGO_PKG_VERSION"),
+            counted(world.fleet().nodes().len() as u64, "node"),
+            world.seed()
+        ),
+        format!("Moment: {}", when(world.now())),
+        format!("Policy: {}", world.policy().name),
+        format!("Jobs: {} waiting, {} running, {} ended", counts.pending, counts.running, counts.finished),
+        format!(
+            "Busy: {} of {}",
+            percent(world.busy_units().into(), world.units().into()),
+            counted(world.units().into(), unit(world.fleet()))
+        ),
+        format!("Mean wait: {}", world.mean_wait().map_or("none yet".to_owned(), span)),
+        format!("Violations of invariants: {}", world.violations().len()),
+        format!("Interventions: {}", done.len()),
+    ];
+    lines.extend(
+        done.iter().take(MOST_LISTED).map(|act| format!("  {}  {}", when(act.at), text_of(&act.command))),
+    );
+    lines.extend((done.len() > MOST_LISTED).then(|| format!("  and {} more", done.len() - MOST_LISTED)));
+    lines.push(format!("Digest: {}", world.digest()));
+    lines.join("\n")
+}

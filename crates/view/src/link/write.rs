@@ -1,0 +1,123 @@
+//! From a link to text: readable keys, and one compressed key for values that are long or not plain.
+
+use super::limits::{self, MOST_CHARS, MOST_INFLATED, MOST_SELECTED, TOO_LARGE, TOO_LONG};
+use super::origin::NODES;
+use super::packing::deflate;
+use super::values::{act_text, camera_text, is_plain, moment_text, move_text, text_of};
+use super::{Base, Compared, Link, LinkError, Machines};
+
+/// A longer value is compressed.
+const READABLE_CHARS: usize = 200;
+
+/// Writes links. While time passes only their readable part changes, so it remembers what it compressed last.
+#[derive(Debug, Default)]
+pub struct Writer {
+    bulk: String,
+    packed: String,
+}
+
+#[derive(Default)]
+struct Parts {
+    readable: String,
+    bulk: String,
+}
+
+impl Parts {
+    fn put(&mut self, key: &str, value: Option<String>) {
+        let Some(value) = value else { return };
+        if value.len() <= READABLE_CHARS && is_plain(&value) && value.ends_with(char::is_alphanumeric) {
+            self.readable += &format!("&{key}={value}");
+        } else {
+            self.bulk +=
+                &format!("&{key}={}", value.replace('%', "%25").replace('&', "%26").replace('+', "%2B"));
+        }
+    }
+
+    fn number(&mut self, key: &str, number: Option<u64>) {
+        self.put(key, number.map(|number| number.to_string()));
+    }
+
+    fn list(&mut self, key: &str, items: Option<Vec<String>>) {
+        self.put(key, items.map(|items| if items.is_empty() { "none".to_owned() } else { items.join(",") }));
+    }
+
+    fn base(&mut self, base: &Base) {
+        let hex = |checksum: &u32| Some(format!("{checksum:08x}"));
+        match base {
+            Base::Yard(nodes) => self.number("nodes", (*nodes != NODES).then_some(u64::from(*nodes))),
+            Base::Lab(name) => self.put("lab", Some(name.to_string())),
+            Base::LabFile(lab) => self.put("lab_file", Some(lab.text.clone())),
+            Base::Scenario(scenario) => self.put("scenario", Some(scenario.to_json())),
+            Base::Trace(trace, machines) => {
+                self.put("trace", hex(trace));
+                match machines {
+                    Machines::Derived => {}
+                    Machines::Yard => self.number("trace_yard", Some(1)),
+                    Machines::SlurmConf(file) => self.put("trace_conf", hex(file)),
+                    Machines::Scenario(file) => self.put("trace_scenario", hex(file)),
+                }
+            }
+        }
+    }
+
+    fn of(link: &Link) -> Parts {
+        let (Link { origin, moment, display, .. }, mut parts) = (link, Parts::default());
+        parts.base(&origin.base);
+        let is_lab = matches!(origin.base, Base::Lab(_) | Base::LabFile(_));
+        let is_implied = link.questions && link.step.is_some() && origin.policy.is_none();
+        parts.number("questions", (is_lab && !is_implied).then_some(link.questions.into()));
+        parts.number("seed", origin.seed);
+        parts.put("policy", origin.policy.as_deref().map(str::to_owned));
+        parts.number("lease", origin.lease_secs);
+        parts.put("from", origin.from.map(moment_text));
+        parts.put("from_limits", origin.limits.map(|limits| limits.to_string()));
+        parts.put("step", link.step.clone());
+        parts.list("path", (!link.path.is_empty()).then(|| link.path.iter().map(move_text).collect()));
+        parts.list("i", link.acts.as_ref().map(|acts| acts.iter().map(act_text).collect()));
+        parts.number("baseline", link.baseline.then_some(1));
+        parts.put("t", moment.at.map(moment_text));
+        parts.number("event", moment.event);
+        parts.put("end", moment.end.map(moment_text));
+        parts.put("speed", link.speed.map(|speed| ((speed * 1e5).round() / 1e5).to_string()));
+        parts.number("paused", link.paused.map(u64::from));
+        if let Some(Compared { plan, on_yard, has_results }) = &link.compared {
+            parts.put("compare", Some(plan.policies.join(",")));
+            parts.put("compare_limits", Some(plan.limits.join(",")).filter(|limits| limits != "as-given"));
+            parts.number("compare_seeds", (plan.workloads != 1).then_some(plan.workloads.into()));
+            parts.number("compare_yard", on_yard.then_some(1));
+            parts.number("results", (!has_results).then_some(0));
+        }
+        parts.list("tab", display.tab.map(|tab| tab.iter().map(text_of).collect()));
+        parts.put("lanes", display.lanes.as_ref().map(text_of));
+        parts.put("events", display.events.as_ref().map(text_of));
+        parts.put("colour", display.colours.as_ref().map(text_of));
+        parts.list(
+            "sel",
+            display.selection.as_ref().map(|all| all.iter().take(MOST_SELECTED).map(text_of).collect()),
+        );
+        parts.put("cam", display.camera.map(camera_text));
+        parts
+    }
+}
+
+impl Writer {
+    /// The fragment, without `#`.
+    ///
+    /// # Errors
+    /// When its receiver would refuse it for a limit.
+    pub fn write(&mut self, link: &Link) -> Result<String, LinkError> {
+        limits::check(link)?;
+        let Parts { readable, bulk } = Parts::of(link);
+        if bulk.len() > MOST_INFLATED {
+            return Err(TOO_LARGE);
+        }
+        if bulk != self.bulk {
+            self.packed =
+                bulk.strip_prefix('&').map(|bulk| format!("&z={}", deflate(bulk))).unwrap_or_default();
+            self.bulk = bulk;
+        }
+        // Not last: chat programs take a final - or _ for punctuation.
+        let text = format!("v=1{}{readable}", self.packed);
+        if text.len() > MOST_CHARS { Err(TOO_LONG) } else { Ok(text) }
+    }
+}

@@ -1,0 +1,115 @@
+//! The link of what is shown. It follows every frame as data, and becomes text only when somebody asks.
+
+use std::cell::RefCell;
+
+use bevy::prelude::*;
+use switchyard_view::intent::{Intent, Tab};
+use switchyard_view::link::{Base, Camera, Display, Link, Origin, Writer, report};
+
+use super::open::Opener;
+use super::{address, is_opening, shell};
+use crate::camera::Orbit;
+use crate::compare::Comparison;
+use crate::driver::{IntentMessage, Simulation};
+use crate::labs::Labs;
+use crate::panels::Page;
+use crate::scene::Selected;
+use crate::web::StateExtras;
+
+const FILES_GONE: &str =
+    "This run came from files that others have replaced since; drop them again to get a link.";
+
+thread_local! {
+    static SHOWN: RefCell<Option<Link>> = const { RefCell::new(None) };
+    static WRITER: RefCell<Writer> = RefCell::default();
+}
+
+fn written() -> Result<String, String> {
+    let link = SHOWN.with_borrow(Clone::clone).ok_or(FILES_GONE)?;
+    WRITER.with_borrow_mut(|writer| writer.write(&link)).map_err(|error| error.to_string())
+}
+
+/// Empty if the run fits into no link.
+pub(crate) fn fragment() -> String {
+    written().unwrap_or_default()
+}
+
+/// Whether the run comes from a file that the visitor dropped, and that no link has brought.
+pub(crate) fn is_private() -> bool {
+    SHOWN.with_borrow(|link| match link.as_ref().map(|link| &link.origin.base) {
+        Some(Base::Yard(_) | Base::Lab(_)) => false,
+        Some(Base::Trace(..)) | None => true,
+        Some(base) => !super::open::has_brought(base),
+    })
+}
+
+pub(super) fn set(link: Option<Link>) {
+    SHOWN.set(link);
+}
+
+/// The parts of the link that cost, with what they were made of.
+#[derive(Default)]
+pub(super) struct Cache {
+    run: Option<u64>,
+    course: Option<(usize, usize, bool)>,
+    link: Option<Link>,
+    camera: Option<Camera>,
+}
+
+pub(super) fn follow(
+    simulation: Res<Simulation>,
+    (labs, comparison, orbit, selected): (Res<Labs>, Res<Comparison>, Res<Orbit>, Res<Selected>),
+    (mut page, mut opener, mut extras): (ResMut<Page>, ResMut<Opener>, ResMut<StateExtras>),
+    mut intents: MessageReader<IntentMessage>,
+    mut cache: Local<Cache>,
+) {
+    extras.set("opening", || is_opening().into());
+    // Only now, since a new selection has just opened its own tab on a phone.
+    if let Some(tab) = opener.tab.take() {
+        page.0.set_dock(Some(tab));
+    }
+    let (mut touched, mut shares) = (false, false);
+    for IntentMessage(intent) in intents.read() {
+        (touched, shares) = (true, shares || *intent == Intent::Share);
+    }
+    if simulation.is_placeholder {
+        return;
+    }
+    let Simulation { time, source, playback, .. } = &*simulation;
+    if cache.run.replace(simulation.run) != Some(simulation.run) {
+        let origin = Origin::of(source, simulation.files(labs.last()));
+        (cache.link, cache.course, touched) = (origin.map(|origin| Link { origin, ..default() }), None, true);
+    }
+    let swap = simulation.shown_swap();
+    let course = (time.history().current(), time.history().world().interventions().len(), swap.is_some());
+    if cache.course.replace(course) != Some(course) {
+        cache.link.iter_mut().for_each(|link| link.set_course(time, &source.scenario, swap));
+    }
+    let camera = orbit.for_link();
+    touched |= cache.camera.replace(camera) != Some(camera);
+    let mut link = cache.link.clone();
+    if let Some(link) = &mut link {
+        link.display = Display {
+            tab: page.0.dock(),
+            selection: Some(selected.0.clone()),
+            camera: Some(camera),
+            colours: Some(simulation.scene_builder.job_colours().by),
+            lanes: Some(page.0.lanes()),
+            events: Some(page.0.filter()),
+        };
+        link.compared = comparison.compared(page.0.dock() == Some(Some(Tab::Compare)));
+        link.finish(time, labs.session(simulation.run), playback.speed, playback.playing);
+    }
+    if !is_opening() {
+        address::follow(link.as_ref().unwrap_or(&Link::default()), playback.playing, touched);
+    }
+    set(link);
+    if shares {
+        let origin = cache.link.as_ref().map(|link| &link.origin);
+        let report = report(origin, time.world());
+        match written() {
+            Ok(fragment) => shell::share(&fragment, origin.map_or("", Origin::about), &report),
+            Err(why) => shell::share("", &why, &report),
+        }
+    }
+}

@@ -1,0 +1,33 @@
+//! Links in the page: opens them, keeps the link of what is shown, and has the address follow it.
+#![expect(unreachable_pub, reason = "wasm-bindgen exports public functions only")]
+
+mod address;
+mod current;
+mod open;
+mod shell;
+
+use bevy::prelude::*;
+use wasm_bindgen::prelude::*;
+
+pub(crate) use current::{fragment, is_private};
+pub(crate) use open::{holds_first_picture, is_opening, open, open_first, take_failure};
+
+use crate::app::AppSystems;
+
+pub(crate) fn plugin(app: &mut App) {
+    app.init_resource::<open::Opener>();
+    app.add_systems(Update, open::work.after(AppSystems::Decide).before(AppSystems::Simulate));
+    app.add_systems(Update, current::follow.in_set(AppSystems::Publish));
+}
+
+/// The fragment that restores what is shown, without `#`; empty if the run fits into no link.
+#[wasm_bindgen]
+pub fn switchyard_link() -> String {
+    fragment()
+}
+
+/// Begins to open a link. Returns what is wrong with it, or nothing.
+#[wasm_bindgen]
+pub fn switchyard_open_link(fragment: &str) -> Option<String> {
+    open(fragment).err()
+}

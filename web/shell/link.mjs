@@ -1,0 +1,51 @@
+// The page's address as a link: read at the start and when it changes, and replaced as the app says.
+
+import { keptLink } from './kept.mjs';
+import { notify } from './notice.mjs';
+import { options } from './options.mjs';
+
+export { hideOpening, showOpening } from './opening.mjs';
+export { share } from './share.mjs';
+export { notify };
+
+/** Until the app has asked for its first link, a change of the address needs no telling. */
+let started = false;
+
+/**
+ * Nothing for an anchor such as `#top`.
+ * @param {string} address
+ */
+function fragmentOf(address) {
+  const fragment = new URL(address).hash.slice(1);
+  return fragment === '' || /=|%(25)?3d/i.test(fragment) ? fragment : undefined;
+}
+
+export function first() {
+  started = true;
+  return keptLink() ?? fragmentOf(location.href) ?? '';
+}
+
+export function hasControls() {
+  return options.controls !== 'none';
+}
+
+/** @param {string} fragment */
+export function setAddress(fragment) {
+  // Nobody sees the address of a frame, and its host may rely on the one that it gave.
+  if (options.framed) return;
+  const address = Object.assign(new URL(location.href), { hash: fragment }).href;
+  try {
+    if (address !== location.href) history.replaceState(history.state, '', address);
+  } catch {
+    // Denied in a sandbox; Share still has the link.
+  }
+}
+
+export function watchAddress() {
+  addEventListener('hashchange', ({ oldURL, newURL }) => {
+    const fragment = fragmentOf(newURL);
+    if (!started || fragment === undefined || (fragment === '' && !fragmentOf(oldURL))) return;
+    const problem = window.wasmBindings?.switchyard_open_link(fragment);
+    if (problem) notify(problem);
+  });
+}

@@ -1,0 +1,74 @@
+// The card of a link that takes long to open, or needs something from the visitor.
+
+import { element } from './elements.mjs';
+import { pickFile } from './files.mjs';
+import { make } from './make.mjs';
+
+/** @type {Record<string, { title: string, about?: string, buttons: Record<string, string> }>} */
+const CARDS = {
+  fetch: { title: 'Opening the link', buttons: { cancel: 'Cancel' } },
+  progress: { title: 'Opening the link', about: 'The run is played again up to the link’s moment.', buttons: { stop: 'Stop here', cancel: 'Cancel' } },
+  trace: {
+    title: 'This link is about a private trace',
+    about: 'The trace stayed with the sender: the link has only what was done to it. Your copy stays in this browser, too.',
+    buttons: { pick: 'Choose the file', cancel: 'Cancel' },
+  },
+  consent: {
+    title: 'This link needs a long calculation',
+    about: 'It begins in the middle of a workload. While the jobs before that are scheduled, the page does not respond.',
+    buttons: { agree: 'Open it', cancel: 'Cancel' },
+  },
+};
+
+/** @type {{ kind: string, veil: HTMLElement, status: HTMLElement, bar: HTMLProgressElement } | undefined} */
+let shown;
+let pressed = '';
+
+/** @param {string} kind */
+function build(kind) {
+  const { title, about = '', buttons } = CARDS[kind];
+  // Progress changes too often to be read aloud.
+  const status = make('p', { role: kind === 'progress' ? null : 'status' });
+  const bar = make('progress', { hidden: kind !== 'progress', ariaLabel: 'Simulated so far' });
+  const row = Object.entries(buttons).map(([name, words]) => {
+    const onclick = name === 'pick' ? () => pickFile() : () => { pressed = name; };
+    return make('button', { onclick, className: name === 'cancel' ? '' : 'first' }, words);
+  });
+  const card = make('div', { className: 'card', role: 'dialog', ariaLabel: title }, make('h1', {}, title), make('p', { className: 'fine' }, about), bar, status, make('div', { className: 'buttons' }, ...row));
+  card.onkeydown = (event) => { if (event.key === 'Escape') pressed = 'cancel'; };
+  const veil = make('div', { id: 'opening' }, card);
+  document.body.append(veil);
+  element('stage').inert = true;
+  if (window.top === window) row[0].focus();
+  return { kind, veil, status, bar };
+}
+
+/**
+ * Returns the name of the button that was pressed since the last call.
+ * @param {string} kind
+ * @param {string} words
+ * @param {number} share
+ * @param {boolean} covers hides the page below
+ */
+export function showOpening(kind, words, share, covers) {
+  if (shown?.kind !== kind) {
+    hideOpening();
+    shown = build(kind);
+  }
+  shown.veil.classList.toggle('covers', covers);
+  if (shown.status.textContent !== words) shown.status.textContent = words;
+  shown.bar.value = share;
+  const answer = pressed;
+  pressed = '';
+  return answer;
+}
+
+export function hideOpening() {
+  if (!shown) return;
+  const hadFocus = shown.veil.contains(document.activeElement);
+  shown.veil.remove();
+  element('stage').inert = false;
+  if (hadFocus) element('switchyard-canvas').focus();
+  shown = undefined;
+  pressed = '';
+}

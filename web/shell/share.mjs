@@ -1,0 +1,59 @@
+// The Share dialog. It is HTML: a browser copies or shares only within a real click, and text in a canvas can't be selected.
+
+import { make } from './make.mjs';
+import { copyText } from './report.mjs';
+
+/** Some mail and chat programs cut longer addresses. */
+const SAFE_LENGTH = 2000;
+
+/** @param {string} text */
+function attribute(text) {
+  return text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
+}
+
+/**
+ * @param {string} fragment empty if the run fits into no link
+ * @param {string} about what the link carries, or why there is none
+ * @param {string} report
+ */
+export function share(fragment, about, report) {
+  document.getElementById('share')?.remove();
+  // The query is about the frame that this page stands in.
+  const url = Object.assign(new URL(location.href), { search: '', username: '', password: '', hash: fragment }).href;
+  const embed = `<script src="${attribute(new URL('embed.js', url).href)}"></script>\n<switch-yard state="${attribute(fragment)}"></switch-yard>`;
+  const texts = fragment
+    ? [['Copy link', 'Link', url], ['Copy as embed', 'HTML for your page', embed], ['Copy report', 'Report', `${report}\nLink: ${url}`]]
+    : [['Copy report', 'Report', report]];
+  const field = make('textarea', { readOnly: true, rows: 4, spellcheck: false, ariaLabel: texts[0][1], value: texts[0][2] });
+  const warning = url.length > SAFE_LENGTH ? `The link has ${url.length.toLocaleString('en')} characters; some chat programs cut it.` : '';
+  const status = make('p', { className: 'fine', role: 'status' }, warning);
+
+  /** @param {string} name @param {string} text */
+  async function copy(name, text) {
+    Object.assign(field, { ariaLabel: name, value: text });
+    let copied = await copyText(text);
+    if (!copied) {
+      field.focus({ preventScroll: true });
+      field.select();
+      // The older way needs no permission, and works without HTTPS.
+      copied = document.execCommand('copy');
+    }
+    status.textContent = copied ? `${name} copied.` : 'The browser does not let this page copy. The text is selected: copy it yourself.';
+  }
+
+  const buttons = texts.map(([words, name, text]) => make('button', { onclick: () => copy(name, text) }, words));
+  if (fragment && matchMedia('(pointer: coarse)').matches && navigator.canShare?.({ url })) {
+    const onclick = () => navigator.share({ title: document.title, url }).catch((error) => error.name === 'AbortError' || copy('Link', url));
+    buttons.unshift(make('button', { onclick }, 'Send…'));
+  }
+  buttons[0].className = 'first';
+  const close = make('button', { className: 'close', ariaLabel: 'Close', onclick: () => dialog.close() }, '×');
+  const card = make('div', { className: 'card' }, make('h1', {}, 'Share'), make('p', {}, about), make('div', { className: 'buttons' }, ...buttons), field, status, close);
+  const dialog = make('dialog', { id: 'share', ariaLabel: 'Share' }, card);
+  dialog.onclose = () => dialog.remove();
+  dialog.onpointerdown = (event) => { if (event.target === dialog) dialog.close(); };
+  // The app listens on the document, and would put its own selection on the clipboard.
+  dialog.oncopy = (event) => event.stopPropagation();
+  document.body.append(dialog);
+  dialog.showModal();
+}
