@@ -27,6 +27,7 @@ export interface State {
   partitions: number;
   frames: number;
   playing: boolean;
+  opening: boolean;
   backfill: boolean;
   done: boolean;
   digest: string | null;
