@@ -53,6 +53,7 @@ mod table;
 mod terms;
 mod transform;
 mod unpack;
+mod utf16;
 mod workload;
 mod write;
 mod yaml;

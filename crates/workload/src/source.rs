@@ -2,11 +2,10 @@
 
 use std::io::{BufRead, BufReader, Cursor, Read};
 
-use encoding_rs_io::DecodeReaderBytes;
 use memchr::memchr;
 
 use crate::error::ReadError;
-use crate::unpack;
+use crate::{unpack, utf16};
 
 /// What a format is recognised by.
 const HEAD_BYTES: u64 = 1 << 18;
@@ -42,8 +41,9 @@ impl<'a> Source<'a> {
             Some(tool) => return Err(ReadError::Compressed { file: file.to_owned(), tool }),
         };
         // Windows' shells write what a command prints as UTF-16.
-        let (head, complete, input) = if head.starts_with(b"\xff\xfe") || head.starts_with(b"\xfe\xff") {
-            behead(file, Box::new(BufReader::new(DecodeReaderBytes::new(Cursor::new(head).chain(input)))))?
+        let (head, complete, input) = if let Some(order) = utf16::byte_order(&head) {
+            let text = utf16::Decoder::new(Cursor::new(head).chain(input), order);
+            behead(file, Box::new(BufReader::new(text)))?
         } else {
             (head, complete, input)
         };
