@@ -77,7 +77,7 @@ const FORMS = {
   setSpeed: act({ speed: number(0.001, 36_000) }, ({ speed }) => ({ set_speed: speed })),
   setPolicy: act({ policy: text(200) }, ({ policy }) => ({ set_policy: policy })),
   getState: { rules: {}, line: () => 'state' },
-  setState: { rules: { link: text(65_536) }, line: ({ link }) => `open ${link}` },
+  setState: { rules: { link: text(32_000) }, line: ({ link }) => `open ${link}` },
   setOptions: { rules: { theme: optional(oneOf('auto', 'dark', 'light')), controls: optional(oneOf('full', 'minimal', 'none')) }, line: () => 'state' },
 };
 

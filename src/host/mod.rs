@@ -1,0 +1,110 @@
+//! Carries out a host page's requests, one at a time, and reports to it. `web/shell/messages.mjs` checks and queues them.
+
+use bevy::prelude::*;
+use serde_json::Value;
+use switchyard_sim::World as SimWorld;
+use switchyard_view::host::{EventCursor, Refusal, Request, Shown, state};
+use switchyard_view::intent::Intent;
+use wasm_bindgen::prelude::*;
+
+use crate::app::AppSystems;
+use crate::driver::{IntentMessage, Simulation};
+use crate::link;
+use crate::scene::Selected;
+
+#[wasm_bindgen(js_namespace = ["switchyardShell", "messages"])]
+extern "C" {
+    #[wasm_bindgen(js_name = takeRequest)]
+    fn take_request() -> Option<String>;
+
+    #[wasm_bindgen(js_name = isReportDue)]
+    fn is_report_due() -> bool;
+
+    fn report(state: &str, events: &str, is_answer: bool);
+
+    fn refuse(code: &str, message: &str);
+}
+
+/// When the open request has taken effect.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Due {
+    ThisFrame,
+    OnArrival,
+}
+
+#[derive(Resource, Default)]
+struct Host {
+    answer: Option<Due>,
+    events: EventCursor,
+    /// The run of the last frame, unless that was on its way to another moment.
+    steady_run: Option<u64>,
+}
+
+pub(crate) fn plugin(app: &mut App) {
+    app.init_resource::<Host>();
+    // Before a dropped file can replace the run: `is_private` is as of the last frame.
+    app.add_systems(Update, (take.before(AppSystems::Input), tell.after(AppSystems::Publish)));
+}
+
+/// The world, unless it comes from a visitor's file.
+fn public_world(simulation: &Simulation) -> Option<&SimWorld> {
+    (!link::is_private()).then(|| simulation.world())
+}
+
+fn take(
+    mut host: ResMut<Host>,
+    mut simulation: ResMut<Simulation>,
+    mut intents: MessageWriter<IntentMessage>,
+) {
+    let Some(line) = take_request() else { return };
+    let due = Request::admit(&line, public_world(&simulation)).and_then(|request| match request {
+        Request::State => Ok(Due::ThisFrame),
+        Request::Act(intent) => {
+            intents.write(IntentMessage(intent));
+            Ok(Due::ThisFrame)
+        }
+        Request::Seek(at) => {
+            simulation.go_to(at);
+            Ok(Due::OnArrival)
+        }
+        Request::Open(fragment) => {
+            link::open(fragment).map(|()| Due::OnArrival).map_err(|message| Refusal { code: "link", message })
+        }
+    });
+    host.answer = due.inspect_err(|refusal| refuse(refusal.code, &refusal.message)).ok();
+}
+
+fn tell(
+    mut host: ResMut<Host>,
+    simulation: Res<Simulation>,
+    selected: Res<Selected>,
+    mut intents: MessageReader<IntentMessage>,
+) {
+    let (world, playback) = (public_world(&simulation), &simulation.playback);
+    let is_under_way = link::is_opening() || playback.goal.is_some();
+    let seeking = is_under_way || playback.playing && playback.seek.is_some();
+    let mut jumped = host.steady_run != Some(simulation.run) || host.answer == Some(Due::OnArrival);
+    for IntentMessage(intent) in intents.read() {
+        jumped |= matches!(
+            intent,
+            Intent::Seek { .. } | Intent::GoLive | Intent::SwitchBranch(_) | Intent::SwapBaseline
+        );
+    }
+    host.steady_run = (!seeking).then_some(simulation.run);
+    if jumped || seeking {
+        host.events.skip(simulation.world());
+    }
+    if let Some(message) = link::take_failure() {
+        host.answer = None;
+        // A link can name a file that was dropped, and its failure may then quote that.
+        refuse("link", if simulation.dropped.count == 0 { &message } else { "The link can't be opened." });
+    }
+    let is_answer = host.answer.take_if(|due| *due == Due::ThisFrame || !seeking).is_some();
+    if is_answer || is_report_due() {
+        let (playing, speed) = (playback.playing, playback.speed);
+        let shown = Shown { playing, speed, seeking, link: &link::fragment(), selected: selected.thing() };
+        let events = Value::Array(world.map(|world| host.events.take(world)).unwrap_or_default());
+        let json = |value| serde_json::to_string::<Value>(value).unwrap_or_default();
+        report(&json(&state(world, &shown)), &json(&events), is_answer);
+    }
+}
