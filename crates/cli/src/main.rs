@@ -22,6 +22,8 @@ mod load;
 mod open;
 mod paths;
 mod policy;
+#[cfg(test)]
+mod reference;
 mod setting;
 mod show;
 mod site;

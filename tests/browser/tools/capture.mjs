@@ -1,11 +1,14 @@
-// Short silent films of the page for the README, smooth on any machine: time passes only from picture to picture.
-// node tests/browser/tools/capture.mjs [NAME ...]     needs ffmpeg
+// Makes the pictures of docs/. Films are smooth on any machine: time passes only from picture to picture.
+// node tests/browser/tools/capture.mjs [FILE ...]     films need ffmpeg
 
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { launch } from '../harness/browser.mjs';
-import { holdClock, tick } from '../harness/clock.mjs';
+import { allowSkippingTime, holdClock, tick } from '../harness/clock.mjs';
+import { deferDrawing } from '../harness/drawing.mjs';
+import { CLI } from '../harness/first-yard.mjs';
 import { serveSite } from '../harness/server.mjs';
 import { Visit } from '../harness/visit.mjs';
 
@@ -17,12 +20,12 @@ const DOCS = new URL('../../../docs/', import.meta.url);
 
 /** @type {Record<string, Film>} What is done, and after how many seconds of the film. Before it begins, the run goes on to `from`, in simulated seconds. */
 const FILMS = {
-  'leader-lost': {
+  'leader-lost.webp': {
     from: 600,
     seconds: 11,
     acts: [[0, { set_speed: 60 }], [1, 'kill_leader']],
   },
-  backfill: {
+  'backfill.webp': {
     // The machine is full and jobs wait.
     from: 600,
     seconds: 9,
@@ -40,6 +43,7 @@ async function film(browser, address, name, { from, seconds, acts }) {
   const context = await browser.newContext({ viewport: SIZE, colorScheme: 'dark' });
   const page = await context.newPage();
   await holdClock(page);
+  await page.addInitScript(deferDrawing);
   await page.goto(address);
   while (!(await page.evaluate(() => document.documentElement.dataset.ready === '1'))) {
     await page.waitForTimeout(50);
@@ -56,24 +60,64 @@ async function film(browser, address, name, { from, seconds, acts }) {
 
   const encoder = spawn('ffmpeg', [
     '-y', '-loglevel', 'error', '-f', 'image2pipe', '-framerate', `${PER_SECOND}`, '-i', '-',
-    '-loop', '0', '-quality', '72', '-compression_level', '6', fileURLToPath(new URL(`${name}.webp`, DOCS)),
+    '-loop', '0', '-quality', '72', '-compression_level', '6', fileURLToPath(new URL(name, DOCS)),
   ], { stdio: ['pipe', 'inherit', 'inherit'] });
   const due = [...acts];
   for (let frame = 0; frame < seconds * PER_SECOND; frame += 1) {
     while (due.length > 0 && due[0][0] <= frame / PER_SECOND) await visited.act(due.splice(0, 1)[0][1]);
     // Two steps a picture: what glides, glides smoothly.
     await tick(page, 2, 500 / PER_SECOND);
-    const { data } = await browserSide.send('Page.captureScreenshot', { format: 'png' });
+    await page.evaluate(() => window.deferredDrawing?.draw());
+    const { data } = await browserSide.send('Page.captureScreenshot', { format: 'png', optimizeForSpeed: true });
     encoder.stdin.write(Buffer.from(data, 'base64'));
   }
   encoder.stdin.end();
-  await once(encoder, 'close');
+  const [code] = await once(encoder, 'close');
+  if (code !== 0) throw new Error(`ffmpeg could not write ${name}.`);
   await context.close();
 }
 
-const wanted = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(FILMS);
+/**
+ * The first screen after 20 minutes without backfill.
+ * @param {import('playwright-core').Browser} browser
+ * @param {string} address
+ */
+async function yard(browser, address) {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, colorScheme: 'dark' });
+  await page.addInitScript(allowSkippingTime);
+  await page.addInitScript(deferDrawing);
+  await page.goto(address);
+  const visited = new Visit(page, []);
+  await visited.ready();
+  await visited.pauseAt(600);
+  await visited.key('b');
+  await page.evaluate(() => {
+    window.wasmBindings.switchyard_stop_at(1800e6);
+    window.wasmBindings.switchyard_seek(1800e6);
+    window.wasmBindings.switchyard_act('"play"');
+  });
+  await visited.until('the baseline', (state) => !state.playing && state.baseline?.at_micros === 1800e6);
+  await visited.act({ open_tab: 'charts' });
+  await visited.settle();
+  await writeFile(new URL('yard.png', DOCS), await visited.shot('yard'));
+  await page.close();
+}
+
+/** The example of docs/experiments.md. */
+function gantt() {
+  const replay = ['replay', 'jobs.txt', '--slurm-conf', 'slurm.conf', '--gantt', '../schedule.svg'];
+  execFileSync(CLI[0], [...CLI.slice(1), ...replay], { cwd: new URL('samples', DOCS) });
+}
+
+const all = ['schedule.svg', 'yard.png', ...Object.keys(FILMS)];
+const wanted = process.argv.length > 2 ? process.argv.slice(2) : all;
+if (!wanted.every((name) => all.includes(name))) throw new Error(`Choose among ${all.join(', ')}.`);
 const site = await serveSite();
 const browser = await launch();
-for (const name of wanted) await film(browser, site.address, name, FILMS[name]);
+for (const name of wanted) {
+  if (name === 'schedule.svg') gantt();
+  else if (name === 'yard.png') await yard(browser, site.address);
+  else await film(browser, site.address, name, FILMS[name]);
+}
 await browser.close();
 site.stop();

@@ -1,0 +1,83 @@
+//! `docs/cli.md`, from clap's description of the command. Options that several commands share are described once.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use clap::{Arg, Command, CommandFactory};
+
+use super::{assert_current, table};
+use crate::args::Args;
+use crate::exit;
+
+const HEADS: [&str; 2] = ["argument", "meaning"];
+
+fn arguments(command: &Command) -> impl Iterator<Item = &Arg> {
+    command
+        .get_positionals()
+        .chain(command.get_arguments().filter(|arg| !arg.is_positional()))
+        .filter(|arg| arg.get_id() != "help" && !arg.is_hide_set())
+}
+
+fn sentence(text: &str) -> String {
+    let end = if text.ends_with(['.', '?']) { "" } else { "." };
+    format!("{}{end}", text.replace('*', "\\*").replace('<', "&lt;").replace('\n', " "))
+}
+
+fn row(arg: &Arg) -> [String; 2] {
+    // The indented lists of policies and their parts are in docs/policies.md.
+    let long = arg.get_long_help().filter(|help| !help.to_string().contains("\n  "));
+    let help = long.or(arg.get_help()).unwrap().to_string();
+    let mut text = help.split("\n\n").map(sentence).collect::<Vec<_>>().join(" ");
+    if arg.get_action().takes_values() {
+        if let Some(default) = arg.get_default_values().first() {
+            text += &format!(" Default: `{}`.", default.display());
+        }
+        for value in arg.get_possible_values().iter().filter(|_| !arg.is_hide_possible_values_set()) {
+            text += &format!("<br>`{}`", value.get_name());
+            text.extend(value.get_help().map(|help| format!(": {}", sentence(&help.to_string()))));
+        }
+    }
+    let short = arg.get_short().map(|letter| format!("`-{letter}`, ")).unwrap_or_default();
+    [format!("{short}`{arg}`"), text]
+}
+
+fn section(command: &Command, is_shared: impl Fn(&Arg) -> bool) -> String {
+    let usage = command.clone().render_usage().to_string().replace("Usage: ", "");
+    let about = sentence(&command.get_about().unwrap().to_string());
+    let mut text = format!("### {}\n\n{about}\n\n`{usage}`\n\n", command.get_name());
+    let (shared, own): (Vec<_>, Vec<_>) = arguments(command).partition(|arg| is_shared(arg));
+    if !own.is_empty() {
+        text += &(table(HEADS, own.into_iter().map(row)) + "\n");
+    }
+    let names: Vec<_> = shared.iter().filter_map(|arg| Some(format!("`--{}`", arg.get_long()?))).collect();
+    if !names.is_empty() {
+        text += &format!("[Shared options](#shared-options): {}.\n\n", names.join(" "));
+    }
+    text
+}
+
+#[test]
+fn commands_options_and_exit_codes() {
+    let mut program = Args::command().disable_help_subcommand(true);
+    program.build();
+    let all: Vec<_> = program.get_subcommands().flat_map(arguments).collect();
+    let rows: Vec<_> = all.iter().copied().map(row).collect();
+    let is_shared = |arg: &Arg| {
+        let own = row(arg);
+        !arg.is_positional() && rows.iter().filter(|other| **other == own).count() > 2
+    };
+    let mut shared = BTreeMap::<_, Vec<_>>::new();
+    let mut seen = BTreeSet::new();
+    for arg in all.iter().filter(|arg| is_shared(arg) && seen.insert(row(arg))) {
+        shared.entry(arg.get_help_heading()).or_default().push(row(arg));
+    }
+    let shared = shared.into_iter().map(|(heading, rows)| {
+        heading.map(|heading| format!("### {heading}\n\n")).unwrap_or_default() + &table(HEADS, rows) + "\n"
+    });
+    let codes = exit::HELP.lines().filter_map(|line| line.trim().split_once("  "));
+    let parts = [
+        ("commands", program.get_subcommands().map(|command| section(command, is_shared)).collect()),
+        ("shared", shared.collect()),
+        ("exit codes", table(["code", "meaning"], codes.map(|(code, text)| [code.into(), text.into()]))),
+    ];
+    assert_current("cli.md", &parts);
+}

@@ -1,0 +1,102 @@
+//! Tests that keep the manual's tables equal to the code. With `UPDATE_DOCS=1` they rewrite the tables.
+#![allow(clippy::unwrap_used)]
+
+mod command_line;
+
+use std::{env, fs};
+
+use switchyard_scheduler::metrics::{Better, Unit, definition};
+use switchyard_sim::{Invariant, Sabotage};
+use switchyard_view::{keymap, terminal};
+
+use crate::args_policy::{discipline_rows, order_rows, placement_rows};
+
+/// Compares what stands between `<!-- generated: NAME -->` and `<!-- end -->` with the text for that name.
+fn assert_current(page: &str, parts: &[(&str, String)]) {
+    let path = format!("{}/../../docs/{page}", env!("CARGO_MANIFEST_DIR"));
+    let old = fs::read_to_string(&path).unwrap().replace("\r\n", "\n");
+    let new = parts.iter().fold(old.clone(), |page, (name, text)| {
+        let (open, close) = (format!("<!-- generated: {name} -->"), "<!-- end -->");
+        let (before, rest) = page.split_once(&open).unwrap();
+        format!("{before}{open}\n\n{}\n\n{close}{}", text.trim(), rest.split_once(close).unwrap().1)
+    });
+    if env::var_os("UPDATE_DOCS").is_some() {
+        fs::write(path, new).unwrap();
+    } else {
+        assert!(old == new, "docs/{page} is out of date; run this test with UPDATE_DOCS=1");
+    }
+}
+
+fn table<const N: usize>(heads: [&str; N], rows: impl IntoIterator<Item = [String; N]>) -> String {
+    let line = |row: [String; N]| format!("| {} |\n", row.map(|cell| cell.replace('|', "\\|")).join(" | "));
+    format!(
+        "| {} |\n{}|\n{}",
+        heads.join(" | "),
+        "|---".repeat(N),
+        rows.into_iter().map(line).collect::<String>()
+    )
+}
+
+#[test]
+fn metrics() {
+    let sections = [
+        ("counts", definition::JOBS),
+        ("times", definition::MAKESPAN),
+        ("capacity", definition::UTILISATION),
+        ("fragmentation", definition::FRAGMENTATION_A),
+        ("placement", definition::TIER_SHARE),
+        ("fairness", definition::FAIRNESS),
+    ];
+    let row = |metric: &definition::Definition| {
+        let unit = match metric.unit {
+            Unit::Share => "0 to 1",
+            Unit::Ratio => "number",
+            unit => unit.symbol(),
+        };
+        let better = metric.better().map_or("", |way| if way == Better::Lower { "lower" } else { "higher" });
+        let formula = metric.formula.replace(" x ", " × ").replace(" - ", " − ");
+        [format!("`{}`", metric.key), formula, unit.into(), better.into(), metric.source.into()]
+    };
+    let groups = definition::ALL.chunk_by(|_, next| sections.iter().all(|(_, first)| first != next));
+    let parts = groups.map(|group| {
+        let (name, _) = sections.iter().find(|(_, first)| *first == group[0]).unwrap();
+        (*name, table(["metric", "formula", "unit", "better", "source"], group.iter().map(row)))
+    });
+    assert_current("metrics.md", &parts.collect::<Vec<_>>());
+}
+
+#[test]
+fn invariants_and_rules() {
+    let invariants = Invariant::ALL
+        .map(|one| [format!("`{}`", one.word()), format!("{}<br>`{}`", one.statement(), one.formula())]);
+    let rules = Sabotage::ALL.map(|one| [format!("`{}`", one.word()), one.rule().into()]);
+    let parts = [
+        ("invariants", table(["invariant", "statement"], invariants)),
+        ("rules", table(["rule", "statement"], rules)),
+    ];
+    assert_current("invariants.md", &parts);
+}
+
+#[test]
+fn keys_and_terminal_commands() {
+    let keys = keymap::ROWS.iter().map(|row| [format!("`{}`", row.key.label()), row.words.into()]);
+    let camera = keymap::CAMERA.map(|(input, effect)| [input.into(), effect.into()]);
+    let tools = terminal::TOOLS.map(|tool| [format!("`{}`", tool.usage), tool.about.into()]);
+    let parts = [
+        ("keys", table(["key", "effect"], keys)),
+        ("camera", table(["input", "effect"], camera)),
+        ("terminal", table(["command", "shows or does"], tools)),
+    ];
+    assert_current("page.md", &parts);
+}
+
+#[test]
+fn parts_of_policies() {
+    let row = |(name, rule): (&str, &str)| [format!("`{name}`"), rule.into()];
+    let tables = [
+        table(["`--order`", "which job is next"], order_rows().map(row)),
+        table(["`--discipline`", "which jobs may pass"], discipline_rows().map(row)),
+        table(["`--placement`", "which nodes a job gets"], placement_rows().map(row)),
+    ];
+    assert_current("policies.md", &[("parts", tables.join("\n"))]);
+}

@@ -1,0 +1,174 @@
+//! Compares the JSON schemas with the parsers: keys, words, types, and what is required.
+//!
+//! A parser reads from left to right and stops at the first mistake. So it can be asked about any place in a file by
+//! a text that breaks off there: it either complains of that place, or of the missing end.
+//! `tests/browser/schemas.test.mjs` validates whole files.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+use switchyard_sim::Scenario;
+use switchyard_view::lab::Lab;
+
+use crate::text_of;
+
+fn schema(file: &str) -> Value {
+    serde_json::from_str(&text_of(&format!("docs/{file}"))).unwrap()
+}
+
+fn items(list: &Value) -> impl Iterator<Item = &Value> {
+    list.as_array().into_iter().flatten()
+}
+
+fn properties(node: &Value) -> impl Iterator<Item = (&String, &Value)> {
+    node["properties"].as_object().into_iter().flatten().filter(|(key, _)| *key != "$schema")
+}
+
+/// The node with each `$ref` replaced by what it names.
+fn inlined(node: &Value, root: &Value) -> Value {
+    if let Some(address) = node["$ref"].as_str() {
+        let (file, pointer) = address.split_once('#').unwrap_or((address, ""));
+        let root = if file.is_empty() { root } else { &schema(file) };
+        return inlined(root.pointer(pointer).expect(address), root);
+    }
+    match node {
+        Value::Object(fields) => fields.iter().map(|(key, value)| (key, inlined(value, root))).collect(),
+        Value::Array(items) => items.iter().map(|item| inlined(item, root)).collect(),
+        _ => node.clone(),
+    }
+}
+
+/// A smallest valid value.
+fn sample(node: &Value) -> Value {
+    let given = ["/const", "/enum/0", "/examples/0", "/minimum"].iter().find_map(|at| node.pointer(at));
+    let field = |(key, value)| (key, sample(value));
+    given.cloned().unwrap_or_else(|| match node["type"].as_str() {
+        None => sample(node.pointer("/anyOf/0").unwrap()),
+        Some("object") if node["minProperties"] == 1 => properties(node).take(1).map(field).collect(),
+        Some("object") => properties(node)
+            .filter(|(key, _)| items(&node["required"]).any(|one| one == *key))
+            .map(field)
+            .collect(),
+        Some("array") => items(&node["items"]).map(sample).collect(),
+        Some("string") => json!("text"),
+        Some("boolean") => json!(true),
+        Some("null") => Value::Null,
+        Some(_) => json!(-1),
+    })
+}
+
+/// The keys and words that the schema allows here.
+fn words(node: &Value) -> BTreeSet<String> {
+    let listed = items(&node["enum"]).filter_map(Value::as_str).map(str::to_owned);
+    listed
+        .chain(properties(node).map(|(key, _)| key.clone()))
+        .chain(items(&node["anyOf"]).flat_map(words))
+        .collect()
+}
+
+/// The words that a parser offers in place of `?`. Nothing where it ignores unknown keys.
+fn offered(error: &str) -> Option<BTreeSet<String>> {
+    let words: Vec<_> = match error.split_once("choose one of ") {
+        Some((_, list)) => list.split(", ").collect(),
+        None => error.split_once("`?`, expected")?.1.split('`').skip(1).step_by(2).collect(),
+    };
+    Some(words.into_iter().filter(|word| *word != "$schema").map(str::to_owned).collect())
+}
+
+/// The parser knows all intents of the page; `is_allowed` then refuses most.
+fn lab_may_send(intent: &str) -> bool {
+    let source = text_of("crates/view/src/lab/file.rs").to_lowercase();
+    let (_, rest) = source.split_once("fn is_allowed(").unwrap();
+    let (body, _) = rest.split_once("\n}").unwrap();
+    body.split(|letter: char| !letter.is_alphanumeric()).any(|name| name == intent.replace('_', ""))
+}
+
+/// Gives the error for a text.
+struct Parser(fn(&str) -> String);
+
+impl Parser {
+    /// Checks the place that follows the text `before`, and all below it.
+    fn check(&self, node: &Value, before: &str) {
+        let allowed = words(node);
+        let known =
+            ["\"?\"", "{\"?\":0"].iter().find_map(|probe| offered(&self.0(&format!("{before}{probe}"))));
+        match known {
+            Some(mut known) if node["type"] != "null" => {
+                if known.contains("kill_leader") {
+                    known.retain(|intent| lab_may_send(intent));
+                }
+                let differing: Vec<_> = known.symmetric_difference(&allowed).collect();
+                assert!(
+                    differing.is_empty(),
+                    "after {before} only the parser or only the schema has {differing:?}"
+                );
+            }
+            // The variants of `Domains` ignore unknown keys.
+            _ => assert!(
+                allowed.is_empty() || before.contains("domains"),
+                "no keys are offered after {before}"
+            ),
+        }
+        match node["anyOf"].as_array() {
+            Some(forms) => forms.iter().for_each(|form| self.check_form(form, before)),
+            None => self.check_form(node, before),
+        }
+    }
+
+    fn check_form(&self, node: &Value, before: &str) {
+        for value in items(&node["enum"]).chain([&sample(node)]).filter(|_| !before.is_empty()) {
+            let error = self.0(&format!("{before}{value}"));
+            assert!(error.contains("EOF while parsing"), "the schema allows {before}{value}, but: {error}");
+        }
+        for key in items(&node["required"]).filter_map(Value::as_str) {
+            let mut value = sample(node);
+            value.as_object_mut().unwrap().remove(key);
+            let error = self.0(&format!("{before}{value}"));
+            assert!(
+                error.contains(&format!("missing field `{key}`")),
+                "{before}{value} needs no {key}: {error}"
+            );
+        }
+        for (key, value) in properties(node) {
+            self.check(value, &format!("{before}{{\"{key}\":"));
+        }
+        let mut before = format!("{before}[");
+        for item in items(&node["items"]).chain(node.get("items").filter(|item| item.is_object())) {
+            self.check(item, &before);
+            before += &format!("{},", sample(item));
+        }
+    }
+}
+
+#[test]
+fn the_scenario_schema_follows_the_parser() {
+    let root = schema("scenario.schema.json");
+    Parser(|text| Scenario::from_json(text).expect_err(text).to_string()).check(&inlined(&root, &root), "");
+}
+
+#[test]
+fn the_lab_schema_follows_the_parser() {
+    let root = schema("lab.schema.json");
+    Parser(|text| Lab::read(text.as_bytes()).expect_err(text)).check(&inlined(&root, &root), "");
+}
+
+#[test]
+fn the_references_name_every_key_and_word() {
+    // Other pages describe these.
+    let elsewhere = ["policy", "multifactor", "slurm", "rule", "invariant"];
+    for (file, page) in [("scenario.schema.json", "docs/scenario.md"), ("lab.schema.json", "docs/labs.md")] {
+        let (root, text) = (schema(file), text_of(page));
+        let parts = root["definitions"].as_object().unwrap().iter();
+        let parts = parts.filter(|(name, _)| !elsewhere.contains(&name.as_str())).map(|(_, part)| part);
+        let is_missing = |word: &String| !text.split(['`', '"']).any(|quoted| quoted == word);
+        let missing: Vec<_> = parts.chain([&root]).flat_map(words).filter(is_missing).collect();
+        assert!(missing.is_empty(), "{page} lacks {missing:?}");
+    }
+}
+
+#[test]
+fn a_lab_may_name_its_schema() {
+    let text = text_of("traces/labs/backfill.json").replacen('{', r#"{"$schema": "lab.schema.json","#, 1);
+    assert!(Lab::is_lab(text.as_bytes()));
+    Lab::read(text.as_bytes()).unwrap();
+}

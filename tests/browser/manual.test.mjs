@@ -1,0 +1,57 @@
+// The built manual in a browser. `cargo xtask docs` has checked its links.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { newTab, PHONE, siteAddress, useBrowser } from './harness/browser.mjs';
+
+useBrowser();
+
+/**
+ * Opens the manual under a policy that forbids inline code and other hosts.
+ * @param {import('playwright-core').Page} page
+ */
+async function open(page) {
+  /** @type {string[]} */
+  const problems = [];
+  page.on('pageerror', (error) => problems.push(error.message));
+  page.on('console', (message) => message.type() === 'error' && problems.push(message.text()));
+  await page.route(/\.html/, async (route) => {
+    const headers = { 'Content-Type': 'text/html', 'Content-Security-Policy': "default-src 'self'; img-src 'self' data:" };
+    // mdBook prefetches the next chapter, which may still be under way when the tab closes.
+    if (route.request().isNavigationRequest()) await route.fulfill({ response: await route.fetch(), headers });
+    else await route.continue();
+  });
+  const address = `${await siteAddress()}manual/index.html`;
+  assert.ok((await page.request.get(address)).ok(), 'The site has no manual; run "cargo xtask docs".');
+  await page.goto(address);
+  return problems;
+}
+
+test('a search leads to a formula, in the fonts and colours of the page', async (t) => {
+  const page = await newTab(t, { colorScheme: 'dark' });
+  const problems = await open(page);
+  await page.getByRole('button', { name: 'Toggle Searchbar' }).click();
+  await page.getByRole('searchbox').pressSequentially('correlation');
+  await page.getByRole('link', { name: /Metrics » Fairness/ }).press('Enter');
+  await page.waitForURL(/metrics\.html/);
+  await page.getByRole('row', { name: /size_wait_rho Spearman/ }).waitFor();
+  assert.equal(await page.evaluate(async () => (await document.fonts.load('1em "Switchyard Sans Condensed"')).length), 1);
+  assert.equal(await page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor), 'rgb(10, 15, 24)');
+  assert.equal(await page.getByRole('link', { name: 'Open the page' }).getAttribute('href'), '../index.html');
+  assert.deepEqual(problems, []);
+});
+
+test('every chapter loads without errors and fits a phone', async (t) => {
+  const page = await newTab(t, { viewport: PHONE.viewport });
+  const problems = await open(page);
+  const chapters = await page.locator('.chapter a[href$=".html"]').evaluateAll((links) => links.map((link) => link.getAttribute('href')));
+  assert.ok(chapters.length > 20);
+  for (const chapter of chapters) {
+    await page.goto(`${await siteAddress()}manual/${chapter}`);
+    const overflow = await page.locator('main').evaluate(async (main) => {
+      await document.fonts.ready;
+      return main.scrollWidth - main.clientWidth;
+    });
+    assert.deepEqual({ chapter, overflow, problems }, { chapter, overflow: 0, problems: [] });
+  }
+});

@@ -1,0 +1,50 @@
+// The schemas of scenarios and labs, by a real validator. crates/cli/tests/docs/schemas.rs compares them with the parsers.
+
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { Ajv } from 'ajv';
+
+const ROOT = new URL('../../', import.meta.url);
+const read = (/** @type {string} */ path) => readFileSync(new URL(path, ROOT), 'utf8');
+const example = (/** @type {string} */ page) => read(`docs/${page}`).split('```json')[1].split('```')[0];
+
+const ajv = new Ajv({ strict: true });
+for (const name of ['scenario.schema.json', 'lab.schema.json']) ajv.addSchema(JSON.parse(read(`docs/${name}`)), name);
+
+/** @param {string} text */
+function errors(text) {
+  const file = JSON.parse(text);
+  return ajv.validate('steps' in file ? 'lab.schema.json' : 'scenario.schema.json', file) ? '' : ajv.errorsText();
+}
+
+test('all scenarios and labs of the repository and the manual are valid', () => {
+  for (const folder of ['traces/labs/', 'traces/scenarios/', 'traces/scenarios/raft/', 'tests/compatibility/files/']) {
+    const names = readdirSync(new URL(folder, ROOT)).filter((name) => name.endsWith('.json') && read(folder + name).includes('"version"'));
+    assert.ok(names.length > 1, folder);
+    for (const name of names) assert.equal(errors(read(folder + name)), '', folder + name);
+  }
+  for (const page of ['scenario.md', 'labs.md', 'checking.md']) assert.equal(errors(example(page)), '', page);
+});
+
+test('a mistake is found at its place', () => {
+  for (const [page, right, wrong, place] of [
+    ['scenario.md', '"version": 1', '"version": 2', 'data/version'],
+    ['scenario.md', '"version": 1', '"version": 1, "replicas": 4', 'data/replicas'],
+    ['scenario.md', '"name": "A node dies",', '', "property 'name'"],
+    ['scenario.md', '"gpus"', '"gpu"', 'classes/0/node'],
+    ['scenario.md', '"nodes": 2', '"nodes": 0', 'jobs/0/nodes'],
+    ['scenario.md', '"30 s"', '"30 seconds"', 'interventions/0/at'],
+    ['scenario.md', '"n0"', '"A"', 'do/crash_node'],
+    ['scenario.md', '"n0"', '"n0", "restart_node": "n0"', 'interventions/0/do'],
+    ['scenario.md', '"crash_node": "n0"', '"cut_link": "A to B"', 'do/cut_link'],
+    ['scenario.md', '"finished": 1', '"breaks": "everything"', 'that/breaks'],
+    ['labs.md', '"count": 4', '"count": "4"', 'scenario/fleet/classes/0/count'],
+    ['labs.md', '"speed": 5', '"speed": 0', 'run/speed'],
+    ['labs.md', ', "Job 1"]', ']', 'point/0'],
+    ['labs.md', '{"do": {"crash_node": "n0"}}', '"open_file_picker"', 'buttons/0/do/0'],
+    ['labs.md', 'violations == 0', 'violations = 0', 'steps/3/assert'],
+  ]) {
+    assert.match(errors(example(page).replace(right, wrong)), new RegExp(place), wrong);
+  }
+});

@@ -1,0 +1,80 @@
+//! `cargo xtask docs`: the manual, from `docs/` by mdBook.
+
+mod html;
+mod links;
+mod mdbook;
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::{fs, io};
+
+use crate::paths;
+use crate::problem::{Outcome, Problem};
+use crate::run::{command, run, step};
+
+/// Builds the manual beside the page.
+pub(crate) fn docs() -> Outcome {
+    let folder = paths::site().join("manual");
+    build(&folder)?;
+    println!("The manual begins at {}.", folder.join("index.html").display());
+    Ok(())
+}
+
+/// Replaces `folder` by the manual. If the page lies in the folder above, the manual links to it.
+pub(crate) fn build(folder: &Path) -> Outcome {
+    let mdbook = mdbook::ensure()?;
+    let failed = |error| Problem::new(format!("The manual can't be built in {}: {error}.", folder.display()));
+    step("Writing the manual", "seconds", || {
+        let source = paths::target().join("manual-source");
+        gather(&paths::root(), &source).map_err(failed)?;
+        run(command(mdbook).arg("build").arg(&source).arg("--dest-dir").arg(folder))?;
+        let pages = finish(folder).map_err(failed)?;
+        let dead = links::dead(&pages, |path| folder.join(path).exists());
+        if dead.is_empty() {
+            return Ok(());
+        }
+        Err(Problem::new(format!("Correct these links in docs/:\n{}", dead.join("\n"))))
+    })
+}
+
+/// mdBook wants one folder, and the fonts and the icon belong to the page.
+fn gather(root: &Path, source: &Path) -> io::Result<()> {
+    if source.exists() {
+        fs::remove_dir_all(source)?;
+    }
+    copy(&root.join("docs"), &source.join("docs"))?;
+    fs::rename(source.join("docs/theme"), source.join("theme"))?;
+    copy(&root.join("crates/panels/fonts"), &source.join("theme/fonts"))?;
+    copy(&root.join("web/icon.svg"), &source.join("theme/favicon.svg"))?;
+    copy(&root.join("book.toml"), &source.join("book.toml"))
+}
+
+fn copy(from: &Path, to: &Path) -> io::Result<()> {
+    if !from.is_dir() {
+        return fs::copy(from, to).map(drop);
+    }
+    fs::create_dir_all(to)?;
+    fs::read_dir(from)?.try_for_each(|entry| {
+        let name = entry?.file_name();
+        copy(&from.join(&name), &to.join(&name))
+    })
+}
+
+/// Adapts mdBook's pages, and answers them by name.
+fn finish(folder: &Path) -> io::Result<BTreeMap<String, String>> {
+    let in_site = |path: &str| folder.join("..").join(path).is_file();
+    let in_repository = |path: &str| paths::root().join(path).exists();
+    let mut pages = BTreeMap::new();
+    let mut scripts = BTreeMap::new();
+    for entry in fs::read_dir(folder)? {
+        let name = entry?.file_name().to_string_lossy().into_owned();
+        if name.ends_with(".html") {
+            let page = html::with_captions(&fs::read_to_string(folder.join(&name))?);
+            let page = html::without_inline_scripts(&html::without_inline_styles(&page), &mut scripts);
+            let page = html::without_repository_links(&page, in_site, in_repository);
+            pages.insert(name, if in_site("index.html") { html::with_link_to_app(&page) } else { page });
+        }
+    }
+    pages.iter().chain(&scripts).try_for_each(|(name, text)| fs::write(folder.join(name), text))?;
+    Ok(pages)
+}

@@ -1,0 +1,102 @@
+//! Changes to the pages that mdBook writes. It escapes `<` in text, so searching for a tag finds only markup.
+
+use std::collections::BTreeMap;
+use std::hash::{DefaultHasher, Hash, Hasher};
+
+/// Replaces each stretch from `open` to `close`, both included, by what `change` makes of its inside, if anything.
+fn replace(page: &str, open: &str, close: &str, mut change: impl FnMut(&str) -> Option<String>) -> String {
+    let mut parts = page.split(open);
+    let mut result = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        match part.split_once(close).and_then(|(inside, rest)| Some((change(inside)?, rest))) {
+            Some((changed, rest)) => result.extend([&changed, rest]),
+            None => result.extend([open, part]),
+        }
+    }
+    result
+}
+
+/// Shows the comments that name an example's file, or say why no test runs it.
+pub(super) fn with_captions(page: &str) -> String {
+    replace(page, "<!-- ", " -->", |comment| {
+        let caption = match comment.split_once(": ")? {
+            ("file", name) => name.to_owned(),
+            ("not run", why) => format!("Not run by the tests: {why}."),
+            _ => return None,
+        };
+        Some(format!("<p class=\"caption\">{}</p>", caption.replace('&', "&amp;").replace('<', "&lt;")))
+    })
+}
+
+/// Moves inline scripts into `files`, since a host may send the page's content security policy for the whole folder.
+pub(super) fn without_inline_scripts(page: &str, files: &mut BTreeMap<String, String>) -> String {
+    replace(page, "<script>", "</script>", |script| {
+        let mut hasher = DefaultHasher::new();
+        script.hash(&mut hasher);
+        let name = format!("setup-{:08x}.js", hasher.finish() >> 32);
+        files.insert(name.clone(), script.to_owned());
+        Some(format!("<script src=\"{name}\"></script>"))
+    })
+}
+
+/// The same policy forbids `style` attributes, of which mdBook writes two kinds.
+pub(super) fn without_inline_styles(page: &str) -> String {
+    page.replace("<div style=\"clear: both\">", "<div class=\"clear\">")
+        .replace("<th style=\"text-align: ", "<th align=\"")
+        .replace("<td style=\"text-align: ", "<td align=\"")
+}
+
+/// A link out of `docs/` leads to the site's copy of a file of `web/`, or becomes text that names the file.
+/// One whose file does not exist stays, for the link check to report.
+pub(super) fn without_repository_links(
+    page: &str,
+    in_site: impl Fn(&str) -> bool,
+    in_repository: impl Fn(&str) -> bool,
+) -> String {
+    replace(page, "<a href=\"../", "</a>", |link| {
+        let (address, rest) = link.split_once('"')?;
+        let (_, text) = rest.split_once('>')?;
+        let path = address.split(['#', '?']).next()?;
+        if path.strip_prefix("web/").is_some_and(&in_site) {
+            return Some(format!("<a href=\"../{}</a>", link.strip_prefix("web/")?));
+        }
+        // mdBook has turned `.md` into `.html`.
+        let path =
+            [path.to_owned(), path.replace(".html", ".md")].into_iter().find(|path| in_repository(path))?;
+        Some(if text.contains(path.trim_end_matches('/')) {
+            text.to_owned()
+        } else {
+            format!("{text} (<code>{path}</code> in the repository)")
+        })
+    })
+}
+
+/// Adds a link to the menu bar.
+pub(super) fn with_link_to_app(page: &str) -> String {
+    let place = "<div class=\"right-buttons\">";
+    page.replace(place, &format!("{place}<a class=\"open-app\" href=\"../index.html\">Open the page</a>"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn links_out_of_the_manual() {
+        let in_repository = |path: &str| ["NOTES.md", "web/b.html"].contains(&path);
+        for (link, wanted) in [
+            (r#"<a href="../web/a.html#x">A</a>"#, r#"<a href="../a.html#x">A</a>"#),
+            (r#"<a href="../web/b.html">B</a>."#, "B (<code>web/b.html</code> in the repository)."),
+            (r#"See <a href="../NOTES.html#x">NOTES.md</a>"#, "See NOTES.md"),
+            (r#"<a href="../gone.rs">C</a>"#, r#"<a href="../gone.rs">C</a>"#),
+        ] {
+            assert_eq!(without_repository_links(link, |path| path == "a.html", in_repository), wanted);
+        }
+    }
+
+    #[test]
+    fn only_marks_of_examples_become_captions() {
+        let page = with_captions("<!-- file: a<b.json --><!-- generated: keys -->");
+        assert_eq!(page, "<p class=\"caption\">a&lt;b.json</p><!-- generated: keys -->");
+    }
+}
