@@ -14,6 +14,7 @@ thread_local! {
 
 #[wasm_bindgen]
 extern "C" {
+    #[wasm_bindgen(js_namespace = ["switchyardShell", "loading"], js_name = fetchFile)]
     fn fetch(path: &str) -> Thenable;
 
     type Thenable;

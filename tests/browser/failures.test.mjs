@@ -103,7 +103,7 @@ const BAD_MODULES = [
 
 for (const [what, answer] of BAD_MODULES) {
   test(`a module ${what} gives a page`, async (t) => {
-    const visited = await visit(t, { prepare: (page) => page.route('**/*.wasm', answer) });
+    const visited = await visit(t, { prepare: (page) => page.route('**/*.wasm*', answer) });
     assert.match((await failure(visited)).title, /could not be started/);
   });
 }

@@ -47,15 +47,34 @@ const TO_LIGHT = [-0.454, 0.768, 0.454];
 /** The sides of a block, and their outward normals. */
 export const SIDES = { t: [0, 1, 0], f: [0, 0, 1], l: [-1, 0, 0], r: [1, 0, 0] };
 
+/** The page's own colours. They are repeated here because the poster is also shown alone. */
+export const PAGE = {
+  background: ['#0a0f18', '#e9e8e4'],
+  line: ['#6c7e9c', '#a29f95'],
+  pool: ['#35589a', '#ffffff'],
+  ink: ['#e9eef6', '#1a2230'],
+  accent: FLAT.crown,
+};
+
+/** The theme is the browser's, unless the page has `data-theme` or the file is asked for as `poster.svg#dark` or `#light`. */
+const THEME =
+  '.poster{--light:0%}@media(prefers-color-scheme:light){.poster{--light:100%}}' +
+  '[data-theme=dark] .poster,#dark:target{--light:0%}[data-theme=light] .poster,#light:target{--light:100%}';
+
+/** @param {string[]} colours dark and light */
+export function themed([dark, light]) {
+  return `color-mix(in srgb,${dark},${light} var(--light))`;
+}
+
 /** Style rules for all materials: class `material-side`, or `material` for what is flat. */
 export function rules() {
-  const themes = [0, 1].map((theme) => [
+  const [dark, light] = [0, 1].map((theme) => [
     ...lit(ACCOUNTS, theme, [0.36, 0.58][theme], [0.7, 0.36][theme]),
     ...lit(THINGS, theme, 1, 0),
     ...lit(TERMS, theme, 1, [0.28, 0.12][theme]),
-    ...Object.entries(FLAT).map(([name, colours]) => `.p-${name}{fill:${colours[theme]}}`),
+    ...Object.entries(FLAT).map(([name, colours]) => [name, colours[theme]]),
   ]);
-  return `${themes[0].join('')}@media(prefers-color-scheme:light){${themes[1].join('')}}`;
+  return THEME + dark.map(([name, colour], at) => `.p-${name}{fill:${themed([colour, light[at][1]])}}`).join('');
 }
 
 /**
@@ -76,7 +95,7 @@ function lit(materials, theme, factor, glow) {
         const arriving = ambientColour[i] * ambient[1] + keyColour[i] * key[1] * cos;
         return value * ((factor * arriving) / Math.PI + glow);
       });
-      return `.p-${name}-${side}{fill:${hex(shown)}}`;
+      return [`${name}-${side}`, hex(shown)];
     }),
   );
 }

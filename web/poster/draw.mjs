@@ -2,11 +2,11 @@
 
 import { writeFileSync } from 'node:fs';
 import { SIZE } from './camera.mjs';
-import { rules } from './colours.mjs';
+import { PAGE, rules, themed } from './colours.mjs';
 import { yard } from './yard.mjs';
 
 /**
- * Neighbours of one name become one path; names of lines are styled by the page.
+ * Neighbours of one name become one path.
  * @param {import('./shapes.mjs').Part[]} parts
  */
 function paths(parts) {
@@ -27,16 +27,19 @@ const pools = [
 ].map(([x, y, rx, ry, name]) => `<ellipse class="p-${name}" cx="${x}" cy="${y}" rx="${rx}" ry="${ry}"/>`);
 
 const lines =
-  '.p-track,.p-cable,.p-ring,.p-gold,.p-water{fill:none;stroke:var(--poster-line);stroke-width:4}' +
-  '.p-ring{stroke-width:5}.p-gold{stroke:var(--accent);stroke-width:7}.p-water{stroke:var(--ink);stroke-width:6}' +
+  `.p-track,.p-cable,.p-ring,.p-gold,.p-water{fill:none;stroke:${themed(PAGE.line)};stroke-width:4}.p-ring{stroke-width:5}` +
+  `.p-gold{stroke:${themed(PAGE.accent)};stroke-width:7}.p-water{stroke:${themed(PAGE.ink)};stroke-width:6}` +
   '.p-pool{fill:url(#p-glow);opacity:.75}.p-pool-wide{fill:url(#p-glow)}' +
-  '#p-glow stop{stop-color:var(--poster-pool)}';
+  `#p-glow stop{stop-color:${themed(PAGE.pool)}}.p-background{fill:${themed(PAGE.background)}}`;
 
 const svg = `<svg class="poster" xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${SIZE.join(' ')}" preserveAspectRatio="xMidYMid slice" aria-hidden="true">
 <style>${rules()}${lines}</style>
+<g id="dark"><g id="light">
+<rect class="p-background" width="100%" height="100%"/>
 <radialGradient id="p-glow"><stop stop-opacity=".5"/><stop offset=".55" stop-opacity=".18"/><stop offset="1" stop-opacity="0"/></radialGradient>
 ${pools.join('\n')}
 ${paths(yard())}
+</g></g>
 </svg>
 `;
 

@@ -44,8 +44,10 @@ export function fail(kind, detail) {
   element('loading').hidden = true;
   if (!element('failure').hidden) return;
   element('failure').hidden = false;
+  const hadFocus = document.hasFocus();
   element('stage').inert = true;
-  element('reload').focus();
+  // A page that frames this one keeps its focus.
+  if (window.top === window || hadFocus) element('reload').focus({ preventScroll: true });
 }
 
 /**
@@ -80,7 +82,8 @@ function watchPanics() {
 /** @param {ErrorEvent} event */
 function onError(event) {
   if (event.target instanceof HTMLScriptElement) {
-    fail('start', `${event.target.src || 'a script of the page'} could not be loaded`);
+    // site.mjs answers for the scripts that only carry data.
+    if (event.target.className !== 'data') fail('start', `${event.target.src || 'a script of the page'} could not be loaded`);
   } else if (wasRefused(event.error)) {
     event.preventDefault();
   } else if (event.error instanceof Error) {

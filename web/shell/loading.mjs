@@ -3,12 +3,15 @@
 
 import { element, find } from './elements.mjs';
 
+// For src/labs/fetch.rs.
+export { fetchFile } from './site.mjs';
+
 const bar = find('#progress', HTMLProgressElement);
 const text = element('progress-text');
 const MEGABYTE = 1e6;
 
 /**
- * `current` of `total` bytes have arrived, both as they are after decompression.
+ * `current` of `total` bytes have arrived.
  * @param {{ current: number, total: number }} bytes
  */
 export function progress({ current, total }) {

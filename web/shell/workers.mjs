@@ -1,8 +1,14 @@
 // Starts and stops web workers for the app (src/worker/), and keeps their replies until a frame takes them.
 
+import { bindings, build, isOpaque } from './site.mjs';
+
 /** @type {Map<number, { worker?: Worker, replies: string[] }>} */
 const running = new Map();
 let lastId = 0;
+
+const file = new URL(build.worker ?? 'shell/worker.mjs', document.baseURI).href;
+/** A worker's script must be of the page's origin, and only a blob is of an opaque one. */
+const script = isOpaque ? URL.createObjectURL(new Blob([`importScripts(${JSON.stringify(file)})`], { type: 'text/javascript' })) : file;
 
 /**
  * The worker gets the compiled module, so that it is fetched and compiled once.
@@ -17,11 +23,8 @@ export function start(module, service, source, bytes) {
   const fail = () => replies.push(JSON.stringify({ Err: 'the browser could not start a web worker' }));
   let worker;
   try {
-    // Both Trunk and xtask name the bindings in such a link.
-    const link = document.querySelector('link[rel=modulepreload][href*=switchyard-app]');
-    const bindings = link instanceof HTMLLinkElement ? link.href : '';
     const trace = bytes.slice();
-    worker = new Worker(new URL('./worker.mjs', import.meta.url), { type: 'module', name: service });
+    worker = new Worker(script, { name: service });
     worker.onmessage = ({ data }) => replies.push(data);
     worker.onerror = (event) => {
       // Or it would reach the window and count as a crash of the page.

@@ -6,16 +6,19 @@ use crate::problem::{Outcome, Problem};
 pub(crate) const HELP: &str = "\
 cargo xtask serve [--port N] [--release]   build the site, serve it on http://127.0.0.1:8080, rebuild on change
 cargo xtask build [--release]              build the site into dist/
+cargo xtask dist [--url ADDRESS]           make dist/ the folder to publish: bundled, compressed, with the manual (needs Node.js)
+cargo xtask docs                           build the manual into dist/manual/, and check its links
 cargo xtask test                           everything: format, lints, tests, tidy, packaging, the site, browser tests
 cargo xtask check-package                  package the crates, install the command into the target directory, run it
 cargo xtask check-trunk [--release]        build the site, and compare it with what Trunk builds
 cargo xtask measure                        scheduler and world in WebAssembly beside native (needs Node.js)
-cargo xtask size [--crates]                what the module weighs, and whose the bytes are
+cargo xtask size [--crates]                after dist: what a first visit weighs, and whose the bytes are
 cargo xtask tidy                           the house rules that a machine can watch
 cargo xtask help                           this text
 
 --release   the module as it is published: optimised as a whole, a third of the bytes
 --port N    serve on another port
+--url       where the folder will lie; link previews need the full address of their picture
 
 The first build compiles Bevy's core and wasm-bindgen, which takes some minutes. CARGO_TARGET_DIR chooses where they are kept.";
 
@@ -39,9 +42,16 @@ pub(crate) enum Task {
         /// As it is published.
         release: bool,
     },
+    /// Make the folder that is published.
+    Dist {
+        /// Where it will lie.
+        url: Option<String>,
+    },
+    /// Build the manual.
+    Docs,
     /// Time scheduler and world in WebAssembly beside native.
     Measure,
-    /// Weigh the built module.
+    /// Weigh the published folder.
     Size {
         /// Tell whose the bytes are.
         crates: bool,
@@ -65,11 +75,13 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
     let mut release = false;
     let mut crates = false;
     let mut port = PORT;
+    let mut url = None;
     let takes_release = matches!(task.as_str(), "build" | "serve" | "check-trunk");
     while let Some(argument) = arguments.next() {
         match argument.as_str() {
             "--release" if takes_release => release = true,
             "--crates" if task == "size" => crates = true,
+            "--url" if task == "dist" => url = Some(parse_url(arguments.next())?),
             "--port" if task == "serve" => port = parse_port(arguments.next())?,
             _ => {
                 return Err(Problem::new(format!("`cargo xtask {task}` doesn't know {argument:?}.")));
@@ -80,6 +92,8 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
         "help" | "--help" | "-h" => Ok(Task::Help),
         "build" => Ok(Task::Build { release }),
         "serve" => Ok(Task::Serve { port, release }),
+        "dist" => Ok(Task::Dist { url }),
+        "docs" => Ok(Task::Docs),
         "measure" => Ok(Task::Measure),
         "size" => Ok(Task::Size { crates }),
         "check-package" => Ok(Task::CheckPackage),
@@ -98,6 +112,16 @@ fn parse_port(value: Option<String>) -> Outcome<u16> {
     }
 }
 
+fn parse_url(value: Option<String>) -> Outcome<String> {
+    let value = value.unwrap_or_default();
+    match value.split_once("://") {
+        Some(("http" | "https", rest)) if !rest.is_empty() && !rest.contains(['?', '#', ' ']) => Ok(value),
+        _ => Err(Problem::new(format!(
+            "--url wants the address of a folder, such as https://example.org/switchyard/, not {value:?}."
+        ))),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
@@ -112,6 +136,8 @@ mod tests {
         assert_eq!(parsed("").unwrap(), Task::Help);
         assert_eq!(parsed("test").unwrap(), Task::Test);
         assert_eq!(parsed("build --release").unwrap(), Task::Build { release: true });
+        let url = Some("https://example.org/a".to_owned());
+        assert_eq!(parsed("dist --url https://example.org/a").unwrap(), Task::Dist { url });
         let serve = Task::Serve { port: 9000, release: false };
         assert_eq!(parsed("serve --port 9000").unwrap(), serve);
     }
@@ -119,6 +145,8 @@ mod tests {
     #[test]
     fn mistakes_are_named() {
         for (line, named) in [
+            ("dist --url example.org", "https://"),
+            ("dist --url https://example.org/#a", "#a"),
             ("bild", "bild"),
             ("test --release", "--release"),
             ("serve --port", "--port"),

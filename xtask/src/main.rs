@@ -9,6 +9,8 @@ mod apt;
 mod args;
 mod build;
 mod chromium;
+mod dist;
+mod docs;
 mod measure;
 mod node;
 mod package;
@@ -54,6 +56,8 @@ fn perform(task: &Task) -> Outcome {
         }
         Task::Build { release } => build::build(release).map(|_| ()),
         Task::Serve { port, release } => serve::serve(port, release),
+        Task::Dist { ref url } => dist::dist(url.as_deref()),
+        Task::Docs => docs::docs(),
         Task::Measure => measure::measure(),
         Task::Size { crates: false } => size::size(),
         Task::Size { crates: true } => size::crates(),

@@ -14,14 +14,21 @@ pub(crate) struct App {
 const BINDINGS: &str = "switchyard-app.js";
 const MODULE: &str = "switchyard-app_bg.wasm";
 
-/// Writes the site into `site`, which is replaced as a whole, so that a server beside never sees half of it.
+/// Writes the site into `site`.
 pub(crate) fn assemble(root: &Path, app: &App, site: &Path) -> Outcome {
+    replace_folder(site, |next| {
+        fs::create_dir_all(next).map_err(|error| problem(next, &error))?;
+        let page = read(&root.join("index.html"))?;
+        let page = replace_links(&page, |link| element(root, app, next, link))?;
+        write(&next.join("index.html"), page.as_bytes())
+    })
+}
+
+/// Replaces `site` as a whole by the folder that `make` creates, so that a server beside never sees half of it.
+pub(crate) fn replace_folder(site: &Path, make: impl FnOnce(&Path) -> Outcome) -> Outcome {
     let next = site.with_extension("next");
     remove(&next)?;
-    fs::create_dir_all(&next).map_err(|error| problem(&next, &error))?;
-    let page = read(&root.join("index.html"))?;
-    let page = replace_links(&page, |link| element(root, app, &next, link))?;
-    write(&next.join("index.html"), page.as_bytes())?;
+    make(&next)?;
     remove(site)?;
     fs::rename(&next, site).map_err(|error| problem(site, &error))
 }
@@ -44,6 +51,12 @@ fn element(root: &Path, app: &App, site: &Path, link: &Link<'_>) -> Outcome<Stri
             let from = source("href")?;
             let to = site.join(from.file_name().unwrap_or_default());
             copy_folder(&from, &to)?;
+            Ok(String::new())
+        }
+        "copy-file" => {
+            let from = source("href")?;
+            let to = site.join(from.file_name().unwrap_or_default());
+            fs::copy(&from, to).map_err(|error| problem(&from, &error))?;
             Ok(String::new())
         }
         "rust" => {

@@ -64,8 +64,10 @@ fn answer(request: Request, site: &Path) -> std::io::Result<()> {
         Some((path, file)) => {
             let kind = Header::from_bytes("Content-Type", kind(&path)).ok();
             let fresh = Header::from_bytes("Cache-Control", "no-cache").ok();
+            // To a sandboxed frame its own files are of another origin.
+            let open = Header::from_bytes("Access-Control-Allow-Origin", "*").ok();
             let mut response = Response::from_file(file);
-            kind.into_iter().chain(fresh).for_each(|header| response.add_header(header));
+            kind.into_iter().chain(fresh).chain(open).for_each(|header| response.add_header(header));
             request.respond(response)
         }
         None => request.respond(Response::from_string("There is no such file.").with_status_code(404)),
@@ -76,7 +78,11 @@ fn answer(request: Request, site: &Path) -> std::io::Result<()> {
 fn file(site: &Path, url: &str) -> Option<(PathBuf, File)> {
     let path = url.split(['?', '#']).next()?.trim_start_matches('/');
     let is_plain = path.split('/').all(|part| !part.starts_with('.') && !part.contains(['\\', ':', '%']));
-    let path = site.join(if path.is_empty() { "index.html" } else { path });
+    let path = if path.is_empty() || path.ends_with('/') {
+        site.join(path).join("index.html")
+    } else {
+        site.join(path)
+    };
     let file = File::open(&path).ok().filter(|_| is_plain && path.is_file())?;
     Some((path, file))
 }
@@ -88,6 +94,10 @@ fn kind(path: &Path) -> &'static str {
         Some("wasm") => "application/wasm",
         Some("svg") => "image/svg+xml",
         Some("css") => "text/css",
+        Some("json") => "application/json",
+        Some("png") => "image/png",
+        Some("webp") => "image/webp",
+        Some("txt" | "ts" | "tsx") => "text/plain; charset=utf-8",
         Some("ttf") => "font/ttf",
         _ => "application/octet-stream",
     }
@@ -130,6 +140,16 @@ mod tests {
         let clients = [first_byte(), first_byte()];
         std::fs::remove_dir_all(site).unwrap();
         assert!(clients.iter().all(Result::is_ok), "{clients:?}");
+    }
+
+    #[test]
+    fn a_sandboxed_frame_may_read_the_files() {
+        use std::io::Write;
+        let server = Server::http(("127.0.0.1", 0)).unwrap();
+        let mut client = std::net::TcpStream::connect(server.server_addr().to_ip().unwrap()).unwrap();
+        std::thread::spawn(move || answer_all(&server, &paths::root()));
+        client.write_all(b"GET / HTTP/1.0\r\nOrigin: null\r\n\r\n").unwrap();
+        assert!(std::io::read_to_string(client).unwrap().contains("Access-Control-Allow-Origin: *"));
     }
 
     #[test]

@@ -4,8 +4,8 @@ use std::path::Path;
 use std::time::Instant;
 
 use crate::problem::{Outcome, Problem};
-use crate::run::{cargo, command, run, run_reading, step, step_table};
-use crate::{build, chromium, node, package, size, tidy, tools, trunk};
+use crate::run::{answer, cargo, command, run, run_reading, step, step_table};
+use crate::{apt, build, chromium, dist, node, package, paths, size, tidy, tools, trunk};
 
 /// Checks everything, stops at the first failure, and prints how long each step took.
 pub(crate) fn test() -> Outcome {
@@ -28,8 +28,9 @@ fn all_steps() -> Outcome {
     let switchyard = package::check()?;
     // What is tested is what is published.
     build::build(true)?;
-    size::size()?;
     trunk::check(true)?;
+    dist::package(None)?;
+    size::size()?;
     let browser = test_in_browser(&switchyard)?;
     println!("\nEverything holds: {native} tests of the crates and {browser} browser tests passed.");
     Ok(())
@@ -54,15 +55,25 @@ fn test_crates() -> Outcome<u32> {
 
 fn test_in_browser(switchyard: &Path) -> Outcome<u32> {
     let browser = chromium::ensure()?;
+    install_hugo()?;
     step("Browser tests", "about five minutes", || {
         let mut passed = 0;
         let mut command = command("npm");
         command.args(["run", "test:browser"]).env("CHROMIUM", &browser).env("SWITCHYARD", switchyard);
+        command.env("SITE", paths::site());
         run_reading(&mut command, |line| {
             passed += passed_browser_tests(line).unwrap_or(0);
         })?;
         some(passed)
     })
+}
+
+/// Where it can't be installed, the tests of the shortcode say that they are skipped.
+fn install_hugo() -> Outcome {
+    if answer("hugo", &["version"]).is_some() || !apt::may_be_used() {
+        return Ok(());
+    }
+    step("Installing Hugo", "under a minute", || apt::install(&["hugo"]))
 }
 
 /// A run without tests must not look like success.

@@ -4,48 +4,66 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { readFile } from 'node:fs/promises';
-import { extname, join, normalize } from 'node:path';
+import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const SITE = process.env.SITE || fileURLToPath(new URL('../../../dist', import.meta.url));
+export const SITE = process.env.SITE || fileURLToPath(new URL('../../../dist', import.meta.url));
 
 /** @type {Record<string, string>} */
 const TYPES = {
   '.css': 'text/css',
   '.html': 'text/html; charset=utf-8',
+  '.gz': 'application/gzip',
+  '.json': 'application/json',
   '.js': 'text/javascript',
   '.mjs': 'text/javascript',
+  '.png': 'image/png',
   '.svg': 'image/svg+xml',
   '.ttf': 'font/ttf',
+  '.txt': 'text/plain; charset=utf-8',
   '.wasm': 'application/wasm',
+  '.webp': 'image/webp',
 };
 
-/** Starts on a free port; answers the address and how to stop. Serves below a folder, for the site must not care where it lies. */
-export async function serveSite() {
-  if (!existsSync(join(SITE, 'index.html'))) throw new Error(`${SITE} has no index.html; run "cargo xtask build", or set SITE.`);
-  const server = createServer(answer);
+/** The site must not care where it lies. Nothing is served outside this path. */
+const BASE = '/some/folder/';
+
+/**
+ * @typedef {object} Serving
+ * @property {string} [folder] what is served instead of the site
+ * @property {boolean} [cors] false leaves out `Access-Control-Allow-Origin: *`, which GitHub Pages sends
+ * @property {boolean} [brotli] sends the `.br` beside a file
+ * @property {(name: string, address: string) => Record<string, string>} [headers] more headers for a file
+ */
+
+/**
+ * Starts on a free port; answers the address, the files asked for so far with their bytes, and how to stop.
+ * @param {Serving} [serving]
+ */
+export async function serveSite({ folder = SITE, cors = true, brotli = false, headers = () => ({}) } = {}) {
+  if (folder === SITE && !existsSync(join(SITE, 'index.html'))) throw new Error(`${SITE} has no index.html; run "cargo xtask build", or set SITE.`);
+  /** @type {{ name: string, bytes?: number }[]} */
+  const requests = [];
+  const server = createServer(async (request, response) => {
+    const path = new URL(request.url ?? '/', address).pathname.replace(/\/$/, '/index.html');
+    const name = path.startsWith(BASE) ? path.slice(BASE.length) : path;
+    const isEncoded = brotli && existsSync(join(folder, `${name}.br`));
+    const body = name === path ? undefined : await readFile(join(folder, isEncoded ? `${name}.br` : name)).catch(() => undefined);
+    requests.push({ name, bytes: body?.length });
+    if (cors) response.setHeader('Access-Control-Allow-Origin', '*');
+    if (!body) return response.writeHead(name === '/favicon.ico' ? 204 : 404).end();
+    if (isEncoded) response.setHeader('Content-Encoding', 'br');
+    const type = TYPES[extname(name)] ?? 'application/octet-stream';
+    return response.writeHead(200, { 'Content-Type': type, 'Content-Length': body.length, ...headers(name, address) }).end(body);
+  });
+  server.keepAliveTimeout = 0;
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
-  const address = `http://127.0.0.1:${port}/some/folder/`;
+  /** @type {string} */
+  const address = `http://127.0.0.1:${port}${BASE}`;
   const stop = () => {
     server.closeAllConnections();
     server.close();
   };
-  return { address, stop };
-}
-
-/**
- * @param {import('node:http').IncomingMessage} request
- * @param {import('node:http').ServerResponse} response
- */
-async function answer(request, response) {
-  const path = decodeURIComponent(new URL(request.url ?? '/', 'http://host').pathname).replace(/^\/some\/folder\/$/, '/some/folder/index.html');
-  try {
-    const name = normalize(path).replace(/^\/some\/folder\//, '');
-    const body = await readFile(join(SITE, name));
-    response.writeHead(200, { 'Content-Type': TYPES[extname(name)] ?? 'application/octet-stream' });
-    response.end(body);
-  } catch {
-    response.writeHead(404).end();
-  }
+  return { address, requests, stop };
 }

@@ -1,0 +1,93 @@
+# Drafts a release for a tag: the command for each system, the site as an archive, and their checksums.
+name: Release
+
+on:
+  push:
+    tags: ["v[0-9]*"]
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  command:
+    strategy:
+      matrix:
+        include:
+          # With musl the binary runs on clusters with an old glibc too.
+          - { os: ubuntu-24.04, target: x86_64-unknown-linux-musl }
+          - { os: ubuntu-24.04-arm, target: aarch64-unknown-linux-musl }
+          - { os: macos-15, target: aarch64-apple-darwin }
+          - { os: macos-15-intel, target: x86_64-apple-darwin }
+          - { os: windows-2025, target: x86_64-pc-windows-msvc, suffix: .exe }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    env:
+      TARGET: ${{ matrix.target }}
+      PROGRAM: target/${{ matrix.target }}/release/switchyard${{ matrix.suffix }}
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install --no-self-update && rustup target add "$TARGET"
+      - run: cargo build --locked --release --package switchyard-cli --target "$TARGET"
+      - name: Check that it runs, and has the tag's version
+        run: |
+          version=$("$PROGRAM" --version)
+          if [[ "$version" != "switchyard ${GITHUB_REF_NAME#v}" ]]; then
+            echo "::error::The tag is $GITHUB_REF_NAME, but Cargo.toml gives $version."
+            exit 1
+          fi
+          "$PROGRAM" run traces/scenarios/leader-lost.json
+      - name: Pack
+        run: |
+          name="switchyard-$TARGET"
+          mkdir archives "$name"
+          cp "$PROGRAM" README.md CHANGELOG.md "$name"
+          node xtask/publish/licenses.mjs switchyard-cli "$TARGET" > "$name/licenses.txt"
+          if [[ "$RUNNER_OS" == Windows ]]; then
+            7z a "archives/$name.zip" "$name"
+          else
+            tar -czf "archives/$name.tar.gz" "$name"
+          fi
+      - uses: actions/upload-artifact@v6
+        with:
+          name: ${{ matrix.target }}
+          path: archives
+          if-no-files-found: error
+
+  site:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install --no-self-update
+      - run: cargo xtask dist
+      - run: mv dist switchyard && zip -qr switchyard-site.zip switchyard
+      - uses: actions/upload-artifact@v6
+        with:
+          name: site
+          path: switchyard-site.zip
+          if-no-files-found: error
+
+  # The only job that may write runs no code of the project or its dependencies.
+  draft:
+    needs: [command, site]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v7
+        with:
+          merge-multiple: true
+      - run: sha256sum switchyard-* > SHA256SUMS
+      - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --generate-notes switchyard-* SHA256SUMS
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}

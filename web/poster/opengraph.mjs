@@ -1,0 +1,27 @@
+// Draws the picture of link previews from the poster: `node web/poster/opengraph.mjs` rewrites opengraph.png. Needs Chromium.
+
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { launch } from '../../tests/browser/harness/browser.mjs';
+import { PAGE } from './colours.mjs';
+
+const read = (/** @type {string} */ path) => readFileSync(new URL(path, import.meta.url));
+const fonts = [400, 600].map((weight) => {
+  const font = read(`../../crates/panels/fonts/sans-condensed-${weight}.ttf`).toString('base64');
+  return `@font-face { font-family: Plex; font-weight: ${weight}; src: url(data:font/ttf;base64,${font}); }`;
+});
+
+const browser = await launch();
+const page = await browser.newPage({ viewport: { width: 1200, height: 630 }, colorScheme: 'dark' });
+await page.setContent(`<!doctype html>
+<style>
+  ${fonts.join('\n')}
+  body { margin: 0; color: ${PAGE.ink[0]}; background: ${PAGE.background[0]}; font: 32px/1.2 Plex; }
+  .poster { position: fixed; top: 12px; width: 100%; }
+  header { position: fixed; right: 56px; bottom: 36px; text-align: right; }
+  h1 { margin: 0; font-size: 76px; font-weight: 600; }
+</style>
+${read('poster.svg')}
+<header><h1>Switchyard</h1>A GPU cluster in a browser tab</header>`);
+await page.screenshot({ path: fileURLToPath(new URL('opengraph.png', import.meta.url)) });
+await browser.close();

@@ -1,0 +1,49 @@
+// Packages a built site as the folder that is published. `cargo xtask dist` runs it.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { BEST_QUALITY, Compressor } from './compress.mjs';
+import { CHECKOUT, readFolder, sha256, writeFolder } from './files.mjs';
+import { licenses } from './licenses.mjs';
+import { publishedPage } from './page.mjs';
+
+const USAGE = 'node xtask/publish/main.mjs SITE NEW_FOLDER [--url ADDRESS] [--quality 0..11]';
+/** Not labs/: a site's owner may edit those, and a compressed copy would hide the change. */
+const COMPRESSED = /^(?!labs\/|hugo\/).*\.(html|css|m?js|json|svg|ttf|txt|wasm)$/;
+/** Base64 of gzip has no repeats to search for. */
+const BASE64_QUALITY = 2;
+
+async function main() {
+  const { values, positionals } = parseArgs({ allowPositionals: true, options: { url: { type: 'string' }, quality: { type: 'string' } } });
+  const [site, folder] = positionals;
+  const quality = Number(values.quality ?? BEST_QUALITY);
+  if (positionals.length !== 2 || !(quality >= 0 && quality <= BEST_QUALITY)) throw new Error(`Usage: ${USAGE}`);
+  if (existsSync(folder)) throw new Error(`${folder} exists; remove it, or name a new folder.`);
+  const address = values.url === undefined ? undefined : new URL(values.url.replace(/\/?$/, '/'));
+  const compressor = new Compressor(resolve(CHECKOUT, process.env.CARGO_TARGET_DIR ?? 'target', 'compressed'));
+
+  const { files, firstVisit, version } = await publishedPage(site, compressor, address);
+  for (const [name, bytes] of readFolder(join(CHECKOUT, 'web/hugo'), 'hugo/')) files.set(name, bytes);
+  files.set('opengraph.png', readFileSync(join(CHECKOUT, 'web/poster/opengraph.png')));
+  files.set('licenses.txt', Buffer.from(licenses('switchyard-app', 'wasm32-unknown-unknown')));
+
+  /** @type {import('./size.mjs').Manifest['files']} */
+  const sizes = {};
+  for (const [name, bytes] of [...files].sort(([a], [b]) => (a < b ? -1 : 1))) {
+    sizes[name] = { sha256: sha256(bytes), bytes: bytes.length };
+    if (!COMPRESSED.test(name)) continue;
+    const [gzip, brotli] = [compressor.gzip(bytes), compressor.brotli(bytes, name.endsWith('.gz.js') ? BASE64_QUALITY : quality)];
+    files.set(`${name}.gz`, gzip).set(`${name}.br`, brotli);
+    Object.assign(sizes[name], { gzip: gzip.length, brotli: brotli.length });
+  }
+  const sum = (/** @type {'bytes' | 'gzip' | 'brotli'} */ key) => firstVisit.reduce((sum, name) => sum + (sizes[name][key] ?? sizes[name].bytes), 0);
+  const manifest = { version, first_visit: { files: firstVisit, bytes: sum('bytes'), gzip: sum('gzip'), brotli: sum('brotli') }, files: sizes };
+  files.set('manifest.json', Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`));
+  writeFolder(folder, files);
+}
+
+await main().catch((error) => {
+  console.error(error.message);
+  process.exitCode = 1;
+});

@@ -1,0 +1,114 @@
+// Turns the ordinary build into the published page: one script, one style sheet, and names that follow the content.
+
+import { posix } from 'node:path';
+import { transform } from 'esbuild';
+import { bundle } from './bundle.mjs';
+import { readFolder, sha256 } from './files.mjs';
+
+/** @import { Compressor } from './compress.mjs' */
+/** @import { Files } from './files.mjs' */
+
+/** The loading card's. The others are fetched only with a failure page; the app has its own inside the module. */
+const FIRST_FONTS = /sans-condensed-[46]00/;
+
+/**
+ * Answers the files, and the names of those that a first visit fetches.
+ * @param {string} site the folder of the ordinary build
+ * @param {Compressor} compressor
+ * @param {URL} [address] where the folder will be published
+ */
+export async function publishedPage(site, compressor, address) {
+  const files = readFolder(site);
+  const html = String(take(files, 'index.html'));
+  const bindings = find(html, /rel="modulepreload" href="\.\/(.*?)"/);
+  const wasm = take(files, find(html, /data-module="\.\/(.*?)"/));
+  const module = addAsset(files, 'switchyard-app.wasm', wasm);
+  const icon = addAsset(files, 'icon.svg', take(files, find(html, /rel="icon" href="\.\/(.*?)"/)));
+  const script = addAsset(files, 'page.js', await bundle(site, ['shell/main.mjs', 'shell/start.mjs'], bindings));
+  const worker = addAsset(files, 'worker.js', await bundle(site, ['shell/worker.mjs'], bindings));
+  const style = addAsset(files, 'page.css', await styleSheet(html, files));
+  for (const name of files.keys()) if (name === bindings || /^(shell|fonts)\//.test(name)) files.delete(name);
+
+  const labs = [...files].filter(([name]) => name.startsWith('labs/'));
+  for (const [name, bytes] of labs) files.set(`${name}.js`, asScript(bytes));
+  files.set(`${module}.gz.js`, asScript(compressor.gzip(wasm)));
+  const version = sha256([module, ...labs.sort()].join()).slice(0, 16);
+
+  const head = [
+    '<meta charset="utf-8">',
+    // First and urgent, because it starts the module's download. A preload link could not be broken off in favour of the .gz.
+    `<script id="app" defer fetchpriority="high" src="${script}" data-module="${module}" data-bytes="${wasm.length}" ` +
+      `data-gzip="${module}.gz" data-worker="${worker}" data-version="${version}"></script>`,
+    `<link rel="stylesheet" href="${style}">`,
+    `<link rel="icon" href="${icon}">`,
+    '<link rel="license" href="licenses.txt">',
+    ...(files.has('manual/index.html') ? ['<link rel="help" href="manual/index.html">'] : []),
+    ...openGraph(html, address),
+  ];
+  const page = html
+    .replace(/<style>.*?<\/style>|<script type="module".*?<\/script>|<link rel="(icon|modulepreload)".*?>/gs, '')
+    .replace(find(html, /(<meta charset.*?>)/), () => head.join('\n  '))
+    .replace(/\n\s*\n/g, '\n');
+  files.set('index.html', Buffer.from(page));
+  const fonts = [...files.keys()].filter((name) => name.startsWith('assets/') && FIRST_FONTS.test(name));
+  return { files, firstVisit: ['index.html', script, style, icon, ...fonts, module], version: find(html, /name="version" content="(.*?)"/) };
+}
+
+/**
+ * All `<style>` elements as one file, so that a content security policy need not allow inline styles.
+ * @param {string} html
+ * @param {Files} files
+ */
+async function styleSheet(html, files) {
+  const css = [...html.matchAll(/<style>(.*?)<\/style>/gs)].map(([, rules]) => rules).join('\n')
+    .replace(/url\(fonts\/(.*?)\)/g, (_, font) => `url(${posix.basename(addAsset(files, font, take(files, `fonts/${font}`)))})`);
+  return (await transform(css, { loader: 'css', minifyWhitespace: true })).code;
+}
+
+/** @param {string} html @param {URL} [address] */
+export function openGraph(html, address) {
+  const folder = address?.href.replaceAll('&', '&amp;') ?? '';
+  const tags = {
+    type: 'website',
+    title: find(html, /<title>(.*?)</),
+    description: find(html, /name="description" content="(.*?)"/),
+    image: `${folder}opengraph.png`,
+    'image:width': 1200,
+    'image:height': 630,
+    'image:alt': 'Racks of GPUs, five controllers and a queue of jobs',
+  };
+  // No og:url: a service would put it in place of the link that was sent, and lose the state in the fragment.
+  const lines = Object.entries(tags).map(([name, content]) => `<meta property="og:${name}" content="${content}">`);
+  return [...lines, '<meta name="twitter:card" content="summary_large_image">'];
+}
+
+/**
+ * For `readScript` of web/shell/site.mjs.
+ * @param {Buffer} bytes
+ */
+function asScript(bytes) {
+  return Buffer.from(`document.currentScript.base64="${bytes.toString('base64')}";\n`);
+}
+
+/** @param {Files} files @param {string} plainName @param {Buffer | string} content */
+function addAsset(files, plainName, content) {
+  const { name, ext } = posix.parse(plainName);
+  const path = `assets/${name}-${sha256(content).slice(0, 16)}${ext}`;
+  files.set(path, Buffer.from(content));
+  return path;
+}
+
+/** @param {Files} files @param {string} name */
+function take(files, name) {
+  const bytes = files.get(name);
+  if (!bytes) throw new Error(`The site lacks ${name}; build it with "cargo xtask build".`);
+  files.delete(name);
+  return bytes;
+}
+
+/** @param {string} html @param {RegExp} pattern */
+function find(html, pattern) {
+  const found = html.match(pattern)?.[1];
+  if (!found) throw new Error(`index.html has nothing like ${pattern}; it must come from "cargo xtask build".`);
+  return found;
+}

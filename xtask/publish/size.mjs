@@ -1,0 +1,20 @@
+// Prints what a first visit fetches, from the manifest, and fails if it is too much.
+// node xtask/publish/size.mjs MANIFEST
+
+import { readFileSync } from 'node:fs';
+
+/**
+ * @typedef {{ bytes: number, gzip?: number, brotli?: number }} Sizes
+ * @typedef {{ version: string, first_visit: Required<Sizes> & { files: string[] }, files: Record<string, Sizes & { sha256: string }> }} Manifest
+ */
+
+const LIMITS = /** @type {const} */ ([['brotli', 3_000_000, 'with brotli'], ['bytes', 16_000_000, 'uncompressed']]);
+
+/** @type {Manifest} */
+const { first_visit: total, files } = JSON.parse(readFileSync(process.argv[2], 'utf8'));
+console.table({ ...Object.fromEntries(total.files.map((name) => [name, files[name]])), 'first visit': total }, ['bytes', 'gzip', 'brotli']);
+for (const [key, limit, how] of LIMITS) {
+  if (total[key] < limit) continue;
+  console.error(`A first visit is ${total[key]} bytes ${how}, and must stay below ${limit}; "cargo xtask size --crates" tells whose they are.`);
+  process.exitCode = 1;
+}

@@ -1,0 +1,28 @@
+//! `cargo xtask dist`: the folder that is published. The scripts of `xtask/publish/` package it.
+
+use crate::problem::Outcome;
+use crate::run::{command, run, step};
+use crate::{build, docs, node, page, paths, size};
+
+/// Builds, packages and weighs. `url` is where the folder will lie.
+pub(crate) fn dist(url: Option<&str>) -> Outcome {
+    // Before the long build, not after it.
+    node::ensure_packages()?;
+    build::build(true)?;
+    package(url)?;
+    size::size()?;
+    println!("Copy {} to any static host; docs/publishing.md says how.", paths::site().display());
+    Ok(())
+}
+
+/// Replaces the site that was just built by its published form.
+pub(crate) fn package(url: Option<&str>) -> Outcome {
+    let site = paths::site();
+    docs::build(&site.join("manual"))?;
+    step("Bundling and compressing", "a minute if the module has changed", || {
+        page::replace_folder(&site, |next| {
+            let url = url.map(|url| format!("--url={url}"));
+            run(command("node").arg("xtask/publish/main.mjs").arg(&site).arg(next).args(url))
+        })
+    })
+}
