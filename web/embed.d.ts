@@ -55,7 +55,7 @@ export type Command =
   | { name: 'killNode' | 'restartNode' | 'drainNode' | 'resumeNode' | 'selectNode'; node: number }
   | { name: 'killRack' | 'restartRack'; rack: number }
   | { name: 'partition'; replicas: string[]; nodes?: number[] }
-  | { name: 'setBackfill'; on: boolean }
+  | { name: 'setBackfill' | 'setCaptions'; on: boolean }
   | { name: 'submitJob'; nodes: number; runtime: number; limit: number }
   | { name: 'setTimeLimit'; job: number; limit: number }
   | { name: 'holdJob' | 'releaseJob' | 'cancelJob' | 'selectJob'; job: number }

@@ -21,7 +21,7 @@
     div, iframe, button, img, i { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; border-radius: inherit }
     div, button { overflow: clip; font: 16px/1.3 system-ui, sans-serif; color: light-dark(#1a2230, #e9eef6); background: light-dark(#e9e8e4, #0a0f18) }
     img { object-fit: cover }
-    span, p { position: absolute; inset: auto 0 0; margin: 0; padding: 12px 16px; background: light-dark(#fffe, #121a28ee); text-align: start; overflow-wrap: anywhere }
+    span, p { position: absolute; inset: auto 0 0; margin: 0; padding: 12px 16px; background: light-dark(#fff, #121a28); text-align: start; overflow-wrap: anywhere }
     span { display: flex; gap: 16px; align-items: center; justify-content: space-between }
     p { inset: 0 0 auto; border-left: 4px solid #e55 }
     b { flex: none; padding: 12px 24px; border-radius: 8px; color: #1b1503; background: #f4c550 }
@@ -33,7 +33,7 @@
   const yards = new Set();
   let lastId = 0;
 
-  /** @type {<K extends keyof HTMLElementTagNameMap>(tag: K, parent: Node, properties?: object) => HTMLElementTagNameMap[K]} */
+  /** @type {<K extends keyof HTMLElementTagNameMap>(tag: K, parent: Node, properties?: object & ThisType<HTMLElement>) => HTMLElementTagNameMap[K]} */
   const add = (tag, parent, properties) => parent.appendChild(Object.assign(document.createElement(tag), properties));
   /** @type {(code: string, message: string) => Problem} */
   const problem = (code, message) => Object.assign(new Error(message), { code });
@@ -55,7 +55,7 @@
     #action = add('b', this.#bar);
     #alert = add('p', this.#box, { role: 'alert', hidden: true });
     // Takes the focus after Esc. Its transition reports each change of the host's text colour.
-    #exit = add('i', this.#root, { role: 'group', tabIndex: -1, ontransitionend: () => this.#update() });
+    #exit = add('i', this.#root, { role: 'group', onblur() { this.tabIndex = -1; }, ontransitionend: () => this.#update() });
     #observer = new IntersectionObserver((entries) => {
       for (const entry of entries) this.#visible = entry.isIntersecting;
       if (!this.#visible) this.#save();
@@ -73,7 +73,7 @@
     #current;
     /** @type {Status} */
     #status = 'idle';
-    /** @type {boolean | undefined} */
+    /** @type {boolean | undefined} Undefined leaves it to `start`. */
     #wanted;
     #visible = false;
     #used = 0;
@@ -111,7 +111,7 @@
       }
       this.#root.adoptedStyleSheets = [this.#sheet];
       this.#sheet.replaceSync(STYLE);
-      this.#poster.onerror = () => this.#report(problem('poster', `Could not load ${this.#poster.src}. Check src and poster.`));
+      this.#poster.onerror = () => this.#frame || this.#report(problem('poster', `Could not load ${this.#poster.src}. Check src and poster.`));
       yards.add(this);
       this.#observer.observe(this);
       addEventListener('message', this.#receive);
@@ -139,7 +139,7 @@
       };
       for (const [name, words] of Object.entries(WORDS)) {
         settings[name] ||= words[0];
-        check(name, words.includes(settings[name]), words.join(' or '));
+        check(name, words.includes(settings[name]), `one of ${words.join(', ')}`);
       }
       check('seed', /^\d*$/.test(settings.seed), 'a whole number');
       check('t', +settings.t >= 0, 'a number of seconds');
@@ -153,7 +153,6 @@
       if (!/(\/|\.html)$/.test(site.pathname)) site.pathname += '/';
       check('src', /^https?:/.test(site.protocol), 'the site folder on a web server');
       settings.site = site.origin + site.pathname;
-      if (/^https?:/.test(site.protocol)) settings.poster ||= new URL('poster.svg', settings.site).href;
       if (this.hasAttribute('sandbox')) settings.sandbox += ' allow-scripts';
       settings.origin = settings.sandbox || origin === 'null' ? '*' : site.origin;
       // Light text means a dark page.
@@ -166,26 +165,30 @@
     #update() {
       if (!yards.has(this)) return;
       const settings = this.#read();
-      const { width, height, theme, controls, poster, label, invalid = '' } = settings;
-      Object.assign(Object(this.#sheet.cssRules[0]).style, { width: width || '100%', height: height || 'var(--height)' });
+      const { width, height, theme, controls, site, label, invalid = '' } = settings;
+      Object.assign(Object(this.#sheet.cssRules[0]).style, { width: width || '100%', height: height || 'clamp(360px, 95svh, var(--height))' });
       this.#box.style.colorScheme = theme;
       this.#label.textContent = this.#exit.ariaLabel = label;
       if (this.#frame) this.#frame.title = label;
       this.#show(this.#status);
-      if (poster && poster !== this.#poster.getAttribute('src')) this.#poster.src = poster;
       if (invalid !== this.#invalid) {
         this.#invalid = invalid;
         this.#alert.hidden = true;
         if (invalid) this.#report(problem('attribute', invalid));
       }
       if (invalid) return;
+      const poster = settings.poster || new URL(`poster.svg#${theme}`, site).href;
+      if (poster !== this.#poster.getAttribute('src')) this.#poster.src = poster;
 
       const old = this.#settings;
       this.#settings = settings;
       /** @param {string[]} names */
       const changed = (...names) => names.some((name) => settings[name] !== old[name]);
       /** @type {(type: string, payload: object) => unknown} */
-      const apply = (type, payload) => this.#frame && this.#request(type, payload).catch((error) => /link|invalid|refused/.test(error.code) && this.#report(error));
+      const apply = (type, payload) => this.#frame && this.#request(type, payload).then(
+        () => { if (type !== 'setOptions') this.#alert.hidden = !this.#invalid; },
+        (error) => /link|invalid|refused/.test(error.code) && this.#report(error),
+      );
       if (changed('site', 'poster', 'state', ...LINK_KEYS)) this.#alert.hidden = true;
       if (changed('site', 'sandbox')) this.#close();
       if (changed('state', ...LINK_KEYS)) {
@@ -208,6 +211,7 @@
       return this.#requests.size ? 2 : +this.#visible;
     }
 
+    /** Gives frames to those that rank highest. */
     static #share() {
       const ranked = [...yards].filter((yard) => yard.#frame || (yard.#wanted && yard.#rank));
       ranked.sort((a, b) => b.#rank - a.#rank || b.#used - a.#used).forEach((yard, index) => {
@@ -293,6 +297,7 @@
     #receive = ({ source, origin, data }) => {
       if (source !== this.#frame?.contentWindow || data?.source !== 'switchyard' || !['*', origin].includes(this.#settings.origin)) return;
       const { id, type, payload } = data;
+      // The first message shows that the frame listens.
       if (!this.#button.hidden) {
         this.#stage.inert = false;
         this.#moveFocus(this.#button, this.#frame);
@@ -312,7 +317,11 @@
         request?.resolve(payload);
         if (type === this.#status) return;
         if (type === 'ready') this.#show(type);
-      } else if (payload.kind === 'leave') this.#moveFocus(this.#frame, this.#exit);
+      } else if (payload.kind === 'leave') {
+        // From tabindex -1, Tab would go back into the frame.
+        this.#exit.tabIndex = 0;
+        this.#exit.focus({ preventScroll: true });
+      }
       this.dispatchEvent(new CustomEvent(type, { detail: payload }));
     };
 

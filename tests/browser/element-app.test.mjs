@@ -58,7 +58,12 @@ test('an unknown lab or policy is named, and a failure of the app ends all calls
   await assertSentence(host.page, /bakfill/);
   await yard.evaluate((yard) => void Object.assign(yard, { lab: null, policy: 'fastest' }));
   await assertSentence(host.page, /fastest/);
-  assert.equal((await yard.evaluate((yard) => Object.assign(yard, { policy: 'sjf' }).pause())).policy, 'sjf');
+  const mended = await yard.evaluate(async (yard) => {
+    // The refusal of this one arrives after the mistake has been mended.
+    await Object.assign(yard, { policy: 'sj' });
+    return Object.assign(yard, { policy: 'sjf' }).pause();
+  });
+  assert.equal(mended.policy, 'sjf');
   assert.equal(await host.page.getByRole('alert').count(), 0);
 
   await (await host.embedded()).frame.evaluate(() => window.switchyardShell.fail('context-lost'));

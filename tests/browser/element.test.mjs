@@ -31,6 +31,15 @@ test('the element, its types and its manual have the same members', async (t) =>
   for (const name of members) assert.match(manual, new RegExp(`^\\|[^|]*\`${name}[\`(]`, 'm'));
 });
 
+test('the type of commands lists the words of the message schema', async () => {
+  const { $defs } = JSON.parse(await read('docs/messages.schema.json'));
+  /** @type {{ properties: Record<string, { const?: string, enum?: string[] }> }[]} */
+  const commands = $defs.command.oneOf;
+  const expected = commands.map(({ properties }) => Object.entries(properties).flatMap(([key, value]) => [key, value.enum ?? value.const ?? []].flat()));
+  const declared = (await read('web/embed.d.ts')).match(/\| \{ name: .*/g)?.map((line) => line.match(/\w+(?='|\??:)/g));
+  assert.deepEqual(declared?.sort(), expected.sort());
+});
+
 test('before intent only the poster is fetched, however the script is included', async (t) => {
   const asModule = '<script type="module">import "{{site}}embed.js?v=a/b";</script>';
   for (const scripts of [SCRIPT + SCRIPT + asModule, asModule]) {
@@ -40,7 +49,7 @@ test('before intent only the poster is fetched, however the script is included',
     await page.locator('img').evaluate((/** @type {HTMLImageElement} */ image) => image.decode());
     const fetched = await page.evaluate(() => performance.getEntriesByType('resource').map((entry) => entry.name));
     assert.deepEqual(fetched.filter((name) => !/embed\.js|favicon|poster/.test(name)), []);
-    assert.equal(await page.locator('img').getAttribute('src'), `${await siteAddress()}poster.svg`);
+    assert.equal(await page.locator('img').getAttribute('src'), `${await siteAddress()}poster.svg#light`);
     assert.equal(page.frames().length, 1);
     assert.deepEqual(await page.locator('switch-yard').boundingBox(), { x: 8, y: 8, width: 600, height: 320 });
     assert.equal(await page.locator('em').isVisible(), false);
