@@ -6,6 +6,7 @@ use serde_json::json;
 use switchyard_panels::captions::{
     CaptionsView, DrawnBubble, DrawnCaptions, captions_ui, hover_tag_ui, more_position, room_for,
 };
+use switchyard_view::captions::Topic;
 use switchyard_view::captions::placement::{anchor_point, label_parts, scene_parts};
 use switchyard_view::layout::labels::LabelKind;
 
@@ -16,6 +17,9 @@ use crate::camera::{FreeRect, Sight};
 use crate::panels::Drawing;
 use crate::scene::{CurrentScene, Labels, Ringed};
 use crate::web::StateExtras;
+
+/// In logical pixels.
+const LOW_SCENE: f32 = 300.0;
 
 #[derive(Resource, Default)]
 pub(crate) struct Drawn(pub(crate) DrawnCaptions);
@@ -53,7 +57,10 @@ fn draw(
     };
     // A line to those words ends just above them.
     let tip = |at: Vec3| Some(project(at)? - Vec2::Y * if more == Some(at) { 12.0 } else { 0.0 });
-    let seen = captions.shown.iter().filter_map(|one| Some((one, tip(anchor_point(&scene.0, one.anchor)?)?)));
+    // In a low scene, what a lab points at leaves no room for more.
+    let is_full = free.height() < LOW_SCENE && captions.shown.iter().any(|one| one.topic <= Topic::Pointer);
+    let shown = captions.shown.iter().filter(|one| !is_full || one.topic <= Topic::Pointer);
+    let seen = shown.filter_map(|one| Some((one, tip(anchor_point(&scene.0, one.anchor)?)?)));
     let mut parts = scene_parts(&scene.0, &project);
     parts.extend(label_parts(&labels.0, &project));
     let view =

@@ -41,6 +41,10 @@ struct Captions {
     room: usize,
 }
 
+/// Whether this frame is on its way to a moment that a link or a host has asked for. It may arrive within the frame.
+#[derive(Resource, Default)]
+pub(crate) struct Jumping(pub bool);
+
 /// Where the run stood in a frame.
 #[derive(Clone, Copy, PartialEq)]
 struct Position {
@@ -53,19 +57,25 @@ struct Position {
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Pointer>().init_resource::<Captions>().init_resource::<Explanation>();
     app.add_message::<Captioned>().add_plugins(draw::plugin);
+    app.init_resource::<Jumping>();
+    app.add_systems(Update, note_goal.after(AppSystems::Decide).before(AppSystems::Simulate));
     let systems = (notice_jumps, explain::answer, explain::hover, narrate).chain();
     app.add_systems(Update, systems.after(AppSystems::Mirror).before(AppSystems::Present));
 }
 
+fn note_goal(simulation: Res<Simulation>, mut jumping: ResMut<Jumping>) {
+    jumping.0 = simulation.playback.goal.is_some();
+}
+
 /// Captions don't outlive a jump in time, and make way for what follows an act.
 fn notice_jumps(
-    simulation: Res<Simulation>,
+    (simulation, jumping): (Res<Simulation>, Res<Jumping>),
     mut intents: MessageReader<IntentMessage>,
     mut before: Local<Option<Position>>,
     mut captions: ResMut<Captions>,
 ) {
     let (world, playback) = (simulation.world(), &simulation.playback);
-    let (mut asked, mut seeks) = (false, false);
+    let (mut asked, mut seeks) = (false, jumping.0);
     for IntentMessage(intent) in intents.read() {
         asked = true;
         seeks |=
@@ -111,7 +121,7 @@ fn narrate(
     shown.extend(pointed.map(|(thing, words)| Caption::pointer(*thing, words)));
     let is_busy = !shown.is_empty() || !pointer.0.is_empty();
     let hurries = playback.playing && playback.seek.is_some_and(|goal| goal > world.now());
-    if page.0.captions() && !hurries {
+    if page.0.captions() && !hurries && playback.goal.is_none() {
         // Close up, the racks are only a backdrop and may be covered.
         let room = if close_up.0 { captions.room.max(2) } else { captions.room };
         let most = room.saturating_sub(shown.len()).max(1);

@@ -8,6 +8,7 @@ use switchyard_panels::embed::Enlarge;
 use switchyard_panels::{Theme, take_overflows};
 use switchyard_view::embed::Surroundings;
 use switchyard_view::intent::Intent;
+use switchyard_view::keymap::key_for;
 use wasm_bindgen::prelude::*;
 
 use crate::app::{AppSystems, InSight};
@@ -71,7 +72,7 @@ fn follow(
     page.0.set_controls(now.controls);
 }
 
-/// Under reduced motion a framed page plays only once somebody asks for it. A lab plays only after a press anyway.
+/// Under reduced motion a framed page plays only once somebody asks for it.
 fn hold_autoplay(
     around: Res<Around>,
     labs: Res<Labs>,
@@ -80,11 +81,17 @@ fn hold_autoplay(
     mut was_asked: Local<bool>,
 ) {
     let holds = around.0.framed && around.0.reduced_motion;
-    let asks =
-        intents.read().filter(|intent| matches!(intent.0, Intent::Play | Intent::PlayPause)).count() > 0;
-    *was_asked = holds && (*was_asked || asks);
-    let has_arrived = simulation.playback.seek.is_none_or(|at| at <= simulation.world().now());
-    if holds && !*was_asked && has_arrived && simulation.playback.stop_at.is_none() && labs.view().is_none() {
+    let asks = |IntentMessage(intent): &&IntentMessage| match intent {
+        Intent::Play | Intent::PlayPause | Intent::Lab(_) => true,
+        // A key may stand in for the button that sets a lab's step going.
+        intent => labs.view().is_some_and(|lab| {
+            lab.buttons.iter().any(|button| button.key.is_some() && button.key == key_for(intent))
+        }),
+    };
+    *was_asked = (intents.read().filter(asks).count() > 0 || *was_asked) && holds;
+    let (playback, now) = (&simulation.playback, simulation.world().now());
+    let hurries = playback.seek.is_some_and(|at| at > now || playback.stop_at == Some(at));
+    if holds && !*was_asked && !hurries {
         simulation.playback.playing = false;
     }
 }

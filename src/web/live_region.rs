@@ -13,7 +13,7 @@ use super::element;
 use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::baseline::Baseline;
-use crate::captions::Captioned;
+use crate::captions::{Captioned, Jumping};
 use crate::driver::{IntentMessage, Notice, Simulation};
 use crate::labs::Labs;
 use crate::panels::Page;
@@ -36,7 +36,7 @@ pub(crate) fn plugin(app: &mut App) {
 fn tell(
     mut told: Local<Told>,
     (simulation, page, baseline, labs): (Res<Simulation>, Res<Page>, Res<Baseline>, Res<Labs>),
-    time: Res<Time<Real>>,
+    (time, to_goal): (Res<Time<Real>>, Res<Jumping>),
     mut intents: MessageReader<IntentMessage>,
     mut notices: MessageReader<Notice>,
     mut announced: MessageReader<Announce>,
@@ -58,7 +58,7 @@ fn tell(
         }
     }
     let before = std::mem::replace(seen, Seen::of(world));
-    if !std::mem::replace(jumping, simulation.playback.seek.is_some()) {
+    if !std::mem::replace(jumping, simulation.playback.seek.is_some()) && !to_goal.0 {
         // A lab's step says what its button has done.
         let news = before.news(world, page.0.captions()).into_iter();
         for (topic, mut text) in news.filter(|(topic, _)| *topic != Topic::Act || labs.view().is_none()) {

@@ -68,6 +68,10 @@ export function settleIn(canvas) {
   Object.defineProperty(HTMLInputElement.prototype, 'autofocus', { get: () => false, set() {} });
   canvas.addEventListener('pointerdown', () => root.toggleAttribute('data-pointer', true));
   addEventListener('keyup', ({ key }) => key === 'Tab' && root.removeAttribute('data-pointer'), true);
+  // A screen reader that reads the article is not interrupted by the figure.
+  const followFocus = () => { element('live').ariaLive = document.hasFocus() ? 'polite' : 'off'; };
+  for (const kind of ['focus', 'blur']) addEventListener(kind, followFocus);
+  followFocus();
   stopOutOfSight(element('stage'));
   shareGestures(canvas);
 }

@@ -30,16 +30,26 @@ pub(crate) fn charts_ui(ui: &mut Ui, view: &ChartsView, out: &mut Outbox) {
     let height = (room.y / rows as f32 - 6.0).max(LEAST.y);
     ScrollArea::vertical().auto_shrink(false).show_with_keys(ui, |ui| {
         for row in view.charts.chunks(columns) {
-            ui.allocate_ui(vec2(ui.available_width(), height), |ui| {
-                ui.spacing_mut().item_spacing.x = 24.0;
-                ui.columns(columns, |columns| {
-                    for (ui, chart) in columns.iter_mut().zip(row) {
-                        ui.spacing_mut().item_spacing.x = 8.0;
-                        chart_ui(ui, view, chart, height, out);
-                    }
-                });
-            });
+            row_ui(ui, view, row, (columns, height), out);
         }
+    });
+}
+
+/// The first charts, as many as fit beside each other.
+pub(crate) fn first_charts_ui(ui: &mut Ui, view: &ChartsView, out: &mut Outbox) {
+    let columns = ((ui.available_width() / LEAST.x) as usize).clamp(1, view.charts.len().max(1));
+    row_ui(ui, view, &view.charts, (columns, ui.available_height()), out);
+}
+
+fn row_ui(ui: &mut Ui, view: &ChartsView, row: &[Chart], (columns, height): (usize, f32), out: &mut Outbox) {
+    ui.allocate_ui(vec2(ui.available_width(), height), |ui| {
+        ui.spacing_mut().item_spacing.x = 24.0;
+        ui.columns(columns, |columns| {
+            for (ui, chart) in columns.iter_mut().zip(row) {
+                ui.spacing_mut().item_spacing.x = 8.0;
+                chart_ui(ui, view, chart, height, out);
+            }
+        });
     });
 }
 

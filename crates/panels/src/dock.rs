@@ -70,7 +70,7 @@ pub(crate) fn dock_ui(
 pub(crate) fn tab_ui(ui: &mut Ui, view: &TabView, selected: Option<Thing>, out: &mut Outbox) {
     match view {
         TabView::Charts(view) => charts_ui(ui, view, out),
-        TabView::Gantt(view) => gantt_ui(ui, view, selected, out),
+        TabView::Gantt(view) => gantt_ui(ui, view, selected, true, out),
         TabView::Queue(view) => queue_ui(ui, view, selected, out),
         TabView::Raft(view) => raft_ui(ui, view, out),
         TabView::Terminal(view) => terminal_ui(ui, view, out),

@@ -10,6 +10,9 @@ use crate::marks::paint_mark;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
 
+/// A narrower scene has no floor for the words beside the control plane.
+const ASIDES: f32 = 500.0;
+
 /// Words at a place of the screen.
 #[derive(Clone, Debug)]
 pub struct ScreenLabel {
@@ -42,7 +45,10 @@ pub fn paint_labels(
         let is_name = !matches!(label.kind, LabelKind::Tag | LabelKind::Trouble(_));
         let room = room_of(label);
         let is_cut = !painter.clip_rect().with_max_y(free.bottom() + 2.0).contains_rect(room);
-        if is_name && (is_cut || taken.iter().chain(bubbles).any(|other| other.intersects(room))) {
+        let is_aside =
+            matches!(label.kind, LabelKind::Committed | LabelKind::Services) && free.width() < ASIDES;
+        if is_name && (is_cut || is_aside || taken.iter().chain(bubbles).any(|other| other.intersects(room)))
+        {
             continue;
         }
         taken.push(room);

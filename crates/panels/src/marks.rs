@@ -27,6 +27,7 @@ pub(crate) enum Icon {
     /// Full screen.
     Expand,
     NewTab,
+    Share,
 }
 
 /// A mark of 14 px in a row of words.
@@ -172,6 +173,13 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
             pen.line(&[(0.38, 0.14), (0.07, 0.14), (0.07, 0.93), (0.86, 0.93), (0.86, 0.62)]);
             pen.line(&[(0.58, 0.05), (0.95, 0.05), (0.95, 0.42)]);
             pen.line(&[(0.95, 0.05), (0.45, 0.55)]);
+        }
+        Icon::Share => {
+            let dots = [(0.82, 0.14), (0.18, 0.5), (0.82, 0.86)];
+            pen.line(&dots);
+            for (x, y) in dots {
+                painter.circle_filled(pen.at(x, y), 2.4, colour);
+            }
         }
         Icon::More => {
             for x in [0.15, 0.5, 0.85] {

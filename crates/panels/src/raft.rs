@@ -57,7 +57,7 @@ pub(crate) fn raft_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
     });
 }
 
-fn logs(ui: &mut Ui, view: &RaftView, height: f32, out: &mut Outbox) {
+pub(crate) fn logs(ui: &mut Ui, view: &RaftView, height: f32, out: &mut Outbox) {
     let row = ((height - HEAD - FOOT) / view.rows.len().max(1) as f32).clamp(19.0, 30.0);
     let height = HEAD + FOOT + row * view.rows.len() as f32;
     let (rect, response) = ui.allocate_exact_size(vec2(ui.available_width(), height), Sense::hover());
@@ -71,8 +71,8 @@ fn logs(ui: &mut Ui, view: &RaftView, height: f32, out: &mut Outbox) {
         sheet.replica(ui, view, number, replica, out);
     }
     sheet.on_its_way(ui, view);
-    sheet.committed(ui, view);
-    sheet.legend(ui, view);
+    let taken = sheet.committed(ui, view);
+    sheet.legend(ui, view, taken.unwrap_or(Rect::NOTHING));
 }
 
 struct Sheet {
@@ -247,11 +247,10 @@ impl Sheet {
     }
 
     /// One line through all logs: what is left of it is safe.
-    fn committed(&self, ui: &Ui, view: &RaftView) {
-        let Some(column) = (view.committed + 1).checked_sub(view.first) else { return };
-        let column = column as usize;
+    fn committed(&self, ui: &Ui, view: &RaftView) -> Option<Rect> {
+        let column = (view.committed + 1).checked_sub(view.first)? as usize;
         if column < self.skip || view.rows.is_empty() {
-            return;
+            return None;
         }
         let x = self.x(column) - 1.5;
         let bottom = self.y(view.rows.len());
@@ -262,10 +261,11 @@ impl Sheet {
             true => (pos2(x + 2.0, bottom + 1.0), Align2::RIGHT_TOP),
             false => (pos2(x, bottom + 1.0), Align2::CENTER_TOP),
         };
-        ui.painter().text(at, anchor, words, strong_font(11.5), self.colours.text);
+        Some(ui.painter().text(at, anchor, words, strong_font(11.5), self.colours.text))
     }
 
-    fn legend(&self, ui: &Ui, view: &RaftView) {
+    /// As many entries as have room beside the words that have `taken` theirs.
+    fn legend(&self, ui: &Ui, view: &RaftView, taken: Rect) {
         let term = view.bands.last().and_then(|band| band.terms.last().copied()).unwrap_or(1);
         let y = self.rect.bottom() - FOOT / 2.0;
         let mut x = self.rect.left() + 4.0;
@@ -276,6 +276,14 @@ impl Sheet {
             (None, "the same up to here, as the leader knows"),
         ];
         for (safety, words) in words {
+            let words = ui.painter().layout_no_wrap(words.to_owned(), medium_font(11.0), self.colours.muted);
+            let width = 21.0 + words.size().x;
+            if x < taken.right() + 14.0 && x + width + 8.0 > taken.left() {
+                x = taken.right() + 14.0;
+            }
+            if x + width > self.rect.right() {
+                return;
+            }
             match safety {
                 Some(safety) => {
                     let rect = Rect::from_center_size(pos2(x + 8.0, y), vec2(16.0, 10.0));
@@ -287,16 +295,8 @@ impl Sheet {
                     ui.painter().add(Shape::convex_polygon(wedge, self.colours.text, Stroke::NONE));
                 }
             }
-            let at = pos2(x + 21.0, y);
-            x = ui
-                .painter()
-                .text(at, Align2::LEFT_CENTER, words, medium_font(11.0), self.colours.muted)
-                .right()
-                + 14.0;
-            // The last room is for the word at the committed line.
-            if x > self.rect.right() - 330.0 {
-                return;
-            }
+            ui.painter().galley(pos2(x + 21.0, y - words.size().y / 2.0), words, self.colours.muted);
+            x += width + 14.0;
         }
     }
 }

@@ -146,7 +146,8 @@ pub fn figure_places(page: Rect, contents: FigureContents) -> FigureLayout {
         // Five logs and their legend.
         Some((Tab::Raft, _)) => 180.0,
         Some(_) if wide => (page.height() * 0.35).clamp(150.0, 220.0),
-        Some(_) => 156.0,
+        Some((Tab::Charts, _)) => 140.0,
+        Some(_) => 168.0,
     };
     let (height, column) = (wished.min(spare(&rest)), rest);
     let fits = wished > 0.0 && (inspects_below || height >= wished.min(LEAST_TAB));

@@ -62,9 +62,11 @@ impl DrawnCaptions {
     }
 }
 
-/// Whether the scene is so small that captions must be few and small.
+/// Whether the scene is so small that captions must be few and small. Beside a card there is more floor for them.
 fn is_tight(free: Rect) -> bool {
-    free.width() < UPRIGHT || free.height() < 340.0
+    free.width() < UPRIGHT
+        || free.height() < 340.0
+        || (free.width() < 760.0 && free.height() < 450.0 && free.left() < 1.0)
 }
 
 /// How many captions a scene of this size can bear.

@@ -15,13 +15,15 @@ use switchyard_view::panel_layout;
 
 pub use self::bar::Enlarge;
 use crate::access::{Accessible, group};
+use crate::charts::first_charts_ui;
 use crate::dock::tab_ui;
-use crate::gantt::gantt_legend;
+use crate::gantt::{gantt_legend, gantt_ui};
 use crate::inspector::inspector_ui;
 use crate::lab::lab_ui;
 use crate::marks::Icon;
 use crate::outbox::Outbox;
 use crate::page::{PageView, area, dialogs, lone_policies, plain, rect, scrolling, toast_area};
+use crate::raft::logs;
 use crate::tab::TabView;
 use crate::toast::Toast;
 use crate::ui_colours::UiColours;
@@ -67,12 +69,12 @@ impl Figure {
             self.enlarge = bar::bar_ui(ui, view, around.full_screen, out).or(self.enlarge);
         });
         if let Some(tab) = tab {
-            let margin = Margin { left: 14, right: 8, top: 0, bottom: if open.is_some() { 4 } else { 0 } };
+            let margin = Margin { left: 14, right: 12, top: 0, bottom: if open.is_some() { 4 } else { 0 } };
             panel(ctx, "dock", places.tab, margin, &mut |ui| lone_tab(ui, tab, view, has_controls, out));
         }
         if let Some(inspector) = &view.inspector {
             panel(ctx, "inspector", places.inspector, CARD_MARGIN, &mut |ui| {
-                inspector_ui(ui, inspector, out)
+                inspector_ui(ui, inspector, out);
             });
         }
         let free = rect(places.free);
@@ -150,5 +152,13 @@ fn lone_tab(ui: &mut Ui, tab: Tab, view: &PageView, folds: bool, out: &mut Outbo
     }
     let mut body = ui.new_child(UiBuilder::new().id_salt(tab.name()).max_rect(body));
     group(&body, || format!("{} panel", tab.name()));
-    tab_ui(&mut body, shown, view.selected, out);
+    match shown {
+        TabView::Charts(charts) => first_charts_ui(&mut body, charts, out),
+        TabView::Gantt(gantt) => gantt_ui(&mut body, gantt, view.selected, false, out),
+        TabView::Raft(raft) if raft.message.is_none() => {
+            let height = body.available_height();
+            scrolling(&mut body, &mut |ui| logs(ui, raft, height, out));
+        }
+        _ => tab_ui(&mut body, shown, view.selected, out),
+    }
 }

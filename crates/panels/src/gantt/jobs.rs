@@ -33,6 +33,9 @@ pub(super) fn lanes_ui(
 ) {
     let whole = Rect::from_min_max(pos2(scale.lanes.left() - NAMES, scale.lanes.top()), scale.lanes.max);
     let height = if has_keys(ui) { LANE } else { TALL_LANE };
+    // Lanes move a little closer if then all are in sight.
+    let fitted = whole.height() / view.len().max(1) as f32;
+    let height = if (0.85 * height..height).contains(&fitted) { fitted.floor() } else { height };
     let started = (view.len() - view.waiting()) as f32 * height;
     let most = (view.len() as f32 * height - whole.height()).max(0.0);
     let at_now = (started - whole.height() * STARTED).clamp(0.0, most);

@@ -43,8 +43,14 @@ impl Scale {
     }
 }
 
-/// The lanes; a click selects the job under the pointer.
-pub(crate) fn gantt_ui(ui: &mut Ui, view: &GanttView, selected: Option<Thing>, out: &mut Outbox) {
+/// The lanes, `with_strip` under the share that is busy; a click selects the job under the pointer.
+pub(crate) fn gantt_ui(
+    ui: &mut Ui,
+    view: &GanttView,
+    selected: Option<Thing>,
+    with_strip: bool,
+    out: &mut Outbox,
+) {
     let size = vec2(ui.available_width(), ui.available_height().max(80.0));
     let (rect, _) = ui.allocate_exact_size(size, Sense::hover());
     let colours = UiColours::of(ui);
@@ -52,7 +58,7 @@ pub(crate) fn gantt_ui(ui: &mut Ui, view: &GanttView, selected: Option<Thing>, o
         Lanes::Nodes(_) => nodes::NAMES,
         Lanes::Jobs(_) => jobs::NAMES,
     };
-    let strip = if rect.height() < ROOM_FOR_STRIP { 0.0 } else { STRIP };
+    let strip = if !with_strip || rect.height() < ROOM_FOR_STRIP { 0.0 } else { STRIP };
     let lanes = Rect::from_min_max(rect.min + vec2(names, strip), rect.max - vec2(4.0, AXIS));
     let scale = Scale { lanes, window: view.window };
     let painter = ui.painter_at(rect);

@@ -28,8 +28,24 @@ pub fn lab_ui(
 ) {
     group(ui, || "Lab".to_owned());
     // On a low page, a tuning's button would be below the edge.
-    let is_tight = !view.settings.is_empty() && (in_figure || ui.ctx().content_rect().height() < LOW);
-    ui.spacing_mut().item_spacing = vec2(6.0, if is_tight { 3.0 } else { 7.0 });
+    let is_tight = !view.settings.is_empty()
+        && if in_figure { !has_keys(ui) } else { ui.ctx().content_rect().height() < LOW };
+    let is_column = in_figure && has_keys(ui);
+    // Words alone would be lost in a figure's column, beside an article's larger type.
+    let is_airy = is_column
+        && view.rows.is_empty()
+        && view.answers.is_empty()
+        && view.reply.is_none()
+        && view.measured.is_none()
+        && view.buttons.len() < 3
+        && !view.shows_baseline;
+    let (size, gap) = match () {
+        () if is_tight => (14.0, 3.0),
+        () if is_airy => (17.0, 12.0),
+        () if view.settings.is_empty() && view.measured.is_none() => (15.0, 7.0),
+        () => (14.0, 7.0),
+    };
+    ui.spacing_mut().item_spacing = vec2(6.0, gap);
     let hands_on_focus = begin_step(ui, view);
     header(ui, view, in_figure, out);
     if let Some((words, back)) = &view.note {
@@ -38,21 +54,12 @@ pub fn lab_ui(
             button(ui, back, out);
         });
     }
-    let size = if view.settings.is_empty() && view.measured.is_none() { 15.0 } else { 14.0 };
     ui.label(if view.answers.is_empty() {
         RichText::new(&view.text).size(size)
     } else {
         strong(&view.text, size)
     });
-    let mut first = None;
-    for answer in &view.answers {
-        let wide = Button::new(&answer.text).right_text("").wrap().min_size(vec2(ui.available_width(), 30.0));
-        let response = scroll_to_if_focused(ui.add(wide));
-        if response.clicked() {
-            out.send(answer.intent.clone());
-        }
-        first.get_or_insert(response);
-    }
+    let mut first = answers(ui, &view.answers, in_figure && !is_column, out);
     settings(ui, view, out);
     table(ui, &view.columns, &view.rows);
     view.goals.iter().for_each(|(words, is_met)| goal(ui, words, *is_met));
@@ -85,6 +92,32 @@ pub fn lab_ui(
     let has_focus = ui.memory(egui::Memory::focused).and_then(|id| ui.ctx().read_response(id));
     let has_focus = has_focus.is_some_and(|control| control.layer_id == ui.layer_id());
     ui.data_mut(|data| data.insert_temp(memory_id(), (step_id(view), has_focus)));
+}
+
+/// One below the other, or `in_rows` where height is scarce. Returns the first.
+fn answers(ui: &mut Ui, answers: &[Control], in_rows: bool, out: &mut Outbox) -> Option<egui::Response> {
+    const SHORT: usize = 36;
+    let in_rows = in_rows && answers.iter().map(|answer| answer.text.len()).max()? <= SHORT;
+    let mut first = None;
+    let mut add = |ui: &mut Ui| {
+        for answer in answers {
+            let button = Button::new(&answer.text);
+            let response = scroll_to_if_focused(ui.add(match in_rows {
+                true => button.wrap_mode(egui::TextWrapMode::Extend),
+                false => button.right_text("").wrap().min_size(vec2(ui.available_width(), 30.0)),
+            }));
+            if response.clicked() {
+                out.send(answer.intent.clone());
+            }
+            first.get_or_insert(response);
+        }
+    };
+    if in_rows {
+        ui.horizontal_wrapped(add);
+    } else {
+        add(ui);
+    }
+    first
 }
 
 fn memory_id() -> egui::Id {
@@ -154,7 +187,7 @@ fn settings(ui: &mut Ui, view: &LabView, out: &mut Outbox) {
             (spacing.interact_size.y, spacing.item_spacing.x, spacing.button_padding) =
                 (height, 3.0, vec2(3.0, 1.0));
             ui.horizontal(|ui| {
-                cell(ui, COLUMN, Align::Min, muted(ui, label));
+                cell(ui, COLUMN + 4.0, Align::Min, muted(ui, label));
                 let width = (ui.available_width() / options.len() as f32 - 3.0).max(0.0);
                 for option in options {
                     let colours = UiColours::of(ui);

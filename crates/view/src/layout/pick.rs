@@ -211,6 +211,10 @@ pub fn slots_of_job(scene: &SceneState, job: JobId) -> Vec<Bounds> {
 /// The box that the camera shows of a thing: of a job that runs, the one about all its slots; of one that waits beyond the
 /// lane, the lane's end.
 pub fn view_of(scene: &SceneState, thing: Thing) -> Option<Bounds> {
+    if let Thing::Replica(_) = thing {
+        // With two neighbours on each side, also in an upright picture.
+        return bounds_of(scene, thing).map(|own| Bounds { size: own.size.with_x(2.9), ..own });
+    }
     let Thing::Job(job) = thing else { return bounds_of(scene, thing) };
     let around = |slots: Vec<Bounds>| {
         let reach = slots.iter().map(|slot| (slot.pose.at, slot.pose.at + slot.size));
