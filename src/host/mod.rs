@@ -10,6 +10,7 @@ use wasm_bindgen::prelude::*;
 use crate::app::AppSystems;
 use crate::driver::{IntentMessage, Simulation};
 use crate::link;
+use crate::panels::Page;
 use crate::scene::Selected;
 
 #[wasm_bindgen(js_namespace = ["switchyardShell", "messages"])]
@@ -54,6 +55,7 @@ fn public_world(simulation: &Simulation) -> Option<&SimWorld> {
 fn take(
     mut host: ResMut<Host>,
     mut simulation: ResMut<Simulation>,
+    page: Res<Page>,
     mut intents: MessageWriter<IntentMessage>,
 ) {
     let Some(line) = take_request() else { return };
@@ -61,6 +63,12 @@ fn take(
         Request::State => Ok(Due::ThisFrame),
         Request::Act(intent) => {
             intents.write(IntentMessage(intent));
+            Ok(Due::ThisFrame)
+        }
+        Request::Captions(on) => {
+            if on != page.0.captions() {
+                intents.write(IntentMessage(Intent::ToggleCaptions));
+            }
             Ok(Due::ThisFrame)
         }
         Request::Seek(at) => {

@@ -101,7 +101,11 @@ test('a conversation with a host', async (t) => {
       ['heal', {}, async () => (await app.state()).partitions === 0],
       ['killLeader', {}, ({ leader }) => leader === null],
     ];
-    assert.deepEqual([...cases.map(([name]) => name), 'resetCamera'].sort(), Object.keys(COMMANDS).sort());
+    assert.deepEqual([...cases.map(([name]) => name), 'resetCamera', 'setCaptions'].sort(), Object.keys(COMMANDS).sort());
+    for (const on of [true, true, false]) {
+      await talk.ask('command', { name: 'setCaptions', on });
+      await app.until(`captions: ${on}`, ({ captions }) => (captions.bubbles.length > 0) === on);
+    }
     for (const [name, rest, effect] of cases) {
       const answer = await talk.ask('command', { name, ...rest });
       assert.equal(answer.message, undefined, name);

@@ -65,6 +65,7 @@ export const COMMANDS = {
   clearSelection: act({}, () => ({ select: null })),
   openTab: act({ tab: oneOf('charts', 'gantt', 'queue', 'raft', 'terminal', 'events', 'invariants', 'compare') }, ({ tab }) => ({ open_tab: tab })),
   colourBy: act({ by: oneOf('account', 'job', 'state', 'utilisation', 'wait', 'term') }, ({ by }) => ({ colour_by: by })),
+  setCaptions: { rules: { on: oneOf(true, false) }, line: ({ on }) => `captions ${on}` },
   resetCamera: act({}, () => 'home'),
 };
 

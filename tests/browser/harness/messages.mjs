@@ -82,7 +82,7 @@ export const SAMPLES = [
     'killRack restartRack': { rack: 1 },
     'holdJob releaseJob cancelJob selectJob': { job: 7 },
     partition: { replicas: ['A'], nodes: [1] },
-    setBackfill: { on: true },
+    'setBackfill setCaptions': { on: true },
     submitJob: { nodes: 1, runtime: 60, limit: 60 },
     setTimeLimit: { job: 7, limit: 60 },
     openTab: { tab: 'raft' },

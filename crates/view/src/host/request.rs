@@ -19,6 +19,8 @@ pub enum Request<'a> {
     /// Open the link with this fragment.
     Open(&'a str),
     Act(Intent),
+    /// Show or hide the captions.
+    Captions(bool),
 }
 
 /// The payload of an `error`.
@@ -29,7 +31,7 @@ pub struct Refusal {
 }
 
 impl<'a> Request<'a> {
-    /// Reads `state`, `seek MICROSECONDS`, `open FRAGMENT` or `act INTENT`. `world` is none if the run is private.
+    /// Reads `state`, `seek MICROSECONDS`, `open FRAGMENT`, `captions BOOL` or `act INTENT`. `world` is none if the run is private.
     ///
     /// # Errors
     /// When the driver or the world would refuse it.
@@ -42,7 +44,7 @@ impl<'a> Request<'a> {
                 Self::State | Self::Open(_) | Self::Act(Intent::Play | Intent::Pause | Intent::SetSpeed(_)),
                 _,
             )
-            | (Self::Seek(_), Some(_)) => Ok(request),
+            | (Self::Seek(_) | Self::Captions(_), Some(_)) => Ok(request),
             // Even a refusal would tell which jobs and nodes the file has.
             (_, None) => {
                 Err(refusal("private", "The run comes from a file of the visitor's; setState replaces it."))
@@ -60,6 +62,7 @@ impl<'a> Request<'a> {
             ("state", _) => Some(Self::State),
             ("seek", micros) => Some(Self::Seek(SimTime::from_micros(micros.parse().ok()?))),
             ("open", link) => Some(Self::Open(link.trim_start_matches('#'))),
+            ("captions", on) => Some(Self::Captions(on == "true")),
             ("act", intent) => serde_json::from_str(intent).ok().map(Self::Act),
             _ => None,
         }
