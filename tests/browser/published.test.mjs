@@ -41,7 +41,7 @@ test('the manifest lists every file, compressed copies equal it, and assets are 
     const bytes = read(name);
     listed.push(name);
     assert.deepEqual([bytes.length, sha256(bytes)], [entry.bytes, entry.sha256], name);
-    if (name.startsWith('assets/') && !name.endsWith('.gz.js')) assert.ok(name.includes(entry.sha256.slice(0, 16)), name);
+    if (name.startsWith('assets/') && !name.endsWith('.data.js')) assert.ok(name.includes(entry.sha256.slice(0, 16)), name);
     assert.doesNotMatch(name, /(^|\/)_/, 'Jekyll would leave it out');
     if (!entry.brotli) continue;
     listed.push(`${name}.br`, `${name}.gz`);

@@ -25,7 +25,7 @@ export async function fetchFile(path, init = { cache: 'no-cache' }, instead = pa
   if (!isOpaque || !build.version) return fetch(path, init);
   const response = isFetchRefused ? undefined : await fetch(path, init).catch(() => init.signal?.throwIfAborted());
   if (response) return response;
-  const bytes = await readScript(`${instead}.js?v=${build.version}`);
+  const bytes = await readScript(`${instead}.data.js?v=${build.version}`);
   isFetchRefused = true;
   return new Response(bytes);
 }

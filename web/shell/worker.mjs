@@ -1,5 +1,5 @@
 // Runs in a web worker. The first message starts a service of the app; each further one is a request to it.
-// It is a classic script, so that a blob can load it with `importScripts`.
+// It is a classic script without relative imports, because a sandboxed page runs it from a blob.
 
 /** @param {{ bindings: string, module: WebAssembly.Module, service: string, source: string, trace: Uint8Array }} first */
 async function start({ bindings, module, service, source, trace }) {

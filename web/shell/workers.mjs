@@ -1,14 +1,24 @@
 // Starts and stops web workers for the app (src/worker/), and keeps their replies until a frame takes them.
 
-import { bindings, build, isOpaque } from './site.mjs';
+import { bindings, build, fetchFile, isOpaque } from './site.mjs';
 
-/** @type {Map<number, { worker?: Worker, replies: string[] }>} */
+/** @type {Map<number, { worker: Promise<Worker | undefined>, replies: string[] }>} */
 const running = new Map();
 let lastId = 0;
 
-const file = new URL(build.worker ?? 'shell/worker.mjs', document.baseURI).href;
+/** @type {string | undefined} */
+let blob;
+
 /** A worker's script must be of the page's origin, and only a blob is of an opaque one. */
-const script = isOpaque ? URL.createObjectURL(new Blob([`importScripts(${JSON.stringify(file)})`], { type: 'text/javascript' })) : file;
+async function script() {
+  const file = build.worker ?? 'shell/worker.mjs';
+  if (!isOpaque) return file;
+  if (blob) return blob;
+  const response = await fetchFile(file);
+  if (!response.ok) throw new Error(`${file}: ${response.status}`);
+  blob = URL.createObjectURL(new Blob([await response.text()], { type: 'text/javascript' }));
+  return blob;
+}
 
 /**
  * The worker gets the compiled module, so that it is fetched and compiled once.
@@ -21,10 +31,9 @@ export function start(module, service, source, bytes) {
   /** @type {string[]} */
   const replies = [];
   const fail = () => replies.push(JSON.stringify({ Err: 'the browser could not start a web worker' }));
-  let worker;
-  try {
-    const trace = bytes.slice();
-    worker = new Worker(script, { name: service });
+  const trace = bytes.slice();
+  const worker = script().then((address) => {
+    const worker = new Worker(address, { name: service });
     worker.onmessage = ({ data }) => replies.push(data);
     worker.onerror = (event) => {
       // Or it would reach the window and count as a crash of the page.
@@ -32,9 +41,8 @@ export function start(module, service, source, bytes) {
       fail();
     };
     worker.postMessage({ bindings, module, service, source, trace }, [trace.buffer]);
-  } catch {
-    fail();
-  }
+    return worker;
+  }).catch(() => void fail());
   lastId += 1;
   running.set(lastId, { worker, replies });
   return lastId;
@@ -45,7 +53,7 @@ export function start(module, service, source, bytes) {
  * @param {string} request
  */
 export function send(id, request) {
-  running.get(id)?.worker?.postMessage(request);
+  running.get(id)?.worker.then((worker) => worker?.postMessage(request));
 }
 
 /** @param {number} id */
@@ -55,6 +63,6 @@ export function receive(id) {
 
 /** @param {number} id */
 export function stop(id) {
-  running.get(id)?.worker?.terminate();
+  running.get(id)?.worker.then((worker) => worker?.terminate());
   running.delete(id);
 }

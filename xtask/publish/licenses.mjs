@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { CHECKOUT } from './files.mjs';
 
-/** @typedef {{ name: string, version: string, license: string | null, authors: string[], repository: string | null, source: string | null, manifest_path: string }} Crate */
+/** @typedef {{ name: string, version: string, license: string | null, authors: string[], repository: string | null, manifest_path: string }} Crate */
 
 const LICENSE_FILE = /(^|\/)((un)?licen[cs]e|copying|copyright|notice)(?!.*\.rs$)|^fonts\/.*\.txt$/i;
 const NOT_LINKED = /^(tests?|examples|benches)\//;
@@ -63,7 +63,7 @@ export function licenses(name, target) {
     { part: 'Switchyard', terms: 'MIT OR Apache-2.0', texts: [mit, apache] },
     ...(crates.some((crate) => crate.name === 'switchyard-panels') ? [fonts] : []),
     { part: 'The Rust standard library', terms: 'MIT OR Apache-2.0', texts: [apache] },
-    ...crates.filter((crate) => crate.source !== null).map((crate) => ({
+    ...crates.filter((crate) => !crate.name.startsWith('switchyard')).map((crate) => ({
       part: `${crate.name} ${crate.version}`,
       terms: [crate.license, crate.repository].filter(Boolean).join(', source: '),
       texts: textsOf(crate),

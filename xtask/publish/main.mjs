@@ -26,14 +26,15 @@ async function main() {
   const { files, firstVisit, version } = await publishedPage(site, compressor, address);
   for (const [name, bytes] of readFolder(join(CHECKOUT, 'web/hugo'), 'hugo/')) files.set(name, bytes);
   files.set('opengraph.png', readFileSync(join(CHECKOUT, 'web/poster/opengraph.png')));
-  files.set('licenses.txt', Buffer.from(licenses('switchyard-app', 'wasm32-unknown-unknown')));
+  const notices = [licenses('switchyard-app', 'wasm32-unknown-unknown'), files.get('manual/notices.txt')];
+  files.set('licenses.txt', Buffer.from(notices.join('\n\n')));
 
   /** @type {import('./size.mjs').Manifest['files']} */
   const sizes = {};
   for (const [name, bytes] of [...files].sort(([a], [b]) => (a < b ? -1 : 1))) {
     sizes[name] = { sha256: sha256(bytes), bytes: bytes.length };
     if (!COMPRESSED.test(name)) continue;
-    const [gzip, brotli] = [compressor.gzip(bytes), compressor.brotli(bytes, name.endsWith('.gz.js') ? BASE64_QUALITY : quality)];
+    const [gzip, brotli] = [compressor.gzip(bytes), compressor.brotli(bytes, name.endsWith('.gz.data.js') ? BASE64_QUALITY : quality)];
     files.set(`${name}.gz`, gzip).set(`${name}.br`, brotli);
     Object.assign(sizes[name], { gzip: gzip.length, brotli: brotli.length });
   }

@@ -25,13 +25,15 @@ export async function publishedPage(site, compressor, address) {
   const module = addAsset(files, 'switchyard-app.wasm', wasm);
   const icon = addAsset(files, 'icon.svg', take(files, find(html, /rel="icon" href="\.\/(.*?)"/)));
   const script = addAsset(files, 'page.js', await bundle(site, ['shell/main.mjs', 'shell/start.mjs'], bindings));
-  const worker = addAsset(files, 'worker.js', await bundle(site, ['shell/worker.mjs'], bindings));
+  const workerCode = Buffer.from(await bundle(site, ['shell/worker.mjs'], bindings));
+  const worker = addAsset(files, 'worker.js', workerCode);
   const style = addAsset(files, 'page.css', await styleSheet(html, files));
   for (const name of files.keys()) if (name === bindings || /^(shell|fonts)\//.test(name)) files.delete(name);
 
   const labs = [...files].filter(([name]) => name.startsWith('labs/'));
-  for (const [name, bytes] of labs) files.set(`${name}.js`, asScript(bytes));
-  files.set(`${module}.gz.js`, asScript(compressor.gzip(wasm)));
+  for (const [name, bytes] of labs) files.set(`${name}.data.js`, asScript(bytes));
+  files.set(`${worker}.data.js`, asScript(workerCode));
+  files.set(`${module}.gz.data.js`, asScript(compressor.gzip(wasm)));
   const version = sha256([module, ...labs.sort()].join()).slice(0, 16);
 
   const head = [
