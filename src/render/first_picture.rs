@@ -2,6 +2,8 @@
 
 use bevy::prelude::*;
 
+use crate::link;
+
 /// The frame that is shown first, counted from 0.
 const FIRST_SHOWN: u32 = 2;
 
@@ -23,6 +25,9 @@ pub(super) fn is_due(painted: Res<Painted>) -> bool {
 
 /// Counts a frame, and tells the page when it was the first picture.
 pub(super) fn count(mut painted: ResMut<Painted>) {
+    if !painted.is_shown() && link::holds_first_picture() {
+        return;
+    }
     if painted.is_shown()
         && let Some(root) = web_sys::window().and_then(|window| window.document()?.document_element())
     {
