@@ -154,6 +154,7 @@ pub(super) fn refresh(
     }
     let Some(view) = view else { return };
     (view.topbar.captions, view.topbar.projector) = (page.0.captions(), page.0.projector());
+    view.topbar.manual = crate::link::has_manual();
     view.card.progress = baseline.progress();
     if view.lab.as_ref() != labs.view() {
         view.lab = labs.view().cloned();

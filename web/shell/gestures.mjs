@@ -111,9 +111,11 @@ function shareTouch(canvas) {
     withheld = event;
     if (isOnScene(event)) restTimer = window.setTimeout(handOver, REST_MS);
   });
-  onFinger('pointermove', ({ x, y }) => {
-    const [across, up] = [start.x - x, start.y - y];
+  onFinger('pointermove', (event) => {
+    const [across, up] = [start.x - event.x, start.y - event.y];
     if (owner || Math.hypot(across, up) < SLOP) return;
+    // Within the frame of the press, egui would take this place for where the finger came down.
+    event.stopImmediatePropagation();
     const onList = listScrolls(start, up);
     decide(Math.abs(across) > Math.abs(up) || (onList && document.hasFocus()) ? 'app' : 'host');
     if (onList && owner === 'host') showHint('Tap the list to scroll it');

@@ -44,11 +44,12 @@ pub fn paint_labels(
         let label = &fitted(painter.ctx(), free, label, labels);
         let is_name = !matches!(label.kind, LabelKind::Tag | LabelKind::Trouble(_));
         let room = room_of(label);
-        let is_cut = !painter.clip_rect().with_max_y(free.bottom() + 2.0).contains_rect(room);
+        let is_cut = !painter.clip_rect().with_max_y(free.bottom() + 2.0).contains_rect(room)
+            || (room.left() < free.left() && is_under_panel(painter.ctx(), room.left_center()));
         let is_aside =
             matches!(label.kind, LabelKind::Committed | LabelKind::Services) && free.width() < ASIDES;
-        if is_name && (is_cut || is_aside || taken.iter().chain(bubbles).any(|other| other.intersects(room)))
-        {
+        let is_covered = bubbles.iter().any(|bubble| bubble.shrink2(vec2(4.0, 1.0)).intersects(room));
+        if is_name && (is_cut || is_aside || is_covered || taken.iter().any(|other| other.intersects(room))) {
             continue;
         }
         taken.push(room);
@@ -94,12 +95,14 @@ fn fitted(ctx: &egui::Context, free: Rect, label: &ScreenLabel, all: &[ScreenLab
     fitted
 }
 
+fn is_under_panel(ctx: &egui::Context, at: Pos2) -> bool {
+    ctx.layer_id_at(at).is_some_and(|layer| layer.order != egui::Order::Background)
+}
+
 /// Where "and 6 more" stands: `at` its place, unless that is under a panel or off the page.
 pub fn more_position(ctx: &egui::Context, free: Rect, at: Pos2) -> Pos2 {
     const HALF_WIDTH: f32 = 40.0;
-    let is_covered = |x: f32| {
-        ctx.layer_id_at(at + vec2(x, -16.0)).is_some_and(|layer| layer.order != egui::Order::Background)
-    };
+    let is_covered = |x: f32| is_under_panel(ctx, at + vec2(x, -16.0));
     let is_hidden = at.x < HALF_WIDTH || is_covered(-HALF_WIDTH) || is_covered(HALF_WIDTH);
     if is_hidden { pos2(at.x.max(free.left() + HALF_WIDTH), at.y) } else { at }
 }

@@ -130,7 +130,7 @@ pub fn places(page: Rect, Contents { tab, inspecting, lab }: Contents) -> PanelL
     .min(room);
     let strip = match () {
         () if has_card => 0.0,
-        () if lab => STRIP_LAB,
+        () if lab => STRIP_LAB.min(page.height() / 3.0),
         () if upright && width == Width::Narrow => STRIP_UPRIGHT,
         () => STRIP,
     }

@@ -1,6 +1,6 @@
 //! What a figure says outside a lab: one sentence, and the two main acts.
 
-use egui::{Align, Layout, RichText, Ui, vec2};
+use egui::{Align, Layout, RichText, TextStyle, Ui, WidgetText, vec2};
 use switchyard_view::card::CardView;
 use switchyard_view::embed::sentence;
 use switchyard_view::intent::Intent;
@@ -11,6 +11,8 @@ use crate::widgets::{gold_button, intent_button};
 
 /// Room for the acts beside the sentence.
 const ACTS: f32 = 268.0;
+/// Height of two lines.
+const ROW: f32 = 38.0;
 
 pub(super) fn sentence_ui(ui: &mut Ui, card: &CardView, is_narrow: bool, out: &mut Outbox) {
     let text = RichText::new(sentence(card)).size(14.0);
@@ -23,9 +25,11 @@ pub(super) fn sentence_ui(ui: &mut Ui, card: &CardView, is_narrow: bool, out: &m
         let width = ui.available_width() - ACTS;
         ui.vertical(|ui| {
             ui.set_width(width);
+            let text = WidgetText::from(text).into_galley(ui, None, width, TextStyle::Body);
+            ui.add_space(((ROW - text.size().y) / 2.0).max(0.0).round());
             ui.label(text);
         });
-        let size = vec2(ui.available_width(), 38.0);
+        let size = vec2(ui.available_width(), ROW);
         ui.allocate_ui_with_layout(size, Layout::right_to_left(Align::Center), |ui| acts(ui, card, out));
     });
 }

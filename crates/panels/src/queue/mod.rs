@@ -257,6 +257,7 @@ fn slices(ui: &mut Ui, job: &QueueRow) {
 /// Two lines for each job.
 fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox) {
     ui.spacing_mut().item_spacing.y = 0.0;
+    ui.spacing_mut().item_spacing.y = 0.0;
     let list = ScrollArea::vertical().auto_shrink(false).show_rows(ui, TALL_ROW, view.len(), |ui, range| {
         for job in view.rows(range) {
             let thing = Thing::Job(job.spec.id);
@@ -268,7 +269,8 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
                 ui.painter().rect_filled(rect, CornerRadius::same(4), colours.raised);
             }
             let inside = egui::UiBuilder::new().max_rect(rect.shrink2(Vec2::new(4.0, 3.0)));
-            ui.scope_builder(inside, |ui| {
+            // A scope of `ui` itself would draw the next row up into this one.
+            ui.new_child(inside).scope(|ui| {
                 ui.spacing_mut().interact_size.y = 18.0;
                 ui.horizontal(|ui| {
                     swatch(ui, job.account, 9.0);
