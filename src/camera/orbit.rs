@@ -50,8 +50,8 @@ pub(crate) struct Orbit {
     untouched: bool,
     swing: f32,
     fitted: Option<Fitted>,
-    /// What a link has named: it is kept in view as the panels settle, until the camera is moved.
-    linked: Option<Thing>,
+    /// What a link or an intent has named: it is kept in view as the panels settle, until the camera is moved.
+    framed: Option<Thing>,
 }
 
 #[derive(Debug)]
@@ -86,7 +86,7 @@ impl Default for Orbit {
             untouched: true,
             swing: 0.0,
             fitted: None,
-            linked: None,
+            framed: None,
         }
     }
 }
@@ -94,15 +94,15 @@ impl Default for Orbit {
 impl Orbit {
     /// The camera for a link. One that keeps something in view fits the receiver's screen, too.
     pub(crate) fn for_link(&self) -> Camera {
-        self.linked.map_or(if self.at_home { Camera::Home } else { Camera::At(self.goal) }, Camera::On)
+        self.framed.map_or(if self.at_home { Camera::Home } else { Camera::At(self.goal) }, Camera::On)
     }
 
     fn take_link(&mut self, camera: Camera) {
-        (self.at_home, self.linked, self.fitted, self.glide) = (true, None, None, None);
+        (self.at_home, self.framed, self.fitted, self.glide) = (true, None, None, None);
         self.untouched &= camera == Camera::Home;
         match camera {
             Camera::Home => {}
-            Camera::On(thing) => self.linked = Some(thing),
+            Camera::On(thing) => self.framed = Some(thing),
             Camera::At(view) => {
                 (self.goal, self.at_home) = (view, false);
                 self.keep_within();
@@ -142,7 +142,7 @@ impl Orbit {
         if self.glide.take().is_some() || self.untouched {
             self.goal = self.now;
         }
-        (self.at_home, self.linked) = (false, None);
+        (self.at_home, self.framed) = (false, None);
         self.untouched = false;
     }
 
@@ -196,8 +196,8 @@ fn steer(
     if orbit.at_home && orbit.fitted != Some(fitted) && is_known {
         let fit = if close_up.0 { home::control_plane } else { home::home };
         let whole = fit(&scene.0, size, canvas.y);
-        let linked = orbit.linked.and_then(|thing| view_of(&scene.0, thing));
-        let view = linked.map_or(whole, |bounds| home::frame(&bounds, &whole, size, canvas.y));
+        let framed = orbit.framed.and_then(|thing| view_of(&scene.0, thing));
+        let view = framed.map_or(whole, |bounds| home::frame(&bounds, &whole, size, canvas.y));
         if orbit.fitted.is_some_and(|old| old.close_up != close_up.0) {
             orbit.send(view);
         }
@@ -217,14 +217,16 @@ fn steer(
             LookAt::Linked(camera) => orbit.take_link(*camera),
             LookAt::Home => {
                 orbit.send(home::home(&scene.0, size, canvas.y));
-                (orbit.at_home, orbit.linked) = (true, None);
+                (orbit.at_home, orbit.framed) = (true, None);
                 orbit.fitted = Some(fitted);
             }
             LookAt::Thing(thing) => {
                 if let Some(bounds) = view_of(&scene.0, *thing) {
                     let now = orbit.goal;
                     orbit.send(home::frame(&bounds, &now, size, canvas.y));
-                    (orbit.at_home, orbit.linked) = (false, None);
+                    // A camera that the visitor has not moved keeps the thing in view when the panels move. Jobs move themselves.
+                    orbit.at_home &= !matches!(thing, Thing::Job(_));
+                    orbit.framed = orbit.at_home.then_some(*thing);
                 }
             }
         }

@@ -65,6 +65,7 @@ fn carry_out(
         Intent::Home => drop(look.write(LookAt::Home)),
         Intent::ColourBy(by) => simulation.scene_builder.colour_by(*by),
         Intent::OpenFilePicker => web::pick_file(),
+        Intent::OpenManual => crate::link::open_manual(),
         Intent::SwapBaseline => simulation.swap_baseline()?,
         Intent::CloseImport => simulation.import = None,
         _ => {

@@ -30,6 +30,11 @@ pub(super) fn leave() {
     ADDRESS.take();
 }
 
+/// What will be shown is not what the address says.
+pub(super) fn mark_stale() {
+    ADDRESS.set(Address { seen: Some(Link::default()), follows: true, ..Address::default() });
+}
+
 /// Takes this frame's link. `touched` tells a change by the visitor from one that the page made by itself.
 pub(super) fn follow(link: &Link, playing: bool, touched: bool) {
     let now = Link { moment: if playing { Moment::default() } else { link.moment }, ..link.clone() };

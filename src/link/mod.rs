@@ -11,6 +11,7 @@ use wasm_bindgen::prelude::*;
 
 pub(crate) use current::{fragment, is_private};
 pub(crate) use open::{holds_first_picture, is_opening, open, open_first, take_failure};
+pub(crate) use shell::{has_manual, open_manual};
 
 use crate::app::AppSystems;
 

@@ -24,9 +24,12 @@ const BUDGET_SECS: (f64, f64) = (0.05, 0.25);
 /// A link that takes longer shows its progress; at the start the loading card covers the page for longer.
 const QUIET_SECS: f64 = 0.4;
 const QUIET_AT_START_SECS: f64 = 1.5;
+const NO_TRACE: &str = "That file is no trace. Drop the very file that the sender used.";
 
 thread_local! {
     static ASKED: RefCell<Option<Link>> = const { RefCell::new(None) };
+    /// The last link that was asked for, as it was spelled.
+    static TEXT: RefCell<String> = const { RefCell::new(String::new()) };
     static OPENING: Cell<bool> = const { Cell::new(false) };
     static HOLDS_PICTURE: Cell<bool> = const { Cell::new(false) };
     static FAILURE: RefCell<Option<String>> = const { RefCell::new(None) };
@@ -38,6 +41,7 @@ pub(crate) fn open(fragment: &str) -> Result<(), String> {
     let mut link = Link::read(fragment).map_err(|error| error.to_string())?;
     link.questions &= shell::has_controls();
     ASKED.set(Some(link));
+    TEXT.set(fragment.split_once('#').map_or(fragment, |(_, after)| after).to_owned());
     OPENING.set(true);
     FAILURE.take();
     address::leave();
@@ -122,8 +126,10 @@ impl Job {
         if let (base @ Base::Lab(name), None) = (&self.link.origin.base, &self.lab)
             && let Some(lab) = labs.take_for_link()
         {
-            let lab =
-                lab.map_err(|why| format!("this site has no lab \"{name}\" that can be played ({why})"))?;
+            let lab = lab.map_err(|why| match why.contains("status 404") {
+                true => format!("this site has no lab \"{name}\"; its labs/index.json lists the names"),
+                false => format!("the lab \"{name}\": {why}"),
+            })?;
             (self.lab, self.missing) = (Some((base.clone(), lab)), None);
         }
         if self.needs_consent || self.missing.is_some_and(|(_, drops)| drops == simulation.dropped.count) {
@@ -134,7 +140,12 @@ impl Job {
         let files = simulation.files(self.lab.as_ref());
         match self.link.origin.source(files) {
             Ok(source) => self.opening = Some(Opening::new(self.link.clone(), source, files)?),
-            Err(words) => self.missing = Some((words, simulation.dropped.count)),
+            Err(words) => {
+                // The card covers the report that would say so.
+                let is_unread = self.missing.is_some()
+                    && simulation.import.as_ref().is_some_and(|import| import.outcome.is_err());
+                self.missing = Some((if is_unread { NO_TRACE } else { words }, simulation.dropped.count));
+            }
         }
         Ok(())
     }
@@ -161,7 +172,10 @@ impl Job {
         self.worked = Instant::now();
         match (self.show_card(simulation.is_placeholder).as_str(), &mut self.opening) {
             ("cancel", _) => return Ok(Outcome::Cancelled),
-            ("stop", Some(opening)) => opening.stop(),
+            ("stop", Some(opening)) => {
+                opening.stop();
+                address::mark_stale();
+            }
             ("agree", _) => self.needs_consent = false,
             _ => {}
         }
@@ -232,6 +246,7 @@ pub(super) fn work(
             if let Some(Job { opening: Some(opening), lab, .. }) = opener.job.take() {
                 opener.tab = opening.link.display.tab;
                 shown.take(opening, lab);
+                shell::set_address(&TEXT.take());
             }
         }
         Ok(Outcome::Cancelled) => {

@@ -21,6 +21,12 @@ extern "C" {
     #[wasm_bindgen(js_name = hideOpening)]
     pub(super) fn hide_opening();
 
+    #[wasm_bindgen(js_name = hasManual)]
+    pub(crate) fn has_manual() -> bool;
+
+    #[wasm_bindgen(js_name = openManual)]
+    pub(crate) fn open_manual();
+
     pub(super) fn notify(sentence: &str);
 
     /// Opens the Share dialog. Without a fragment, `about` says why there is none.

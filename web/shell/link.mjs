@@ -10,6 +10,8 @@ export { notify };
 
 /** Until the app has asked for its first link, a change of the address needs no telling. */
 let started = false;
+/** Only the published site has one. */
+const manual = options.framed ? null : document.querySelector('link[rel=help]')?.getAttribute('href');
 
 /**
  * Nothing for an anchor such as `#top`.
@@ -27,6 +29,14 @@ export function first() {
 
 export function hasControls() {
   return options.controls !== 'none';
+}
+
+export function hasManual() {
+  return Boolean(manual);
+}
+
+export function openManual() {
+  if (manual) window.open(manual, '_blank', 'noopener');
 }
 
 /** @param {string} fragment */

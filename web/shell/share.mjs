@@ -24,7 +24,7 @@ export function share(fragment, about, report) {
   const texts = fragment
     ? [['Copy link', 'Link', url], ['Copy as embed', 'HTML for your page', embed], ['Copy report', 'Report', `${report}\nLink: ${url}`]]
     : [['Copy report', 'Report', report]];
-  const field = make('textarea', { readOnly: true, rows: 4, spellcheck: false, ariaLabel: texts[0][1], value: texts[0][2] });
+  const field = make('textarea', { readOnly: true, rows: 5, spellcheck: false, ariaLabel: texts[0][1], value: texts[0][2] });
   const warning = url.length > SAFE_LENGTH ? `The link has ${url.length.toLocaleString('en')} characters; some chat programs cut it.` : '';
   const status = make('p', { className: 'fine', role: 'status' }, warning);
 
@@ -43,7 +43,7 @@ export function share(fragment, about, report) {
 
   const buttons = texts.map(([words, name, text]) => make('button', { onclick: () => copy(name, text) }, words));
   if (fragment && matchMedia('(pointer: coarse)').matches && navigator.canShare?.({ url })) {
-    const onclick = () => navigator.share({ title: document.title, url }).catch((error) => error.name === 'AbortError' || copy('Link', url));
+    const onclick = () => navigator.share({ title: document.title, url }).catch((error) => (error.name === 'AbortError' ? undefined : copy('Link', url)));
     buttons.unshift(make('button', { onclick }, 'Send…'));
   }
   buttons[0].className = 'first';

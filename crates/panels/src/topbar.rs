@@ -241,6 +241,7 @@ fn more_menu(ui: &mut Ui, view: &TopbarView, narrow: bool, out: &mut Outbox) {
             row(ui, "Dark or light", Intent::ToggleTheme, out),
             row(ui, "Keys and marks", Intent::ToggleHelp, out),
         ]);
+        rows.extend(view.manual.then(|| row(ui, "Manual", Intent::OpenManual, out)));
         if narrow {
             ui.separator();
             rows.extend(moments(ui, out));

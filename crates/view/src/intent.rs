@@ -155,6 +155,8 @@ pub enum Intent {
     Export(ExportIntent),
     /// The dialog with the link to what is shown.
     Share,
+    /// The site's manual opens in a new tab.
+    OpenManual,
     /// Whatever is on top goes away: help, import report, selection.
     Dismiss,
 }

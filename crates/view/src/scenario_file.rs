@@ -130,6 +130,9 @@ pub fn tell(card: &mut CardView, scenario: &Scenario, world: &World) {
                 format!(": at {} the file expects that {}; {}.", clock(unmet.at), unmet.expected, unmet.seen)
             }
         };
+    } else if card.headline.ends_with(char::is_alphanumeric) {
+        // On a low page the next sentence follows in the same line.
+        card.headline.push('.');
     }
 }
 

@@ -187,6 +187,12 @@ impl Timeline {
         self.run_until(until, SLICE, 0.0) == Progress::Reached && until == at
     }
 
+    /// Keeps a copy of the newest moment, so that a branch from there needs no replay.
+    pub fn keep_copy(&mut self) {
+        self.history.space_copies(SimDuration::ZERO);
+        self.history.run_until(self.history.world().now(), 0);
+    }
+
     /// Goes on to the next moment of a kind; false if there is none within half an hour.
     pub fn run_to(&mut self, moment: StopCondition) -> bool {
         let begin = self.world().now();

@@ -62,6 +62,8 @@ pub struct TopbarView {
     /// Whether captions are on; the page fills it in, as it does `projector`.
     pub captions: bool,
     pub projector: bool,
+    /// Whether the site has a manual.
+    pub manual: bool,
 }
 
 impl TopbarView {
@@ -108,6 +110,7 @@ impl TopbarView {
             seed: format!("seed {}", world.seed()),
             captions: false,
             projector: false,
+            manual: false,
         }
     }
 }

@@ -315,7 +315,7 @@ impl World {
                     .problem()
                     .map_or(Ok(()), |why| Err(CommandError::Weather(why)))?;
             }
-            Command::SetClock { drift_ppm, .. } if drift_ppm.abs() > DRIFT_MAX => {
+            Command::SetClock { drift_ppm, .. } if drift_ppm.saturating_abs() > DRIFT_MAX => {
                 return Err(CommandError::Clock);
             }
             Command::Order(

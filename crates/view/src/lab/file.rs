@@ -32,6 +32,9 @@ pub struct Lab {
     _schema: Option<String>,
     pub title: String,
     pub(crate) scenario: Scenario,
+    /// Its steps hold for the scenario's seed only, so a link's seed is ignored.
+    #[serde(default)]
+    pub(crate) fixed_seed: bool,
     /// The lines of a table of jobs, which take the place of the scenario's.
     #[serde(default)]
     jobs: Vec<String>,

@@ -224,6 +224,9 @@ impl Player {
         run_to(&mut self.world, now)?;
         self.carry_out(&step.intents)?;
         if step.assert.as_ref().is_some_and(|claim| !claim.holds(self.facts(&self.world))) {
+            if self.source.scenario != self.lab.source().scenario {
+                return Err("it does not hold with this seed or policy; open the lab without them".to_owned());
+            }
             return Err("its \"assert\" doesn't hold; correct it, or the steps before".to_owned());
         }
         if self.lab.steps.iter().any(|other| other.resume.as_ref() == Some(&step.id)) {

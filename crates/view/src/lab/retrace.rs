@@ -121,7 +121,7 @@ impl Retrace {
         match self.moves.pop() {
             Some(wait @ Move::Wait(_)) => player.path.push(wait),
             Some(within @ (Move::Act(_) | Move::Restart | Move::Press(LabIntent::Set(..)))) => {
-                player.make(within)?
+                player.make(within)?;
             }
             Some(onward) => {
                 self.earlier_intents.append(&mut player.outbox);
@@ -139,7 +139,7 @@ impl Retrace {
         if self.goal.as_ref().is_none_or(|id| *id == step.id) {
             return Ok(true);
         }
-        let lost = "it does not lead to its step, since it was cut short or the lab has changed; open the lab from its start";
+        let lost = "it does not lead to its step (it is incomplete, or the lab has changed); play the lab up to there, and use Share";
         self.presses = self.presses.checked_sub(1).ok_or(lost)?;
         let turn = player.visits[player.index] as usize - 1;
         let button = (0..step.buttons.len()).filter(|number| !step.buttons[*number].stay).cycle().nth(turn);

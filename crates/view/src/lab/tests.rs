@@ -1,6 +1,8 @@
 //! Plays the site's labs against a page of plain data: every way through them, and odd visitors.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
+mod links;
+
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

@@ -9,6 +9,8 @@ mod origin;
 mod packing;
 mod read;
 mod share;
+#[cfg(test)]
+pub(crate) mod tests;
 mod values;
 mod write;
 

@@ -47,13 +47,16 @@ impl Opening {
     ///
     /// # Errors
     /// When its scenario, its lab or its comparison can't be run.
-    pub fn new(link: Link, source: RunSource, files: Files<'_>) -> Result<Self, LinkError> {
+    pub fn new(link: Link, mut source: RunSource, files: Files<'_>) -> Result<Self, LinkError> {
         if let Some(compared) = &link.compared {
             compared.plan.check(&Subject::of(&source))?;
         }
         let has_steps =
             link.questions || link.origin.policy.is_none() && (link.step.is_some() || !link.path.is_empty());
         let lab = link.origin.lab(files).filter(|_| has_steps && source.from.is_none());
+        if let Some(lab) = lab.filter(|lab| lab.fixed_seed) {
+            source.scenario.seed = lab.scenario.seed;
+        }
         let retrace =
             lab.map(|lab| Retrace::new(Arc::clone(lab), source.clone(), &link.path, link.step.clone()));
         let mut opening = Opening {
@@ -109,6 +112,9 @@ impl Opening {
             }
             Some(Task::Act(act)) => {
                 let is_due = self.time.approach(act.at, None);
+                if is_due && self.link.baseline {
+                    self.time.keep_copy();
+                }
                 if is_due {
                     let refused = |why| {
                         format!("its act at {} s is refused ({why})", moment_text(act.at)).replace(".)", ")")

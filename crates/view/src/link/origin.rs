@@ -84,7 +84,7 @@ fn with_defaults(mut source: RunSource) -> RunSource {
 fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunSource, &'static str> {
     let file = files.trace.ok_or("Drop the same trace here, or choose it, to see the same run.")?;
     if checksum(&file.bytes) != trace {
-        return Err("The trace that this page has is another one. Drop the very file that the sender used.");
+        return Err("That trace is another one. Drop the very file that the sender used.");
     }
     let (fleet, conf) = match machines {
         Machines::Derived => (FleetChoice::Derived, None),
@@ -165,7 +165,7 @@ impl Origin {
         let mut bases = Vec::new();
         match source.jobs {
             JobSource::Yard { nodes } => {
-                bases.push(Base::Yard(nodes.unwrap_or(NODES).clamp(1, super::limits::MOST_NODES as u32)))
+                bases.push(Base::Yard(nodes.unwrap_or(NODES).clamp(1, super::limits::MOST_NODES as u32)));
             }
             JobSource::Scenario if source.from.is_some() => bases.push(Base::default()),
             _ => {}

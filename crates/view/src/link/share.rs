@@ -14,7 +14,7 @@ impl Origin {
     pub const fn about(&self) -> &'static str {
         match self.base {
             Base::Yard(_) => {
-                "The link opens this run at this moment, with all that you did, as you see it now."
+                "The link opens this run as it was when you pressed Share, with all that you did."
             }
             Base::Lab(_) => "The link opens this lab where you are now, with all that you chose and did.",
             Base::LabFile(_) => {

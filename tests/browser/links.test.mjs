@@ -1,0 +1,156 @@
+// Links as people use them: the address, Share, labs, dropped files, and a moment that is far away.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { PHONE, siteAddress, useBrowser } from './harness/browser.mjs';
+import { linkOf, openLink, opened } from './harness/links.mjs';
+import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+useBrowser();
+
+/** @param {string} name */
+const keptFile = (name) => readFile(new URL(`../compatibility/files/${name}`, import.meta.url));
+
+test('the address is clean until the visitor acts, follows without history, and survives a reload', async (t) => {
+  // Timers fire at once, so that a wrong write would have come by the time the test looks.
+  const hurryTimers = () => {
+    const set = window.setTimeout;
+    Reflect.set(window, 'setTimeout', (/** @type {() => void} */ run, ms = 0) => set(run, [400, 5000].includes(ms) ? 0 : ms));
+  };
+  const visited = await visitReady(t, { prepare: (page) => page.addInitScript(hurryTimers) });
+  const { page } = visited;
+  await visited.until('time passes', (state) => state.now_micros > 630e6);
+  assert.equal(await page.evaluate(() => location.hash), '');
+  const entries = await page.evaluate(() => history.length);
+  await visited.act({ kill: { node: 5 } });
+  const first = await (await page.waitForFunction(() => location.hash.includes('crash_node:n5') && location.hash)).jsonValue();
+  await page.waitForFunction((first) => location.hash !== first, first);
+  for (const intent of ['pause', { open_tab: 'queue' }, { select: { rack: 2 } }, 'frame']) await visited.act(intent);
+  await page.waitForFunction(() => /paused=1&tab=queue&sel=rack:2&cam=/.test(location.hash));
+  const [before, link] = [await visited.state(), await linkOf(visited)];
+  assert.equal(await page.evaluate(() => history.length), entries);
+
+  await page.reload();
+  await visited.ready();
+  assert.equal((await opened(visited)).digest, before.digest);
+  assert.equal(await linkOf(visited), link);
+  await page.evaluate(() => { location.hash = 'v=1&amp;seed=5&amp;t=20&amp;paused=1).'; });
+  await visited.until('the new link', (state) => state.seed === 5 && state.now_micros === 20e6);
+  await page.goBack();
+  await visited.until('the old link', (state) => state.digest === before.digest);
+  assertNoErrors(visited);
+});
+
+test('a lab comes back at its step and goes on; a comparison with its results', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&lab=backfill&seed=5' });
+  assert.deepEqual((await opened(visited)).lab, { name: 'backfill', step: 'look', ready: true });
+  await visited.act({ lab: 'next' });
+  await visited.press('Earlier.');
+  await visited.until('the third step', (state) => state.lab?.step === 'act' && state.lab.ready);
+  const link = await linkOf(visited);
+  assert.equal(link, 'v=1&lab=backfill&seed=5&step=act&path=n,a2&tab=gantt&lanes=job');
+
+  const compared = 'v=1&lab=backfill&questions=0&t=60&paused=1&compare=easy,fcfs&compare_limits=exact&tab=compare';
+  assert.equal((await openLink(visited, compared)).lab, null);
+  const { compare } = await visited.until('the results', (state) => state.compare.stage === 'done');
+  assert.match(compare.command, /--policies easy,fcfs/);
+  assert.equal(await linkOf(visited), compared);
+
+  await openLink(visited, link);
+  await visited.press('Switch backfill on');
+  await visited.until('the next step plays', (state) => state.lab?.step !== 'act' && state.backfill);
+  await openLink(visited, `${link}&step=see&path=n,a2,b0,n,n`);
+  await visited.untilText(/job 2 would have to end sooner/);
+  assertNoErrors(visited);
+});
+
+test('a far moment shows progress in place of the first screen, and can be stopped or cancelled', async (t) => {
+  const visited = await visitReady(t, { hash: 'v=1&seed=9&t=1e99' });
+  const { page } = visited;
+  await page.locator('#opening.covers').getByText(/^Simulated .+ of /).waitFor();
+  assert.equal((await visited.state()).now_micros, 0, 'the usual run is not simulated');
+  await page.getByRole('button', { name: 'Stop here' }).click();
+  const stopped = await opened(visited);
+  assert.ok(stopped.seed === 9 && stopped.now_micros > 0 && !stopped.playing);
+  await page.waitForFunction(() => location.hash === `#${window.wasmBindings.switchyard_link()}`);
+  for (const hash of ['t=1e99', 'nodes=2048&from=1e6']) {
+    await page.evaluate((hash) => { location.hash = hash; }, hash);
+    await page.locator('#opening').getByRole('button', { name: 'Cancel' }).click();
+    assert.equal((await opened(visited)).digest, stopped.digest);
+  }
+  assertNoErrors(visited);
+});
+
+test('Share copies link, embed and report; of a trace they tell nothing, and its owner gets the same run', async (t) => {
+  const [trace, conf] = [await keptFile('sacct.txt'), await keptFile('slurm.conf')];
+  const visited = await visitReady(t, { query: 'theme=dark', settings: { permissions: ['clipboard-read', 'clipboard-write'] } });
+  const { page } = visited;
+  await visited.dropBytes('secret.conf', conf);
+  await visited.until('the slurm.conf', (state) => state.notice.includes('secret.conf'));
+  await visited.dropBytes('secret.txt', trace);
+  await visited.until('the report', (state) => state.import);
+  for (const intent of [{ run_imported: { fleet: 'described' } }, { kill: { node: 1 } }]) await visited.act(intent);
+  await visited.until('the run', (state) => state.scenario === 'secret.txt' && state.accepted > 0);
+  await visited.act('pause');
+  const before = await visited.until('the pause', (state) => state.digest);
+  await visited.press('Share');
+  await page.locator('#share').getByText(/stay private/).waitFor();
+  const copied = [];
+  for (const [name, said] of [['Copy link', 'Link'], ['Copy as embed', 'HTML for your page'], ['Copy report', 'Report']]) {
+    await page.getByRole('button', { name }).click();
+    await page.getByText(`${said} copied.`).waitFor();
+    copied.push(await page.evaluate(() => navigator.clipboard.readText()));
+  }
+  const [site, link] = [await siteAddress(), await linkOf(visited)];
+  assert.match(link, /^v=1&trace=\w{8}&trace_conf=\w{8}&i=[\d.]+:crash_node:n1&t=[\d.]+(&event=\d+)?&paused=1$/);
+  assert.equal(copied[0], `${site}#${link}`);
+  assert.equal(copied[1], `<script src="${site}embed.js"></script>\n<switch-yard state="${link.replaceAll('&', '&amp;')}"></switch-yard>`);
+  assert.ok(copied[2].endsWith(`Digest: ${before.digest}\nLink: ${copied[0]}`) && !copied[2].includes('secret'), copied[2]);
+  await page.keyboard.press('Escape');
+  await page.locator('#share').waitFor({ state: 'detached' });
+
+  const receiver = await visitReady(t, { hash: link });
+  for (const [asked, name, bytes] of /** @type {const} */ ([['Drop the same trace', 'a.txt', 'hello'], ['no trace', 'a.swf', await keptFile('jobs.swf')], ['another one', 'b.txt', trace], ['slurm.conf', 'c.conf', conf]])) {
+    await receiver.page.locator('#opening').getByText(asked).waitFor();
+    await receiver.dropBytes(name, bytes);
+  }
+  assert.equal((await opened(receiver)).digest, before.digest);
+  assertNoErrors(visited);
+  assertNoErrors(receiver);
+});
+
+test('a phone shares by its own sheet; a denied clipboard leaves the text selected; a newer link gets a sentence', async (t) => {
+  const phone = () => {
+    window.got = [];
+    navigator.canShare = () => true;
+    navigator.share = async (data) => { window.got.push(data?.url); };
+    navigator.clipboard.writeText = () => Promise.reject(new Error('denied'));
+    document.execCommand = () => false;
+  };
+  const visited = await visitReady(t, { hash: 'v=2&seed=5', settings: PHONE, prepare: (page) => page.addInitScript(phone) });
+  const { page } = visited;
+  assert.match((await page.textContent('#notice')) ?? '', /newer Switchyard/);
+  assert.equal((await visited.state()).seed, 56);
+  const link = 'v=1&t=30&paused=1&tab=raft&sel=node:1';
+  await openLink(visited, link);
+  await visited.tap(...(await visited.locate('Share')));
+  await page.getByRole('button', { name: 'Send…' }).tap();
+  await page.getByRole('button', { name: 'Copy link' }).tap();
+  await page.getByText('copy it yourself').waitFor();
+  const url = `${await siteAddress()}#${link}`;
+  assert.deepEqual(await page.evaluate(() => [...window.got, String(getSelection())]), [url, url]);
+  assertNoErrors(visited);
+});
+
+test('the menu leads to the manual of a site that has one', async (t) => {
+  const visited = await visitReady(t, {
+    prepare: async (page) => page.route(await siteAddress(), async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, body: (await response.text()).replace('<title>', '<link rel="help" href="labs/index.json"><title>') });
+    }),
+  });
+  await visited.press('Menu');
+  const [tab] = await Promise.all([visited.page.context().waitForEvent('page'), visited.press('Manual')]);
+  await tab.waitForURL(/labs\/index\.json$/);
+});
