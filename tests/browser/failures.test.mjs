@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { useBrowser } from './harness/browser.mjs';
+import { visitHost } from './harness/host.mjs';
 import { assertNoErrors, visit, visitReady } from './harness/visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
@@ -57,6 +58,13 @@ test('a panic gives a page with a report that can be copied', async (t) => {
   await visited.page.waitForFunction(() => document.getElementById('copy-report')?.textContent === 'Copied');
   assert.equal(await visited.page.evaluate(() => navigator.clipboard.readText()), report);
   await visited.shot('failure-panic');
+});
+
+test('a failure in a frame leaves the focus with the host', async (t) => {
+  const { page } = await visitHost(t, '<input><iframe src="/switchyard/"></iframe>', { prepare: (page) => page.route('**/*.wasm', () => {}) });
+  await page.focus('input');
+  await page.frames()[1].evaluate(() => window.switchyardShell.fail('context-lost'));
+  assert.equal(await page.evaluate(() => document.activeElement?.localName), 'input');
 });
 
 test('what follows a panic does not hide it', async (t) => {

@@ -9,10 +9,9 @@ import { licenses } from './licenses.mjs';
 import { publishedPage } from './page.mjs';
 
 const USAGE = 'node xtask/publish/main.mjs SITE NEW_FOLDER [--url ADDRESS] [--quality 0..11]';
-/** Not labs/: a site's owner may edit those, and a compressed copy would hide the change. */
-const COMPRESSED = /^(?!labs\/|hugo\/).*\.(html|css|m?js|json|svg|ttf|txt|wasm)$/;
-/** Base64 of gzip has no repeats to search for. */
-const BASE64_QUALITY = 2;
+const COMPRESSED = /\.(html|css|m?js|json|svg|ttf|txt|wasm)$/;
+/** A compressed copy would hide an owner's change to a lab, and copies of the fallback scripts would be a fifth of the folder. */
+const LEFT_PLAIN = /^(labs|hugo)\/|\.data\.js$/;
 
 async function main() {
   const { values, positionals } = parseArgs({ allowPositionals: true, options: { url: { type: 'string' }, quality: { type: 'string' } } });
@@ -33,8 +32,8 @@ async function main() {
   const sizes = {};
   for (const [name, bytes] of [...files].sort(([a], [b]) => (a < b ? -1 : 1))) {
     sizes[name] = { sha256: sha256(bytes), bytes: bytes.length };
-    if (!COMPRESSED.test(name)) continue;
-    const [gzip, brotli] = [compressor.gzip(bytes), compressor.brotli(bytes, name.endsWith('.gz.data.js') ? BASE64_QUALITY : quality)];
+    if (!COMPRESSED.test(name) || LEFT_PLAIN.test(name)) continue;
+    const [gzip, brotli] = [compressor.gzip(bytes), compressor.brotli(bytes, quality)];
     files.set(`${name}.gz`, gzip).set(`${name}.br`, brotli);
     Object.assign(sizes[name], { gzip: gzip.length, brotli: brotli.length });
   }

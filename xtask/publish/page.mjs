@@ -8,7 +8,7 @@ import { readFolder, sha256 } from './files.mjs';
 /** @import { Compressor } from './compress.mjs' */
 /** @import { Files } from './files.mjs' */
 
-/** The loading card's. The others are fetched only with a failure page; the app has its own inside the module. */
+/** The loading card's. The others are fetched only when a dialog needs them; the app has its own inside the module. */
 const FIRST_FONTS = /sans-condensed-[46]00/;
 
 /**

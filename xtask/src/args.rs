@@ -12,7 +12,7 @@ cargo xtask test                           everything: format, lints, tests, tid
 cargo xtask check-package                  package the crates, install the command into the target directory, run it
 cargo xtask check-trunk [--release]        build the site, and compare it with what Trunk builds
 cargo xtask measure                        scheduler and world in WebAssembly beside native (needs Node.js)
-cargo xtask size [--crates]                after dist: what a first visit weighs, and whose the bytes are
+cargo xtask size [--crates]                what a first visit weighs, and whose the bytes are
 cargo xtask tidy                           the house rules that a machine can watch
 cargo xtask help                           this text
 
@@ -51,7 +51,7 @@ pub(crate) enum Task {
     Docs,
     /// Time scheduler and world in WebAssembly beside native.
     Measure,
-    /// Weigh the published folder.
+    /// Weigh the built site.
     Size {
         /// Tell whose the bytes are.
         crates: bool,

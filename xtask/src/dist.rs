@@ -1,5 +1,7 @@
 //! `cargo xtask dist`: the folder that is published. The scripts of `xtask/publish/` package it.
 
+use std::path::Path;
+
 use crate::problem::Outcome;
 use crate::run::{command, run, step};
 use crate::{build, docs, node, page, paths, size};
@@ -19,10 +21,15 @@ pub(crate) fn dist(url: Option<&str>) -> Outcome {
 pub(crate) fn package(url: Option<&str>) -> Outcome {
     let site = paths::site();
     docs::build(&site.join("manual"))?;
+    package_into(&site, url)
+}
+
+/// Replaces `folder` by the published form of the built site.
+pub(crate) fn package_into(folder: &Path, url: Option<&str>) -> Outcome {
     step("Bundling and compressing", "a minute if the module has changed", || {
-        page::replace_folder(&site, |next| {
+        page::replace_folder(folder, |next| {
             let url = url.map(|url| format!("--url={url}"));
-            run(command("node").arg("xtask/publish/main.mjs").arg(&site).arg(next).args(url))
+            run(command("node").arg("xtask/publish/main.mjs").arg(paths::site()).arg(next).args(url))
         })
     })
 }

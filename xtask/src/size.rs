@@ -2,16 +2,20 @@
 
 use crate::problem::{Outcome, Problem};
 use crate::run::{command, run};
-use crate::{build, node, paths};
+use crate::{build, dist, node, paths};
 
-/// Weighs the published folder and fails if a first visit has become too heavy.
+/// Weighs the site in its published form, and fails if a first visit has become too heavy.
 pub(crate) fn size() -> Outcome {
-    let manifest = paths::site().join("manifest.json");
-    if !manifest.exists() {
-        return Err(Problem::new("Only the published folder is weighed; make it with `cargo xtask dist`."));
+    let mut folder = paths::site();
+    if !folder.join("index.html").exists() {
+        return Err(Problem::new("There is no site; build it with `cargo xtask build --release`."));
     }
-    node::ensure_node()?;
-    run(command("node").arg("xtask/publish/size.mjs").arg(manifest))
+    node::ensure_packages()?;
+    if !folder.join("manifest.json").exists() {
+        folder = paths::target().join("weighed");
+        dist::package_into(&folder, None)?;
+    }
+    run(command("node").arg("xtask/publish/size.mjs").arg(folder.join("manifest.json")))
 }
 
 /// Tells whose the bytes are.
