@@ -12,6 +12,8 @@ import { build } from 'esbuild';
 export async function bundle(site, modules, bindings) {
   const { outputFiles } = await build({
     stdin: { contents: modules.map((name) => `import './${name}';`).join(''), resolveDir: resolve(site) },
+    // Or the path of the site would get into the script, and so into its name.
+    absWorkingDir: resolve(site),
     bundle: true,
     format: 'iife',
     target: 'es2022',
