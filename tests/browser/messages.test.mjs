@@ -284,6 +284,15 @@ test('the same origin, a sandboxed frame, and opaque hosts that are named get an
   assertHas(await new Conversation(page).ask('nonesuch'), { code: 'invalid' });
 });
 
+test('a sandboxed frame answers while the host hides it, from the start or later', async (t) => {
+  const { host, talk } = await framed(t, { attributes: 'sandbox="allow-scripts" style="display: none"' });
+  for (const [step, style] of ['display: none', '', 'visibility: hidden', '', 'display: none'].entries()) {
+    await host.page.locator('iframe').evaluate((frame, style) => frame.setAttribute('style', style), style);
+    for (const moment of [700 + step, 300]) assertHas(await talk.ask('seek', { t: moment }), { t: moment });
+    if (!style) await host.page.frames()[1].waitForSelector(':root:not([data-unseen])', { state: 'attached' });
+  }
+});
+
 test('the example of the manual runs', async (t) => {
   const script = MANUAL.match(/```js\n(.*?)```/s)?.[1].replace('https://example.org/switchyard/', '{{site}}');
   const host = await visitHost(t, `<body><script>${script}</script>`);
