@@ -1,8 +1,12 @@
 // Starts and stops web workers for the app (src/worker/), and keeps their replies until a frame takes them.
 
+import { options } from './options.mjs';
 import { bindings, build, fetchFile, isOpaque } from './site.mjs';
 
-/** @type {Map<number, { worker: Promise<Worker | undefined>, replies: string[] }>} */
+/** In a frame a worker is only so many requests ahead of the app, so that it stops with it out of view. */
+const MOST_AHEAD = options.framed ? 3 : Infinity;
+
+/** @type {Map<number, { worker: Promise<Worker | undefined>, replies: string[], open: string[] }>} */
 const running = new Map();
 let lastId = 0;
 
@@ -44,7 +48,7 @@ export function start(module, service, source, bytes) {
     return worker;
   }).catch(() => void fail());
   lastId += 1;
-  running.set(lastId, { worker, replies });
+  running.set(lastId, { worker, replies, open: [] });
   return lastId;
 }
 
@@ -53,12 +57,18 @@ export function start(module, service, source, bytes) {
  * @param {string} request
  */
 export function send(id, request) {
-  running.get(id)?.worker.then((worker) => worker?.postMessage(request));
+  const one = running.get(id);
+  if (one && one.open.push(request) <= MOST_AHEAD) one.worker.then((worker) => worker?.postMessage(request));
 }
 
 /** @param {number} id */
 export function receive(id) {
-  return running.get(id)?.replies.shift();
+  const one = running.get(id);
+  if (!one?.replies.length) return undefined;
+  const next = one.open[MOST_AHEAD];
+  one.open.shift();
+  if (next !== undefined) one.worker.then((worker) => worker?.postMessage(next));
+  return one.replies.shift();
 }
 
 /** @param {number} id */
