@@ -118,6 +118,7 @@ test('with mouse and keys', async (t) => {
   });
 
   await t.test('after a click it has its own keys, and the others still scroll', async () => {
+    await page.evaluate(() => scrollTo(0, 0));
     for (const playing of [true, false]) {
       await keyboard.press('Space');
       await figure.until('Space', (state) => state.playing === playing);
@@ -160,10 +161,16 @@ test('with mouse and keys', async (t) => {
     await page.waitForFunction(() => document.fullscreenElement !== null);
     await figure.press('Leave full screen');
     await page.waitForFunction(() => document.fullscreenElement === null);
-    await page.context().route('**/*.wasm', () => {});
-    const [tab] = await Promise.all([page.waitForEvent('popup'), figure.press('Open in the full page')]);
-    const { search, hash } = new URL(tab.url());
-    await tab.close();
+    // As a sandbox without popups answers.
+    await frame.evaluate(() => {
+      window.open = (address) => {
+        document.title = String(address);
+        return null;
+      };
+    });
+    await figure.press('Open in the full page');
+    assert.equal(await frame.textContent('#notice code'), await frame.title());
+    const { search, hash } = new URL(await frame.title());
     assert.deepEqual([search, hash.slice(1)], ['', await frame.evaluate(() => window.wasmBindings.switchyard_link())]);
   });
 
@@ -190,7 +197,7 @@ test('with mouse and keys', async (t) => {
   assertNoErrors(figure);
 });
 
-test('one finger scrolls the host; a tap presses, and two fingers zoom', async (t) => {
+test('one finger scrolls the host; two zoom, a tap presses, and a long press opens the menu', async (t) => {
   const figure = await article(t, '{{site}}?embed=1', { ...PHONE, deviceScaleFactor: 1, reducedMotion: 'reduce' });
   const devtools = await figure.devtools();
   /** @param {number[][]} fingers where each begins in the figure, and how far it goes in each of four steps */
@@ -206,9 +213,14 @@ test('one finger scrolls the host; a tap presses, and two fingers zoom', async (
     await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   };
   const { digest } = await figure.until('at rest', (state) => state.digest);
-  for (const at of [[180, 200], await figure.locate('Kill the leader'), await figure.locate(/^The run up to now/)]) {
-    await scrollsHost(figure, () => swipe([...at, 0, -20]));
-  }
+  const starts = [[180, 200], await figure.locate('Kill the leader'), await figure.locate(/^The run up to now/)];
+  // The clock stands still, or a slow machine would make long presses of them.
+  await figure.frame.evaluate(() => {
+    const now = performance.now();
+    performance.now = () => now;
+  });
+  for (const at of starts) await scrollsHost(figure, () => swipe([...at, 0, -20]));
+  await figure.frame.evaluate(() => Reflect.deleteProperty(performance, 'now'));
   assert.deepEqual([(await figure.state()).digest, await camera(figure), await focusOfHost(figure)], [digest, null, 'before']);
   assert.equal(await figure.frame.textContent('#hint'), 'Two fingers zoom and move');
 
@@ -220,6 +232,8 @@ test('one finger scrolls the host; a tap presses, and two fingers zoom', async (
   await eventually(figure, 'other rows', async () => !(await figure.text('Queue panel')).startsWith(top));
   await figure.tap(...(await figure.locate('Kill the leader')));
   await figure.until('no leader', (state) => state.leader === null);
+  await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 60, y: 120 }] });
+  await figure.frame.waitForSelector('#controls [role=dialog]', { state: 'attached' });
   assert.equal(await scrollOfHost(figure), 0);
   assertNoErrors(figure);
 });
@@ -230,7 +244,18 @@ test('out of view nothing runs, and it goes on where it was', async (t) => {
   const { page, frame } = figure;
   await figure.until('it plays', (state) => state.playing && state.now_micros > 600e6);
   await frame.evaluate(() => setInterval(window.wasmBindings.switchyard_state, 10));
-  await page.evaluate(() => scrollTo(0, 3000));
+  // The reader scrolls away just as a comparison of 30 runs begins.
+  const posted = await frame.evaluateHandle(() => {
+    const [posted, { postMessage }] = [{ count: 0 }, Worker.prototype];
+    Worker.prototype.postMessage = function (...message) {
+      if (posted.count++ === 0) parent.scrollTo(0, 3000);
+      Reflect.apply(postMessage, this, message);
+    };
+    return posted;
+  });
+  await figure.act({ open_tab: 'compare' });
+  await figure.untilText(/Run comparison/);
+  await figure.act({ compare: 'run' });
   await frame.waitForSelector(':root[data-unseen]', { state: 'attached' });
   // The event that tells of it may still be worth one update.
   const framesOfHost = () => page.evaluate(async () => {
@@ -241,10 +266,12 @@ test('out of view nothing runs, and it goes on where it was', async (t) => {
   await frame.evaluate(() => window.skipTime(3_600_000));
   await framesOfHost();
   assert.deepEqual(await figure.state(), left);
+  assert.ok((await posted.jsonValue()).count < 30, 'the worker has all its runs');
 
   await page.evaluate(() => scrollTo(0, 0));
   const back = await figure.until('it goes on', (state) => state.now_micros > left.now_micros);
   // A frame is worth six seconds at most, and the first one nothing.
   assert.ok(back.now_micros - left.now_micros <= (back.frames - left.frames - 1) * 6e6);
+  await figure.until('the results', (state) => state.compare.stage === 'done');
   assertNoErrors(figure);
 });

@@ -2,6 +2,8 @@
 // another origin, and not all of them. Workers get their requests from animation frames, so they come to rest too.
 
 const UNSEEN_FRAME_MS = 16;
+/** A frame of another site that its host hides by CSS gets no more frames, and the observer does not say so. */
+const OVERDUE_MS = 1000;
 
 /** @type {Map<number, FrameRequestCallback>} the callbacks that have not run yet */
 const waiting = new Map();
@@ -10,6 +12,7 @@ const reasons = new Set();
 let intersects = true;
 let wasAway = false;
 let timer = 0;
+let lastRun = 0;
 
 document.addEventListener('visibilitychange', () => { wasAway ||= document.hidden; });
 
@@ -34,10 +37,11 @@ export function runWhile(isNeeded) {
 }
 
 function runUnseen() {
-  if (timer !== 0 || isInSight() || ![...reasons].some((isNeeded) => isNeeded())) return;
+  if (timer !== 0 || ![...reasons].some((isNeeded) => isNeeded())) return;
   timer = window.setTimeout(() => {
     timer = 0;
-    runAll(performance.now());
+    if (isInSight() && performance.now() - lastRun < OVERDUE_MS) runUnseen();
+    else runAll(performance.now());
   }, UNSEEN_FRAME_MS);
 }
 
@@ -54,10 +58,13 @@ function run(id, now) {
   const callback = waiting.get(id);
   waiting.delete(id);
   callback?.(now);
+  lastRun = performance.now();
 }
 
 /** @param {Element} stage */
 export function stopOutOfSight(stage) {
+  // A frame of another site that starts hidden gets no word from the observer at all.
+  intersects = false;
   const request = window.requestAnimationFrame.bind(window);
   const cancel = window.cancelAnimationFrame.bind(window);
   window.requestAnimationFrame = (callback) => {

@@ -104,7 +104,9 @@ pub fn more_position(ctx: &egui::Context, free: Rect, at: Pos2) -> Pos2 {
     const HALF_WIDTH: f32 = 40.0;
     let is_covered = |x: f32| is_under_panel(ctx, at + vec2(x, -16.0));
     let is_hidden = at.x < HALF_WIDTH || is_covered(-HALF_WIDTH) || is_covered(HALF_WIDTH);
-    if is_hidden { pos2(at.x.max(free.left() + HALF_WIDTH), at.y) } else { at }
+    // The lane falls to the right, and the words stay before it.
+    let right = if is_hidden { (free.left() + HALF_WIDTH - at.x).max(0.0) } else { 0.0 };
+    at + vec2(right, (0.27 * right).min(free.bottom() - 9.0 - at.y).max(0.0))
 }
 
 /// Words with a thin edge in the background's colour, so that they read over lines.

@@ -51,8 +51,13 @@ pub(crate) fn slim_tape_ui(ui: &Ui, tape: Rect, view: &TapeView, out: &mut Outbo
     {
         painter.rect_filled(Rect::from_min_max(at(0.0), at(until)).expand(2.0), 2.0, colour);
     }
-    // Every run begins with an election.
-    for mark in view.marks.iter().filter(|mark| mark.at > 0.02) {
+    // Not the election with which every run begins, and of close neighbours only the last.
+    let mut later = f32::INFINITY;
+    for mark in view.marks.iter().rev().filter(|mark| mark.at > 0.02) {
+        if [later, view.shown].iter().any(|other| (other - mark.at).abs() * tape.width() < 11.0) {
+            continue;
+        }
+        later = mark.at;
         painter.circle_filled(at(mark.at), 7.0, colours.panel);
         paint_mark(painter, Rect::from_center_size(at(mark.at), vec2(9.0, 9.0)), mark.mark, colours);
     }

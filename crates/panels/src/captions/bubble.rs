@@ -34,7 +34,11 @@ impl<'a> BubbleText<'a> {
             false if is_large => (16.0, 14.0, vec2(13.0, 9.0)),
             false => (14.0, 13.0, vec2(11.0, 8.0)),
         };
+        // In the smallest scenes the details of everyday events would hide the racks.
+        let is_brief = caption.topic.is_routine() && free.width() < UPRIGHT && free.height() < 320.0;
+        let details = if is_brief { "" } else { &caption.body };
         let widest = match caption.votes {
+            _ if is_brief => 160.0,
             Some(_) => 31.0 * body,
             None if is_large || free.width() < UPRIGHT => 340.0,
             None if is_tight(free) => 200.0,
@@ -45,8 +49,8 @@ impl<'a> BubbleText<'a> {
         let votes = caption.votes.map_or(0.0, |(_, needed)| needed as f32 * MARK_ROOM + 4.0);
         let title = painter.layout(caption.title.clone(), strong_font(title), colours.text, widest - indent);
         let body =
-            painter.layout(caption.body.clone(), FontId::proportional(body), colours.muted, widest - votes);
-        let below = if caption.body.is_empty() { 0.0 } else { body.size().y + 2.0 };
+            painter.layout(details.to_owned(), FontId::proportional(body), colours.muted, widest - votes);
+        let below = if details.is_empty() { 0.0 } else { body.size().y + 2.0 };
         // While votes come in, the bubble keeps its size.
         let width =
             if caption.votes.is_some() { widest } else { (title.size().x + indent).max(body.size().x) };

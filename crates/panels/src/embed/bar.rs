@@ -1,4 +1,4 @@
-//! The slim bar of a figure: play, the time line, three figures, and the ways to a larger picture.
+//! The slim bar of a figure: play, the time line, a few figures, and the ways to a larger picture.
 
 use egui::{Align, Layout, Rect, Ui, UiBuilder, vec2};
 use switchyard_view::embed::BESIDE;
@@ -18,7 +18,7 @@ use crate::widgets::{figure, icon_button, strong_font, tooltip};
 const LINE: f32 = 20.0;
 /// Widths are fixed, or the time line would move with each digit.
 const CLOCK: f32 = 78.0;
-const FIGURES: [f32; 3] = [52.0, 66.0, 46.0];
+const FIGURES: [f32; 4] = [50.0, 52.0, 66.0, 44.0];
 
 /// A way to a larger picture, which the browser has to go.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,9 +83,14 @@ fn clock(ui: &mut Ui, top: &TopbarView) {
 fn figures(ui: &mut Ui, top: &TopbarView, reserved: f32) {
     let leader = if top.leader.there { top.leader.value.split(' ').next().unwrap_or_default() } else { "no" };
     let [waiting, busy] = [&top.pending, &top.utilisation].map(|one| [&one.value, one.label, &one.about]);
-    let second = if top.all_hold { busy } else { ["Safety", "is broken", &top.invariants.about] };
-    let all =
-        [(waiting, true), (second, top.all_hold), ([leader, "leader", &top.leader.about], top.leader.there)];
+    let running = top.jobs.value.split(" / ").next().unwrap_or_default();
+    let third = if top.all_hold { busy } else { ["Safety", "is broken", &top.invariants.about] };
+    let all = [
+        (waiting, true),
+        ([running, "running", &top.jobs.about], true),
+        (third, top.all_hold),
+        ([leader, "leader", &top.leader.about], top.leader.there),
+    ];
     for ((words, is_well), width) in all.into_iter().zip(FIGURES) {
         if ui.available_width() + 1.0 >= width + reserved {
             cell(ui, width, words, is_well);

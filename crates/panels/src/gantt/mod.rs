@@ -216,7 +216,7 @@ fn axis(painter: &Painter, scale: &Scale, view: &GanttView, colours: &UiColours)
     while at < to {
         let x = scale.x(at);
         painter.vline(x, lanes.y_range(), Stroke::new(1.0, colours.line));
-        if !taken.iter().any(|other| other.expand(24.0).contains(x)) {
+        if x < lanes.right() - 12.0 && !taken.iter().any(|other| other.expand(24.0).contains(x)) {
             write(x, time_of(at, &range), colours.muted);
         }
         at += step;
