@@ -202,7 +202,7 @@
       if (changed('theme', 'controls')) apply('setOptions', { theme, controls });
       const reduced = Object(navigator).connection?.saveData || matchMedia('(prefers-reduced-motion), (prefers-reduced-data)').matches;
       if (settings.start === 'visible' && this.#visible && !reduced) this.#wanted ??= true;
-      SwitchYard.#share();
+      SwitchYard.#assignFrames();
     }
 
     /** A run without a link would be lost by unloading, so it ranks highest. */
@@ -212,7 +212,7 @@
     }
 
     /** Gives frames to those that rank highest. */
-    static #share() {
+    static #assignFrames() {
       const ranked = [...yards].filter((yard) => yard.#frame || (yard.#wanted && yard.#rank));
       ranked.sort((a, b) => b.#rank - a.#rank || b.#used - a.#used).forEach((yard, index) => {
         if (index >= (yard.#rank ? MAX_FRAMES : FEW_FRAMES)) yard.#close();
@@ -253,7 +253,7 @@
       for (const request of this.#requests.values()) request.reject(error);
       this.#requests.clear();
       this.#close();
-      SwitchYard.#share();
+      SwitchYard.#assignFrames();
     }
 
     #save() {
@@ -279,12 +279,12 @@
         timer = window.setTimeout(reject, 120_000, problem('timeout', 'No answer in two minutes.'));
         this.#requests.set(id, { type, payload, resolve, reject });
         if (this.#button.hidden) this.#post({ id, type, payload });
-        SwitchYard.#share();
+        SwitchYard.#assignFrames();
       }).finally(() => {
         clearTimeout(timer);
         this.#requests.delete(id);
         // Later, as the caller may have a next request.
-        setTimeout(SwitchYard.#share);
+        setTimeout(SwitchYard.#assignFrames);
       });
     }
 

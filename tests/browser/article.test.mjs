@@ -132,7 +132,11 @@ test('the article', async (t) => {
 test('on a phone with reduced motion the article loads nothing until a passage is tapped', async (t) => {
   const { page, errors } = await openArticle(t, { settings: { ...PHONE, deviceScaleFactor: 1, reducedMotion: 'reduce', colorScheme: 'light' } });
   await read(page, 'limit', 660);
-  await page.evaluate(() => new Promise(requestAnimationFrame));
+  // Observers are told in the order of their creation, and a changed attribute has the element decide at once.
+  await page.locator('#limit switch-yard').evaluate(async (yard) => {
+    await new Promise((resolve) => new IntersectionObserver(resolve).observe(yard));
+    yard.setAttribute('label', 'In view');
+  });
   assert.equal(await page.locator('iframe').count(), 0);
   await page.locator('#limit [data-t="1560"] button').tap();
   await untilAt(page, 'limit', 1560);

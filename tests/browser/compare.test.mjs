@@ -54,7 +54,7 @@ async function save(visited, item) {
 }
 
 test('a comparison can be cancelled, equals its command line, and leads to its first decision', async (t) => {
-  const visited = await visitReady(t, { settings: { permissions: ['clipboard-read', 'clipboard-write'] } });
+  const visited = await visitReady(t);
   const { page } = visited;
   await visited.act('pause');
   await visited.key('8');

@@ -84,7 +84,7 @@ test('a far moment shows progress in place of the first screen, and can be stopp
 
 test('Share copies link, embed and report; of a trace they tell nothing, and its owner gets the same run', async (t) => {
   const [trace, conf] = [await keptFile('sacct.txt'), await keptFile('slurm.conf')];
-  const visited = await visitReady(t, { query: 'theme=dark', settings: { permissions: ['clipboard-read', 'clipboard-write'] } });
+  const visited = await visitReady(t, { query: 'theme=dark' });
   const { page } = visited;
   await visited.dropBytes('secret.conf', conf);
   await visited.until('the slurm.conf', (state) => state.notice.includes('secret.conf'));
@@ -151,6 +151,7 @@ test('the menu leads to the manual of a site that has one', async (t) => {
     }),
   });
   await visited.press('Menu');
-  const [tab] = await Promise.all([visited.page.context().waitForEvent('page'), visited.press('Manual')]);
+  const [tab] = await Promise.all([visited.page.waitForEvent('popup'), visited.press('Manual')]);
+  t.after(() => tab.close());
   await tab.waitForURL(/labs\/index\.json$/);
 });

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { newTab, PHONE, siteAddress, useBrowser } from './harness/browser.mjs';
+import { PUBLISHED } from './harness/published.mjs';
 
 useBrowser();
 
@@ -27,7 +28,7 @@ async function open(page) {
   return problems;
 }
 
-test('a search leads to a formula, in the fonts and colours of the page', async (t) => {
+test('a search leads to a formula, in the fonts and colours of the page', PUBLISHED, async (t) => {
   const page = await newTab(t, { colorScheme: 'dark' });
   const problems = await open(page);
   await page.getByRole('button', { name: 'Toggle Searchbar' }).click();
@@ -41,7 +42,7 @@ test('a search leads to a formula, in the fonts and colours of the page', async 
   assert.deepEqual(problems, []);
 });
 
-test('every chapter loads without errors and fits a phone', async (t) => {
+test('every chapter loads without errors and fits a phone', PUBLISHED, async (t) => {
   const page = await newTab(t, { viewport: PHONE.viewport });
   const problems = await open(page);
   const chapters = await page.locator('.chapter a[href$=".html"]').evaluateAll((links) => links.map((link) => link.getAttribute('href')));

@@ -1,15 +1,16 @@
 // A host page drives and follows the page in a plain frame.
 
 import assert from 'node:assert/strict';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { COMMANDS } from '../../web/shell/messages-requests.mjs';
 import { siteAddress, useBrowser } from './harness/browser.mjs';
 import { visitHost } from './harness/host.mjs';
+import { opened } from './harness/links.mjs';
 import { Conversation, fitsSchema, MANUAL, mutations, RECORDER, request } from './harness/messages.mjs';
+import { temporaryFolder } from './harness/published.mjs';
 import { preparedTab } from './harness/visit.mjs';
 
 /** @import { TestContext } from 'node:test' */
@@ -49,8 +50,9 @@ test('a conversation with a host', async (t) => {
   }
 
   await t.test('requests before ready wait for it, in order', async () => {
-    await talk.send([request('seek', { t: 700 }, 0), request('setSpeed', { speed: 5 }, ''), request('hello', undefined, 'hi')]);
     await talk.until('loading');
+    await talk.send([request('seek', { t: 700 }, 0), request('setSpeed', { speed: 5 }, ''), request('hello', undefined, 'hi')]);
+    await host.page.waitForFunction('heard.filter(({ payload }) => payload.kind === "loading").length === 2');
     release();
     await talk.until('hi');
     const answers = (await talk.heard()).filter(({ type, id }) => type === 'ready' || id !== undefined);
@@ -250,7 +252,10 @@ test('a host of another origin is neither obeyed nor told anything', async (t) =
   const { host, talk } = await framed(t, { src: '{{site}}?embed=1&origin=https://example.org' });
   const app = await host.embedded();
   await assertIgnored(host.page, talk);
-  assertHas(await app.until('a later frame', (state) => state.now_micros >= 600e6), { playing: false });
+  await opened(app);
+  const { frames } = await app.state();
+  // The app takes one request with each frame.
+  assertHas(await app.until('later frames', (state) => state.frames > frames + 3), { playing: false, now_micros: 600e6 });
   await app.frame.evaluate(() => window.switchyardShell.fail('panic'));
   await assertIgnored(host.page, talk);
   assert.deepEqual(host.errors, []);
@@ -264,7 +269,7 @@ test('only the parent is answered, and only by an exact origin', async (t) => {
   const { host, talk } = await framed(t, { prepare: withholdApp, more: '<iframe src="/sibling"></iframe>', files: { '/sibling': RECORDER } });
   await assertIgnored(host.page, new Conversation(host.page.frames()[2]));
   await talk.ask('nonesuch');
-  assert.equal((await talk.heard()).length, 1);
+  assert.deepEqual((await talk.heard()).map(({ payload }) => payload.kind ?? payload.code), ['loading', 'invalid']);
 });
 
 test('the same origin, a sandboxed frame, and opaque hosts that are named get answers', async (t) => {
@@ -276,8 +281,7 @@ test('the same origin, a sandboxed frame, and opaque hosts that are named get an
   const unnamed = await framed(t, { ...sandboxedHost, src: '/switchyard/' });
   await assertIgnored(unnamed.host.page, unnamed.talk);
 
-  const folder = await mkdtemp(join(tmpdir(), 'switchyard-'));
-  t.after(() => rm(folder, { recursive: true }));
+  const folder = await temporaryFolder(t);
   await writeFile(join(folder, 'host.html'), `${RECORDER}<iframe src="${await siteAddress()}?origin=null"></iframe>`);
   const { page } = await preparedTab(t, { prepare: withholdApp });
   await page.goto(pathToFileURL(join(folder, 'host.html')).href);

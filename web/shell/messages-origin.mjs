@@ -1,5 +1,7 @@
 // Who may speak with this page: its parent window, from the page's own origin or the one that the address names.
 
+import { options } from './options.mjs';
+
 const OPAQUE = 'null';
 const named = originOf(new URLSearchParams(location.search).get('origin'));
 /** The host's origin, as far as it is known. */
@@ -33,7 +35,7 @@ function isAllowed(origin) {
 
 /** A message to a wrong origin is not delivered, but it leaves an error in the host's console. */
 function expectedHost() {
-  if (window.parent === window) return undefined;
+  if (!options.framed) return undefined;
   // Not every browser tells the parent's origin, and a referrer policy may mask it as opaque.
   const parent = originOf(location.ancestorOrigins?.[0]) ?? OPAQUE;
   if (parent !== OPAQUE) return isAllowed(parent) ? parent : undefined;

@@ -4,7 +4,7 @@ import { element } from './elements.mjs';
 import { admit, hasHost, postToHost } from './messages-origin.mjs';
 import { rateLimit, RequestQueue } from './messages-queue.mjs';
 import { readRequest, VERSION } from './messages-requests.mjs';
-import { setOptions } from './options.mjs';
+import { options, setOptions } from './options.mjs';
 import { runWhile } from './sight.mjs';
 
 /** @import { Id, Problem } from './messages-requests.mjs' */
@@ -24,10 +24,12 @@ let failure;
 const last = { json: '', t: 0, reported: -Infinity };
 
 export function watchMessages() {
-  if (window.parent === window) return;
+  if (!options.framed) return;
   if (hasHost()) runWhile(isAwaited);
   addEventListener('message', receive);
   new MutationObserver(reportFailure).observe(root, { attributeFilter: ['data-failed'] });
+  // Starting the app may keep this thread from answering `hello` for seconds.
+  tell('loading');
 }
 
 /**

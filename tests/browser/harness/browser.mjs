@@ -95,7 +95,6 @@ async function newContext(browser, settings) {
   const context = await browser.newContext({
     viewport: { width: 1280, height: 720 },
     colorScheme: 'dark',
-    permissions: ['clipboard-read', 'clipboard-write'],
     ...settings,
   });
   context.setDefaultTimeout(TIMEOUT_MS);

@@ -36,9 +36,18 @@ export async function preparedTab(t, { prepare, settings, flags, drawEveryFrame 
   page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
   page.on('pageerror', (error) => errors.push(String(error)));
   await page.addInitScript(allowSkippingTime);
+  await page.addInitScript(isolateClipboard);
   if (!drawEveryFrame) await page.addInitScript(deferDrawing);
   await prepare?.(page);
   return { page, errors };
+}
+
+/** Runs in the page. The browser has one clipboard for all tests that run at the same time. */
+function isolateClipboard() {
+  let copied = '';
+  if (!navigator.clipboard) return;
+  navigator.clipboard.writeText = async (text) => { copied = text; };
+  navigator.clipboard.readText = async () => copied;
 }
 
 /**
