@@ -18,7 +18,7 @@ use crate::camera::pointer::Clicked;
 use crate::driver::IntentMessage;
 use crate::panels::Page;
 use crate::scene::Selected;
-use crate::web::guest::{Around, leave};
+use crate::web::guest::{CurrentSurroundings, leave};
 
 pub(crate) fn plugin(app: &mut App) {
     app.add_systems(First, queue_keys);
@@ -68,7 +68,7 @@ fn read_keys(
     mut keyboard: MessageReader<KeyboardInput>,
     held: Res<ButtonInput<KeyCode>>,
     (captured, page): (Res<InputCapture>, Res<Page>),
-    (around, selected): (Res<Around>, Res<Selected>),
+    (around, selected): (Res<CurrentSurroundings>, Res<Selected>),
     mut context: Single<&mut EguiContext>,
     mut intents: MessageWriter<IntentMessage>,
 ) {
@@ -121,7 +121,7 @@ fn has_overlay(ctx: &egui::Context, Page(page): &Page) -> bool {
 
 fn read_clicks(
     mut clicks: MessageReader<Clicked>,
-    around: Res<Around>,
+    around: Res<CurrentSurroundings>,
     mut intents: MessageWriter<IntentMessage>,
 ) {
     for click in clicks.read().filter(|_| around.0.controls != Controls::None) {

@@ -9,7 +9,7 @@ use crate::app::AppSystems;
 use crate::camera::{InputCapture, Sight};
 use crate::driver::{IntentMessage, Notice, Simulation};
 use crate::scene::CurrentScene;
-use crate::web::guest::Around;
+use crate::web::guest::CurrentSurroundings;
 
 /// After the last change everything is drawn for so long, in seconds: what fades or glides has come to an end then.
 const SETTLES: f64 = 2.0;
@@ -67,7 +67,7 @@ fn decide_redraw(
     mut intents: MessageReader<IntentMessage>,
     mut notices: MessageReader<Notice>,
     mut input: Query<&mut EguiInput>,
-    (sight, captured, around): (Res<Sight>, Res<InputCapture>, Res<Around>),
+    (sight, captured, around): (Res<Sight>, Res<InputCapture>, Res<CurrentSurroundings>),
     scene: Res<CurrentScene>,
     simulation: Res<Simulation>,
     mut redraw: ResMut<RedrawState>,

@@ -37,7 +37,7 @@ use crate::captions::Drawn;
 use crate::driver::{IntentMessage, Notice, Simulation};
 use crate::scene::{CurrentScene, Labels, Selected};
 use crate::theme::Look;
-use crate::web::guest::{Around, enlarge};
+use crate::web::guest::{CurrentSurroundings, enlarge};
 
 /// What of the page is open.
 #[derive(Resource, Default)]
@@ -184,7 +184,7 @@ fn draw(
     mut set: Local<SetUp>,
     mut warm: Local<bool>,
     mut figure: Local<Figure>,
-    (look, around, captions): (Res<Look>, Res<Around>, Res<Drawn>),
+    (look, around, captions): (Res<Look>, Res<CurrentSurroundings>, Res<Drawn>),
     shown: Res<Shown>,
     news: Res<News>,
     time: Res<Time<Real>>,

@@ -36,14 +36,14 @@ extern "C" {
 
 /// The surroundings in this frame.
 #[derive(Resource, Default, PartialEq)]
-pub(crate) struct Around(pub(crate) Surroundings);
+pub(crate) struct CurrentSurroundings(pub(crate) Surroundings);
 
 pub(super) fn plugin(app: &mut App) {
     if Surroundings::from_bits(surroundings()).framed {
         // Without the focus Bevy would go by a timer, which does not stop out of view.
         app.insert_resource(WinitSettings::continuous());
     }
-    app.init_resource::<Around>().add_systems(PreStartup, follow).add_systems(First, follow);
+    app.init_resource::<CurrentSurroundings>().add_systems(PreStartup, follow).add_systems(First, follow);
     app.add_systems(Update, hold_autoplay.after(AppSystems::Decide).before(AppSystems::Simulate));
     app.add_systems(PostUpdate, tell_claims.in_set(EguiPostUpdateSet::PostProcessOutput));
 }
@@ -56,14 +56,14 @@ pub(crate) fn enlarge(how: Enlarge) {
 }
 
 fn follow(
-    mut around: ResMut<Around>,
+    mut around: ResMut<CurrentSurroundings>,
     mut look: ResMut<Look>,
     mut reduced: ResMut<ReducedMotion>,
     mut seen: ResMut<InSight>,
     mut page: ResMut<Page>,
 ) {
     let now = Surroundings::from_bits(surroundings());
-    let Some(Around(before)) = around.replace_if_neq(Around(now)) else { return };
+    let Some(CurrentSurroundings(before)) = around.replace_if_neq(CurrentSurroundings(now)) else { return };
     // The visitor's own choice of a theme stands until the surroundings change theirs.
     if now.light != before.light {
         look.0 = if now.light { Theme::Light } else { Theme::Dark };
@@ -74,7 +74,7 @@ fn follow(
 
 /// Under reduced motion a framed page plays only once somebody asks for it.
 fn hold_autoplay(
-    around: Res<Around>,
+    around: Res<CurrentSurroundings>,
     labs: Res<Labs>,
     mut intents: MessageReader<IntentMessage>,
     mut simulation: ResMut<Simulation>,

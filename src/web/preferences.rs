@@ -5,7 +5,7 @@ use bevy::window::PrimaryWindow;
 use switchyard_view::embed::Controls;
 use switchyard_view::page_scale::page_scale;
 
-use super::guest::Around;
+use super::guest::CurrentSurroundings;
 use crate::panels::Page;
 
 /// The text size that browsers begin with, in pixels.
@@ -17,7 +17,9 @@ pub(super) fn plugin(app: &mut App) {
     let size = text_size().unwrap_or(1.0).clamp(SIZES.0, SIZES.1);
     app.add_systems(
         Last,
-        move |window: Single<&mut Window, With<PrimaryWindow>>, page: Res<Page>, around: Res<Around>| {
+        move |window: Single<&mut Window, With<PrimaryWindow>>,
+              page: Res<Page>,
+              around: Res<CurrentSurroundings>| {
             let is_shown_large = around.0.full_screen == Some(true) && around.0.controls != Controls::Full;
             grow(window.into_inner(), size, page.0.projector() || is_shown_large);
         },

@@ -2,6 +2,7 @@
 // canvas, so these are stopped on their way there.
 
 import { isDrawing, isOnScene, listScrolls } from './claims.mjs';
+import { make } from './make.mjs';
 
 /** A finger has a direction after so many pixels, which is before browsers begin to scroll. */
 const SLOP = 7;
@@ -14,7 +15,7 @@ const HINT_MS = 2200;
 const HINT_TIMES = 3;
 const ACTIVE = { capture: true, passive: false };
 
-const hint = Object.assign(document.createElement('p'), { id: 'hint', ariaHidden: 'true' });
+const hint = make('p', { id: 'hint', ariaHidden: 'true' });
 /** @type {Map<string, number>} */
 const hinted = new Map();
 let hintTimer = 0;

@@ -54,7 +54,7 @@ export function openFullPage() {
 }
 
 /** @param {HTMLCanvasElement} canvas */
-export function settleIn(canvas) {
+export function setUpEmbedding(canvas) {
   const showOptions = () => {
     const preferred = light.matches ? 'light' : 'dark';
     root.dataset.theme = options.theme === 'auto' ? preferred : options.theme;

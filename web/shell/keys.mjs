@@ -60,7 +60,7 @@ function isHostKey({ type, key, target, shiftKey }, last) {
     return !listScrolls({ x: x + width / 2, y: y + height / 2 }, key === 'PageUp' ? -1 : 1);
   }
   if (isField || dialog) return false;
-  // Who has pressed a button in an article reads on with these. With Shift they still tilt the camera.
+  // Up and Down scroll the host; with Shift they tilt the camera.
   if (key === 'ArrowUp' || key === 'ArrowDown') return !shiftKey;
   return key === 'End' || (key === ' ' && options.controls === 'none' && !(target instanceof HTMLButtonElement));
 }

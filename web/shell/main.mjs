@@ -12,6 +12,7 @@ import { takeUpRun } from './kept.mjs';
 import * as link from './link.mjs';
 import * as loading from './loading.mjs';
 import * as messages from './messages.mjs';
+import { options } from './options.mjs';
 import * as save from './save.mjs';
 import { hasWebGl2 } from './webgl.mjs';
 import * as workers from './workers.mjs';
@@ -26,7 +27,7 @@ window.switchyardShell = { fail, guest, link, loading, mayStart, messages, pickF
 
 /** The keys work at once, but a page that frames this one keeps its focus. */
 function takeKeys() {
-  if (window.top === window && document.activeElement === document.body) canvas.focus();
+  if (!options.framed && document.activeElement === document.body) canvas.focus();
 }
 
 const canvas = find('#switchyard-canvas', HTMLCanvasElement);
@@ -35,7 +36,7 @@ correctDevicePixelSize(canvas);
 reportDensityChanges();
 keepBrowserKeys();
 keepPageStill(canvas);
-guest.settleIn(canvas);
+guest.setUpEmbedding(canvas);
 watchControls();
 watchFiles();
 link.watchAddress();

@@ -1,5 +1,6 @@
 // One sentence to the visitor that needs no answer.
 
+import { make } from './make.mjs';
 import { element } from './elements.mjs';
 
 const SECONDS = 8;
@@ -14,7 +15,7 @@ let timer = 0;
 export function notify(sentence, toCopy) {
   clearTimeout(timer);
   notice.textContent = sentence;
-  if (toCopy) notice.append(Object.assign(document.createElement('code'), { textContent: toCopy }));
+  if (toCopy) notice.append(make('code', { textContent: toCopy }));
   notice.hidden = false;
   timer = window.setTimeout(() => { notice.hidden = true; }, SECONDS * (toCopy ? 3000 : 1000));
 }

@@ -1,7 +1,7 @@
 // The options in the page's query, `?embed=1&controls=minimal&theme=dark`, which a host may change later.
 
-export const THEMES = /** @type {const} */ (['auto', 'dark', 'light']);
-export const CONTROLS = /** @type {const} */ (['full', 'minimal', 'none']);
+const THEMES = /** @type {const} */ (['auto', 'dark', 'light']);
+const CONTROLS = /** @type {const} */ (['full', 'minimal', 'none']);
 
 const query = new URLSearchParams(location.search);
 const embed = query.get('embed') === '1';
@@ -9,7 +9,6 @@ const embed = query.get('embed') === '1';
 const listeners = [];
 
 export const options = {
-  embed,
   /** Whether the page stands in another, with or without `embed=1`. */
   framed: window.top !== window,
   theme: THEMES.find((word) => word === query.get('theme')) ?? 'auto',
