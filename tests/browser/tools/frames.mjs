@@ -1,5 +1,5 @@
 // How soon the page is there, and what a frame costs the processor without the graphics card: for docs/performance.md.
-// node tests/browser/tools/frames.mjs
+// cargo xtask dist && node tests/browser/tools/frames.mjs
 
 import { launch } from '../harness/browser.mjs';
 import { timeFrames } from '../harness/clock.mjs';
@@ -17,9 +17,13 @@ const RUNS = [['1,024 GPUs', yard(128)], ['16,384 GPUs', yard(2048)], ['a droppe
 /** @type {[string, import('../harness/types.js').Intent][]} */
 const PACES = [['paused', 'pause'], ['a minute a second', { set_speed: 60 }], ['an hour a second', { set_speed: 3600 }]];
 
-const site = await serveSite();
+const site = await serveSite({ brotli: true });
 const browser = await launch();
-await start();
+for (const link of ['', '#v=1&lab=backfill']) {
+  const times = [];
+  for (let visit = 0; visit < 5; visit += 1) times.push((await start(link)).toFixed(2));
+  console.log(`First picture of /${link} after the last byte: ${times.join(', ')} s.\n`);
+}
 console.log('| run | time | median ms | 95 of 100 frames within | draw calls | reached |\n|---|---|---|---|---|---|');
 for (const [run, begin] of RUNS) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, colorScheme: 'dark' });
@@ -83,30 +87,30 @@ async function dropped(visited) {
   return 10;
 }
 
-/** From the last byte of the module to the first picture, and to the first job that starts. Everything is drawn, by the processor. */
-async function start() {
-  const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, colorScheme: 'dark' });
-  const page = await context.newPage();
+/**
+ * Seconds from the last byte of the module until the first picture has been drawn, by the processor, in a browser without caches.
+ * @param {string} link
+ */
+async function start(link) {
+  const fresh = await launch();
+  const page = await fresh.newPage({ viewport: { width: 1280, height: 720 }, colorScheme: 'dark' });
   await page.addInitScript(() => {
-    const seen = { ready: 0, job: 0 };
-    window.seenAt = seen;
-    const look = () => {
-      if (!seen.ready && document.documentElement.dataset.ready === '1') seen.ready = performance.now();
-      const state = seen.ready ? window.wasmBindings.switchyard_state() : '';
-      if (state && JSON.parse(state).running > 0) seen.job = performance.now();
-      if (!seen.job) requestAnimationFrame(look);
-    };
-    requestAnimationFrame(look);
+    new MutationObserver(() => {
+      // Reading a pixel waits for all drawing.
+      const gl = document.querySelector('canvas')?.getContext('webgl2');
+      gl?.readPixels(0, 0, 1, 1, gl.RGBA, gl.UNSIGNED_BYTE, new Uint8Array(4));
+      performance.mark('drawn');
+    }).observe(document, { subtree: true, attributeFilter: ['data-ready'] });
   });
-  await page.goto(site.address);
-  await page.waitForFunction(() => window.seenAt.job > 0, undefined, { timeout: 120_000 });
-  const { ready, job, bytes } = await page.evaluate(() => {
+  // The browser's own start is not the page's.
+  await page.waitForTimeout(2000);
+  await page.goto(site.address + link);
+  await new Visit(page, []).ready();
+  const seconds = await page.evaluate(() => {
     const module = performance.getEntriesByType('resource').find((entry) => entry.name.endsWith('.wasm'));
     if (!(module instanceof PerformanceResourceTiming)) throw new Error('no module was fetched');
-    return { ...window.seenAt, bytes: module.responseEnd };
+    return (performance.getEntriesByName('drawn')[0].startTime - module.responseEnd) / 1000;
   });
-  /** @param {number} since */
-  const seconds = (since) => ((since - bytes) / 1000).toFixed(1);
-  console.log(`After the last byte: first picture in ${seconds(ready)} s, first job in ${seconds(job)} s.\n`);
-  await context.close();
+  await fresh.close();
+  return seconds;
 }
