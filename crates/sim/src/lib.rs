@@ -63,4 +63,4 @@ pub use scenario::{HandJob, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioE
 pub use scenario_syntax::{End, Link, SpellingError};
 pub use timing::Timing;
 pub use wire::MessageKind;
-pub use world::{Progress, World};
+pub use world::{LateStart, Progress, World};

@@ -8,6 +8,7 @@ mod driver;
 mod overrun;
 mod run;
 mod snapshot;
+mod stepwise;
 
 use std::fmt;
 use std::sync::Arc;
@@ -21,6 +22,7 @@ use driver::Driver;
 pub use overrun::Overrun;
 pub use run::{Run, Span};
 pub use snapshot::Snapshot;
+pub use stepwise::StepwiseReplay;
 
 /// How to replay.
 #[derive(Default)]

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_model::{Fleet, Job, NodeId, SimDuration, SimTime};
-use switchyard_scheduler::{ReplayOptions, Span, replay};
+use switchyard_scheduler::{ReplayOptions, Span, StepwiseReplay};
 
 use super::World;
 use crate::cluster_state::{Applied, Entry, Evidence, JobState, NodeState, Op, Request};
@@ -27,8 +27,111 @@ const EARLY_INTERVENTION: ScenarioError = ScenarioError::Timing(
 const NO_REPLAY: ScenarioError =
     ScenarioError::Timing("these jobs can't be replayed up to that moment; begin the run at 0");
 
+/// [`World::starting_at`] in small steps.
+#[derive(Debug)]
+pub struct LateStart {
+    world: World,
+    moment: SimTime,
+    boot: SimDuration,
+    phase: Phase,
+}
+
+#[derive(Debug)]
+enum Phase {
+    Replay(Box<StepwiseReplay<'static>>),
+    Commit(EventQueue<Entry>),
+    Boot,
+}
+
+impl LateStart {
+    /// Takes the arguments of [`World::starting_at`].
+    ///
+    /// # Errors
+    /// As that function.
+    pub fn new(
+        scenario: &Scenario,
+        fleet: Fleet,
+        jobs: Vec<Job>,
+        moment: SimTime,
+    ) -> Result<Self, ScenarioError> {
+        let mut world = World::switched_off(scenario, fleet, jobs)?;
+        let boot = scenario.timing.election_timeout_max().saturating_mul(BOOT_TIMEOUTS);
+        // Where time saturates, timers would fire for ever.
+        if moment + SimDuration::from_secs(86_400) + boot == SimTime::MAX {
+            return Err(NO_REPLAY);
+        }
+        let phase = if moment > SimTime::ZERO + boot {
+            Phase::Replay(Box::new(world.begin_replay(moment)?))
+        } else {
+            world.switch_on();
+            Phase::Boot
+        };
+        Ok(LateStart { world, moment, boot, phase })
+    }
+
+    /// Replays one instant, commits one entry or lets one event happen. Tells whether all is done.
+    ///
+    /// # Errors
+    /// When the jobs can't be replayed.
+    pub fn advance(&mut self) -> Result<bool, ScenarioError> {
+        let (world, moment) = (&mut self.world, self.moment);
+        match &mut self.phase {
+            Phase::Replay(replay) => {
+                if !replay.advance(moment).map_err(|_| NO_REPLAY)? {
+                    let jobs = &world.jobs[..world.submitted as usize];
+                    self.phase = Phase::Commit(entries_of(world.agents.len() as u32, jobs, replay.spans()));
+                }
+            }
+            Phase::Commit(entries) => {
+                if let Some((at, entry)) = entries.pop().filter(|(at, _)| *at <= moment) {
+                    world.sample_past(at);
+                    if world.context.committed(&entry, Broken::default()) != Applied::Done {
+                        return Err(NO_REPLAY);
+                    }
+                } else {
+                    world.end_past(moment, self.boot);
+                    self.phase = Phase::Boot;
+                }
+            }
+            // What is planned for this very moment is left to the run, as it is at 0.
+            Phase::Boot
+                if world.next_at().is_some_and(|at| at < moment)
+                    || world.context.queue.next_at().is_some_and(|at| at <= moment) =>
+            {
+                world.step();
+            }
+            Phase::Boot => return Ok(true),
+        }
+        Ok(false)
+    }
+
+    /// Roughly how much is done, from 0 to 1.
+    pub fn progress(&self) -> f64 {
+        let share = |at: SimTime| at.as_secs_f64() / self.moment.as_secs_f64().max(1.0);
+        match &self.phase {
+            Phase::Replay(replay) => share(replay.now()) / 2.0,
+            Phase::Commit(_) | Phase::Boot => f64::midpoint(1.0, share(self.world.now())),
+        }
+    }
+
+    /// The unfinished world.
+    pub const fn world(&self) -> &World {
+        &self.world
+    }
+
+    /// Does what is left in one go.
+    ///
+    /// # Errors
+    /// When the jobs can't be replayed.
+    pub fn finish(mut self) -> Result<World, ScenarioError> {
+        while !self.advance()? {}
+        self.world.move_to(self.moment);
+        Ok(self.world)
+    }
+}
+
 impl World {
-    /// The world at `moment`, as a [`replay`] of the scenario's policy leaves it: jobs have ended, run or wait, and a leader is
+    /// The world at `moment`, as a [`replay`](switchyard_scheduler::replay) of the scenario's policy leaves it: jobs have ended, run or wait, and a leader is
     /// elected. It costs that replay instead of the simulation of all that time.
     ///
     /// The log begins here. The leader's scheduler is that of any new leader: it makes reservations and sets its timers anew, and
@@ -42,30 +145,7 @@ impl World {
         jobs: Vec<Job>,
         moment: SimTime,
     ) -> Result<World, ScenarioError> {
-        let mut world = World::switched_off(scenario, fleet, jobs)?;
-        let boot = scenario.timing.election_timeout_max().saturating_mul(BOOT_TIMEOUTS);
-        // Where time saturates, timers would fire for ever.
-        if moment + SimDuration::from_secs(86_400) + boot == SimTime::MAX {
-            return Err(NO_REPLAY);
-        }
-        if moment > SimTime::ZERO + boot {
-            world.replay_past(moment)?;
-            let context = &mut world.context;
-            context.initial_state = Arc::new(context.recorder.cluster_state().clone());
-            (context.began, context.now) = (moment, moment - boot);
-            context.checker.at(context.now);
-            context.checker.disturbed();
-            world.resume_running_jobs();
-        }
-        world.switch_on();
-        // What is planned for this very moment is left to the run, as it is at 0.
-        while world.next_at().is_some_and(|at| at < moment)
-            || world.context.queue.next_at().is_some_and(|at| at <= moment)
-        {
-            world.step();
-        }
-        world.move_to(moment);
-        Ok(world)
+        LateStart::new(scenario, fleet, jobs, moment)?.finish()
     }
 
     /// From when on the whole cluster is simulated: 0, or the moment of [`World::starting_at`].
@@ -73,7 +153,7 @@ impl World {
         self.context.began
     }
 
-    fn replay_past(&mut self, moment: SimTime) -> Result<(), ScenarioError> {
+    fn begin_replay(&mut self, moment: SimTime) -> Result<StepwiseReplay<'static>, ScenarioError> {
         while let Some(Intervention { at: SimTime::ZERO, command: Command::SetLimits(_) }) =
             self.planned.front()
         {
@@ -86,17 +166,20 @@ impl World {
         let jobs = Arc::clone(&self.jobs);
         let jobs = &jobs[..jobs.partition_point(|job| job.spec.submit <= moment)];
         let (fleet, policy) = (Arc::clone(&self.context.fleet), self.policy().without_foresight());
-        let run = replay(fleet, jobs, &policy, ReplayOptions::default()).map_err(|_| NO_REPLAY)?;
         self.submitted = jobs.len() as u32;
-        let mut entries = entries_of(self.agents.len() as u32, jobs, &run.spans);
-        while let Some((at, entry)) = entries.pop().filter(|(at, _)| *at <= moment) {
-            self.sample_past(at);
-            if self.context.committed(&entry, Broken::default()) != Applied::Done {
-                return Err(NO_REPLAY);
-            }
-        }
+        StepwiseReplay::new(fleet, jobs, &policy, ReplayOptions::default()).map_err(|_| NO_REPLAY)
+    }
+
+    /// Takes what was committed as the initial state, and switches the cluster on `boot` before `moment`.
+    fn end_past(&mut self, moment: SimTime, boot: SimDuration) {
         self.sample_past(moment);
-        Ok(())
+        let context = &mut self.context;
+        context.initial_state = Arc::new(context.recorder.cluster_state().clone());
+        (context.began, context.now) = (moment, moment - boot);
+        context.checker.at(context.now);
+        context.checker.disturbed();
+        self.resume_running_jobs();
+        self.switch_on();
     }
 
     /// Moves the clock, and takes the samples on the way from the cluster state: no agent runs yet.

@@ -17,6 +17,7 @@ use switchyard_model::{Fleet, FleetSpec, Job, NodeId, ReplicaId, RunDigest, SimT
 use switchyard_workload::{LimitModel, Recipe, Report, Workload, fit_terms, fleet_for, scale_to};
 
 use self::fingerprint::fingerprint;
+pub use self::late_start::LateStart;
 use self::workload::{limit_model, smallest_node};
 use crate::agent::Agent;
 use crate::client::Login;
