@@ -50,7 +50,7 @@ fn carry_out(
         new_run::replace(simulation, next, selected);
         return Ok(());
     }
-    // The visitor's hand on the clock ends a long way to a host's moment.
+    // A visitor's seek or pause cancels the host's seek.
     if matches!(intent, Intent::PlayPause | Intent::Seek { .. } | Intent::RunTo(_) | Intent::GoLive) {
         simulation.playback.goal = None;
     }

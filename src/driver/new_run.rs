@@ -14,6 +14,7 @@ use switchyard_view::run_source::{JobSource, RunSource};
 use switchyard_view::scenario_file;
 use switchyard_view::sizes::{FIRST_MOMENT, FIRST_SEED};
 use switchyard_view::summary::RunSummary;
+use switchyard_view::timeline::Timeline;
 
 use super::{Notice, Simulation, StartRun};
 use crate::scene::Selected;
@@ -33,6 +34,12 @@ impl Simulation {
     pub(crate) fn become_first_screen(&mut self) {
         self.time.run_until(FIRST_MOMENT, u64::MAX, 0.0);
         (self.opened_at, self.is_placeholder, self.playback.playing) = (FIRST_MOMENT, false, true);
+    }
+
+    fn opening_at(mut self, at: SimTime, paused: bool) -> Self {
+        self.opened_at = at;
+        self.playback.hurry_to(at, paused);
+        self
     }
 
     /// Shows the run of a link, and hands its lab on.
@@ -59,8 +66,8 @@ pub(super) fn start(
     mut notices: MessageWriter<Notice>,
 ) {
     let Some(StartRun { source, at, paused }) = requests.read().last() else { return };
-    match open(source.clone(), *at, *paused) {
-        Ok(next) => replace(&mut simulation, next, &mut selected),
+    match Simulation::new(source.clone()) {
+        Ok(next) => replace(&mut simulation, next.opening_at(*at, *paused), &mut selected),
         Err(error) => drop(notices.write(Notice(error.to_string()))),
     }
 }
@@ -87,7 +94,14 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
         }
         Intent::SameStartAgain => {
             let paused = !current.playback.playing && !current.playback.ended;
-            open(source_again(current, current.source.scenario.seed), current.opened_at, paused)?
+            let source = source_again(current, current.source.scenario.seed);
+            // The replay before a late start may take long, and its result is at hand.
+            let next = if current.world().began() > SimTime::ZERO {
+                Simulation::of(source, Timeline::new(current.time.history().at(SimTime::ZERO)))
+            } else {
+                Simulation::new(source)?
+            };
+            next.opening_at(current.opened_at, paused)
         }
         _ => return Ok(None),
     }))
@@ -101,19 +115,12 @@ pub(super) fn replace(current: &mut Simulation, mut next: Simulation, selected: 
     next.trace = current.trace.take();
     next.dropped = std::mem::take(&mut current.dropped);
     next.is_linked |= current.is_linked
-        && next.is_scenario_file
+        && !matches!(next.source.jobs, JobSource::Yard { .. })
         && next.source.scenario.name == current.source.scenario.name;
     next.scene_builder.colour_by(current.scene_builder.job_colours().by);
     next.time.set_bound(current.time.bound());
     *current = next;
     selected.0.clear();
-}
-
-fn open(source: RunSource, at: SimTime, paused: bool) -> Result<Simulation, IntentError> {
-    let mut next = Simulation::new(source)?;
-    next.opened_at = at;
-    next.playback.hurry_to(at, paused);
-    Ok(next)
 }
 
 pub(super) fn scenario_file(source: RunSource) -> Result<Simulation, IntentError> {
@@ -147,6 +154,7 @@ fn source_again(current: &Simulation, seed: u64) -> RunSource {
     {
         let mut source = RunSource::yard(nodes, seed);
         source.scenario.policy = Arc::clone(&current.source.scenario.policy);
+        source.scenario.timing.lease_micros = current.source.scenario.timing.lease_micros;
         return source;
     }
     let mut source = current.source.clone();

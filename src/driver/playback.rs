@@ -24,6 +24,8 @@ const MESSAGES_UP_TO: f64 = 0.35;
 const SMOOTHING_SECS: f64 = 0.5;
 /// The speed of the first screen: a minute per second.
 const FIRST_SPEED: f64 = 60.0;
+/// In a run from a link, all searches of one frame for a kind of moment take this long at most.
+const SEARCH_SECS: f64 = 1.0;
 const TOO_MUCH: &str =
     "Time has stopped, since this run would fill the memory. Heal the network, or begin another run.";
 
@@ -52,6 +54,8 @@ pub(crate) struct Playback {
     pub(crate) pace: f64,
     /// What is left of a microsecond from the last frame.
     carry: f64,
+    /// When this frame's first [`run_to`] began.
+    searching_since: Option<Instant>,
 }
 
 impl Default for Playback {
@@ -68,6 +72,7 @@ impl Default for Playback {
             slow: None,
             pace: FIRST_SPEED,
             carry: 0.0,
+            searching_since: None,
         }
     }
 }
@@ -131,6 +136,7 @@ pub(crate) fn advance(
     mut cost: ResMut<FrameCost>,
     mut notices: MessageWriter<Notice>,
 ) {
+    simulation.playback.searching_since = None;
     if crate::link::is_opening() {
         return;
     }
@@ -198,6 +204,11 @@ pub(crate) fn advance(
 /// Stops time at the next moment of a kind. Answers why nothing came of it, if so.
 pub(super) fn run_to(simulation: &mut Simulation, moment: StopCondition) -> Option<String> {
     simulation.playback.playing = false;
-    let came = simulation.time.run_to(moment);
-    (!came).then(|| format!("No {} within the next half hour.", moment.words()))
+    let (began, mut gave_up) = (*simulation.playback.searching_since.get_or_insert_with(Instant::now), false);
+    let came = simulation.time.run_to_unless(moment, &mut |world| {
+        gave_up = simulation.is_linked && (began.elapsed().as_secs_f64() > SEARCH_SECS || is_flooded(world));
+        gave_up
+    });
+    let how_far = if gave_up { "so far; ask again to look further" } else { "within the next half hour" };
+    (!came).then(|| format!("No {} {how_far}.", moment.words()))
 }

@@ -59,6 +59,11 @@ fn take(
     mut intents: MessageWriter<IntentMessage>,
 ) {
     let Some(line) = take_request() else { return };
+    // This request replaces the one under way, even if it is refused.
+    if host.answer == Some(Due::OnArrival) {
+        simulation.playback.goal = None;
+        link::cancel();
+    }
     let due = Request::admit(&line, public_world(&simulation)).and_then(|request| match request {
         Request::State => Ok(Due::ThisFrame),
         Request::Act(intent) => {
@@ -92,6 +97,7 @@ fn tell(
     let is_under_way = link::is_opening() || playback.goal.is_some();
     let seeking = is_under_way || playback.playing && playback.seek.is_some();
     let mut jumped = host.steady_run != Some(simulation.run) || host.answer == Some(Due::OnArrival);
+    // Unlike captions, a host follows `RunTo`: the event that it stops at is the point of it.
     for IntentMessage(intent) in intents.read() {
         jumped |= matches!(
             intent,

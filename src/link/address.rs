@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use gloo_timers::callback::Timeout;
 use switchyard_view::link::{Link, Moment};
 
-use super::{fragment, shell};
+use super::{current, shell};
 
 const SETTLED_MS: u32 = 400;
 /// Seldom, since browsers note even a replaced address among the pages that were visited.
@@ -35,6 +35,12 @@ pub(super) fn mark_stale() {
     ADDRESS.set(Address { seen: Some(Link::default()), follows: true, ..Address::default() });
 }
 
+/// A link has not come to the screen: the address is again that of the run that stays.
+pub(super) fn restore() {
+    mark_stale();
+    write();
+}
+
 /// Takes this frame's link. `touched` tells a change by the visitor from one that the page made by itself.
 pub(super) fn follow(link: &Link, playing: bool, touched: bool) {
     let now = Link { moment: if playing { Moment::default() } else { link.moment }, ..link.clone() };
@@ -53,5 +59,5 @@ pub(super) fn follow(link: &Link, playing: bool, touched: bool) {
 
 fn write() {
     ADDRESS.with_borrow_mut(|address| (address.settled, address.latest) = (None, None));
-    shell::set_address(&fragment());
+    shell::set_address(&current::for_address());
 }

@@ -1,12 +1,12 @@
 //! The link of what is shown. It follows every frame as data, and becomes text only when somebody asks.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
 use bevy::prelude::*;
 use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::link::{Base, Camera, Display, Link, Origin, Writer, report};
 
-use super::open::Opener;
+use super::open::{Opener, came_from_link};
 use super::{address, is_opening, shell};
 use crate::camera::Orbit;
 use crate::compare::Comparison;
@@ -22,9 +22,16 @@ const FILES_GONE: &str =
 thread_local! {
     static SHOWN: RefCell<Option<Link>> = const { RefCell::new(None) };
     static WRITER: RefCell<Writer> = RefCell::default();
+    /// Of `SHOWN`, once somebody has asked.
+    static TEXT: RefCell<Option<Result<String, String>>> = const { RefCell::new(None) };
+    static PRIVATE: Cell<bool> = const { Cell::new(false) };
 }
 
 fn written() -> Result<String, String> {
+    TEXT.with_borrow_mut(|text| text.get_or_insert_with(write).clone())
+}
+
+fn write() -> Result<String, String> {
     let link = SHOWN.with_borrow(Clone::clone).ok_or(FILES_GONE)?;
     WRITER.with_borrow_mut(|writer| writer.write(&link)).map_err(|error| error.to_string())
 }
@@ -36,14 +43,19 @@ pub(crate) fn fragment() -> String {
 
 /// Whether the run comes from a file that the visitor dropped, and that no link has brought.
 pub(crate) fn is_private() -> bool {
-    SHOWN.with_borrow(|link| match link.as_ref().map(|link| &link.origin.base) {
-        Some(Base::Yard(_) | Base::Lab(_)) => false,
-        Some(Base::Trace(..)) | None => true,
-        Some(base) => !super::open::has_brought(base),
-    })
+    PRIVATE.get()
+}
+
+/// Browsers store and sync addresses, so a visitor's file gets into a link by Share alone.
+pub(super) fn for_address() -> String {
+    let has_file = SHOWN.with_borrow(|link| link.as_ref().is_some_and(|link| link.origin.base.is_file()));
+    if has_file && is_private() { String::new() } else { fragment() }
 }
 
 pub(super) fn set(link: Option<Link>) {
+    if SHOWN.with_borrow(|shown| *shown != link) {
+        TEXT.take();
+    }
     SHOWN.set(link);
 }
 
@@ -59,7 +71,7 @@ pub(super) struct Cache {
 pub(super) fn follow(
     simulation: Res<Simulation>,
     (labs, comparison, orbit, selected): (Res<Labs>, Res<Comparison>, Res<Orbit>, Res<Selected>),
-    (mut page, mut opener, mut extras): (ResMut<Page>, ResMut<Opener>, ResMut<StateExtras>),
+    (mut page, mut opener, mut extras): (ResMut<Page>, NonSendMut<Opener>, ResMut<StateExtras>),
     mut intents: MessageReader<IntentMessage>,
     mut cache: Local<Cache>,
 ) {
@@ -78,6 +90,11 @@ pub(super) fn follow(
     let Simulation { time, source, playback, .. } = &*simulation;
     if cache.run.replace(simulation.run) != Some(simulation.run) {
         let origin = Origin::of(source, simulation.files(labs.last()));
+        PRIVATE.set(match origin.as_ref().map(|origin| &origin.base) {
+            Some(Base::Yard(_) | Base::Lab(_)) => false,
+            Some(Base::Trace(..)) | None => true,
+            Some(base) => !came_from_link(base),
+        });
         (cache.link, cache.course, touched) = (origin.map(|origin| Link { origin, ..default() }), None, true);
     }
     let swap = simulation.shown_swap();

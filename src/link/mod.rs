@@ -10,13 +10,13 @@ use bevy::prelude::*;
 use wasm_bindgen::prelude::*;
 
 pub(crate) use current::{fragment, is_private};
-pub(crate) use open::{holds_first_picture, is_opening, open, open_first, take_failure};
+pub(crate) use open::{cancel, holds_first_picture, is_opening, open, open_first, take_failure};
 pub(crate) use shell::{has_manual, open_manual};
 
 use crate::app::AppSystems;
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<open::Opener>();
+    app.init_non_send::<open::Opener>();
     app.add_systems(Update, open::work.after(AppSystems::Decide).before(AppSystems::Simulate));
     app.add_systems(Update, current::follow.in_set(AppSystems::Publish));
 }

@@ -28,12 +28,12 @@ const NO_TRACE: &str = "That file is no trace. Drop the very file that the sende
 
 thread_local! {
     static ASKED: RefCell<Option<Link>> = const { RefCell::new(None) };
-    /// The last link that was asked for, as it was spelled.
-    static TEXT: RefCell<String> = const { RefCell::new(String::new()) };
+    /// The last link that was asked for, as it was spelled. None if it only keeps a visitor's file over a failure.
+    static TEXT: RefCell<Option<String>> = const { RefCell::new(None) };
     static OPENING: Cell<bool> = const { Cell::new(false) };
     static HOLDS_PICTURE: Cell<bool> = const { Cell::new(false) };
     static FAILURE: RefCell<Option<String>> = const { RefCell::new(None) };
-    static BROUGHT: RefCell<Base> = RefCell::default();
+    static LINKED_BASE: RefCell<Base> = RefCell::default();
 }
 
 /// Begins to open a link, in place of one that is under way.
@@ -41,7 +41,7 @@ pub(crate) fn open(fragment: &str) -> Result<(), String> {
     let mut link = Link::read(fragment).map_err(|error| error.to_string())?;
     link.questions &= shell::has_controls();
     ASKED.set(Some(link));
-    TEXT.set(fragment.split_once('#').map_or(fragment, |(_, after)| after).to_owned());
+    TEXT.set(Some(fragment.split_once('#').map_or(fragment, |(_, after)| after).to_owned()));
     OPENING.set(true);
     FAILURE.take();
     address::leave();
@@ -53,7 +53,13 @@ pub(crate) fn open_first() -> bool {
     let fragment = shell::first();
     let opens = !fragment.is_empty() && open(&fragment).map_err(fail).is_ok();
     HOLDS_PICTURE.set(opens);
-    current::set(ASKED.with_borrow(Clone::clone));
+    let link = ASKED.with_borrow(Clone::clone);
+    if let Some(file) = link.as_ref().map(|link| &link.origin.base).filter(|base| base.is_file())
+        && !Link::read(&shell::in_address()).is_ok_and(|given| file.is_variant_of(&given.origin.base))
+    {
+        TEXT.take();
+    }
+    current::set(link);
     opens
 }
 
@@ -72,9 +78,15 @@ pub(crate) fn take_failure() -> Option<String> {
     FAILURE.take()
 }
 
-/// Whether this is the base of the last link that was opened.
-pub(super) fn has_brought(base: &Base) -> bool {
-    BROUGHT.with_borrow(|brought| brought == base)
+/// Drops the link that is under way, without a word.
+pub(crate) fn cancel() {
+    ASKED.take();
+    OPENING.set(false);
+}
+
+/// Whether the last link that was opened had this base.
+pub(super) fn came_from_link(base: &Base) -> bool {
+    LINKED_BASE.with_borrow(|linked| base.is_variant_of(linked))
 }
 
 fn fail(sentence: String) {
@@ -82,17 +94,16 @@ fn fail(sentence: String) {
     FAILURE.set(Some(sentence));
 }
 
-#[derive(Resource, Default)]
+#[derive(Default)]
 pub(super) struct Opener {
-    job: Option<Job>,
+    pending: Option<PendingLink>,
     /// Of the link that was opened in this frame.
     pub(super) tab: Option<Option<Tab>>,
 }
 
-struct Job {
+struct PendingLink {
     link: Link,
     lab: Option<(Base, Arc<Lab>)>,
-    needs_consent: bool,
     /// Which file is missing, and how many had been dropped when that was found out.
     missing: Option<(&'static str, u32)>,
     opening: Option<Opening>,
@@ -108,8 +119,8 @@ enum Outcome {
     Cancelled,
 }
 
-impl Job {
-    fn new(link: Link, run: u64, labs: &mut Labs) -> Job {
+impl PendingLink {
+    fn new(link: Link, run: u64, labs: &mut Labs) -> PendingLink {
         let base = link.origin.base.clone();
         let lab = match &base {
             Base::LabFile(lab) => Some((base.clone(), Arc::clone(lab))),
@@ -118,8 +129,8 @@ impl Job {
         if let (Base::Lab(name), None) = (&base, &lab) {
             labs.fetch_for_link(name);
         }
-        let (needs_consent, now) = (link.origin.needs_consent(), Instant::now());
-        Job { link, lab, needs_consent, missing: None, opening: None, run, began: now, worked: now }
+        let now = Instant::now();
+        PendingLink { link, lab, missing: None, opening: None, run, began: now, worked: now }
     }
 
     fn begin(&mut self, simulation: &Simulation, labs: &mut Labs) -> Result<(), LinkError> {
@@ -128,11 +139,14 @@ impl Job {
         {
             let lab = lab.map_err(|why| match why.contains("status 404") {
                 true => format!("this site has no lab \"{name}\"; its labs/index.json lists the names"),
-                false => format!("the lab \"{name}\": {why}"),
+                // A sandbox hides the status, and some servers answer a missing file with 403 or a page.
+                false => {
+                    format!("no lab \"{name}\" was loaded; is that name in labs/index.json? Cause: {why}")
+                }
             })?;
             (self.lab, self.missing) = (Some((base.clone(), lab)), None);
         }
-        if self.needs_consent || self.missing.is_some_and(|(_, drops)| drops == simulation.dropped.count) {
+        if self.missing.is_some_and(|(_, drops)| drops == simulation.dropped.count) {
             return Ok(());
         }
         // A scenario file that the link has asked for starts a run of its own.
@@ -176,7 +190,6 @@ impl Job {
                 opening.stop();
                 address::mark_stale();
             }
-            ("agree", _) => self.needs_consent = false,
             _ => {}
         }
         Ok(Outcome::Pending)
@@ -188,11 +201,11 @@ impl Job {
         let (share, words) = self.opening.as_ref().map_or_else(missing, Opening::progress);
         let quiet = if holds_first_picture() { QUIET_AT_START_SECS } else { QUIET_SECS };
         let kind = match (&self.opening, &self.link.origin.base) {
-            _ if self.needs_consent => "consent",
             (None, Base::Trace(..)) => "trace",
             _ if self.began.elapsed().as_secs_f64() < quiet => return String::new(),
             (None, _) => "fetch",
-            (Some(_), _) => "progress",
+            (Some(opening), _) if opening.can_stop() => "progress",
+            (Some(_), _) => "replay",
         };
         HOLDS_PICTURE.set(false);
         shell::show_opening(kind, &words, share, covers || kind == "trace")
@@ -212,8 +225,7 @@ pub(super) struct Shown<'w> {
 
 impl Shown<'_> {
     fn take(&mut self, opening: Opening, lab: Option<(Base, Arc<Lab>)>) {
-        let Link { display, compared, origin, .. } = opening.link.clone();
-        BROUGHT.set(origin.base);
+        let Link { display, compared, .. } = opening.link.clone();
         let session = self.simulation.take_link(opening, &mut self.selected);
         self.labs.take_link(lab, session, self.simulation.run);
         self.comparison.take_link(compared);
@@ -231,38 +243,52 @@ impl Shown<'_> {
 }
 
 pub(super) fn work(
-    mut opener: ResMut<Opener>,
+    mut opener: NonSendMut<Opener>,
     mut shown: Shown,
     mut redraw: ResMut<RedrawState>,
     time: Res<Time<Real>>,
 ) {
     if let Some(link) = ASKED.take() {
-        opener.job = Some(Job::new(link, shown.simulation.run, &mut shown.labs));
+        opener.pending = Some(PendingLink::new(link, shown.simulation.run, &mut shown.labs));
     }
-    let Some(job) = &mut opener.job else { return };
-    match job.advance(&shown.simulation, &mut shown.labs) {
+    let Some(pending) = &mut opener.pending else { return };
+    let outcome = if is_opening() {
+        pending.advance(&shown.simulation, &mut shown.labs)
+    } else {
+        Ok(Outcome::Cancelled)
+    };
+    match outcome {
         Ok(Outcome::Pending) => return,
         Ok(Outcome::Ready) => {
-            if let Some(Job { opening: Some(opening), lab, .. }) = opener.job.take() {
+            if let Some(PendingLink { opening: Some(opening), lab, .. }) = opener.pending.take() {
                 opener.tab = opening.link.display.tab;
+                if let Some(text) = TEXT.take() {
+                    LINKED_BASE.set(opening.link.origin.base.clone());
+                    shell::set_address(&text);
+                }
                 shown.take(opening, lab);
-                shell::set_address(&TEXT.take());
             }
         }
         Ok(Outcome::Cancelled) => {
-            FAILURE.set(Some("The visitor cancelled the link.".to_owned()));
-            shell::set_address(&if shown.simulation.is_placeholder {
-                String::new()
+            FAILURE.set(is_opening().then(|| "The visitor cancelled the link.".to_owned()));
+            if shown.simulation.is_placeholder {
+                shell::set_address("");
             } else {
-                super::fragment()
-            });
+                address::restore();
+            }
         }
-        Err(error) => fail(error.to_string()),
+        Err(error) => {
+            fail(error.to_string());
+            // A first link stays, to be corrected: there is no run to lose.
+            if !shown.simulation.is_placeholder {
+                address::restore();
+            }
+        }
     }
     if shown.simulation.is_placeholder {
         shown.simulation.become_first_screen();
     }
-    opener.job = None;
+    opener.pending = None;
     OPENING.set(false);
     HOLDS_PICTURE.set(false);
     shell::hide_opening();

@@ -7,6 +7,9 @@ extern "C" {
     /// The link with which the page starts, or an empty text.
     pub(super) fn first() -> String;
 
+    #[wasm_bindgen(js_name = inAddress)]
+    pub(super) fn in_address() -> String;
+
     #[wasm_bindgen(js_name = setAddress)]
     pub(super) fn set_address(fragment: &str);
 

@@ -95,6 +95,10 @@ fn take_intents(
     mut intents: MessageWriter<IntentMessage>,
     mut scripted: Local<bool>,
 ) {
+    // They are meant for the run of the first link.
+    if simulation.is_placeholder {
+        return;
+    }
     for intent in INTENTS.with_borrow_mut(std::mem::take) {
         intents.write(IntentMessage(intent));
     }

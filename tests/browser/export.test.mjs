@@ -2,12 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { PNG } from 'pngjs';
 import { useBrowser } from './harness/browser.mjs';
+import { temporaryFolder } from './harness/published.mjs';
 import { CHECKOUT, CLI } from './harness/first-yard.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
@@ -17,8 +17,7 @@ useBrowser();
 
 /** @param {TestContext} t */
 async function visitWithDownloads(t) {
-  const folder = await mkdtemp(join(tmpdir(), 'switchyard-'));
-  t.after(() => rm(folder, { recursive: true }));
+  const folder = await temporaryFolder(t);
   const visited = await visitReady(t);
   /** @param {string} button */
   async function download(button) {

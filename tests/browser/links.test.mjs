@@ -39,6 +39,11 @@ test('the address is clean until the visitor acts, follows without history, and 
   await visited.until('the new link', (state) => state.seed === 5 && state.now_micros === 20e6);
   await page.goBack();
   await visited.until('the old link', (state) => state.digest === before.digest);
+  for (const [hash, said] of [['v=2', 'newer Switchyard'], ['policy=best', 'no policy']]) {
+    await page.evaluate((hash) => { location.hash = hash; }, hash);
+    await page.locator('#notice').getByText(said).waitFor();
+    assert.equal(await page.evaluate(() => location.hash), `#${link}`);
+  }
   assertNoErrors(visited);
 });
 
@@ -70,16 +75,59 @@ test('a far moment shows progress in place of the first screen, and can be stopp
   const { page } = visited;
   await page.locator('#opening.covers').getByText(/^Simulated .+ of /).waitFor();
   assert.equal((await visited.state()).now_micros, 0, 'the usual run is not simulated');
+  await visited.act({ set_speed: 7 });
   await page.getByRole('button', { name: 'Stop here' }).click();
-  const stopped = await opened(visited);
+  const stopped = await visited.until('the act that has waited for the run', (state) => !state.opening && state.speed === 7);
   assert.ok(stopped.seed === 9 && stopped.now_micros > 0 && !stopped.playing);
   await page.waitForFunction(() => location.hash === `#${window.wasmBindings.switchyard_link()}`);
-  for (const hash of ['t=1e99', 'nodes=2048&from=1e6']) {
+  for (const hash of ['t=1e99', 'nodes=2048&policy=conservative&from=1e6&t=1e99']) {
     await page.evaluate((hash) => { location.hash = hash; }, hash);
     await page.locator('#opening').getByRole('button', { name: 'Cancel' }).click();
     assert.equal((await opened(visited)).digest, stopped.digest);
   }
   assertNoErrors(visited);
+});
+
+test('"Same start again" keeps all of a link, and a comparison on the yard comes back', async (t) => {
+  const visited = await visitReady(t);
+  for (const link of ['v=1&policy=fcfs&lease=100&t=30&paused=1', 'v=1&from=7200&from_limits=exact&t=7200&paused=1']) {
+    const { digest } = await openLink(visited, link);
+    await visited.act({ kill: { node: 5 } });
+    await visited.until('the act', (state) => !state.nodes[5].up);
+    await visited.act('same_start_again');
+    assert.equal((await visited.until('the start', (state) => state.nodes[5].up && !state.playing)).digest, digest);
+    assert.equal(await linkOf(visited), link);
+  }
+  const compared = 'v=1&lab=backfill&questions=0&t=60&paused=1&compare=easy,fcfs&compare_yard=1&results=0&tab=compare';
+  await openLink(visited, compared);
+  await opened(visited);
+  assert.equal(await linkOf(visited), compared);
+  assertNoErrors(visited);
+});
+
+test('a mistyped lab is named, whatever the server answers', async (t) => {
+  const visited = await visitReady(t, { hash: 'lab=bakfill' });
+  await visited.page.locator('#notice').getByText('no lab "bakfill"').waitFor();
+  for (const status of [200, 403]) {
+    await visited.page.route(`**/labs/x${status}.json`, (route) => route.fulfill({ status, body: '<!doctype html>' }));
+    await openLink(visited, `lab=x${status}`);
+    assert.match((await visited.page.textContent('#notice')) ?? '', new RegExp(`no lab "x${status}"`));
+  }
+});
+
+test('a dropped scenario stays out of the address, also when it is kept over a failure', async (t) => {
+  const visited = await visitReady(t, { hash: 'seed=5&t=1' });
+  const { page } = visited;
+  await opened(visited);
+  await visited.dropBytes('a.json', '{"version":1,"name":"secret"}');
+  await page.waitForFunction(() => !location.hash.includes('seed=5&t=1'));
+  assert.equal(await page.evaluate(() => location.hash), '');
+  assert.match(await linkOf(visited), /&z=/);
+  await page.evaluate(() => window.switchyardShell.fail('context-lost'));
+  await Promise.all([page.waitForEvent('load'), page.click('#reload')]);
+  await visited.ready();
+  assert.equal((await opened(visited)).scenario, 'secret');
+  assert.equal(await page.evaluate(() => location.hash), '');
 });
 
 test('Share copies link, embed and report; of a trace they tell nothing, and its owner gets the same run', async (t) => {

@@ -49,11 +49,20 @@ test('seeks give way to the last one, but not across an act', () => {
   assert.deepEqual(queue.entries.map(({ ids }) => ids), [[0], [1], [2, 3, 4], [6], [5, 7]]);
   queue.takeAll();
   const refused = Array.from({ length: 1002 }, (_, id) => queue.add(entry('seek', `seek ${id}`), id, 0)).flat();
-  assert.deepEqual([refused, queue.take()?.line, queue.take()], [[0, 1], 'seek 1001', undefined]);
+  assert.deepEqual([refused, queue.take(0)?.line, queue.take(0)], [[0, 1], 'seek 1001', undefined]);
 });
 
 test('getState waits one second for a long seek', () => {
   const queue = new RequestQueue();
   for (const type of ['seek', 'pause', 'getState']) queue.add(entry(type), type, 0);
   assert.deepEqual([queue.takeOverdue(999), queue.takeOverdue(1000), queue.takeAll()], [[], ['getState'], ['seek', 'pause']]);
+});
+
+test('pause ends a seek that has had a second, but not across an act', () => {
+  for (const [between, ended] of /** @type {const} */ ([['setSpeed', ['pause', ['seek']]], ['command', undefined]])) {
+    const queue = new RequestQueue();
+    for (const type of ['seek', between, 'pause']) queue.add(entry(type), type, 0);
+    const taken = [5000, 5999, 6000].map((now) => queue.take(now)).map((one) => one && [one.line, one.ids]);
+    assert.deepEqual(taken, [['seek', ['seek']], undefined, ended]);
+  }
 });

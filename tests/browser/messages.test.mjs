@@ -219,6 +219,23 @@ test('a conversation with a host', async (t) => {
     await afresh();
   });
 
+  await t.test('a pause ends a far seek, and an unreadable link ends what it replaces', async () => {
+    await afresh('nodes=64&t=0');
+    await talk.send([request('seek', { t: 2_592_000 }, 'ended')]);
+    const paused = await talk.ask('pause');
+    assertHas(paused, { playing: false, seeking: false, t: (await talk.until('ended')).payload.t });
+    for (const far of [request('seek', { t: 2_592_000 }), request('setState', { link: 't=1e99' })]) {
+      await talk.send([far]);
+      assertHas(await talk.ask('getState'), { seeking: true });
+      assertHas(await talk.ask('setState', { link: 'v=2' }), { code: 'link' });
+      assertHas(await talk.ask('getState'), { seeking: false, nodes: 64 });
+    }
+  });
+
+  await t.test('a scenario that the host gave is not private under another seed', async () => {
+    assertHas(await talk.ask('setState', { link: 'scenario={"version":1,"name":"a"}&seed=77' }), { private: false });
+  });
+
   await t.test('Esc is told, a long seek holds up no getState, and a failure ends open and later requests', async () => {
     await afresh('paused=1&nodes=512');
     await app.key('Escape');
@@ -295,6 +312,14 @@ test('a sandboxed frame answers while the host hides it, from the start or later
     for (const moment of [700 + step, 300]) assertHas(await talk.ask('seek', { t: moment }), { t: moment });
     if (!style) await host.page.frames()[1].waitForSelector(':root:not([data-unseen])', { state: 'attached' });
   }
+});
+
+test('a first link that waits for a trace holds up ready', async (t) => {
+  const { host, talk } = await framed(t, { link: 'trace=00000000' });
+  const app = await host.embedded();
+  await app.state();
+  await app.frame.locator('#opening').getByRole('button', { name: 'Cancel' }).click();
+  assertHas((await talk.until('ready')).payload, { private: false, nodes: 32 });
 });
 
 test('the example of the manual runs', async (t) => {

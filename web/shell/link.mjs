@@ -24,7 +24,11 @@ function fragmentOf(address) {
 
 export function first() {
   started = true;
-  return keptLink() ?? fragmentOf(location.href) ?? '';
+  return keptLink() ?? inAddress();
+}
+
+export function inAddress() {
+  return fragmentOf(location.href) ?? '';
 }
 
 export function hasControls() {
@@ -56,6 +60,8 @@ export function watchAddress() {
     const fragment = fragmentOf(newURL);
     if (!started || fragment === undefined || (fragment === '' && !fragmentOf(oldURL))) return;
     const problem = window.wasmBindings?.switchyard_open_link(fragment);
-    if (problem) notify(problem);
+    if (!problem) return;
+    notify(problem);
+    setAddress(fragmentOf(oldURL) ?? '');
   });
 }

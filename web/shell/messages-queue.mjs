@@ -5,8 +5,11 @@
 
 const MOST_WAITING = 100;
 const MOST_IDS = 1000;
-/** How long `getState` waits for earlier requests. */
+/** How long `getState` waits for earlier requests, and `pause` for a seek. */
 const PATIENCE_MS = 1000;
+
+/** An act needs the moment and the run that were asked for before it. @param {Entry} entry */
+const isAct = (entry) => entry.type === 'command' || entry.type === 'setPolicy';
 
 /**
  * A token bucket: the function tells whether one more is allowed at a time in milliseconds.
@@ -41,12 +44,23 @@ export class RequestQueue {
     return ids.slice(0, -MOST_IDS);
   }
 
-  /** The next request for the app, unless it still works on one. */
-  take() {
+  /** The next request for the app, unless it still works on one. @param {number} now */
+  take(now) {
+    this.#endOverdueSeek(now);
     const [first] = this.entries;
     if (!first || first.taken) return undefined;
-    first.taken = true;
-    return first;
+    return Object.assign(first, { taken: true, since: now });
+  }
+
+  /**
+   * Turns a seek under way into the `pause` that it holds up. Not at once: a near seek and a pause are to stand at that moment.
+   * @param {number} now
+   */
+  #endOverdueSeek(now) {
+    const [first] = this.entries;
+    if (first?.type !== 'seek' || !first.taken) return;
+    const next = this.entries.find((entry) => entry.type === 'pause' || isAct(entry));
+    if (next?.type === 'pause' && now - Math.max(next.since, first.since) >= PATIENCE_MS) this.entries[0] = { ...next, ids: first.ids };
   }
 
   /** Removes the request that the app has worked on. */
@@ -66,8 +80,7 @@ export class RequestQueue {
   /** @param {string} type */
   #takeReplaced(type) {
     if (type !== 'seek' && type !== 'setState') return [];
-    // An act needs the moment and the run that were asked for before it.
-    const lastAct = this.entries.map((entry) => entry.type === 'command' || entry.type === 'setPolicy').lastIndexOf(true);
+    const lastAct = this.entries.map(isAct).lastIndexOf(true);
     return this.#remove((entry, place) => place > lastAct && (entry.type === 'seek' || entry.type === type));
   }
 

@@ -42,7 +42,7 @@ export function tell(kind) {
 
 /** For the app, with each frame: the next request. It replaces one that is under way. */
 export function takeRequest() {
-  const entry = isReady ? queue.take() : undefined;
+  const entry = isReady ? queue.take(performance.now()) : undefined;
   if (entry?.type === 'setOptions') setOptions(entry.payload);
   return entry?.line;
 }

@@ -3,20 +3,17 @@
 import { element } from './elements.mjs';
 import { pickFile } from './files.mjs';
 import { make } from './make.mjs';
+import { options } from './options.mjs';
 
 /** @type {Record<string, { title: string, about?: string, buttons: Record<string, string> }>} */
 const CARDS = {
   fetch: { title: 'Opening the link', buttons: { cancel: 'Cancel' } },
+  replay: { title: 'Opening the link', about: 'Its run begins in the middle of a workload.', buttons: { cancel: 'Cancel' } },
   progress: { title: 'Opening the link', about: 'The run is played again up to the link’s moment.', buttons: { stop: 'Stop here', cancel: 'Cancel' } },
   trace: {
     title: 'This link is about a private trace',
     about: 'The trace stayed with the sender: the link has only what was done to it. Your copy stays in this browser, too.',
     buttons: { pick: 'Choose the file', cancel: 'Cancel' },
-  },
-  consent: {
-    title: 'This link needs a long calculation',
-    about: 'It begins in the middle of a workload. While the jobs before that are scheduled, the page does not respond.',
-    buttons: { agree: 'Open it', cancel: 'Cancel' },
   },
 };
 
@@ -29,7 +26,7 @@ function build(kind) {
   const { title, about = '', buttons } = CARDS[kind];
   // Progress changes too often to be read aloud.
   const status = make('p', { role: kind === 'progress' ? null : 'status' });
-  const bar = make('progress', { hidden: kind !== 'progress', ariaLabel: 'Simulated so far' });
+  const bar = make('progress', { hidden: kind !== 'progress' && kind !== 'replay', ariaLabel: 'Simulated so far' });
   const row = Object.entries(buttons).map(([name, words]) => {
     const onclick = name === 'pick' ? () => pickFile() : () => { pressed = name; };
     return make('button', { onclick, className: name === 'cancel' ? '' : 'first' }, words);
@@ -39,7 +36,7 @@ function build(kind) {
   const veil = make('div', { id: 'opening' }, card);
   document.body.append(veil);
   element('stage').inert = true;
-  if (window.top === window) row[0].focus();
+  if (!options.framed) row[0].focus();
   return { kind, veil, status, bar };
 }
 

@@ -195,7 +195,12 @@ impl Timeline {
 
     /// Goes on to the next moment of a kind; false if there is none within half an hour.
     pub fn run_to(&mut self, moment: StopCondition) -> bool {
-        let begin = self.world().now();
+        self.run_to_unless(moment, &mut |_| false)
+    }
+
+    /// The same, but also false as soon as `gives_up`, which is asked after each slice of events.
+    pub fn run_to_unless(&mut self, moment: StopCondition, gives_up: &mut dyn FnMut(&World) -> bool) -> bool {
+        let (first, begin) = (self.position(), self.world().now());
         let (passes, broken) = (self.world().passes(), self.world().violations().len());
         let told = |world: &World| world.events_dropped() + world.events().len() as u64;
         let mut seen = told(self.world());
@@ -210,7 +215,11 @@ impl Timeline {
                 return true;
             }
             if moment == StopCondition::Message {
-                self.run_until(message.unwrap_or(next), u64::MAX, 0.0);
+                while self.run_until(message.unwrap_or(next), SLICE, 0.0) == Progress::OutOfBudget {
+                    if gives_up(self.world()) {
+                        return false;
+                    }
+                }
                 return true;
             }
             self.step();
@@ -221,8 +230,8 @@ impl Timeline {
                 || moment == StopCondition::Word && last_word(world) > word
                 || moment == StopCondition::Pass && world.passes() > passes
                 || moment == StopCondition::Trouble && world.violations().len() > broken;
-            if came {
-                return true;
+            if came || self.position().abs_diff(first).is_multiple_of(SLICE) && gives_up(world) {
+                return came;
             }
         }
     }
@@ -318,6 +327,14 @@ mod tests {
         assert_eq!(*time.branches().0[1], *"without A");
         time.switch_to(0);
         assert_eq!(time.world().now(), at(400));
+    }
+
+    #[test]
+    fn a_search_can_be_given_up() {
+        let mut time = timeline();
+        let first = time.position();
+        assert!(!time.run_to_unless(StopCondition::Start, &mut |_| true));
+        assert_eq!(time.position(), first + SLICE);
     }
 
     #[test]

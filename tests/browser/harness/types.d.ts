@@ -59,7 +59,6 @@ declare global {
     skipTime(milliseconds: number): void;
     heldClock: { tick(milliseconds: number): void };
     timedFrames: { ms: number; calls: number }[];
-    seenAt: { ready: number; job: number };
     got: unknown[];
   }
 }

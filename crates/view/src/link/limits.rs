@@ -4,6 +4,7 @@
 
 use switchyard_model::SimTime;
 use switchyard_sim::{Command, End, LinkParameter, Scenario, WorkloadSource, World};
+use switchyard_workload::{Recipe, fleet_for};
 
 use super::LinkError::{self, Limit};
 use super::{Base, Link};
@@ -68,10 +69,19 @@ fn check_commands(commands: &[&Command], nodes: u64) -> Result<(), LinkError> {
     require(models <= 100, "more than 100 changes of the limit model")
 }
 
+/// The size of a generator's own fleet, which does not depend on its jobs.
+fn derived_nodes(generator: &str) -> Option<u32> {
+    let workload = Recipe::new(generator.parse().ok()?, 1, 0).generate(None).ok()?;
+    Some(fleet_for(&workload).classes.iter().map(|class| class.count).sum())
+}
+
 /// Adds its commands, and answers the number of its nodes.
 fn check_scenario<'a>(scenario: &'a Scenario, commands: &mut Vec<&'a Command>) -> Result<u64, LinkError> {
     commands.extend(scenario.interventions.iter().map(|act| &act.command));
     let (jobs, widest) = match &scenario.workload {
+        WorkloadSource::Generate { name, jobs, .. } if scenario.fleet.is_none() => {
+            (*jobs as usize, derived_nodes(name).unwrap_or(0))
+        }
         WorkloadSource::Generate { jobs, .. } => (*jobs as usize, 0),
         WorkloadSource::Jobs(jobs) => (jobs.len(), jobs.iter().map(|job| job.nodes).max().unwrap_or(0)),
         WorkloadSource::Trace { .. } => (0, 0),

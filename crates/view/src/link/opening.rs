@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use switchyard_model::SimTime;
-use switchyard_sim::Intervention;
+use switchyard_model::{Fleet, SimTime};
+use switchyard_sim::{Intervention, LateStart};
 
 use super::values::moment_text;
 use super::{Files, Link, LinkError, SPEED, is_flooded};
@@ -17,6 +17,8 @@ use crate::run_source::RunSource;
 use crate::scene_state::Thing;
 use crate::timeline::Timeline;
 use crate::words::span;
+
+const FLOODED: LinkError = LinkError::Limit("more than 50,000 messages under way");
 
 #[derive(Debug)]
 enum Task {
@@ -36,6 +38,8 @@ pub struct Opening {
     pub session: Option<Session>,
     /// Where "Same start again" leads.
     pub start: SimTime,
+    /// Until it is done, `time` only stands in.
+    late_start: Option<LateStart>,
     retrace: Option<Retrace>,
     tasks: VecDeque<Task>,
     /// The latest moment that has to be computed.
@@ -59,9 +63,14 @@ impl Opening {
         }
         let retrace =
             lab.map(|lab| Retrace::new(Arc::clone(lab), source.clone(), &link.path, link.step.clone()));
+        let world = RunSource { from: None, ..source.clone() }.world()?;
+        let late_start = source.from.map(|at| {
+            LateStart::new(&source.scenario, Fleet::clone(world.fleet()), world.jobs().to_vec(), at)
+        });
         let mut opening = Opening {
+            late_start: late_start.transpose().map_err(|error| error.to_string())?,
             retrace: retrace.transpose()?,
-            time: Timeline::new(source.world()?),
+            time: Timeline::new(world),
             start: link.origin.opens_at(files),
             link,
             source,
@@ -97,6 +106,17 @@ impl Opening {
     /// # Errors
     /// When the world refuses an act, the lab has no such way, or messages flood the network.
     pub fn advance(&mut self) -> Result<bool, LinkError> {
+        if let Some(start) = &mut self.late_start {
+            if is_flooded(start.world()) {
+                return Err(FLOODED);
+            }
+            if start.advance().map_err(|error| error.to_string())?
+                && let Some(start) = self.late_start.take()
+            {
+                self.time = Timeline::new(start.finish().map_err(|error| error.to_string())?);
+            }
+            return Ok(false);
+        }
         if let Some(retrace) = &mut self.retrace {
             if retrace.advance()?
                 && let Some(retrace) = self.retrace.take()
@@ -133,11 +153,7 @@ impl Opening {
         if is_done {
             self.tasks.pop_front();
         }
-        if is_flooded(self.time.world()) {
-            Err(LinkError::Limit("more than 50,000 messages under way"))
-        } else {
-            Ok(false)
-        }
+        if is_flooded(self.time.world()) { Err(FLOODED) } else { Ok(false) }
     }
 
     fn take_lab(&mut self, retrace: Retrace) {
@@ -152,6 +168,11 @@ impl Opening {
         self.session = self.link.questions.then_some(session);
     }
 
+    /// Whether there is a run to show yet.
+    pub const fn can_stop(&self) -> bool {
+        self.late_start.is_none()
+    }
+
     /// Ends the work where it is: the run stands still there.
     pub fn stop(&mut self) {
         self.tasks.clear();
@@ -160,6 +181,9 @@ impl Opening {
 
     /// The share that is done, and the same in words.
     pub fn progress(&self) -> (f64, String) {
+        if let Some(start) = &self.late_start {
+            return (start.progress(), "Scheduling the earlier jobs…".to_owned());
+        }
         if self.retrace.is_some() {
             return (0.0, "Going through the lab's steps…".to_owned());
         }

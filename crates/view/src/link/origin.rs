@@ -19,7 +19,7 @@ const LEASE_SECS: u64 = 300;
 const POLICY: &str = "easy-machine";
 const YARD_OPENS_AT: SimTime = SimTime::from_secs(600);
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub enum Base {
     /// Of so many nodes.
     Yard(u32),
@@ -28,6 +28,36 @@ pub enum Base {
     LabFile(Arc<Lab>),
     Scenario(Arc<Scenario>),
     Trace(u32, Machines),
+}
+
+/// Links are compared with every frame, and a scenario may list thousands of jobs.
+impl PartialEq for Base {
+    fn eq(&self, other: &Base) -> bool {
+        match (self, other) {
+            (Base::Yard(a), Base::Yard(b)) => a == b,
+            (Base::Lab(a), Base::Lab(b)) => a == b,
+            (Base::LabFile(a), Base::LabFile(b)) => a == b,
+            (Base::Scenario(a), Base::Scenario(b)) => Arc::ptr_eq(a, b) || a == b,
+            (Base::Trace(a, on_a), Base::Trace(b, on_b)) => (a, on_a) == (b, on_b),
+            _ => false,
+        }
+    }
+}
+
+impl Base {
+    /// Whether a link to it contains a whole file.
+    pub const fn is_file(&self) -> bool {
+        matches!(self, Base::LabFile(_) | Base::Scenario(_))
+    }
+
+    /// Whether it is `other` but for what `seed`, `policy` and `lease` change.
+    pub fn is_variant_of(&self, other: &Base) -> bool {
+        let (Base::Scenario(own), Base::Scenario(other)) = (self, other) else { return self == other };
+        let mut plain = Scenario::clone(own);
+        (plain.seed, plain.policy) = (other.seed, Arc::clone(&other.policy));
+        plain.timing.lease_micros = other.timing.lease_micros;
+        plain == **other
+    }
 }
 
 impl Default for Base {
@@ -128,12 +158,6 @@ impl Origin {
                 Base::Trace(_, machines) => matches!(machines, Machines::Scenario(_)),
                 _ => true,
             }
-    }
-
-    /// Whether the visitor is asked first: the replay before a late start can't be split over frames, and only for the usual
-    /// yard is it known to be short. Whoever drops a trace has agreed by that.
-    pub fn needs_consent(&self) -> bool {
-        self.from.is_some() && !matches!(self.base, Base::Yard(NODES) | Base::Lab(_) | Base::Trace(..))
     }
 
     /// # Errors

@@ -8,7 +8,7 @@ use super::*;
 use crate::compare::Subject;
 use crate::intent::FleetChoice;
 use crate::lab::Lab;
-use crate::run_source::{RunSource, TraceFile};
+use crate::run_source::{JobSource, RunSource, TraceFile};
 use crate::slurm_conf::SlurmConfImport;
 use crate::timeline::StopCondition;
 
@@ -165,8 +165,8 @@ fn the_links_of_the_manual_open() {
 #[test]
 fn common_links_are_readable_and_long_ones_compressed() {
     let plain = "v=1&nodes=8&seed=5&policy=fcfs&i=1.5:crash_replica:C,2:partition:A.n3,3:order:hold:7,4:heal&baseline=1&t=5.000001\
-                 &speed=0.3&paused=1&compare=fcfs,easy&compare_limits=exact,padded:3&compare_seeds=5&results=0&tab=none&lanes=job\
-                 &events=raft&colour=wait&sel=slot:3.2,storage&cam=-10,30,12.5,0,1,-2";
+                 &speed=0.3&paused=1&compare=fcfs,easy&compare_limits=exact,padded:3&compare_seeds=5&compare_yard=1&results=0\
+                 &tab=none&lanes=job&events=raft&colour=wait&sel=slot:3.2,storage&cam=-10,30,12.5,0,1,-2";
     assert_eq!(rewritten(plain), plain);
     let mut acts = commands();
     acts.sort_by_key(|act| act.at);
@@ -232,6 +232,12 @@ fn a_refusal_names_its_cause() {
         (scenario(r#""workload":{"generate":{"name":"yard","jobs":5001,"seed":1}}"#), "5,000 jobs"),
         (scenario(r#""workload":{"jobs":[{"at":0,"nodes":2049,"runs":1,"limit":1}]}"#), "2,048 nodes"),
         (scenario(r#""workload":{"trace":{"file":"a.swf"}}"#), "was not read"),
+        (
+            scenario(
+                r#""fleet":null,"workload":{"generate":{"name":"yard","jobs":1,"seed":1}},"timing":{"report_micros":31000}"#,
+            ),
+            "1,000 reports",
+        ),
         (scenario(r#""timing":{"tick_micros":1}"#), "10 ms"),
     ] {
         let said = open(&text).err().map(|error| error.to_string()).unwrap_or_default();
@@ -283,4 +289,36 @@ fn of_a_trace_a_link_has_checksums_and_a_renamed_copy_gives_the_same_run() {
             assert!(!report(Origin::of(&source, files).as_ref(), time.world()).contains("secret"));
         }
     }
+}
+
+#[test]
+fn a_scenario_that_names_a_trace_is_a_checksum_too() {
+    let scenario = (0xabc, Scenario::from_json(&kept_file("trace.json")).unwrap());
+    let file = TraceFile { name: "jobs.swf".into(), bytes: kept_file("jobs.swf").as_bytes().into() };
+    let files = Files { trace: Some(&file), scenario: Some(&scenario), ..Files::default() };
+    let source = RunSource::new(scenario.1.clone(), JobSource::File(file.clone()));
+    let text = written(&source, files, &Timeline::new(source.world().unwrap()), None);
+    assert!(
+        text.starts_with(&format!("v=1&trace={:08x}&trace_scenario=00000abc&", checksum(&file.bytes))),
+        "{text}"
+    );
+    let origin = Link::read(&text).unwrap().origin;
+    assert_eq!(origin.source(files).unwrap().scenario, scenario.1);
+    let other = (0xabd, scenario.1.clone());
+    assert!(origin.source(Files { scenario: Some(&other), ..files }).unwrap_err().contains("scenario file"));
+}
+
+#[test]
+fn the_past_of_a_late_start_is_computed_in_slices() {
+    let link = Link::read("from=20000").unwrap();
+    let source = link.origin.source(Files::default()).unwrap();
+    let whole = source.world().unwrap();
+    let (mut opening, mut shares) = (Opening::new(link, source, Files::default()).unwrap(), Vec::new());
+    while !opening.can_stop() {
+        shares.push(opening.progress().0);
+        assert!(!opening.advance().unwrap());
+    }
+    assert!(shares.len() > 100 && shares[0] < 0.1);
+    assert!(shares.array_windows().all(|[before, after]| after - before < 0.1));
+    assert_eq!(opening.time.world().digest(), whole.digest());
 }

@@ -32,7 +32,7 @@ pub(super) fn moment_text(at: SimTime) -> String {
     (at.as_micros() as f64 / 1e6).to_string()
 }
 
-/// The parts between commas. Commas within JSON part nothing.
+/// The parts between commas. Commas inside JSON do not split.
 pub(super) fn items(text: &str) -> Vec<&str> {
     let (mut depth, mut quoted, mut escaped) = (0, false, false);
     let parts = text.split(|c| {
