@@ -14,7 +14,7 @@
   // A module has no currentScript, and a classic script no import.meta.
   const SCRIPT = Object(document.currentScript).src || new Error().stack?.match(/https?:\S+/)?.[0];
   const STYLE = `
-    :host { display: block; position: relative; max-width: 100%; border-radius: 8px; outline: 1px solid #8884; --height: 520px }
+    :host { display: block; position: relative; max-width: 100%; aspect-ratio: 4/3; border-radius: 8px; outline: 1px solid #8884; --height: 520px }
     @media (width < 600px) { :host(:is([lab], [state*="lab="], [controls=full])) { --height: 640px } }
     :host([controls=none]) { --height: 440px }
     :host([hidden]), [hidden] { display: none }
@@ -78,6 +78,7 @@
     #visible = false;
     #used = 0;
     #link = '';
+    #start = '';
     #invalid = '';
 
     get status() { return this.#status; }
@@ -144,6 +145,7 @@
       check('seed', /^\d*$/.test(settings.seed), 'a whole number');
       check('t', +settings.t >= 0, 'a number of seconds');
       check('state', /^$|=|^https?:/.test(settings.state), 'a link');
+      for (const name of ['step', 'paused', 'speed', 'tab']) if (this.hasAttribute(name)) settings.invalid = `${name} must be a key in state.`;
       for (const name of ['width', 'height']) {
         if (+settings[name]) settings[name] += 'px';
         check(name, CSS.supports(name, settings[name] || '0'), 'a CSS length');
@@ -196,6 +198,7 @@
         const link = new URLSearchParams(seek ? this.#link : fragment(settings.state));
         for (const name of seek ? ['t'] : LINK_KEYS) if (settings[name]) link.set(name, settings[name]);
         this.#link = `${link}` || 'v=1';
+        if (!seek) this.#start = this.#link;
         if (seek) apply('seek', { t: +settings.t });
         else apply('setState', { link: this.#link });
       }
@@ -224,7 +227,7 @@
     #open() {
       const { site, theme, controls, sandbox, label } = this.#settings;
       const src = `${site}?${new URLSearchParams({ embed: '1', theme, controls, origin })}#${this.#link}`;
-      const frame = add('iframe', this.#stage, { src, title: label, allow: 'fullscreen *; clipboard-write *', ...(sandbox && { sandbox }) });
+      const frame = add('iframe', this.#stage, { src, name: `switchyard#${this.#start}`, title: label, allow: 'fullscreen *; clipboard-write *', ...(sandbox && { sandbox }) });
       frame.onload = async () => {
         this.#post({ type: 'hello' });
         // Many short waits, so that a busy page is not taken for a missing one.
@@ -314,6 +317,7 @@
       } else if (type === 'ready' || type === 'state') {
         this.#current = payload;
         this.#link = payload.link || this.#link;
+        if (request?.type === 'setState') this.#start = payload.link;
         request?.resolve(payload);
         if (type === this.#status) return;
         if (type === 'ready') this.#show(type);

@@ -30,6 +30,8 @@ const SWING_DEG: f32 = 14.0;
 const YAW: (f32, f32) = (-75.0, 75.0);
 const PITCH: (f32, f32) = (12.0, 80.0);
 const WANDER: f32 = 14.0;
+/// A link's distance is for a canvas at least this wide for its height.
+const LINK_ASPECT: f32 = 4.0 / 3.0;
 
 pub(super) fn plugin(app: &mut App) {
     let orbit = Orbit::default();
@@ -52,6 +54,8 @@ pub(crate) struct Orbit {
     fitted: Option<Fitted>,
     /// What a link or an intent has named: it is kept in view as the panels settle, until the camera is moved.
     framed: Option<Thing>,
+    /// How much farther than a link says the camera stands, so that a narrow canvas cuts nothing off.
+    link_scale: f32,
 }
 
 #[derive(Debug)]
@@ -87,6 +91,7 @@ impl Default for Orbit {
             swing: 0.0,
             fitted: None,
             framed: None,
+            link_scale: 1.0,
         }
     }
 }
@@ -94,7 +99,8 @@ impl Default for Orbit {
 impl Orbit {
     /// The camera for a link. One that keeps something in view fits the receiver's screen, too.
     pub(crate) fn for_link(&self) -> Camera {
-        self.framed.map_or(if self.at_home { Camera::Home } else { Camera::At(self.goal) }, Camera::On)
+        let view = View { distance: self.goal.distance / self.link_scale, ..self.goal };
+        self.framed.map_or(if self.at_home { Camera::Home } else { Camera::At(view) }, Camera::On)
     }
 
     fn take_link(&mut self, camera: Camera) {
@@ -104,7 +110,8 @@ impl Orbit {
             Camera::Home => {}
             Camera::On(thing) => self.framed = Some(thing),
             Camera::At(view) => {
-                (self.goal, self.at_home) = (view, false);
+                let distance = (view.distance * self.link_scale).clamp(DISTANCE.0, DISTANCE.1);
+                (self.goal, self.at_home) = (View { distance, ..view }, false);
                 self.keep_within();
                 self.now = self.goal;
             }
@@ -183,6 +190,12 @@ fn steer(
     window: Single<&Window, With<PrimaryWindow>>,
 ) {
     let canvas = Vec2::new(window.width(), window.height());
+    let link_scale = (LINK_ASPECT * canvas.y / canvas.x.max(1.0)).clamp(1.0, 4.0);
+    // A first link may be open before the canvas has its size.
+    let change = link_scale / std::mem::replace(&mut orbit.bypass_change_detection().link_scale, link_scale);
+    if !orbit.at_home && (change - 1.0).abs() > f32::EPSILON {
+        orbit.goal.distance = (orbit.goal.distance * change).clamp(DISTANCE.0, DISTANCE.1);
+    }
     let fitted = Fitted {
         free: free_rect(&free, canvas),
         canvas,

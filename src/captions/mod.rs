@@ -52,6 +52,7 @@ struct Position {
     course: (u64, usize),
     now: SimTime,
     interventions: usize,
+    is_placeholder: bool,
 }
 
 pub(crate) fn plugin(app: &mut App) {
@@ -85,10 +86,11 @@ fn notice_jumps(
         course: (simulation.run, simulation.time.history().current()),
         now: world.now(),
         interventions: world.interventions().len(),
+        is_placeholder: simulation.is_placeholder,
     };
     let Some(before) = before.replace(now) else { return };
     let hurries = playback.seek.is_some() && now.now != before.now;
-    if seeks || hurries || now.course != before.course || now.now < before.now {
+    if seeks || before.is_placeholder || hurries || now.course != before.course || now.now < before.now {
         captions.narrator = Narrator::default();
         captions.shown.retain(|caption| caption.topic <= Topic::Pointer);
     } else if asked && now.interventions != before.interventions {

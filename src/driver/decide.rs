@@ -26,9 +26,12 @@ pub(super) fn decide(
     (labs, page): (Res<Labs>, Res<Page>),
 ) {
     for IntentMessage(intent) in intents.read() {
-        // A lab starts again by itself.
-        if *intent == Intent::SameStartAgain && labs.view().is_some() {
-            continue;
+        if *intent == Intent::SameStartAgain {
+            let reopens = crate::link::figure_start().is_some_and(|link| crate::link::open(&link).is_ok());
+            // A lab starts again by itself.
+            if reopens || labs.view().is_some() {
+                continue;
+            }
         }
         if let Err(error) =
             carry_out(intent, page.0.captions(), &mut simulation, &mut selected, &mut look, &mut notices)

@@ -54,6 +54,7 @@ impl Simulation {
         (next.playback.playing, next.playback.stop_at) = (playing, stop_at);
         replace(self, next, selected);
         self.playback.set_speed(speed);
+        self.playback.resume_slow_motion(self.time.world());
         selected.0 = selection;
         opening.session
     }

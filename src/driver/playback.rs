@@ -6,7 +6,7 @@ use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Progress, World};
 use switchyard_view::layout::racks::has_far_racks;
 use switchyard_view::link::is_flooded;
-use switchyard_view::slow_motion::SlowMotion;
+use switchyard_view::slow_motion::{SlowMotion, next_fault};
 use switchyard_view::timeline::StopCondition;
 
 use super::frame::FrameCost;
@@ -108,6 +108,13 @@ impl Playback {
         self.slow.is_some()
     }
 
+    /// Goes on with the slow motion of an election that an act has caused, as soon as time passes.
+    pub(super) fn resume_slow_motion(&mut self, world: &World) {
+        if self.speed > 1.0 && !world.interventions().is_empty() {
+            self.slow = SlowMotion::begin(world);
+        }
+    }
+
     /// Where the world is to stand after a frame of `wall_secs`. Sets the pace.
     fn target(&mut self, world: &World, wall_secs: f64) -> SimTime {
         let now = world.now();
@@ -163,9 +170,13 @@ pub(crate) fn advance(
         simulation.playback.reached = 0.0;
         return;
     }
-    let Simulation { time: line, playback, source, .. } = &mut *simulation;
+    let Simulation { time: line, playback, source, is_linked, .. } = &mut *simulation;
     let before = line.world().now();
     let until = playback.target(line.world(), real_secs);
+    // A link's acts get the slow motion that their sender saw. A lab asks for it by itself.
+    let fault = next_fault(line)
+        .filter(|at| *at <= until && *is_linked && playback.seek.is_none() && labs.view().is_none());
+    let until = fault.unwrap_or(until);
     let speed = playback.pace;
     let is_large = has_far_racks(line.world().fleet().racks().len());
     let budget = cost.budget(real_secs, is_large, playback.seek.is_some());
@@ -177,6 +188,9 @@ pub(crate) fn advance(
     {}
     cost.simulated(began.elapsed().as_secs_f64());
     let world = line.world();
+    if fault == Some(world.now()) {
+        playback.slow_down(world);
+    }
     if is_too_much(world) {
         playback.playing = false;
         notices.write(Notice(TOO_MUCH.to_owned()));

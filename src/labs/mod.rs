@@ -218,7 +218,7 @@ fn take_input(
                     paused: false,
                 });
             }
-            (Intent::SameStartAgain, Some(current)) => {
+            (Intent::SameStartAgain, Some(current)) if crate::link::figure_start().is_none() => {
                 let (name, session) = (current.name.clone(), current.session.again());
                 labs.play(name, session);
             }

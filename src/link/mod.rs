@@ -21,6 +21,11 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(Update, current::follow.in_set(AppSystems::Publish));
 }
 
+/// Where "Start again" leads in a figure: the link that its author gave, unless the visitor's own file runs.
+pub(crate) fn figure_start() -> Option<String> {
+    shell::figure_start().filter(|_| !is_private())
+}
+
 /// The fragment that restores what is shown, without `#`; empty if the run fits into no link.
 #[wasm_bindgen]
 pub fn switchyard_link() -> String {

@@ -267,6 +267,7 @@ pub(super) fn work(
                     shell::set_address(&text);
                 }
                 shown.take(opening, lab);
+                shell::notify("");
             }
         }
         Ok(Outcome::Cancelled) => {

@@ -10,6 +10,9 @@ extern "C" {
     #[wasm_bindgen(js_name = inAddress)]
     pub(super) fn in_address() -> String;
 
+    #[wasm_bindgen(js_name = figureStart)]
+    pub(super) fn figure_start() -> Option<String>;
+
     #[wasm_bindgen(js_name = setAddress)]
     pub(super) fn set_address(fragment: &str);
 
@@ -30,6 +33,7 @@ extern "C" {
     #[wasm_bindgen(js_name = openManual)]
     pub(crate) fn open_manual();
 
+    /// An empty sentence removes the last one.
     pub(super) fn notify(sentence: &str);
 
     /// Opens the Share dialog. Without a fragment, `about` says why there is none.

@@ -12,7 +12,13 @@ use wasm_bindgen::prelude::*;
 pub(crate) use exports::StateExtras;
 
 pub(crate) fn plugin(app: &mut App) {
-    app.add_plugins((exports::plugin, guest::plugin, live_region::plugin, preferences::plugin, report::plugin));
+    app.add_plugins((
+        exports::plugin,
+        guest::plugin,
+        live_region::plugin,
+        preferences::plugin,
+        report::plugin,
+    ));
 }
 
 #[wasm_bindgen]

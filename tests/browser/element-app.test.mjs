@@ -38,7 +38,8 @@ test('methods, attributes and events work in a sandbox, under a strict policy of
     const { t } = await yard.pause();
     await yard.setPolicy('sjf');
     yard.t = Math.ceil(t) + 100;
-    return yard.pause();
+    // Unlike `pause` and `getState`, this waits for a seek however long it takes.
+    return yard.setSpeed(10);
   });
   assert.deepEqual([left.t, left.speed, left.policyInForce], [await yard.evaluate((yard) => Number(yard.t)), 10, 'sjf']);
   assert.notEqual(left.leader, opened.leader);
@@ -96,4 +97,22 @@ test('the wheel scrolls over three figures, keys stay with the host, and Esc giv
   await page.waitForFunction(() => scrollY > 100);
   assert.equal((await (await yardAt(page)).evaluate((yard) => yard.getState())).playing, false);
   assertNoErrors(host);
+});
+
+test('"Start again" returns to what the author gave, also after unloading', async (t) => {
+  const host = await visitHost(t, `${SCRIPT}<switch-yard state="i=20:set_backfill:false&t=30&paused=1" width="700" height="100%"></switch-yard>`);
+  const yard = await yardAt(host.page);
+  const first = await yard.evaluate((yard) => yard.load());
+  assert.equal((await host.page.locator('iframe').boundingBox())?.height, 525, 'a percentage of no height');
+  await yard.evaluate((yard) => yard.command({ name: 'killNode', node: 1 }).then(() => yard.unload()).then(() => yard.load()));
+  const app = await host.embedded();
+  await app.press('Start again');
+  await app.until('the node is back', (state) => state.nodes[1].up && !state.playing);
+  assert.equal((await yard.evaluate((yard) => yard.getState())).link, first.link);
+  await yard.evaluate((yard) => yard.setState('lab=backfill&step=guess'));
+  await app.act({ new_run: { seed: 1, nodes: 1 } });
+  await app.until('one node', (state) => state.nodes.length === 1);
+  await app.act('same_start_again');
+  await app.until('the step', (state) => state.lab?.step === 'guess');
+  assertNoErrors(app);
 });

@@ -84,6 +84,9 @@ test('a wrong attribute is named on the figure, loads nothing, and can be mended
     assert.equal(await page.getByRole('alert').count(), 0);
   }
   await yard.evaluate((yard) => yard.load());
+  await yard.evaluate((yard) => yard.setAttribute('paused', ''));
+  await assert.rejects(yard.evaluate((yard) => yard.load()));
+  await assertSentence(page, /paused must be a key in state/);
 });
 
 test('a wrong folder is named before and after the click', async (t) => {

@@ -41,7 +41,7 @@ test('the address is clean until the visitor acts, follows without history, and 
   await visited.until('the old link', (state) => state.digest === before.digest);
   for (const [hash, said] of [['v=2', 'newer Switchyard'], ['policy=best', 'no policy']]) {
     await page.evaluate((hash) => { location.hash = hash; }, hash);
-    await page.locator('#notice').getByText(said).waitFor();
+    await page.locator('#notice').getByText(said).waitFor({ state: 'attached' });
     assert.equal(await page.evaluate(() => location.hash), `#${link}`);
   }
   assertNoErrors(visited);
@@ -105,14 +105,29 @@ test('"Same start again" keeps all of a link, and a comparison on the yard comes
   assertNoErrors(visited);
 });
 
+test('an election in a link plays in slow motion, from before it or from within', async (t) => {
+  const visited = await visitReady(t, { hash: 't=30&paused=1' });
+  const { leader } = await opened(visited);
+  for (const moment of [29, 30.1]) {
+    const began = performance.now();
+    await openLink(visited, `i=30:crash_replica:${leader}&t=${moment}&speed=3600&paused=1`);
+    await visited.act('play');
+    await visited.until('a new leader', (state) => state.leader && state.leader !== leader);
+    // Slow motion keeps to the wall clock: on no machine do the votes take less than four seconds.
+    assert.ok(performance.now() - began > 3500);
+  }
+});
+
 test('a mistyped lab is named, whatever the server answers', async (t) => {
   const visited = await visitReady(t, { hash: 'lab=bakfill' });
-  await visited.page.locator('#notice').getByText('no lab "bakfill"').waitFor();
+  await visited.page.locator('#notice').getByText('no lab "bakfill"').waitFor({ state: 'attached' });
   for (const status of [200, 403]) {
     await visited.page.route(`**/labs/x${status}.json`, (route) => route.fulfill({ status, body: '<!doctype html>' }));
     await openLink(visited, `lab=x${status}`);
     assert.match((await visited.page.textContent('#notice')) ?? '', new RegExp(`no lab "x${status}"`));
   }
+  await openLink(visited, 't=1');
+  assert.ok(await visited.page.isHidden('#notice'));
 });
 
 test('a dropped scenario stays out of the address, also when it is kept over a failure', async (t) => {
@@ -145,7 +160,7 @@ test('Share copies link, embed and report; of a trace they tell nothing, and its
   await visited.press('Share');
   await page.locator('#share').getByText(/stay private/).waitFor();
   const copied = [];
-  for (const [name, said] of [['Copy link', 'Link'], ['Copy as embed', 'HTML for your page'], ['Copy report', 'Report']]) {
+  for (const [name, said] of [['Copy link', 'Link'], ['Copy as embed', 'HTML for your page'], ['Copy report', 'Report'], ['Copy for Hugo', 'Shortcode']]) {
     await page.getByRole('button', { name }).click();
     await page.getByText(`${said} copied.`).waitFor();
     copied.push(await page.evaluate(() => navigator.clipboard.readText()));
@@ -154,6 +169,7 @@ test('Share copies link, embed and report; of a trace they tell nothing, and its
   assert.match(link, /^v=1&trace=\w{8}&trace_conf=\w{8}&i=[\d.]+:crash_node:n1&t=[\d.]+(&event=\d+)?&paused=1$/);
   assert.equal(copied[0], `${site}#${link}`);
   assert.equal(copied[1], `<script src="${site}embed.js"></script>\n<switch-yard state="${link.replaceAll('&', '&amp;')}"></switch-yard>`);
+  assert.equal(copied[3], `{{< switchyard state="${link}" >}}`);
   assert.ok(copied[2].endsWith(`Digest: ${before.digest}\nLink: ${copied[0]}`) && !copied[2].includes('secret'), copied[2]);
   await page.keyboard.press('Escape');
   await page.locator('#share').waitFor({ state: 'detached' });
@@ -180,7 +196,7 @@ test('a phone shares by its own sheet; a denied clipboard leaves the text select
   const { page } = visited;
   assert.match((await page.textContent('#notice')) ?? '', /newer Switchyard/);
   assert.equal((await visited.state()).seed, 56);
-  const link = 'v=1&t=30&paused=1&tab=raft&sel=node:1';
+  const link = 'v=1&t=30&paused=1&tab=raft&sel=node:1&cam=-23,29.5,2.5,0,1,0';
   await openLink(visited, link);
   await visited.tap(...(await visited.locate('Share')));
   await page.getByRole('button', { name: 'Send…' }).tap();

@@ -10,6 +10,8 @@ export { notify };
 
 /** Until the app has asked for its first link, a change of the address needs no telling. */
 let started = false;
+/** The element names its frame so, since the address of one that it loads again has the reader's changes. */
+let hostsLink = window.name.match(/^switchyard#(.*)/s)?.[1];
 /** Only the published site has one. */
 const manual = options.framed ? null : document.querySelector('link[rel=help]')?.getAttribute('href');
 
@@ -29,6 +31,15 @@ export function first() {
 
 export function inAddress() {
   return fragmentOf(location.href) ?? '';
+}
+
+/** @param {string} link that the host has opened */
+export function setFigureStart(link) {
+  hostsLink = link;
+}
+
+export function figureStart() {
+  return options.framed && options.controls !== 'full' ? (hostsLink ?? inAddress()) : undefined;
 }
 
 export function hasControls() {

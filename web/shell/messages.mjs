@@ -1,6 +1,7 @@
 // The conversation with a host page, as docs/messages.md describes it. src/host is the app's side.
 
 import { element } from './elements.mjs';
+import { setFigureStart } from './link.mjs';
 import { admit, hasHost, postToHost } from './messages-origin.mjs';
 import { rateLimit, RequestQueue } from './messages-queue.mjs';
 import { readRequest, VERSION } from './messages-requests.mjs';
@@ -77,6 +78,7 @@ export function report(json, events, isAnswer) {
   }
   for (const event of JSON.parse(events)) post('event', event);
   const answered = isAnswer ? queue.finish() : undefined;
+  if (answered?.type === 'setState') setFigureStart(String(answered.payload.link));
   if (answered?.type === 'hello') send('ready', answered.ids[0]);
   else for (const id of answered?.ids ?? []) send('state', id);
   for (const id of queue.takeOverdue(now)) send('state', id);

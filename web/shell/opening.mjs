@@ -11,7 +11,7 @@ const CARDS = {
   replay: { title: 'Opening the link', about: 'Its run begins in the middle of a workload.', buttons: { cancel: 'Cancel' } },
   progress: { title: 'Opening the link', about: 'The run is played again up to the link’s moment.', buttons: { stop: 'Stop here', cancel: 'Cancel' } },
   trace: {
-    title: 'This link is about a private trace',
+    title: 'This Switchyard link is about a private trace',
     about: 'The trace stayed with the sender: the link has only what was done to it. Your copy stays in this browser, too.',
     buttons: { pick: 'Choose the file', cancel: 'Cancel' },
   },

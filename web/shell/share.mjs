@@ -21,8 +21,10 @@ export function share(fragment, about, report) {
   // The query is about the frame that this page stands in.
   const url = Object.assign(new URL(location.href), { search: '', username: '', password: '', hash: fragment }).href;
   const embed = `<script src="${attribute(new URL('embed.js', url).href)}"></script>\n<switch-yard state="${attribute(fragment)}"></switch-yard>`;
+  // Hugo drops HTML from Markdown.
+  const shortcode = `{{< switchyard state="${fragment}" >}}`;
   const texts = fragment
-    ? [['Copy link', 'Link', url], ['Copy as embed', 'HTML for your page', embed], ['Copy report', 'Report', `${report}\nLink: ${url}`]]
+    ? [['Copy link', 'Link', url], ['Copy as embed', 'HTML for your page', embed], ['Copy for Hugo', 'Shortcode', shortcode], ['Copy report', 'Report', `${report}\nLink: ${url}`]]
     : [['Copy report', 'Report', report]];
   const field = make('textarea', { readOnly: true, rows: 5, spellcheck: false, ariaLabel: texts[0][1], value: texts[0][2] });
   const warning = url.length > SAFE_LENGTH ? `The link has ${url.length.toLocaleString('en')} characters; some chat programs cut it.` : '';

@@ -77,7 +77,7 @@ pub const CAMERA: [(&str, &str); 7] = [
     ("Drag", "Turn; with Shift or the right button, move"),
     ("Shift click", "Select one more"),
     ("Right click, long press", "What can be done"),
-    ("Wheel, pinch", "Zoom"),
+    ("Wheel, pinch", "Zoom (embedded: Ctrl + wheel)"),
     ("Double click", "Zoom to"),
 ];
 

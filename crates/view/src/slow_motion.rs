@@ -4,9 +4,10 @@
 //! time on the visitor's clock, whatever the frame rate.
 
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_sim::{MessageKind, World};
+use switchyard_sim::{Command, MessageKind, World};
 
 use crate::quorum::Quorum;
+use crate::timeline::Timeline;
 
 /// Wall-clock seconds for the wait for election timeouts, at most, and for the votes.
 const WAITING_SECS: f64 = 3.5;
@@ -17,6 +18,7 @@ const SLOWEST_WAIT: f64 = 0.4;
 const WRITING: SimDuration = SimDuration::from_millis(20);
 /// An election that takes longer is not slowed down.
 const LOOK_AHEAD: SimDuration = SimDuration::from_secs(30);
+const MOST_EVENTS: u64 = 50_000;
 
 /// The speeds from a leader's death to the election of the next.
 #[derive(Clone, Debug, PartialEq)]
@@ -71,8 +73,19 @@ impl SlowMotion {
     }
 }
 
+/// While the past plays: when the next act comes that may depose a leader.
+pub fn next_fault(time: &Timeline) -> Option<SimTime> {
+    let mut coming = time.history().world().interventions().iter().skip(time.world().interventions().len());
+    coming
+        .find(|act| {
+            matches!(act.command, Command::CrashReplica(_) | Command::Partition(_))
+                && act.at > time.world().now()
+        })
+        .map(|act| act.at)
+}
+
 fn election_phases(mut world: World) -> Option<Vec<Phase>> {
-    let limit = world.now() + LOOK_AHEAD;
+    let (limit, last_event) = (world.now() + LOOK_AHEAD, world.steps() + MOST_EVENTS);
     let mut phases: Vec<Phase> = Vec::new();
     let mut voting_until = SimTime::ZERO;
     while Quorum::of(&world) == Quorum::Electing {
@@ -82,7 +95,7 @@ fn election_phases(mut world: World) -> Option<Vec<Phase>> {
             voting_until = from + WRITING;
         }
         let voting = from < voting_until;
-        let next = world.next_at().filter(|next| *next <= limit)?;
+        let next = world.next_at().filter(|next| *next <= limit && world.steps() < last_event)?;
         let until = if voting { next.min(voting_until) } else { next };
         world.run_until(until, u64::MAX);
         match phases.last_mut().filter(|last| last.voting == voting) {
@@ -97,7 +110,7 @@ fn election_phases(mut world: World) -> Option<Vec<Phase>> {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use switchyard_model::ReplicaId;
-    use switchyard_sim::{Command, Endpoint};
+    use switchyard_sim::Endpoint;
 
     use super::*;
     use crate::testing::world;

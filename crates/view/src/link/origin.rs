@@ -114,7 +114,9 @@ fn with_defaults(mut source: RunSource) -> RunSource {
 fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunSource, &'static str> {
     let file = files.trace.ok_or("Drop the same trace here, or choose it, to see the same run.")?;
     if checksum(&file.bytes) != trace {
-        return Err("That trace is another one. Drop the very file that the sender used.");
+        return Err(
+            "That trace is another one, if only by its line endings. Drop the very file that the sender used.",
+        );
     }
     let (fleet, conf) = match machines {
         Machines::Derived => (FleetChoice::Derived, None),

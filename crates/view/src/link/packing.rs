@@ -23,6 +23,8 @@ pub(super) fn repaired_pairs(text: &str) -> Result<Pairs, LinkError> {
         return Err(TOO_LONG);
     }
     let mut text = text.split_once('#').map_or(text, |(_, fragment)| fragment).to_owned();
+    // Newsletters append this without looking for a fragment.
+    text.truncate(text.find("?utm_").unwrap_or(text.len()));
     // Encoded as a whole, once or twice.
     for _ in 0..2 {
         if !text.contains(['=', '&']) {

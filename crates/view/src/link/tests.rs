@@ -186,6 +186,7 @@ fn links_survive_mail_and_chat() {
     for text in [
         format!("(https://example.org/yard/?a=b#{plain})."),
         format!("{plain}%3E"),
+        format!("{plain}?utm_source=x&utm_medium=y"),
         format!("t=1&{plain}&later=key&tab=later"),
         plain.replace('&', "&amp;"),
         plain.replace('&', "&amp;amp;"),
@@ -202,7 +203,7 @@ fn links_survive_mail_and_chat() {
 fn numbers_are_clamped() {
     assert_eq!(
         rewritten("nodes=1e9&seed=-1&t=inf&speed=0&compare=easy,easy&compare_seeds=99&cam=1e99,0,0,0,0,0"),
-        "v=1&nodes=2048&seed=0&t=315360000&speed=0.001&compare=easy&compare_seeds=30&cam=1000,0,4,0,0,0"
+        "v=1&nodes=2048&seed=0&t=315360000&speed=0.001&compare=easy&compare_seeds=30&cam=1000,0,1,0,0,0"
     );
 }
 

@@ -132,13 +132,13 @@ pub(super) fn move_text(one: &Move) -> String {
     }
 }
 
-/// The camera keeps angles and target within its own, narrower bounds.
+/// The camera keeps angles, distance and target within its own, narrower bounds.
 pub(super) fn camera(text: &str) -> Option<Camera> {
     let numbers: Option<Vec<f32>> =
         text.split(',').map(|part| Some(number(part)?.clamp(-1e3, 1e3) as f32)).collect();
     match numbers.as_deref() {
         Some(&[yaw_deg, pitch_deg, distance, x, y, z]) => {
-            let distance = distance.clamp(DISTANCE.0, DISTANCE.1);
+            let distance = distance.clamp(1.0, DISTANCE.1);
             Some(Camera::At(View { target: Vec3::new(x, y, z), yaw_deg, pitch_deg, distance }))
         }
         _ if text == "home" => Some(Camera::Home),
