@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { PHONE, siteAddress, useBrowser } from './harness/browser.mjs';
 import { linkOf, openLink, opened } from './harness/links.mjs';
+import { PUBLISHED } from './harness/published.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
@@ -207,15 +208,10 @@ test('a phone shares by its own sheet; a denied clipboard leaves the text select
   assertNoErrors(visited);
 });
 
-test('the menu leads to the manual of a site that has one', async (t) => {
-  const visited = await visitReady(t, {
-    prepare: async (page) => page.route(await siteAddress(), async (route) => {
-      const response = await route.fetch();
-      await route.fulfill({ response, body: (await response.text()).replace('<title>', '<link rel="help" href="labs/index.json"><title>') });
-    }),
-  });
+test('the menu leads to the manual', PUBLISHED, async (t) => {
+  const visited = await visitReady(t);
   await visited.press('Menu');
   const [tab] = await Promise.all([visited.page.waitForEvent('popup'), visited.press('Manual')]);
   t.after(() => tab.close());
-  await tab.waitForURL(/labs\/index\.json$/);
+  await tab.waitForURL(/manual\/index\.html$/);
 });
