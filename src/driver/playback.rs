@@ -38,6 +38,8 @@ pub(crate) struct Playback {
     pub(crate) speed: f64,
     /// The speed of the last frames.
     pub(crate) reached: f64,
+    /// The pace at which that was measured; it says nothing of a faster one.
+    measured_pace: f64,
     /// Whether the last event of the run was told of.
     pub(crate) ended: bool,
     /// Time stops here.
@@ -64,6 +66,7 @@ impl Default for Playback {
             playing: true,
             speed: FIRST_SPEED,
             reached: 0.0,
+            measured_pace: 0.0,
             ended: false,
             stop_at: None,
             end: None,
@@ -167,7 +170,7 @@ pub(crate) fn advance(
         return;
     }
     if !simulation.playback.playing {
-        simulation.playback.reached = 0.0;
+        (simulation.playback.reached, simulation.playback.measured_pace) = (0.0, 0.0);
         return;
     }
     let Simulation { time: line, playback, source, is_linked, .. } = &mut *simulation;
@@ -195,7 +198,9 @@ pub(crate) fn advance(
         playback.playing = false;
         notices.write(Notice(TOO_MUCH.to_owned()));
     }
-    if real_secs > 0.0 {
+    if speed > std::mem::replace(&mut playback.measured_pace, speed) {
+        playback.reached = speed;
+    } else if real_secs > 0.0 {
         let now = world.now().since(before).as_secs_f64() / real_secs;
         playback.reached += (now - playback.reached) * (real_secs / SMOOTHING_SECS).min(1.0);
         // More than what is requested is left over from a jump, or from before time slowed down.

@@ -87,3 +87,18 @@ test('the end tells what came out, and the same jobs run again without backfill'
   await visited.until('the first button starts the run with backfill', (state) => state.backfill);
   assertNoErrors(visited);
 });
+
+test('a pause does not count as a slow computer', async (t) => {
+  const visited = await visitReady(t);
+  await visited.act('pause');
+  await visited.until('a pause', (state) => !state.playing);
+  const first = await visited.page.evaluate(async () => {
+    window.wasmBindings.switchyard_act('"play"');
+    for (;;) {
+      const state = JSON.parse(window.wasmBindings.switchyard_state() || '{}');
+      if (state.playing) return state;
+      await new Promise(requestAnimationFrame);
+    }
+  });
+  assert.equal(first.reached, first.speed);
+});
