@@ -56,7 +56,7 @@ fn test_crates() -> Outcome<u32> {
 fn test_in_browser(switchyard: &Path) -> Outcome<u32> {
     let browser = chromium::ensure()?;
     install_hugo()?;
-    step("Browser tests", "about five minutes", || {
+    step("Browser tests", "about eight minutes", || {
         let mut passed = 0;
         let mut command = command("npm");
         command.args(["run", "test:browser"]).env("CHROMIUM", &browser).env("SWITCHYARD", switchyard);
