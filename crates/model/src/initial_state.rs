@@ -2,12 +2,14 @@
 
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 use crate::{JobId, NodeId, Placement, SimTime};
 
 /// What runs and what is out of service at the moment at which a run begins.
 ///
 /// The jobs themselves are in the run's workload. One that was submitted by [`at`](Self::at) and is not running waits.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct InitialState {
     /// The moment.
@@ -21,7 +23,7 @@ pub struct InitialState {
 }
 
 /// A job that started before the run began. Its runtime and its time limit count from its start.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StartedJob {
     /// Its number.
     pub job: JobId,
@@ -32,7 +34,7 @@ pub struct StartedJob {
 }
 
 /// A node that takes no new jobs.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UnavailableNode {
     /// The node.
     pub node: NodeId,
