@@ -51,6 +51,7 @@ mod source;
 mod swf;
 mod table;
 mod terms;
+mod text;
 mod transform;
 mod unpack;
 mod utf16;
@@ -77,6 +78,7 @@ pub use report::{ChangeKind, Entry, Place, Quirk, Report, SkipReason, Tally, Unm
 pub use scale::scale_to;
 pub use slurm_conf::SlurmConf;
 pub use terms::fit_terms;
+pub use text::text_of;
 pub use transform::{LoadScale, PartitionMove, Shake, Slice, TransformError};
 pub use workload::{Recorded, Status, SwfRest, Workload};
 pub use write::{Lost, UnknownWriteFormat, WriteFormat, WriteReport, write};

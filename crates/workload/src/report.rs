@@ -119,7 +119,7 @@ pub enum ChangeKind {
     IdRepeated,
     /// It stands after a job that was submitted later; the jobs were sorted.
     OutOfOrder,
-    /// Bytes that are no UTF-8; they were replaced by a mark.
+    /// Bytes that are no UTF-8; they were read as Windows-1252.
     NotUtf8,
     /// Its request was resized by the ratio of the two clusters.
     Resized,
@@ -180,7 +180,7 @@ impl ChangeKind {
             ChangeKind::IdNotANumber => "name instead of a number; a number given",
             ChangeKind::IdRepeated => "number was taken; a new one given",
             ChangeKind::OutOfOrder => "stood after a job that was submitted later; sorted",
-            ChangeKind::NotUtf8 => "bytes that are no UTF-8; replaced by a mark",
+            ChangeKind::NotUtf8 => "bytes that are no UTF-8; read as Windows-1252",
             ChangeKind::Resized => "resized by the ratio of the two clusters",
             ChangeKind::CpusToGpus => "processors became GPUs",
             ChangeKind::RaisedToOne => "would have become less than one unit; keeps one",

@@ -2,9 +2,10 @@
 
 use std::io::{BufRead, BufReader, Cursor, Read};
 
-use memchr::memchr;
+use memchr::{memchr, memchr_iter};
 
 use crate::error::ReadError;
+use crate::text::{decoded, with_line_feeds};
 use crate::{unpack, utf16};
 
 /// What a format is recognised by.
@@ -21,6 +22,8 @@ pub(crate) struct Source<'a> {
     input: Box<dyn BufRead + 'a>,
     /// The beginning of the text, and whether it is all of it.
     head: (String, bool),
+    /// The byte that ends a line.
+    line_end: u8,
     line: Vec<u8>,
     mended: String,
     number: u64,
@@ -55,11 +58,13 @@ impl<'a> Source<'a> {
         if complete && text.iter().all(u8::is_ascii_whitespace) {
             return Err(ReadError::Empty { file: file.to_owned() });
         }
-        let whole_lines = match (complete, text.iter().rposition(|&byte| byte == b'\n')) {
+        let line_end = line_end(text);
+        let whole_lines = match (complete, text.iter().rposition(|&byte| byte == line_end)) {
             (false, Some(end)) => text.get(..end).unwrap_or_default(),
             _ => text,
         };
-        let shown = String::from_utf8_lossy(whole_lines).into_owned();
+        let shown = decoded(whole_lines);
+        let shown = if line_end == b'\r' { with_line_feeds(shown) } else { shown };
         let mut rest = Cursor::new(head);
         if marked {
             rest.set_position(3);
@@ -68,6 +73,7 @@ impl<'a> Source<'a> {
             file: file.to_owned(),
             input: Box::new(rest.chain(input)),
             head: (shown, complete),
+            line_end,
             line: Vec::new(),
             mended: String::new(),
             number: 0,
@@ -91,7 +97,7 @@ impl<'a> Source<'a> {
         self.line.clear();
         let most = LINE_MAX_MIB * MIB;
         let mut input = (&mut self.input).take(most + 1);
-        let read = input.read_until(b'\n', &mut self.line);
+        let read = input.read_until(self.line_end, &mut self.line);
         let read = read.map_err(|error| unpack::read_error(&self.file, error))? as u64;
         if read == 0 {
             return Ok(None);
@@ -112,17 +118,22 @@ impl<'a> Source<'a> {
             Err(_) => {
                 let (count, _) = self.not_utf8.get_or_insert((0, self.number));
                 *count += 1;
-                self.mended = String::from_utf8_lossy(bytes).into_owned();
+                self.mended = decoded(bytes);
                 &self.mended
             }
         };
         Ok(Some((self.number, text)))
     }
 
+    /// The bytes that are left, unpacked and in UTF-8.
+    pub(crate) fn reader(&mut self) -> &mut dyn BufRead {
+        &mut self.input
+    }
+
     /// All of the text that is left, for formats that can't be read line by line.
     pub(crate) fn whole(&mut self) -> Result<String, ReadError> {
         let mut bytes = Vec::new();
-        let read = (&mut self.input).take(WHOLE_MAX_MIB * MIB + 1).read_to_end(&mut bytes);
+        let read = self.reader().take(WHOLE_MAX_MIB * MIB + 1).read_to_end(&mut bytes);
         let read = read.map_err(|error| unpack::read_error(&self.file, error))? as u64;
         if read > WHOLE_MAX_MIB * MIB {
             return Err(ReadError::TooLarge { file: self.file.clone(), mebibytes: WHOLE_MAX_MIB });
@@ -133,7 +144,7 @@ impl<'a> Source<'a> {
         String::from_utf8(bytes).or_else(|error| {
             let bytes = error.into_bytes();
             self.not_utf8 = Some(lines_not_utf8(&bytes));
-            Ok(String::from_utf8_lossy(&bytes).into_owned())
+            Ok(decoded(&bytes))
         })
     }
 
@@ -152,6 +163,12 @@ fn behead<'a>(file: &str, mut input: Box<dyn BufRead + 'a>) -> Result<Beheaded<'
     read.map_err(|error| unpack::read_error(file, error))?;
     let complete = (head.len() as u64) < HEAD_BYTES;
     Ok((head, complete, input))
+}
+
+/// Spreadsheets on a Mac end lines with a carriage return alone.
+fn line_end(text: &[u8]) -> u8 {
+    let alone = memchr_iter(b'\r', text).filter(|at| !matches!(text.get(at + 1), Some(b'\n' | b'\r')));
+    if alone.count() > memchr_iter(b'\n', text.trim_ascii_end()).count() { b'\r' } else { b'\n' }
 }
 
 fn lines_not_utf8(bytes: &[u8]) -> (u64, u64) {

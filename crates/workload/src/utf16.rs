@@ -7,11 +7,11 @@ const CHUNK_BYTES: u64 = 1 << 16;
 /// Makes a code unit of two bytes.
 type ByteOrder = fn([u8; 2]) -> u16;
 
-/// The byte order of a text that begins with UTF-16's byte order mark.
+/// The byte order of a text that begins with UTF-16's byte order mark, or with three Latin letters in UTF-16.
 pub(crate) fn byte_order(head: &[u8]) -> Option<ByteOrder> {
     match head {
-        [0xff, 0xfe, ..] => Some(u16::from_le_bytes),
-        [0xfe, 0xff, ..] => Some(u16::from_be_bytes),
+        [0xff, 0xfe, ..] | [9..=255, 0, 9..=255, 0, 9..=255, 0, ..] => Some(u16::from_le_bytes),
+        [0xfe, 0xff, ..] | [0, 9..=255, 0, 9..=255, 0, 9..=255, ..] => Some(u16::from_be_bytes),
         _ => None,
     }
 }

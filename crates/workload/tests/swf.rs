@@ -156,7 +156,7 @@ fn bytes_that_are_no_text_of_unicode_are_replaced_and_reported() {
     bytes.extend_from_slice(GOOD.as_bytes());
     let (_, report) = read("test", &bytes, &ReadOptions::default()).unwrap();
     assert_eq!(report.changed.count(ChangeKind::NotUtf8), 1);
-    assert!(report.to_string().contains("1 line: bytes that are no UTF-8; replaced by a mark (line 1)."));
+    assert!(report.to_string().contains("1 line: bytes that are no UTF-8; read as Windows-1252 (line 1)."));
 }
 
 #[test]

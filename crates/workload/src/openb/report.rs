@@ -17,7 +17,7 @@ pub enum Remark {
     ModelWithoutGpu,
     /// A node with GPUs of no model; pods that ask for a model can't use it.
     NoModel,
-    /// Bytes that are no UTF-8; they were replaced by a mark.
+    /// Bytes that are no UTF-8; they were read as Windows-1252.
     NotUtf8,
 }
 
@@ -30,7 +30,7 @@ impl Remark {
             Remark::ShareWithoutGpu => "gpu_milli without a GPU; ignored",
             Remark::ModelWithoutGpu => "gpu_spec without a GPU; ignored",
             Remark::NoModel => "GPUs without a model; no pod that asks for a model can use them",
-            Remark::NotUtf8 => "bytes that are no UTF-8; replaced by a mark",
+            Remark::NotUtf8 => "bytes that are no UTF-8; read as Windows-1252",
         }
     }
 }

@@ -1,0 +1,57 @@
+//! The text of a file, however it was saved.
+
+use crate::error::ReadError;
+use crate::source::Source;
+
+/// Where Windows-1252 differs from Latin-1: the bytes from 0x80.
+const WINDOWS_1252: &str = "€\u{fffd}‚ƒ„…†‡ˆ‰Š‹Œ\u{fffd}Ž\u{fffd}\u{fffd}‘’“”•–—˜™š›œ\u{fffd}žŸ";
+
+/// The text of a file in UTF-8, UTF-16 or Windows-1252 (Latin-1), packed with gzip or not. It has no byte order mark, and its
+/// lines end in `\n`. A file of nothing but blanks is the empty text. `name` is what messages call the file.
+///
+/// # Errors
+/// When the bytes are no text, or more than 512 MiB of it.
+pub fn text_of(name: &str, bytes: &[u8]) -> Result<String, ReadError> {
+    let text = match Source::open(name, Box::new(bytes)) {
+        Err(ReadError::Empty { .. }) => return Ok(String::new()),
+        opened => opened?.whole()?,
+    };
+    Ok(with_line_feeds(text))
+}
+
+pub(crate) fn with_line_feeds(text: String) -> String {
+    if text.contains('\r') { text.replace("\r\n", "\n").replace('\r', "\n") } else { text }
+}
+
+/// UTF-8, and Windows-1252 for the bytes that are none: unlike a mark, that keeps different names apart.
+pub(crate) fn decoded(bytes: &[u8]) -> String {
+    let letter = |&byte: &u8| WINDOWS_1252.chars().nth(usize::from(byte & 0x7f)).unwrap_or(char::from(byte));
+    let mut text = String::with_capacity(bytes.len());
+    for chunk in bytes.utf8_chunks() {
+        text.push_str(chunk.valid());
+        text.extend(chunk.invalid().iter().map(letter));
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_text_is_the_same_however_it_was_saved() {
+        let utf16 = |text: &str, unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect();
+        let saved: [Vec<u8>; 6] = [
+            "\u{feff}Jörg\r\n€\r\n".into(),
+            "Jörg\r€\r".into(),
+            b"J\xf6rg\n\x80\n".into(),
+            utf16("\u{feff}Jörg\r\n€\r\n", u16::to_le_bytes),
+            utf16("Jörg\n€\n", u16::to_le_bytes),
+            utf16("Jörg\n€\n", u16::to_be_bytes),
+        ];
+        for bytes in saved {
+            assert_eq!(text_of("f", &bytes).as_deref(), Ok("Jörg\n€\n"), "{bytes:?}");
+        }
+        assert_eq!(text_of("f", b"").as_deref(), Ok(""));
+    }
+}
