@@ -66,7 +66,8 @@ pub use preempt::{Preempt, PreemptBy, PreemptError, PreemptSetting, PreemptSetti
 pub use queue::{Discipline, ParamProblem, PlanOn, SlurmParams};
 pub use reason::{LimitOf, PassingBy, Predecessor, Reason, ReservationProblem, Shortage};
 pub use replay::{
-    Overrun, Progress, ReplayError, ReplayOptions, Run, Snapshot, Span, StepwiseReplay, replay, replay_until,
+    Forecast, Overrun, Progress, ReplayError, ReplayOptions, Run, Snapshot, Span, StepwiseReplay, replay,
+    replay_until,
 };
 pub use request::Request;
 pub use scheduler::Scheduler;

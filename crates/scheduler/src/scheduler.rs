@@ -69,6 +69,15 @@ impl Scheduler {
         (copy, cluster)
     }
 
+    /// The plan of a copy that gives reasons.
+    pub(crate) fn explain(&self, cluster: &Cluster, now: SimTime) -> Plan {
+        let (mut copy, cluster) = self.copy_with(cluster);
+        (copy.explains, copy.forecasts) = (true, false);
+        // A discipline that gave no reasons has kept none from its earlier passes.
+        copy.set_policy(self.policy.clone());
+        copy.plan(&cluster, now)
+    }
+
     /// From now on without reasons.
     pub(crate) const fn explain_no_more(&mut self) {
         self.explains = false;
@@ -141,8 +150,8 @@ impl Scheduler {
         plan
     }
 
-    /// When those who wait are going to start if all jobs run to their time limits and nobody else arrives. Nothing is decided:
-    /// a copy plans.
+    /// An estimate, from one pass of a copy, of when those who wait start if all jobs run to their time limits and nobody else
+    /// arrives. [`Forecast`](crate::Forecast) is exact and costs more.
     pub fn forecast(&self, cluster: &Cluster, now: SimTime) -> BTreeMap<JobId, SimTime> {
         let (mut copy, cluster) = self.copy_with(cluster);
         copy.forecasts = true;

@@ -11,10 +11,13 @@ use harness::{at, gpu_nodes, job, on};
 use proptest::prelude::*;
 use random_sites::{Case, cases, simple_cases};
 use switchyard_model::{
-    AdvanceReservation, ArrayTask, Dependency, DependencyKind, FleetSpec, Job, JobConstraints, JobId, NodeId,
-    Resources, SimTime, Site, Truth,
+    AdvanceReservation, ArrayTask, Dependency, DependencyKind, FleetSpec, GpuSet, InitialState, Job,
+    JobConstraints, JobId, NodeId, NodeShare, Placement, Resources, SimTime, Site, StartedJob, Truth,
+    UnavailableNode,
 };
-use switchyard_scheduler::{PassingBy, Policy, Reason, ReplayOptions, Snapshot, replay, replay_until};
+use switchyard_scheduler::{
+    PassingBy, Policy, Reason, ReplayOptions, Snapshot, StepwiseReplay, replay, replay_until,
+};
 
 /// The same jobs, each of which runs as long as it asks for, and has arrived by second `last`.
 fn exact(case: Case, last: u64) -> Case {
@@ -153,5 +156,32 @@ fn a_start_is_predicted_whatever_a_job_waits_for() {
     {
         let expected = [(2, 300), (3, 100), (5, 150)].map(|(job, start)| (job, Some(at(start))));
         assert_eq!(predicted(policy, 30), expected, "{policy}");
+    }
+}
+
+/// Job 1 has 50 s left on node 0, job 2 is past its limit on node 1, which is drained, and job 3 is held.
+#[test]
+fn a_replay_resumes_a_cluster_that_is_at_work() {
+    let jobs = [(1, 100), (2, 10), (3, 10), (4, 20), (5, 20)]
+        .map(|(id, secs)| job(id, id, secs, secs, gpu_nodes(1, 8)));
+    let started = |id, node| {
+        let share = NodeShare { node: NodeId(node), cpus: 8, gpus: GpuSet::first(8), memory_mib: 0 };
+        StartedJob { job: JobId(id), start: at(950), placement: Placement([share].into_iter().collect()) }
+    };
+    let mut initial = InitialState::default();
+    (initial.at, initial.running, initial.held) =
+        (at(1_000), vec![started(1, 0), started(2, 1)], vec![JobId(3)]);
+    initial.unavailable = vec![UnavailableNode { node: NodeId(1), down: false, reason: "".into() }];
+    for name in Policy::NAMES {
+        let (fleet, policy) = (Arc::clone(harness::gpu_cluster(2).fleet()), Policy::named(name).unwrap());
+        let mut replay =
+            StepwiseReplay::resume(fleet, &jobs, &policy, ReplayOptions::default(), &initial).unwrap();
+        assert_eq!(replay.explain().waiting.len(), 3, "{name}");
+        while replay.advance(SimTime::MAX).unwrap() {}
+        let run = replay.finish();
+        let spans: Vec<_> = run.spans.iter().map(|span| (span.job.0, span.start, span.end)).collect();
+        let right = [(1, 950, 1_050), (2, 950, 1_001), (4, 1_050, 1_070), (5, 1_070, 1_090)];
+        assert_eq!(spans, right.map(|(job, start, end)| (job, at(start), at(end))), "{name}");
+        assert_eq!(run.never_started[0].0, JobId(3));
     }
 }

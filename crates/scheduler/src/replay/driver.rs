@@ -10,11 +10,10 @@ use switchyard_model::{
 };
 
 use super::overrun::Planned;
-use super::{Progress, ReplayError, ReplayOptions, Run, Span};
+use super::{ReplayError, ReplayOptions, Run, Span};
+use crate::cluster::HELD;
 use crate::{Charge, Cluster, ClusterError, Plan, Policy, Preemption, Scheduler, Start};
 
-/// After so many starts the progress is told.
-const STARTS_PER_REPORT: usize = 256;
 /// A requeued job is eligible this long after its requeue delay: the controller looks at whole seconds.
 const SECOND: SimDuration = SimDuration::from_secs(1);
 
@@ -27,8 +26,8 @@ pub(super) struct Live {
     pub(super) preempted: Option<PreemptMode>,
 }
 
-pub(super) struct Driver<'a> {
-    pub(super) options: ReplayOptions<'a>,
+#[derive(Debug)]
+pub(super) struct Driver {
     pub(super) cluster: Cluster,
     pub(super) scheduler: Scheduler,
     /// By submit time, ties by number.
@@ -49,21 +48,22 @@ pub(super) struct Driver<'a> {
     pub(super) now: SimTime,
     /// When something last started, ended or was submitted.
     pub(super) stirred: SimTime,
+    /// A pass is made then even if nothing happens, and none before.
+    pub(super) first_pass: Option<SimTime>,
 }
 
-impl<'a> Driver<'a> {
+impl Driver {
     pub(super) fn new(
         fleet: Arc<Fleet>,
         jobs: &[Job],
         policy: &Policy,
-        options: ReplayOptions<'a>,
+        options: &ReplayOptions<'_>,
     ) -> Result<Self, ReplayError> {
         let plan = |job: &Job| {
             let spec = options.site.with_limit(Arc::clone(&job.spec));
             options.overrun.plan(&Job { spec, truth: job.truth })
         };
         let mut jobs: Vec<Planned> = jobs.iter().map(plan).collect();
-        let waited_for = jobs.iter().flat_map(|job| &job.spec.terms.after).map(|after| after.job).collect();
         jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
         let mut index: Vec<(JobId, usize)> = jobs.iter().map(|job| job.spec.id).zip(0..).collect();
         index.sort_unstable();
@@ -72,23 +72,33 @@ impl<'a> Driver<'a> {
         }
         let mut cluster = Cluster::with_site(fleet, Arc::clone(&options.site));
         cluster.unix_start = options.unix_start;
-        Ok(Driver {
+        let scheduler = Scheduler::without_reasons(policy.clone());
+        Ok(Driver::of(scheduler, cluster, jobs, index.into_iter().collect()))
+    }
+
+    pub(super) fn of(
+        scheduler: Scheduler,
+        cluster: Cluster,
+        jobs: Vec<Planned>,
+        index: BTreeMap<JobId, usize>,
+    ) -> Self {
+        Driver {
             cluster,
-            options,
-            scheduler: Scheduler::without_reasons(policy.clone()),
+            scheduler,
             spans: Vec::with_capacity(jobs.len()),
+            waited_for: jobs.iter().flat_map(|job| &job.spec.terms.after).map(|after| after.job).collect(),
             jobs,
-            index: index.into_iter().collect(),
+            index,
             submitted: 0,
             started: 0,
             last: None,
             live: BTreeMap::new(),
             ends: BinaryHeap::new(),
-            waited_for,
             turns: BTreeMap::new(),
             now: SimTime::ZERO,
             stirred: SimTime::ZERO,
-        })
+            first_pass: None,
+        }
     }
 
     const fn policy(&self) -> &Policy {
@@ -103,7 +113,7 @@ impl<'a> Driver<'a> {
     /// Goes to the next moment up to `until` at which something happens; `false` when there is none.
     pub(super) fn advance(&mut self, until: SimTime) -> Result<bool, ReplayError> {
         let Some(now) = self.next_instant().filter(|now| *now <= until) else { return Ok(false) };
-        self.now = now;
+        (self.now, self.first_pass) = (now, None);
         self.end_jobs()?;
         self.submit_jobs()?;
         while self.pass()? {}
@@ -111,6 +121,9 @@ impl<'a> Driver<'a> {
     }
 
     fn next_instant(&mut self) -> Option<SimTime> {
+        if self.first_pass.is_some() {
+            return self.first_pass;
+        }
         while let Some(&Reverse((end, job))) = self.ends.peek() {
             if self.live.get(&job).is_some_and(|live| live.end == end) {
                 break;
@@ -130,8 +143,14 @@ impl<'a> Driver<'a> {
     }
 
     fn last_hope(&self) -> SimTime {
-        let not_before = self.cluster.pending().map(|job| job.not_before).max().unwrap_or_default();
-        let reserved = self.options.site.reservations.iter().map(|reservation| reservation.end).max();
+        let not_before = self
+            .cluster
+            .pending()
+            .map(|job| job.not_before)
+            .filter(|at| *at < HELD)
+            .max()
+            .unwrap_or_default();
+        let reserved = self.cluster.site().reservations.iter().map(|reservation| reservation.end).max();
         let opening = not_before.max(reserved.unwrap_or_default());
         self.stirred.max(opening) + self.policy().longest_timer().saturating_mul(2)
     }
@@ -224,10 +243,6 @@ impl<'a> Driver<'a> {
         });
         self.stirred = now;
         self.started += usize::from(attempt == 1);
-        if attempt == 1 && (self.started.is_multiple_of(STARTS_PER_REPORT) || self.started == self.jobs.len())
-        {
-            self.report();
-        }
         Ok(())
     }
 
@@ -290,14 +305,7 @@ impl<'a> Driver<'a> {
         self.cluster.requeue_anew(job, submitted, not_before).map_err(|source| self.impossible(source))
     }
 
-    fn report(&mut self) {
-        let progress = Progress { started: self.started, jobs: self.jobs.len() };
-        if let Some(tell) = &mut self.options.progress {
-            tell(progress);
-        }
-    }
-
-    fn impossible(&self, source: ClusterError) -> ReplayError {
+    pub(super) fn impossible(&self, source: ClusterError) -> ReplayError {
         ReplayError::ImpossiblePlan { policy: Arc::clone(&self.policy().name), source }
     }
 

@@ -3,9 +3,10 @@
 //! At one instant all ends come first, then all submissions, then one scheduling pass (rule 1 of the reference rules); another
 //! one if that pass freed nodes at once by preemption.
 
-mod ahead;
 mod driver;
+mod forecast;
 mod overrun;
+mod resume;
 mod run;
 mod snapshot;
 mod stepwise;
@@ -19,6 +20,7 @@ use thiserror::Error;
 use crate::{ClusterError, Policy};
 
 use driver::Driver;
+pub use forecast::Forecast;
 pub use overrun::Overrun;
 pub use run::{Run, Span};
 pub use snapshot::Snapshot;
@@ -81,9 +83,9 @@ pub fn replay(
     policy: &Policy,
     options: ReplayOptions<'_>,
 ) -> Result<Run, ReplayError> {
-    let mut driver = Driver::new(fleet, jobs, policy, options)?;
-    while driver.advance(SimTime::MAX)? {}
-    Ok(driver.finish())
+    let mut replay = StepwiseReplay::new(fleet, jobs, policy, options)?;
+    while replay.advance(SimTime::MAX)? {}
+    Ok(replay.finish())
 }
 
 /// Runs `jobs` on `fleet` under `policy` until everything that happens up to `at` has happened, and gives a reason for every job
@@ -98,7 +100,7 @@ pub fn replay_until(
     options: ReplayOptions<'_>,
     at: SimTime,
 ) -> Result<Snapshot, ReplayError> {
-    Snapshot::take(Driver::new(fleet, jobs, policy, options)?, at)
+    Snapshot::take(StepwiseReplay::new(fleet, jobs, policy, options)?, at)
 }
 
 /// The same by the yardstick of each discipline that has one: by the letter of its rules, without any cleverness.
@@ -109,7 +111,7 @@ pub(crate) fn replay_plainly(
     policy: &Policy,
     options: ReplayOptions<'_>,
 ) -> Result<Run, ReplayError> {
-    let mut driver = Driver::new(fleet, jobs, policy, options)?;
+    let mut driver = StepwiseReplay::new(fleet, jobs, policy, options)?.driver;
     driver.scheduler.plan_plainly();
     while driver.advance(SimTime::MAX)? {}
     Ok(driver.finish())

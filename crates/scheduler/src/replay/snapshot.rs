@@ -1,9 +1,8 @@
 //! A replay stopped at one moment, for those who ask why.
 
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{JobId, SimDuration, SimTime};
 
-use super::driver::Driver;
-use super::{ReplayError, Span};
+use super::{Forecast, ReplayError, Span, StepwiseReplay};
 use crate::{Cluster, Plan, PriorityBreakdown, Scheduler};
 
 /// What is known at a moment: nothing in it depends on how long running jobs are going to run.
@@ -25,17 +24,25 @@ pub struct Snapshot {
 
 impl Snapshot {
     /// Runs until everything that happens up to `at` has happened.
-    pub(super) fn take(mut driver: Driver<'_>, at: SimTime) -> Result<Snapshot, ReplayError> {
-        driver.explain();
-        while driver.advance(at)? {}
+    pub(super) fn take(mut replay: StepwiseReplay<'_>, at: SimTime) -> Result<Snapshot, ReplayError> {
+        replay.driver.explain();
+        while replay.advance(at)? {}
+        let mut driver = replay.driver;
         let (pass_at, mut plan) =
             driver.last.take().map_or((None, Plan::default()), |(pass_at, plan)| (Some(pass_at), plan));
         let (scheduler, cluster) = (driver.scheduler.clone(), driver.cluster.clone());
         // The span of an attempt that still runs knows the future.
         let ended = driver.spans.iter().filter(|span| span.end <= at).cloned().collect();
-        let starts = driver.starts_by_limits(at)?;
+        let mut forecast = Forecast::new(&driver.scheduler, &driver.cluster, driver.now, SimDuration::ZERO);
+        for (job, live) in &driver.live {
+            let chosen = driver.spans.get(live.span).and_then(|span| span.preempted_at);
+            if let Some((mode, chosen)) = live.preempted.zip(chosen) {
+                forecast.preempted(*job, mode, chosen);
+            }
+        }
+        while forecast.advance()? {}
         for waiting in &mut plan.waiting {
-            waiting.expected = starts.get(&waiting.job).copied();
+            waiting.expected = forecast.starts().get(&waiting.job).copied();
         }
         Ok(Snapshot { at, pass_at, cluster, plan, ended, scheduler })
     }

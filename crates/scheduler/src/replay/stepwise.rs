@@ -3,13 +3,19 @@
 use std::fmt;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Job, SimTime};
+use switchyard_model::{Fleet, InitialState, Job, SimTime};
 
-use super::{Driver, ReplayError, ReplayOptions, Span};
-use crate::Policy;
+use super::{Driver, Progress, ReplayError, ReplayOptions, Run, Span};
+use crate::{Cluster, Plan, Policy};
+
+/// After so many starts the progress is told.
+const STARTS_PER_REPORT: usize = 256;
 
 /// The schedule of [`replay`](super::replay), one instant at a time.
-pub struct StepwiseReplay<'a>(Driver<'a>);
+pub struct StepwiseReplay<'a> {
+    pub(super) driver: Driver,
+    progress: Option<&'a mut dyn FnMut(Progress)>,
+}
 
 impl<'a> StepwiseReplay<'a> {
     /// Nothing has happened yet.
@@ -22,7 +28,23 @@ impl<'a> StepwiseReplay<'a> {
         policy: &Policy,
         options: ReplayOptions<'a>,
     ) -> Result<Self, ReplayError> {
-        Driver::new(fleet, jobs, policy, options).map(Self)
+        Ok(Self { driver: Driver::new(fleet, jobs, policy, &options)?, progress: options.progress })
+    }
+
+    /// The cluster is as `initial` says. The first pass comes a second later, when jobs end that are overdue.
+    ///
+    /// # Errors
+    /// When two jobs have the same number, or a running job is unknown or has no room where it is said to run.
+    pub fn resume(
+        fleet: Arc<Fleet>,
+        jobs: &[Job],
+        policy: &Policy,
+        options: ReplayOptions<'a>,
+        initial: &InitialState,
+    ) -> Result<Self, ReplayError> {
+        let mut replay = Self::new(fleet, jobs, policy, options)?;
+        replay.driver.resume(initial).map_err(|source| replay.driver.impossible(source))?;
+        Ok(replay)
     }
 
     /// Goes to the next moment up to `until` at which something happens; `false` when there is none.
@@ -30,17 +52,41 @@ impl<'a> StepwiseReplay<'a> {
     /// # Errors
     /// When the policy makes an impossible choice.
     pub fn advance(&mut self, until: SimTime) -> Result<bool, ReplayError> {
-        self.0.advance(until)
+        let before = self.driver.started;
+        let goes_on = self.driver.advance(until)?;
+        if let Some(tell) = &mut self.progress {
+            let jobs = self.driver.jobs.len();
+            let is_told = |started: &usize| started.is_multiple_of(STARTS_PER_REPORT) || *started == jobs;
+            (before + 1..=self.driver.started)
+                .filter(is_told)
+                .for_each(|started| tell(Progress { started, jobs }));
+        }
+        Ok(goes_on)
+    }
+
+    /// The nodes and the jobs at this moment.
+    pub const fn cluster(&self) -> &Cluster {
+        &self.driver.cluster
+    }
+
+    /// What a pass would decide at this moment, with the waiting jobs in order and their reasons. Nothing is carried out.
+    pub fn explain(&self) -> Plan {
+        self.driver.scheduler.explain(&self.driver.cluster, self.driver.now)
+    }
+
+    /// The schedule so far. Jobs that still wait count as never started.
+    pub fn finish(self) -> Run {
+        self.driver.finish()
     }
 
     /// The last moment at which something happened.
     pub const fn now(&self) -> SimTime {
-        self.0.now
+        self.driver.now
     }
 
     /// In the order of their starts. Preemption may yet shorten those that have not ended.
     pub fn spans(&self) -> &[Span] {
-        &self.0.spans
+        &self.driver.spans
     }
 }
 

@@ -1,0 +1,59 @@
+//! Begins a replay on a cluster that is already at work.
+
+use std::cmp::Reverse;
+
+use switchyard_model::{CompactPlacement, InitialState, JobId, Outcome, SimDuration, SimTime, StartedJob};
+
+use super::Span;
+use super::driver::{Driver, Live};
+use crate::ClusterError;
+
+/// A job that should have ended by now ends in this time.
+const ANY_MOMENT: SimDuration = SimDuration::from_secs(1);
+
+impl Driver {
+    pub(super) fn resume(&mut self, initial: &InitialState) -> Result<(), ClusterError> {
+        (self.now, self.stirred, self.first_pass) = (initial.at, initial.at, Some(initial.at + ANY_MOMENT));
+        for job in self.jobs.iter().take_while(|job| job.spec.submit <= initial.at) {
+            self.cluster.submit(job.spec.clone(), job.spec.submit)?;
+            self.submitted += 1;
+        }
+        let mut running: Vec<&StartedJob> = initial.running.iter().collect();
+        running.sort_by_key(|started| (started.start, started.job));
+        for &StartedJob { job, start, ref placement } in running {
+            self.cluster.start(job, placement.clone(), start)?;
+            if let Some(planned) = self.index.get(&job).and_then(|&place| self.jobs.get(place)) {
+                self.adopt(job, start + planned.runtime, planned.outcome);
+            }
+        }
+        for out in &initial.unavailable {
+            self.cluster.set_available(out.node, false);
+        }
+        initial.held.iter().try_for_each(|job| self.cluster.hold(*job))
+    }
+
+    /// Takes on a job that runs on the cluster already.
+    pub(super) fn adopt(&mut self, job: JobId, end: SimTime, outcome: Outcome) {
+        let Some(running) = self.cluster.running_job(job) else { return };
+        let is_overdue = end <= self.now && running.start < self.now;
+        let end = if is_overdue { self.now + ANY_MOMENT } else { end };
+        if self.waited_for.contains(&job) {
+            self.turns.insert(job, (running.start, None));
+        }
+        self.live.insert(job, Live { end, span: self.spans.len(), preempted: None });
+        self.ends.push(Reverse((end, job)));
+        self.started += 1;
+        self.spans.push(Span {
+            job,
+            attempt: running.attempt,
+            submit: running.spec.submit,
+            eligible: running.submitted,
+            start: running.start,
+            end,
+            placement: CompactPlacement::from(&running.placement),
+            backfilled: false,
+            outcome,
+            preempted_at: None,
+        });
+    }
+}
