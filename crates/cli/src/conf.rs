@@ -1,7 +1,8 @@
-//! Opens a `slurm.conf`, the files that it includes, and those that Slurm reads beside it.
+//! Finds a `slurm.conf` and the files around it on the disk.
 
 use std::path::{Path, PathBuf};
 
+use switchyard_experiment::site_files::{self, Beside, Folder};
 use switchyard_workload::SlurmConf;
 use switchyard_workload::slurm_conf::{GresConf, SlurmConfError, TopologyConf};
 
@@ -21,57 +22,79 @@ pub(crate) fn read(args: &SlurmArgs) -> Result<Option<SlurmConf>, Failure> {
 
 /// What a `slurm.conf` says that has this text, with the files beside it; `args` may name others.
 pub(crate) fn of_text(path: &Path, text: &str, args: &SlurmArgs) -> Result<SlurmConf, Failure> {
-    let mut conf = SlurmConf::read(&open::name_of(path), text, &mut include(path))?;
-    if let Some(gres) = args.gres_conf.clone().or_else(|| beside(path, "gres.conf")) {
-        conf.complete_gres(&gres_of_text(&gres, &open::text_of(&gres)?)?);
-    }
-    let topology = match &args.topology_conf {
-        Some(named) => Some(named.clone()),
-        None => topology_beside(path, &mut conf),
-    };
-    if let Some(topology) = topology {
-        conf.set_topology(topology_of_text(&topology, &open::text_of(&topology)?)?);
-    }
-    Ok(conf)
-}
-
-/// The file in which Slurm looks for the switches; says so where it passes one over.
-fn topology_beside(path: &Path, conf: &mut SlurmConf) -> Option<PathBuf> {
-    let (yaml, other) = (beside(path, "topology.yaml"), beside(path, "topology.conf"));
-    let why = match &yaml {
-        Some(_) => "Slurm reads the topology.yaml instead.",
-        None if conf.wants_topology() => return other,
-        None => "Slurm reads it with TopologyPlugin=topology/tree or topology/block.",
-    };
-    if other.is_some() {
-        conf.remark(format!("the topology.conf beside it is not used: {why}"));
-    }
-    yaml
+    Disk::around(path).conf(text, args)
 }
 
 /// What a `topology.conf` or `topology.yaml` says that has this text.
 pub(crate) fn topology_of_text(path: &Path, text: &str) -> Result<TopologyConf, SlurmConfError> {
-    TopologyConf::read(&open::name_of(path), text, &mut include(path))
+    site_files::read_topology(&open::name_of(path), text, &mut Disk::around(path))
 }
 
 /// What a `gres.conf` says that has this text.
 pub(crate) fn gres_of_text(path: &Path, text: &str) -> Result<GresConf, SlurmConfError> {
-    GresConf::read(&open::name_of(path), text, &mut include(path))
+    site_files::read_gres(&open::name_of(path), text, &mut Disk::around(path))
 }
 
-/// Opens the files that a file includes, from its own folder.
-fn include(path: &Path) -> impl FnMut(&str) -> Result<String, String> + use<> {
-    let folder = path.parent().unwrap_or(Path::new("")).to_owned();
-    move |file| {
-        open::text_of(&folder.join(file)).map_err(|error| match error {
+/// The files around one file.
+struct Disk<'a> {
+    file: &'a Path,
+    /// A sentence for each that was found elsewhere than its `Include` says.
+    moved: Vec<String>,
+}
+
+impl Disk<'_> {
+    const fn around(file: &Path) -> Disk<'_> {
+        Disk { file, moved: Vec::new() }
+    }
+
+    fn conf(&mut self, text: &str, args: &SlurmArgs) -> Result<SlurmConf, Failure> {
+        let mut named = Beside::default();
+        if let Some(path) = &args.gres_conf {
+            named.gres = Some(gres_of_text(path, &open::text_of(path)?)?);
+        }
+        if let Some(path) = &args.topology_conf {
+            named.topology = Some(topology_of_text(path, &open::text_of(path)?)?);
+        }
+        let mut conf = site_files::read_conf(&open::name_of(self.file), text, self, named)?;
+        self.moved.drain(..).for_each(|said| conf.remark(said));
+        Ok(conf)
+    }
+
+    fn path(&self, path: &str) -> PathBuf {
+        self.file.parent().unwrap_or(Path::new("")).join(path)
+    }
+}
+
+/// A path, then ever shorter ends of it: a copy of a cluster's files rarely lies where they lay there.
+fn ends(path: &str) -> impl Iterator<Item = &str> {
+    std::iter::successors(Some(path), |path| Some(path.split_once('/')?.1))
+}
+
+impl Folder for Disk<'_> {
+    fn open(&mut self, path: &str) -> Result<String, String> {
+        let is_other = |end: &&str| self.path(end).exists() && (*end == path || self.path(end) != self.file);
+        let found = ends(path).find(is_other).unwrap_or(path);
+        if found != path {
+            self.moved.push(format!("there is no {path}; the {found} beside it is read instead."));
+        }
+        open::text_of(&self.path(found)).map_err(|error| match error {
             Failure::Open { source, .. } => source.to_string(),
             other => other.to_string(),
         })
     }
-}
 
-/// The file of this name in the same folder, if there is one.
-fn beside(path: &Path, name: &str) -> Option<PathBuf> {
-    let beside = path.with_file_name(name);
-    (path.as_os_str() != "-" && beside.is_file()).then_some(beside)
+    fn list(&mut self, folder: &str, pattern: &str) -> Vec<String> {
+        // Beside the slurm.conf, another folder's `*.conf` would take all of Slurm's files.
+        let mut folders =
+            ends(folder).filter(|end| !end.is_empty() || *end == folder || !pattern.starts_with('*'));
+        let entries = folders.find_map(|end| self.path(end).join(".").read_dir().ok());
+        let own = self.file.canonicalize().ok();
+        let paths = entries.into_iter().flatten().flatten().map(|entry| entry.path());
+        let files = paths.filter(|path| path.is_file() && path.canonicalize().ok() != own);
+        files.map(|path| open::name_of(&path)).filter(|name| site_files::matches(pattern, name)).collect()
+    }
+
+    fn beside(&mut self, name: &str) -> Option<String> {
+        (self.file.as_os_str() != "-" && self.path(name).is_file()).then(|| name.to_owned())
+    }
 }

@@ -3,18 +3,18 @@
 use std::io;
 use std::path::PathBuf;
 
+use switchyard_experiment::site_files::SiteError;
 use switchyard_model::{FleetError, FleetSpec, JobId};
-use switchyard_scheduler::{PartError, PreemptError, ReplayError, SettingError, UnknownPolicy};
+use switchyard_scheduler::{PartError, ReplayError, SettingError, UnknownPolicy};
 use switchyard_sim::ScenarioError;
 use switchyard_workload::generate::TooManyJobs;
-use switchyard_workload::slurm_conf::{SlurmConfError, Spot};
+use switchyard_workload::slurm_conf::SlurmConfError;
 use switchyard_workload::{FleetYamlError, InflateError, LimitModelError, ReadError, TransformError};
 use thiserror::Error;
 
 use crate::exit::Exit;
 use crate::experiment::error::ExperimentError;
 use crate::fleet::MachineError;
-use crate::site_check::SiteProblem;
 use crate::sweep::error::TableError;
 
 #[derive(Debug, Error)]
@@ -47,12 +47,6 @@ pub(crate) enum Failure {
     FleetYaml(#[from] FleetYamlError),
     #[error(transparent)]
     SlurmConf(#[from] SlurmConfError),
-    #[error("{at}: {source}")]
-    SlurmSetting { at: Spot, source: SettingError },
-    #[error("{file}: {source}")]
-    SlurmConfPolicy { file: String, source: SettingError },
-    #[error("{site}: {source}")]
-    Rights { site: String, source: PreemptError },
     #[error(
         "there is no fleet \"{}\"; choose one of {}, or a file with a fleet in JSON",
         .name.display(), FleetSpec::NAMES.join(", ")
@@ -72,8 +66,8 @@ pub(crate) enum Failure {
     OnlyFiles { option: &'static str },
     #[error("{option} would write over what {other} writes to {}; give another file", .path.display())]
     WritesTwice { option: &'static str, other: &'static str, path: PathBuf },
-    #[error("{site}: {source}")]
-    Site { site: String, source: SiteProblem },
+    #[error(transparent)]
+    Site(#[from] SiteError),
     #[error("the parameter {key} is given twice; give it once")]
     RepeatedParameter { key: String },
     #[error("there is no job {job} in {workload}; its jobs are {first} to {last}")]
@@ -130,10 +124,7 @@ impl Failure {
             | Failure::SlurmConf(_)
             | Failure::FleetYaml(_)
             | Failure::Derived { .. }
-            | Failure::SlurmSetting { .. }
-            | Failure::SlurmConfPolicy { .. }
-            | Failure::Site { .. }
-            | Failure::Rights { .. } => Exit::Input,
+            | Failure::Site(_) => Exit::Input,
             Failure::Table(TableError::Foreign { .. } | TableError::Locked { .. }) => Exit::Output,
             Failure::Table(_) => Exit::Input,
             Failure::Write { .. }

@@ -27,7 +27,6 @@ mod reference;
 mod setting;
 mod show;
 mod site;
-mod site_check;
 mod store;
 mod sweep;
 

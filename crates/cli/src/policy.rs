@@ -1,15 +1,12 @@
 //! The policy that the command line describes: one with a name or that of a `slurm.conf`, with what is changed in it.
 
-use switchyard_scheduler::{Policy, SettingNote, SlurmSettings};
+pub(crate) use switchyard_experiment::site_files::{OF_CONF, policy_of as of_conf};
+use switchyard_scheduler::{Policy, SettingNote};
 use switchyard_workload::SlurmConf;
-use switchyard_workload::slurm_conf::Setting;
 
 use crate::args_policy::{PolicyArgs, PolicyChangeArgs};
 use crate::failure::Failure;
 use crate::show;
-
-/// What the policy of a `slurm.conf` is called: as `--policies` and `--vary policy` take it.
-pub(crate) const OF_CONF: &str = "slurm-conf";
 
 pub(crate) fn compose(args: &PolicyArgs, conf: Option<&SlurmConf>) -> Result<Policy, Failure> {
     let (policy, notes) = changed(base(args, conf)?, &args.changes)?;
@@ -79,19 +76,4 @@ fn base(args: &PolicyArgs, conf: Option<&SlurmConf>) -> Result<Policy, Failure> 
         }
         (None, None) => Ok(Policy::named("fcfs")?),
     }
-}
-
-/// The policy that a `slurm.conf` describes, and what of it is not modelled.
-pub(crate) fn of_conf(conf: &SlurmConf) -> Result<(Policy, Vec<String>), Failure> {
-    let mut settings = SlurmSettings::default();
-    let mut notes = Vec::new();
-    for Setting { key, value, at } in &conf.settings {
-        let refused = |source| Failure::SlurmSetting { at: at.clone(), source };
-        for note in settings.set(key, value).map_err(refused)? {
-            notes.push(format!("{at}: {note}."));
-        }
-    }
-    let refused = |source| Failure::SlurmConfPolicy { file: conf.name.to_string(), source };
-    let policy = settings.policy().map_err(refused)?;
-    Ok((Policy { name: OF_CONF.into(), ..policy }, notes))
 }

@@ -1,17 +1,17 @@
 //! From the command line to what a replay needs: the workload, the machines, the site, the policy.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, FleetSpec, Job, Qos, Site};
-use switchyard_scheduler::{Order, Policy, PreemptBy};
+use switchyard_experiment::site_files::{Fitted, fit, give_rights};
+use switchyard_model::{Fleet, FleetSpec, Site};
+use switchyard_scheduler::Policy;
 use switchyard_workload::{SlurmConf, Workload};
 
 use crate::args_input::{InputArgs, MachineArgs};
 use crate::args_policy::PolicyArgs;
 use crate::failure::Failure;
 use crate::fleet::{self, described};
-use crate::show::{Once, list};
+use crate::show::Once;
 use crate::{conf, load, policy, site};
 
 /// What is replayed.
@@ -34,15 +34,14 @@ pub(crate) fn prepare(
     let workload = machine_options.load(input)?;
     let (_, fleet) = machine_options.fleet(&workload, &mut said)?;
     let mut site = site::of(machine, machine_options.conf(), &fleet, &mut said)?;
-    let form = input.form();
-    let (workload, notes) = form.give(workload, &fleet, &site)?;
+    let Fitted { workload, policy, notes } =
+        fit(workload, &input.form(), machine_options.conf(), &fleet, &site, policy)?;
     notes.into_iter().for_each(|note| said.say(note));
     if changes.changes.preempt.is_some()
         && let Some(note) = give_rights(&mut site, &workload.jobs, &policy)
     {
         said.say(note);
     }
-    qos_note(&site, &workload.jobs, &policy).into_iter().for_each(|note| said.say(note));
     Ok(Setting { workload, fleet: Arc::new(fleet), site: Arc::new(site), policy })
 }
 
@@ -116,52 +115,4 @@ impl MachineOptions {
         said.say(format!("The fleet is derived from the workload: {}.", described(&fleet)));
         Ok((spec, fleet))
     }
-}
-
-/// Qualities of service for a site that lists none: each may preempt those of lower priority. Tells what came of it.
-pub(crate) fn give_rights(site: &mut Site, jobs: &[Job], policy: &Policy) -> Option<String> {
-    let by_qos = policy.preempt.as_ref().is_some_and(|rules| rules.by == PreemptBy::Qos);
-    if !by_qos || !site.qos.is_empty() {
-        return None;
-    }
-    let named = |job: &Job| Some((job.spec.terms.qos.clone()?, u32::from(job.spec.qos.0)));
-    let ladder: BTreeMap<Arc<str>, u32> = jobs.iter().filter_map(named).collect();
-    let below = |priority: u32| {
-        let lower = ladder.iter().filter(move |(_, other)| **other < priority);
-        lower.map(|(name, _)| Arc::clone(name)).collect::<Vec<_>>()
-    };
-    let rung = |(name, &priority): (&Arc<str>, &u32)| Qos {
-        name: Arc::clone(name),
-        priority,
-        preempt: below(priority),
-        ..Qos::default()
-    };
-    site.qos = ladder.iter().map(rung).collect();
-    Some(match site.qos.len() {
-        0 | 1 => "No job may preempt another: they don't have different qualities of service.".to_owned(),
-        count => {
-            format!("The jobs have {count} qualities of service; each may preempt those of lower priority.")
-        }
-    })
-}
-
-/// What to say where priorities look at qualities of service, and nobody knows how high these are.
-pub(crate) fn qos_note(site: &Site, jobs: &[Job], policy: &Policy) -> Option<String> {
-    if !weighs_qos(policy) || jobs.iter().any(|job| job.spec.qos.0 > 0) {
-        return None;
-    }
-    let named: BTreeSet<&Arc<str>> = jobs.iter().filter_map(|job| job.spec.terms.qos.as_ref()).collect();
-    let is_unknown = |name: &&&Arc<str>| !site.qos.iter().any(|qos| qos.name == ***name);
-    let unknown: Vec<&&Arc<str>> = named.iter().filter(is_unknown).collect();
-    (named.len() > 1 && !unknown.is_empty()).then(|| {
-        format!(
-            "PriorityWeightQOS: the priorities of these qualities of service are unknown and count as 0: {}; give them with --site.",
-            list(unknown.iter())
-        )
-    })
-}
-
-/// Whether its priorities look at qualities of service.
-pub(crate) fn weighs_qos(policy: &Policy) -> bool {
-    matches!(&policy.order, Order::Multifactor(rules) if rules.weights.qos > 0)
 }

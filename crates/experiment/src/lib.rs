@@ -12,6 +12,7 @@ pub mod form;
 pub mod html;
 pub mod replicate;
 pub mod report;
+pub mod site_files;
 pub mod text;
 pub mod trial;
 pub mod waits;

@@ -3,13 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
+use switchyard_experiment::site_files::weighs_qos;
+
 use crate::args_experiment::SweepArgs;
 use crate::args_input::MachineArgs;
 use crate::exit::Exit;
 use crate::experiment::trial::Wanted;
 use crate::experiment::{Experiment, pool};
 use crate::failure::Failure;
-use crate::setting::{MachineOptions, weighs_qos};
+use crate::setting::MachineOptions;
 use crate::show::progress::Runs;
 use crate::show::{self, Once};
 use crate::sweep::plan::Plan;

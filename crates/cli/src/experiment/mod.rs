@@ -12,6 +12,7 @@ use std::sync::Arc;
 
 use switchyard_experiment::form::Form;
 use switchyard_experiment::replicate::Replicate;
+use switchyard_experiment::site_files::{give_rights, qos_note, weighs_qos};
 use switchyard_model::{Fleet, FleetSpec, Job, Site};
 use switchyard_scheduler::metrics::SizeOf;
 use switchyard_scheduler::{Policy, SlowdownRule};
@@ -21,7 +22,7 @@ use crate::args::SlowdownArgs;
 use crate::args_experiment::ReplicateArgs;
 use crate::args_input::{InputArgs, MachineArgs};
 use crate::failure::Failure;
-use crate::setting::{MachineOptions, give_rights, qos_note, weighs_qos};
+use crate::setting::MachineOptions;
 use crate::show::Once;
 use crate::site;
 

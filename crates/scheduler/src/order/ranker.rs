@@ -231,7 +231,8 @@ impl Ranker {
 }
 
 impl Order {
-    fn multifactor(&self) -> Option<&Multifactor> {
+    /// The rules of its priorities, if it has any.
+    pub fn multifactor(&self) -> Option<&Multifactor> {
         match self {
             Order::Multifactor(rules) => Some(rules),
             _ => None,

@@ -1,4 +1,4 @@
-//! Finds what can't be meant in a `--site` file: names given twice or nowhere, nodes that the fleet doesn't have, time that runs
+//! Finds what can't be meant in a site file: names given twice or nowhere, nodes that the fleet doesn't have, time that runs
 //! backwards.
 
 use std::fmt;
@@ -10,7 +10,7 @@ use thiserror::Error;
 /// Where in the file, and what is wrong there.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{place}: {fault}")]
-pub(crate) struct SiteProblem {
+pub(super) struct SiteProblem {
     place: Place,
     fault: Fault,
 }
@@ -56,7 +56,7 @@ enum Fault {
 }
 
 /// The first problem of the file, in its own order.
-pub(crate) fn check(site: &Site, fleet: &Fleet) -> Result<(), SiteProblem> {
+pub(super) fn check(site: &Site, fleet: &Fleet) -> Result<(), SiteProblem> {
     partitions(&site.partitions, fleet)?;
     let names: Vec<&str> = site.qos.iter().map(|qos| &*qos.name).collect();
     unique("qos", &names)?;
@@ -71,7 +71,7 @@ pub(crate) fn check(site: &Site, fleet: &Fleet) -> Result<(), SiteProblem> {
     unique("reservations", &names)?;
     for (index, kept) in site.reservations.iter().enumerate() {
         let fault = if kept.end <= kept.start {
-            let (start_s, end_s) = (crate::show::seconds(kept.start), crate::show::seconds(kept.end));
+            let (start_s, end_s) = (crate::text::seconds(kept.start), crate::text::seconds(kept.end));
             Some(Fault::Backwards { start_s, end_s })
         } else {
             nodes(&kept.nodes, fleet)

@@ -1,0 +1,27 @@
+//! Why the files of a cluster can't be used.
+
+use std::fmt::Display;
+
+use switchyard_workload::slurm_conf::SlurmConfError;
+use thiserror::Error;
+
+/// The first fault, with its file and line.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[error("{message}")]
+pub struct SiteError {
+    pub(super) message: String,
+    /// All included files that are not among those given. Adding them removes this error.
+    pub missing: Vec<String>,
+}
+
+impl SiteError {
+    pub(super) fn new(place: &dyn Display, problem: &dyn Display) -> SiteError {
+        SiteError { message: format!("{place}: {problem}"), missing: Vec::new() }
+    }
+}
+
+impl From<SlurmConfError> for SiteError {
+    fn from(error: SlurmConfError) -> SiteError {
+        SiteError { message: error.to_string(), missing: Vec::new() }
+    }
+}

@@ -1,0 +1,81 @@
+//! Fits a workload, a site and a policy to each other before they run.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use switchyard_model::{Fleet, Job, Qos, Site};
+use switchyard_scheduler::{Order, Policy, PreemptBy};
+use switchyard_workload::{SlurmConf, TransformError, Workload};
+
+use crate::form::Form;
+
+/// What is run.
+#[derive(Clone, Debug)]
+pub struct Fitted {
+    pub workload: Workload,
+    pub policy: Policy,
+    /// What was changed or is unknown; a sentence each.
+    pub notes: Vec<String>,
+}
+
+/// The jobs as this cluster takes them, in the given form, and the policy on their calendar.
+pub fn fit(
+    workload: Workload,
+    form: &Form,
+    _conf: Option<&SlurmConf>,
+    fleet: &Fleet,
+    site: &Site,
+    policy: Policy,
+) -> Result<Fitted, TransformError> {
+    let (workload, mut notes) = form.give(workload, fleet, site)?;
+    notes.extend(qos_note(site, &workload.jobs, &policy));
+    Ok(Fitted { workload, policy, notes })
+}
+
+/// Qualities of service for a site that lists none: each may preempt those of lower priority. Tells what came of it.
+pub fn give_rights(site: &mut Site, jobs: &[Job], policy: &Policy) -> Option<String> {
+    let by_qos = policy.preempt.as_ref().is_some_and(|rules| rules.by == PreemptBy::Qos);
+    if !by_qos || !site.qos.is_empty() {
+        return None;
+    }
+    let named = |job: &Job| Some((job.spec.terms.qos.clone()?, u32::from(job.spec.qos.0)));
+    let ladder: BTreeMap<Arc<str>, u32> = jobs.iter().filter_map(named).collect();
+    let below = |priority: u32| {
+        let lower = ladder.iter().filter(move |(_, other)| **other < priority);
+        lower.map(|(name, _)| Arc::clone(name)).collect::<Vec<_>>()
+    };
+    let rung = |(name, &priority): (&Arc<str>, &u32)| Qos {
+        name: Arc::clone(name),
+        priority,
+        preempt: below(priority),
+        ..Qos::default()
+    };
+    site.qos = ladder.iter().map(rung).collect();
+    Some(match site.qos.len() {
+        0 | 1 => "No job may preempt another: they don't have different qualities of service.".to_owned(),
+        count => {
+            format!("The jobs have {count} qualities of service; each may preempt those of lower priority.")
+        }
+    })
+}
+
+/// What to say where priorities look at qualities of service, and nobody knows how high these are.
+pub fn qos_note(site: &Site, jobs: &[Job], policy: &Policy) -> Option<String> {
+    if !weighs_qos(policy) || jobs.iter().any(|job| job.spec.qos.0 > 0) {
+        return None;
+    }
+    let named: BTreeSet<&Arc<str>> = jobs.iter().filter_map(|job| job.spec.terms.qos.as_ref()).collect();
+    let is_unknown = |name: &&&Arc<str>| !site.qos.iter().any(|qos| qos.name == ***name);
+    let unknown: Vec<&str> = named.iter().filter(is_unknown).map(|name| &***name).collect();
+    (named.len() > 1 && !unknown.is_empty()).then(|| {
+        format!(
+            "PriorityWeightQOS: the priorities of these qualities of service are unknown and count as 0: {}; give them with --site.",
+            unknown.join(", ")
+        )
+    })
+}
+
+/// Whether its priorities look at qualities of service.
+pub fn weighs_qos(policy: &Policy) -> bool {
+    matches!(&policy.order, Order::Multifactor(rules) if rules.weights.qos > 0)
+}

@@ -1,0 +1,218 @@
+//! Tells which file is which in a set that somebody picked. A browser may give their names without folders.
+
+use switchyard_workload::{FileKind, kind_of};
+
+use super::folder::{Beside, Folder, matches, read_conf, split};
+use super::{SiteError, SiteFiles};
+
+/// Slurm's other files, which look like a `slurm.conf`.
+const OTHERS: &str =
+    "acct_gather burst_buffer cgroup helpers job_container knl mpi oci plugstack slurmdbd slurmrestd";
+const SITE_MEMBERS: [&str; 5] = ["partitions", "qos", "associations", "licences", "reservations"];
+
+/// What a file is used for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    Main,
+    Included,
+    Gres,
+    Topology,
+    Site,
+    /// A note says why.
+    Unused,
+}
+
+impl Role {
+    /// The words for it beside the file's name.
+    pub const fn words(self) -> &'static str {
+        match self {
+            Role::Main => "the slurm.conf",
+            Role::Included => "included",
+            Role::Gres => "the GPUs of the nodes",
+            Role::Topology => "the switches",
+            Role::Site => "the site",
+            Role::Unused => "not used",
+        }
+    }
+}
+
+/// Whether a file that begins like this belongs to [`SiteFiles::read`].
+pub fn is_site_file(name: &str, head: &str) -> bool {
+    possible_role(name, head).is_some()
+}
+
+/// What a file can be, seen alone.
+fn possible_role(path: &str, text: &str) -> Option<Role> {
+    if let Some(members) = text.trim_start().strip_prefix('{') {
+        // Slurm's own JSON has members of the same names, and `meta`.
+        let first = members.split('"').nth(1)?;
+        return (SITE_MEMBERS.contains(&first) && !text.contains("\"meta\":")).then_some(Role::Site);
+    }
+    let stem = split(path).1.strip_suffix(".conf");
+    Some(match (stem, kind_of(path, text.as_bytes())) {
+        (Some("slurm"), _) => Role::Main,
+        (Some(stem), _) if OTHERS.split(' ').any(|other| other == stem) => Role::Unused,
+        (Some("gres"), _) | (_, Ok(FileKind::GresConf)) => Role::Gres,
+        (Some("topology"), _) | (_, Ok(FileKind::TopologyConf)) => Role::Topology,
+        (Some(_), _) | (_, Ok(FileKind::SlurmConf)) => Role::Main,
+        _ => return None,
+    })
+}
+
+struct File<'a> {
+    path: &'a str,
+    name: &'a str,
+    text: &'a str,
+    can_be: Role,
+    role: Role,
+    /// The path by which it was opened. It can't stand for another of the same name as well.
+    opened_as: Option<String>,
+}
+
+impl File<'_> {
+    /// The rest of each line that begins with this word.
+    fn after(&self, word: &'static str) -> impl Iterator<Item = &str> {
+        let parts = self.text.lines().filter_map(|line| line.trim_start().split_at_checked(word.len()));
+        parts.filter(|(first, _)| first.eq_ignore_ascii_case(word)).map(|(_, rest)| rest)
+    }
+
+    fn has(&self, word: &'static str) -> bool {
+        self.after(word).next().is_some()
+    }
+
+    /// How many of the last parts of its path are those of `path`.
+    fn likeness(&self, path: &str) -> usize {
+        self.path.rsplit(['/', '\\']).zip(path.rsplit('/')).take_while(|(own, other)| own == other).count()
+    }
+}
+
+struct Picked<'a> {
+    files: Vec<File<'a>>,
+    /// The names and patterns that stand after `Include` in any of them, without folders.
+    included: Vec<String>,
+    /// The folder of the main file.
+    home: &'a str,
+    /// The role of the file whose includes are being read.
+    reading: Role,
+    /// If set, a file that is not there is listed here and reads as empty.
+    missing: Option<Vec<String>>,
+}
+
+impl<'a> Picked<'a> {
+    fn new(files: &[(&'a str, &'a str)]) -> Picked<'a> {
+        let file = |&(path, text): &(&'a str, &'a str)| {
+            let can_be = possible_role(path, text).unwrap_or(Role::Included);
+            File { path, name: split(path).1, text, can_be, role: Role::Unused, opened_as: None }
+        };
+        let files: Vec<File<'_>> = files.iter().map(file).collect();
+        let paths =
+            files.iter().flat_map(|file| file.after("include")).filter_map(|rest| rest.split('#').next());
+        let included = paths.map(|path| split(path.trim().trim_matches('"')).1.replace("%c", "*")).collect();
+        Picked { files, included, home: "", reading: Role::Main, missing: None }
+    }
+
+    fn read(&mut self) -> Result<SiteFiles, SiteError> {
+        let mut read = SiteFiles::default();
+        let included = &self.included;
+        let main = self.files.iter_mut().filter(|file| file.can_be == Role::Main).max_by_key(|file| {
+            [
+                file.name == "slurm.conf",
+                !included.iter().any(|name| name == file.name),
+                !included.iter().any(|pattern| matches(pattern, file.name)),
+                file.has("include"),
+                file.has("clustername") || file.has("slurmctldhost"),
+                file.has("nodename"),
+            ]
+        });
+        if let Some(main) = main {
+            (main.role, main.opened_as) = (Role::Main, Some(main.name.to_owned()));
+            let (name, text) = (main.name, main.text);
+            self.home = split(main.path).0;
+            read.conf = Some(read_conf(name, text, self, Beside::default())?);
+        }
+        if let Some(file) = self.files.iter_mut().rfind(|file| file.can_be == Role::Site) {
+            file.role = Role::Site;
+            let site =
+                serde_json::from_str(file.text).map_err(|source| SiteError::new(&file.path, &source))?;
+            read.own = Some((file.path.to_owned(), site));
+        }
+        read.roles = self.files.iter().map(|file| (file.path.to_owned(), file.role)).collect();
+        read.notes = self.files.iter().filter_map(|file| self.unused_note(file)).collect();
+        Ok(read)
+    }
+
+    fn unused_note(&self, file: &File<'_>) -> Option<String> {
+        let holder = |role| self.files.iter().find(|other| other.role == role).map(|other| other.path);
+        let why = match (file.can_be, holder(file.can_be), holder(Role::Main)) {
+            _ if file.role != Role::Unused => return None,
+            (Role::Unused, ..) => "this file of Slurm's is not read here".to_owned(),
+            (Role::Main | Role::Included, _, Some(main)) => format!("{main} does not include it"),
+            (_, Some(other), _) => format!("{other} is read in its place"),
+            (_, None, None) => "add the slurm.conf that it belongs to".to_owned(),
+            // The notes of the slurm.conf say why it reads no topology.
+            (_, None, Some(_)) => return None,
+        };
+        Some(format!("{} is not used: {why}.", file.path))
+    }
+}
+
+impl Folder for Picked<'_> {
+    fn open(&mut self, path: &str) -> Result<String, String> {
+        let whole = format!("{}{path}", self.home);
+        let fits = |file: &&mut File<'_>| {
+            file.name == split(path).1 && file.opened_as.as_ref().is_none_or(|known| known == path)
+        };
+        let found =
+            self.files.iter_mut().filter(fits).max_by_key(|file| (file.path == whole, file.likeness(&whole)));
+        let Some(file) = found else {
+            let missing = self.missing.as_mut().ok_or("it is not among the files; add it")?;
+            missing.push(path.to_owned());
+            return Ok(String::new());
+        };
+        if matches!(file.can_be, Role::Gres | Role::Topology) && file.can_be != self.reading {
+            (file.role, self.reading) = (file.can_be, file.can_be);
+        } else if file.role == Role::Unused {
+            file.role = Role::Included;
+        }
+        file.opened_as = Some(path.to_owned());
+        Ok(file.text.to_owned())
+    }
+
+    fn list(&mut self, folder: &str, pattern: &str) -> Vec<String> {
+        // Without folders, `*.conf` would also take the gres.conf, and files that have an `Include` line of their own.
+        let fits = |file: &&File<'_>| {
+            file.role == Role::Unused
+                && [self.reading, Role::Included].contains(&file.can_be)
+                && matches(pattern, file.name)
+                && !self.included.iter().any(|name| name == file.name)
+        };
+        let likeness = |file: &File<'_>| file.likeness(&format!("{}{folder}{}", self.home, file.name));
+        let best = self.files.iter().filter(fits).map(likeness).max();
+        let found = self.files.iter().filter(fits).filter(|file| Some(likeness(file)) == best);
+        found.map(|file| file.name.to_owned()).collect()
+    }
+
+    fn beside(&mut self, name: &str) -> Option<String> {
+        let role = if name == "gres.conf" { Role::Gres } else { Role::Topology };
+        let is_yaml = |name: &str| matches!(name.rsplit('.').next(), Some("yaml" | "yml"));
+        let fits = |file: &&File<'_>| {
+            file.can_be == role && file.role == Role::Unused && is_yaml(file.name) == is_yaml(name)
+        };
+        let found = self.files.iter().filter(fits).max_by_key(|file| file.name == name);
+        found.map(|file| file.name.to_owned())
+    }
+}
+
+/// The configuration, the site, the roles, and a note for each file that is not used.
+pub(super) fn read(files: &[(&str, &str)]) -> Result<SiteFiles, SiteError> {
+    Picked::new(files).read().map_err(|mut error| {
+        // A second reading names all that are missing, so that nobody has to add them one by one.
+        let mut again = Picked { missing: Some(Vec::new()), ..Picked::new(files) };
+        drop(again.read());
+        error.missing = again.missing.unwrap_or_default();
+        if let Some(more) = error.missing.get(1..).filter(|more| !more.is_empty()) {
+            error.message = format!("{}, and also {}", error.message, more.join(", "));
+        }
+        error
+    })
+}
