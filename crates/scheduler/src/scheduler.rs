@@ -78,6 +78,11 @@ impl Scheduler {
         copy.plan(&cluster, now)
     }
 
+    /// From now on like one [without forecasts](Self::without_forecasts).
+    pub(crate) const fn give_reasons(&mut self) {
+        (self.explains, self.forecasts) = (true, false);
+    }
+
     /// From now on without reasons.
     pub(crate) const fn explain_no_more(&mut self) {
         self.explains = false;

@@ -58,6 +58,11 @@ impl Accounting {
         cluster_state.accounting().len().saturating_sub(self.records.len())
     }
 
+    /// The database holds what happened before the run began.
+    pub(crate) fn restore(&mut self, past: &ClusterState) {
+        self.records.clone_from(past.accounting());
+    }
+
     /// Whether a write is under way.
     pub(crate) const fn is_writing(&self) -> bool {
         self.writing.is_some()

@@ -159,6 +159,16 @@ pub enum Command {
         #[serde(with = "scenario_syntax::duration")]
         limit: SimDuration,
     },
+    /// The operator drains a node and notes why (`scontrol update ... reason=...`), or changes the note. [`Order::Resume`] undoes it.
+    Drain {
+        #[serde(with = "scenario_syntax::node")]
+        node: NodeId,
+        /// One line of at most 1,000 characters.
+        reason: Arc<str>,
+        /// Its jobs go back to the queue at once (`state=down`).
+        #[serde(default)]
+        down: bool,
+    },
 }
 
 impl Command {
@@ -174,6 +184,7 @@ impl Command {
             | Command::BreakDisk { replica: id, .. } => vec![Endpoint::Replica(*id)],
             Command::CrashNode(id)
             | Command::RestartNode(id)
+            | Command::Drain { node: id, .. }
             | Command::BreakGpu { node: id, .. }
             | Command::ResetGpu { node: id, .. } => vec![Endpoint::Node(*id)],
             Command::Partition(side) | Command::Mute(side) | Command::HealSide(side) => {
@@ -383,6 +394,9 @@ pub enum CommandError {
     /// No such limit model, or a job that this fleet can't run.
     #[error("{}", sentence(.0))]
     Workload(String),
+    /// A note on a node that no listing could show.
+    #[error("A reason is one line of at most 1,000 characters, without control characters.")]
+    Reason,
 }
 
 /// Half a sentence, made whole.

@@ -9,6 +9,7 @@ use crate::accounting::Accounting;
 use crate::check::InvariantChecker;
 use crate::cluster_state::{Applied, ClusterState, Entry, Roster};
 use crate::endpoint::Endpoint;
+use crate::environment::Environment;
 use crate::event::Event;
 use crate::event_queue::EventQueue;
 use crate::hosts::Clocks;
@@ -66,6 +67,9 @@ pub(crate) struct SimContext {
     pub(crate) began: SimTime,
     /// The cluster state before the first entry of the log.
     pub(crate) initial_state: Arc<ClusterState>,
+    pub(crate) environment: Environment,
+    /// The cluster is being switched on, which takes no time.
+    pub(crate) boots_instantly: bool,
     pub(crate) timing: Arc<Timing>,
     pub(crate) fleet: Arc<Fleet>,
     pub(crate) policies: Arc<Policies>,
@@ -118,6 +122,8 @@ impl SimContext {
             now: SimTime::ZERO,
             began: SimTime::ZERO,
             initial_state: Arc::new(recorder.cluster_state().clone()),
+            environment: Environment::default(),
+            boots_instantly: false,
             timing: Arc::new(timing),
             fleet,
             policies: Arc::new(policies),
@@ -145,6 +151,11 @@ impl SimContext {
     /// A leader's scheduler is due at `at`, after everything else that happens then.
     pub(crate) fn pass_at(&mut self, at: SimTime, replica: ReplicaId, epoch: u32) {
         self.queue.push_last(at, ScheduledEvent::Pass { replica, epoch });
+    }
+
+    /// Whether decisions take no time now. With a rule broken they do take time: the same one could be made for ever.
+    pub(crate) fn is_instant(&self) -> bool {
+        self.environment.is_instant() && self.broken == Broken::default()
     }
 
     /// The checker hears of a tick of a replica's clock.
@@ -178,7 +189,8 @@ impl SimContext {
 
     /// Puts a message on the network. It may be lost at once, or later if a cut comes before it arrives.
     pub(crate) fn send(&mut self, from: Endpoint, to: Endpoint, wire: Wire) {
-        let sent = self.net.send(from, to, wire, self.now);
+        let at_once = self.is_instant() && (self.boots_instantly || wire.carries_schedule());
+        let sent = self.net.send(from, to, wire, self.now, at_once);
         if let Some(in_flight) = sent.lost {
             self.lose(&in_flight);
             return;

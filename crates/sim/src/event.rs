@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{GpuFaults, GpuSet, JobId, NodeId, Outcome, ReplicaId, SimTime};
 use switchyard_raft::Term;
 
-use crate::cluster_state::{Cause, Order};
+use crate::cluster_state::{Cause, Order, Preempted};
 use crate::command::Command;
 use crate::disk::{Damage, WriteError};
 
@@ -108,6 +108,8 @@ pub enum Event {
     },
     /// The user who submitted this job was told of an I/O error; it isn't in the cluster state.
     SubmissionRefused(JobId),
+    /// A running job has to make room for another.
+    JobPreempted { job: JobId, attempt: u32, terms: Preempted },
 }
 
 impl Event {

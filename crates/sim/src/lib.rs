@@ -17,6 +17,7 @@ mod deprecated;
 mod disk;
 mod draws;
 mod endpoint;
+mod environment;
 mod event;
 mod event_queue;
 mod expect;
@@ -41,8 +42,8 @@ pub use check::{Invariant, Violation};
 pub use client::{Login, ReadConsistency};
 pub use cluster_state::{
     AccountingRecord, Applied, Cause, Change, ClusterState, Entry, Evidence, HostAssignment, JobRecord,
-    JobState, Jobs, NodeRecord, NodeState, Op, Order, OrderError, Reply, Request, Roster, Stop, peer_id,
-    replica_of,
+    JobState, Jobs, NodeReason, NodeRecord, NodeState, Op, Order, OrderError, Preempted, Reply, Request,
+    Roster, Stop, peer_id, replica_of,
 };
 pub use command::{Command, CommandError, Intervention};
 pub use context::Loss;
@@ -51,6 +52,7 @@ pub use deprecated::*;
 pub use disk::{Damage, Disk, DiskFault, DiskRule, WriteError};
 pub use draws::{Split, swizzle};
 pub use endpoint::Endpoint;
+pub use environment::Environment;
 pub use event::{Event, Record};
 pub use expect::{Expectation, Expected, Unmet};
 pub use history::{Branch, ForkPoint, History};

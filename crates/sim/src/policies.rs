@@ -38,9 +38,9 @@ pub enum PolicyProblem {
         /// What is wrong with them.
         problem: String,
     },
-    /// Running jobs would have to make room.
+    /// Running jobs would have to make room, and no site says for whom.
     #[error(
-        "the policy \"{name}\" lets jobs push others out (preempt), and the agents here can't do that; use replay, or leave preempt out"
+        "the policy \"{name}\" lets jobs push others out (preempt), which takes a site's partitions or qualities of service, and this run has none; use replay with a site, or leave preempt out"
     )]
     Preempts { name: Arc<str> },
 }
@@ -60,6 +60,15 @@ impl Policies {
     /// # Errors
     /// When there is none of that name, or one of them can't be had.
     pub fn new(own: &[Policy], first: &Arc<str>) -> Result<Policies, PolicyProblem> {
+        let policies = Policies::at_site(own, first)?;
+        match own.iter().find(|policy| policy.preempt.is_some()) {
+            Some(policy) => Err(PolicyProblem::Preempts { name: Arc::clone(&policy.name) }),
+            None => Ok(policies),
+        }
+    }
+
+    /// The same where policies may preempt.
+    pub(crate) fn at_site(own: &[Policy], first: &Arc<str>) -> Result<Policies, PolicyProblem> {
         let mut known: Vec<Policy> = Vec::new();
         for policy in own {
             let name = || Arc::clone(&policy.name);
@@ -104,7 +113,9 @@ impl Policies {
     /// How the scheduler is set once `op` is carried out; as it was, if that is about something else.
     pub(crate) fn after(&self, setting: &Setting, op: &Op) -> Result<Setting, PolicyProblem> {
         Ok(match op {
-            Op::Submit(_) | Op::Order { .. } | Op::Unsaved(_) | Op::SetLimits(_) => setting.clone(),
+            Op::Submit(_) | Op::Order { .. } | Op::Drain { .. } | Op::Unsaved(_) | Op::SetLimits(_) => {
+                setting.clone()
+            }
             Op::SetBackfill(on) => Setting { policy: Arc::clone(&setting.policy), backfill: *on },
             Op::SetPolicy(name) => {
                 Setting { policy: Arc::clone(name), backfill: self.get(name)?.has_backfill() }
@@ -127,9 +138,6 @@ fn usable(own: &[Policy], name: &Arc<str>) -> Result<Policy, PolicyProblem> {
         let known = names(own).collect::<Vec<_>>().join(", ");
         return Err(PolicyProblem::Unknown { name: Arc::clone(name), known });
     };
-    if policy.preempt.is_some() {
-        return Err(PolicyProblem::Preempts { name: Arc::clone(name) });
-    }
     let parameters = policy.check();
     parameters
         .map_err(|error| PolicyProblem::Parameters { name: Arc::clone(name), problem: error.to_string() })?;

@@ -3,11 +3,13 @@
 use std::sync::Arc;
 
 use imbl::{OrdMap, Vector};
-use switchyard_model::{Fleet, GpuFaults, JobId, Outcome, SimDuration, SimTime};
+use switchyard_model::{Fleet, GpuFaults, JobId, NodeId, Outcome, SimDuration, SimTime};
 use switchyard_raft::{Membership, PeerId};
 
 use crate::attempts::{Attempts, PendingQueue};
-use crate::cluster_state::{Applied, ClusterState, Entry, JobState, NodeState, Op, Order, replica_of};
+use crate::cluster_state::{
+    Applied, ClusterState, Entry, JobState, NodeReason, NodeState, Op, Order, replica_of,
+};
 use crate::event::{Event, Record};
 use crate::policies::Policies;
 use crate::sabotage::Broken;
@@ -193,6 +195,7 @@ impl Recorder {
                     Some(Event::JobFinished { job: *job, outcome: Outcome::Cancelled })
                 }
                 Op::Order { order, .. } => Some(Event::Ordered(*order)),
+                Op::Drain { node, .. } => Some(Event::Ordered(Order::Drain(*node))),
                 Op::Unsaved(_) | Op::SetLimits(_) => None,
             },
             Entry::Start { job, attempt, at, backfilled, .. } => {
@@ -223,6 +226,7 @@ impl Recorder {
                 self.counts.requeued += 1;
                 Some(Event::JobRequeued { job: *job, attempt: *attempt, cause: *cause })
             }
+            &Entry::Preempt { job, attempt, terms } => Some(Event::JobPreempted { job, attempt, terms }),
             Entry::Node { node, state, .. } => match state {
                 NodeState::Joining => None,
                 NodeState::Up => Some(Event::NodeUp(*node)),
@@ -235,6 +239,11 @@ impl Recorder {
                 Some(Event::GpusChanged { node: *node, broke, mended: gpus.all().minus(faults.all()) })
             }
         }
+    }
+
+    /// A node was out of service before the log began.
+    pub(crate) fn note_reason(&mut self, node: NodeId, reason: NodeReason) {
+        self.cluster_state.note_reason(node, reason);
     }
 
     fn has_ended(&self, job: JobId) -> bool {

@@ -12,6 +12,7 @@ use thiserror::Error;
 
 use crate::check::Invariant;
 use crate::command::{CommandError, Intervention};
+use crate::environment::Environment;
 use crate::expect::{Expectation, Expected};
 use crate::policies::{Policies, PolicyProblem};
 use crate::sabotage::Sabotage;
@@ -300,7 +301,7 @@ impl Scenario {
     }
 
     /// Its policies, after everything else was found sensible.
-    pub(crate) fn check(&self) -> Result<Policies, ScenarioError> {
+    pub(crate) fn check(&self, environment: &Environment) -> Result<Policies, ScenarioError> {
         if !matches!(self.replicas, 1 | 3 | 5 | 7) {
             return Err(ScenarioError::Replicas { found: self.replicas });
         }
@@ -317,6 +318,7 @@ impl Scenario {
         if self.expect.iter().any(|one| matches!(one.that, Expected::Leads(replica) if replica.0 >= hosts)) {
             return Err(ScenarioError::Timing("a replica is expected to lead that this control plane lacks"));
         }
-        Ok(Policies::new(&self.policies, &self.policy)?)
+        let policies = if environment.is_plain() { Policies::new } else { Policies::at_site };
+        Ok(policies(&self.policies, &self.policy)?)
     }
 }

@@ -52,6 +52,8 @@ pub(crate) struct LaunchOrder {
     pub incarnation: u32,
     pub share: NodeShare,
     pub limit: SimDuration,
+    /// Work that checkpoints have saved. It counts towards runtime and limit.
+    pub kept: SimDuration,
     /// Of the cluster state that has this limit: orders overtake each other.
     pub revision: u64,
 }
@@ -141,6 +143,20 @@ pub enum MessageKind {
 }
 
 impl Wire {
+    /// Whether a start waits for it when nothing fails. Refusals are not among these: without latency they could go back and forth
+    /// for ever.
+    pub(crate) const fn carries_schedule(&self) -> bool {
+        use switchyard_raft::{AppendOutcome, Body};
+        match self {
+            Wire::Raft(message) => matches!(
+                message.body,
+                Body::Append { .. } | Body::AppendReply { outcome: AppendOutcome::Accepted { .. }, .. }
+            ),
+            Wire::Request(_) | Wire::Reply { .. } | Wire::Launch(_) | Wire::Ended { .. } => true,
+            _ => false,
+        }
+    }
+
     pub(crate) fn kind(&self) -> MessageKind {
         use switchyard_raft::Body;
         match self {

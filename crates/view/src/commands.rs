@@ -132,6 +132,8 @@ pub(crate) fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
         }),
         Command::Submit { nodes, limit, .. } => row(Mark::Job, None, "Submit a job",
             format!("You submitted a job: {} for up to {limit}.", counted((*nodes).into(), "node"))),
+        Command::Drain { node, reason, down } => row(Switch, Some(Node(*node)), "Drain",
+            format!("You asked to {} {} ({reason}).", if *down { "take down" } else { "drain" }, node_name(fleet, *node))),
         Command::Order(order) => {
             let OrderRow { target, label, asked, .. } = describe_order(fleet, *order);
             row(Switch, Some(target), label, format!("You asked to {asked}."))

@@ -20,7 +20,7 @@ pub(crate) fn told(fleet: &Fleet, entry: &switchyard_raft::Entry) -> String {
             Op::Submit(spec) => format!("Job {} is accepted.", spec.id),
             Op::SetBackfill(on) => format!("Backfill is switched {}.", if on { "on" } else { "off" }),
             Op::SetPolicy(name) => format!("Jobs are scheduled by {name} from here on."),
-            Op::Order { .. } => "The operator's order about a job or node.".to_owned(),
+            Op::Order { .. } | Op::Drain { .. } => "The operator's order about a job or node.".to_owned(),
             Op::SetLimits(_) => "The waiting jobs get other time limits.".to_owned(),
             Op::Unsaved(_) => "A job was refused: its script could not be saved.".to_owned(),
         },
@@ -39,6 +39,7 @@ pub(crate) fn told(fleet: &Fleet, entry: &switchyard_raft::Entry) -> String {
             };
             format!("Job {job} has ended: {how}.")
         }
+        Some(Entry::Preempt { job, .. }) => format!("Job {job} has to make room for another job."),
         Some(Entry::Requeue { job, .. }) => format!("Job {job} goes back to the queue."),
         Some(Entry::Node { node, state, .. }) => {
             let how = match state {
@@ -75,12 +76,13 @@ pub(crate) fn word(entry: &switchyard_raft::Entry) -> &'static str {
             Op::Submit(_) => "job",
             Op::SetBackfill(_) => "switch",
             Op::SetPolicy(_) => "policy",
-            Op::Order { .. } => "order",
+            Op::Order { .. } | Op::Drain { .. } => "order",
             Op::SetLimits(_) => "limits",
             Op::Unsaved(_) => "refusal",
         },
         Some(Entry::Start { .. }) => "start",
         Some(Entry::Finish { .. }) => "end",
+        Some(Entry::Preempt { .. }) => "preempt",
         Some(Entry::Requeue { .. }) => "requeue",
         Some(Entry::Node { state: NodeState::Up, .. }) => "up",
         Some(Entry::Node { state: NodeState::Suspect, .. }) => "suspect",

@@ -1,8 +1,8 @@
 //! What happened, as plain sentences.
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{GpuFault, Outcome, ReplicaId};
-use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, OvertakenJob, Record, World};
+use switchyard_model::{GpuFault, JobId, NodeId, Outcome, ReplicaId};
+use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, OvertakenJob, Preempted, Record, World};
 
 use crate::commands::{describe_command, describe_order};
 use crate::mark::Mark;
@@ -50,6 +50,7 @@ impl EventFilter {
                 Event::JobAccepted(_)
                     | Event::JobPlaced { .. }
                     | Event::JobFinished { .. }
+                    | Event::JobPreempted { .. }
                     | Event::JobRequeued { .. }
                     | Event::SubmissionRefused(_)
             ),
@@ -135,7 +136,7 @@ pub fn mark(world: &World, event: &Event) -> Mark {
         Event::JobAccepted(_) | Event::JobFinished { .. } => Mark::Job,
         Event::JobPlaced { backfilled: true, .. } => Mark::Backfilled,
         Event::JobPlaced { .. } => Mark::Job,
-        Event::JobRequeued { .. } => Mark::Requeued,
+        Event::JobRequeued { .. } | Event::JobPreempted { .. } => Mark::Requeued,
         Event::NodeFencedItself { .. } => Mark::Fence,
         Event::NodeUp(_) => Mark::Check,
         Event::NodeSuspect(_) => Mark::Suspect,
@@ -179,6 +180,7 @@ fn about(world: &World, event: &Event) -> Option<Thing> {
         Event::JobAccepted(job)
         | Event::JobPlaced { job, .. }
         | Event::JobFinished { job, .. }
+        | Event::JobPreempted { job, .. }
         | Event::JobRequeued { job, .. } => Some(Thing::Job(*job)),
         Event::AccountingSilent | Event::AccountingCaughtUp { .. } => Some(Thing::Accounting),
         Event::SubmissionRefused(_) => Some(Thing::Storage),
@@ -257,6 +259,10 @@ pub fn sentence(world: &World, event: &Event) -> String {
         Event::JobRequeued { job, cause: Cause::Ordered, .. } => {
             format!("Job {job} went back to the queue, as ordered.")
         }
+        Event::JobRequeued { job, cause: Cause::Preempted, .. } => {
+            format!("Job {job} went back to the queue: it was preempted.")
+        }
+        Event::JobPreempted { job, terms, .. } => preempted(*job, terms),
         Event::Ordered(order) => describe_order(fleet, *order).committed,
         Event::NodeFencedItself { node, stopped } => format!(
             "{} got no answer from a leader in time, and stopped {} by itself.",
@@ -268,6 +274,7 @@ pub fn sentence(world: &World, event: &Event) -> String {
             let name = node_name(fleet, *node);
             format!("{name} is silent. It may still run its jobs, so they don't start elsewhere yet.")
         }
+        Event::NodeDown(node) if began_down(world, *node) => format!("{} is down.", node_name(fleet, *node)),
         Event::NodeDown(node) if !lease_rules_were_kept(world) => {
             format!("The leader declared {} down.", node_name(fleet, *node))
         }
@@ -299,6 +306,19 @@ pub fn sentence(world: &World, event: &Event) -> String {
         Event::PolicySet(name) => format!("The scheduling policy is {} from now on.", policy_title(name)),
         Event::BackfillSet(false) => "Backfill is off from now on: jobs start strictly in order.".to_owned(),
     }
+}
+
+fn preempted(job: JobId, terms: &Preempted) -> String {
+    let other = terms.by.map_or("another job".to_owned(), |by| format!("job {by}"));
+    let when =
+        if terms.until > terms.at { format!("by {}", clock(terms.until)) } else { "at once".to_owned() };
+    let then = if terms.requeue_delay.is_some() { "goes back to the queue" } else { "does not run again" };
+    format!("Job {job} has to make room for {other} {when}, and {then}.")
+}
+
+fn began_down(world: &World, node: NodeId) -> bool {
+    let mut unavailable = world.environment().initial.iter().flat_map(|initial| &initial.unavailable);
+    unavailable.any(|out| out.node == node && out.down)
 }
 
 /// Whether a node that the leader declares down has stopped its jobs for sure. A rule that was mended counts as broken: the
@@ -373,7 +393,6 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
     use crate::testing::{job, pass, world};
-    use switchyard_model::NodeId;
 
     fn words(world: &World, filter: EventFilter) -> Vec<String> {
         EventsView::of(world, filter).lines.into_iter().map(|line| line.words).collect()

@@ -61,6 +61,7 @@ const fn kind(event: &Event) -> &'static str {
         Event::JobAccepted(_) => "job_accepted",
         Event::JobPlaced { .. } => "job_started",
         Event::JobFinished { .. } => "job_finished",
+        Event::JobPreempted { .. } => "job_preempted",
         Event::JobRequeued { .. } => "job_requeued",
         Event::NodeFencedItself { .. } => "node_fenced",
         Event::NodeUp(_) => "node_up",

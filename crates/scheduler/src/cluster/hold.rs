@@ -26,7 +26,11 @@ impl Cluster {
         self.put_off(job, begin)
     }
 
-    fn put_off(&mut self, job: JobId, not_before: SimTime) -> Result<(), ClusterError> {
+    /// A job that waits may not start before this moment.
+    ///
+    /// # Errors
+    /// When it isn't pending.
+    pub fn put_off(&mut self, job: JobId, not_before: SimTime) -> Result<(), ClusterError> {
         let Some(&Place::Pending(handle)) = self.places.get(&job) else {
             return Err(ClusterError::NotPending { job });
         };

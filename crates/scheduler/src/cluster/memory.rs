@@ -7,6 +7,11 @@ use switchyard_model::{JobId, JobSpec, Outcome, SimTime};
 use super::{Cluster, ClusterError};
 
 impl Cluster {
+    /// Tells the Unix time at which the clock stood at zero.
+    pub const fn set_unix_start(&mut self, unix_start: Option<u64>) {
+        self.unix_start = unix_start;
+    }
+
     /// A job ended before this cluster was watched. Others may depend on it.
     pub fn remember(&mut self, job: JobId, outcome: Outcome) {
         self.past.ended(job, outcome);

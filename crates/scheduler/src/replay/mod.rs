@@ -5,6 +5,7 @@
 
 mod driver;
 mod forecast;
+mod hand_over;
 mod overrun;
 mod resume;
 mod run;

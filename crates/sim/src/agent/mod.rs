@@ -27,6 +27,8 @@ enum PartState {
         share: NodeShare,
         since: SimTime,
         limit: SimDuration,
+        /// Work that was done before `since`.
+        kept: SimDuration,
         /// Of the order that gave the limit.
         revision: u64,
         /// Its end, if the limit has changed: a timer that was set for an earlier end is void.
@@ -310,14 +312,15 @@ impl Agent {
 
     /// The part runs here from `since` on.
     pub(crate) fn run(&mut self, order: LaunchOrder, since: SimTime, context: &mut SimContext) {
-        let LaunchOrder { part, incarnation, share, limit, revision } = order;
+        let LaunchOrder { part, incarnation, share, limit, kept, revision } = order;
         let Some(truth) = context.truths.get(&part.job) else { return };
-        let length = Oracle::new().runtime(truth).min(limit);
+        let end = since + (Oracle::new().runtime(truth).min(limit) - kept);
+        let end = if context.environment.is_past(end) { context.environment.first_pass() } else { end };
         Arc::make_mut(&mut self.parts)
-            .insert(part, PartState::Running { share, since, limit, revision, rescheduled: None });
+            .insert(part, PartState::Running { share, since, limit, kept, revision, rescheduled: None });
         let capacity = context.fleet.node(self.node).map(|node| node.capacity).unwrap_or_default();
         context.checker.part_starts(part, share, capacity);
-        context.queue.push(since + length, ScheduledEvent::PartEnds { node: self.node, incarnation, part });
+        context.queue.push(end, ScheduledEvent::PartEnds { node: self.node, incarnation, part });
     }
 
     fn change_limit(&mut self, order: LaunchOrder, context: &mut SimContext) {
@@ -329,7 +332,8 @@ impl Agent {
         };
         *revision = order.revision;
         if std::mem::replace(limit, order.limit) != order.limit {
-            let end = (*since + Oracle::new().runtime(truth).min(order.limit)).max(context.now);
+            let end =
+                (*since + (Oracle::new().runtime(truth).min(order.limit) - order.kept)).max(context.now);
             *rescheduled = Some(end);
             context.queue.push(end, ScheduledEvent::PartEnds { node: self.node, incarnation, part });
         }
@@ -341,14 +345,18 @@ impl Agent {
             return;
         }
         let Some(truth) = context.truths.get(&part.job) else { return };
-        let Some(PartState::Running { since, rescheduled, .. }) = self.parts.get(&part).copied() else {
+        let Some(PartState::Running { since, limit, kept, rescheduled, .. }) = self.parts.get(&part).copied()
+        else {
             return;
         };
         if rescheduled.is_some_and(|end| context.now < end) {
             return;
         }
         let oracle = Oracle::new();
-        let outcome = match context.now.since(since) >= oracle.runtime(truth) {
+        let done = context.now.since(since) + kept;
+        // What a job ran beyond its limit before the run began does not complete it.
+        let done = if context.environment.is_past(since) { done.min(limit) } else { done };
+        let outcome = match done >= oracle.runtime(truth) {
             true if oracle.fails(truth) => Outcome::Failed,
             true => Outcome::Completed,
             false => Outcome::TimeLimit,
@@ -425,7 +433,14 @@ mod tests {
     fn order(incarnation: u32) -> Wire {
         let share = NodeShare { node: NodeId(0), cpus: 8, memory_mib: 0, gpus: GpuSet(1) };
         let part = Part { job: JobId(1), attempt: 1 };
-        Wire::Launch(LaunchOrder { part, incarnation, share, limit: SimDuration::from_secs(60), revision: 2 })
+        Wire::Launch(LaunchOrder {
+            part,
+            incarnation,
+            share,
+            limit: SimDuration::from_secs(60),
+            kept: SimDuration::ZERO,
+            revision: 2,
+        })
     }
 
     #[test]

@@ -9,7 +9,9 @@ use switchyard_scheduler::{Cluster, Plan, Start};
 use super::Findings;
 use super::invariant::Invariant;
 use super::machines::Machines;
+use super::site::SiteLedger;
 use crate::cluster_state::{Applied, ClusterState, Entry, JobState, NodeRecord, NodeState, Op, Order, Reply};
+use crate::environment::Environment;
 use crate::wire::Part;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,6 +23,8 @@ enum Stage {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Ledger {
+    pub(super) environment: Environment,
+    site: SiteLedger,
     jobs: OrdMap<JobId, (Stage, u32)>,
     /// What running jobs hold of each node.
     held: BTreeMap<NodeId, Vec<(JobId, NodeShare)>>,
@@ -68,6 +72,7 @@ impl Ledger {
         if applied != Applied::Done {
             return;
         }
+        self.site.committed(entry, cluster_state, &self.environment.site, findings);
         match entry {
             Entry::Request(request) => match &request.op {
                 Op::Submit(spec) => self.moves(spec.id, None, (Stage::Waits, 0), findings),
@@ -82,14 +87,16 @@ impl Ledger {
                 }
                 _ => {}
             },
-            Entry::Start { job, attempt, placement, .. } => {
+            Entry::Start { job, attempt, placement, at, .. } => {
                 self.moves(
                     *job,
                     Some((Stage::Waits, attempt.saturating_sub(1))),
                     (Stage::Runs, *attempt),
                     findings,
                 );
+                // What ran before the run began holds what it was seen to hold.
                 if let Some(record) = cluster_state.job(*job)
+                    && !self.environment.is_past(*at)
                     && !is_whole(&record.spec.shape, placement)
                 {
                     findings.broken(Invariant::GangWhole, || {
@@ -125,6 +132,9 @@ impl Ledger {
                     }
                 }
                 self.balance(&record.placement, cluster_state, fleet, findings);
+            }
+            Entry::Preempt { job, attempt, .. } => {
+                self.moves(*job, Some((Stage::Runs, *attempt)), (Stage::Runs, *attempt), findings);
             }
             Entry::Node { .. } => {}
             Entry::Gpus { node, faults, .. } => drop(self.broken.insert(*node, faults.all())),
@@ -235,7 +245,14 @@ pub(super) fn reservation_is_kept(
         _ => Resources::default(),
     };
     let mut free = Free(cluster.fleet().nodes().iter().zip(cluster_state.nodes()).map(up).collect());
-    let running = cluster.running().filter(|running| lasts(running.spec.id, running.start));
+    let leaves = |job| {
+        let record = cluster_state.job(job).filter(|record| record.state == JobState::Running);
+        record
+            .and_then(|record| cluster_state.preemption(job, record.attempt))
+            .is_some_and(|terms| terms.until <= kept.at)
+    };
+    let running =
+        cluster.running().filter(|running| lasts(running.spec.id, running.start) && !leaves(running.spec.id));
     running.for_each(|running| free.take(&running.placement));
     in_order.iter().for_each(|start| free.take(&start.placement));
     let before = free.has_room(nodes, &per_node);

@@ -10,6 +10,7 @@ mod groups;
 mod invariant;
 mod ledger;
 mod machines;
+mod site;
 
 use imbl::OrdSet;
 use rand::Rng;
@@ -25,6 +26,7 @@ use self::machines::Machines;
 use crate::cluster_state::{Applied, ClusterState, Entry as Line, Reply, replica_of};
 use crate::disk::{Damage, Mark};
 use crate::endpoint::Endpoint;
+use crate::environment::Environment;
 use crate::timing::Timing;
 use crate::wire::Part;
 
@@ -85,6 +87,10 @@ impl InvariantChecker {
             contact: Contact::new(replicas, timing.election_ticks, timeout),
             ..InvariantChecker::default()
         }
+    }
+
+    pub(crate) fn set_environment(&mut self, environment: &Environment) {
+        self.ledger.environment = environment.clone();
     }
 
     /// It watches no more: for speed. There is no way back, since it would have missed something.

@@ -10,17 +10,23 @@ impl ClusterState {
     /// As bytes for a snapshot. Sessions are in it, so that a request that is repeated later is still known.
     pub(crate) fn encode(&self) -> Option<Arc<[u8]>> {
         let mut image = postcard::to_stdvec(self).ok()?;
-        if !self.gpus.is_empty() {
+        if !self.gpus.is_empty() || !self.extras.is_empty() {
             image.extend(postcard::to_stdvec(&self.gpus).ok()?);
+        }
+        if !self.extras.is_empty() {
+            image.extend(postcard::to_stdvec(&self.extras).ok()?);
         }
         Some(image.into())
     }
 
     /// From the bytes of a snapshot.
     pub(crate) fn decode(image: &[u8]) -> Option<ClusterState> {
-        let (mut cluster_state, rest): (ClusterState, &[u8]) = postcard::take_from_bytes(image).ok()?;
+        let (mut cluster_state, mut rest): (ClusterState, &[u8]) = postcard::take_from_bytes(image).ok()?;
         if !rest.is_empty() {
-            cluster_state.gpus = postcard::from_bytes(rest).ok()?;
+            (cluster_state.gpus, rest) = postcard::take_from_bytes(rest).ok()?;
+        }
+        if !rest.is_empty() {
+            cluster_state.extras = postcard::from_bytes(rest).ok()?;
         }
         Some(cluster_state)
     }
@@ -36,6 +42,9 @@ impl ClusterState {
             digest.absorb(&bytes);
         }
         if let (false, Ok(bytes)) = (gpus.is_empty(), postcard::to_stdvec(gpus)) {
+            digest.absorb(&bytes);
+        }
+        if let (false, Ok(bytes)) = (self.extras.is_empty(), postcard::to_stdvec(&self.extras)) {
             digest.absorb(&bytes);
         }
     }

@@ -4,21 +4,23 @@
 //! proposal may be old by the time it commits: its leader may have been deposed, its job requeued, its node gone.
 
 mod accounting;
+mod entry;
 mod gpus;
 mod image;
 mod jobs;
 mod nodes;
 mod orders;
+mod preemptions;
+mod reasons;
 mod roster;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use imbl::Vector;
+use imbl::{OrdMap, Vector};
 use serde::{Deserialize, Serialize};
 use switchyard_model::{
-    Fleet, GpuFault, GpuFaults, GpuSet, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement, Resources,
-    SimDuration, SimTime,
+    Fleet, GpuFaults, GpuSet, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement, Resources, SimTime,
 };
 use switchyard_raft::Membership;
 
@@ -26,163 +28,17 @@ use crate::policies::{Policies, Setting};
 use crate::sabotage::{Broken, Sabotage};
 
 use nodes::has_room;
+use preemptions::Requeued;
 
 pub use accounting::{AccountingRecord, Change};
+pub use entry::{Cause, Entry, Evidence, Op, Reply, Request};
 pub use jobs::Jobs;
 pub use nodes::{NodeRecord, NodeState};
 pub(crate) use orders::check_limit;
 pub use orders::{Order, OrderError, Stop};
+pub use preemptions::Preempted;
+pub use reasons::NodeReason;
 pub use roster::{HostAssignment, Roster, peer_id, replica_of};
-
-/// What a client asks of the control plane.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "some fields need no more than their names")]
-pub enum Op {
-    /// Take this job.
-    Submit(Arc<JobSpec>),
-    /// Switch backfill on or off.
-    SetBackfill(bool),
-    /// Schedule by the policy of this name.
-    SetPolicy(Arc<str>),
-    /// Do something about one job or node.
-    Order {
-        order: Order,
-        /// When it was asked.
-        at: SimTime,
-    },
-    /// From the leader, in place of [`Op::Submit`]: it could not save the script of this job, and refuses it.
-    Unsaved(JobId),
-    /// Give these time limits to those of these jobs that still wait.
-    SetLimits(Vec<(JobId, SimDuration)>),
-}
-
-/// A request with its name: `seq` counts up within a session, so that a retry is known for what it is.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Request {
-    /// Who asks.
-    pub session: u64,
-    /// Its how-manieth request this is, from 1.
-    pub seq: u64,
-    /// What is asked.
-    pub op: Op,
-}
-
-/// What a client is told.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Reply {
-    /// It is in the cluster state for good.
-    Accepted,
-    /// There is a job with this number already.
-    DuplicateJob,
-    /// There is no policy of this name.
-    NoSuchPolicy,
-    /// The cluster state has an [`OrderError`].
-    NotPossible,
-    /// An I/O error: the script could not be saved, and the job has no number.
-    NotSaved,
-}
-
-/// Why a node's state is changed, or a job requeued: silence alone is never enough.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Evidence {
-    /// The node reported.
-    Report,
-    /// Nothing was heard since then. Good for suspicion, not for more.
-    Silence {
-        /// When its last report came in, or when this leader began to listen.
-        since: SimTime,
-    },
-    /// Its lease must have ended: an agent stops its jobs by then at the latest.
-    LeaseEnded {
-        /// The end of the last lease that it can hold.
-        at: SimTime,
-    },
-    /// It came back as a new incarnation, which starts without jobs.
-    NewIncarnation {
-        /// The new incarnation.
-        incarnation: u32,
-    },
-    /// The node reported that the process died with one of its GPUs.
-    DeadGpu {
-        /// The GPU's place in the node.
-        slot: u32,
-        /// What befell it.
-        fault: GpuFault,
-    },
-}
-
-/// Why a job that runs goes back to the queue.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "some fields need no more than their names")]
-pub enum Cause {
-    /// A node under it was lost.
-    Lost {
-        node: NodeId,
-        /// How that is known.
-        evidence: Evidence,
-    },
-    /// The operator ordered it.
-    Ordered,
-}
-
-/// One line of the replicated log.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "some fields need no more than their names")]
-pub enum Entry {
-    /// A client's request.
-    Request(Request),
-    /// The leader's scheduler starts a job.
-    Start {
-        job: JobId,
-        /// Its how-manieth attempt, from 1.
-        attempt: u32,
-        placement: Placement,
-        /// When this was decided.
-        at: SimTime,
-        /// Whether it passed a job that waits before it.
-        backfilled: bool,
-    },
-    /// All parts of a job have ended.
-    Finish {
-        job: JobId,
-        attempt: u32,
-        /// How it ended.
-        outcome: Outcome,
-        /// When its last part ended.
-        at: SimTime,
-    },
-    /// A running job goes back to the queue.
-    Requeue {
-        job: JobId,
-        /// The attempt that is over.
-        attempt: u32,
-        cause: Cause,
-        /// When this was decided.
-        at: SimTime,
-    },
-    /// A node changes its state.
-    Node {
-        node: NodeId,
-        /// The life that this is about: a node's restarts and self-fencings are counted.
-        incarnation: u32,
-        /// Its state from now on.
-        state: NodeState,
-        /// See [`Evidence`].
-        evidence: Evidence,
-        /// When this was decided.
-        at: SimTime,
-    },
-    /// Just these GPUs of a node are broken, as it reported: nobody starts on them.
-    Gpus {
-        node: NodeId,
-        /// The life in which it reported.
-        incarnation: u32,
-        /// What is wrong with them.
-        faults: GpuFaults,
-        /// When this was decided.
-        at: SimTime,
-    },
-}
 
 /// Where a job stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -242,20 +98,24 @@ pub struct ClusterState {
     newest: Option<JobId>,
     roster: Roster,
     accounting: Vector<AccountingRecord>,
-    /// Nodes without a broken GPU are left out. In an image it comes last, and only if there is any.
+    /// Nodes without a broken GPU are left out. In an image it follows the rest, and only if there is any.
     #[serde(skip)]
     gpus: BTreeMap<NodeId, GpuFaults>,
+    #[serde(skip)]
+    extras: Extras,
 }
 
-impl Entry {
-    /// As bytes for the log.
-    pub fn encode(&self) -> Option<Arc<[u8]>> {
-        postcard::to_stdvec(self).ok().map(Into::into)
-    }
+/// What few runs have. It enters images and digests only if there is any.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+struct Extras {
+    /// By job and attempt.
+    preemptions: OrdMap<(JobId, u32), (Preempted, Option<Requeued>)>,
+    reasons: Arc<BTreeMap<NodeId, NodeReason>>,
+}
 
-    /// From the bytes of the log.
-    pub fn decode(data: &[u8]) -> Option<Entry> {
-        postcard::from_bytes(data).ok()
+impl Extras {
+    fn is_empty(&self) -> bool {
+        self.preemptions.is_empty() && self.reasons.is_empty()
     }
 }
 
@@ -278,6 +138,7 @@ impl ClusterState {
             roster,
             accounting: Vector::new(),
             gpus: BTreeMap::new(),
+            extras: Extras::default(),
         }
     }
 
@@ -353,9 +214,14 @@ impl ClusterState {
             Entry::Finish { job, attempt, outcome, at } => {
                 self.leave(*job, *attempt, JobState::Finished(*outcome), *at, true)
             }
-            Entry::Requeue { job, attempt, at, .. } => {
+            Entry::Preempt { job, attempt, terms } => self.apply_preempt(*job, *attempt, *terms),
+            Entry::Requeue { job, attempt, at, cause } => {
                 let frees = !broken.has(Sabotage::RequeuedJobsHoldNothing);
-                self.leave(*job, *attempt, JobState::Pending, *at, frees)
+                let applied = self.leave(*job, *attempt, JobState::Pending, *at, frees);
+                if applied == Applied::Done && *cause == Cause::Preempted {
+                    self.note_requeue(*job, *attempt, *at);
+                }
+                applied
             }
             Entry::Node { node, incarnation, state, .. } => self.apply_node(*node, *incarnation, *state),
             Entry::Gpus { node, incarnation, faults, .. } => self.apply_gpus(*node, *incarnation, *faults),
@@ -386,6 +252,7 @@ impl ClusterState {
                 self.newest = Some(spec.id);
                 Reply::Accepted
             }
+            Op::Drain { node, reason } => self.apply_drain(*node, reason),
             Op::Unsaved(_) => Reply::NotSaved,
             Op::SetLimits(limits) => self.apply_limits(limits),
         };
@@ -454,6 +321,9 @@ impl ClusterState {
         }
         record.incarnation = incarnation;
         record.state = state;
+        if record.takes_jobs() {
+            self.forget_reason(node);
+        }
         Applied::Done
     }
 }

@@ -84,6 +84,7 @@ impl ClusterState {
     pub fn order_error(&self, order: Order) -> Option<OrderError> {
         let record = |job| self.job(job).ok_or(OrderError::NoSuchJob(job));
         let check = || match order {
+            Order::Resume(node) if self.node_reason(node).is_some() => Ok(()),
             Order::Drain(node) | Order::Resume(node) => {
                 let drain = matches!(order, Order::Drain(_));
                 let stands = self.node(node).is_none_or(|record| record.drained == drain);
@@ -129,6 +130,9 @@ impl ClusterState {
                 if let Some(record) = self.nodes.get_mut(node.index()) {
                     record.drained = matches!(order, Order::Drain(_));
                 }
+                if matches!(order, Order::Resume(_)) {
+                    self.forget_reason(node);
+                }
             }
             Order::AddReplica(_) | Order::RemoveReplica(_) | Order::ReplaceReplica(_) => {
                 self.roster.follow(order);
@@ -168,9 +172,9 @@ impl ClusterState {
         }
     }
 
-    /// Grows with every request that is applied, alike under all leaders.
+    /// Grows with every request and preemption that is applied, alike under all leaders.
     pub(crate) fn revision(&self) -> u64 {
-        self.sessions.values().map(|(seq, _)| seq).sum()
+        self.sessions.values().map(|(seq, _)| seq).sum::<u64>() + self.extras.preemptions.len() as u64
     }
 }
 

@@ -4,4 +4,5 @@ mod controller;
 mod replica;
 
 pub use controller::LeaderController;
+pub(crate) use controller::launch_order;
 pub use replica::Replica;

@@ -103,6 +103,10 @@ impl Replica {
         self.process.as_ref()?.controller.as_ref()
     }
 
+    pub(crate) fn controller_mut(&mut self) -> Option<&mut LeaderController> {
+        self.process.as_mut()?.controller.as_mut()
+    }
+
     const fn endpoint(&self) -> Endpoint {
         Endpoint::Replica(self.id)
     }
@@ -313,7 +317,9 @@ impl Replica {
             context.checker.stands(self.id, &process.node);
             if let Some(persist) = ready.persist {
                 let jitter = self.disk_chance.random_range(0..=context.timing.fsync_jitter_micros);
-                let latency = SimDuration::from_micros(context.timing.fsync_micros + jitter);
+                let at_once = context.is_instant() && self.disk.faults().is_empty();
+                let latency =
+                    SimDuration::from_micros(if at_once { 0 } else { context.timing.fsync_micros + jitter });
                 match self.disk.write(persist, context.now, latency) {
                     Ok(Some(done)) => {
                         context

@@ -82,8 +82,16 @@ impl Network {
         &self.hosts
     }
 
-    /// Takes a message. It may be lost at once, or later if a cut comes before it arrives.
-    pub(crate) fn send(&mut self, from: Endpoint, to: Endpoint, wire: Wire, now: SimTime) -> Sent {
+    /// Takes a message. It may be lost at once, or later if a cut comes before it arrives. With `at_once` it takes no time on a link
+    /// that has the usual conditions.
+    pub(crate) fn send(
+        &mut self,
+        from: Endpoint,
+        to: Endpoint,
+        wire: Wire,
+        now: SimTime,
+        at_once: bool,
+    ) -> Sent {
         let in_flight = InFlightMessage {
             number: self.sent,
             from,
@@ -108,7 +116,7 @@ impl Network {
         if delivery.lost || link.cut || (capacity > 0 && u64::from(link.flying) >= capacity) {
             return lost(in_flight);
         }
-        let mut arrives = now + delivery.takes;
+        let mut arrives = if at_once && link.conditions == 0 { now } else { now + delivery.takes };
         if !delivery.may_overtake {
             arrives = arrives.max(link.last_arrival);
         }

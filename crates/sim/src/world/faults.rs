@@ -148,6 +148,7 @@ impl World {
             | Command::SetBackfill(_)
             | Command::SetPolicy(_)
             | Command::Order(_)
+            | Command::Drain { .. }
             | Command::SetLimits(_)
             | Command::Submit { .. } => Ok(()),
         }
@@ -184,7 +185,7 @@ impl World {
         Ok(())
     }
 
-    fn boot(&mut self, host: Endpoint) -> Result<(), CommandError> {
+    pub(super) fn boot(&mut self, host: Endpoint) -> Result<(), CommandError> {
         let context = &mut self.context;
         if let Some(feed) = context.net.hosts().feed(host).filter(|feed| context.dark_feeds.contains(feed)) {
             return Err(CommandError::NoPower { feed });

@@ -2,30 +2,32 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Job, NodeId, SimDuration, SimTime};
-use switchyard_scheduler::{ReplayOptions, Span, StepwiseReplay};
+use switchyard_model::{Fleet, Job, SimDuration, SimTime};
+use switchyard_scheduler::StepwiseReplay;
 
 use super::World;
-use crate::cluster_state::{Applied, Entry, Evidence, JobState, NodeState, Op, Request};
+use super::past::entries_of;
+use crate::cluster_state::{Applied, Entry, JobState, NodeReason, NodeState};
 use crate::command::{Command, Intervention};
+use crate::control::launch_order;
+use crate::environment::Environment;
 use crate::event_queue::EventQueue;
 use crate::record::Usage;
 use crate::sabotage::Broken;
 use crate::scenario::{Scenario, ScenarioError};
-use crate::wire::{LaunchOrder, Part};
+use crate::wire::Part;
 
 /// The control plane boots so many election timeouts early: time for several split votes.
 const BOOT_TIMEOUTS: u64 = 8;
-/// The session of the submissions of the past; the login host has another.
-const PAST_SESSION: u64 = 0;
-/// Every node is in its first life.
-const INCARNATION: u32 = 1;
 
 const EARLY_INTERVENTION: ScenarioError = ScenarioError::Timing(
     "an intervention or expectation comes before the moment at which the run begins; begin earlier",
 );
 const NO_REPLAY: ScenarioError =
     ScenarioError::Timing("these jobs can't be replayed up to that moment; begin the run at 0");
+const NO_SUCH_STATE: ScenarioError = ScenarioError::Timing(
+    "the initial state has a job or node that the run lacks, or a job that can't have started where and when it says; take jobs and nodes from one snapshot",
+);
 
 /// [`World::starting_at`] in small steps.
 #[derive(Debug)]
@@ -33,13 +35,14 @@ pub struct LateStart {
     world: World,
     moment: SimTime,
     boot: SimDuration,
+    replay: Option<Box<StepwiseReplay<'static>>>,
     phase: Phase,
 }
 
 #[derive(Debug)]
 enum Phase {
-    Replay(Box<StepwiseReplay<'static>>),
-    Commit(EventQueue<Entry>),
+    Replay,
+    Commit { entries: EventQueue<Entry>, requests: u64 },
     Boot,
 }
 
@@ -54,19 +57,37 @@ impl LateStart {
         jobs: Vec<Job>,
         moment: SimTime,
     ) -> Result<Self, ScenarioError> {
-        let mut world = World::switched_off(scenario, fleet, jobs)?;
-        let boot = scenario.timing.election_timeout_max().saturating_mul(BOOT_TIMEOUTS);
+        LateStart::with_environment(scenario, fleet, jobs, moment, Environment::default())
+    }
+
+    /// The same at a site. The replay begins with the initial state, if there is one, and an earlier `moment` means that of the state.
+    /// In an [instant](Environment::instant) environment the leader takes over the replay's scheduler, so that later starts are the replay's too.
+    ///
+    /// # Errors
+    /// As [`World::starting_at`] and [`World::with_environment`].
+    pub fn with_environment(
+        scenario: &Scenario,
+        fleet: Fleet,
+        jobs: Vec<Job>,
+        moment: SimTime,
+        environment: Environment,
+    ) -> Result<Self, ScenarioError> {
+        let given = environment.initial.as_ref().map(|initial| initial.at);
+        let moment = moment.max(given.unwrap_or_default());
+        let timeouts = if environment.is_instant() { 0 } else { BOOT_TIMEOUTS };
+        let boot = scenario.timing.election_timeout_max().saturating_mul(timeouts);
+        let mut world = World::switched_off(scenario, fleet, jobs, environment)?;
         // Where time saturates, timers would fire for ever.
         if moment + SimDuration::from_secs(86_400) + boot == SimTime::MAX {
             return Err(NO_REPLAY);
         }
-        let phase = if moment > SimTime::ZERO + boot {
-            Phase::Replay(Box::new(world.begin_replay(moment)?))
-        } else {
-            world.switch_on();
-            Phase::Boot
-        };
-        Ok(LateStart { world, moment, boot, phase })
+        let has_past = moment > SimTime::ZERO + boot || given.is_some();
+        let replay = has_past.then(|| world.begin_replay(moment).map(Box::new)).transpose()?;
+        if !has_past {
+            world.switch_on(None);
+        }
+        let phase = if has_past { Phase::Replay } else { Phase::Boot };
+        Ok(LateStart { world, moment, boot, replay, phase })
     }
 
     /// Replays one instant, commits one entry or lets one event happen. Tells whether all is done.
@@ -76,20 +97,31 @@ impl LateStart {
     pub fn advance(&mut self) -> Result<bool, ScenarioError> {
         let (world, moment) = (&mut self.world, self.moment);
         match &mut self.phase {
-            Phase::Replay(replay) => {
+            Phase::Replay => {
+                let replay = self.replay.as_mut().ok_or(NO_REPLAY)?;
                 if !replay.advance(moment).map_err(|_| NO_REPLAY)? {
-                    let jobs = &world.jobs[..world.submitted as usize];
-                    self.phase = Phase::Commit(entries_of(world.agents.len() as u32, jobs, replay.spans()));
+                    // What a resumed replay has not seen yet is submitted in the run.
+                    let seen = if world.environment().is_past(replay.now()) { replay.now() } else { moment };
+                    let jobs = &world.jobs[..world.jobs.partition_point(|job| job.spec.submit <= seen)];
+                    world.submitted = jobs.len() as u32;
+                    let rules = world.policy().preempt.unwrap_or_default();
+                    let entries = entries_of(replay, jobs, &rules, world.environment().initial.as_deref());
+                    self.phase = Phase::Commit { entries, requests: 0 };
                 }
             }
-            Phase::Commit(entries) => {
-                if let Some((at, entry)) = entries.pop().filter(|(at, _)| *at <= moment) {
+            Phase::Commit { entries, requests } => {
+                if let Some((at, mut entry)) = entries.pop() {
+                    if let Entry::Request(request) = &mut entry {
+                        *requests += 1;
+                        request.seq = *requests;
+                    }
                     world.sample_past(at);
                     if world.context.committed(&entry, Broken::default()) != Applied::Done {
                         return Err(NO_REPLAY);
                     }
                 } else {
                     world.end_past(moment, self.boot);
+                    world.switch_on(self.replay.take().as_deref());
                     self.phase = Phase::Boot;
                 }
             }
@@ -109,8 +141,8 @@ impl LateStart {
     pub fn progress(&self) -> f64 {
         let share = |at: SimTime| at.as_secs_f64() / self.moment.as_secs_f64().max(1.0);
         match &self.phase {
-            Phase::Replay(replay) => share(replay.now()) / 2.0,
-            Phase::Commit(_) | Phase::Boot => f64::midpoint(1.0, share(self.world.now())),
+            Phase::Replay => self.replay.as_ref().map_or(0.0, |replay| share(replay.now()) / 2.0),
+            Phase::Commit { .. } | Phase::Boot => f64::midpoint(1.0, share(self.world.now())),
         }
     }
 
@@ -163,23 +195,52 @@ impl World {
         if first.into_iter().flatten().any(|at| at < moment) {
             return Err(EARLY_INTERVENTION);
         }
-        let jobs = Arc::clone(&self.jobs);
-        let jobs = &jobs[..jobs.partition_point(|job| job.spec.submit <= moment)];
         let (fleet, policy) = (Arc::clone(&self.context.fleet), self.policy().without_foresight());
-        self.submitted = jobs.len() as u32;
-        StepwiseReplay::new(fleet, jobs, &policy, ReplayOptions::default()).map_err(|_| NO_REPLAY)
+        let (environment, options) = (self.environment(), self.environment().replay_options());
+        // A replay stops its timers when no job is to come, so one that is taken over knows of the next.
+        let known = self.jobs.partition_point(|job| job.spec.submit <= moment)
+            + usize::from(environment.is_instant());
+        let jobs = self.jobs.get(..known).unwrap_or(&self.jobs);
+        match &environment.initial {
+            Some(initial)
+                if initial.unavailable.iter().any(|out| fleet.node(out.node).is_none())
+                    || initial
+                        .running
+                        .iter()
+                        .any(|job| job.start > initial.at || job.placement.0.is_empty()) =>
+            {
+                Err(NO_SUCH_STATE)
+            }
+            Some(initial) => {
+                StepwiseReplay::resume(fleet, jobs, &policy, options, initial).map_err(|_| NO_SUCH_STATE)
+            }
+            None => StepwiseReplay::new(fleet, jobs, &policy, options).map_err(|_| NO_REPLAY),
+        }
     }
 
-    /// Takes what was committed as the initial state, and switches the cluster on `boot` before `moment`.
+    /// Takes what was committed as the initial state, and sets the clock to `boot` before `moment`.
     fn end_past(&mut self, moment: SimTime, boot: SimDuration) {
         self.sample_past(moment);
         let context = &mut self.context;
+        if let Some(initial) = context.environment.initial.clone() {
+            for out in &initial.unavailable {
+                let reason = NodeReason { text: Arc::clone(&out.reason), since: initial.at, down: out.down };
+                context.recorder.note_reason(out.node, reason);
+                let is_down = context
+                    .recorder
+                    .cluster_state()
+                    .node(out.node)
+                    .is_some_and(|node| node.state == NodeState::Down);
+                if let Some(agent) = self.agents.get_mut(out.node.index()).filter(|_| is_down) {
+                    agent.crash(context);
+                }
+            }
+        }
         context.initial_state = Arc::new(context.recorder.cluster_state().clone());
         (context.began, context.now) = (moment, moment - boot);
         context.checker.at(context.now);
         context.checker.disturbed();
         self.resume_running_jobs();
-        self.switch_on();
     }
 
     /// Moves the clock, and takes the samples on the way from the cluster state: no agent runs yet.
@@ -202,30 +263,12 @@ impl World {
     fn resume_running_jobs(&mut self) {
         let state = Arc::clone(&self.context.initial_state);
         for record in state.jobs().values().filter(|record| record.state == JobState::Running) {
-            let (part, limit) = (Part { job: record.spec.id, attempt: record.attempt }, record.spec.limit);
-            for &share in &record.placement.0 {
-                let order = LaunchOrder { part, incarnation: INCARNATION, share, limit, revision: 0 };
-                self.with_agent(share.node, |agent, context| agent.run(order, record.started_at, context));
+            let part = Part { job: record.spec.id, attempt: record.attempt };
+            for order in record.placement.nodes().filter_map(|node| launch_order(part, node, &state)) {
+                self.with_agent(order.share.node, |agent, context| {
+                    agent.run(order, record.started_at, context)
+                });
             }
         }
     }
-}
-
-/// The log that gives this schedule. Spans are in the order of their starts, so an end comes before the start that needs its nodes.
-fn entries_of(nodes: u32, jobs: &[Job], spans: &[Span]) -> EventQueue<Entry> {
-    let mut entries = EventQueue::new();
-    for node in (0..nodes).map(NodeId) {
-        let (state, evidence, at) = (NodeState::Up, Evidence::Report, SimTime::ZERO);
-        entries.push(at, Entry::Node { node, incarnation: INCARNATION, state, evidence, at });
-    }
-    for (seq, job) in (1..).zip(jobs) {
-        let op = Op::Submit(Arc::clone(&job.spec));
-        entries.push(job.spec.submit, Entry::Request(Request { session: PAST_SESSION, seq, op }));
-    }
-    for &Span { job, attempt, start, end, ref placement, backfilled, outcome, .. } in spans {
-        entries
-            .push(start, Entry::Start { job, attempt, placement: placement.unpack(), at: start, backfilled });
-        entries.push(end, Entry::Finish { job, attempt, outcome, at: end });
-    }
-    entries
 }

@@ -6,22 +6,25 @@
 mod faults;
 mod fingerprint;
 mod late_start;
+mod never_starting;
+mod past;
 mod query;
+mod setup;
 mod weight;
 mod workload;
 
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, FleetSpec, Job, NodeId, ReplicaId, RunDigest, SimTime, Site};
-use switchyard_workload::{LimitModel, Recipe, Report, Workload, fit_terms, fleet_for, scale_to};
+use switchyard_model::{Fleet, Job, NodeId, ReplicaId, RunDigest, SimTime};
+use switchyard_workload::LimitModel;
 
 use self::fingerprint::fingerprint;
 pub use self::late_start::LateStart;
-use self::workload::{limit_model, smallest_node};
+use self::workload::limit_model;
 use crate::agent::Agent;
 use crate::client::Login;
-use crate::cluster_state::{Op, Order, OrderError, Roster, check_limit};
+use crate::cluster_state::{NodeReason, Op, Order, OrderError, check_limit};
 use crate::command::{Command, CommandError, Intervention};
 use crate::context::{ScheduledEvent, SimContext};
 use crate::control::Replica;
@@ -30,10 +33,12 @@ use crate::endpoint::Endpoint;
 use crate::event::Event;
 use crate::expect::{Expectation, Unmet};
 use crate::net::{InFlightMessage, LinkConditions};
-use crate::scenario::{HandJob, Scenario, ScenarioError, WorkloadSource};
+use crate::scenario::HandJob;
 
 /// No clock is worse than this, in microseconds that it gains or loses in a second.
 const DRIFT_MAX: i32 = 500_000;
+/// The most characters of a note on a node.
+const REASON_MAX: usize = 1_000;
 
 /// The simulated world.
 #[derive(Clone, Debug)]
@@ -71,131 +76,6 @@ pub enum Progress {
 }
 
 impl World {
-    /// Sets the world up. `fleet` holds the machines and `jobs` the workload, which the caller has read or generated
-    /// as the scenario says.
-    ///
-    /// # Errors
-    /// When the scenario makes no sense.
-    pub fn new(scenario: &Scenario, fleet: Fleet, jobs: Vec<Job>) -> Result<World, ScenarioError> {
-        let mut world = World::switched_off(scenario, fleet, jobs)?;
-        world.switch_on();
-        Ok(world)
-    }
-
-    fn switched_off(scenario: &Scenario, fleet: Fleet, jobs: Vec<Job>) -> Result<World, ScenarioError> {
-        let policies = scenario.check()?;
-        let fleet = Arc::new(fleet);
-        let seed = scenario.seed;
-        let mut jobs = jobs;
-        jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
-        let truths = jobs.iter().map(|job| (job.spec.id, job.truth)).collect();
-        let mut context = SimContext::new(
-            seed,
-            Roster::new(scenario.replicas, scenario.spares),
-            scenario.timing.clone(),
-            Arc::clone(&fleet),
-            policies,
-            truths,
-        );
-        context.broken = scenario.broken.iter().collect();
-        context.broken_since.turn(0, context.broken);
-        let hosts = scenario.replicas + scenario.spares;
-        let replica = |id| Replica::new(ReplicaId(id), hosts, seed);
-        let mut replicas: Vec<Replica> = (0..hosts).map(replica).collect();
-        for replica in &mut replicas {
-            context.broken.of_disks().for_each(|rule| replica.break_disk_rule(rule));
-        }
-        let agents = fleet.nodes().iter().map(|node| Agent::new(node.id, scenario.replicas)).collect();
-        let jobs = Arc::new(jobs);
-        let mut expected = scenario.expect.clone();
-        expected.sort_by_key(|expectation| expectation.by.unwrap_or(SimTime::MAX));
-        let mut planned = scenario.interventions.clone();
-        planned.sort_by_key(|intervention| intervention.at);
-        let world = World {
-            seed,
-            context,
-            replicas,
-            agents,
-            login: Login::new(),
-            given: Arc::clone(&jobs),
-            jobs,
-            limits: LimitModel::AsGiven,
-            submitted: 0,
-            planned: planned.into(),
-            interventions: Vec::new(),
-            left_out: Vec::new(),
-            expected: expected.into(),
-            unmet: Vec::new(),
-            digest: RunDigest::default(),
-            steps: 0,
-        };
-        world.check_planned()?;
-        Ok(world)
-    }
-
-    /// Starts all processes, and the submissions.
-    fn switch_on(&mut self) {
-        let context = &mut self.context;
-        let founders = self.replicas.iter_mut().take(context.roster.founders() as usize);
-        founders.for_each(|replica| replica.start(context));
-        self.agents.iter_mut().for_each(|agent| agent.switch_on(context));
-        self.schedule_submission();
-    }
-
-    fn check_planned(&self) -> Result<(), ScenarioError> {
-        let first = self.next_job_id().0;
-        let mut added = first..first;
-        for planned in &self.planned {
-            match self.check_targets(&planned.command) {
-                Err(CommandError::Order(OrderError::NoSuchJob(job))) if added.contains(&job.0) => {}
-                Err(refusal) => return Err(ScenarioError::Intervention { at: planned.at, refusal }),
-                Ok(()) => {}
-            }
-            added.end = added.end.saturating_add(matches!(planned.command, Command::Submit { .. }).into());
-        }
-        Ok(())
-    }
-
-    /// Sets the world up with the workload that the scenario names. A workload that it names as a trace is read by the
-    /// caller and handed over; it is scaled when the scenario chooses the machines. The report tells what was changed.
-    ///
-    /// # Errors
-    /// When the scenario makes no sense, or when it names a trace and none was handed over.
-    pub fn from_scenario(
-        scenario: &Scenario,
-        trace: Option<Workload>,
-    ) -> Result<(World, Report), ScenarioError> {
-        let chosen = scenario.fleet.as_ref().map(FleetSpec::build).transpose()?;
-        let workload = match (&scenario.workload, trace) {
-            (WorkloadSource::Generate { name, jobs, seed }, _) => {
-                let procs = chosen.as_ref().map(|fleet| fleet.capacity().cpus);
-                Recipe::new(name.parse()?, *jobs, *seed).generate(procs)?
-            }
-            (WorkloadSource::Jobs(jobs), _) => {
-                let nodes = jobs.iter().map(|job| job.nodes).max().unwrap_or(1);
-                let made_for = FleetSpec::uniform("by hand", nodes, HandJob::NODE);
-                let smallest = chosen.as_ref().map_or(HandJob::NODE, smallest_node);
-                let jobs = (1..).zip(jobs).map(|(number, job)| job.job(number, smallest)).collect();
-                Workload { made_for: Some(made_for), ..Workload::new("by hand", jobs) }
-            }
-            (WorkloadSource::Trace { .. }, Some(trace)) => trace,
-            (WorkloadSource::Trace { file, .. }, None) => {
-                return Err(ScenarioError::NoTrace { file: Arc::clone(file) });
-            }
-        };
-        let fleet = match chosen {
-            Some(fleet) => fleet,
-            None => fleet_for(&workload).build()?,
-        };
-        let read = matches!(scenario.workload, WorkloadSource::Trace { as_is: false, .. });
-        let (mut workload, mut report) = match &scenario.fleet {
-            Some(_) if read => scale_to(&workload, &fleet),
-            _ => (workload, Report::default()),
-        };
-        fit_terms(&mut workload, &fleet, &Site::default(), &mut report);
-        Ok((World::new(scenario, fleet, workload.jobs)?, report))
-    }
-
     /// Stops watching the invariants, for speed; there is no way back.
     pub fn stop_checking(&mut self) {
         self.context.checker.fall_asleep();
@@ -325,10 +205,15 @@ impl World {
                 | Order::Requeue(job)
                 | Order::Cancel(job)
                 | Order::SetLimit { job, .. },
-            ) if self.job(*job).is_none() => {
+            ) if !self.context.truths.contains_key(job) => {
                 return Err(OrderError::NoSuchJob(*job).into());
             }
             Command::Order(Order::SetLimit { limit, .. }) => check_limit(*limit)?,
+            Command::Drain { reason, .. }
+                if reason.chars().nth(REASON_MAX).is_some() || reason.contains(char::is_control) =>
+            {
+                return Err(CommandError::Reason);
+            }
             Command::SetLimits(model) => limit_model(model).map(drop)?,
             Command::Submit { nodes, limit, .. } => self.check_job(*nodes, *limit)?,
             _ => {}
@@ -368,6 +253,16 @@ impl World {
                     return Err(order_error.into());
                 }
                 self.login.ask(Op::Order { order: *order, at: context.now }, context);
+                if let Order::Resume(node) = *order
+                    && self.cluster_state().node_reason(node).is_some_and(|reason| reason.down)
+                {
+                    // It may have had power all along.
+                    drop(self.boot(Endpoint::Node(node)));
+                }
+            }
+            Command::Drain { node, reason, down } => {
+                let reason = NodeReason { text: Arc::clone(reason), since: context.now, down: *down };
+                self.login.ask(Op::Drain { node: *node, reason }, context);
             }
             Command::SetLimits(model) => self.set_limits(limit_model(model)?),
             &Command::Submit { nodes, runs, limit } => {

@@ -220,13 +220,6 @@ impl World {
         if self.context.fleet.has_gpus() { capacity.gpus } else { capacity.cpus }
     }
 
-    /// Whether every job of the workload was submitted, answered and has ended.
-    pub fn is_done(&self) -> bool {
-        self.submitted as usize == self.jobs.len()
-            && self.login.unanswered() == 0
-            && self.counts().pending + self.counts().running == 0
-    }
-
     /// The story so far; the oldest events may have been dropped.
     pub const fn events(&self) -> &Vector<Record> {
         self.context.recorder.events()

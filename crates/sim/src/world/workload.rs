@@ -65,6 +65,7 @@ impl World {
     pub(super) fn set_limits(&mut self, model: LimitModel) {
         let mut workload = Workload::new("", self.given.to_vec());
         model.apply(&mut workload);
+        self.context.environment.fill_limits(&mut workload.jobs);
         (self.limits, self.jobs) = (model, Arc::new(workload.jobs));
         let mut places = BTreeMap::new();
         for (place, job) in self.jobs.iter().take(self.submitted as usize).enumerate() {

@@ -6,6 +6,7 @@ use switchyard_model::NodeId;
 use switchyard_scheduler::{Cluster, Scheduler};
 
 use super::mistakes::told;
+use super::preemption::{note_grace, note_requeue_delay};
 use crate::cluster_state::{ClusterState, JobRecord, JobState};
 use crate::context::SimContext;
 
@@ -23,7 +24,8 @@ pub(super) fn charge_for_the_past(cluster_state: &ClusterState, scheduler: &mut 
 
 /// The scheduler's view of a cluster state.
 pub(super) fn cluster_of(cluster_state: &ClusterState, context: &SimContext) -> Cluster {
-    let mut cluster = Cluster::new(Arc::clone(&context.fleet));
+    let mut cluster = Cluster::with_site(Arc::clone(&context.fleet), Arc::clone(&context.environment.site));
+    cluster.set_unix_start(context.environment.unix_start);
     for (job, record) in cluster_state.jobs().iter() {
         if let JobState::Finished(outcome) = record.state {
             cluster.remember(*job, outcome);
@@ -32,11 +34,15 @@ pub(super) fn cluster_of(cluster_state: &ClusterState, context: &SimContext) -> 
         let running = record.state == JobState::Running;
         // The cluster state holds each job once and gives no resource twice, and all nodes are still in service here.
         let before = record.attempt - u32::from(running);
-        drop(cluster.resubmit(told(&record.spec, context), record.spec.submit, before));
+        let submitted = cluster_state.requeued(*job).map_or(record.spec.submit, |last| last.submitted);
+        drop(cluster.resubmit(told(&record.spec, context), submitted, before));
         if running {
             drop(cluster.start(*job, record.placement.clone(), record.started_at));
+            note_grace(&mut cluster, record, cluster_state);
         } else if record.held {
             drop(cluster.hold(*job));
+        } else {
+            note_requeue_delay(&mut cluster, *job, cluster_state);
         }
     }
     for (index, record) in cluster_state.nodes().iter().enumerate() {

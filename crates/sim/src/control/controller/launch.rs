@@ -4,6 +4,7 @@ use switchyard_model::{JobId, NodeId};
 
 use super::LeaderController;
 use super::mistakes::told;
+use super::preemption::note_grace;
 use crate::cluster_state::{ClusterState, JobRecord, JobState};
 use crate::context::SimContext;
 use crate::endpoint::Endpoint;
@@ -31,22 +32,30 @@ impl LeaderController {
         };
         // It may have ended since the limit was asked for.
         drop(cluster.set_limit(job, told(&record.spec, context).limit));
+        note_grace(cluster, record, cluster_state);
+        self.relaunch(job, cluster_state, context);
+    }
+
+    /// Tells the nodes of a job, if it runs, how long it may now.
+    pub(super) fn relaunch(&mut self, job: JobId, cluster_state: &ClusterState, context: &mut SimContext) {
+        let Some(record) = cluster_state.job(job) else { return };
         let part = Part { job, attempt: record.attempt };
         if record.state == JobState::Running && !self.stopping.contains_key(&part) {
-            self.note_parts(job, record, context.now);
+            self.note_parts(record, cluster_state, context.now);
             self.launch(record, cluster_state, context);
         }
     }
 }
 
-pub(super) fn launch_order(part: Part, node: NodeId, cluster_state: &ClusterState) -> Option<LaunchOrder> {
+pub(crate) fn launch_order(part: Part, node: NodeId, cluster_state: &ClusterState) -> Option<LaunchOrder> {
     let record = cluster_state.job(part.job)?;
     let place = record.placement.0.iter().position(|share| share.node == node)?;
     Some(LaunchOrder {
         part,
         incarnation: *record.incarnations.get(place)?,
         share: *record.placement.0.get(place)?,
-        limit: record.spec.limit,
+        limit: cluster_state.limit_on_nodes(record),
+        kept: cluster_state.checkpointed(part.job),
         revision: cluster_state.revision(),
     })
 }

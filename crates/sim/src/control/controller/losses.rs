@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use switchyard_model::{NodeId, Outcome, SimTime};
 
 use super::launch::launch_order;
+use super::preemption::preempted_end;
 use super::{Core, LeaderController, Stopping, running};
 use crate::cluster_state::{Cause, ClusterState, Entry, Evidence, Stop};
 use crate::context::SimContext;
@@ -63,7 +64,7 @@ impl LeaderController {
         let stopping = self.stopping.entry(part).or_insert(new);
         let gone = match cause {
             Cause::Lost { node, .. } => Some(node),
-            Cause::Ordered => None,
+            Cause::Ordered | Cause::Preempted => None,
         };
         stopping.stopped.extend(gone);
         for node in record.placement.nodes().filter(|node| Some(*node) != gone) {
@@ -111,7 +112,9 @@ impl LeaderController {
             }
             let Part { job, attempt } = *part;
             let at = context.now;
-            let end = if record.stop == Some(Stop::Cancel) {
+            let end = if let Some(end) = preempted_end(record, cluster_state, at) {
+                end
+            } else if record.stop == Some(Stop::Cancel) {
                 Entry::Finish { job, attempt, outcome: Outcome::Cancelled, at }
             } else {
                 Entry::Requeue { job, attempt, cause: stopping.cause, at }

@@ -12,6 +12,7 @@
 //! by a new incarnation.
 
 mod accounts;
+mod applied;
 mod cluster;
 mod gpus;
 mod group;
@@ -23,6 +24,7 @@ mod orders;
 mod pass_timer;
 mod passes;
 mod planner;
+mod preemption;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
@@ -32,12 +34,11 @@ use switchyard_raft::{RawNode, Term};
 use switchyard_scheduler::{Cluster, Plan, Policy, PriorityBreakdown, Scheduler};
 
 use self::cluster::{charge_for_the_past, cluster_of};
-use self::mistakes::told;
+pub(crate) use self::launch::launch_order;
 use self::pass_timer::PassTimer;
 use self::planner::Planner;
 use crate::cluster_state::{
-    Applied, Cause, ClusterState, Entry, Evidence, JobRecord, JobState, NodeRecord, NodeState, Op, Reply,
-    Request,
+    Cause, ClusterState, Entry, Evidence, JobRecord, JobState, NodeState, Op, Reply, Request,
 };
 use crate::context::SimContext;
 use crate::endpoint::Endpoint;
@@ -101,6 +102,8 @@ pub struct LeaderController {
     planner: Planner,
     plan: Arc<Plan>,
     planned_at: SimTime,
+    /// Nothing has happened since the last pass.
+    plan_is_current: bool,
     forecast: OnceLock<Arc<BTreeMap<JobId, SimTime>>>,
     liveness_of: Vec<NodeLiveness>,
     /// No node can be silent for too long before this, unless one is lost or changes its state.
@@ -145,6 +148,7 @@ impl LeaderController {
             pass_timer: PassTimer::default(),
             plan: Arc::default(),
             planned_at: SimTime::ZERO,
+            plan_is_current: false,
             forecast: OnceLock::new(),
             liveness_of: Vec::new(),
             calm_until: SimTime::ZERO,
@@ -226,10 +230,8 @@ impl LeaderController {
         self.planner.cluster = Some(cluster_of(cluster_state, context));
         self.liveness_of = vec![NodeLiveness::new(self.clock(context), context); cluster_state.nodes().len()];
         self.parts = vec![BTreeMap::new(); cluster_state.nodes().len()];
-        for (job, record) in
-            cluster_state.jobs().iter().filter(|(_, record)| record.state == JobState::Running)
-        {
-            self.note_parts(*job, record, context.now);
+        for record in cluster_state.jobs().values().filter(|record| record.state == JobState::Running) {
+            self.note_parts(record, cluster_state, context.now);
         }
         for index in 0..self.liveness_of.len() {
             let node = NodeId(index as u32);
@@ -247,11 +249,12 @@ impl LeaderController {
         self.want_pass(context);
     }
 
-    fn note_parts(&mut self, job: JobId, record: &JobRecord, now: SimTime) {
-        let part = Part { job, attempt: record.attempt };
+    fn note_parts(&mut self, record: &JobRecord, cluster_state: &ClusterState, now: SimTime) {
+        let limit = cluster_state.limit_on_nodes(record);
+        let part = Part { job: record.spec.id, attempt: record.attempt };
         for node in record.placement.nodes() {
             if let Some(parts) = self.parts.get_mut(node.index()) {
-                parts.insert(part, (now, record.spec.limit));
+                parts.insert(part, (now, limit));
             }
         }
     }
@@ -339,135 +342,6 @@ impl LeaderController {
                 context.send(self.endpoint(), from, Wire::Reply { seq, reply: Reply::Accepted });
             }
         }
-    }
-
-    /// Hears that an entry was applied to the cluster state.
-    pub(crate) fn applied(
-        &mut self,
-        entry: &Entry,
-        applied: Applied,
-        cluster_state: &ClusterState,
-        context: &mut SimContext,
-    ) {
-        if !self.acts {
-            return;
-        }
-        match entry {
-            Entry::Request(request) => self.request_applied(request, applied, cluster_state, context),
-            Entry::Start { job, .. } => self.start_applied(*job, applied, cluster_state, context),
-            Entry::Finish { job, .. } | Entry::Requeue { job, .. } if applied == Applied::Done => {
-                let requeued = matches!(entry, Entry::Requeue { .. });
-                self.job_left(*job, requeued, cluster_state, context);
-            }
-            Entry::Finish { .. } | Entry::Requeue { .. } => {}
-            Entry::Node { node, state, evidence, .. } => {
-                let now = self.clock(context);
-                let Some(liveness) = self.liveness_of.get_mut(node.index()) else { return };
-                liveness.proposed = false;
-                self.calm_until = SimTime::ZERO;
-                if applied != Applied::Done {
-                    return;
-                }
-                let up = *state == NodeState::Up;
-                if up && matches!(evidence, Evidence::NewIncarnation { .. }) {
-                    *liveness = NodeLiveness::new(now, context);
-                    // It waits for a lease: let it ask again at once.
-                    context.send(self.endpoint(), Endpoint::Node(*node), Wire::Greeting { term: self.term });
-                }
-                if let Some(cluster) = &mut self.planner.cluster {
-                    cluster
-                        .set_available(*node, cluster_state.node(*node).is_some_and(NodeRecord::takes_jobs));
-                }
-                // A start that was proposed for the old life may have been applied a moment ago.
-                self.lose_parts_of_past_lives(*node, cluster_state, context);
-                self.want_pass(context);
-            }
-            Entry::Gpus { node, faults, .. } => self.gpus_applied(*node, *faults, cluster_state, context),
-        }
-    }
-
-    fn request_applied(
-        &mut self,
-        request: &Request,
-        applied: Applied,
-        cluster_state: &ClusterState,
-        context: &mut SimContext,
-    ) {
-        if let Some(reply) = cluster_state.answer(request.session, request.seq) {
-            context.send(self.endpoint(), Endpoint::Login, Wire::Reply { seq: request.seq, reply });
-        }
-        if applied != Applied::Done {
-            return;
-        }
-        match &request.op {
-            Op::Submit(spec) => {
-                if let Some(cluster) = &mut self.planner.cluster {
-                    // The cluster state has accepted it, so its number is new here too.
-                    drop(cluster.submit(told(spec, context), spec.submit));
-                }
-            }
-            Op::SetBackfill(_) | Op::SetPolicy(_) => self.follow_setting(cluster_state, context),
-            Op::Order { order, .. } => self.follow_order(*order, cluster_state, context),
-            Op::Unsaved(_) => {}
-            Op::SetLimits(limits) => {
-                limits.iter().for_each(|(job, _)| self.follow_limit(*job, cluster_state, context));
-            }
-        }
-        self.want_pass(context);
-    }
-
-    fn start_applied(
-        &mut self,
-        job: JobId,
-        applied: Applied,
-        cluster_state: &ClusterState,
-        context: &mut SimContext,
-    ) {
-        if applied != Applied::Done {
-            if let Some(cluster) = &mut self.planner.cluster {
-                // What was planned did not come to be; back to the queue with it, if it is still there to go.
-                drop(cluster.requeue(job));
-            }
-            self.catch_up_with_orders(job, cluster_state);
-            self.want_pass(context);
-            return;
-        }
-        let Some(record) = cluster_state.job(job) else { return };
-        self.note_parts(job, record, context.now);
-        let part = Part { job, attempt: record.attempt };
-        let lost = |node: NodeId| Some((node, self.liveness_of.get(node.index())?.lost?));
-        if let Some((node, evidence)) = record.placement.nodes().find_map(lost) {
-            // It was lost between the decision and now.
-            self.lose_part(part, node, evidence, cluster_state, context);
-            return;
-        }
-        self.launch(record, cluster_state, context);
-    }
-
-    fn job_left(
-        &mut self,
-        job: JobId,
-        requeued: bool,
-        cluster_state: &ClusterState,
-        context: &mut SimContext,
-    ) {
-        let Some(record) = cluster_state.job(job) else { return };
-        self.forget_parts(job, record);
-        let Some(cluster) = &mut self.planner.cluster else { return };
-        if requeued {
-            drop(cluster.requeue(job));
-        } else {
-            let outcome = match record.state {
-                JobState::Finished(outcome) => outcome,
-                _ => Outcome::Completed,
-            };
-            drop(cluster.finish(job, outcome));
-            let part = Part { job, attempt: record.attempt };
-            for node in record.placement.nodes() {
-                context.send(self.endpoint(), Endpoint::Node(node), Wire::EndHeard { part });
-            }
-        }
-        self.want_pass(context);
     }
 }
 

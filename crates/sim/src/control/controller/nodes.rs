@@ -3,6 +3,7 @@
 use switchyard_model::{NodeId, Outcome, SimDuration, SimTime};
 
 use super::launch::launch_order;
+use super::preemption::preempted_end;
 use super::{Core, LAUNCH_PATIENCE, LeaderController, running};
 use crate::cluster_state::{ClusterState, Entry, Evidence, NodeState};
 use crate::context::SimContext;
@@ -133,7 +134,8 @@ impl LeaderController {
             // The worst outcome and the last end are the job's.
             let last = ends.values().copied().reduce(|a, b| (a.0.max(b.0), a.1.max(b.1)));
             let Some((outcome, at)) = last.filter(|_| all) else { continue };
-            if Self::propose(core, &Entry::Finish { job: part.job, attempt: part.attempt, outcome, at }) {
+            let finish = Entry::Finish { job: part.job, attempt: part.attempt, outcome, at };
+            if Self::propose(core, &preempted_end(record, cluster_state, at).unwrap_or(finish)) {
                 self.finishing.insert(*part);
             }
         }

@@ -1,7 +1,8 @@
 //! The leader and the operator's orders: they stand in the cluster state already; what is left is to act on them.
 
-use switchyard_model::{JobId, Outcome};
+use switchyard_model::{JobId, NodeId, Outcome};
 
+use super::preemption::note_requeue_delay;
 use super::{LeaderController, Part};
 use crate::cluster_state::{Cause, ClusterState, JobState, NodeRecord, Order};
 use crate::context::SimContext;
@@ -23,6 +24,7 @@ impl LeaderController {
                 if let Some(cluster) = &mut self.planner.cluster {
                     // If its start was proposed before it was held, it comes back when that is applied.
                     drop(cluster.release(job));
+                    note_requeue_delay(cluster, job, cluster_state);
                 }
             }
             // The group is tended at every tick.
@@ -33,6 +35,21 @@ impl LeaderController {
                 self.catch_up_with_orders(job, cluster_state);
                 self.stop_as_ordered(job, cluster_state, context);
             }
+        }
+    }
+
+    /// Takes a node out of service, and stops its jobs if it was declared down.
+    pub(super) fn follow_drain(
+        &mut self,
+        node: NodeId,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        self.follow_order(Order::Drain(node), cluster_state, context);
+        let here: Vec<Part> =
+            self.parts.get(node.index()).into_iter().flatten().map(|(part, _)| *part).collect();
+        for part in here {
+            self.stop_as_ordered(part.job, cluster_state, context);
         }
     }
 

@@ -3,10 +3,11 @@
 use std::sync::{Arc, OnceLock};
 
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_scheduler::Scheduler;
+use switchyard_scheduler::{PassingBy, Plan, Reason, Scheduler, StepwiseReplay, Waiting};
 
 use super::cluster::charge_for_the_past;
 use super::mistakes::mislead;
+use super::planner::Planner;
 use super::{Core, LeaderController};
 use crate::cluster_state::{ClusterState, Entry};
 use crate::context::SimContext;
@@ -19,12 +20,47 @@ const PASS_RETRY: SimDuration = SimDuration::from_secs(1);
 impl LeaderController {
     /// Something happened: a pass is due, a little later, so that what happens together is looked at together.
     pub(super) fn want_pass(&mut self, context: &mut SimContext) {
+        self.plan_is_current = false;
         let delay = SimDuration::from_micros(context.timing.pass_delay_micros);
         self.want_pass_at(context.now + delay, context);
     }
 
+    /// Something happened that a replay follows with a pass in the same instant.
+    pub(super) fn want_prompt_pass(&mut self, context: &mut SimContext) {
+        if context.is_instant() {
+            self.want_pass_at(context.now, context);
+        }
+        self.want_pass(context);
+    }
+
+    /// Whether nothing has happened since its last pass.
+    pub(crate) const fn plan_is_current(&self) -> bool {
+        self.plan_is_current
+    }
+
+    /// Goes on with the scheduler of the replay that led up to this moment.
+    pub(crate) fn take_over(&mut self, replay: &StepwiseReplay<'_>, context: &mut SimContext) {
+        let (scheduler, cluster) = replay.hand_over();
+        let has_passed = !context.environment.is_past(replay.now());
+        let due = if has_passed { scheduler.wake_at(&cluster, replay.now()) } else { Some(context.now) };
+        self.planner = Planner { scheduler, cluster: Some(cluster) };
+        // Onlookers want reasons before the next pass. Jobs that it could start still wait.
+        let Plan { starts, reservations, waiting, .. } = replay.explain();
+        let reason = || Reason::NotReached { passing: PassingBy::Cycle };
+        let ready = starts.iter().map(|start| Waiting { job: start.job, reason: reason(), expected: None });
+        self.plan =
+            Arc::new(Plan { reservations, waiting: ready.chain(waiting).collect(), ..Plan::default() });
+        (self.planned_at, self.plan_is_current) = (context.now, has_passed);
+        if let Some(at) = due.filter(|at| *at < SimTime::MAX) {
+            self.want_pass_at(at, context);
+        }
+    }
+
     fn want_pass_at(&mut self, at: SimTime, context: &mut SimContext) {
-        let at = at.max(context.began);
+        if context.boots_instantly {
+            return;
+        }
+        let at = at.max(context.began).max(context.environment.first_pass());
         if self.pass_timer.set(at) {
             context.pass_at(at, self.replica, self.epoch);
         }
@@ -46,7 +82,7 @@ impl LeaderController {
             mislead(&mut plan, &self.planner.scheduler, cluster, context.broken, context.now);
         }
         self.plan = Arc::new(plan);
-        self.planned_at = context.now;
+        (self.planned_at, self.plan_is_current) = (context.now, true);
         self.forecast = OnceLock::new();
         context.checker.planned(
             &self.planner.scheduler.policy().discipline,
@@ -74,6 +110,8 @@ impl LeaderController {
                 refused = true;
             }
         }
+        refused |= !self.propose_preemptions(core, cluster_state, context.now);
+        let Some(cluster) = &self.planner.cluster else { return };
         // Who waits for a job that is held waits for no moment.
         if let Some(at) = self.planner.scheduler.wake_at(cluster, context.now).filter(|at| *at < SimTime::MAX)
         {

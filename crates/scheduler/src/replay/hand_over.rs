@@ -1,0 +1,20 @@
+//! Lets another driver go on where a replay stands.
+
+use switchyard_model::{JobId, PreemptMode};
+
+use super::StepwiseReplay;
+use crate::{Cluster, Scheduler};
+
+impl StepwiseReplay<'_> {
+    /// Copies of the scheduler and its cluster, with all timers, reservations and usage. This scheduler gives reasons.
+    pub fn hand_over(&self) -> (Scheduler, Cluster) {
+        let (mut scheduler, cluster) = self.driver.scheduler.copy_with(&self.driver.cluster);
+        scheduler.give_reasons();
+        (scheduler, cluster)
+    }
+
+    /// What becomes of a job that is in its grace time.
+    pub fn preempt_mode(&self, job: JobId) -> Option<PreemptMode> {
+        self.driver.live.get(&job)?.preempted
+    }
+}

@@ -1,0 +1,112 @@
+//! What the cluster state holds of preemptions: all that a new leader needs to see one through.
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{JobId, JobSpec, PerMille, PreemptMode, SimDuration, SimTime};
+use switchyard_scheduler::Preempt;
+
+use super::{Applied, ClusterState, JobRecord, JobState};
+
+/// Slurm's controller looks at whole seconds.
+const SECOND: SimDuration = SimDuration::from_secs(1);
+
+/// The terms on which an attempt of a job makes room. They hold even if the policy changes meanwhile.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Preempted {
+    /// The job that needs the room; unknown if this was before the run began.
+    pub by: Option<JobId>,
+    /// When it was decided.
+    pub at: SimTime,
+    /// The end of the grace time.
+    pub until: SimTime,
+    /// How long it waits before it may start again; `None` if it is cancelled.
+    pub requeue_delay: Option<SimDuration>,
+    /// The part of its work that it keeps.
+    pub checkpoint: PerMille,
+}
+
+impl Preempted {
+    pub(crate) fn new(
+        victim: &JobSpec,
+        mode: PreemptMode,
+        rules: &Preempt,
+        at: SimTime,
+        until: SimTime,
+    ) -> Self {
+        let requeues = mode == PreemptMode::Requeue && !victim.terms.no_requeue;
+        Preempted {
+            by: None,
+            at,
+            until,
+            requeue_delay: requeues.then_some(rules.requeue_delay),
+            checkpoint: rules.checkpoint,
+        }
+    }
+
+    /// What becomes of the job.
+    pub const fn mode(&self) -> PreemptMode {
+        if self.requeue_delay.is_some() { PreemptMode::Requeue } else { PreemptMode::Cancel }
+    }
+}
+
+/// How a preempted job went back to the queue.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Requeued {
+    /// The attempt that was preempted.
+    pub attempt: u32,
+    /// It counts as submitted then.
+    pub submitted: SimTime,
+    pub not_before: SimTime,
+    /// The work that all its checkpoints have saved.
+    pub kept: SimDuration,
+}
+
+impl ClusterState {
+    /// The terms on which this attempt has or had to make room.
+    pub fn preemption(&self, job: JobId, attempt: u32) -> Option<&Preempted> {
+        self.extras.preemptions.get(&(job, attempt)).map(|(terms, _)| terms)
+    }
+
+    /// The job's last return to the queue after a preemption.
+    pub(crate) fn requeued(&self, job: JobId) -> Option<Requeued> {
+        let attempts = 1..=self.job(job)?.attempt;
+        attempts.rev().find_map(|attempt| self.extras.preemptions.get(&(job, attempt))?.1)
+    }
+
+    /// By how much checkpoints have shortened the job.
+    pub fn checkpointed(&self, job: JobId) -> SimDuration {
+        self.requeued(job).map_or(SimDuration::ZERO, |requeued| requeued.kept)
+    }
+
+    /// The limit that the nodes of a running job enforce. Checkpointed work counts towards it.
+    pub(crate) fn limit_on_nodes(&self, record: &JobRecord) -> SimDuration {
+        let JobSpec { id, limit, .. } = *record.spec;
+        let graced = |terms: &Preempted| terms.until.since(record.started_at) + self.checkpointed(id);
+        self.preemption(id, record.attempt).map_or(limit, graced).min(limit)
+    }
+
+    pub(super) fn apply_preempt(&mut self, job: JobId, attempt: u32, terms: Preempted) -> Applied {
+        if self.job(job).is_none_or(|record| record.state != JobState::Running || record.attempt != attempt) {
+            return Applied::Stale;
+        }
+        // A new leader may choose the same victim; its grace time does not begin again.
+        if self.preemption(job, attempt).is_some() {
+            return Applied::Duplicate;
+        }
+        self.extras.preemptions.insert((job, attempt), (terms, None));
+        Applied::Done
+    }
+
+    pub(super) fn note_requeue(&mut self, job: JobId, attempt: u32, at: SimTime) {
+        let (Some(record), Some(&terms)) = (self.job(job), self.preemption(job, attempt)) else { return };
+        let submitted = self.requeued(job).map_or(record.spec.submit, |before| before.submitted);
+        let saved = terms.at.since(record.started_at).as_secs_f64() * terms.checkpoint.as_factor();
+        let requeued = Requeued {
+            attempt,
+            submitted: if submitted == at { at + SECOND } else { at },
+            not_before: at + terms.requeue_delay.unwrap_or_default() + SECOND,
+            kept: self.checkpointed(job) + SimDuration::from_secs_f64(saved).unwrap_or_default(),
+        };
+        self.extras.preemptions.insert((job, attempt), (terms, Some(requeued)));
+    }
+}

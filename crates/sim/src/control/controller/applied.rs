@@ -1,0 +1,157 @@
+//! What the leader does when an entry has been applied.
+
+use switchyard_model::{JobId, NodeId, Outcome, SimTime};
+
+use super::mistakes::told;
+use super::{LeaderController, NodeLiveness};
+use crate::cluster_state::{
+    Applied, ClusterState, Entry, Evidence, JobState, NodeRecord, NodeState, Op, Request,
+};
+use crate::context::SimContext;
+use crate::endpoint::Endpoint;
+use crate::wire::{Part, Wire};
+
+impl LeaderController {
+    /// Hears that an entry was applied to the cluster state.
+    pub(crate) fn applied(
+        &mut self,
+        entry: &Entry,
+        applied: Applied,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        if !self.acts {
+            return;
+        }
+        match entry {
+            Entry::Request(request) => self.request_applied(request, applied, cluster_state, context),
+            Entry::Start { job, .. } => self.start_applied(*job, applied, cluster_state, context),
+            Entry::Finish { job, .. } | Entry::Requeue { job, .. } if applied == Applied::Done => {
+                let requeued = matches!(entry, Entry::Requeue { .. });
+                self.job_left(*job, requeued, cluster_state, context);
+            }
+            Entry::Preempt { job, .. } if applied == Applied::Done => {
+                self.relaunch(*job, cluster_state, context)
+            }
+            Entry::Finish { .. } | Entry::Requeue { .. } | Entry::Preempt { .. } => {}
+            Entry::Node { node, state, evidence, .. } => {
+                let now = self.clock(context);
+                let Some(liveness) = self.liveness_of.get_mut(node.index()) else { return };
+                liveness.proposed = false;
+                self.calm_until = SimTime::ZERO;
+                if applied != Applied::Done {
+                    return;
+                }
+                let up = *state == NodeState::Up;
+                if up && matches!(evidence, Evidence::NewIncarnation { .. }) {
+                    *liveness = NodeLiveness::new(now, context);
+                    // It waits for a lease: let it ask again at once.
+                    context.send(self.endpoint(), Endpoint::Node(*node), Wire::Greeting { term: self.term });
+                }
+                if let Some(cluster) = &mut self.planner.cluster {
+                    cluster
+                        .set_available(*node, cluster_state.node(*node).is_some_and(NodeRecord::takes_jobs));
+                }
+                // A start that was proposed for the old life may have been applied a moment ago.
+                self.lose_parts_of_past_lives(*node, cluster_state, context);
+                self.want_pass(context);
+            }
+            Entry::Gpus { node, faults, .. } => self.gpus_applied(*node, *faults, cluster_state, context),
+        }
+    }
+
+    fn request_applied(
+        &mut self,
+        request: &Request,
+        applied: Applied,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        if let Some(reply) = cluster_state.answer(request.session, request.seq) {
+            context.send(self.endpoint(), Endpoint::Login, Wire::Reply { seq: request.seq, reply });
+        }
+        if applied != Applied::Done {
+            return;
+        }
+        match &request.op {
+            Op::Submit(spec) => {
+                if let Some(cluster) = &mut self.planner.cluster {
+                    // The cluster state has accepted it, so its number is new here too.
+                    drop(cluster.submit(told(spec, context), spec.submit));
+                }
+                return self.want_prompt_pass(context);
+            }
+            Op::SetBackfill(_) | Op::SetPolicy(_) => self.follow_setting(cluster_state, context),
+            Op::Order { order, .. } => self.follow_order(*order, cluster_state, context),
+            Op::Drain { node, .. } => self.follow_drain(*node, cluster_state, context),
+            Op::Unsaved(_) => {}
+            Op::SetLimits(limits) => {
+                limits.iter().for_each(|(job, _)| self.follow_limit(*job, cluster_state, context));
+            }
+        }
+        self.want_pass(context);
+    }
+
+    fn start_applied(
+        &mut self,
+        job: JobId,
+        applied: Applied,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        if applied != Applied::Done {
+            if let Some(cluster) = &mut self.planner.cluster {
+                // What was planned did not come to be; back to the queue with it, if it is still there to go.
+                drop(cluster.requeue(job));
+            }
+            self.catch_up_with_orders(job, cluster_state);
+            self.want_pass(context);
+            return;
+        }
+        let Some(record) = cluster_state.job(job) else { return };
+        self.note_parts(record, cluster_state, context.now);
+        let part = Part { job, attempt: record.attempt };
+        let lost = |node: NodeId| Some((node, self.liveness_of.get(node.index())?.lost?));
+        if let Some((node, evidence)) = record.placement.nodes().find_map(lost) {
+            // It was lost between the decision and now.
+            self.lose_part(part, node, evidence, cluster_state, context);
+            return;
+        }
+        self.launch(record, cluster_state, context);
+    }
+
+    fn job_left(
+        &mut self,
+        job: JobId,
+        requeued: bool,
+        cluster_state: &ClusterState,
+        context: &mut SimContext,
+    ) {
+        let Some(record) = cluster_state.job(job) else { return };
+        self.forget_parts(job, record);
+        let Some(cluster) = &mut self.planner.cluster else { return };
+        let preempted = cluster_state.requeued(job).filter(|last| last.attempt == record.attempt);
+        if let Some(last) = preempted {
+            drop(cluster.requeue_anew(job, last.submitted, last.not_before));
+        } else if requeued {
+            drop(cluster.requeue(job));
+        } else {
+            let outcome = match record.state {
+                JobState::Finished(outcome) => outcome,
+                _ => Outcome::Completed,
+            };
+            drop(cluster.finish(job, outcome));
+            let part = Part { job, attempt: record.attempt };
+            for node in record.placement.nodes() {
+                context.send(self.endpoint(), Endpoint::Node(node), Wire::EndHeard { part });
+            }
+        }
+        let is_disturbance =
+            requeued && preempted.is_none() || record.state == JobState::Finished(Outcome::Cancelled);
+        if is_disturbance {
+            self.want_pass(context);
+        } else {
+            self.want_prompt_pass(context);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+//! The leader and preemption.
+//!
+//! A committed preemption reaches the victim's nodes as a shorter time limit. So the grace time ends even while nobody leads, and a node
+//! that missed it is told again after its next report. The victim leaves its nodes as any job does: when all parts are known to be over.
+
+use switchyard_model::{JobId, Outcome, SimTime};
+use switchyard_scheduler::{Cluster, Preemption};
+
+use super::{Core, LeaderController};
+use crate::cluster_state::{Cause, ClusterState, Entry, JobRecord, JobState, Preempted, Stop};
+
+impl LeaderController {
+    /// Proposes the preemptions of the last plan, after its starts; false if one was refused.
+    pub(super) fn propose_preemptions(
+        &mut self,
+        core: &mut Core,
+        cluster_state: &ClusterState,
+        now: SimTime,
+    ) -> bool {
+        let (Some(rules), Some(cluster)) =
+            (&self.planner.scheduler.policy().preempt, &mut self.planner.cluster)
+        else {
+            return true;
+        };
+        for &Preemption { victim: job, by, mode, grace } in &self.plan.preemptions {
+            let Some(record) = cluster_state.job(job) else { continue };
+            // The victim's own start may not be applied yet.
+            let attempt = record.attempt + u32::from(record.state == JobState::Pending);
+            if cluster_state.preemption(job, attempt).is_some() {
+                continue;
+            }
+            let terms =
+                Preempted { by: Some(by), ..Preempted::new(&record.spec, mode, rules, now, now + grace) };
+            if !Self::propose(core, &Entry::Preempt { job, attempt, terms }) {
+                return false;
+            }
+            drop(cluster.shorten(job, terms.until));
+        }
+        true
+    }
+}
+
+/// The entry for a job whose parts were all over at `at`, if it was preempted by then.
+pub(super) fn preempted_end(record: &JobRecord, cluster_state: &ClusterState, at: SimTime) -> Option<Entry> {
+    let (job, attempt) = (record.spec.id, record.attempt);
+    let terms = cluster_state.preemption(job, attempt).filter(|terms| terms.at <= at)?;
+    Some(match (record.stop, terms.requeue_delay) {
+        (Some(Stop::Cancel), _) => Entry::Finish { job, attempt, outcome: Outcome::Cancelled, at },
+        (_, None) => Entry::Finish { job, attempt, outcome: Outcome::Preempted, at },
+        (_, Some(_)) => Entry::Requeue { job, attempt, cause: Cause::Preempted, at },
+    })
+}
+
+/// Tells the scheduler when a job's grace time ends, if it is in one.
+pub(super) fn note_grace(cluster: &mut Cluster, record: &JobRecord, cluster_state: &ClusterState) {
+    let terms = cluster_state.preemption(record.spec.id, record.attempt);
+    if let Some(terms) = terms.filter(|_| record.state == JobState::Running) {
+        drop(cluster.shorten(record.spec.id, terms.until));
+    }
+}
+
+/// Tells the scheduler when a waiting job may start again, if its last attempt was preempted.
+pub(super) fn note_requeue_delay(cluster: &mut Cluster, job: JobId, cluster_state: &ClusterState) {
+    if let (Some(record), Some(last)) = (cluster_state.job(job), cluster_state.requeued(job))
+        && last.attempt == record.attempt
+    {
+        drop(cluster.put_off(job, last.not_before));
+    }
+}

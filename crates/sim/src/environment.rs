@@ -1,0 +1,60 @@
+//! What a run is given beside its scenario: the site's rules, the calendar, and a cluster that is already at work.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{InitialState, Job, SimDuration, SimTime, Site};
+use switchyard_scheduler::ReplayOptions;
+
+/// What a replay knows beside fleet, jobs and policy. The default is that of a scenario alone.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Environment {
+    /// Partitions, qualities of service, limits, licences and advance reservations.
+    pub site: Arc<Site>,
+    /// The Unix time at which the clock stood at zero.
+    pub unix_start: Option<u64>,
+    /// The run begins in this state, at its moment. Implies [`instant`](Self::instant).
+    pub initial: Option<Arc<InitialState>>,
+    /// Jobs start exactly as in a replay while nothing fails: a leader is elected as the run begins, and submissions, commits, starts and
+    /// ends take no time. Heartbeats, elections and reports keep their latencies, as do disturbed links and disks.
+    pub instant: bool,
+}
+
+impl Environment {
+    /// Whether decisions take no time while nothing fails.
+    pub const fn is_instant(&self) -> bool {
+        self.instant || self.initial.is_some()
+    }
+
+    /// The options of a replay of the same run.
+    pub fn replay_options(&self) -> ReplayOptions<'static> {
+        ReplayOptions {
+            site: Arc::clone(&self.site),
+            unix_start: self.unix_start,
+            ..ReplayOptions::default()
+        }
+    }
+
+    /// Whether the scenario says all there is to say.
+    pub(crate) fn is_plain(&self) -> bool {
+        !self.is_instant() && self.site.is_plain()
+    }
+
+    /// No job starts before this, so that the initial state can be seen as it was given.
+    pub(crate) fn first_pass(&self) -> SimTime {
+        self.initial.as_ref().map_or(SimTime::ZERO, |initial| initial.at + SimDuration::from_secs(1))
+    }
+
+    /// Whether this moment is not after that of the initial state.
+    pub(crate) fn is_past(&self, at: SimTime) -> bool {
+        self.initial.as_ref().is_some_and(|initial| at <= initial.at)
+    }
+
+    /// Gives jobs without a time limit that of their partition.
+    pub(crate) fn fill_limits(&self, jobs: &mut [Job]) {
+        for job in jobs.iter_mut().filter(|job| job.spec.limit.is_zero()) {
+            job.spec = self.site.with_limit(Arc::clone(&job.spec));
+        }
+    }
+}

@@ -1,0 +1,56 @@
+//! When a run is over, and which jobs are left then.
+
+use switchyard_scheduler::{Reason, ReservationProblem, Waiting};
+
+use super::World;
+
+impl World {
+    /// Whether every job of the workload was submitted, answered and has ended. A run at a site is also done when only
+    /// [jobs that never start](Self::never_starting) are left.
+    pub fn is_done(&self) -> bool {
+        self.is_idle()
+            && (self.counts().pending == 0
+                || !self.environment().is_plain() && !self.never_starting().is_empty())
+    }
+
+    /// The jobs that wait, with their reasons, once nothing runs, nothing is to come and none of them can start unless the operator
+    /// acts. Empty until then.
+    pub fn never_starting(&self) -> &[Waiting] {
+        let controller = self.leader().and_then(|(leader, _)| leader.controller());
+        let Some(controller) = controller.filter(|leader| self.is_idle() && leader.plan_is_current()) else {
+            return &[];
+        };
+        let waiting = &controller.plan().waiting;
+        let are_all = waiting.len() == self.counts().pending as usize;
+        if are_all && waiting.iter().all(|job| self.lasts(&job.reason)) { waiting } else { &[] }
+    }
+
+    fn is_idle(&self) -> bool {
+        self.submitted as usize == self.jobs.len()
+            && self.login.unanswered() == 0
+            && self.counts().running == 0
+    }
+
+    /// Whether a reason stays as long as no job runs.
+    fn lasts(&self, reason: &Reason) -> bool {
+        match reason {
+            Reason::Reservation { problem, .. } => !matches!(problem, ReservationProblem::Ahead { .. }),
+            Reason::NodesUnavailable { unavailable, .. } => {
+                *unavailable as usize <= self.cluster_state().noted_nodes()
+            }
+            Reason::NeverFits { .. }
+            | Reason::BadConstraints { .. }
+            | Reason::NoSuchDomain { .. }
+            | Reason::Licences { .. }
+            | Reason::Limit { .. }
+            | Reason::Held
+            | Reason::Dependency { .. }
+            | Reason::DependencyNeverSatisfied { .. }
+            | Reason::PartitionDown { .. }
+            | Reason::UnknownPartition { .. }
+            | Reason::PartitionTimeLimit { .. }
+            | Reason::PartitionNodeLimit { .. } => true,
+            _ => false,
+        }
+    }
+}

@@ -1,0 +1,199 @@
+//! Makes a world and switches it on.
+
+use std::sync::Arc;
+
+use switchyard_model::{Fleet, FleetSpec, Job, ReplicaId, RunDigest, SimTime, Site};
+use switchyard_scheduler::StepwiseReplay;
+use switchyard_workload::{LimitModel, Recipe, Report, Workload, fit_terms, fleet_for, scale_to};
+
+use super::workload::smallest_node;
+use super::{LateStart, World};
+use crate::agent::Agent;
+use crate::client::Login;
+use crate::cluster_state::{OrderError, Roster};
+use crate::command::{Command, CommandError};
+use crate::context::SimContext;
+use crate::control::Replica;
+use crate::environment::Environment;
+use crate::scenario::{HandJob, Scenario, ScenarioError, WorkloadSource};
+
+impl World {
+    /// Sets the world up. `fleet` holds the machines and `jobs` the workload, which the caller has read or generated
+    /// as the scenario says.
+    ///
+    /// # Errors
+    /// When the scenario makes no sense.
+    pub fn new(scenario: &Scenario, fleet: Fleet, jobs: Vec<Job>) -> Result<World, ScenarioError> {
+        World::with_environment(scenario, fleet, jobs, Environment::default())
+    }
+
+    /// The same at a site. With an initial state, the world stands at the moment of that state.
+    ///
+    /// # Errors
+    /// When the scenario makes no sense, or the initial state does not go with the fleet and the jobs.
+    pub fn with_environment(
+        scenario: &Scenario,
+        fleet: Fleet,
+        jobs: Vec<Job>,
+        environment: Environment,
+    ) -> Result<World, ScenarioError> {
+        if environment.initial.is_some() {
+            return LateStart::with_environment(scenario, fleet, jobs, SimTime::ZERO, environment)?.finish();
+        }
+        let mut world = World::switched_off(scenario, fleet, jobs, environment)?;
+        world.switch_on(None);
+        Ok(world)
+    }
+
+    /// What the run was given beside its scenario.
+    pub const fn environment(&self) -> &Environment {
+        &self.context.environment
+    }
+
+    /// The site's partitions, qualities of service, limits, licences and advance reservations.
+    pub const fn site(&self) -> &Arc<Site> {
+        &self.context.environment.site
+    }
+
+    pub(super) fn switched_off(
+        scenario: &Scenario,
+        fleet: Fleet,
+        jobs: Vec<Job>,
+        environment: Environment,
+    ) -> Result<World, ScenarioError> {
+        let policies = scenario.check(&environment)?;
+        let fleet = Arc::new(fleet);
+        let seed = scenario.seed;
+        let mut jobs = jobs;
+        jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
+        environment.fill_limits(&mut jobs);
+        let truths = jobs.iter().map(|job| (job.spec.id, job.truth)).collect();
+        let mut context = SimContext::new(
+            seed,
+            Roster::new(scenario.replicas, scenario.spares),
+            scenario.timing.clone(),
+            Arc::clone(&fleet),
+            policies,
+            truths,
+        );
+        context.checker.set_environment(&environment);
+        context.environment = environment;
+        context.broken = scenario.broken.iter().collect();
+        context.broken_since.turn(0, context.broken);
+        let hosts = scenario.replicas + scenario.spares;
+        let replica = |id| Replica::new(ReplicaId(id), hosts, seed);
+        let mut replicas: Vec<Replica> = (0..hosts).map(replica).collect();
+        for replica in &mut replicas {
+            context.broken.of_disks().for_each(|rule| replica.break_disk_rule(rule));
+        }
+        let agents = fleet.nodes().iter().map(|node| Agent::new(node.id, scenario.replicas)).collect();
+        let jobs = Arc::new(jobs);
+        let mut expected = scenario.expect.clone();
+        expected.sort_by_key(|expectation| expectation.by.unwrap_or(SimTime::MAX));
+        let mut planned = scenario.interventions.clone();
+        planned.sort_by_key(|intervention| intervention.at);
+        let world = World {
+            seed,
+            context,
+            replicas,
+            agents,
+            login: Login::new(),
+            given: Arc::clone(&jobs),
+            jobs,
+            limits: LimitModel::AsGiven,
+            submitted: 0,
+            planned: planned.into(),
+            interventions: Vec::new(),
+            left_out: Vec::new(),
+            expected: expected.into(),
+            unmet: Vec::new(),
+            digest: RunDigest::default(),
+            steps: 0,
+        };
+        world.check_planned()?;
+        Ok(world)
+    }
+
+    /// Starts all processes, and the submissions. `past` is the replay that led up to this moment.
+    pub(super) fn switch_on(&mut self, past: Option<&StepwiseReplay<'_>>) {
+        let context = &mut self.context;
+        let founders = self.replicas.iter_mut().take(context.roster.founders() as usize);
+        founders.for_each(|replica| replica.start(context));
+        self.agents.iter_mut().for_each(|agent| agent.switch_on(context));
+        if context.is_instant() {
+            self.boot_instantly(past);
+        }
+        self.schedule_submission();
+    }
+
+    /// Elects the replica that the login host asks first, and lets all nodes report to it.
+    fn boot_instantly(&mut self, past: Option<&StepwiseReplay<'_>>) {
+        self.context.boots_instantly = true;
+        self.with_replica(ReplicaId(0), Replica::campaign);
+        while self.context.queue.next_at().is_some_and(|at| at <= self.now()) {
+            self.process_next();
+        }
+        let context = &mut self.context;
+        context.boots_instantly = false;
+        context.accounting.restore(&context.initial_state);
+        let leader =
+            self.replicas.first_mut().and_then(Replica::controller_mut).filter(|leader| leader.acts());
+        if let (Some(leader), Some(past)) = (leader, past) {
+            leader.take_over(past, context);
+        }
+    }
+
+    fn check_planned(&self) -> Result<(), ScenarioError> {
+        let first = self.next_job_id().0;
+        let mut added = first..first;
+        for planned in &self.planned {
+            match self.check_targets(&planned.command) {
+                Err(CommandError::Order(OrderError::NoSuchJob(job))) if added.contains(&job.0) => {}
+                Err(refusal) => return Err(ScenarioError::Intervention { at: planned.at, refusal }),
+                Ok(()) => {}
+            }
+            added.end = added.end.saturating_add(matches!(planned.command, Command::Submit { .. }).into());
+        }
+        Ok(())
+    }
+
+    /// Sets the world up with the workload that the scenario names. A workload that it names as a trace is read by the
+    /// caller and handed over; it is scaled when the scenario chooses the machines. The report tells what was changed.
+    ///
+    /// # Errors
+    /// When the scenario makes no sense, or when it names a trace and none was handed over.
+    pub fn from_scenario(
+        scenario: &Scenario,
+        trace: Option<Workload>,
+    ) -> Result<(World, Report), ScenarioError> {
+        let chosen = scenario.fleet.as_ref().map(FleetSpec::build).transpose()?;
+        let workload = match (&scenario.workload, trace) {
+            (WorkloadSource::Generate { name, jobs, seed }, _) => {
+                let procs = chosen.as_ref().map(|fleet| fleet.capacity().cpus);
+                Recipe::new(name.parse()?, *jobs, *seed).generate(procs)?
+            }
+            (WorkloadSource::Jobs(jobs), _) => {
+                let nodes = jobs.iter().map(|job| job.nodes).max().unwrap_or(1);
+                let made_for = FleetSpec::uniform("by hand", nodes, HandJob::NODE);
+                let smallest = chosen.as_ref().map_or(HandJob::NODE, smallest_node);
+                let jobs = (1..).zip(jobs).map(|(number, job)| job.job(number, smallest)).collect();
+                Workload { made_for: Some(made_for), ..Workload::new("by hand", jobs) }
+            }
+            (WorkloadSource::Trace { .. }, Some(trace)) => trace,
+            (WorkloadSource::Trace { file, .. }, None) => {
+                return Err(ScenarioError::NoTrace { file: Arc::clone(file) });
+            }
+        };
+        let fleet = match chosen {
+            Some(fleet) => fleet,
+            None => fleet_for(&workload).build()?,
+        };
+        let read = matches!(scenario.workload, WorkloadSource::Trace { as_is: false, .. });
+        let (mut workload, mut report) = match &scenario.fleet {
+            Some(_) if read => scale_to(&workload, &fleet),
+            _ => (workload, Report::default()),
+        };
+        fit_terms(&mut workload, &fleet, &Site::default(), &mut report);
+        Ok((World::new(scenario, fleet, workload.jobs)?, report))
+    }
+}
