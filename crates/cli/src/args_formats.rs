@@ -53,7 +53,7 @@ impl FormatArgs {
 #[derive(Debug, Default, clap::Args)]
 #[command(next_help_heading = "Changing the workload")]
 pub(crate) struct ChangeArgs {
-    /// Put the jobs of a partition into another, as in old=batch,*=long; * stands for all others
+    /// Put the jobs of a partition into another, as in 'old=batch,*=long'; * stands for all others
     #[arg(long, value_name = "OLD=NEW,...", value_delimiter = ',')]
     pub(crate) partitions: Vec<PartitionMove>,
 
@@ -146,9 +146,12 @@ pub(crate) struct OutputArgs {
 
 impl OutputArgs {
     /// The format that is asked for, else the one that the file is named after.
-    pub(crate) fn format(&self) -> WriteFormat {
-        let ending = self.output.as_deref().and_then(|path| path.extension()?.to_str()?.parse().ok());
-        self.to.or(ending).unwrap_or(WriteFormat::Swf)
+    pub(crate) fn named_format(&self) -> Option<WriteFormat> {
+        let ending = self
+            .output
+            .as_deref()
+            .and_then(|path| path.extension()?.to_str()?.to_ascii_lowercase().parse().ok());
+        self.to.or(ending)
     }
 }
 

@@ -4,11 +4,11 @@ use std::path::{Path, PathBuf};
 
 use switchyard_experiment::site_files::{self, Beside, Folder};
 use switchyard_workload::SlurmConf;
-use switchyard_workload::slurm_conf::{GresConf, SlurmConfError, TopologyConf};
+use switchyard_workload::slurm_conf::{GresConf, TopologyConf};
 
 use crate::args_input::SlurmArgs;
 use crate::failure::Failure;
-use crate::{open, show};
+use crate::{open, paths, show};
 
 /// Reads the files of the options, if there are any, and says what of them is not used.
 pub(crate) fn read(args: &SlurmArgs) -> Result<Option<SlurmConf>, Failure> {
@@ -26,13 +26,17 @@ pub(crate) fn of_text(path: &Path, text: &str, args: &SlurmArgs) -> Result<Slurm
 }
 
 /// What a `topology.conf` or `topology.yaml` says that has this text.
-pub(crate) fn topology_of_text(path: &Path, text: &str) -> Result<TopologyConf, SlurmConfError> {
-    site_files::read_topology(&open::name_of(path), text, &mut Disk::around(path))
+pub(crate) fn topology_of_text(path: &Path, text: &str) -> Result<TopologyConf, Failure> {
+    let mut disk = Disk::around(path);
+    let read = site_files::read_topology(&open::name_of(path), text, &mut disk)?;
+    disk.check_opened().map(|()| read)
 }
 
 /// What a `gres.conf` says that has this text.
-pub(crate) fn gres_of_text(path: &Path, text: &str) -> Result<GresConf, SlurmConfError> {
-    site_files::read_gres(&open::name_of(path), text, &mut Disk::around(path))
+pub(crate) fn gres_of_text(path: &Path, text: &str) -> Result<GresConf, Failure> {
+    let mut disk = Disk::around(path);
+    let read = site_files::read_gres(&open::name_of(path), text, &mut disk)?;
+    disk.check_opened().map(|()| read)
 }
 
 /// The files around one file.
@@ -40,11 +44,12 @@ struct Disk<'a> {
     file: &'a Path,
     /// A sentence for each that was found elsewhere than its `Include` says.
     moved: Vec<String>,
+    opened: Vec<PathBuf>,
 }
 
 impl Disk<'_> {
     const fn around(file: &Path) -> Disk<'_> {
-        Disk { file, moved: Vec::new() }
+        Disk { file, moved: Vec::new(), opened: Vec::new() }
     }
 
     fn conf(&mut self, text: &str, args: &SlurmArgs) -> Result<SlurmConf, Failure> {
@@ -56,8 +61,13 @@ impl Disk<'_> {
             named.topology = Some(topology_of_text(path, &open::text_of(path)?)?);
         }
         let mut conf = site_files::read_conf(&open::name_of(self.file), text, self, named)?;
+        self.check_opened()?;
         self.moved.drain(..).for_each(|said| conf.remark(said));
         Ok(conf)
+    }
+
+    fn check_opened(&self) -> Result<(), Failure> {
+        self.opened.iter().try_for_each(|path| paths::check_found(path))
     }
 
     fn path(&self, path: &str) -> PathBuf {
@@ -77,6 +87,7 @@ impl Folder for Disk<'_> {
         if found != path {
             self.moved.push(format!("there is no {path}; the {found} beside it is read instead."));
         }
+        self.opened.push(self.path(found));
         open::text_of(&self.path(found)).map_err(|error| match error {
             Failure::Open { source, .. } => source.to_string(),
             other => other.to_string(),

@@ -1,15 +1,55 @@
-//! What is said when somebody interrupts long work: by Ctrl-C, or as a scheduler ends a job.
+//! What happens when somebody interrupts long work: by Ctrl-C, or as a scheduler ends a job.
 
+use std::path::PathBuf;
 use std::process;
+use std::sync::{Mutex, MutexGuard, Once, PoisonError};
 
 use crate::exit::Exit;
 use crate::show;
 
+struct OnInterrupt {
+    say: String,
+    remove: Option<PathBuf>,
+}
+
 /// From now on an interruption says this and ends the program.
 pub(crate) fn announce(text: String) {
-    // Without a handler the program still ends, only silently.
-    let _ = ctrlc::set_handler(move || {
-        show::say(&text);
-        process::exit(Exit::Interrupted as i32);
+    on_interrupt().say = text;
+}
+
+/// From now on an interruption removes this unfinished file.
+pub(crate) fn removes(file: Option<PathBuf>) {
+    on_interrupt().remove = file;
+}
+
+fn on_interrupt() -> MutexGuard<'static, OnInterrupt> {
+    static STATE: Mutex<OnInterrupt> = Mutex::new(OnInterrupt { say: String::new(), remove: None });
+    static HANDLER: Once = Once::new();
+    HANDLER.call_once(|| {
+        let under_nohup = ignore_hangup();
+        // Without a handler the program still ends, only silently.
+        let _ = ctrlc::set_handler(|| {
+            let state = on_interrupt();
+            let _ = state.remove.as_ref().map(std::fs::remove_file);
+            show::say(&state.say);
+            process::exit(Exit::Interrupted as i32);
+        });
+        if under_nohup {
+            ignore_hangup();
+        }
     });
+    STATE.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Tells whether SIGHUP was ignored already.
+#[cfg(unix)]
+#[allow(unsafe_code, reason = "no safe interface tells whether a signal is ignored")]
+fn ignore_hangup() -> bool {
+    // SAFETY: ignoring a signal installs no code, and the previous handler is only compared.
+    unsafe { libc::signal(libc::SIGHUP, libc::SIG_IGN) == libc::SIG_IGN }
+}
+
+#[cfg(not(unix))]
+const fn ignore_hangup() -> bool {
+    false
 }

@@ -20,6 +20,7 @@ mod fleet;
 mod interrupt;
 mod load;
 mod open;
+mod output;
 mod paths;
 mod policy;
 #[cfg(test)]
@@ -29,16 +30,16 @@ mod show;
 mod site;
 mod store;
 mod sweep;
+mod usage;
 
 use std::process::ExitCode;
 
-use clap::Parser;
 use switchyard_experiment::text::quoted;
 
-use args::{Args, Command};
+use args::Command;
 
 fn main() -> ExitCode {
-    let result = match Args::parse().command {
+    let result = match usage::parse().command {
         Command::Replay(args) => commands::replay::run(&args),
         Command::Explain(args) => commands::explain::run(&args),
         Command::Compare(args) => commands::compare::run(&args),

@@ -1,11 +1,15 @@
 //! Keeps results from being written over what is read, or over each other.
 
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 
 use crate::args_input::{InputArgs, MachineArgs};
 use crate::failure::Failure;
 
-/// The files that a command reads.
+/// The files that this call writes, each with its option.
+static OUTPUTS: OnceLock<Vec<(&'static str, PathBuf)>> = OnceLock::new();
+
+/// The files that a command names to be read.
 pub(crate) fn read_by<'a>(input: &'a InputArgs, machine: &'a MachineArgs) -> Vec<&'a Path> {
     let files = [&input.trace, &machine.fleet, &machine.site];
     files.into_iter().flatten().chain(machine.slurm.files()).map(PathBuf::as_path).collect()
@@ -14,8 +18,7 @@ pub(crate) fn read_by<'a>(input: &'a InputArgs, machine: &'a MachineArgs) -> Vec
 /// Refuses a file that is written and read, or written twice, and one that can't be there: nobody wants to hear that after
 /// an hour. Each output comes with its option.
 pub(crate) fn check(inputs: &[&Path], outputs: &[(&'static str, Option<&Path>)]) -> Result<(), Failure> {
-    let read = inputs.iter().filter_map(|path| Some(("", place(path)?)));
-    let mut taken: Vec<(&'static str, PathBuf)> = read.collect();
+    let mut taken: Vec<(&'static str, PathBuf)> = Vec::new();
     for (option, path) in outputs.iter().filter_map(|(option, path)| Some((*option, (*path)?))) {
         // Only --output is the result itself.
         if path.as_os_str() == "-" && option != "--output" {
@@ -28,18 +31,34 @@ pub(crate) fn check(inputs: &[&Path], outputs: &[(&'static str, Option<&Path>)])
         if path.is_dir() {
             return Err(Failure::IsFolder { option, path: path.to_owned() });
         }
-        let Some(place) = place(path) else { continue };
-        if let Some((other, _)) = taken.iter().find(|(_, known)| *known == place) {
-            let path = path.to_owned();
-            return Err(match *other {
-                "" => Failure::WritesInput { option, path },
-                other => Failure::WritesTwice { option, other, path },
-            });
+        if place(path).is_none() {
+            continue;
+        }
+        if inputs.iter().any(|input| is_same(input, path)) {
+            return Err(Failure::WritesInput { option, path: path.to_owned() });
+        }
+        if let Some(&(other, _)) = taken.iter().find(|(_, known)| is_same(known, path)) {
+            return Err(Failure::WritesTwice { option, other, path: path.to_owned() });
         }
         check_ending(option, path)?;
-        taken.push((option, place));
+        taken.push((option, path.to_owned()));
     }
+    OUTPUTS.get_or_init(|| taken);
     Ok(())
+}
+
+/// Refuses an input that no option names, such as an included file, if it is one of the outputs of [`check`].
+pub(crate) fn check_found(input: &Path) -> Result<(), Failure> {
+    match OUTPUTS.get().into_iter().flatten().find(|(_, output)| is_same(input, output)) {
+        Some((option, path)) => Err(Failure::WritesInput { option, path: path.clone() }),
+        None => Ok(()),
+    }
+}
+
+/// Whether two names mean one file, by symbolic or hard links too.
+fn is_same(one: &Path, other: &Path) -> bool {
+    let same = |(one, other)| one == other || same_file::is_same_file(one, other).unwrap_or(false);
+    place(one).zip(place(other)).is_some_and(same)
 }
 
 /// Refuses a name that promises what is not written: pictures are SVG or PNG, and nothing is packed.

@@ -1,12 +1,12 @@
 //! Writes jobs to a file or to standard output, and says what the format has no place for.
 
-use std::io::{self, BufWriter, ErrorKind, Write};
+use std::io::{self, BufWriter, ErrorKind, IsTerminal, Write};
 
-use switchyard_workload::{Workload, write};
+use switchyard_workload::{Workload, WriteFormat, write};
 
 use crate::args_formats::{OutputArgs, RewriteArgs};
 use crate::failure::Failure;
-use crate::{fleet, show};
+use crate::{fleet, output, show};
 
 /// Changes the jobs as asked for, and writes them.
 pub(crate) fn rewritten(mut workload: Workload, args: &RewriteArgs) -> Result<(), Failure> {
@@ -18,15 +18,28 @@ pub(crate) fn rewritten(mut workload: Workload, args: &RewriteArgs) -> Result<()
 }
 
 fn write_to(args: &OutputArgs, workload: &Workload) -> Result<(), Failure> {
+    let format = args.named_format().unwrap_or(WriteFormat::Swf);
     let written = match &args.output {
         Some(path) if path.as_os_str() != "-" => {
-            let failed = |source: io::Error| Failure::Write { path: path.clone(), source };
-            let file = std::fs::File::create(path).map_err(failed)?;
-            write(workload, args.format(), &mut BufWriter::new(file)).map_err(failed)
+            if args.named_format().is_none()
+                && let Some(ending) = path.extension()
+            {
+                show::say(&format!(
+                    "{} is written in the Standard Workload Format, as .{} is no format for jobs here; for a spreadsheet, give a name that ends in .csv, or --to csv.",
+                    path.display(),
+                    ending.display()
+                ));
+            }
+            output::write(path, |out| write(workload, format, out))
+        }
+        _ if io::stdout().is_terminal() => {
+            let mut page = Vec::new();
+            let report = write(workload, format, &mut page)?;
+            show::result(String::from_utf8_lossy(&page).trim_end_matches('\n')).map(|()| report)
         }
         _ => {
             let mut out = BufWriter::with_capacity(1 << 16, io::stdout().lock());
-            match write(workload, args.format(), &mut out).and_then(|report| out.flush().map(|()| report)) {
+            match write(workload, format, &mut out).and_then(|report| out.flush().map(|()| report)) {
                 // A reader that has seen enough is no error.
                 Err(error) if error.kind() == ErrorKind::BrokenPipe => return Ok(()),
                 written => written.map_err(Failure::Result),

@@ -68,8 +68,7 @@ fn or_empty(value: Option<impl ToString>) -> String {
 
 /// A scenario names its own policies; a spreadsheet must not take such a name for a formula.
 fn field(text: &str) -> String {
-    let text =
-        if text.starts_with(['=', '+', '-', '@', '\t', '\r']) { format!("'{text}") } else { text.to_owned() };
+    let text = switchyard_workload::text_cell(text).into_owned();
     if text.contains([',', '"', '\n', '\r']) { format!("\"{}\"", text.replace('"', "\"\"")) } else { text }
 }
 

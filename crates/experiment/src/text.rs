@@ -14,11 +14,13 @@ pub fn seconds(at: SimTime) -> String {
 /// `16 nodes, 128 CPUs, 32 GPUs`.
 pub fn described(fleet: &Fleet) -> String {
     let all = fleet.capacity();
-    let nodes = match fleet.nodes().len() {
-        1 => "1 node".to_owned(),
-        nodes => format!("{nodes} nodes"),
-    };
-    format!("{nodes}, {} CPUs, {} GPUs", all.cpus, all.gpus)
+    [counted(fleet.nodes().len(), "node"), counted(all.cpus, "CPU"), counted(all.gpus, "GPU")].join(", ")
+}
+
+/// `1 node`, `1024 nodes`.
+pub fn counted(count: impl std::fmt::Display, noun: &str) -> String {
+    let count = count.to_string();
+    format!("{count} {noun}{}", if count == "1" { "" } else { "s" })
 }
 
 /// For a shell.

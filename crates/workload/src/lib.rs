@@ -81,7 +81,7 @@ pub use terms::fit_terms;
 pub use text::text_of;
 pub use transform::{LoadScale, PartitionMove, Shake, Slice, TransformError};
 pub use workload::{Recorded, Status, SwfRest, Workload};
-pub use write::{Lost, UnknownWriteFormat, WriteFormat, WriteReport, write};
+pub use write::{Lost, UnknownWriteFormat, WriteFormat, WriteReport, text_cell, write};
 
 /// A format of traces.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -9,6 +9,7 @@ use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg;
 
 use crate::failure::Failure;
+use crate::{output, show};
 
 /// Why a drawing failed. Memory and strings take everything, so that only an area too small for it does.
 pub(crate) type Failed = Box<dyn std::error::Error>;
@@ -66,8 +67,10 @@ fn png(svg: &str) -> Result<Vec<u8>, Failed> {
 /// Writes it as the file is named: `.png`, or else SVG.
 pub(crate) fn write(path: &Path, svg: Result<String, Failed>) -> Result<(), Failure> {
     let as_png = path.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("png"));
+    // XML has no control characters.
+    let svg = svg.map(|svg| show::visible(&svg));
     let drawn = svg.and_then(|svg| if as_png { png(&svg) } else { Ok(svg.into_bytes()) });
     let failed = |source| Failure::Write { path: path.to_owned(), source };
     let bytes = drawn.map_err(|error| failed(std::io::Error::other(error.to_string())))?;
-    std::fs::write(path, bytes).map_err(failed)
+    output::replace(path, bytes)
 }

@@ -6,6 +6,7 @@ use std::thread::available_parallelism;
 use std::time::Instant;
 
 use serde::Serialize;
+use switchyard_experiment::text::counted;
 use switchyard_sim::search::{self, Failure as Trouble, Shrunk, explore};
 use switchyard_sim::{Sabotage, Scenario};
 
@@ -106,8 +107,8 @@ fn told(searched: &Searched) -> String {
         }
     }
     lines.push(format!(
-        "{} seeds from {}, {} events in {:.1} s: {} failed",
-        searched.seeds,
+        "{} from {}, {} events in {:.1} s: {} failed",
+        counted(searched.seeds, "seed"),
         searched.from,
         searched.events,
         searched.seconds,
@@ -119,8 +120,7 @@ fn told(searched: &Searched) -> String {
 fn write(folder: &Path, name: &str, shrunk: &Shrunk) -> Result<PathBuf, Failure> {
     let path = folder.join(format!("{name}.json"));
     let scenario = Scenario { name: name.into(), ..shrunk.scenario.clone() };
-    let failed = |source| Failure::Write { path: path.clone(), source };
-    std::fs::write(&path, scenario.to_json()).map_err(failed)?;
+    crate::output::replace(&path, scenario.to_json())?;
     Ok(path)
 }
 

@@ -43,7 +43,7 @@ pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
     let comparison = Comparison::new(&design, &trials);
     if let Some(path) = &args.html {
         let page = report::page(&comparison, &crate::command_line());
-        std::fs::write(path, page).map_err(|source| Failure::Write { path: path.clone(), source })?;
+        crate::output::replace(path, page)?;
     }
     show::result(&if args.json {
         compare_json::page(&comparison)
@@ -119,7 +119,7 @@ fn say_never_started(experiment: &Experiment<'_>, cells: &[Cell], trials: &[Vec<
             let name = &cell.policy.name;
             let jobs = if all == 1 { "1 job".to_owned() } else { format!("{all} jobs") };
             show::say(&format!(
-                "{name}: {jobs} never started and are left out of its figures; the first, with {replicate}, {}",
+                "{name}: {jobs} never started, which its figures leave out; the first, with {replicate}, {}",
                 trial.never.as_deref().unwrap_or_default()
             ));
         }

@@ -3,14 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use switchyard_experiment::text::counted;
+
 use crate::args_experiment::MergeArgs;
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::sweep::error::TableError;
 use crate::sweep::shard::Shard;
-use crate::sweep::store;
 use crate::sweep::table::{self, Key};
-use crate::{open, paths, show};
+use crate::{open, output, paths, show};
 
 /// The rows so far.
 #[derive(Default)]
@@ -39,8 +40,8 @@ pub(crate) fn run(args: &MergeArgs) -> Result<Exit, Failure> {
     let page = table::page(header, merged.rows.values().map(|(_, row)| row));
     match args.output.as_deref().filter(|path| path.as_os_str() != "-") {
         Some(path) => {
-            store::replace(path, &page)?;
-            show::say(&format!("{}: {} runs.", path.display(), merged.rows.len()));
+            output::replace(path, &page)?;
+            show::say(&format!("{}: {}.", path.display(), counted(merged.rows.len(), "run")));
         }
         None => show::result(page.trim_end_matches('\n'))?,
     }

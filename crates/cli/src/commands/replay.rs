@@ -1,7 +1,5 @@
 //! `switchyard replay`: a workload against a policy, as fast as it goes.
 
-use std::fs::File;
-use std::io::BufWriter;
 use std::sync::Arc;
 
 use switchyard_experiment::csv;
@@ -12,9 +10,9 @@ use switchyard_scheduler::{Progress, Reason, ReplayOptions, Run, Summary, Summar
 use crate::args::ReplayArgs;
 use crate::exit::Exit;
 use crate::failure::Failure;
-use crate::paths;
 use crate::setting::{Setting, prepare};
 use crate::show::{self, never, pictures, progress::Bar, replay_json, replay_table};
+use crate::{output, paths};
 
 /// What is shown.
 pub(crate) struct Figures {
@@ -34,11 +32,14 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let setting = prepare(&args.input, &args.machine, &args.policy)?;
     let run = replay(args, &setting)?;
     say_never_started(&run);
-    if let Some(path) = &args.starts {
-        let write = || csv::starts(&mut BufWriter::new(File::create(path)?), setting.workload.origin, &run);
-        write().map_err(|source| Failure::Write { path: path.clone(), source })?;
+    if !run.spans.is_empty() {
+        if let Some(path) = &args.starts {
+            output::write(path, |out| csv::starts(out, setting.workload.origin, &run))?;
+        }
+        pictures::write(args, &setting, &run)?;
+    } else if outputs.iter().any(|(_, path)| path.is_some()) {
+        show::say("No job ran, so no file is written.");
     }
-    pictures::write(args, &setting, &run)?;
     let figures = figures(args, &setting, &run);
     let page = if args.json {
         replay_json::page(args, &setting, &figures)

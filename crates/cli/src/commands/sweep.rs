@@ -16,9 +16,9 @@ use crate::show::progress::Runs;
 use crate::show::{self, Once};
 use crate::sweep::plan::Plan;
 use crate::sweep::points::Points;
-use crate::sweep::store::{self, Expected, Store};
+use crate::sweep::store::{Expected, Store};
 use crate::sweep::{submit, table};
-use crate::{interrupt, paths};
+use crate::{interrupt, output, paths};
 
 pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
     let inputs = [paths::read_by(&args.input, &args.machine), args.varied_files().collect()].concat();
@@ -42,7 +42,7 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
     }
     match args.output.as_deref().filter(|path| path.as_os_str() != "-") {
         // Nobody can go on with a table in a pipe or a device.
-        Some(path) if path.exists() && !path.is_file() => store::replace(path, &page(args, &plan)?)?,
+        Some(path) if path.exists() && !path.is_file() => output::replace(path, page(args, &plan)?)?,
         Some(path) => to_file(args, &plan, path)?,
         None => show::result(page(args, &plan)?.trim_end_matches('\n'))?,
     }

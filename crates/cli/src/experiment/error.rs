@@ -16,6 +16,10 @@ pub(crate) enum ExperimentError {
     TooManyNodes { nodes: u64, most: u64 },
     #[error("an argument is not written in UTF-8, which a script can't repeat: {argument}; rename the file")]
     NotText { argument: String },
+    #[error(
+        "an argument has a line break or another control character, which a script can't repeat: {argument:?}; choose another name"
+    )]
+    ControlCharacter { argument: String },
     #[error("slurm-conf stands for the settings of a slurm.conf; name the file with --slurm-conf")]
     NoSlurmConf,
     #[error(

@@ -1,5 +1,6 @@
 //! What is in a file, for people.
 
+use switchyard_experiment::text::counted;
 use switchyard_model::{FleetSpec, PodNode, PodSpec, SimDuration};
 use switchyard_workload::openb::TableReport;
 use switchyard_workload::{Groups, Profile, Report, SlurmConf, Spread, Status, Workload};
@@ -193,10 +194,6 @@ fn nodes_page(name: &str, nodes: &[PodNode], report: &TableReport) -> String {
     format!("{name}: GPU nodes\n\n{}\n\n{report}", super::table(&rows))
 }
 
-fn counted(count: usize, what: &str) -> String {
-    format!("{count} {what}{}", if count == 1 { "" } else { "s" })
-}
-
 /// As much as nobody has stands for what is not counted.
 fn memory(mib: u64) -> String {
     match mib {
@@ -223,11 +220,11 @@ fn fleet(spec: &FleetSpec) -> Result<String, Failure> {
         let node = class.node;
         let model = class.gpu_model.as_deref().map(|model| format!(" ({model})")).unwrap_or_default();
         format!(
-            "\n  {}: {} of {} CPUs, {} GPUs{model}, {}",
+            "\n  {}: {} of {}, {}{model}, {}",
             class.name,
             counted(class.count as usize, "node"),
-            node.cpus,
-            node.gpus,
+            counted(node.cpus, "CPU"),
+            counted(node.gpus, "GPU"),
             memory(node.memory_mib)
         )
     };

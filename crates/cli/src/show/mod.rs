@@ -32,9 +32,21 @@ use crate::failure::Failure;
 pub(crate) fn say(text: &str) {
     let mut out = io::stderr().lock();
     let narrow = out.is_terminal();
-    for line in text.lines() {
+    for line in visible(text).lines() {
         let _ = if narrow { writeln!(out, "{}", wrapped(line)) } else { writeln!(out, "{line}") };
     }
+}
+
+/// Control characters from names in files as JSON writes them, so that they don't steer the terminal.
+pub(crate) fn visible(text: &str) -> String {
+    let mut shown = String::with_capacity(text.len());
+    for c in text.chars() {
+        match c.is_control() && !matches!(c, '\n' | '\t') {
+            true => shown.push_str(&format!("\\u{:04x}", u32::from(c))),
+            false => shown.push(c),
+        }
+    }
+    shown
 }
 
 /// Says each thing once, however often it comes up: many runs have the same to say.
@@ -53,7 +65,7 @@ impl Once {
 /// Writes the result. A reader that has seen enough and closed the pipe is no error.
 pub(crate) fn result(page: &str) -> Result<(), Failure> {
     let mut out = io::stdout().lock();
-    match writeln!(out, "{page}").and_then(|()| out.flush()) {
+    match writeln!(out, "{}", visible(page)).and_then(|()| out.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.into()),
         _ => Ok(()),
     }

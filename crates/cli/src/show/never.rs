@@ -1,16 +1,23 @@
 //! Jobs that never started: why, and what to add to the command.
 
+use switchyard_experiment::text::quoted;
 use switchyard_model::JobId;
 use switchyard_scheduler::Reason;
 
 /// The job, its reason with the evidence, and an option that helps, if there is one.
 pub(crate) fn sentence(job: JobId, reason: &Reason) -> String {
     let hint = match reason {
-        Reason::UnknownPartition { partition } => {
-            format!(
-                " --partitions {partition}=NAME puts its jobs into another, --partitions '*=NAME' all jobs."
-            )
+        // The option can't name such a partition.
+        Reason::UnknownPartition { partition }
+            if partition.contains(|c: char| matches!(c, ',' | '=') || c.is_control()) =>
+        {
+            " --partitions '*=NAME' puts all jobs into another.".to_owned()
         }
+        Reason::UnknownPartition { partition } => format!(
+            " --partitions{}{} puts its jobs into another, --partitions '*=NAME' all jobs.",
+            if partition.starts_with('-') { '=' } else { ' ' },
+            quoted(&format!("{partition}=NAME"))
+        ),
         Reason::NeverFits { .. } => " --scale fits jobs to smaller machines.".to_owned(),
         _ => String::new(),
     };

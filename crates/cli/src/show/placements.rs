@@ -8,14 +8,13 @@ use std::path::Path;
 
 use switchyard_model::GpuSet;
 use switchyard_scheduler::PodRun;
+use switchyard_workload::text_cell;
 
 use crate::commands::pods::Setting;
 use crate::failure::Failure;
 
 pub(crate) fn write(path: &Path, setting: &Setting, run: &PodRun) -> Result<(), Failure> {
-    let failed = |source: io::Error| Failure::Write { path: path.to_owned(), source };
-    let file = std::fs::File::create(path).map_err(failed)?;
-    write_to(io::BufWriter::new(file), setting, run).map_err(failed)
+    crate::output::write(path, |out| write_to(out, setting, run))
 }
 
 fn write_to(out: impl io::Write, setting: &Setting, run: &PodRun) -> io::Result<()> {
@@ -40,8 +39,8 @@ fn write_to(out: impl io::Write, setting: &Setting, run: &PodRun) -> io::Result<
         };
         table.write_record([
             &seq.to_string(),
-            &*pod.name,
-            node,
+            &*text_cell(&pod.name),
+            &*text_cell(node),
             &gpus,
             &format!("{:.2}", step.fragmented_gpu_milli),
             &step.used_gpu_milli.to_string(),

@@ -1,5 +1,6 @@
 //! The figures of pods on GPU nodes for people.
 
+use switchyard_experiment::text::counted;
 use switchyard_scheduler::{PodEnd, PodReason, PodRun};
 
 use crate::args_pods::{OrderArg, PodsArgs};
@@ -46,7 +47,12 @@ fn ties(args: &PodsArgs) -> String {
 }
 
 fn nodes(setting: &Setting, end: &PodEnd) -> String {
-    format!("{}: {} CPUs, {} GPUs", setting.nodes.len(), cores(end.cpu_milli.1), end.gpus.1)
+    format!(
+        "{}: {}, {}",
+        setting.nodes.len(),
+        counted(cores(end.cpu_milli.1), "CPU"),
+        counted(end.gpus.1, "GPU")
+    )
 }
 
 fn refused(run: &PodRun) -> String {

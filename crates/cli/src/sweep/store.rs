@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use super::error::TableError;
 use super::table::{self, Key};
 use crate::failure::Failure;
-use crate::show;
+use crate::{output, show};
 
 /// What a table has to be to belong to a sweep.
 pub(crate) struct Expected<'a> {
@@ -85,22 +85,8 @@ impl Store {
 
     /// Puts the rows in order.
     pub(crate) fn finish(self) -> Result<(), Failure> {
-        replace(&self.path, &table::page(&self.header, self.rows.values()))
+        output::replace(&self.path, table::page(&self.header, self.rows.values()))
     }
-}
-
-/// Writes the file beside its place and moves it there, so that it is never half there.
-pub(crate) fn replace(path: &Path, page: &str) -> Result<(), Failure> {
-    let failed = |source| Failure::Write { path: path.to_owned(), source };
-    // A pipe or a device has no place to move something to.
-    if path.exists() && !path.is_file() {
-        return std::fs::write(path, page).map_err(failed);
-    }
-    // A link stays what it is; what it points to is replaced.
-    let place = path.canonicalize().unwrap_or_else(|_| path.to_owned());
-    let mut beside = place.clone().into_os_string();
-    beside.push(".part");
-    std::fs::write(&beside, page).and_then(|()| std::fs::rename(&beside, &place)).map_err(failed)
 }
 
 /// What is wrong with a header.

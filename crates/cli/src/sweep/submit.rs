@@ -11,6 +11,8 @@ use crate::failure::Failure;
 
 /// More parts than this are asked for by name only.
 const SHARDS_USUAL: usize = 16;
+/// The highest index of an array under Slurm's default `MaxArraySize`.
+const ARRAY_INDEX_MAX: usize = 1000;
 /// Options of `sweep` that each part has its own of, or none.
 const OWN: [&str; 7] = ["--submit", "--shards", "--image", "--claim", "--output", "--jobs", "--shard"];
 /// Their short forms.
@@ -23,6 +25,10 @@ pub(crate) fn check(args: &SweepArgs) -> Result<(), Failure> {
     }
     if let Some(argument) = std::env::args_os().find(|argument| argument.to_str().is_none()) {
         return Err(ExperimentError::NotText { argument: argument.to_string_lossy().into_owned() }.into());
+    }
+    let breaks_lines = |c: char| c.is_control() && c != '\t' || matches!(c, '\u{2028}' | '\u{2029}');
+    if let Some(argument) = std::env::args().find(|argument| argument.contains(breaks_lines)) {
+        return Err(ExperimentError::ControlCharacter { argument }.into());
     }
     let spread = &args.spread;
     match spread.submit {
@@ -61,6 +67,13 @@ pub(crate) fn page(args: &SweepArgs, submit: Submit, plan: &Plan<'_>) -> String 
     let shards = args.spread.shards.map_or_else(|| plan.runs().clamp(1, SHARDS_USUAL), |n| n as usize);
     let output = args.output.as_deref().filter(|path| path.as_os_str() != "-");
     let output = output.unwrap_or(Path::new("results.csv"));
+    let output = &PathBuf::from(as_path(&output.to_string_lossy()));
+    if matches!(submit, Submit::Slurm) && shards > ARRAY_INDEX_MAX {
+        crate::show::say(&format!(
+            "Slurm refuses an array of {shards} unless MaxArraySize (1001 by default) is at least {}; see scontrol show config, or give --shards {ARRAY_INDEX_MAX}.",
+            shards + 1
+        ));
+    }
     let command = own_arguments(std::env::args().skip(1));
     let parts = Parts { command, shards, output: output.display().to_string(), stem: stem(output) };
     match submit {
@@ -83,11 +96,16 @@ fn stem(output: &Path) -> String {
     output.with_extension("").display().to_string()
 }
 
+/// A file's name that nobody takes for an option.
+fn as_path(name: &str) -> String {
+    if name.starts_with('-') { format!("./{name}") } else { name.to_owned() }
+}
+
 /// The arguments of this call, without those that each part has its own of, for a shell.
-fn own_arguments(arguments: impl Iterator<Item = String>) -> String {
+fn own_arguments(mut arguments: impl Iterator<Item = String>) -> String {
     let mut kept = Vec::new();
     let mut skip = false;
-    for argument in arguments {
+    for argument in arguments.by_ref().take_while(|argument| argument != "--") {
         if std::mem::take(&mut skip) {
             continue;
         }
@@ -98,6 +116,8 @@ fn own_arguments(arguments: impl Iterator<Item = String>) -> String {
             kept.push(quoted(&argument));
         }
     }
+    // The options of each part follow, so the `--` can't stay.
+    kept.extend(arguments.map(|file| quoted(&as_path(&file))));
     kept.join(" ")
 }
 
@@ -106,6 +126,7 @@ fn slurm(parts: &Parts) -> String {
     let program =
         std::env::current_exe().map_or_else(|_| "switchyard".to_owned(), |path| path.display().to_string());
     let (program, stem, output) = (quoted(&program), quoted(stem), quoted(output));
+    let merge = quoted(&format!("merge {stem}.shard-*-of-{shards}.csv --output {output}"));
     format!(
         r#"#!/bin/bash
 # A sweep of switchyard as a job array of {shards} parts. Save this as sweep.sh on a file system that all nodes share, then
@@ -127,8 +148,11 @@ output={output}
 if [ -z "${{SLURM_ARRAY_TASK_ID:-}}" ]; then
   array=$(sbatch --parsable "$0")
   array=${{array%%;*}}
-  printf -v merge '%q merge %q.shard-*-of-{shards}.csv --output %q' "$switchyard" "$stem" "$output"
-  job=$(sbatch --parsable --dependency="afterok:$array" --kill-on-invalid-dep=yes --job-name=switchyard-merge --ntasks=1 --wrap "$merge")
+  # The merge needs the same account and partition. Slurm runs it with /bin/sh.
+  site=()
+  while IFS= read -r word; do site+=("$word"); done < <(sed -nE '/^#SBATCH +(--array|-a|--job-name)/d; s/[[:space:]]+#[^"]*$//; s/^#SBATCH//p' "$0" | xargs printf '%s\n')
+  merge="'$(sed "s/'/'\"'\"'/g" <<< "$switchyard")' "{merge}
+  job=$(sbatch --parsable --dependency="afterok:$array" --kill-on-invalid-dep=yes --job-name=switchyard-merge "${{site[@]}}" --ntasks=1 --wrap "$merge")
   echo "array $array, then merge ${{job%%;*}}: $output"
   exit
 fi
@@ -144,12 +168,15 @@ fn k8s(parts: &Parts, args: &SweepArgs, plan: &Plan<'_>) -> String {
     let name = format!("switchyard-sweep-{}", plan.digest.get(..8).unwrap_or("0"));
     let image =
         args.spread.image.clone().unwrap_or_else(|| format!("switchyard:{}", env!("CARGO_PKG_VERSION")));
+    // Kubernetes rewrites `$$` and `$(NAME)` in arguments. A `$` of the user stands within quotes, which are closed and opened after it.
+    let literal = |quoted: &str| quoted.replace('$', "$''");
+    let command = literal(command);
     let shard = format!("--shard \"$((JOB_COMPLETION_INDEX + 1))/{shards}\" --jobs 1");
     let (script, volume, mount, collect) = match &args.spread.claim {
         Some(claim) => (
             format!(
                 "exec switchyard {command} {shard} --output {}.shard-\"$((JOB_COMPLETION_INDEX + 1))\"-of-{shards}.csv",
-                quoted(stem)
+                literal(&quoted(stem))
             ),
             format!(
                 "\n      volumes:\n        - name: data\n          persistentVolumeClaim:\n            claimName: {}",

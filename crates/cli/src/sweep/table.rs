@@ -1,5 +1,7 @@
 //! The table of a sweep as text: a header and one line for each run, in the order of the runs.
 
+use switchyard_workload::text_cell;
+
 /// How every header begins; the columns that identify the sweep and the run in it.
 pub(crate) const KEY: [&str; 3] = ["experiment", "run", "runs"];
 /// The last column of a shard's table.
@@ -8,7 +10,7 @@ pub(crate) const SHARD: &str = "shard";
 /// One line, without its end. Values hold no line breaks: a line of the file is a row, so that a torn one is recognised.
 pub(crate) fn line(fields: &[String]) -> String {
     let mut writer = csv::WriterBuilder::new().from_writer(Vec::new());
-    let plain = fields.iter().map(|field| field.replace(['\n', '\r'], " "));
+    let plain = fields.iter().map(|field| text_cell(field).replace(['\n', '\r'], " "));
     // A vector takes everything.
     let _ = writer.write_record(plain);
     let bytes = writer.into_inner().unwrap_or_default();

@@ -201,7 +201,9 @@ fn identity(comparison: &Comparison<'_>, command: &str) -> String {
     let replicates: Vec<String> = design.replicates.iter().map(ToString::to_string).collect();
     let jobs = design.trace.as_ref().map_or_else(
         || "made by the generator from the recipe and its seed".to_owned(),
-        |trace| format!("{} jobs, digest {}", trace.jobs.len(), digest::of_jobs(trace)),
+        |trace| {
+            format!("{}, digest {}", crate::text::counted(trace.jobs.len(), "job"), digest::of_jobs(trace))
+        },
     );
     let rows = [
         ("Program", format!("switchyard {}", env!("CARGO_PKG_VERSION"))),

@@ -2,6 +2,7 @@
 //!
 //! Runtimes are written too, so this module opens what is closed to everyone who schedules; it may, as it makes a trace.
 
+mod formula;
 mod json;
 mod machine;
 mod report;
@@ -16,6 +17,7 @@ use thiserror::Error;
 use crate::swf;
 use crate::workload::Workload;
 
+pub use formula::text_cell;
 pub(crate) use report::clean;
 pub use report::{Lost, WriteReport};
 

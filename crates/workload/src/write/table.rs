@@ -4,7 +4,7 @@ use std::io;
 
 use switchyard_model::{Oracle, Resources, Shape, SimDuration};
 
-use super::{Lost, WriteReport, seconds};
+use super::{Lost, WriteReport, seconds, text_cell};
 use crate::limits::LEAST_LIMIT;
 use crate::workload::{Status, Workload};
 
@@ -66,10 +66,10 @@ pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<
                 cpus.to_string(),
                 gpus.to_string(),
                 memory_mib.to_string(),
-                spec.user.to_string(),
-                spec.account.to_string(),
-                spec.terms.partition.as_deref().unwrap_or_default().to_owned(),
-                spec.terms.qos.as_deref().unwrap_or_default().to_owned(),
+                text_cell(&spec.user).into_owned(),
+                text_cell(&spec.account).into_owned(),
+                text_cell(spec.terms.partition.as_deref().unwrap_or_default()).into_owned(),
+                text_cell(spec.terms.qos.as_deref().unwrap_or_default()).into_owned(),
                 factor,
                 named(recorded.status).to_owned(),
                 recorded.wait.map(|wait| seconds(wait.as_micros())).unwrap_or_default(),

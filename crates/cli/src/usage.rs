@@ -1,0 +1,39 @@
+//! Parses the command line, with a tip that works where an option's value begins with a dash.
+
+use clap::error::{ContextKind, ContextValue, ErrorKind};
+use clap::{Arg, CommandFactory, Parser};
+use switchyard_experiment::text::quoted;
+
+use crate::args::Args;
+
+pub(crate) fn parse() -> Args {
+    Args::try_parse().unwrap_or_else(|mut error| {
+        if let Some(tip) = tip(&error) {
+            error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
+        }
+        error.exit()
+    })
+}
+
+/// clap's own tip, `-- -1`, holds for positional arguments only.
+fn tip(error: &clap::Error) -> Option<String> {
+    let found = error
+        .get(ContextKind::InvalidArg)
+        .filter(|_| error.kind() == ErrorKind::UnknownArgument)?
+        .to_string();
+    let words: Vec<String> = std::env::args_os().map(|word| word.to_string_lossy().into_owned()).collect();
+    let [option, value] =
+        words.array_windows().find(|[_, word]| word.starts_with('-') && word.starts_with(&found))?;
+    let is_option = |arg: &&Arg| {
+        let names = [
+            arg.get_long().map(|long| format!("--{long}")),
+            arg.get_short().map(|short| format!("-{short}")),
+        ];
+        names.iter().flatten().any(|name| name == option)
+    };
+    let command = Args::command();
+    let arg = command.find_subcommand(words.get(1)?)?.get_arguments().find(is_option)?;
+    arg.get_action()
+        .takes_values()
+        .then(|| format!("to give it as the value of {option}, write {option}={}", quoted(value)))
+}
