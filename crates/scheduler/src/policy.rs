@@ -97,7 +97,7 @@ impl Policy {
     /// that Slurm would choose.
     pub(crate) const fn rule(&self) -> PlacementRule {
         match (self.placement, self.discipline) {
-            (PlacementRule::FirstFit, Discipline::Slurm(params))
+            (PlacementRule::FirstFit, Discipline::Slurm(params) | Discipline::SlurmWith { params, .. })
                 if matches!(params.plan_on, PlanOn::WillRun) =>
             {
                 PlacementRule::Consecutive
@@ -110,7 +110,7 @@ impl Policy {
     pub const fn has_backfill(&self) -> bool {
         match self.discipline {
             Discipline::Strict => false,
-            Discipline::Slurm(params) => params.has_backfill(),
+            Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => params.has_backfill(),
             _ => true,
         }
     }
@@ -123,7 +123,9 @@ impl Policy {
         }
         let discipline = match self.discipline {
             // Slurm's `sched/builtin`: the main passes alone.
-            Discipline::Slurm(params) => Discipline::Slurm(SlurmParams { bf_interval: -1, ..params }),
+            Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => {
+                Discipline::slurm(SlurmParams { bf_interval: -1, ..params }, self.discipline.slurm_options())
+            }
             _ => Discipline::Strict,
         };
         let off = Policy { discipline, name: format!("{}-off", self.name).into(), ..self.clone() };
@@ -148,10 +150,10 @@ impl Policy {
         let best = comes_to_this.find(|policy| policy.discipline == Discipline::EasyMachine).or(any);
         best.unwrap_or_else(|| {
             let discipline = match self.discipline {
-                Discipline::Slurm(params) => Discipline::Slurm(SlurmParams {
-                    bf_interval: SlurmParams::default().bf_interval,
-                    ..params
-                }),
+                Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => Discipline::slurm(
+                    SlurmParams { bf_interval: SlurmParams::default().bf_interval, ..params },
+                    self.discipline.slurm_options(),
+                ),
                 _ => Discipline::EasyMachine,
             };
             Policy { discipline, name: format!("{}-on", self.name).into(), ..self.clone() }
@@ -176,7 +178,7 @@ impl Policy {
             _ => SimDuration::ZERO,
         };
         let of_discipline = match self.discipline {
-            Discipline::Slurm(params) => params.longest_timer(),
+            Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => params.longest_timer(),
             _ => SimDuration::ZERO,
         };
         of_order.max(of_discipline)

@@ -109,15 +109,24 @@ fn policy() -> Policy {
 
 /// Who starts too early or too late, and who in another order.
 fn deviations(rows: &[Row], clock: Option<u64>) -> (Off, Vec<(u64, u64)>) {
+    deviations_under(&policy(), TOLERANCE_SECS, rows, clock)
+}
+
+fn deviations_under(
+    policy: &Policy,
+    tolerance: f64,
+    rows: &[Row],
+    clock: Option<u64>,
+) -> (Off, Vec<(u64, u64)>) {
     let fleet = FleetSpec::uniform("parity", 4, Resources::cpus(2)).build().unwrap();
     let options = ReplayOptions { overrun: Overrun::Kill, unix_start: clock, ..ReplayOptions::default() };
-    let run = replay(Arc::new(fleet), &jobs(rows), &policy(), options).unwrap();
+    let run = replay(Arc::new(fleet), &jobs(rows), policy, options).unwrap();
     let theirs: BTreeMap<u64, f64> = rows.iter().map(|row| (row.id, row.start)).collect();
     let mut ours: Vec<(u64, f64)> =
         run.spans.iter().map(|span| (span.job.0, span.start.as_secs_f64())).collect();
     assert_eq!(ours.len(), theirs.len());
     let off = ours.iter().map(|(id, at)| (*id, *at, theirs[id]));
-    let off = off.filter(|(_, ours, theirs)| (ours - theirs).abs() > TOLERANCE_SECS).collect();
+    let off = off.filter(|(_, ours, theirs)| (ours - theirs).abs() > tolerance).collect();
     ours.sort_by(|a, b| a.1.total_cmp(&b.1));
     // Within one second of the log anything goes.
     let swapped = ours.array_windows().filter(|[(a, _), (b, _)]| theirs[a] > theirs[b] + 1.5);
@@ -135,6 +144,12 @@ fn shared_nodes() {
 fn whole_nodes() {
     let Some(text) = shared("whole_nodes_backfill.json") else { return };
     assert_eq!(deviations(&shared_rows(&text), None), (vec![], vec![]));
+}
+
+#[test]
+fn whole_nodes_without_backfill() {
+    let Some(text) = shared("whole_nodes_builtin.json") else { return };
+    assert_eq!(deviations_under(&policy().backfill_off(), 1.0, &shared_rows(&text), None), (vec![], vec![]));
 }
 
 #[test]

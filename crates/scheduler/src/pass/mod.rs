@@ -22,7 +22,6 @@ use crate::pass::ranking::{Entry, Key, Ranking};
 use crate::place::densest;
 use crate::plan::{Plan, Preemption, Reservation, Start, Waiting};
 use crate::policy::Policy;
-use crate::queue::Discipline;
 use crate::reason::PassingBy;
 use crate::shape_memo::ShapeMemo;
 
@@ -201,7 +200,7 @@ impl<'a> Pass<'a> {
     /// A job that ends by the time of a head does not delay it. Under Slurm's schedulers, one that fits beside the nodes of the head
     /// would not either, but waits for a cycle; and one for whom there is room may be first.
     fn at_the_end(&self, job: &Pending, outcome: PassOutcome) -> PassOutcome {
-        let by_cycles = matches!(self.policy.discipline, Discipline::Slurm(_));
+        let by_cycles = self.policy.discipline.slurm_params().is_some();
         match outcome {
             // It did fit when it was its turn, and others have taken the room since.
             PassOutcome::WouldDelay { .. } if let Err(now) = self.attempt(job, None) => now,
@@ -242,8 +241,8 @@ impl<'a> Pass<'a> {
     pub(crate) fn into_plan(mut self) -> (Plan, Vec<JobId>) {
         let outcomes = std::mem::take(&mut self.outcomes).into_iter();
         let outcomes: Vec<_> = outcomes.map(|(job, outcome)| (job, self.at_the_end(job, outcome))).collect();
-        let passing = match self.policy.discipline {
-            Discipline::Slurm(_) if self.policy.has_backfill() => PassingBy::Cycle,
+        let passing = match self.policy.discipline.slurm_params() {
+            Some(_) if self.policy.has_backfill() => PassingBy::Cycle,
             _ if self.policy.has_backfill() => PassingBy::MovingUp,
             _ => PassingBy::Nobody,
         };

@@ -142,7 +142,6 @@ impl QueueTracker {
         let mut touched: Vec<(JobId, usize)> = touched.into_iter().zip(0..).collect();
         touched.sort_unstable();
         touched.dedup_by_key(|(job, _)| *job);
-        let capacity = cluster.capacity();
         let mut arrived = Vec::new();
         for &(job, _) in &touched {
             let running = cluster.running_job(job);
@@ -191,7 +190,7 @@ impl QueueTracker {
             self.known.insert(pending.spec.id, Known::Pending(pending.handle));
             self.keys.resize(self.keys.len().max(pending.handle.index() + 1), key);
             self.note(pending.handle, key);
-            self.ranking.insert(Entry::new(key, pending, &capacity));
+            self.ranking.insert(Entry::new(key, pending, cluster));
             changes.arrived.push(key);
         }
         changes.arrived.sort_unstable();

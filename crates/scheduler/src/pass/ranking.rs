@@ -7,8 +7,9 @@ use std::cmp::Reverse;
 
 use switchyard_model::{JobId, Resources, SimDuration, SimTime};
 
-use crate::Pending;
 use crate::cluster::Handle;
+use crate::queue::Partitions;
+use crate::{Cluster, Pending};
 
 const BLOCK_MAX: usize = 128;
 /// Class k holds jobs of up to 2^(k - CLASSES + 1) of the fleet.
@@ -103,18 +104,38 @@ pub(crate) struct Entry {
     pub(crate) key: Key,
     pub(crate) total: Resources,
     class: u8,
+    partition: u32,
+    /// The array of which it is a task.
+    pub(crate) array: Option<JobId>,
     pub(crate) limit: SimDuration,
     /// Where the cluster has it.
     pub(crate) handle: Handle,
 }
 
 impl Entry {
-    pub(crate) fn new(key: Key, job: &Pending, fleet: &Resources) -> Entry {
-        Entry::of(key, job.request.total, job.spec.limit, job.handle, fleet)
+    pub(crate) fn new(key: Key, job: &Pending, cluster: &Cluster) -> Entry {
+        Entry {
+            partition: Partitions::of_site(cluster.site()).of(&job.spec) as u32,
+            array: job.spec.terms.array.map(|task| task.array),
+            ..Entry::of(key, job.request.total, job.spec.limit, job.handle, &cluster.capacity())
+        }
+    }
+
+    /// The place of its partition at the site.
+    pub(crate) const fn partition(&self) -> usize {
+        self.partition as usize
     }
 
     fn of(key: Key, total: Resources, limit: SimDuration, handle: Handle, fleet: &Resources) -> Entry {
-        Entry { key, total, class: Unit::of(&total).class(&total, fleet) as u8, limit, handle }
+        Entry {
+            key,
+            total,
+            class: Unit::of(&total).class(&total, fleet) as u8,
+            partition: 0,
+            array: None,
+            limit,
+            handle,
+        }
     }
 }
 

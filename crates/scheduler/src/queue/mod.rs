@@ -23,7 +23,7 @@ use easy::EasyBackfill;
 use slurm::Slurm;
 
 pub(crate) use reserve::reservation;
-pub use slurm::{ParamProblem, PlanOn, SlurmParams};
+pub use slurm::{ParamProblem, PlanOn, SlurmOptions, SlurmParams};
 pub(crate) use slurm::{Partitions, lenient, whole};
 
 /// Who may pass the first job in the queue that doesn't fit.
@@ -54,6 +54,40 @@ pub enum Discipline {
     ConservativeMachine,
     /// Slurm's two schedulers: a strict main pass on each event, backfill cycles on a timer that plan everyone.
     Slurm(SlurmParams),
+    /// As [`Discipline::Slurm`], with options that are not the defaults. [`Discipline::slurm`] chooses between the two.
+    SlurmWith {
+        /// What [`Discipline::Slurm`] has.
+        #[serde(default)]
+        params: SlurmParams,
+        /// The rest.
+        options: SlurmOptions,
+    },
+}
+
+impl Discipline {
+    /// Slurm's schedulers: [`Discipline::Slurm`] if the options are the defaults.
+    pub fn slurm(params: SlurmParams, options: SlurmOptions) -> Discipline {
+        match options == SlurmOptions::default() {
+            true => Discipline::Slurm(params),
+            false => Discipline::SlurmWith { params, options },
+        }
+    }
+
+    /// Its parameters, if it is Slurm's.
+    pub const fn slurm_params(&self) -> Option<SlurmParams> {
+        match self {
+            Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => Some(*params),
+            _ => None,
+        }
+    }
+
+    /// Its options; the defaults if it has none.
+    pub fn slurm_options(&self) -> SlurmOptions {
+        match self {
+            Discipline::SlurmWith { options, .. } => *options,
+            _ => SlurmOptions::default(),
+        }
+    }
 }
 
 /// A discipline at work, with what it keeps from pass to pass.
@@ -74,7 +108,9 @@ impl DisciplineState {
             Discipline::Conservative => DisciplineState::conservative(false, false),
             Discipline::ConservativeReplan => DisciplineState::conservative(true, false),
             Discipline::ConservativeMachine => DisciplineState::conservative(false, true),
-            Discipline::Slurm(params) => DisciplineState::Slurm(Box::new(Slurm::new(*params))),
+            Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => {
+                DisciplineState::Slurm(Box::new(Slurm::new(*params)))
+            }
         }
     }
 
@@ -82,7 +118,9 @@ impl DisciplineState {
     #[cfg(test)]
     pub(crate) fn plain(discipline: &Discipline) -> DisciplineState {
         match discipline {
-            Discipline::Slurm(params) => DisciplineState::Slurm(Box::new(Slurm::plain(*params))),
+            Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => {
+                DisciplineState::Slurm(Box::new(Slurm::plain(*params)))
+            }
             _ => DisciplineState::new(discipline),
         }
     }

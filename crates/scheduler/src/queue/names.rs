@@ -40,7 +40,7 @@ impl Discipline {
             Discipline::Conservative => "conservative",
             Discipline::ConservativeReplan => "conservative-replan",
             Discipline::ConservativeMachine => "conservative-machine",
-            Discipline::Slurm(_) => "slurm",
+            Discipline::Slurm(_) | Discipline::SlurmWith { .. } => "slurm",
         }
     }
 
@@ -62,7 +62,7 @@ impl Discipline {
             Discipline::ConservativeMachine => {
                 "Every job has a reservation of certain nodes, which moves up when something becomes free."
             }
-            Discipline::Slurm(_) => {
+            Discipline::Slurm(_) | Discipline::SlurmWith { .. } => {
                 "Slurm: a strict main pass at every event, and backfill cycles on a timer that plan everyone."
             }
         }

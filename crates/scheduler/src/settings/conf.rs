@@ -2,8 +2,8 @@
 
 use super::{SettingError, SettingNote, preempt};
 use crate::{
-    Discipline, Multifactor, Order, PlacementRule, PlanOn, Policy, Preempt, PreemptSetting, SlurmParams,
-    Weights,
+    Discipline, Multifactor, Order, PlacementRule, PlanOn, Policy, Preempt, PreemptSetting, SlurmOptions,
+    SlurmParams, Weights,
 };
 
 /// Takes the settings of a `slurm.conf` one by one, in any order, and makes a policy of them.
@@ -17,6 +17,7 @@ pub struct SlurmSettings {
     /// `priority/basic`.
     basic: bool,
     params: SlurmParams,
+    options: SlurmOptions,
     /// `sched/builtin`.
     builtin: bool,
     preempt_type: String,
@@ -30,6 +31,7 @@ impl Default for SlurmSettings {
             priority: Multifactor::slurm(),
             basic: false,
             params: SlurmParams::default(),
+            options: SlurmOptions::default(),
             builtin: false,
             preempt_type: "preempt/none".to_owned(),
             mode: PreemptSetting::default(),
@@ -84,8 +86,8 @@ impl SlurmSettings {
             notes.extend(self.rules.set(key.trim(), value.trim()).err().map(SettingNote::Scheduler));
         }
         let rest: Vec<&str> = items().filter(|item| !is_preemption(item)).collect();
-        let (params, problems) = SlurmParams::parse(&rest.join(","));
-        self.params = params;
+        let (params, options, problems) = SlurmParams::parse_with_options(&rest.join(","));
+        (self.params, self.options) = (params, options);
         notes.extend(problems.into_iter().map(SettingNote::Scheduler));
         notes
     }
@@ -105,11 +107,10 @@ impl SlurmSettings {
         let policy = Policy {
             name: "slurm".into(),
             order: Order::Multifactor(priority),
-            discipline: Discipline::Slurm(SlurmParams {
-                bf_interval,
-                plan_on: PlanOn::WillRun,
-                ..self.params
-            }),
+            discipline: Discipline::slurm(
+                SlurmParams { bf_interval, plan_on: PlanOn::WillRun, ..self.params },
+                self.options,
+            ),
             placement: PlacementRule::FirstFit,
             preempt: configured.map(|fresh| Preempt {
                 by: fresh.by,

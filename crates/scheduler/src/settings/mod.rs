@@ -14,7 +14,7 @@ use thiserror::Error;
 
 use crate::{
     Discipline, Multifactor, Order, ParamProblem, PlanOn, Policy, Preempt, PreemptError, PreemptSettingError,
-    PriorityError, SlurmParams,
+    PriorityError, SlurmOptions, SlurmParams,
 };
 
 pub use conf::SlurmSettings;
@@ -116,7 +116,8 @@ impl Policy {
             return self.set_preempt(key, value);
         }
         if key.eq_ignore_ascii_case(PlanOn::KEY) {
-            let Discipline::Slurm(params) = &mut self.discipline else {
+            let (Discipline::Slurm(params) | Discipline::SlurmWith { params, .. }) = &mut self.discipline
+            else {
                 return Err(self.no_part(key, "Slurm's schedulers", "the discipline slurm"));
             };
             params.plan_on = plan_on(value)?;
@@ -125,17 +126,18 @@ impl Policy {
         if let Err(ParamProblem::Unknown { .. }) = SlurmParams::default().set(key, value) {
             return Err(SettingError::Unknown { key: key.to_owned() });
         }
-        match &mut self.discipline {
-            Discipline::Slurm(params) => {
-                exact(value, &SlurmParams::default().set(key, ""))?;
-                preempt::note(key, params.set(key, value))
-            }
-            _ => Err(self.no_part(key, "Slurm's schedulers", "the discipline slurm")),
-        }
+        let Some(mut params) = self.discipline.slurm_params() else {
+            return Err(self.no_part(key, "Slurm's schedulers", "the discipline slurm"));
+        };
+        let mut options = self.discipline.slurm_options();
+        exact(value, &SlurmParams::default().set_with(&mut SlurmOptions::default(), key, ""))?;
+        let result = params.set_with(&mut options, key, value);
+        self.discipline = Discipline::slurm(params, options);
+        preempt::note(key, result)
     }
 
     fn set_preempt(&mut self, key: &str, value: &str) -> Result<Vec<SettingNote>, SettingError> {
-        if !matches!(self.discipline, Discipline::Slurm(_)) {
+        if self.discipline.slurm_params().is_none() {
             return Err(self.no_part(key, "preemption by Slurm's schedulers", "the discipline slurm"));
         }
         if key.eq_ignore_ascii_case("PreemptType") {

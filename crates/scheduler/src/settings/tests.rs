@@ -48,7 +48,7 @@ fn a_number_is_a_number_and_what_changes_nothing_is_a_note() {
     assert!(policy.set("bf_licenses", "").is_ok() && policy.set("BF_licenses", "no").is_ok());
     assert_eq!(
         said(policy.set("defer", "").unwrap()),
-        ["defer is a parameter of Slurm that is not modelled; it changes nothing here"]
+        ["defer is a parameter of Slurm that is not modelled; the real schedule may differ"]
     );
     assert!(matches!(policy.set("bf_wndow", "1"), Err(SettingError::Unknown { .. })));
 }

@@ -7,6 +7,7 @@ use std::ops::Range;
 use switchyard_model::{JobId, NodeId, Placement, Resources, Shape, SimTime};
 
 use super::SlurmParams;
+use super::arrays::Arrays;
 use super::caps::Caps;
 use super::licences::Licences;
 use super::partitions::Partitions;
@@ -54,6 +55,7 @@ pub(super) fn cycle(
     let mut outcome = Outcome::default();
     let mut caps = Caps::new(params, Partitions::of_site(pass.cluster.site()));
     let mut begun = pass.starts.iter().map(|(_, start)| start.job).collect::<Vec<_>>().into_iter().peekable();
+    let mut arrays = Arrays::default();
     let mut tested = 0;
     let mut last = queue.entries.len();
     for (place, entry) in queue.entries.iter().enumerate() {
@@ -63,7 +65,7 @@ pub(super) fn cycle(
         if place >= last || tested >= params.bf_max_job_test {
             break;
         }
-        if begun.next_if_eq(&entry.key.job).is_some() {
+        if begun.next_if_eq(&entry.key.job).is_some() || arrays.is_closed(entry) {
             continue;
         }
         let Some(job) = pass.job_of(entry) else { continue };
@@ -71,7 +73,13 @@ pub(super) fn cycle(
             continue;
         }
         tested += 1;
+        let before = (outcome.started.len(), outcome.promises.len());
         test(pass, job, *entry, params, timeline, &mut outcome);
+        if outcome.promises.len() > before.1 {
+            arrays.count(entry, pass.policy.discipline.slurm_options().bf_max_job_array_resv);
+        } else if outcome.started.len() == before.0 {
+            arrays.close(entry);
+        }
         if params.bf_max_job_start > 0 && outcome.started.len() >= params.bf_max_job_start as usize {
             break;
         }
@@ -127,7 +135,9 @@ fn test<'a>(
     if pass.explains {
         outcome.planned.insert(job.spec.id, slot.clone());
     }
-    if params.reserves(&pass.policy.order, entry.key) {
+    if params.reserves(&pass.policy.order, entry.key)
+        && (entry.array.is_none() || pass.policy.discipline.slurm_options().bf_max_job_array_resv > 0)
+    {
         let (from, to) = params.plan_on.stretch(job, slot.at, params.resolution());
         timeline.reserve(&slot.nodes, from, to);
         outcome.promises.push(ReservedNodes { nodes: slot.nodes, from, to });

@@ -3,6 +3,7 @@
 use switchyard_model::Resources;
 
 use super::SlurmParams;
+use super::arrays::Arrays;
 use super::partitions::Partitions;
 use crate::cluster::Pending;
 use crate::consumables::{Consumables, LicenceNeed};
@@ -46,12 +47,17 @@ pub(super) fn main_pass<'a>(
     let cluster = pass.cluster;
     let mut progress = Progress::new(Partitions::of_site(cluster.site()));
     let mut depth = 0;
+    let mut arrays = Arrays::default();
     for entry in queue {
+        let partition = entry.partition();
+        let is_blocked = progress.blocked.get(partition) == Some(&true);
+        if full && is_blocked || arrays.is_closed(&entry) {
+            continue;
+        }
         let Some(job) = pass.job_of(&entry) else { continue };
         if job.not_before > pass.now || pass.ineligible_now(job).is_some() {
             continue;
         }
-        let partition = progress.partitions.of(&job.spec);
         if !progress.look(partition, params) {
             continue;
         }
@@ -59,12 +65,14 @@ pub(super) fn main_pass<'a>(
             return;
         }
         depth += 1;
-        if progress.blocked.get(partition) == Some(&true) {
+        if is_blocked {
+            arrays.close(&entry);
             continue;
         }
         // Others may still start before a job for which licences or limits leave nothing.
         if !progress.licences(pass, params).covers(job.licences()) {
             progress.short.extend(job.licences());
+            arrays.close(&entry);
             continue;
         }
         match pass.attempt(job, progress.cap.as_deref()) {
@@ -72,7 +80,7 @@ pub(super) fn main_pass<'a>(
                 pass.start(job, placement, false);
                 told(pass, Turn::Starts(entry.key));
             }
-            Err(PassOutcome::Held(_)) => {}
+            Err(PassOutcome::Held(_)) => arrays.close(&entry),
             Err(_) => {
                 told(pass, Turn::Blocked { job, key: entry.key, cap: progress.cap.as_deref() });
                 if params.reserves(&pass.policy.order, entry.key) {

@@ -5,7 +5,7 @@
 //! - A *backfill cycle* comes every `bf_interval` while jobs wait. It plans each of them as early as it can start without
 //!   moving those before it, and starts those that can start now.
 //!
-//! Where both come every second or so, no pass follows an event: see [`SlurmParams::ticks`].
+//! Where the timers fire every second or so, no pass follows an event: see [`SlurmParams::ticks`].
 //!
 //! Timers are on grids from the first submission. At one moment: ends, submissions, main pass, cycle; after a preemption that
 //! frees nodes at once, the cycle waits for the main pass that follows from that.
@@ -15,6 +15,7 @@
 
 #[cfg(test)]
 mod against_plain;
+mod arrays;
 mod availability;
 mod bits;
 mod caps;
@@ -61,24 +62,13 @@ use indexed_timeline::IndexedTimeline;
 use main_pass::Turn;
 use preemptor::Preemptor;
 use timeline::Slot;
-use timer::{Loop, Timer};
+use timer::{Loops, Timer};
 use will_run::WillRun;
 
-pub use params::{PlanOn, SlurmParams};
+pub use params::{PlanOn, SlurmOptions, SlurmParams};
 pub(crate) use partitions::Partitions;
 pub use settings::ParamProblem;
 pub(crate) use settings::{lenient, whole};
-
-/// Where jobs start on ticks only: how long a job stays beyond its whole seconds, until its nodes are free. 0.06 to 0.15 s on a slurmctld
-/// 22.05.
-const LEAVING: SimDuration = SimDuration::from_millis(100);
-
-/// The same: the loop of slurmctld that looks whether a main pass is due.
-const MAIN_LOOP: Loop = Loop { first: SimDuration::from_millis(900), longer: SimDuration::ZERO };
-
-/// The same: the loop of the backfill thread.
-const BACKFILL_LOOP: Loop =
-    Loop { first: SimDuration::from_millis(800), longer: SimDuration::from_millis(6) };
 
 /// Slurm's schedulers at work.
 #[derive(Clone, Debug, Default)]
@@ -125,7 +115,9 @@ impl Slurm {
 
     pub(crate) fn run(&mut self, pass: &mut Pass<'_>, planned: &[JobId]) {
         let ticks = self.params.ticks();
-        let freed = self.completing.note_changes(pass, if ticks { LEAVING } else { SimDuration::ZERO });
+        let freed = self
+            .completing
+            .note_changes(pass, if ticks { Loops::of(&self.params).leaving } else { SimDuration::ZERO });
         let eventful = self.note_changes(pass, planned, freed);
         self.completing.hold(pass);
         let Some(mut timers) = self.timers.filter(|_| pass.ranking.len() > 0) else { return };
@@ -186,9 +178,10 @@ impl Slurm {
             let origin = waiting.chain(pass.cluster.running().map(|job| job.spec.submit)).min()?;
             let (full_pass, cycle) = (self.params.full_pass_period(), self.params.cycle_period());
             Some(if self.params.ticks() {
+                let loops = Loops::of(&self.params);
                 Timers {
-                    full_pass: MAIN_LOOP.timer(origin, full_pass),
-                    cycle: BACKFILL_LOOP.timer(origin, cycle),
+                    full_pass: loops.main.timer(origin, full_pass),
+                    cycle: loops.backfill.timer(origin, cycle),
                 }
             } else {
                 Timers { full_pass: Timer::new(origin, full_pass), cycle: Timer::new(origin, cycle) }

@@ -46,6 +46,21 @@ pub struct SlurmParams {
     pub plan_on: PlanOn,
 }
 
+/// The `SchedulerParameters` that [`SlurmParams`], whose fields are fixed, has no place for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct SlurmOptions {
+    /// How many tasks of one array get a reservation in a cycle; the others are not tried. Default 20.
+    pub bf_max_job_array_resv: u32,
+}
+
+impl Default for SlurmOptions {
+    fn default() -> Self {
+        SlurmOptions { bf_max_job_array_resv: 20 }
+    }
+}
+
 /// Which of the nodes that would do a plan takes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -108,14 +123,14 @@ impl SlurmParams {
         !has_priority || -key.value_as_given() >= f64::from(self.bf_min_prio_reserve)
     }
 
-    /// Whether jobs start on the ticks of the two timers only, so that one pass finds all that has ended since the last one.
+    /// Whether jobs start on the ticks of the timers only, so that one pass finds all that has ended since the last one.
     ///
     /// slurmctld's own loop looks once a second whether anything calls for a pass (`_slurmctld_background` in
     /// `src/slurmctld/controller.c`), and its backfill thread has a loop of its own. With timers of a second or two that is
     /// when everything starts. With longer ones a second doesn't matter, and a pass follows each event at once.
     pub(crate) fn ticks(&self) -> bool {
         let often = |secs: i32| (1..=2).contains(&secs);
-        often(self.bf_interval) && often(self.sched_interval)
+        (often(self.bf_interval) || !self.has_backfill()) && often(self.sched_interval)
     }
 
     /// Time between full main passes, if there is a timer for them.

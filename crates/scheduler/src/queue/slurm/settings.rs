@@ -2,7 +2,7 @@
 
 use thiserror::Error;
 
-use super::SlurmParams;
+use super::{SlurmOptions, SlurmParams};
 
 /// Why a parameter was not taken as it stands. None of these stops Slurm, which goes on with the default.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
@@ -42,7 +42,7 @@ pub enum ParamProblem {
         default: i64,
     },
     /// Slurm knows it, and it would change the schedule or may do so.
-    #[error("{key} is a parameter of Slurm that is not modelled; it changes nothing here")]
+    #[error("{key} is a parameter of Slurm that is not modelled; the real schedule may differ")]
     NotModelled {
         /// The parameter.
         key: String,
@@ -64,9 +64,10 @@ pub enum ParamProblem {
     UserAndAssoc,
 }
 
-/// Parameters of Slurm that are known and not modelled.
-const NOT_MODELLED: [&str; 60] = [
+/// Parameters that are not modelled: all others of the manual and the source of Slurm 22.05, and some of older and newer releases.
+const NOT_MODELLED: &[&str] = &[
     "allow_zero_lic",
+    "assoc_limit_continue",
     "assoc_limit_stop",
     "batch_sched_delay",
     "bb_array_stage_cnt",
@@ -77,7 +78,6 @@ const NOT_MODELLED: [&str; 60] = [
     "bf_hetjob_prio",
     "bf_ignore_newly_avail_nodes",
     "bf_job_part_count_reserve",
-    "bf_max_job_array_resv",
     "bf_max_time",
     "bf_min_age_reserve",
     "bf_node_space_size",
@@ -87,6 +87,7 @@ const NOT_MODELLED: [&str; 60] = [
     "bf_topopt_iterations",
     "bf_window_linear",
     "bf_yield_interval",
+    "bf_yield_rpc_cnt",
     "bf_yield_sleep",
     "build_queue_timeout",
     "correspond_after_task_cnt",
@@ -94,8 +95,11 @@ const NOT_MODELLED: [&str; 60] = [
     "defer",
     "defer_batch",
     "delay_boot",
+    "disable_hetero_steps",
     "disable_hetjob_steps",
     "disable_job_shrink",
+    "disable_user_top",
+    "enable_hetero_steps",
     "enable_hetjob_steps",
     "enable_job_state_cache",
     "enable_user_top",
@@ -104,14 +108,19 @@ const NOT_MODELLED: [&str; 60] = [
     "ignore_constraint_validation",
     "ignore_numa",
     "ignore_prefer_validation",
+    "interval",
+    "jobs_per_user_per_hour",
+    "kill_invalid_depend",
     "max_array_tasks",
     "max_depend_depth",
     "max_rpc_cnt",
+    "max_rpc_count",
     "max_sched_time",
     "max_script_size",
     "max_submit_line_size",
     "max_switch_wait",
     "no_backup_scheduling",
+    "no_env_cache",
     "nohold_on_prolog_fail",
     "pack_serial_at_end",
     "permit_job_expansion",
@@ -126,6 +135,8 @@ const NOT_MODELLED: [&str; 60] = [
     "step_retry_count",
     "step_retry_time",
     "time_min_as_soft_limit",
+    "whole_hetjob",
+    "whole_pack",
 ];
 /// Parameters of preemption; see [`Preempt::set`](crate::Preempt::set).
 const OF_PREEMPTION: [&str; 5] = [
@@ -137,14 +148,14 @@ const OF_PREEMPTION: [&str; 5] = [
 ];
 
 /// A number that can be set: its name, its range, and where it is.
-struct Number {
+struct Number<T> {
     key: &'static str,
     least: i64,
     most: i64,
     /// -1 is allowed as well.
     off: bool,
-    get: fn(&SlurmParams) -> i64,
-    put: fn(&mut SlurmParams, i64),
+    get: fn(&T) -> i64,
+    put: fn(&mut T, i64),
 }
 
 /// A place for an unsigned number.
@@ -177,7 +188,7 @@ macro_rules! timer {
 
 const INT_MAX: i64 = i32::MAX as i64;
 
-const NUMBERS: [Number; 13] = [
+const NUMBERS: [Number<SlurmParams>; 13] = [
     count!(default_queue_depth, 0, INT_MAX),
     timer!(sched_interval, 0, INT_MAX),
     count!(partition_job_depth, 0, INT_MAX),
@@ -193,6 +204,11 @@ const NUMBERS: [Number; 13] = [
     count!(bf_min_prio_reserve, 0, u32::MAX as i64),
 ];
 
+const OPTIONS: [Number<SlurmOptions>; 1] = [count!(bf_max_job_array_resv, 0, 1_000)];
+
+/// The former name of a parameter, and its present one, which counts if both are given.
+const RENAMED: (&str, &str) = ("max_job_bf", "bf_max_job_test");
+
 impl SlurmParams {
     /// The names that [`set`](Self::set) takes.
     pub fn keys() -> impl Iterator<Item = &'static str> {
@@ -205,12 +221,36 @@ impl SlurmParams {
     /// # Errors
     /// When it is not taken as it stands. If the value is no number or out of range, the default is set.
     pub fn set(&mut self, key: &str, value: &str) -> Result<(), ParamProblem> {
-        self.set_one(key, Some(value))
+        self.set_one(None, key, Some(value))
+    }
+
+    /// The same for a parameter that may be one of the `options`.
+    ///
+    /// # Errors
+    /// As [`set`](Self::set).
+    pub fn set_with(
+        &mut self,
+        options: &mut SlurmOptions,
+        key: &str,
+        value: &str,
+    ) -> Result<(), ParamProblem> {
+        self.set_one(Some(options), key, Some(value))
     }
 
     /// Reads the text of `SchedulerParameters`: a list with commas of `key=value` and `flag`. What isn't taken as it stands is
     /// reported; reading never fails.
     pub fn parse(text: &str) -> (SlurmParams, Vec<ParamProblem>) {
+        SlurmParams::read(text, None)
+    }
+
+    /// The same with the options, which [`parse`](Self::parse) reports as not modelled.
+    pub fn parse_with_options(text: &str) -> (SlurmParams, SlurmOptions, Vec<ParamProblem>) {
+        let mut options = SlurmOptions::default();
+        let (params, problems) = SlurmParams::read(text, Some(&mut options));
+        (params, options, problems)
+    }
+
+    fn read(text: &str, mut options: Option<&mut SlurmOptions>) -> (SlurmParams, Vec<ParamProblem>) {
         let mut params = SlurmParams::default();
         let mut problems = Vec::new();
         let mut seen: Vec<String> = Vec::new();
@@ -220,11 +260,13 @@ impl SlurmParams {
                 None => (item, None),
             };
             let lower = key.to_ascii_lowercase();
+            let superseded = lower == RENAMED.0 && seen.iter().any(|key| key == RENAMED.1);
+            let lower = if superseded { RENAMED.1.to_owned() } else { lower };
             if seen.contains(&lower) {
                 problems.push(ParamProblem::Repeated { key: lower });
                 continue;
             }
-            problems.extend(params.set_one(&lower, value).err());
+            problems.extend(params.set_one(options.as_deref_mut(), &lower, value).err());
             seen.push(lower);
         }
         if params.bf_max_job_assoc > 0 && params.bf_max_job_user > 0 {
@@ -233,36 +275,46 @@ impl SlurmParams {
         (params, problems)
     }
 
-    fn set_one(&mut self, key: &str, value: Option<&str>) -> Result<(), ParamProblem> {
+    fn set_one(
+        &mut self,
+        options: Option<&mut SlurmOptions>,
+        key: &str,
+        value: Option<&str>,
+    ) -> Result<(), ParamProblem> {
         let key = key.trim().to_ascii_lowercase();
         if key == "bf_licenses" {
             // A flag: it is there, whatever it is said to be, but for a plain no.
             self.bf_licenses = value.is_none_or(|value| !matches!(value.trim(), "0" | "no" | "false"));
             return Ok(());
         }
-        let Some(number) = NUMBERS.iter().find(|number| number.key == key) else {
-            // Those of preemption are someone else's to take.
-            let known = NOT_MODELLED.contains(&key.as_str()) || OF_PREEMPTION.contains(&key.as_str());
-            return Err(match known {
-                true => ParamProblem::NotModelled { key },
-                false => ParamProblem::Unknown { key },
-            });
-        };
-        let default = (number.get)(&SlurmParams::default());
-        let Some(value) = value else {
-            (number.put)(self, default);
-            return Err(ParamProblem::NoValue { key: number.key, default });
-        };
+        let name = if key == RENAMED.0 { RENAMED.1 } else { &key };
+        if let Some(number) = NUMBERS.iter().find(|number| number.key == name) {
+            return number.set(self, value);
+        }
+        let option = OPTIONS.iter().find(|number| number.key == name);
+        if let Some((number, options)) = option.zip(options) {
+            return number.set(options, value);
+        }
+        // Those of preemption are someone else's to take.
+        Err(match option.is_some() || NOT_MODELLED.contains(&name) || OF_PREEMPTION.contains(&name) {
+            true => ParamProblem::NotModelled { key },
+            false => ParamProblem::Unknown { key },
+        })
+    }
+}
+
+impl<T: Default> Number<T> {
+    fn set(&self, target: &mut T, value: Option<&str>) -> Result<(), ParamProblem> {
+        let Number { key, least, most, off, get, put } = *self;
+        let default = get(&T::default());
+        put(target, default);
+        let value = value.ok_or(ParamProblem::NoValue { key, default })?;
         match lenient(value) {
-            Some(n) if (number.least..=number.most).contains(&n) || (number.off && n == -1) => {
-                (number.put)(self, n);
-                whole(number.key, value, n)
+            Some(n) if (least..=most).contains(&n) || (off && n == -1) => {
+                put(target, n);
+                whole(key, value, n)
             }
-            _ => {
-                (number.put)(self, default);
-                let Number { key, least, most, off, .. } = *number;
-                Err(ParamProblem::OutOfRange { key, value: value.to_owned(), least, most, off, default })
-            }
+            _ => Err(ParamProblem::OutOfRange { key, value: value.to_owned(), least, most, off, default }),
         }
     }
 }
@@ -314,7 +366,7 @@ mod tests {
                 "bf_interval=60s is not a whole number; Slurm reads it as 60",
                 "bf_window=2.5 is not a whole number; Slurm reads it as 2",
                 "bf_resolution=0 is out of range, so that its default 60 applies; give a number from 1 to 3600",
-                "defer is a parameter of Slurm that is not modelled; it changes nothing here",
+                "defer is a parameter of Slurm that is not modelled; the real schedule may differ",
                 "there is no scheduler parameter \"bf_wndow\"; check its spelling in slurm.conf(5)",
                 "bf_window is given more than once; the first one counts",
             ]
@@ -346,6 +398,17 @@ mod tests {
                 assert!(matches!(refused, Err(ParamProblem::OutOfRange { .. })), "{key}={value}");
                 assert_eq!((number.get)(&params), (number.get)(&SlurmParams::default()));
             }
+        }
+    }
+
+    #[test]
+    fn rare_and_former_names_are_known() {
+        let (params, problems) =
+            SlurmParams::parse("bf_yield_rpc_cnt=5,whole_hetjob,no_env_cache,Ignore_NUMA,max_job_bf=7");
+        assert_eq!((params.bf_max_job_test, problems.len()), (7, 4));
+        assert!(problems.iter().all(|problem| matches!(problem, ParamProblem::NotModelled { .. })));
+        for both in ["max_job_bf=7,bf_max_job_test=9", "bf_max_job_test=9,max_job_bf=7"] {
+            assert_eq!(SlurmParams::parse(both).0.bf_max_job_test, 9);
         }
     }
 

@@ -3,10 +3,12 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{FleetSpec, Job, JobId, JobSpec, Resources, Shape, SimDuration, SimTime, Truth};
+use switchyard_model::{
+    ArrayTask, FleetSpec, Job, JobId, JobSpec, Resources, Shape, SimDuration, SimTime, Truth,
+};
 
 use super::{PlanOn, SlurmParams};
-use crate::{Discipline, Order, Policy, ReplayOptions, Run, replay};
+use crate::{Discipline, Order, Policy, ReplayOptions, Run, SlurmSettings, replay};
 
 /// `(submit, runtime, limit, nodes)` in seconds, each node giving one CPU; numbered from 1.
 fn jobs(rows: &[(u64, u64, u64, u32)]) -> Vec<Job> {
@@ -169,4 +171,55 @@ fn a_pass_after_an_event_has_a_depth() {
     assert_eq!(with("default_queue_depth=0"), [10.0, 60.0, 60.0, 60.0, 60.0]);
     assert_eq!(with("default_queue_depth=0,sched_interval=0"), [10.0; 5]);
     assert_eq!(with(""), [10.0; 5]);
+}
+
+/// Half of four nodes are busy for ten hours. Then come an array of 60 tasks that need all nodes, and a job of one node: its start.
+fn behind_an_array(limit: u64, policy: &Policy) -> f64 {
+    let mut rows = vec![(0, 36_000, 36_000, 2)];
+    rows.extend([(10, 600, 600, 4); 60]);
+    rows.push((20, limit, limit, 1));
+    let mut jobs = jobs(&rows);
+    for (index, job) in (0..).zip(&mut jobs[1..=60]) {
+        Arc::make_mut(&mut job.spec).terms.array = Some(ArrayTask { array: JobId(2), index, throttle: 0 });
+    }
+    starts(&run(4, 1, &jobs, policy))[61]
+}
+
+#[test]
+fn an_array_has_twenty_reservations_and_leaves_the_cycle_to_others() {
+    let start = |limit, text: &str| {
+        let mut settings = SlurmSettings::default();
+        assert_eq!(settings.set("SchedulerParameters", text), Ok(vec![]));
+        let mut policy = settings.policy().unwrap();
+        policy.set("plan_on", "first_free").unwrap();
+        behind_an_array(limit, &policy)
+    };
+    assert_eq!(start(1800, "bf_max_job_test=21"), 30.0);
+    assert!(start(1800, "bf_max_job_test=20") > 36_000.0);
+    assert_eq!(start(1800, "bf_max_job_test=4,bf_max_job_array_resv=3"), 30.0);
+    assert!(start(1800, "bf_max_job_test=50,bf_max_job_array_resv=50") > 36_000.0);
+    // The first task lies beyond the window, so that no other is tried.
+    assert_eq!(start(1800, "bf_max_job_test=2,bf_window=60"), 30.0);
+    assert!(start(40_000, "bf_max_job_array_resv=1") > 36_000.0);
+    assert_eq!(start(40_000, "bf_max_job_array_resv=0"), 30.0);
+}
+
+#[test]
+fn options_stay_with_a_policy() {
+    let mut policy = Policy::named("slurm").unwrap();
+    assert!(policy.set("bf_max_job_array_resv", "1001").is_err());
+    for (key, value) in [("bf_max_job_array_resv", "3"), ("bf_max_job_test", "4"), ("plan_on", "lowest")] {
+        assert_eq!(policy.set(key, value), Ok(vec![]));
+    }
+    let stored = serde_json::to_string(&policy.backfill_off().backfill_on()).unwrap();
+    assert_eq!(behind_an_array(1800, &serde_json::from_str(&stored).unwrap()), 30.0);
+    policy.set("bf_max_job_array_resv", "20").unwrap();
+    assert!(matches!(policy.discipline, Discipline::Slurm(_)));
+}
+
+/// A job of 10 s leaves just after a round of the loop, and one of 50 s just before.
+#[test]
+fn without_backfill_jobs_start_on_the_rounds_of_one_loop() {
+    let rows = [(0, 10, 60, 1), (0, 50, 60, 1), (0, 5, 60, 1)];
+    assert_eq!(of(1, &rows, Order::Fifo, "bf_interval=-1,sched_interval=1"), [0.9, 11.911, 61.961]);
 }

@@ -2,6 +2,33 @@
 
 use switchyard_model::{SimDuration, SimTime};
 
+use super::SlurmParams;
+
+/// The timing of slurmctld where jobs start [on ticks only](SlurmParams::ticks).
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Loops {
+    /// The loop that looks whether a main pass is due.
+    pub(super) main: Loop,
+    /// The loop of the backfill thread.
+    pub(super) backfill: Loop,
+    /// How long a job stays beyond its whole seconds, until its nodes are free.
+    pub(super) leaving: SimDuration,
+}
+
+impl Loops {
+    /// With two loops, what decides is how they move against each other. With one, every job starts on one of its rounds, which
+    /// are ten sleeps of 0.1 s and so a little longer than a second: a short job leaves just after a round, a long one just before.
+    pub(super) const fn of(params: &SlurmParams) -> Loops {
+        let millis = SimDuration::from_millis;
+        let (longer, leaving) = if params.has_backfill() { (0, 100) } else { (1, 30) };
+        Loops {
+            main: Loop { first: millis(900), longer: millis(longer) },
+            backfill: Loop { first: millis(800), longer: millis(6) },
+            leaving: millis(leaving),
+        }
+    }
+}
+
 /// A loop that sleeps for its period and then works: where it stands when the first job is submitted, and how much longer than its period
 /// a round takes. No trace tells either; docs/validation.md says what the values rest on.
 #[derive(Clone, Copy, Debug)]
