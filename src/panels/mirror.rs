@@ -19,6 +19,7 @@ use switchyard_view::scene_state::Thing;
 use switchyard_view::tape::TapeView;
 use switchyard_view::topbar::TopbarView;
 
+use super::forecast::ForecastSteps;
 use super::{News, Page, PageRect, Terminal};
 use crate::baseline::Baseline;
 use crate::compare::Comparison;
@@ -44,7 +45,8 @@ struct Made {
     /// The moment of the baseline, and whether the scene shows it.
     baseline: Option<(SimTime, bool)>,
     in_lab: bool,
-    steps: u64,
+    /// Of the world, and of its forecast.
+    steps: (u64, u64),
     /// What was done to the world: that counts while time stands still, too.
     interventions: usize,
     /// Which course of events is shown.
@@ -68,7 +70,7 @@ pub(super) fn refresh(
     rect: Res<PageRect>,
     selected: Res<Selected>,
     time: Res<Time<Real>>,
-    (cost, scene): (Res<CheckCost>, Res<CurrentScene>),
+    (cost, scene, forecast): (Res<CheckCost>, Res<CurrentScene>, Res<ForecastSteps>),
     (baseline, labs, comparison): (Res<Baseline>, Res<Labs>, Res<Comparison>),
     mut shown: ResMut<Shown>,
 ) {
@@ -78,7 +80,7 @@ pub(super) fn refresh(
         run: simulation.run,
         baseline: baseline.view().map(|view| (view.difference.at, view.swapped)),
         in_lab: labs.view().is_some(),
-        steps: world.steps(),
+        steps: (world.steps(), forecast.0),
         interventions: world.interventions().len(),
         branch: simulation.time.history().current(),
         page: page.0,

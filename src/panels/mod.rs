@@ -4,6 +4,7 @@
 //! of the world, the costly ones only for the open tab and not more often than anybody can read. Then egui draws them,
 //! perhaps twice, and what is left to the scene is told to the camera.
 
+mod forecast;
 mod mirror;
 
 use std::collections::BTreeSet;
@@ -64,6 +65,7 @@ struct Terminal(Session);
 struct PageRect(panel_layout::Rect);
 
 pub(crate) fn plugin(app: &mut App) {
+    app.init_resource::<forecast::ForecastSteps>();
     app.add_plugins(EguiPlugin::default());
     app.init_resource::<Page>()
         .init_resource::<PanelIntents>()
@@ -74,7 +76,7 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(Update, send_intents.in_set(AppSystems::Input));
     app.add_systems(
         Update,
-        (carry_out, mirror::refresh, mirror::tell_news).chain().in_set(AppSystems::Mirror),
+        (carry_out, forecast::advance, mirror::refresh, mirror::tell_news).chain().in_set(AppSystems::Mirror),
     );
     app.add_systems(Update, capture_input.before(AppSystems::Input));
     app.add_systems(EguiPrimaryContextPass, draw.in_set(Drawing));

@@ -108,6 +108,14 @@ impl Default for Timing {
 }
 
 impl Timing {
+    /// By how much a job's nodes are taken longer than it runs, on average: a commit and a message for its start, the same for its
+    /// end, and the wait for the next pass.
+    pub(crate) const fn turnaround(&self) -> SimDuration {
+        let message = self.latency_micros + self.jitter_micros / 2;
+        let commit = 2 * message + self.fsync_micros + self.fsync_jitter_micros / 2;
+        SimDuration::from_micros(2 * (commit + message) + self.pass_delay_micros)
+    }
+
     pub(crate) const fn tick(&self) -> SimDuration {
         SimDuration::from_micros(self.tick_micros)
     }

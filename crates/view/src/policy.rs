@@ -167,7 +167,7 @@ fn own_meaning(policy: &Policy) -> String {
 /// When a job is expected to start, or why nobody can tell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Expected {
-    /// Then, by the leader's plan.
+    /// Then, by the leader's policy played forward.
     At(SimTime),
     /// Nobody can tell, because of this.
     Unknown(&'static str),
@@ -189,7 +189,7 @@ impl Expected {
                 Expected::Unknown("It never fits on these machines.")
             }
             (None, Why::Reason(_)) => Expected::Unknown(
-                "Nothing in sight lets it start, or it is too far back in the queue to tell.",
+                "Nothing in sight lets it start, or the forecast has not reached it yet. In a pause it reaches all jobs.",
             ),
         }
     }

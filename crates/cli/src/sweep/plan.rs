@@ -9,7 +9,6 @@ use super::points::{PARTS, Point};
 use super::table;
 use crate::experiment::Experiment;
 use crate::experiment::axis::Axis;
-use crate::fleet::described;
 
 /// Columns that identify a run, but for those of varied parameters.
 const IDENTITY: [&str; 21] = [
@@ -150,7 +149,7 @@ impl<'a> Plan<'a> {
             cell.form.limits.to_string(),
             experiment.input.overrun.name().to_owned(),
             experiment.input.scale.to_string(),
-            described(&experiment.fleet),
+            machines(&experiment.fleet),
             fleet_digest,
             site_digest,
             experiment.slowdown.definition(),
@@ -197,4 +196,10 @@ fn workload_name(experiment: &Experiment<'_>, replicate: &Replicate) -> String {
         (_, Some(trace)) => trace.name.to_string(),
         (_, None) => String::new(),
     }
+}
+
+/// Always "CPUs" and "GPUs": this is part of the digest by which a stored table is continued.
+fn machines(fleet: &switchyard_model::Fleet) -> String {
+    let (nodes, all) = (switchyard_experiment::text::counted(fleet.nodes().len(), "node"), fleet.capacity());
+    format!("{nodes}, {} CPUs, {} GPUs", all.cpus, all.gpus)
 }

@@ -5,6 +5,7 @@
 
 mod faults;
 mod fingerprint;
+mod forecast;
 mod late_start;
 mod never_starting;
 mod past;

@@ -1,6 +1,6 @@
 //! Read-only queries of the world.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use imbl::Vector;
@@ -113,14 +113,6 @@ impl World {
     pub fn plan(&self) -> Option<&Arc<Plan>> {
         let controller = self.leader()?.0.controller()?;
         controller.acts().then(|| controller.plan())
-    }
-
-    /// When those who wait are going to start, as far as the leader can reckon; empty while nobody leads and acts. That costs as
-    /// much as many passes when it is first asked for after one.
-    pub fn forecast(&self) -> Arc<BTreeMap<JobId, SimTime>> {
-        let controller =
-            self.leader().and_then(|(leader, _)| leader.controller()).filter(|controller| controller.acts());
-        controller.map(|controller| Arc::clone(controller.forecast())).unwrap_or_default()
     }
 
     /// The cluster state as it was last committed, known to an onlooker even when no replica runs.

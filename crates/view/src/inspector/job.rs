@@ -89,9 +89,8 @@ fn waits(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorView
     if let Some(reservation) = world.plan().and_then(|plan| plan.head_reservation())
         && reservation.job == job
     {
-        let at =
-            format!("{}, {}", moment(reservation.at, world.now()), relative(world.now(), reservation.at));
-        view.fact("starts by", at);
+        let at = planned.unwrap_or(reservation.at);
+        view.fact("starts by", format!("{}, {}", moment(at, world.now()), relative(world.now(), at)));
         view.about(EXPECTED);
         view.fact("kept free", node_names(world.fleet(), &reservation.nodes));
         match reservation.waits_for.as_slice() {

@@ -31,6 +31,7 @@ pub(super) struct Line {
     plan: Option<Arc<Plan>>,
     starting: Vec<JobId>,
     others: Vec<JobId>,
+    known_starts: usize,
 }
 
 impl PartialEq for Line {
@@ -39,7 +40,10 @@ impl PartialEq for Line {
             (Some(plan), Some(other)) => Arc::ptr_eq(plan, other),
             (plan, other) => plan.is_none() && other.is_none(),
         };
-        same_plan && self.starting == other.starting && self.others == other.others
+        same_plan
+            && self.known_starts == other.known_starts
+            && self.starting == other.starting
+            && self.others == other.others
     }
 }
 
@@ -48,7 +52,7 @@ impl PartialEq for Line {
 pub struct Waiter {
     pub job: JobId,
     pub why: Why,
-    /// When the leader's plan expects it to start. Whoever has a reservation is expected to start with it.
+    /// When it starts by the leader's policy played forward, if that is known yet.
     pub planned: Option<SimTime>,
 }
 
@@ -71,7 +75,7 @@ impl Waiters {
             (None, Some(_)) => Why::LeaderCatchesUp,
             (None, None) => Why::NoLeader,
         };
-        Waiters { jobs, plan, forecast: world.forecast(), starting, others, unseen }
+        Waiters { jobs, plan, forecast: world.quick_forecast(), starting, others, unseen }
     }
 
     fn planned(&self) -> &[switchyard_scheduler::Waiting] {
@@ -102,17 +106,17 @@ impl Waiters {
             true => Why::Reason(waiting.reason.clone()),
             false => Why::Gone,
         };
-        Some(Waiter { job: waiting.job, why, planned: self.expected(waiting) })
-    }
-
-    fn expected(&self, waiting: &switchyard_scheduler::Waiting) -> Option<SimTime> {
-        let kept = || self.plan.as_ref()?.reservations.iter().find(|kept| kept.job == waiting.job);
-        waiting.expected.or_else(|| self.forecast.get(&waiting.job).copied()).or_else(|| Some(kept()?.at))
+        Some(Waiter { job: waiting.job, why, planned: self.forecast.get(&waiting.job).copied() })
     }
 
     /// What the order comes from.
     pub(super) fn line(&self) -> Line {
-        Line { plan: self.plan.clone(), starting: self.starting.clone(), others: self.others.clone() }
+        Line {
+            plan: self.plan.clone(),
+            starting: self.starting.clone(),
+            others: self.others.clone(),
+            known_starts: self.forecast.len(),
+        }
     }
 
     /// The number of the one at this place.

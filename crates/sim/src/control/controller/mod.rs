@@ -14,6 +14,7 @@
 mod accounts;
 mod applied;
 mod cluster;
+mod forecast;
 mod gpus;
 mod group;
 mod launch;
@@ -105,6 +106,7 @@ pub struct LeaderController {
     /// Nothing has happened since the last pass.
     plan_is_current: bool,
     forecast: OnceLock<Arc<BTreeMap<JobId, SimTime>>>,
+    played: forecast::ForecastCache,
     liveness_of: Vec<NodeLiveness>,
     /// No node can be silent for too long before this, unless one is lost or changes its state.
     calm_until: SimTime,
@@ -150,6 +152,7 @@ impl LeaderController {
             planned_at: SimTime::ZERO,
             plan_is_current: false,
             forecast: OnceLock::new(),
+            played: forecast::ForecastCache::default(),
             liveness_of: Vec::new(),
             calm_until: SimTime::ZERO,
             asked: BTreeMap::new(),
@@ -173,7 +176,7 @@ impl LeaderController {
         self.acts
     }
 
-    /// When those who wait are going to start, as its scheduler reckons after the last pass; worked out when first asked for.
+    /// Starts as one more pass estimates them. [`World::forecast`](crate::World::forecast) plays the policy forward instead.
     pub fn forecast(&self) -> &Arc<BTreeMap<JobId, SimTime>> {
         let reckon = |cluster| self.planner.scheduler.forecast(cluster, self.planned_at);
         self.forecast.get_or_init(|| Arc::new(self.planner.cluster.as_ref().map(reckon).unwrap_or_default()))

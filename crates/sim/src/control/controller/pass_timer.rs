@@ -14,6 +14,10 @@ pub(super) struct PassTimer {
 }
 
 impl PassTimer {
+    pub(super) const fn due(&self) -> Option<SimTime> {
+        self.due
+    }
+
     /// Asks for a pass at `at`, unless one is due before. Tells whether an event has to be scheduled for that.
     #[must_use]
     pub(super) fn set(&mut self, at: SimTime) -> bool {

@@ -1,6 +1,6 @@
 //! The leader and its scheduler: when it makes a pass, what becomes of the plan, how it is set.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::{PassingBy, Plan, Reason, Scheduler, StepwiseReplay, Waiting};
@@ -83,7 +83,7 @@ impl LeaderController {
         }
         self.plan = Arc::new(plan);
         (self.planned_at, self.plan_is_current) = (context.now, true);
-        self.forecast = OnceLock::new();
+        (self.forecast, self.played) = Default::default();
         context.checker.planned(
             &self.planner.scheduler.policy().discipline,
             &self.plan,
