@@ -52,8 +52,8 @@ pub use cluster::{Cluster, ClusterError, Machines, NodeSet, NodeState, Pending, 
 pub use limits::{Excess, LimitScope, Limited};
 pub use metrics::{P95_RULE, SlowdownRule, Summary, SummaryOptions, UtilisationOf};
 pub use order::{
-    Charge, FairShare, Multifactor, Order, PriorityBreakdown, PriorityError, SizeRule, TresWeights,
-    UsageReset, Weights,
+    Charge, FairShare, Multifactor, Order, PriorityBreakdown, PriorityError, PriorityOptions, ShareRow,
+    SizeRule, TresWeights, UsageReset, Weights,
 };
 pub use place::PlacementRule;
 pub use plan::{Plan, Preemption, Reservation, Start, Waiting};

@@ -163,7 +163,7 @@ impl Policy {
     /// The same policy for those who don't know the future: accounts are charged for a job as it ends, not as it starts.
     #[must_use]
     pub fn without_foresight(mut self) -> Policy {
-        if let Order::Multifactor(multifactor) = &mut self.order
+        if let Some(multifactor) = self.order.multifactor_mut()
             && multifactor.charge == Charge::AtDispatch
         {
             multifactor.charge = Charge::AtEnd;
@@ -173,10 +173,7 @@ impl Policy {
 
     /// The longest period of its timers: if nothing happens for that long, nothing will.
     pub fn longest_timer(&self) -> SimDuration {
-        let of_order = match &self.order {
-            Order::Multifactor(multifactor) => multifactor.calc_period,
-            _ => SimDuration::ZERO,
-        };
+        let of_order = self.order.multifactor().map_or(SimDuration::ZERO, |rules| rules.calc_period);
         let of_discipline = match self.discipline {
             Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => params.longest_timer(),
             _ => SimDuration::ZERO,
@@ -186,9 +183,9 @@ impl Policy {
 
     /// When accounts are charged, if the policy looks at usage.
     pub const fn charge(&self) -> Option<Charge> {
-        match &self.order {
-            Order::Multifactor(multifactor) => Some(multifactor.charge),
-            _ => None,
+        match self.order.multifactor() {
+            Some(multifactor) => Some(multifactor.charge),
+            None => None,
         }
     }
 }

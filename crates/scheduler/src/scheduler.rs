@@ -118,6 +118,11 @@ impl Scheduler {
         self.ranker.usage()
     }
 
+    /// The tree of fair shares, each account before those below it. Empty unless the policy orders by priority.
+    pub fn shares(&self) -> Vec<crate::ShareRow> {
+        self.ranker.shares()
+    }
+
     /// Adds to what the user of a job has used. The scheduler charges what it sees end by itself; this is for what was before its
     /// time, and for policies that charge [at dispatch](crate::Charge::AtDispatch), where only the driver knows how much.
     pub fn charge(&mut self, job: &JobSpec, cpu_seconds: f64, now: SimTime) {

@@ -5,25 +5,32 @@ use std::sync::Arc;
 
 use switchyard_model::{SimDuration, SimTime};
 
-/// CPU-seconds per account and user. All amounts halve in each half-life, so old use is forgiven.
+/// CPU-seconds, or [billed](crate::Policy::billing_on) seconds, per account and user. All amounts halve in each half-life, so old use is forgiven.
 ///
 /// Only the driver charges: it alone may know how long a job ran (or, for the seed lab's first version, will run).
 #[derive(Clone, Debug)]
 pub struct Usage {
     half_life: SimDuration,
     as_of: SimTime,
-    by_account: BTreeMap<Arc<str>, BTreeMap<Arc<str>, f64>>,
+    /// Where in `amounts` each user of each account is.
+    by_account: BTreeMap<Arc<str>, BTreeMap<Arc<str>, usize>>,
+    amounts: Vec<f64>,
 }
 
 impl Usage {
     /// An empty ledger.
     pub(crate) fn new(half_life: SimDuration) -> Self {
-        Usage { half_life, as_of: SimTime::ZERO, by_account: BTreeMap::new() }
+        Usage { half_life, as_of: SimTime::ZERO, by_account: BTreeMap::new(), amounts: Vec::new() }
     }
 
-    /// Puts a user of `account` on the books, so that both count among those who share.
-    pub(crate) fn know(&mut self, account: &Arc<str>, user: &Arc<str>) {
-        *self.entry(account, user) += 0.0;
+    /// Puts a user of `account` on the books, so that both count among those who share. Returns their slot.
+    pub(crate) fn know(&mut self, account: &Arc<str>, user: &Arc<str>) -> usize {
+        *self.by_account.entry(Arc::clone(account)).or_default().entry(Arc::clone(user)).or_insert_with(
+            || {
+                self.amounts.push(0.0);
+                self.amounts.len() - 1
+            },
+        )
     }
 
     /// Adds `cpu_seconds` used at `now`.
@@ -34,24 +41,32 @@ impl Usage {
 
     /// Adds `cpu_seconds` as they count at the moment as of which the ledger stands.
     pub(crate) fn add(&mut self, account: &Arc<str>, user: &Arc<str>, cpu_seconds: f64) {
-        *self.entry(account, user) += cpu_seconds;
+        let slot = self.know(account, user);
+        self.add_at(slot, cpu_seconds);
+    }
+
+    /// The same for a user whose slot is known.
+    pub(crate) fn add_at(&mut self, slot: usize, cpu_seconds: f64) {
+        if let Some(used) = self.amounts.get_mut(slot) {
+            *used += cpu_seconds;
+        }
     }
 
     /// Lets all amounts fade until `now`.
     pub(crate) fn fade(&mut self, now: SimTime) {
         let left = self.left_after(now.since(self.as_of));
         self.as_of = self.as_of.max(now);
-        self.amounts().for_each(|used| *used *= left);
+        self.amounts.iter_mut().for_each(|used| *used *= left);
     }
 
     /// Forgets all amounts, but not who is on the books.
     pub(crate) fn reset(&mut self) {
-        self.amounts().for_each(|used| *used = 0.0);
+        self.amounts.fill(0.0);
     }
 
     /// The part of an amount that is left after `passed`.
     pub(crate) fn left_after(&self, passed: SimDuration) -> f64 {
-        if passed.is_zero() || self.half_life.is_zero() {
+        if passed.is_zero() || self.half_life.is_zero() || self.half_life == SimDuration::MAX {
             return 1.0;
         }
         libm::exp2(-(passed.as_secs_f64() / self.half_life.as_secs_f64()))
@@ -60,14 +75,16 @@ impl Usage {
     /// The accounts with their CPU-seconds, as they stood at the last charge. Fading touches all alike, so that shares of
     /// the whole stay right between charges.
     pub fn accounts(&self) -> impl Iterator<Item = (&Arc<str>, f64)> {
-        self.by_account.iter().map(|(account, users)| (account, users.values().sum()))
+        self.by_account
+            .iter()
+            .map(|(account, users)| (account, users.values().map(|slot| self.at(*slot)).sum()))
     }
 
     /// The same for each user of each account: account, user, CPU-seconds.
     pub fn users(&self) -> impl Iterator<Item = (&Arc<str>, &Arc<str>, f64)> {
-        self.by_account
-            .iter()
-            .flat_map(|(account, users)| users.iter().map(move |(user, &used)| (account, user, used)))
+        self.by_account.iter().flat_map(move |(account, users)| {
+            users.iter().map(move |(user, &slot)| (account, user, self.at(slot)))
+        })
     }
 
     /// The sum over all accounts, as it stood at the last charge.
@@ -84,12 +101,13 @@ impl Usage {
         self.half_life = half_life;
     }
 
-    fn entry(&mut self, account: &Arc<str>, user: &Arc<str>) -> &mut f64 {
-        self.by_account.entry(Arc::clone(account)).or_default().entry(Arc::clone(user)).or_default()
+    /// How many users are on the books.
+    pub(crate) const fn known(&self) -> usize {
+        self.amounts.len()
     }
 
-    fn amounts(&mut self) -> impl Iterator<Item = &mut f64> {
-        self.by_account.values_mut().flat_map(BTreeMap::values_mut)
+    fn at(&self, slot: usize) -> f64 {
+        self.amounts.get(slot).copied().unwrap_or_default()
     }
 }
 

@@ -5,17 +5,26 @@ use std::sync::Arc;
 
 use switchyard_model::{JobId, JobSpec, Placement, SimDuration, SimTime, Site};
 
+use super::calendar::next_period;
 use super::fairshare::assess;
 use super::shares::{Place, Shares};
-use super::{Charge, Multifactor, UsageReset};
-use crate::{Pending, Running, Usage};
+use super::{Charge, Multifactor, PriorityOptions, ShareRow, UsageReset};
+use crate::{Cluster, Pending, Running, Usage};
+
+/// So many ticks in a row are made one by one; more are summed by a formula.
+const SINGLE_TICKS: u32 = 10_000;
+/// More than lies between two resets of usage.
+const LONGEST_RESET_PERIOD: SimDuration = SimDuration::from_secs(400 * 86_400);
 
 /// What a running job will be charged for.
 #[derive(Clone, Debug)]
 struct Meter {
     account: Arc<str>,
     user: Arc<str>,
-    cpus: u32,
+    /// Its user's slot in the ledger, from the first charge on.
+    slot: Option<usize>,
+    /// What it is billed for each second.
+    rate: f64,
     start: SimTime,
     /// Until when it has been charged.
     since: SimTime,
@@ -24,17 +33,25 @@ struct Meter {
 }
 
 impl Meter {
+    fn charge(&mut self, usage: &mut Usage, amount: f64) {
+        let slot = *self.slot.get_or_insert_with(|| usage.know(&self.account, &self.user));
+        usage.add_at(slot, amount);
+    }
+
     fn cpu_seconds(&self, now: SimTime) -> f64 {
-        f64::from(self.cpus) * now.since(self.since).as_secs_f64()
+        self.rate * now.since(self.since).as_secs_f64()
     }
 }
 
 /// The books of a multifactor order.
 #[derive(Clone, Debug)]
 pub(super) struct Accounting {
+    options: Arc<PriorityOptions>,
     usage: Usage,
     shares: Shares,
     meters: BTreeMap<JobId, Meter>,
+    /// Whether there may be meters that are not `seen`.
+    forgot: bool,
     /// The jobs that are to start, each with its attempt.
     expected: Vec<(JobId, u32)>,
     /// The first submission that was seen.
@@ -44,11 +61,13 @@ pub(super) struct Accounting {
 }
 
 impl Accounting {
-    pub(super) fn new(half_life: SimDuration) -> Accounting {
+    pub(super) fn new(half_life: SimDuration, options: Arc<PriorityOptions>) -> Accounting {
         Accounting {
+            options,
             usage: Usage::new(half_life),
             shares: Shares::new(&BTreeMap::new(), &Site::default()),
             meters: BTreeMap::new(),
+            forgot: false,
             expected: Vec::new(),
             origin: None,
             last_tick: None,
@@ -67,10 +86,12 @@ impl Accounting {
     /// Who runs will be told anew.
     pub(super) fn forget(&mut self) {
         self.meters.values_mut().for_each(|meter| meter.seen = false);
+        self.forgot = true;
     }
 
     /// Goes on by other rules. What everyone has used stays.
-    pub(super) fn go_by(&mut self, rules: &Multifactor, site: &Site) {
+    pub(super) fn go_by(&mut self, rules: &Multifactor, options: Arc<PriorityOptions>, site: &Site) {
+        self.options = options;
         self.usage.set_half_life(rules.half_life);
         self.next_reset = None;
         self.share_by(rules, site);
@@ -99,17 +120,35 @@ impl Accounting {
     }
 
     /// Someone outside knows what was used.
-    pub(super) fn charge(&mut self, account: &Arc<str>, user: &Arc<str>, cpu_seconds: f64, now: SimTime) {
+    pub(super) fn charge(
+        &mut self,
+        rules: Option<&Multifactor>,
+        account: &Arc<str>,
+        user: &Arc<str>,
+        cpu_seconds: f64,
+        now: SimTime,
+    ) {
+        // No tick has seen the resets that lie within the past.
+        if let Some(rules) = rules.filter(|_| self.last_tick.is_none()) {
+            self.reset_if_due(rules, now);
+        }
         self.usage.charge(account, user, cpu_seconds, now);
     }
 
-    pub(super) fn started(&mut self, rules: &Multifactor, job: &Running) {
-        self.run(rules, &job.spec, &job.placement, job.start);
+    pub(super) fn started(&mut self, rules: &Multifactor, cluster: &Cluster, job: &Running) {
+        self.run(rules, cluster, &job.spec, &job.placement, job.start);
     }
 
     /// The job is to start now.
-    pub(super) fn expect(&mut self, rules: &Multifactor, job: &Pending, placement: &Placement, now: SimTime) {
-        self.run(rules, &job.spec, placement, now);
+    pub(super) fn expect(
+        &mut self,
+        rules: &Multifactor,
+        cluster: &Cluster,
+        job: &Pending,
+        placement: &Placement,
+        now: SimTime,
+    ) {
+        self.run(rules, cluster, &job.spec, placement, now);
         self.expected.push((job.spec.id, job.attempt));
     }
 
@@ -117,7 +156,9 @@ impl Accounting {
     /// nothing was heard since. Nobody counts on them from now on.
     pub(super) fn doubtful(&mut self) -> Vec<(JobId, u32)> {
         let mut jobs = std::mem::take(&mut self.expected);
-        jobs.extend(self.meters.iter().filter(|(_, meter)| !meter.seen).map(|(job, _)| (*job, 0)));
+        if std::mem::take(&mut self.forgot) {
+            jobs.extend(self.meters.iter().filter(|(_, meter)| !meter.seen).map(|(job, _)| (*job, 0)));
+        }
         jobs
     }
 
@@ -126,7 +167,14 @@ impl Accounting {
         self.meters.remove(&job);
     }
 
-    fn run(&mut self, rules: &Multifactor, job: &JobSpec, placement: &Placement, start: SimTime) {
+    fn run(
+        &mut self,
+        rules: &Multifactor,
+        cluster: &Cluster,
+        job: &JobSpec,
+        placement: &Placement,
+        start: SimTime,
+    ) {
         if rules.charge == Charge::AtDispatch {
             return;
         }
@@ -135,8 +183,9 @@ impl Accounting {
             return;
         }
         let (account, user) = (Arc::clone(&job.account), Arc::clone(&job.user));
-        let cpus = placement.total().cpus;
-        self.meters.insert(job.id, Meter { account, user, cpus, start, since: start, seen: true });
+        let rate = self.options.billing_on(job, cluster.site(), cluster.fleet(), placement);
+        self.meters
+            .insert(job.id, Meter { account, user, slot: None, rate, start, since: start, seen: true });
     }
 
     pub(super) fn ended(&mut self, rules: &Multifactor, job: JobId, now: SimTime) {
@@ -156,7 +205,17 @@ impl Accounting {
 
     fn assess(&mut self, rules: &Multifactor) {
         self.shares.settle(&self.usage);
-        assess(rules.fair_share, &mut self.shares);
+        assess(rules.fair_share, &self.options, &mut self.shares);
+    }
+
+    /// The tree as priorities see it. Where they give it no weight, the ticks leave it out and it is assessed now.
+    pub(super) fn rows(&self, rules: &Multifactor) -> Vec<ShareRow> {
+        if rules.weights.fairshare > 0 {
+            return self.shares.rows();
+        }
+        let mut copy = self.clone();
+        copy.assess(rules);
+        copy.shares.rows()
     }
 
     /// The recalculation at `now`.
@@ -166,18 +225,20 @@ impl Accounting {
 
     /// The recalculation at `now`; without the factors, if nobody is going to see them before the next.
     fn recalculate(&mut self, rules: &Multifactor, now: SimTime, seen: bool) {
+        let seen = seen && rules.weights.fairshare > 0;
         self.reset_if_due(rules, now);
         if seen && rules.trails() {
             self.assess(rules);
         }
         self.usage.fade(now);
         if rules.charge == Charge::Periodic {
-            let mut meters = std::mem::take(&mut self.meters);
-            for meter in meters.values_mut() {
-                self.read(meter, now);
+            let usual = self.usage.left_after(rules.calc_period);
+            for meter in self.meters.values_mut() {
+                let passed = now.since(meter.since);
+                let left = if passed == rules.calc_period { usual } else { self.usage.left_after(passed) };
+                meter.charge(&mut self.usage, meter.cpu_seconds(now) * left);
                 meter.since = meter.since.max(now);
             }
-            self.meters = meters;
         }
         if seen && !rules.trails() {
             self.assess(rules);
@@ -192,7 +253,8 @@ impl Accounting {
             self.next_reset = None;
         }
         if self.next_reset.is_none() {
-            self.next_reset = rules.usage_reset.next(now, rules.calendar_offset);
+            let by_month = next_period(self.options.reset_months, now, rules.calendar_offset);
+            self.next_reset = by_month.or(rules.usage_reset.next(now, rules.calendar_offset));
         }
     }
 }
@@ -217,18 +279,45 @@ impl Accounting {
     /// Makes up for the ticks up to `until` that have passed since the last one. Whether there were any.
     pub(super) fn catch_up(&mut self, rules: &Multifactor, until: SimTime) -> bool {
         let mut idle = 0;
-        let mut ticked = false;
+        let mut ticks = 0;
         while let Some(next) = self.next_tick(rules).filter(|next| *next <= until) {
             let seen = grid(rules).is_none_or(|period| next + period > until);
             self.recalculate(rules, next, seen);
-            ticked = true;
+            ticks += 1;
             // When nothing runs, nothing but the time of the last tick changes after the second.
             idle = if self.meters.is_empty() { idle + 1 } else { 0 };
             if idle == 2 {
                 self.skip_to(rules, until);
+            } else if ticks >= SINGLE_TICKS {
+                self.sum_ticks(rules, until);
             }
         }
-        ticked
+        ticks > 0
+    }
+
+    /// Makes all ticks but the last before `until`, the next reset that matters or the next start, as a geometric series.
+    fn sum_ticks(&mut self, rules: &Multifactor, until: SimTime) {
+        let (Some(last), Some(period)) = (self.last_tick, grid(rules)) else { return };
+        // A reset before this is overtaken by a later one.
+        let recent = SimTime::from_micros(until.as_micros().saturating_sub(LONGEST_RESET_PERIOD.as_micros()));
+        let starts = self.meters.values().map(|meter| meter.since).filter(|since| *since > last);
+        self.skip_to(
+            rules,
+            starts.chain(self.next_reset.map(|reset| reset.max(recent))).fold(until, SimTime::min),
+        );
+        let now = self.last_tick.unwrap_or(last);
+        let (each, all) = (self.usage.left_after(period), self.usage.left_after(now.since(last)));
+        let seconds = match each < 1.0 {
+            true => period.as_secs_f64() * each * (1.0 - all) / (1.0 - each),
+            false => now.since(last).as_secs_f64(),
+        };
+        self.usage.fade(now);
+        for meter in
+            self.meters.values_mut().filter(|meter| rules.charge == Charge::Periodic && meter.since <= last)
+        {
+            meter.charge(&mut self.usage, meter.rate * seconds);
+            meter.since = now;
+        }
     }
 
     /// As if the last tick had been the last but one up to `until`.
@@ -243,4 +332,44 @@ impl Accounting {
 fn grid(rules: &Multifactor) -> Option<SimDuration> {
     let period = rules.calc_period;
     (!period.is_zero()).then(|| period.max(Multifactor::SHORTEST_PERIOD))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const DAY: u64 = 86_400;
+
+    /// What a job that starts on day 50 has used, when the books are looked at on these days.
+    fn used(reset_months: u32, half_life: u64, days: impl Iterator<Item = u64>) -> f64 {
+        let options = Arc::new(PriorityOptions { reset_months, ..PriorityOptions::default() });
+        let mut books = Accounting::new(SimDuration::from_secs(half_life * DAY), options);
+        let (start, rules) = (SimTime::from_secs(50 * DAY + 7), Multifactor::slurm());
+        let meter = Meter {
+            account: "a".into(),
+            user: "u".into(),
+            slot: None,
+            rate: 2.0,
+            start,
+            since: start,
+            seen: true,
+        };
+        books.meters.insert(JobId(1), meter);
+        books.anchor(SimTime::ZERO);
+        for day in days {
+            books.catch_up(&rules, SimTime::from_secs(day * DAY));
+        }
+        books.usage.total()
+    }
+
+    #[test]
+    fn many_ticks_at_once_charge_what_they_do_one_by_one() {
+        for (months, half_life) in [(0, 200), (0, 0), (1, 7), (12, 0)] {
+            let (at_once, singly) = (used(months, half_life, 500..=500), used(months, half_life, 1..=500));
+            assert!((at_once / singly - 1.0).abs() < 1e-9, "{months}, {half_life}: {at_once}, {singly}");
+        }
+        // 8,000 years and a day: that day, and the tick before it.
+        let day = 20 * 146_097 + 1;
+        assert!((used(1, 0, day..=day) - 2.0 * 86_700.0).abs() < 1e-6);
+    }
 }

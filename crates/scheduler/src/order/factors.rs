@@ -2,9 +2,11 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Destination, JobSpec, Partition, Resources, Shape, SimDuration, SimTime, Site};
+use switchyard_model::{
+    Destination, Fleet, JobSpec, Partition, Resources, Shape, SimDuration, SimTime, Site,
+};
 
-use super::{Multifactor, SizeRule};
+use super::{Amounts, Flag, Multifactor, PriorityOptions, SizeRule};
 use crate::Pending;
 
 /// Why a job has the priority that it has (Slurm: `sprio`).
@@ -43,17 +45,32 @@ pub(super) struct Scale {
     largest_partition: u16,
     highest_qos: u32,
     tiered: bool,
+    /// What each partition has, and last what the fleet has.
+    capacities: Vec<Amounts>,
+    pub(super) options: Arc<PriorityOptions>,
 }
 
 impl Scale {
     /// Whether this is about another site than before.
-    pub(super) fn look_at(&mut self, site: &Arc<Site>) -> bool {
+    pub(super) fn look_at(&mut self, site: &Arc<Site>, fleet: &Fleet) -> bool {
         if self.known && Arc::ptr_eq(&self.site, site) {
             return false;
         }
         self.largest_partition = site.partitions.iter().map(|one| one.job_factor).max().unwrap_or(1);
         self.highest_qos = site.qos.iter().map(|one| one.priority).max().unwrap_or(0);
         self.tiered = site.partitions.iter().any(|one| one.tier != 1);
+        let capacity = |nodes: Option<&Vec<_>>| {
+            let mut all = Amounts::default();
+            match nodes {
+                Some(ids) => {
+                    ids.iter().filter_map(|id| fleet.node(*id)).for_each(|node| all.add(node, node.capacity))
+                }
+                None => fleet.nodes().iter().for_each(|node| all.add(node, node.capacity)),
+            }
+            all
+        };
+        self.capacities =
+            site.partitions.iter().map(|one| one.nodes.as_ref()).chain([None]).map(capacity).collect();
         (self.site, self.known) = (Arc::clone(site), true);
         true
     }
@@ -77,13 +94,18 @@ impl Scale {
         }
     }
 
+    /// `amount` as a part of `whole`, unless this flag says that it counts as it is.
+    fn normal(&self, unless: Flag, amount: u64, whole: u64) -> f64 {
+        if self.options.has(unless) { amount as f64 } else { part(amount, whole) }
+    }
+
     /// Without partitions all nodes are one, and it is the largest.
     fn partition(&self, job: &JobSpec) -> f64 {
         if self.site.partitions.is_empty() {
             return 1.0;
         }
         let factor = self.partition_of(job).map_or(0, |partition| partition.job_factor);
-        part(factor.into(), self.largest_partition.into())
+        self.normal(Flag::NoNormalPart, factor.into(), self.largest_partition.into())
     }
 
     fn qos(&self, job: &JobSpec) -> f64 {
@@ -92,7 +114,7 @@ impl Scale {
             self.site.qos.iter().find(|one| one.name == *name)
         };
         match listed() {
-            Some(qos) => part(qos.priority.into(), self.highest_qos.into()),
+            Some(qos) => self.normal(Flag::NoNormalQos, qos.priority.into(), self.highest_qos.into()),
             None => job.qos.as_factor(),
         }
     }
@@ -114,7 +136,7 @@ impl Multifactor {
             job_size: weigh(weights.job_size, self.job_size(job, whole)),
             partition: weigh(weights.partition, scale.partition(spec)),
             qos: weigh(weights.qos, scale.qos(spec)),
-            tres: self.tres(&job.request.total, &whole.capacity),
+            tres: self.tres(job, scale),
             nice: spec.terms.nice,
             ..PriorityBreakdown::default()
         }
@@ -125,12 +147,13 @@ impl Multifactor {
         &self,
         known: PriorityBreakdown,
         job: &Pending,
+        scale: &Scale,
         fairshare: f64,
         now: SimTime,
     ) -> PriorityBreakdown {
         let mut parts = PriorityBreakdown {
             as_of: now,
-            age: weigh(self.weights.age, self.age(job, now)),
+            age: weigh(self.weights.age, self.age(job, scale, now)),
             fairshare: weigh(self.weights.fairshare, fairshare),
             ..known
         };
@@ -143,20 +166,17 @@ impl Multifactor {
         if self.integer { libm::floor(priority).clamp(1.0, f64::from(u32::MAX)) } else { priority }
     }
 
-    fn age(&self, job: &Pending, now: SimTime) -> f64 {
+    fn age(&self, job: &Pending, scale: &Scale, now: SimTime) -> f64 {
         if self.max_age.is_zero() {
             return 1.0;
         }
-        (now.since(job.eligible()).as_secs_f64() / self.max_age.as_secs_f64()).min(1.0)
+        let since = if scale.options.has(Flag::AccrueAlways) { job.submitted } else { job.eligible() };
+        (now.since(since).as_secs_f64() / self.max_age.as_secs_f64()).min(1.0)
     }
 
     fn job_size(&self, job: &Pending, whole: Whole) -> f64 {
-        let nodes = match job.request.shape {
-            Shape::Nodes { nodes, .. } => nodes,
-            Shape::Tasks { .. } => 1,
-        };
         let cpus = part(job.request.total.cpus.into(), whole.capacity.cpus.into());
-        let nodes = part(nodes.into(), whole.nodes.into());
+        let nodes = part(least_nodes(job).into(), whole.nodes.into());
         let small = self.favour_small;
         match self.size {
             SizeRule::Cpus if small => 1.0 - cpus,
@@ -170,11 +190,30 @@ impl Multifactor {
         }
     }
 
-    fn tres(&self, asked: &Resources, whole: &Resources) -> f64 {
-        let weights = &self.weights.tres;
-        f64::from(weights.cpus) * part(asked.cpus.into(), whole.cpus.into())
-            + f64::from(weights.gpus) * part(asked.gpus.into(), whole.gpus.into())
-            + f64::from(weights.memory) * part(asked.memory_mib, whole.memory_mib)
+    /// Relative to the job's partition (`_get_tres_factors` in `priority_multifactor.c`).
+    fn tres(&self, job: &Pending, scale: &Scale) -> f64 {
+        let whole = match scale.site.destination(&job.spec.terms) {
+            Destination::Partition(place) => scale.capacities.get(place),
+            Destination::Anywhere | Destination::Unknown => scale.capacities.last(),
+        };
+        let Some(whole) = whole else { return 0.0 };
+        let (weights, asked) = (&self.weights.tres, job.request.total);
+        let factor = |asked, whole| scale.normal(Flag::NoNormalTres, asked, whole);
+        let mut sum = f64::from(weights.cpus) * factor(asked.cpus.into(), whole.total.cpus.into())
+            + f64::from(weights.gpus) * factor(asked.gpus.into(), whole.total.gpus.into())
+            + f64::from(weights.memory) * factor(asked.memory_mib, whole.total.memory_mib);
+        for (name, weight) in &scale.options.tres {
+            let asked = Amounts::of_job(&job.spec, asked, least_nodes(job));
+            sum += weight * factor(asked.get(name).unwrap_or(0), whole.get(name).unwrap_or(0));
+        }
+        sum
+    }
+}
+
+const fn least_nodes(job: &Pending) -> u32 {
+    match job.request.shape {
+        Shape::Nodes { nodes, .. } => nodes,
+        Shape::Tasks { .. } => 1,
     }
 }
 
@@ -201,10 +240,13 @@ mod tests {
 
     const GIB: u64 = 1024;
 
-    fn waiting(spec: JobSpec) -> Pending {
+    fn fleet() -> Arc<Fleet> {
         let node = Resources { cpus: 8, gpus: 2, memory_mib: 64 * GIB };
-        let fleet = Arc::new(FleetSpec::uniform("lab", 16, node).build().unwrap());
-        let mut cluster = Cluster::new(fleet);
+        Arc::new(FleetSpec::uniform("lab", 16, node).build().unwrap())
+    }
+
+    fn waiting(spec: JobSpec) -> Pending {
+        let mut cluster = Cluster::new(fleet());
         let id = spec.id;
         cluster.submit(Arc::new(spec), SimTime::from_secs(100)).unwrap();
         cluster.pending_job(id).unwrap().clone()
@@ -220,13 +262,14 @@ mod tests {
 
     fn breakdown(multifactor: &Multifactor, spec: JobSpec, site: Site, now: u64) -> PriorityBreakdown {
         let mut scale = Scale::default();
-        scale.look_at(&Arc::new(site));
+        scale.look_at(&Arc::new(site), &fleet());
         let capacity = Resources { cpus: 128, gpus: 32, memory_mib: 16 * 64 * GIB };
         let whole = Whole { nodes: 16, capacity };
         let job = waiting(spec);
         multifactor.breakdown(
             multifactor.static_factors(&job, &scale, whole),
             &job,
+            &scale,
             0.5,
             SimTime::from_secs(now),
         )

@@ -3,12 +3,12 @@
 use std::cmp::Ordering;
 
 use super::shares::{Member, Place, ROOT, Shares};
-use super::{FairShare, Multifactor};
+use super::{FairShare, Flag, Multifactor, PriorityOptions};
 
 /// Gives all who share their factor, from what they have used.
-pub(super) fn assess(rule: FairShare, shares: &mut Shares) {
+pub(super) fn assess(rule: FairShare, options: &PriorityOptions, shares: &mut Shares) {
     match rule {
-        FairShare::Classic => classic(shares),
+        FairShare::Classic => classic(options, shares),
         FairShare::FairTree => FairTree::new(shares).rank(),
     }
 }
@@ -18,22 +18,43 @@ pub(super) fn assess(rule: FairShare, shares: &mut Shares) {
 /// S is the part of all shares: the product of the normalised shares from the root down. U is the part of all usage; below an
 /// account, U = A + (U of the account - A)·s, where A is the member's own part and s its shares among its siblings, so that
 /// siblings of a heavy user pay, too.
-fn classic(shares: &mut Shares) {
+fn classic(options: &PriorityOptions, shares: &mut Shares) {
     let normal = shares.normal_shares();
     let all = shares.members.first().map_or(0.0, |root| root.used);
-    // S and U of each member.
-    let mut parts: Vec<(f64, f64)> = Vec::with_capacity(normal.len());
+    let dampening = f64::from(options.dampening.unwrap_or(1).max(1));
+    // S, U and A of each member.
+    let mut parts: Vec<(f64, f64, f64)> = Vec::with_capacity(normal.len());
     for (place, (member, among_siblings)) in shares.members.iter_mut().zip(normal).enumerate() {
-        let above = parts.get(member.parent).copied().unwrap_or((1.0, 1.0));
+        let above = parts.get(member.parent).copied().unwrap_or((1.0, 1.0, 1.0));
         let own = if all > 0.0 { member.used / all } else { 0.0 };
         let (share, used) = match (place, member.parent) {
             (ROOT, _) => (1.0, own),
             (_, ROOT) => (among_siblings, own),
+            _ if options.has(Flag::DepthOblivious) => {
+                let share = above.0 * among_siblings;
+                let both = own > 0.0 && share > 0.0;
+                (
+                    share,
+                    if both {
+                        share * depth_oblivious(above.1 / above.0, own / above.2 / among_siblings)
+                    } else {
+                        own
+                    },
+                )
+            }
             _ => (above.0 * among_siblings, own + (above.1 - own) * among_siblings),
         };
-        parts.push((share, used));
-        member.factor = if share > 0.0 { libm::exp2(-(used / share)) } else { 0.0 };
+        parts.push((share, used, own));
+        member.factor = if share > 0.0 { libm::exp2(-(used / share / dampening)) } else { 0.0 };
     }
+}
+
+/// U/S of a member from that of its parent and its own among its siblings, which counts less where the two disagree
+/// (`priority_multifactor.c`).
+fn depth_oblivious(parent: f64, local: f64) -> f64 {
+    let (above, own) = (libm::log2(parent), libm::log2(local));
+    let distance = 5.0 * above * std::f64::consts::LN_2;
+    libm::exp2(above + if above * own < 0.0 { own / (1.0 + distance * distance) } else { own })
 }
 
 /// Slurm's Fair Tree: an order of all users, from the top of the tree down.
@@ -152,7 +173,7 @@ mod tests {
             shares.iter().map(|&(account, shares)| (account.into(), shares)).collect();
         let mut tree = Shares::new(&listed, &Site::default());
         tree.settle(&usage);
-        assess(rule, &mut tree);
+        assess(rule, &PriorityOptions::default(), &mut tree);
         let names: std::collections::BTreeSet<&str> =
             shares.iter().map(|row| row.0).chain(used.iter().map(|row| row.0)).collect();
         names.into_iter().map(|name| tree.factor(tree.owner(name, ""))).collect()
@@ -205,7 +226,7 @@ mod tests {
         used.iter().for_each(|&(account, user, amount)| usage.add(&account.into(), &user.into(), amount));
         let mut tree = Shares::new(&BTreeMap::new(), &site);
         tree.settle(&usage);
-        assess(rule, &mut tree);
+        assess(rule, &PriorityOptions::default(), &mut tree);
         tree
     }
 
@@ -252,6 +273,31 @@ mod tests {
         }
     }
 
+    /// Physics has U/S = 1.4. Within it bob has 8/7, which counts fully, and ada 6/7, which counts to the power of 0.2611.
+    #[test]
+    fn depth_oblivious_and_dampened_factors() {
+        let mut tree = tree(FairShare::Classic, two_departments(), &USED);
+        let options =
+            PriorityOptions { flags: vec![Flag::DepthOblivious], dampening: Some(2), ..Default::default() };
+        assess(FairShare::Classic, &options, &mut tree);
+        for (user, ratio) in [("bob", 1.6), ("ada", 1.3448)] {
+            assert!(
+                (tree.factor(tree.owner("physics", user)) - libm::exp2(-ratio / 2.0)).abs() < 1e-4,
+                "{user}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_new_user_does_not_escape_the_usage_of_their_account() {
+        let mut tree = tree(FairShare::FairTree, Vec::new(), &USED);
+        let eve = tree.know(&"physics".into(), &"eve".into());
+        assert_eq!(tree.factor(Some(eve)), 0.5);
+        let rows: Vec<_> =
+            tree.rows().iter().take(3).map(|row| (row.depth, row.raw_usage, row.factor)).collect();
+        assert_eq!(rows, [(0, 100.0, None), (1, 30.0, None), (2, 5.0, Some(1.0))]);
+    }
+
     /// Two departments that used alike: their users compete as if there were one.
     #[test]
     fn users_of_accounts_that_are_level_compete_with_each_other() {
@@ -273,9 +319,9 @@ mod tests {
     fn who_is_not_listed_gets_one_share_where_they_belong() {
         let tree =
             tree(FairShare::FairTree, two_departments(), &[("physics", "eve", 1.0), ("guests", "gil", 1.0)]);
-        // The guests have half the shares and half the usage of the root, and so has science; who has jobs comes first.
-        assert_eq!(tree.factor(tree.owner("guests", "gil")), 1.0);
-        // Level with gil, as the first of science: chemistry used nothing.
+        // The guests have half the shares and half the usage of the root, and so has science: gil competes with its departments.
+        assert_eq!(tree.factor(tree.owner("guests", "gil")), 4.0 / 6.0);
+        // Chemistry used nothing.
         assert_eq!(tree.factor(tree.owner("chemistry", "cy")), 1.0);
         assert_eq!(tree.factor(tree.owner("physics", "ada")), 3.0 / 6.0);
         assert_eq!(tree.factor(tree.owner("physics", "eve")), 1.0 / 6.0);

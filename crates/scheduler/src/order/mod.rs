@@ -1,12 +1,17 @@
 //! Queue order: by arrival, by size, by a score, or by multifactor priority.
 
 mod accounting;
+mod calendar;
 mod factors;
 mod fairshare;
 mod multifactor;
+mod options;
 mod ranker;
 mod score;
 mod shares;
+mod tres;
+
+use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
@@ -14,7 +19,11 @@ pub use factors::PriorityBreakdown;
 pub use multifactor::{
     Charge, FairShare, Multifactor, PriorityError, SizeRule, TresWeights, UsageReset, Weights,
 };
+pub use options::PriorityOptions;
+pub(crate) use options::{ByResource, Flag};
 pub(crate) use ranker::Ranker;
+pub use shares::ShareRow;
+pub(crate) use tres::Amounts;
 
 /// How the queue is ordered. Ties by arrival, then by job number.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,6 +52,8 @@ pub enum Order {
     F4,
     /// By a weighted sum of factors (Slurm: `priority/multifactor`).
     Multifactor(Multifactor),
+    /// The same where a setting needs more; [`Order::multifactor`] gives the rules of either.
+    MultifactorWith(Multifactor, Arc<PriorityOptions>),
 }
 
 impl Order {
@@ -80,7 +91,7 @@ impl Order {
             Order::F2 => "f2",
             Order::F3 => "f3",
             Order::F4 => "f4",
-            Order::Multifactor(_) => "multifactor",
+            Order::Multifactor(_) | Order::MultifactorWith(..) => "multifactor",
         }
     }
 }

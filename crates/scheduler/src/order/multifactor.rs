@@ -17,7 +17,7 @@ const DAY: SimDuration = SimDuration::from_secs(24 * 3600);
 /// - Z: the job's size ([`SizeRule`]);
 /// - P: the `job_factor` of its partition over the largest of all partitions;
 /// - Q: the priority of its quality of service over the highest of all, where the site lists it; else what the job says;
-/// - T: what the job asks for of a resource over what the fleet has.
+/// - T: what the job asks for of a resource over what its partition has.
 ///
 /// Higher first, after the partition's tier; ties by arrival, then by number. What a job has is a snapshot: taken when it
 /// arrives and at every tick of `calc_period`.
@@ -47,7 +47,8 @@ pub struct Multifactor {
     /// When usage is forgotten at once (`PriorityUsageResetPeriod`).
     #[serde(default)]
     pub usage_reset: UsageReset,
-    /// How long after a Sunday's midnight the run begins; usage is reset by that calendar.
+    /// How long after a Sunday's midnight the run begins; usage is reset by that calendar. Where months matter, that is
+    /// the Sunday 1 January 1967; [`Policy::beginning_at`](crate::Policy::beginning_at) sets it from a date.
     #[serde(default)]
     pub calendar_offset: SimDuration,
     /// After how much time usage and priorities are calculated anew, counted from the first submission; zero means at
@@ -56,7 +57,8 @@ pub struct Multifactor {
     pub calc_period: SimDuration,
     /// When an account is charged.
     pub charge: Charge,
-    /// Shares of accounts right under the root, beside those that the site lists; any other account has one.
+    /// Shares of accounts right under the root, beside those that the site lists; any other account has one. If any are given
+    /// here, as in the seed lab, the users of an account share one factor unless the site lists them. Otherwise each has their own.
     #[serde(default)]
     pub shares: BTreeMap<Arc<str>, u32>,
 }

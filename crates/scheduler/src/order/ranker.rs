@@ -8,7 +8,7 @@ use super::accounting::Accounting;
 use super::factors::{Scale, Whole};
 use super::score::{changes_with_time, score};
 use super::shares::Place;
-use super::{Multifactor, Order, PriorityBreakdown};
+use super::{Multifactor, Order, PriorityBreakdown, ShareRow};
 use crate::pass::ranking::Rank;
 use crate::{Cluster, Pending, Running, Start, Usage};
 
@@ -37,10 +37,12 @@ pub(crate) struct Ranker {
 impl Ranker {
     pub(crate) fn new(order: &Order) -> Ranker {
         let half_life = order.multifactor().map_or(SimDuration::ZERO, |rules| rules.half_life);
+        let mut scale = Scale::default();
+        scale.options = order.options();
         Ranker {
             order: order.clone(),
-            scale: Scale::default(),
-            books: Accounting::new(half_life),
+            scale,
+            books: Accounting::new(half_life, order.options()),
             newcomers: BTreeMap::new(),
             statics: Vec::new(),
             ticked: false,
@@ -52,14 +54,19 @@ impl Ranker {
         self.books.usage()
     }
 
+    pub(crate) fn shares(&self) -> Vec<ShareRow> {
+        self.order.multifactor().map(|rules| self.books.rows(rules)).unwrap_or_default()
+    }
+
     /// Orders differently from now on. What everyone has used is kept, as far as the new order looks at that.
     pub(crate) fn set_order(&mut self, order: &Order) {
         if self.order == *order {
             return;
         }
-        match (&self.order, order) {
-            (Order::Multifactor(_), Order::Multifactor(rules)) => {
-                self.books.go_by(rules, self.scale.site());
+        match (self.order.multifactor(), order.multifactor()) {
+            (Some(_), Some(rules)) => {
+                self.scale.options = order.options();
+                self.books.go_by(rules, order.options(), self.scale.site());
                 self.order = order.clone();
             }
             _ => *self = Ranker::new(order),
@@ -74,29 +81,29 @@ impl Ranker {
 
     /// Adds to what the user of a job has used.
     pub(crate) fn charge(&mut self, job: &JobSpec, cpu_seconds: f64, now: SimTime) {
-        self.books.charge(&job.account, &job.user, cpu_seconds, now);
+        self.books.charge(self.order.multifactor(), &job.account, &job.user, cpu_seconds, now);
     }
 
-    pub(crate) fn started(&mut self, job: &Running) {
-        if let Order::Multifactor(rules) = &self.order {
+    pub(crate) fn started(&mut self, cluster: &Cluster, job: &Running) {
+        if let Some(rules) = self.order.multifactor() {
             self.books.anchor(job.submitted);
-            self.books.started(rules, job);
+            self.books.started(rules, cluster, job);
         }
     }
 
     pub(crate) fn ended(&mut self, job: JobId, now: SimTime) {
         self.catch_up_before(now);
-        if let Order::Multifactor(rules) = &self.order {
+        if let Some(rules) = self.order.multifactor() {
             self.books.ended(rules, job, now);
         }
     }
 
     /// What the plan wants to start. It is taken at its word until the next pass.
     pub(crate) fn planned(&mut self, cluster: &Cluster, starts: &[Start], now: SimTime) {
-        if let Order::Multifactor(rules) = &self.order {
+        if let Some(rules) = self.order.multifactor() {
             for start in starts {
                 if let Some(job) = cluster.pending_job(start.job) {
-                    self.books.expect(rules, job, &start.placement, now);
+                    self.books.expect(rules, cluster, job, &start.placement, now);
                 }
             }
         }
@@ -122,7 +129,7 @@ impl Ranker {
     pub(crate) fn arrived(&mut self, cluster: &Cluster, job: &Pending, now: SimTime) -> Rank {
         self.look_at(cluster);
         self.catch_up_before(now);
-        if let Order::Multifactor(rules) = &self.order {
+        if let Some(rules) = self.order.multifactor() {
             self.books.anchor(job.submitted);
             self.books.know(&job.spec.account, &job.spec.user);
             if !rules.calc_period.is_zero() {
@@ -134,7 +141,7 @@ impl Ranker {
     }
 
     fn note_static_factors(&mut self, cluster: &Cluster, job: &Pending) {
-        let Order::Multifactor(rules) = &self.order else { return };
+        let Some(rules) = self.order.multifactor() else { return };
         let known = self.static_factors(rules, cluster, job);
         let place = job.handle.index();
         self.statics.resize_with(self.statics.len().max(place + 1), StaticFactors::default);
@@ -144,7 +151,7 @@ impl Ranker {
     /// Gets ready for a pass. Whether all ranks have to be taken anew.
     pub(crate) fn begin_pass(&mut self, cluster: &Cluster, now: SimTime) -> bool {
         self.look_at(cluster);
-        let Order::Multifactor(rules) = &self.order else { return changes_with_time(&self.order) };
+        let Some(rules) = self.order.multifactor() else { return changes_with_time(&self.order) };
         if rules.calc_period.is_zero() {
             self.books.tick(rules, now);
             return true;
@@ -165,13 +172,13 @@ impl Ranker {
     /// The rank of a job that has [arrived](Self::arrived), as it is now, lowest first. `id` is its number: to look it up takes
     /// longer than all the rest.
     pub(crate) fn rank(&self, id: JobId, job: &Pending, now: SimTime) -> Rank {
-        match &self.order {
-            Order::Multifactor(rules) => {
+        match self.order.multifactor() {
+            Some(rules) => {
                 let known = self.statics.get(job.handle.index()).copied().unwrap_or_default();
                 let parts = self.breakdown(rules, known, id, job, now);
                 Rank::new(parts.tier, -parts.priority)
             }
-            order => Rank::new(job.tier(), score(order, job, now).unwrap_or_default()),
+            None => Rank::new(job.tier(), score(&self.order, job, now).unwrap_or_default()),
         }
     }
 
@@ -207,12 +214,12 @@ impl Ranker {
             Some(last) if !rules.calc_period.is_zero() => self.newcomers.get(&id).copied().unwrap_or(last),
             _ => now,
         };
-        rules.breakdown(known.parts, job, self.books.factor(known.owner), as_of)
+        rules.breakdown(known.parts, job, &self.scale, self.books.factor(known.owner), as_of)
     }
 
     fn look_at(&mut self, cluster: &Cluster) {
-        if self.scale.look_at(cluster.site())
-            && let Order::Multifactor(rules) = &self.order
+        if self.scale.look_at(cluster.site(), cluster.fleet())
+            && let Some(rules) = self.order.multifactor()
         {
             self.books.share_by(rules, cluster.site());
         }
@@ -220,22 +227,12 @@ impl Ranker {
 
     /// What happens now comes after the ticks that have passed, but before one that is due now.
     fn catch_up_before(&mut self, now: SimTime) {
-        let Order::Multifactor(rules) = &self.order else { return };
+        let Some(rules) = self.order.multifactor() else { return };
         if let Some(before) = now.as_micros().checked_sub(1)
             && self.books.catch_up(rules, SimTime::from_micros(before))
         {
             self.ticked = true;
             self.newcomers.clear();
-        }
-    }
-}
-
-impl Order {
-    /// The rules of its priorities, if it has any.
-    pub fn multifactor(&self) -> Option<&Multifactor> {
-        match self {
-            Order::Multifactor(rules) => Some(rules),
-            _ => None,
         }
     }
 }

@@ -7,6 +7,28 @@ use switchyard_model::Site;
 
 use crate::Usage;
 
+/// The root, an account or a user in the tree of fair shares (Slurm: a row of `sshare`).
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct ShareRow {
+    /// The account, or `root`.
+    pub account: Arc<str>,
+    /// The user; `None` for the account itself.
+    pub user: Option<Arc<str>>,
+    /// How far below the root it is.
+    pub depth: usize,
+    /// Its shares.
+    pub raw_shares: u32,
+    /// Its part of the shares of it and its siblings.
+    pub norm_shares: f64,
+    /// What it and all below it have [used](Usage).
+    pub raw_usage: f64,
+    /// Its part of its parent's usage.
+    pub effective_usage: f64,
+    /// The fair-share factor of its jobs, if it can have any.
+    pub factor: Option<f64>,
+}
+
 /// The place of an account or a user in the tree.
 pub(super) type Place = usize;
 
@@ -40,6 +62,8 @@ pub(super) struct Shares {
     users: BTreeMap<Place, BTreeMap<Arc<str>, Place>>,
     /// The leaves of those who are on the books, in the order of the books.
     on_the_books: Vec<Place>,
+    /// Whether users whom the site doesn't list are leaves of their own.
+    by_user: bool,
 }
 
 pub(super) const ROOT: Place = 0;
@@ -52,6 +76,7 @@ impl Shares {
             accounts: BTreeMap::new(),
             users: BTreeMap::new(),
             on_the_books: Vec::new(),
+            by_user: listed.is_empty(),
         };
         let mut accounts: BTreeMap<&Arc<str>, (Option<&Arc<str>>, u32)> =
             listed.iter().map(|(account, &shares)| (account, (None, shares))).collect();
@@ -121,13 +146,54 @@ impl Shares {
     /// The leaf that has the jobs of a user; one that isn't there yet gets one share.
     pub(super) fn know(&mut self, account: &Arc<str>, user: &Arc<str>) -> Place {
         let account = self.account(account);
-        if self.members.get(account).is_none_or(|account| account.children.is_empty()) {
+        if !self.by_user && self.members.get(account).is_none_or(|account| account.children.is_empty()) {
             return account;
         }
         match self.users.get(&account).and_then(|users| users.get(user)) {
             Some(&place) => place,
-            None => self.add_user(account, user, 1),
+            None => self.add_newcomer(account, user),
         }
+    }
+
+    /// Slurm knows a user before their first job. Having used nothing they lead their account, but don't escape its usage.
+    fn add_newcomer(&mut self, account: Place, user: &Arc<str>) -> Place {
+        let siblings =
+            self.users.get(&account).filter(|_| self.by_user).into_iter().flat_map(BTreeMap::values);
+        let best = siblings.map(|place| self.factor(Some(*place))).reduce(f64::max);
+        let place = self.add_user(account, user, 1);
+        if let (Some(member), Some(best)) = (self.members.get_mut(place), best) {
+            member.factor = best;
+        }
+        place
+    }
+
+    /// All members, each before those below it.
+    pub(super) fn rows(&self) -> Vec<ShareRow> {
+        let mut names = BTreeMap::new();
+        for (account, place) in &self.accounts {
+            names.insert(*place, (account, None));
+            for (user, place) in self.users.get(place).into_iter().flatten() {
+                names.insert(*place, (account, Some(user)));
+            }
+        }
+        let (normal, mut rows, mut stack) = (self.normal_shares(), Vec::new(), vec![(ROOT, 0)]);
+        while let Some((place, depth)) = stack.pop() {
+            let Some(member) = self.members.get(place) else { continue };
+            stack.extend(member.children.iter().rev().map(|child| (*child, depth + 1)));
+            let all = self.members.get(member.parent).map_or(0.0, |parent| parent.used);
+            let name = names.get(&place);
+            rows.push(ShareRow {
+                account: name.map_or_else(|| "root".into(), |(account, _)| Arc::clone(account)),
+                user: name.and_then(|(_, user)| user.cloned()),
+                depth,
+                raw_shares: member.shares,
+                norm_shares: normal.get(place).copied().unwrap_or_default(),
+                raw_usage: member.used,
+                effective_usage: if all > 0.0 { member.used / all } else { 0.0 },
+                factor: (place != ROOT && member.children.is_empty()).then_some(member.factor),
+            });
+        }
+        rows
     }
 
     /// Where the jobs of a user belong.
@@ -146,7 +212,7 @@ impl Shares {
     pub(super) fn settle(&mut self, usage: &Usage) {
         self.members.iter_mut().for_each(|member| member.used = 0.0);
         // Nobody is ever taken off the books.
-        if self.on_the_books.len() != usage.users().count() {
+        if self.on_the_books.len() != usage.known() {
             self.on_the_books = usage.users().map(|(account, user, _)| self.know(account, user)).collect();
         }
         for (place, (_, _, used)) in self.on_the_books.iter().zip(usage.users()) {

@@ -164,7 +164,7 @@ impl QueueTracker {
                 None => {}
             }
             if let Some(running) = running {
-                ranker.started(running);
+                ranker.started(cluster, running);
                 self.known.insert(job, Known::Running);
             } else if cluster.pending_job(job).is_some() {
                 arrived.push(job);

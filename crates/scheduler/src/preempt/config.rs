@@ -96,7 +96,7 @@ impl Preempt {
                 self.requeue_delay = SimDuration::from_secs(secs);
                 return whole("requeue_delay", value, i64::try_from(secs).unwrap_or(i64::MAX));
             }
-            "send_user_signal" | "min_exempt_priority" | "suspend_grace_time" => {
+            "send_user_signal" | "min_exempt_priority" | "suspend_grace_time" | "reclaim_licenses" => {
                 return Err(ParamProblem::NotModelled { key: lower });
             }
             _ => return Err(ParamProblem::Unknown { key: lower }),

@@ -102,7 +102,7 @@ impl Order {
             Order::F2 => "F2: the lowest sqrt(limit) x processors + 25,600 log10(submit) first.",
             Order::F3 => "F3: the lowest limit x processors + 6.86e6 log10(submit) first.",
             Order::F4 => "F4: the lowest limit x sqrt(processors) + 5.3e5 log10(submit) first.",
-            Order::Multifactor(_) => {
+            Order::Multifactor(_) | Order::MultifactorWith(..) => {
                 "Slurm's multifactor priority: age, fair share, size, partition, QOS, resources, nice."
             }
         }

@@ -1,9 +1,11 @@
 //! The policy that a cluster's `slurm.conf` describes.
 
+use switchyard_model::{PreemptMode, SimDuration};
+
 use super::{SettingError, SettingNote, preempt};
 use crate::{
-    Discipline, Multifactor, Order, PlacementRule, PlanOn, Policy, Preempt, PreemptSetting, SlurmOptions,
-    SlurmParams, Weights,
+    Discipline, Multifactor, Order, PlacementRule, PlanOn, Policy, Preempt, PreemptSetting, PriorityOptions,
+    SlurmOptions, SlurmParams,
 };
 
 /// Takes the settings of a `slurm.conf` one by one, in any order, and makes a policy of them.
@@ -14,6 +16,9 @@ use crate::{
 #[derive(Clone, Debug)]
 pub struct SlurmSettings {
     priority: Multifactor,
+    priority_options: PriorityOptions,
+    /// `PriorityUsageResetPeriod`, if it is given.
+    reset: Option<String>,
     /// `priority/basic`.
     basic: bool,
     params: SlurmParams,
@@ -22,6 +27,8 @@ pub struct SlurmSettings {
     builtin: bool,
     preempt_type: String,
     mode: PreemptSetting,
+    /// `PreemptMode=SUSPEND`: only jobs whose partition or quality of service has a mode of its own are preempted.
+    suspends: bool,
     rules: Preempt,
 }
 
@@ -29,12 +36,15 @@ impl Default for SlurmSettings {
     fn default() -> Self {
         SlurmSettings {
             priority: Multifactor::slurm(),
+            priority_options: PriorityOptions::default(),
+            reset: None,
             basic: false,
             params: SlurmParams::default(),
             options: SlurmOptions::default(),
             builtin: false,
             preempt_type: "preempt/none".to_owned(),
             mode: PreemptSetting::default(),
+            suspends: false,
             rules: Preempt::default(),
         }
     }
@@ -51,29 +61,46 @@ impl SlurmSettings {
         match key.to_ascii_lowercase().as_str() {
             "prioritytype" => {
                 self.basic = match lower.as_str() {
-                    "priority/basic" => true,
-                    "priority/multifactor" => false,
+                    "priority/basic" | "basic" => true,
+                    "priority/multifactor" | "multifactor" => false,
                     _ => return Err(wrong("PriorityType", "priority/basic or priority/multifactor")),
                 };
             }
             "schedulertype" => {
                 self.builtin = match lower.as_str() {
-                    "sched/builtin" => true,
-                    "sched/backfill" => false,
+                    "sched/builtin" | "builtin" => true,
+                    "sched/backfill" | "backfill" => false,
                     _ => return Err(wrong("SchedulerType", "sched/backfill or sched/builtin")),
                 };
             }
             "schedulerparameters" => return Ok(self.set_parameters(value)),
             "preempttype" => value.clone_into(&mut self.preempt_type),
-            "preemptmode" => {
-                self.mode = value.parse()?;
-                let gang = || SettingNote::NotModelled { key: "PreemptMode", value: "GANG".to_owned() };
-                return Ok(self.mode.gang.then(gang).into_iter().collect());
+            "preemptmode" => return self.set_mode(value),
+            "priorityusageresetperiod" => {
+                self.reset = Some(lower);
+                return self.priority_options.set(&mut self.priority, key, value);
             }
+            "preemptexempttime" if lower == "none" => {}
             _ if preempt::is_ours(key) => return preempt::set(&mut self.rules, key, value),
-            _ => return self.priority.set(key, value),
+            _ => return self.priority_options.set(&mut self.priority, key, value),
         }
         Ok(Vec::new())
+    }
+
+    fn set_mode(&mut self, value: &str) -> Result<Vec<SettingNote>, SettingError> {
+        let suspends = |word: &&str| ["SUSPEND", "ON"].contains(&word.trim().to_ascii_uppercase().as_str());
+        let (suspend, rest): (Vec<&str>, Vec<&str>) = value.split(',').partition(suspends);
+        (self.mode, self.suspends) = (rest.join(",").parse()?, !suspend.is_empty());
+        // Any mode will do to see whether the type goes with it.
+        if self.suspends && self.mode.base.replace(PreemptMode::Requeue).is_some() {
+            let expected = "one of OFF, CANCEL, REQUEUE and SUSPEND";
+            return Err(SettingError::Value { key: "PreemptMode", expected, found: value.to_owned() });
+        }
+        let words =
+            [self.suspends.then_some("SUSPEND"), self.mode.gang.then_some("GANG")].into_iter().flatten();
+        Ok(words
+            .map(|word| SettingNote::NotModelled { key: "PreemptMode", value: word.to_owned() })
+            .collect())
     }
 
     /// Some parameters of preemption stand among those of the scheduler.
@@ -97,16 +124,20 @@ impl SlurmSettings {
     /// # Errors
     /// When settings don't go together.
     pub fn policy(self) -> Result<Policy, SettingError> {
-        let mut priority = self.priority;
+        let (mut priority, mut options) = (self.priority, self.priority_options);
+        // Slurm lets usage grow for ever if NONE is spelled out (`read_config.c`).
+        if priority.half_life.is_zero() && self.reset.as_deref() == Some("none") {
+            priority.half_life = SimDuration::MAX;
+        }
         if self.basic {
-            priority.weights = Weights::default();
+            (priority.weights, options.tres) = Default::default();
         }
         let bf_interval = if self.builtin { -1 } else { self.params.bf_interval };
         let configured = Preempt::configured(&self.preempt_type, &self.mode)?;
         let rules = self.rules;
         let policy = Policy {
             name: "slurm".into(),
-            order: Order::Multifactor(priority),
+            order: Order::of_priorities(priority, options),
             discipline: Discipline::slurm(
                 SlurmParams { bf_interval, plan_on: PlanOn::WillRun, ..self.params },
                 self.options,
@@ -114,7 +145,7 @@ impl SlurmSettings {
             placement: PlacementRule::FirstFit,
             preempt: configured.map(|fresh| Preempt {
                 by: fresh.by,
-                mode: fresh.mode,
+                mode: if self.suspends { PreemptMode::Off } else { fresh.mode },
                 within: fresh.within,
                 priority: fresh.priority,
                 ..rules

@@ -7,6 +7,7 @@ mod note;
 mod parts;
 mod preempt;
 mod priority;
+mod priority_options;
 #[cfg(test)]
 mod tests;
 
@@ -106,11 +107,14 @@ impl Policy {
             let expected = "a flag: write it without a value, or leave it out";
             return Err(SettingError::Value { key, expected, found: value.to_owned() });
         }
-        if Multifactor::KEYS.iter().any(|known| known.eq_ignore_ascii_case(key)) {
-            let Order::Multifactor(rules) = &mut self.order else {
+        if priority_options::is_ours(key) {
+            let Some(mut rules) = self.order.multifactor().cloned() else {
                 return Err(self.no_part(key, "multifactor priorities", "the order multifactor"));
             };
-            return rules.set(key, value);
+            let mut options = (*self.order.options()).clone();
+            let notes = options.set(&mut rules, key, value)?;
+            self.order = Order::of_priorities(rules, options);
+            return Ok(notes);
         }
         if preempt::is_ours(key) {
             return self.set_preempt(key, value);
@@ -167,9 +171,10 @@ impl Policy {
     /// # Errors
     /// When priorities can't be calculated with them.
     pub fn check(&self) -> Result<(), SettingError> {
-        match &self.order {
-            Order::Multifactor(rules) => Ok(rules.check()?),
-            _ => Ok(()),
+        match self.order.multifactor().map(Multifactor::check) {
+            Some(Err(PriorityError::NeverForgets)) if self.follows_calendar() => Ok(()),
+            Some(checked) => Ok(checked?),
+            None => Ok(()),
         }
     }
 }

@@ -29,11 +29,17 @@ impl fmt::Display for SettingNote {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             SettingNote::Scheduler(problem) => problem.fmt(f),
+            SettingNote::NotModelled { key, value } if value == "SUSPEND" => {
+                write!(
+                    f,
+                    "{key}={value} is not modelled; jobs that Slurm would suspend run on here, and the others wait"
+                )
+            }
             SettingNote::NotModelled { key, value } => {
-                write!(f, "{key}={value} is not modelled; it changes nothing here")
+                write!(f, "{key}={value} is not modelled; the real schedule may differ")
             }
             SettingNote::Unknown { key, value } => {
-                write!(f, "there is no {key}={value} in slurm.conf(5); it changes nothing")
+                write!(f, "there is no {key}={value} in slurm.conf(5) as it is known here; it is not used")
             }
         }
     }

@@ -35,7 +35,7 @@ impl Policy {
     /// When the name is neither `multifactor` nor one of [`Order::NAMES`].
     pub fn with_order(self, name: &str) -> Result<Policy, PartError> {
         let order = match (name, &self.order) {
-            ("multifactor", Order::Multifactor(own)) => Some(Order::Multifactor(own.clone())),
+            ("multifactor", own) if own.multifactor().is_some() => Some(own.clone()),
             ("multifactor", _) => Some(Order::Multifactor(Multifactor::seed_lab())),
             _ => Order::named(name),
         };

@@ -44,8 +44,7 @@ impl Multifactor {
     /// When there is no such key, or the value makes no sense for it.
     pub fn set(&mut self, key: &str, value: &str) -> Result<Vec<SettingNote>, SettingError> {
         let wrong = |key, expected| SettingError::Value { key, expected, found: value.to_owned() };
-        let weight =
-            |key| value.trim().parse::<u32>().map_err(|_| wrong(key, "a whole number up to 4294967295"));
+        let weight = |key| whole(value.trim()).ok_or_else(|| wrong(key, "a whole number up to 4294967295"));
         let time = |key| minutes(value).ok_or_else(|| wrong(key, A_TIME));
         let Some(key) = Multifactor::KEYS.into_iter().find(|known| known.eq_ignore_ascii_case(key.trim()))
         else {
@@ -109,6 +108,12 @@ impl Multifactor {
             }
         }
     }
+}
+
+/// As in Slurm, `10k` is 10,240.
+fn whole(value: &str) -> Option<u32> {
+    let (digits, unit) = value.strip_suffix(['k', 'K']).map_or((value, 1), |digits| (digits, 1024));
+    digits.parse::<u32>().ok()?.checked_mul(unit)
 }
 
 /// Rounded up to whole minutes.
@@ -181,12 +186,12 @@ mod tests {
         assert_eq!(
             notes,
             [
-                "PriorityFlags=MAX_TRES is not modelled; it changes nothing here",
-                "there is no PriorityFlags=BEST in slurm.conf(5); it changes nothing",
+                "PriorityFlags=MAX_TRES is not modelled; the real schedule may differ",
+                "there is no PriorityFlags=BEST in slurm.conf(5) as it is known here; it is not used",
             ]
         );
         let notes = said(rules.set("PriorityWeightTRES", "license/ansys=5,CPU=7").unwrap());
-        assert_eq!(notes, ["PriorityWeightTRES=license/ansys is not modelled; it changes nothing here"]);
+        assert_eq!(notes, ["PriorityWeightTRES=license/ansys is not modelled; the real schedule may differ"]);
         assert_eq!(rules.weights.tres.cpus, 7);
     }
 

@@ -119,7 +119,7 @@ impl SlurmParams {
 
     /// Whether this job gets a reservation and blocks others. Only a multifactor priority is a priority in Slurm's sense.
     pub(super) fn reserves(&self, order: &Order, key: Key) -> bool {
-        let has_priority = matches!(order, Order::Multifactor(_));
+        let has_priority = order.multifactor().is_some();
         !has_priority || -key.value_as_given() >= f64::from(self.bf_min_prio_reserve)
     }
 

@@ -1,0 +1,68 @@
+//! The calendar by which usage is reset. It counts from 1 January 1967, a Sunday on which a year began, so that one offset
+//! serves days, weeks and months.
+
+use switchyard_model::{SimDuration, SimTime};
+
+use super::UsageReset;
+use crate::Policy;
+
+const DAY_SECS: u64 = 86_400;
+const DAYS_BEFORE_1970: u64 = 1096;
+
+/// The days before a month, which is counted from January 1967.
+fn days_before(month: u64) -> u64 {
+    // Years that begin in March have their leap day at the end.
+    let since_year_zero = |month: u64| {
+        let (year, month) = (1966 + (month + 10) / 12, (month + 10) % 12);
+        year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5
+    };
+    since_year_zero(month) - since_year_zero(0)
+}
+
+/// The next beginning of a period of so many `months` after `now`; `None` for 0 months.
+pub(super) fn next_period(months: u32, now: SimTime, offset: SimDuration) -> Option<SimTime> {
+    let (months, day) = (u64::from(months), (now + offset).as_micros() / (DAY_SECS * 1_000_000));
+    // 400 years have 146,097 days, which tells the month to within one.
+    let near = (day * 4800 / 146_097).checked_div(months)?;
+    let next = (near..near + 3).map(|period| days_before(period * months)).find(|first| *first > day)?;
+    let micros = next.checked_mul(DAY_SECS * 1_000_000)?;
+    micros.checked_sub(offset.as_micros()).map(SimTime::from_micros)
+}
+
+impl Policy {
+    /// Whether it forgets usage on certain days.
+    pub fn follows_calendar(&self) -> bool {
+        let reset = self.order.multifactor().map(|rules| rules.usage_reset);
+        matches!(reset, Some(UsageReset::Daily | UsageReset::Weekly)) || self.order.options().reset_months > 0
+    }
+
+    /// The same policy for a run that begins so many seconds after 1970-01-01T00:00:00 by the cluster's local time.
+    #[must_use]
+    pub fn beginning_at(mut self, seconds: u64) -> Policy {
+        if self.follows_calendar()
+            && let Some(rules) = self.order.multifactor_mut()
+        {
+            let seconds = seconds.saturating_add(DAYS_BEFORE_1970 * DAY_SECS);
+            rules.calendar_offset = SimDuration::from_secs(1).saturating_mul(seconds);
+        }
+        self
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn months_have_their_real_lengths() {
+        // 1 February of 2024, 2025 and 2100, then 31 December 2025, in days since 1970.
+        for (day, expected) in
+            [(19_754, [29, 60, 335]), (20_120, [28, 59, 334]), (47_513, [28, 59, 334]), (20_453, [1; 3])]
+        {
+            let offset = SimDuration::from_secs((day + DAYS_BEFORE_1970) * DAY_SECS);
+            let next = [1, 3, 12].map(|months| next_period(months, SimTime::ZERO, offset));
+            assert_eq!(next, expected.map(|days| Some(SimTime::from_secs(days * DAY_SECS))), "{day}");
+        }
+        assert_eq!(next_period(0, SimTime::ZERO, SimDuration::ZERO), None);
+    }
+}

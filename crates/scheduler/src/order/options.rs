@@ -1,0 +1,81 @@
+//! The settings of multifactor priorities that few policies have: billing, weights of any sign, flags, resets by the month.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use super::{Multifactor, Order};
+
+/// Weights by the names of resources in lower case: `cpu`, `mem` (per MiB), `node`, `gres/gpu:a100`, `license/ansys`.
+pub(crate) type ByResource = BTreeMap<String, f64>;
+
+/// What a `slurm.conf` may say about priorities beyond [`Multifactor`]. [`Policy::set`](crate::Policy::set) sets them.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct PriorityOptions {
+    /// `TRESBillingWeights` by partition. The empty name stands for all that have none.
+    pub(crate) billing: BTreeMap<String, ByResource>,
+    /// The items of `PriorityWeightTRES` that [`TresWeights`](super::TresWeights) can't hold.
+    pub(crate) tres: ByResource,
+    pub(crate) flags: Vec<Flag>,
+    /// Usage is forgotten every so many months, counted from January; 0 for never.
+    pub(crate) reset_months: u32,
+    /// `FairShareDampeningFactor`, unless it is 1.
+    pub(crate) dampening: Option<u32>,
+}
+
+// Neither `set` nor JSON lets a weight be NaN.
+impl Eq for PriorityOptions {}
+
+/// Of `PriorityFlags`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
+pub(crate) enum Flag {
+    AccrueAlways,
+    DepthOblivious,
+    MaxTres,
+    MaxTresGres,
+    NoNormalPart,
+    NoNormalQos,
+    NoNormalTres,
+}
+
+impl PriorityOptions {
+    pub(crate) fn has(&self, flag: Flag) -> bool {
+        self.flags.contains(&flag)
+    }
+}
+
+impl Order {
+    /// The rules of its priorities, if it has any.
+    pub const fn multifactor(&self) -> Option<&Multifactor> {
+        match self {
+            Order::Multifactor(rules) | Order::MultifactorWith(rules, _) => Some(rules),
+            _ => None,
+        }
+    }
+
+    /// The same, to change them.
+    pub const fn multifactor_mut(&mut self) -> Option<&mut Multifactor> {
+        match self {
+            Order::Multifactor(rules) | Order::MultifactorWith(rules, _) => Some(rules),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn options(&self) -> Arc<PriorityOptions> {
+        match self {
+            Order::MultifactorWith(_, options) => Arc::clone(options),
+            _ => Arc::default(),
+        }
+    }
+
+    /// The plain variant wherever it will do.
+    pub(crate) fn of_priorities(rules: Multifactor, options: PriorityOptions) -> Order {
+        match options == PriorityOptions::default() {
+            true => Order::Multifactor(rules),
+            false => Order::MultifactorWith(rules, Arc::new(options)),
+        }
+    }
+}

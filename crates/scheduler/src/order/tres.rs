@@ -1,0 +1,112 @@
+//! Slurm's trackable resources by name, and what a job is billed for them (`assoc_mgr_tres_weighted` in `assoc_mgr.c`).
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_model::{Destination, Fleet, JobSpec, LicenceAsk, Node, Placement, Resources, Site};
+
+use super::options::{Flag, PriorityOptions};
+use crate::Policy;
+
+/// What a job or a partition has of each resource.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Amounts {
+    pub(super) total: Resources,
+    nodes: u32,
+    gpus_by_model: BTreeMap<Arc<str>, u32>,
+    licences: Vec<LicenceAsk>,
+}
+
+impl Amounts {
+    /// Of a job whose nodes are unknown: its GPUs have a model only if it asks for exactly one.
+    pub(super) fn of_job(job: &JobSpec, total: Resources, nodes: u32) -> Amounts {
+        let mut amounts =
+            Amounts { total, nodes, licences: job.terms.licences.clone(), ..Amounts::default() };
+        if let [model] = job.terms.gpu_models.as_slice() {
+            amounts.gpus_by_model.insert(Arc::clone(model), total.gpus);
+        }
+        amounts
+    }
+
+    /// Adds what is had of one node.
+    pub(super) fn add(&mut self, node: &Node, amount: Resources) {
+        self.total += amount;
+        self.nodes += 1;
+        if let Some(model) = &node.gpu_model {
+            *self.gpus_by_model.entry(Arc::clone(model)).or_default() += amount.gpus;
+        }
+    }
+
+    /// How much there is of the resource with this name in lower case; `None` if no job here can have it.
+    pub(crate) fn get(&self, name: &str) -> Option<u64> {
+        if let Some(model) = name.strip_prefix("gres/gpu:") {
+            let same = self.gpus_by_model.iter().filter(|(own, _)| own.eq_ignore_ascii_case(model));
+            return Some(same.map(|(_, gpus)| u64::from(*gpus)).sum());
+        }
+        if let Some(licence) = name.strip_prefix("license/") {
+            let same = self.licences.iter().filter(|own| own.name.eq_ignore_ascii_case(licence));
+            return Some(same.map(|own| u64::from(own.count)).sum());
+        }
+        match name {
+            "cpu" => Some(self.total.cpus.into()),
+            "mem" => Some(self.total.memory_mib),
+            "node" => Some(self.nodes.into()),
+            "gres/gpu" => Some(self.total.gpus.into()),
+            _ => None,
+        }
+    }
+}
+
+impl PriorityOptions {
+    pub(super) fn billing_on(&self, job: &JobSpec, site: &Site, fleet: &Fleet, placement: &Placement) -> f64 {
+        if self.billing.is_empty() {
+            return placement.total().cpus.into();
+        }
+        let mut held = Amounts::of_job(job, Resources::default(), 0);
+        for share in &placement.0 {
+            if let Some(node) = fleet.node(share.node) {
+                held.add(node, share.resources());
+            }
+        }
+        // An exclusive job is given all CPUs and GPUs of its nodes, but only the memory that it asks for (`sbatch(1)`).
+        held.total.memory_mib = job.shape.total().memory_mib;
+        self.billing_of(job, site, &held)
+    }
+
+    fn billing_of(&self, job: &JobSpec, site: &Site, held: &Amounts) -> f64 {
+        let partition = match site.destination(&job.terms) {
+            Destination::Partition(place) => site.partitions.get(place).map(|partition| &*partition.name),
+            Destination::Anywhere | Destination::Unknown => job.terms.partition.as_deref(),
+        };
+        let weights = partition.and_then(|name| self.billing.get(name)).or_else(|| self.billing.get(""));
+        let Some(weights) = weights else { return held.total.cpus.into() };
+        let (mut largest, mut sum) = (0.0_f64, 0.0);
+        for (name, weight) in weights {
+            let cost = weight * held.get(name).unwrap_or(0) as f64;
+            let competes = match name.split('/').next() {
+                Some("license") => false,
+                Some("gres") => self.has(Flag::MaxTres) && !self.has(Flag::MaxTresGres),
+                _ => self.has(Flag::MaxTres) || self.has(Flag::MaxTresGres),
+            };
+            if competes {
+                largest = largest.max(cost);
+            } else {
+                sum += cost;
+            }
+        }
+        (largest + sum).max(0.0)
+    }
+}
+
+impl Policy {
+    /// What each second of a job on these nodes adds to its user's [usage](crate::Scheduler::charge): its CPUs, or what the
+    /// `TRESBillingWeights` of its partition make of its resources.
+    pub fn billing_on(&self, job: &JobSpec, site: &Site, fleet: &Fleet, placement: &Placement) -> f64 {
+        self.order.options().billing_on(job, site, fleet, placement)
+    }
+
+    /// The same for a job that held `total` on so many nodes, where it is not known on which.
+    pub fn billing(&self, job: &JobSpec, site: &Site, total: Resources, nodes: u32) -> f64 {
+        self.order.options().billing_of(job, site, &Amounts::of_job(job, total, nodes))
+    }
+}

@@ -1,0 +1,129 @@
+//! Parameters of priorities from text, with those for which [`Multifactor`] has no room.
+
+use super::{SettingError, SettingNote};
+use crate::order::{Amounts, ByResource, Flag};
+use crate::{FairShare, Multifactor, PriorityOptions, UsageReset};
+
+const BILLING: &str = "TRESBillingWeights";
+const DAMPENING: &str = "FairShareDampeningFactor";
+/// Keeps every sum of usage finite.
+const WEIGHT_MAX: f64 = 1e18;
+
+/// Whether this is about priorities.
+pub(super) fn is_ours(key: &str) -> bool {
+    let mut known = Multifactor::KEYS.iter().chain([&DAMPENING]);
+    known.any(|known| known.eq_ignore_ascii_case(key)) || billed_partition(key).is_some()
+}
+
+/// `gpu` for `TRESBillingWeights.gpu`, and the empty name for the key alone.
+fn billed_partition(key: &str) -> Option<&str> {
+    let (key, partition) = key.split_once('.').unwrap_or((key, ""));
+    key.eq_ignore_ascii_case(BILLING).then_some(partition)
+}
+
+impl PriorityOptions {
+    /// Sets a parameter: in `rules` where they can hold it, else here.
+    pub(super) fn set(
+        &mut self,
+        rules: &mut Multifactor,
+        key: &str,
+        value: &str,
+    ) -> Result<Vec<SettingNote>, SettingError> {
+        let wrong = |key, expected| SettingError::Value { key, expected, found: value.to_owned() };
+        let mut notes = Vec::new();
+        match key.trim().to_ascii_lowercase().as_str() {
+            _ if let Some(partition) = billed_partition(key) => {
+                let weights = weights(BILLING, value, &mut notes);
+                let weights =
+                    weights.ok_or_else(|| wrong(BILLING, "a list such as CPU=1.0,Mem=0.25G,GRES/gpu=8"))?;
+                match value.trim() {
+                    "" => self.billing.remove(partition),
+                    _ => self.billing.insert(partition.to_owned(), weights),
+                };
+            }
+            "priorityweighttres" => {
+                let (key, expected) =
+                    ("PriorityWeightTRES", "a list such as CPU=1000,Mem=2000,GRES/gpu=3000");
+                self.set_tres(rules, weights(key, value, &mut notes).ok_or_else(|| wrong(key, expected))?);
+            }
+            "fairsharedampeningfactor" => {
+                let factor = value.trim().parse().ok().filter(|factor| *factor > 0);
+                let factor = factor.ok_or_else(|| wrong(DAMPENING, "a whole number from 1"))?;
+                self.dampening = (factor > 1).then_some(factor);
+            }
+            "priorityusageresetperiod" => {
+                let periods = [("MONTHLY", 1), ("QUARTERLY", 3), ("YEARLY", 12)];
+                let period = periods.iter().find(|(word, _)| word.eq_ignore_ascii_case(value.trim()));
+                (self.reset_months, rules.usage_reset) =
+                    (period.map_or(0, |(_, months)| *months), UsageReset::None);
+                if period.is_none() {
+                    let expected = "NONE, NOW, DAILY, WEEKLY, MONTHLY, QUARTERLY or YEARLY";
+                    return rules.set(key, value).map_err(|_| wrong("PriorityUsageResetPeriod", expected));
+                }
+            }
+            "priorityflags" => {
+                for word in value.split(',') {
+                    match flags(word) {
+                        [] => notes.extend(rules.set(key, word)?),
+                        flags => {
+                            self.flags.retain(|flag| !flags.contains(flag));
+                            self.flags.extend(flags);
+                            if flags == [Flag::DepthOblivious] {
+                                rules.fair_share = FairShare::Classic;
+                            }
+                        }
+                    }
+                }
+            }
+            _ => return rules.set(key, value),
+        }
+        Ok(notes)
+    }
+
+    fn set_tres(&mut self, rules: &mut Multifactor, weights: ByResource) {
+        self.tres.extend(weights);
+        let plain = &mut rules.weights.tres;
+        for (name, field) in
+            [("cpu", &mut plain.cpus), ("mem", &mut plain.memory), ("gres/gpu", &mut plain.gpus)]
+        {
+            let Some(&weight) = self.tres.get(name) else { continue };
+            *field = 0;
+            if f64::from(weight as u32).total_cmp(&weight).is_eq() {
+                *field = weight as u32;
+                self.tres.remove(name);
+            }
+        }
+    }
+}
+
+fn flags(word: &str) -> &'static [Flag] {
+    match word.trim().to_ascii_uppercase().as_str() {
+        "ACCRUE_ALWAYS" => &[Flag::AccrueAlways],
+        "DEPTH_OBLIVIOUS" => &[Flag::DepthOblivious],
+        "MAX_TRES" => &[Flag::MaxTres],
+        "MAX_TRES_GRES" => &[Flag::MaxTresGres],
+        "NO_NORMAL_ALL" => &[Flag::NoNormalPart, Flag::NoNormalQos, Flag::NoNormalTres],
+        "NO_NORMAL_PART" => &[Flag::NoNormalPart],
+        "NO_NORMAL_QOS" => &[Flag::NoNormalQos],
+        "NO_NORMAL_TRES" => &[Flag::NoNormalTres],
+        _ => &[],
+    }
+}
+
+/// `CPU=1.0,Mem=0.25G`. A unit says for how much the weight stands: 0.25 for each GiB (`slurm_protocol_api.c`).
+fn weights(key: &'static str, list: &str, notes: &mut Vec<SettingNote>) -> Option<ByResource> {
+    let mut weights = ByResource::new();
+    for item in list.to_ascii_lowercase().split(',').map(str::trim).filter(|item| !item.is_empty()) {
+        let (name, text) = item.split_once('=').map(|(name, text)| (name.trim(), text.trim()))?;
+        let (number, unit) = text.split_at(text.trim_end_matches(char::is_alphabetic).len());
+        let weight = number.parse().ok().filter(|weight: &f64| weight.abs() <= WEIGHT_MAX)?;
+        let steps = unit.chars().next().map_or(Some(0), |unit| " kmgtp".find(unit))?;
+        let steps = steps.saturating_sub(if name == "mem" { 2 } else { 0 });
+        if Amounts::default().get(name).is_some() {
+            weights.insert(name.to_owned(), weight / (1_u64 << (10 * steps)) as f64);
+        } else {
+            notes.push(SettingNote::NotModelled { key, value: name.to_owned() });
+        }
+    }
+    Some(weights)
+}
