@@ -104,7 +104,7 @@ fn a_clusters_own_configuration() {
     for line in [
         "lab.conf, line 5: SelectTypeParameters=CR_Core doesn't count memory: jobs get as much as they ask for.\n",
         "lab.conf, line 6: there is no scheduler parameter \"bf_wndow\"; check its spelling in slurm.conf(5).\n",
-        "lab.conf, line 15: OverTimeLimit is not modelled; it changes nothing here.\n",
+        "lab.conf, line 15: OverTimeLimit is not modelled; the real schedule may differ.\n",
         "lab.conf, line 2: of no concern to a schedule, with their lines: SlurmctldHost (2).\n",
     ] {
         assert!(said.err.contains(line), "{line}: {}", said.err);

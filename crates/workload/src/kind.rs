@@ -36,6 +36,9 @@ pub fn kind_of(name: &str, bytes: &[u8]) -> Result<FileKind, ReadError> {
     if let Some(kind) = beside_slurm_conf(head).or_else(|| other_than_jobs(head)) {
         return Ok(kind);
     }
+    if crate::slurm_conf::begins(head) {
+        return Ok(FileKind::SlurmConf);
+    }
     match detect::format_of(name, head) {
         Ok(format) => Ok(FileKind::Jobs(format)),
         Err(error) => Err(error),

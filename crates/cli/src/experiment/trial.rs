@@ -31,8 +31,8 @@ impl Experiment<'_> {
             unix_start: workload.unix_start,
             progress: None,
         };
-        let run =
-            switchyard_scheduler::replay(Arc::clone(&self.fleet), &workload.jobs, &cell.policy, options)?;
+        let policy = switchyard_experiment::site_files::dated(cell.policy.clone(), &workload);
+        let run = switchyard_scheduler::replay(Arc::clone(&self.fleet), &workload.jobs, &policy, options)?;
         let slowdown = self.slowdown;
         let options = MetricsOptions { slowdown, size: Some(self.size), ..MetricsOptions::default() };
         let metrics = || Metrics::of(&run, &self.fleet, &workload.jobs, options).rows();

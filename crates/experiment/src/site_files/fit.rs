@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_model::{Fleet, Job, Qos, Site};
-use switchyard_scheduler::{Order, Policy, PreemptBy};
+use switchyard_scheduler::{Policy, PreemptBy};
 use switchyard_workload::{SlurmConf, TransformError, Workload};
 
 use crate::form::Form;
@@ -22,14 +22,29 @@ pub struct Fitted {
 pub fn fit(
     workload: Workload,
     form: &Form,
-    _conf: Option<&SlurmConf>,
+    conf: Option<&SlurmConf>,
     fleet: &Fleet,
     site: &Site,
     policy: Policy,
 ) -> Result<Fitted, TransformError> {
     let (workload, mut notes) = form.give(workload, fleet, site)?;
     notes.extend(qos_note(site, &workload.jobs, &policy));
-    Ok(Fitted { workload, policy, notes })
+    let without_memory = workload.jobs.iter().filter(|job| job.spec.shape.total().memory_mib == 0).count();
+    if without_memory > 0 && conf.is_some_and(SlurmConf::gives_default_memory) {
+        notes.push(format!("Jobs that name no memory ({without_memory}) take none here; Slurm gives them its default, or else all of their nodes' memory."));
+    }
+    if policy.follows_calendar() && workload.unix_start.is_none() {
+        notes.push("PriorityUsageResetPeriod: the jobs have no dates, so the first is taken to come at 00:00 on a Sunday, 1 January.".to_owned());
+    }
+    Ok(Fitted { policy: dated(policy, &workload), workload, notes })
+}
+
+/// The policy on the calendar of these jobs, if they have dates.
+pub fn dated(policy: Policy, workload: &Workload) -> Policy {
+    match workload.unix_start {
+        Some(start) => policy.beginning_at(start.saturating_add(workload.origin.as_micros() / 1_000_000)),
+        None => policy,
+    }
 }
 
 /// Qualities of service for a site that lists none: each may preempt those of lower priority. Tells what came of it.
@@ -77,5 +92,5 @@ pub fn qos_note(site: &Site, jobs: &[Job], policy: &Policy) -> Option<String> {
 
 /// Whether its priorities look at qualities of service.
 pub fn weighs_qos(policy: &Policy) -> bool {
-    matches!(&policy.order, Order::Multifactor(rules) if rules.weights.qos > 0)
+    policy.order.multifactor().is_some_and(|rules| rules.weights.qos > 0)
 }

@@ -8,14 +8,16 @@ mod folder;
 mod picked;
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod tests_schedules;
 
 use switchyard_model::{Fleet, FleetSpec, Site};
-use switchyard_scheduler::{Policy, Preempt, SlurmSettings};
+use switchyard_scheduler::{PlacementRule, Policy, Preempt, SlurmSettings};
 use switchyard_workload::SlurmConf;
-use switchyard_workload::slurm_conf::Setting;
+use switchyard_workload::slurm_conf::{NodeChoice, Setting};
 
 pub use error::SiteError;
-pub use fit::{Fitted, fit, give_rights, qos_note, weighs_qos};
+pub use fit::{Fitted, dated, fit, give_rights, qos_note, weighs_qos};
 pub use folder::{Beside, Folder, matches, read_conf, read_gres, read_topology};
 pub use picked::{Role, is_site_file};
 
@@ -66,12 +68,20 @@ impl SiteFiles {
 pub fn policy_of(conf: &SlurmConf) -> Result<(Policy, Vec<String>), SiteError> {
     let mut settings = SlurmSettings::default();
     let mut notes = Vec::new();
-    for Setting { key, value, at } in &conf.settings {
-        let said = settings.set(key, value).map_err(|source| SiteError::new(at, &source))?;
+    let billing = conf.billing_weights().map(|(partition, one)| (format!("{}.{partition}", one.key), one));
+    for (key, Setting { value, at, .. }) in
+        conf.settings.iter().map(|one| (one.key.to_owned(), one)).chain(billing)
+    {
+        let said = settings.set(&key, value).map_err(|source| SiteError::new(at, &source))?;
         notes.extend(said.iter().map(|note| format!("{at}: {note}.")));
     }
     let policy = settings.policy().map_err(|source| SiteError::new(&conf.name, &source))?;
-    Ok((Policy { name: OF_CONF.into(), ..policy }, notes))
+    let placement = match conf.node_choice() {
+        NodeChoice::BySwitches => PlacementRule::Topology,
+        NodeChoice::LeastLoaded => PlacementRule::WorstFit,
+        _ => policy.placement,
+    };
+    Ok((Policy { name: OF_CONF.into(), placement, ..policy }, notes))
 }
 
 /// The site of a `slurm.conf`, with that of a JSON file laid over it. The nodes of a fleet that is `derived` from jobs have

@@ -60,7 +60,7 @@ impl Scale {
         self.highest_qos = site.qos.iter().map(|one| one.priority).max().unwrap_or(0);
         self.tiered = site.partitions.iter().any(|one| one.tier != 1);
         let capacity = |nodes: Option<&Vec<_>>| {
-            let mut all = Amounts::default();
+            let mut all = Amounts::of_site(site);
             match nodes {
                 Some(ids) => {
                     ids.iter().filter_map(|id| fleet.node(*id)).for_each(|node| all.add(node, node.capacity))
@@ -197,7 +197,7 @@ impl Multifactor {
             Destination::Anywhere | Destination::Unknown => scale.capacities.last(),
         };
         let Some(whole) = whole else { return 0.0 };
-        let (weights, asked) = (&self.weights.tres, job.request.total);
+        let (weights, asked) = (&self.weights.tres, job.spec.shape.total());
         let factor = |asked, whole| scale.normal(Flag::NoNormalTres, asked, whole);
         let mut sum = f64::from(weights.cpus) * factor(asked.cpus.into(), whole.total.cpus.into())
             + f64::from(weights.gpus) * factor(asked.gpus.into(), whole.total.gpus.into())

@@ -335,9 +335,9 @@ mod tests {
             member("c", None, Some("c"), 1),
         ];
         let tree = tree(FairShare::FairTree, circle, &[("b", "u", 1.0)]);
-        assert_eq!(tree.members.len(), 4);
+        assert_eq!(tree.members.len(), 5);
         assert_eq!(tree.factor(tree.owner("c", "")), 1.0);
-        assert_eq!(tree.factor(tree.owner("b", "")), 0.5);
+        assert_eq!(tree.factor(tree.owner("b", "u")), 0.5);
     }
 
     proptest! {

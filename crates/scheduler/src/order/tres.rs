@@ -28,9 +28,16 @@ impl Amounts {
         amounts
     }
 
+    /// What every partition has before its nodes are added.
+    pub(super) fn of_site(site: &Site) -> Amounts {
+        let licences =
+            site.licences.iter().map(|(name, &count)| LicenceAsk { name: Arc::clone(name), count });
+        Amounts { licences: licences.collect(), ..Amounts::default() }
+    }
+
     /// Adds what is had of one node.
     pub(super) fn add(&mut self, node: &Node, amount: Resources) {
-        self.total += amount;
+        self.total = self.total.plus(&amount);
         self.nodes += 1;
         if let Some(model) = &node.gpu_model {
             *self.gpus_by_model.entry(Arc::clone(model)).or_default() += amount.gpus;

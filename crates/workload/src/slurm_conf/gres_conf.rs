@@ -76,8 +76,11 @@ impl GresConf {
                 None => &[],
             };
             // Neighbours with the same lines are alike.
-            for names in line.names.chunk_by(|one, other| found(one) == found(other)) {
-                let mut part = NodeLine { names: names.to_vec(), ..line.clone() };
+            for names in line.names.chunk_by(|one, other| {
+                found(one).iter().map(|gpus| &gpus.at).eq(found(other).iter().map(|gpus| &gpus.at))
+            }) {
+                let mut part =
+                    NodeLine { names: names.to_vec(), at: line.at.clone(), spec: line.spec.clone(), ..line };
                 if let Some(found) = names.first().map(found).filter(|found| !found.is_empty()) {
                     complete(&mut part, found, notes);
                 }
@@ -107,20 +110,21 @@ fn complete(line: &mut NodeLine, found: &[&GpuLine], notes: &mut Notes) {
     let models: Vec<&str> = found.iter().filter_map(|one| one.model.as_deref()).collect();
     let (model, mixed) = only(&models);
     let (nodes, there, said) = (some(&line.names), &line.at, &mut line.spec.gres);
+    let gpus = if count == 1 { "GPU" } else { "GPUs" };
     if said.gpus == 0 {
         let text = format!(
-            "{nodes}: {count} GPUs, but no Gres=gpu in {there}; Slurm gives out none, and so it is here."
+            "{nodes}: {count} {gpus}, but no Gres=gpu in {there}; Slurm gives out none, and so it is here."
         );
         notes.add(&at, text);
         return;
     }
     if said.uncounted {
-        notes.add(&at, format!("{nodes}: {count} GPUs, whose number {there} leaves open."));
+        notes.add(&at, format!("{nodes}: {count} {gpus}, whose number {there} leaves open."));
         said.gpus = count;
         said.uncounted = false;
     } else if said.gpus != count {
         let drained = if count < said.gpus { "; Slurm drains such nodes" } else { "" };
-        let text = format!("{nodes}: {count} GPUs, but {} in {there}, which count{drained}.", said.gpus);
+        let text = format!("{nodes}: {count} {gpus}, but {} in {there}, which count{drained}.", said.gpus);
         notes.add(&at, text);
     }
     match (&said.model, &model) {
@@ -160,7 +164,7 @@ impl LineReader<'_> {
                 "nodename" => line.nodes = Some(expand(at, "NodeName", value)?),
                 "name" => name = Some(value),
                 "type" => line.model = Some(value.to_owned()),
-                "count" => count = Some(self.count(value)?),
+                "count" => count = Some(value),
                 "file" => files = Some(self.files(value)?),
                 "multiplefiles" => files = Some(1), // all files of one device
                 "autodetect" => {
@@ -181,7 +185,7 @@ impl LineReader<'_> {
             }
             Some(_) => {}
         }
-        line.count = match (count, files) {
+        line.count = match (count.map(|count| self.count(count)).transpose()?, files) {
             (Some(count), Some(files)) if count != files => {
                 return Err(SlurmConfError::GresCount { at: at.clone(), count, files });
             }

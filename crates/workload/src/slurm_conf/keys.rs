@@ -14,7 +14,8 @@ pub(super) enum Concern {
 }
 
 /// Settings of the scheduler, as Slurm spells them.
-const SCHEDULER: [&str; 21] = [
+const SCHEDULER: [&str; 22] = [
+    "FairShareDampeningFactor",
     "KillWait",
     "MessageTimeout",
     "PreemptExemptTime",
@@ -39,54 +40,80 @@ const SCHEDULER: [&str; 21] = [
 ];
 
 const NOT_MODELLED: &str = "AccountingStorageEnforce AllowSpecResourcesUsage BurstBufferParameters BurstBufferType \
-    CompleteWait DefCPUPerGPU DefMemPerCPU DefMemPerGPU DefMemPerNode DependencyParameters EnforcePartLimits \
-    FairShareDampeningFactor FastSchedule FederationParameters JobRequeue JobSubmitPlugins LicenseParameters MaxArraySize \
-    MaxBatchRequeue MaxJobCount MaxMemPerCPU MaxMemPerNode MaxTasksPerNode MCSParameters MCSPlugin NodeFeaturesPlugins \
-    OverTimeLimit PriorityParameters PrioritySiteFactorParameters PrioritySiteFactorPlugin PriorityWeightAssoc RequeueExit \
-    RequeueExitHold ResumeRate ResumeTimeout ResvOverRun SchedulerTimeSlice SuspendExcNodes SuspendExcParts SuspendExcStates \
-    SuspendRate SuspendTime SuspendTimeout TopologyParam UnkillableStepTimeout";
+    CliFilterPlugins CompleteWait DefCPUPerGPU DefMemPerCPU DefMemPerGPU DefMemPerNode DependencyParameters \
+    EnforcePartLimits Epilog EpilogSlurmctld FastSchedule FederationParameters HealthCheckProgram InactiveLimit \
+    JobDefaults JobRequeue JobSubmitPlugins LicenseParameters MaxArraySize MaxBatchRequeue MaxJobCount MaxMemPerCPU \
+    MaxMemPerNode MaxTasksPerNode MCSParameters MCSPlugin NodeFeaturesPlugins OverTimeLimit PowerParameters PowerPlugin \
+    PriorityParameters PrioritySiteFactorParameters PrioritySiteFactorPlugin PriorityWeightAssoc Prolog PrologSlurmctld \
+    RequeueExit RequeueExitHold ResumeRate ResumeTimeout ResvOverRun SchedulerTimeSlice SuspendExcNodes SuspendExcParts \
+    SuspendExcStates SuspendRate SuspendTime SuspendTimeout TopologyParam UnkillableStepTimeout";
 
-const ELSEWHERE: &str = "AccountingStorageBackupHost AccountingStorageExternalHost AccountingStorageHost AccountingStorageLoc \
-    AccountingStorageParameters AccountingStoragePass AccountingStoragePort AccountingStorageTRES AccountingStorageType \
-    AccountingStorageUser AccountingStoreFlags AccountingStoreJobComment AcctGatherEnergyType AcctGatherFilesystemType \
-    AcctGatherInfinibandType AcctGatherInterconnectType AcctGatherNodeFreq AcctGatherProfileType AuthAltParameters \
-    AuthAltTypes AuthInfo AuthType BackupAddr BackupController BatchStartTimeout BcastExclude BcastParameters CacheGroups \
-    CertgenParameters CertgenType CertmgrParameters CertmgrType CheckpointType CliFilterParameters CliFilterPlugins \
-    CommunicationParameters ControlAddr ControlMachine CoreSpecPlugin CpuFreqDef CpuFreqGovernors CredType CryptoType \
-    DataParserParameters DebugFlags DisableRootJobs EioTimeout Epilog EpilogMsgTime EpilogSlurmctld EpilogTimeout \
-    ExtSensorsFreq ExtSensorsType FirstJobId GetEnvTimeout GpuFreqDef GresTypes GroupUpdateForce GroupUpdateTime HashPlugin \
-    HealthCheckInterval HealthCheckNodeState HealthCheckProgram HealthCheckTimeout HttpParserType InactiveLimit \
-    InteractiveStepOptions JobAcctGatherFrequency JobAcctGatherParams JobAcctGatherType JobCompHost JobCompLoc \
-    JobCompParams JobCompPass JobCompPassScript JobCompPort JobCompType JobCompUser JobContainerType \
-    JobCredentialPrivateKey JobCredentialPublicCertificate JobFileAppend KeepAliveTime KillOnBadExit LaunchParameters \
-    LaunchType LogTimeFormat MailDomain MailProg MaxDBDMsgs MaxJobId MaxNodeCount MaxStepCount MetricsAuthUsers \
-    MetricsParameters MetricsType MinJobAge MpiDefault MpiParams NamespaceType PluginDir PlugStackConfig PowerParameters \
-    PowerPlugin PrEpParameters PrEpPlugins PrivateData ProctrackType Prolog PrologEpilogTimeout PrologFlags \
-    PrologSlurmctld PrologTimeout PropagatePrioProcess PropagateResourceLimits PropagateResourceLimitsExcept \
-    RebootProgram ReconfigFlags ResumeFailProgram ResumeProgram ResvEpilog ResvProlog ReturnToService RoutePlugin \
-    SallocDefaultCommand SbcastParameters ScronParameters SlurmctldAddr SlurmctldDebug SlurmctldHttpAuthParameters \
-    SlurmctldLogFile SlurmctldParameters SlurmctldPidFile SlurmctldPort SlurmctldPrimaryOffProg SlurmctldPrimaryOnProg \
-    SlurmctldSyslogDebug SlurmctldTimeout SlurmdDebug SlurmdHttpAuthParameters SlurmdLogFile SlurmdParameters \
-    SlurmdPidFile SlurmdPort SlurmdSpoolDir SlurmdSyslogDebug SlurmdTimeout SlurmdUser SlurmSchedLogFile \
-    SlurmSchedLogLevel SlurmUser SrunEpilog SrunPortRange SrunProlog StateSaveLocation SuspendProgram SwitchParameters \
-    SwitchType TaskEpilog TaskPlugin TaskPluginParam TaskProlog TCPTimeout TLSParameters TLSType TmpFS TrackWCKey \
-    TreeWidth UnkillableStepProgram UrlParserType UsePAM VSizeFactor WaitTime X11Parameters";
+const ELSEWHERE: &str = "AccountingStorageBackupHost AccountingStorageExternalHost AccountingStorageHost \
+    AccountingStorageLoc AccountingStorageParameters AccountingStoragePass AccountingStoragePort AccountingStorageTRES \
+    AccountingStorageType AccountingStorageUser AccountingStoreFlags AccountingStoreJobComment AcctGatherEnergyType \
+    AcctGatherFilesystemType AcctGatherInfinibandType AcctGatherInterconnectType AcctGatherNodeFreq AcctGatherProfileType \
+    AuthAltParameters AuthAltTypes AuthInfo AuthType BackupAddr BackupController BatchStartTimeout BcastExclude \
+    BcastParameters CacheGroups CertgenParameters CertgenType CertmgrParameters CertmgrType CheckpointType ChosLoc \
+    CliFilterParameters CommunicationParameters ControlAddr ControlMachine CoreSpecPlugin CpuFreqDef CpuFreqGovernors \
+    CredType CryptoType DataParserParameters DebugFlags DefaultStorageHost DefaultStorageLoc DefaultStoragePass \
+    DefaultStoragePort DefaultStorageType DefaultStorageUser DisableRootJobs EioTimeout EpilogMsgTime EpilogTimeout \
+    ExtSensorsFreq ExtSensorsType FirstJobId GetEnvTimeout GpuFreqDef GresTypes GroupUpdateForce GroupUpdateTime \
+    HashPlugin HealthCheckInterval HealthCheckNodeState HealthCheckTimeout HttpParserType InteractiveStepOptions \
+    JobAcctGatherFrequency JobAcctGatherParams JobAcctGatherType JobCheckpointDir JobCompHost JobCompLoc JobCompParams \
+    JobCompPass JobCompPassScript JobCompPort JobCompType JobCompUser JobContainerType JobCredentialPrivateKey \
+    JobCredentialPublicCertificate JobFileAppend KeepAliveTime KillOnBadExit LaunchParameters LaunchType Layouts \
+    LicensesUsed LogTimeFormat MailDomain MailProg MaxDBDMsgs MaxJobId MaxNodeCount MaxStepCount MemLimitEnforce \
+    MetricsAuthUsers MetricsParameters MetricsType MinJobAge MpiDefault MpiParams MsgAggregationParams NamespaceType \
+    PluginDir PlugStackConfig PrEpParameters PrEpPlugins PrivateData ProctrackType PrologEpilogTimeout PrologFlags \
+    PrologTimeout PropagatePrioProcess PropagateResourceLimits PropagateResourceLimitsExcept RebootProgram ReconfigFlags \
+    ResumeFailProgram ResumeProgram ResvEpilog ResvProlog ReturnToService RoutePlugin SallocDefaultCommand \
+    SbcastParameters SchedulerAuth SchedulerPort SchedulerRootFilter ScronParameters SlurmctldAddr SlurmctldDebug \
+    SlurmctldHost SlurmctldHttpAuthParameters SlurmctldLogFile SlurmctldParameters SlurmctldPidFile SlurmctldPlugstack \
+    SlurmctldPort SlurmctldPrimaryOffProg SlurmctldPrimaryOnProg SlurmctldSyslogDebug SlurmctldTimeout SlurmdDebug \
+    SlurmdHttpAuthParameters SlurmdLogFile SlurmdParameters SlurmdPidFile SlurmdPlugstack SlurmdPort SlurmdSpoolDir \
+    SlurmdSyslogDebug SlurmdTimeout SlurmdUser SlurmSchedLogFile SlurmSchedLogLevel SlurmUser SrunEpilog SrunPortRange \
+    SrunProlog StateSaveLocation SuspendProgram SwitchParameters SwitchType TaskEpilog TaskPlugin TaskPluginParam \
+    TaskProlog TCPTimeout TLSParameters TLSType TmpFS TrackWCKey TreeWidth UnkillableStepProgram UrlParserType UsePAM \
+    VSizeFactor WaitTime X11Parameters";
 
-const OF_NODES: &str = "Boards CoresPerSocket CPUs Feature Features Gres Procs RealMemory Sockets SocketsPerBoard State \
-    ThreadsPerCore";
+const OF_NODES: &str = "Boards CoreSpecCount CoresPerSocket CPUs CPUSpecList Feature Features Gres MemSpecLimit Procs \
+    RealMemory Sockets SocketsPerBoard State ThreadsPerCore";
 const OF_NODES_NOT_MODELLED: &str =
-    "CoreSpecCount CPUSpecList MemSpecLimit RestrictedCoresPerGPU SuspendTime Topology Weight";
-const OF_NODES_ELSEWHERE: &str =
-    "AutoResume BcastAddr CpuBind GresConf NodeAddr NodeHostname Parameters Port Reason TmpDisk TRESWeights";
+    "GresConf RestrictedCoresPerGPU SuspendTime TmpDisk Topology TRESWeights Weight";
+const OF_NODES_ELSEWHERE: &str = "AutoResume BcastAddr CpuBind NodeAddr NodeHostname Parameters Port Reason";
 
-const OF_PARTITIONS: &str = "Default DefaultTime GraceTime MaxNodes MaxTime Nodes OverSubscribe PreemptMode Priority PriorityJobFactor \
-    PriorityTier Shared State";
-const OF_PARTITIONS_NOT_MODELLED: &str = "AllowAccounts AllowGroups AllowQos Alternate DefCPUPerGPU DefMemPerCPU \
-    DefMemPerGPU DefMemPerNode DenyAccounts DenyQos ExclusiveTopo ExclusiveUser JobDefaults LLN MaxCPUsPerNode \
-    MaxCPUsPerSocket MaxMemPerCPU MaxMemPerNode MinNodes OverTimeLimit PowerDownOnIdle QOS ReqResv ResumeTimeout RootOnly \
-    SelectTypeParameters SuspendTime SuspendTimeout Topology";
-const OF_PARTITIONS_ELSEWHERE: &str =
-    "AllocNodes AllowAllocNodes CpuBind DisableRootJobs Hidden TRESBillingWeights";
+const OF_PARTITIONS: &str = "Default DefaultTime GraceTime MaxNodes MaxTime Nodes OverSubscribe PreemptMode Priority \
+    PriorityJobFactor PriorityTier Shared State TRESBillingWeights";
+const OF_PARTITIONS_NOT_MODELLED: &str = "AllocNodes AllowAccounts AllowAllocNodes AllowGroups AllowQos Alternate \
+    DefCPUPerGPU DefMemPerCPU DefMemPerGPU DefMemPerNode DenyAccounts DenyQos Exclusive ExclusiveTopo ExclusiveUser \
+    JobDefaults LLN MaxCPUsPerNode MaxCPUsPerSocket MaxMemPerCPU MaxMemPerNode MinNodes OverTimeLimit PowerDownOnIdle QOS \
+    ReqResv ResumeTimeout RootOnly SelectTypeParameters SuspendTime SuspendTimeout Topology";
+const OF_PARTITIONS_ELSEWHERE: &str = "CpuBind DisableRootJobs Hidden";
+
+/// Keys that the readers match by name.
+const OTHERS: &str = "BlockName ClusterName Cores Count DownNodes File Flags Licenses Links LinkSpeed Name NodeName NodeSet \
+    PartitionName SelectType Switches SwitchName TopologyPlugin Type";
+
+/// Whether any line of Slurm's files may have this key.
+pub(super) fn is_known(key: &str) -> bool {
+    let concerns = [concern(key), node_concern(key), partition_concern(key), classify(key, OTHERS, "", "")];
+    of_scheduler(key).is_some() || concerns != [Concern::Unknown; 4]
+}
+
+/// Whether a key that is not modelled asks, with this value, for what happens here anyway.
+pub(super) fn is_neutral(key: &str, value: &str) -> bool {
+    let value = value.to_ascii_lowercase();
+    let neutral: &[&str] = match key.to_ascii_lowercase().as_str() {
+        "allowaccounts" | "allowgroups" | "allowqos" | "allocnodes" | "allowallocnodes" => &["all"],
+        "jobrequeue" | "fastschedule" => &["1"],
+        "minnodes" => &["0", "1"],
+        "suspendtime" => &["-1", "infinite", "none"],
+        "overtimelimit" | "resvoverrun" => &["0", "none"],
+        "weight" | "maxarraysize" => &[],
+        _ => &["", "0", "no", "none", "n/a", "(null)", "unlimited", "infinite"],
+    };
+    neutral.contains(&value.as_str()) || value.ends_with("/none")
+}
 
 /// The scheduler's setting with this name in any case, as Slurm spells it.
 pub(super) fn of_scheduler(key: &str) -> Option<&'static str> {

@@ -10,7 +10,7 @@ pub(super) struct Line {
 pub(super) fn lines(text: &str) -> Vec<Line> {
     let mut lines = Vec::new();
     let mut open: Option<Line> = None;
-    for (number, raw) in (1..).zip(text.lines()) {
+    for (number, raw) in (1..).zip(text.lines().flat_map(|line| line.trim_end_matches('\r').split('\r'))) {
         let said = without_comment(raw);
         let (said, goes_on) = match said.trim_end().strip_suffix('\\') {
             Some(said) => (said, true),
@@ -30,11 +30,11 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
         }
     }
     lines.extend(open);
-    lines.retain(|line| !line.text.trim().is_empty());
+    lines.retain(|line| !line.text.trim().is_empty() && !line.text.trim_start().starts_with("```"));
     lines
 }
 
-/// Up to the first `#` that has no backslash before it.
+/// Up to the first `#` that has no backslash before it, and without what word processors make of plain text.
 fn without_comment(raw: &str) -> String {
     let mut said = String::with_capacity(raw.len());
     let mut letters = raw.chars().peekable();
@@ -42,6 +42,10 @@ fn without_comment(raw: &str) -> String {
         match letter {
             '#' => break,
             '\\' if letters.peek() == Some(&'#') => said.extend(letters.next()),
+            '\u{201c}'..='\u{201f}' => said.push('"'),
+            '\u{2018}'..='\u{201b}' => said.push('\''),
+            '\u{2010}'..='\u{2015}' | '\u{2212}' => said.push('-'),
+            '\u{feff}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{ad}' | '\u{1a}' => {}
             _ => said.push(letter),
         }
     }

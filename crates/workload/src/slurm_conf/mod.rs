@@ -11,6 +11,7 @@
 mod error;
 mod gres;
 mod gres_conf;
+mod hardware;
 mod hosts;
 mod keys;
 mod lines;
@@ -18,11 +19,14 @@ mod nodes;
 mod notes;
 mod pairs;
 mod partitions;
+mod printed;
 mod read;
 #[cfg(test)]
 mod tests;
 #[cfg(test)]
 mod tests_beside;
+#[cfg(test)]
+mod tests_forms;
 mod topology;
 pub(crate) mod topology_yaml;
 mod tree;
@@ -69,6 +73,25 @@ pub struct Setting {
     pub at: Spot,
 }
 
+/// How a cluster chooses among nodes that have room (`_eval_nodes` in `cons_tres/job_test.c`).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum NodeChoice {
+    /// By their order in the file.
+    ByNumber,
+    /// Under the smallest switch that holds the job.
+    BySwitches,
+    /// `CR_LLN`.
+    LeastLoaded,
+}
+
+/// Whether a text begins as a `slurm.conf` does, in any form that is read.
+pub(crate) fn begins(head: &str) -> bool {
+    let is_setting =
+        |line: &lines::Line| line.text.split_once('=').is_some_and(|(key, _)| keys::is_known(key.trim()));
+    printed::is_printed(head) || lines::lines(head).first().is_some_and(is_setting)
+}
+
 /// What a `slurm.conf` says.
 #[derive(Clone, Debug)]
 pub struct SlurmConf {
@@ -88,12 +111,15 @@ pub struct SlurmConf {
     /// `TopologyPlugin`, and where it stands.
     topology_plugin: Option<(Spot, String)>,
     topology: Option<TopologyConf>,
+    /// As it is if there are switches.
+    node_choice: NodeChoice,
+    gives_default_memory: bool,
     notes: Notes,
 }
 
 impl SlurmConf {
-    /// Reads a file. `name` is what messages call it; `include` gets the name that stands after `Include` and returns what is in
-    /// that file, or a sentence that says why it can't.
+    /// Reads a file. `name` is what messages call it; `include` gets the path of an included file, absolute or from this
+    /// file's folder, and returns what is in it, or a sentence that says why it can't. The output of `scontrol show config` will do.
     ///
     /// # Errors
     /// When a line makes no sense, or a file can't be included.
@@ -110,10 +136,34 @@ impl SlurmConf {
         self.settings.iter().find(|setting| setting.key.eq_ignore_ascii_case(key))
     }
 
+    /// The `TRESBillingWeights` of each partition that has any, with its name.
+    pub fn billing_weights(&self) -> impl Iterator<Item = (&str, &Setting)> {
+        self.partitions.iter().filter_map(|line| Some((&*line.partition.name, line.billing.as_ref()?)))
+    }
+
+    /// How nodes are chosen.
+    pub fn node_choice(&self) -> NodeChoice {
+        let flat = self.topology.as_ref().is_none_or(|topology| topology.switches.is_empty());
+        if flat && self.node_choice == NodeChoice::BySwitches {
+            NodeChoice::ByNumber
+        } else {
+            self.node_choice
+        }
+    }
+
+    /// Whether Slurm sets memory aside for a job that asks for none.
+    pub const fn gives_default_memory(&self) -> bool {
+        self.gives_default_memory && !self.whole_nodes
+    }
+
+    fn has_topology_plugin(&self, names: &[&str]) -> bool {
+        let plugin = self.topology_plugin.as_ref().map(|(_, plugin)| plugin.to_ascii_lowercase());
+        plugin.is_some_and(|plugin| names.contains(&plugin.trim_start_matches("topology/")))
+    }
+
     /// Whether Slurm reads a `topology.conf` with this file: only some values of `TopologyPlugin` make it do so.
     pub fn wants_topology(&self) -> bool {
-        let plugin = self.topology_plugin.as_ref().map(|(_, plugin)| plugin.to_ascii_lowercase());
-        plugin.is_some_and(|plugin| ["topology/tree", "topology/block"].contains(&plugin.as_str()))
+        self.has_topology_plugin(&["tree", "block"])
     }
 
     /// Takes the racks and switches from the `topology.conf` beside the file.
@@ -177,7 +227,7 @@ impl SlurmConf {
                     format!("TopologyPlugin={plugin} without a topology.conf: racks have four nodes."),
                 );
             }
-            (Some((at, plugin)), None) if plugin.eq_ignore_ascii_case("topology/3d_torus") => {
+            (Some((at, plugin)), None) if !self.has_topology_plugin(&["", "none", "default", "flat"]) => {
                 notes.not_modelled(at, &format!("TopologyPlugin={plugin}"));
             }
             _ => {}

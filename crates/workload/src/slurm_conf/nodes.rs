@@ -10,10 +10,11 @@ use super::gres::{Gres, gres};
 use super::hosts::{HOSTS_MAX, NoHosts, hosts};
 use super::keys;
 use super::notes::Notes;
+use super::pairs::last;
 use super::{Spot, keys::Concern};
 
 /// More than any job asks for, where memory isn't counted or not given; a fleet's sum still fits in 64 bits.
-const AMPLE_MEMORY_MIB: u64 = 1 << 40;
+pub(super) const AMPLE_MEMORY_MIB: u64 = 1 << 40;
 const NODES_PER_RACK: u32 = 4;
 
 /// Equal nodes.
@@ -22,6 +23,7 @@ pub(super) struct NodeLine {
     pub(super) at: Spot,
     pub(super) names: Vec<Arc<str>>,
     pub(super) spec: NodeSpec,
+    pub(super) cpus_per_core: u32,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -55,24 +57,9 @@ impl NodeReader<'_> {
         pairs: &[(String, String)],
     ) -> Result<Option<NodeLine>, SlurmConfError> {
         let names = expand(self.at, "NodeName", list)?.into_iter().map(Into::into).collect();
-        let last = |keys: &[&str]| {
-            let of = |(key, _): &&(String, String)| keys.iter().any(|name| key.eq_ignore_ascii_case(name));
-            pairs.iter().rev().find(of).map(|(_, value)| value.as_str())
-        };
-        let number = |keys: &[&str]| match (keys, last(keys)) {
-            (_, None) => Ok(None),
-            ([key, ..], Some(text)) => self.number(key, text).map(Some),
-            ([], Some(_)) => Ok(None),
-        };
-        let (boards, per_board) = (number(&["Boards"])?, number(&["SocketsPerBoard"])?);
-        let in_boards = per_board.map(|per_board| per_board.saturating_mul(boards.unwrap_or(1)));
-        let sockets = number(&["Sockets"])?.or(in_boards);
-        let (cores, threads) = (number(&["CoresPerSocket"])?, number(&["ThreadsPerCore"])?);
-        let product =
-            [sockets, cores, threads].iter().flatten().fold(1u32, |all, one| all.saturating_mul(*one));
-        let cpus = number(&["CPUs", "Procs"])?.unwrap_or(product);
-        let memory_mib = last(&["RealMemory"]).map(|text| self.megabytes(text)).transpose()?;
-        let mut spec = NodeSpec { cpus, memory_mib, ..NodeSpec::default() };
+        let last = |keys: &[&str]| last(pairs, keys);
+        let (cpus, cpus_per_core) = self.cpus(pairs)?;
+        let mut spec = NodeSpec { cpus, memory_mib: self.memory(pairs)?, ..NodeSpec::default() };
         if let Some(text) = last(&["Gres"]) {
             self.add_gpus(&mut spec, text)?;
         }
@@ -81,15 +68,16 @@ impl NodeReader<'_> {
                 text.split(',').map(str::trim).filter(|one| !one.is_empty()).map(Into::into).collect();
         }
         let state = last(&["State"]).unwrap_or("UNKNOWN");
-        for (key, _) in pairs {
+        for (key, value) in pairs {
             match keys::node_concern(key) {
                 Concern::Used => {}
+                Concern::NotModelled if keys::is_neutral(key, value) => {}
                 Concern::NotModelled => self.notes.not_modelled(self.at, &format!("{key} of NodeName")),
                 Concern::Elsewhere => self.notes.elsewhere(self.at, &format!("{key} of NodeName")),
                 Concern::Unknown => self.notes.unknown(self.at, &format!("{key} of NodeName")),
             }
         }
-        let line = NodeLine { at: self.at.clone(), names, spec };
+        let line = NodeLine { at: self.at.clone(), names, spec, cpus_per_core };
         let one = FleetSpec::of(list, vec![NodeClass { count: 1, names: Vec::new(), ..class(&line, true) }]);
         one.build().map_err(|source| SlurmConfError::Machines { at: self.at.clone(), source })?;
         Ok(self.exists(list, state).then_some(line))
@@ -126,17 +114,7 @@ impl NodeReader<'_> {
         Ok(())
     }
 
-    fn number(&self, key: &str, text: &str) -> Result<u32, SlurmConfError> {
-        let number = text.parse().ok().filter(|&number| number > 0);
-        number.ok_or_else(|| self.value(key, "a whole number from 1", text))
-    }
-
-    fn megabytes(&self, text: &str) -> Result<u64, SlurmConfError> {
-        let number = text.parse().ok().filter(|&number| number <= AMPLE_MEMORY_MIB);
-        number.ok_or_else(|| self.value("RealMemory", "a number of megabytes", text))
-    }
-
-    fn value(&self, key: &str, expected: &'static str, found: &str) -> SlurmConfError {
+    pub(super) fn value(&self, key: &str, expected: &'static str, found: &str) -> SlurmConfError {
         SlurmConfError::Value { at: self.at.clone(), key: key.to_owned(), expected, found: found.to_owned() }
     }
 }
@@ -144,7 +122,9 @@ impl NodeReader<'_> {
 /// The hosts that `list` stands for.
 pub(super) fn expand(at: &Spot, key: &str, list: &str) -> Result<Vec<String>, SlurmConfError> {
     let found = list.to_owned();
-    hosts(list).map_err(|problem| match problem {
+    // Blanks separate names as commas do.
+    let words: Vec<&str> = list.split_whitespace().map(|word| word.trim_matches(',')).collect();
+    hosts(&words.join(",")).map_err(|problem| match problem {
         NoHosts::TooMany => SlurmConfError::TooManyHosts { at: at.clone(), found, most: HOSTS_MAX },
         NoHosts::Malformed => {
             let expected = "a list of names, as in n[01-16],login";
@@ -159,6 +139,10 @@ pub(super) fn remember(
     line: &NodeLine,
     at: &Spot,
 ) -> Result<(), SlurmConfError> {
+    if known.len() + line.names.len() > HOSTS_MAX {
+        let found = "NodeName".to_owned();
+        return Err(SlurmConfError::TooManyHosts { at: at.clone(), found, most: HOSTS_MAX });
+    }
     for name in &line.names {
         if !known.insert(Arc::clone(name)) {
             return Err(SlurmConfError::NodeTwice { at: at.clone(), node: name.to_string() });

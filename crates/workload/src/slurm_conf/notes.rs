@@ -80,12 +80,12 @@ impl Notes {
 
     /// A key of Slurm's that would change the schedule.
     pub(super) fn not_modelled(&mut self, at: &Spot, key: &str) {
-        self.add(at, format!("{key} is not modelled; it changes nothing here."));
+        self.add(at, format!("{key} is not modelled; the real schedule may differ."));
     }
 
     /// A key that nobody knows.
     pub(super) fn unknown(&mut self, at: &Spot, key: &str) {
-        self.add(at, format!("there is no {key} in {}; it changes nothing.", self.page));
+        self.add(at, format!("there is no {key} in {} as it is known here; it is not used.", self.page));
     }
 
     /// A key that is about something else.
@@ -114,8 +114,10 @@ impl Notes {
 /// Each key once: `SlurmUser (3), Port of NodeName (7, 8 and 4 more)`.
 fn keys(found: &[(Spot, String)]) -> String {
     let mut keys: Vec<(&str, Vec<&Spot>)> = Vec::new();
+    let mut places = BTreeMap::new();
     for (spot, key) in found {
-        match keys.iter_mut().find(|(known, _)| known.eq_ignore_ascii_case(key)) {
+        let place = *places.entry(key.to_ascii_lowercase()).or_insert(keys.len());
+        match keys.get_mut(place) {
             Some((_, spots)) => spots.push(spot),
             None => keys.push((key, vec![spot])),
         }

@@ -1,5 +1,7 @@
 //! The `Key=value` pairs of a line.
 
+use super::keys;
+
 /// A key as it is written, and its value. Only the first `=` splits; there may be blanks around it; a value with blanks stands
 /// in quotes.
 ///
@@ -17,12 +19,41 @@ pub(super) fn pairs(line: &str) -> Result<Vec<(&str, &str)>, &str> {
         let after = after.trim_start();
         let (value, left) = match after.strip_prefix('"') {
             Some(quoted) => quoted.split_once('"').ok_or(rest)?,
-            None => after.split_at(after.find(char::is_whitespace).unwrap_or(after.len())),
+            None => after
+                .strip_prefix('\'')
+                .and_then(|quoted| quoted.split_once('\''))
+                .unwrap_or_else(|| unquoted(after)),
         };
         pairs.push((key, value));
         rest = left.trim_start();
     }
     Ok(pairs)
+}
+
+/// A value without quotes, and the rest. A list goes on behind a comma and blanks, unless a key follows.
+fn unquoted(text: &str) -> (&str, &str) {
+    let mut next = text;
+    loop {
+        let rest = next.trim_start_matches(|letter: char| !letter.is_whitespace());
+        let value = text.strip_suffix(rest).unwrap_or(text);
+        next = rest.trim_start();
+        let pair = next.split_whitespace().next().and_then(|word| word.split_once('='));
+        if !value.ends_with(',') || next.is_empty() || pair.is_some_and(|(key, _)| keys::is_known(key)) {
+            return (value, rest);
+        }
+    }
+}
+
+/// The value of the last pair with one of these keys.
+pub(super) fn last<'a>(pairs: &'a [(String, String)], keys: &[&str]) -> Option<&'a str> {
+    let found = pairs.iter().rfind(|(key, _)| keys.iter().any(|name| key.eq_ignore_ascii_case(name)));
+    found.map(|(_, value)| value.as_str())
+}
+
+/// A whole number. As in Slurm, `2k` is 2048.
+pub(super) fn whole<T: TryFrom<u64>>(text: &str) -> Option<T> {
+    let (digits, unit) = text.strip_suffix(['k', 'K']).map_or((text, 1), |digits| (digits, 1024));
+    digits.parse::<u64>().ok()?.checked_mul(unit)?.try_into().ok()
 }
 
 #[cfg(test)]

@@ -5,11 +5,12 @@ use std::sync::Arc;
 
 use switchyard_model::{Fleet, NodeId, Partition, PreemptMode, SimDuration, slurm_time};
 
-use super::Spot;
 use super::error::SlurmConfError;
 use super::keys::{self, Concern};
 use super::nodes::{NodeSetLine, expand};
 use super::notes::{Notes, some};
+use super::pairs::{last, whole};
+use super::{Setting, Spot};
 
 /// A partition whose nodes are only names yet.
 #[derive(Clone, Debug)]
@@ -18,6 +19,7 @@ pub(super) struct PartitionLine {
     /// `None` for all.
     nodes: Option<Vec<String>>,
     pub(super) partition: Partition,
+    pub(super) billing: Option<Setting>,
 }
 
 /// Reads a line that begins with `PartitionName`, with its defaults in front.
@@ -33,15 +35,32 @@ impl PartitionReader<'_> {
         pairs: &[(String, String)],
     ) -> Result<PartitionLine, SlurmConfError> {
         let at = self.at.clone();
-        let mut line = PartitionLine { at, nodes: Some(Vec::new()), partition: Partition::new(name, None) };
+        let mut line = PartitionLine {
+            at,
+            nodes: Some(Vec::new()),
+            partition: Partition::new(name, None),
+            billing: None,
+        };
         for (key, value) in pairs {
             match keys::partition_concern(key) {
                 Concern::Used => self.set(&mut line, &key.to_ascii_lowercase(), value)?,
+                Concern::NotModelled if keys::is_neutral(key, value) => {}
                 Concern::NotModelled => {
                     self.notes.not_modelled(self.at, &format!("{key} of partition {name}"));
                 }
                 Concern::Elsewhere => self.notes.elsewhere(self.at, &format!("{key} of partition {name}")),
                 Concern::Unknown => self.notes.unknown(self.at, &format!("{key} of partition {name}")),
+            }
+        }
+        // Wherever it stands, also among the defaults (`read_config.c`).
+        if let Some(value) = last(pairs, &["Priority"]) {
+            let both = self.small("Priority", value)?;
+            (line.partition.tier, line.partition.job_factor) = (both, both);
+            if last(pairs, &["PriorityTier", "PriorityJobFactor"]).is_some() {
+                self.notes.add(
+                    self.at,
+                    format!("Priority={both} overrides PriorityTier and PriorityJobFactor, as in Slurm."),
+                );
             }
         }
         Ok(line)
@@ -52,14 +71,15 @@ impl PartitionReader<'_> {
         match key {
             "nodes" => line.nodes = self.nodes(value)?,
             "default" => partition.default = self.yes("Default", value)?,
+            "defaulttime" if value.eq_ignore_ascii_case("NONE") => partition.default_time = None,
             "defaulttime" => partition.default_time = self.time("DefaultTime", value)?,
             "maxtime" => partition.max_time = self.time("MaxTime", value)?,
             "maxnodes" => partition.max_nodes = self.most("MaxNodes", value)?,
             "prioritytier" => partition.tier = self.small("PriorityTier", value)?,
             "priorityjobfactor" => partition.job_factor = self.small("PriorityJobFactor", value)?,
-            "priority" => {
-                partition.tier = self.small("Priority", value)?;
-                partition.job_factor = partition.tier;
+            "tresbillingweights" => {
+                line.billing =
+                    Some(Setting { key: "TRESBillingWeights", value: value.to_owned(), at: self.at.clone() });
             }
             "gracetime" => partition.grace = SimDuration::from_secs(self.seconds("GraceTime", value)?),
             "preemptmode" => partition.preempt = self.preempt(value),
@@ -71,7 +91,7 @@ impl PartitionReader<'_> {
     }
 
     fn nodes(&self, value: &str) -> Result<Option<Vec<String>>, SlurmConfError> {
-        if value.eq_ignore_ascii_case("ALL") {
+        if value.split(',').any(|name| name.trim().eq_ignore_ascii_case("ALL")) {
             return Ok(None);
         }
         expand(self.at, "Nodes", value).map(Some)
@@ -87,10 +107,10 @@ impl PartitionReader<'_> {
 
     fn down(&mut self, value: &str) -> bool {
         let upper = value.to_ascii_uppercase();
-        if upper == "DRAIN" {
+        if upper != "UP" && upper != "DOWN" {
             self.notes.add(
                 self.at,
-                "State=DRAIN takes no new jobs; here they come and wait, as with DOWN.".to_owned(),
+                format!("State={upper} takes no new jobs; here they come and wait, as with DOWN."),
             );
         }
         upper != "UP"
@@ -100,9 +120,14 @@ impl PartitionReader<'_> {
         let mut mode = None;
         for word in value.split(',').map(|word| word.trim().to_ascii_uppercase()) {
             match word.as_str() {
-                "OFF" => mode = Some(PreemptMode::Off),
+                "OFF" | "CLUSTER" => mode = Some(PreemptMode::Off),
                 "CANCEL" => mode = Some(PreemptMode::Cancel),
                 "REQUEUE" => mode = Some(PreemptMode::Requeue),
+                "SUSPEND" | "ON" => {
+                    mode = Some(PreemptMode::Off);
+                    let said = "PreemptMode=SUSPEND of a partition is not modelled; its jobs run on here, and the others wait.";
+                    self.notes.add(self.at, said.to_owned());
+                }
                 _ => self.notes.not_modelled(self.at, &format!("PreemptMode={word} of a partition")),
             }
         }
@@ -120,14 +145,16 @@ impl PartitionReader<'_> {
     fn time(&self, key: &str, value: &str) -> Result<Option<SimDuration>, SlurmConfError> {
         let expected = "a length of time, as in 7-00:00:00 or INFINITE";
         let time = slurm_time(value).ok_or_else(|| self.wrong(key, expected, value))?;
-        Ok(Some(time).filter(|time| *time < SimDuration::MAX))
+        // Slurm keeps whole minutes, rounded up.
+        Ok((time < SimDuration::MAX)
+            .then(|| SimDuration::from_secs(60).saturating_mul(time.as_micros().div_ceil(60_000_000))))
     }
 
     fn most(&self, key: &str, value: &str) -> Result<Option<u32>, SlurmConfError> {
         if ["UNLIMITED", "INFINITE"].iter().any(|word| value.eq_ignore_ascii_case(word)) {
             return Ok(None);
         }
-        value.parse().map(Some).map_err(|_| self.wrong(key, "a whole number or UNLIMITED", value))
+        whole(value).map(Some).ok_or_else(|| self.wrong(key, "a whole number or UNLIMITED", value))
     }
 
     fn small(&self, key: &str, value: &str) -> Result<u16, SlurmConfError> {
@@ -135,8 +162,8 @@ impl PartitionReader<'_> {
     }
 
     fn seconds(&self, key: &str, value: &str) -> Result<u64, SlurmConfError> {
-        let seconds = value.parse::<u32>().map(u64::from);
-        seconds.map_err(|_| self.wrong(key, "a whole number of seconds", value))
+        let seconds = whole::<u32>(value).map(u64::from);
+        seconds.ok_or_else(|| self.wrong(key, "a whole number of seconds", value))
     }
 
     fn wrong(&self, key: &str, expected: &'static str, found: &str) -> SlurmConfError {
@@ -152,6 +179,7 @@ pub(super) fn resolve(
     notes: &mut Notes,
 ) -> Vec<Partition> {
     let by_name: BTreeMap<&str, NodeId> = fleet.nodes().iter().map(|node| (&*node.name, node.id)).collect();
+    let sets: BTreeMap<&str, &NodeSetLine> = sets.iter().rev().map(|set| (&*set.name, set)).collect();
     let resolve = |line: &PartitionLine| {
         let Some(names) = &line.nodes else { return line.partition.clone() };
         let mut missing: Vec<&str> = Vec::new();
@@ -161,7 +189,7 @@ pub(super) fn resolve(
             None => missing.push(name),
         };
         for name in names {
-            match sets.iter().find(|set| *set.name == **name) {
+            match sets.get(name.as_str()) {
                 None => add(name),
                 Some(set) => {
                     set.nodes.iter().for_each(|name| add(name));
@@ -178,8 +206,10 @@ pub(super) fn resolve(
 }
 
 fn with_feature<'a>(fleet: &'a Fleet, feature: Option<&'a Arc<str>>) -> impl Iterator<Item = &'a str> {
-    let has =
-        move |node: &&switchyard_model::Node| feature.is_some_and(|feature| node.features.contains(feature));
+    let has = move |node: &&switchyard_model::Node| {
+        let has_all = |all: &str| all.split('&').all(|one| node.features.iter().any(|own| **own == *one));
+        feature.is_some_and(|feature| feature.split('|').any(has_all))
+    };
     fleet.nodes().iter().filter(has).map(|node| &*node.name)
 }
 

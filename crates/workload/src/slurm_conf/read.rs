@@ -9,11 +9,14 @@ use super::nodes::{NodeReader, NodeSetLine, expand, remember};
 use super::notes::Notes;
 use super::partitions::PartitionReader;
 use super::walk::{Include, walk};
-use super::{Setting, SlurmConf, Spot};
+use super::{NodeChoice, Setting, SlurmConf, Spot, printed};
 
 pub(super) fn read(name: &str, text: &str, include: &mut Include<'_>) -> Result<SlurmConf, SlurmConfError> {
     let mut reader = Reader { conf: empty(name), ..Reader::default() };
-    walk(name, text, include, &mut |at, pairs| reader.line(at, pairs))?;
+    let printed = printed::is_printed(text).then(|| printed::as_file(text));
+    walk(name, printed.as_deref().unwrap_or(text), include, &mut |at, pairs| reader.line(at, pairs))?;
+    reader.say_defaults();
+    reader.say_differences();
     Ok(reader.conf)
 }
 
@@ -30,6 +33,8 @@ fn empty(name: &str) -> SlurmConf {
         counts_memory: true,
         topology_plugin: None,
         topology: None,
+        node_choice: NodeChoice::BySwitches,
+        gives_default_memory: false,
         notes: Notes::default(),
     }
 }
@@ -37,11 +42,25 @@ fn empty(name: &str) -> SlurmConf {
 /// The pairs of a `DEFAULT` line.
 type Defaults = Vec<(String, String)>;
 
+/// Later defaults replace earlier ones, so that the list stays short.
+fn add_defaults(defaults: &mut Defaults, pairs: Defaults) {
+    let keys: BTreeSet<String> = pairs.iter().map(|(key, _)| key.to_ascii_lowercase()).collect();
+    defaults.retain(|(key, _)| !keys.contains(&key.to_ascii_lowercase()));
+    defaults.extend(pairs);
+}
+
 struct Reader {
     conf: SlurmConf,
     names: BTreeSet<Arc<str>>,
     of_nodes: Defaults,
     of_partitions: Defaults,
+    partition_names: BTreeSet<String>,
+    /// The last `PartitionName=DEFAULT` as it is spelled, while no partition has followed it.
+    unused_defaults: Option<(Spot, String)>,
+    /// The keys that stood by themselves, in lower case.
+    keys: BTreeSet<String>,
+    /// `CR_Core`.
+    whole_cores: bool,
 }
 
 impl Default for Reader {
@@ -51,6 +70,10 @@ impl Default for Reader {
             names: BTreeSet::new(),
             of_nodes: Defaults::new(),
             of_partitions: Defaults::new(),
+            partition_names: BTreeSet::new(),
+            unused_defaults: None,
+            keys: BTreeSet::new(),
+            whole_cores: false,
         }
     }
 }
@@ -68,7 +91,7 @@ impl Reader {
                 Ok(())
             }
             // Lines of which only the first key counts here, and the rest belongs to it.
-            "slurmctldhost" | "poweraction" => {
+            "frontendname" | "poweraction" => {
                 self.conf.notes.elsewhere(at, first);
                 Ok(())
             }
@@ -78,7 +101,7 @@ impl Reader {
 
     fn nodes(&mut self, at: &Spot, list: &str, pairs: Defaults) -> Result<(), SlurmConfError> {
         if list.eq_ignore_ascii_case("DEFAULT") {
-            self.of_nodes.extend(pairs);
+            add_defaults(&mut self.of_nodes, pairs);
             return Ok(());
         }
         let pairs: Defaults = self.of_nodes.iter().cloned().chain(pairs).collect();
@@ -91,14 +114,31 @@ impl Reader {
 
     fn partition(&mut self, at: &Spot, name: &str, pairs: Defaults) -> Result<(), SlurmConfError> {
         if name.eq_ignore_ascii_case("DEFAULT") {
-            self.of_partitions.extend(pairs);
+            add_defaults(&mut self.of_partitions, pairs);
+            self.unused_defaults = Some((at.clone(), name.to_owned()));
             return Ok(());
         }
-        if self.conf.partitions.iter().any(|known| &*known.partition.name == name) {
+        // Whoever doesn't write it in capitals may have meant a partition.
+        if let Some((at, name)) = self.unused_defaults.take().filter(|(_, name)| name != "DEFAULT") {
+            self.conf.notes.add(
+                &at,
+                format!("PartitionName={name} is no partition: it only sets defaults for the lines below."),
+            );
+        }
+        if !self.partition_names.insert(name.to_owned()) {
             return Err(SlurmConfError::PartitionTwice { at: at.clone(), partition: name.to_owned() });
         }
         let pairs: Defaults = self.of_partitions.iter().cloned().chain(pairs).collect();
         let line = PartitionReader { at, notes: &mut self.conf.notes }.read(name, &pairs)?;
+        if line.partition.default
+            && let Some(old) = self.conf.partitions.iter_mut().rfind(|old| old.partition.default)
+        {
+            old.partition.default = false;
+            self.conf.notes.add(
+                at,
+                "an earlier partition has Default=YES as well; as in Slurm, the last counts.".to_owned(),
+            );
+        }
         self.conf.partitions.push(line);
         Ok(())
     }
@@ -117,6 +157,7 @@ impl Reader {
     }
 
     fn setting(&mut self, at: &Spot, key: &str, value: &str) -> Result<(), SlurmConfError> {
+        self.keys.insert(key.to_ascii_lowercase());
         if let Some(key) = keys::of_scheduler(key) {
             let setting = Setting { key, value: value.to_owned(), at: at.clone() };
             match self.conf.settings.iter_mut().find(|known| known.key == key) {
@@ -133,12 +174,20 @@ impl Reader {
             "clustername" => self.conf.cluster = Some(value.into()),
             "licenses" => self.licences(at, value)?,
             "topologyplugin" => self.conf.topology_plugin = Some((at.clone(), value.to_owned())),
+            "topologyparam" => self.topology_parameters(at, value),
             "selecttype" => self.select_type(at, value),
             "selecttypeparameters" => self.select_parameters(at, value),
             _ => match keys::concern(key) {
                 Concern::Used => {}
+                Concern::NotModelled if keys::is_neutral(key, value) => {}
                 Concern::NotModelled => self.conf.notes.not_modelled(at, key),
                 Concern::Elsewhere => self.conf.notes.elsewhere(at, key),
+                Concern::Unknown if keys::is_known(key) => {
+                    let said = format!(
+                        "{key} belongs on another kind of line, and is not used; to continue a line, end it with \\."
+                    );
+                    self.conf.notes.add(at, said);
+                }
                 Concern::Unknown => self.conf.notes.unknown(at, key),
             },
         }
@@ -146,42 +195,104 @@ impl Reader {
     }
 
     fn licences(&mut self, at: &Spot, value: &str) -> Result<(), SlurmConfError> {
-        for item in value.split(',').map(str::trim).filter(|item| !item.is_empty()) {
-            let (name, count) = item.split_once([':', '*']).unwrap_or((item, "1"));
+        if !std::mem::take(&mut self.conf.licences).is_empty() {
+            self.conf
+                .notes
+                .add(at, "Licenses stands above as well; as in Slurm, only this one counts.".to_owned());
+        }
+        for item in value.split([',', ';']).map(str::trim).filter(|item| !item.is_empty()) {
+            let (name, count) = item.split_once([':', '*', '=']).unwrap_or((item, "1"));
             let count = count.parse().map_err(|_| SlurmConfError::Value {
                 at: at.clone(),
                 key: "Licenses".to_owned(),
                 expected: "a list of name:count",
                 found: item.to_owned(),
             })?;
-            self.conf.licences.insert(name.into(), count);
+            let all = self.conf.licences.entry(name.into()).or_default();
+            *all = all.saturating_add(count);
         }
         Ok(())
     }
 
     fn select_type(&mut self, at: &Spot, value: &str) {
-        match value.to_ascii_lowercase().as_str() {
-            "select/linear" => self.conf.whole_nodes = true,
-            "select/cons_tres" | "select/cons_res" => {}
-            _ => self.conf.notes.not_modelled(at, &format!("SelectType={value}")),
+        let lower = value.to_ascii_lowercase();
+        let plugin = lower.trim_start_matches("select/");
+        self.conf.whole_nodes = plugin == "linear";
+        if !["linear", "cons_tres", "cons_res"].contains(&plugin) {
+            self.conf.notes.not_modelled(at, &format!("SelectType={value}"));
         }
     }
 
     fn select_parameters(&mut self, at: &Spot, value: &str) {
-        let lower = value.to_ascii_lowercase();
-        self.conf.counts_memory = lower.contains("memory");
+        self.conf.counts_memory = value.to_ascii_lowercase().contains("memory");
+        self.conf.gives_default_memory = self.conf.counts_memory;
         if !self.conf.counts_memory {
             let said = format!(
                 "SelectTypeParameters={value} doesn't count memory: jobs get as much as they ask for."
             );
             self.conf.notes.add(at, said);
         }
-        let whole = |word: &str| {
-            let word = word.trim();
-            !["cr_cpu", "cr_cpu_memory", "cr_core", "cr_core_memory", "cr_memory"].contains(&word)
-        };
-        for word in lower.split(',').filter(|word| whole(word)) {
-            self.conf.notes.not_modelled(at, &format!("SelectTypeParameters={}", word.trim()));
+        for word in value.split(',').map(str::trim) {
+            match word.to_ascii_lowercase().as_str() {
+                "" | "none" | "cr_cpu" | "cr_cpu_memory" => {}
+                "cr_memory" if self.conf.whole_nodes => {}
+                "cr_core" | "cr_core_memory" => self.whole_cores = true,
+                "cr_lln" => self.conf.node_choice = NodeChoice::LeastLoaded,
+                _ => self.conf.notes.not_modelled(at, &format!("SelectTypeParameters={word}")),
+            }
+        }
+    }
+
+    fn topology_parameters(&mut self, at: &Spot, value: &str) {
+        for word in value.split(',').map(str::trim).filter(|word| !word.is_empty()) {
+            if !word.eq_ignore_ascii_case("TopoOptional") {
+                self.conf.notes.not_modelled(at, &format!("TopologyParam={word}"));
+            } else if self.conf.node_choice == NodeChoice::BySwitches {
+                self.conf.node_choice = NodeChoice::ByNumber;
+            }
+        }
+    }
+
+    /// Says where a real cluster's file, which names its controller, relies on a default that Slurm has changed.
+    fn say_defaults(&mut self) {
+        let has = |key| self.keys.contains(key);
+        if !has("slurmctldhost") && !has("controlmachine") {
+            return;
+        }
+        if !has("selecttype") && !self.conf.nodes.is_empty() {
+            self.conf.remark(
+                "it has no SelectType: jobs share nodes here; Slurm 22.05 would take select/linear."
+                    .to_owned(),
+            );
+        }
+        if !has("prioritytype") && self.keys.iter().any(|key| key.starts_with("priorityweight")) {
+            self.conf.remark(
+                "it has no PriorityType: its weights count here; Slurm 22.05 would take priority/basic."
+                    .to_owned(),
+            );
+        }
+    }
+
+    /// Says what only the whole file shows.
+    fn say_differences(&mut self) {
+        let conf = &mut self.conf;
+        if let Some((at, name)) = &self.unused_defaults {
+            let result = match conf.partitions.is_empty() {
+                true => {
+                    "so there is no partition and Slurm would not start; here jobs may use all nodes without limits"
+                }
+                false => "and none follows",
+            };
+            conf.notes.add(at, format!("PartitionName={name} only sets defaults for partitions below it, {result}. If it is meant as a partition, give it another name."));
+        }
+        if conf.whole_nodes && conf.partitions.is_empty() {
+            conf.remark(
+                "select/linear needs a PartitionName; without one, jobs share nodes here.".to_owned(),
+            );
+        }
+        if let Some(line) = conf.nodes.iter().find(|line| self.whole_cores && line.cpus_per_core > 1) {
+            let cpus = line.cpus_per_core;
+            conf.notes.add(&line.at, format!("with CR_Core Slurm gives out whole cores of {cpus} CPUs; here jobs get just the CPUs that they ask for."));
         }
     }
 }

@@ -117,11 +117,12 @@ fn what_is_not_used_is_reported_with_its_line() {
     assert_eq!(
         said(&alpha().0.notes()),
         [
-            "slurm.conf, line 13: OverTimeLimit is not modelled; it changes nothing here.",
-            "slurm.conf, line 14: there is no Bogus in slurm.conf(5); it changes nothing.",
-            "slurm.conf, line 16: Weight of NodeName is not modelled; it changes nothing here.",
-            "slurm.conf, line 17: Gres=nvme is not modelled; it changes nothing here.",
-            "slurm.conf, line 22: AllowQos of partition all is not modelled; it changes nothing here.",
+            "slurm.conf, line 13: OverTimeLimit is not modelled; the real schedule may differ.",
+            "slurm.conf, line 14: there is no Bogus in slurm.conf(5) as it is known here; it is not used.",
+            "slurm.conf, line 16: Weight of NodeName is not modelled; the real schedule may differ.",
+            "slurm.conf, line 17: Gres=nvme is not modelled; the real schedule may differ.",
+            "slurm.conf, line 22: AllowQos of partition all is not modelled; the real schedule may differ.",
+            "slurm.conf, line 16: with CR_Core Slurm gives out whole cores of 2 CPUs; here jobs get just the CPUs that they ask for.",
             "slurm.conf, line 3: of no concern to a schedule, with their lines: SlurmctldHost (3), SlurmUser (4), NodeAddr of NodeName (17).",
         ]
     );

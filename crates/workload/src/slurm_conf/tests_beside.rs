@@ -86,7 +86,7 @@ fn two_spines_are_one_switch_and_blocks_are_racks() {
     let (fleet, said) =
         with_topology("BlockName=b0 Nodes=c[1-4]\nBlockName=b1 Nodes=g[1-4],login\nBlockSizes=4,8\n");
     assert_eq!((fleet.racks().len(), fleet.switches()), (2, 1));
-    assert_eq!(said, ["topology.conf, line 3: BlockSizes is not modelled; it changes nothing here."]);
+    assert_eq!(said, ["topology.conf, line 3: BlockSizes is not modelled; the real schedule may differ."]);
 }
 
 #[test]
@@ -151,7 +151,7 @@ fn of_the_topologies_in_yaml_the_default_one_counts() {
         [
             "topology.conf, line 17: no switch has login; they stand in a rack of their own.",
             "topology.conf, line 11: blocks counts, for all partitions; not trees, none.",
-            "topology.conf, line 15: block_sizes is not modelled; it changes nothing here.",
+            "topology.conf, line 15: block_sizes is not modelled; the real schedule may differ.",
         ]
     );
     let (fleet, said) = with_topology("- {topology: t, flat: true, tree: {}, ring: {}}");
@@ -216,8 +216,8 @@ fn gpus_that_slurm_conf_leaves_open_are_filled_in() {
         said,
         [
             "gres.conf, line 4: g1, g2, g3, g4: 8 GPUs, whose number slurm.conf, line 4 leaves open.",
-            "gres.conf, line 2: Cores is not modelled; it changes nothing here. So in 1 more line.",
-            "gres.conf, line 5: Name=mps is not modelled; it changes nothing here.",
+            "gres.conf, line 2: Cores is not modelled; the real schedule may differ. So in 1 more line.",
+            "gres.conf, line 5: Name=mps is not modelled; the real schedule may differ.",
             "slurm.conf, line 2: TopologyPlugin=topology/tree without a topology.conf: racks have four nodes.",
         ]
     );
@@ -249,7 +249,7 @@ fn contradictions_are_said_with_both_lines() {
         [
             "gres.conf, line 1: a: 2 GPUs, but 4 in slurm.conf, line 1, which count; Slurm drains such nodes.",
             "gres.conf, line 1: a: GPUs of model a100, but v100 in slurm.conf, line 1, which counts.",
-            "gres.conf, line 2: b: 1 GPUs, but no Gres=gpu in slurm.conf, line 2; Slurm gives out none, and so it is here.",
+            "gres.conf, line 2: b: 1 GPU, but no Gres=gpu in slurm.conf, line 2; Slurm gives out none, and so it is here.",
             "gres.conf, line 3: c: GPUs of several models (x, y): they count as equal, and no job gets them by their model.",
         ]
     );

@@ -1,0 +1,93 @@
+//! The CPUs and memory of a node that jobs can have (`_parse_nodename` in `read_config.c`, and `node_conf.c`).
+
+use std::collections::BTreeSet;
+
+use super::error::SlurmConfError;
+use super::hosts::hosts;
+use super::nodes::{AMPLE_MEMORY_MIB, NodeReader};
+use super::pairs::{last, whole};
+
+impl NodeReader<'_> {
+    /// The CPUs that are not kept for the system, and how many of them make a core.
+    pub(super) fn cpus(&mut self, pairs: &[(String, String)]) -> Result<(u32, u32), SlurmConfError> {
+        let number = |key| {
+            let text = last(pairs, &[key, if key == "CPUs" { "Procs" } else { key }]);
+            let read = |text| {
+                whole::<u32>(text)
+                    .filter(|n| *n > 0)
+                    .ok_or_else(|| self.value(key, "a whole number from 1", text))
+            };
+            text.map(read).transpose()
+        };
+        let (boards, threads) = (number("Boards")?.unwrap_or(1), number("ThreadsPerCore")?.unwrap_or(1));
+        let (per_socket, given) = (number("CoresPerSocket")?.unwrap_or(1), number("CPUs")?);
+        let socket_cpus = per_socket.saturating_mul(threads);
+        let inferred =
+            given.filter(|cpus| cpus.is_multiple_of(socket_cpus)).map_or(boards, |cpus| cpus / socket_cpus);
+        let sockets = number("SocketsPerBoard")?
+            .map(|each| each.saturating_mul(boards))
+            .or(number("Sockets")?)
+            .unwrap_or(inferred);
+        let (cores, all) = (sockets.saturating_mul(per_socket), sockets.saturating_mul(socket_cpus));
+        let cpus = given.unwrap_or(all);
+        if ![sockets, cores, all].contains(&cpus) {
+            let said = format!(
+                "CPUs={cpus} counts here, but sockets, cores and threads make {all}, which Slurm would take."
+            );
+            self.notes.add(self.at, said);
+        }
+        let per_core = if cores >= cpus { 1 } else { threads };
+        let kept = self.kept_cores(pairs, cpus, per_core)?.saturating_mul(per_core);
+        if kept >= cpus {
+            self.notes.add(
+                self.at,
+                "the cores for the system would leave jobs none; at most one is kept.".to_owned(),
+            );
+            return Ok((cpus.saturating_sub(per_core).max(1), per_core));
+        }
+        Ok((cpus - kept, per_core))
+    }
+
+    /// `CpuSpecList` keeps the whole core of each CPU that it names, and counts before `CoreSpecCount`.
+    fn kept_cores(
+        &mut self,
+        pairs: &[(String, String)],
+        cpus: u32,
+        per_core: u32,
+    ) -> Result<u32, SlurmConfError> {
+        if let Some(list) = last(pairs, &["CpuSpecList"]).filter(|list| !list.is_empty()) {
+            let core = |id: &String| id.parse::<u32>().ok().filter(|id| *id < cpus).map(|id| id / per_core);
+            let ids = hosts(&format!("[{list}]")).ok();
+            if let Some(cores) = ids.and_then(|ids| ids.iter().map(core).collect::<Option<BTreeSet<u32>>>()) {
+                return Ok(cores.len() as u32);
+            }
+            self.notes.add(
+                self.at,
+                format!("CpuSpecList={list} is no list of CPUs below {cpus}; as in Slurm, it is not used."),
+            );
+        }
+        let count = last(pairs, &["CoreSpecCount"]).unwrap_or("0");
+        whole(count).ok_or_else(|| self.value("CoreSpecCount", "a whole number", count))
+    }
+
+    /// The memory in MiB that is not kept for the system, if any is given.
+    pub(super) fn memory(&mut self, pairs: &[(String, String)]) -> Result<Option<u64>, SlurmConfError> {
+        let megabytes = |key| {
+            let read = |text| {
+                whole::<u64>(text)
+                    .filter(|n| *n <= AMPLE_MEMORY_MIB)
+                    .ok_or_else(|| self.value(key, "a number of megabytes", text))
+            };
+            last(pairs, &[key]).map(read).transpose()
+        };
+        let (all, kept) = (megabytes("RealMemory")?, megabytes("MemSpecLimit")?.unwrap_or(0));
+        if kept > 0 && all.is_none_or(|all| kept >= all) {
+            self.notes.add(
+                self.at,
+                format!("MemSpecLimit={kept} is not below RealMemory; as in Slurm, it is not used."),
+            );
+            return Ok(all);
+        }
+        Ok(all.map(|all| all - kept))
+    }
+}
