@@ -18,12 +18,13 @@ pub(crate) struct FormatArgs {
 
     /// The columns of a sacct dump without a header, in their order; or of a table MEANING=COLUMN,...
     ///
-    /// Meanings are submit, runtime, limit, limit_minutes, id, nodes, tasks, procs, cpus, gpus, memory_mib, gang, priority,
+    /// Meanings are submit, runtime, start, end, limit, limit_minutes, id, nodes, tasks, procs, cpus, gpus, memory_mib, tres, gang, priority,
     /// user, account, partition, qos, qos_factor, status and wait, as in submit=timestamp,runtime=duration,gpus=num_gpus.
+    /// Other columns are still found by their names; nodes= leaves one out.
     #[arg(long, value_name = "NAMES", value_delimiter = ',')]
     pub(crate) columns: Option<Vec<String>>,
 
-    /// What separates the columns, as with sacct --delimiter [default: | for sacct, what the header uses for a table]
+    /// What separates the columns, as with sacct --delimiter [default: what the header uses]
     #[arg(long, value_name = "TEXT")]
     pub(crate) delimiter: Option<String>,
 

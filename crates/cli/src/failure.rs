@@ -33,8 +33,6 @@ pub(crate) enum Failure {
     Ending { option: &'static str, path: PathBuf, what: &'static str },
     #[error("can't write the result: {0}")]
     Result(#[from] io::Error),
-    #[error("{} holds no jobs, it is {what}; {remedy}", .path.display())]
-    NoJobs { path: PathBuf, what: &'static str, remedy: &'static str },
     #[error(transparent)]
     Trace(#[from] ReadError),
     #[error("{source}; correct the row, or leave out all such rows with --skip-damaged")]
@@ -115,7 +113,6 @@ impl Failure {
             | Failure::TooLarge { .. }
             | Failure::Trace(_)
             | Failure::Row { .. }
-            | Failure::NoJobs { .. }
             | Failure::Scenario { .. }
             | Failure::Lab { .. }
             | Failure::Json { .. }

@@ -93,11 +93,12 @@ fn named(name: &Path) -> Result<FleetSpec, Failure> {
     if name.as_os_str() != "-" && !name.exists() {
         return Err(Failure::NoFleet { name: name.to_owned() });
     }
-    let yaml = name.extension().is_some_and(|ending| ending == "yaml" || ending == "yml");
-    if yaml {
-        return Ok(read_fleet_yaml(&open::name_of(name), &open::text_of(name)?)?);
+    let (file, text) = (open::name_of(name), open::text_of(name)?);
+    let ends_in = |ending| name.extension().is_some_and(|own| own.eq_ignore_ascii_case(ending));
+    if text.contains("nodeClasses") || ends_in("yaml") || ends_in("yml") {
+        return Ok(read_fleet_yaml(&file, &text)?);
     }
-    open::json_of(name)
+    open::json_in(&file, text.as_bytes())
 }
 
 /// How many processors the workload's machine has: those that it declares, else those that are derived from its jobs.

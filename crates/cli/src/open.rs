@@ -59,9 +59,9 @@ pub(crate) fn reader_of(path: &Path) -> Result<Box<dyn BufRead>, Failure> {
     Ok(Box::new(BufReader::with_capacity(BUFFER_BYTES, file)))
 }
 
-/// What is in a configuration, as text; bytes that are none are replaced by a mark.
+/// What is in a configuration, as text.
 pub(crate) fn text_of(path: &Path) -> Result<String, Failure> {
-    Ok(String::from_utf8_lossy(&config_of(path)?).into_owned())
+    Ok(switchyard_workload::text_of(&name_of(path), &config_of(path)?)?)
 }
 
 /// What the file describes in JSON.
@@ -71,11 +71,13 @@ pub(crate) fn json_of<T: serde::de::DeserializeOwned>(path: &Path) -> Result<T, 
 
 /// What the bytes of this file describe in JSON.
 pub(crate) fn json_in<T: serde::de::DeserializeOwned>(file: &str, bytes: &[u8]) -> Result<T, Failure> {
-    if !bytes.trim_ascii_start().starts_with(b"{") {
-        let found = String::from_utf8_lossy(bytes).trim().chars().take(FOUND_CHARS).collect();
+    let text = switchyard_workload::text_of(file, bytes)?;
+    let json = switchyard_workload::plain_json(&text);
+    if !json.trim_start().starts_with('{') {
+        let found = text.trim().chars().take(FOUND_CHARS).collect();
         return Err(Failure::NoObject { file: file.to_owned(), found });
     }
-    serde_json::from_slice(bytes).map_err(|source| Failure::Json { file: file.to_owned(), source })
+    serde_json::from_str(&json).map_err(|source| Failure::Json { file: file.to_owned(), source })
 }
 
 /// What messages call the file.

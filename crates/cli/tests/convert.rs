@@ -86,7 +86,7 @@ fn a_table_gets_its_columns_named() {
     let wrong =
         switchyard_with(&["convert", "-", "--columns", "submit=When,runtime=how long,procs=size"], table);
     assert!(wrong.err.contains("the columns are when, how long, who, size"), "{}", wrong.err);
-    let wrong = switchyard_with(&["convert", "-", "--columns", "start=when"], table);
+    let wrong = switchyard_with(&["convert", "-", "--columns", "begin=when"], table);
     assert!(wrong.err.contains("a column can mean one of id, submit, runtime,"), "{}", wrong.err);
 }
 

@@ -140,11 +140,7 @@ fn files_that_hold_something_else_are_sent_where_they_belong() {
         file("refusals-jobs.conf", "ClusterName=c\nNodeName=n[1-2] CPUs=8\nPartitionName=p Nodes=ALL\n");
     let said = switchyard(&["replay", &conf, "--policy", "easy"]);
     assert_eq!((said.code, &*said.out), (3, ""));
-    assert!(
-        said.err.contains("holds no jobs, it is a cluster's slurm.conf; give it to --slurm-conf"),
-        "{}",
-        said.err
-    );
+    assert!(said.err.contains("is a cluster's slurm.conf; give it to --slurm-conf"), "{}", said.err);
 }
 
 #[test]

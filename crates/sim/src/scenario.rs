@@ -247,7 +247,10 @@ impl Scenario {
             let problem = "the file is empty; expected a JSON object".to_owned();
             return Err(ScenarioError::Syntax { line: 1, column: 1, problem });
         }
-        let scenario: Scenario = serde_json::from_str(&without_schema(text)).map_err(|error| {
+        let scenario: Scenario = serde_json::from_str(&without_schema(&switchyard_workload::plain_json(
+            text,
+        )))
+        .map_err(|error| {
             let said = error.to_string();
             let problem = said.split(" at line ").next().unwrap_or(&said).to_owned();
             ScenarioError::Syntax { line: error.line(), column: error.column(), problem }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use switchyard_model::SimTime;
 use switchyard_sim::{Scenario, WorkloadSource, World};
+use switchyard_workload::{plain_json, text_of};
 
 use crate::baseline::visitor_acts;
 use crate::card::CardView;
@@ -34,16 +35,13 @@ pub fn read(file: &str, bytes: &[u8]) -> Option<Result<Scenario, String>> {
     .map(|read| read.map_err(|why| format!("{file}: {why}")))
 }
 
-/// UTF-8, or UTF-16 with a byte order mark, as editors on Windows save it.
+/// The file as plain JSON; empty if it is no text, or packed: that is a trace, and may be of any size.
 pub(crate) fn decode(bytes: &[u8]) -> String {
-    let utf16 = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
-        String::from_utf16_lossy(&rest.as_chunks().0.iter().copied().map(unit).collect::<Vec<_>>())
-    };
-    match bytes {
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] | rest => String::from_utf8_lossy(rest).into_owned(),
+    if bytes.starts_with(b"\x1f\x8b") {
+        return String::new();
     }
+    let text = text_of("", bytes).unwrap_or_default();
+    if text.contains('{') { plain_json(&text).into_owned() } else { text }
 }
 
 fn within_limits(scenario: Scenario) -> Result<Scenario, String> {
@@ -176,7 +174,7 @@ mod tests {
 
     #[test]
     fn a_mistake_is_named_with_its_place_and_a_limit_with_its_remedy() {
-        assert!(with(r#""replicas": 3,"#).unwrap_err().starts_with("a.json: scenario, line 1, column"));
+        assert!(with(r#""replicas": 3 4"#).unwrap_err().starts_with("a.json: scenario, line 1, column"));
         let huge = with(r#""workload": {"generate": {"name": "yard", "jobs": 100001, "seed": 1}}"#);
         assert!(huge.unwrap_err().ends_with("Use `switchyard run`."));
     }

@@ -1,30 +1,76 @@
 //! Tells the format of a file by how it begins.
 
 use crate::error::{ReadError, shown};
-use crate::table;
-use crate::{Format, sacct};
+use crate::foreign::{self, refusal};
+use crate::sheet::{Layout, Split, heading, number};
+use crate::{Format, ReadOptions, kind, plain_json, sacct, swf, table};
 
-/// The format of a text that begins like this, by its first line that is no comment.
+/// The format of a text that begins like this.
 pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
-    if head.trim_start().starts_with('{') {
-        let own = head.trim_start().trim_start_matches(['{', ' ', '\r', '\n', '\t']);
-        return Ok(if own.starts_with("\"format\"") { Format::Json } else { Format::Batsim });
+    if let Some(json) = json_of(head) {
+        return of_json(&json).map_err(|kind| refusal(file, kind));
     }
+    if swf::layout(head).is_some() {
+        return Ok(Format::Swf);
+    }
+    if let Some(format) = by_header(head, None) {
+        return Ok(format);
+    }
+    if let Some(kind) = foreign::text(head).or_else(|| kind::misplaced(head)) {
+        return Err(refusal(file, kind));
+    }
+    // What is left lacks something. The reader that it is closest to says what.
+    if sacct::layout(head, &ReadOptions::default()).is_some() {
+        return Ok(Format::Sacct);
+    }
+    match Layout::find(head, None, &table::resembles) {
+        Some(layout) if layout.split != Split::Blanks && !layout.header.starts_with(';') => Ok(Format::Csv),
+        _ => by_first_line(file, head),
+    }
+}
+
+/// The text from its first bracket on, if it is JSON.
+pub(crate) fn json_of(head: &str) -> Option<String> {
+    let plain = head.trim_start().starts_with(['{', '[', '/', '#', '`']).then(|| plain_json(head))?;
+    let json = plain.trim_start();
+    let is_list =
+        json.strip_prefix('[').is_some_and(|rest| rest.trim_start().starts_with(['{', '[', '"', ']']));
+    (is_list || json.starts_with('{')).then(|| json.to_owned())
+}
+
+fn of_json(json: &str) -> Result<Format, foreign::Foreign> {
+    let has = |member: &str| json.starts_with('{') && json.contains(&format!("\"{member}\""));
+    if has("switchyard-jobs") || json.trim_start_matches(['{', ' ', '\n']).starts_with("\"format\"") {
+        return Ok(Format::Json);
+    }
+    if has("profiles") || has("profile") && has("subtime") {
+        return Ok(Format::Batsim);
+    }
+    let is_own = has("submit_s") && has("each");
+    kind::misplaced(json)
+        .or_else(|| foreign::json(json))
+        .map_or(Ok(if is_own { Format::Json } else { Format::Batsim }), Err)
+}
+
+/// A table or a dump of sacct, if a header tells jobs.
+fn by_header(head: &str, separator: Option<u8>) -> Option<Format> {
+    let layout =
+        Layout::find(head, separator, &|names| table::recognises(names) || sacct::recognises(names))?;
+    let submit = layout.names.iter().position(|name| heading::key(name) == "submit");
+    let first = submit.and_then(|place| number::any(layout.values(place).next()?));
+    // Less than any date, even as a spreadsheet's serial number.
+    let counts_seconds = first.is_some_and(|secs| secs < 25_000.0);
+    let is_dump = sacct::recognises(&layout.names) && !table::is_standard(&layout.names) && !counts_seconds;
+    Some(if is_dump { Format::Sacct } else { Format::Csv })
+}
+
+fn by_first_line(file: &str, head: &str) -> Result<Format, ReadError> {
     let mut lines = (1u64..).zip(head.lines().map(str::trim)).filter(|(_, line)| !line.is_empty());
     let Some((number, line)) = lines.find(|(_, line)| !line.starts_with(';')) else {
         return Ok(Format::Swf); // comments only
     };
     if line.starts_with('<') {
         return Err(ReadError::WebPage { file: file.to_owned(), line: number, found: shown(line) });
-    }
-    if let Some(separator) = [',', ';', '\t'].into_iter().find(|&c| sacct::is_header(line, c)) {
-        return match table::recognises(line) {
-            true => Ok(Format::Csv),
-            false => Err(ReadError::OtherSeparator { file: file.to_owned(), separator }),
-        };
-    }
-    if table::recognises(line) {
-        return Ok(Format::Csv);
     }
     if line.contains('|') {
         return Ok(Format::Sacct);
@@ -39,7 +85,16 @@ pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
     if number > 1 && head.trim_start().starts_with(';') {
         return Ok(Format::Swf); // a header above it: the reader says what is wrong with the line
     }
-    if !starts_with_number && line.split(',').count() >= 3 {
+    if line.split([',', ';', '\t']).count() >= 3 {
+        if starts_with_number {
+            return Err(refusal(
+                file,
+                (
+                    "a table without a header",
+                    "add a line with the names of its columns, as submit,runtime,procs",
+                ),
+            ));
+        }
         return Err(ReadError::UnknownTable { file: file.to_owned(), line: number, found: shown(line) });
     }
     Err(ReadError::UnknownFormat { file: file.to_owned(), line: number, found: shown(line) })
@@ -47,6 +102,11 @@ pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
 
 /// The format of a text whose columns are separated by something unusual.
 pub(crate) fn separated(head: &str, delimiter: &str) -> Format {
+    if let &[separator] = delimiter.as_bytes()
+        && let Some(format) = by_header(head, Some(separator))
+    {
+        return format;
+    }
     let first = head.lines().find(|line| !line.trim().is_empty()).unwrap_or("");
     let jobs = |name: &str| {
         let name = name.split('%').next().unwrap_or("").trim();

@@ -298,6 +298,30 @@ pub enum ReadError {
         /// What was skipped, beginning with a colon; empty when there were no rows.
         why: String,
     },
+    /// A kind of file that is known, but not read here.
+    #[error("{file} is {kind}; {remedy}")]
+    OtherKind {
+        /// The file's name.
+        file: String,
+        /// What it is.
+        kind: &'static str,
+        /// What to do with it.
+        remedy: &'static str,
+    },
+    /// A value with several readings. Skipping its row would not help: others in its column are like it.
+    #[error("{file}, line {line}, column {name}: \"{found}\" {problem}")]
+    Ambiguous {
+        /// The file's name.
+        file: String,
+        /// The line, from 1.
+        line: u64,
+        /// The column's name.
+        name: String,
+        /// What stood there.
+        found: String,
+        /// The readings, and how to choose one.
+        problem: &'static str,
+    },
 }
 
 impl ReadError {

@@ -1,6 +1,6 @@
 //! The fleet that a trace was recorded on, as far as the trace tells.
 
-use switchyard_model::{FleetSpec, Job, NodeClass, Resources, Shape, SimTime};
+use switchyard_model::{FleetSpec, Job, NodeClass, Resources, Shape, SimDuration, SimTime};
 
 use crate::workload::{Row, Workload};
 
@@ -81,15 +81,21 @@ fn most(a: &Resources, b: &Resources) -> Resources {
 /// The peak of what `rows` used while they ran, as far as they say when they started. A job occupies [start, end).
 pub(crate) fn recorded_use(rows: &[Row]) -> RecordedUse {
     let node = Largest::of(rows.iter().map(|row| &row.spec.shape)).node;
-    let mut changes: Vec<(SimTime, bool, u64)> = Vec::new();
-    for row in rows {
-        let (Some(start), Shape::Nodes { nodes, per_node }) = (row.start, &row.spec.shape) else { continue };
+    let peak = peak(rows.iter().filter_map(|row| {
+        let Shape::Nodes { nodes, per_node } = &row.spec.shape else { return None };
         let fits = u64::from(node.times(per_node).max(1));
-        let share = WHOLE_NODE.div_ceil(fits) * u64::from(*nodes);
-        if !row.runtime.is_zero() {
-            changes.push((start, true, share));
-            changes.push((start + row.runtime, false, share));
-        }
+        Some((row.start?, row.runtime, WHOLE_NODE.div_ceil(fits) * u64::from(*nodes)))
+    }));
+    // The shares are rounded up by less than a millionth each; don't add a node for that.
+    let nodes = peak.saturating_sub(WHOLE_NODE / 100).div_ceil(WHOLE_NODE);
+    RecordedUse { peak_nodes: u32::try_from(nodes).unwrap_or(u32::MAX) }
+}
+
+/// The most that runs held at once, each given by its start, its length and its share.
+pub(crate) fn peak(runs: impl Iterator<Item = (SimTime, SimDuration, u64)>) -> u64 {
+    let mut changes = Vec::new();
+    for (start, runtime, share) in runs.filter(|(_, runtime, _)| !runtime.is_zero()) {
+        changes.extend([(start, true, share), (start + runtime, false, share)]);
     }
     changes.sort_unstable(); // at one instant, ends (false) come before starts
     let (mut used, mut peak) = (0u64, 0u64);
@@ -97,7 +103,5 @@ pub(crate) fn recorded_use(rows: &[Row]) -> RecordedUse {
         used = if starts { used.saturating_add(share) } else { used.saturating_sub(share) };
         peak = peak.max(used);
     }
-    // The shares are rounded up by less than a millionth each; don't add a node for that.
-    let nodes = peak.saturating_sub(WHOLE_NODE / 100).div_ceil(WHOLE_NODE);
-    RecordedUse { peak_nodes: u32::try_from(nodes).unwrap_or(u32::MAX) }
+    peak
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use switchyard_model::{JobConstraints, JobId, JobSpec, Shape, SimDuration, SimTime};
 
-use crate::batsim::json_error;
+use crate::batsim::parse_json;
 use crate::error::{ReadError, shown};
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
@@ -16,7 +16,7 @@ const SECONDS: &str = "a number of seconds from 0 to 9.2e12";
 
 pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workload, ReadError> {
     let (file, text) = (source.file().to_owned(), source.whole()?);
-    let document: JsonFile = serde_json::from_str(&text).map_err(|error| json_error(&file, &error))?;
+    let document: JsonFile = parse_json(&file, &text)?;
     if document.format != JSON_FORMAT {
         return Err(wrong(&file, "format", JSON_FORMAT, &document.format));
     }

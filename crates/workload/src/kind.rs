@@ -1,6 +1,7 @@
 //! What kind of file this is: jobs in one of several formats, pods, nodes, a fleet, or a configuration.
 
 use crate::error::ReadError;
+use crate::foreign::Foreign;
 use crate::slurm_conf::topology_yaml;
 use crate::source::Source;
 use crate::{Format, detect};
@@ -45,12 +46,28 @@ pub fn kind_of(name: &str, bytes: &[u8]) -> Result<FileKind, ReadError> {
     }
 }
 
+/// What to say of a file that is read, but not as jobs.
+pub(crate) fn misplaced(head: &str) -> Option<Foreign> {
+    Some(match beside_slurm_conf(head).or_else(|| other_than_jobs(head))? {
+        FileKind::Jobs(_) => return None,
+        FileKind::SlurmConf => ("a cluster's slurm.conf", "give it to --slurm-conf, and a file of jobs here"),
+        FileKind::TopologyConf => ("the topology of a Slurm cluster", "give it to --topology-conf"),
+        FileKind::GresConf => ("a cluster's gres.conf", "give it to --gres-conf"),
+        FileKind::FleetYaml | FileKind::FleetJson => {
+            ("a fleet", "give it to --fleet, and a file of jobs here")
+        }
+        FileKind::Pods | FileKind::PodNodes => {
+            ("about pods with parts of GPUs", "switchyard pods places these; switchyard inspect tells more")
+        }
+    })
+}
+
 /// The first lines of a configuration that say something, but for those that only go on with the one before.
 fn config_lines(head: &str) -> impl Iterator<Item = &str> {
     let mut goes_on = false;
     let begins = move |line: &&str| {
         let continues = std::mem::replace(&mut goes_on, line.ends_with('\\'));
-        !continues && !line.is_empty() && !line.starts_with('#')
+        !continues && !line.is_empty() && !line.starts_with(['#', '`'])
     };
     head.lines().map(str::trim).filter(begins)
 }
@@ -72,13 +89,14 @@ fn beside_slurm_conf(head: &str) -> Option<FileKind> {
 }
 
 fn other_than_jobs(head: &str) -> Option<FileKind> {
-    let text = head.trim_start();
-    if text.starts_with('{') {
+    if let Some(head) = detect::json_of(head) {
         let has = |member: &str| head.contains(&format!("\"{member}\""));
-        let fleet = has("classes") && has("nodes_per_rack") && !has("jobs") && !has("workload");
+        let fleet =
+            has("classes") && (has("nodes_per_rack") || has("node")) && !has("jobs") && !has("workload");
         return fleet.then_some(FileKind::FleetJson);
     }
-    let lines = || head.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
+    let lines =
+        || head.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with(['#', '`']));
     let first = lines().next()?;
     let columns: Vec<&str> = first.split(',').map(str::trim).collect();
     let has = |wanted: &[&str]| wanted.iter().all(|name| columns.contains(name));
@@ -88,7 +106,7 @@ fn other_than_jobs(head: &str) -> Option<FileKind> {
     if has(&["name", "cpu_milli", "memory_mib"]) {
         return Some(FileKind::Pods);
     }
-    if lines().any(|line| line.starts_with("nodeClasses:")) {
+    if lines().any(|line| line.trim_start_matches(['"', '\'']).starts_with("nodeClasses")) {
         return Some(FileKind::FleetYaml);
     }
     let setting = |line: &str| {
@@ -97,7 +115,9 @@ fn other_than_jobs(head: &str) -> Option<FileKind> {
         include
             || key.is_some_and(|key| !key.is_empty() && key.bytes().all(|byte| byte.is_ascii_alphanumeric()))
     };
-    (config_lines(head).take(20).all(setting) && !first.contains('|')).then_some(FileKind::SlurmConf)
+    let is_log = first.starts_with("JobId=") || head.contains("QDate = ");
+    (config_lines(head).take(20).all(setting) && !first.contains('|') && !is_log)
+        .then_some(FileKind::SlurmConf)
 }
 
 #[cfg(test)]

@@ -36,16 +36,19 @@ mod detect;
 mod error;
 mod fleet;
 mod fleet_yaml;
+mod foreign;
 pub mod generate;
 mod inflate;
 mod json;
 mod kind;
 mod limits;
 pub mod openb;
+mod plain_json;
 mod profile;
 mod report;
 mod sacct;
 mod scale;
+mod sheet;
 pub mod slurm_conf;
 mod source;
 mod swf;
@@ -73,6 +76,7 @@ pub use generate::{Generator, Pace, Recipe, RecipeError, UnknownGenerator};
 pub use inflate::{DEMAND_MAX, InflateError, inflate, shuffled};
 pub use kind::{FileKind, kind_of};
 pub use limits::{LimitModel, LimitModelError, limit_by_partition};
+pub use plain_json::plain_json;
 pub use profile::{Groups, Profile, Spread};
 pub use report::{ChangeKind, Entry, Place, Quirk, Report, SkipReason, Tally, Unmodelled};
 pub use scale::scale_to;
@@ -208,7 +212,7 @@ fn why_none(report: &Report) -> String {
     let reasons: Vec<_> = report
         .skipped
         .iter()
-        .map(|(reason, entry)| format!("{} rows {}", entry.count, reason.sentence()))
+        .map(|(reason, entry)| format!("{} {}", report::rows(entry.count), reason.sentence()))
         .collect();
     if reasons.is_empty() { String::new() } else { format!(": {}", reasons.join("; ")) }
 }

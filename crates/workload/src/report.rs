@@ -44,6 +44,8 @@ pub enum SkipReason {
     Damaged,
     /// It is described by what it computes and sends, and only a simulated platform tells how long that takes.
     NeedsPlatform,
+    /// A step of a job that has no row, so that the job is missing.
+    StepWithoutJob,
 }
 
 impl SkipReason {
@@ -55,6 +57,7 @@ impl SkipReason {
             SkipReason::UnknownState => "in a state that Slurm doesn't have",
             SkipReason::Revoked => "revoked: they ran at another cluster of the federation",
             SkipReason::Step => "steps of jobs that have a row of their own",
+            SkipReason::StepWithoutJob => "steps whose job has no row; that job is missing",
             SkipReason::EarlierAttempt => "attempts that were requeued; the last attempt counts",
             SkipReason::RepeatedRow => "the same job once more",
             SkipReason::Burst => "bursts of checkpointed jobs; the summary row of the job counts",

@@ -15,6 +15,7 @@ use crate::workload::Workload;
 ///
 /// - Processors wherever they are (`Shape::Tasks`) are multiplied by the ratio of the two fleets' processors, or of the
 ///   fleet's GPUs to the trace's processors if the fleet has GPUs and no job of the trace asks for one.
+/// - Tasks with GPUs are multiplied by the ratio of the GPUs. Their CPUs and memory shrink where the fleet has less for each GPU.
 /// - Nodes (`Shape::Nodes`) are multiplied by the ratio of the node counts, and what each gives by the ratio of
 ///   the nodes: CPUs by CPUs, GPUs by GPUs, memory by memory; without GPU jobs, CPUs become GPUs here too.
 /// - A processor that becomes a GPU brings its share of the node's CPUs: CPUs per node / GPUs per node, rounded down.
@@ -45,6 +46,7 @@ struct Rule<'a> {
     old_node: Resources,
     old_nodes: u64,
     old_cpus: u64,
+    old_gpus: u64,
     to_gpus: bool,
     cpus_per_gpu: u32,
 }
@@ -59,7 +61,8 @@ impl<'a> Rule<'a> {
             node,
             old_node: old.classes.first().map_or(Resources::cpus(1), |class| class.node),
             old_nodes: old.classes.iter().map(|class| u64::from(class.count)).sum(),
-            old_cpus: total_cpus(&old),
+            old_cpus: total(&old, |node| node.cpus),
+            old_gpus: total(&old, |node| node.gpus),
             to_gpus: fleet.has_gpus() && !asks_gpus,
             cpus_per_gpu: node.cpus.checked_div(node.gpus).unwrap_or(1).max(1),
         }
@@ -89,6 +92,14 @@ impl<'a> Rule<'a> {
 
     fn tasks(&self, tasks: u32, per_task: Resources) -> (Shape, bool) {
         let all = self.fleet.capacity();
+        if per_task.gpus > 0 && self.node.gpus > 0 && self.old_gpus > 0 {
+            let (tasks, raised) = ratio(tasks, all.gpus.into(), self.old_gpus);
+            let memory_mib = self.node.memory_mib / u64::from(self.node.gpus);
+            let share = Resources { cpus: self.cpus_per_gpu, gpus: 1, memory_mib }.scaled(per_task.gpus);
+            let (cpus, memory_mib) =
+                (per_task.cpus.min(share.cpus), per_task.memory_mib.min(share.memory_mib));
+            return (Shape::Tasks { tasks, per_task: Resources { cpus, memory_mib, ..per_task } }, raised);
+        }
         let (capacity, per_task) = if self.to_gpus {
             (all.gpus, Resources { cpus: self.cpus_per_gpu, gpus: 1, memory_mib: 0 })
         } else {
@@ -168,6 +179,6 @@ fn usual_node(fleet: &Fleet) -> Resources {
     most.map_or(Resources::cpus(1), |(capacity, _)| *capacity)
 }
 
-fn total_cpus(fleet: &FleetSpec) -> u64 {
-    fleet.classes.iter().map(|class| u64::from(class.count) * u64::from(class.node.cpus)).sum()
+fn total(fleet: &FleetSpec, amount: fn(Resources) -> u32) -> u64 {
+    fleet.classes.iter().map(|class| u64::from(class.count) * u64::from(amount(class.node))).sum()
 }

@@ -6,7 +6,7 @@ use memchr::{memchr, memchr_iter};
 
 use crate::error::ReadError;
 use crate::text::{decoded, with_line_feeds};
-use crate::{unpack, utf16};
+use crate::{foreign, unpack, utf16};
 
 /// What a format is recognised by.
 const HEAD_BYTES: u64 = 1 << 18;
@@ -43,6 +43,9 @@ impl<'a> Source<'a> {
             }
             Some(tool) => return Err(ReadError::Compressed { file: file.to_owned(), tool }),
         };
+        if let Some(kind) = foreign::binary(&head) {
+            return Err(foreign::refusal(file, kind));
+        }
         // Windows' shells write what a command prints as UTF-16.
         let (head, complete, input) = if let Some(order) = utf16::byte_order(&head) {
             let text = utf16::Decoder::new(Cursor::new(head).chain(input), order);

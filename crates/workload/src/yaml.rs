@@ -15,7 +15,9 @@ pub(crate) struct Fault {
 }
 
 pub(crate) fn read<T: DeserializeOwned>(text: &str) -> Result<T, Fault> {
-    serde_saphyr::from_str(text).map_err(|error| {
+    // A code fence becomes a comment.
+    let text = format!("\n{text}").replace("\n```", "\n#");
+    serde_saphyr::from_str(&text[1..]).map_err(|error| {
         let (line, column) = error.location().map_or((0, 0), |at| (at.line(), at.column()));
         let said = error.to_string();
         let problem = said.lines().next().unwrap_or_default();

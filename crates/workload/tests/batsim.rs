@@ -160,7 +160,7 @@ fn mistakes_get_place_expectation_and_finding() {
 #[test]
 fn json_that_is_no_workload_gets_a_sentence() {
     assert_eq!(error_of("{\"jobs\": [}"), "test, line 1, column 11: this is no JSON: expected value");
-    assert_eq!(error_of("{}"), "test, jobs: expected Batsim's list of jobs, found \"nothing\"");
+    assert_eq!(error_of(r#"{"nb_res": 1}"#), "test, jobs: expected Batsim's list of jobs, found \"nothing\"");
     assert_eq!(
         error_of(r#"{"jobs": [], "profiles": 3}"#),
         "test, profiles: expected Batsim's table of profiles, found \"3\""
@@ -169,7 +169,7 @@ fn json_that_is_no_workload_gets_a_sentence() {
     let none = error_of(&with(&[r#"{"id": 2, "subtime": 6, "res": 1, "profile": "work"}"#]));
     assert!(
         none.contains(
-            "no job that could run: 1 rows of profiles whose runtime only a simulated platform tells"
+            "no job that could run: 1 row of profiles whose runtime only a simulated platform tells"
         ),
         "{none}"
     );
@@ -279,7 +279,7 @@ fn the_whole_collection_is_read_or_refused_with_a_sentence() {
                 assert_eq!(told, 0, "{name}: {error}");
                 let expected = match rows {
                     0 => "subtime: expected a number of seconds from 0 to 9.2e12, found".to_owned(),
-                    _ => format!("{name} has no job that could run: {rows} rows of profiles whose runtime"),
+                    _ => format!("{name} has no job that could run: {rows} row"),
                 };
                 assert!(error.to_string().contains(&expected), "{error}");
             }

@@ -58,9 +58,9 @@ fn a_job_takes_its_allocation() {
 
 #[test]
 fn rows_that_are_no_jobs_are_skipped_with_their_reason() {
-    skips(&[("JobID", "200.batch")], SkipReason::Step);
-    skips(&[("JobID", "200+1.0")], SkipReason::Step);
-    for state in ["RUNNING", "PENDING", "SUSPENDED", "RESIZING"] {
+    skips(&[("JobID", "100.batch")], SkipReason::Step);
+    skips(&[("JobID", "200+1.0")], SkipReason::StepWithoutJob);
+    for state in ["RUNNING", "PENDING", "SUSPENDED"] {
         skips(&[("State", state)], SkipReason::NotEnded);
     }
     skips(&[("State", "FOO")], SkipReason::UnknownState);
@@ -221,9 +221,9 @@ fn a_bad_line_gets_line_field_expectation_and_finding() {
 
 #[test]
 fn missing_columns_are_named_with_what_to_type() {
-    let said = error_of("JobID|Submit|Elapsed|NCPUS\n1|2020-01-01T00:00:00|00:10|1\n");
+    let said = error_of("JobID|State|Elapsed|NCPUS\n1|FAILED|00:10|1\n");
     assert!(
-        said.starts_with("test: no column State; write the file with sacct --parsable2 --format=JobID,"),
+        said.starts_with("test: no column Submit; write the file with sacct --parsable2 --format=JobID,"),
         "{said}"
     );
 }
@@ -261,6 +261,5 @@ fn rows_may_end_with_a_separator_and_have_another() {
     let torn = text.replace("|job\n", "|a|b||c\n").replace('|', "@@");
     let (repaired, report) = read("test", torn.as_bytes(), &with("@@")).unwrap();
     assert_eq!((specs(&repaired), report.changed.count(ChangeKind::Repaired)), (specs(&plain), 2));
-    let comma = read_text(&text.replace('|', ",")).unwrap_err().to_string();
-    assert!(comma.ends_with("or name it with --delimiter"), "{comma}");
+    assert_eq!(specs(&read_text(&text.replace('|', ",")).unwrap().0), specs(&plain));
 }

@@ -160,5 +160,9 @@ fn errors_say_where() {
     );
     assert!(error_of("when,long,size\n1,2,3\n").contains("name them, as in --columns submit=COLUMN"));
     let unclosed = format!("{header}0,1,1,1\n\"0,1,1,1\n1,1,1,1\n");
-    assert!(error_of(&unclosed).contains("line 3: expected 4 fields"), "{}", error_of(&unclosed));
+    assert!(
+        error_of(&unclosed).contains("line 3, field 1 (submit): expected a closing quote"),
+        "{}",
+        error_of(&unclosed)
+    );
 }

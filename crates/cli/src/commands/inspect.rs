@@ -45,7 +45,7 @@ fn find(args: &InspectArgs, name: &str) -> Result<Found, Failure> {
     let kind = if told { None } else { Some(kind_of(name, &head)?) };
     let mut input = Cursor::new(head).chain(input);
     let mut all = || open::rest_of(&args.file, &mut input);
-    let text = |bytes: Vec<u8>| String::from_utf8_lossy(&bytes).into_owned();
+    let text = |bytes: Vec<u8>| switchyard_workload::text_of(name, &bytes);
     Ok(match kind {
         None | Some(FileKind::Jobs(_)) => jobs(args, name, Box::new(input))?,
         Some(FileKind::Pods) => {
@@ -57,19 +57,19 @@ fn find(args: &InspectArgs, name: &str) -> Result<Found, Failure> {
             Found::PodNodes(nodes, report)
         }
         Some(FileKind::FleetYaml) => {
-            Found::Fleet { spec: read_fleet_yaml(name, &text(all()?))?, format: "fleet in YAML" }
+            Found::Fleet { spec: read_fleet_yaml(name, &text(all()?)?)?, format: "fleet in YAML" }
         }
         Some(FileKind::FleetJson) => {
             Found::Fleet { spec: open::json_in(name, &all()?)?, format: "fleet in JSON" }
         }
         Some(FileKind::SlurmConf) => {
             let beside = SlurmArgs::default();
-            Found::SlurmConf(Box::new(conf::of_text(&args.file, &text(all()?), &beside)?))
+            Found::SlurmConf(Box::new(conf::of_text(&args.file, &text(all()?)?, &beside)?))
         }
         Some(FileKind::TopologyConf) => {
-            Found::TopologyConf(conf::topology_of_text(&args.file, &text(all()?))?)
+            Found::TopologyConf(conf::topology_of_text(&args.file, &text(all()?)?)?)
         }
-        Some(FileKind::GresConf) => Found::GresConf(conf::gres_of_text(&args.file, &text(all()?))?),
+        Some(FileKind::GresConf) => Found::GresConf(conf::gres_of_text(&args.file, &text(all()?)?)?),
     })
 }
 

@@ -24,7 +24,8 @@ const STEPS_PER_REPORT: u64 = 10_000;
 
 pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     let file = open::name_of(&args.scenario);
-    let text = String::from_utf8_lossy(&open::bytes_of(&args.scenario)?).into_owned();
+    let text =
+        switchyard_workload::text_of(&open::name_of(&args.scenario), &open::bytes_of(&args.scenario)?)?;
     let refused = |source| Failure::Scenario { file: file.clone(), source };
     let mut scenario = Scenario::from_json(&text).map_err(refused)?;
     let planned = scenario.last_moment();

@@ -18,6 +18,7 @@ use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
 use crate::source::Source;
 use crate::workload::{Row, Status, Workload, assemble};
+use crate::{foreign, plain_json};
 
 /// What is used of a job.
 const MEMBERS: [&str; 5] = ["id", "subtime", "walltime", "res", "profile"];
@@ -25,7 +26,10 @@ const MEMBERS: [&str; 5] = ["id", "subtime", "walltime", "res", "profile"];
 pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workload, ReadError> {
     let (file, text) = (source.file().to_owned(), source.whole()?);
     let file = &*file;
-    let document: Value = serde_json::from_str(&text).map_err(|error| json_error(file, &error))?;
+    let document: Value = parse_json(file, &text)?;
+    if ["profiles", "nb_res"].iter().all(|member| document.get(member).is_none()) {
+        return Err(foreign::refusal(file, foreign::OTHER_JSON));
+    }
     let jobs = document.get("jobs").and_then(Value::as_array);
     let jobs = jobs.ok_or_else(|| wrong(file, "jobs", "Batsim's list of jobs", document.get("jobs")))?;
     let profiles = document.get("profiles").and_then(Value::as_object);
@@ -181,4 +185,10 @@ pub(crate) fn json_error(file: &str, error: &serde_json::Error) -> ReadError {
     };
     let (line, column) = (error.line() as u64, error.column() as u64);
     ReadError::Json { file: file.to_owned(), line, column, problem }
+}
+
+/// A large file is sound JSON, and is not copied.
+pub(crate) fn parse_json<T: serde::de::DeserializeOwned>(file: &str, text: &str) -> Result<T, ReadError> {
+    let parsed = serde_json::from_str(text).or_else(|_| serde_json::from_str(&plain_json(text)));
+    parsed.map_err(|error| json_error(file, &error))
 }

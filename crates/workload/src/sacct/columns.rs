@@ -3,37 +3,18 @@
 use memchr::memchr_iter;
 
 use crate::error::ReadError;
+use crate::sheet::heading::{self, is_among};
+use crate::sheet::{Role, date, duration, number};
 
 use super::{constraints, values};
 
-/// The order of the dumps that XDMoD's `slurm-helper` writes, without a header.
-const XDMOD: [&str; 26] = [
-    "JobID",
-    "JobIDRaw",
-    "Cluster",
-    "Partition",
-    "QOS",
-    "Account",
-    "Group",
-    "GID",
-    "User",
-    "UID",
-    "Submit",
-    "Eligible",
-    "Start",
-    "End",
-    "Elapsed",
-    "ExitCode",
-    "State",
-    "NNodes",
-    "NCPUS",
-    "ReqCPUS",
-    "ReqMem",
-    "ReqTRES",
-    "AllocTRES",
-    "Timelimit",
-    "NodeList",
-    "JobName",
+/// The orders of the dumps that releases of XDMoD's `slurm-helper` write, without a header.
+const XDMOD: [[&str; 2]; 5] = [
+    ["QOS Account", "ReqTRES AllocTRES"],
+    ["Account", "ReqGRES ReqTRES AllocTRES"],
+    ["Account", "ReqGRES ReqTRES"],
+    ["Account", "ReqTRES AllocTRES"],
+    ["Account", "ReqGRES"],
 ];
 
 /// A column that means something here.
@@ -68,9 +49,12 @@ pub(super) enum Column {
     Constraints,
     Reservation,
     ReqGres,
+    End,
+    Suspended,
+    ReqNodes,
 }
 
-const USED: [(&str, Column); 29] = [
+const USED: [(&str, Column); 32] = [
     ("jobid", Column::JobId),
     ("jobidraw", Column::JobIdRaw),
     ("cluster", Column::Cluster),
@@ -100,6 +84,9 @@ const USED: [(&str, Column); 29] = [
     ("constraints", Column::Constraints),
     ("reservation", Column::Reservation),
     ("reqgres", Column::ReqGres),
+    ("end", Column::End),
+    ("suspended", Column::Suspended),
+    ("reqnodes", Column::ReqNodes),
 ];
 
 /// What can stand in a column, as far as it helps to find the columns again behind a text with separators in it.
@@ -126,7 +113,7 @@ impl Kind {
             Kind::Constraints => constraints::plausible(field),
             Kind::Stamp => values::is_no_time(field) || values::stamp(field).is_some(),
             Kind::Duration => values::duration(field, true).is_some() || field == "INVALID",
-            Kind::Number => field.bytes().all(|byte| byte.is_ascii_digit()),
+            Kind::Number => number::is_digits(field) || values::count(field).is_some(),
         }
     }
 }
@@ -174,12 +161,45 @@ impl Columns {
         let columns = match named {
             Some(named) => Columns::named(named.iter().map(String::as_str)),
             None if has_header => Columns::named(fields.iter().copied()),
-            None if looks_like_xdmod(&fields) => Columns::named(XDMOD.into_iter()),
-            None => return Err(ReadError::NoHeader { file: file.to_owned(), found: fields.len() as u64 }),
+            None => {
+                let unknown = || ReadError::NoHeader { file: file.to_owned(), found: fields.len() as u64 };
+                Columns::named(known_order(&fields).ok_or_else(unknown)?.split(' '))
+            }
         };
         columns.check(file)?;
         let closed = first.trim_end().ends_with(separator) && fields.len() == columns.len() + 1;
         Ok((Columns { closed, keep_running, separator: separator.to_owned(), ..columns }, has_header))
+    }
+
+    /// The columns of a dump whose rows another takes apart.
+    pub(super) fn of_names(file: &str, names: &[String], keep_running: bool) -> Result<Columns, ReadError> {
+        let columns = Columns::named(names.iter().map(String::as_str));
+        columns.check(file)?;
+        Ok(Columns { keep_running, ..columns })
+    }
+
+    pub(super) fn roles(&self) -> Vec<Role> {
+        let role = |(place, name): (usize, &String)| match key(name).as_str() {
+            "end" => Role::End,
+            key if key.contains("tres") => Role::List,
+            key if kind_of(key) == Kind::Free => Role::FreeText,
+            _ if self.used.iter().all(|&(_, used)| used != place) => Role::Text,
+            "jobid" | "jobidraw" => Role::Id,
+            "submit" => Role::Submit,
+            "start" => Role::Start,
+            "eligible" => Role::OtherMoment,
+            "elapsed" => Role::Runtime,
+            "timelimit" | "suspended" => Role::OtherDuration,
+            "timelimitraw" | "reqnodes" => Role::Count,
+            key if kind_of(key) == Kind::Number => Role::Count,
+            _ => Role::Text,
+        };
+        self.names.iter().enumerate().map(role).collect()
+    }
+
+    /// What stands in `column`; nothing if the dump doesn't have it.
+    pub(super) fn field<'r>(&self, fields: &[&'r str], column: Column) -> &'r str {
+        self.index(column).and_then(|index| fields.get(index)).map_or("", |field| field.trim_ascii())
     }
 
     /// The fields of a row, as far as separators tell.
@@ -220,9 +240,18 @@ impl Columns {
         if names.len() > 1 && names.last().is_some_and(String::is_empty) {
             names.pop();
         }
-        let lower: Vec<String> = names.iter().map(|name| name.to_ascii_lowercase()).collect();
+        let lower: Vec<String> = names.iter().map(|name| key(name)).collect();
+        let lacks = |keys| !lower.iter().any(|key| is_among(key, keys));
+        // These only stand in for others.
+        let is_needed = |column| match column {
+            Column::End => lacks("elapsed elapsedraw") || lacks("state"),
+            Column::Suspended => lacks("elapsed elapsedraw"),
+            Column::ReqNodes => lacks("nnodes allocnodes alloctres"),
+            _ => true,
+        };
         let used = USED
             .iter()
+            .filter(|&&(_, column)| is_needed(column))
             .filter_map(|&(name, column)| Some((column, lower.iter().position(|known| known == name)?)))
             .collect();
         let used: Vec<(Column, usize)> = used;
@@ -240,8 +269,11 @@ impl Columns {
         let needed: [(&[Column], &str); 5] = [
             (&[Column::JobId, Column::JobIdRaw], "JobID or JobIDRaw"),
             (&[Column::Submit], "Submit"),
-            (&[Column::Elapsed, Column::ElapsedRaw], "Elapsed or ElapsedRaw"),
-            (&[Column::State], "State"),
+            (
+                &[Column::Elapsed, Column::ElapsedRaw, Column::Start],
+                "Elapsed or ElapsedRaw, nor Start and End",
+            ),
+            (&[Column::Elapsed, Column::ElapsedRaw, Column::End], "Elapsed or ElapsedRaw, nor End"),
             (
                 &[Column::NCpus, Column::AllocCpus, Column::ReqCpus, Column::AllocTres, Column::ReqTres],
                 "NCPUS, AllocCPUS, ReqCPUS, AllocTRES or ReqTRES",
@@ -318,24 +350,52 @@ impl Columns {
     }
 }
 
-/// Whether `line` names columns of sacct.
-pub(crate) fn is_header(line: &str, separator: char) -> bool {
-    line.contains(separator) && line.split(separator).any(names_a_job)
+/// Without its spelling, its unit, and the width that may stand behind it in a format list.
+fn key(name: &str) -> String {
+    heading::parse(name.split('%').next().unwrap_or("")).0
 }
 
-/// Whether this is the name of a column that has the number of a job. Behind it a width may stand, as in a format list.
-fn names_a_job(name: &str) -> bool {
-    let name = name.split('%').next().unwrap_or("").trim();
-    name.eq_ignore_ascii_case("jobid") || name.eq_ignore_ascii_case("jobidraw")
-}
-
-fn looks_like_xdmod(fields: &[&str]) -> bool {
-    let field = |name| {
-        let index = XDMOD.iter().position(|&known| known == name)?;
-        fields.get(index).copied()
+/// Whether these are columns of sacct, though perhaps too few.
+pub(super) fn is_header(names: &[String]) -> bool {
+    let is_known = |name: &&String| {
+        let key = key(name);
+        !name.contains('_') && (key == "jobname" || USED.iter().any(|(known, _)| *known == key))
     };
-    fields.len() >= XDMOD.len()
-        && field("JobID").is_some_and(values::is_job_id)
-        && field("Submit").is_some_and(|text| values::stamp(text).is_some())
-        && field("Elapsed").is_some_and(|text| values::duration(text, false).is_some())
+    let known = || names.iter().filter(is_known);
+    recognises(names) || known().count() >= 3 && known().any(|name| names_a_job(name))
+}
+
+/// Whether these are columns of sacct rather than of any table, so that rows may be steps.
+pub(crate) fn recognises(names: &[String]) -> bool {
+    let keys: Vec<String> = names.iter().map(|name| key(name)).collect();
+    let has = |wanted| keys.iter().any(|key| is_among(key, wanted));
+    let is_as_printed = names.iter().any(|name| matches!(name.as_str(), "NCPUS" | "AllocCPUS" | "AllocTRES"));
+    has("submit")
+        && has("ncpus alloccpus reqcpus alloctres reqtres nnodes allocnodes")
+        && (is_as_printed || has("jobid jobidraw"))
+        && (is_as_printed || !has("runtime duration gpus ngpus numgpus procs cores"))
+}
+
+fn names_a_job(name: &str) -> bool {
+    is_among(&key(name), "jobid jobidraw")
+}
+
+/// The names of the columns, separated by blanks, if the row fits one of XDMoD's orders.
+pub(super) fn known_order(fields: &[&str]) -> Option<String> {
+    let fits = |(name, &text): (&str, &&str)| match name {
+        "JobID" => values::is_job_id(text),
+        "Submit" => date::parse(text).is_some() || number::any(text).is_some(),
+        "State" => text.starts_with(char::is_alphabetic),
+        "Elapsed" => duration::parse(text).is_some() || number::any(text).is_some(),
+        "ReqGRES" | "Timelimit" => !text.contains('='),
+        "ReqTRES" | "AllocTRES" => text.is_empty() || text.contains('='),
+        _ => true,
+    };
+    let mut orders = XDMOD.iter().map(|[account, resources]| {
+        format!(
+            "JobID JobIDRaw Cluster Partition {account} Group GID User UID Submit Eligible Start End Elapsed ExitCode State \
+             NNodes NCPUS ReqCPUS ReqMem {resources} Timelimit NodeList JobName"
+        )
+    });
+    orders.find(|order| order.split(' ').count() <= fields.len() && order.split(' ').zip(fields).all(fits))
 }

@@ -17,6 +17,11 @@ pub(super) struct Key {
 pub(super) type ArrayKey = (u32, u64);
 
 impl Key {
+    /// As if the dump had no raw ids.
+    pub(super) const fn without_raw(self) -> Key {
+        Key { raw: u64::MAX, ..self }
+    }
+
     /// The array that the job is a task of; it counts for tasks only.
     pub(super) const fn array(self) -> ArrayKey {
         (self.cluster, self.id)

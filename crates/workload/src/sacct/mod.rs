@@ -6,10 +6,13 @@
 
 mod columns;
 mod constraints;
+mod fields;
 mod keys;
 mod records;
 mod row;
+mod saved;
 mod stamps;
+mod steps;
 mod submit_line;
 pub(crate) mod values;
 mod vocabulary;
@@ -17,22 +20,29 @@ mod vocabulary;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{ArrayTask, JobConstraints, JobId, JobSpec, SimTime};
+use switchyard_model::{
+    ArrayTask, Dependency, DependencyKind, JobConstraints, JobId, JobSpec, SimDuration, SimTime,
+};
 
 use crate::ReadOptions;
 use crate::error::{ReadError, shown};
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
+use crate::sheet::Notes;
 use crate::source::Source;
 use crate::workload::{JOBS_MAX, Names, Row, Workload, assemble};
 
-use columns::Columns;
+use columns::{Column, Columns};
 use keys::{ArrayKey, Key, Keys};
-use records::{Record, Records};
+use records::Records;
 use row::{Attempt, Fault, FoundJob, Meaning, Remarks, interpret, quirks};
+use steps::Steps;
 use vocabulary::Vocabulary;
 
-pub(crate) use columns::is_header;
+pub(crate) use columns::recognises;
+pub(crate) use saved::layout;
 
+/// Slurm's backfill plans jobs without a limit for a year.
+pub(crate) const UNLIMITED: SimDuration = SimDuration::from_secs(365 * 86_400);
 /// All array ranges of a file together stand for at most this many tasks.
 const TASKS_MAX: u64 = 1_000_000;
 
@@ -42,13 +52,39 @@ pub(crate) fn read(
     report: &mut Report,
 ) -> Result<Workload, ReadError> {
     let file = source.file().to_owned();
-    let separator = options.delimiter.as_deref().filter(|separator| !separator.is_empty()).unwrap_or("|");
-    let (columns, mut records) = open(source, options, separator)?;
-    let mut dump = Dump { filled: vec![0; columns.len()], ..Dump::default() };
-    while let Some(record) = records.advance(source, &columns)? {
-        if let Err(error) = dump.row(&file, record, &columns, report) {
-            report.damaged(error, options.skip_damaged)?;
+    let layout = layout(source.head(), options);
+    if let Some(layout) = &layout {
+        let columns = Columns::of_names(&file, &layout.names, options.keep_running)?;
+        if !saved::is_untouched(source.head(), layout, &columns, options) {
+            let mut dump = Dump::new(&file, &columns);
+            saved::read(source, layout, &mut dump, options, report)?;
+            return Ok(finish(dump, report));
         }
+        report.notes.extend(layout.note());
+    }
+    let (columns, mut records) = open(source, options, layout.map_or(1, |layout| layout.line))?;
+    let (mut dump, mut vocabulary) = (Dump::new(&file, &columns), Vocabulary::default());
+    while let Some(record) = records.advance(source, &columns)? {
+        report.rows += 1;
+        let read = records::fields(&file, record, &columns, &vocabulary).and_then(|(fields, repaired)| {
+            if !repaired {
+                vocabulary.learn(&fields, &columns);
+            }
+            dump.row(record.line, fields, repaired, report)
+        });
+        read.or_else(|error| report.damaged(error, options.skip_damaged))?;
+    }
+    records.notes.tell(report);
+    Ok(finish(dump, report))
+}
+
+fn finish(mut dump: Dump<'_>, report: &mut Report) -> Workload {
+    let columns = dump.columns;
+    if columns.index(Column::State).is_none() {
+        report.notes.push(
+            "It has no column State: how jobs ended is not known, and each attempt counts as a job."
+                .to_owned(),
+        );
     }
     report.unmodelled = columns
         .unused()
@@ -58,22 +94,27 @@ pub(crate) fn read(
         .collect();
     dump.throttle();
     dump.depend();
+    dump.steps.finish(&dump.found, report);
     let rows = rows_of(dump.found, report);
-    Ok(Workload { unix_start: Some(0), ..assemble(&file, rows, report) })
+    Workload { unix_start: Some(0), ..assemble(dump.file, rows, report) }
 }
 
 /// Reads the header, if there is one.
 fn open(
     source: &mut Source<'_>,
     options: &ReadOptions,
-    separator: &str,
+    first_line: u64,
 ) -> Result<(Columns, Records), ReadError> {
     let file = source.file().to_owned();
+    let separator = options.delimiter.as_deref().filter(|separator| !separator.is_empty()).unwrap_or("|");
     let named = options.columns.as_deref();
     while let Some((number, line)) = source.next_line()? {
-        if !line.trim().is_empty() {
+        if number >= first_line && !line.trim().is_empty() {
             let (columns, header) = Columns::of(&file, line, named, separator, options.keep_running)?;
-            let records = Records::beginning_with(Some((number, line)).filter(|_| !header), &columns);
+            let mut records = Records::beginning_with(Some((number, line)).filter(|_| !header), &columns);
+            if header {
+                line.clone_into(&mut records.header);
+            }
             return Ok((columns, records));
         }
     }
@@ -81,12 +122,13 @@ fn open(
 }
 
 /// What was read so far.
-#[derive(Default)]
-struct Dump {
+struct Dump<'c> {
+    file: &'c str,
+    columns: &'c Columns,
     found: Vec<Found>,
     keys: Keys,
     names: Names,
-    vocabulary: Vocabulary,
+    steps: Steps,
     /// In how many rows each column says something.
     filled: Vec<u64>,
     /// How many jobs the rows stand for.
@@ -104,30 +146,50 @@ struct Found {
     remarks: Remarks,
     repaired: bool,
     attempt: Attempt,
+    /// It may be a step whose id has lost its `.0`.
+    is_bare: bool,
 }
 
-impl Dump {
+impl<'c> Dump<'c> {
+    fn new(file: &'c str, columns: &'c Columns) -> Self {
+        Dump {
+            file,
+            columns,
+            found: Vec::new(),
+            keys: Keys::default(),
+            names: Names::default(),
+            steps: Steps::default(),
+            filled: vec![0; columns.len()],
+            tasks: 0,
+            throttles: BTreeMap::new(),
+        }
+    }
+
     fn row(
         &mut self,
-        file: &str,
-        record: &Record,
-        columns: &Columns,
+        line: u64,
+        mut fields: Vec<&str>,
+        repaired: bool,
         report: &mut Report,
     ) -> Result<(), ReadError> {
-        report.rows += 1;
-        let (fields, repaired) = records::fields(file, record, columns, &self.vocabulary)?;
-        if !repaired {
-            self.vocabulary.learn(&fields, columns);
+        let (file, columns) = (self.file, self.columns);
+        if self.steps.follows_job(&mut fields, columns) {
+            report.skip(SkipReason::Step, line);
+            return Ok(());
         }
-        let line = record.line;
         for quirk in quirks(&fields, columns) {
             report.quirks.add(quirk, Place::Line(line));
         }
         if let Some((cluster, id, throttle)) = row::throttle(&fields, columns) {
             self.throttles.insert(self.keys.array(cluster, id), throttle);
         }
-        let job = match interpret(&fields, columns).map_err(|fault| located(file, record, columns, &fault))? {
+        let job = match interpret(&fields, columns).map_err(|fault| located(file, line, columns, &fault))? {
+            Meaning::Skip(SkipReason::Step, _) => {
+                self.steps.add_step(&fields, columns, &mut self.keys, line);
+                return Ok(());
+            }
             Meaning::Skip(reason, example) => {
+                self.steps.add_skipped_job(&fields, columns, &mut self.keys);
                 report.skipped.add_many(reason, 1, Place::Line(line), example.as_deref());
                 return Ok(());
             }
@@ -154,6 +216,7 @@ impl Dump {
             remarks: job.remarks,
             repaired,
             attempt: job.attempt,
+            is_bare: steps::is_bare(&fields, columns),
             row,
         });
         Ok(())
@@ -248,10 +311,11 @@ const GIVEN_BACK: usize = 1 << 16;
 fn rows_of(mut found: Vec<Found>, report: &mut Report) -> Vec<Row> {
     let fates = fates(&found);
     let mut rows = Vec::with_capacity(found.len());
+    let mut notes = Notes::default();
     let mut lost_cpu_secs = 0.0;
     found.reverse(); // so that the first is at the end, from where it can go
     for fate in fates {
-        let Some(one) = found.pop() else { break };
+        let Some(mut one) = found.pop() else { break };
         if found.len().is_multiple_of(GIVEN_BACK) {
             found.shrink_to_fit();
         }
@@ -262,7 +326,20 @@ fn rows_of(mut found: Vec<Found>, report: &mut Report) -> Vec<Row> {
                 lost_cpu_secs += f64::from(one.row.spec.shape.total().cpus) * one.row.runtime.as_secs_f64();
                 report.skip(SkipReason::EarlierAttempt, line);
             }
-            Fate::Counts => {
+            Fate::Step => report.skip(SkipReason::Step, line),
+            Fate::Counts | Fate::AfterResize => {
+                if one.attempt == Attempt::Resized {
+                    notes.add(
+                        "the part of a job before it was resized; each part counts as a job",
+                        line,
+                        "RESIZING",
+                    );
+                }
+                // The first part keeps the number, unless tasks of an array share it.
+                if fate == Fate::AfterResize && one.row.spec.terms.array.is_none() {
+                    let spec = Arc::make_mut(&mut one.row.spec);
+                    spec.terms.after.push(Dependency { job: spec.id, kind: DependencyKind::AfterAny });
+                }
                 if one.repaired {
                     report.change(ChangeKind::Repaired, line);
                 }
@@ -283,6 +360,7 @@ fn rows_of(mut found: Vec<Found>, report: &mut Report) -> Vec<Row> {
             }
         }
     }
+    notes.tell(report);
     if report.skipped.count(SkipReason::EarlierAttempt) > 0 {
         let hours = lost_cpu_secs / 3600.0;
         report.notes.push(format!(
@@ -296,6 +374,8 @@ fn rows_of(mut found: Vec<Found>, report: &mut Report) -> Vec<Row> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Fate {
     Counts,
+    AfterResize,
+    Step,
     Repeated,
     Earlier,
 }
@@ -309,11 +389,18 @@ fn fates(found: &[Found]) -> Vec<Fate> {
     order.sort_unstable_by_key(rank);
     for same in order.chunk_by(|a, b| rank(a).map(|rank| rank.0) == rank(b).map(|rank| rank.0)) {
         let mut last_submit = None;
-        let latest = same.last().and_then(|index| found.get(*index as usize)).map(|one| one.row.spec.submit);
+        let rows = || same.iter().filter_map(|index| found.get(*index as usize));
+        let Some(job) = rows().min_by_key(|one| one.is_bare) else { continue };
+        let is_step = |one: &Found| one.is_bare && (!job.is_bare || begins_within(one, job));
+        let latest = rows().rfind(|one| !is_step(one)).map(|one| one.row.spec.submit);
         for index in same {
             let (Some(one), Some(fate)) = (found.get(*index as usize), fates.get_mut(*index as usize)) else {
                 continue;
             };
+            if is_step(one) {
+                *fate = Fate::Step;
+                continue;
+            }
             let submit = one.row.spec.submit;
             if last_submit == Some(submit) {
                 *fate = Fate::Repeated;
@@ -321,6 +408,8 @@ fn fates(found: &[Found]) -> Vec<Fate> {
                 || one.attempt == Attempt::EarlierIfThereIsALater && latest > Some(submit)
             {
                 *fate = Fate::Earlier;
+            } else if job.attempt == Attempt::Resized && last_submit.is_some() {
+                *fate = Fate::AfterResize;
             }
             last_submit = Some(submit);
         }
@@ -328,10 +417,17 @@ fn fates(found: &[Found]) -> Vec<Fate> {
     fates
 }
 
-fn located(file: &str, record: &Record, columns: &Columns, fault: &Fault) -> ReadError {
+/// Whether `one` was submitted while `job` ran, as only its steps are.
+fn begins_within(one: &Found, job: &Found) -> bool {
+    let submit = one.row.spec.submit;
+    let ran = |start| (start..start + job.row.runtime).contains(&submit);
+    job.attempt == Attempt::Last && submit > job.row.spec.submit && job.row.start.is_some_and(ran)
+}
+
+fn located(file: &str, line: u64, columns: &Columns, fault: &Fault) -> ReadError {
     ReadError::Field {
         file: file.to_owned(),
-        line: record.line,
+        line,
         number: fault.column as u64 + 1,
         name: columns.name(fault.column).to_owned(),
         expected: fault.expected,

@@ -1,6 +1,7 @@
 //! Finds the rows and their fields again where a text has separators or line breaks in it; sacct quotes nothing.
 
 use crate::error::ReadError;
+use crate::sheet::{Notes, is_no_data};
 use crate::source::Source;
 
 use super::columns::Columns;
@@ -31,6 +32,8 @@ pub(super) struct Records {
     current: Record,
     /// The row that begins after it, if one does; its line is 0 if not.
     next: Record,
+    pub(super) header: String,
+    pub(super) notes: Notes,
 }
 
 impl Records {
@@ -67,6 +70,10 @@ impl Records {
                 continue;
             }
             let fields = columns.count(text);
+            let is_open = self.next.line > 0 && self.next.fields < columns.len();
+            if !is_open && is_no_data(text, &self.header, line, &mut self.notes) {
+                continue;
+            }
             if self.next.line == 0 {
                 self.begin(line, text, fields);
             } else if continues(&self.next, text, fields, columns) {

@@ -1,17 +1,16 @@
 //! What one row of sacct means: a job, or a reason why there is none.
 
-use switchyard_model::{Dependency, Resources, Shape, SimDuration, SimTime};
+use switchyard_model::{Dependency, Shape, SimDuration, SimTime};
 
-use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Quirk, SkipReason};
 use crate::workload::Status;
 
 use super::columns::{Column, Columns};
-use super::values::{self, Memory, Per, Tres};
-use super::{constraints, submit_line};
+use super::fields::Fields;
+use super::{constraints, submit_line, values};
 
-/// Slurm's backfill plans jobs without a limit for a year.
-const UNLIMITED: SimDuration = SimDuration::from_secs(365 * 86_400);
+/// The state of a job that has ended, in a dump without states.
+const ENDED: &str = "(ended)";
 
 /// A field that isn't what its column holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -93,6 +92,8 @@ pub(super) enum Attempt {
     Earlier,
     /// It does after such an end, unless the job may not be requeued.
     EarlierIfThereIsALater,
+    /// It did not, but the record ends here and another goes on with the new size (`as_mysql_job.c`).
+    Resized,
     /// It did not.
     Last,
 }
@@ -117,7 +118,7 @@ impl Remarks {
         ChangeKind::Constraint,
     ];
 
-    fn push(&mut self, kind: ChangeKind) {
+    pub(super) fn push(&mut self, kind: ChangeKind) {
         self.0 |= Self::KINDS.iter().position(|&known| known == kind).map_or(0, |place| 1 << place);
     }
 
@@ -150,7 +151,12 @@ pub(super) fn interpret<'r>(fields: &[&'r str], columns: &Columns) -> Result<Mea
     if id.contains('.') {
         return Ok(Meaning::Skip(SkipReason::Step, None));
     }
-    let state = row.text(Column::State).unwrap_or("");
+    let state = match row.text(Column::State) {
+        Some(text) => values::state(text),
+        None if !row.text(Column::End).is_some_and(values::is_no_time) => ENDED,
+        None if row.text(Column::Start).is_some_and(values::is_no_time) => "PENDING",
+        None => "RUNNING",
+    };
     let running = columns.keeps_running() && matches!(state, "RUNNING" | "COMPLETING" | "SUSPENDED");
     if let Some((reason, example)) = skipped_for_state(state).filter(|_| !running) {
         return Ok(Meaning::Skip(reason, example));
@@ -206,6 +212,7 @@ pub(super) fn interpret<'r>(fields: &[&'r str], columns: &Columns) -> Result<Mea
         attempt: match state {
             "REQUEUED" => Attempt::Earlier,
             "NODE_FAIL" | "PREEMPTED" | "BOOT_FAIL" => Attempt::EarlierIfThereIsALater,
+            "RESIZING" => Attempt::Resized,
             _ => Attempt::Last,
         },
         remarks,
@@ -229,6 +236,7 @@ pub(super) fn after(fields: &[&str], columns: &Columns) -> Vec<Dependency> {
 
 fn status_of(state: &str) -> Status {
     match state {
+        "RESIZING" | ENDED => Status::Unknown,
         "COMPLETED" => Status::Completed,
         "TIMEOUT" | "DEADLINE" => Status::TimedOut,
         "NODE_FAIL" | "BOOT_FAIL" => Status::NodeFailed,
@@ -257,7 +265,10 @@ pub(super) fn quirks(fields: &[&str], columns: &Columns) -> impl Iterator<Item =
         (Quirk::PartitionLimit, limit == Some("Partition_Limit")),
         (Quirk::UnlimitedTime, limit == Some("UNLIMITED")),
         (Quirk::NoPartition, text(Column::Partition) == Some("")),
-        (Quirk::Gpus, [Column::AllocTres, Column::ReqTres, Column::AllocGres].into_iter().any(gpus)),
+        (
+            Quirk::Gpus,
+            [Column::AllocTres, Column::ReqTres, Column::AllocGres, Column::ReqGres].into_iter().any(gpus),
+        ),
         (Quirk::Array, id.contains('_')),
         (Quirk::HetComponent, id.contains('+')),
     ];
@@ -268,9 +279,9 @@ pub(super) fn quirks(fields: &[&str], columns: &Columns) -> impl Iterator<Item =
 fn skipped_for_state(state: &str) -> Option<(SkipReason, Option<String>)> {
     match state {
         "COMPLETED" | "FAILED" | "TIMEOUT" | "CANCELLED" | "NODE_FAIL" | "PREEMPTED" | "OUT_OF_MEMORY"
-        | "DEADLINE" | "BOOT_FAIL" | "REQUEUED" => None,
+        | "DEADLINE" | "BOOT_FAIL" | "REQUEUED" | "RESIZING" | ENDED => None,
         _ if state.starts_with("CANCELLED by ") => None,
-        "RUNNING" | "PENDING" | "SUSPENDED" | "RESIZING" | "COMPLETING" | "CONFIGURING" => {
+        "RUNNING" | "PENDING" | "SUSPENDED" | "COMPLETING" | "CONFIGURING" => {
             Some((SkipReason::NotEnded, None))
         }
         "REVOKED" => Some((SkipReason::Revoked, None)),
@@ -279,187 +290,6 @@ fn skipped_for_state(state: &str) -> Option<(SkipReason, Option<String>)> {
 }
 
 /// Whether `gpu` stands in the text.
-fn has_gpu(text: &str) -> bool {
+pub(super) fn has_gpu(text: &str) -> bool {
     text.as_bytes().windows(3).any(|window| window == b"gpu")
-}
-
-struct Fields<'f, 'r> {
-    fields: &'f [&'r str],
-    columns: &'f Columns,
-}
-
-impl<'r> Fields<'_, 'r> {
-    /// What stands in `column`; `None` if the dump doesn't have it.
-    fn text(&self, column: Column) -> Option<&'r str> {
-        self.fields.get(self.columns.index(column)?).map(|field| field.trim_ascii())
-    }
-
-    fn fault(&self, column: usize, expected: &'static str, found: &str) -> Fault {
-        Fault { column, expected, found: found.to_owned() }
-    }
-
-    /// What stands in `column`, read by `reader`; `None` if the column is missing or empty.
-    fn read<T>(
-        &self,
-        column: Column,
-        expected: &'static str,
-        reader: impl Fn(&str) -> Option<T>,
-    ) -> Result<Option<T>, Fault> {
-        let (Some(index), Some(text)) = (self.columns.index(column), self.text(column)) else {
-            return Ok(None);
-        };
-        if text.is_empty() {
-            return Ok(None);
-        }
-        reader(text).map(Some).ok_or_else(|| self.fault(index, expected, text))
-    }
-
-    fn moment(&self, column: Column) -> Result<Option<SimTime>, Fault> {
-        if self.text(column).is_none_or(values::is_no_time) {
-            return Ok(None);
-        }
-        self.read(column, "a time like 2016-12-22T07:15:12", values::stamp)
-    }
-
-    fn count(&self, column: Column) -> Result<Option<u64>, Fault> {
-        self.read(column, "a whole number below 2^32", |text| text.parse::<u32>().ok().map(u64::from))
-    }
-
-    fn runtime(&self) -> Result<Option<SimDuration>, Fault> {
-        if let Some(secs) = self.count(Column::ElapsedRaw)? {
-            return Ok(Some(SimDuration::from_secs(secs)));
-        }
-        if matches!(self.text(Column::Elapsed), Some("INVALID" | "Unknown")) {
-            return Ok(None);
-        }
-        self.read(Column::Elapsed, "a duration like 1-02:03:04", |text| values::duration(text, false))
-    }
-
-    fn ended_in_queue(&self, state: &str, start: Option<SimTime>, runtime: Option<SimDuration>) -> bool {
-        let no_start = start.is_none() && self.columns.index(Column::Start).is_some();
-        let no_nodes = self.text(Column::NodeList) == Some("None assigned");
-        let no_time = runtime.is_none_or(SimDuration::is_zero);
-        no_start || no_nodes || (state.starts_with("CANCELLED") && no_time)
-    }
-
-    fn limit(&self, runtime: SimDuration, remarks: &mut Remarks) -> Result<SimDuration, Fault> {
-        let column = if self.text(Column::Timelimit).is_some_and(|text| !text.is_empty()) {
-            Column::Timelimit
-        } else {
-            Column::TimelimitRaw
-        };
-        match self.text(column) {
-            Some("UNLIMITED") => {
-                remarks.push(ChangeKind::Unlimited);
-                return Ok(UNLIMITED);
-            }
-            None | Some("" | "Partition_Limit" | "INVALID" | "Unknown") => {
-                remarks.push(ChangeKind::NoLimit);
-                return Ok(runtime.max(LEAST_LIMIT));
-            }
-            Some(_) => {}
-        }
-        let limit = if column == Column::Timelimit {
-            let expected = "a duration like 1-02:03:04, UNLIMITED or Partition_Limit";
-            self.read(column, expected, |text| values::duration(text, false))?
-        } else {
-            let minutes = self.read(column, "a number of minutes", |text| text.parse::<u64>().ok())?;
-            minutes.map(|minutes| SimDuration::from_secs(60).saturating_mul(minutes))
-        };
-        Ok(limit.unwrap_or(runtime).max(LEAST_LIMIT))
-    }
-
-    /// The job's nodes and what each gives; `None` without processors.
-    fn shape(&self, remarks: &mut Remarks) -> Result<Option<Shape>, Fault> {
-        let tres = |column| self.read(column, "resources like cpu=8,mem=4000M,node=1", values::tres);
-        let allocated: Tres = tres(Column::AllocTres)?.unwrap_or_default();
-        let requested: Tres = tres(Column::ReqTres)?.unwrap_or_default();
-        let cpus = first_positive([
-            self.count(Column::AllocCpus)?,
-            self.count(Column::NCpus)?,
-            allocated.cpus,
-            self.count(Column::ReqCpus)?,
-            requested.cpus,
-        ]);
-        let nodes = first_positive([
-            self.count(Column::AllocNodes)?,
-            self.count(Column::NNodes)?,
-            allocated.nodes,
-            requested.nodes,
-        ]);
-        let Some(cpus) = cpus else { return Ok(None) };
-        let nodes = nodes.unwrap_or_else(|| {
-            remarks.push(ChangeKind::NodesUnknown);
-            1
-        });
-        let gres = self.read(Column::AllocGres, "GPUs like gpu:2", |text| Some(values::gres_gpus(text)))?;
-        let gpus = first_positive([allocated.gpus, requested.gpus, gres.flatten()]).unwrap_or(0);
-        if cpus % nodes > 0 || gpus % nodes > 0 {
-            remarks.push(ChangeKind::UnevenNodes);
-        }
-        // Both are of the whole job, which an amount without a suffix need not be.
-        let sure =
-            allocated.memory_mib.or(requested.memory_mib.filter(|&mib| mib < values::PER_CPU_FLAG_MIB));
-        let memory_mib = self.memory_per_node(sure, cpus.div_ceil(nodes), nodes, remarks)?;
-        let number = |count: u64| u32::try_from(count).unwrap_or(u32::MAX);
-        let per_node =
-            Resources { cpus: number(cpus.div_ceil(nodes)), gpus: number(gpus.div_ceil(nodes)), memory_mib };
-        Ok(Some(Shape::Nodes { nodes: number(nodes), per_node }))
-    }
-
-    /// The text that says which models of GPU will do. What was asked for counts, if that is on record: an allocation names models
-    /// that nobody may have asked for.
-    fn models(&self, remarks: &mut Remarks) -> &'r str {
-        let find = |columns: [Column; 2], says: fn(&str) -> bool| {
-            columns.into_iter().filter_map(|column| self.text(column)).find(|text| says(text))
-        };
-        find([Column::ReqTres, Column::ReqGres], has_gpu).unwrap_or_else(|| {
-            let given =
-                find([Column::AllocTres, Column::AllocGres], |text| values::gpu_models(text).count() > 0);
-            given.inspect(|_| remarks.push(ChangeKind::GpuModelGiven)).unwrap_or("")
-        })
-    }
-
-    /// The allocated memory, else what was requested in one of the three meanings that Slurm's releases give it.
-    fn memory_per_node(
-        &self,
-        of_job: Option<u64>,
-        cpus: u64,
-        nodes: u64,
-        remarks: &mut Remarks,
-    ) -> Result<u64, Fault> {
-        let expected = "an amount of memory like 4000M, 3000Mc or 48000Mn";
-        let requested: Option<Memory> = self.read(Column::ReqMem, expected, values::memory)?;
-        if requested.is_some_and(|memory| memory.had_flag) {
-            remarks.push(ChangeKind::LeakedMemoryFlag);
-        }
-        let per_job = of_job.map(|mib| mib.div_ceil(nodes));
-        let unclear = requested.is_some_and(|memory| memory.per == Per::Job && memory.mib > 0);
-        if per_job.is_none() && unclear && (nodes > 1 || cpus > 1) {
-            remarks.push(ChangeKind::MemoryOfJob);
-        }
-        Ok(per_job.unwrap_or_else(|| match requested {
-            Some(Memory { mib, per: Per::Cpu, .. }) => mib.saturating_mul(cpus),
-            Some(Memory { mib, per: Per::Node, .. }) => mib,
-            Some(Memory { mib, per: Per::Job, .. }) => mib.div_ceil(nodes),
-            None => 0,
-        }))
-    }
-
-    /// The raw id, which is the job's own number; else the number that its id begins with.
-    fn number_of(&self, id: &str) -> Result<u64, Fault> {
-        let raw = self.text(Column::JobIdRaw).filter(|raw| values::is_job_id(raw)).unwrap_or(id);
-        let end = raw.find(|c: char| !c.is_ascii_digit()).unwrap_or(raw.len());
-        let number = raw.get(..end).and_then(|digits| digits.parse().ok());
-        number.ok_or_else(|| self.fault(self.columns.id_index(), "a job id below 2^64", raw))
-    }
-
-    fn tasks(&self, id: &str) -> Result<u64, Fault> {
-        let expected = "an array range like 123_[1-5,9]";
-        values::tasks(id).ok_or_else(|| self.fault(self.columns.id_index(), expected, id))
-    }
-}
-
-fn first_positive<const N: usize>(counts: [Option<u64>; N]) -> Option<u64> {
-    counts.into_iter().flatten().find(|&count| count > 0)
 }

@@ -17,6 +17,35 @@ fn digits(text: &str) -> Option<u64> {
     plain.then(|| text.parse().ok())?
 }
 
+/// A number below 2^32. sacct prints 1024 nodes as `1K` and 1536 as `1.50K` (`src/sacct/print.c`).
+pub(super) fn count(text: &str) -> Option<u64> {
+    let with_unit = || {
+        let (amount, unit) = [('K', 1024.0), ('M', 1_048_576.0)]
+            .into_iter()
+            .find_map(|(letter, unit)| Some((text.strip_suffix(letter)?, unit)))?;
+        let count = libm::round(amount.parse::<f64>().ok()? * unit);
+        (0.0..=f64::from(u32::MAX)).contains(&count).then_some(count as u32)
+    };
+    text.parse::<u32>()
+        .ok()
+        .or_else(with_unit)
+        .or_else(|| text.strip_suffix(".0")?.parse().ok())
+        .map(u64::from)
+}
+
+/// The state as Slurm spells it, if it was typed in other letters or cut off with a `+`.
+pub(super) fn state(text: &str) -> &str {
+    if text.ends_with(|c: char| c.is_ascii_uppercase()) {
+        return text;
+    }
+    let states = "COMPLETED FAILED TIMEOUT CANCELLED NODE_FAIL PREEMPTED OUT_OF_MEMORY DEADLINE BOOT_FAIL REQUEUED RUNNING PENDING \
+                  SUSPENDED RESIZING COMPLETING CONFIGURING REVOKED";
+    let word = text.split([' ', '+', '.']).next().unwrap_or("").to_ascii_uppercase();
+    let mut fitting =
+        states.split(' ').filter(|state| *state == word || text.ends_with('+') && state.starts_with(&word));
+    fitting.next().filter(|_| fitting.next().is_none()).unwrap_or(text)
+}
+
 /// `[D-]HH:MM:SS`, `MM:SS`, `D-HH:MM`, `D-HH`; with `fractions`, as in CPU times, also `MM:SS.mmm`. Python's programs write
 /// `3 days` and `0 days 23:33:25`.
 pub(crate) fn duration(text: &str, fractions: bool) -> Option<SimDuration> {
@@ -80,7 +109,7 @@ fn other_duration(text: &str, fractions: bool) -> Option<SimDuration> {
 }
 
 /// Whether `text` is the id of a job, an array task or range, a component or a step.
-pub(super) fn is_job_id(text: &str) -> bool {
+pub(crate) fn is_job_id(text: &str) -> bool {
     let rest = text.trim_start_matches(|c: char| c.is_ascii_digit());
     rest.len() < text.len() && (rest.is_empty() || rest.starts_with(['_', '+', '.']))
 }
@@ -152,7 +181,7 @@ pub(super) fn memory(text: &str) -> Option<Memory> {
             None => (text, Per::Job),
         },
     };
-    let mib = mebibytes(amount)?;
+    let mib = mebibytes(amount.trim_end_matches('?'))?;
     let had_flag = per != Per::Job && mib >= PER_CPU_FLAG_MIB;
     if had_flag {
         return Some(Memory { mib: mib - PER_CPU_FLAG_MIB, per: Per::Cpu, had_flag });
@@ -186,24 +215,24 @@ fn mebibytes(text: &str) -> Option<u64> {
 
 /// The trackable resources that count here; `None` for what isn't listed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Tres {
-    pub(super) cpus: Option<u64>,
-    pub(super) nodes: Option<u64>,
-    pub(super) gpus: Option<u64>,
-    pub(super) memory_mib: Option<u64>,
+pub(crate) struct Tres {
+    pub(crate) cpus: Option<u64>,
+    pub(crate) nodes: Option<u64>,
+    pub(crate) gpus: Option<u64>,
+    pub(crate) memory_mib: Option<u64>,
 }
 
 /// `billing=12,cpu=12,gres/gpu=2,gres/gpu:a100=2,mem=31000M,node=1`. GPUs may be listed with and without their type: the
 /// untyped entry is the sum of the typed ones.
-pub(super) fn tres(text: &str) -> Option<Tres> {
+pub(crate) fn tres(text: &str) -> Option<Tres> {
     let mut tres = Tres::default();
     let mut typed_gpus = None;
     // Items are short: looking at each letter beats a search that has to be set up for each.
     for item in text.split([',']).filter(|item| !item.is_empty()) {
         let (name, value) = item.split_once(['='])?;
         match name {
-            "cpu" => tres.cpus = Some(digits(value)?),
-            "node" => tres.nodes = Some(digits(value)?),
+            "cpu" => tres.cpus = Some(count(value)?),
+            "node" => tres.nodes = Some(count(value)?),
             "mem" => tres.memory_mib = Some(mebibytes(value)?),
             "gres/gpu" => tres.gpus = Some(digits(value)?),
             _ if name.starts_with("gres/gpu:") => {
@@ -226,7 +255,7 @@ pub(super) fn gpu_models(text: &str) -> impl Iterator<Item = &str> + Clone {
 }
 
 /// The GPUs of `gpu:2` or `gpu:tesla:2`, as releases before 20.11 print what all nodes of a job gave.
-pub(super) fn gres_gpus(text: &str) -> Option<u64> {
+pub(crate) fn gres_gpus(text: &str) -> Option<u64> {
     let mut gpus = None;
     for item in text.split(',') {
         let mut parts = item.split('(').next().unwrap_or("").split(':');

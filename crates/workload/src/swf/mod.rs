@@ -8,6 +8,7 @@
 //! those of partitions are part of the format.
 
 mod header;
+mod saved;
 pub(crate) mod write;
 
 use std::sync::Arc;
@@ -18,10 +19,13 @@ use crate::ReadOptions;
 use crate::error::{ReadError, shown};
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
+use crate::sheet::{Notes, is_no_data};
 use crate::source::Source;
 use crate::workload::{JOBS_MAX, Names, Row, Status, SwfFields, SwfRest, Workload, assemble};
 
 use header::{Header, Numbered};
+
+pub(crate) use saved::layout;
 
 const FIELDS: [&str; 18] = [
     "job number",
@@ -69,16 +73,31 @@ pub(crate) fn read(
 ) -> Result<Workload, ReadError> {
     let file = source.file().to_owned();
     let mut reader = Reader::default();
-    while let Some((number, line)) = source.next_line()? {
-        let line = line.trim();
-        if let Some(comment) = line.strip_prefix(';') {
-            reader.header.take(comment);
-        } else if !line.is_empty()
-            && let Err(error) = reader.row(&file, number, line, report)
-        {
-            report.damaged(error, options.skip_damaged)?;
+    let mut notes = Notes::default();
+    let layout = layout(source.head());
+    let above = layout.as_ref().map_or(0, |layout| layout.above);
+    for (number, line) in (1..=above).zip(source.head().lines()) {
+        match layout.as_ref().and_then(|layout| saved::comment(line, &layout.split)) {
+            Some(comment) => reader.header.take(&comment),
+            None if line.contains(char::is_alphanumeric) => notes.add("a title, not a job", number, line),
+            None => {}
         }
     }
+    if let Some(layout) = layout.filter(|layout| !saved::is_untouched(source.head(), layout)) {
+        saved::read(source, &layout, &mut reader, options.skip_damaged, report)?;
+    } else {
+        while let Some((number, line)) = source.next_line()? {
+            let line = if number > above { line.trim() } else { "" };
+            if let Some(comment) = line.strip_prefix([';', '#']) {
+                reader.header.take(comment);
+            } else if !is_no_data(line, "", number, &mut notes)
+                && let Err(error) = reader.row(&file, number, &mut line.split_whitespace(), report)
+            {
+                report.damaged(error, options.skip_damaged)?;
+            }
+        }
+    }
+    notes.tell(report);
     Ok(reader.finish(&file, report))
 }
 
@@ -90,22 +109,43 @@ struct Reader {
     rest: Vec<SwfFields>,
     names: Names,
     filled: [u64; FIELDS.len()],
+    /// How many rows have MetaCentrum's columns.
+    with_queue: u64,
 }
 
 impl Reader {
-    fn row(&mut self, file: &str, line: u64, text: &str, report: &mut Report) -> Result<(), ReadError> {
+    fn row<'t>(
+        &mut self,
+        file: &str,
+        line: u64,
+        fields: &mut impl Iterator<Item = &'t str>,
+        report: &mut Report,
+    ) -> Result<(), ReadError> {
         report.rows += 1;
-        let values = Values::parse(file, line, text, report)?;
+        let values = Values::parse(file, line, &mut *fields)?;
+        // MetaCentrum adds `{nodes}`, the name of the queue, and the request.
+        let extra = fields.next();
+        let queue = extra.filter(|nodes| {
+            nodes.starts_with('{') && (nodes.ends_with('}') || fields.any(|part| part.ends_with('}')))
+        });
+        let queue = queue.and_then(|_| fields.next());
+        self.with_queue += u64::from(queue.is_some());
+        if extra.is_some() && queue.is_none() {
+            report.change(ChangeKind::ExtraFields, line);
+        }
         for index in field::UNMODELLED {
             if let (Some(count), Some(value)) = (self.filled.get_mut(index), values.0.get(index)) {
                 *count += u64::from(*value >= 0.0);
             }
         }
-        let Some(row) = values.row(file, line, &self.header, &mut self.names, report)? else {
+        let Some(mut row) = values.row(file, line, &self.header, &mut self.names, report)? else {
             return Ok(());
         };
         if self.rows.len() as u64 >= JOBS_MAX {
             return Err(ReadError::TooManyJobs { file: file.to_owned(), line, limit: JOBS_MAX });
+        }
+        if let Some(queue) = queue {
+            Arc::make_mut(&mut row.spec).terms.partition = Some(self.names.get(queue));
         }
         self.rows.push(row);
         self.rest.push(values.rest());
@@ -116,7 +156,19 @@ impl Reader {
         let filled = FIELDS.iter().zip(self.filled).filter(|(_, rows)| *rows > 0);
         report.unmodelled =
             filled.map(|(field, rows)| Unmodelled { field: (*field).to_owned(), rows }).collect();
-        let header = self.header;
+        let mut header = self.header;
+        if self.with_queue > 0 {
+            report
+                .unmodelled
+                .push(Unmodelled { field: "node list and request".to_owned(), rows: self.with_queue });
+            report.notes.push("It has MetaCentrum's columns: the queue is read as the partition.".to_owned());
+            if header.procs.or(header.nodes).is_none() {
+                header.procs = peak_procs(&self.rows);
+                report.notes.push(
+                    "It names no machine; the most processors that were in use at once stand in.".to_owned(),
+                );
+            }
+        }
         report.promised_rows = header.records.filter(|&records| records != report.rows);
         let fields = in_order_of_submission(&self.rows, self.rest);
         let workload = assemble(file, self.rows, report);
@@ -127,6 +179,13 @@ impl Reader {
             ..workload
         }
     }
+}
+
+fn peak_procs(rows: &[Row]) -> Option<u32> {
+    let runs =
+        rows.iter().filter_map(|row| Some((row.start?, row.runtime, u64::from(row.spec.shape.total().cpus))));
+    let largest = rows.iter().map(|row| row.spec.shape.total().cpus).max();
+    largest.max(u32::try_from(crate::fleet::peak(runs)).ok())
 }
 
 /// As the jobs will stand.
@@ -144,10 +203,10 @@ fn in_order_of_submission(rows: &[Row], rest: Vec<SwfFields>) -> Vec<SwfFields> 
 struct Values([f64; FIELDS.len()]);
 
 impl Values {
-    fn parse(file: &str, line: u64, text: &str, report: &mut Report) -> Result<Values, ReadError> {
+    fn parse<'t>(file: &str, line: u64, fields: impl Iterator<Item = &'t str>) -> Result<Values, ReadError> {
         let mut values = [0.0; FIELDS.len()];
         let mut found = 0;
-        for (index, token) in text.split_whitespace().enumerate() {
+        for (index, token) in fields.take(FIELDS.len()).enumerate() {
             found += 1;
             let Some(value) = values.get_mut(index) else { continue };
             *value = token
@@ -159,9 +218,6 @@ impl Values {
         let expected = FIELDS.len() as u64;
         if found < expected {
             return Err(ReadError::FieldCount { file: file.to_owned(), line, expected, found });
-        }
-        if found > expected {
-            report.change(ChangeKind::ExtraFields, line);
         }
         Ok(Values(values))
     }

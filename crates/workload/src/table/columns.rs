@@ -1,179 +1,203 @@
 //! Which column of a table means what.
 
-use crate::ReadOptions;
+use super::names::{self, Fit, MEANINGS, Meaning, has_all, meaning_of};
 use crate::error::{ReadError, shown};
+use crate::sheet::heading::{self, Unit};
+use crate::sheet::{Dialect, Layout, Role, number};
 
-/// What a column can mean.
+const SIMULATOR: &str = "submit=dt id=job_id runtime=wall_time limit_minutes=wall_limit tasks=n_tasks user=user account=account partition=partition";
+
+/// What an amount is meant for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Meaning {
-    Id,
-    Submit,
-    Runtime,
-    Limit,
-    LimitMinutes,
-    Nodes,
-    Tasks,
-    Procs,
-    Cpus,
-    Gpus,
-    MemoryMib,
-    Gang,
-    Priority,
-    User,
-    Account,
-    Partition,
-    Qos,
-    QosFactor,
-    Status,
-    Wait,
+pub(super) enum Scope {
+    /// Each node; each task where there are no nodes; else the job.
+    Part,
+    Task,
+    Job,
 }
-
-/// Each meaning by its name, and the names of columns that have it.
-const MEANINGS: [(&str, Meaning, &[&str]); 20] = [
-    ("id", Meaning::Id, &["job_id", "jobid"]),
-    ("submit", Meaning::Submit, &["submit_time", "submit_s", "timestamp"]),
-    ("runtime", Meaning::Runtime, &["duration", "duration_s", "run_time", "runtime_s"]),
-    ("limit", Meaning::Limit, &["limit_s", "time_limit", "walltime"]),
-    ("limit_minutes", Meaning::LimitMinutes, &[]),
-    ("nodes", Meaning::Nodes, &[]),
-    ("tasks", Meaning::Tasks, &["n_tasks"]),
-    ("procs", Meaning::Procs, &[]),
-    ("cpus", Meaning::Cpus, &[]),
-    ("gpus", Meaning::Gpus, &["num_gpus", "gpus_per_node"]),
-    ("memory_mib", Meaning::MemoryMib, &["mem_mib"]),
-    ("gang", Meaning::Gang, &["gang_size"]),
-    ("priority", Meaning::Priority, &[]),
-    ("user", Meaning::User, &[]),
-    ("account", Meaning::Account, &[]),
-    ("partition", Meaning::Partition, &[]),
-    ("qos", Meaning::Qos, &[]),
-    ("qos_factor", Meaning::QosFactor, &[]),
-    ("status", Meaning::Status, &["state"]),
-    ("wait", Meaning::Wait, &["wait_s"]),
-];
-/// The input of ubccr's Slurm simulator: `dt` is the submission and `wall_limit` stands in minutes.
-const SIMULATOR: [(&str, Meaning); 8] = [
-    ("dt", Meaning::Submit),
-    ("job_id", Meaning::Id),
-    ("wall_time", Meaning::Runtime),
-    ("wall_limit", Meaning::LimitMinutes),
-    ("n_tasks", Meaning::Tasks),
-    ("user", Meaning::User),
-    ("account", Meaning::Account),
-    ("partition", Meaning::Partition),
-];
-
-/// One of these has to say how large a job is.
-const SIZES: [Meaning; 6] =
-    [Meaning::Nodes, Meaning::Tasks, Meaning::Procs, Meaning::Cpus, Meaning::Gpus, Meaning::Gang];
 
 /// The columns of a table.
 #[derive(Clone, Debug)]
-pub(super) struct Columns {
-    names: Vec<String>,
-    places: [Option<u32>; MEANINGS.len()],
-    separator: u8,
-    /// Whether the columns were told by their names.
-    guessed: bool,
+pub(super) struct Columns<'l> {
+    layout: &'l Layout,
+    places: [Option<usize>; MEANINGS.len()],
+    /// Meanings whose column the user has named.
+    named: Vec<Meaning>,
+    /// Columns with a usual name that don't count, as `MEANING=COLUMN`.
+    passed_over: Vec<String>,
+    /// Of CPUs, GPUs and memory.
+    pub(super) scopes: [Scope; 3],
+    /// The job table of Slurm's database: limits are minutes, and states are numbers.
+    pub(super) is_slurm_database: bool,
 }
 
-impl Columns {
-    pub(super) fn of(
-        file: &str,
-        line: u64,
-        header: &str,
-        options: &ReadOptions,
-    ) -> Result<Columns, ReadError> {
-        let separator = match options.delimiter.as_deref() {
-            None => separator(header),
-            Some(text) => match text.as_bytes() {
-                &[byte] => byte,
-                _ => return Err(meaning(file, text, "a table is separated by one character".to_owned())),
-            },
+const AMOUNTS: [Meaning; 3] = [Meaning::Cpus, Meaning::Gpus, Meaning::MemoryMib];
+
+/// The meaning and the column of `MEANING=COLUMN`.
+pub(super) fn pair(item: &str) -> (&str, &str) {
+    let (meaning, column) = item.split_once('=').unwrap_or((item, item));
+    (meaning.trim(), column.trim())
+}
+
+/// Whether the user means this column, with its unit or without.
+pub(super) fn is_called(name: &str, wanted: &str) -> bool {
+    name.strip_prefix(wanted).is_some_and(|rest| rest.is_empty() || rest.starts_with(" ("))
+}
+
+impl<'l> Columns<'l> {
+    pub(super) fn of(file: &str, layout: &'l Layout, named: &[String]) -> Result<Self, ReadError> {
+        let mut columns = Columns {
+            layout,
+            places: [None; MEANINGS.len()],
+            named: Vec::new(),
+            passed_over: Vec::new(),
+            scopes: [Scope::Part; 3],
+            is_slurm_database: has_all(&layout.names, "id_job time_submit"),
         };
-        let mut fields = csv::StringRecord::new();
-        Parser::new(separator).parse(header, &mut fields);
-        let names: Vec<String> = fields.iter().map(str::to_owned).collect();
-        let mut columns = Columns { names, places: [None; MEANINGS.len()], separator, guessed: true };
-        match &options.columns {
-            Some(named) => columns.name(file, named)?,
-            None => columns.guess(),
+        let (file, line) = (file.to_owned(), layout.line);
+        for item in named {
+            let refused =
+                |problem| ReadError::ColumnMeaning { file: file.clone(), found: shown(item), problem };
+            let (meaning, place) = columns.look_up(item).map_err(refused)?;
+            columns.places[meaning as usize] = place;
+            columns.named.push(meaning);
         }
+        columns.find();
         if let Some(column) = columns.repeated() {
-            let (file, column) = (file.to_owned(), shown(column));
-            return Err(ReadError::RepeatedColumn { file, line, column });
+            return Err(ReadError::RepeatedColumn { file, line, column: shown(column) });
         }
-        let needed =
-            [(&[Meaning::Submit][..], "submit"), (&[Meaning::Runtime], "runtime"), (&SIZES, "procs")];
-        for (any, name) in needed {
-            if !any.iter().any(|&meaning| columns.has(meaning)) {
-                let (file, found) = (file.to_owned(), shown(header));
-                return Err(ReadError::NoMeaning { file, line, meaning: name, found });
-            }
+        if let Some(meaning) = names::missing(&|meaning| columns.has(meaning)) {
+            return Err(ReadError::NoMeaning {
+                file,
+                line,
+                meaning: meaning.name(),
+                found: shown(&layout.header),
+            });
         }
+        columns.scopes = AMOUNTS.map(|meaning| columns.scope(meaning));
         Ok(columns)
     }
 
-    fn name(&mut self, file: &str, named: &[String]) -> Result<(), ReadError> {
-        self.guessed = false;
-        for item in named {
-            let (name, column) = item.split_once('=').unwrap_or((item, item));
-            let (name, column) = (name.trim().to_ascii_lowercase(), column.trim());
-            let Some(&(_, known, _)) = MEANINGS.iter().find(|(known, ..)| *known == name) else {
-                let all = MEANINGS.map(|(name, ..)| name).join(", ");
-                return Err(meaning(file, item, format!("a column can mean one of {all}")));
-            };
-            let Some(place) = self.names.iter().position(|name| name == column) else {
-                return Err(meaning(
-                    file,
-                    item,
-                    format!("the columns are {}", shown(&self.names.join(", "))),
-                ));
-            };
-            self.set(known, place);
+    /// `nodes=` says that no column means that.
+    fn look_up(&self, item: &str) -> Result<(Meaning, Option<usize>), String> {
+        let ((name, column), names) = (pair(item), &self.layout.names);
+        let Some(meaning) = Meaning::all().find(|meaning| meaning.name().eq_ignore_ascii_case(name)) else {
+            let all: Vec<_> = Meaning::all().map(Meaning::name).collect();
+            return Err(format!("a column can mean one of {}", all.join(", ")));
+        };
+        let exact = names.iter().position(|name| name == column);
+        match exact.or_else(|| names.iter().position(|name| is_called(name, column))) {
+            place if column.is_empty() => Ok((meaning, place.filter(|_| meaning == Meaning::Id))),
+            None => Err(format!("the columns are {}", shown(&names.join(", ")))),
+            place => Ok((meaning, place)),
         }
-        Ok(())
     }
 
-    fn guess(&mut self) {
-        let is = |name: &String, wanted: &str| name.eq_ignore_ascii_case(wanted);
-        if is_simulators(&self.names) {
-            for (wanted, known) in SIMULATOR {
-                if let Some(place) = self.names.iter().position(|name| is(name, wanted)) {
-                    self.set(known, place);
-                }
-            }
-            return;
+    /// Finds by their names the columns that weren't named.
+    fn find(&mut self) {
+        if names::is_simulators(&self.layout.names) {
+            return self.take_known(SIMULATOR);
         }
-        for (own, known, others) in MEANINGS {
-            let wanted = std::iter::once(&own).chain(others);
-            let place =
-                wanted.filter_map(|wanted| self.names.iter().position(|name| is(name, wanted))).next();
-            if let Some(place) = place {
-                self.set(known, place);
+        if self.is_slurm_database {
+            self.take_known("limit_minutes=timelimit");
+        }
+        let mut found = Vec::new();
+        for (place, name) in self.layout.names.iter().enumerate() {
+            let Some((meaning, fit)) = meaning_of(name) else { continue };
+            let is_implausible = !self.is_plausible(meaning, place);
+            if !is_implausible || matches!(fit, Fit::Standard(_)) && self.named.is_empty() {
+                found.push((is_implausible, fit, place, meaning));
             }
+        }
+        let has_standard = |wanted| {
+            found.iter().any(|one| matches!(*one, (false, Fit::Standard(_), _, meaning) if meaning == wanted))
+        };
+        let is_standard = names::missing(&has_standard).is_none();
+        found.sort_unstable_by_key(|&(is_implausible, fit, place, _)| (is_implausible, fit, place));
+        for (_, fit, place, meaning) in found {
+            let is_usual = matches!(fit, Fit::Usual(_));
+            let has_cpus = self.has(Meaning::Cpus) || self.has(Meaning::Procs);
+            if !self.is_open(meaning, place)
+                || is_usual && has_cpus && matches!(meaning, Meaning::Cpus | Meaning::Procs)
+            {
+                continue;
+            }
+            // A table in the standard names keeps its meaning, unless that would lose resources.
+            if is_standard
+                && is_usual
+                && !matches!(meaning, Meaning::Procs | Meaning::Cpus | Meaning::Gpus | Meaning::MemoryMib)
+            {
+                self.passed_over.push(format!("{}={}", meaning.name(), shown(self.layout.name(place))));
+            } else {
+                self.places[meaning as usize] = Some(place);
+            }
+        }
+    }
+
+    fn take_known(&mut self, pairs: &str) {
+        for item in pairs.split(' ') {
+            if let Ok((meaning, Some(place))) = self.look_up(item)
+                && self.is_open(meaning, place)
+            {
+                self.places[meaning as usize] = Some(place);
+            }
+        }
+    }
+
+    /// Whether the column and the meaning are still free, and nothing that the user named says the same.
+    fn is_open(&self, meaning: Meaning, place: usize) -> bool {
+        let overrules = |&named: &Meaning| {
+            named == meaning
+                || self.has(named) && named.counts_cpus() && meaning.counts_cpus()
+                || matches!(
+                    (named, meaning),
+                    (Meaning::LimitMinutes, Meaning::Limit)
+                        | (Meaning::Cpus | Meaning::Tasks, Meaning::Nodes)
+                )
+        };
+        !self.has(meaning) && !self.places.contains(&Some(place)) && !self.named.iter().any(overrules)
+    }
+
+    /// Whether the first values fit: `nodes` may list hosts, `queue` may be a wait, and `mem` of any unit.
+    fn is_plausible(&self, meaning: Meaning, place: usize) -> bool {
+        let (key, unit) = heading::parse(self.layout.name(place));
+        let fits = |text: &str| match meaning {
+            Meaning::MemoryMib => unit != Unit::None || number::memory(text).is_some(),
+            Meaning::Partition => key != "queue" || number::any(text).is_none(),
+            Meaning::Gpus if text.starts_with("gpu:") => true,
+            Meaning::Start | Meaning::End => text.len() > 1 || key.len() <= 5 || key.contains("time"),
+            _ if meaning.role() == Role::Count => {
+                number::readings(text).into_iter().flatten().any(number::is_whole)
+            }
+            _ => true,
+        };
+        self.layout.values(place).next().is_none() || self.layout.values(place).any(fits)
+    }
+
+    fn scope(&self, meaning: Meaning) -> Scope {
+        let is_usual = |meaning| matches!(meaning_of(self.column_name(meaning)), Some((_, Fit::Usual(_))));
+        let is_named = |meaning| self.named.contains(&meaning);
+        let parts = if self.has(Meaning::Nodes) { Meaning::Nodes } else { Meaning::Tasks };
+        let key = heading::key(self.column_name(meaning));
+        match meaning {
+            _ if key.contains("pertask") => Scope::Task,
+            _ if key.contains("pernode") || key == "ppn" => Scope::Part,
+            _ if self.has(Meaning::Procs) && self.column_name(meaning) != meaning.name() => Scope::Job,
+            _ if is_named(meaning) && is_named(parts) => Scope::Part,
+            _ if is_usual(meaning) || !is_named(parts) && (is_usual(parts) || is_named(meaning)) => {
+                Scope::Job
+            }
+            _ => Scope::Part,
         }
     }
 
     /// The name of a column that means something and is there twice.
     fn repeated(&self) -> Option<&str> {
-        let same = |one: &str, other: &str| match self.guessed {
-            true => one.eq_ignore_ascii_case(other),
-            false => one == other,
-        };
-        let used = self.places.iter().flatten().filter_map(|&place| self.names.get(place as usize));
-        let count = |name: &str| self.names.iter().filter(|other| same(name, other)).count();
-        used.map(String::as_str).find(|name| count(name) > 1)
-    }
-
-    fn set(&mut self, meaning: Meaning, place: usize) {
-        if let Some(entry) = self.places.get_mut(meaning as usize) {
-            *entry = u32::try_from(place).ok();
-        }
-    }
-
-    pub(super) fn len(&self) -> usize {
-        self.names.len()
+        Meaning::all().filter(|&meaning| self.has(meaning)).find_map(|meaning| {
+            let (name, is_named) = (self.column_name(meaning), self.named.contains(&meaning));
+            let is_same = |other: &&String| *other == name || !is_named && other.eq_ignore_ascii_case(name);
+            (self.layout.names.iter().filter(is_same).count() > 1).then_some(name)
+        })
     }
 
     pub(super) fn has(&self, meaning: Meaning) -> bool {
@@ -182,86 +206,76 @@ impl Columns {
 
     /// Where the column with this meaning stands.
     pub(super) fn place(&self, meaning: Meaning) -> Option<usize> {
-        self.places.get(meaning as usize).copied().flatten().map(|place| place as usize)
+        self.places[meaning as usize]
     }
 
     pub(super) fn column_name(&self, meaning: Meaning) -> &str {
-        self.place(meaning).and_then(|place| self.names.get(place)).map_or("", String::as_str)
+        self.place(meaning).map_or("", |place| self.layout.name(place))
+    }
+
+    pub(super) fn roles(&self) -> Vec<Role> {
+        let role = |place| {
+            Meaning::all()
+                .find(|&meaning| self.place(meaning) == Some(place))
+                .map_or(Role::Text, Meaning::role)
+        };
+        (0..self.layout.names.len()).map(role).collect()
+    }
+
+    /// Tables that [`write`](crate::write) made are in seconds.
+    pub(super) fn dialect(&self) -> Dialect {
+        let is_own = has_all(&self.layout.names, "job_id submit nodes tasks qos_factor wait");
+        if is_own { Dialect::Seconds } else { Dialect::Any }
     }
 
     /// Columns that mean nothing, with their places.
     pub(super) fn unused(&self) -> impl Iterator<Item = (usize, &str)> {
-        let used = |index: usize| self.places.iter().any(|place| *place == u32::try_from(index).ok());
-        self.names.iter().map(String::as_str).enumerate().filter(move |&(index, _)| !used(index))
+        self.layout
+            .names
+            .iter()
+            .map(String::as_str)
+            .enumerate()
+            .filter(|&(place, _)| !self.places.contains(&Some(place)))
     }
 
-    /// What the columns were taken for, where their names are not those of the meanings.
-    pub(super) fn described(&self) -> Option<String> {
-        let pairs = MEANINGS.iter().filter_map(|&(name, known, _)| {
-            let column = self.column_name(known);
-            (!column.is_empty() && column != name).then(|| format!("{name}={column}"))
-        });
-        let pairs: Vec<String> = pairs.collect();
-        (self.guessed && !pairs.is_empty())
-            .then(|| format!("Columns by their names: {}; --columns takes others.", pairs.join(",")))
-    }
-
-    /// What takes rows apart.
-    pub(super) fn parser(&self) -> Parser {
-        Parser::new(self.separator)
-    }
-}
-
-/// Takes a row apart; fields in double quotes may hold separators.
-pub(super) struct Parser {
-    separator: char,
-}
-
-impl Parser {
-    fn new(separator: u8) -> Parser {
-        Parser { separator: char::from(separator) }
-    }
-
-    pub(super) fn parse(&mut self, row: &str, fields: &mut csv::StringRecord) {
-        fields.clear();
-        if !row.contains('"') {
-            row.split(self.separator).for_each(|field| fields.push_field(field.trim()));
-            return;
+    /// What the columns were taken for, where their names don't say it.
+    pub(super) fn notes(&self) -> Vec<String> {
+        let mut notes = Vec::new();
+        let is_found = |meaning: &Meaning| {
+            self.has(*meaning)
+                && !self.named.contains(meaning)
+                && self.column_name(*meaning) != meaning.name()
+        };
+        let pair = |meaning: Meaning| format!("{}={}", meaning.name(), shown(self.column_name(meaning)));
+        let pairs: Vec<String> = Meaning::all().filter(is_found).map(pair).collect();
+        if !pairs.is_empty() {
+            notes.push(format!("Columns by their names: {}; --columns takes others.", pairs.join(",")));
         }
-        let mut field = String::new();
-        let mut quoted = false;
-        let mut letters = row.chars().peekable();
-        while let Some(letter) = letters.next() {
-            match letter {
-                '"' if quoted && letters.peek() == Some(&'"') => field.extend(letters.next()),
-                '"' if quoted || field.trim().is_empty() => quoted = !quoted,
-                _ if letter == self.separator && !quoted => {
-                    fields.push_field(field.trim());
-                    field.clear();
-                }
-                _ => field.push(letter),
+        if !self.passed_over.is_empty() {
+            notes.push(format!(
+                "More columns count if you rename them, or with --columns {}.",
+                self.passed_over.join(",")
+            ));
+        }
+        for (meaning, scope) in AMOUNTS.into_iter().zip(self.scopes) {
+            let name = shown(self.column_name(meaning));
+            let is_clear = name.is_empty() || name == "ppn" || heading::key(&name).contains("per");
+            if self.has(Meaning::Nodes) && self.dialect() == Dialect::Any && !is_clear {
+                let (of, other) = if scope == Scope::Job {
+                    ("the whole job", "_per_node")
+                } else {
+                    ("each node", "_total")
+                };
+                let (amount, unit) = if meaning == Meaning::MemoryMib {
+                    ("memory", " with its unit")
+                } else {
+                    (meaning.name(), "")
+                };
+                notes.push(format!(
+                    "The column {name} is read as of {of}; if it isn't, call it {amount}{other}{unit}."
+                ));
             }
         }
-        fields.push_field(field.trim());
+        notes
     }
-}
-
-fn meaning(file: &str, found: &str, problem: String) -> ReadError {
-    ReadError::ColumnMeaning { file: file.to_owned(), found: shown(found), problem }
-}
-
-/// What separates the most names.
-fn separator(header: &str) -> u8 {
-    let count = |separator: &u8| header.bytes().filter(|byte| byte == separator).count();
-    [b'|', b'\t', b';', b','].into_iter().max_by_key(count).unwrap_or(b',')
-}
-
-fn is_simulators(names: &[String]) -> bool {
-    ["dt", "wall_time", "wall_limit", "n_tasks"].iter().all(|wanted| names.iter().any(|name| name == wanted))
-}
-
-/// Whether `line` is a header whose columns tell jobs.
-pub(crate) fn recognises(line: &str) -> bool {
-    let columns = Columns::of("", 1, line, &ReadOptions::default());
-    matches!(columns, Ok(_) | Err(ReadError::RepeatedColumn { .. }))
 }

@@ -2,18 +2,21 @@
 
 use std::sync::Arc;
 
-use csv::StringRecord;
 use switchyard_model::{
     FleetSpec, JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime,
 };
 
-use super::columns::{Columns, Meaning};
-use super::values::{self, Moment};
+use super::columns::Columns;
+use super::names::Meaning;
+use super::{size, values};
 use crate::error::{ReadError, shown};
 use crate::generate::K8sJob;
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
-use crate::workload::{Names, Row, takes_nothing};
+use crate::sacct::UNLIMITED;
+use crate::sheet::heading::is_among;
+use crate::sheet::{Cells, Notes, number, unguarded};
+use crate::workload::{Names, Row, Status, takes_nothing};
 
 /// A fleet that is derived from GPU jobs has nodes of so many GPUs, as most GPU clusters do.
 const GPUS_PER_NODE: u32 = 8;
@@ -24,14 +27,14 @@ const USED_PART: f64 = 0.8;
 pub(super) struct Said<'a> {
     pub(super) file: &'a str,
     pub(super) line: u64,
-    pub(super) fields: &'a StringRecord,
-    pub(super) columns: &'a Columns,
+    pub(super) fields: &'a Cells,
+    pub(super) columns: &'a Columns<'a>,
 }
 
 impl Said<'_> {
     /// What stands in the column with this meaning; nothing where there is none.
-    fn text(&self, meaning: Meaning) -> &str {
-        self.columns.place(meaning).and_then(|place| self.fields.get(place)).unwrap_or("")
+    pub(super) fn text(&self, meaning: Meaning) -> &str {
+        self.columns.place(meaning).map_or("", |place| self.fields.get(place))
     }
 
     fn wrong(&self, meaning: Meaning, expected: &'static str) -> ReadError {
@@ -46,7 +49,7 @@ impl Said<'_> {
     }
 
     /// What stands there, read by `reader`; `None` if it is missing or empty.
-    fn read<T>(
+    pub(super) fn read<T>(
         &self,
         meaning: Meaning,
         expected: &'static str,
@@ -59,7 +62,7 @@ impl Said<'_> {
         reader(text).map(Some).ok_or_else(|| self.wrong(meaning, expected))
     }
 
-    fn count(&self, meaning: Meaning) -> Result<Option<u32>, ReadError> {
+    pub(super) fn count(&self, meaning: Meaning) -> Result<Option<u32>, ReadError> {
         let small = |text: &str| u32::try_from(values::count(text)?).ok();
         self.read(meaning, "a whole number below 2^32", small)
     }
@@ -72,9 +75,20 @@ impl Said<'_> {
         self.read(meaning, "seconds, or a duration like 1-02:03:04", values::duration)
     }
 
+    fn moment(&self, meaning: Meaning) -> Result<Option<SimTime>, ReadError> {
+        if self.negative(meaning).is_some() {
+            return Ok(None);
+        }
+        self.read(meaning, "seconds, or a time like 2017-10-09 07:01:55", values::moment)
+    }
+
     /// The number there, if it is below 0.
     fn negative(&self, meaning: Meaning) -> Option<f64> {
-        self.text(meaning).parse().ok().filter(|number| *number < 0.0)
+        Some(self.text(meaning))
+            .filter(|text| text.starts_with('-'))?
+            .parse()
+            .ok()
+            .filter(|number| *number < 0.0)
     }
 
     /// Whether -1 stands there.
@@ -86,7 +100,7 @@ impl Said<'_> {
     pub(super) fn culprit(&self, reason: SkipReason) -> Option<&str> {
         match reason {
             SkipReason::NegativeSubmitTime => Some(self.text(Meaning::Submit)),
-            SkipReason::NegativeRuntime => Some(self.text(Meaning::Runtime)),
+            SkipReason::NegativeRuntime => Some(self.text(Meaning::Runtime)).filter(|text| !text.is_empty()),
             _ => None,
         }
     }
@@ -95,54 +109,66 @@ impl Said<'_> {
 /// Reads rows, and remembers what they have in common.
 #[derive(Debug, Default)]
 pub(super) struct JobReader {
-    any_stamps: bool,
+    pub(super) notes: Notes,
+    /// The id of the last row that was no step.
+    last_id: String,
     any_gang: bool,
-    /// GPUs anywhere times seconds.
-    loose_gpu_secs: f64,
 }
 
 /// A job and whether it has a number, or why there is no job.
 type Outcome = Result<(Row, bool), SkipReason>;
 
 impl JobReader {
-    /// Whether the times are stamps.
-    pub(super) const fn stamps(&self) -> bool {
-        self.any_stamps
-    }
-
     pub(super) fn job(
         &mut self,
         said: &Said<'_>,
         names: &mut Names,
         report: &mut Report,
     ) -> Result<Outcome, ReadError> {
-        let expected = "seconds, or a time like 2017-10-09 07:01:55";
-        let submit = match said.negative(Meaning::Submit) {
-            Some(_) if said.is_none(Meaning::Submit) => None,
-            Some(_) => return Ok(Err(SkipReason::NegativeSubmitTime)),
-            None => said.read(Meaning::Submit, expected, values::moment)?,
+        if self.is_step(said.text(Meaning::Id)) {
+            return Ok(Err(SkipReason::Step));
+        }
+        let is_negative = |meaning| said.negative(meaning).is_some() && !said.is_none(meaning);
+        let Some(submit) = said.moment(Meaning::Submit)? else {
+            return Ok(Err(if is_negative(Meaning::Submit) {
+                SkipReason::NegativeSubmitTime
+            } else {
+                SkipReason::NoSubmitTime
+            }));
         };
-        let submit = match submit {
-            None => return Ok(Err(SkipReason::NoSubmitTime)),
-            Some(Moment::Seconds(at)) => at,
-            Some(Moment::Stamp(at)) => {
-                self.any_stamps = true;
-                at
-            }
-        };
+        // Databases write 0 for what has not happened.
+        let happened = |at: &SimTime| *at > SimTime::ZERO || submit == SimTime::ZERO;
+        let (start, end) =
+            (said.moment(Meaning::Start)?.filter(happened), said.moment(Meaning::End)?.filter(happened));
         let mut remarks = Vec::new();
-        let given = limit(said)?;
-        let Some(runtime) = runtime(said, given, &mut remarks)? else {
-            let negative = said.negative(Meaning::Runtime).is_some() && !said.is_none(Meaning::Runtime);
-            return Ok(Err(if negative { SkipReason::NegativeRuntime } else { SkipReason::NoRuntime }));
+        let given = limit(said, &mut remarks)?;
+        let has_both = said.columns.has(Meaning::Start) && said.columns.has(Meaning::End);
+        let runtime = match (runtime(said, given, &mut remarks)?, start, end) {
+            (None | Some(SimDuration::ZERO), None, Some(_)) if has_both => {
+                return Ok(Err(SkipReason::CancelledBeforeStart));
+            }
+            (Some(runtime), ..) => runtime,
+            (_, Some(start), Some(end)) if start <= end => end.since(start),
+            (_, Some(_), Some(_)) => return Ok(Err(SkipReason::NegativeRuntime)),
+            _ if is_negative(Meaning::Runtime) => return Ok(Err(SkipReason::NegativeRuntime)),
+            _ => return Ok(Err(if has_both { SkipReason::NotEnded } else { SkipReason::NoRuntime })),
         };
+        if start.is_some_and(|start| start < submit) {
+            self.notes.add(
+                "a start before the submission; the recorded wait is 0",
+                said.line,
+                said.text(Meaning::Start),
+            );
+        }
         let number = values::count(said.text(Meaning::Id));
         let id = JobId(number.unwrap_or(0));
         let spec = if said.columns.has(Meaning::Gang) {
             self.any_gang = true;
             self.pods(said, id, submit, runtime, names)?
         } else {
-            self.plain(said, id, submit, runtime, names)?
+            let shape = size::shape(said, &mut remarks, &mut self.notes)?;
+            let spec = shape.map(|shape| JobSpec::new(id, submit, runtime.max(LEAST_LIMIT), shape));
+            spec.map(|spec| Self::with_names(said, spec, names)).transpose()?
         };
         let spec = spec.filter(|spec| !takes_nothing(&spec.shape));
         let Some(mut spec) = spec else { return Ok(Err(SkipReason::NoProcessors)) };
@@ -155,13 +181,36 @@ impl JobReader {
         let wait = said.time(Meaning::Wait)?;
         let row = Row {
             place: Place::Line(said.line),
-            start: wait.map(|wait| submit + wait),
+            start: start.or(wait.map(|wait| submit + wait)),
             runtime,
-            status: values::status(said.text(Meaning::Status)),
+            status: self.status(said),
             limit_given: given.is_some(),
             spec: Arc::new(spec),
         };
         Ok(Ok((row, number.is_some())))
+    }
+
+    /// Whether the id is that of the job above with `.batch` or the like, as in a table that was made of a dump of sacct.
+    fn is_step(&mut self, id: &str) -> bool {
+        let Some((job, step)) = id.split_once(['.']) else {
+            id.clone_into(&mut self.last_id);
+            return false;
+        };
+        job == self.last_id && (number::is_digits(step) || is_among(step, "batch extern interactive"))
+    }
+
+    fn status(&mut self, said: &Said<'_>) -> Status {
+        let text = said.text(Meaning::Status);
+        if text.is_empty() {
+            return Status::Unknown;
+        }
+        let status = values::status(
+            values::numbered_state(text).filter(|_| said.columns.is_slurm_database).unwrap_or(text),
+        );
+        if status == Status::Unknown && !number::is_missing(text) {
+            self.notes.add("a status that isn't known; the job counts without one", said.line, text);
+        }
+        status
     }
 
     /// A gang of pods, as a Slurm cluster would get it.
@@ -192,17 +241,9 @@ impl JobReader {
         Ok((job.gang > 0).then(|| (*job.on_slurm(cpus).spec).clone()))
     }
 
-    fn plain(
-        &mut self,
-        said: &Said<'_>,
-        id: JobId,
-        submit: SimTime,
-        runtime: SimDuration,
-        names: &mut Names,
-    ) -> Result<Option<JobSpec>, ReadError> {
-        let Some(shape) = self.shape(said, runtime)? else { return Ok(None) };
+    fn with_names(said: &Said<'_>, spec: JobSpec, names: &mut Names) -> Result<JobSpec, ReadError> {
         let optional = |meaning, names: &mut Names| {
-            let text = said.text(meaning);
+            let text = unguarded(said.text(meaning));
             (!text.is_empty()).then(|| names.get(text))
         };
         let factor = said.read(Meaning::QosFactor, "a factor from 0 to 1", |text| {
@@ -214,41 +255,13 @@ impl JobReader {
             qos: optional(Meaning::Qos, names),
             ..JobConstraints::default()
         };
-        Ok(Some(JobSpec {
+        Ok(JobSpec {
             user: name(said, Meaning::User, names),
             account: name(said, Meaning::Account, names),
             qos: factor.unwrap_or_default(),
             terms,
-            ..JobSpec::new(id, submit, runtime.max(LEAST_LIMIT), shape)
-        }))
-    }
-
-    fn shape(&mut self, said: &Said<'_>, runtime: SimDuration) -> Result<Option<Shape>, ReadError> {
-        let cpus = said.count(Meaning::Cpus)?;
-        let gpus = said.count(Meaning::Gpus)?.unwrap_or(0);
-        let memory_mib =
-            said.read(Meaning::MemoryMib, "memory in MiB, a whole number", values::count)?.unwrap_or(0);
-        let each = Resources { cpus: cpus.unwrap_or(1), gpus, memory_mib };
-        if let Some(nodes) = said.count(Meaning::Nodes)? {
-            return Ok((nodes > 0).then_some(Shape::Nodes { nodes, per_node: each }));
-        }
-        let tasks = said.count(Meaning::Tasks)?.or(said.count(Meaning::Procs)?);
-        if let Some(tasks) = tasks {
-            return Ok((tasks > 0).then_some(Shape::Tasks { tasks, per_task: each }));
-        }
-        if gpus == 0 {
-            let cpus = cpus.unwrap_or(u32::from(said.columns.has(Meaning::Gpus)));
-            let per_task =
-                Resources { cpus: 1, gpus: 0, memory_mib: memory_mib.div_ceil(u64::from(cpus.max(1))) };
-            return Ok((cpus > 0).then_some(Shape::Tasks { tasks: cpus, per_task }));
-        }
-        self.loose_gpu_secs += f64::from(gpus) * runtime.as_secs_f64();
-        let per_task = Resources {
-            cpus: cpus.unwrap_or(gpus).div_ceil(gpus).max(1),
-            gpus: 1,
-            memory_mib: memory_mib.div_ceil(u64::from(gpus)),
-        };
-        Ok(Some(Shape::Tasks { tasks: gpus, per_task }))
+            ..spec
+        })
     }
 
     /// The machines for jobs that say nothing of nodes: those of the k8s lab for gangs; for GPUs anywhere nodes of 8, as many
@@ -257,23 +270,27 @@ impl JobReader {
         if self.any_gang {
             return Some(FleetSpec::k8s_lab()).filter(|fleet| fits(fleet, rows));
         }
-        if self.loose_gpu_secs <= 0.0 {
+        let gpu_secs: f64 =
+            rows.iter().map(|row| f64::from(row.spec.shape.total().gpus) * row.runtime.as_secs_f64()).sum();
+        if gpu_secs <= 0.0 || rows.iter().any(|row| matches!(row.spec.shape, Shape::Nodes { .. })) {
             return None;
         }
         let tasks = || rows.iter().map(|row| row.spec.shape.parts());
-        let largest = tasks().filter(|(_, each)| each.gpus > 0).map(|(tasks, _)| tasks).max().unwrap_or(1);
+        let gpus = tasks().map(|(_, each)| each.gpus).fold(GPUS_PER_NODE, u32::max);
         let widest = tasks().map(|(_, each)| each.cpus.max(1)).max().unwrap_or(1);
         let memory = tasks().map(|(_, each)| each.memory_mib).max().unwrap_or(0);
         let first = rows.iter().map(|row| row.spec.submit).min().unwrap_or_default();
         let last = rows.iter().map(|row| row.spec.submit + row.runtime).max().unwrap_or_default();
         let span = last.since(first).as_secs_f64().max(1.0);
-        let mean = (self.loose_gpu_secs / span / USED_PART).min(1e6) as u32;
-        let nodes = largest.max(mean).div_ceil(GPUS_PER_NODE);
+        let mean = (gpu_secs / span / USED_PART).min(1e6) as u32;
         let node = Resources {
             cpus: widest.saturating_mul(GPUS_PER_NODE),
-            gpus: GPUS_PER_NODE,
+            gpus,
             memory_mib: memory.saturating_mul(GPUS_PER_NODE.into()),
         };
+        let nodes = tasks()
+            .map(|(tasks, each)| tasks.div_ceil(node.times(each).max(1)))
+            .fold(mean.div_ceil(gpus), u32::max);
         Some(FleetSpec::uniform(file, nodes, node))
     }
 }
@@ -288,11 +305,24 @@ fn fits(fleet: &FleetSpec, rows: &[Row]) -> bool {
 }
 
 fn name(said: &Said<'_>, meaning: Meaning, names: &mut Names) -> Arc<str> {
-    let text = said.text(meaning);
+    let text = unguarded(said.text(meaning));
     names.get(if text.is_empty() { "unknown" } else { text })
 }
 
-fn limit(said: &Said<'_>) -> Result<Option<SimDuration>, ReadError> {
+fn limit(said: &Said<'_>, remarks: &mut Vec<ChangeKind>) -> Result<Option<SimDuration>, ReadError> {
+    // The numbers are those of Slurm's database for the same.
+    let says = |words, minutes| {
+        let texts = [Meaning::Limit, Meaning::LimitMinutes].map(|meaning| said.text(meaning));
+        texts[1] == minutes
+            || texts.iter().any(|text| text.starts_with(char::is_alphabetic) && is_among(text, words))
+    };
+    if says("unlimited infinite inf infinity", "4294967295") {
+        remarks.push(ChangeKind::Unlimited);
+        return Ok(Some(UNLIMITED));
+    }
+    if says("partition_limit", "4294967294") {
+        return Ok(None);
+    }
     if let Some(limit) = said.time(Meaning::Limit)? {
         return Ok(Some(limit));
     }

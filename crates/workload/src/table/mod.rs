@@ -1,42 +1,23 @@
-//! Tables of jobs: one header, one job in each row, fields separated by commas (or what else the header uses).
-//!
-//! Columns are found by their names, those of [`write`](crate::write)'s tables, of the k8s lab's traces and of others that are
-//! common; or they are named as `MEANING=COLUMN`:
-//!
-//! | meaning | what it holds | also recognised as |
-//! |---|---|---|
-//! | `submit` | seconds, or a stamp `2017-10-09 07:01:55`; needed | `submit_time`, `submit_s`, `timestamp` |
-//! | `runtime` | seconds, or `[D-]HH:MM:SS`; needed | `duration`, `duration_s`, `run_time` |
-//! | `limit` | the same; empty: none | `limit_s`, `time_limit`, `walltime` |
-//! | `limit_minutes` | minutes | |
-//! | `id` | the job's number or name | `job_id`, `jobid` |
-//! | `nodes` | distinct nodes, each giving `cpus`, `gpus`, `memory_mib` | |
-//! | `tasks` | pieces anywhere, each with `cpus`, `gpus`, `memory_mib` | |
-//! | `cpus`, `gpus`, `memory_mib` | of each node or task; without either, of the job | `num_gpus`, `gpus_per_node`, `mem_mib` |
-//! | `procs` | processors of the job, wherever they are | |
-//! | `gang` | pods of a gang, each on a node of its own with `gpus` and 1 CPU | `gang_size` |
-//! | `priority` | 0 to 500, as the k8s lab has it | |
-//! | `user`, `account`, `partition`, `qos` | names | |
-//! | `qos_factor` | 0 to 1 | |
-//! | `status` | how it ended | `state` |
-//! | `wait` | seconds from submission to start | |
-//!
-//! Rows need not be in order. GPUs without `nodes` or `tasks` may be anywhere: one task for each.
+//! Tables of jobs: a header, and one job in each row. Columns are found by their names, or named as `MEANING=COLUMN`.
 
 mod columns;
 mod job;
+mod names;
+mod size;
 mod values;
 
 use crate::ReadOptions;
-use crate::error::ReadError;
+use crate::error::{ReadError, shown};
 use crate::report::{ChangeKind, Place, Report, Unmodelled};
+use crate::sheet::{Cells, Layout, Sheet, Split};
 use crate::source::Source;
 use crate::workload::{JOBS_MAX, Names, Row, Workload, assemble};
 
 use columns::Columns;
 use job::{JobReader, Said};
+use names::Meaning;
 
-pub(crate) use columns::recognises;
+pub(crate) use names::{is_standard, recognises, resembles};
 
 pub(crate) fn read(
     source: &mut Source<'_>,
@@ -44,53 +25,41 @@ pub(crate) fn read(
     report: &mut Report,
 ) -> Result<Workload, ReadError> {
     let file = source.file().to_owned();
-    let Some(columns) = header(source, options)? else { return Err(ReadError::Empty { file }) };
-    report.notes.extend(columns.described());
-    let mut table = Table { filled: vec![0; columns.len()], ..Table::default() };
-    let mut fields = csv::StringRecord::new();
-    let mut parser = columns.parser();
-    // A quoted field may hold line breaks: lines are joined until its quotes are closed.
-    let mut open = String::new();
-    let mut first_line = 0;
-    while let Some((number, line)) = source.next_line()? {
-        if open.is_empty() {
-            if line.trim().is_empty() {
-                continue;
-            }
-            first_line = number;
-        } else {
-            open.push('\n');
-        }
-        open.push_str(line);
-        if open.len() < JOINED_BYTES_MAX && open.bytes().filter(|&byte| byte == b'"').count() % 2 == 1 {
-            continue;
-        }
-        parser.parse(&open, &mut fields);
-        if let Err(error) = table.row(&file, first_line, &fields, &columns, report) {
-            report.damaged(error, options.skip_damaged)?;
-        }
-        open.clear();
+    let layout = layout(&file, source.head(), options)?;
+    let columns = Columns::of(&file, &layout, options.columns.as_deref().unwrap_or_default())?;
+    report.notes.extend(columns.notes());
+    let roles = columns.roles();
+    let mut sheet = Sheet::open(source, &layout, &roles, columns.dialect())?;
+    let mut table = Table { filled: vec![0; roles.len()], ..Table::default() };
+    let mut row = Cells::default();
+    while sheet.next(&mut row)? {
+        report.rows += 1;
+        let read = sheet.check(&row).and_then(|()| table.row(&file, &row, &columns, report));
+        read.or_else(|error| report.damaged(error, options.skip_damaged))?;
     }
-    if !open.is_empty() {
-        parser.parse(&open, &mut fields);
-        if let Err(error) = table.row(&file, first_line, &fields, &columns, report) {
-            report.damaged(error, options.skip_damaged)?;
-        }
-    }
-    Ok(table.finish(&file, &columns, report))
+    let has_dates = sheet.has_dates();
+    sheet.finish(report);
+    Ok(table.finish(&file, &columns, has_dates, report))
 }
 
-/// A quote that is never closed doesn't take the rest of the file with it.
-const JOINED_BYTES_MAX: usize = 1 << 16;
-
-fn header(source: &mut Source<'_>, options: &ReadOptions) -> Result<Option<Columns>, ReadError> {
-    let file = source.file().to_owned();
-    while let Some((number, line)) = source.next_line()? {
-        if !line.trim().is_empty() {
-            return Columns::of(&file, number, line, options).map(Some);
+/// The best header there is; what it lacks is told later.
+fn layout(file: &str, head: &str, options: &ReadOptions) -> Result<Layout, ReadError> {
+    let separator = match options.delimiter.as_deref() {
+        Some(text) if text.len() != 1 => {
+            let problem = "a table is separated by one character".to_owned();
+            return Err(ReadError::ColumnMeaning { file: file.to_owned(), found: shown(text), problem });
         }
-    }
-    Ok(None)
+        text => text.and_then(|text| text.bytes().next()),
+    };
+    let named =
+        || options.columns.iter().flatten().map(|item| columns::pair(item).1).filter(|name| !name.is_empty());
+    let has_named = |names: &[String]| {
+        named().next().is_some()
+            && named().all(|wanted| names.iter().any(|name| columns::is_called(name, wanted)))
+    };
+    let tests: [&dyn Fn(&[String]) -> bool; 4] = [&has_named, &recognises, &resembles, &|_| true];
+    let found = tests.into_iter().find_map(|wanted| Layout::find(head, separator, wanted));
+    Ok(found.unwrap_or_else(|| Layout::new(head, 0, 1, Split::Blanks, Vec::new())))
 }
 
 #[derive(Default)]
@@ -107,17 +76,12 @@ impl Table {
     fn row(
         &mut self,
         file: &str,
-        line: u64,
-        fields: &csv::StringRecord,
-        columns: &Columns,
+        fields: &Cells,
+        columns: &Columns<'_>,
         report: &mut Report,
     ) -> Result<(), ReadError> {
-        report.rows += 1;
-        if fields.len() != columns.len() {
-            let (expected, found) = (columns.len() as u64, fields.len() as u64);
-            return Err(ReadError::FieldCount { file: file.to_owned(), line, expected, found });
-        }
-        for (count, field) in self.filled.iter_mut().zip(fields) {
+        let line = fields.line;
+        for (count, field) in self.filled.iter_mut().zip(fields.iter()) {
             *count += u64::from(!field.is_empty());
         }
         let said = Said { file, line, fields, columns };
@@ -138,29 +102,37 @@ impl Table {
         Ok(())
     }
 
-    fn finish(mut self, file: &str, columns: &Columns, report: &mut Report) -> Workload {
+    fn finish(mut self, file: &str, columns: &Columns<'_>, has_dates: bool, report: &mut Report) -> Workload {
         self.number(columns, report);
         let unused = columns.unused().filter_map(|(index, name)| Some((name, *self.filled.get(index)?)));
         let unused = unused.filter(|&(_, rows)| rows > 0);
         report.unmodelled =
             unused.map(|(field, rows)| Unmodelled { field: field.to_owned(), rows }).collect();
-        if self.reader.stamps() {
+        if has_dates {
             report.notes.push("Its times have no zone; they are taken for UTC.".to_owned());
         }
+        self.reader.notes.tell(report);
+        let fits_minutes = |row: &&Row| {
+            row.runtime > row.spec.limit.saturating_mul(2) && row.runtime <= row.spec.limit.saturating_mul(61)
+        };
+        if columns.has(Meaning::Limit) && 4 * self.rows.iter().filter(fits_minutes).count() > self.rows.len()
+        {
+            report.notes.push("Many jobs ran far beyond their limits; if those are minutes, call their column limit_minutes.".to_owned());
+        }
         let made_for = self.reader.fleet(&self.rows, file);
-        let unix_start = self.reader.stamps().then_some(0);
+        let unix_start = has_dates.then_some(0);
         let workload = assemble(file, self.rows, report);
         Workload { made_for, unix_start, ..workload }
     }
 
     /// Gives the jobs without a number numbers above all others, in their order; from 1 if none has one.
-    fn number(&mut self, columns: &Columns, report: &mut Report) {
+    fn number(&mut self, columns: &Columns<'_>, report: &mut Report) {
         let mut last = self.rows.iter().map(|row| row.spec.id.0).max().unwrap_or(0);
         for &index in &self.unnumbered {
             let Some(row) = self.rows.get_mut(index) else { continue };
             last = last.saturating_add(1); // what repeats at the end of all numbers gets a new one later
             std::sync::Arc::make_mut(&mut row.spec).id = switchyard_model::JobId(last);
-            if columns.has(columns::Meaning::Id) {
+            if columns.has(Meaning::Id) {
                 report.changed.add(ChangeKind::IdNotANumber, row.place);
             }
         }

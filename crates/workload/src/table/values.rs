@@ -5,19 +5,12 @@ use switchyard_model::{SimDuration, SimTime};
 use crate::sacct::values as slurm;
 use crate::workload::Status;
 
-/// A moment: seconds on the trace's own clock, or a stamp.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Moment {
-    Seconds(SimTime),
-    Stamp(SimTime),
-}
-
 /// `599850`, `12.5`, `2017-10-09 07:01:55`, `2017-10-09T07:01:55.250Z`.
-pub(super) fn moment(text: &str) -> Option<Moment> {
+pub(super) fn moment(text: &str) -> Option<SimTime> {
     if let Ok(secs) = text.parse::<f64>() {
-        return SimTime::from_secs_f64(secs).map(Moment::Seconds);
+        return SimTime::from_secs_f64(secs);
     }
-    slurm::stamp(text).map(Moment::Stamp)
+    slurm::stamp(text)
 }
 
 /// Seconds, or `[D-]HH:MM:SS`.
@@ -38,14 +31,32 @@ pub(super) fn count(text: &str) -> Option<u64> {
     (number.to_bits() == (whole as f64).to_bits() && number < 9e15).then_some(whole)
 }
 
+/// Resources as sacct lists them, or by their numbers in Slurm's database (`src/common/slurmdb_defs.h`).
+pub(super) fn tres(text: &str) -> Option<slurm::Tres> {
+    slurm::tres(&format!(",{text}").replace(",1=", ",cpu=").replace(",2=", ",mem=").replace(",4=", ",node="))
+}
+
+/// Each site numbers its GPUs and licences from 1001.
+pub(super) fn has_site_resources(tres: &str) -> bool {
+    !tres.is_empty() && tres.split(',').any(|item| item.split('=').next().and_then(count) > Some(1000))
+}
+
+/// The name of a state in Slurm's database (`enum job_states` in `slurm/slurm.h`).
+pub(super) fn numbered_state(text: &str) -> Option<&'static str> {
+    let states = "pending running suspended completed cancelled failed timeout node_fail preempted boot_fail deadline oom";
+    states.split(' ').nth(text.parse().ok()?)
+}
+
 /// How a job ended, in the words of several systems.
 pub(super) fn status(text: &str) -> Status {
-    let text = text.to_ascii_lowercase();
+    let text = text.trim_end_matches('.').to_ascii_lowercase().replace([' ', '-'], "_");
     if let Some(status) = Status::named(&text) {
         return status;
     }
     match text.as_str() {
-        "pass" | "passed" | "succeeded" | "success" | "finished" | "done" => Status::Completed,
+        "complete" | "ok" | "pass" | "passed" | "succeeded" | "success" | "finished" | "done" => {
+            Status::Completed
+        }
         "fail" | "error" => Status::Failed,
         "killed" => Status::Cancelled,
         "timeout" | "deadline" => Status::TimedOut,
@@ -62,11 +73,8 @@ mod tests {
 
     #[test]
     fn moments_are_seconds_or_stamps() {
-        assert_eq!(moment("12.5"), Some(Moment::Seconds(SimTime::from_micros(12_500_000))));
-        let stamp = |text| match moment(text) {
-            Some(Moment::Stamp(at)) => Some(at.as_micros()),
-            _ => None,
-        };
+        assert_eq!(moment("12.5"), Some(SimTime::from_micros(12_500_000)));
+        let stamp = |text| moment(text).map(SimTime::as_micros);
         assert_eq!(stamp("1970-01-02 00:00:01"), Some(86_401_000_000));
         assert_eq!(stamp("1970-01-02T00:00:01.250Z"), Some(86_401_250_000));
         for bad in ["", "-1", "soon", "1970-01-02", "1970-01-02T00:00:01.x", "nan", "inf"] {

@@ -18,11 +18,15 @@ pub(crate) struct Target {
 }
 
 const SWF: &[&str] = &[
+    "Log\n\"; MaxProcs: 8\";;\n;1;0;5;90,5;16;-1;-1;16;3.600;-1;1;7;3;-1;-1;-1;-1;-1\nTotal;;\n",
+    "1 9 0 60 2 1 1 2 90 4 1 6 1 1 -1 1 1 1 {4,4} q_2h 1:ppn=2\r",
     "; Version: 2.2\n; MaxProcs: 100\n; UnixStartTime: 843480013\n; Partition: 7 gpu\n1 10 5 60 8 489.5 1000 8 120 2000 1 7 3 4 2 7 -1 -1\n\
      2 12.5 -1 489 4 -1 -1 -1 -1 -1 0 -1 3 -1 -1 1 1 30\n3 20 0 0 -1 -1 -1 -1 60 -1 5 8 -1 -1 -1 -1 -1 -1 9 9\n",
     ";MaxNodes:64\r\n\t18446744073709551615 0 0 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1\r\n0 0 0 1 1 1 1 1 1 1 2 1 1 1 1 1 1 1\r\n",
 ];
 const SACCT: &[&str] = &[
+    "Jobs\nJob ID,User,Submit,Start,End,Elapsed,NCPUS,ReqTRES,AllocTRES,JobName\n7.0,a,1/14/26 8:00 AM,46036.5,46036.75,0.25,1K,cpu=1,node=1,cpu=2,x,y\n7,,5 Jan 2026,,,1:30,2E+00,,,\n",
+    "JobID      Submit  Elapsed    State NCPUS \n------ ---------- -------- -------- ----- \n1      1767600000 00:10:00 RESIZING     4 \n1      1767600600 00:10:00 CANCELL+     2 \n2.bat+\n",
     "JobID|JobIDRaw|Cluster|User|Account|State|Submit|Start|Elapsed|Timelimit|NNodes|NCPUS|ReqMem|AllocTRES|NodeList|JobName|Partition|QOS\n\
      100|100|c|ann|bio|COMPLETED|2020-01-01T00:00:00|2020-01-01T00:00:05|00:10:00|01:00:00|2|16|4000Mn|cpu=16,mem=8000M,node=2,gres/gpu:a=2|n[1-2]|j||o\nb|p|q\n\
      101_[1-5,9%2]|101|c|bob|bio|CANCELLED by 7|2020-01-01T00:00:00|2020-01-01T00:00:05|1-00:10:00|Partition_Limit|1|16|2147486648Mn||n1|x|p|q\n\
@@ -38,6 +42,9 @@ const BATSIM: &[&str] = &[
       "profiles":{"p":{"type":"delay","delay":5},"q":{"type":"parallel","cpu":[1]},"r":{"type":"composed","repeat":3,"seq":["p","p"]}}}"#,
 ];
 const CSV: &[&str] = &[
+    "sep=;\ndates=day-first\n;Times (min);;\nSubmit;Run;Cores;Memory\n;time;;\n05.01.2026 8:00;1,5;1.024;2 GB\n46027,5;1h 30m;n/a;\"1\n\"\nSumme;3;;\n",
+    "id_job,time_submit,time_start,time_end,timelimit,state,gres_used,tres_alloc\n1,1767600000000,0,5,4294967295,3,gpu:a:2,\"1=4,4=1,1001=2\"\n2,5,6,9,1,3,,1=2\n",
+    "# submit  runtime (h)  nodes procs\n2026/01/05 8:00 PM  1:30 2 \"4\"\n",
     "job_id,submit,runtime,limit,nodes,tasks,cpus,gpus,memory_mib,user,account,partition,qos,qos_factor,status,wait\n\
      1,0,10.5,20,2,,8,1,100,ann,bio,gpu,high,0.5,completed,3\n2,5,-1,60,,4,1,0,0,\"b, \"\"c\"\"\",,,,,killed,\n",
     "timestamp,duration,num_gpus\n2017-10-09 07:01:55,66.0,1\n2017-10-09T06:13:03.5Z,1-00:00:00,8\n",
@@ -45,6 +52,7 @@ const CSV: &[&str] = &[
     "dt;job_id;wall_time;user;wall_limit;n_tasks\n0;1001;15;user5;7;12\n9;1002;-1;u;8;1\n",
 ];
 const JSON: &[&str] = &[
+    "```\n{“format”: \"switchyard-jobs\", /* a */ \"jobs\": [{\"id\":1.0,\"submit_s\":0,\"runtime_s\":2E+00,\"tasks\":3,\"each\":{\"cpus\":1}},], // b\n}",
     r#"{"format":"switchyard-jobs","name":"n","processors":8,"fleet":{"name":"f","classes":[{"name":"n","count":2,"node":{"cpus":4},"nodes_per_rack":2}]},"jobs":[
       {"id":1,"submit_s":1.5,"runtime_s":2,"limit_s":3,"nodes":2,"each":{"cpus":4,"gpus":1,"memory_mib":7},"user":"u","account":"a","terms":{"partition":"p","begin":2000000,"nice":-3,"after":[{"job":1,"kind":"afterok"}]},"status":"failed","wait_s":1},
       {"id":1,"submit_s":0,"runtime_s":2,"tasks":3,"each":{"cpus":1}}]}"#,

@@ -5,14 +5,17 @@ use switchyard_workload::openb::{read_nodes, read_pods};
 use switchyard_workload::slurm_conf::{GresConf, TopologyConf};
 use switchyard_workload::{
     Format, LimitModel, LoadScale, Profile, ReadOptions, Recipe, Shake, Slice, SlurmConf, WriteFormat,
-    fleet_for, kind_of, read, read_fleet_yaml, write,
+    fleet_for, kind_of, plain_json, read, read_fleet_yaml, text_of, write,
 };
 
 /// Jobs in this format, and what is made of them.
 pub(crate) fn jobs(bytes: &[u8], format: Format) {
     // By its looks, and as what it was.
     let _ = kind_of("f", bytes);
-    let _ = read("f", bytes, &ReadOptions::default());
+    let _ = read("f", bytes, &ReadOptions { skip_damaged: true, ..ReadOptions::default() });
+    if let Ok(text) = text_of("f", bytes) {
+        assert_eq!(plain_json(&text).matches('\n').count(), text.matches('\n').count());
+    }
     let options = ReadOptions { format: Some(format), keep_running: true, ..ReadOptions::default() };
     let Ok((workload, report)) = read("f", bytes, &options) else { return };
     let _ = report.to_string();

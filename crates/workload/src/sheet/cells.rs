@@ -1,0 +1,192 @@
+//! Takes a line apart. The `csv` crate knows neither blanks nor widths, and doesn't tell of a quote that is never closed.
+
+use std::borrow::Cow;
+use std::ops::Range;
+
+/// What separates cells.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Split {
+    /// This byte of ASCII, outside double quotes.
+    At(u8),
+    /// One or more blanks, but not those within a date with its time.
+    Blanks,
+    /// Each cell begins at its offset.
+    Widths(Vec<usize>),
+}
+
+impl Split {
+    pub(crate) const USUAL: [Split; 5] =
+        [Split::At(b','), Split::At(b';'), Split::At(b'\t'), Split::At(b'|'), Split::Blanks];
+
+    /// The columns of a rule like `------ ----`, as sacct prints it below its header.
+    pub(super) fn of_rule(rule: &str) -> Option<Split> {
+        if !rule.contains("- ") || !rule.contains("--") || rule.contains(|c| c != '-' && c != ' ') {
+            return None;
+        }
+        let later = rule.match_indices(" -").map(|(at, _)| at + 1).skip(usize::from(rule.starts_with(' ')));
+        Some(Split::Widths(std::iter::once(0).chain(later).collect()))
+    }
+
+    pub(crate) fn cells(&self, line: &str) -> Cells {
+        let mut cells = Cells::default();
+        cells.parse(&unwrapped(line), self);
+        cells
+    }
+}
+
+/// A row.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Cells {
+    /// Its first line, from 1.
+    pub(crate) line: u64,
+    /// The line, and behind it the cells that don't stand in it as they are.
+    text: String,
+    spans: Vec<Range<usize>>,
+    /// The last cell opens a quote and doesn't close it.
+    pub(super) has_open_quote: bool,
+    /// Text follows a closing quote within a cell.
+    pub(super) has_stray_quote: bool,
+}
+
+impl Cells {
+    pub(crate) fn len(&self) -> usize {
+        self.spans.len()
+    }
+
+    /// Empty beyond the last.
+    pub(crate) fn get(&self, column: usize) -> &str {
+        self.spans.get(column).and_then(|span| self.text.get(span.clone())).unwrap_or("")
+    }
+
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &str> {
+        (0..self.len()).map(|column| self.get(column))
+    }
+
+    pub(crate) fn filled(&self) -> impl Iterator<Item = &str> {
+        self.iter().filter(|cell| !cell.is_empty())
+    }
+
+    pub(super) fn push(&mut self, cell: &str) {
+        self.spans.push(self.text.len()..self.text.len() + cell.len());
+        self.text.push_str(cell);
+    }
+
+    pub(super) fn set(&mut self, column: usize, cell: &str) {
+        if column < self.len() {
+            self.push(cell);
+            self.spans.swap_remove(column);
+        }
+    }
+
+    /// Drops empty cells at the end, down to `width`.
+    pub(super) fn trim_to(&mut self, width: usize) {
+        while self.len() > width && self.spans.pop_if(|span| span.start == span.end).is_some() {}
+    }
+
+    pub(super) fn parse(&mut self, line: &str, split: &Split) {
+        line.clone_into(&mut self.text);
+        self.spans.clear();
+        (self.has_open_quote, self.has_stray_quote) = (false, false);
+        match split {
+            Split::At(separator) => self.separated(line, *separator),
+            Split::Blanks => self.words(line),
+            Split::Widths(starts) => self.columns(line, starts),
+        }
+    }
+
+    fn separated(&mut self, line: &str, separator: u8) {
+        let end_of = |text: &str| text.bytes().position(|byte| byte == separator).unwrap_or(text.len());
+        let mut from = 0;
+        while let Some(rest) = line.get(from..) {
+            let end = end_of(rest);
+            let cell = rest[..end].trim_start();
+            let start = from + end - cell.len();
+            if cell.starts_with('"') || is_text_formula(cell) {
+                let (quoted, behind) = self.quoted(line[start..].trim_start_matches('='));
+                let (stray, behind) = behind.split_at(end_of(behind));
+                self.has_stray_quote |= !stray.trim().is_empty();
+                self.push((quoted + stray).trim());
+                from = line.len() - behind.len() + 1;
+            } else {
+                self.spans.push(start..start + cell.trim_end().len());
+                from += end + 1;
+            }
+        }
+    }
+
+    /// What stands in the quotes that `text` begins with, and what follows them.
+    fn quoted<'t>(&mut self, text: &'t str) -> (String, &'t str) {
+        let (mut cell, mut rest) = (String::new(), text.get(1..).unwrap_or(""));
+        while let Some((part, behind)) = rest.split_once('"') {
+            cell.push_str(part);
+            let Some(behind) = behind.strip_prefix('"') else { return (cell, behind) };
+            cell.push('"');
+            rest = behind;
+        }
+        self.has_open_quote = true;
+        (cell + rest, "")
+    }
+
+    fn words(&mut self, line: &str) {
+        let end_of = |text: &str| text.find([' ', '\t']).unwrap_or(text.len());
+        let mut rest = line.trim();
+        while !rest.is_empty() {
+            if rest.starts_with('"') {
+                let (cell, behind) = self.quoted(rest);
+                self.push(&cell);
+                rest = behind.trim_start();
+                continue;
+            }
+            let mut end = end_of(rest);
+            while let Some(next) = rest[end..].strip_prefix(' ').map(|next| &next[..end_of(next)])
+                && goes_on(&rest[..end], next)
+            {
+                end += 1 + next.len();
+            }
+            self.push(&rest[..end]);
+            rest = rest[end..].trim_start();
+        }
+    }
+
+    /// sacct counts bytes. A line that is out of step with the columns is one cell.
+    fn columns(&mut self, line: &str, starts: &[usize]) {
+        let follows_blank = |&start: &usize| line.as_bytes().get(start - 1).is_none_or(|&byte| byte == b' ');
+        if !starts.iter().skip(1).all(follows_blank) {
+            return self.push(line.trim());
+        }
+        for (column, &start) in starts.iter().enumerate() {
+            let end = starts.get(column + 1).map_or(line.len(), |&end| end.min(line.len()));
+            self.push(line.get(start..end).unwrap_or("").trim());
+        }
+    }
+}
+
+/// `="007"` keeps a spreadsheet from making a number of a text.
+fn is_text_formula(cell: &str) -> bool {
+    cell.starts_with("=\"") && cell.ends_with('"') && cell.matches('"').count() == 2
+}
+
+/// Whether `next` is the time of a date, or the unit of a name.
+fn goes_on(cell: &str, next: &str) -> bool {
+    let is_day = || !cell.contains(':') && super::date::parse(cell).is_some();
+    next.contains(':') && is_day()
+        || matches!(next, "AM" | "PM") && cell.ends_with(|c: char| c.is_ascii_digit()) && cell.contains(':')
+        || next.starts_with('(') && super::heading::is_unit(next)
+}
+
+/// The line that a spreadsheet held in a single cell, and saved in quotes.
+pub(crate) fn unwrapped(line: &str) -> Cow<'_, str> {
+    match line.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
+        Some(inner) if !inner.split("\"\"").any(|part| part.contains('"')) => {
+            inner.replace("\"\"", "\"").into()
+        }
+        _ => line.into(),
+    }
+}
+
+/// A text without the apostrophe that keeps a spreadsheet from computing it.
+pub(crate) fn unguarded(cell: &str) -> &str {
+    let is_formula =
+        |text: &&str| text.trim_start_matches('\'').starts_with(['=', '+', '-', '@', '\t', '\r']);
+    cell.strip_prefix('\'').filter(is_formula).unwrap_or(cell)
+}

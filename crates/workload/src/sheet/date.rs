@@ -1,0 +1,135 @@
+//! Dates as spreadsheets and people write them. A library for calendars would be too large for the page.
+
+use super::heading::is_among;
+use super::number::is_digits;
+use crate::sacct::values::stamp;
+
+const MONTHS: [&str; 12] = [
+    "jan january januar",
+    "feb february februar",
+    "mar march mär mrz märz",
+    "apr april",
+    "may mai",
+    "jun june juni",
+    "jul july juli",
+    "aug august",
+    "sep sept september",
+    "oct october okt oktober",
+    "nov november",
+    "dec december dez dezember",
+];
+const FILLERS: &str =
+    "mon tue wed thu fri sat sun monday tuesday wednesday thursday friday saturday sunday at";
+
+/// Which of two numbers before the year is the day.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Order {
+    DayFirst,
+    MonthFirst,
+}
+
+/// A moment of the calendar.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Date {
+    /// Seconds since 1970 in each [`Order`]; at least one is there.
+    pub(super) readings: [Option<f64>; 2],
+    pub(super) has_seconds: bool,
+    /// `05.01.2026`: wherever dates are written so, the day comes first.
+    pub(super) has_dots: bool,
+}
+
+/// `2026/01/05 8:00`, `5 Jan 2026`, `1/5/26 8:00:00 PM`, `Mon Jan 5 08:00:00 UTC 2026`.
+pub(crate) fn parse(text: &str) -> Option<Date> {
+    let text = text.trim_start_matches('\'');
+    let (day, time) = match text.find(':') {
+        Some(colon) => text.split_at(text[..colon].trim_end_matches(|c: char| c.is_ascii_digit()).len()),
+        None => (text, "0:00"),
+    };
+    let (time, year) =
+        time.rsplit_once(' ').filter(|(_, year)| year.len() == 4 && is_digits(year)).unwrap_or((time, ""));
+    let (time, ahead) = without_zone(time)?;
+    let secs = time_of_day(time)? - ahead;
+    let day = day.trim_end_matches(['T', '_']);
+    let words = day.split(|c: char| c.is_whitespace() || "/-.,年月日".contains(c)).chain([year]);
+    let mut words = words.filter(|word| !word.is_empty() && (is_digits(word) || !is_among(word, FILLERS)));
+    let (Some(first), Some(second), Some(third), None) =
+        (words.next(), words.next(), words.next(), words.next())
+    else {
+        return None;
+    };
+    let is_name = |word: &str| word.starts_with(char::is_alphabetic);
+    let readings = if is_name(first) {
+        [midnight(third, first, second); 2]
+    } else if first.len() == 4 && is_digits(first) {
+        [midnight(first, second, third); 2]
+    } else if is_name(second) {
+        [midnight(third, second, first); 2]
+    } else if third.len() == 2 && day.contains('-') {
+        return None; // The year may as well be the first.
+    } else {
+        [midnight(third, second, first), midnight(third, first, second)]
+    };
+    let readings = readings.map(|midnight| Some(midnight? + secs));
+    let date = Date { readings, has_seconds: time.matches(':').count() == 2, has_dots: day.contains('.') };
+    (readings != [None; 2]).then_some(date)
+}
+
+fn midnight(year: &str, month: &str, day: &str) -> Option<f64> {
+    let year = match (year.len(), year.parse::<u32>().ok()?) {
+        (2, year @ 70..) => 1900 + year,
+        (2, year) => 2000 + year,
+        (_, year) => year,
+    };
+    let month =
+        month.parse().ok().or_else(|| Some(MONTHS.iter().position(|names| is_among(month, names))? + 1))?;
+    let day = ["st", "nd", "rd", "th"].iter().find_map(|ending| day.strip_suffix(ending)).unwrap_or(day);
+    Some(stamp(&format!("{year}-{month}-{day}T0:0:0"))?.as_secs_f64())
+}
+
+/// The time, and by how many seconds its zone is ahead.
+fn without_zone(text: &str) -> Option<(&str, f64)> {
+    let (time, offset) = text.split_at(text.find(['+', '-']).unwrap_or(text.len()));
+    let time = time.trim_end();
+    let time = ["Z", "UTC", "GMT"].iter().find_map(|zone| time.strip_suffix(zone)).unwrap_or(time);
+    let digits = offset.get(1..).unwrap_or("0").trim_end_matches(" UTC").replace(':', "");
+    let number = digits.parse::<u16>().ok().filter(|number| *number <= 1400)?;
+    let minutes = f64::from(if digits.len() <= 2 { number * 60 } else { number / 100 * 60 + number % 100 });
+    Some((time.trim_end(), if offset.starts_with('-') { -60.0 } else { 60.0 } * minutes))
+}
+
+/// The seconds since midnight of `8:00`, `20:00:05,5` or `8:00:05 p.m.`.
+pub(super) fn time_of_day(text: &str) -> Option<f64> {
+    let (clock, half) = text.split_at(text.find(char::is_alphabetic).unwrap_or(text.len()));
+    let mut parts = clock.trim_end().splitn(3, ':');
+    let (hour, minute) = (parts.next()?.parse::<u32>().ok()?, parts.next()?.parse::<u32>().ok()?);
+    let second: f64 = parts.next().map_or(Some(0.0), |second| second.replace(',', ".").parse().ok())?;
+    let hour = match hour {
+        0..24 if half.is_empty() => hour,
+        0..=12 if is_among(half, "am a.m.") => hour % 12,
+        1..=12 if is_among(half, "pm p.m.") => hour % 12 + 12,
+        _ => return None,
+    };
+    (minute < 60 && (0.0..61.0).contains(&second)).then(|| f64::from(hour * 3600 + minute * 60) + second)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn one_moment_is_written_in_many_ways() {
+        let (readings, at) = (|text| parse(text).map(|date| date.readings), Some(1_767_643_200.0));
+        let texts = "2026/01/05 20:00|5 Jan 2026 20:00:00|05-JAN-26 8:00 pm|Monday, January 5th, 2026 at 8:00\u{202f}PM|\
+                     Mon Jan  5 20:00:00 UTC 2026|2026-01-05 22:00:00+02|2026-01-05T14:30-05:30|2026年1月5日 20:00";
+        for text in texts.split('|') {
+            assert_eq!(readings(text), Some([at; 2]), "{text}");
+        }
+        assert_eq!(readings("05.01.2026 20:00"), Some([at, Some(1_777_665_600.0)]));
+        assert_eq!(readings("1/13/70 12:00 AM"), Some([None, Some(12.0 * 86_400.0)]));
+        for bad in
+            ["5 Jan 20:00", "26-01-05", "30.02.2026", "2026-01-05 13:00 PM", "2026-01-05 8:00 CST", "8:00"]
+        {
+            assert_eq!(readings(bad), None, "{bad}");
+        }
+    }
+}

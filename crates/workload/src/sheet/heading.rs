@@ -1,0 +1,84 @@
+//! The name of a column, apart from its spelling and its unit.
+
+use super::date::Order;
+use super::duration::seconds_in;
+use super::number::mebibytes_in;
+
+/// What a name says of the values below it.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Unit {
+    None,
+    /// A time of so many seconds.
+    Seconds(f64),
+    /// `1:30` is an hour and a half.
+    HoursMinutes,
+    /// Memory of so many MiB.
+    Mebibytes(f64),
+    Dates(Order),
+    /// Something else stands in brackets.
+    Unknown,
+}
+
+/// Letters and digits in lower case: `Job ID`, `job_id` and `JobID` are the same.
+pub(crate) fn key(name: &str) -> String {
+    name.chars().filter(|c| c.is_alphanumeric()).map(|c| c.to_ascii_lowercase()).collect()
+}
+
+/// Whether `word` is one of these, which are separated by blanks.
+pub(crate) fn is_among(word: &str, words: &str) -> bool {
+    words.split(' ').any(|known| known.eq_ignore_ascii_case(word))
+}
+
+/// The key and the unit of `Run time (min)`, `mem_gb` or `WaitSeconds`.
+pub(crate) fn parse(name: &str) -> (String, Unit) {
+    let Some((before, bracket)) = name.split_once(['(', '[']) else { return with_suffix(name) };
+    if bracket.contains("per ") || bracket.starts_with("total") {
+        return (key(name), Unit::None);
+    }
+    let (key, suffix) = with_suffix(before);
+    (key, if suffix == Unit::None { unit(bracket) } else { suffix })
+}
+
+fn with_suffix(name: &str) -> (String, Unit) {
+    let name =
+        name.trim().replace("/node", " per node").replace("/Node", " per node").replace('%', "percent");
+    let begins_word = |pair: &[u8]| {
+        matches!(pair, [b' ' | b'_' | b'-' | b'/' | b'.' | b'\n', _] | [b'a'..=b'z', b'A'..=b'Z'])
+    };
+    let starts = name.as_bytes().windows(2).enumerate().filter(|(_, pair)| begins_word(pair));
+    // Two, because `MiB` looks like two words.
+    for (at, _) in starts.rev().take(2) {
+        let (before, last) = name.split_at(at + 1);
+        let unit = unit(last);
+        if matches!(unit, Unit::Seconds(_) | Unit::Mebibytes(_)) || last.eq_ignore_ascii_case("utc") {
+            return (key(before.trim_end_matches(" in ").trim_end_matches("_in_")), unit);
+        }
+    }
+    (key(&name), Unit::None)
+}
+
+fn unit(text: &str) -> Unit {
+    let word = key(text.trim_start_matches("in "));
+    let plain = "utc gmt local iso iso8601 unix epoch date time datetime timestamp count number";
+    match word.as_str() {
+        "hhmm" | "hmm" => Unit::HoursMinutes,
+        _ if word.starts_with("ddmmy") => Unit::Dates(Order::DayFirst),
+        _ if word.starts_with("mmddy") => Unit::Dates(Order::MonthFirst),
+        _ if text.contains('%') => Unit::Unknown,
+        _ if word.is_empty()
+            || word.starts_with("yyyy")
+            || word.ends_with("mmss")
+            || is_among(&word, plain) =>
+        {
+            Unit::None
+        }
+        _ => seconds_in(&word)
+            .map(Unit::Seconds)
+            .or(mebibytes_in(&word).map(Unit::Mebibytes))
+            .unwrap_or(Unit::Unknown),
+    }
+}
+
+pub(super) fn is_unit(text: &str) -> bool {
+    unit(text) != Unit::Unknown
+}

@@ -1,0 +1,183 @@
+//! Finds the header among the first lines of a file, and what separates its cells.
+
+use super::cells::{Cells, Split};
+use super::heading::{self, Unit};
+use crate::report::lines;
+
+/// So many lines that say something may stand above a header.
+pub(crate) const TITLE_LINES_MAX: usize = 100;
+const SAMPLE_ROWS: usize = 200;
+/// As many as a spreadsheet has.
+const COLUMNS_MAX: usize = 16_384;
+
+/// Where the rows of a file are.
+#[derive(Clone, Debug)]
+pub(crate) struct Layout {
+    pub(crate) split: Split,
+    /// The line of the header, or without one of the first row; from 1.
+    pub(crate) line: u64,
+    /// How many lines stand above the first row.
+    pub(crate) above: u64,
+    /// The first line of the header as it stands there; empty without one.
+    pub(crate) header: String,
+    pub(crate) names: Vec<String>,
+    /// The first rows.
+    pub(crate) sample: Vec<Cells>,
+    /// What a spreadsheet that expected another separator has filled the lines up with.
+    pub(crate) padding: Option<char>,
+    /// The keys of the lines above the header.
+    titles: Vec<String>,
+}
+
+impl Layout {
+    /// The first header whose names are `wanted`.
+    pub(crate) fn find(
+        head: &str,
+        separator: Option<u8>,
+        wanted: &dyn Fn(&[String]) -> bool,
+    ) -> Option<Layout> {
+        let lines: Vec<&str> = head.lines().collect();
+        let separator = separator.or_else(|| declared(lines.first()?));
+        let mut without_rows = None;
+        for (at, line) in
+            lines.iter().enumerate().filter(|(_, line)| !line.trim().is_empty()).take(TITLE_LINES_MAX)
+        {
+            // The command that made a dump lists its columns too.
+            if line.contains("sacct -") || at > 0 && !line.contains(char::is_alphabetic) {
+                continue;
+            }
+            let rule = lines.get(at + 1).and_then(|below| Split::of_rule(below));
+            let splits = match separator {
+                Some(separator) => vec![Split::At(separator)],
+                None => rule.into_iter().chain(Split::USUAL).collect(),
+            };
+            for split in
+                splits.into_iter().filter(|split| !line.starts_with(';') || *split == Split::At(b';'))
+            {
+                let Some((names, height)) = header(&lines, at, &split, wanted) else { continue };
+                let layout = Layout::new(head, at, height, split, names);
+                let fits = |row: &Cells| 2 * row.len() > layout.names.len();
+                let is_comment = line.starts_with('#') && layout.sample.first().is_some_and(has_no_digits);
+                if layout.sample.iter().any(fits) && !is_comment {
+                    return Some(layout);
+                }
+                without_rows.get_or_insert(layout);
+            }
+        }
+        without_rows
+    }
+
+    /// With a header of `height` lines, possibly none, below `at` others.
+    pub(crate) fn new(head: &str, at: usize, height: usize, split: Split, names: Vec<String>) -> Layout {
+        let header = head.lines().nth(at).filter(|_| height > 0).unwrap_or("");
+        let rows = head.lines().skip(at + height).filter(|line| line.contains(char::is_alphanumeric));
+        Layout {
+            line: at as u64 + 1,
+            above: (at + height) as u64,
+            header: header.to_owned(),
+            names,
+            sample: rows.take(SAMPLE_ROWS).map(|line| split.cells(line)).collect(),
+            padding: padding(header, &split),
+            titles: head.lines().take(at).map(heading::key).filter(|key| !key.is_empty()).collect(),
+            split,
+        }
+    }
+
+    pub(crate) fn name(&self, column: usize) -> &str {
+        self.names.get(column).map_or("", String::as_str)
+    }
+
+    /// The first values of a column.
+    pub(crate) fn values(&self, column: usize) -> impl Iterator<Item = &str> {
+        let whole = self.sample.iter().filter(|row| row.len() >= self.names.len());
+        whole
+            .map(move |row| row.get(column))
+            .filter(|cell| !cell.is_empty() && !super::number::is_missing(cell))
+    }
+
+    /// Whether a line like `dates=day-first` stands above the header.
+    pub(super) fn declares(&self, setting: &str) -> bool {
+        self.titles.contains(&heading::key(setting))
+    }
+
+    pub(crate) fn note(&self) -> Option<String> {
+        (!self.titles.is_empty() && !self.header.is_empty()).then(|| {
+            format!("The header is line {}, below {} without jobs.", self.line, lines(self.line - 1))
+        })
+    }
+}
+
+/// Excel's `sep=;`.
+fn declared(line: &str) -> Option<u8> {
+    let rest = line.trim_start_matches('"').strip_prefix("sep=")?;
+    if rest.starts_with("\\t") { Some(b'\t') } else { rest.bytes().next().filter(u8::is_ascii) }
+}
+
+fn padding(header: &str, split: &Split) -> Option<char> {
+    header.bytes().last().filter(|last| b",;".contains(last) && *split != Split::At(*last)).map(char::from)
+}
+
+fn has_no_digits(row: &Cells) -> bool {
+    row.filled().next().is_some() && !row.iter().any(|cell| cell.contains(|c: char| c.is_ascii_digit()))
+}
+
+/// The names of a header that begins in this line, and how many lines it takes.
+fn header(
+    lines: &[&str],
+    at: usize,
+    split: &Split,
+    wanted: &dyn Fn(&[String]) -> bool,
+) -> Option<(Vec<String>, usize)> {
+    let line = |at: usize| lines.get(at).copied().unwrap_or("");
+    let padding = padding(line(at), split);
+    let first = line(at).trim_end_matches(|c| Some(c) == padding);
+    let first = if *split == Split::Blanks { first.trim_start_matches('#') } else { first };
+    let (mut upper, mut height) = (split.cells(first), 1);
+    // A name may have a line break in it.
+    while upper.has_open_quote && height < 20 {
+        height += 1;
+        upper = split.cells(&lines.get(at..at + height)?.join("\n"));
+    }
+    if !(2..=COLUMNS_MAX).contains(&upper.len()) {
+        return None;
+    }
+    let owned = |row: &Cells| row.iter().map(str::to_owned).collect::<Vec<_>>();
+    let lower = split.cells(line(at + height));
+    if lower.len() == upper.len() && has_no_digits(&lower) && !wanted(&owned(&lower)) {
+        let joined = |with_units: bool| {
+            let join = |(upper, lower): (&str, &str)| match heading::key(lower).as_str() {
+                "" => upper.to_owned(),
+                word if with_units && word != "time" && !upper.is_empty() => format!("{upper} ({lower})"),
+                _ => format!("{upper} {lower}").trim().to_owned(),
+            };
+            upper.iter().zip(lower.iter()).map(join).collect::<Vec<_>>()
+        };
+        let has_units = lower.filled().any(|cell| heading::is_unit(cell) && heading::key(cell) != "time");
+        if let Some(names) = [joined(has_units), joined(false)].into_iter().find(|names| wanted(names)) {
+            return Some((names, height + 1));
+        }
+    }
+    let mut names = Some(owned(&upper)).filter(|names| wanted(names))?;
+    let groups = split.cells(at.checked_sub(1).map_or("", line));
+    if groups.len() == names.len() && groups.iter().skip(1).any(|group| !group.is_empty()) {
+        inherit_units(&mut names, &groups);
+    }
+    Some((names, height))
+}
+
+/// A cell like `Times (min)` above several names gives them its unit.
+fn inherit_units(names: &mut [String], groups: &Cells) {
+    let mut unit = "";
+    for (name, group) in names.iter_mut().zip(groups.iter()) {
+        if !group.is_empty() {
+            unit = group
+                .find(['(', '['])
+                .map(|at| &group[at..])
+                .filter(|unit| heading::is_unit(unit))
+                .unwrap_or("");
+        }
+        if !unit.is_empty() && heading::parse(name).1 == Unit::None {
+            *name = format!("{name} {unit}");
+        }
+    }
+}

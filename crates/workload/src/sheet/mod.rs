@@ -1,0 +1,142 @@
+//! Rows of cells as spreadsheets save them and people type them, for all formats of traces.
+//!
+//! A [`Layout`] says where the header is and what separates cells. A [`Sheet`] yields the rows below it, with numbers, dates
+//! and durations rewritten in one plain form. A row with a cell that has two readings waits until later rows decide.
+
+mod cells;
+pub(crate) mod date;
+pub(crate) mod duration;
+mod evidence;
+pub(crate) mod heading;
+mod layout;
+mod notation;
+mod notes;
+pub(crate) mod number;
+mod rejoin;
+mod rows;
+
+use std::collections::VecDeque;
+
+pub(crate) use cells::{Cells, Split, unguarded, unwrapped};
+pub(crate) use layout::{Layout, TITLE_LINES_MAX};
+pub(crate) use notation::{Dialect, Role};
+pub(crate) use notes::Notes;
+pub(crate) use rows::is_no_data;
+
+use crate::error::{ReadError, shown};
+use crate::report::Report;
+use crate::source::Source;
+use crate::workload::JOBS_MAX;
+use notation::Notation;
+use rows::Rows;
+
+/// So many rows are looked at before the first is read.
+const SAMPLE_ROWS: usize = 1_000;
+
+/// The rows below a header.
+pub(crate) struct Sheet<'s, 'a> {
+    file: String,
+    layout: &'s Layout,
+    rows: Rows<'s, 'a>,
+    notation: Notation,
+    /// Rows that were looked at, but not yet read.
+    ahead: VecDeque<Cells>,
+    pub(crate) notes: Notes,
+}
+
+impl<'s, 'a> Sheet<'s, 'a> {
+    /// `roles` has one entry for each name of the layout.
+    pub(crate) fn open(
+        source: &'s mut Source<'a>,
+        layout: &'s Layout,
+        roles: &'s [Role],
+        dialect: Dialect,
+    ) -> Result<Self, ReadError> {
+        let mut sheet = Sheet {
+            file: source.file().to_owned(),
+            layout,
+            rows: Rows::new(source, layout, roles),
+            notation: Notation::new(layout, roles, dialect),
+            ahead: VecDeque::new(),
+            notes: Notes::default(),
+        };
+        while sheet.ahead.len() < SAMPLE_ROWS && sheet.look_ahead(Cells::default())? {}
+        while sheet.notation.may_be_serial() && sheet.look_ahead(Cells::default())? {}
+        let sample = sheet.ahead.iter().take(SAMPLE_ROWS).filter(|row| row.len() == roles.len());
+        sheet.notation.find_units(&sample.collect::<Vec<_>>());
+        Ok(sheet)
+    }
+
+    /// Looks at one more row, if there is one. `row` lends its memory.
+    fn look_ahead(&mut self, mut row: Cells) -> Result<bool, ReadError> {
+        if !self.rows.next(&mut row, &mut self.notes)? {
+            self.notation.has_seen_all = true;
+            return Ok(false);
+        }
+        if self.ahead.len() as u64 > JOBS_MAX {
+            return Err(ReadError::TooManyJobs { file: self.file.clone(), line: row.line, limit: JOBS_MAX });
+        }
+        if row.len() == self.layout.names.len() {
+            self.notation.learn(&row);
+        }
+        self.ahead.push_back(row);
+        Ok(true)
+    }
+
+    /// Puts the next row into `row`; false after the last.
+    pub(crate) fn next(&mut self, row: &mut Cells) -> Result<bool, ReadError> {
+        if self.ahead.is_empty() {
+            self.look_ahead(std::mem::take(row))?;
+        }
+        let Some(first) = self.ahead.pop_front() else { return Ok(false) };
+        *row = first;
+        while row.len() == self.layout.names.len()
+            && let Err((column, problem)) = self.notation.rewrite(row, &mut self.notes)
+        {
+            if self.notation.has_seen_all {
+                return Err(self.ambiguous(row, column, problem));
+            }
+            // Doubling keeps the attempts few.
+            let wanted = 2 * self.ahead.len();
+            while self.ahead.len() <= wanted && self.look_ahead(Cells::default())? {}
+        }
+        Ok(true)
+    }
+
+    /// Refuses a row that doesn't have one cell for each column.
+    pub(crate) fn check(&self, row: &Cells) -> Result<(), ReadError> {
+        let (line, expected, found) = (row.line, self.layout.names.len() as u64, row.len() as u64);
+        if row.has_open_quote {
+            let last = row.len().saturating_sub(1);
+            return Err(ReadError::Field {
+                file: self.file.clone(),
+                line,
+                number: found,
+                name: shown(self.layout.name(last)),
+                expected: "a closing quote (the one that opens here is never closed)",
+                found: shown(row.get(last)),
+            });
+        }
+        if found != expected {
+            return Err(ReadError::FieldCount { file: self.file.clone(), line, expected, found });
+        }
+        Ok(())
+    }
+
+    pub(crate) fn ambiguous(&self, row: &Cells, column: usize, problem: &'static str) -> ReadError {
+        let (name, found) = (shown(self.layout.name(column)), shown(row.get(column)));
+        ReadError::Ambiguous { file: self.file.clone(), line: row.line, name, found, problem }
+    }
+
+    /// Whether moments were days of the calendar.
+    pub(crate) fn has_dates(&self) -> bool {
+        self.notation.has_dates()
+    }
+
+    /// Tells what was passed over and how values were read.
+    pub(crate) fn finish(self, report: &mut Report) {
+        report.notes.extend(self.layout.note());
+        report.notes.extend(self.notation.units(self.layout));
+        self.notes.tell(report);
+    }
+}

@@ -1,0 +1,191 @@
+//! What a column can mean, and what such columns are called.
+
+use crate::sheet::Role;
+use crate::sheet::heading::{self, Unit};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Meaning {
+    Id,
+    Submit,
+    Runtime,
+    Start,
+    End,
+    LimitMinutes,
+    Limit,
+    Nodes,
+    Tasks,
+    Cpus,
+    Procs,
+    Gpus,
+    MemoryMib,
+    Tres,
+    Gang,
+    Priority,
+    User,
+    Account,
+    Partition,
+    Qos,
+    QosFactor,
+    Status,
+    Wait,
+}
+
+/// Each meaning with its standard names, of which the first is its own, and the keys of other usual names. Earlier ones are preferred.
+#[rustfmt::skip]
+pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 23] = [
+    (Meaning::Id, Role::Id, "id job_id jobid", "idjob jobnumber jobno jid cobaltjobid job"),
+    (Meaning::Submit, Role::Submit, "submit submit_time submit_s timestamp",
+        "submissiontime submission submitted submittedtime submittedat submitdate submissiondate submittimestamp timesubmit subtime \
+         arrival arrivaltime queuedtimestamp queuedat qtime createdat created creationtime createtime"),
+    (Meaning::Runtime, Role::Runtime, "runtime duration duration_s run_time runtime_s",
+        "elapsed elapsedtime elapsedraw executiontime exectime runningtime jobduration wallclockused walltimeused usedwalltime \
+         resourcesusedwalltime ruwallclock"),
+    (Meaning::Start, Role::Start, "", "start starttime started startedat startdate starttimestamp timestart startingtime begintime begin"),
+    (Meaning::End, Role::End, "",
+        "end endtime ended endedat enddate endtimestamp timeend finish finishtime finished finishedat completiontime completedat"),
+    (Meaning::LimitMinutes, Role::Number, "limit_minutes", "timelimitraw"),
+    (Meaning::Limit, Role::OtherDuration, "limit limit_s time_limit walltime",
+        "requestedtime requestedwalltime reqwalltime walltimereq wallclockreq wallclocklimit walllimit resourcelistwalltime"),
+    (Meaning::Nodes, Role::Count, "nodes",
+        "nnodes numnodes nodenum nodecount numberofnodes numhosts nodesalloc numnodesalloc allocnodes nodesused nodesreq reqnodes \
+         numnodesreq nodesrequested requestednodes resourcelistnodect"),
+    (Meaning::Tasks, Role::Count, "tasks n_tasks", "numtasks"),
+    (Meaning::Cpus, Role::Count, "cpus", "cpuspernode corespernode procspernode ppn cpuspertask"),
+    (Meaning::Procs, Role::Count, "procs",
+        "processors nprocs nproc numprocs numprocessors numberofprocessors cores ncores numcores corecount cpucores numberofcores ncpus \
+         numcpus numcpu cpunum cpucount numberofcpus totalcpus cpustotal totalcores alloccpus cpusalloc numcoresalloc coresused \
+         allocatedprocessors reqcpus cpusreq reqprocs numcoresreq coresrequested processorsreq requestedprocessors requestedcpus \
+         requestednumberofresources resourcelistncpus slots cpu"),
+    (Meaning::Gpus, Role::Count, "gpus num_gpus gpus_per_node",
+        "ngpus numgpu gpunum gpucount numberofgpus totalgpus gpustotal numgpusalloc allocgpus numgpusreq reqgpus gpusreq gpusrequested \
+         requestedgpus resourcelistngpus gpuspertask gresused gresalloc gpu"),
+    (Meaning::MemoryMib, Role::Memory, "memory_mib mem_mib", "memorypernode mempernode totalmemory memorytotal reqmem memreq requestedmemory ram"),
+    (Meaning::Tres, Role::List, "", "tres tresalloc alloctres tresreq reqtres"),
+    (Meaning::Gang, Role::Count, "gang gang_size", ""),
+    (Meaning::Priority, Role::Text, "priority", ""),
+    (Meaning::User, Role::Text, "user", "username userid iduser uid owner usr usernamegenid"),
+    (Meaning::Account, Role::Text, "account", "accountname project projectname projectnamegenid group groupid vc"),
+    (Meaning::Partition, Role::Text, "partition", "partitionname queuename queue"),
+    (Meaning::Qos, Role::Text, "qos", ""),
+    (Meaning::QosFactor, Role::Number, "qos_factor", ""),
+    (Meaning::Status, Role::Text, "status state", "jobstatus jobstate finalstate"),
+    (Meaning::Wait, Role::OtherDuration, "wait wait_s", "waittime waitingtime queuewait"),
+];
+
+/// How well a name fits a meaning, best first; with the place in the list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Fit {
+    Standard(usize),
+    /// A standard name in other spelling, or with another unit.
+    Respelled(usize),
+    Usual(usize),
+}
+
+impl Meaning {
+    pub(super) fn all() -> impl Iterator<Item = Meaning> {
+        MEANINGS.iter().map(|(meaning, ..)| *meaning)
+    }
+
+    pub(super) fn name(self) -> &'static str {
+        let (.., standard, usual) = MEANINGS[self as usize];
+        if standard.is_empty() { usual } else { standard }.split(' ').next().unwrap_or("")
+    }
+
+    pub(super) fn role(self) -> Role {
+        MEANINGS[self as usize].1
+    }
+
+    pub(super) fn counts_cpus(self) -> bool {
+        matches!(self, Meaning::Procs | Meaning::Cpus | Meaning::Tasks)
+    }
+
+    /// `cpu_hours` are no CPUs.
+    fn takes(self, unit: Unit) -> bool {
+        let role = self.role();
+        let is_time = role.is_moment() || role.is_duration();
+        match unit {
+            Unit::None => true,
+            Unit::Mebibytes(_) => role == Role::Memory,
+            Unit::Unknown => !role.is_duration() && !matches!(role, Role::Memory | Role::Number),
+            _ => is_time,
+        }
+    }
+}
+
+/// What a column of this name means.
+pub(super) fn meaning_of(name: &str) -> Option<(Meaning, Fit)> {
+    let (key, unit) = heading::parse(name);
+    if !key.starts_with(char::is_alphabetic) || name.contains('%') {
+        return None;
+    }
+    let has_key =
+        |known: &str| known.trim_end_matches("_mib").bytes().filter(|&byte| byte != b'_').eq(key.bytes());
+    MEANINGS.iter().find_map(|&(meaning, _, standard, usual)| {
+        let place = |names: &str, is: &dyn Fn(&str) -> bool| names.split(' ').position(is);
+        let other = || {
+            place(standard, &has_key)
+                .map(Fit::Respelled)
+                .or_else(|| place(usual, &|known| known == key).map(Fit::Usual))
+        };
+        let exact = place(standard, &|known| known.eq_ignore_ascii_case(name)).map(Fit::Standard);
+        Some((
+            meaning,
+            exact.or_else(|| {
+                other()
+                    .filter(|_| meaning.takes(unit) || meaning.role() == Role::Count && name.contains("(s)"))
+            })?,
+        ))
+    })
+}
+
+/// What every job needs and a table with these meanings doesn't say.
+pub(super) fn missing(has: &dyn Fn(Meaning) -> bool) -> Option<Meaning> {
+    let sizes = [
+        Meaning::Nodes,
+        Meaning::Tasks,
+        Meaning::Procs,
+        Meaning::Cpus,
+        Meaning::Gpus,
+        Meaning::Gang,
+        Meaning::Tres,
+    ];
+    let needs = [
+        (Meaning::Submit, has(Meaning::Submit)),
+        (Meaning::Runtime, has(Meaning::Runtime) || has(Meaning::Start) && has(Meaning::End)),
+        (Meaning::Procs, sizes.into_iter().any(has)),
+    ];
+    needs.into_iter().find(|(_, is_met)| !is_met).map(|(meaning, _)| meaning)
+}
+
+fn meanings(names: &[String]) -> Vec<(Meaning, Fit)> {
+    names.iter().filter_map(|name| meaning_of(name)).collect()
+}
+
+/// Whether the standard names alone tell jobs.
+pub(crate) fn is_standard(names: &[String]) -> bool {
+    let found = meanings(names);
+    missing(&|wanted| {
+        found.iter().any(|(meaning, fit)| *meaning == wanted && matches!(fit, Fit::Standard(_)))
+    })
+    .is_none()
+}
+
+/// Whether the names tell jobs.
+pub(crate) fn recognises(names: &[String]) -> bool {
+    let found = meanings(names);
+    is_simulators(names) || missing(&|wanted| found.iter().any(|(meaning, _)| *meaning == wanted)).is_none()
+}
+
+/// Whether enough of the names are known to say which is missing.
+pub(crate) fn resembles(names: &[String]) -> bool {
+    meanings(names).iter().filter(|(meaning, _)| meaning.role().is_numeric()).count() >= 2
+}
+
+/// The input of ubccr's Slurm simulator.
+pub(super) fn is_simulators(names: &[String]) -> bool {
+    has_all(names, "dt wall_time wall_limit n_tasks")
+}
+
+pub(super) fn has_all(names: &[String], wanted: &str) -> bool {
+    wanted.split(' ').all(|wanted| names.iter().any(|name| name == wanted))
+}
