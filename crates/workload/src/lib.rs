@@ -50,6 +50,8 @@ mod sacct;
 mod scale;
 mod sheet;
 pub mod slurm_conf;
+mod slurm_json;
+pub mod snapshot;
 mod source;
 mod swf;
 mod table;
@@ -195,6 +197,9 @@ pub fn read_from<'a>(
     let workload = match format {
         Format::Swf => swf::read(&mut source, options, &mut report)?,
         Format::Batsim => batsim::read(&mut source, &mut report)?,
+        Format::Sacct if slurm_json::recognises(source.head()) => {
+            slurm_json::read(&mut source, options, &mut report)?
+        }
         Format::Sacct => sacct::read(&mut source, options, &mut report)?,
         Format::Csv => table::read(&mut source, options, &mut report)?,
         Format::Json => json::read(&mut source, &mut report)?,

@@ -2,7 +2,7 @@
 
 /// The features as a job's terms have them: all of these, each possibly one of several (`ib|opa`). `None` for what can't be said
 /// so: counts (`a*2`), brackets (all nodes alike), an `|` beside an `&`.
-pub(super) fn features(text: &str) -> Option<Vec<&str>> {
+pub(crate) fn features(text: &str) -> Option<Vec<&str>> {
     // A single choice needs no parentheses.
     if !text.contains(['&', ',']) {
         return choice(bare(text)).map(|choice| vec![choice]);

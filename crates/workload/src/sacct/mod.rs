@@ -5,8 +5,8 @@
 //! taken for UTC (write the dump with `TZ=UTC`).
 
 mod columns;
-mod constraints;
 mod fields;
+pub(crate) mod constraints;
 mod keys;
 mod records;
 mod row;
@@ -40,6 +40,7 @@ use vocabulary::Vocabulary;
 
 pub(crate) use columns::recognises;
 pub(crate) use saved::layout;
+pub(crate) use row::status_of;
 
 /// Slurm's backfill plans jobs without a limit for a year.
 pub(crate) const UNLIMITED: SimDuration = SimDuration::from_secs(365 * 86_400);

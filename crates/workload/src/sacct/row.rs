@@ -234,7 +234,7 @@ pub(super) fn after(fields: &[&str], columns: &Columns) -> Vec<Dependency> {
     row.text(Column::SubmitLine).map(submit_line::after).unwrap_or_default()
 }
 
-fn status_of(state: &str) -> Status {
+pub(crate) fn status_of(state: &str) -> Status {
     match state {
         "RESIZING" | ENDED => Status::Unknown,
         "COMPLETED" => Status::Completed,

@@ -5,7 +5,7 @@ pub(super) const HOSTS_MAX: usize = 1 << 20;
 
 /// Why a text is no list of hosts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum NoHosts {
+pub(crate) enum NoHosts {
     /// It is not written like one.
     Malformed,
     /// It stands for more than [`HOSTS_MAX`].
@@ -13,7 +13,7 @@ pub(super) enum NoHosts {
 }
 
 /// The names that a list stands for, in its order.
-pub(super) fn hosts(list: &str) -> Result<Vec<String>, NoHosts> {
+pub(crate) fn hosts(list: &str) -> Result<Vec<String>, NoHosts> {
     let mut names = Vec::new();
     for item in split_outside(list)? {
         let fresh = expand(item)?;

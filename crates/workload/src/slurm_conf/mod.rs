@@ -12,7 +12,7 @@ mod error;
 mod gres;
 mod gres_conf;
 mod hardware;
-mod hosts;
+pub(crate) mod hosts;
 mod keys;
 mod lines;
 mod nodes;

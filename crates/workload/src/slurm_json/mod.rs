@@ -1,0 +1,157 @@
+//! `sacct --json` and `squeue --json` as traces.
+//!
+//! A job of `sacct` becomes the row that `sacct --parsable2` prints for it, so both forms follow the same rules.
+
+pub(crate) mod entries;
+pub(crate) mod value;
+
+use serde_json::Value;
+
+use crate::error::{ReadError, shown};
+use crate::report::{Place, Report, Tally};
+use crate::snapshot::QueueTrace;
+use crate::source::Source;
+use crate::workload::Workload;
+use crate::{ReadOptions, sacct};
+
+use value::{at, list, text};
+
+const COLUMNS: &str = "JobID JobIDRaw Cluster User Account Partition QOS Submit Eligible Start ElapsedRaw TimelimitRaw \
+    AllocNodes ReqCPUS ReqTRES AllocTRES NodeList Constraints Reservation SubmitLine State";
+/// Control characters are taken out of all fields, so none has this in it.
+const SEPARATOR: &str = "\u{1f}";
+
+/// Whether a text that begins like this is Slurm's JSON with jobs in it.
+pub(crate) fn recognises(head: &str) -> bool {
+    let has = |name| has_member(head, name);
+    is_json(head)
+        && !has("profiles")
+        && !has("subtime")
+        && (has("job_id") && (has("job_state") || has("submission") || has("allocation_nodes"))
+            || has("jobs") && has("plugin") && has("errors") && !has("partitions") && !has("sinfo"))
+}
+
+/// Whether JSON begins in one of the first lines; a prompt or a warning may stand above it.
+pub(crate) fn is_json(head: &str) -> bool {
+    head.lines()
+        .map(str::trim)
+        .filter(|line| !line.is_empty())
+        .take(4)
+        .any(|line| line == "[" || line.trim_start_matches(['[', ' ']).starts_with('{'))
+}
+
+/// Whether some object in the text has a member of this name.
+pub(crate) fn has_member(head: &str, name: &str) -> bool {
+    head.split(&*format!("\"{name}\"")).skip(1).any(|rest| rest.trim_start().starts_with(':'))
+}
+
+pub(crate) fn read(
+    source: &mut Source<'_>,
+    options: &ReadOptions,
+    report: &mut Report,
+) -> Result<Workload, ReadError> {
+    let file = source.file().to_owned();
+    let (mut rows, mut lines) = (String::new(), Vec::new());
+    let mut queue = QueueTrace::default();
+    let mut failure = None;
+    entries::each(&file, source.reader(), &mut |entry, line| {
+        if entry["time"].is_object() || entry["state"].is_object() {
+            rows += &row(entry);
+            lines.push(line);
+        } else {
+            failure = failure.take().or_else(|| value::failure(entry));
+            queue.add(&file, entry, line);
+        }
+        Ok(())
+    })?;
+    let failure = failure.map(|said| format!("Slurm reported \"{}\"", shown(&said)));
+    report.notes.extend(failure.iter().map(|said| format!("{said}; jobs may be missing.")));
+    if rows.is_empty() {
+        return match failure.filter(|_| queue.len() == 0) {
+            Some(said) => Err(ReadError::NoJobs { file, why: format!(": {said}") }),
+            None => queue.finish(&file, options, report),
+        };
+    }
+    if queue.len() > 0 {
+        report.notes.push(format!("Entries that are no jobs of sacct are left out: {}.", queue.len()));
+    }
+    let options = ReadOptions {
+        columns: Some(COLUMNS.split(' ').map(str::to_owned).collect()),
+        delimiter: Some(SEPARATOR.to_owned()),
+        ..options.clone()
+    };
+    let workload = sacct::read(&mut Source::open(&file, Box::new(rows.as_bytes()))?, &options, report);
+    let line_of = |row: u64| lines.get(row.saturating_sub(1) as usize).copied().unwrap_or(row);
+    report.skipped = moved(&report.skipped, &line_of);
+    report.changed = moved(&report.changed, &line_of);
+    report.quirks = moved(&report.quirks, &line_of);
+    workload.map_err(|error| match error {
+        ReadError::Field { file, line, name, expected, found, .. } => {
+            let member = format!("line {}, {name} of jobs[{}]", line_of(line), line.saturating_sub(1));
+            ReadError::Member { file, member, expected, found }
+        }
+        other => other,
+    })
+}
+
+/// The same counts at the lines of the JSON.
+fn moved<K: Ord + Copy>(tally: &Tally<K>, line_of: &dyn Fn(u64) -> u64) -> Tally<K> {
+    let mut moved = Tally::default();
+    for (kind, entry) in tally.iter() {
+        let first = if let Place::Line(row) = entry.first { Place::Line(line_of(row)) } else { entry.first };
+        moved.add_many(kind, entry.count, first, entry.example.as_deref());
+    }
+    moved
+}
+
+/// A job in the order of [`COLUMNS`].
+fn row(job: &Value) -> String {
+    let of = |path| text(job, path);
+    let set = |path| Some(of(path)).filter(|text| !matches!(text.as_str(), "" | "0" | "UNLIMITED"));
+    let moment = |path| set(path).map_or_else(|| "Unknown".to_owned(), |secs| format!("{secs:0>10}"));
+    let id = match (set("array.job_id"), of("array.task_id"), set("het.job_id")) {
+        (Some(array), task, _) if !task.is_empty() => format!("{array}_{task}"),
+        (_, _, Some(leader)) => format!("{leader}+{}", of("het.job_offset")),
+        _ => of("job_id"),
+    };
+    // Up to 22.05, null stands for no limit.
+    let unlimited = job["time"].get("limit").is_some_and(Value::is_null);
+    let throttle = set("array.limits.max.running.tasks").map(|most| format!(" --array=0%{most}"));
+    let states = of("state.current");
+    let flag = states.split(',').find(|state| matches!(*state, "REQUEUED" | "RESIZING" | "REVOKED"));
+    let fields = [
+        id,
+        of("job_id"),
+        of("cluster"),
+        set("user").unwrap_or_else(|| of("association.user")),
+        of("account"),
+        of("partition"),
+        of("qos"),
+        moment("time.submission"),
+        moment("time.eligible"),
+        moment("time.start"),
+        of("time.elapsed"),
+        if unlimited { "UNLIMITED".to_owned() } else { of("time.limit") },
+        of("allocation_nodes"),
+        of("required.CPUs"),
+        tres(list(job, "tres.requested")),
+        tres(list(job, "tres.allocated")),
+        of("nodes"),
+        of("constraints"),
+        at(job, "reservation.name").as_str().unwrap_or_default().to_owned(),
+        of("submit_line") + &throttle.unwrap_or_default(),
+        flag.or(states.split(',').next()).unwrap_or_default().to_owned(),
+    ];
+    let clean: Vec<String> = fields.iter().map(|field| field.replace(char::is_control, " ")).collect();
+    clean.join(SEPARATOR) + "\n"
+}
+
+/// `cpu=4,mem=8000,gres/gpu=1`.
+fn tres(all: &[Value]) -> String {
+    let item = |one: &Value| {
+        let (name, count) = (text(one, "name"), text(one, "count"));
+        let slash = if name.is_empty() { "" } else { "/" };
+        (!count.is_empty()).then(|| format!("{}{slash}{name}={count}", text(one, "type")))
+    };
+    all.iter().filter_map(item).collect::<Vec<_>>().join(",")
+}

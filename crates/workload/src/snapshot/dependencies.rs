@@ -1,0 +1,144 @@
+//! Which jobs of the queue a waiting job waits for.
+
+use switchyard_model::{Dependency, DependencyKind, JobSpec, SimDuration, SimTime};
+
+use super::Result;
+use super::assumptions::Assumptions;
+use super::queue::{Queue, State};
+use super::values::{self, Groups, order};
+
+/// Beyond so many in all, a job waits only for the last task of an array.
+const DEPENDENCIES_MAX: usize = 2_000_000;
+
+/// A job of the run, in the place of its entry.
+#[derive(Clone, Debug)]
+pub(super) struct Planned {
+    pub(super) spec: JobSpec,
+    pub(super) start: Option<SimTime>,
+    pub(super) held: bool,
+    pub(super) limit_given: bool,
+    /// It is not part of the run after all.
+    pub(super) left_out: bool,
+}
+
+/// One condition of a job.
+struct Condition<'a> {
+    kind: DependencyKind,
+    jobs: &'a [usize],
+    delay: SimDuration,
+    failed: bool,
+}
+
+pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], said: &mut Assumptions) -> Result<()> {
+    if !queue.rows.iter().any(|row| row.record.has("Dependency")) {
+        return Ok(());
+    }
+    let mut called = Groups::default();
+    for (place, entry) in queue.entries.iter().enumerate().filter(|&(place, _)| !jobs[place].left_out) {
+        let whole = entry.label.split(['_', '+']).next().unwrap_or_default();
+        let mut names = vec![&*entry.label, whole, queue.rows[entry.row].record.get("JobId")];
+        names.dedup();
+        names.into_iter().for_each(|name| called.list(name).push(place));
+    }
+    let mut namesakes = Groups::default();
+    let mut count = 0;
+    let rank = |place: usize| {
+        let entry = &queue.entries[place];
+        (u64::from(jobs[place].start.is_none()), entry.array.map_or(entry.id, |task| task.array).0)
+    };
+    for place in order(queue.entries.len(), &rank) {
+        let (entry, row) = (&queue.entries[place], &queue.rows[queue.entries[place].row]);
+        let text = if row.state == State::Waiting { row.record.get("Dependency") } else { "" };
+        let earlier = namesakes.list(&format!("{} {}", jobs[place].spec.user, row.record.get("JobName")));
+        let before = if text.contains("singleton") { std::mem::take(earlier) } else { Vec::new() };
+        earlier.extend(Some(place).filter(|_| !jobs[place].left_out));
+        let mut conditions = Vec::new();
+        for item in text.split([',', '?']).filter(|item| !item.is_empty()) {
+            let (item, status) = item.split_once('(').unwrap_or((item, ""));
+            let (word, targets) = item.split_once(':').unwrap_or((item, ""));
+            let kind = match word {
+                "after" => DependencyKind::After,
+                "afterok" | "aftercorr" => DependencyKind::AfterOk,
+                "afternotok" => DependencyKind::AfterNotOk,
+                "afterany" | "afterburstbuffer" | "singleton" => DependencyKind::AfterAny,
+                _ => {
+                    said.about(
+                        "Dependencies that are cut off or of an unknown kind count as met",
+                        &entry.label,
+                    );
+                    continue;
+                }
+            };
+            for target in targets.split(':') {
+                let (target, delay) = target.split_once('+').unwrap_or((target, "0"));
+                let target = target.trim_end_matches("_*");
+                let jobs = match (word, entry.array) {
+                    ("singleton", _) => &before[..],
+                    ("aftercorr", Some(task)) => called.get(&format!("{target}_{}", task.index)),
+                    _ => called.get(target),
+                };
+                let failed = status.starts_with("failed");
+                if jobs.is_empty() && !failed && word != "singleton" {
+                    said.about("Dependencies on jobs that aren't in the queue count as met", &entry.label);
+                }
+                let delay = SimDuration::from_secs(values::seconds(delay).unwrap_or(0).min(values::YEAR));
+                conditions.push(Condition { kind, jobs, delay, failed });
+            }
+        }
+        if text.contains('?') {
+            said.about(
+                "Of dependencies any of which will do, the one that seems to be met first counts",
+                &entry.label,
+            );
+            conditions = conditions.into_iter().min_by_key(|one| met(one, jobs)).into_iter().collect();
+        }
+        for mut condition in conditions {
+            if count > DEPENDENCIES_MAX && condition.jobs.len() > 1 {
+                said.about(
+                    "Beyond two million dependencies, jobs wait only for the last task of an array",
+                    &entry.label,
+                );
+                condition.jobs = &condition.jobs[condition.jobs.len() - 1..];
+            }
+            count += condition.jobs.len().max(1);
+            if count > 2 * DEPENDENCIES_MAX {
+                return Err(row
+                    .record
+                    .error("more than four million dependencies; take one partition at a time"));
+            }
+            if !apply(&condition, place, jobs) {
+                said.about("A delay after the start of a job that still waits is left out", &entry.label);
+            }
+        }
+    }
+    Ok(())
+}
+
+/// A rank by when the condition is met. No job fails by itself here.
+fn met(condition: &Condition<'_>, jobs: &[Planned]) -> (bool, bool, SimTime) {
+    let moment = |&other: &usize| match (jobs[other].start, condition.kind) {
+        (None, _) => SimTime::MAX,
+        (Some(start), DependencyKind::After) => start + condition.delay,
+        (Some(start), _) => start + jobs[other].spec.limit,
+    };
+    let unlikely = condition.kind == DependencyKind::AfterNotOk && !condition.jobs.is_empty();
+    (condition.failed, unlikely, condition.jobs.last().map_or(SimTime::ZERO, moment))
+}
+
+/// Returns whether the condition is kept as it is.
+fn apply(condition: &Condition<'_>, place: usize, jobs: &mut [Planned]) -> bool {
+    let mut exact = true;
+    jobs[place].held |= condition.failed;
+    for &other in condition.jobs.iter().filter(|&&other| other != place) {
+        let (job, start) = (jobs[other].spec.id, jobs[other].start);
+        let terms = &mut jobs[place].spec.terms;
+        match (condition.kind, start) {
+            (DependencyKind::After, Some(start)) => terms.begin = terms.begin.max(start + condition.delay),
+            (kind, _) => {
+                exact &= condition.delay.is_zero();
+                terms.after.push(Dependency { job, kind });
+            }
+        }
+    }
+    exact
+}

@@ -1,0 +1,51 @@
+//! The nodes as a fleet, in their racks.
+
+use switchyard_model::{Fleet, FleetSpec, NodeClass, NodeId, RackSpec};
+
+use super::nodes::Node;
+use super::request::resources;
+
+const NODES_PER_RACK: usize = 4;
+
+/// The nodes of `racked` come first and keep their racks.
+pub(super) fn fleet(name: &str, nodes: &[Node], racked: Option<&Fleet>) -> FleetSpec {
+    let racks = racked.map_or(&[][..], Fleet::racks).iter();
+    let mut racks: Vec<RackSpec> =
+        racks.map(|rack| RackSpec { nodes: rack.nodes.clone(), switch: rack.switch }).collect();
+    let placed = racked.map_or(0, |fleet| fleet.nodes().len());
+    let mut classes: Vec<NodeClass> = Vec::new();
+    for (place, node) in nodes.iter().enumerate() {
+        let size = resources(node.capacity());
+        let gpu_model = node.models.first().filter(|_| node.models.len() == 1).cloned();
+        let alike = |class: &NodeClass| {
+            class.node == size && class.gpu_model == gpu_model && class.features == node.features
+        };
+        if !classes.last().is_some_and(alike) {
+            classes.push(NodeClass {
+                gpu_model,
+                features: node.features.clone(),
+                ..NodeClass::new(&node.name, 0, size)
+            });
+        }
+        if let Some(class) = classes.last_mut() {
+            class.names.push(node.name.clone());
+            class.count += 1;
+        }
+        let follows = place > placed && nodes[place - 1].family() == node.family();
+        match racks.last_mut() {
+            _ if place < placed => {}
+            Some(rack) if follows && rack.nodes.len() < NODES_PER_RACK => {
+                rack.nodes.push(NodeId(place as u32))
+            }
+            _ => racks.push(RackSpec { nodes: vec![NodeId(place as u32)], switch: 0 }),
+        }
+    }
+    FleetSpec { racks, ..FleetSpec::of(name, classes) }
+}
+
+/// Whether both have the same nodes, in whichever classes.
+pub(super) fn same_nodes(one: &Fleet, other: &Fleet) -> bool {
+    one.nodes().len() == other.nodes().len()
+        && (one.nodes().iter().zip(other.nodes()))
+            .all(|(a, b)| a.capacity == b.capacity && a.gpu_model == b.gpu_model && a.features == b.features)
+}

@@ -1,0 +1,96 @@
+//! The `Key=value` lines of `scontrol show`. Nothing is quoted there, so users' text may look like further pairs.
+
+use super::Kind;
+use crate::snapshot::record::Record;
+use crate::snapshot::{Result, values};
+
+/// How a record begins, and a key that it has and a line of a configuration file doesn't.
+const BEGINNINGS: [(&str, &str, Kind); 7] = [
+    ("JobId=", "JobState=", Kind::Job),
+    ("NodeName=", "CPUTot=", Kind::Node),
+    ("PartitionName=", "TotalNodes=", Kind::Partition),
+    ("ReservationName=", "StartTime=", Kind::Reservation),
+    ("LicenseName=", "Total=", Kind::Licence),
+    ("SwitchName=", "Level=", Kind::Switch),
+    ("BlockName=", "BlockIndex=", Kind::Switch),
+];
+/// No record has so many keys, apart from what each node gives to a job.
+const KEYS_MAX: usize = 1000;
+
+pub(super) fn begins(line: &str) -> Option<Kind> {
+    let &(_, _, kind) = BEGINNINGS.iter().find(|(first, ..)| line.starts_with(first))?;
+    // A reservation of cores has a line for each of its nodes.
+    (kind != Kind::Node || !line.contains(" CoreIDs=")).then_some(kind)
+}
+
+/// What the line begins, if `scontrol` has printed the text that it stands in.
+pub(super) fn printed(line: &str, text: &str) -> Option<Kind> {
+    let has = |key| text.lines().any(|line| line.split('#').next().is_some_and(|line| line.contains(key)));
+    let &(_, key, kind) = BEGINNINGS.iter().find(|(first, ..)| line.starts_with(first))?;
+    // The log of `jobcomp/filetxt` looks much like a queue.
+    let is = if kind == Kind::Job { text.contains(key) && !line.contains(" ProcCnt=") } else { has(key) };
+    is.then_some(kind)
+}
+
+/// Adds the pairs of a line.
+pub(super) fn add(kind: Kind, line: &str, record: &mut Record) -> Result<()> {
+    let mut rest = line;
+    let mut in_free_text = false;
+    while !rest.is_empty() {
+        let (word, after) = rest.split_once(' ').unwrap_or((rest, ""));
+        let (key, value) = word.split_once('=').unwrap_or_default();
+        let from_value = rest.get(key.len() + 1..).unwrap_or_default();
+        let first = rest.len() == line.len();
+        rest = after;
+        match key {
+            "" => {}
+            "Command" | "WorkDir" | "Comment" | "AdminComment" | "SystemComment" | "StdErr" | "StdIn"
+            | "StdOut" | "SubmitLine" | "Extra" => {
+                if first {
+                    break;
+                }
+                in_free_text = true;
+            }
+            _ if in_free_text && !key.contains("Tres") => {}
+            "JobName" | "Name" => {
+                let (name, after) = from_value.split_at(end_of_name(from_value));
+                record.add("JobName", name);
+                rest = after;
+            }
+            "Reason" if kind == Kind::Node => {
+                let reason = from_value.split(" Comment=").next().unwrap_or_default();
+                let signed = reason.rsplit_once(" [").filter(|(_, who)| who.contains('@'));
+                record.add(key, signed.map_or(reason, |(reason, _)| reason));
+                break;
+            }
+            "Nodes" if after.starts_with("CPU_IDs=") => {
+                let mut words = after.split(' ').map(|word| word.split_once('=').unwrap_or_default());
+                let mut next =
+                    |key| words.next().filter(|pair| pair.0.starts_with(key)).unwrap_or_default().1;
+                let cpus = values::size_of_ranges(&values::ranges(next("CPU_IDs")).unwrap_or_default());
+                record.add("Share", &format!("{value} {cpus} {} {}", next("Mem"), next("GRES")));
+            }
+            "CPU_IDs" | "Mem" | "GRES" | "GRES_IDX" => {}
+            "NumCPUs" => {
+                record.add(key, value);
+                record.add("TellsGpus", "1");
+            }
+            _ if record.len() > KEYS_MAX && !matches!(kind, Kind::Job | Kind::Reservation) => {
+                return Err(record.error("this entry has no end; expected what scontrol show prints"));
+            }
+            _ => record.add(key, value),
+        }
+    }
+    Ok(())
+}
+
+/// A name goes to the end of its line, or with `--oneliner` to the user.
+fn end_of_name(text: &str) -> usize {
+    let before_group = text.split(") GroupId=").next().unwrap_or(text);
+    let one_line = text.contains(" JobState=");
+    before_group
+        .rfind(" UserId=")
+        .or_else(|| text.find(" JobState="))
+        .filter(|_| one_line)
+        .unwrap_or(text.len())
+}

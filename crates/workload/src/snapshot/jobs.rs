@@ -1,0 +1,295 @@
+//! Makes the jobs of a run from the rows of the queue: their times, limits and terms on this cluster.
+
+use std::sync::Arc;
+
+use switchyard_model::{JobId, JobSpec, Partition, PerMille, Placement, Shape, SimDuration, Site};
+
+use super::Result;
+use super::assumptions::Assumptions;
+use super::clock::Clock;
+use super::dependencies::Planned;
+use super::input::Input;
+use super::nodes::Nodes;
+use super::queue::{Entry, Row, State};
+use super::request::{CPUS, GPUS, amounts, resources};
+use super::values::{DAY, UNLIMITED, YEAR};
+use super::waiting::{Choice, Offers, Pools};
+
+/// Slurm looks for jobs past their limit every 30 s, and then waits `KillWait`.
+const OVERDUE: u64 = 60;
+
+pub(super) struct Planner<'a> {
+    pub(super) input: &'a Input,
+    pub(super) clock: Clock,
+    pub(super) site: &'a Site,
+    pub(super) nodes: &'a mut Nodes,
+    pub(super) pools: Pools<'a>,
+    pub(super) offers: Offers,
+    pub(super) said: &'a mut Assumptions,
+}
+
+fn secs(length: Option<SimDuration>) -> Option<u64> {
+    length.map(|length| length.as_micros() / 1_000_000)
+}
+
+/// The mean share, rounded down so that the job would fit its nodes again.
+fn shape_of(placement: &Placement) -> Shape {
+    let nodes = placement.0.len().max(1) as u64;
+    Shape::Nodes {
+        nodes: nodes as u32,
+        per_node: resources(amounts(&placement.total()).map(|total| total / nodes)),
+    }
+}
+
+impl Planner<'_> {
+    fn spec(&mut self, row: &Row<'_>) -> Result<JobSpec> {
+        let mut spec = row.spec(self.said);
+        spec.submit = self.clock.simulated(self.clock.submit_and_start(row)?.0);
+        if !row.record.has("SubmitTime") && !self.input.kubernetes {
+            self.said.say("Submit times aren't listed: waiting jobs count as submitted now, running ones at their start");
+        }
+        if row.request.others {
+            self.said.about("Generic resources other than whole GPUs are not counted", &row.label);
+        }
+        if row.record.has("MinMemory") && !row.record.has("TRES") {
+            self.said.say("MIN_MEMORY counts per node; squeue prints memory per CPU in the same way");
+        }
+        self.offers.fit(&mut spec, &row.label, &self.nodes.all, self.said);
+        let (site, terms) = (self.site, &mut spec.terms);
+        if let Some(name) =
+            terms.reservation.take_if(|name| site.reservations.iter().all(|one| one.name != *name))
+        {
+            self.said.about("Jobs of reservations that aren't known run like any other", &name);
+        }
+        terms.licences.retain(|ask| {
+            let known = site.licences.contains_key(&ask.name);
+            if !known {
+                self.said.about("Licences whose number isn't known never run out", &ask.name);
+            }
+            known
+        });
+        if let Some(own) = site.qos.iter().find(|qos| Some(&qos.name) == terms.qos.as_ref()) {
+            let highest = site.qos.iter().map(|qos| qos.priority).max().unwrap_or(0).max(1);
+            spec.qos = PerMille((u64::from(own.priority) * 1000 / u64::from(highest)) as u16);
+        }
+        Ok(spec)
+    }
+
+    /// The job's limit, or what stands in for it.
+    fn limit(&mut self, row: &Row<'_>, own: Option<u64>, elapsed: u64, partition: Option<&Partition>) -> u64 {
+        match own {
+            Some(UNLIMITED) => {
+                self.said.about("Jobs without a time limit run for another year", &row.label);
+                elapsed + YEAR
+            }
+            Some(limit) => limit,
+            None => {
+                let of_partition = partition.into_iter().flat_map(|one| [one.default_time, one.max_time]);
+                let limit = of_partition.filter_map(secs).find(|&limit| limit > elapsed);
+                let sentence = match limit {
+                    Some(_) => "Jobs whose time limit isn't listed have their partition's",
+                    None => "Jobs whose time limit isn't listed have a day, or twice what they have run",
+                };
+                self.said.about(sentence, &row.label);
+                limit.unwrap_or(DAY.max(2 * elapsed))
+            }
+        }
+    }
+
+    pub(super) fn running(&mut self, row: &Row<'_>, entry: &Entry, placement: &Placement) -> Result<Planned> {
+        let mut spec = JobSpec { id: entry.id, shape: shape_of(placement), ..self.spec(row)? };
+        let pool = self.pools.named(row)[0];
+        let partition = self.site.partitions.get(pool);
+        let start = self.clock.submit_and_start(row)?.1;
+        let elapsed = self.clock.now - start;
+        let own =
+            row.limit.or(self.clock.moment(row.record, "EndTime")?.map(|end| end.saturating_sub(start)));
+        let mut limit = self.limit(row, own, elapsed, partition);
+        if limit <= elapsed {
+            self.said
+                .about("Jobs past their limit end in a minute, or when OverTimeLimit is over", &row.label);
+            limit = (elapsed + OVERDUE)
+                .max(limit + self.input.settings.seconds("OverTimeLimit")?.unwrap_or(0).min(YEAR));
+        }
+        if row.elapsed.is_none() && !row.record.has("StartTime") && !self.input.kubernetes {
+            self.said.about("Running jobs whose start isn't listed count as started now", &row.label);
+        }
+        spec.limit = SimDuration::from_secs(limit);
+        spec.terms.array = entry.array;
+        spec.terms.partition = partition.map(|partition| Arc::clone(&partition.name));
+        let node = |share: &switchyard_model::NodeShare| &self.nodes.all[share.node.index()];
+        spec.terms.exclusive &=
+            placement.0.iter().all(|share| node(share).size[CPUS] == Some(share.cpus.into()));
+        if placement.0.iter().any(|share| node(share).models.len() != 1) {
+            spec.terms.gpu_models.clear();
+        }
+        let left_out = placement.0.is_empty();
+        if left_out {
+            self.said.about("Running jobs for which their nodes have no CPU left are left out", &row.label);
+        } else {
+            self.pools.add_running(pool, &spec, SimDuration::from_secs(limit - elapsed));
+        }
+        Ok(Planned {
+            spec,
+            start: Some(self.clock.simulated(start)),
+            held: false,
+            limit_given: own == Some(limit),
+            left_out,
+        })
+    }
+
+    /// A job for what is in use on a node beyond the jobs of the queue.
+    pub(super) fn hidden(&mut self, id: JobId, placement: &Placement) -> Planned {
+        let has_it = |one: &&Partition| {
+            one.nodes
+                .as_ref()
+                .is_none_or(|all| placement.nodes().all(|node| all.binary_search(&node).is_ok()))
+        };
+        let partition = self
+            .site
+            .partitions
+            .iter()
+            .filter(has_it)
+            .max_by_key(|one| one.max_time.unwrap_or(SimDuration::MAX));
+        let limit =
+            SimDuration::from_secs(secs(partition.and_then(|one| one.max_time)).unwrap_or(DAY).max(OVERDUE));
+        let now = self.clock.simulated(self.clock.now);
+        let mut spec = JobSpec {
+            user: "(hidden)".into(),
+            account: "(hidden)".into(),
+            ..JobSpec::new(id, now, limit, shape_of(placement))
+        };
+        spec.terms.partition = partition.map(|one| Arc::clone(&one.name));
+        for node in placement.nodes() {
+            self.said.about(
+                "Nodes are in use by jobs that the queue doesn't show; these run for their partition's longest time from now, or a day",
+                &self.nodes.all[node.index()].name,
+            );
+        }
+        if self.input.has_queue {
+            self.said.say("If PrivateData or a filter hides running jobs, it hides waiting ones too, and starts will be later");
+        }
+        Planned { spec, start: Some(now), held: false, limit_given: false, left_out: false }
+    }
+
+    /// The jobs of one row that waits or is suspended.
+    pub(super) fn waiting(&mut self, row: &Row<'_>, entries: &[Entry]) -> Result<Vec<Planned>> {
+        let mut spec = self.spec(row)?;
+        let record = row.record;
+        self.offers.restrict(&mut spec, row, &self.input.node_sets, self.nodes, self.said)?;
+        let key = if record.get("Reason") == "BeginTime" {
+            record.first(&["EligibleTime", "StartTime"])
+        } else {
+            "EligibleTime"
+        };
+        let begin = self.clock.moment(record, key)?.map(|begin| self.clock.simulated(begin));
+        spec.terms.begin = begin.filter(|&begin| begin > spec.submit).unwrap_or_default();
+        let held = self.is_held(row, &spec, begin.is_some());
+        let choices = self.choices(row, &spec)?;
+        let mut jobs = Vec::with_capacity(entries.len());
+        for entry in entries {
+            let chosen = self.pools.choose(&choices).map_or(&spec, |chosen| &chosen.spec);
+            let mut spec = JobSpec { id: entry.id, ..chosen.clone() };
+            spec.terms.array = entry.array;
+            let limit_given = secs(Some(spec.limit)) == row.limit;
+            jobs.push(Planned { spec, start: None, held, limit_given, left_out: false });
+        }
+        let total = jobs.first().map(|job| amounts(&job.spec.shape.total())).unwrap_or_default();
+        let asked = row.request.total;
+        for (applies, sentence) in [
+            (
+                choices.len() > 1,
+                "A job with several partitions waits in one: where Slurm has planned it, or else where there is least work",
+            ),
+            (
+                asked[CPUS].is_none() || asked[GPUS].is_none() && total[GPUS] > 0,
+                "Waiting jobs whose CPUs or GPUs aren't listed take as much of a node as their partition's running jobs usually do, or all its CPUs",
+            ),
+            (
+                asked[GPUS].is_some_and(|gpus| gpus < total[GPUS]),
+                "GPUs that don't divide by a job's nodes are rounded up",
+            ),
+            (row.label.contains('+'), "The parts of a heterogeneous job start each by itself"),
+            (
+                record.says("OverSubscribe", "USER") || record.says("OverSubscribe", "MCS"),
+                "Jobs with --exclusive=user or mcs share nodes with anybody",
+            ),
+        ] {
+            if applies {
+                self.said.about(sentence, &row.label);
+            }
+        }
+        if asked[GPUS].is_none() && record.has("TellsSomeGpus") {
+            self.said
+                .say("GPUs that waiting jobs ask for in another way than the columns show are not counted");
+        }
+        Ok(jobs)
+    }
+
+    fn is_held(&mut self, row: &Row<'_>, spec: &JobSpec, has_begin: bool) -> bool {
+        let reason = row.record.get("Reason").to_ascii_lowercase();
+        let by_priority = row.priority == Some(0) && !self.input.kubernetes;
+        let sentence = match () {
+            // Suspending by hand sets the priority to 0; preemption doesn't.
+            () if row.state == State::Suspended && row.priority > Some(0) => {
+                self.said.about(
+                    "Jobs that preemption has suspended wait for any nodes, with the rest of their limit",
+                    &row.label,
+                );
+                return false;
+            }
+            () if row.state == State::Suspended => "Suspended jobs hold nothing and stay suspended",
+            () if reason.starts_with("dependencyn") => "Jobs whose dependency can never be met stay held",
+            () if by_priority
+                || reason.contains("held")
+                || reason.starts_with("jobhold")
+                || row.record.get("Hold") == "1"
+                || matches!(row.state_name, "REQUEUE_HOLD" | "RESV_DEL_HOLD" | "SPECIAL_EXIT") =>
+            {
+                "Held jobs stay held"
+            }
+            () if reason == "dependency" && !row.record.has("Dependency")
+                || reason == "begintime" && !has_begin =>
+            {
+                "Jobs whose dependency or begin time isn't listed count as held"
+            }
+            () if self.offers.refuses_all(spec) => "Jobs that accept none of the nodes count as held",
+            () => return false,
+        };
+        self.said.about(sentence, &row.label);
+        true
+    }
+
+    fn choices(&mut self, row: &Row<'_>, spec: &JobSpec) -> Result<Vec<Choice>> {
+        let (record, pools) = (row.record, self.pools.named(row));
+        let several = pools.len() > 1;
+        // A hint, which a narrow column may have cut off.
+        let planned = self
+            .nodes
+            .named(if several { record.get("SchedNodeList") } else { "" }, record)
+            .unwrap_or_default();
+        let used = row.elapsed.or(record.count("SecsPreSuspend")?).filter(|_| row.state == State::Suspended);
+        let mut choices = Vec::new();
+        for pool in pools {
+            let partition = self.site.partitions.get(pool);
+            let mut limit = self.limit(row, row.limit, 0, partition).saturating_sub(used.unwrap_or(0)).max(1);
+            let most = secs(partition.and_then(|one| one.max_time)).unwrap_or(UNLIMITED).max(1);
+            if limit > most && !several && matches!(record.get("Reason"), "Priority" | "Resources") {
+                self.said.about(
+                    "Jobs that Slurm lets exceed their partition's time limit are cut to it",
+                    &row.label,
+                );
+                limit = most;
+            }
+            let mut spec = JobSpec { limit: SimDuration::from_secs(limit), ..spec.clone() };
+            let possible =
+                self.pools.fit(pool, row, &mut spec) && (!several || self.offers.within(&spec, partition));
+            let members = partition.and_then(|one| one.nodes.as_ref());
+            let is_member = |node: &usize| {
+                members.is_none_or(|all| all.binary_search_by_key(node, |one| one.index()).is_ok())
+            };
+            choices.push(Choice { pool, spec, possible, planned: planned.iter().all(is_member) });
+        }
+        Ok(choices)
+    }
+}

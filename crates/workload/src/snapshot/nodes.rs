@@ -1,0 +1,337 @@
+//! The nodes: those of the configuration, those in the files, and those that only jobs name.
+
+use std::sync::Arc;
+
+use switchyard_model::Fleet;
+
+use super::Result;
+use super::assumptions::Assumptions;
+use super::input::{Input, Kind};
+use super::record::Record;
+use super::request::{Amounts, CPUS, GPUS, Known, MEMORY, amounts};
+use super::values::{AMPLE_MIB, Hosts, Index, NODES_MAX, order};
+
+/// What a node's state says about its CPUs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Load {
+    #[default]
+    Unknown,
+    Idle,
+    Mixed,
+    Full,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Service {
+    #[default]
+    Up,
+    Drained,
+    Down,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Node {
+    pub(super) name: Arc<str>,
+    pub(super) size: Known,
+    /// What the node itself reports to be in use.
+    pub(super) used: Known,
+    /// The CPUs in use on average, where `sinfo` gives a sum for several nodes.
+    pub(super) mean_use: Option<u64>,
+    /// How many of its CPUs are given out together, if more than one.
+    pub(super) threads: Option<u64>,
+    pub(super) load: Load,
+    pub(super) service: Service,
+    pub(super) reason: Arc<str>,
+    pub(super) models: Vec<Arc<str>>,
+    pub(super) features: Vec<Arc<str>>,
+    pub(super) partitions: Vec<Arc<str>>,
+    /// Whether it is in a list of nodes.
+    pub(super) listed: bool,
+}
+
+impl Node {
+    pub(super) fn capacity(&self) -> Amounts {
+        self.size.map(|size| size.unwrap_or(0))
+    }
+
+    /// Its name without the number; nodes that share it are likely to be alike.
+    pub(super) fn family(&self) -> &str {
+        self.name.split(|letter: char| letter.is_ascii_digit()).next().unwrap_or_default()
+    }
+
+    pub(super) fn join(&mut self, partition: &str) {
+        if !partition.is_empty() && !self.partitions.iter().any(|known| **known == *partition) {
+            self.partitions.push(partition.into());
+        }
+    }
+
+    /// One of `count` nodes that a record describes.
+    fn read(record: &Record, count: u64) -> Result<Node> {
+        let each = |key| record.count(key).map(|sum| sum.map(|sum| sum / count.max(1)));
+        let total = record.count("CPUTot")?.or(each("CPUTotSum")?);
+        let cpus = record.count("CPUEfctv")?.filter(|&cpus| cpus > 0).or(total).filter(|&cpus| cpus > 0);
+        let (gres, tracked) = (record.tres("Gres")?, record.tres("CfgTRES")?);
+        let gpus = gres.gpus.or(tracked.gpus).or((record.has("Gres") || record.has("CPUAlloc")).then_some(0));
+        let kept = record.mebibytes("MemSpecLimit")?.unwrap_or(0);
+        // Slurm's default of 1 MB means that nobody has configured it.
+        let memory =
+            record.mebibytes("RealMemory")?.filter(|&mib| mib > 1).map(|mib| mib.saturating_sub(kept));
+        let gpus_used =
+            record.tres("GresUsed")?.gpus.or(record.tres("AllocTRES")?.gpus).or(tracked.gpus.map(|_| 0));
+        let cpus_used = record.count("CPUAlloc")?.or(each("CPUAllocSum")?.filter(|_| count == 1));
+        let cores = record.count("Sockets")?.unwrap_or(0) * record.count("CoresPerSocket")?.unwrap_or(0);
+        Ok(Node {
+            size: [cpus, gpus, memory],
+            used: [cpus_used, gpus_used, record.mebibytes("AllocMem")?],
+            mean_use: each("CPUAllocSum")?,
+            threads: record
+                .count("ThreadsPerCore")?
+                .filter(|&threads| threads > 1 && total == cores.checked_mul(threads)),
+            reason: record.get("Reason").into(),
+            models: gres.models,
+            features: record.names(record.first(&["AvailableFeatures", "Features", "ActiveFeatures"])),
+            partitions: record.names("Partitions"),
+            listed: true,
+            ..Node::default()
+        })
+    }
+
+    /// Takes `MIXED+DRAIN`, `idle~`, `drng`, `IDLE,POWERED_DOWN` and their like.
+    fn set_state(&mut self, state: &str, reservations_known: bool, said: &mut Assumptions) {
+        let state = state.to_ascii_lowercase();
+        let is =
+            |any: &str| any.split(' ').any(|name| state.split([',', '+']).any(|word| word.starts_with(name)));
+        self.load = match () {
+            () if is("alloc") => Load::Full,
+            () if is("mix drng draining failg failing") => Load::Mixed,
+            () if state.is_empty() => Load::Unknown,
+            () => Load::Idle,
+        };
+        let asleep = is("power pow_") || state.contains(['~', '#', '%', '!']);
+        let silent = is("not_respond no_respond unk") || state.contains('*');
+        let reserved = !reservations_known && (is("maint resv reserved") || state.contains('$'));
+        self.service = match () {
+            () if is("down inval error fut") => Service::Down,
+            () if is("drain drng fail boot reboot") || state.contains(['@', '^']) => Service::Drained,
+            () if silent && !asleep => Service::Down,
+            () if reserved => Service::Drained,
+            // `sinfo -R` has no states, and lists only nodes that are out of service.
+            () if state.is_empty() && !self.reason.is_empty() => Service::Drained,
+            () => Service::Up,
+        };
+        if reserved {
+            said.about("Without scontrol show reservation, reserved nodes count as drained", &self.name);
+        } else if asleep && self.service == Service::Up {
+            said.about("Nodes that are powered down take jobs without delay", &self.name);
+        }
+        if self.reason.is_empty() && self.service != Service::Up {
+            self.reason = state.trim_matches(',').into();
+        }
+    }
+
+    /// Takes what another description of it adds.
+    fn complete(&mut self, other: &Node) {
+        self.size = std::array::from_fn(|kind| self.size[kind].or(other.size[kind]));
+        self.used = std::array::from_fn(|kind| self.used[kind].or(other.used[kind]));
+        other.partitions.iter().for_each(|partition| self.join(partition));
+        if self.models.is_empty() {
+            self.models.clone_from(&other.models);
+        }
+        for feature in &other.features {
+            if !self.features.contains(feature) {
+                self.features.push(Arc::clone(feature));
+            }
+        }
+        if self.load == Load::Unknown {
+            self.load = other.load;
+        }
+        if !other.reason.is_empty() && self.service == Service::Up {
+            (self.service, self.reason) = (other.service, Arc::clone(&other.reason));
+        }
+    }
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Nodes {
+    pub(super) all: Vec<Node>,
+    pub(super) index: Index,
+    pub(super) hosts: Hosts,
+}
+
+impl Nodes {
+    /// `in_use` are the records of running jobs.
+    pub(super) fn read(
+        input: &Input,
+        configured: Option<&Fleet>,
+        in_use: &[&Record],
+        said: &mut Assumptions,
+    ) -> Result<Nodes> {
+        let mut seen = Nodes::default();
+        let records = input.all(Kind::Node);
+        for place in order(records.len(), &|place| (u64::MAX - records[place].len() as u64, 0)) {
+            let record = &records[place];
+            let list = record.get(record.first(&["NodeName", "NodeHostName"]));
+            let names = seen.hosts.expand(list, record)?;
+            let described = Node::read(record, names.len() as u64)?;
+            if record.get("CPUTot").ends_with('+') || record.get("RealMemory").ends_with('+') {
+                said.about(
+                    "Unequal nodes in one row of sinfo count as the smallest; sinfo -N lists each",
+                    list,
+                );
+            }
+            for name in names {
+                let mut node = Node { name: name.into(), ..described.clone() };
+                node.set_state(record.get("State"), !input.all(Kind::Reservation).is_empty(), said);
+                seen.add(node, record)?;
+            }
+        }
+        let mut nodes = Nodes::default();
+        for node in configured.map_or(&[][..], Fleet::nodes) {
+            nodes.add(seen.over(node, said), &Record::default())?;
+        }
+        let no_list = seen.all.is_empty() && nodes.all.is_empty();
+        let partitions =
+            input.all(Kind::Partition).iter().filter(|_| no_list).map(|record| (record, "Nodes"));
+        for (record, key) in in_use.iter().map(|&record| (record, "NodeList")).chain(partitions) {
+            for name in seen.hosts.expand(record.get(key), record)? {
+                if nodes.index.get(&name).is_none()
+                    && seen.index.get(&name).is_none_or(|known| !seen.all[known].listed)
+                {
+                    seen.add(
+                        Node { name: name.into(), partitions: record.names("Partition"), ..Node::default() },
+                        record,
+                    )?;
+                }
+            }
+        }
+        if no_list {
+            said.say("There is no list of nodes, so idle nodes and those out of service are not known; add scontrol show node");
+        }
+        // Slurm orders nodes by name, with numbers by their value.
+        let mut by_name = Index::default();
+        for node in &seen.all {
+            by_name.add(&format!("{} {}", with_padded_numbers(&node.name), node.name));
+        }
+        for (_, place) in by_name.iter() {
+            let node = std::mem::take(&mut seen.all[place]);
+            if nodes.index.add(&node.name).1 {
+                if configured.is_some() {
+                    said.about("Nodes that the configuration lacks are added", &node.name);
+                }
+                nodes.all.push(node);
+            }
+        }
+        nodes.follow_selection(&input.settings);
+        Ok(nodes)
+    }
+
+    pub(super) fn add(&mut self, node: Node, record: &Record) -> Result<()> {
+        match self.index.add(&node.name) {
+            (NODES_MAX.., _) => {
+                return Err(
+                    record.error(&format!("more than {NODES_MAX} nodes; take one partition at a time"))
+                );
+            }
+            (_, true) => self.all.push(node),
+            (place, false) => self.all[place].complete(&node),
+        }
+        Ok(())
+    }
+
+    /// A configured node as it was seen.
+    fn over(&self, node: &switchyard_model::Node, said: &mut Assumptions) -> Node {
+        let configured = Node {
+            name: Arc::clone(&node.name),
+            size: amounts(&node.capacity).map(Some),
+            models: node.gpu_model.iter().cloned().collect(),
+            features: node.features.to_vec(),
+            ..Node::default()
+        };
+        let Some(place) = self.index.get(&node.name) else {
+            said.about("Configured nodes whose state is not listed count as in service", &node.name);
+            return configured;
+        };
+        let mut seen = self.all[place].clone();
+        seen.complete(&configured);
+        if node.capacity.memory_mib >= AMPLE_MIB {
+            seen.size[MEMORY] = Some(AMPLE_MIB);
+        }
+        if seen.size != configured.size {
+            said.about("Nodes differ in size from the configuration; the snapshot counts", &node.name);
+        }
+        seen
+    }
+
+    /// Whether memory is given out, and CPUs as whole cores: by the setting, or else by what is in use.
+    fn follow_selection(&mut self, settings: &Record) {
+        let setting = settings.get("SelectTypeParameters").to_ascii_uppercase();
+        let mut busy = self.all.iter().filter(|node| node.used[CPUS] > Some(0)).peekable();
+        let none_in_use = busy.peek().is_some() && busy.all(|node| node.used[MEMORY] == Some(0));
+        let counts_memory = if setting.is_empty() { !none_in_use } else { setting.contains("MEMORY") };
+        let splits =
+            |node: &Node| node.used[CPUS].zip(node.threads).is_some_and(|(used, threads)| used % threads > 0);
+        let whole_cores = !setting.contains("CR_CPU") && !self.all.iter().any(splits);
+        for node in &mut self.all {
+            node.threads = node.threads.filter(|_| whole_cores);
+            node.size[MEMORY] = node.size[MEMORY].filter(|_| counts_memory).or(Some(AMPLE_MIB));
+        }
+    }
+
+    /// The nodes of a list that are known.
+    pub(super) fn named(&mut self, list: &str, record: &Record) -> Result<Vec<usize>> {
+        if list == "ALL" {
+            return Ok((0..self.all.len()).collect());
+        }
+        Ok(self.hosts.expand(list, record)?.iter().filter_map(|name| self.index.get(name)).collect())
+    }
+
+    /// Gives nodes of unknown size the most that a node of their family has or is seen to need. Without `counted` CPUs, each job
+    /// needs one, and a node on which jobs run is full unless its state says otherwise.
+    pub(super) fn guess_sizes(
+        &mut self,
+        needed: &[Amounts],
+        in_use: &[Amounts],
+        counted: bool,
+        said: &mut Assumptions,
+    ) {
+        let (mut families, mut largest) = (Index::default(), vec![[1, 0, 0]; self.all.len()]);
+        for (node, needed) in self.all.iter().zip(needed) {
+            let most = &mut largest[families.add(node.family()).0];
+            *most = std::array::from_fn(|kind| node.size[kind].unwrap_or(needed[kind]).max(most[kind]));
+        }
+        for (node, in_use) in self.all.iter_mut().zip(in_use) {
+            let most = largest[families.add(node.family()).0];
+            if node.size[CPUS].is_none() && !counted {
+                said.say("No file tells CPUs: each job counts as one CPU on each of its nodes");
+            } else if node.size[CPUS].is_none() || node.size[GPUS].is_none() && most[GPUS] > 0 {
+                said.about(
+                    "Nodes of unknown size have as many CPUs and GPUs as jobs need of similar ones",
+                    &node.name,
+                );
+            }
+            if node.size[GPUS].unwrap_or(most[GPUS]) > 64 {
+                said.about("At most 64 GPUs of a node count", &node.name);
+            }
+            let cpus = match node.load {
+                Load::Mixed => most[CPUS].max(in_use[CPUS].max(1) + 1),
+                Load::Full | Load::Unknown if in_use[CPUS] > 0 && !counted => in_use[CPUS],
+                _ => most[CPUS],
+            };
+            if node.size[CPUS].is_none() && in_use[CPUS] > 0 {
+                // A guess is no ground to assume jobs that aren't listed.
+                (node.load, node.mean_use) = (Load::Mixed, Some(in_use[CPUS]));
+            }
+            node.size[CPUS] = node.size[CPUS].or(Some(cpus.min(1 << 16)));
+            node.size[GPUS] = Some(node.size[GPUS].unwrap_or(most[GPUS]).min(64));
+        }
+    }
+}
+
+fn with_padded_numbers(name: &str) -> String {
+    let parts = name.as_bytes().chunk_by(|a, b| a.is_ascii_digit() == b.is_ascii_digit());
+    let padded = |part: &[u8]| {
+        let width = if part.iter().all(u8::is_ascii_digit) { 10 } else { 0 };
+        format!("{:0>width$}", String::from_utf8_lossy(part))
+    };
+    parts.map(padded).collect()
+}

@@ -1,0 +1,321 @@
+//! What each running job holds of each node, made to agree with what the nodes report and never more than they have.
+//!
+//! Jobs whose shares are listed come first, then those with only a total, then those of unknown size. What is in use beyond
+//! all of them belongs to jobs that the queue doesn't show.
+
+use switchyard_model::{GpuSet, NodeId, NodeShare, Placement};
+
+use super::Result;
+use super::assumptions::Assumptions;
+use super::nodes::{Load, Node, Nodes, Service};
+use super::queue::Row;
+use super::request::{Amounts, CPUS, GPUS, MEMORY};
+use super::values::{self, AMPLE_MIB, narrow, order};
+
+/// How much is known of one resource of a job.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Detail {
+    PerNode,
+    Total,
+    Nothing,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Share {
+    pub(super) node: usize,
+    pub(super) amounts: Amounts,
+    slots: GpuSet,
+}
+
+/// What a running job holds.
+#[derive(Debug)]
+pub(super) struct Allocation<'a> {
+    /// `None` for jobs that the queue doesn't show.
+    pub(super) row: Option<&'a Row<'a>>,
+    pub(super) shares: Vec<Share>,
+    detail: [Detail; 3],
+}
+
+/// Divides a total as evenly as the caps allow.
+fn divided(mut total: u64, caps: &[u64]) -> Vec<u64> {
+    let mut parts = vec![0; caps.len()];
+    for (done, place) in
+        order(caps.len(), &|place| (caps[place], u64::MAX - place as u64)).into_iter().enumerate()
+    {
+        parts[place] = caps[place].min(total / (caps.len() - done) as u64);
+        total -= parts[place];
+    }
+    parts
+}
+
+impl<'a> Allocation<'a> {
+    pub(super) fn read(row: &'a Row<'a>, nodes: &mut Nodes) -> Result<Allocation<'a>> {
+        let record = row.record;
+        let mut listed = Vec::new();
+        for (_, share) in record.pairs().filter(|&(key, _)| key == "Share") {
+            let mut parts = share.split(' ');
+            let [list, cpus, memory, gres] = std::array::from_fn(|_| parts.next().unwrap_or_default());
+            let gres =
+                values::tres(gres).ok_or_else(|| record.error("expected GPUs like gpu:a100:2(IDX:0-1)"))?;
+            let amounts = [values::count(cpus), gres.gpus, values::mebibytes(memory)];
+            let amounts = amounts.map(|amount| amount.unwrap_or(0).min(AMPLE_MIB));
+            let count = nodes.hosts.expand(list, record)?.len();
+            listed.extend(std::iter::repeat_n(Share { node: 0, amounts, slots: gres.slots }, count));
+        }
+        let hosts = nodes.named(record.get("NodeList"), record)?;
+        if listed.len() != hosts.len() {
+            listed = vec![Share::default(); hosts.len()];
+        }
+        let by_node = order(hosts.len(), &|place| (hosts[place] as u64, 0));
+        let mut shares: Vec<Share> =
+            by_node.into_iter().map(|place| Share { node: hosts[place], ..listed[place] }).collect();
+        shares.dedup_by_key(|share| share.node);
+        let mut allocation = Allocation { row: Some(row), shares, detail: [Detail::PerNode; 3] };
+        for kind in [CPUS, GPUS, MEMORY] {
+            allocation.complete(kind, row);
+        }
+        Ok(allocation)
+    }
+
+    fn complete(&mut self, kind: usize, row: &Row<'_>) {
+        let (listed, count) = (self.total(kind), self.shares.len());
+        let parts = match (row.request.total[kind], row.request.per_node[kind]) {
+            // Some releases list cores in place of CPUs.
+            (Some(total), _) if kind == CPUS && listed > 0 && total % listed == 0 => {
+                self.shares.iter().map(|share| share.amounts[CPUS] * (total / listed)).collect()
+            }
+            _ if kind != CPUS && listed > 0 => return,
+            (_, Some(each)) => vec![each; count],
+            (Some(total), _) => {
+                self.detail[kind] = if count > 1 && total > 0 { Detail::Total } else { Detail::PerNode };
+                divided(total, &vec![u64::MAX; count])
+            }
+            (None, _) => {
+                self.detail[kind] = Detail::Nothing;
+                vec![u64::from(kind == CPUS); count]
+            }
+        };
+        self.shares.iter_mut().zip(parts).for_each(|(share, part)| share.amounts[kind] = part);
+    }
+
+    fn total(&self, kind: usize) -> u64 {
+        self.shares.iter().map(|share| share.amounts[kind]).sum()
+    }
+
+    fn label(&self) -> &str {
+        self.row.map_or("", |row| &row.label)
+    }
+
+    pub(super) fn placement(&self) -> Placement {
+        let share = |share: &Share| NodeShare {
+            node: NodeId(share.node as u32),
+            cpus: narrow(share.amounts[CPUS]),
+            memory_mib: share.amounts[MEMORY],
+            gpus: share.slots,
+        };
+        Placement(self.shares.iter().map(share).collect())
+    }
+}
+
+/// The sum on each node.
+pub(super) fn use_of_nodes(allocations: &[Allocation<'_>], nodes: usize) -> Vec<Amounts> {
+    let mut sums = vec![Amounts::default(); nodes];
+    for share in allocations.iter().flat_map(|allocation| &allocation.shares) {
+        sums[share.node] = std::array::from_fn(|kind| sums[share.node][kind] + share.amounts[kind]);
+    }
+    sums
+}
+
+/// One resource of one node while it is given out.
+#[derive(Clone, Copy, Default)]
+struct Balance {
+    free: u64,
+    /// What the node reports beyond what is given out so far.
+    unexplained: Option<u64>,
+    jobs_left: u64,
+}
+
+impl Balance {
+    fn take(&mut self, wanted: u64) -> u64 {
+        let taken = wanted.min(self.free);
+        self.free -= taken;
+        self.unexplained = self.unexplained.map(|left| left.saturating_sub(taken));
+        taken
+    }
+
+    /// So much of an amount that each other job can still have `least`.
+    fn spare(&self, amount: u64, least: u64) -> u64 {
+        amount.min(self.free).saturating_sub(least * self.jobs_left.saturating_sub(1))
+    }
+}
+
+/// Settles all shares, and adds those of jobs that aren't shown. `released` is what jobs held that have just ended.
+pub(super) fn settle(
+    allocations: &mut Vec<Allocation<'_>>,
+    nodes: &mut [Node],
+    released: &[Amounts],
+    said: &mut Assumptions,
+) {
+    let asked = use_of_nodes(allocations, nodes.len());
+    let mut balances = [CPUS, GPUS, MEMORY].map(|kind| give_out(kind, allocations, nodes, said));
+    for (place, node) in nodes.iter_mut().enumerate() {
+        let has_jobs = asked[place][CPUS] > 0;
+        if has_jobs && node.service == Service::Down {
+            node.service = Service::Drained;
+            said.about("Nodes that are down or silent but have running jobs count as drained", &node.name);
+        }
+        let by_state = (!has_jobs && node.load == Load::Mixed).then(|| usual_use(node));
+        let cpus = balances[CPUS][place].unexplained.or(by_state).unwrap_or(0);
+        let cpus = balances[CPUS][place].take(cpus.saturating_sub(released[place][CPUS]));
+        if cpus == 0 || node.service == Service::Down {
+            continue;
+        }
+        let mut rest = |kind: usize, otherwise| {
+            let balance = &mut balances[kind][place];
+            balance.take(
+                balance.unexplained.map_or(otherwise, |left| left.saturating_sub(released[place][kind])),
+            )
+        };
+        let amounts = [cpus, rest(GPUS, gpus_with(cpus, node)), rest(MEMORY, 0)];
+        if by_state.is_some() && node.used[CPUS].or(node.mean_use).is_none() {
+            said.about("Nodes that are partly in use by jobs of unknown size count as half full", &node.name);
+        }
+        let shares = vec![Share { node: place, amounts, slots: GpuSet(0) }];
+        allocations.push(Allocation { row: None, shares, detail: [Detail::PerNode; 3] });
+    }
+    assign_slots(allocations, nodes);
+}
+
+/// The CPUs in use on a node that doesn't report them.
+fn usual_use(node: &Node) -> u64 {
+    node.mean_use.unwrap_or(node.capacity()[CPUS] / if node.load == Load::Mixed { 2 } else { 1 })
+}
+
+fn gpus_with(cpus: u64, node: &Node) -> u64 {
+    (node.capacity()[GPUS] * cpus).div_ceil(node.capacity()[CPUS].max(1))
+}
+
+fn give_out(
+    kind: usize,
+    allocations: &mut [Allocation<'_>],
+    nodes: &[Node],
+    said: &mut Assumptions,
+) -> Vec<Balance> {
+    let least = u64::from(kind == CPUS);
+    let balance = |node: &Node| {
+        let full = node.size[CPUS].filter(|_| kind == CPUS && node.load == Load::Full);
+        let counted = node.capacity()[kind] < AMPLE_MIB;
+        Balance {
+            free: node.capacity()[kind],
+            unexplained: node.used[kind].or(full).filter(|_| counted),
+            jobs_left: 0,
+        }
+    };
+    let mut balances: Vec<Balance> = nodes.iter().map(balance).collect();
+    allocations.iter().flat_map(|one| &one.shares).for_each(|share| balances[share.node].jobs_left += 1);
+    // What jobs didn't get because another's total was divided wrongly.
+    let mut displaced = 0;
+    for place in order(allocations.len(), &|place| (allocations[place].detail[kind] as u64, 0)) {
+        let allocation = &mut allocations[place];
+        let shares = allocation.shares.iter();
+        let wanted: Vec<u64> = match allocation.detail[kind] {
+            Detail::PerNode => shares.map(|share| share.amounts[kind]).collect(),
+            Detail::Total => {
+                said.about(
+                    "What each node gives to a job is estimated; scontrol -d show job tells it",
+                    if kind == CPUS { allocation.label() } else { "" },
+                );
+                let parts = spread(
+                    allocation.total(kind),
+                    least,
+                    &shares.map(|share| balances[share.node]).collect::<Vec<_>>(),
+                );
+                displaced += allocation.total(kind).saturating_sub(parts.iter().sum());
+                parts
+            }
+            Detail::Nothing => {
+                let likely_none = allocation.row.is_some_and(|row| row.record.has("TellsSomeGpus"));
+                let part = |share: &Share| {
+                    let (balance, node) = (balances[share.node], &nodes[share.node]);
+                    let left = usual_use(node).saturating_sub(node.capacity()[kind] - balance.free);
+                    let part = match balance.unexplained.or(Some(left).filter(|_| kind == CPUS)) {
+                        Some(left) => left.div_ceil(balance.jobs_left.max(1)),
+                        None if kind == GPUS && !likely_none => gpus_with(share.amounts[CPUS], node),
+                        None => 0,
+                    };
+                    part.min(balance.spare(u64::MAX, least))
+                };
+                let parts: Vec<u64> = shares.map(part).collect();
+                if parts.iter().any(|&part| part > least) {
+                    said.say("Running jobs whose CPUs, GPUs or memory aren't listed share what their nodes seem to have in use");
+                }
+                parts
+            }
+        };
+        let mut cut = false;
+        for (share, wanted) in allocation.shares.iter_mut().zip(wanted) {
+            let balance = &mut balances[share.node];
+            share.amounts[kind] =
+                balance.take(balance.spare(wanted + least * balance.jobs_left, least).min(wanted).max(least));
+            balance.jobs_left -= 1;
+            cut |= share.amounts[kind] < wanted;
+        }
+        allocation.shares.retain(|share| share.amounts[CPUS] > 0);
+        if cut {
+            said.about(
+                "Where running jobs hold more than their node has, they get what is left",
+                allocation.label(),
+            );
+        }
+    }
+    for allocation in allocations.iter_mut().filter(|one| one.detail[kind] == Detail::Total) {
+        for share in &mut allocation.shares {
+            let balance = &mut balances[share.node];
+            let more = balance.take(balance.unexplained.unwrap_or(0).min(displaced));
+            share.amounts[kind] += more;
+            displaced -= more;
+        }
+    }
+    balances
+}
+
+/// Divides a job's total among its nodes. Where it is the last job, what is unexplained must be its own.
+fn spread(total: u64, least: u64, balances: &[Balance]) -> Vec<u64> {
+    // Otherwise the job started after the nodes were listed.
+    let reported = balances.iter().all(|one| one.unexplained >= Some(least))
+        && balances.iter().any(|one| one.unexplained > Some(0));
+    let cap = |one: &Balance| {
+        one.spare(one.unexplained.filter(|_| reported).unwrap_or(u64::MAX), least).saturating_sub(least)
+    };
+    let own: Vec<u64> = balances
+        .iter()
+        .map(|one| {
+            if one.jobs_left == 1 && one.unexplained > Some(0) {
+                cap(one).min(one.unexplained.unwrap_or(0) - least)
+            } else {
+                0
+            }
+        })
+        .collect();
+    let total = total.saturating_sub(least * balances.len() as u64);
+    let first = divided(total, &own);
+    let caps: Vec<u64> = balances.iter().zip(&first).map(|(one, first)| cap(one) - first).collect();
+    let second = divided(total - first.iter().sum::<u64>(), &caps);
+    first.iter().zip(second).map(|(first, second)| least + first + second).collect()
+}
+
+/// Jobs keep the GPUs that are listed for them; all others get the lowest that are free.
+fn assign_slots(allocations: &mut [Allocation<'_>], nodes: &[Node]) {
+    let mut free: Vec<GpuSet> =
+        nodes.iter().map(|node| GpuSet::first(narrow(node.capacity()[GPUS]))).collect();
+    for listed in [true, false] {
+        for share in allocations.iter_mut().flat_map(|allocation| &mut allocation.shares) {
+            let free = &mut free[share.node];
+            if listed || share.slots.is_empty() {
+                let among = if listed { free.intersection(share.slots) } else { *free };
+                share.slots = among.lowest(narrow(share.amounts[GPUS])).unwrap_or_default();
+                *free = free.minus(share.slots);
+            }
+        }
+    }
+}

@@ -1,0 +1,224 @@
+//! Partitions, reservations and licences as they were seen, and how they change a configured site.
+
+use std::sync::Arc;
+
+use switchyard_model::{AdvanceReservation, NodeId, Partition, PreemptMode, SimDuration, Site};
+
+use super::Result;
+use super::assumptions::Assumptions;
+use super::clock::Clock;
+use super::input::{Input, Kind};
+use super::nodes::Nodes;
+use super::queue::{Queue, State};
+use super::record::Record;
+use super::values::{self, DAY, Groups, UNLIMITED, YEAR, narrow};
+
+/// How far ahead a recurring reservation is repeated.
+const REPEATED: u64 = 14 * DAY;
+const PARTITIONS_MAX: usize = 1000;
+
+#[derive(Clone, Debug)]
+pub(super) struct SeenPartition {
+    pub(super) record: Record,
+    /// Those that are known to be in it; `None` if only jobs name it.
+    pub(super) nodes: Option<Vec<NodeId>>,
+}
+
+fn ids(places: &[usize]) -> Vec<NodeId> {
+    sorted(places.iter().map(|&place| NodeId(place as u32)).collect())
+}
+
+fn sorted(mut nodes: Vec<NodeId>) -> Vec<NodeId> {
+    nodes.sort_unstable();
+    nodes.dedup();
+    nodes
+}
+
+pub(super) fn length(record: &Record, key: &str) -> Result<Option<SimDuration>> {
+    Ok(record.seconds(key)?.filter(|&secs| secs != UNLIMITED).map(SimDuration::from_secs))
+}
+
+pub(super) fn preempt_mode(record: &Record) -> Option<PreemptMode> {
+    let modes =
+        [("REQUEUE", PreemptMode::Requeue), ("CANCEL", PreemptMode::Cancel), ("OFF", PreemptMode::Off)];
+    modes.into_iter().find(|(word, _)| record.says("PreemptMode", word)).map(|(_, mode)| mode)
+}
+
+impl SeenPartition {
+    /// Sets what the record says, and leaves the rest.
+    fn apply(&self, partition: &mut Partition) -> Result<()> {
+        let record = &self.record;
+        let small =
+            |key| record.count(key).map(|count| u16::try_from(count.unwrap_or(1)).unwrap_or(u16::MAX));
+        for (key, _) in record.pairs() {
+            match key {
+                "Default" => partition.default = record.says(key, "YES"),
+                "MaxTime" => partition.max_time = length(record, key)?,
+                "DefaultTime" => partition.default_time = length(record, key)?,
+                "MaxNodes" => partition.max_nodes = record.count(key)?.map(narrow),
+                "PriorityTier" => partition.tier = small(key)?,
+                "PriorityJobFactor" => partition.job_factor = small(key)?,
+                "GraceTime" => partition.grace = SimDuration::from_secs(record.count(key)?.unwrap_or(0)),
+                "PreemptMode" => partition.preempt = preempt_mode(record).or(partition.preempt),
+                "OverSubscribe" => partition.exclusive |= record.get(key).starts_with("EXCL"),
+                // A drained partition refuses new jobs, and still starts those that it has.
+                "State" => partition.down = !record.says(key, "UP") && !record.says(key, "DRAIN"),
+                _ => {}
+            }
+        }
+        // A list of nodes may be only a part of the cluster.
+        partition.nodes = match (partition.nodes.take(), &self.nodes) {
+            _ if record.has("Nodes") => self.nodes.clone(),
+            (Some(configured), Some(seen)) => Some(sorted([&configured[..], seen].concat())),
+            (configured, _) => configured,
+        };
+        Ok(())
+    }
+}
+
+/// The partition with this name, or the only one that begins so: `squeue` cuts names off after nine letters.
+pub(super) fn find(partitions: &[Partition], name: &str) -> Option<usize> {
+    partitions.iter().position(|one| *one.name == *name).or_else(|| {
+        let mut longer = (0..partitions.len())
+            .filter(|&place| name.len() == 9 && partitions[place].name.starts_with(name));
+        longer.next().filter(|_| longer.next().is_none())
+    })
+}
+
+pub(super) fn partitions(
+    input: &Input,
+    queue: &Queue<'_>,
+    nodes: &mut Nodes,
+    configured: &Site,
+    said: &mut Assumptions,
+) -> Result<Vec<SeenPartition>> {
+    let mut members = Groups::default();
+    let mut seen: Vec<SeenPartition> = Vec::new();
+    let add = |seen: &mut Vec<SeenPartition>, name: &str, place: &Record| {
+        if seen.len() == PARTITIONS_MAX {
+            return Err(place.error(&format!("more than {PARTITIONS_MAX} partitions; take some at a time")));
+        }
+        let mut record = Record::new(&place.file, place.line);
+        record.add("PartitionName", name);
+        seen.push(SeenPartition { record, nodes: None });
+        Ok(())
+    };
+    for record in input.all(Kind::Partition).iter().filter(|record| record.has("PartitionName")) {
+        let name = record.get("PartitionName");
+        members.list(name).extend(nodes.named(record.get("Nodes"), record)?);
+        if members.lists.len() > seen.len() {
+            add(&mut seen, name, record)?;
+        }
+        seen[members.names.add(name).0].record.complete(record);
+    }
+    for (place, node) in nodes.all.iter().enumerate() {
+        for name in &node.partitions {
+            members.list(name).push(place);
+            if members.lists.len() > seen.len() {
+                add(&mut seen, name, input.all(Kind::Node).first().unwrap_or(&input.settings))?;
+            }
+        }
+    }
+    for (partition, members) in seen.iter_mut().zip(&members.lists) {
+        partition.nodes = Some(ids(members));
+        partition.apply(&mut Partition::new("", None))?;
+    }
+    let mut known = laid_over(&Site::default(), &seen, configured).partitions;
+    for row in queue.rows.iter().filter(|row| row.state != State::Ended) {
+        let names = values::items(row.record.get("Partition"));
+        if let Some(name) = names.first().filter(|_| names.iter().all(|name| find(&known, name).is_none())) {
+            said.about("Partitions whose nodes no file names have all nodes", name);
+            add(&mut seen, name, row.record)?;
+            known.push(Partition::new(name, None));
+        }
+    }
+    Ok(seen)
+}
+
+pub(super) fn laid_over(seen: &Site, partitions: &[SeenPartition], configured: &Site) -> Site {
+    let mut site = configured.clone();
+    for partition in partitions {
+        let name = partition.record.get("PartitionName");
+        let place = site.partitions.iter().position(|known| *known.name == *name).unwrap_or_else(|| {
+            site.partitions.push(Partition::new(name, partition.nodes.clone()));
+            site.partitions.len() - 1
+        });
+        // Its values were checked when it was read.
+        partition.apply(&mut site.partitions[place]).ok();
+    }
+    site.qos.retain(|known| seen.qos.iter().all(|one| one.name != known.name));
+    site.qos.extend_from_slice(&seen.qos);
+    site.reservations.retain(|known| seen.reservations.iter().all(|one| one.name != known.name));
+    site.reservations.extend_from_slice(&seen.reservations);
+    if !seen.associations.is_empty() {
+        site.associations.clone_from(&seen.associations);
+    }
+    for (name, &count) in &seen.licences {
+        site.licences.insert(Arc::clone(name), count);
+    }
+    site
+}
+
+pub(super) fn add_licences(input: &Input, site: &mut Site) -> Result<()> {
+    for item in values::items(input.settings.get("Licenses")) {
+        let (name, count) = item.split_once([':', '*']).unwrap_or((item, "1"));
+        let count =
+            values::count(count).ok_or_else(|| input.settings.wrong("Licenses", "a list of name:count"))?;
+        site.licences.insert(name.into(), narrow(count));
+    }
+    for record in input.all(Kind::Licence) {
+        site.licences.insert(record.get("LicenseName").into(), narrow(record.count("Total")?.unwrap_or(0)));
+    }
+    Ok(())
+}
+
+pub(super) fn reservations(
+    input: &Input,
+    nodes: &mut Nodes,
+    clock: &Clock,
+    said: &mut Assumptions,
+) -> Result<Vec<AdvanceReservation>> {
+    let mut all = Vec::new();
+    for record in input.all(Kind::Reservation) {
+        let name = record.get("ReservationName");
+        let members = ids(&nodes.named(record.get("Nodes"), record)?);
+        if members.is_empty() || record.has("CoreIDs") {
+            said.about("Reservations of cores, of licences or of unknown nodes are left out", name);
+            continue;
+        }
+        let start = clock.moment(record, "StartTime")?.unwrap_or(clock.now);
+        let end = clock.moment(record, "EndTime")?.unwrap_or(start + YEAR);
+        let flag = |word| record.says("Flags", word);
+        if ["FLEX", "MAGNETIC", "TIME_FLOAT", "REPLACE", "HOURLY"].into_iter().any(flag) {
+            said.about("Reservations keep their nodes and times, and hold only jobs that name them, whatever their flags", name);
+        }
+        let admitted = |key| {
+            let mut names = record.names(key);
+            names.retain(|name| !name.starts_with('-'));
+            names
+        };
+        for days in 0..=REPEATED / DAY {
+            // 1970-01-01 was a Thursday.
+            let weekend =
+                (start.saturating_add_signed(clock.offset.unwrap_or(0).into()) / DAY + days + 3) % 7 >= 5;
+            let recurs = flag("DAILY")
+                || flag("WEEKLY") && days % 7 == 0
+                || flag(if weekend { "WEEKEND" } else { "WEEKDAY" });
+            if days > 0 && !recurs || end + days * DAY <= clock.now || end <= start {
+                continue;
+            }
+            if days > 0 {
+                said.about("Recurring reservations keep other jobs out for two weeks; their own jobs run in the next one", name);
+            }
+            all.push(AdvanceReservation {
+                name: if days == 0 { name.into() } else { format!("{name}+{days}d").into() },
+                start: clock.simulated(start + days * DAY),
+                end: clock.simulated(end + days * DAY),
+                nodes: members.clone(),
+                users: admitted("Users"),
+                accounts: admitted("Accounts"),
+            });
+        }
+    }
+    Ok(all)
+}

@@ -1,0 +1,180 @@
+#!/bin/sh
+# Writes a Slurm cluster's queue, nodes, configuration and recent history into one file for Switchyard.
+# It only reads from Slurm, and keeps no commands, paths or comments.
+
+usage() {
+  echo "usage: sh switchyard-snapshot.sh [-a] [-d DAYS] FILE
+  -a       replace the names of users, accounts, jobs, reservations and QOS; drop the reasons of nodes
+  -d DAYS  days of sacct history (default 7; 0 for none)
+  FILE     replaced only by a complete snapshot; - for standard output" >&2
+  exit "$1"
+}
+
+fail() {
+  echo "switchyard-snapshot: $1; nothing was written" >&2
+  exit 1
+}
+
+anonymous=0 days=7
+while getopts ad:h option; do
+  case $option in
+    a) anonymous=1 ;;
+    d) days=$OPTARG ;;
+    h) usage 0 ;;
+    *) usage 2 ;;
+  esac
+done
+shift $((OPTIND - 1))
+[ $# -eq 1 ] || usage 2
+case $days in '' | *[!0-9]*) usage 2 ;; esac
+case $1 in - | /*) file=$1 ;; *) file=./$1 ;; esac
+[ "$file" = - ] || [ -f "$file" ] || [ ! -e "$file" ] || fail "$file is not a regular file"
+command -v scontrol >/dev/null || fail "scontrol is not on the PATH, which is short under cron"
+
+export LC_ALL=C SLURM_TIME_FORMAT=%s SLURM_BITSTR_LEN=0
+unset SLURM_JSON SLURM_YAML
+work=$(mktemp -d) || fail "there is no temporary directory"
+aside=$file.$$.tmp
+[ "$file" != - ] || aside=$work/out
+trap 'rm -rf "$work" "$aside"' EXIT
+trap 'exit 1' HUP INT TERM
+
+# Each line of output gets its section in front, so that no text in it can pass for the start of another.
+section() {
+  name=$1 need=$2
+  shift 2
+  if "$@" >"$work/part" 2>"$work/error" </dev/null; then
+    awk -v name="$name" '{ print name, $0 }' "$work/part" >>"$work/all" || fail "$work is full"
+  elif [ "$need" = needed ]; then
+    fail "$* failed: $(cat "$work/error")"
+  elif [ "$need" = wanted ]; then
+    echo "failed $1 ($name)" >>"$work/all"
+  fi
+}
+
+section configuration wanted scontrol show config
+cluster=$(awk '$2 == "ClusterName" { print $4 }' "$work/all")
+section topology optional scontrol show topology
+section partitions wanted scontrol -a show partition
+section reservations wanted scontrol show reservation
+section licences optional scontrol show licenses
+# Nodes come before jobs: a job that ends in between is still listed, and explains what its nodes report.
+section nodes needed scontrol -a -d show node
+moment=$(date '+Time=%s Zone=%z')
+section jobs needed scontrol -a -d show job
+limits=GrpJobs,GrpTRES,GrpTRESMins,GrpTRESRunMins,GrpWall,MaxTRES,MaxTRESPerNode,MaxWall
+section qos wanted sacctmgr -P show qos \
+  "format=Name,Priority,GraceTime,Preempt,PreemptExemptTime,PreemptMode,$limits,MaxTRESPU,MaxJobsPU,MaxTRESPA,MaxJobsPA"
+section associations wanted sacctmgr -P show assoc ${cluster:+"cluster=$cluster"} \
+  "format=Cluster,Account,User,ParentName,Share,$limits,MaxJobs"
+[ "$days" -eq 0 ] || section history wanted sacct -a -X -P -S "now-${days}days" -E now \
+  -o JobIDRaw,User,Account,Partition,QOS,Submit,Start,ElapsedRaw,Timelimit,State,AllocTRES
+
+awk -v anonymous="$anonymous" -v moment="$moment" '
+function allow(name, keys,    all, count) {
+  for (count = split(keys, all, " "); count; count--) kept[name, all[count]] = 1
+  first[name] = all[1]
+}
+function replaced(kind, name) {
+  if (!anonymous || name == "" || (name == "root" && kind != "job")) return name
+  if (!((kind, name) in known)) known[kind, name] = kind (++total[kind])
+  return known[kind, name]
+}
+function value_of(key, value,    names, count, at, sign) {
+  if (!anonymous || !(key in kinds)) return value
+  count = split(value, names, ",")
+  value = ""
+  for (at = 1; at <= count; at++) {
+    sign = sub(/^-/, "", names[at]) ? "-" : ""
+    value = value (at > 1 ? "," : "") sign replaced(kinds[key], names[at])
+  }
+  return value
+}
+function flush() {
+  if (record != "") print substr(record, 2)
+  record = ""
+}
+function pairs(    at, key, value) {
+  for (at = 1; at <= NF; at++) {
+    key = substr($at, 1, index($at, "=") - 1)
+    value = substr($at, length(key) + 2)
+    if (key == "JobName") {
+      value = substr($0, index($0, "JobName=") + 8)
+      gsub(/=/, ":", value)
+      record = record " JobName=" replaced("job", value)
+      naming = 1
+      return
+    }
+    if (key == "Reason" && section == "nodes") {
+      value = substr($0, index($0, "Reason="))
+      sub(/ \[[^ ]*@[^ ]*\] *$/, "", value)
+      if (!anonymous) record = record " " value
+      texts = 1
+      return
+    }
+    if (!((section, key) in kept) || value ~ /^(\(null\)|N\/A|None|Unknown|\*)?$/) continue
+    if (key == "UserId") sub(/\(.*/, "", value)
+    # Some reasons go on with names of accounts or QOS.
+    if (key == "Reason" && anonymous) sub(/[^A-Za-z].*/, "", value)
+    record = record " " key "=" value_of(key, value)
+  }
+}
+BEGIN {
+  allow("jobs", "JobId ArrayJobId ArrayTaskId ArrayTaskThrottle HetJobId HetJobOffset UserId Priority Nice Account QOS " \
+    "JobState Reason Dependency Requeue RunTime TimeLimit SubmitTime EligibleTime StartTime EndTime SuspendTime " \
+    "Partition ReqNodeList ExcNodeList NodeList SchedNodeList NumNodes NumCPUs NumTasks CPUs/Task TRES ReqTRES " \
+    "AllocTRES Socks/Node NtasksPerN:B:S:C Nodes CPU_IDs Mem GRES GRES_IDX MinCPUsNode MinMemoryNode MinMemoryCPU " \
+    "Features Reservation OverSubscribe Exclusive Licenses CpusPerTres MemPerTres TresPerJob TresPerNode " \
+    "TresPerSocket TresPerTask")
+  allow("nodes", "NodeName CoresPerSocket CPUAlloc CPUEfctv CPUTot AvailableFeatures Gres GresUsed RealMemory " \
+    "AllocMem MemSpecLimit Sockets State ThreadsPerCore Partitions CfgTRES AllocTRES")
+  allow("partitions", "PartitionName Default QoS DefaultTime GraceTime MaxNodes MaxTime Nodes PriorityJobFactor " \
+    "PriorityTier OverSubscribe PreemptMode State TRESBillingWeights")
+  allow("reservations", "ReservationName StartTime EndTime Nodes Flags CoreIDs Users Accounts")
+  allow("licences", "LicenseName Total")
+  allow("topology", "SwitchName BlockName Nodes Switches")
+  kinds["UserId"] = kinds["User"] = kinds["Users"] = "user"
+  kinds["Account"] = kinds["Accounts"] = kinds["ParentName"] = kinds["Par Name"] = "account"
+  kinds["QOS"] = kinds["QoS"] = kinds["Name"] = kinds["Preempt"] = "qos"
+  kinds["Reservation"] = kinds["ReservationName"] = "reservation"
+  print "# switchyard-snapshot 1 " moment
+}
+$1 != section {
+  flush()
+  section = $1
+  columns = naming = texts = 0
+  if (section != "failed") print "[" section "]"
+}
+{ $0 = substr($0, length(section) + 2) }
+section == "failed" { print "# failed: " $0; next }
+section == "configuration" {
+  if ($1 ~ /^(ClusterName|Scheduler[TP][ya]|SelectType|Priority|Preempt|FairShare|KillWait|MessageTimeout)/ ||
+    $1 ~ /^(OverTimeLimit|Licenses|TopologyPlugin|AccountingStorageEnforce|SLURM_VERSION)$/)
+    if (NF > 2 && $3 != "(null)" && $1 != "PrioritySiteFactorParameters") { $1 = $1; print }
+  next
+}
+section == "qos" || section == "associations" || section == "history" {
+  if (!columns) { columns = split($0, header, "|"); print; next }
+  if (section == "history" && /\|(PENDING|RUNNING|SUSPENDED)\|/) next
+  sub(/CANCELLED by [0-9]+/, "CANCELLED")
+  split($0, field, "|")
+  for (at = 1; at <= columns; at++) printf "%s%s", value_of(header[at], field[at]), (at < columns ? "|" : "\n")
+  next
+}
+# Names, commands and comments may go over several lines.
+naming && !/^   UserId=/ { next }
+{ naming = 0 }
+section == "jobs" ? /^JobId=[0-9]+ .*JobName=/ : index($0, first[section] "=") == 1 || /^BlockName=/ { flush(); texts = 0 }
+/^ *(Command|SubmitLine|WorkDir|[A-Za-z]*Comment|Extra)=/ { texts = 1 }
+section == "topology" && !/^(Switch|Block)Name=/ { next }
+!texts || NF == 1 && /^   (CpusPerTres|MemPerTres|TresPer[A-Za-z]+)=/ { pairs() }
+END {
+  flush()
+  print "[end]"
+}' "$work/all" >"$aside" || fail "$aside can't be written"
+
+if [ "$file" = - ]; then
+  cat "$aside"
+else
+  mv -f "$aside" "$file" || fail "$file can't be replaced"
+fi

@@ -1,0 +1,259 @@
+//! Where a waiting job may run: its partition, its shape there, and the nodes that it accepts.
+
+use std::sync::Arc;
+
+use switchyard_model::{JobSpec, Partition, SimDuration};
+
+use super::Result;
+use super::assumptions::Assumptions;
+use super::nodes::{Node, Nodes, Service};
+use super::queue::Row;
+use super::request::{Amounts, CPUS, GPUS, amounts, resources};
+use super::site;
+use super::values::{self, Groups, Index, order};
+
+/// So many different sets of nodes become features of their nodes.
+pub(super) const NODE_SETS_MAX: usize = 200;
+
+/// The nodes of a partition, and its work.
+#[derive(Debug, Default)]
+pub(super) struct Pool {
+    sizes: Vec<Amounts>,
+    /// How many of each size are in service.
+    counts: Vec<u64>,
+    threads: u64,
+    /// What its running jobs hold of a node.
+    shares: Vec<Amounts>,
+    /// How long its jobs would keep all of it busy, in seconds.
+    backlog: f64,
+}
+
+impl Pool {
+    fn of(nodes: &mut dyn Iterator<Item = &Node>) -> Pool {
+        let (mut pool, mut sizes, mut threads) = (Pool::default(), Index::default(), None);
+        for node in nodes {
+            let [cpus, gpus, memory] = node.capacity();
+            // Equal nodes report slightly different memory.
+            let (place, new) = sizes.add(&format!("{cpus} {gpus} {}", memory >> 12));
+            if new {
+                pool.sizes.push(node.capacity());
+                pool.counts.push(0);
+            }
+            pool.sizes[place] = pool.sizes[place].max(node.capacity());
+            pool.counts[place] += u64::from(node.service == Service::Up);
+            threads = Some(node.threads.unwrap_or(1).min(threads.unwrap_or(u64::MAX)));
+        }
+        Pool { threads: threads.unwrap_or(1), ..pool }
+    }
+
+    fn total(&self, each: &dyn Fn(Amounts) -> u64) -> u64 {
+        self.sizes.iter().zip(&self.counts).map(|(&size, count)| each(size) * count).sum()
+    }
+
+    fn add_work(&mut self, spec: &JobSpec, length: SimDuration) {
+        let part = |kind: usize| {
+            amounts(&spec.shape.total())[kind] as f64 / self.total(&|size| size[kind]).max(1) as f64
+        };
+        self.backlog += part(CPUS).max(part(GPUS)) * length.as_secs_f64();
+    }
+}
+
+/// One pool for each partition, and a last one of all nodes.
+pub(super) struct Pools<'a> {
+    partitions: &'a [Partition],
+    pools: Vec<Pool>,
+}
+
+impl<'a> Pools<'a> {
+    pub(super) fn of(partitions: &'a [Partition], nodes: &[Node]) -> Pools<'a> {
+        let members = partitions.iter().map(|partition| partition.nodes.as_ref()).chain([None]);
+        let pools = members.map(|members| match members {
+            Some(members) => Pool::of(&mut members.iter().filter_map(|node| nodes.get(node.index()))),
+            None => Pool::of(&mut nodes.iter()),
+        });
+        Pools { partitions, pools: pools.collect() }
+    }
+
+    /// The pools that a job names; at least one.
+    pub(super) fn named(&self, row: &Row<'_>) -> Vec<usize> {
+        let names = values::items(row.record.get("Partition"));
+        let mut places: Vec<usize> =
+            names.iter().filter_map(|name| site::find(self.partitions, name)).collect();
+        if places.is_empty() {
+            places.push(self.partitions.iter().position(|one| one.default).unwrap_or(0));
+        }
+        places
+    }
+
+    pub(super) fn add_running(&mut self, place: usize, spec: &JobSpec, left: SimDuration) {
+        self.pools[place].add_work(spec, left);
+        self.pools[place].shares.push(amounts(spec.shape.parts().1));
+    }
+
+    /// Keeps only the median of what running jobs hold.
+    pub(super) fn finish_running(&mut self) {
+        for Pool { shares, .. } in &mut self.pools {
+            let by_size = order(shares.len(), &|place| (shares[place][GPUS], shares[place][CPUS]));
+            *shares = by_size.get(by_size.len() / 2).map(|&median| shares[median]).into_iter().collect();
+        }
+    }
+
+    /// Gives the job its shape in a pool, and tells whether the nodes in service could ever start it.
+    pub(super) fn fit(&self, place: usize, row: &Row<'_>, spec: &mut JobSpec) -> bool {
+        let (pool, partition) = (&self.pools[place], self.partitions.get(place));
+        let mut request = row.request.clone();
+        let usual = pool.shares.first().copied().or(pool.sizes.iter().min().map(|size| [size[CPUS], 0, 0]));
+        for kind in [CPUS, GPUS].into_iter().filter(|&kind| kind == CPUS || !row.record.has("TellsSomeGpus"))
+        {
+            request.total[kind] = request.total[kind].or(usual.map(|usual| usual[kind] * request.nodes));
+        }
+        spec.shape = request.shape(&pool.sizes, pool.threads);
+        spec.terms.partition = partition.map(|partition| Arc::clone(&partition.name));
+        let (parts, each) = spec.shape.parts();
+        let most = if matches!(spec.shape, switchyard_model::Shape::Nodes { .. }) { 1 } else { u32::MAX };
+        pool.total(&|size| resources(size).times(each).min(most).into()) >= parts.into()
+            && partition.is_none_or(|partition| {
+                !partition.down
+                    && partition.max_time.is_none_or(|most| spec.limit <= most)
+                    && partition.max_nodes.is_none_or(|most| request.nodes <= most.into())
+            })
+    }
+
+    /// Of the job in each of its pools, the one where it adds to the least work.
+    pub(super) fn choose<'s>(&mut self, choices: &'s [Choice]) -> Option<&'s Choice> {
+        let chosen = choices
+            .iter()
+            .min_by_key(|one| (!one.possible, !one.planned, self.pools[one.pool].backlog as u64))?;
+        self.pools[chosen.pool].add_work(&chosen.spec, chosen.spec.limit);
+        Some(chosen)
+    }
+}
+
+/// A waiting job as it would be in one of its partitions.
+pub(super) struct Choice {
+    pub(super) pool: usize,
+    pub(super) spec: JobSpec,
+    pub(super) possible: bool,
+    /// Slurm's backfill has chosen nodes of this partition.
+    pub(super) planned: bool,
+}
+
+/// What nodes offer by name. The model has no lists of nodes in a job, so each such list becomes a feature.
+#[derive(Default)]
+pub(super) struct Offers {
+    features: Groups,
+    models: Groups,
+    /// The models that share a node with another.
+    mixed: Index,
+    sets: usize,
+}
+
+impl Offers {
+    pub(super) fn of(nodes: &[Node]) -> Offers {
+        let mut offers = Offers::default();
+        for (place, node) in nodes.iter().enumerate() {
+            node.features.iter().for_each(|feature| offers.features.list(feature).push(place));
+            for model in &node.models {
+                offers.models.list(&model.to_ascii_lowercase()).push(place);
+                if node.models.len() > 1 {
+                    offers.mixed.add(&model.to_ascii_lowercase());
+                }
+            }
+        }
+        offers
+    }
+
+    /// Takes out what no node offers, and spells models as the nodes do.
+    pub(super) fn fit(&self, spec: &mut JobSpec, label: &str, nodes: &[Node], said: &mut Assumptions) {
+        let terms = &mut spec.terms;
+        let asked = terms.features.len() + terms.gpu_models.len();
+        terms.features.retain(|choice| choice.split('|').any(|name| !self.features.get(name).is_empty()));
+        let known = |model: &Arc<str>| {
+            let &node = self.models.get(&model.to_ascii_lowercase()).first()?;
+            nodes[node].models.iter().find(|known| known.eq_ignore_ascii_case(model)).cloned()
+        };
+        terms.gpu_models = terms.gpu_models.iter().filter_map(known).collect();
+        if terms.features.len() + terms.gpu_models.len() < asked {
+            said.about("Features and GPU models that no node is known to have are not asked for", label);
+        }
+    }
+
+    /// Whether a partition has nodes with each of the job's features, and with one of its models.
+    pub(super) fn within(&self, spec: &JobSpec, partition: Option<&Partition>) -> bool {
+        let Some(members) = partition.and_then(|partition| partition.nodes.as_ref()) else { return true };
+        let any = |nodes: &[usize]| {
+            nodes.iter().any(|node| members.binary_search_by_key(node, |one| one.index()).is_ok())
+        };
+        let models = &spec.terms.gpu_models;
+        spec.terms.features.iter().all(|choice| choice.split('|').any(|name| any(self.features.get(name))))
+            && (models.is_empty()
+                || models.iter().any(|model| any(self.models.get(&model.to_ascii_lowercase()))))
+    }
+
+    /// Holds a waiting job to the nodes that it names, doesn't exclude, or selects.
+    pub(super) fn restrict(
+        &mut self,
+        spec: &mut JobSpec,
+        row: &Row<'_>,
+        sets: &[Vec<String>],
+        nodes: &mut Nodes,
+        said: &mut Assumptions,
+    ) -> Result<()> {
+        let record = row.record;
+        let models = spec.terms.gpu_models.iter().map(|model| model.to_ascii_lowercase());
+        let mixed = models.into_iter().find(|model| self.mixed.get(model).is_some()).unwrap_or_default();
+        if !mixed.is_empty() {
+            spec.terms.gpu_models.clear();
+            said.about("On a node with several GPU models, a job that asks for one may get any", &row.label);
+        }
+        let selector = if sets.is_empty() { "" } else { record.get("NodeSet") };
+        let wishes = [
+            ("gpu", &*mixed),
+            ("only", record.get("ReqNodeList")),
+            ("not", record.get("ExcNodeList")),
+            ("selector", selector),
+        ];
+        for (kind, value) in wishes.into_iter().filter(|(_, value)| !value.is_empty()) {
+            let feature: Arc<str> = format!("{kind}:{}", value.replace([',', '|'], "+")).into();
+            if self.features.names.get(&feature).is_none() && self.sets < NODE_SETS_MAX {
+                self.sets += 1;
+                let listed = match kind {
+                    "gpu" => self.models.get(value).to_vec(),
+                    "selector" => {
+                        let names =
+                            value.parse().ok().and_then(|place: usize| sets.get(place)).into_iter().flatten();
+                        names.filter_map(|name| nodes.index.get(name)).collect()
+                    }
+                    _ => nodes.named(value, record)?,
+                };
+                let mut accepted = vec![kind == "not"; nodes.all.len()];
+                listed.into_iter().for_each(|node| accepted[node] = kind != "not");
+                let members = self.features.list(&feature);
+                members.extend((0..accepted.len()).filter(|&node| accepted[node]));
+                if members.len() < accepted.len() {
+                    members.iter().for_each(|&node| nodes.all[node].features.push(Arc::clone(&feature)));
+                }
+            }
+            let count = self.features.get(&feature).len();
+            if self.features.names.get(&feature).is_none()
+                || kind == "only" && (count as u64) < row.request.nodes
+            {
+                said.about(
+                    "Lists of wanted or excluded nodes that can't be followed are left out",
+                    &row.label,
+                );
+            } else if count < nodes.all.len() {
+                spec.terms.features.push(feature);
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether the job asks for a set of nodes that is empty.
+    pub(super) fn refuses_all(&self, spec: &JobSpec) -> bool {
+        spec.terms
+            .features
+            .iter()
+            .any(|choice| choice.split('|').all(|name| self.features.get(name).is_empty()))
+    }
+}
