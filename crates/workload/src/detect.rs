@@ -7,6 +7,12 @@ use crate::{Format, ReadOptions, kind, plain_json, sacct, swf, table};
 
 /// The format of a text that begins like this.
 pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
+    if crate::slurm_json::recognises(head) {
+        return Ok(Format::Sacct);
+    }
+    if let Some(kind) = crate::snapshot::misplaced(head) {
+        return Err(refusal(file, kind));
+    }
     if let Some(json) = json_of(head) {
         return of_json(&json).map_err(|kind| refusal(file, kind));
     }

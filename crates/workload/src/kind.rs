@@ -34,6 +34,9 @@ pub enum FileKind {
 pub fn kind_of(name: &str, bytes: &[u8]) -> Result<FileKind, ReadError> {
     let source = Source::open(name, Box::new(bytes))?;
     let head = source.head();
+    if crate::snapshot::misplaced(head).is_some() {
+        return detect::format_of(name, head).map(FileKind::Jobs);
+    }
     if let Some(kind) = beside_slurm_conf(head).or_else(|| other_than_jobs(head)) {
         return Ok(kind);
     }

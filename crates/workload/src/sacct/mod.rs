@@ -5,8 +5,8 @@
 //! taken for UTC (write the dump with `TZ=UTC`).
 
 mod columns;
-mod fields;
 pub(crate) mod constraints;
+mod fields;
 mod keys;
 mod records;
 mod row;
@@ -39,8 +39,8 @@ use steps::Steps;
 use vocabulary::Vocabulary;
 
 pub(crate) use columns::recognises;
-pub(crate) use saved::layout;
 pub(crate) use row::status_of;
+pub(crate) use saved::layout;
 
 /// Slurm's backfill plans jobs without a limit for a year.
 pub(crate) const UNLIMITED: SimDuration = SimDuration::from_secs(365 * 86_400);

@@ -83,6 +83,16 @@ impl Part {
     }
 }
 
+/// Kind and remedy, for a part of a snapshot that is given as a trace. Configuration is read as a `slurm.conf` too.
+pub(crate) fn misplaced(head: &str) -> Option<(&'static str, &'static str)> {
+    match part_of(head)? {
+        Part::Configuration => None,
+        Part::Partitions if !crate::slurm_json::is_json(head) => None,
+        part if part.stands_alone() => Some((part.describe(), "give it to switchyard now")),
+        part => Some((part.describe(), "give it to switchyard now, with the queue and the nodes")),
+    }
+}
+
 /// Why files are no snapshot: one sentence with place and remedy.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{0}")]

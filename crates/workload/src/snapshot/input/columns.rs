@@ -80,10 +80,11 @@ impl Header {
             _ => line.split(separator).map(|heading| (0, heading.trim().trim_matches('"'))).collect(),
         };
         let has = |any: &str| any.split(' ').any(|name| headings.iter().any(|&(_, heading)| heading == name));
-        let of_queue =
-            has("ST TIME NODELIST(REASON) REASON TIME_LEFT TIME_LIMIT") || separator == ' ' && has("STATE");
+        let of_queue = has("ST NODELIST(REASON) TIME_LEFT")
+            || has("STATE") && (separator == ' ' || has("TIME REASON NODELIST"))
+            || has("NODELIST") && has("TIME");
         let (kind, keys) = match () {
-            () if has("JobID JobIDRaw ELAPSED ELAPSEDRAW RUNTIME RUN_TIME DURATION") => return None,
+            () if has("JobID JobIDRaw SUBMIT ELAPSED ELAPSEDRAW RUNTIME RUN_TIME DURATION") => return None,
             () if has("JOBID") && of_queue => (Kind::Job, SQUEUE),
             () if has("JOBID") => return None,
             () if has("NODELIST HOSTNAMES") && has("STATE PARTITION CPUS CPUS(A/I/O/T) GRES REASON") => {
