@@ -85,7 +85,8 @@ fn by_first_line(file: &str, head: &str) -> Result<Format, ReadError> {
     if starts_with_number && line.contains(';') {
         return Err(ReadError::SemicolonFields { file: file.to_owned(), line: number, found: shown(line) });
     }
-    if starts_with_number && line.split_whitespace().count() >= 5 && !line.contains(',') {
+    let numbers = line.split_whitespace().filter_map(number::any).count();
+    if numbers >= 15 || starts_with_number && line.split_whitespace().count() >= 5 && !line.contains(',') {
         return Ok(Format::Swf);
     }
     if number > 1 && head.trim_start().starts_with(';') {
@@ -102,6 +103,17 @@ fn by_first_line(file: &str, head: &str) -> Result<Format, ReadError> {
             ));
         }
         return Err(ReadError::UnknownTable { file: file.to_owned(), line: number, found: shown(line) });
+    }
+    let below_title =
+        Layout::find(head, None, &|names| names.len() >= 3 && names.iter().all(|name| name.len() < 40));
+    if let Some(table) =
+        below_title.filter(|table| table.split != Split::Blanks && table.values(2).next().is_some())
+    {
+        return Err(ReadError::UnknownTable {
+            file: file.to_owned(),
+            line: table.line,
+            found: shown(&table.header),
+        });
     }
     Err(ReadError::UnknownFormat { file: file.to_owned(), line: number, found: shown(line) })
 }

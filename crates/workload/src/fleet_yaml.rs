@@ -117,6 +117,8 @@ mod tests {
     #[test]
     fn the_labs_default_fleet() {
         assert_eq!(read_fleet_yaml("f", LAB).unwrap(), FleetSpec::k8s_lab());
+        let typed = format!("```yaml\n{}```\n", LAB.replace("  ", "\t").replace(": ", ":\u{a0}"));
+        assert_eq!(read_fleet_yaml("f", &typed).unwrap(), FleetSpec::k8s_lab());
         let short = "name: x\nnodeClasses: [{name: a, count: 1, gpus: 0}]\n";
         let class = &read_fleet_yaml("f", short).unwrap().classes[0];
         assert_eq!(class.node, Resources { cpus: 32, gpus: 0, memory_mib: 256 << 10 });

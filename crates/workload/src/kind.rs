@@ -51,7 +51,8 @@ pub fn kind_of(name: &str, bytes: &[u8]) -> Result<FileKind, ReadError> {
 
 /// What to say of a file that is read, but not as jobs.
 pub(crate) fn misplaced(head: &str) -> Option<Foreign> {
-    Some(match beside_slurm_conf(head).or_else(|| other_than_jobs(head))? {
+    let slurm_conf = || crate::slurm_conf::begins(head).then_some(FileKind::SlurmConf);
+    Some(match beside_slurm_conf(head).or_else(|| other_than_jobs(head)).or_else(slurm_conf)? {
         FileKind::Jobs(_) => return None,
         FileKind::SlurmConf => ("a cluster's slurm.conf", "give it to --slurm-conf, and a file of jobs here"),
         FileKind::TopologyConf => ("the topology of a Slurm cluster", "give it to --topology-conf"),

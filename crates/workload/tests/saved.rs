@@ -113,6 +113,11 @@ fn headers_have_words_units_and_two_rows() {
         "runtime>\"Run\ntime\"&1800>0.5 h&|90>|1m30s",
         "1800>0.020833333&|90>|0.001041667",
         "|>  &T> ",
+        "submit>Submit date|Submit time&T>|",
+        "->&:>",
+        "->&:>&T>",
+        "max\n>max|\n\nExported on 1 Feb 2026\n",
+        "|>\t&1800>1.800",
     ] {
         assert_same(&changed(TABLE, changes), TABLE);
     }
@@ -277,6 +282,7 @@ fn a_log_may_have_been_in_a_spreadsheet() {
         assert_same(&changed(LOG, changes), LOG);
         assert_eq!(jobs(&changed(LOG, changes)).declared_procs, Some(2048), "{changes}");
     }
+    assert_same(&changed(LOG, " >\t&90.5>9.051"), &changed(LOG, "90.5>9051"));
     assert_has(&error_of(&changed(LOG, "90.5>9x")), "line 2, field 4");
     assert_has(
         &error_of(&changed(LOG, "; MaxProcs: 2048>a b c d e f g h i j k l m n o p q r& >,")),

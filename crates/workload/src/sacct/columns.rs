@@ -373,7 +373,8 @@ pub(crate) fn recognises(names: &[String]) -> bool {
     has("submit")
         && has("ncpus alloccpus reqcpus alloctres reqtres nnodes allocnodes")
         && (is_as_printed || has("jobid jobidraw"))
-        && (is_as_printed || !has("runtime duration gpus ngpus numgpus procs cores"))
+        && (is_as_printed
+            || !has("runtime duration gpus ngpus numgpus procs cores limit walltime status queue"))
 }
 
 fn names_a_job(name: &str) -> bool {

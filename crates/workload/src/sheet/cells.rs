@@ -166,10 +166,11 @@ fn is_text_formula(cell: &str) -> bool {
     cell.starts_with("=\"") && cell.ends_with('"') && cell.matches('"').count() == 2
 }
 
-/// Whether `next` is the time of a date, or the unit of a name.
+/// Whether `next` is the time of a date, the unit of a name, or part of a phrase of sacct.
 fn goes_on(cell: &str, next: &str) -> bool {
     let is_day = || !cell.contains(':') && super::date::parse(cell).is_some();
     next.contains(':') && is_day()
+        || matches!((cell, next), ("CANCELLED", "by") | ("CANCELLED by", _) | ("None", "assigned"))
         || matches!(next, "AM" | "PM") && cell.ends_with(|c: char| c.is_ascii_digit()) && cell.contains(':')
         || next.starts_with('(') && super::heading::is_unit(next)
 }

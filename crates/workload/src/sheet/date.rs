@@ -74,6 +74,17 @@ pub(crate) fn parse(text: &str) -> Option<Date> {
     (readings != [None; 2]).then_some(date)
 }
 
+/// The seconds since 1970 of `20260105`, `20260105080000` or `20260105T080000Z`.
+pub(super) fn compact(text: &str) -> Option<f64> {
+    let digits = text.strip_prefix("20")?.replace(['T', 'Z', ' '], "");
+    if !is_digits(&digits) || ![6, 10, 12].contains(&digits.len()) {
+        return None;
+    }
+    let [year, month, day, hour, minute, second] =
+        [0, 2, 4, 6, 8, 10].map(|at| digits.get(at..at + 2).unwrap_or("0"));
+    Some(stamp(&format!("20{year}-{month}-{day}T{hour}:{minute}:{second}"))?.as_secs_f64())
+}
+
 fn midnight(year: &str, month: &str, day: &str) -> Option<f64> {
     let year = match (year.len(), year.parse::<u32>().ok()?) {
         (2, year @ 70..) => 1900 + year,

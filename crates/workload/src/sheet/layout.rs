@@ -1,6 +1,7 @@
 //! Finds the header among the first lines of a file, and what separates its cells.
 
 use super::cells::{Cells, Split};
+use super::date;
 use super::heading::{self, Unit};
 use crate::report::lines;
 
@@ -93,6 +94,22 @@ impl Layout {
         whole
             .map(move |row| row.get(column))
             .filter(|cell| !cell.is_empty() && !super::number::is_missing(cell))
+    }
+
+    /// The columns of the day and of the time, if this is one of a pair like `Submit date` and `Submit time`.
+    pub(crate) fn day_and_time(&self, column: usize) -> Option<[usize; 2]> {
+        let stem = |column| heading::parse(self.name(column)).0.replace("date", "").replace("time", "");
+        let own = stem(column);
+        let find = |is: fn(&str) -> bool| {
+            let with_stem = |wanted: &str| {
+                (0..self.names.len())
+                    .find(|&other| stem(other) == wanted && self.values(other).next().is_some_and(is))
+            };
+            with_stem(&own).or_else(|| with_stem(""))
+        };
+        let time = find(|cell| date::time_of_day(cell).is_some())?;
+        let day = find(|cell| !cell.contains(':') && date::parse(cell).is_some())?;
+        Some([day, time]).filter(|pair| pair.contains(&column))
     }
 
     /// Whether a line like `dates=day-first` stands above the header.

@@ -10,6 +10,8 @@ use crate::source::Source;
 
 /// A quote that is still open after so much text is never closed.
 const QUOTED_BYTES_MAX: usize = 1 << 16;
+/// Submission, eligibility, start and end.
+const MOMENTS_MAX: usize = 4;
 const TOTALS: &str =
     "total totals grandtotal subtotal sum summe gesamt gesamtergebnis ergebnis somme totale totaal";
 const STATISTICS: &str = "average avg mean median min max count mittelwert";
@@ -24,12 +26,16 @@ pub(super) struct Rows<'s, 'a> {
     unread: VecDeque<(u64, String)>,
     /// How many columns there are up to the last that has a name.
     named: usize,
+    /// Columns of moments whose day and time stand apart, and where.
+    pairs: Vec<(usize, [usize; 2])>,
 }
 
 impl<'s, 'a> Rows<'s, 'a> {
     pub(super) fn new(source: &'s mut Source<'a>, layout: &'s Layout, roles: &'s [Role]) -> Self {
         let named = layout.names.iter().rposition(|name| !name.is_empty()).map_or(0, |last| last + 1);
-        Rows { source, layout, roles, text: String::new(), unread: VecDeque::new(), named }
+        let moments = roles.iter().enumerate().filter(|(_, role)| role.is_moment()).take(MOMENTS_MAX);
+        let pairs = moments.filter_map(|(column, _)| Some((column, layout.day_and_time(column)?))).collect();
+        Rows { source, layout, roles, text: String::new(), unread: VecDeque::new(), named, pairs }
     }
 
     /// Puts the next row of data into `row`; false after the last.
@@ -52,6 +58,11 @@ impl<'s, 'a> Rows<'s, 'a> {
             }
             row.line = line;
             if !self.is_totals(row)? {
+                for &(column, [day, time]) in &self.pairs {
+                    if !row.get(time).is_empty() {
+                        row.set(column, &format!("{} {}", row.get(day), row.get(time)));
+                    }
+                }
                 return Ok(true);
             }
             notes.add(TOTALS_NOTE, line, &self.text);
@@ -120,12 +131,17 @@ impl<'s, 'a> Rows<'s, 'a> {
     }
 
     fn is_last_always_filled(&self) -> bool {
-        self.layout.sample.iter().all(|row| !row.get(self.roles.len().saturating_sub(1)).is_empty())
+        self.layout
+            .sample
+            .iter()
+            .all(|row| is_remark(row) || !row.get(self.roles.len().saturating_sub(1)).is_empty())
     }
 
     /// `#7` may be the name of a job, and `#REF!` is an error.
     fn is_comment(&self, row: &Cells) -> bool {
-        let Some(rest) = row.get(0).strip_prefix(['#', ';']) else { return false };
+        let Some(rest) = row.get(0).strip_prefix(['#', ';']) else {
+            return is_remark(row) && matches!(self.layout.split, Split::At(_));
+        };
         let is_number = self.roles.first().is_some_and(|role| role.is_numeric());
         row.len() < self.named
             || row.filled().count() == 1
@@ -151,6 +167,15 @@ impl<'s, 'a> Rows<'s, 'a> {
             && label.starts_with(char::is_uppercase)
             && is_among(&key(label), TOTALS))
     }
+}
+
+/// Words alone in the first cell, as in a footnote.
+fn is_remark(row: &Cells) -> bool {
+    let text = row.get(0);
+    text.starts_with(char::is_alphabetic)
+        && row.filled().nth(1).is_none()
+        && text.contains(' ')
+        && !text.contains([',', ';', '|', '\t'])
 }
 
 fn is_label_of_totals(cell: &str) -> bool {

@@ -103,7 +103,7 @@ pub(super) fn read(
         None => Role::Text,
     };
     let roles: Vec<Role> = layout.names.iter().map(role).collect();
-    let mut sheet = Sheet::open(source, layout, &roles, Dialect::Seconds)?;
+    let mut sheet = Sheet::open(source, layout, &roles, Dialect::WholeSeconds)?;
     let mut row = Cells::default();
     while sheet.next(&mut row)? {
         let mut fields: Vec<&str> = row.iter().skip(indent(&row)).collect();

@@ -230,12 +230,15 @@ impl<'l> Columns<'l> {
 
     /// Columns that mean nothing, with their places.
     pub(super) fn unused(&self) -> impl Iterator<Item = (usize, &str)> {
+        let moments = Meaning::all().filter(|meaning| meaning.role().is_moment());
+        let pairs = moments.filter_map(|meaning| self.layout.day_and_time(self.place(meaning)?));
+        let used: Vec<usize> = pairs.flatten().chain(self.places.into_iter().flatten()).collect();
         self.layout
             .names
             .iter()
             .map(String::as_str)
             .enumerate()
-            .filter(|&(place, _)| !self.places.contains(&Some(place)))
+            .filter(move |(place, _)| !used.contains(place))
     }
 
     /// What the columns were taken for, where their names don't say it.

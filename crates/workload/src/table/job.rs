@@ -168,7 +168,7 @@ impl JobReader {
         } else {
             let shape = size::shape(said, &mut remarks, &mut self.notes)?;
             let spec = shape.map(|shape| JobSpec::new(id, submit, runtime.max(LEAST_LIMIT), shape));
-            spec.map(|spec| Self::with_names(said, spec, names)).transpose()?
+            spec.map(|spec| Self::with_names(said, &spec, names)).transpose()?
         };
         let spec = spec.filter(|spec| !takes_nothing(&spec.shape));
         let Some(mut spec) = spec else { return Ok(Err(SkipReason::NoProcessors)) };
@@ -181,7 +181,7 @@ impl JobReader {
         let wait = said.time(Meaning::Wait)?;
         let row = Row {
             place: Place::Line(said.line),
-            start: start.or(wait.map(|wait| submit + wait)),
+            start: wait.map(|wait| submit + wait).or(start),
             runtime,
             status: self.status(said),
             limit_given: given.is_some(),
@@ -241,7 +241,7 @@ impl JobReader {
         Ok((job.gang > 0).then(|| (*job.on_slurm(cpus).spec).clone()))
     }
 
-    fn with_names(said: &Said<'_>, spec: JobSpec, names: &mut Names) -> Result<JobSpec, ReadError> {
+    fn with_names(said: &Said<'_>, spec: &JobSpec, names: &mut Names) -> Result<JobSpec, ReadError> {
         let optional = |meaning, names: &mut Names| {
             let text = unguarded(said.text(meaning));
             (!text.is_empty()).then(|| names.get(text))
@@ -260,7 +260,7 @@ impl JobReader {
             account: name(said, Meaning::Account, names),
             qos: factor.unwrap_or_default(),
             terms,
-            ..spec
+            ..*spec
         })
     }
 

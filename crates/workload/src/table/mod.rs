@@ -57,8 +57,11 @@ fn layout(file: &str, head: &str, options: &ReadOptions) -> Result<Layout, ReadE
         named().next().is_some()
             && named().all(|wanted| names.iter().any(|name| columns::is_called(name, wanted)))
     };
-    let tests: [&dyn Fn(&[String]) -> bool; 4] = [&has_named, &recognises, &resembles, &|_| true];
-    let found = tests.into_iter().find_map(|wanted| Layout::find(head, separator, wanted));
+    let find = |wanted: &dyn Fn(&[String]) -> bool| Layout::find(head, separator, wanted);
+    let found = find(&has_named)
+        .or_else(|| find(&recognises))
+        .or_else(|| find(&resembles))
+        .or_else(|| find(&|_| true));
     Ok(found.unwrap_or_else(|| Layout::new(head, 0, 1, Split::Blanks, Vec::new())))
 }
 
@@ -106,10 +109,14 @@ impl Table {
         self.number(columns, report);
         let unused = columns.unused().filter_map(|(index, name)| Some((name, *self.filled.get(index)?)));
         let unused = unused.filter(|&(_, rows)| rows > 0);
-        report.unmodelled =
-            unused.map(|(field, rows)| Unmodelled { field: field.to_owned(), rows }).collect();
+        report.unmodelled = unused
+            .map(|(field, rows)| Unmodelled {
+                field: if field.is_empty() { "a column without a name" } else { field }.to_owned(),
+                rows,
+            })
+            .collect();
         if has_dates {
-            report.notes.push("Its times have no zone; they are taken for UTC.".to_owned());
+            report.notes.push("Times without a zone are taken for UTC.".to_owned());
         }
         self.reader.notes.tell(report);
         let fits_minutes = |row: &&Row| {

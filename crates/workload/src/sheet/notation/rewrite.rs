@@ -1,0 +1,246 @@
+//! Rewrites cells plainly, by what is known of their columns.
+
+use super::{Column, Dialect, Notation, Role, is_iso, readings};
+use crate::sacct::values::stamp;
+use crate::sheet::date::{self, Date};
+use crate::sheet::duration::{self, DAY};
+use crate::sheet::evidence::{SERIAL_1970, Seen};
+use crate::sheet::heading::Unit;
+use crate::sheet::{Cells, Notes, Split, number};
+
+const WHICH_MARK: &str = "may have a decimal mark or a thousands separator, and the other numbers don't tell; add the line decimal=point or decimal=comma at the top of the file";
+const WHICH_ORDER: &str = "may have the day or the month first, and the other dates don't tell; add the line dates=day-first or dates=month-first at the top of the file, or write dates as 2026-01-31";
+const BOTH_ORDERS: &str =
+    "is among dates of which some have the day first and some the month; write them as 2026-01-31";
+const WHICH_NUMBER: &str = "may be seconds, or a date as a spreadsheet's serial number; add the line dates=seconds or dates=serial at the top of the file";
+const AMONG_DATES: &str = "has no day, but stands among dates; write it as 2026-01-31 08:00:00";
+
+/// What a cell is worth, if it is understood; or why that can't be told.
+type Value = Result<Option<f64>, &'static str>;
+/// Takes a sentence for the report.
+type Tell<'t> = &'t mut dyn FnMut(&'static str);
+
+impl Notation {
+    /// Leaves the row as it is, and names the column, if a cell has two readings. What isn't understood is left to the reader.
+    pub(in crate::sheet) fn rewrite(
+        &self,
+        row: &mut Cells,
+        notes: &mut Notes,
+    ) -> Result<(), (usize, &'static str)> {
+        let mut plain = Vec::new();
+        for column in &self.columns {
+            let text = row.get(column.place);
+            if !self.is_plain(text, column) {
+                let cell = self.cell(text, column, &mut |sentence| notes.add(sentence, row.line, text));
+                plain.extend(
+                    cell.map_err(|problem| (column.place, problem))?.map(|cell| (column.place, cell)),
+                );
+            }
+        }
+        plain.iter().for_each(|(place, cell)| row.set(*place, cell));
+        Ok(())
+    }
+
+    /// Nearly all cells are, so this is quick.
+    fn is_plain(&self, text: &str, column: &Column) -> bool {
+        let is_number = || {
+            [Unit::None, Unit::Seconds(1.0), Unit::Mebibytes(1.0)].contains(&column.unit)
+                && (number::is_digits(text) || column.role != Role::Memory && number::is_plain_fraction(text))
+        };
+        match column.role {
+            _ if text.is_empty() => true,
+            role if role.is_moment() && is_iso(text) => true,
+            role if role.is_moment() => {
+                let is_seconds = self.is_serial == Some(false) || column.unit == Unit::Seconds(1.0);
+                is_seconds
+                    && !column.has_dates
+                    && !self.is_compact
+                    && is_number()
+                    && text.bytes().take_while(u8::is_ascii_digit).count() < 13
+            }
+            role if role.is_duration() && self.dialect == Dialect::Slurm => false,
+            _ => is_number(),
+        }
+    }
+
+    fn cell(&self, text: &str, column: &Column, tell: Tell<'_>) -> Result<Option<String>, &'static str> {
+        let is_slurm = self.dialect == Dialect::Slurm;
+        if column.role == Role::Id {
+            return Ok(id(
+                text,
+                is_slurm,
+                self.marks == Seen([false, true]) || self.split == Split::At(b';'),
+            ));
+        }
+        if number::is_missing(text) {
+            if !column.role.is_moment() {
+                tell("a word for no value; read as an empty cell");
+            }
+            return Ok(Some(String::new()));
+        }
+        let value = match column.role {
+            role if role.is_moment() => self.moment(text, column, tell)?,
+            role if role.is_duration() => self.duration(text, column, tell)?,
+            Role::Memory => {
+                let named = if let Unit::Mebibytes(mib) = column.unit { mib } else { 1.0 };
+                let (amount, mib) = number::memory(text).unwrap_or((text, named));
+                self.number(amount, column, tell)?.map(|amount| libm::ceil(amount * mib))
+            }
+            Role::Number if text.ends_with('%') => {
+                number::any(text.trim_end_matches('%').trim_end()).map(|part| part / 100.0)
+            }
+            _ => self.number(text, column, tell)?,
+        };
+        Ok(value.filter(|value| value.abs() < 9e15).map(|value| match column.role {
+            role if is_slurm && role.is_moment() => format!("{value:09.0}"),
+            role if is_slurm && role.is_duration() => format!("0:0:{value:.0}"),
+            _ => value.to_string(),
+        }))
+    }
+
+    fn number(&self, text: &str, column: &Column, tell: Tell<'_>) -> Value {
+        let readings = readings(text, column.role);
+        let seen = self.declared_mark.or(column.marks).or(self.marks);
+        let chosen = seen.choose(readings);
+        if chosen.is_some() || readings == [None; 2] {
+            return Ok(chosen);
+        }
+        // Where decimals follow a comma, spreadsheets separate cells by semicolons.
+        match (&self.split, text.contains('.')) {
+            _ if seen == Seen::BOTH => return Err(WHICH_MARK),
+            (Split::At(b','), true) => {}
+            _ if !self.has_seen_all => return Err(WHICH_MARK),
+            (_, has_point)
+                if self.dialect == Dialect::WholeSeconds
+                    || self.columns.iter().any(|column| column.suggests_thousands == [true; 2]) =>
+            {
+                tell(
+                    "a mark before three digits among whole numbers; read as a thousands separator, unless the file begins with the line decimal=point or decimal=comma",
+                );
+                return Ok(readings[usize::from(has_point)]);
+            }
+            (Split::At(b','), false) => tell(
+                "a comma before three digits; read as a thousands separator, unless the file begins with the line decimal=comma",
+            ),
+            (Split::At(b';'), _) | (_, false) => return Err(WHICH_MARK),
+            _ => tell(
+                "a point before three digits; read as a decimal mark, unless the file begins with the line decimal=comma",
+            ),
+        }
+        Ok(readings[0])
+    }
+
+    pub(super) fn duration(&self, text: &str, column: &Column, tell: Tell<'_>) -> Value {
+        if let Some(number) = self.number(text, column, tell)? {
+            return Ok(match column.unit {
+                _ if number < 0.0 => Some(number).filter(|_| self.dialect != Dialect::Slurm),
+                Unit::Seconds(secs) if secs >= DAY => Some(libm::round(number * secs)),
+                Unit::Seconds(secs) => Some(number * secs),
+                // Slurm counts limits in minutes, and other programs make seconds of them.
+                _ if self.dialect == Dialect::Slurm && column.role != Role::Runtime && number > 0.0 => {
+                    return Err("has no unit; add (min) or (s) to the name of the column");
+                }
+                _ => Some(number),
+            });
+        }
+        let mut secs = duration::parse(text);
+        if duration::has_two_parts(text) {
+            if [Unit::HoursMinutes, Unit::Seconds(3600.0)].contains(&column.unit) {
+                secs = secs.map(|secs| secs * 60.0);
+            } else if column.unit == Unit::None {
+                tell(
+                    "a duration of two parts; read as minutes:seconds, unless the name of its column ends in (hh:mm)",
+                );
+            }
+        }
+        Ok(secs)
+    }
+
+    pub(super) fn moment(&self, text: &str, column: &Column, tell: Tell<'_>) -> Value {
+        if self.is_compact && text.len() >= 8 {
+            tell(
+                "digits like a date; read as year, month and day, unless the file begins with the line dates=seconds",
+            );
+            return date::compact(text).map(Some).ok_or(AMONG_DATES);
+        }
+        if let Some(number) = self.number(text, column, tell)? {
+            if number > 1e8 && text.find(['e', 'E']).is_some_and(|digits| digits < 9) {
+                tell("a time with an exponent and few digits; a spreadsheet may have rounded it");
+            }
+            return self.numbered_moment(number, column, tell);
+        }
+        if let Some(at) = stamp(text) {
+            return Ok(Some(at.as_secs_f64()));
+        }
+        if let Some(date) = date::parse(text) {
+            return self.date(date, tell);
+        }
+        let time = date::time_of_day(text).filter(|_| !self.has_dates());
+        Ok(time.inspect(|_| tell("a time of day without a date; all are read as of one day")))
+    }
+
+    fn numbered_moment(&self, number: f64, column: &Column, tell: Tell<'_>) -> Value {
+        let is_slurm = self.dialect == Dialect::Slurm;
+        if number <= 0.0 && !(number >= 0.0 && column.role == Role::Submit && column.has_dates) {
+            return Ok(Some(number).filter(|_| !is_slurm));
+        }
+        if let Unit::Seconds(secs) = column.unit {
+            return Ok(Some(number * secs));
+        }
+        if self.has_dates() && (SERIAL_1970..100_000.0).contains(&number) && self.is_serial != Some(false) {
+            tell("dates as a spreadsheet's serial numbers; read as days since 1899-12-30");
+            return Ok(Some(libm::round((number - SERIAL_1970) * DAY)));
+        }
+        if number < 1e8 && (is_slurm || column.has_dates) {
+            return Err(AMONG_DATES);
+        }
+        if self.dialect == Dialect::Seconds {
+            return Ok(Some(number));
+        }
+        if self.may_be_serial() {
+            // Up to three years between 2010 and 2035, or a few minutes around noon.
+            let days = self.moments;
+            if days.are_within(&(40_179.0..49_310.0)) && (f64::MIN_POSITIVE..1_100.0).contains(&days.span()) {
+                return Err(WHICH_NUMBER);
+            }
+            tell(
+                "times that could be a spreadsheet's dates; read as seconds, unless the file begins with the line dates=serial",
+            );
+        }
+        let Some(parts) = [1e3, 1e6, 1e9].into_iter().find(|parts| (1e9..2.5e9).contains(&(number / parts)))
+        else {
+            return Ok(Some(number));
+        };
+        tell("times of 13, 16 or 19 digits; read as milli-, micro- or nanoseconds since 1970");
+        Ok(Some(number / parts))
+    }
+
+    fn date(&self, date: Date, tell: Tell<'_>) -> Value {
+        if self.orders == Seen::BOTH && date.readings[0] != date.readings[1] {
+            return Err(BOTH_ORDERS);
+        }
+        if !date.has_seconds {
+            tell("dates without seconds, or without a time; what is missing is read as 0");
+        }
+        match self.orders.choose(date.readings) {
+            None if date.has_dots && self.has_seen_all => {
+                tell(
+                    "dates with dots; read as day.month.year, unless the file begins with the line dates=month-first",
+                );
+                Ok(date.readings[0])
+            }
+            None => Err(WHICH_ORDER),
+            chosen => Ok(chosen),
+        }
+    }
+}
+
+/// An id that was formatted as a number. In a dump of sacct, decimals are the number of a step.
+fn id(text: &str, is_slurm: bool, has_decimal_commas: bool) -> Option<String> {
+    let [point, comma] = number::readings(text);
+    let number = if has_decimal_commas && !is_slurm { comma.or(point) } else { point.or(comma) }?;
+    if number::is_whole(number) && number < 9e15 {
+        return Some(number.to_string());
+    }
+    (is_slurm && point.is_none()).then(|| number.to_string())
+}
