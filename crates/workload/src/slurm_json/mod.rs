@@ -72,6 +72,7 @@ pub(crate) fn read(
             None => queue.finish(&file, options, report),
         };
     }
+    report.notes.push("Of sacct's JSON, the steps and what jobs consumed are not read.".to_owned());
     if queue.len() > 0 {
         report.notes.push(format!("Entries that are no jobs of sacct are left out: {}.", queue.len()));
     }

@@ -11,11 +11,11 @@ use super::clock::Clock;
 use super::dependencies::{self, Planned};
 use super::input::{Input, Kind};
 use super::jobs::Planner;
-use super::nodes::{Node, Nodes, Service};
+use super::nodes::{Load, Node, Nodes, Service};
 use super::queue::{Queue, Row, State};
 use super::request::{Amounts, CPUS, amounts};
 use super::running::{self, Allocation};
-use super::values::{AMPLE_MIB, Index, order};
+use super::values::{AMPLE_MIB, Groups, Index, order};
 use super::waiting::{Offers, Pools};
 use super::{
     ClusterSnapshot, ReportedJob, Result, SnapshotError, SnapshotOptions, configuration, fleet, limits, site,
@@ -51,7 +51,9 @@ pub(super) fn snapshot(
     }
     let records: Vec<_> = started.iter().map(|row| row.record).collect();
     let mut nodes = Nodes::read(&input, built.as_ref(), &records, said)?;
-    invent_nodes(&queue, &mut nodes, said)?;
+    if built.is_none() && input.all(Kind::Node).is_empty() && input.all(Kind::Partition).is_empty() {
+        assume_nodes(&queue, &mut nodes, said)?;
+    }
     if nodes.all.is_empty() || !input.has_queue && input.all(Kind::Node).is_empty() {
         return Err(refuse(
             &"there are neither jobs nor nodes; add what squeue --json and scontrol show node print",
@@ -114,17 +116,30 @@ pub(super) fn snapshot(
     Ok(snapshot)
 }
 
-/// A queue in which nothing runs names no node.
-fn invent_nodes(queue: &Queue<'_>, nodes: &mut Nodes, said: &mut Assumptions) -> Result<()> {
-    let widest = queue.entries.iter().map(|entry| &queue.rows[entry.row]).max_by_key(|row| row.request.nodes);
-    let Some(row) = widest.filter(|_| nodes.all.is_empty()) else { return Ok(()) };
-    said.say(
-        "No file names a node: the cluster is taken to be idle and just large enough for the largest job",
-    );
-    (1..=row.request.nodes).try_for_each(|number| {
-        let name = format!("assumed{number}").into();
-        nodes.add(Node { name, size: [None, None, Some(AMPLE_MIB)], ..Node::default() }, row.record)
-    })
+/// A queue names only the nodes that are in use, and a waiting job may need more.
+fn assume_nodes(queue: &Queue<'_>, nodes: &mut Nodes, said: &mut Assumptions) -> Result<()> {
+    let mut members = Groups::default();
+    for (place, node) in nodes.all.iter().enumerate() {
+        members.list("").push(place);
+        node.partitions.iter().for_each(|name| members.list(name).push(place));
+    }
+    let waiting = || queue.rows.iter().filter(|row| matches!(row.state, State::Waiting | State::Suspended));
+    let full =
+        waiting().any(|row| matches!(row.record.get("Reason"), "Resources" | "Priority" | "Unschedulable"));
+    for row in waiting() {
+        let partition = row.record.get("Partition").split(',').next().unwrap_or_default();
+        let members = members.list(partition);
+        while (members.len() as u64) < row.request.nodes {
+            members.push(nodes.all.len());
+            let name = format!("assumed-{partition}{}", nodes.all.len() + 1).into();
+            let load = if full { Load::Full } else { Load::Idle };
+            let mut node = Node { name, load, size: [None, None, Some(AMPLE_MIB)], ..Node::default() };
+            node.join(partition);
+            said.about("Nodes are added until each waiting job fits its partition; they are full if jobs wait for room", &node.name);
+            nodes.add(node, row.record)?;
+        }
+    }
+    Ok(())
 }
 
 /// Those of `started` in their order, then those of jobs that aren't shown. Afterwards all nodes have a size.
@@ -137,17 +152,21 @@ fn allocations<'a>(
 ) -> Result<Vec<Allocation<'a>>> {
     let mut allocations =
         started.iter().map(|row| Allocation::read(row, nodes)).collect::<Result<Vec<_>>>()?;
-    let mut ended = Vec::new();
+    let (mut ended, mut busy) = (Vec::new(), Index::default());
+    for row in started {
+        busy.add(row.record.get("Partition"));
+    }
     // Slurm has accepted the waiting jobs, so the nodes of their partitions are large enough for them.
     let (mut partitions, mut largest) = (Index::default(), Vec::new());
     let most = |one: Amounts, other: Amounts| std::array::from_fn(|kind| one[kind].max(other[kind]));
     for row in &queue.rows {
         if row.state == State::Waiting {
+            let partition = row.record.get("Partition").split(',').next().unwrap_or_default();
             let mut each = amounts(row.request.shape(&[], 1).parts().1);
-            if started.is_empty() || row.request.total[CPUS].is_none() {
+            if busy.get(partition).is_none() {
                 each = row.request.total.map(|total| total.unwrap_or(0).div_ceil(row.request.nodes));
             }
-            for name in ["", row.record.get("Partition")] {
+            for name in ["", partition] {
                 let place = partitions.add(name).0;
                 largest.resize(largest.len().max(place + 1), each);
                 largest[place] = most(largest[place], each);

@@ -102,6 +102,7 @@ impl Clock {
                 youngest = youngest.max(comparable(row.record, "StartTime").zip(row.elapsed));
             }
         }
+        let oldest = input.all(Kind::Moment).iter().filter_map(|record| comparable(record, "Written")).min();
         let exact = exact.max(youngest.map(|(start, elapsed)| start + elapsed));
         let (taken, sentence) = match (exact, of_jobs.max(of_others), options.written) {
             (Some(exact), ..) => (exact.max(of_jobs.unwrap_or(0)), None),
@@ -127,8 +128,9 @@ impl Clock {
             }
             _ => {}
         }
-        if of_others.is_some_and(|other| other > taken + SAME_MOMENT) {
-            said.say("The files were written more than five minutes apart; the queue's time counts");
+        if of_others > Some(taken + SAME_MOMENT) || oldest.is_some_and(|oldest| oldest + SAME_MOMENT < taken)
+        {
+            said.say("The files were written more than five minutes apart, and may disagree about what runs");
         }
         if told.is_none() && local == Some(false) {
             said.say(match clock.offset {

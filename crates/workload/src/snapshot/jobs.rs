@@ -11,7 +11,7 @@ use super::dependencies::Planned;
 use super::input::Input;
 use super::nodes::Nodes;
 use super::queue::{Entry, Row, State};
-use super::request::{CPUS, GPUS, amounts, resources};
+use super::request::{CPUS, GPUS, MEMORY, amounts, resources};
 use super::values::{DAY, UNLIMITED, YEAR};
 use super::waiting::{Choice, Offers, Pools};
 
@@ -41,12 +41,19 @@ fn shape_of(placement: &Placement) -> Shape {
     }
 }
 
+fn holds(partition: &Partition, placement: &Placement) -> bool {
+    partition.nodes.as_ref().is_none_or(|all| placement.nodes().all(|node| all.binary_search(&node).is_ok()))
+}
+
 impl Planner<'_> {
     fn spec(&mut self, row: &Row<'_>) -> Result<JobSpec> {
         let mut spec = row.spec(self.said);
         spec.submit = self.clock.simulated(self.clock.submit_and_start(row)?.0);
         if !row.record.has("SubmitTime") && !self.input.kubernetes {
             self.said.say("Submit times aren't listed: waiting jobs count as submitted now, running ones at their start");
+        }
+        if !row.record.has("Partition") && self.site.partitions.len() > 1 {
+            self.said.say("The jobs' partitions aren't listed, so any will do");
         }
         if row.request.others {
             self.said.about("Generic resources other than whole GPUs are not counted", &row.label);
@@ -98,7 +105,9 @@ impl Planner<'_> {
 
     pub(super) fn running(&mut self, row: &Row<'_>, entry: &Entry, placement: &Placement) -> Result<Planned> {
         let mut spec = JobSpec { id: entry.id, shape: shape_of(placement), ..self.spec(row)? };
-        let pool = self.pools.named(row)[0];
+        let pools = self.pools.named(row);
+        let has_it = |&pool: &usize| self.site.partitions.get(pool).is_some_and(|one| holds(one, placement));
+        let pool = pools.iter().copied().find(has_it).unwrap_or(pools[0]);
         let partition = self.site.partitions.get(pool);
         let start = self.clock.submit_and_start(row)?.1;
         let elapsed = self.clock.now - start;
@@ -140,11 +149,7 @@ impl Planner<'_> {
 
     /// A job for what is in use on a node beyond the jobs of the queue.
     pub(super) fn hidden(&mut self, id: JobId, placement: &Placement) -> Planned {
-        let has_it = |one: &&Partition| {
-            one.nodes
-                .as_ref()
-                .is_none_or(|all| placement.nodes().all(|node| all.binary_search(&node).is_ok()))
-        };
+        let has_it = |one: &&Partition| holds(one, placement);
         let partition = self
             .site
             .partitions
@@ -209,6 +214,10 @@ impl Planner<'_> {
                 asked[GPUS].is_some_and(|gpus| gpus < total[GPUS]),
                 "GPUs that don't divide by a job's nodes are rounded up",
             ),
+            (
+                matches!(spec.shape, Shape::Tasks { .. }) && row.request.per_node[MEMORY].is_some(),
+                "Memory per node is divided among the tasks of jobs that may run on any number of nodes",
+            ),
             (row.label.contains('+'), "The parts of a heterogeneous job start each by itself"),
             (
                 record.says("OverSubscribe", "USER") || record.says("OverSubscribe", "MCS"),
@@ -228,7 +237,10 @@ impl Planner<'_> {
 
     fn is_held(&mut self, row: &Row<'_>, spec: &JobSpec, has_begin: bool) -> bool {
         let reason = row.record.get("Reason").to_ascii_lowercase();
-        let by_priority = row.priority == Some(0) && !self.input.kubernetes;
+        let by_priority = row.priority == Some(0)
+            && !self.input.kubernetes
+            && reason != "priority"
+            && reason != "resources";
         let sentence = match () {
             // Suspending by hand sets the priority to 0; preemption doesn't.
             () if row.state == State::Suspended && row.priority > Some(0) => {

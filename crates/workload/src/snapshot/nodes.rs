@@ -112,7 +112,7 @@ impl Node {
         let reserved = !reservations_known && (is("maint resv reserved") || state.contains('$'));
         self.service = match () {
             () if is("down inval error fut") => Service::Down,
-            () if is("drain drng fail boot reboot") || state.contains(['@', '^']) => Service::Drained,
+            () if is("drain drng fail boot reboot_issued") || state.contains('^') => Service::Drained,
             () if silent && !asleep => Service::Down,
             () if reserved => Service::Drained,
             // `sinfo -R` has no states, and lists only nodes that are out of service.

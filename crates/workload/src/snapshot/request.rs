@@ -41,7 +41,7 @@ pub(super) struct Request {
     loose_tasks: Option<u64>,
     /// Whether it may get more nodes than the least number.
     may_grow: bool,
-    memory_per_cpu: Option<u64>,
+    pub(super) memory_per_cpu: Option<u64>,
 }
 
 impl Request {
@@ -97,7 +97,7 @@ impl Request {
         let loose = !started
             && !exclusive
             && most.or(gpus_per_node).or(tasks_per_node).is_none()
-            && all.nodes <= Some(1);
+            && all.nodes.unwrap_or(nodes) == 1;
         Ok(Request {
             nodes,
             total: [cpus, gpus.or(record.has("TellsGpus").then_some(0)), memory],

@@ -218,7 +218,11 @@ fn give_out(
     for place in order(allocations.len(), &|place| (allocations[place].detail[kind] as u64, 0)) {
         let allocation = &mut allocations[place];
         let shares = allocation.shares.iter();
+        let per_cpu = allocation.row.and_then(|row| row.request.memory_per_cpu).filter(|_| kind == MEMORY);
         let wanted: Vec<u64> = match allocation.detail[kind] {
+            Detail::Total if per_cpu.is_some() => {
+                shares.map(|share| share.amounts[CPUS].saturating_mul(per_cpu.unwrap_or(0))).collect()
+            }
             Detail::PerNode => shares.map(|share| share.amounts[kind]).collect(),
             Detail::Total => {
                 said.about(
@@ -255,8 +259,7 @@ fn give_out(
         let mut cut = false;
         for (share, wanted) in allocation.shares.iter_mut().zip(wanted) {
             let balance = &mut balances[share.node];
-            share.amounts[kind] =
-                balance.take(balance.spare(wanted + least * balance.jobs_left, least).min(wanted).max(least));
+            share.amounts[kind] = balance.take(balance.spare(u64::MAX, least).min(wanted).max(least));
             balance.jobs_left -= 1;
             cut |= share.amounts[kind] < wanted;
         }

@@ -74,13 +74,13 @@ impl<'a> Pools<'a> {
         Pools { partitions, pools: pools.collect() }
     }
 
-    /// The pools that a job names; at least one.
+    /// The pools that a job names, or else all; at least one.
     pub(super) fn named(&self, row: &Row<'_>) -> Vec<usize> {
         let names = values::items(row.record.get("Partition"));
         let mut places: Vec<usize> =
             names.iter().filter_map(|name| site::find(self.partitions, name)).collect();
         if places.is_empty() {
-            places.push(self.partitions.iter().position(|one| one.default).unwrap_or(0));
+            places.extend(0..self.partitions.len().max(1));
         }
         places
     }

@@ -50,6 +50,11 @@ impl Column {
             _ if matches!(value, "N/A" | "INVALID" | "NOT_SET" | "Unknown") => true,
             "NumNodes" | "NumCPUs" | "CPUTot" | "RealMemory" | "Priority" | "MinMemory" => numeric,
             "RunTime" | "TimeLimit" | "TimeLeft" => values::seconds(value).is_some(),
+            // A narrow column cuts off the GPUs, which come last.
+            "TRES" => {
+                !value.starts_with("cpu=")
+                    || value.contains("node=") && value.split(',').all(|item| item.contains('='))
+            }
             "NodesOrReason" => value.starts_with('(') || !value.contains(' '),
             _ => true,
         }
@@ -120,7 +125,7 @@ impl Header {
         let Some(fields) = self.fields(line) else {
             let found = crate::error::shown(line.trim());
             return Err(record.error(&format!(
-                "this row doesn't fit the columns of its header; write the file again, with \"|\" between them or with --json; found \"{found}\""
+                "this row doesn't fit the columns of its header; write the file again with wider columns, \"|\" between them, or --json; found \"{found}\""
             )));
         };
         for (column, value) in self.columns.iter().zip(&fields) {

@@ -68,7 +68,7 @@ impl Input {
             let keys = if has("jobs") {
                 "Time=last_update NotBefore=last_backfill"
             } else {
-                "NotBefore=last_update"
+                "NotBefore=last_update Written=last_update"
             };
             self.add(Kind::Moment, filled(filled(record, entry, keys), entry, "Cluster=meta.slurm.cluster"));
         }

@@ -153,6 +153,12 @@ impl Objects {
             });
             input.node_sets.push(accepted.map(|(node, ..)| node.get("NodeName").to_owned()).collect());
         }
+        let mut namespaces = self.pods.iter().map(|(pod, _)| pod.get("UserId"));
+        if self.small.1.is_empty()
+            && namespaces.next().is_some_and(|first| namespaces.all(|other| other == first))
+        {
+            said.say("All pods are of one namespace; what others use counts as free, unless you add -A");
+        }
         let lowest = self.pods.iter().map(|&(_, priority)| priority).min().unwrap_or(0).min(0);
         if lowest < 0 {
             said.say("Priorities are shifted so that the lowest is 0");

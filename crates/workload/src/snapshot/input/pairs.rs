@@ -25,7 +25,11 @@ pub(super) fn begins(line: &str) -> Option<Kind> {
 
 /// What the line begins, if `scontrol` has printed the text that it stands in.
 pub(super) fn printed(line: &str, text: &str) -> Option<Kind> {
-    let has = |key| text.lines().any(|line| line.split('#').next().is_some_and(|line| line.contains(key)));
+    let has = |key| {
+        text.lines().any(|line| {
+            !line.starts_with('#') && line.split(" #").next().is_some_and(|line| line.contains(key))
+        })
+    };
     let &(_, key, kind) = BEGINNINGS.iter().find(|(first, ..)| line.starts_with(first))?;
     // The log of `jobcomp/filetxt` looks much like a queue.
     let is = if kind == Kind::Job { text.contains(key) && !line.contains(" ProcCnt=") } else { has(key) };
@@ -54,7 +58,7 @@ pub(super) fn add(kind: Kind, line: &str, record: &mut Record) -> Result<()> {
             _ if in_free_text && !key.contains("Tres") => {}
             "JobName" | "Name" => {
                 let (name, after) = from_value.split_at(end_of_name(from_value));
-                record.add("JobName", name);
+                record.add("JobName", name.split(" HetJobIdSet=").next().unwrap_or(name));
                 rest = after;
             }
             "Reason" if kind == Kind::Node => {

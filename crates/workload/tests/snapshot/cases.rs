@@ -1,0 +1,237 @@
+//! What a live cluster has in store, one case at a time.
+
+use switchyard_model::SimDuration;
+use switchyard_workload::SlurmConf;
+use switchyard_workload::snapshot::SnapshotOptions;
+
+use super::*;
+
+/// A job of one hour, seen at noon; `pairs` count before the usual ones.
+fn job(id: u32, pairs: &str) -> String {
+    let state = if pairs.contains(" NodeList") || pairs.starts_with("NodeList") {
+        "RUNNING StartTime=2026-01-05T11:50:00 RunTime=00:10:00"
+    } else {
+        "PENDING"
+    };
+    format!(
+        "JobId={id} {pairs} JobState={state} SubmitTime=2026-01-05T08:00:00 TimeLimit=01:00:00 NumCPUs=1\n"
+    )
+}
+
+fn node(names: &str, pairs: &str) -> String {
+    format!("NodeName={names} {pairs} CPUTot=8 Gres=gpu:a100:4 RealMemory=8000\n")
+}
+
+fn of(lines: &[String]) -> ClusterSnapshot {
+    read(&[&lines.concat()])
+}
+
+#[test]
+fn gpus_have_many_spellings() {
+    for pairs in [
+        "Gres=gpu:2",
+        "TresPerNode=gpu:a100:2",
+        "TresPerNode=gres:gpu:2,gres:nvme:1",
+        "TresPerJob=gres/gpu:A100:2",
+        "TresPerJob=gres/gpu=2",
+        "TresPerTask=gres:gpu NumTasks=2",
+        "TresPerSocket=gres/gpu:a100 Socks/Node=2",
+        "ReqTRES=cpu=1,gres/gpu=2,gres/gpu:a100=2,gres/gpumem=40G",
+        "TRES=gres/gpu:1g.5gb=2",
+        "NodeList=n1 Nodes=n1 CPU_IDs=0 Mem=0 GRES_IDX=gpu(IDX:1,3)",
+        "NodeList=n1 Nodes=n1 CPU_IDs=0 Mem=0 GRES=gpu(CNT:2)",
+        "NodeList=n1 Nodes=n1 CPU_IDs=0 Mem=0 GRES=gpu:(null):2(IDX:0-1)",
+    ] {
+        assert_eq!(spec(&of(&[job(1, pairs), node("n1", "")]), "1").shape.total().gpus, 2, "{pairs}");
+    }
+}
+
+#[test]
+fn what_nodes_report_beyond_the_queue_is_hidden_unless_it_has_just_ended() {
+    let mut lines = vec![
+        job(1, "NodeList=n1 NumCPUs=2 TresPerNode=gpu:1 MinMemoryNode=1000"),
+        job(2, "NodeList=n2 NumCPUs=3"),
+        node("n1", "CPUAlloc=6 GresUsed=gpu:3 AllocMem=3000"),
+        node("n2", "CPUAlloc=0 State=IDLE"),
+    ];
+    let snapshot = of(&lines);
+    assert_eq!([size(&snapshot, "hidden1"), size(&snapshot, "2")], ["n1 4/[1, 2]/2000", "n2 3/[]/0"]);
+    assumes(&snapshot, "PrivateData");
+    lines.push(job(3, "NodeList=n1 NumCPUs=4 JobState=COMPLETED EndTime=2026-01-05T11:59:58"));
+    assert_eq!(of(&lines).jobs.len(), 2);
+}
+
+#[test]
+fn uneven_jobs_that_share_nodes_leave_nothing_hidden() {
+    let snapshot = of(&[
+        job(1, "NodeList=n[2-3] NumCPUs=8"),
+        job(2, "NodeList=n[1-2] NumCPUs=9"),
+        job(3, "NodeList=n[3-4] NumCPUs=15"),
+        node("n[1-4]", "CPUAlloc=8"),
+    ]);
+    let cpus: u32 = snapshot.initial.running.iter().map(|one| one.placement.total().cpus).sum();
+    assert_eq!((snapshot.jobs.len(), cpus), (3, 32));
+}
+
+#[test]
+fn no_node_gives_more_than_it_has() {
+    let all = "NodeList=n1 NumCPUs=8 Nodes=n1 CPU_IDs=0-7 Mem=6000 GRES=gpu:3(IDX:0-2)";
+    let snapshot = of(&[job(1, all), job(2, all), node("n1", "State=DOWN*")]);
+    assert_eq!([size(&snapshot, "1"), size(&snapshot, "2")], ["n1 7/[0, 1, 2]/6000", "n1 1/[3]/2000"]);
+    assumes(&snapshot, "get what is left (1, 2)");
+}
+
+#[test]
+fn running_jobs_have_time_left() {
+    for (pairs, left) in [
+        ("", 3000),
+        ("TimeLimit=00:05:00", 60),
+        ("StartTime=2026-01-05T09:00:00 SuspendTime=2026-01-05T11:55:00", 3000),
+        // The clocks were put forward while it ran.
+        ("StartTime=2026-01-05T10:20:00 RunTime=00:40:00", 1200),
+    ] {
+        let snapshot = of(&[job(1, &format!("NodeList=n1 {pairs}")), job(2, "NodeList=n1")]);
+        let end = snapshot.initial.running[0].start + spec(&snapshot, "1").limit;
+        assert_eq!(end.since(snapshot.initial.at), SimDuration::from_secs(left), "{pairs}");
+    }
+}
+
+#[test]
+fn dependencies_may_be_gone_or_failed() {
+    let snapshot = of(&[
+        job(1, "NodeList=n1"),
+        job(2, "Dependency=afterok:99:1"),
+        job(3, "Dependency=afterok:98(failed)"),
+        job(4, "Dependency=afterok:98(failed)?afterany:2(unfulfilled)?afterany:1(unfulfilled)"),
+    ]);
+    assert_eq!(
+        [waits_for(&snapshot, "2"), waits_for(&snapshot, "4"), held(&snapshot)],
+        [["1"], ["1"], ["3"]]
+    );
+    assumes(&snapshot, "count as met (2)");
+}
+
+#[test]
+fn of_several_partitions_one_is_chosen_that_can_start_the_job() {
+    let snapshot = of(&[
+        job(1, "NodeList=a Partition=a NumCPUs=8"),
+        job(2, "Partition=a,b"),
+        job(3, "Partition=a,b SchedNodeList=a"),
+        job(4, "Partition=b,a TresPerNode=gpu:1"),
+        job(5, "Partition=b,a Features=ib"),
+        node("a", "Partitions=a AvailableFeatures=ib"),
+        node("b", "Partitions=b Gres=gpu:0"),
+    ]);
+    let partition = |id| spec(&snapshot, id).terms.partition.as_deref().unwrap();
+    assert_eq!(["2", "3", "4", "5"].map(partition), ["b", "a", "a", "a"]);
+}
+
+#[test]
+fn lists_of_nodes_and_mixed_models_become_features() {
+    let snapshot = of(&[
+        job(1, "ExcNodeList=n[1,3]"),
+        job(2, "ReqNodeList=n1"),
+        job(3, "TresPerNode=gpu:1g.5gb:1"),
+        node("n[1-2]", ""),
+        node("n3", "Gres=gpu:1g.5gb:4,gpu:3g.20gb:1"),
+    ]);
+    for (id, class) in ["2", "1", "3"].into_iter().zip(0..) {
+        assert_eq!(spec(&snapshot, id).terms.features, snapshot.fleet.classes[class].features);
+    }
+    assert_eq!(snapshot.fleet.racks.len(), 1);
+}
+
+#[test]
+fn states_of_nodes() {
+    for (states, down) in [
+        (
+            "idle idle~ mix- alloc# comp plnd IDLE+CLOUD+POWERED_DOWN+NOT_RESPONDING MIXED+REBOOT_REQUESTED",
+            None,
+        ),
+        ("drain drng drained* IDLE+DRAIN+POWERED_DOWN failg maint IDLE+RESERVED boot^", Some(false)),
+        ("down* down~ DOWN+DRAIN idle* inval unk* FUTURE", Some(true)),
+    ] {
+        for state in states.split(' ') {
+            let snapshot = of(&[node("n1", &format!("State={state}"))]);
+            assert_eq!(snapshot.initial.unavailable.first().map(|one| one.down), down, "{state}");
+        }
+    }
+}
+
+#[test]
+fn texts_in_tables_stay_in_their_columns() {
+    for (table, name, reason) in [
+        (
+            "JOBID NAME ST TIME NODELIST(REASON)\n1 a 2 b PD 0:00 (Nodes are DOWN, DRAINED)\n",
+            "a 2 b",
+            "Nodes are DOWN, DRAINED",
+        ),
+        ("JOBID|NAME|STATE|FEATURES|CPUS|REASON\n1|a|(b|PENDING|x|y|2|Priority\n", "a|(b", "Priority"),
+        ("JOBID,PARTITION,ST,NAME,NODELIST(REASON)\n1,p,q,PD,a,(x, y)\n", "a", "x, y"),
+        ("JOBID NODELIST ST NAME\n1  PD a\n", "a", ""),
+        ("JOBID   NAME    NODELIST  ST  REASON\n1       a b               PD  x y\n", "a b", "x y"),
+        (
+            "me@login:~$ squeue\nJOBID PARTITION     NAME ST\n      1     p  1 2 3 PD\nme@login:~$\n",
+            "1 2 3",
+            "",
+        ),
+    ] {
+        let snapshot = read(&[table, &node("n1", "")]);
+        let job = snapshot.reported.values().next().unwrap();
+        assert_eq!((&*job.name, &*job.reason), (name, reason), "{table}");
+    }
+    let cut = read(&[
+        "JOBID PARTITION ST\n5_[1-4,10-1 interacti PD\n",
+        &node("n1", "Partitions=batch,interactive"),
+    ]);
+    assert_eq!((cut.jobs.len(), spec(&cut, "5").terms.partition.as_deref()), (5, Some("interactive")));
+    assumes(&cut, "cut off");
+}
+
+#[test]
+fn configured_nodes_keep_their_numbers_and_partitions() {
+    let conf = "NodeName=z,n[1-2] CPUs=4 RealMemory=8000\nPartitionName=p Nodes=z,n[1-2] MaxTime=90 PriorityTier=7\n";
+    let conf = SlurmConf::read("c", conf, &mut |_| Err(String::new())).unwrap();
+    let fleet = conf.fleet().unwrap();
+    let site = conf.site(&fleet.build().unwrap()).0;
+    let mut options = SnapshotOptions::default();
+    (options.site, options.written, options.utc_offset) =
+        (Some(site.clone()), Some(1_767_582_000), Some(-18_000));
+    let files =
+        [("q", "JOBID PARTITION ST TIME NODELIST\n1 p R 5:00 z\n"), ("n", &*node("a,n2", "Partitions=p"))];
+    assert_eq!(ClusterSnapshot::read(&files[..1], Some(&fleet)).unwrap().fleet, fleet);
+    let snapshot = ClusterSnapshot::read_with(&files, Some(&fleet), &options).unwrap();
+    let built = snapshot.fleet.build().unwrap();
+    let nodes: Vec<_> = built.nodes().iter().map(|node| (&*node.name, node.capacity.cpus)).collect();
+    assert_eq!(nodes, [("z", 4), ("n1", 4), ("n2", 8), ("a", 8)]);
+    let partition = &snapshot.site_over(&site).partitions[0];
+    assert_eq!((partition.tier, partition.nodes.as_ref().unwrap().len()), (7, 4));
+    assert_eq!(
+        (spec(&snapshot, "1").limit, &*snapshot.initial.at.to_string()),
+        (SimDuration::from_secs(5400), "22:00:00")
+    );
+}
+
+#[test]
+fn refusals_name_place_and_remedy() {
+    for (text, expected) in [
+        (
+            &*(job(1, "") + &job(2, "NumCPUs=many")),
+            "f, line 2: expected a whole number as NumCPUs, found \"many\"",
+        ),
+        (&job(1, "ArrayJobId=1 ArrayTaskId=0-3999999999"), "f, line 1: more than 500000 jobs"),
+        (&job(1, "NodeList=a[0-999]b[0-999]"), "f, line 1: more than 100000 nodes"),
+        (&job(1, "NodeList=n[1-"), "widen its column"),
+        (&job(1, "SubmitTime=Ystday"), "unset SLURM_TIME_FORMAT"),
+        ("JOBID ST\n1 R\n", "add %N"),
+        ("JOBID ST TRES_ALLOC\n1 PD cpu=8,mem=4000M,node\n", "wider columns"),
+        ("Name Priority GraceTime\n", "sacctmgr -P"),
+        ("# switchyard-snapshot 1\n[jobs]\n", "lacks its last line"),
+        ("# switchyard-snapshot 2\n", "later version"),
+        (r#"{"jobs":[],"last_backfill":0,"errors":[{"error":"No controller"}]}"#, "\"No controller\"; run"),
+        (&file("qos.txt"), "neither jobs nor nodes"),
+    ] {
+        let said = ClusterSnapshot::read(&[("f", text)], None).unwrap_err().to_string();
+        assert!(said.contains(expected), "{said}");
+    }
+}

@@ -1,0 +1,88 @@
+//! The script, with shell functions in place of Slurm's commands.
+
+use std::path::PathBuf;
+use std::process::Command;
+
+use switchyard_workload::snapshot::SCRIPT;
+
+use super::*;
+
+const COMMANDS: &str = r#"
+date() { echo Time=1798191866 Zone=+0100; }
+jobs_() { cat "$FILES/jobs.txt"; }
+scontrol() {
+  for last; do :; done
+  case $last in
+    job) jobs_ ;;
+    config | topology) cat "$FILES/$last.txt" ;;
+    *) cat "$FILES/${last}s.txt" ;;
+  esac
+}
+sacctmgr() { cat "$FILES/$3.txt"; }
+sacct() { cut -d'|' -f2-14 "$FILES/sacct.txt"; }
+"#;
+
+/// The exit code, and what has become of a file that said `old`.
+fn run(test: &str, commands: &str, options: &[&str]) -> (Option<i32>, String) {
+    let folder =
+        PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("snapshot {test} {}", std::process::id()));
+    std::fs::create_dir_all(&folder).unwrap();
+    let out = folder.join("out.txt");
+    std::fs::write(&out, "old").unwrap();
+    let mut shell = Command::new("sh");
+    shell.args(["-c", &format!("{COMMANDS}{commands}\n{SCRIPT}"), "script"]).args(options).arg(&out);
+    let code = shell.env("FILES", FILES).env("TMPDIR", &folder).output().unwrap().status.code();
+    let text = std::fs::read_to_string(&out).unwrap();
+    assert_eq!(std::fs::read_dir(&folder).unwrap().count(), 1, "something was left behind");
+    std::fs::remove_dir_all(&folder).unwrap();
+    (code, text)
+}
+
+#[test]
+fn a_bundle_says_what_its_parts_say_without_private_texts() {
+    let (code, text) = run("whole", "", &[]);
+    assert_eq!(code, Some(0));
+    for private in ["secret", "/scratch", "/dev/null", "localhost", "127.0.0.1", "root@"] {
+        assert!(!text.contains(private), "{private}");
+    }
+    let bundle = read(&[&text]);
+    let parts = read_files(
+        "jobs.txt nodes.txt partitions.txt reservations.txt config.txt topology.txt qos.txt assoc.txt",
+    );
+    assert_eq!((&bundle.fleet, &bundle.initial, &bundle.site), (&parts.fleet, &parts.initial, &parts.site));
+    assert_eq!(format!("{:?}", bundle.jobs), format!("{:?}", parts.jobs));
+    assert_eq!((bundle.utc_offset, &bundle.configuration), (Some(3600), &parts.configuration));
+    let (name, history) = bundle.history.unwrap();
+    assert_eq!(
+        switchyard_workload::read(&name, history.as_bytes(), &Default::default()).unwrap().0.jobs.len(),
+        6
+    );
+}
+
+#[test]
+fn names_are_replaced_alike_everywhere() {
+    let texts = r#"jobs_() { awk '{ print } /JobName=my|Comment=/ { print "   Features=secret" }' "$FILES/jobs.txt"; }"#;
+    let (_, text) = run("names", texts, &["-a"]);
+    for name in "alpha1 beta2 chem phys science sweep forever class dimm secret".split(' ') {
+        assert!(!text.contains(name), "{name}");
+    }
+    let snapshot = read(&[&text]);
+    let job = spec(&snapshot, "14");
+    assert_ne!(job.user, spec(&snapshot, "13").user);
+    assert_eq!(waits_for(&snapshot, "20"), ["9"]);
+    assert_eq!(job.terms.qos.as_ref(), Some(&snapshot.site.qos[1].name));
+    assert!(snapshot.site.reservations[1].admits(job));
+    let own = &snapshot.site.associations[2];
+    assert_eq!((&own.account, own.user.as_ref()), (&job.account, Some(&job.user)));
+    assert!(text.contains(&format!("\n1|{}|{}|", job.user, job.account)));
+}
+
+#[test]
+fn only_queue_and_nodes_are_needed_to_replace_the_file() {
+    assert_eq!(run("down", "jobs_() { echo JobId=1; return 1; }", &[]), (Some(1), "old".to_owned()));
+    assert_eq!(run("usage", "", &["-d", "x"]), (Some(2), "old".to_owned()));
+    let bare = "sacctmgr() { return 1; }; jobs_() { echo No jobs in the system; }";
+    let snapshot = read(&[&run("bare", bare, &["-d", "0"]).1]);
+    assert_eq!(snapshot.history, None);
+    assumes(&snapshot, "sacctmgr (qos)");
+}

@@ -1,0 +1,11 @@
+//! Any bytes behind something that makes them Slurm's JSON.
+#![no_main]
+
+#[path = "../../crates/workload/tests/fuzz/rules.rs"]
+mod rules;
+
+use switchyard_workload::Format;
+
+const EMPTY: &[u8] = b"{\"meta\":{\"plugin\":{}},\"errors\":[],\"jobs\":[]}\n";
+
+libfuzzer_sys::fuzz_target!(|bytes: &[u8]| rules::jobs(&[EMPTY, bytes].concat(), Format::Sacct));
