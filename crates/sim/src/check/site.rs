@@ -82,3 +82,55 @@ impl SiteLedger {
         self.victims.remove(&spec?.id)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use switchyard_model::{FleetSpec, LicenceAsk, Placement, PreemptMode, Resources, Shape, SimDuration};
+    use switchyard_scheduler::Preempt;
+
+    use super::*;
+    use crate::cluster_state::{Op, Request, Roster};
+    use crate::policies::Policies;
+    use crate::sabotage::Broken;
+
+    #[test]
+    fn licences_given_twice_and_preemptions_against_their_terms_are_seen() {
+        let (job, attempt, at) = (JobId(1), 1, SimTime::ZERO);
+        let mut spec =
+            JobSpec::new(job, at, SimDuration::MAX, Shape::Tasks { tasks: 1, per_task: Resources::cpus(1) });
+        spec.terms.licences.push(LicenceAsk { name: "solver".into(), count: 1 });
+        let site = Site { licences: [("solver".into(), 1)].into(), ..Site::default() };
+        let terms = Preempted::new(&spec, PreemptMode::Requeue, &Preempt::default(), at, at);
+        let (fleet, policies) =
+            (FleetSpec::yard().build().unwrap(), Policies::new(&[], &"fcfs".into()).unwrap());
+        let mut state = ClusterState::new(&fleet, policies.first().clone(), Roster::new(1, 0));
+        let submit = Entry::Request(Request { session: 1, seq: 1, op: Op::Submit(Arc::new(spec)) });
+        state.apply(&submit, &fleet, &policies, Broken::default());
+        let start = |secs| Entry::Start {
+            job,
+            attempt,
+            placement: Placement::default(),
+            at: SimTime::from_secs(secs),
+            backfilled: false,
+        };
+        let after_a_start = |entries: &[&Entry]| {
+            let (mut ledger, mut findings) = (SiteLedger::default(), Findings::default());
+            [&start(0)]
+                .iter()
+                .chain(entries)
+                .for_each(|entry| ledger.committed(entry, &state, &site, &mut findings));
+            findings.violations.first().map(|violation| violation.invariant)
+        };
+        let preempt = Entry::Preempt { job, attempt, terms };
+        let requeue = Entry::Requeue { job, attempt, cause: Cause::Preempted, at };
+        let cancel = Entry::Finish { job, attempt, outcome: Outcome::Preempted, at };
+        assert_eq!(after_a_start(&[&preempt, &requeue, &start(121)]), None);
+        assert_eq!(after_a_start(&[&start(1)]), Some(Invariant::Conserved));
+        for wrong in
+            [&[&preempt, &requeue, &start(119)][..], &[&requeue], &[&preempt, &cancel], &[&preempt, &preempt]]
+        {
+            assert_eq!(after_a_start(wrong), Some(Invariant::EndsOnce));
+        }
+    }
+}

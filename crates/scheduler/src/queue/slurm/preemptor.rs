@@ -113,7 +113,9 @@ impl Preemptor {
         });
         let by = Claim { spec: &job.spec, value: key.value() };
         let may_go = |live: &Live<'_>| {
-            let value = self.values.get(&live.spec.id).copied().unwrap_or(u64::MAX);
+            // A job that started before this scheduler's time is not known to rank below its equals.
+            let unknown = if live.spec.terms.qos == job.spec.terms.qos { by.value } else { u64::MAX };
+            let value = self.values.get(&live.spec.id).copied().unwrap_or(unknown);
             rights.has_right(by, Claim { spec: live.spec, value })
                 && rights.is_exposed(live.spec, live.start, pass.now)
         };
