@@ -407,6 +407,19 @@ mod tests {
     }
 
     #[test]
+    fn a_preemption_is_told_with_its_terms() {
+        let terms = r#"{"by": 9, "at": 0, "until": 0, "requeue_delay": null, "checkpoint": 0}"#;
+        let mut terms: Preempted = serde_json::from_str(terms).unwrap();
+        assert_eq!(
+            preempted(JobId(7), &terms),
+            "Job 7 has to make room for job 9 at once, and does not run again."
+        );
+        let minute = switchyard_model::SimDuration::from_secs(60);
+        (terms.until, terms.requeue_delay) = (terms.at + minute, Some(minute));
+        assert!(preempted(JobId(7), &terms).ends_with("by 00:01:00, and goes back to the queue."));
+    }
+
+    #[test]
     fn a_dead_node_is_suspected_then_known_to_be_down_and_its_job_goes_back() {
         let mut world = world(2, vec![job(7, "a", 1, 600, 2)], 30);
         world.apply(Command::CrashNode(NodeId(1))).unwrap();

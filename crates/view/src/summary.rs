@@ -33,20 +33,17 @@ impl RunSummary {
         if jobs == 0 || (ended < jobs && !world.is_done()) {
             return None;
         }
-        let (unit_millis, end) = allocated(world);
-        let took = span(end.since(SimTime::ZERO));
+        // What came before a snapshot is known only in part.
+        let begin = world.environment().initial.as_ref().map_or(SimTime::ZERO, |initial| initial.at);
+        let (unit_millis, end) = allocated(world, begin);
+        let took = end.since(begin);
         let (seed, backfill) = (world.seed(), world.setting().backfill);
         Some(RunSummary {
-            headline: match jobs.saturating_sub(ended) {
-                0 => format!("The run is over: {} in {took}.", counted(ended, "job")),
-                refused => {
-                    format!("The run is over: {} in {took}, {refused} refused.", counted(ended, "job"))
-                }
-            },
+            headline: headline(world, &span(took)),
             mean_wait: world.mean_wait().map_or_else(|| "no start".to_owned(), span),
             utilisation: percent(
                 unit_millis,
-                u64::from(world.units()).saturating_mul(end.as_micros() / 1_000),
+                u64::from(world.units()).saturating_mul(took.as_micros() / 1_000),
             ),
             unit: unit(world.fleet()),
             interventions: interventions(world, end),
@@ -61,15 +58,27 @@ impl RunSummary {
     }
 }
 
-/// Units times milliseconds over all attempts, and when the last one ended.
-fn allocated(world: &World) -> (u64, SimTime) {
+fn headline(world: &World, took: &str) -> String {
+    let (ended, left) = (u64::from(world.counts().finished), world.never_starting().len() as u64);
+    let refused = (world.jobs().len() as u64).saturating_sub(ended + left);
+    let refused = if refused > 0 { format!(", {refused} refused") } else { String::new() };
+    let left = if left > 0 {
+        format!(" {} can't start; the queue says why.", counted(left, "job"))
+    } else {
+        String::new()
+    };
+    format!("The run is over: {} in {took}{refused}.{left}", counted(ended, "job"))
+}
+
+/// Units times milliseconds over all attempts since `begin`, and when the last one ended.
+fn allocated(world: &World, begin: SimTime) -> (u64, SimTime) {
     let (mut sum, mut end) = (0_u64, SimTime::ZERO);
     for attempt in (0..).map_while(|place| world.attempts().get(place)) {
         let last = || world.cluster_state().job(attempt.job).map(|record| record.placement.total());
         let resources = attempt.lost.as_ref().map(|placement| placement.total()).or_else(last);
         let units = resources.map_or(0, |resources| units_of(world.fleet(), &resources));
         let until = attempt.until.unwrap_or(world.now());
-        let millis = until.since(attempt.from).as_micros() / 1_000;
+        let millis = until.since(attempt.from.max(begin)).as_micros() / 1_000;
         sum = sum.saturating_add(millis.saturating_mul(units.into()));
         end = end.max(until);
     }
@@ -94,7 +103,7 @@ fn interventions(world: &World, end: SimTime) -> String {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
-    use switchyard_sim::Command;
+    use switchyard_sim::{Command, Environment, Scenario};
 
     use super::*;
     use crate::testing::{job, pass, world};
@@ -114,6 +123,23 @@ mod tests {
         assert_eq!(summary.next.map(|(_, intent)| intent), next);
         world.apply(Command::SetBackfill(false)).unwrap();
         assert_eq!(RunSummary::of(&world).unwrap().interventions, "Nothing was done to it.");
+    }
+
+    #[test]
+    fn a_run_from_a_snapshot_counts_from_there_and_tells_who_is_left() {
+        let mut initial = switchyard_model::InitialState::default();
+        initial.at = SimTime::from_secs(9_000);
+        let environment = Environment { initial: Some(initial.into()), ..Environment::default() };
+        let (fleet, jobs) =
+            (world(1, vec![], 0).fleet().clone(), vec![job(1, "a", 10, 9, 1), job(2, "a", 40, 10, 2)]);
+        let mut world = World::with_environment(&Scenario::yard(1), fleet, jobs, environment).unwrap();
+        pass(&mut world, 10);
+        let summary = RunSummary::of(&world).unwrap();
+        assert_eq!(
+            summary.headline,
+            "The run is over: 1 job in 10 s. 1 job can't start; the queue says why."
+        );
+        assert_eq!(summary.utilisation, "90.0 %");
     }
 
     #[test]

@@ -63,7 +63,11 @@ impl Case {
             (spec.terms.partition, spec.terms.qos) = (Some(level.into()), Some(level.into()));
             Job { spec: Arc::new(spec), truth: Truth::new(secs(runtime)) }
         };
-        Case { seed, ..Case::of(6, (1..=30).map(job).collect()) }
+        let mut case = Case { seed, ..Case::of(6, (1..=30).map(job).collect()) };
+        if seed.is_multiple_of(2) {
+            case.policy.set("plan_on", "will_run").unwrap();
+        }
+        case
     }
 
     /// With each feature or without, by chance.

@@ -39,6 +39,15 @@ fn a_late_start_goes_on_as_the_replay() {
 }
 
 #[test]
+fn a_job_without_a_runtime_outlasts_the_pass_that_follows_a_preemption() {
+    let jobs = vec![job(1, 0, 5, 5, 1), job(2, 0, 99, 99, 1), job(3, 10, 0, 10, 1), job(6, 10, 10, 10, 1)];
+    let mut case = Case::of(2, jobs);
+    case.preempt();
+    case.every(3, |job| job.terms.partition = Some("high".into()));
+    case.assert_goes_as_the_replay(case.world(), "no runtime");
+}
+
+#[test]
 fn latency_makes_a_job_miss_the_backfill_cycle_of_its_second() {
     let mut case = Case::of(2, vec![job(1, 0, 600, 600, 1), job(2, 10, 60, 60, 2), job(3, 60, 60, 60, 1)]);
     for (instant, start) in [(true, 60), (false, 90)] {

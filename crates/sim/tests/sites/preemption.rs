@@ -4,7 +4,7 @@ use rand::RngExt as _;
 use switchyard_model::{
     JobId, NodeId, Outcome, PerMille, PreemptMode, ReplicaId, SimDuration, Stream, stream,
 };
-use switchyard_scheduler::PreemptBy;
+use switchyard_scheduler::{Policy, PreemptBy};
 use switchyard_sim::{Command, Endpoint, Event, JobState, Order, Progress, World};
 
 use crate::case::{Case, at, finish, secs, seeds};
@@ -155,4 +155,20 @@ fn random_faults_around_preemptions_break_no_invariant_and_lose_no_job() {
             world.events().iter().filter(|record| matches!(record.event, Event::JobPreempted { .. })).count();
     }
     assert!(preemptions > 100, "{preemptions}");
+}
+
+#[test]
+fn a_new_leader_charges_for_preempted_attempts() {
+    let mut case = contest(PreemptMode::Requeue);
+    case.policy.order = Policy::named("seed-lab-v01").unwrap().order;
+    case.every(2, |job| job.account = "other".into());
+    let mut world = case.world();
+    let priority = |world: &World| {
+        world.leader().unwrap().0.controller().unwrap().priority_of(VICTIM, at(220)).unwrap().priority
+    };
+    world.run_until(at(200), u64::MAX);
+    let before = priority(&world);
+    change_leader(&mut world, 200);
+    pass(&mut world, 20);
+    assert!((priority(&world) - before).abs() < 0.01, "{before}, then {}", priority(&world));
 }

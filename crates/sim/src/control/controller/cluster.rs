@@ -1,25 +1,61 @@
 //! The scheduler's side of the cluster state: the cluster as a policy sees it, rebuilt when a leader begins.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::NodeId;
-use switchyard_scheduler::{Cluster, Scheduler};
+use switchyard_model::{JobSpec, NodeId, Resources, SimTime, Site};
+use switchyard_scheduler::{Cluster, Policy, Scheduler};
 
 use super::mistakes::told;
 use super::preemption::{note_grace, note_requeue_delay};
-use crate::cluster_state::{ClusterState, JobRecord, JobState};
+use crate::cluster_state::{AccountingRecord, Change, ClusterState, JobState};
 use crate::context::SimContext;
 
+/// When an attempt ended, of which job, and what it costs.
+type Charge<'a> = (SimTime, &'a JobSpec, f64);
+
 /// Charges accounts for the jobs that have ended; what ends from now on the scheduler sees by itself.
-pub(super) fn charge_for_the_past(cluster_state: &ClusterState, scheduler: &mut Scheduler) {
-    let ended = |record: &&JobRecord| matches!(record.state, JobState::Finished(_));
-    let mut ended: Vec<&JobRecord> = cluster_state.jobs().values().filter(ended).collect();
-    ended.sort_by_key(|record| (record.ended_at, record.spec.id));
-    for record in ended {
-        let cpus: u32 = record.placement.0.iter().map(|share| share.cpus).sum();
-        let seconds = record.ended_at.since(record.started_at).as_secs_f64();
-        scheduler.charge(&record.spec, f64::from(cpus) * seconds, record.ended_at);
+pub(super) fn charge_for_the_past(
+    cluster_state: &ClusterState,
+    scheduler: &mut Scheduler,
+    context: &SimContext,
+) {
+    let (policy, site) = (scheduler.policy(), &context.environment.site);
+    let mut charges = Vec::new();
+    for record in cluster_state.jobs().values().filter(|record| matches!(record.state, JobState::Finished(_)))
+    {
+        let rate = policy.billing_on(&record.spec, site, &context.fleet, &record.placement);
+        charges.push((
+            record.ended_at,
+            &*record.spec,
+            rate * record.ended_at.since(record.started_at).as_secs_f64(),
+        ));
     }
+    // The digests of plain scenarios rest on leaving these out.
+    if !context.environment.is_plain() {
+        charges.extend(requeued_attempts(cluster_state, policy, site));
+    }
+    charges.sort_by_key(|(at, spec, _)| (*at, spec.id));
+    for (at, spec, amount) in charges {
+        scheduler.charge(spec, amount, at);
+    }
+}
+
+/// Their placements are not kept, so they are billed by the processors that they held and by what else they asked for.
+fn requeued_attempts<'a>(cluster_state: &'a ClusterState, policy: &Policy, site: &Site) -> Vec<Charge<'a>> {
+    let (mut starts, mut charges) = (BTreeMap::new(), Vec::new());
+    for &AccountingRecord { job, at, cpus, change, .. } in cluster_state.accounting() {
+        if change == Change::Started {
+            starts.insert(job, at);
+        } else if let (Some(start), Change::Requeued, Some(record)) =
+            (starts.remove(&job), change, cluster_state.job(job))
+        {
+            let total = Resources { cpus, ..record.spec.shape.total() };
+            let rate = policy.billing(&record.spec, site, total, record.placement.0.len() as u32);
+            charges.push((at, &*record.spec, rate * at.since(start).as_secs_f64()));
+        }
+    }
+    charges
 }
 
 /// The scheduler's view of a cluster state.

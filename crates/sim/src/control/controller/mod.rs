@@ -105,6 +105,8 @@ pub struct LeaderController {
     planned_at: SimTime,
     /// Nothing has happened since the last pass.
     plan_is_current: bool,
+    /// The last pass freed nodes at once. As in a replay, the next one comes before jobs without a runtime end.
+    passes_again: bool,
     forecast: OnceLock<Arc<BTreeMap<JobId, SimTime>>>,
     played: forecast::ForecastCache,
     liveness_of: Vec<NodeLiveness>,
@@ -151,6 +153,7 @@ impl LeaderController {
             plan: Arc::default(),
             planned_at: SimTime::ZERO,
             plan_is_current: false,
+            passes_again: false,
             forecast: OnceLock::new(),
             played: forecast::ForecastCache::default(),
             liveness_of: Vec::new(),
@@ -229,7 +232,7 @@ impl LeaderController {
         self.planner.scheduler = Scheduler::without_forecasts(
             context.policies.in_force(cluster_state.setting()).without_foresight(),
         );
-        charge_for_the_past(cluster_state, &mut self.planner.scheduler);
+        charge_for_the_past(cluster_state, &mut self.planner.scheduler, context);
         self.planner.cluster = Some(cluster_of(cluster_state, context));
         self.liveness_of = vec![NodeLiveness::new(self.clock(context), context); cluster_state.nodes().len()];
         self.parts = vec![BTreeMap::new(); cluster_state.nodes().len()];

@@ -123,7 +123,7 @@ impl LeaderController {
     }
 
     /// Proposes the end of jobs of which all parts have ended. A proposal may be refused, and the node gone before it says so again.
-    fn conclude_ended(&mut self, core: &mut Core, cluster_state: &ClusterState) {
+    pub(super) fn conclude_ended(&mut self, core: &mut Core, cluster_state: &ClusterState) {
         for (part, ends) in &self.ended {
             let Some(record) = running(cluster_state, *part).filter(|_| !self.finishing.contains(part))
             else {
@@ -135,7 +135,8 @@ impl LeaderController {
             let last = ends.values().copied().reduce(|a, b| (a.0.max(b.0), a.1.max(b.1)));
             let Some((outcome, at)) = last.filter(|_| all) else { continue };
             let finish = Entry::Finish { job: part.job, attempt: part.attempt, outcome, at };
-            if Self::propose(core, &preempted_end(record, cluster_state, at).unwrap_or(finish)) {
+            let end = preempted_end(record, cluster_state, at).or((!self.passes_again).then_some(finish));
+            if end.is_some_and(|end| Self::propose(core, &end)) {
                 self.finishing.insert(*part);
             }
         }

@@ -111,6 +111,15 @@ impl LeaderController {
             }
         }
         refused |= !self.propose_preemptions(core, cluster_state, context.now);
+        let frees_nodes =
+            !refused && context.is_instant() && self.plan.preemptions.iter().any(|one| one.grace.is_zero());
+        if std::mem::replace(&mut self.passes_again, frees_nodes) {
+            self.conclude_ended(core, cluster_state);
+        }
+        if frees_nodes {
+            // The victims' ends bring that pass, unless a node is silent.
+            self.want_pass(context);
+        }
         let Some(cluster) = &self.planner.cluster else { return };
         // Who waits for a job that is held waits for no moment.
         if let Some(at) = self.planner.scheduler.wake_at(cluster, context.now).filter(|at| *at < SimTime::MAX)
@@ -131,7 +140,7 @@ impl LeaderController {
         } else {
             // Another order keeps other accounts; they begin as those of a new leader would.
             self.planner.scheduler = Scheduler::without_forecasts(policy);
-            charge_for_the_past(cluster_state, &mut self.planner.scheduler);
+            charge_for_the_past(cluster_state, &mut self.planner.scheduler, context);
         }
     }
 }
