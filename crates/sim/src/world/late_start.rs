@@ -266,7 +266,7 @@ impl World {
             let part = Part { job: record.spec.id, attempt: record.attempt };
             for order in record.placement.nodes().filter_map(|node| launch_order(part, node, &state)) {
                 self.with_agent(order.share.node, |agent, context| {
-                    agent.run(order, record.started_at, context)
+                    agent.run(order, record.started_at, context);
                 });
             }
         }

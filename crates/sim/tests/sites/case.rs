@@ -278,17 +278,17 @@ pub(crate) const FEATURES: &[Feature] = &[
         ];
         case.every(3, |job| {
             job.terms.after =
-                vec![Dependency { job: JobId(job.id.0 - 1), kind: kinds[job.id.0 as usize % 4] }]
+                vec![Dependency { job: JobId(job.id.0 - 1), kind: kinds[job.id.0 as usize % 4] }];
         });
     }),
     ("arrays", |case| {
         case.every(2, |job| {
-            job.terms.array = Some(ArrayTask { array: JobId(2), index: job.id.0 as u32, throttle: 1 })
-        })
+            job.terms.array = Some(ArrayTask { array: JobId(2), index: job.id.0 as u32, throttle: 1 });
+        });
     }),
     ("passes on ticks", |case| {
         case.policy.discipline =
-            Discipline::Slurm(SlurmParams { sched_interval: 1, bf_interval: 1, ..SlurmParams::default() })
+            Discipline::Slurm(SlurmParams { sched_interval: 1, bf_interval: 1, ..SlurmParams::default() });
     }),
     ("preemption that cancels", |case| case.preempt().mode = PreemptMode::Cancel),
     ("preemption that requeues", |case| {

@@ -31,7 +31,7 @@ impl LeaderController {
                 self.job_left(*job, requeued, cluster_state, context);
             }
             Entry::Preempt { job, .. } if applied == Applied::Done => {
-                self.relaunch(*job, cluster_state, context)
+                self.relaunch(*job, cluster_state, context);
             }
             Entry::Finish { .. } | Entry::Requeue { .. } | Entry::Preempt { .. } => {}
             Entry::Node { node, state, evidence, .. } => {
