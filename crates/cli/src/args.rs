@@ -14,6 +14,7 @@ use crate::args_experiment::{CompareArgs, MergeArgs, SweepArgs};
 use crate::args_formats::{ConvertArgs, GenerateArgs, InspectArgs};
 use crate::args_input::{InputArgs, MachineArgs};
 use crate::args_manual::{CompletionsArgs, ManArgs};
+use crate::args_now::{self, NowArgs};
 use crate::args_pods::{self, PodsArgs};
 use crate::args_policy::PolicyArgs;
 use crate::{date, examples, exit};
@@ -37,6 +38,9 @@ pub(crate) enum Command {
     /// Replay a workload to one moment, and tell why a job waits, runs or has ended
     #[command(after_help = examples::explain(), override_usage = EXPLAIN_USAGE)]
     Explain(ExplainArgs),
+    /// Play a snapshot of a real cluster forward: why jobs wait, when they start, who is starved, what would help
+    #[command(after_help = format!("{}{}", args_now::EXAMPLES, exit::HELP))]
+    Now(NowArgs),
     /// Compare policies on the same workloads: means, spread, paired differences, how often which is better
     #[command(after_help = examples::compare())]
     Compare(CompareArgs),

@@ -104,6 +104,10 @@ pub(crate) enum Failure {
     Experiment(#[from] ExperimentError),
     #[error(transparent)]
     Table(#[from] TableError),
+    #[error(transparent)]
+    Snapshot(#[from] switchyard_experiment::now::NowError),
+    #[error("{0}")]
+    Question(String),
 }
 
 impl Failure {
@@ -123,7 +127,7 @@ impl Failure {
             | Failure::Derived { .. }
             | Failure::Site(_) => Exit::Input,
             Failure::Table(TableError::Foreign { .. } | TableError::Locked { .. }) => Exit::Output,
-            Failure::Table(_) => Exit::Input,
+            Failure::Table(_) | Failure::Snapshot(_) => Exit::Input,
             Failure::Write { .. }
             | Failure::NoFolder { .. }
             | Failure::IsFolder { .. }
@@ -147,6 +151,7 @@ impl Failure {
             | Failure::NoJob { .. }
             | Failure::NoRule { .. }
             | Failure::NoDates
+            | Failure::Question(_)
             | Failure::TooEarly { .. } => Exit::Usage,
             Failure::Replay(ReplayError::DuplicateJob { .. }) => Exit::Input,
             Failure::Replay(ReplayError::ImpossiblePlan { .. }) => Exit::Violation,

@@ -6,6 +6,7 @@ mod args_experiment;
 mod args_formats;
 mod args_input;
 mod args_manual;
+mod args_now;
 mod args_pods;
 mod args_policy;
 mod chart;
@@ -42,6 +43,7 @@ fn main() -> ExitCode {
     let result = match usage::parse().command {
         Command::Replay(args) => commands::replay::run(&args),
         Command::Explain(args) => commands::explain::run(&args),
+        Command::Now(args) => commands::now::run(&args),
         Command::Compare(args) => commands::compare::run(&args),
         Command::Sweep(args) => commands::sweep::run(&args),
         Command::Merge(args) => commands::merge::run(&args),

@@ -7,9 +7,10 @@ use std::process::Command;
 
 use common::{scratch, switchyard};
 
-const COMMANDS: [&str; 13] = [
+const COMMANDS: [&str; 14] = [
     "replay",
     "explain",
+    "now",
     "compare",
     "sweep",
     "merge",

@@ -10,6 +10,7 @@ pub mod digest;
 pub mod figure;
 pub mod form;
 pub mod html;
+pub mod now;
 pub mod replicate;
 pub mod report;
 pub mod site_files;

@@ -53,7 +53,11 @@ pub(crate) fn dock_ui(
         group(ui, || format!("{} panel", view.tab().name()));
         let has_tools = !matches!(
             view,
-            TabView::Charts(_) | TabView::Compare(_) | TabView::Invariants(_) | TabView::Selected(_)
+            TabView::Charts(_)
+                | TabView::Compare(_)
+                | TabView::Invariants(_)
+                | TabView::Selected(_)
+                | TabView::Now(_)
         );
         if bar.width() < BESIDE && has_tools {
             // The tabs take the whole bar there.
@@ -77,6 +81,7 @@ pub(crate) fn tab_ui(ui: &mut Ui, view: &TabView, selected: Option<Thing>, out: 
         TabView::Events(view) => events_ui(ui, view, out),
         TabView::Invariants(view) => invariants_ui(ui, view, out),
         TabView::Compare(view) => crate::compare::compare_ui(ui, view, out),
+        TabView::Now(view) => crate::now::now_ui(ui, view, out),
         TabView::Selected(Some(view)) => inspector_ui(ui, view, out),
         TabView::Selected(None) => {
             ui.label(muted(ui, "Tap a rack, a node, a replica or a job to read what it is."));
@@ -127,6 +132,11 @@ fn tools_ui(ui: &mut Ui, view: &TabView, playing: bool, roomy: bool, out: &mut O
             queue::filter_ui(ui, view, out);
             ui.add_space(8.0);
             ui.add(Label::new(small(ui, &view.summary)).truncate());
+        }
+        TabView::Now(view) => {
+            if let Some(live) = &view.live {
+                ui.add(Label::new(small(ui, live.summary())).truncate());
+            }
         }
         TabView::Raft(view) => frozen_ui(ui, view, playing, out),
         TabView::Terminal(view) => shortcuts_ui(ui, view, roomy, out),
@@ -180,6 +190,13 @@ fn tab_button(ui: &mut Ui, tab: Tab, open: bool, topbar: &TopbarView, out: &mut 
         paint_mark(ui.painter(), mark, Mark::Broken, colours);
     }
     if open {
+        // On a narrow page it may have been opened from elsewhere, and lie out of sight.
+        let id = egui::Id::new("tab in sight");
+        if ui.data_mut(|data| std::mem::replace(data.get_temp_mut_or_default(id), tab as usize))
+            != tab as usize
+        {
+            response.scroll_to_me(None);
+        }
         let line = Rect::from_min_max(
             pos2(rect.left() + 8.0, rect.bottom() - 2.0),
             rect.right_bottom() - vec2(8.0, 0.0),

@@ -29,6 +29,7 @@ mod marks;
 mod menu;
 mod message;
 mod message_shape;
+mod now;
 mod outbox;
 mod overflow;
 mod page;

@@ -10,6 +10,7 @@ use switchyard_view::gantt::GanttView;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::intent::Tab;
 use switchyard_view::invariants::InvariantsView;
+use switchyard_view::now::NowView;
 use switchyard_view::page::PageState;
 use switchyard_view::queue::QueueView;
 use switchyard_view::raft::RaftView;
@@ -35,6 +36,8 @@ pub enum TabView {
     Invariants(InvariantsView),
     /// Policies side by side.
     Compare(Arc<CompareView>),
+    /// A snapshot played forward.
+    Now(Arc<NowView>),
     /// What is selected; on a narrow page.
     Selected(Option<InspectorView>),
 }
@@ -67,6 +70,7 @@ impl TabView {
             Tab::Events => TabView::Events(EventsView::of(world, page.filter())),
             Tab::Invariants => TabView::Invariants(InvariantsView::of(world)),
             Tab::Compare => TabView::Compare(Arc::default()),
+            Tab::Now => TabView::Now(Arc::default()),
             Tab::Selected => TabView::Selected(inspector.cloned()),
         }
     }
@@ -81,6 +85,7 @@ impl TabView {
             TabView::Events(_) => Tab::Events,
             TabView::Invariants(_) => Tab::Invariants,
             TabView::Compare(_) => Tab::Compare,
+            TabView::Now(_) => Tab::Now,
             TabView::Selected(_) => Tab::Selected,
         }
     }

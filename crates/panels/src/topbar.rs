@@ -6,7 +6,7 @@ use egui::{
     Align, Button, Layout, Popup, PopupCloseBehavior, Response, ScrollArea, Shape, Stroke, Ui, Vec2, vec2,
 };
 use switchyard_view::export::ExportIntent;
-use switchyard_view::intent::Intent;
+use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::keymap::key_for;
 use switchyard_view::lab::LabIntent;
 use switchyard_view::menu::MenuPlace;
@@ -231,6 +231,8 @@ fn more_menu(ui: &mut Ui, view: &TopbarView, narrow: bool, out: &mut Outbox) {
                 .explained(&format!("Other jobs or another size. This run has {}.", view.seed)),
             row(ui, "Open a file", Intent::OpenFilePicker, out)
                 .explained("A trace (SWF, sacct, CSV, JSON), a scenario or a lab"),
+            row(ui, "Your cluster now", Intent::OpenTab(Tab::Now), out)
+                .explained("When the jobs of a real queue start"),
             row(ui, "Export", Intent::Export(ExportIntent::Open), out),
         ];
         rows.extend(narrow.then(|| row(ui, "Share", Intent::Share, out)));

@@ -105,8 +105,8 @@ fn panels_own_the_pointer_and_the_scene_has_the_rest() {
                 assert!(page.ctx.content_rect().contains_rect(rect), "{name} of {size:?} {tab:?}: {rect:?}");
                 assert!(points(rect).all(owned), "{name} of {size:?} {tab:?}");
             }
-            // On a low page the Compare tab takes the room of the strip.
-            assert!(seen >= 4 - u32::from(tab == Tab::Compare), "{size:?} {tab:?}");
+            // On a low page the Compare and Now tabs take the room of the strip.
+            assert!(seen >= 4 - u32::from(matches!(tab, Tab::Compare | Tab::Now)), "{size:?} {tab:?}");
             let chip = page.ctx.memory(|memory| memory.area_rect(egui::Id::new("colouring"))).unwrap();
             assert!(
                 !points(page.state().free).filter(|at| !chip.contains(*at)).any(owned),

@@ -87,6 +87,7 @@ pub const fn tab_title(tab: Tab) -> &'static str {
         Tab::Events => "What happened",
         Tab::Invariants => "What must always hold",
         Tab::Compare => "Policies compared",
+        Tab::Now => "The cluster as it stands now",
     }
 }
 
@@ -142,7 +143,7 @@ pub fn figure_places(page: Rect, contents: FigureContents) -> FigureLayout {
         _ if inspects_below => 210.0,
         None => 0.0,
         Some((_, false)) => TAB_TITLE,
-        Some((Tab::Compare, _)) => page.height() * 0.55,
+        Some((Tab::Compare | Tab::Now, _)) => page.height() * 0.55,
         // Five logs and their legend.
         Some((Tab::Raft, _)) => 180.0,
         Some(_) if wide => (page.height() * 0.35).clamp(150.0, 220.0),

@@ -13,6 +13,7 @@ use crate::gantt::LaneOf;
 use crate::kept_run::KeptRun;
 use crate::lab::LabIntent;
 use crate::menu::MenuPlace;
+use crate::now::NowIntent;
 use crate::queue::{Column, QueueFilter};
 use crate::scene_state::Thing;
 use crate::timeline::StopCondition;
@@ -151,6 +152,8 @@ pub enum Intent {
     Lab(LabIntent),
     /// Concerns the Compare tab.
     Compare(CompareIntent),
+    /// Concerns the Now tab.
+    Now(NowIntent),
     /// Concerns what is saved to a file.
     Export(ExportIntent),
     /// The dialog with the link to what is shown.
@@ -206,6 +209,8 @@ pub enum Tab {
     Invariants,
     /// Policies side by side on the same jobs.
     Compare,
+    /// A snapshot of a real cluster, played forward.
+    Now,
 }
 
 impl Tab {
@@ -221,11 +226,12 @@ impl Tab {
             Tab::Events => "Events",
             Tab::Invariants => "Invariants",
             Tab::Compare => "Compare",
+            Tab::Now => "Now",
         }
     }
 
     /// The tabs of a wide page, in their order.
-    pub const WIDE: [Tab; 8] = [
+    pub const WIDE: [Tab; 9] = [
         Tab::Charts,
         Tab::Gantt,
         Tab::Queue,
@@ -234,10 +240,11 @@ impl Tab {
         Tab::Events,
         Tab::Invariants,
         Tab::Compare,
+        Tab::Now,
     ];
 
     /// The tabs of a narrow page, in their order.
-    pub const NARROW: [Tab; 9] = [
+    pub const NARROW: [Tab; 10] = [
         Tab::Selected,
         Tab::Charts,
         Tab::Gantt,
@@ -247,6 +254,7 @@ impl Tab {
         Tab::Events,
         Tab::Invariants,
         Tab::Compare,
+        Tab::Now,
     ];
 }
 

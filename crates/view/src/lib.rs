@@ -35,6 +35,7 @@ pub mod link;
 pub mod mark;
 pub mod menu;
 pub mod message;
+pub mod now;
 pub mod pace;
 pub mod page;
 pub mod page_scale;

@@ -123,6 +123,7 @@ pub fn places(page: Rect, Contents { tab, inspecting, lab }: Contents) -> PanelL
     let shown = match (tab, width) {
         (None, _) => tabs,
         (Some(Tab::Compare), _) => page.height() * 0.55,
+        (Some(Tab::Now), _) => (page.height() * 0.52).clamp(290.0, 460.0),
         (Some(Tab::Charts), Width::Narrow) => tabs + 124.0,
         (Some(_), Width::Narrow) => page.height() * if lab { 0.24 } else { 0.36 },
         (Some(_), Width::Middle | Width::Wide) => (page.height() * 0.34).clamp(124.0, 184.0),
@@ -131,6 +132,7 @@ pub fn places(page: Rect, Contents { tab, inspecting, lab }: Contents) -> PanelL
     let strip = match () {
         () if has_card => 0.0,
         () if lab => STRIP_LAB.min(page.height() / 3.0),
+        () if tab == Some(Tab::Now) => 0.0,
         () if upright && width == Width::Narrow => STRIP_UPRIGHT,
         () => STRIP,
     }

@@ -10,6 +10,7 @@ pub(crate) mod inspect;
 pub(crate) mod lab;
 pub(crate) mod man;
 pub(crate) mod merge;
+pub(crate) mod now;
 pub(crate) mod pods;
 pub(crate) mod policies;
 pub(crate) mod replay;

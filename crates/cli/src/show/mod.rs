@@ -10,6 +10,8 @@ pub(crate) mod inspect_page;
 pub(crate) mod inspect_slurm;
 pub(crate) mod metrics;
 pub(crate) mod never;
+pub(crate) mod now_json;
+pub(crate) mod now_page;
 pub(crate) mod pictures;
 pub(crate) mod placements;
 pub(crate) mod pods_json;

@@ -49,7 +49,7 @@ fn menu_ui(ui: &mut Ui, menu: &Menu, out: &mut Outbox) {
 }
 
 /// An item that closes its menu; tells whether it was clicked.
-pub(super) fn choice(ui: &mut Ui, chosen: bool, words: &str) -> bool {
+pub(crate) fn choice(ui: &mut Ui, chosen: bool, words: &str) -> bool {
     let clicked = ui.add(Button::selectable(chosen, words)).clicked();
     if clicked {
         ui.close();
@@ -58,7 +58,7 @@ pub(super) fn choice(ui: &mut Ui, chosen: bool, words: &str) -> bool {
 }
 
 /// A button with an arrow, and the menu that it opens.
-pub(super) fn dropdown(ui: &mut Ui, id: &str, label: &str, items: &mut dyn FnMut(&mut Ui)) {
+pub(crate) fn dropdown(ui: &mut Ui, id: &str, label: &str, items: &mut dyn FnMut(&mut Ui)) {
     // The spaces leave room for the arrow.
     let button = ui.add(Button::new(format!("{label}     ")).wrap_mode(TextWrapMode::Extend));
     button.widget_info(|| WidgetInfo::labeled(WidgetType::ComboBox, true, label));

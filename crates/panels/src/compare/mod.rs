@@ -1,6 +1,6 @@
 //! The Compare tab: choices on top, then one sentence, a table beside the curves, and the command line.
 
-mod controls;
+pub(crate) mod controls;
 mod plot;
 mod table;
 

@@ -1,0 +1,155 @@
+//! What a forecast tells, as plain data for the command and the page.
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{JobId, SimTime};
+
+use super::forecaster::Queued;
+use super::play::{Played, starts};
+use super::range::{mean, shifts};
+use super::words::{size, span, why};
+use super::{Change, LiveCluster, Question, Range, sentences, starved};
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Answer {
+    /// The waiting job that it is about; none for the whole queue.
+    pub job: Option<JobId>,
+    pub headline: String,
+    /// Why that job waits.
+    pub why: String,
+    /// Where the spread comes from, and what the times leave out.
+    pub spread: String,
+    /// Why these times deserve less trust than usual.
+    pub cautions: Vec<String>,
+    /// In queue order.
+    pub rows: Vec<Row>,
+    /// How many jobs were found, listed or not.
+    pub found: usize,
+    pub what_ifs: Vec<Line>,
+    pub starved: Vec<Line>,
+    pub remedies: Vec<Line>,
+    pub draws: usize,
+    /// Up to where all runs got, if one was stopped.
+    pub reached: Option<SimTime>,
+}
+
+/// A waiting job.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Row {
+    pub job: JobId,
+    /// In the queue, from 1.
+    pub place: usize,
+    pub user: String,
+    /// Size and time limit.
+    pub asks: String,
+    pub why: String,
+    pub start: Range,
+    /// One for each what-if.
+    pub beside: Vec<Beside>,
+}
+
+/// A job's start in a what-if, and by how many seconds it is later: the mean over the draws.
+pub type Beside = (Range, Option<i64>);
+
+/// A finding.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Line {
+    pub words: String,
+    pub detail: String,
+    /// Its figure: a shift of starts, or a wait.
+    pub secs: Option<i64>,
+    pub job: Option<JobId>,
+    pub change: Option<Change>,
+}
+
+/// The cluster as it stands, played forward, and the jobs that were asked for.
+pub(super) struct Findings<'a> {
+    pub(super) live: &'a LiveCluster,
+    pub(super) queue: &'a [Queued],
+    pub(super) runs: &'a [Played],
+    pub(super) question: &'a Question,
+    /// With their places in the queue.
+    pub(super) found: Vec<(usize, &'a Queued)>,
+    pub(super) focus: Option<&'a Queued>,
+}
+
+impl<'a> Findings<'a> {
+    pub(super) fn new(
+        live: &'a LiveCluster,
+        queue: &'a [Queued],
+        runs: &'a [Played],
+        question: &'a Question,
+    ) -> Self {
+        let text = question.find.trim();
+        let by_id: BTreeSet<JobId> = live.find(text).into_iter().collect();
+        let is_user = live.jobs.iter().any(|job| &*job.spec.user == text);
+        let part = text.to_ascii_lowercase();
+        let is_found = |(_, Queued { spec, .. }): &(usize, &Queued)| match live.reported(spec.id) {
+            _ if text.is_empty() => true,
+            _ if !by_id.is_empty() => by_id.contains(&spec.id),
+            Some(said) if !is_user => {
+                let mut texts = [&said.id, &said.name, &spec.user, &spec.account]
+                    .into_iter()
+                    .chain(&spec.terms.partition);
+                texts.any(|text| text.to_ascii_lowercase().contains(&part))
+            }
+            _ => &*spec.user == text,
+        };
+        let found = (1..).zip(queue).filter(is_found).collect();
+        let mut findings = Findings { live, queue, runs, question, found, focus: None };
+        findings.focus = match question.job {
+            Some(job) => queue.iter().find(|one| one.spec.id == job),
+            None if text.is_empty() => None,
+            None => findings
+                .found
+                .iter()
+                .map(|one| one.1)
+                .min_by_key(|one| findings.range(one.spec.id).about.bound()),
+        };
+        findings
+    }
+
+    pub(super) fn range(&self, job: JobId) -> Range {
+        Range::of(&starts(self.runs, job))
+    }
+
+    pub(super) fn shifts(&self, other: &[Played], job: JobId) -> Option<Vec<i64>> {
+        shifts(&starts(self.runs, job), &starts(other, job))
+    }
+
+    pub(super) fn beside(&self, other: &[Played], job: JobId) -> Beside {
+        (Range::of(&starts(other, job)), self.shifts(other, job).as_deref().map(mean))
+    }
+
+    pub(super) fn answer(&self, what_ifs: &[(&[Change], &[Played])]) -> Answer {
+        let row = |&(place, Queued { spec, reason }): &(usize, &Queued)| Row {
+            job: spec.id,
+            place,
+            user: spec.user.to_string(),
+            asks: format!("{}, {}", size(&spec.shape), span(spec.limit)),
+            why: why(self.live, spec.id, reason.as_ref(), false),
+            start: self.range(spec.id),
+            beside: what_ifs.iter().map(|(_, runs)| self.beside(runs, spec.id)).collect(),
+        };
+        let all_runs = what_ifs.iter().flat_map(|(_, runs)| *runs).chain(self.runs);
+        let reached = all_runs.filter_map(|run| run.stopped).min();
+        Answer {
+            job: self.focus.map(|one| one.spec.id),
+            headline: sentences::headline(self),
+            why: sentences::reason(self),
+            spread: sentences::spread(self),
+            cautions: sentences::cautions(self, reached),
+            rows: self.found.iter().take(self.question.rows).map(row).collect(),
+            found: self.found.len(),
+            what_ifs: what_ifs
+                .iter()
+                .map(|(changes, runs)| sentences::what_if(self, changes, runs))
+                .collect(),
+            starved: starved::lines(self),
+            remedies: Vec::new(),
+            draws: self.runs.len().saturating_sub(1),
+            reached,
+        }
+    }
+}

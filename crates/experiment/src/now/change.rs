@@ -1,0 +1,257 @@
+//! What-ifs: changes to the cluster at the moment of its snapshot.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{
+    DependencyKind, InitialState, Job, JobId, JobSpec, NodeId, SimDuration, Truth, UnavailableNode,
+    slurm_time,
+};
+use switchyard_scheduler::Policy;
+use switchyard_workload::slurm_conf::expand_hosts;
+
+use super::{LiveCluster, NowError};
+use crate::site_files::OF_CONF;
+
+/// A longer list is cut short in sentences.
+const SHOWN_CHARS: usize = 60;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ChangeKind {
+    /// Takes a host list.
+    #[default]
+    Drain,
+    /// Takes a host list, or `all`.
+    Resume,
+    /// Takes job ids, as do the next three.
+    Cancel,
+    Hold,
+    Release,
+    Top,
+    /// Takes `JOB=TIME`.
+    Limit,
+    /// Takes `JOB=PARTITION`.
+    Move,
+    /// Takes `NAME[+KEY=VALUE]...`; without a name it is the site's own.
+    Policy,
+}
+
+impl ChangeKind {
+    /// The option of `switchyard now`.
+    pub const fn flag(self) -> &'static str {
+        match self {
+            ChangeKind::Drain => "--drain",
+            ChangeKind::Resume => "--resume",
+            ChangeKind::Cancel => "--cancel",
+            ChangeKind::Hold => "--hold",
+            ChangeKind::Release => "--release",
+            ChangeKind::Top => "--top",
+            ChangeKind::Limit => "--time-limit",
+            ChangeKind::Move => "--move",
+            ChangeKind::Policy => "--policy",
+        }
+    }
+}
+
+/// A kind of change, and what it applies to as it was typed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Change(pub ChangeKind, pub String);
+
+impl Change {
+    /// Whether it can be made.
+    pub fn check(&self, live: &LiveCluster) -> Result<(), NowError> {
+        Case::of(live, std::slice::from_ref(self)).map(drop)
+    }
+}
+
+impl fmt::Display for Change {
+    /// Goes on from "With".
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut text: String = self.1.chars().take(SHOWN_CHARS).collect();
+        text.push_str(if text.len() < self.1.len() { "..." } else { "" });
+        let (job, value) = text.split_once('=').unwrap_or_default();
+        match self.0 {
+            ChangeKind::Drain => write!(f, "{text} drained"),
+            ChangeKind::Resume if text == "all" => f.write_str("all nodes back in service"),
+            ChangeKind::Resume => write!(f, "{text} back in service"),
+            ChangeKind::Cancel => write!(f, "{text} cancelled"),
+            ChangeKind::Hold => write!(f, "{text} held"),
+            ChangeKind::Release => write!(f, "{text} released"),
+            ChangeKind::Top => write!(f, "top priority for {text}"),
+            ChangeKind::Limit => {
+                write!(f, "a time limit of {} for {job}", slurm_time(value).unwrap_or_default())
+            }
+            ChangeKind::Move => write!(f, "{job} in partition {value}"),
+            ChangeKind::Policy if job.is_empty() || job.contains('+') => write!(f, "the policy {text}"),
+            ChangeKind::Policy => f.write_str(&text),
+        }
+    }
+}
+
+/// The cluster with some changes made.
+pub(super) struct Case {
+    /// In the order of the cluster's jobs.
+    specs: Vec<Arc<JobSpec>>,
+    pub(super) cancelled: BTreeSet<JobId>,
+    pub(super) initial: InitialState,
+    pub(super) policy: Policy,
+}
+
+impl Case {
+    pub(super) fn of(live: &LiveCluster, changes: &[Change]) -> Result<Case, NowError> {
+        let mut case = Case {
+            specs: live.jobs.iter().map(|job| Arc::clone(&job.spec)).collect(),
+            cancelled: BTreeSet::new(),
+            initial: InitialState::clone(&live.initial),
+            policy: live.policy.clone(),
+        };
+        for Change(kind, text) in changes {
+            case.apply(live, *kind, text.trim()).map_err(NowError)?;
+        }
+        let Case { specs, cancelled, initial, .. } = &mut case;
+        initial.running.retain(|one| !cancelled.contains(&one.job));
+        initial.held.retain(|job| !cancelled.contains(job));
+        for spec in
+            specs.iter_mut().filter(|spec| spec.terms.after.iter().any(|on| cancelled.contains(&on.job)))
+        {
+            // A cancelled job has ended, but not well.
+            let after = &mut Arc::make_mut(spec).terms.after;
+            after.retain(|on| on.kind == DependencyKind::AfterOk || !cancelled.contains(&on.job));
+        }
+        Ok(case)
+    }
+
+    /// The jobs of one run. Each needs the same time in every case, so that cases can be compared run by run; one that
+    /// runs into its limit does so with another limit, too.
+    pub(super) fn jobs(&self, live: &LiveCluster, seed: u64, run: usize) -> Vec<Job> {
+        let drawn = |(spec, was): (&Arc<JobSpec>, &Job)| {
+            let runtime = live.runtime(&was.spec, seed, run);
+            let runtime = if runtime == was.spec.limit { spec.limit } else { runtime.min(spec.limit) };
+            Job { spec: Arc::clone(spec), truth: Truth::new(runtime) }
+        };
+        self.specs
+            .iter()
+            .zip(&live.jobs)
+            .filter(|(spec, _)| !self.cancelled.contains(&spec.id))
+            .map(drawn)
+            .collect()
+    }
+
+    fn apply(&mut self, live: &LiveCluster, kind: ChangeKind, text: &str) -> Result<(), String> {
+        match kind {
+            ChangeKind::Resume if text == "all" => self.initial.unavailable.clear(),
+            ChangeKind::Drain | ChangeKind::Resume => {
+                let nodes = nodes(live, text)?;
+                self.initial.unavailable.retain(|out| !nodes.contains(&out.node));
+                let drained = nodes.into_iter().filter(|_| kind == ChangeKind::Drain);
+                self.initial.unavailable.extend(drained.map(|node| UnavailableNode {
+                    node,
+                    down: false,
+                    reason: "".into(),
+                }));
+            }
+            ChangeKind::Cancel => self.cancelled.extend(jobs(live, text)?),
+            ChangeKind::Hold | ChangeKind::Release => {
+                let jobs = waiting(live, text)?;
+                self.initial.held.retain(|job| !jobs.contains(job));
+                self.initial.held.extend(jobs.into_iter().filter(|_| kind == ChangeKind::Hold));
+            }
+            ChangeKind::Top => self.edit(&waiting(live, text)?, &|spec| spec.terms.nice = -i32::MAX),
+            ChangeKind::Limit => {
+                let allowed = SimDuration::from_secs(1)..=SimDuration::from_secs(365 * 86_400);
+                let read = text.split_once('=').and_then(|(ids, time)| Some((ids, slurm_time(time)?)));
+                let Some((ids, limit)) = read.filter(|(_, limit)| allowed.contains(limit)) else {
+                    return Err(format!(
+                        "expected a job and a time of at most a year, as in 4711=2:00:00; found \"{text}\""
+                    ));
+                };
+                self.edit(&jobs(live, ids)?, &|spec| spec.limit = limit);
+            }
+            ChangeKind::Move => {
+                let names: Vec<&str> = live.site.partitions.iter().map(|one| &*one.name).collect();
+                let Some((ids, name)) = text.split_once('=').filter(|(_, name)| names.contains(&name.trim()))
+                else {
+                    return Err(format!(
+                        "expected JOB=PARTITION with a partition of this cluster ({}); found \"{text}\"",
+                        names.join(", ")
+                    ));
+                };
+                self.edit(&waiting(live, ids)?, &|spec| spec.terms.partition = Some(name.trim().into()));
+            }
+            ChangeKind::Policy => self.set_policy(live, text).map_err(|error| error.0)?,
+        }
+        Ok(())
+    }
+
+    fn edit(&mut self, jobs: &BTreeSet<JobId>, edit: &dyn Fn(&mut JobSpec)) {
+        self.specs
+            .iter_mut()
+            .filter(|spec| jobs.contains(&spec.id))
+            .for_each(|spec| edit(Arc::make_mut(spec)));
+    }
+
+    fn set_policy(&mut self, live: &LiveCluster, text: &str) -> Result<(), NowError> {
+        for part in text.split('+').map(str::trim) {
+            let mut policy = self.policy.clone();
+            self.policy = match part.split_once('=') {
+                None if part == OF_CONF || part == &*live.policy.name => live.policy.clone(),
+                None => {
+                    // It orders the queue by its own rules.
+                    for spec in self.specs.iter_mut().filter(|spec| spec.terms.nice != -i32::MAX) {
+                        Arc::make_mut(spec).terms.nice = live.reported(spec.id).map_or(0, |one| one.nice);
+                    }
+                    Policy::named(part).map_err(NowError::of)?.without_foresight()
+                }
+                Some(("backfill", "on")) => policy.backfill_on(),
+                Some(("backfill", "off")) => policy.backfill_off(),
+                Some(("order", name)) => policy.with_order(name).map_err(NowError::of)?,
+                Some(("discipline", name)) => policy.with_discipline(name).map_err(NowError::of)?,
+                Some(("placement", name)) => policy.with_placement(name).map_err(NowError::of)?,
+                Some((key, _)) if key.eq_ignore_ascii_case("PriorityWeightFairshare") => {
+                    return Err(NowError::of(
+                        "a snapshot doesn't tell how much of a priority is fair share; compare such weights on a sacct dump",
+                    ));
+                }
+                Some((key, value)) => match policy.set(key, value).map_err(NowError::of)?.first() {
+                    Some(note) => return Err(NowError(format!("{note}; leave it out"))),
+                    None => policy,
+                },
+            };
+        }
+        self.policy.check().map_err(NowError::of)
+    }
+}
+
+fn nodes(live: &LiveCluster, list: &str) -> Result<BTreeSet<NodeId>, String> {
+    let all = live.fleet.nodes();
+    let names = expand_hosts(&list.replace(", ", ",").replace(' ', ",")).filter(|names| !names.is_empty());
+    let names = names.ok_or_else(|| format!("expected a host list, as in n[01-04,07]; found \"{list}\""))?;
+    let known: BTreeMap<&str, NodeId> = all.iter().map(|node| (&*node.name, node.id)).collect();
+    let [first, last] = [all.first(), all.last()].map(|node| node.map_or("", |node| &node.name));
+    let unknown = |name| format!("there is no node \"{name}\"; the nodes are {first} to {last}");
+    names.iter().map(|name| known.get(name.as_str()).copied().ok_or_else(|| unknown(name))).collect()
+}
+
+fn jobs(live: &LiveCluster, ids: &str) -> Result<BTreeSet<JobId>, String> {
+    let mut unseen: BTreeSet<&str> = ids.split([',', ' ']).filter(|id| !id.is_empty()).collect();
+    let (wanted, mut jobs) = (unseen.clone(), BTreeSet::new());
+    for one in &live.reported {
+        for id in one.id.split(['_', '+']).take(1).chain([&*one.id]).filter(|id| wanted.contains(id)) {
+            unseen.remove(id);
+            jobs.insert(one.job);
+        }
+    }
+    match unseen.first().copied().or(jobs.is_empty().then_some(ids)) {
+        Some(id) => Err(format!("there is no job \"{id}\" in the snapshot; give ids as squeue shows them")),
+        None => Ok(jobs),
+    }
+}
+
+fn waiting(live: &LiveCluster, ids: &str) -> Result<BTreeSet<JobId>, String> {
+    let mut jobs = jobs(live, ids)?;
+    jobs.retain(|job| live.started(*job).is_none());
+    if jobs.is_empty() { Err(format!("job {ids} runs already; choose one that waits")) } else { Ok(jobs) }
+}

@@ -1,0 +1,86 @@
+//! Simulated moments as the clocks at the site show them.
+
+use switchyard_model::SimTime;
+
+const DAY: i64 = 86_400;
+/// From 1 January 1970 on.
+const WEEKDAYS: [&str; 7] = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"];
+const MONTHS: [&str; 12] =
+    ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+
+/// The site's time zone as it was at the snapshot.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct LocalClock {
+    /// The Unix time of simulated zero, which is a local midnight.
+    pub unix_start: u64,
+    /// Seconds east of UTC.
+    pub utc_offset: i32,
+}
+
+impl LocalClock {
+    /// Local days since 1970, and seconds of that day.
+    fn local(self, at: SimTime) -> (i64, i64) {
+        let unix = self.unix_start.min(1 << 50) + at.as_micros() / 1_000_000;
+        let secs = (unix as i64 + i64::from(self.utc_offset)).max(0);
+        (secs / DAY, secs % DAY)
+    }
+
+    /// `2026-01-05T14:35:00`, as Slurm writes it.
+    pub fn iso(self, at: SimTime) -> String {
+        let (days, secs) = self.local(at);
+        let (year, month, day) = civil(days);
+        format!("{year}-{month:02}-{day:02}T{}:{:02}", self.short(at, at), secs % 60)
+    }
+
+    /// `Mon 5 Jan`.
+    pub fn date(self, at: SimTime) -> String {
+        let days = self.local(at).0;
+        format!("{} {}", WEEKDAYS[(days % 7) as usize], day_and_month(days))
+    }
+
+    /// `Mon 5 Jan 2026, 14:35`.
+    pub fn long(self, at: SimTime) -> String {
+        format!("{} {}, {}", self.date(at), civil(self.local(at).0).0, self.short(at, at))
+    }
+
+    /// As one says it at `now`: `14:35`, `Tue 14:35` or `19 Jan 14:35`.
+    pub fn short(self, at: SimTime, now: SimTime) -> String {
+        let (days, secs) = self.local(at);
+        let time = format!("{:02}:{:02}", secs / 3_600, secs / 60 % 60);
+        match days - self.local(now).0 {
+            0 => time,
+            1..7 => format!("{} {time}", WEEKDAYS[(days % 7) as usize]),
+            -180..180 => format!("{} {time}", day_and_month(days)),
+            _ => format!("{} {}", day_and_month(days), civil(days).0),
+        }
+    }
+}
+
+fn day_and_month(days: i64) -> String {
+    let (_, month, day) = civil(days);
+    format!("{day} {}", MONTHS[month as usize - 1])
+}
+
+/// Year, month and day. It counts in eras of 400 years that begin on 1 March, so that leap days come last.
+const fn civil(days: i64) -> (i64, i64, i64) {
+    let (era, day) = ((days + 719_468) / 146_097, (days + 719_468) % 146_097);
+    let year = (day - day / 1_460 + day / 36_524 - day / 146_096) / 365;
+    let day = day - (365 * year + year / 4 - year / 100);
+    let month = (5 * day + 2) / 153;
+    (era * 400 + year + month / 10, (month + 2) % 12 + 1, day - (153 * month + 2) / 5 + 1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn moments_are_local_and_name_their_day_when_it_is_another() {
+        let clock = LocalClock { unix_start: 1_709_074_800, utc_offset: 3_600 };
+        let day = |days: u64| SimTime::from_secs(days * 86_400 + 1_805);
+        assert_eq!(clock.iso(day(1)), "2024-02-29T00:30:05");
+        assert_eq!(clock.long(day(0)), "Wed 28 Feb 2024, 00:30");
+        let said = [0, 6, 7, 308].map(|days| clock.short(day(days), day(0)));
+        assert_eq!(said, ["00:30", "Tue 00:30", "6 Mar 00:30", "1 Jan 2025"]);
+    }
+}

@@ -1,0 +1,187 @@
+//! A real cluster at one moment, ready to be played forward.
+
+use std::fmt::Display;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{Fleet, FleetSpec, InitialState, Job, JobId, JobSpec, SimDuration, SimTime, Site};
+use switchyard_scheduler::{Policy, ReplayOptions, StepwiseReplay};
+use thiserror::Error;
+
+use super::LocalClock;
+use super::runtimes::LimitUse;
+use super::words::{counted, grouped};
+
+/// Why files can't be used or a question has no answer, with the remedy.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[error("{0}")]
+pub struct NowError(pub String);
+
+impl NowError {
+    pub(super) fn of(error: impl Display) -> Self {
+        NowError(error.to_string())
+    }
+}
+
+/// What the snapshot says about a job beyond what is scheduled.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Reported {
+    pub job: JobId,
+    /// As Slurm writes it: `4711_3`.
+    pub id: Arc<str>,
+    pub name: Arc<str>,
+    pub priority: Option<u32>,
+    /// Empty for none.
+    pub reason: Arc<str>,
+    /// The user's own. That in the job's terms carries the reported priority.
+    pub nice: i32,
+    /// What `squeue --start` showed.
+    pub expected_start: Option<SimTime>,
+    /// When it started, if it runs.
+    pub started: Option<SimTime>,
+}
+
+#[derive(Clone, Debug)]
+pub struct LiveCluster {
+    /// Of the snapshot's file.
+    pub name: Arc<str>,
+    /// The names of all files that were read.
+    pub files: Vec<String>,
+    pub fleet_spec: FleetSpec,
+    pub fleet: Arc<Fleet>,
+    pub site: Arc<Site>,
+    /// The site's own, set to keep the reported order.
+    pub policy: Policy,
+    /// Running and waiting, with the runtimes of a forecast's first draw.
+    pub jobs: Vec<Job>,
+    pub initial: Arc<InitialState>,
+    pub clock: LocalClock,
+    /// What the files don't tell, a sentence each.
+    pub assumptions: Vec<String>,
+    /// Sorted by job.
+    pub(super) reported: Vec<Reported>,
+    pub(super) limit_use: LimitUse,
+}
+
+impl LiveCluster {
+    pub fn reported(&self, job: JobId) -> Option<&Reported> {
+        self.reported.get(self.reported.binary_search_by_key(&job, |one| one.job).ok()?)
+    }
+
+    /// A job's id as Slurm writes it.
+    pub fn label(&self, job: JobId) -> String {
+        self.reported(job).map_or_else(|| job.to_string(), |one| one.id.to_string())
+    }
+
+    /// The job with this id, or all tasks of the array or parts of the heterogeneous job.
+    pub fn find(&self, id: &str) -> Vec<JobId> {
+        let is_meant = |one: &&Reported| {
+            one.id.strip_prefix(id).is_some_and(|rest| rest.is_empty() || rest.starts_with(['_', '+']))
+        };
+        self.reported.iter().filter(is_meant).map(|one| one.job).collect()
+    }
+
+    /// `Mon 5 Jan 2026, 13:20: 64 nodes, 40 jobs running, 85 waiting`.
+    pub fn summary(&self) -> String {
+        let out = match self.initial.unavailable.len() {
+            0 => String::new(),
+            out => format!(" ({} out of service)", grouped(out)),
+        };
+        format!(
+            "{}: {}{out}, {} running, {} waiting",
+            self.clock.long(self.initial.at),
+            counted(self.fleet.nodes().len(), "node"),
+            counted(self.initial.running.len(), "job"),
+            grouped(self.jobs.len().saturating_sub(self.initial.running.len()))
+        )
+    }
+
+    /// A moment as one says it at the snapshot.
+    pub fn time(&self, at: SimTime) -> String {
+        self.clock.short(at, self.initial.at)
+    }
+
+    /// All but the jobs, for the way between a web worker and the page.
+    pub fn to_json(&self) -> String {
+        let LiveCluster {
+            name,
+            files,
+            fleet_spec,
+            site,
+            policy,
+            initial,
+            clock,
+            assumptions,
+            reported,
+            limit_use,
+            ..
+        } = self;
+        let clock = (clock.unix_start, clock.utc_offset);
+        let parts = (name, files, fleet_spec, site, policy, initial, clock, assumptions, reported, limit_use);
+        serde_json::to_string(&parts).unwrap_or_default()
+    }
+
+    pub fn from_json(text: &str, jobs: Vec<Job>) -> Result<Self, NowError> {
+        let (
+            name,
+            files,
+            fleet_spec,
+            site,
+            policy,
+            initial,
+            (unix_start, utc_offset),
+            assumptions,
+            reported,
+            limit_use,
+        ) = serde_json::from_str(text).map_err(NowError::of)?;
+        let fleet = Arc::new(FleetSpec::build(&fleet_spec).map_err(NowError::of)?);
+        let clock = LocalClock { unix_start, utc_offset };
+        Ok(LiveCluster {
+            name,
+            files,
+            fleet_spec,
+            fleet,
+            site,
+            policy,
+            jobs,
+            initial,
+            clock,
+            assumptions,
+            reported,
+            limit_use,
+        })
+    }
+
+    pub(super) fn started(&self, job: JobId) -> Option<SimTime> {
+        self.reported(job)?.started
+    }
+
+    pub(super) fn reported_reason(&self, job: JobId) -> &str {
+        self.reported(job).map_or("", |one| &one.reason)
+    }
+
+    pub(super) fn waiting(&self) -> impl Iterator<Item = &Arc<JobSpec>> {
+        self.jobs.iter().map(|job| &job.spec).filter(|spec| self.started(spec.id).is_none())
+    }
+
+    /// A job's runtime in one run of a forecast. In run 0 it is the limit.
+    pub(super) fn runtime(&self, spec: &JobSpec, seed: u64, run: usize) -> SimDuration {
+        let elapsed = self.started(spec.id).map_or(SimDuration::ZERO, |start| self.initial.at.since(start));
+        if run == 0 { spec.limit } else { self.limit_use.draw(spec, elapsed, seed, run) }
+    }
+
+    pub(super) fn assume(&mut self, sentence: &str) {
+        self.assumptions.push(sentence.to_owned());
+    }
+
+    pub(super) fn resume(
+        &self,
+        jobs: &[Job],
+        policy: &Policy,
+        initial: &InitialState,
+    ) -> Result<StepwiseReplay<'static>, NowError> {
+        let unix_start = Some(self.clock.unix_start);
+        let options = ReplayOptions { site: Arc::clone(&self.site), unix_start, ..ReplayOptions::default() };
+        StepwiseReplay::resume(Arc::clone(&self.fleet), jobs, policy, options, initial).map_err(NowError::of)
+    }
+}

@@ -1,0 +1,149 @@
+//! Plays the runs that a question needs, one at a time, and keeps them for the next question.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{JobId, JobSpec};
+use switchyard_scheduler::Reason;
+
+use super::answer::Findings;
+use super::change::Case;
+use super::play::{Played, never_starting, play};
+use super::{Answer, Change, LiveCluster, NowError, remedies};
+
+/// So many cases are kept beside those that the question needs.
+const KEPT: usize = 12;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Question {
+    /// Which jobs are listed: an id, or else a user, or else part of an id, name, user, account or partition.
+    pub find: String,
+    /// The job to tell about; without it, the first to start of those that were searched for.
+    pub job: Option<JobId>,
+    /// Each is played beside the cluster as it stands.
+    pub what_ifs: Vec<Vec<Change>>,
+    /// Whether to try what would help.
+    pub remedies: bool,
+    /// The most jobs to list.
+    pub rows: usize,
+    pub seed: u64,
+    /// How many draws of runtimes; without it, fewer the larger the snapshot is.
+    pub draws: Option<usize>,
+    /// Multiplies the work that a run may take; 0 counts as 1.
+    pub effort: u32,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Step {
+    /// Runs done, and runs known to be needed.
+    Working(usize, usize),
+    Done(Box<Answer>),
+}
+
+/// A waiting job. It has no reason if the next pass starts it.
+pub(super) struct Queued {
+    pub(super) spec: Arc<JobSpec>,
+    pub(super) reason: Option<Reason>,
+}
+
+/// Changes, and the one job that matters if it is only one.
+type Key = (Vec<Change>, Option<JobId>);
+
+struct Runs {
+    key: Key,
+    case: Case,
+    never: BTreeSet<JobId>,
+    played: Vec<Played>,
+}
+
+pub struct Forecaster {
+    live: Arc<LiveCluster>,
+    /// In the scheduler's order.
+    queue: Vec<Queued>,
+    /// Seed, draws and effort of all kept runs.
+    setting: (u64, usize, u32),
+    kept: Vec<Runs>,
+}
+
+impl Forecaster {
+    pub fn new(live: Arc<LiveCluster>) -> Result<Self, NowError> {
+        let replay = live.resume(&live.jobs, &live.policy, &live.initial)?;
+        let specs: BTreeMap<JobId, &Arc<JobSpec>> = live.waiting().map(|spec| (spec.id, spec)).collect();
+        let plan = replay.explain();
+        let starting = plan.starts.iter().map(|start| (start.job, None));
+        let all = starting.chain(plan.waiting.into_iter().map(|one| (one.job, Some(one.reason))));
+        let mut queue: Vec<Queued> = all
+            .filter_map(|(job, reason)| Some(Queued { spec: Arc::clone(specs.get(&job)?), reason }))
+            .collect();
+        let held: Vec<Queued> = queue.extract_if(.., |one| one.reason == Some(Reason::Held)).collect();
+        queue.extend(held);
+        Ok(Forecaster { live, queue, setting: (0, 0, 0), kept: Vec::new() })
+    }
+
+    /// Plays one more run, or answers if none is missing.
+    pub fn step(&mut self, question: &Question) -> Result<Step, NowError> {
+        let usual = match self.queue.len() * self.live.fleet.nodes().len() {
+            0..100_000 => 15,
+            100_000..2_000_000 => 7,
+            _ => 3,
+        };
+        let setting = (question.seed, question.draws.unwrap_or(usual), question.effort.max(1));
+        if std::mem::replace(&mut self.setting, setting) != setting {
+            self.kept.clear();
+        }
+        let mut keys: Vec<Key> = vec![(Vec::new(), None)];
+        keys.extend(question.what_ifs.iter().map(|changes| (changes.clone(), None)));
+        if let Some(step) = self.play_next(&keys)? {
+            return Ok(step);
+        }
+        let findings = self.findings(question);
+        let target = findings.focus.map(|one| one.spec.id);
+        let candidates = if question.remedies { remedies::candidates(&findings) } else { Vec::new() };
+        keys.extend(candidates.iter().map(|one| (vec![one.change.clone()], target)));
+        if let Some(step) = self.play_next(&keys)? {
+            return Ok(step);
+        }
+        let findings = self.findings(question);
+        let what_ifs: Vec<_> =
+            question.what_ifs.iter().map(|changes| (&changes[..], self.played(changes, None))).collect();
+        let mut answer = findings.answer(&what_ifs);
+        if question.remedies {
+            let tried =
+                candidates.iter().map(|one| (one, self.played(std::slice::from_ref(&one.change), target)));
+            answer.remedies = remedies::judged(&findings, &tried.collect::<Vec<_>>());
+        }
+        Ok(Step::Done(Box::new(answer)))
+    }
+
+    fn findings<'a>(&'a self, question: &'a Question) -> Findings<'a> {
+        Findings::new(&self.live, &self.queue, self.played(&[], None), question)
+    }
+
+    fn played(&self, changes: &[Change], target: Option<JobId>) -> &[Played] {
+        self.kept
+            .iter()
+            .find(|runs| runs.key.0 == changes && runs.key.1 == target)
+            .map_or(&[], |runs| &runs.played)
+    }
+
+    fn play_next(&mut self, keys: &[Key]) -> Result<Option<Step>, NowError> {
+        for key in keys {
+            if self.kept.iter().all(|runs| runs.key != *key) {
+                let oldest = self.kept.iter().position(|runs| !keys.contains(&runs.key));
+                if let Some(oldest) = oldest.filter(|_| self.kept.len() >= KEPT + keys.len()) {
+                    self.kept.remove(oldest);
+                }
+                let case = Case::of(&self.live, &key.0)?;
+                let never = never_starting(&self.live, &case)?;
+                self.kept.push(Runs { key: key.clone(), case, never, played: Vec::new() });
+            }
+        }
+        let (seed, draws, effort) = self.setting;
+        let next = self.kept.iter_mut().find(|runs| runs.played.len() <= draws && keys.contains(&runs.key));
+        let Some(Runs { key, case, never, played }) = next else { return Ok(None) };
+        played.push(play(&self.live, (case, never), (seed, played.len()), effort, key.1)?);
+        let done = keys.iter().map(|key| self.played(&key.0, key.1).len()).sum();
+        Ok(Some(Step::Working(done, keys.len() * (draws + 1))))
+    }
+}

@@ -1,0 +1,30 @@
+//! The cluster as it stands now: a snapshot played forward, for `switchyard now` and the page's Now tab.
+//!
+//! [`LiveCluster`] is what the files say. A [`Forecaster`] answers a [`Question`] about it with an [`Answer`]: why jobs
+//! wait, when they start, who is starved, and what would help.
+
+mod answer;
+mod change;
+mod clock;
+mod cluster;
+mod forecaster;
+mod order;
+mod play;
+mod range;
+mod read;
+mod remedies;
+mod runtimes;
+mod sentences;
+mod starved;
+#[cfg(test)]
+mod tests;
+mod unseen_limits;
+mod words;
+
+pub use answer::{Answer, Beside, Line, Row};
+pub use change::{Change, ChangeKind};
+pub use clock::LocalClock;
+pub use cluster::{LiveCluster, NowError, Reported};
+pub use forecaster::{Forecaster, Question, Step};
+pub use range::{Range, Start};
+pub use words::shift;

@@ -1,0 +1,79 @@
+//! Keeps waiting jobs in the order that Slurm reported.
+//!
+//! A snapshot has each job's priority, but not the usage behind its fair share. So fair share gets no weight, and what
+//! the other factors leave of the reported priority becomes the job's `nice`. Age then goes on as configured.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_model::{JobId, SimDuration};
+use switchyard_scheduler::{Discipline, Multifactor, Order, Policy, Scheduler};
+use switchyard_workload::snapshot::ReportedJob;
+
+use super::{LiveCluster, NowError};
+
+/// The highest priority that `nice` holds with room above it.
+const HIGHEST: u64 = 2_000_000_000;
+
+pub(super) fn keep_reported(
+    live: &mut LiveCluster,
+    said: &BTreeMap<JobId, ReportedJob>,
+) -> Result<(), NowError> {
+    let by_rows = said.values().all(|one| one.priority.is_none());
+    let reported = |job| {
+        said.get(&job)
+            .and_then(|one| if by_rows { Some(u64::from(u32::MAX - one.position)) } else { one.priority })
+    };
+    let mut levels: Vec<u64> = live.waiting().filter_map(|spec| reported(spec.id)).collect();
+    if levels.is_empty() {
+        return Ok(());
+    }
+    levels.sort_unstable();
+    levels.dedup();
+    let mut rules =
+        live.policy.order.multifactor().filter(|_| !by_rows).cloned().unwrap_or_else(Multifactor::slurm);
+    live.assume(match (rules.weights.age, std::mem::take(&mut rules.weights.fairshare)) {
+        _ if by_rows => "The snapshot has no priorities, so waiting jobs keep the order of their rows, which squeue sorts by partition and priority.",
+(0, 0) => "Waiting jobs keep the priorities that were reported.",
+        (0, _) => "Waiting jobs keep the priorities that were reported: fair share stays as it stands.",
+        (_, 0) => "Waiting jobs begin with the priorities that were reported, and gain by age.",
+        _ => "Waiting jobs begin with the priorities that were reported, and gain by age. Fair share stays as it stands.",
+    });
+    let fitted = fitted(&levels, rules.weights.age);
+    live.policy.order = Order::Multifactor(rules);
+
+    let replay = live.resume(&live.jobs, &live.policy, &live.initial)?;
+    let first_pass = live.initial.at + SimDuration::from_secs(1);
+    let strict = Policy { discipline: Discipline::Strict, preempt: None, ..live.policy.clone() };
+    let mut scheduler = Scheduler::without_reasons(strict);
+    scheduler.plan(replay.cluster(), first_pass);
+    let mut jobs = live.jobs.clone();
+    for job in &mut jobs {
+        let level =
+            reported(job.spec.id).and_then(|priority| fitted.get(levels.binary_search(&priority).ok()?));
+        // Slurm reports 0 for a held job, which says nothing about its place after a release: that is the middle.
+        let level = level.filter(|level| **level > 0).or(fitted.get(fitted.len() / 2));
+        if let Some((level, own)) =
+            level.zip(scheduler.priority_of(replay.cluster(), job.spec.id, first_pass))
+        {
+            let own = own.age + own.job_size + own.partition + own.qos + own.tres;
+            Arc::make_mut(&mut job.spec).terms.nice = (own.floor() - *level as f64) as i32;
+        }
+    }
+    live.jobs = jobs;
+    Ok(())
+}
+
+/// The rising `levels`, within what `nice` holds. A gap that age can't close may shrink without changing any order.
+fn fitted(levels: &[u64], age_weight: u32) -> Vec<u64> {
+    if levels.last().is_none_or(|highest| *highest <= HIGHEST) {
+        return levels.to_vec();
+    }
+    let widest = (u64::from(age_weight) + 2).min(HIGHEST / levels.len() as u64);
+    let (mut below, mut sum) = (0, 0);
+    let next = |level: &u64| {
+        sum += (level - std::mem::replace(&mut below, *level)).min(widest);
+        sum
+    };
+    levels.iter().map(next).collect()
+}

@@ -1,0 +1,131 @@
+//! A job's start in one run, and over all runs.
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{SimDuration, SimTime};
+
+use super::LiveCluster;
+
+/// A start within this time is one of the first passes and backfill cycles.
+pub(super) const AT_ONCE: SimDuration = SimDuration::from_secs(60);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Start {
+    At(SimTime),
+    /// It still waited when the run was stopped at this moment.
+    After(SimTime),
+    /// Not unless somebody acts.
+    Never,
+}
+
+impl Start {
+    /// It is not before this.
+    pub const fn bound(self) -> SimTime {
+        match self {
+            Start::At(at) | Start::After(at) => at,
+            Start::Never => SimTime::MAX,
+        }
+    }
+
+    pub const fn at(self) -> Option<SimTime> {
+        if let Start::At(at) = self { Some(at) } else { None }
+    }
+
+    /// `14:35`, `after Tue 09:00`, `no start`.
+    pub fn words(self, live: &LiveCluster) -> String {
+        match self {
+            Start::At(at) => live.time(at),
+            Start::After(at) => format!("after {}", live.time(at)),
+            Start::Never => "no start".to_owned(),
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Range {
+    pub earliest: Start,
+    /// The median of the draws.
+    pub about: Start,
+    /// Of all runs. Jobs that end early can make another start later than it does by the limits.
+    pub latest: Start,
+    /// If every job runs to its limit.
+    pub by_limits: Start,
+}
+
+impl Range {
+    /// The first start is that by the limits, the others are draws.
+    pub(super) fn of(starts: &[Start]) -> Range {
+        let drawn = draws(starts);
+        Range {
+            earliest: nth(starts, 0),
+            about: nth(drawn, drawn.len() / 2),
+            latest: nth(starts, starts.len().saturating_sub(1)),
+            by_limits: starts.first().copied().unwrap_or(Start::Never),
+        }
+    }
+
+    /// Goes on from "Job 4711".
+    pub fn sentence(&self, live: &LiveCluster) -> String {
+        let about = self.about.words(live);
+        match (self.about, self.latest) {
+            (Start::Never, _) => "does not start as things stand".to_owned(),
+            (Start::After(_), _) => format!("starts {about}, beyond this forecast"),
+            (_, Start::At(at)) if at <= live.initial.at + AT_ONCE => "starts at once".to_owned(),
+            (_, Start::At(_)) => format!("starts about {about}, at the latest {}", self.latest_words(live)),
+            (_, Start::After(_)) => format!("starts about {about}; its latest start is beyond this forecast"),
+            (_, Start::Never) => format!("starts about {about}, but in some runs not at all"),
+        }
+    }
+
+    /// The latest start, rounded up to a minute.
+    pub fn latest_words(&self, live: &LiveCluster) -> String {
+        match (self.about, self.latest) {
+            (_, Start::At(at)) => live.time(at + SimDuration::from_micros(59_999_999)),
+            (Start::Never, _) => String::new(),
+            _ => "unknown".to_owned(),
+        }
+    }
+}
+
+/// All runs but that by the limits, unless it is the only one.
+pub(super) fn draws(starts: &[Start]) -> &[Start] {
+    &starts[usize::from(starts.len() > 1)..]
+}
+
+/// The start at this place in rising order. It is only a bound if a run was stopped before it.
+fn nth(starts: &[Start], place: usize) -> Start {
+    let mut bounds: Vec<u64> = starts.iter().map(|start| start.bound().as_micros()).collect();
+    bounds.sort_unstable();
+    let Some(bound) = bounds.get(place).map(|at| SimTime::from_micros(*at)).filter(|at| *at < SimTime::MAX)
+    else {
+        return Start::Never;
+    };
+    let started = starts.iter().filter(|start| start.at().is_some_and(|at| at <= bound)).count();
+    if started > place { Start::At(bound) } else { Start::After(bound) }
+}
+
+/// Seconds by which a job starts later in each draw; none unless it starts in all of both cases.
+pub(super) fn shifts(before: &[Start], after: &[Start]) -> Option<Vec<i64>> {
+    let secs = |start: &Start| Some((start.at()?.as_micros() / 1_000_000) as i64);
+    draws(before).iter().zip(draws(after)).map(|(before, after)| Some(secs(after)? - secs(before)?)).collect()
+}
+
+pub(super) fn mean(values: &[i64]) -> i64 {
+    values.iter().sum::<i64>() / values.len().max(1) as i64
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_latest_start_covers_every_run_and_is_unknown_when_one_was_stopped() {
+        let (at, after) =
+            (|secs| Start::At(SimTime::from_secs(secs)), |secs| Start::After(SimTime::from_secs(secs)));
+        let told = |starts: [Start; 4]| (Range::of(&starts).about, Range::of(&starts).latest);
+        assert_eq!(told([at(9), at(3), at(1), at(2)]), (at(2), at(9)));
+        assert_eq!(told([at(5), at(7), at(1), at(2)]), (at(2), at(7)));
+        assert_eq!(told([at(9), after(4), at(1), at(2)]), (at(2), after(9)));
+        assert_eq!(told([at(9), after(2), at(1), at(3)]), (after(2), after(9)));
+        assert_eq!(told([Start::Never, at(3), at(1), at(2)]), (at(2), Start::Never));
+    }
+}

@@ -1,0 +1,205 @@
+//! From a snapshot, the site's configuration and a history of jobs to a [`LiveCluster`].
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_model::{Job, JobId, JobSpec, Oracle, SimDuration, SimTime, Truth};
+use switchyard_scheduler::{Discipline, Policy, SlurmSettings};
+use switchyard_workload::snapshot::{ClusterSnapshot, SnapshotOptions, part_of};
+use switchyard_workload::{FileKind, ReadError, ReadOptions, Status, Workload, kind_of, text_of};
+
+use super::runtimes::LimitUse;
+use super::words::counted;
+use super::{LiveCluster, LocalClock, NowError, Reported, order, unseen_limits};
+use crate::form::Form;
+use crate::site_files::{OF_CONF, SiteFiles, fit};
+
+/// What stands in for `UNLIMITED` in a history.
+const YEAR: SimDuration = SimDuration::from_secs(365 * 86_400);
+
+impl LiveCluster {
+    /// Reads files in any order: a snapshot or its parts, a `slurm.conf` with what belongs to it, histories.
+    pub fn read(files: &[(&str, &[u8])]) -> Result<Self, NowError> {
+        Self::read_with(files, SiteFiles::default(), SnapshotOptions::default())
+    }
+
+    /// The same; what `given` has counts instead of what is among the files.
+    pub fn read_with(
+        files: &[(&str, &[u8])],
+        given: SiteFiles,
+        mut options: SnapshotOptions,
+    ) -> Result<Self, NowError> {
+        let (mut parts, mut others, mut history) = (Vec::new(), Vec::new(), History::default());
+        for &(name, bytes) in files {
+            match text_of(name, bytes) {
+                Ok(text) if part_of(&text).is_some() => parts.push((name.to_owned(), text)),
+                _ if matches!(kind_of(name, bytes), Ok(FileKind::Jobs(_))) => {
+                    history.add(name, bytes).map_err(NowError::of)?
+                }
+                text => others.push((name.to_owned(), text.map_err(NowError::of)?)),
+            }
+        }
+        let names: Vec<String> = files.iter().map(|file| file.0.to_owned()).collect();
+        let Some((name, _)) = parts.first() else {
+            return Err(NowError(format!(
+                "no snapshot in {}; give what the snapshot script wrote, or the output of `squeue --json` and `scontrol show node`",
+                names.join(", ")
+            )));
+        };
+        let mut conf = over(given, SiteFiles::read(&borrowed(&others)).map_err(NowError::of)?);
+        if let Some((conf, fleet)) = conf.conf.as_ref().zip(conf.fleet.as_ref()) {
+            options.site = Some(conf.site(&fleet.build().map_err(NowError::of)?).0);
+        }
+        let snapshot = ClusterSnapshot::read_with(&borrowed(&parts), conf.fleet.as_ref(), &options)
+            .map_err(NowError::of)?;
+        if conf.conf.is_none() {
+            conf = over(conf, SiteFiles::read(&borrowed(&snapshot.configuration)).map_err(NowError::of)?);
+        }
+        if let Some((name, text)) = &snapshot.history {
+            if !history.ended.is_empty() {
+                history
+                    .notes
+                    .push("The snapshot's own history is not used, since another was given.".to_owned());
+            } else if let Err(error) = history.add(name, text.as_bytes()) {
+                history.notes.push(format!("The snapshot's history is not used: {error}."));
+            }
+        }
+        Ok(LiveCluster { files: names, ..Self::of(name, snapshot, conf, history)? })
+    }
+
+    fn of(
+        name: &str,
+        snapshot: ClusterSnapshot,
+        conf: SiteFiles,
+        history: History,
+    ) -> Result<Self, NowError> {
+        let fleet = snapshot.fleet.build().map_err(NowError::of)?;
+        let (site, site_notes) = conf.site(&fleet, false).map_err(NowError::of)?;
+        let site = snapshot.site_over(&site);
+        let limit_use = LimitUse::of(&history.ended);
+        let mut assumptions = vec![
+            "No other job arrives, no job or node fails, and nodes that are out of service stay so."
+                .to_owned(),
+            limit_use.assumption(),
+        ];
+        let policy = conf.policy.map_or_else(|| usual_policy(snapshot.kubernetes, &mut assumptions), Ok)?;
+        let reported = reported(&snapshot);
+        let workload =
+            Workload { unix_start: Some(snapshot.unix_start), ..Workload::new(name, snapshot.jobs) };
+        // The jobs have been through slurmctld, so the configuration's defaults are in them already.
+        let fitted = fit(workload, &Form::default(), None, &fleet, &site, policy).map_err(NowError::of)?;
+        let mut live = LiveCluster {
+            name: name.into(),
+            files: Vec::new(),
+            fleet_spec: snapshot.fleet,
+            fleet: Arc::new(fleet),
+            site: Arc::new(site),
+            policy: fitted.policy,
+            jobs: fitted.workload.jobs,
+            initial: Arc::new(snapshot.initial),
+            clock: LocalClock {
+                unix_start: snapshot.unix_start,
+                utc_offset: snapshot.utc_offset.unwrap_or(0),
+            },
+            assumptions,
+            reported,
+            limit_use,
+        };
+        unseen_limits::infer(&mut live)?;
+        order::keep_reported(&mut live, &snapshot.reported)?;
+        live.assumptions
+            .extend([snapshot.assumptions, history.notes, fitted.notes, site_notes, conf.notes].concat());
+        let drawn =
+            |job: &Job| Job { spec: Arc::clone(&job.spec), truth: Truth::new(live.runtime(&job.spec, 0, 1)) };
+        live.jobs = live.jobs.iter().map(drawn).collect();
+        Ok(live)
+    }
+}
+
+fn borrowed(files: &[(String, String)]) -> Vec<(&str, &str)> {
+    files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect()
+}
+
+/// `first`, and from `second` what it lacks.
+fn over(mut first: SiteFiles, mut second: SiteFiles) -> SiteFiles {
+    match (&first.conf, &second.conf) {
+        (Some(used), Some(other)) => {
+            second.notes = vec![format!("{} is not used, since {} is.", other.name, used.name)]
+        }
+        (None, _) => (first.conf, first.fleet, first.policy) = (second.conf, second.fleet, second.policy),
+        _ => {}
+    }
+    first.own = first.own.or(second.own);
+    first.notes.append(&mut second.notes);
+    first
+}
+
+fn usual_policy(kubernetes: bool, assumptions: &mut Vec<String>) -> Result<Policy, NowError> {
+    let mut policy =
+        Policy { name: OF_CONF.into(), ..SlurmSettings::default().policy().map_err(NowError::of)? };
+    let said = match &mut policy.discipline {
+        Discipline::Slurm(params) if kubernetes => {
+            params.bf_min_prio_reserve = u32::MAX;
+            policy.name = "kubernetes".into();
+            "kube-scheduler is not modelled: pods start by priority wherever they fit, none is preempted, and no room is kept for any."
+        }
+        _ => "There is no slurm.conf, so the scheduler has Slurm's default settings.",
+    };
+    assumptions.push(said.to_owned());
+    Ok(policy)
+}
+
+fn reported(snapshot: &ClusterSnapshot) -> Vec<Reported> {
+    let starts: BTreeMap<JobId, SimTime> =
+        snapshot.initial.running.iter().map(|one| (one.job, one.start)).collect();
+    let mut all = Vec::new();
+    for (&job, said) in &snapshot.reported {
+        all.push(Reported {
+            job,
+            id: Arc::clone(&said.id),
+            name: Arc::clone(&said.name),
+            priority: said.priority.map(|priority| u32::try_from(priority).unwrap_or(u32::MAX)),
+            reason: Arc::clone(&said.reason),
+            nice: 0,
+            expected_start: said.expected_start,
+            started: starts.get(&job).copied(),
+        });
+    }
+    for Job { spec, .. } in &snapshot.jobs {
+        if let Ok(place) = all.binary_search_by_key(&spec.id, |one| one.job) {
+            all[place].nice = spec.terms.nice;
+        }
+    }
+    all
+}
+
+/// Ended jobs with their runtimes.
+#[derive(Default)]
+struct History {
+    ended: Vec<(Arc<JobSpec>, SimDuration)>,
+    notes: Vec<String>,
+}
+
+impl History {
+    fn add(&mut self, name: &str, bytes: &[u8]) -> Result<(), ReadError> {
+        let options = ReadOptions { skip_damaged: true, ..ReadOptions::default() };
+        let (workload, _) = switchyard_workload::read(name, bytes, &options)?;
+        let mut left_out = 0;
+        for (place, job) in workload.jobs.iter().enumerate() {
+            let recorded = workload.recorded(place);
+            let was_cut_short = matches!(recorded.status, Status::Preempted | Status::NodeFailed);
+            if recorded.limit_assumed || job.spec.limit >= YEAR || was_cut_short {
+                left_out += 1;
+            } else {
+                self.ended.push((Arc::clone(&job.spec), Oracle::new().runtime(&job.truth)));
+            }
+        }
+        if left_out > 0 {
+            let jobs = counted(left_out, "job");
+            self.notes.push(format!(
+                "{name}: {jobs} left out for having no time limit, being preempted or losing a node."
+            ));
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,161 @@
+//! What would help one job or the whole queue: changes worth trying, and what each gained when it was played forward.
+
+use switchyard_model::{Destination, SimDuration, SimTime};
+use switchyard_scheduler::{Discipline, Reason};
+
+use super::answer::Findings;
+use super::forecaster::Queued;
+use super::play::Played;
+use super::range::mean;
+use super::sentences::{Effect, paired};
+use super::{Change, ChangeKind, Line, Start};
+use crate::text::capital;
+
+/// A smaller gain in seconds is none.
+const WORTHWHILE: i64 = 120;
+/// So many other partitions are tried.
+const PARTITIONS: usize = 2;
+const BY_OPERATOR: &str = "An operator can do this.";
+const BY_CONF: &str = "A setting of SchedulerParameters.";
+
+pub(super) struct Candidate {
+    pub(super) change: Change,
+    /// Who can do it, and on what condition.
+    how: String,
+}
+
+fn candidate(kind: ChangeKind, text: String, how: &str) -> Candidate {
+    Candidate { change: Change(kind, text), how: how.to_owned() }
+}
+
+pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
+    let Findings { live, queue, focus, found, .. } = findings;
+    if found.is_empty() && focus.is_none() {
+        return Vec::new();
+    }
+    let mut all = focus.map(|one| for_job(findings, one)).unwrap_or_default();
+    let out = &live.initial.unavailable;
+    if !out.is_empty() {
+        let names: Vec<&str> = out.iter().filter_map(|one| Some(&*live.fleet.node(one.node)?.name)).collect();
+        let list = if names.len() > 3 { "all".to_owned() } else { names.join(",") };
+        all.push(candidate(ChangeKind::Resume, list, BY_OPERATOR));
+    }
+    if let Discipline::Slurm(params) = live.policy.discipline {
+        let longest = live.jobs.iter().map(|job| minutes(job.spec.limit)).max().unwrap_or(0).min(43_200);
+        let tested = params.bf_max_job_test as usize;
+        let settings = [
+            (!params.has_backfill(), "backfill=on".to_owned(), "SchedulerType=sched/backfill."),
+            (
+                params.has_backfill() && longest > params.bf_window.into(),
+                format!("bf_window={longest}"),
+                BY_CONF,
+            ),
+            (
+                params.has_backfill() && queue.len() > tested,
+                format!("bf_max_job_test={}", 2 * tested),
+                BY_CONF,
+            ),
+            (params.has_backfill() && params.bf_max_job_user > 0, "bf_max_job_user=0".to_owned(), BY_CONF),
+        ];
+        all.extend(
+            settings
+                .into_iter()
+                .filter(|one| one.0)
+                .map(|(_, text, how)| candidate(ChangeKind::Policy, text, how)),
+        );
+    }
+    if focus.is_none() {
+        all.push(candidate(
+            ChangeKind::Policy,
+            "order=shortest".to_owned(),
+            "The shortest time limit goes first, whatever its priority.",
+        ));
+    }
+    all.retain(|one| one.change.check(live).is_ok());
+    all
+}
+
+fn for_job(findings: &Findings<'_>, Queued { spec, reason }: &Queued) -> Vec<Candidate> {
+    let (site, id) = (&findings.live.site, findings.live.label(spec.id));
+    if *reason == Some(Reason::Held) {
+        let how = format!("Remove what holds it; for a plain hold: scontrol release {id}");
+        return vec![candidate(ChangeKind::Release, id, &how)];
+    }
+    let asked = minutes(spec.limit);
+    let mut limits = match reason {
+        Some(Reason::PartitionTimeLimit { most, .. }) => vec![minutes(*most)],
+        // The job has to fit in at the next backfill cycle.
+        Some(Reason::WouldDelayReservation { left, .. }) => {
+            vec![asked / 2, minutes(*left).saturating_sub(2) / 5 * 5]
+        }
+        Some(Reason::ReservedNodes { start, .. }) => {
+            vec![asked / 4, minutes(start.since(findings.live.initial.at)).saturating_sub(2) / 5 * 5]
+        }
+        _ => vec![asked / 2, asked / 4],
+    };
+    limits.dedup();
+    let mut all = Vec::new();
+    for limit in limits.into_iter().filter(|limit| (5..asked).contains(limit)) {
+        let time = SimTime::from_secs(limit * 60);
+        let how = format!("If that is long enough: scontrol update job={id} TimeLimit={time}");
+        all.push(candidate(ChangeKind::Limit, format!("{id}={time}"), &how));
+    }
+    let (own, (_, each)) = (site.destination(&spec.terms), spec.shape.parts());
+    let others = site.partitions.iter().enumerate().filter(|(place, other)| {
+        let suits = |node: &_| {
+            findings.live.fleet.node(*node).is_some_and(|node| (node.capacity.gpus > 0) == (each.gpus > 0))
+        };
+        own != Destination::Partition(*place)
+            && !other.down
+            && other.max_time.is_none_or(|most| spec.limit <= most)
+            && other.nodes.as_ref().is_none_or(|nodes| nodes.iter().any(suits))
+    });
+    for (_, other) in others.take(PARTITIONS) {
+        let how = format!("If you may use it: scontrol update job={id} Partition={}", other.name);
+        all.push(candidate(ChangeKind::Move, format!("{id}={}", other.name), &how));
+    }
+    all.push(candidate(ChangeKind::Top, id, BY_OPERATOR));
+    all
+}
+
+const fn minutes(duration: SimDuration) -> u64 {
+    duration.as_micros() / 60_000_000
+}
+
+/// Those that help, the best first; then one line with those that don't.
+pub(super) fn judged(findings: &Findings<'_>, tried: &[(&Candidate, &[Played])]) -> Vec<Line> {
+    let (mut lines, mut useless) = (Vec::<Line>::new(), Vec::new());
+    for (Candidate { change, how }, runs) in tried {
+        let Some((secs, gain, detail)) = gain(findings, change, runs) else {
+            useless.push(change.to_string());
+            continue;
+        };
+        let (words, detail) = (format!("With {change}, {gain}."), format!("{detail}{how}"));
+        let line = Line { words, detail, secs, job: None, change: Some(change.clone()) };
+        lines.insert(lines.partition_point(|other| other.secs <= secs), line);
+    }
+    if !useless.is_empty() {
+        let is_cut = tried.iter().flat_map(|(_, runs)| *runs).any(|run| run.stopped.is_some());
+        let words =
+            if is_cut { "Tried, with no gain as far as the forecast goes:" } else { "Tried, with no gain:" };
+        lines.push(Line { words: words.to_owned(), detail: useless.join("; ") + ".", ..Line::default() });
+    }
+    lines
+}
+
+/// The shift in seconds, and the words for it, if the change helps.
+fn gain(findings: &Findings<'_>, change: &Change, runs: &[Played]) -> Option<(Option<i64>, String, String)> {
+    let Some(job) = findings.focus.map(|one| one.spec.id) else {
+        let effect = Effect::of(findings, std::slice::from_ref(change), runs);
+        let secs = mean(&effect.shifts);
+        let helps = effect.stuck == 0 && (secs <= -WORTHWHILE || effect.freed > 0);
+        return helps.then(|| (Some(secs), effect.average(), effect.detail(findings.live) + " "));
+    };
+    let (before, (range, secs)) = (findings.range(job).about, findings.beside(runs, job));
+    let is_sooner = matches!(range.about, Start::At(at) if at + SimDuration::from_secs(WORTHWHILE as u64) <= before.bound());
+    let detail =
+        findings.shifts(runs, job).map(|shifts| capital(&paired(&shifts)) + ". ").unwrap_or_default();
+    // The mean alone can be one lucky draw.
+    let helps = is_sooner && secs.is_none_or(|secs| secs <= -WORTHWHILE);
+    helps.then(|| (secs, format!("it {}", range.sentence(findings.live)), detail))
+}

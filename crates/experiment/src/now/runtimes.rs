@@ -1,0 +1,133 @@
+//! How much of their time limits jobs have used at a site, and runtimes drawn from that.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use rand::Rng as _;
+use serde::{Deserialize, Serialize};
+use switchyard_model::{JobSpec, SimDuration, stream};
+
+use super::words::counted;
+
+/// The whole limit; shares are millionths.
+const WHOLE: u64 = 1_000_000;
+/// With so many ended jobs a user has a distribution of their own.
+const ENOUGH: usize = 20;
+/// Of these, so many must have run longer than a running job has.
+const ENOUGH_LONGER: usize = 5;
+/// A longer list is thinned out evenly.
+const QUANTILES: usize = 1_000;
+
+/// Shares of their limits that ended jobs used, each list in rising order.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(super) struct LimitUse {
+    jobs: usize,
+    all: Vec<u64>,
+    by_user: BTreeMap<Arc<str>, Vec<u64>>,
+}
+
+impl LimitUse {
+    /// From jobs with their runtimes. Too few count as none.
+    pub(super) fn of(ended: &[(Arc<JobSpec>, SimDuration)]) -> Self {
+        let mut used = LimitUse::default();
+        if ended.len() < ENOUGH {
+            return used;
+        }
+        for (spec, runtime) in ended {
+            let share = share(*runtime, spec.limit).max(1);
+            used.all.push(share);
+            used.by_user.entry(Arc::clone(&spec.user)).or_default().push(share);
+        }
+        used.jobs = ended.len();
+        for shares in used.by_user.values_mut().chain([&mut used.all]) {
+            shares.sort_unstable();
+            let step = shares.len().div_ceil(QUANTILES);
+            *shares = shares.iter().skip(step / 2).step_by(step).copied().collect();
+        }
+        used
+    }
+
+    pub(super) const fn has_history(&self) -> bool {
+        !self.all.is_empty()
+    }
+
+    /// The runtime of a job that has run for `elapsed`, in whole seconds. It depends on no other job, and the tasks of an
+    /// array share their luck: they mostly do the same work.
+    pub(super) fn draw(&self, spec: &JobSpec, elapsed: SimDuration, seed: u64, draw: usize) -> SimDuration {
+        let job = spec.terms.array.map_or(spec.id, |task| task.array);
+        let luck = u64::from(stream(seed, &format!("runtime {draw} of {job}")).next_u32());
+        let below = |count: u64| (luck * count) >> 32;
+        let used = share(elapsed, spec.limit);
+        let pick = |shares: &Vec<u64>| {
+            let longer = shares.get(shares.partition_point(|share| *share <= used)..)?;
+            let is_enough = shares.len() >= ENOUGH && longer.len() >= ENOUGH_LONGER;
+            longer.get(below(longer.len() as u64) as usize).copied().filter(|_| is_enough)
+        };
+        let share = self.by_user.get(&spec.user).and_then(pick).or_else(|| pick(&self.all));
+        let share = share.unwrap_or_else(|| WHOLE - below(WHOLE - used));
+        let secs = (spec.limit.as_micros() / 1_000_000).saturating_mul(share).div_ceil(WHOLE);
+        SimDuration::from_secs(secs).max(elapsed + SimDuration::from_secs(1)).min(spec.limit)
+    }
+
+    /// Ends the sentence "The spread comes from".
+    pub(super) fn source(&self) -> String {
+        match self.all.get(self.all.len() / 2) {
+            Some(median) => format!(
+                "how much of their limits jobs have used here (median {} % over {})",
+                (median + 5_000) / 10_000,
+                counted(self.jobs, "job")
+            ),
+            None => "an assumption, for want of a sacct history: a job may end at any moment up to its limit"
+                .to_owned(),
+        }
+    }
+
+    pub(super) fn assumption(&self) -> String {
+        if !self.has_history() {
+            return format!(
+                "There is no history of at least {ENOUGH} ended jobs with time limits, so every end between now and a \
+                 job's limit is taken as equally likely. Add a sacct dump for better times."
+            );
+        }
+        format!(
+            "Runtimes are drawn from the share of their limits that {} used; from the user's own for {} with at least \
+             {ENOUGH}. A running job draws among those that got further than it has.",
+            counted(self.jobs, "ended job"),
+            counted(self.by_user.values().filter(|shares| shares.len() >= ENOUGH).count(), "user")
+        )
+    }
+}
+
+fn share(part: SimDuration, limit: SimDuration) -> u64 {
+    (part.as_micros() / (limit.as_micros() / WHOLE).max(1)).min(WHOLE)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use switchyard_model::{JobId, Resources, Shape, SimTime};
+
+    use super::*;
+
+    fn job(user: &str) -> Arc<JobSpec> {
+        let shape = Shape::Tasks { tasks: 1, per_task: Resources::cpus(1) };
+        let spec = JobSpec::new(JobId(1), SimTime::ZERO, SimDuration::from_secs(1_000), shape);
+        Arc::new(JobSpec { user: user.into(), ..spec })
+    }
+
+    #[test]
+    fn a_job_draws_from_its_user_then_from_the_site_then_evenly() {
+        let ended = |user, secs, count| vec![(job(user), SimDuration::from_secs(secs)); count];
+        let used = LimitUse::of(&[ended("ann", 100, 20), ended("bob", 600, 19)].concat());
+        let drawn = |user, elapsed| -> BTreeSet<u64> {
+            let runtime = |draw| used.draw(&job(user), SimDuration::from_secs(elapsed), 0, draw);
+            (0..40).map(|draw| runtime(draw).as_micros() / 1_000_000).collect()
+        };
+        assert_eq!(drawn("ann", 0), [100].into());
+        assert_eq!(drawn("bob", 0), [100, 600].into());
+        assert_eq!(drawn("ann", 100), [600].into());
+        assert_eq!(drawn("ann", 997), [998, 999, 1_000].into());
+        assert_eq!(drawn("ann", 2_000), [1_000].into());
+    }
+}

@@ -1,0 +1,227 @@
+//! The sentences about starts, and about how a change moves them.
+
+use std::collections::BTreeSet;
+
+use switchyard_model::{JobId, Oracle, SimTime};
+
+use super::answer::Findings;
+use super::change::Case;
+use super::forecaster::Queued;
+use super::play::Played;
+use super::range::{AT_ONCE, mean};
+use super::words::{counted, grouped, shift, span, why};
+use super::{Change, Line, LiveCluster, Range, Start};
+
+pub(super) fn headline(findings: &Findings<'_>) -> String {
+    let Findings { live, question, queue, .. } = findings;
+    let text = question.find.trim();
+    if let Some(Queued { spec, .. }) = findings.focus {
+        let (id, starts) = (live.label(spec.id), findings.range(spec.id).sentence(live));
+        return match (question.job, findings.found.len()) {
+            (Some(_), _) => format!("Job {id} {starts}."),
+            (None, 1) => format!("Your job {id} {starts}."),
+            (None, found) => format!("Your job {id}, the first of {}, {starts}.", grouped(found)),
+        };
+    }
+    if let Some(words) = question.job.or(live.find(text).first().copied()).and_then(|job| runs(findings, job))
+    {
+        return words;
+    }
+    if !text.is_empty() {
+        return format!("No waiting job matches \"{text}\".");
+    }
+    let abouts: Vec<Start> = queue.iter().map(|one| findings.range(one.spec.id).about).collect();
+    let mut known: Vec<u64> = abouts.iter().filter_map(|about| Some(about.at()?.as_micros())).collect();
+    known.sort_unstable();
+    let time = |micros: &u64| live.time(SimTime::from_micros(*micros));
+    let jobs = counted(queue.len(), "waiting job");
+    match (known.get(queue.len().saturating_sub(1) / 2), known.last()) {
+        _ if queue.is_empty() => "No job waits.".to_owned(),
+        (_, None) => format!("Of {jobs}, none starts in this forecast."),
+        (_, Some(last)) if known.len() == 1 => format!("Of {jobs}, one starts, about {}.", time(last)),
+        (Some(half), Some(last)) if half < last => {
+            let all = if known.len() == queue.len() { "all".to_owned() } else { grouped(known.len()) };
+            format!("Of {jobs}, half start by about {} and {all} by {}.", time(half), time(last))
+        }
+        (_, Some(last)) => format!("Of {jobs}, {} start by about {}.", grouped(known.len()), time(last)),
+    }
+}
+
+/// When a running job ends.
+fn runs(Findings { live, question, runs, .. }: &Findings<'_>, job: JobId) -> Option<String> {
+    let (start, spec) = (live.started(job)?, &live.jobs.iter().find(|one| one.spec.id == job)?.spec);
+    let ends: Vec<Start> =
+        (0..runs.len()).map(|run| Start::At(start + live.runtime(spec, question.seed, run))).collect();
+    let end = Range::of(&ends);
+    let (about, latest) = (end.about.words(live), end.latest_words(live));
+    Some(format!(
+        "Job {} has run since {}. It ends about {about}, at the latest {latest}.",
+        live.label(job),
+        live.time(start)
+    ))
+}
+
+pub(super) fn reason(findings: &Findings<'_>) -> String {
+    let Some(Queued { spec, reason }) = findings.focus else { return String::new() };
+    let live = findings.live;
+    let ahead = findings.queue.iter().take_while(|one| one.spec.id != spec.id);
+    let ahead = ahead.filter(|one| one.spec.terms.partition == spec.terms.partition).count();
+    let mut text = format!(
+        "{} It has waited {} and is number {} in {}.",
+        why(live, spec.id, reason.as_ref(), true),
+        span(live.initial.at.since(spec.submit)),
+        grouped(ahead + 1),
+        spec.terms
+            .partition
+            .as_ref()
+            .map_or_else(|| "the queue".to_owned(), |name| format!("partition {name}"))
+    );
+    if let Some(said) = live.reported(spec.id).filter(|said| !text.contains(&*said.reason)) {
+        let expected = said.expected_start.map(|at| format!(", start {}", live.time(at))).unwrap_or_default();
+        text += &format!(" The cluster reported: {}{expected}.", said.reason.trim_end_matches('.'));
+    }
+    text
+}
+
+pub(super) fn spread(findings: &Findings<'_>) -> String {
+    let source = match findings.runs.len() {
+        _ if findings.queue.is_empty() => return String::new(),
+        0 | 1 => "Every job is taken to run to its limit".to_owned(),
+        _ => format!("The spread comes from {}", findings.live.limit_use.source()),
+    };
+    format!("{source}. Jobs submitted later are not counted, and may go first.")
+}
+
+pub(super) fn cautions(findings: &Findings<'_>, reached: Option<SimTime>) -> Vec<String> {
+    let live = findings.live;
+    let is_at_odds = |Queued { spec, .. }: &&Queued| {
+        let has_waited = spec.submit.max(spec.terms.begin) + AT_ONCE.saturating_mul(5) < live.initial.at;
+        has_waited && findings.range(spec.id).latest.at().is_some_and(|at| at <= live.initial.at + AT_ONCE)
+    };
+    let at_odds: Vec<&Queued> = findings.queue.iter().filter(is_at_odds).collect();
+    let at_odds = at_odds.first().map(|first| {
+        format!(
+            "The cluster has kept {} waiting that could start at once here, such as {}. The snapshot may lack a reservation or limit.",
+            counted(at_odds.len(), "job"),
+            live.label(first.spec.id)
+        )
+    });
+    let stopped = reached.map(|at| format!("To bound the work, some runs stop at {}.", live.time(at)));
+    at_odds.into_iter().chain(stopped).collect()
+}
+
+/// What a change does to the whole queue.
+#[derive(Default)]
+pub(super) struct Effect {
+    /// The mean shift of each job that starts in all draws of both cases.
+    pub(super) shifts: Vec<i64>,
+    worst: Option<(i64, JobId)>,
+    /// Jobs that start only with the change, and only without it.
+    pub(super) freed: usize,
+    pub(super) stuck: usize,
+    beyond: usize,
+}
+
+impl Effect {
+    pub(super) fn of(findings: &Findings<'_>, changes: &[Change], runs: &[Played]) -> Effect {
+        let mut effect = Effect::default();
+        let cancelled = Case::of(findings.live, changes).map(|case| case.cancelled).unwrap_or_default();
+        for job in findings.queue.iter().map(|one| one.spec.id).filter(|job| !cancelled.contains(job)) {
+            let (range, shift) = findings.beside(runs, job);
+            match (shift, findings.range(job).about, range.about) {
+                (Some(shift), ..) => {
+                    effect.shifts.push(shift);
+                    effect.worst = effect.worst.max(Some((shift, job)));
+                }
+                (_, Start::Never, Start::Never) => {}
+                (_, Start::Never, _) => effect.freed += 1,
+                (_, _, Start::Never) => effect.stuck += 1,
+                _ => effect.beyond += 1,
+            }
+        }
+        effect
+    }
+
+    pub(super) fn average(&self) -> String {
+        let average = match mean(&self.shifts) {
+            _ if self.shifts.is_empty() => "no start can be compared".to_owned(),
+            -59..60 => "the mean wait stays the same".to_owned(),
+            secs => format!("jobs start {} on average", shift(secs)),
+        };
+        let also = [(self.stuck, "can no longer start"), (self.freed, "can start after all")];
+        also.iter()
+            .filter(|(count, _)| *count > 0)
+            .fold(average, |text, (count, what)| format!("{text}, and {} {what}", counted(*count, "job")))
+    }
+
+    pub(super) fn detail(&self, live: &LiveCluster) -> String {
+        let moved = |sign: i64| self.shifts.iter().filter(|secs| **secs * sign >= 60).count();
+        let mut text = format!("{} earlier, {} later", counted(moved(-1), "job"), grouped(moved(1)));
+        if self.beyond > 0 {
+            text += &format!(", {} beyond this forecast and not compared", grouped(self.beyond));
+        }
+        if let Some((secs @ 60.., job)) = self.worst {
+            text += &format!("; worst off is {}, {}", live.label(job), shift(secs));
+        }
+        text + "."
+    }
+}
+
+/// `45 min later on average, and later in 12 of 15 draws`.
+pub(super) fn paired(shifts: &[i64]) -> String {
+    let secs = mean(shifts);
+    if secs.abs() < 60 || shifts.len() == 1 {
+        return shift(secs);
+    }
+    let alike = shifts.iter().filter(|one| **one * secs.signum() >= 60).count();
+    let way = if secs < 0 { "earlier" } else { "later" };
+    format!("{} on average ({way} in {alike} of {} draws)", shift(secs), shifts.len())
+}
+
+pub(super) fn what_if(findings: &Findings<'_>, changes: &[Change], runs: &[Played]) -> Line {
+    let (live, effect) = (findings.live, Effect::of(findings, changes, runs));
+    let with = changes.iter().map(Change::to_string).collect::<Vec<_>>().join(" and ");
+    let (words, detail) = match findings.focus.map(|one| one.spec.id) {
+        Some(job) => {
+            let moved =
+                findings.shifts(runs, job).map(|shifts| format!(": {}", paired(&shifts))).unwrap_or_default();
+            (
+                format!("With {with}, it {}{moved}.", findings.beside(runs, job).0.sentence(live)),
+                format!("In the whole queue {}: {}", effect.average(), effect.detail(live)),
+            )
+        }
+        None => (format!("With {with}, {}.", effect.average()), effect.detail(live)),
+    };
+    let detail = detail + &emptied(findings, changes).unwrap_or_default();
+    Line { words, detail, secs: (!effect.shifts.is_empty()).then(|| mean(&effect.shifts)), ..Line::default() }
+}
+
+/// When the last job leaves the nodes that the changes drain.
+fn emptied(Findings { live, question, runs, .. }: &Findings<'_>, changes: &[Change]) -> Option<String> {
+    let case = Case::of(live, changes).ok()?;
+    let mut is_drained = vec![false; live.fleet.nodes().len()];
+    for (nodes, drained) in [(&case.initial.unavailable, true), (&live.initial.unavailable, false)] {
+        for out in nodes {
+            *is_drained.get_mut(out.node.index())? = drained;
+        }
+    }
+    let on_them = case
+        .initial
+        .running
+        .iter()
+        .filter(|one| one.placement.nodes().any(|node| is_drained.get(node.index()) == Some(&true)));
+    let on_them: BTreeSet<JobId> = on_them.map(|one| one.job).collect();
+    let last_end = |run| {
+        let jobs =
+            case.jobs(live, question.seed, run).into_iter().filter(|job| on_them.contains(&job.spec.id));
+        jobs.filter_map(|job| Some(live.started(job.spec.id)? + Oracle::new().runtime(&job.truth)))
+            .max()
+            .map(Start::At)
+    };
+    let end = Range::of(&(0..runs.len()).map(last_end).collect::<Option<Vec<_>>>()?);
+    Some(format!(
+        " The drained nodes are empty about {}, at the latest {}.",
+        end.about.words(live),
+        end.latest_words(live)
+    ))
+}

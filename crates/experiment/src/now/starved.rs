@@ -1,0 +1,95 @@
+//! Who is starved: the users whose jobs wait longest, and the jobs that never start.
+
+use std::collections::BTreeMap;
+
+use switchyard_model::{Resources, SimDuration};
+use switchyard_scheduler::Reason;
+
+use super::answer::Findings;
+use super::forecaster::Queued;
+use super::words::{counted, grouped, size, span, why};
+use super::{Line, Start};
+
+/// So many users are named.
+const NAMED: usize = 5;
+
+pub(super) fn lines(findings: &Findings<'_>) -> Vec<Line> {
+    let live = findings.live;
+    let abouts: Vec<(&Queued, Start)> =
+        findings.queue.iter().map(|one| (one, findings.range(one.spec.id).about)).collect();
+    // Both hold places in the queue.
+    let (mut by_user, mut stuck) = (BTreeMap::<&str, Vec<usize>>::new(), BTreeMap::<&str, Vec<usize>>::new());
+    for (place, (Queued { spec, reason }, about)) in abouts.iter().enumerate() {
+        match reason {
+            Some(Reason::Held) => stuck.entry(live.reported_reason(spec.id)).or_default().push(place),
+            Some(reason) if *about == Start::Never => {
+                stuck.entry(reason.slurm_code()).or_default().push(place)
+            }
+            // These wait because their users asked for it.
+            None
+            | Some(Reason::Dependency { .. } | Reason::BeginTime { .. } | Reason::ArrayTaskLimit { .. }) => {}
+            Some(_) => by_user.entry(&spec.user).or_default().push(place),
+        }
+    }
+    let mut worst: Vec<_> = by_user
+        .values()
+        .filter_map(|places| places.iter().map(|place| abouts[*place]).max_by_key(wait))
+        .collect();
+    let mut lines = Vec::new();
+    while lines.len() < NAMED
+        && let Some(place) = (0..worst.len()).max_by_key(|place| wait(&worst[*place]))
+    {
+        lines.push(user_line(findings, worst.swap_remove(place), &abouts));
+    }
+    for places in stuck.values() {
+        let Some(Queued { spec, reason }) = places.first().map(|place| abouts[*place].0) else { continue };
+        let more = if places.len() > 1 {
+            format!(" and {} more like it", grouped(places.len() - 1))
+        } else {
+            String::new()
+        };
+        lines.push(Line {
+            words: format!("No start for job {} of {}{more}.", live.label(spec.id), spec.user),
+            detail: why(live, spec.id, reason.as_ref(), false),
+            job: Some(spec.id),
+            ..Line::default()
+        });
+    }
+    lines
+}
+
+/// From when a job could have started to when it does.
+fn wait((one, about): &(&Queued, Start)) -> SimDuration {
+    about.bound().since(one.spec.submit.max(one.spec.terms.begin))
+}
+
+fn user_line(findings: &Findings<'_>, worst: (&Queued, Start), abouts: &[(&Queued, Start)]) -> Line {
+    let (live, (Queued { spec, .. }, about)) = (findings.live, worst);
+    let passes = |(other, start): &&(&Queued, Start)| {
+        let is_rival = other.spec.user != spec.user && other.spec.terms.partition == spec.terms.partition;
+        is_rival && other.spec.submit > spec.submit && start.at().is_some_and(|at| at < about.bound())
+    };
+    let running =
+        live.jobs.iter().filter(|job| job.spec.user == spec.user && live.started(job.spec.id).is_some());
+    let held = running.fold(Resources::default(), |sum, job| sum.plus(&job.spec.shape.total()));
+    let (held, unit) = if spec.shape.total().gpus > 0 { (held.gpus, "GPU") } else { (held.cpus, "CPU") };
+    let how = if about.at().is_some() { "about" } else { "more than" };
+    Line {
+        words: format!(
+            "{}: job {} waits {how} {} in all.",
+            spec.user,
+            live.label(spec.id),
+            span(wait(&worst))
+        ),
+        detail: format!(
+            "It asks for {} and is passed by {} of others. The user has {} waiting and {} in use.",
+            size(&spec.shape),
+            counted(abouts.iter().filter(passes).count(), "younger job"),
+            counted(abouts.iter().filter(|(other, _)| other.spec.user == spec.user).count(), "job"),
+            counted(held as usize, unit)
+        ),
+        secs: Some(wait(&worst).as_secs_f64() as i64),
+        job: Some(spec.id),
+        change: None,
+    }
+}

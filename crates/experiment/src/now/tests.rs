@@ -1,0 +1,205 @@
+//! Forecasts for two nodes at 12:00. Job 1 holds n1 until 14:00 at most.
+#![allow(clippy::unwrap_used)]
+
+use std::sync::Arc;
+
+use switchyard_workload::snapshot::SnapshotOptions;
+
+use super::ChangeKind::{Cancel, Drain, Hold, Limit, Move, Policy, Resume};
+use super::*;
+use crate::site_files::SiteFiles;
+
+const CONF: &str = "SelectType=select/cons_tres\nPriorityType=priority/multifactor\nPriorityWeightAge=1000\n\
+                    PriorityWeightFairshare=100000\nPriorityWeightJobSize=50000\nSchedulerParameters=bf_interval=60\n\
+                    NodeName=n[1-2] CPUs=4 RealMemory=1000\nPartitionName=all Nodes=n[1-2] Default=YES\n";
+
+/// A waiting job of whole nodes. The higher its id, the later it was submitted.
+fn job(id: u32, user: &str, nodes: u32, hours: u32, rest: &str) -> String {
+    let cpus = nodes * 4;
+    format!(
+        "JobId={id} JobName=work UserId={user}(1) Account=lab QOS=normal JobState=PENDING TimeLimit={hours:02}:00:00 \
+         SubmitTime=2026-01-05T09:{id:02}:00 Partition=all NumNodes={nodes}-{nodes} NumCPUs={cpus} {rest}\n"
+    )
+}
+
+/// With `used`, a history in which all jobs used so many per cent of their limits.
+fn cluster(waiting: &[String], used: Option<u32>) -> Arc<LiveCluster> {
+    let running =
+        job(1, "ann", 1, 4, "Priority=1 StartTime=2026-01-05T10:00:00 RunTime=02:00:00 NodeList=n1");
+    let queue = running.replace("PENDING", "RUNNING") + &waiting.concat();
+    let ended = |used: u32| {
+        (100..130).map(move |id| {
+            format!("{id}|old|2026-01-01T00:00:00|2026-01-01T00:00:00|{}|01:40:00|1|1|COMPLETED\n", used * 60)
+        })
+    };
+    let history = used.map(|used| {
+        "JobID|User|Submit|Start|ElapsedRaw|Timelimit|NNodes|NCPUS|State\n".to_owned()
+            + &ended(used).collect::<String>()
+    });
+    let mut files = vec![("slurm.conf", CONF.as_bytes()), ("queue.txt", queue.as_bytes())];
+    files.extend(history.as_ref().map(|text| ("sacct.txt", text.as_bytes())));
+    let mut options = SnapshotOptions::default();
+    options.utc_offset = Some(3_600);
+    Arc::new(LiveCluster::read_with(&files, SiteFiles::default(), options).unwrap())
+}
+
+fn answer(live: &Arc<LiveCluster>, find: &str, changes: &[(ChangeKind, &str)]) -> Answer {
+    let changes: Vec<Change> = changes.iter().map(|(kind, text)| Change(*kind, (*text).to_owned())).collect();
+    let remedies = changes.is_empty();
+    let question = Question {
+        find: find.to_owned(),
+        what_ifs: vec![changes],
+        remedies,
+        rows: 9,
+        draws: Some(3),
+        ..Question::default()
+    };
+    let mut forecaster = Forecaster::new(Arc::clone(live)).unwrap();
+    loop {
+        if let Step::Done(answer) = forecaster.step(&question).unwrap() {
+            return *answer;
+        }
+    }
+}
+
+/// The jobs in queue order, each with its start after the changes.
+fn starts(live: &Arc<LiveCluster>, changes: &[(ChangeKind, &str)]) -> String {
+    let told = |row: &Row| format!("{} {}", row.job, row.beside[0].0.about.words(live));
+    answer(live, "", changes).rows.iter().map(told).collect::<Vec<_>>().join(", ")
+}
+
+/// Job 3 needs both nodes, and job 2 would delay it.
+fn blocked(used: Option<u32>) -> Arc<LiveCluster> {
+    cluster(
+        &[
+            job(2, "bob", 1, 3, "Priority=500 Reason=Priority"),
+            job(3, "cy", 2, 4, "Priority=900 Reason=Resources"),
+        ],
+        used,
+    )
+}
+
+#[test]
+fn the_history_gives_the_likely_start_and_the_limits_the_latest() {
+    let told = answer(&blocked(Some(75)), "bob", &[]);
+    assert_eq!(told.headline, "Your job 2 starts about 16:00, at the latest 18:00.");
+    assert!(told.spread.contains("have used here (median 75 % over 30 jobs)"), "{}", told.spread);
+    assert!(
+        told.why.starts_with("Fits now, but could delay job 3, which is next and starts by 14:00. "),
+        "{}",
+        told.why
+    );
+    assert!(answer(&blocked(None), "2", &[]).spread.contains("an assumption"));
+    assert_eq!(
+        answer(&blocked(Some(75)), "1", &[]).headline,
+        "Job 1 has run since 10:00. It ends about 13:00, at the latest 14:00."
+    );
+}
+
+#[test]
+fn the_reported_order_counts_and_not_size_age_or_usage() {
+    for base in [500_u32, 4_294_901_000] {
+        let job = |id, user, nodes, above| job(id, user, nodes, 3, &format!("Priority={}", base + above));
+        let live = cluster(&[job(2, "bob", 2, 0), job(3, "cy", 1, 3), job(4, "ann", 2, 6)], Some(100));
+        assert_eq!(starts(&live, &[]), "4 14:00, 3 17:00, 2 20:00");
+        assert_eq!(starts(&live, &[(Policy, "fcfs")]), "4 20:00, 3 17:00, 2 14:00");
+    }
+}
+
+#[test]
+fn each_change_moves_the_starts() {
+    let live = blocked(Some(100));
+    assert_eq!(starts(&live, &[(Drain, "n[2]")]), "3 no start, 2 14:00");
+    assert_eq!(starts(&live, &[(Drain, "n[1-2]"), (Resume, "n2")]), "3 no start, 2 12:00");
+    assert_eq!(starts(&live, &[(Cancel, "1")]), "3 12:00, 2 16:00");
+    assert_eq!(starts(&live, &[(Hold, "3")]), "3 no start, 2 12:00");
+    assert_eq!(starts(&live, &[(Limit, "1=4:30:00")]), "3 14:30, 2 18:30");
+    let line = &answer(&blocked(Some(75)), "", &[(Drain, "n1")]).what_ifs[0];
+    assert_eq!(
+        line.words,
+        "With n1 drained, jobs start 4 h earlier on average, and 1 job can no longer start."
+    );
+    assert!(line.detail.ends_with("The drained nodes are empty about 13:00, at the latest 14:00."));
+}
+
+#[test]
+fn runs_are_paired_so_that_a_change_without_effect_shows_none() {
+    let live = cluster(
+        &[
+            job(2, "bob", 2, 9, "Priority=5"),
+            job(3, "cy", 2, 4, "Priority=900"),
+            job(4, "cy", 2, 4, "Priority=800"),
+        ],
+        None,
+    );
+    let row = &answer(&live, "4", &[(Cancel, "2")]).rows[0];
+    assert!(row.start.earliest.bound() < row.start.about.bound());
+    assert_eq!(row.beside, [(row.start, Some(0))]);
+}
+
+#[test]
+fn a_cancelled_job_has_ended_but_not_well() {
+    let after = |id, kind| {
+        job(id, "bob", 1, 1, &format!("Priority=5 Reason=Dependency Dependency={kind}:1(unfulfilled)"))
+    };
+    let live = cluster(&[after(2, "afterok"), after(3, "afterany")], Some(100));
+    assert_eq!(starts(&live, &[(Cancel, "1")]), "2 no start, 3 12:00");
+}
+
+#[test]
+fn a_remedy_gains_what_the_same_what_if_gains() {
+    let live = blocked(Some(100));
+    let told = answer(&live, "2", &[]);
+    let shorter =
+        told.remedies.iter().find(|line| line.change == Some(Change(Limit, "2=01:55:00".into()))).unwrap();
+    assert_eq!(shorter.secs, answer(&live, "2", &[(Limit, "2=01:55:00")]).rows[0].beside[0].1);
+    assert!(shorter.secs.unwrap() < -5 * 3_600);
+    assert!(answer(&live, "3", &[]).remedies.iter().all(|line| line.change.is_none()));
+    assert_eq!(told.starved[0].words, "bob: job 2 waits about 8 h 58 min in all.");
+    assert!(told.starved[0].detail.contains("passed by 1 younger job "));
+}
+
+#[test]
+fn a_limit_that_only_the_reason_tells_of_still_holds() {
+    let with =
+        |user, reason| cluster(&[job(2, user, 1, 1, &format!("Priority=5 Reason={reason}"))], Some(100));
+    for reason in [
+        "QOSMaxJobsPerUserLimit",
+        "QOSMaxCpuPerUserLimit",
+        "QOSGrpNodeLimit",
+        "AssocGrpCpuLimit",
+        "AssocMaxJobsLimit",
+    ] {
+        assert_eq!(starts(&with("ann", reason), &[]), "2 14:00", "{reason}");
+    }
+    for (user, reason) in [("bob", "QOSMaxCpuPerUserLimit"), ("ann", "AssocGrpCPUMinutesLimit")] {
+        let live = with(user, reason);
+        assert_eq!(starts(&live, &[]), "2 no start");
+        assert!(live.assumptions.iter().any(|said| said.contains(reason)));
+    }
+    assert!(answer(&with("bob", "Resources"), "", &[]).cautions[0].contains("could start at once here"));
+}
+
+#[test]
+fn a_change_that_cannot_be_made_says_why() {
+    let live = blocked(None);
+    for (kind, text, said) in [
+        (Drain, "n[2-3]", "no node \"n3\"; the nodes are n1 to n2"),
+        (Drain, "n[1-", "expected a host list"),
+        (Cancel, "2,9", "no job \"9\""),
+        (Hold, "1", "runs already"),
+        (Limit, "2=0", "as in 4711=2:00:00"),
+        (Move, "2=gpu", "(all)"),
+        (Policy, "best", "no policy"),
+        (Policy, "PriorityWeightFairshare=1", "how much of a priority"),
+    ] {
+        assert!(Change(kind, text.into()).check(&live).unwrap_err().0.contains(said), "{text}");
+    }
+}
+
+#[test]
+fn a_cluster_answers_the_same_after_its_way_to_a_worker() {
+    let live = blocked(Some(75));
+    let sent = Arc::new(LiveCluster::from_json(&live.to_json(), live.jobs.clone()).unwrap());
+    assert_eq!(answer(&sent, "2", &[]), answer(&live, "2", &[]));
+}

@@ -1,0 +1,171 @@
+//! Limits that only show in a job's reported reason, such as `QOSMaxJobsPerUserLimit`.
+//!
+//! They live in Slurm's database. Without them such jobs would start at once, so a limit on running jobs is taken to be
+//! what is in use now, and a job behind any other limit stays held.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use switchyard_model::{Association, JobId, JobSpec, Limits, Qos, Shape, Site};
+use switchyard_scheduler::{Limited, Reason};
+
+use super::words::counted;
+use super::{LiveCluster, NowError};
+
+/// Beginnings of reasons that no end of a job removes, as far as the model knows.
+const BARRING: [&str; 8] =
+    ["QOS", "Assoc", "Max", "Invalid", "Account", "Partition", "BadConstraints", "DependencyNever"];
+
+/// A limit on running jobs.
+#[derive(Clone, Copy)]
+struct Kind {
+    of_qos: bool,
+    per_user: bool,
+    limited: Limited,
+}
+
+impl Kind {
+    fn of(reason: &str) -> Option<Kind> {
+        let (of_qos, per_user, what) = match reason.trim_end_matches("Limit") {
+            "AssocMaxJobs" => (false, true, "Jobs"),
+            reason => match reason.split_once("Grp") {
+                Some((holder, what)) => (holder == "QOS", false, what),
+                None => (true, true, reason.strip_prefix("QOSMax")?.strip_suffix("PerUser")?),
+            },
+        };
+        let limited = match what {
+            "Jobs" => Limited::Jobs,
+            "Cpu" => Limited::Cpus,
+            "GRES" => Limited::Gpus,
+            "Mem" | "Memory" => Limited::Memory,
+            "Node" => Limited::Nodes,
+            _ => return None,
+        };
+        Some(Kind { of_qos, per_user, limited })
+    }
+
+    fn holder(self, spec: &JobSpec) -> Option<&Arc<str>> {
+        if self.of_qos { spec.terms.qos.as_ref() } else { Some(&spec.account) }
+    }
+
+    /// Whose jobs count together.
+    fn group(self, spec: &JobSpec) -> &str {
+        if self.per_user { &spec.user } else { "" }
+    }
+
+    fn amount(self, spec: &JobSpec) -> u64 {
+        match (self.limited, spec.shape) {
+            (Limited::Cpus, shape) => shape.total().cpus.into(),
+            (Limited::Gpus, shape) => shape.total().gpus.into(),
+            (Limited::Memory, shape) => shape.total().memory_mib,
+            (Limited::Nodes, Shape::Nodes { nodes, .. }) => nodes.into(),
+            _ => 1,
+        }
+    }
+
+    fn limits<'a>(self, site: &'a mut Site, name: &Arc<str>) -> Option<&'a mut Limits> {
+        if self.of_qos {
+            if site.qos.iter().all(|qos| qos.name != *name) {
+                site.qos.push(Qos { name: Arc::clone(name), ..Qos::default() });
+            }
+            return site.qos.iter_mut().find(|qos| qos.name == *name).map(|qos| &mut qos.limits);
+        }
+        let is_it = |one: &Association| one.account == *name && one.user.is_none();
+        if !site.associations.iter().any(is_it) {
+            let (account, limits) = (Arc::clone(name), Limits::default());
+            site.associations.push(Association { account, user: None, parent: None, shares: 1, limits });
+        }
+        site.associations.iter_mut().find(|one| is_it(one)).map(|one| &mut one.limits)
+    }
+
+    /// Sets the limit and words it, unless the site's files give it.
+    fn set(self, limits: &mut Limits, most: u64) -> Option<String> {
+        let cap = if self.per_user { &mut limits.running_per_user } else { &mut limits.running };
+        let (place, noun) = match self.limited {
+            Limited::Memory => {
+                let place = &mut cap.get_or_insert_default().memory_mib;
+                return place.is_none().then(|| format!("{} MiB", place.insert(most)));
+            }
+            Limited::Cpus => (&mut cap.get_or_insert_default().cpus, "CPU"),
+            Limited::Gpus => (&mut cap.get_or_insert_default().gpus, "GPU"),
+            Limited::Nodes => (&mut cap.get_or_insert_default().nodes, "node"),
+            _ if self.per_user => (&mut limits.jobs_per_user, "running job"),
+            _ => (&mut limits.jobs, "running job"),
+        };
+        place
+            .is_none()
+            .then(|| counted(*place.insert(u32::try_from(most).unwrap_or(u32::MAX)) as usize, noun))
+    }
+}
+
+pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
+    let is_barred = |job: &JobId| BARRING.iter().any(|word| live.reported_reason(*job).starts_with(word));
+    let mut barred: BTreeSet<JobId> = live.waiting().map(|spec| spec.id).filter(is_barred).collect();
+    if barred.is_empty() {
+        return Ok(());
+    }
+    let (mut site, mut notes) = (Site::clone(&live.site), Vec::new());
+    let mut in_use: BTreeMap<String, BTreeMap<&str, u64>> = BTreeMap::new();
+    for spec in live.waiting() {
+        let reason = live.reported_reason(spec.id);
+        let Some((kind, holder)) = Kind::of(reason).and_then(|kind| Some((kind, kind.holder(spec)?))) else {
+            continue;
+        };
+        let used = in_use.entry(format!("{reason} {holder}")).or_insert_with(|| {
+            let (used, most) = usage(live, kind, holder);
+            let limits = if used.is_empty() { None } else { kind.limits(&mut site, holder) };
+            notes.extend(limits.and_then(|limits| kind.set(limits, most)).map(|amount| {
+                format!(
+                    "Jobs wait for {reason}, which the files don't give. Going by its jobs, {} \"{holder}\" allows {amount}{}.",
+                    if kind.of_qos { "QOS" } else { "account" },
+                    if kind.per_user { " per user" } else { "" }
+                )
+            }));
+            used
+        });
+        // With nothing running, the job alone is over the limit.
+        if used.contains_key(kind.group(spec)) {
+            barred.remove(&spec.id);
+        }
+    }
+    live.site = Arc::new(site);
+    live.assumptions.append(&mut notes);
+    hold(live, barred)
+}
+
+/// What each group of a holder has running, and the lowest limit that allows this and each job that may yet run.
+fn usage<'a>(live: &'a LiveCluster, kind: Kind, holder: &Arc<str>) -> (BTreeMap<&'a str, u64>, u64) {
+    let specs = || live.jobs.iter().map(|job| &job.spec).filter(|spec| kind.holder(spec) == Some(holder));
+    let mut used = BTreeMap::new();
+    for spec in specs().filter(|spec| live.started(spec.id).is_some() && kind.amount(spec) > 0) {
+        *used.entry(kind.group(spec)).or_default() += kind.amount(spec);
+    }
+    let may_run = |spec: &&Arc<JobSpec>| {
+        used.contains_key(kind.group(spec)) || Kind::of(live.reported_reason(spec.id)).is_none()
+    };
+    let most = specs().filter(may_run).map(|spec| kind.amount(spec)).chain(used.values().copied()).max();
+    (used, most.unwrap_or(0))
+}
+
+/// Holds those of the jobs that the model does not stop for the reported reason.
+fn hold(live: &mut LiveCluster, mut barred: BTreeSet<JobId>) -> Result<(), NowError> {
+    if barred.is_empty() {
+        return Ok(());
+    }
+    for waiting in live.resume(&live.jobs, &live.policy.backfill_off(), &live.initial)?.explain().waiting {
+        let is_known = matches!(waiting.reason, Reason::Held | Reason::Limit { .. });
+        if is_known || waiting.reason.slurm_code() == live.reported_reason(waiting.job) {
+            barred.remove(&waiting.job);
+        }
+    }
+    if let Some(&first) = barred.first() {
+        live.assume(&format!(
+            "No start is forecast for {} that Slurm stops by a rule that the files don't give, such as {} ({}).",
+            counted(barred.len(), "job"),
+            live.label(first),
+            live.reported_reason(first)
+        ));
+        Arc::make_mut(&mut live.initial).held.extend(barred);
+    }
+    Ok(())
+}

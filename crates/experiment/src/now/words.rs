@@ -1,0 +1,79 @@
+//! Counts, durations and pending reasons in the words of a forecast.
+
+use switchyard_model::{JobId, Shape, SimDuration};
+use switchyard_scheduler::{Reason, ReservationProblem};
+
+use super::LiveCluster;
+
+/// `3,600`.
+pub(super) fn grouped(n: usize) -> String {
+    if n < 1_000 { n.to_string() } else { format!("{},{:03}", grouped(n / 1_000), n % 1_000) }
+}
+
+/// `1 job`, `3,600 jobs`.
+pub(super) fn counted(n: usize, noun: &str) -> String {
+    format!("{} {noun}{}", grouped(n), if n == 1 { "" } else { "s" })
+}
+
+/// To the nearest minute.
+pub(super) fn span(duration: SimDuration) -> String {
+    match (duration.as_micros() / 1_000_000 + 30) / 60 {
+        0 => "0 min".to_owned(),
+        minutes => SimDuration::from_secs(minutes * 60).to_string(),
+    }
+}
+
+/// `45 min later`, `2 h earlier`, `no change`.
+pub fn shift(secs: i64) -> String {
+    let length = span(SimDuration::from_secs(secs.unsigned_abs()));
+    match secs {
+        ..=-60 => format!("{length} earlier"),
+        60.. => format!("{length} later"),
+        _ => "no change".to_owned(),
+    }
+}
+
+/// `4 × 8 GPUs`, `96 CPUs`.
+pub(super) fn size(shape: &Shape) -> String {
+    let (nodes, each) = match *shape {
+        Shape::Nodes { nodes: nodes @ 2.., per_node } => (format!("{nodes} × "), per_node),
+        _ => (String::new(), shape.total()),
+    };
+    nodes
+        + &if each.gpus > 0 { counted(each.gpus as usize, "GPU") } else { counted(each.cpus as usize, "CPU") }
+}
+
+/// Why a job waits, with local times and Slurm's own job ids.
+pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_evidence: bool) -> String {
+    let Some(reason) = reason else { return "Fits now: the next scheduling pass starts it.".to_owned() };
+    if *reason == Reason::Held {
+        return match live.reported_reason(job) {
+            "" => "Held.".to_owned(),
+            said => format!("Held back by Slurm: {said}."),
+        };
+    }
+    let mut text = if with_evidence { format!("{reason} {}", reason.evidence()) } else { reason.to_string() };
+    let moments = match *reason {
+        Reason::WouldDelayReservation { until: at, .. }
+        | Reason::BeginTime { at, .. }
+        | Reason::Reservation {
+            problem: ReservationProblem::Ahead { start: at } | ReservationProblem::Over { end: at },
+            ..
+        } => vec![at],
+        Reason::ReservedNodes { start, end, .. } => vec![end, start],
+        _ => Vec::new(),
+    };
+    for at in moments {
+        text = text.replace(&at.to_string(), &live.time(at));
+    }
+    if let Reason::WouldDelayReservation { head: other, .. }
+    | Reason::BehindHead { head: other, .. }
+    | Reason::Dependency { on: other, .. }
+    | Reason::DependencyNeverSatisfied { on: other, .. } = *reason
+    {
+        for noun in ["job", "Job"] {
+            text = text.replace(&format!("{noun} {other}"), &format!("{noun} {}", live.label(other)));
+        }
+    }
+    text
+}

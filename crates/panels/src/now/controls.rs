@@ -1,0 +1,84 @@
+//! The search field, and the changes of the what-if.
+
+use egui::{Align, Button, Id, Key, Response, RichText, Stroke, TextEdit, TextWrapMode, Ui, vec2};
+use switchyard_view::intent::Intent;
+use switchyard_view::now::{CHANGES, Change, ChangeKind, NowIntent, NowView, POLICIES};
+use switchyard_view::scene_state::Thing;
+
+use crate::access::Accessible;
+use crate::compare::controls::{choice, dropdown};
+use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
+use crate::widgets::muted;
+
+pub(super) fn find_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
+    let id = Id::new("now find");
+    // The view is a frame behind the keys.
+    let is_typing = ui.memory(|memory| memory.has_focus(id));
+    let mut text =
+        ui.data(|data| data.get_temp(id)).filter(|_| is_typing).unwrap_or_else(|| view.find.clone());
+    let field = field_ui(ui, id, &mut text, ("Find a job or user", "Find a job or user"));
+    if text != view.find {
+        out.send(Intent::Now(NowIntent::Find(text.clone())));
+    }
+    let job = view.answer.as_ref().and_then(|answer| answer.job);
+    if is_entered(ui, &field) && !view.is_stale {
+        out.send(Intent::Select(job.map(Thing::Job)));
+    }
+    if ui.add_enabled(job.is_some() || !text.is_empty(), Button::new("Whole queue")).clicked() {
+        text.clear();
+        out.send(Intent::Now(NowIntent::Find(String::new())));
+        out.send(Intent::Select(None));
+    }
+    ui.data_mut(|data| data.insert_temp(id, text));
+}
+
+pub(super) fn what_if_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
+    let id = Id::new("now change");
+    let mut chosen: usize = ui.data(|data| data.get_temp(id)).unwrap_or(0);
+    let mut text: String = ui.data(|data| data.get_temp(id)).unwrap_or_default();
+    let (kind, verb, hint) = CHANGES[chosen];
+    dropdown(ui, "now change", &format!("What if I {verb}"), &mut |ui| {
+        for (place, (_, verb, _)) in CHANGES.iter().enumerate() {
+            if choice(ui, place == chosen, verb) {
+                (chosen, text) = (place, String::new());
+            }
+        }
+    });
+    let field = field_ui(ui, id, &mut text, (&format!("What to {verb}"), hint));
+    let is_filled = !text.trim().is_empty();
+    if ui.add_enabled(is_filled, Button::new("Try")).clicked() || is_filled && is_entered(ui, &field) {
+        out.send(Intent::Now(NowIntent::Try(Change(kind, text.trim().to_owned()))));
+    }
+    ui.data_mut(|data| {
+        data.insert_temp(id, chosen);
+        data.insert_temp(id, text);
+    });
+    dropdown(ui, "now policy", "Another policy", &mut |ui| {
+        for (name, text) in POLICIES {
+            let change = Change(ChangeKind::Policy, text.to_owned());
+            if choice(ui, view.changes.contains(&change), name) {
+                out.send(Intent::Now(NowIntent::Try(change)));
+            }
+        }
+    });
+    let info = UiColours::of(ui).info;
+    for (place, change) in view.changes.iter().enumerate() {
+        let chip =
+            Button::new(RichText::new(format!("{change}  ×")).color(info)).stroke(Stroke::new(1.0, info));
+        let chip = ui.add(chip.corner_radius(14).wrap_mode(TextWrapMode::Extend));
+        if chip.named(|| format!("Take back {change}")).clicked() {
+            out.send(Intent::Now(NowIntent::Undo(place)));
+        }
+    }
+}
+
+fn field_ui(ui: &mut Ui, id: Id, text: &mut String, (name, hint): (&str, &str)) -> Response {
+    let field = TextEdit::singleline(text).id(id).hint_text(muted(ui, hint)).char_limit(2_000);
+    let size = vec2(160.0, ui.spacing().interact_size.y);
+    ui.add_sized(size, field.vertical_align(Align::Center).margin(vec2(8.0, 2.0))).named(|| name.to_owned())
+}
+
+fn is_entered(ui: &Ui, field: &Response) -> bool {
+    field.lost_focus() && ui.input(|input| input.key_pressed(Key::Enter))
+}

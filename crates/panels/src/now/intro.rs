@@ -1,0 +1,43 @@
+//! How to make a snapshot.
+
+use egui::{Id, Label, RichText, Ui};
+use switchyard_view::intent::Intent;
+use switchyard_view::now::{NowIntent, ONE_LINE};
+
+use crate::access::Accessible;
+use crate::outbox::Outbox;
+use crate::widgets::{gold_button, intent_button, muted, small, strong};
+
+/// The tab without a snapshot.
+pub(super) fn intro_ui(ui: &mut Ui, out: &mut Outbox) {
+    ui.set_max_width(ui.available_width().min(680.0));
+    ui.add_space(2.0);
+    ui.label(strong("When does my job start, and what if I drain these nodes?", 16.0)).heading();
+    ui.label(muted(ui, "Open a snapshot of your own cluster, and its queue plays forward under its own configuration. Nothing leaves the browser."));
+    gold_button(ui, "Open the example", Intent::Now(NowIntent::OpenExample), out);
+    ui.add_space(8.0);
+    steps_ui(ui, out);
+}
+
+pub(super) fn steps_ui(ui: &mut Ui, out: &mut Outbox) {
+    ui.label(strong("Make a snapshot", 13.5)).heading();
+    ui.label("Save the script, run this line on a login node, and drop the file here. The script only reads; with -a it replaces the names of users and jobs.");
+    command_ui(ui, "Copy the line", ONE_LINE);
+    ui.horizontal_wrapped(|ui| {
+        intent_button(ui, "Save the script", Intent::Now(NowIntent::SaveScript), out);
+        intent_button(ui, "Open a snapshot", Intent::OpenFilePicker, out);
+    });
+    ui.label(small(ui, "The outputs of squeue --json and scontrol show node work too, best with a slurm.conf and a sacct dump. So does kubectl get nodes,pods -A -o json."));
+}
+
+pub(super) fn command_ui(ui: &mut Ui, words: &str, command: &str) {
+    ui.horizontal(|ui| {
+        let (id, now) = (Id::new(words), ui.input(|input| input.time));
+        let copied = ui.data(|data| data.get_temp(id)).is_some_and(|at: f64| now - at < 1.5);
+        if ui.button(if copied { "Copied" } else { words }).clicked() {
+            ui.copy_text(command.to_owned());
+            ui.data_mut(|data| data.insert_temp(id, now));
+        }
+        ui.add(Label::new(RichText::new(command).monospace()).selectable(true).wrap());
+    });
+}

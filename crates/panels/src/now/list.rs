@@ -1,0 +1,198 @@
+//! The waiting jobs with their ranges of starts; only the rows in sight are written out.
+
+use egui::text::{LayoutJob, TextWrapping};
+use egui::{Align2, Color32, FontId, Id, Rect, Sense, Stroke, Ui, pos2, vec2};
+use switchyard_view::intent::Intent;
+use switchyard_view::now::{Answer, LiveCluster, NowView, Range, Row, Start, shift, spoken};
+use switchyard_view::scene_state::Thing;
+use switchyard_view::words::grouped;
+
+use crate::access::Accessible;
+use crate::focus::scroll_to_if_focused;
+use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
+use crate::widgets::{has_keys, small, strong_font};
+
+#[derive(Clone, Copy, PartialEq)]
+enum Column {
+    Place,
+    Job,
+    User,
+    Asks,
+    Why,
+    About,
+    Latest,
+    WhatIf,
+    Shift,
+    Bar,
+}
+
+/// Each with its rank (the highest are left out first), least width, name and meaning.
+#[rustfmt::skip]
+const COLUMNS: [(Column, u8, f32, &str, &str); 10] = [
+    (Column::Place, 7, 38.0, "#", "Place in the queue"),
+    (Column::Job, 0, 62.0, "job", "The job's id"),
+    (Column::User, 1, 66.0, "user", "Who submitted it"),
+    (Column::Asks, 3, 112.0, "asks for", "Nodes × what it needs on each, and its time limit"),
+    (Column::Why, 5, 176.0, "why it waits", "The reason that matters most at the snapshot"),
+    (Column::About, 0, 72.0, "starts about", "The median over the draws of runtimes"),
+    (Column::Latest, 0, 72.0, "at the latest", "The latest start in any draw, or with all jobs running to their limits. Later submissions are not counted"),
+    (Column::WhatIf, 0, 72.0, "what if", "The median start with your changes"),
+    (Column::Shift, 4, 112.0, "on average", "The mean difference between runs with the same runtimes"),
+    (Column::Bar, 2, 76.0, "now", "From the earliest start to the latest, with a dot at the median. The what-if has a ring"),
+];
+
+pub(super) struct List<'a> {
+    view: &'a NowView,
+    live: &'a LiveCluster,
+    answer: &'a Answer,
+    /// Zero for a column that is left out.
+    widths: [f32; COLUMNS.len()],
+}
+
+impl<'a> List<'a> {
+    pub(super) fn new(ui: &Ui, view: &'a NowView, live: &'a LiveCluster, answer: &'a Answer) -> Self {
+        let (mut room, mut widths) = (ui.available_width() - 12.0, [0.0; COLUMNS.len()]);
+        let longest_id =
+            answer.rows.iter().filter_map(|row| Some(live.reported(row.job)?.id.len())).max().unwrap_or(0);
+        for rank in 0..8 {
+            for (width, &(column, _, least, ..)) in
+                widths.iter_mut().zip(&COLUMNS).filter(|(_, one)| one.1 == rank)
+            {
+                let least = match column {
+                    Column::WhatIf | Column::Shift if answer.what_ifs.is_empty() => continue,
+                    Column::Job => (longest_id as f32 * 7.0 + 10.0).min(room * 0.3).max(least),
+                    Column::About | Column::WhatIf if answer.reached.is_some() => least + 26.0,
+                    _ => least,
+                };
+                if rank == 0 || least <= room {
+                    (*width, room) = (least, room - least);
+                }
+            }
+        }
+        for (column, share) in [(Column::Why, 0.55), (Column::Asks, 0.1), (Column::Bar, 1.0)] {
+            let width = &mut widths[column as usize];
+            if *width > 0.0 {
+                (*width, room) = (*width + share * room, room - share * room);
+            }
+        }
+        List { view, live, answer, widths }
+    }
+
+    /// The places of the shown columns, with their parts of a row.
+    fn cells(&self, row: Rect) -> impl Iterator<Item = (usize, Rect)> {
+        let mut right = row.left() + 4.0;
+        self.widths.into_iter().enumerate().filter(|(_, width)| *width > 0.0).map(move |(place, width)| {
+            right += width;
+            (place, Rect::from_x_y_ranges(right - width..=right - 6.0, row.y_range()))
+        })
+    }
+
+    pub(super) fn head_ui(&self, ui: &mut Ui) {
+        let (row, colours) = (ui.allocate_space(vec2(ui.available_width(), 20.0)).1, UiColours::of(ui));
+        let font = FontId::proportional(12.0);
+        for (place, cell) in self.cells(row) {
+            let (column, _, _, name, about) = COLUMNS[place];
+            paint_text(ui, cell, name.to_owned(), font.clone(), colours.muted);
+            ui.interact(cell, Id::new(about), Sense::hover()).on_hover_text(about);
+            if column == Column::Bar {
+                ui.painter().text(
+                    cell.right_center(),
+                    Align2::RIGHT_CENTER,
+                    format!("+{}", self.view.axis),
+                    font.clone(),
+                    colours.muted,
+                );
+            }
+        }
+        ui.painter().hline(row.x_range(), row.bottom(), Stroke::new(1.0, colours.line));
+    }
+
+    pub(super) fn rows_ui(&self, ui: &mut Ui, out: &mut Outbox) {
+        let (rows, colours) = (&self.answer.rows, UiColours::of(ui));
+        let height = if has_keys(ui) { 21.0 } else { 36.0 };
+        let all = ui.allocate_space(vec2(ui.available_width(), height * rows.len() as f32)).1;
+        for (place, row) in rows.iter().enumerate() {
+            let rect =
+                Rect::from_min_size(all.min + vec2(0.0, place as f32 * height), vec2(all.width(), height));
+            // With their neighbours and the first, for Tab to reach.
+            if place > 0 && !ui.clip_rect().expand(height).intersects(rect) {
+                continue;
+            }
+            let response =
+                scroll_to_if_focused(ui.interact(rect, Id::new(("now job", row.job)), Sense::click()));
+            if self.answer.job == Some(row.job) || response.hovered() {
+                ui.painter().rect_filled(
+                    rect,
+                    3,
+                    if self.answer.job == Some(row.job) { colours.raised } else { colours.panel_alt },
+                );
+            }
+            self.cells(rect).for_each(|(place, cell)| self.paint_cell(ui, cell, COLUMNS[place].0, row));
+            if response
+                .named(|| format!("Job {}", self.live.label(row.job)))
+                .explained(&spoken(self.live, row))
+                .clicked()
+            {
+                out.send(Intent::Select(Some(Thing::Job(row.job))));
+            }
+        }
+        if let more @ 1.. = self.answer.found - rows.len() {
+            ui.label(small(ui, format!("and {} more: find them by id or user", grouped(more as u64))));
+        }
+    }
+
+    fn paint_cell(&self, ui: &Ui, cell: Rect, column: Column, row: &Row) {
+        let (live, colours, beside) = (self.live, UiColours::of(ui), row.beside.first());
+        let moved =
+            if beside.is_some_and(|(range, _)| *range != row.start) { colours.info } else { colours.muted };
+        let (text, colour) = match column {
+            Column::Place => (row.place.to_string(), colours.muted),
+            Column::Job => (live.label(row.job), colours.text),
+            Column::User => (row.user.clone(), colours.text),
+            Column::Asks => (row.asks.clone(), colours.text),
+            Column::Why => (row.why.clone(), colours.muted),
+            Column::About => (row.start.about.words(live), colours.text),
+            Column::Latest => (row.start.latest_words(live), colours.text),
+            Column::WhatIf => (beside.map(|(range, _)| range.about.words(live)).unwrap_or_default(), moved),
+            Column::Shift => (beside.and_then(|(_, secs)| *secs).map(shift).unwrap_or_default(), moved),
+            Column::Bar => {
+                let (cell, apart) =
+                    (cell.shrink2(vec2(4.0, 0.0)), vec2(0.0, if beside.is_some() { 3.5 } else { 0.0 }));
+                ui.painter().hline(cell.x_range(), cell.center().y, Stroke::new(1.0, colours.line));
+                self.paint_range(ui, cell.translate(-apart), &row.start, (colours.text, colours.text));
+                if let Some((range, _)) = beside {
+                    self.paint_range(ui, cell.translate(apart), range, (colours.info, colours.panel));
+                }
+                return;
+            }
+        };
+        let is_strong = matches!(column, Column::Job | Column::About | Column::WhatIf);
+        paint_text(
+            ui,
+            cell,
+            text,
+            if is_strong { strong_font(12.5) } else { FontId::proportional(12.5) },
+            colour,
+        );
+    }
+
+    fn paint_range(&self, ui: &Ui, cell: Rect, range: &Range, (colour, fill): (Color32, Color32)) {
+        let share = |start: Start| start.at().map_or(1.0, |at| self.view.on_axis(at));
+        let point = |start| pos2(cell.left() + share(start) * cell.width(), cell.center().y);
+        ui.painter().line_segment(
+            [point(range.earliest), point(range.latest)],
+            Stroke::new(3.0, colour.gamma_multiply(0.45)),
+        );
+        if share(range.about) < 1.0 {
+            ui.painter().circle(point(range.about), 2.2, fill, Stroke::new(1.4, colour));
+        }
+    }
+}
+
+fn paint_text(ui: &Ui, cell: Rect, text: String, font: FontId, colour: Color32) {
+    let wrap = TextWrapping::truncate_at_width(cell.width());
+    let galley =
+        ui.painter().layout_job(LayoutJob { wrap, ..LayoutJob::simple_singleline(text, font, colour) });
+    ui.painter().galley(cell.left_center() - vec2(0.0, galley.size().y / 2.0), galley, colour);
+}

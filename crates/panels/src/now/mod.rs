@@ -1,0 +1,191 @@
+//! The Now tab: the question on top, the answer beside the waiting jobs.
+
+mod controls;
+mod intro;
+mod list;
+
+use egui::{Align, Button, Id, Label, Layout, Rect, RichText, Stroke, Ui, UiBuilder, vec2};
+use switchyard_view::intent::Intent;
+use switchyard_view::now::{Answer, Line, LiveCluster, NowIntent, NowView};
+use switchyard_view::scene_state::Thing;
+
+use crate::access::Accessible;
+use crate::outbox::Outbox;
+use crate::page::scrolling;
+use crate::ui_colours::UiColours;
+use crate::widgets::{intent_button, medium_font, muted, small, strong};
+
+/// From this width on, the jobs stand beside the answer.
+const WIDE: f32 = 960.0;
+
+/// What stands below the answer.
+#[derive(Clone, Copy, PartialEq)]
+enum Section {
+    Jobs,
+    WhatIf,
+    Remedies,
+    Starved,
+    Assumed,
+}
+
+/// With their names, in full and short. A wide page shows the first two all the time.
+const SECTIONS: [(Section, &str, &str); 5] = [
+    (Section::Jobs, "Waiting jobs", "Jobs"),
+    (Section::WhatIf, "What if", "What if"),
+    (Section::Remedies, "What would help", "Remedies"),
+    (Section::Starved, "Who is starved", "Starved"),
+    (Section::Assumed, "Assumptions", "Assumed"),
+];
+
+pub(crate) fn now_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
+    ui.spacing_mut().item_spacing = vec2(6.0, 4.0);
+    let Some(live) = &view.live else { return scrolling(ui, &mut |ui| intro::intro_ui(ui, out)) };
+    if let Some(share) = view.progress {
+        let all = ui.max_rect();
+        let stroke = Stroke::new(2.0, UiColours::of(ui).info);
+        ui.painter().hline(all.left()..=all.left() + share * all.width(), all.top() - 5.0, stroke);
+    }
+    if ui.available_width() < WIDE {
+        return scrolling(ui, &mut |ui| {
+            ui.horizontal(|ui| controls::find_ui(ui, view, out));
+            answer_ui(ui, view, live, false, out);
+        });
+    }
+    ui.horizontal_wrapped(|ui| {
+        controls::find_ui(ui, view, out);
+        ui.add_space(14.0);
+        controls::what_if_ui(ui, view, out);
+    });
+    ui.add_space(3.0);
+    let rest = ui.available_rect_before_wrap();
+    let middle = rest.left() + (rest.width() * 0.42).min(640.0);
+    let mut column = |name: &str, rect: Rect| ui.new_child(UiBuilder::new().id_salt(name).max_rect(rect));
+    scrolling(&mut column("answer", rest.with_max_x(middle)), &mut |ui| answer_ui(ui, view, live, true, out));
+    if let Some(answer) = view.answer.as_ref().filter(|answer| answer.found > 0) {
+        let ui = &mut column("jobs", rest.with_min_x(middle + 14.0));
+        let list = list::List::new(ui, view, live, answer);
+        list.head_ui(ui);
+        scrolling(ui, &mut |ui| list.rows_ui(ui, out));
+    }
+}
+
+fn answer_ui(ui: &mut Ui, view: &NowView, live: &LiveCluster, wide: bool, out: &mut Outbox) {
+    let colours = UiColours::of(ui);
+    if let Some(problem) = view.problem.as_ref().filter(|_| wide || view.answer.is_none()) {
+        ui.colored_label(colours.bad, problem);
+    }
+    let Some(answer) = &view.answer else {
+        if view.progress.is_some() {
+            ui.label(strong("Playing the snapshot forward", 16.0));
+        } else if !wide {
+            ui.horizontal_wrapped(|ui| controls::what_if_ui(ui, view, out));
+        }
+        return;
+    };
+    ui.label(strong(&answer.headline, 16.0).color(if view.is_stale { colours.muted } else { colours.text }))
+        .heading();
+    if !answer.why.is_empty() {
+        ui.label(&answer.why);
+    }
+    ui.label(small(ui, format!("{} {}", answer.spread, view.scene_note)));
+    for caution in &answer.cautions {
+        ui.label(small(ui, caution).color(colours.warn));
+    }
+    if answer.reached.is_some() {
+        intent_button(ui, "Look further", Intent::Now(NowIntent::LookFurther), out)
+            .explained("Takes four times as long");
+    }
+    if wide {
+        effect_ui(ui, view, answer);
+    }
+    match section_ui(ui, wide) {
+        Section::Jobs => {
+            let list = list::List::new(ui, view, live, answer);
+            list.head_ui(ui);
+            list.rows_ui(ui, out);
+        }
+        Section::WhatIf => {
+            ui.horizontal_wrapped(|ui| controls::what_if_ui(ui, view, out));
+            view.problem.iter().for_each(|problem| drop(ui.colored_label(colours.bad, problem)));
+            effect_ui(ui, view, answer);
+        }
+        Section::Remedies => {
+            let none = if view.progress.is_some() {
+                "Trying remedies."
+            } else {
+                "Choose a waiting job to see what would help it."
+            };
+            lines_ui(ui, &answer.remedies, none, out);
+        }
+        Section::Starved => lines_ui(ui, &answer.starved, "Nobody waits for resources.", out),
+        Section::Assumed => {
+            ui.label(format!("{}, {}.", live.name, live.summary()));
+            live.assumptions.iter().for_each(|sentence| drop(ui.label(sentence)));
+            intro::command_ui(ui, "Copy command", &view.command);
+            ui.add_space(6.0);
+            intro::steps_ui(ui, out);
+        }
+    }
+}
+
+/// What the what-if comes to, beside a rule in the colour of its marks in the list.
+fn effect_ui(ui: &mut Ui, view: &NowView, answer: &Answer) {
+    let Some(line) = answer.what_ifs.first() else { return };
+    let colours = UiColours::of(ui);
+    let colour = if view.is_stale { colours.muted } else { colours.info };
+    let text = ui.horizontal(|ui| {
+        ui.add_space(10.0);
+        ui.vertical(|ui| {
+            ui.label(strong(&line.words, 13.5).color(colour));
+            ui.label(small(ui, &line.detail));
+        });
+    });
+    let rect = text.response.rect;
+    ui.painter().vline(rect.left() + 1.0, rect.y_range(), Stroke::new(2.0, colour));
+}
+
+fn section_ui(ui: &mut Ui, wide: bool) -> Section {
+    let (id, first) = (Id::new("now section"), if wide { 2 } else { 0 });
+    let mut open = ui.data(|data| data.get_temp(id)).unwrap_or(0_usize).max(first);
+    let is_tight = !wide && ui.available_width() < 520.0;
+    ui.add_space(2.0);
+    ui.horizontal_wrapped(|ui| {
+        (ui.spacing_mut().item_spacing.x, ui.spacing_mut().button_padding.x) = (4.0, 8.0);
+        for (place, (_, name, short)) in SECTIONS.iter().enumerate().skip(first) {
+            if ui.add(Button::new(if is_tight { *short } else { *name }).selected(place == open)).clicked() {
+                open = place;
+                ui.data_mut(|data| data.insert_temp(id, open));
+                if !wide {
+                    ui.scroll_to_cursor(Some(Align::Min));
+                }
+            }
+        }
+    });
+    SECTIONS[open].0
+}
+
+fn lines_ui(ui: &mut Ui, lines: &[Line], none: &str, out: &mut Outbox) {
+    if lines.is_empty() {
+        ui.label(muted(ui, none));
+    }
+    for line in lines {
+        ui.allocate_ui_with_layout(
+            vec2(ui.available_width(), 0.0),
+            Layout::right_to_left(Align::Min),
+            |ui| {
+                if let Some(change) = &line.change {
+                    intent_button(ui, "Try", Intent::Now(NowIntent::Try(change.clone())), out)
+                        .named(|| format!("Try {change}"));
+                } else if let Some(job) = line.job {
+                    intent_button(ui, "Show", Intent::Select(Some(Thing::Job(job))), out)
+                        .named(|| format!("Show {}", line.words));
+                }
+                ui.vertical(|ui| {
+                    ui.spacing_mut().item_spacing.y = 0.0;
+                    ui.label(RichText::new(&line.words).font(medium_font(13.0)));
+                    ui.add(Label::new(small(ui, &line.detail)).selectable(true));
+                });
+            },
+        );
+    }
+}

@@ -1,0 +1,104 @@
+//! The Now tab: a snapshot of a real cluster played forward, as `switchyard now` does it.
+//!
+//! [`NowState`] lives in the page and a [`Forecaster`] in a web worker; [`Question`] and [`Step`] go between them.
+
+mod acts;
+mod state;
+#[cfg(test)]
+mod tests;
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+pub use switchyard_experiment::now::{
+    Answer, Change, ChangeKind, Forecaster, Line, LiveCluster, Question, Range, Row, Start, Step, shift,
+};
+use switchyard_model::{SimDuration, SimTime};
+pub use switchyard_workload::snapshot::{ONE_LINE, SCRIPT, SCRIPT_NAME};
+
+pub use state::NowState;
+
+/// Where the site has the example.
+pub const EXAMPLE: &str = "snapshots/example.txt";
+
+/// The changes that can be typed: each kind, what it is called after "What if I", and what to type.
+pub const CHANGES: [(ChangeKind, &str, &str); 9] = [
+    (ChangeKind::Drain, "drain", "nodes, as in n[01-04]"),
+    (ChangeKind::Resume, "resume", "nodes, or all"),
+    (ChangeKind::Cancel, "cancel", "job ids"),
+    (ChangeKind::Hold, "hold", "job ids"),
+    (ChangeKind::Release, "release", "job ids"),
+    (ChangeKind::Top, "put first", "job ids"),
+    (ChangeKind::Limit, "set a time limit", "job=2:00:00"),
+    (ChangeKind::Move, "move", "job=partition"),
+    (ChangeKind::Policy, "schedule with", "bf_window=2880"),
+];
+
+/// Policies to put beside the site's own: their names on the page, and as `--policy` takes them.
+pub const POLICIES: [(&str, &str); 7] = [
+    ("Same order, no backfill", "backfill=off"),
+    ("Same order, EASY backfill", "discipline=easy-machine"),
+    ("Same order, conservative backfill", "discipline=conservative"),
+    ("By arrival", "order=fifo"),
+    ("Shortest limit first", "order=shortest"),
+    ("Largest first", "order=largest"),
+    ("By arrival, no backfill", "fcfs"),
+];
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum NowIntent {
+    /// Lists the jobs of this id, user or name.
+    Find(String),
+    /// Adds to the what-if. A policy takes the place of the one before.
+    Try(Change),
+    /// Takes the change at this place out of the what-if.
+    Undo(usize),
+    /// Lets the runs take more work.
+    LookFurther,
+    OpenExample,
+    SaveScript,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct NowView {
+    /// None without a snapshot.
+    pub live: Option<Arc<LiveCluster>>,
+    pub find: String,
+    /// Those made in the tab.
+    pub changes: Vec<Change>,
+    /// Why the last change was refused, or the forecast failed.
+    pub problem: Option<String>,
+    /// How the tab relates to a scene that has moved on.
+    pub scene_note: &'static str,
+    pub answer: Option<Arc<Answer>>,
+    /// Whether the answer is to an earlier question.
+    pub is_stale: bool,
+    /// The share of the runs that is done, while some are missing.
+    pub progress: Option<f32>,
+    /// How far ahead the bars of starts reach.
+    pub axis: SimDuration,
+    /// The command line that gives the same.
+    pub command: String,
+}
+
+impl NowView {
+    /// Where a moment lies on the axis, from 0 to 1.
+    pub fn on_axis(&self, at: SimTime) -> f32 {
+        let now = self.live.as_ref().map_or(at, |live| live.initial.at);
+        (at.since(now).as_secs_f64() / self.axis.as_secs_f64().max(1.0)).min(1.0) as f32
+    }
+}
+
+/// A row as a screen reader says it.
+pub fn spoken(live: &LiveCluster, row: &Row) -> String {
+    let beside = row.beside.first().map(|(range, _)| format!(" In the what-if it {}.", range.sentence(live)));
+    format!(
+        "Of {}, {}: {}. {}{}",
+        row.user,
+        row.asks,
+        row.start.sentence(live),
+        row.why,
+        beside.unwrap_or_default()
+    )
+}

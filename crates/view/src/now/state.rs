@@ -1,0 +1,176 @@
+//! What the visitor asks in the Now tab, and what the worker has answered.
+
+use std::sync::Arc;
+
+use switchyard_experiment::text::{capital, quoted};
+use switchyard_model::{JobId, SimDuration};
+use switchyard_sim::Intervention;
+
+use super::{Answer, Change, ChangeKind, LiveCluster, NowIntent, NowView, Question, Step, acts};
+
+/// So many jobs are listed; a search finds the others.
+const ROWS: usize = 500;
+/// "Look further" multiplies the work by this.
+const FURTHER: u32 = 4;
+const AXIS_HOURS: [u64; 10] = [1, 2, 4, 8, 12, 24, 48, 96, 168, 336];
+
+#[derive(Default)]
+pub struct NowState {
+    view: NowView,
+    job: Option<JobId>,
+    effort: u32,
+    /// Those made in the scene or the terminal.
+    acts: Vec<Change>,
+    /// What the worker is busy with, and what it last answered or failed at.
+    asked: Option<Question>,
+    answered: Option<Question>,
+}
+
+impl NowState {
+    pub fn new(live: Option<Arc<LiveCluster>>) -> Self {
+        NowState { view: NowView { live, ..NowView::default() }, effort: 1, ..NowState::default() }
+    }
+
+    pub const fn live(&self) -> Option<&Arc<LiveCluster>> {
+        self.view.live.as_ref()
+    }
+
+    /// Returns why it is refused, if it is.
+    pub fn apply(&mut self, intent: &NowIntent) -> Option<String> {
+        let view = &mut self.view;
+        view.problem = None;
+        match intent {
+            NowIntent::Find(text) => (view.find, self.job) = (text.clone(), None),
+            NowIntent::Try(change) => match change.check(view.live.as_ref()?) {
+                Ok(()) => {
+                    view.changes.retain(|old| {
+                        old != change && (old.0, change.0) != (ChangeKind::Policy, ChangeKind::Policy)
+                    });
+                    view.changes.push(change.clone());
+                }
+                Err(error) => view.problem = Some(capital(&error.0) + "."),
+            },
+            NowIntent::Undo(place) if *place < view.changes.len() => drop(view.changes.remove(*place)),
+            NowIntent::LookFurther => self.effort = (self.effort * FURTHER).min(1_024),
+            _ => {}
+        }
+        view.problem.clone()
+    }
+
+    /// The tab tells about the job that is selected in the scene.
+    pub fn select(&mut self, job: Option<JobId>) {
+        self.job = job.filter(|job| self.live().is_some_and(|live| live.reported(*job).is_some()));
+    }
+
+    /// `has_moved` tells whether the scene's time has left the snapshot's.
+    pub fn follow_scene(&mut self, acts: &[Intervention], has_moved: bool) {
+        let Some(live) = self.live() else { return };
+        let (changes, left_out) = acts::changes(live, acts);
+        self.view.scene_note = match (changes.is_empty(), left_out) {
+            (false, false) => {
+                "Your orders in the scene and terminal count as a what-if, as if given at the snapshot."
+            }
+            (false, true) => {
+                "Your orders in the scene and terminal count as if given at the snapshot; faults, requeues and added jobs don't count."
+            }
+            (true, true) => {
+                "These times are for the snapshot: the scene's faults, requeues and added jobs don't count."
+            }
+            (true, false) if has_moved => {
+                "These times are as seen from the snapshot. The scene plays one of the draws."
+            }
+            (true, false) => "",
+        };
+        self.acts = changes;
+    }
+
+    /// Without remedies, which take longer and are asked for afterwards.
+    fn question(&self) -> Question {
+        let changes = [self.acts.clone(), self.view.changes.clone()].concat();
+        Question {
+            find: self.view.find.clone(),
+            job: self.job,
+            what_ifs: if changes.is_empty() { Vec::new() } else { vec![changes] },
+            rows: ROWS,
+            effort: self.effort,
+            ..Question::default()
+        }
+    }
+
+    fn is_stale(&self) -> bool {
+        self.answered
+            .as_ref()
+            .is_none_or(|old| *old != Question { remedies: old.remedies, ..self.question() })
+    }
+
+    /// What to send to the worker now. It gets one request at a time, so that a new question never queues behind old ones.
+    pub fn request(&mut self) -> Option<&Question> {
+        let question = Some(Question { remedies: !self.is_stale(), ..self.question() });
+        if self.view.live.is_none() || self.asked.is_some() || self.answered == question {
+            return None;
+        }
+        self.asked = question;
+        self.asked.as_ref()
+    }
+
+    /// Returns what to tell a screen reader.
+    pub fn receive(&mut self, reply: Result<Step, String>) -> Option<String> {
+        let asked = self.asked.take()?;
+        self.view.progress = None;
+        match reply {
+            Ok(Step::Working(done, runs)) => {
+                self.view.progress = Some(done as f32 / runs as f32);
+                None
+            }
+            Ok(Step::Done(answer)) => {
+                let what_if = answer.what_ifs.first().map_or("", |line| &line.words);
+                let news = (!asked.remedies).then(|| format!("{} {what_if}", answer.headline));
+                self.view.axis = axis(self.live()?, &answer);
+                (self.view.answer, self.answered) = (Some(answer.into()), Some(asked));
+                news
+            }
+            Err(why) => {
+                (self.view.answer, self.answered) = (None, Some(Question { remedies: true, ..asked }));
+                self.view.problem = Some(format!("No forecast: {why}."));
+                self.view.problem.clone()
+            }
+        }
+    }
+
+    pub fn view(&self) -> NowView {
+        let progress = self.asked.as_ref().map(|_| self.view.progress.unwrap_or(0.0));
+        NowView {
+            is_stale: self.is_stale(),
+            progress,
+            command: self.command().unwrap_or_default(),
+            ..self.view.clone()
+        }
+    }
+
+    fn command(&self) -> Option<String> {
+        let live = self.live()?;
+        let mut words = vec!["switchyard now".to_owned()];
+        words.extend(live.files.iter().map(|name| quoted(name)));
+        words.extend(self.view.answer.as_ref()?.job.map(|job| format!("--job {}", quoted(&live.label(job)))));
+        let mut policy = Vec::new();
+        for Change(kind, text) in self.acts.iter().chain(&self.view.changes) {
+            match kind {
+                ChangeKind::Policy => policy.push(text.as_str()),
+                _ => words.push(format!("{} {}", kind.flag(), quoted(text))),
+            }
+        }
+        words.extend((!policy.is_empty()).then(|| format!("--policy {}", quoted(&policy.join("+")))));
+        words.extend((self.effort > 1).then(|| format!("--effort {}", self.effort)));
+        Some(words.join(" "))
+    }
+}
+
+/// A round length that holds the latest starts of most listed jobs.
+fn axis(live: &LiveCluster, answer: &Answer) -> SimDuration {
+    let starts = || answer.rows.iter().filter_map(|row| row.start.latest.at().or(row.start.about.at()));
+    let lengths = AXIS_HOURS.map(|hours| SimDuration::from_secs(hours * 3_600));
+    let holds = |length: &SimDuration| {
+        starts().filter(|at| *at <= live.initial.at + *length).count() * 4 >= starts().count() * 3
+    };
+    lengths.into_iter().find(holds).unwrap_or(lengths[AXIS_HOURS.len() - 1])
+}

@@ -1,0 +1,62 @@
+//! The tab with a forecaster in place of the worker.
+#![allow(clippy::unwrap_used)]
+
+use switchyard_model::{JobId, NodeId};
+use switchyard_sim::{Command, Intervention, Order};
+
+use super::*;
+
+const CONF: &str = "NodeName=n[1-3] CPUs=4\nPartitionName=all Nodes=n[1-3] Default=YES\n";
+const QUEUE: &str = "JobId=7 JobName=a UserId=ann(1) Priority=5 JobState=PENDING TimeLimit=01:00:00 \
+                     SubmitTime=2026-01-05T09:00:00 Partition=all NumNodes=2-2 NumCPUs=8\n";
+
+fn opened() -> (NowState, Forecaster) {
+    let live =
+        Arc::new(LiveCluster::read(&[("slurm.conf", CONF.as_bytes()), ("q.txt", QUEUE.as_bytes())]).unwrap());
+    (NowState::new(Some(Arc::clone(&live))), Forecaster::new(live).unwrap())
+}
+
+fn settle(state: &mut NowState, worker: &mut Forecaster) -> Arc<Answer> {
+    while let Some(question) = state.request() {
+        let reply = worker.step(question).map_err(|error| error.0);
+        state.receive(reply);
+    }
+    assert!(!state.view().is_stale && state.view().progress.is_none());
+    state.view().answer.unwrap()
+}
+
+#[test]
+fn a_question_that_changes_on_the_way_is_asked_again() {
+    let (mut state, mut worker) = opened();
+    settle(&mut state, &mut worker);
+    state.apply(&NowIntent::Find("x".into()));
+    let reply = worker.step(state.request().unwrap()).unwrap();
+    state.apply(&NowIntent::Find("ann".into()));
+    assert!(state.request().is_none());
+    state.receive(Ok(reply));
+    assert!(state.view().is_stale);
+    assert_eq!(settle(&mut state, &mut worker).headline, "Your job 7 starts at once.");
+}
+
+#[test]
+fn orders_in_the_scene_count_and_faults_are_said_not_to() {
+    let (mut state, mut worker) = opened();
+    let drain = |node| Command::Order(Order::Drain(NodeId(node)));
+    let acts = [drain(0), Command::CrashNode(NodeId(1)), drain(2)]
+        .map(|command| Intervention { at: SimTime::ZERO, command });
+    state.follow_scene(&acts, false);
+    state.select(Some(JobId(7)));
+    assert_eq!(settle(&mut state, &mut worker).rows[0].beside[0].0.about, Start::Never);
+    assert!(state.view().scene_note.contains("don't count"));
+    assert_eq!(state.view().command, "switchyard now slurm.conf q.txt --job 7 --drain n1,n3");
+}
+
+#[test]
+fn every_offered_policy_is_taken_in_place_of_the_last_and_a_wrong_change_is_refused() {
+    let (mut state, _) = opened();
+    for (_, text) in POLICIES {
+        assert_eq!(state.apply(&NowIntent::Try(Change(ChangeKind::Policy, text.into()))), None);
+    }
+    assert!(state.apply(&NowIntent::Try(Change(ChangeKind::Drain, "n4".into()))).is_some());
+    assert_eq!(state.view().changes, [Change(ChangeKind::Policy, "fcfs".into())]);
+}
