@@ -25,6 +25,11 @@ pub(crate) fn hosts(list: &str) -> Result<Vec<String>, NoHosts> {
     Ok(names)
 }
 
+/// The names that a list such as `n[01-03,7]` stands for; `None` if it is malformed or has over a million.
+pub fn expand_hosts(list: &str) -> Option<Vec<String>> {
+    hosts(list).ok()
+}
+
 /// Splits at commas that are not in brackets.
 fn split_outside(list: &str) -> Result<Vec<&str>, NoHosts> {
     let mut items = Vec::new();
