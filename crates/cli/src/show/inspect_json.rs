@@ -175,6 +175,6 @@ fn slurm_conf(name: &str, conf: &SlurmConf) -> Result<Value, Failure> {
     Ok(json!({
         "file": name, "kind": "slurm_conf", "fleet": machines, "partitions": partitions, "licences": licences,
         "settings": Value::Object(settings.collect()),
-        "notes": notes.iter().map(ToString::to_string).collect::<Vec<_>>(),
+        "notes": inspect_slurm::conf_notes(conf, &notes),
     }))
 }

@@ -256,7 +256,10 @@ fn slurm_conf(name: &str, conf: &SlurmConf) -> Result<String, Failure> {
     for setting in &conf.settings {
         page.push_str(&format!("\n{} = {}", setting.key, setting.value));
     }
-    for note in notes {
+    for (partition, setting) in conf.billing_weights() {
+        page.push_str(&format!("\n{} of {partition} = {}", setting.key, setting.value));
+    }
+    for note in inspect_slurm::conf_notes(conf, &notes) {
         page.push_str(&format!("\n{note}"));
     }
     Ok(page)

@@ -1,6 +1,9 @@
 //! What is in the files that Slurm has beside its `slurm.conf`.
 
 use serde_json::{Value, json};
+use switchyard_experiment::site_files::policy_of;
+use switchyard_experiment::text::counted;
+use switchyard_workload::SlurmConf;
 use switchyard_workload::slurm_conf::{GpuLine, GresConf, Note, TopologyConf};
 
 pub(crate) fn topology(name: &str, conf: &TopologyConf) -> String {
@@ -10,7 +13,8 @@ pub(crate) fn topology(name: &str, conf: &TopologyConf) -> String {
     );
     for switch in &conf.switches {
         let below = match switch.switches.len() {
-            0 => format!("{} nodes", switch.nodes.len()),
+            0 => counted(switch.nodes.len(), "node"),
+            1 => "1 switch".to_owned(),
             switches => format!("{switches} switches"),
         };
         page.push_str(&format!("\n{}: {below}", switch.name));
@@ -36,7 +40,7 @@ pub(crate) fn gres(name: &str, conf: &GresConf) -> String {
             Some(nodes) => format!("each of {} nodes", nodes.len()),
         };
         let model = line.model.as_deref().map(|model| format!(" ({model})")).unwrap_or_default();
-        page.push_str(&format!("\n{}: {of}: {} GPUs{model}", line.at, line.count));
+        page.push_str(&format!("\n{}: {of}: {}{model}", line.at, counted(line.count, "GPU")));
     }
     with_notes(page, &conf.notes())
 }
@@ -47,6 +51,12 @@ pub(crate) fn gres_json(name: &str, conf: &GresConf) -> Value {
         "file": name, "kind": "gres_conf", "gpus": conf.gpus.iter().map(gpus).collect::<Vec<_>>(),
         "notes": texts(&conf.notes()),
     })
+}
+
+/// The notes of a `slurm.conf`, and then what a replay would say about the settings of its scheduler.
+pub(crate) fn conf_notes(conf: &SlurmConf, notes: &[Note]) -> Vec<String> {
+    let of_scheduler = policy_of(conf).map_or_else(|error| vec![format!("{error}.")], |(_, notes)| notes);
+    [texts(notes), of_scheduler].concat()
 }
 
 fn with_notes(page: String, notes: &[Note]) -> String {
