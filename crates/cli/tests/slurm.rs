@@ -188,7 +188,7 @@ fn mistakes_in_a_configuration_have_their_line() {
     for (text, expected) in [
         ("PriorityMaxAge=soon", "error: wrong.conf, line 2: PriorityMaxAge is a length of time,"),
         ("PriorityType=priority/fancy", "error: wrong.conf, line 2: PriorityType is priority/basic or"),
-        ("PreemptMode=SUSPEND", "error: wrong.conf, line 2: PreemptMode=SUSPEND suspends jobs"),
+        ("PreemptMode=SUSPEND,CANCEL", "error: wrong.conf, line 2: PreemptMode is one of"),
         ("PreemptType=preempt/qos", "error: wrong.conf: preempt/qos needs a PreemptMode other than OFF"),
         ("NodeName=n1 CPUs=4", "error: wrong.conf, line 2: there is a node n1 already"),
         ("Include gone.conf", "error: wrong.conf, line 2: can't include gone.conf: "),
@@ -225,7 +225,7 @@ fn the_files_beside_a_configuration_are_read() {
     let replay = ["replay", "--generate", "poisson:9:1", "--slurm-conf", &conf];
     let said = switchyard(&replay);
     let drained =
-        "gres.conf, line 2: n4: 1 GPUs, but 2 in slurm.conf, line 2, which count; Slurm drains such nodes.\n";
+        "gres.conf, line 2: n4: 1 GPU, but 2 in slurm.conf, line 2, which count; Slurm drains such nodes.\n";
     assert!(said.code == 0 && said.err.contains(drained), "{}", said.err);
 
     // Others can be named; a mistake in them is told with its place.

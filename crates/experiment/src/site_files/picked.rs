@@ -1,6 +1,6 @@
 //! Tells which file is which in a set that somebody picked. A browser may give their names without folders.
 
-use switchyard_workload::{FileKind, kind_of};
+use switchyard_workload::{FileKind, kind_of, plain_json};
 
 use super::folder::{Beside, Folder, matches, read_conf, split};
 use super::{SiteError, SiteFiles};
@@ -43,7 +43,7 @@ pub fn is_site_file(name: &str, head: &str) -> bool {
 
 /// What a file can be, seen alone.
 fn possible_role(path: &str, text: &str) -> Option<Role> {
-    if let Some(members) = text.trim_start().strip_prefix('{') {
+    if let Some(members) = plain_json(text).trim_start().strip_prefix('{') {
         // Slurm's own JSON has members of the same names, and `meta`.
         let first = members.split('"').nth(1)?;
         return (SITE_MEMBERS.contains(&first) && !text.contains("\"meta\":")).then_some(Role::Site);
@@ -132,8 +132,8 @@ impl<'a> Picked<'a> {
         }
         if let Some(file) = self.files.iter_mut().rfind(|file| file.can_be == Role::Site) {
             file.role = Role::Site;
-            let site =
-                serde_json::from_str(file.text).map_err(|source| SiteError::new(&file.path, &source))?;
+            let site = serde_json::from_str(&plain_json(file.text))
+                .map_err(|source| SiteError::new(&file.path, &source))?;
             read.own = Some((file.path.to_owned(), site));
         }
         read.roles = self.files.iter().map(|file| (file.path.to_owned(), file.role)).collect();

@@ -27,7 +27,7 @@ fn each_file_is_what_it_is_in_any_order_however_it_is_included() {
         "Include conf.d/*.conf\nInclude gpu.conf",
     ] {
         let main = format!("ClusterName=GPU\nTopologyPlugin=topology/tree\n{includes}\n");
-        let site = ("s.json", r#"{"qos": [{"name": "low"}]}"#);
+        let site = ("s.json", r#"{"qos": [{"name": "low"},]}"#);
         let mut files =
             [("ours.conf", &*main), CPU, GPU, GRES, TOPOLOGY, site, ("cgroup.conf", "ConstrainCores=yes")];
         let mut expected = [

@@ -63,7 +63,7 @@ impl Scale {
             let mut all = Amounts::of_site(site);
             match nodes {
                 Some(ids) => {
-                    ids.iter().filter_map(|id| fleet.node(*id)).for_each(|node| all.add(node, node.capacity))
+                    ids.iter().filter_map(|id| fleet.node(*id)).for_each(|node| all.add(node, node.capacity));
                 }
                 None => fleet.nodes().iter().for_each(|node| all.add(node, node.capacity)),
             }

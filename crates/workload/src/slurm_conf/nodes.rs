@@ -56,6 +56,10 @@ impl NodeReader<'_> {
         list: &str,
         pairs: &[(String, String)],
     ) -> Result<Option<NodeLine>, SlurmConfError> {
+        if list.trim().is_empty() {
+            self.notes.add(self.at, "NodeName names no node; the line is not used.".to_owned());
+            return Ok(None);
+        }
         let names = expand(self.at, "NodeName", list)?.into_iter().map(Into::into).collect();
         let last = |keys: &[&str]| last(pairs, keys);
         let (cpus, cpus_per_core) = self.cpus(pairs)?;

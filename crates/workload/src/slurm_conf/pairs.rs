@@ -12,12 +12,16 @@ pub(super) fn pairs(line: &str) -> Result<Vec<(&str, &str)>, &str> {
     let mut rest = line.trim();
     while !rest.is_empty() {
         let (key, after) = rest.split_once('=').ok_or(rest)?;
+        // `Feature= CPUs=4`, as a template leaves it.
+        let is_empty =
+            key == key.trim_end() && after.starts_with(char::is_whitespace) && begins_with_key(after);
         let key = key.trim_end();
         if key.is_empty() || key.contains(char::is_whitespace) {
             return Err(rest);
         }
         let after = after.trim_start();
         let (value, left) = match after.strip_prefix('"') {
+            _ if is_empty => ("", after),
             Some(quoted) => quoted.split_once('"').ok_or(rest)?,
             None => after
                 .strip_prefix('\'')
@@ -37,11 +41,15 @@ fn unquoted(text: &str) -> (&str, &str) {
         let rest = next.trim_start_matches(|letter: char| !letter.is_whitespace());
         let value = text.strip_suffix(rest).unwrap_or(text);
         next = rest.trim_start();
-        let pair = next.split_whitespace().next().and_then(|word| word.split_once('='));
-        if !value.ends_with(',') || next.is_empty() || pair.is_some_and(|(key, _)| keys::is_known(key)) {
+        if !value.ends_with(',') || next.is_empty() || begins_with_key(next) {
             return (value, rest);
         }
     }
+}
+
+fn begins_with_key(text: &str) -> bool {
+    let pair = text.split_whitespace().next().and_then(|word| word.split_once('='));
+    pair.is_some_and(|(key, _)| keys::is_known(key))
 }
 
 /// The value of the last pair with one of these keys.

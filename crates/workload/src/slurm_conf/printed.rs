@@ -33,7 +33,7 @@ pub(super) fn as_file(text: &str) -> String {
                 file.extend([key, "=\"", &value.replace(['"', '#'], ""), "\""]);
             }
             None if line.contains('=') || line.to_ascii_lowercase().starts_with("include ") => {
-                file.push_str(line)
+                file.push_str(line);
             }
             None => {}
         }
