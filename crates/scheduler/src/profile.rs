@@ -1,6 +1,7 @@
 //! Free capacity over time: what is free from when to when, if what is known of goes as planned.
 
 use std::fmt::Debug;
+use std::ops::Range;
 
 use switchyard_model::{Resources, SimDuration, SimTime};
 
@@ -97,6 +98,48 @@ impl<A: Amount> Profile<A> {
         self.change(from, until, |free| free.plus(amount));
     }
 
+    /// Whoever held `amount` for `length` from `old` on holds it from the earlier `new` on.
+    ///
+    /// A release and a reservation would move all later steps up to four times. Here their number mostly stays, and they with it.
+    pub(crate) fn move_up(
+        &mut self,
+        old: SimTime,
+        new: SimTime,
+        length: SimDuration,
+        amount: &A,
+        scratch: &mut Self,
+    ) {
+        let first = self.steps.partition_point(|step| step.at < new);
+        let mut last = first.checked_sub(1).and_then(|place| self.steps.get(place)).map(|step| step.free);
+        let (mut next, mut free, changed) = (first, last.unwrap_or_default(), &mut scratch.steps);
+        changed.clear();
+        let (end, old_end, none) = (new + length, old + length, A::default());
+        let parts = [
+            (new, end.min(old), *amount, none),
+            (end.min(old), end.max(old), none, none),
+            (end.max(old), old_end, none, *amount),
+            (old_end, old_end + SimDuration::from_micros(1), none, none),
+        ];
+        for (from, until, less, more) in parts.into_iter().filter(|(from, until, ..)| from < until) {
+            if let Some(step) = self.steps.get(next).filter(|step| step.at == from) {
+                (free, next) = (step.free, next + 1);
+            }
+            let left = |free: A| free.minus(&less).plus(&more);
+            if last != Some(left(free)) {
+                changed.push(Step { at: from, free: left(free) });
+            }
+            while let Some(step) = self.steps.get(next).filter(|step| step.at < until) {
+                (free, next) = (step.free, next + 1);
+                changed.push(Step { at: step.at, free: left(free) });
+            }
+            last = Some(left(free));
+        }
+        match self.steps.get_mut(first..next).filter(|steps| steps.len() == changed.len()) {
+            Some(steps) => steps.copy_from_slice(changed),
+            None => drop(self.steps.splice(first..next, changed.iter().copied())),
+        }
+    }
+
     /// What is free all the time in [from, until), of each resource.
     pub(crate) fn least(&self, from: SimTime, until: SimTime) -> A {
         let begun = self.steps.iter().skip(self.index(from));
@@ -131,6 +174,38 @@ impl<A: Amount> Profile<A> {
         }
     }
 
+    /// Since when `need` has been free without a break at `time`; `time` itself if it wasn't just before.
+    pub(crate) fn free_since(&self, need: &A, time: SimTime) -> SimTime {
+        let before = self.steps.get(..self.steps.partition_point(|step| step.at < time)).unwrap_or_default();
+        before.iter().rev().take_while(|step| step.free.covers(need)).last().map_or(time, |step| step.at)
+    }
+
+    /// The places of the steps that meet [from, until).
+    pub(crate) fn places(&self, from: SimTime, until: SimTime) -> Range<usize> {
+        let first = self.index(from);
+        first..first + self.steps.iter().skip(first).take_while(|step| step.at < until).count()
+    }
+
+    /// Tells the whole of each stretch in which `need` is free that has a step among `places` which is `wanted`.
+    pub(crate) fn stretches(
+        &self,
+        need: &A,
+        mut places: Range<usize>,
+        wanted: impl Fn(&A) -> bool,
+        mut tell: impl FnMut(SimTime, SimTime),
+    ) {
+        let covers = |step: &&Step<A>| step.free.covers(need);
+        while let Some(place) = places.next() {
+            let Some((before, [step, behind @ ..])) = self.steps.split_at_checked(place) else { return };
+            if covers(&step) && wanted(&step.free) {
+                let first = before.iter().rev().take_while(covers).last().unwrap_or(step);
+                let more = behind.iter().take_while(covers).count();
+                tell(first.at, behind.get(more).map_or(SimTime::MAX, |end| end.at));
+                places.start += more;
+            }
+        }
+    }
+
     /// The first moment after `after` at which more of something becomes free.
     pub(crate) fn next_rise(&self, after: SimTime) -> Option<SimTime> {
         let steps = self.steps.get(self.index(after)..)?;
@@ -153,8 +228,12 @@ impl<A: Amount> Profile<A> {
         if from >= until {
             return;
         }
-        let begin = self.split(from);
-        let end = if until == SimTime::MAX { self.steps.len() } else { self.split(until) };
+        let Range { start: first, end: behind } = self.places(from, until);
+        let begin = self.split(first, from);
+        let mut end = behind + begin - first;
+        if self.steps.get(end).map_or(SimTime::MAX, |step| step.at) > until {
+            end = self.split(end.saturating_sub(1), until);
+        }
         for step in self.steps.iter_mut().take(end).skip(begin) {
             step.free = new(&step.free);
         }
@@ -162,9 +241,8 @@ impl<A: Amount> Profile<A> {
         self.join(begin);
     }
 
-    /// The place of the step that begins at `time`, which is made if there is none.
-    fn split(&mut self, time: SimTime) -> usize {
-        let index = self.index(time);
+    /// The place of the step that begins at `time`, which is made within step `index` if there is none.
+    fn split(&mut self, index: usize, time: SimTime) -> usize {
         match self.steps.get(index) {
             Some(step) if step.at < time => {
                 let free = step.free;
@@ -266,6 +344,13 @@ mod tests {
             for &(start, length, cpus) in &held {
                 profile.reserve(at(start), at(start + length), &Resources::cpus(cpus));
                 (start..start + length).for_each(|second| free[second as usize] -= cpus);
+            }
+            for &(start, length, cpus) in held.iter().filter(|(start, ..)| from < *start) {
+                let (mut moved, mut expected, amount) = (profile.clone(), profile.clone(), Resources::cpus(cpus));
+                moved.move_up(at(start), at(from), secs(length), &amount, &mut Profile::default());
+                expected.release(at(start), at(start + length), &amount);
+                expected.reserve(at(from), at(from + length), &amount);
+                prop_assert_eq!(moved, expected);
             }
             let fits = |start: u64| (start..start + length.max(1)).all(|second| free[second as usize] >= need);
             let expected = (from..100).find(|&start| fits(start));

@@ -8,6 +8,7 @@ use crate::order::Ranker;
 use crate::pass::Pass;
 use crate::pass::free_capacity::FreeCapacity;
 use crate::pass::queue_tracker::QueueTracker;
+use crate::pass::standstill::Standstill;
 use crate::queue::DisciplineState;
 use crate::{Cluster, Plan, Policy, PriorityBreakdown, Usage};
 
@@ -29,6 +30,7 @@ pub struct Scheduler {
     planned: Vec<JobId>,
     /// The moment of the last pass, if it started someone for whose start others wait.
     again: Option<SimTime>,
+    standstill: Standstill,
 }
 
 impl Scheduler {
@@ -43,6 +45,7 @@ impl Scheduler {
             discipline_state: DisciplineState::new(&policy.discipline),
             planned: Vec::new(),
             again: None,
+            standstill: Standstill::No,
             policy,
         }
     }
@@ -151,7 +154,9 @@ impl Scheduler {
             &mut self.room,
         );
         pass.forecasts = self.forecasts;
+        pass.look_for_standstill();
         self.discipline_state.run(&mut pass, &self.planned);
+        self.standstill = pass.standstill_after();
         let (plan, planned) = pass.into_plan();
         let awaited = planned.iter().any(|&job| cluster.is_awaited(job));
         self.again = awaited.then_some(now);
@@ -174,7 +179,8 @@ impl Scheduler {
     /// last pass.
     pub fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
         let turns = [cluster.next_opening(now), self.again];
-        let times = [self.discipline_state.wake_at(cluster, now), self.ranker.wake_at(cluster)];
+        let times =
+            [self.discipline_state.wake_at(cluster, now), self.standstill.tick(self.ranker.wake_at(cluster))];
         let times = times.into_iter().chain(turns);
         times.flatten().min()
     }

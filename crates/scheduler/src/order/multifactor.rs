@@ -184,7 +184,7 @@ pub enum PriorityError {
 
 impl Multifactor {
     /// The shortest period there is, except for none.
-    pub(super) const SHORTEST_PERIOD: SimDuration = SimDuration::from_secs(1);
+    pub(crate) const SHORTEST_PERIOD: SimDuration = SimDuration::from_secs(1);
 
     /// Slurm's own defaults: nothing counts, so that the first to come is the first to go; Fair Tree, ages up to 7 days,
     /// a half-life of 7 days, a tick every 5 minutes.

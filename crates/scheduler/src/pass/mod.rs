@@ -5,6 +5,7 @@ pub(crate) mod explain;
 pub(crate) mod free_capacity;
 pub(crate) mod queue_tracker;
 pub(crate) mod ranking;
+pub(crate) mod standstill;
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -19,6 +20,7 @@ use crate::pass::explain::{Explainer, PassOutcome};
 use crate::pass::free_capacity::FreeCapacity;
 use crate::pass::queue_tracker::Changes;
 use crate::pass::ranking::{Entry, Key, Ranking};
+use crate::pass::standstill::Standstill;
 use crate::place::densest;
 use crate::plan::{Plan, Preemption, Reservation, Start, Waiting};
 use crate::policy::Policy;
@@ -54,6 +56,8 @@ pub(crate) struct Pass<'a> {
     pub(crate) in_service: ShapeMemo<u64, (Shape, u32, bool)>,
     /// What the jobs that it starts take beside their nodes.
     pub(crate) taken: Holdings,
+    /// Whether timers can change anything before something happens.
+    pub(crate) standstill: Standstill,
 }
 
 impl<'a> Pass<'a> {
@@ -84,6 +88,7 @@ impl<'a> Pass<'a> {
             expected: BTreeMap::new(),
             in_service: ShapeMemo::new(),
             taken: Holdings::default(),
+            standstill: Standstill::No,
         }
     }
 

@@ -34,13 +34,23 @@ pub(crate) struct Changes {
     pub(crate) service: bool,
     /// Nodes went out of service or came back.
     pub(crate) nodes: bool,
-    /// The order of those who were there before is no longer what it was.
+    /// All ranks were taken anew.
     pub(crate) reordered: bool,
+    /// And the order is no longer what it was.
+    pub(crate) overtaken: bool,
+    /// In so many passes in a row, this one included, nothing but ranks changed.
+    pub(crate) calm_passes: u64,
     /// Someone who was held back may be eligible now: a moment has come, or a job has started for which others wait.
     pub(crate) released: bool,
 }
 
 impl Changes {
+    /// Whether more happened than arrivals and new ranks.
+    pub(crate) const fn concern_capacity(&self) -> bool {
+        let same_jobs = self.started.is_empty() && self.ended.is_empty() && self.withdrawn.is_empty();
+        self.anew || self.service || self.released || !same_jobs
+    }
+
     /// Whether all that happened is that `planned` jobs started and others arrived.
     pub(crate) fn only_arrivals(&self, planned: &[JobId]) -> bool {
         let calm = !self.anew && !self.service && !self.reordered && !self.released;
@@ -58,6 +68,7 @@ pub(crate) struct QueueTracker {
     keys: Vec<Key>,
     /// The moment of the last pass.
     looked: SimTime,
+    calm_passes: u64,
 }
 
 impl QueueTracker {
@@ -125,8 +136,11 @@ impl QueueTracker {
         changes.released = came || changes.started.iter().any(|&job| cluster.is_awaited(job));
         changes.reordered = ranker.begin_pass(cluster, now);
         if changes.reordered {
-            self.rank_all(cluster, ranker, now);
+            changes.overtaken = self.rank_all(cluster, ranker, now);
         }
+        let is_calm = !changes.concern_capacity() && changes.arrived.is_empty();
+        self.calm_passes = if is_calm { self.calm_passes + 1 } else { 0 };
+        changes.calm_passes = self.calm_passes;
         changes
     }
 
@@ -196,14 +210,17 @@ impl QueueTracker {
         changes.arrived.sort_unstable();
     }
 
-    fn rank_all(&mut self, cluster: &Cluster, ranker: &Ranker, now: SimTime) {
+    /// Whether that changes the order.
+    fn rank_all(&mut self, cluster: &Cluster, ranker: &Ranker, now: SimTime) -> bool {
         let mut entries: Vec<Entry> = self.ranking.entries().copied().collect();
         for entry in &mut entries {
             let Some(job) = cluster.pending_by(entry.handle) else { continue };
             entry.key = entry.key.with(ranker.rank(entry.key.job, job, now));
             self.note(entry.handle, entry.key);
         }
+        let overtaken = !entries.is_sorted_by_key(|entry| entry.key);
         self.ranking = Ranking::of(entries);
+        overtaken
     }
 
     fn note(&mut self, handle: Handle, key: Key) {

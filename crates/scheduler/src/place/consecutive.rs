@@ -54,10 +54,10 @@ pub(crate) fn choose(shape: &Shape, offers: &[Offer]) -> Option<Vec<(usize, u32)
         nodes: if is_nodes { parts.into() } else { 1 },
         size: i64::try_from(kind.of(&each.scaled(parts))).unwrap_or(i64::MAX),
     };
-    let mut runs = runs(offers);
-    let mut taken = Vec::new();
+    let mut runs = runs(offers, size);
+    let mut taken = Vec::with_capacity(offers.len().min(parts as usize));
     while missing.parts > 0 {
-        let run = runs.remove(best(&runs, offers, &missing, size)?);
+        let run = runs.remove(best(&runs, &missing)?).places;
         let single = if missing.nodes <= 1 { single(&run, offers, &missing, size) } else { None };
         let range = single.map_or(run, |place| place..place + 1);
         for (place, offer) in range.clone().zip(offers.get(range).unwrap_or_default()) {
@@ -76,33 +76,30 @@ pub(crate) fn choose(shape: &Shape, offers: &[Offer]) -> Option<Vec<(usize, u32)
     Some(taken)
 }
 
-/// The offers of neighbours.
-fn runs(offers: &[Offer]) -> Vec<Range<usize>> {
-    let mut runs: Vec<Range<usize>> = Vec::new();
-    let mut last: Option<NodeId> = None;
-    for (place, offer) in offers.iter().enumerate() {
-        match runs.last_mut() {
-            Some(run) if last.is_some_and(|last| last.0 + 1 == offer.node.0) => run.end = place + 1,
-            _ => runs.push(place..place + 1),
-        }
-        last = Some(offer.node);
+/// The offers of neighbours, and their sums.
+struct Run {
+    places: Range<usize>,
+    has: i64,
+    parts: u64,
+}
+
+fn runs(offers: &[Offer], size: impl Fn(&Offer) -> i64) -> Vec<Run> {
+    let mut runs = Vec::with_capacity(offers.len().min(32));
+    let mut from = 0;
+    for offers in offers.chunk_by(|a, b| a.node.0 + 1 == b.node.0) {
+        let has = offers.iter().fold(0i64, |sum, offer| sum.saturating_add(size(offer)));
+        let parts = offers.iter().map(|offer| u64::from(offer.parts)).sum();
+        runs.push(Run { places: from..from + offers.len(), has, parts });
+        from += offers.len();
     }
     runs
 }
 
 /// The place of the best run, if there is any.
-fn best(
-    runs: &[Range<usize>],
-    offers: &[Offer],
-    missing: &Missing,
-    size: impl Fn(&Offer) -> i64,
-) -> Option<usize> {
+fn best(runs: &[Run], missing: &Missing) -> Option<usize> {
     let mut best: Option<(usize, bool, i64)> = None;
-    for (place, run) in runs.iter().enumerate() {
-        let offers = offers.get(run.clone()).unwrap_or_default();
-        let has = offers.iter().fold(0i64, |sum, offer| sum.saturating_add(size(offer)));
-        let parts: u64 = offers.iter().map(|offer| u64::from(offer.parts)).sum();
-        let nodes = i64::try_from(offers.len()).unwrap_or(i64::MAX);
+    for (place, &Run { ref places, has, parts }) in runs.iter().enumerate() {
+        let nodes = i64::try_from(places.len()).unwrap_or(i64::MAX);
         let enough = has >= missing.size && nodes >= missing.nodes && parts >= u64::from(missing.parts);
         let is_better = best.is_none_or(|(_, best_enough, most)| match enough {
             true => !best_enough || has < most,

@@ -94,6 +94,8 @@ pub(crate) struct Timetable {
     nodes: Option<ByNode>,
     /// The licences of each kind, by place in the site's list.
     licences: Vec<Profile<u32>>,
+    /// Room to work in.
+    scratch: Profile,
 }
 
 impl Timetable {
@@ -103,6 +105,7 @@ impl Timetable {
         let kinds = 0..cluster.site().licences.len();
         let mut table = Timetable {
             sums: Profile::new(now, cluster.free()),
+            scratch: Profile::default(),
             nodes: by_node.then(|| ByNode::new(cluster, now)),
             licences: kinds.map(|kind| Profile::new(now, licences.of(kind))).collect(),
         };
@@ -227,6 +230,15 @@ impl Timetable {
                 kind.release(from, until, &need.count);
             }
         }
+    }
+
+    /// Whoever was to hold this for `length` from `old` on does so from the earlier `new` on.
+    pub(crate) fn move_up(&mut self, old: SimTime, new: SimTime, length: SimDuration, claim: &Claim<'_>) {
+        if self.nodes.is_none() && claim.licences.is_empty() {
+            return self.sums.move_up(old, new, length, claim.total, &mut self.scratch);
+        }
+        self.give(old, old + length, claim);
+        self.take(new, new + length, claim);
     }
 
     /// The past is over.

@@ -9,6 +9,9 @@ use crate::Pending;
 use crate::pass::Pass;
 use crate::timetable::{ByNode, Slot, SlotRequest, Timetable};
 
+/// With fewer reservations it costs less to search the whole timetable than to keep track of its gaps.
+const LONG_QUEUE: usize = if cfg!(test) { 4 } else { 32 };
+
 impl Conservative {
     /// Walks the queue: each job is taken out and put back at its earliest slot, on the lowest-numbered nodes.
     ///
@@ -18,14 +21,14 @@ impl Conservative {
         if self.replans {
             return;
         }
+        if !self.table.is_by_node() {
+            return self.move_up_in_sums(pass.now);
+        }
         let begin = self.freed_capacity.next();
         for booking in self.reserved.iter_mut() {
-            let better = match self.table.is_by_node() {
-                false => better_in_sums(booking, &self.table, &self.freed_capacity, pass.now),
-                true => pass.job(booking.who.key).and_then(|job| {
-                    better_on_nodes(booking, job, &mut self.table, &self.freed_capacity, pass)
-                }),
-            };
+            let better = pass
+                .job(booking.who.key)
+                .and_then(|job| better_on_nodes(booking, job, &mut self.table, &self.freed_capacity, pass));
             if let Some(slot) = better {
                 let (at, until) = (booking.slot.at, booking.until());
                 self.table.give(at, until, &booking.who.claim(&booking.slot));
@@ -37,24 +40,37 @@ impl Conservative {
         }
         self.freed_capacity.forget_before(begin);
     }
-}
 
-/// An earlier slot than the job has.
-fn better_in_sums(
-    booking: &Booking,
-    table: &Timetable,
-    freed_capacity: &FreedCapacity,
-    now: SimTime,
-) -> Option<Slot> {
-    let old = booking.slot.at;
-    // A slot that begins later uses nothing that has become free.
-    let before = booking.seen.map_or(old, |seen| old.min(freed_capacity.until(seen)));
-    if before <= now {
-        return None;
+    fn move_up_in_sums(&mut self, now: SimTime) {
+        let Conservative { table, reserved, freed_capacity, gaps, .. } = self;
+        let is_long = reserved.len() >= LONG_QUEUE;
+        if is_long {
+            gaps.begin(reserved.iter());
+            for piece in freed_capacity.since(0) {
+                gaps.opened(table.sums(), piece.from, piece.until, None);
+            }
+        }
+        freed_capacity.forget_before(freed_capacity.next());
+        for booking in reserved.iter_mut() {
+            let (old, length, claim) =
+                (booking.slot.at, booking.who.length(), booking.who.claim(&booking.slot));
+            let search_all = || table.earliest_in_sum(&claim, length, now, old, old).unwrap_or(old);
+            let at = match is_long && booking.seen.is_some() && claim.licences.is_empty() {
+                true => gaps.earliest(table.sums(), booking, now),
+                false => search_all(),
+            };
+            #[cfg(test)]
+            assert_eq!(at, search_all());
+            if at < old {
+                table.move_up(old, at, length, &claim);
+                if is_long {
+                    gaps.opened(table.sums(), old.max(at + length), old + length, Some(claim.total));
+                }
+                booking.slot.at = at;
+            }
+            booking.seen = is_long.then(|| freed_capacity.next());
+        }
     }
-    let claim = booking.who.claim(&booking.slot);
-    let at = table.earliest_in_sum(&claim, booking.who.length(), now, before, old)?;
-    Some(Slot { at, on: Vec::new() })
 }
 
 /// An earlier slot than the job has, or lower-numbered nodes at the same time.

@@ -18,8 +18,6 @@ pub(super) struct FreedCapacity {
     pieces: Vec<Piece>,
     /// The number of the first that is kept.
     first: u64,
-    /// The pieces that end later than all after them, with their numbers.
-    latest: Vec<(u64, SimTime)>,
 }
 
 impl FreedCapacity {
@@ -31,21 +29,9 @@ impl FreedCapacity {
     /// Someone no longer holds this in [from, until).
     pub(super) fn add_all(&mut self, from: SimTime, until: SimTime, on: &[(NodeId, Resources)]) {
         if on.is_empty() {
-            self.add(Piece { node: NodeId(0), from, until });
+            self.pieces.push(Piece { node: NodeId(0), from, until });
         }
-        on.iter().for_each(|(node, _)| self.add(Piece { node: *node, from, until }));
-    }
-
-    fn add(&mut self, piece: Piece) {
-        while self.latest.pop_if(|(_, until)| *until <= piece.until).is_some() {}
-        self.latest.push((self.next(), piece.until));
-        self.pieces.push(piece);
-    }
-
-    /// Until when something has become free, from number `from` on.
-    pub(super) fn until(&self, from: u64) -> SimTime {
-        let first = self.latest.partition_point(|(number, _)| *number < from);
-        self.latest.get(first).map_or(SimTime::ZERO, |(_, until)| *until)
+        on.iter().for_each(|(node, _)| self.pieces.push(Piece { node: *node, from, until }));
     }
 
     /// What has become free, from number `from` on.
@@ -59,8 +45,6 @@ impl FreedCapacity {
         let known = usize::try_from(number.saturating_sub(self.first)).unwrap_or(usize::MAX);
         self.pieces.drain(..known.min(self.pieces.len()));
         self.first = self.first.max(number);
-        let stale = self.latest.partition_point(|(other, _)| *other < number);
-        self.latest.drain(..stale);
     }
 }
 
@@ -71,19 +55,14 @@ mod tests {
     #[test]
     fn each_hears_what_is_new_to_it() {
         let mut freed_capacity = FreedCapacity::default();
-        let piece = |until| Piece { node: NodeId(0), from: SimTime::ZERO, until: SimTime::from_secs(until) };
-        [5, 9, 3, 4].map(piece).into_iter().for_each(|piece| freed_capacity.add(piece));
-        let until = |freed_capacity: &FreedCapacity, from| freed_capacity.until(from).as_micros() / 1_000_000;
-        assert_eq!([0, 1, 2, 3, 4].map(|from| until(&freed_capacity, from)), [9, 9, 4, 4, 0]);
+        (1..=4).for_each(|until| freed_capacity.add_all(SimTime::ZERO, SimTime::from_secs(until), &[]));
         freed_capacity.forget_before(2);
-        assert_eq!([2, 3, 4].map(|from| until(&freed_capacity, from)), [4, 4, 0]);
+        assert_eq!(freed_capacity.since(2)[0].until, SimTime::from_secs(3));
         assert_eq!(
             (freed_capacity.since(3).len(), freed_capacity.since(9).len(), freed_capacity.next()),
             (1, 0, 4)
         );
         freed_capacity.forget_before(7);
         assert_eq!((freed_capacity.next(), freed_capacity.since(0).len()), (7, 0));
-        freed_capacity.add(piece(1));
-        assert_eq!((until(&freed_capacity, 7), freed_capacity.next()), (1, 8));
     }
 }

@@ -22,6 +22,7 @@
 mod compress;
 mod follow;
 mod freed_capacity;
+mod gaps;
 mod outcome;
 mod replan;
 mod reservation_list;
@@ -40,6 +41,7 @@ use crate::timetable::{Claim, Slot, SlotRequest, Timetable, amounts, planned_len
 use crate::{Cluster, Pending, PlacementRule};
 
 use freed_capacity::FreedCapacity;
+use gaps::Gaps;
 use reservation_list::{Booking, Keys, ReservationList, Waiter};
 
 /// What a running job is going to hold.
@@ -69,6 +71,7 @@ pub(crate) struct Conservative {
     table: Timetable,
     reserved: ReservationList,
     freed_capacity: FreedCapacity,
+    gaps: Gaps,
     /// In the queue without a reservation: just arrived, or not eligible as things stood, or not yet planned.
     aside: Vec<Waiter>,
     running: BTreeMap<JobId, Held>,
@@ -88,6 +91,7 @@ impl Conservative {
             table: Timetable::default(),
             reserved: ReservationList::default(),
             freed_capacity: FreedCapacity::default(),
+            gaps: Gaps::default(),
             aside: Vec::new(),
             running: BTreeMap::new(),
             begun: Vec::new(),

@@ -86,6 +86,10 @@ impl ReservationList {
         self.solid > 0
     }
 
+    pub(super) const fn len(&self) -> usize {
+        self.reserved.len()
+    }
+
     pub(super) fn iter(&self) -> impl Iterator<Item = &Booking> {
         self.reserved.iter()
     }

@@ -47,6 +47,8 @@ pub(crate) struct EarliestStart<'a> {
     /// What is kept for others who wait, and whose turn that is at some time of the job.
     promises: &'a [ReservedNodes],
     promised: Vec<bool>,
+    /// How many of those keep each node.
+    kept_by: Vec<u32>,
     /// The licences that are promised to others.
     licence_reservations: &'a [ReservedLicences],
     /// How many of its parts fit beside them, and what it may use in sum.
@@ -80,6 +82,8 @@ impl<'a> EarliestStart<'a> {
     ) -> Option<EarliestStart<'a>> {
         let earliest_start = EarliestStart {
             promises,
+            promised: vec![false; promises.len()],
+            kept_by: vec![0; room.nodes().len()],
             ..EarliestStart::new(job, room, Consumables::enough_for(job.licences()), now)
         };
         earliest_start.until_it_fits(releases)
@@ -169,6 +173,7 @@ impl<'a> EarliestStart<'a> {
             shut,
             promises,
             promised,
+            kept_by: Vec::new(),
             licence_reservations,
             parts,
             sum,
@@ -185,22 +190,44 @@ impl<'a> EarliestStart<'a> {
         if !usable {
             return;
         }
-        let (parts, amount) = (self.parts_on(share.node), self.usable(share.node));
-        let Some(free) = self.free.get_mut(share.node.index()) else { return };
-        free.amount = free.amount.plus(&share.resources());
-        free.gpus = free.gpus.union(share.gpus);
-        self.parts = self.parts - parts + self.parts_on(share.node);
-        self.sum = self.sum.minus(&amount).plus(&self.usable(share.node));
+        self.change(share.node, |this| {
+            if let Some(free) = this.free.get_mut(share.node.index()) {
+                free.amount = free.amount.plus(&share.resources());
+                free.gpus = free.gpus.union(share.gpus);
+            }
+        });
+    }
+
+    /// Keeps the sums right while something changes about a node.
+    fn change(&mut self, node: NodeId, change: impl FnOnce(&mut Self)) {
+        let before = self.usable(node);
+        change(self);
+        let after = self.usable(node);
+        let parts = |free| u64::from(parts_on(&self.job.request.shape, free));
+        self.parts = self.parts - parts(&before) + parts(&after);
+        self.sum = self.sum.minus(&before).plus(&after);
     }
 
     /// Nodes may come back from advance reservations, or get too near to one.
     fn look_at_reservations(&mut self) {
         let shut = self.room.shut_at(self.at, self.job);
         let to = self.at + self.job.spec.limit;
-        let promised: Vec<bool> =
-            self.promises.iter().map(|promise| promise.from < to && promise.to > self.at).collect();
-        if shut != self.shut || promised != self.promised {
-            (self.shut, self.promised) = (shut, promised);
+        for (place, promise) in self.promises.iter().enumerate() {
+            let counts = promise.from < to && promise.to > self.at;
+            if self.promised.get_mut(place).is_none_or(|counted| std::mem::replace(counted, counts) == counts)
+            {
+                continue;
+            }
+            for &node in &promise.nodes {
+                self.change(node, |this| {
+                    if let Some(kept_by) = this.kept_by.get_mut(node.index()) {
+                        *kept_by = if counts { *kept_by + 1 } else { *kept_by - 1 };
+                    }
+                });
+            }
+        }
+        if shut != self.shut {
+            self.shut = shut;
             self.count();
         }
     }
@@ -269,8 +296,7 @@ impl<'a> EarliestStart<'a> {
     }
 
     fn is_promised(&self, node: NodeId) -> bool {
-        let holds = |(counts, promise): (&bool, &ReservedNodes)| *counts && promise.nodes.contains(&node);
-        self.promised.iter().zip(self.promises).any(holds)
+        self.kept_by.get(node.index()).is_some_and(|promises| *promises > 0)
     }
 
     /// What the job may use in sum.

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use proptest::prelude::*;
 use switchyard_model::{
-    AdvanceReservation, Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, NodeClass, NodeId, PerMille,
-    PreemptMode, Qos, Resources, Shape, SimDuration, SimTime, Site, Truth,
+    AdvanceReservation, ArrayTask, Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, NodeClass, NodeId,
+    Partition, PerMille, PreemptMode, Qos, Resources, Shape, SimDuration, SimTime, Site, Truth,
 };
 
 use super::{PlanOn, SlurmParams};
@@ -47,6 +47,13 @@ fn jobs() -> impl Strategy<Value = Vec<Job>> {
                 qos: PerMille(qos),
                 terms: JobConstraints {
                     qos: Some(QOS[level].into()),
+                    partition: (qos % 4 == 0).then(|| "few".into()),
+                    array: (qos % 7 == 0).then_some(ArrayTask {
+                        array: JobId(0),
+                        index: id as u32,
+                        throttle: 2,
+                    }),
+                    begin: SimTime::from_secs(if id % 13 == 5 { 2 * submit } else { 0 }),
                     exclusive: id % 5 == 4,
                     reservation: (id % 11 == 7).then(|| "window".into()),
                     ..JobConstraints::default()
@@ -61,7 +68,8 @@ fn jobs() -> impl Strategy<Value = Vec<Job>> {
 
 fn params() -> impl Strategy<Value = SlurmParams> {
     let caps = prop::sample::select(vec![0u32, 0, 0, 2]);
-    let timers = (prop::sample::select(vec![1i32, 7, 30]), prop::sample::select(vec![-1i32, 0, 60, 60]));
+    let timers =
+        (prop::sample::select(vec![-1i32, 2, 2, 7, 7, 30]), prop::sample::select(vec![-1i32, 0, 2, 60, 60]));
     let counts = (1u32..30, prop::sample::select(vec![0u32, 0, 1]), 0u32..20);
     (timers, 1u32..4, prop::sample::select(vec![1u32, 10, 60]), counts, caps).prop_map(
         |((bf_interval, sched_interval), bf_window, bf_resolution, counts, bf_max_job_user)| SlurmParams {
@@ -81,7 +89,13 @@ fn params() -> impl Strategy<Value = SlurmParams> {
 
 fn orders() -> impl Strategy<Value = Order> {
     let lab = Multifactor { calc_period: SimDuration::from_secs(20), ..Multifactor::seed_lab() };
-    prop::sample::select(vec![Order::Fifo, Order::Largest, Order::Shortest, Order::Multifactor(lab)])
+    prop::sample::select(vec![
+        Order::Fifo,
+        Order::Largest,
+        Order::Shortest,
+        Order::Wfp3,
+        Order::Multifactor(lab),
+    ])
 }
 
 /// Higher qualities of service may preempt lower ones. Some nodes may be kept for others at some time.
@@ -100,7 +114,9 @@ fn site(reservations: &[(u64, u64, u32)]) -> Arc<Site> {
         users: vec![],
         accounts: vec![],
     };
+    let few = Partition { max_nodes: Some(2), ..Partition::new("few", Some((0..3).map(NodeId).collect())) };
     Arc::new(Site {
+        partitions: vec![Partition { default: true, ..Partition::new("all", None) }, few],
         qos: QOS.into_iter().enumerate().map(qos).collect(),
         reservations: ["window", "other"].into_iter().zip(reservations).map(kept).collect(),
         ..Site::default()

@@ -19,6 +19,11 @@ pub(super) fn contains(set: &[u64], place: usize) -> bool {
     set.get(place / 64).is_some_and(|word| word >> (place % 64) & 1 == 1)
 }
 
+/// How many are in it.
+pub(super) fn len(set: &[u64]) -> u32 {
+    set.iter().map(|word| word.count_ones()).sum()
+}
+
 /// Puts all that is in `others` into `set`; how many of them are new.
 pub(super) fn add_all(set: &mut [u64], others: &[u64]) -> u32 {
     let mut new = 0;
@@ -39,14 +44,12 @@ pub(super) fn remove_all(set: &mut [u64], others: &[u64]) -> u32 {
     left
 }
 
-/// Leaves in `set` what is in `others`, too; how many are left.
-pub(super) fn keep_all(set: &mut [u64], others: &[u64]) -> u32 {
-    let mut left = 0;
-    for (word, others) in set.iter_mut().zip(others) {
-        *word &= others;
-        left += word.count_ones();
+/// Fills `set` with what is in both others; how many there are.
+pub(super) fn intersection(set: &mut [u64], some: &[u64], others: &[u64]) -> u32 {
+    for ((word, some), others) in set.iter_mut().zip(some).zip(others) {
+        *word = some & others;
     }
-    left
+    len(set)
 }
 
 /// Fills `set` with what is in `all` and not in `others`; how many there are.
@@ -66,13 +69,15 @@ pub(super) fn difference_len(all: &[u64], others: &[u64]) -> u32 {
 
 /// What is in it, lowest first.
 pub(super) fn iter(set: &[u64]) -> impl Iterator<Item = usize> + '_ {
-    set.iter().enumerate().flat_map(|(place, &word)| {
-        let mut rest = word;
-        std::iter::from_fn(move || {
-            let bit = rest.trailing_zeros() as usize;
-            rest &= rest.wrapping_sub(1);
-            (bit < 64).then_some(64 * place + bit)
-        })
+    let (mut place, mut rest) = (0, set.first().copied().unwrap_or(0));
+    std::iter::from_fn(move || {
+        while rest == 0 {
+            place += 1;
+            rest = *set.get(place)?;
+        }
+        let bit = rest.trailing_zeros() as usize;
+        rest &= rest - 1;
+        Some(64 * place + bit)
     })
 }
 
@@ -90,7 +95,7 @@ mod tests {
         assert_eq!(difference(&mut rest, &set, &[1, 1, 0]), 2);
         assert_eq!(difference_len(&set, &[1, 1, 0]), 2);
         let mut both = set.clone();
-        assert_eq!(keep_all(&mut both, &[1, 1, 0]), 2);
+        assert_eq!(intersection(&mut both, &set, &[1, 1, 0]), 2);
         assert_eq!(iter(&both).collect::<Vec<_>>(), [0, 64]);
         assert_eq!(iter(&rest).collect::<Vec<_>>(), [63, 191]);
         assert_eq!(remove_all(&mut set, &[1, 1, 0]), 2);

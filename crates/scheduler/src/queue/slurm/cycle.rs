@@ -2,7 +2,9 @@
 //! that can start now.
 
 use std::collections::BTreeMap;
+use std::mem::discriminant;
 use std::ops::Range;
+use std::sync::Arc;
 
 use switchyard_model::{JobId, NodeId, Placement, Resources, Shape, SimTime};
 
@@ -10,6 +12,7 @@ use super::SlurmParams;
 use super::arrays::Arrays;
 use super::caps::Caps;
 use super::licences::Licences;
+use super::memo::{Found, Memo};
 use super::partitions::Partitions;
 use super::timeline::{Slot, Timeline, stay};
 use crate::PlacementRule;
@@ -20,15 +23,14 @@ use crate::pass::ranking::Entry;
 use crate::queue::easy::earliest_start::{EarliestStart, ReservedNodes};
 use crate::releases::Releases;
 
+/// With so many jobs that can't start another one is compared; more would cost what it saves.
+const COMPARED_MAX: usize = 32;
+
 /// What the cycle found.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Outcome {
     /// The jobs that it started, with their places in the queue.
     pub(super) started: Vec<Entry>,
-    /// Some job that it tested can't start within the window.
-    pub(super) beyond: bool,
-    /// Until when another one comes to the same, as long as nothing happens and this one started nobody.
-    pub(super) stands: SimTime,
     /// When and where those that it tested are going to start, if anybody wants to know.
     pub(super) planned: BTreeMap<JobId, Slot>,
     /// What is kept for those who wait: nodes and licences.
@@ -50,17 +52,19 @@ pub(super) fn cycle(
     queue: &Queue<'_>,
     params: &SlurmParams,
     timeline: &mut impl Timeline,
+    memo: &mut Memo,
 ) -> Outcome {
     timeline.begin(pass);
     let mut outcome = Outcome::default();
     let mut caps = Caps::new(params, Partitions::of_site(pass.cluster.site()));
     let mut begun = pass.starts.iter().map(|(_, start)| start.job).collect::<Vec<_>>().into_iter().peekable();
     let mut arrays = Arrays::default();
+    let mut too_large = Vec::new();
     let mut tested = 0;
     let mut last = queue.entries.len();
     for (place, entry) in queue.entries.iter().enumerate() {
         if queue.hasty && timeline.tightened() {
-            last = last_hope(pass, queue.entries, place..last, timeline);
+            last = last_hope(pass, queue.entries, place..last, timeline, &mut too_large);
         }
         if place >= last || tested >= params.bf_max_job_test {
             break;
@@ -73,61 +77,93 @@ pub(super) fn cycle(
             continue;
         }
         tested += 1;
-        let before = (outcome.started.len(), outcome.promises.len());
-        test(pass, job, *entry, params, timeline, &mut outcome);
-        if outcome.promises.len() > before.1 {
-            arrays.count(entry, pass.policy.discipline.slurm_options().bf_max_job_array_resv);
-        } else if outcome.started.len() == before.0 {
-            arrays.close(entry);
+        let per_array = pass.policy.discipline.slurm_options().bf_max_job_array_resv;
+        let reserves =
+            params.reserves(&pass.policy.order, entry.key) && (entry.array.is_none() || per_array > 0);
+        match test(pass, job, reserves, params, timeline, memo, &mut outcome) {
+            Verdict::Started => outcome.started.push(*entry),
+            Verdict::Reserved => arrays.count(entry, per_array),
+            Verdict::PassedOver => arrays.close(entry),
         }
         if params.bf_max_job_start > 0 && outcome.started.len() >= params.bf_max_job_start as usize {
             break;
         }
     }
-    outcome.stands = timeline.stands_until();
     outcome
 }
 
 /// Behind the last job within `places` that could still start now. Reservations only ever make that harder.
-fn last_hope(pass: &Pass<'_>, entries: &[Entry], places: Range<usize>, timeline: &impl Timeline) -> usize {
+/// `too_large` are some of those that could not.
+fn last_hope<'a>(
+    pass: &Pass<'a>,
+    entries: &[Entry],
+    places: Range<usize>,
+    timeline: &impl Timeline,
+    too_large: &mut Vec<&'a Pending>,
+) -> usize {
     let (longest, free) = (timeline.longest(), pass.room.free());
     let could_start = |entry: &Entry| {
-        let fits = entry.limit <= longest && free.covers(&entry.total);
-        fits && pass.job_of(entry).is_some_and(|job| timeline.could_start(job))
+        if entry.limit > longest || !free.covers(&entry.total) {
+            return false;
+        }
+        let Some(job) = pass.job_of(entry).filter(|job| job.not_before <= pass.now) else { return false };
+        if too_large.iter().rev().take(COMPARED_MAX).any(|other| needs_no_less(job, other)) {
+            return false;
+        }
+        let could = timeline.could_start(job);
+        too_large.extend((!could).then_some(job));
+        could
     };
     let within = entries.get(places.clone()).unwrap_or_default();
     within.iter().rposition(could_start).map_or(places.start, |place| places.start + place + 1)
 }
 
+/// Whether `job` finds no room where `other` finds none.
+fn needs_no_less(job: &Pending, other: &Pending) -> bool {
+    let ((parts, each), (other_parts, other_each)) = (job.request.shape.parts(), other.request.shape.parts());
+    Arc::ptr_eq(&job.machines, &other.machines)
+        && parts >= other_parts
+        && each.covers(other_each)
+        && discriminant(&job.request.shape) == discriminant(&other.request.shape)
+        && job.spec.limit >= other.spec.limit
+        && job.is_exclusive() == other.is_exclusive()
+}
+
+/// What became of a job that was tried.
+enum Verdict {
+    Started,
+    Reserved,
+    PassedOver,
+}
+
 fn test<'a>(
     pass: &mut Pass<'a>,
     job: &'a Pending,
-    entry: Entry,
+    reserves: bool,
     params: &SlurmParams,
     timeline: &mut impl Timeline,
+    memo: &mut Memo,
     outcome: &mut Outcome,
-) {
-    if !job.licences().is_empty() {
-        // It may be their turn without anything else happening.
-        outcome.beyond = true;
-        if !params.bf_licenses && !pass.licences().covers(job.licences()) {
-            return;
-        }
+) -> Verdict {
+    if !job.licences().is_empty() && !params.bf_licenses && !pass.licences().covers(job.licences()) {
+        return Verdict::PassedOver;
     }
-    let Some(slot) = earliest(pass, job, params, timeline, outcome) else {
-        outcome.beyond = true;
-        return;
+    let search = || {
+        let mut stands = SimTime::MAX;
+        let slot = earliest(pass, job, params, timeline, outcome, &mut stands);
+        Found { slot, stands }
     };
+    let Some(slot) = memo.slot((job.spec.id, reserves), pass.now, search) else { return Verdict::PassedOver };
+    memo.limit(slot.at);
     if slot.at <= pass.now {
         match place(pass, job, &slot, timeline) {
             Ok(placement) => {
                 timeline.hold(&placement, pass.now + stay(job));
                 pass.start(job, placement, true);
-                outcome.started.push(entry);
-                return;
+                return Verdict::Started;
             }
             // Nobody knows when others leave it enough.
-            Err(PassOutcome::Held(_)) => return,
+            Err(PassOutcome::Held(_)) => return Verdict::PassedOver,
             // Its nodes are kept, as by Slurm, whatever it is that they lack.
             Err(_) => {}
         }
@@ -135,25 +171,27 @@ fn test<'a>(
     if pass.explains {
         outcome.planned.insert(job.spec.id, slot.clone());
     }
-    if params.reserves(&pass.policy.order, entry.key)
-        && (entry.array.is_none() || pass.policy.discipline.slurm_options().bf_max_job_array_resv > 0)
-    {
-        let (from, to) = params.plan_on.stretch(job, slot.at, params.resolution());
-        timeline.reserve(&slot.nodes, from, to);
-        outcome.promises.push(ReservedNodes { nodes: slot.nodes, from, to });
-        if params.bf_licenses {
-            outcome.licences.keep(job.licences(), from, to);
-        }
+    if !reserves {
+        return Verdict::PassedOver;
     }
+    let (from, to) = params.plan_on.stretch(job, slot.at, params.resolution());
+    memo.limit(from);
+    timeline.reserve(&slot.nodes, from, to);
+    outcome.promises.push(ReservedNodes { nodes: slot.nodes, from, to });
+    if params.bf_licenses {
+        outcome.licences.keep(job.licences(), from, to);
+    }
+    Verdict::Reserved
 }
 
-/// When and where the job could start within the window, beside those before it.
+/// When and where the job could start within the window, beside those before it. Lowers `stands` to when that may change.
 fn earliest(
     pass: &Pass<'_>,
     job: &Pending,
     params: &SlurmParams,
     timeline: &mut impl Timeline,
     outcome: &Outcome,
+    stands: &mut SimTime,
 ) -> Option<Slot> {
     let mut until = pass.now + params.window();
     if let Some(own) = job.reservation().and_then(|place| pass.cluster.kept().get(place)) {
@@ -161,22 +199,25 @@ fn earliest(
     }
     let mut from = pass.now;
     loop {
-        let slot = match asks_for_more(job) {
-            true => {
-                let chosen = pass.starts.iter().map(|(job, start)| (*job, &start.placement));
-                let releases = Releases::new(pass.cluster, chosen, pass.now);
-                let found = EarliestStart::beside(&outcome.promises, job, pass.room, &releases, from)?;
-                let nodes = found.choose()?.into_iter().map(|(node, _)| node).collect();
-                Slot { at: found.at, nodes }
-            }
-            false => timeline.earliest(job, from, until, params.plan_on)?,
+        let slot = if asks_for_more(job) {
+            let chosen = pass.starts.iter().map(|(job, start)| (*job, &start.placement));
+            let releases = Releases::new(pass.cluster, chosen, pass.now);
+            let found = EarliestStart::beside(&outcome.promises, job, pass.room, &releases, from)?;
+            let nodes = found.choose()?.into_iter().map(|(node, _)| node).collect();
+            Slot { at: found.at, nodes }
+        } else {
+            let slot = timeline.earliest(job, from, until, params.plan_on);
+            *stands = timeline.stands_until().min(*stands);
+            slot?
         };
         if slot.at > until {
+            *stands = (pass.now + slot.at.since(until)).min(*stands);
             return None;
         }
         if !params.bf_licenses || job.licences().is_empty() {
             return Some(slot);
         }
+        *stands = slot.at.min(*stands);
         from = outcome.licences.earliest(pass, job, slot.at)?;
         if from <= slot.at {
             return Some(slot);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_model::{NodeId, Placement, Shape, SimDuration, SimTime};
+use switchyard_model::{NodeId, Placement, SimDuration, SimTime};
 
 use super::PlanOn;
 use super::availability::NodeAvailability;
@@ -10,9 +10,10 @@ use super::bits;
 use super::completing::Held;
 use super::holdings::{Holdings, NeededByAll};
 use super::segments::Segments;
-use super::timeline::{Slot, Timeline, stay};
+use super::timeline::{Slot, Timeline, are_enough, stay};
 use crate::cluster::Pending;
 use crate::pass::Pass;
+use crate::request::parts_on;
 
 /// In a cycle that asks for so many starts it pays to know which nodes are busy until when.
 const OFTEN: usize = if cfg!(test) { 2 } else { 16 };
@@ -34,6 +35,8 @@ pub(super) struct IndexedTimeline {
     tightened: bool,
     /// The open nodes that stay free, where it was looked last.
     stays: Vec<u64>,
+    /// Until then the last search comes to the same, if nothing happens.
+    stands: SimTime,
 }
 
 /// The nodes that are closed to jobs, and when: because nothing of them is free, by what is kept for others who wait, and by
@@ -100,6 +103,7 @@ impl IndexedTimeline {
                 (segment, at) = (roomy, segments.begin(roomy)?);
             }
             if at > until {
+                self.stands = self.now + at.since(until);
                 return None;
             }
             availability.seek(at);
@@ -223,6 +227,7 @@ impl Timeline for IndexedTimeline {
 
     fn earliest(&mut self, job: &Pending, from: SimTime, until: SimTime, on: PlanOn) -> Option<Slot> {
         self.asked += 1;
+        self.stands = SimTime::MAX;
         if self.asked == OFTEN {
             self.close_busy((0..).map(NodeId).take(self.holdings.nodes()));
         }
@@ -282,11 +287,11 @@ impl Timeline for IndexedTimeline {
             self.clear.get(node.index()).is_some_and(|clear| end <= *clear)
                 && self.holdings.fits(job, **node, need)
         };
-        let mut open = self.idle.iter().filter(is_open);
-        match job.request.shape {
-            // The last of them is there only if all are.
-            Shape::Nodes { nodes, .. } => nodes == 0 || open.nth(nodes as usize - 1).is_some(),
-            Shape::Tasks { .. } => open.next().is_some(),
-        }
+        let free = self.idle.iter().filter(is_open).filter_map(|node| self.holdings.free(*node));
+        are_enough(job, free.map(|free| parts_on(&job.request.shape, &free)))
+    }
+
+    fn stands_until(&self) -> SimTime {
+        self.stands
     }
 }

@@ -10,6 +10,8 @@
 //! Timers are on grids from the first submission. At one moment: ends, submissions, main pass, cycle; after a preemption that
 //! frees nodes at once, the cycle waits for the main pass that follows from that.
 //!
+//! Where nobody asks for reasons, a pass or cycle that would repeat one that did nothing is left out, and no timer wakes for it.
+//!
 //! Sources: Slurm's Scheduling Configuration Guide and `slurm.conf(5)`; the public repository slurm-scheduler-lab for what
 //! they leave open.
 
@@ -22,17 +24,22 @@ mod caps;
 mod completing;
 mod cons_tres;
 mod cycle;
+mod ends;
+mod gains;
 mod held;
 mod holdings;
 mod indexed_timeline;
 mod licences;
 mod line;
 mod main_pass;
+mod memo;
 mod outcomes;
 mod params;
 mod partitions;
 #[cfg(test)]
 mod plain;
+#[cfg(test)]
+mod plain_cons_tres;
 mod preemptor;
 mod segments;
 mod settings;
@@ -53,6 +60,7 @@ use crate::cluster::Pending;
 use crate::pass::Pass;
 use crate::pass::ranking::Entry;
 
+use crate::pass::standstill::Standstill;
 use caps::Caps;
 use completing::Completing;
 use cycle::{Outcome, Queue};
@@ -60,6 +68,7 @@ use held::Held;
 use holdings::NeededByAll;
 use indexed_timeline::IndexedTimeline;
 use main_pass::Turn;
+use memo::Memo;
 use preemptor::Preemptor;
 use timeline::Slot;
 use timer::{Loops, Timer};
@@ -82,9 +91,13 @@ pub(crate) struct Slurm {
     odd: BTreeSet<JobId>,
     /// Waiting jobs that need no processor, and whether they need GPUs.
     light: BTreeMap<JobId, bool>,
-    /// The last cycle started nobody, and planned everyone it looked at: as long as nothing happens, another one before this
-    /// would do the same.
-    settled: Option<SimTime>,
+    /// As long as nothing happens, a main pass before this does nothing.
+    main_settled: SimTime,
+    /// The same for a cycle.
+    cycle_settled: SimTime,
+    /// The timers don't fire before this, unless something happens.
+    sleeps_until: SimTime,
+    memo: Memo,
     preemptor: Preemptor,
     completing: Completing,
     indexed_timeline: IndexedTimeline,
@@ -114,6 +127,7 @@ impl Slurm {
     }
 
     pub(crate) fn run(&mut self, pass: &mut Pass<'_>, planned: &[JobId]) {
+        let slept_until = std::mem::take(&mut self.sleeps_until);
         let ticks = self.params.ticks();
         let freed = self
             .completing
@@ -122,18 +136,21 @@ impl Slurm {
         self.completing.hold(pass);
         let Some(mut timers) = self.timers.filter(|_| pass.ranking.len() > 0) else { return };
         let now = pass.now;
-        if pass.ranking.len() == pass.changes.arrived.len() {
-            // Timers stand still while nobody waits.
-            [&mut timers.full_pass, &mut timers.cycle]
-                .into_iter()
-                .flatten()
-                .for_each(|timer| timer.rejoin(now));
-        }
+        // Timers stand still while nobody waits.
+        let back_at =
+            if pass.ranking.len() == pass.changes.arrived.len() { now } else { slept_until.min(now) };
+        [&mut timers.full_pass, &mut timers.cycle]
+            .into_iter()
+            .flatten()
+            .for_each(|timer| timer.rejoin(back_at));
         let line = line::line_up(pass);
         let is_due = |timer: &Option<Timer>| timer.is_some_and(|timer| timer.is_due(now));
         let full = is_due(&timers.full_pass) || self.params.sched_interval == 0;
-        if self.params.has_main_passes() && (full || eventful && !ticks) {
+        if self.params.has_main_passes() && (full || eventful && !ticks) && self.main_settled <= now {
             self.main_pass(pass, line.as_deref(), full);
+            if full && self.may_settle(pass) && !self.preemptor.waits_for_time(pass) {
+                self.main_settled = pass.next_turn();
+            }
         }
         // Nodes that are given up at once are free in the pass that follows.
         let frees_nodes = pass.preemptions.iter().any(|preemption| preemption.grace.is_zero());
@@ -143,6 +160,14 @@ impl Slurm {
         }
         timers.full_pass.iter_mut().for_each(|timer| timer.rewind(now));
         self.timers = Some(timers);
+        if !pass.is_without_effect() {
+            self.unsettle();
+        } else if pass.standstill == Standstill::NobodyFits && !self.is_plain_cycle() {
+            self.sleeps_until = SimTime::MAX;
+        } else if !pass.ranks_move_between_ticks() {
+            let main = if self.params.has_main_passes() { self.main_settled } else { SimTime::MAX };
+            self.sleeps_until = if self.params.has_backfill() { main.min(self.cycle_settled) } else { main };
+        }
         if pass.explains {
             outcomes::explain(pass, line.as_deref(), &self.planned);
         }
@@ -154,8 +179,24 @@ impl Slurm {
             return None;
         }
         let timers = self.timers?;
-        let next = [timers.full_pass, timers.cycle].into_iter().flatten().map(|timer| timer.next());
-        next.chain(self.held.next_after(now)).min()
+        let next = [timers.full_pass, timers.cycle].into_iter().flatten().map(|mut timer| {
+            timer.rejoin(self.sleeps_until);
+            timer.next()
+        });
+        next.filter(|next| *next < SimTime::MAX).chain(self.held.next_after(now)).min()
+    }
+
+    /// Whether what this pass finds may be relied on until something happens.
+    fn may_settle(&self, pass: &Pass<'_>) -> bool {
+        !pass.explains
+            && pass.is_without_effect()
+            && self.completing.held().is_empty()
+            && !self.is_plain_cycle()
+    }
+
+    const fn unsettle(&mut self) {
+        (self.main_settled, self.cycle_settled) = (SimTime::ZERO, SimTime::ZERO);
+        self.memo.forget();
     }
 
     /// Brings its lists up to date. Whether something happened that a main pass follows.
@@ -169,6 +210,7 @@ impl Slurm {
             self.forget(job);
         }
         self.preemptor.note_changes(changes);
+        self.will_run.note_changes(changes);
         let woke = self.held.release(pass.now);
         for job in changes.arrived.iter().filter_map(|&key| pass.job(key)) {
             self.note_arrival(job, pass.now);
@@ -189,8 +231,13 @@ impl Slurm {
         });
         let left = changes.started != planned || !changes.ended.is_empty() || !changes.withdrawn.is_empty();
         let eventful = changes.anew || changes.nodes || !changes.arrived.is_empty() || left || woke || freed;
-        if eventful || changes.service || changes.reordered || !changes.started.is_empty() {
-            self.settled = None;
+        let by_value = self.params.bf_min_prio_reserve > 0 || pass.policy.preempt.is_some();
+        // This rule places by what the whole queue asks for.
+        let by_queue = pass.room.mix().is_some() && !changes.arrived.is_empty();
+        if changes.concern_capacity() || left || woke || freed || by_queue || pass.explains {
+            self.unsettle();
+        } else if eventful || changes.overtaken || changes.reordered && by_value {
+            (self.main_settled, self.cycle_settled) = (SimTime::ZERO, SimTime::ZERO);
         }
         eventful
     }
@@ -203,7 +250,8 @@ impl Slurm {
         let JobConstraints { after, array, licences, reservation, .. } = &job.spec.terms;
         let conditional =
             !after.is_empty() || array.is_some() || !licences.is_empty() || reservation.is_some();
-        if conditional || !job.request.fits_fleet() {
+        let barred = job.rules.as_ref().is_some_and(|rules| rules.never.is_some() || rules.down);
+        if conditional || barred || !job.request.fits_fleet() {
             self.odd.insert(id);
         }
         let each = job.request.shape.parts().1;
@@ -243,21 +291,24 @@ impl Slurm {
     }
 
     fn cycle(&mut self, pass: &mut Pass<'_>, line: Option<&[Entry]>) {
+        let may_settle = self.may_settle(pass);
+        if !may_settle {
+            self.memo.forget();
+        } else if pass.now < self.cycle_settled {
+            return;
+        }
         let common = self.common();
         self.indexed_timeline.expect(common, self.completing.held());
         let hasty = !pass.explains && common != NeededByAll::Nothing;
-        let settled = self.settled.is_some_and(|until| pass.now < until);
-        if hasty && settled && pass.starts.is_empty() && is_plain(pass.cluster) && !self.is_plain_cycle() {
+        if hasty && !common.is_in(&pass.room.free()) && !self.is_plain_cycle() {
+            self.cycle_settled = SimTime::MAX;
             return;
         }
-        let free = pass.room.free();
-        if hasty && !common.is_in(&free) && !self.is_plain_cycle() {
-            return;
-        }
+        let first_end = pass.cluster.running().next().map_or(SimTime::MAX, |job| job.expected_end);
+        self.memo.begin(pass.now, if may_settle { first_end.min(pass.next_turn()) } else { SimTime::ZERO });
         let entries = self.within_reach(pass, line);
-        let Outcome { started, beyond, stands, planned, .. } = self.plan(pass, &entries, hasty);
-        let asked_to_go = !pass.preemptions.is_empty();
-        self.settled = (started.is_empty() && !beyond && !asked_to_go).then_some(stands);
+        let Outcome { started, planned, .. } = self.plan(pass, &entries, hasty);
+        self.cycle_settled = self.memo.end();
         self.planned = planned;
         if pass.policy.preempt.is_some() {
             started.iter().for_each(|entry| self.preemptor.note_start(entry.key));
@@ -283,15 +334,19 @@ impl Slurm {
     fn plan(&mut self, pass: &mut Pass<'_>, entries: &[Entry], hasty: bool) -> Outcome {
         let queue = Queue { entries, hasty: hasty && !self.is_plain_cycle() };
         if self.params.plan_on == PlanOn::WillRun {
+            #[cfg(test)]
+            if self.plain {
+                self.will_run.plain.get_or_insert_default();
+            }
             self.will_run.expect(self.completing.held());
-            return cycle::cycle(pass, &queue, &self.params, &mut self.will_run);
+            return cycle::cycle(pass, &queue, &self.params, &mut self.will_run, &mut self.memo);
         }
         #[cfg(test)]
         if self.plain {
             let mut plain = plain::Plain::expecting(self.completing.held());
-            return cycle::cycle(pass, &queue, &self.params, &mut plain);
+            return cycle::cycle(pass, &queue, &self.params, &mut plain, &mut self.memo);
         }
-        cycle::cycle(pass, &queue, &self.params, &mut self.indexed_timeline)
+        cycle::cycle(pass, &queue, &self.params, &mut self.indexed_timeline, &mut self.memo)
     }
 
     /// The jobs in order, as far as a cycle could get.
@@ -314,8 +369,4 @@ fn is_plain(cluster: &Cluster) -> bool {
     site.reservations.is_empty()
         && site.associations.iter().all(|association| unlimited(&association.limits))
         && site.qos.iter().all(|qos| unlimited(&qos.limits))
-        && site
-            .partitions
-            .iter()
-            .all(|partition| !partition.down && partition.max_time.is_none() && partition.max_nodes.is_none())
 }

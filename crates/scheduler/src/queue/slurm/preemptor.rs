@@ -41,6 +41,18 @@ impl Preemptor {
         }
     }
 
+    /// Whether the mere passing of time may lead to a preemption: one is under way, or a running job is still exempt.
+    pub(super) fn waits_for_time(&self, pass: &Pass<'_>) -> bool {
+        let Some(rules) = &pass.policy.preempt else { return false };
+        let rights = Rights { rules, site: pass.cluster.site() };
+        let is_exempt = |job: &crate::Running| {
+            !rights.is_exposed(&job.spec, job.start, pass.now)
+                && rights.is_exposed(&job.spec, job.start, SimTime::MAX)
+        };
+        self.asked.values().any(|asked| pass.now.since(*asked) <= rules.repeat_after)
+            || pass.cluster.running().any(is_exempt)
+    }
+
     /// A job starts.
     pub(super) fn note_start(&mut self, key: Key) {
         self.values.insert(key.job, key.value());

@@ -43,9 +43,9 @@ pub(super) trait Timeline {
     /// Whether enough nodes may be free for the job from now on for as long as it asks.
     fn could_start(&self, job: &Pending) -> bool;
 
-    /// Until when a cycle of the same outcome is the rule, as long as nothing happens, if this one started nobody.
+    /// Until when the last search for a start comes to the same, as long as no job ends and no reservation begins.
     fn stands_until(&self) -> SimTime {
-        SimTime::MAX
+        SimTime::ZERO
     }
 }
 
@@ -63,6 +63,16 @@ impl PlanOn {
 /// How long a job stays, as far as its limit tells: a moment at least.
 pub(super) fn stay(job: &Pending) -> SimDuration {
     job.spec.limit.max(SimDuration::from_micros(1))
+}
+
+/// Whether nodes that take so many `parts` each hold the job.
+pub(super) fn are_enough(job: &Pending, mut parts: impl Iterator<Item = u32>) -> bool {
+    let mut missing = job.request.parts();
+    missing == 0
+        || parts.any(|here| {
+            missing = missing.saturating_sub(here);
+            missing == 0
+        })
 }
 
 /// Down to a multiple of `grain`.

@@ -6,7 +6,7 @@
 //! - The table knows whole nodes. A waiting job's reservation closes its nodes for all others from its start to its end, also what it
 //!   doesn't need of them. Running jobs are not in the table.
 //! - To find a job's start, the nodes that the table leaves from the moment of the attempt for as long as the job asks are
-//!   given to the selection, which says when it could start there as [running jobs end](Departures::start). A
+//!   given to the selection, which says when it could start there as [running jobs end](ConsTresSelector::start). A
 //!   reservation that begins just when the job ends is in its way already.
 //! - Advance reservations take their nodes out if they begin before the job would end, and the attempt is made again when one is
 //!   over.
@@ -14,17 +14,23 @@
 //!   end of that reservation, or for the start that was found.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{NodeId, Placement, Resources, Shape, SimDuration, SimTime};
+use switchyard_model::{NodeId, Placement, Resources, SimDuration, SimTime};
 
 use super::PlanOn;
 use super::bits;
 use super::completing::Held;
-use super::cons_tres::ConsTresSelector;
-use super::timeline::{Slot, Timeline, floor, stay};
+use super::cons_tres::{Answer, ConsTresSelector};
+#[cfg(test)]
+use super::plain_cons_tres::PlainSelector;
+use super::segments::Segments;
+use super::timeline::{Slot, Timeline, are_enough, stay};
 use crate::cluster::{Pending, ReservedWindow};
 use crate::pass::Pass;
+use crate::pass::queue_tracker::Changes;
+use crate::request::parts_on;
 
 /// Slurm's plan.
 #[derive(Clone, Debug, Default)]
@@ -33,27 +39,31 @@ pub(super) struct WillRun {
     now: SimTime,
     resolution: SimDuration,
     kept: Arc<[ReservedWindow]>,
-    /// In order, without gaps, from now on.
-    table: Vec<Row>,
+    table: Segments,
+    /// The nodes in service of each set of machines, by its number.
+    usable: BTreeMap<u32, Arc<[u64]>>,
     /// Until when each node is free of reservations from now on.
     clear: Vec<SimTime>,
     /// The nodes that have something free now.
     idle: Vec<NodeId>,
     tightened: bool,
-    /// Until then a cycle comes to the same, if nothing happens.
+    /// Until then the last search comes to the same, if nothing happens.
     stands: SimTime,
-    /// What a set of nodes is written to.
-    scratch: Vec<u64>,
+    /// The nodes of an attempt.
+    left: Vec<u64>,
+    /// Answers in place of the fast selection.
+    #[cfg(test)]
+    pub(super) plain: Option<PlainSelector>,
 }
 
-/// A stretch of time.
-#[derive(Clone, Debug)]
-struct Row {
-    begin: SimTime,
-    /// Of the last one: for ever.
-    end: SimTime,
-    /// The nodes that are not reserved.
-    left: Vec<u64>,
+/// What the table says about an attempt.
+struct Window {
+    /// Whether as many nodes are left as the job needs at least.
+    enough: bool,
+    /// When it is worth while to try again: where a usable node first comes back, up to the end of the row behind the job.
+    later: Option<SimTime>,
+    /// When the row behind the job begins, if the search got there.
+    behind: Option<SimTime>,
 }
 
 impl WillRun {
@@ -64,59 +74,75 @@ impl WillRun {
     /// The next cycle doesn't know yet that these have ended.
     pub(super) fn expect(&mut self, held: &[Held]) {
         self.cons_tres.expect(held);
+        #[cfg(test)]
+        self.plain.iter_mut().for_each(|plain| plain.expect(held));
     }
 
-    /// Leaves of the `usable` nodes those that the table leaves from `from` to `to`, and says when it is worth while to try again:
-    /// at the first end of a row behind which there are other nodes than are left so far. `None` for the nodes: fewer than `least`.
-    fn left(
-        &mut self,
-        usable: &[u64],
-        least: u32,
-        from: SimTime,
-        to: SimTime,
-    ) -> (Option<Vec<u64>>, Option<SimTime>) {
-        let mut left = std::mem::take(&mut self.scratch);
-        left.clear();
-        left.extend_from_slice(usable);
-        let mut later = None;
-        // Those before are over.
-        let first = self.table.partition_point(|row| row.end <= from);
-        let mut rows = self.table.get(first..).unwrap_or_default().iter().peekable();
-        let mut count = u32::MAX;
-        while let Some(row) = rows.next() {
-            if later.is_none()
-                && let Some(next) = rows.peek()
-                && brings(usable, &left, &row.left, &next.left)
-            {
-                later = Some(row.end);
+    /// To be called in every pass.
+    pub(super) fn note_changes(&mut self, changes: &Changes) {
+        self.cons_tres.note_changes(changes);
+        if changes.service {
+            self.usable.clear();
+        }
+    }
+
+    /// Puts those of the `usable` nodes into `left` that the table leaves from a `row` on until `to`.
+    fn window(&mut self, usable: &[u64], least: u32, mut row: usize, to: SimTime) -> Window {
+        let table = &self.table;
+        let enough = bits::difference(&mut self.left, usable, table.kept(row)) >= least;
+        let mut window = Window { enough, later: None, behind: None };
+        while let Some(begin) = table.begin(row + 1) {
+            row += 1;
+            if window.later.is_none() && comes_back(usable, table.kept(row - 1), table.kept(row)) {
+                window.later = Some(begin);
             }
-            if row.begin > to {
-                if from == self.now {
-                    let stay = to.since(from);
-                    self.stands = self.stands.min(SimTime::ZERO + row.begin.since(SimTime::ZERO + stay));
-                }
+            if window.behind.is_some() || !window.enough && window.later.is_some() {
                 break;
             }
-            count = bits::keep_all(&mut left, &row.left);
-            if count < least && later.is_some() {
-                break;
+            if begin > to {
+                window.behind = Some(begin);
+            } else if window.enough {
+                window.enough = bits::remove_all(&mut self.left, table.kept(row)) >= least;
             }
         }
-        if count < least {
-            self.scratch = left;
-            return (None, later);
-        }
-        (Some(left), later)
+        window
     }
 
     /// The nodes that the job may use at all.
-    fn usable(&self, job: &Pending) -> Vec<u64> {
-        let mut usable = vec![0; self.cons_tres.nodes().div_ceil(64)];
-        let nodes = (0..).map(NodeId).take(self.cons_tres.nodes());
-        for node in nodes.filter(|&node| self.cons_tres.free(node).is_some() && job.machines.contains(node)) {
-            bits::insert(&mut usable, node.index());
+    fn usable(&mut self, job: &Pending) -> Arc<[u64]> {
+        let cons_tres = &self.cons_tres;
+        Arc::clone(self.usable.entry(job.machines.number).or_insert_with(|| {
+            let mut usable = vec![0; cons_tres.nodes().div_ceil(64)];
+            let nodes = (0..).map(NodeId).take(cons_tres.nodes());
+            for node in nodes.filter(|&node| cons_tres.free(node).is_some() && job.machines.contains(node)) {
+                bits::insert(&mut usable, node.index());
+            }
+            usable.into()
+        }))
+    }
+
+    /// Asks the selection for a start by `latest` on the nodes that are left.
+    fn select(&mut self, job: &Pending, window: &Window, from: SimTime, latest: SimTime) -> Answer {
+        #[cfg(test)]
+        if let Some(plain) = &mut self.plain {
+            return plain.find(job, &self.left);
         }
-        usable
+        let room = window.enough.then(|| self.cons_tres.first_room(&self.left, latest)).flatten();
+        // As time passes, an attempt for now reaches into the next row. One that lacks room fails then, too.
+        if let Some(behind) =
+            window.behind.filter(|_| from == self.now && (room.is_some() || window.later.is_none()))
+        {
+            self.stands = self.stands.min(behind - stay(job));
+        }
+        self.cons_tres.start(job, &self.left, room?, latest)
+    }
+
+    /// Whether `at` lies beyond the cycle's window, which is so until that has moved there.
+    fn is_beyond(&mut self, at: SimTime, until: SimTime) -> bool {
+        if at > until {
+            self.stands = self.stands.min(self.now + at.since(until));
+        }
+        at > until
     }
 
     /// The advance reservations that keep their nodes from a job that starts then.
@@ -144,23 +170,9 @@ impl WillRun {
 
     /// Whether nodes are reserved for others at some time from `from` to `to`.
     fn overlaps(&self, nodes: &[NodeId], from: SimTime, to: SimTime) -> bool {
-        let meets = |row: &&Row| row.end > from && row.begin < to;
-        let taken = |row: &Row| nodes.iter().any(|node| !bits::contains(&row.left, node.index()));
-        self.table.iter().filter(meets).any(taken)
-    }
-
-    /// Makes a row begin at `at`, and returns its place.
-    fn split(&mut self, at: SimTime) -> usize {
-        let place = self.table.partition_point(|row| row.end <= at);
-        match self.table.get_mut(place) {
-            Some(row) if row.begin < at => {
-                let behind = Row { begin: at, ..row.clone() };
-                row.end = at;
-                self.table.insert(place + 1, behind);
-                place + 1
-            }
-            _ => place,
-        }
+        let table = &self.table;
+        let mut rows = (table.at(from)..).take_while(|row| table.begin(*row).is_some_and(|begin| begin < to));
+        rows.any(|row| nodes.iter().any(|node| bits::contains(table.kept(row), node.index())))
     }
 }
 
@@ -170,39 +182,35 @@ impl Timeline for WillRun {
         self.now = pass.now;
         self.kept = Arc::clone(pass.cluster.kept());
         let nodes = self.cons_tres.nodes();
-        let mut all = vec![0; nodes.div_ceil(64)];
-        (0..nodes).for_each(|node| bits::insert(&mut all, node));
-        self.table.clear();
-        self.table.push(Row { begin: floor(pass.now, self.resolution), end: SimTime::MAX, left: all });
+        #[cfg(test)]
+        self.plain.iter_mut().for_each(|plain| plain.begin(pass));
+        self.table.clear(nodes);
+        self.left.resize(nodes.div_ceil(64), 0);
         self.clear.clear();
         self.clear.resize(nodes, SimTime::MAX);
         let is_idle = |node: &NodeId| self.cons_tres.free(*node).is_some_and(has_some);
-        self.idle = (0..).map(NodeId).take(nodes).filter(is_idle).collect();
+        self.idle.clear();
+        self.idle.extend((0..).map(NodeId).take(nodes).filter(is_idle));
         self.tightened = true;
-        self.stands = SimTime::MAX;
     }
 
     fn earliest(&mut self, job: &Pending, from: SimTime, until: SimTime, _on: PlanOn) -> Option<Slot> {
-        let least = match job.request.shape {
-            Shape::Nodes { nodes, .. } => nodes.max(1),
-            Shape::Tasks { .. } => 1,
-        };
+        self.stands = SimTime::MAX;
+        let most = job.machines.kinds.iter().map(|(node, _)| parts_on(&job.request.shape, node)).max();
+        let least = job.request.parts().div_ceil(most.unwrap_or(1).max(1)).max(1);
         let usable = self.usable(job);
-        let mut from = from;
+        self.cons_tres.turn_to(job);
+        let (mut from, mut row) = (from, self.table.at(from));
         // Each attempt is later than the one before.
         loop {
-            if from > until {
+            if self.is_beyond(from, until) {
                 return None;
             }
             let (open, over) = self.beside_kept(job, &usable, from);
-            let (left, later) = self.left(&open, least, from, from + stay(job));
-            let later = [later, over].into_iter().flatten().min();
-            let found = left.and_then(|left| {
-                let found = self.cons_tres.start(job, &left);
-                self.scratch = left;
-                found
-            });
-            let Some((start, nodes)) = found else {
+            row = self.table.at_or_after(row, from);
+            let window = self.window(&open, least, row, from + stay(job));
+            let later = over.map_or(window.later, |over| Some(window.later.unwrap_or(over).min(over)));
+            let Some((start, nodes)) = self.select(job, &window, from, later.unwrap_or(SimTime::MAX)) else {
                 from = later?;
                 continue;
             };
@@ -214,7 +222,7 @@ impl Timeline for WillRun {
                 from = later;
                 continue;
             }
-            if at > until {
+            if self.is_beyond(at, until) {
                 return None;
             }
             let (begin, end) = PlanOn::WillRun.stretch(job, at, self.resolution);
@@ -236,11 +244,7 @@ impl Timeline for WillRun {
     }
 
     fn reserve(&mut self, nodes: &[NodeId], from: SimTime, to: SimTime) {
-        let from = from.max(self.table.first().map_or(from, |row| row.begin));
-        let (first, last) = (self.split(from), self.split(to));
-        for row in self.table.get_mut(first..last).unwrap_or_default() {
-            nodes.iter().for_each(|node| bits::remove(&mut row.left, node.index()));
-        }
+        self.table.keep(nodes.iter().copied(), from, to);
         for node in nodes {
             if let Some(clear) = self.clear.get_mut(node.index())
                 && from < *clear
@@ -253,6 +257,8 @@ impl Timeline for WillRun {
 
     fn hold(&mut self, placement: &Placement, until: SimTime) {
         self.cons_tres.hold(placement, until);
+        #[cfg(test)]
+        self.plain.iter_mut().for_each(|plain| plain.hold(placement, until));
         let cons_tres = &self.cons_tres;
         self.idle.retain(|node| cons_tres.free(*node).is_some_and(has_some));
         self.tightened = true;
@@ -268,27 +274,21 @@ impl Timeline for WillRun {
     }
 
     fn could_start(&self, job: &Pending) -> bool {
-        let mut open = self.idle.iter().filter(|node| self.is_open(job, **node));
-        match job.request.shape {
-            Shape::Nodes { nodes, .. } => open.take(nodes as usize).count() == nodes as usize,
-            Shape::Tasks { .. } => open.next().is_some(),
-        }
+        let end = self.now + stay(job);
+        let clear =
+            self.idle.iter().filter(|node| self.clear.get(node.index()).is_some_and(|clear| end <= *clear));
+        are_enough(job, clear.map(|node| self.cons_tres.parts(job, *node)))
     }
 
     fn stands_until(&self) -> SimTime {
-        let (next, overdue) = self.cons_tres.next_end();
-        let row = self.table.iter().map(|row| row.end).find(|end| *end > self.now);
-        if overdue {
-            return self.now;
-        }
-        self.stands.min(next.unwrap_or(SimTime::MAX)).min(row.unwrap_or(SimTime::MAX))
+        self.stands
     }
 }
 
-/// Whether the `next` row has usable nodes that are not in the set that is `left` so far and in the row before it.
-fn brings(usable: &[u64], left: &[u64], row: &[u64], next: &[u64]) -> bool {
-    let words = usable.iter().zip(next).zip(left.iter().zip(row));
-    { words }.any(|((usable, next), (left, row))| usable & next & !(left & row) != 0)
+/// Whether a usable node that is `kept` in one row is not in the `next`.
+fn comes_back(usable: &[u64], kept: &[u64], next: &[u64]) -> bool {
+    usable.iter().zip(kept).zip(next).fold(0, |back, ((usable, kept), next)| back | usable & kept & !next)
+        != 0
 }
 
 /// Whether a processor or a GPU is left.

@@ -1,0 +1,194 @@
+//! Long stretches in which no timer can change anything, so that a replay goes straight to the next event.
+
+use switchyard_model::{SimDuration, SimTime};
+
+use super::Pass;
+use super::explain::PassOutcome;
+use crate::preempt::{Claim, Rights};
+use crate::{Multifactor, Order, Pending};
+
+/// After so many passes without an event the whole queue is examined: a day of Slurm's priority ticks.
+const CALM_PASSES: u64 = 288;
+/// The same where reasons are given. They name the last pass and what it planned, which should be recent.
+const CALM_PASSES_WITH_REASONS: u64 = 50_000;
+
+/// What holds until a job comes or goes, a node changes, or a begin time or an edge of an advance reservation is reached.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Standstill {
+    /// Nothing is known.
+    #[default]
+    No,
+    /// The order of the queue stays, and no tick of the priorities before `until` matters.
+    SameOrder { until: SimTime, period: SimDuration },
+    /// No job could start or preempt, even if it were first.
+    NobodyFits,
+}
+
+impl Standstill {
+    /// The first tick of the priorities, from `next` on, that needs a pass.
+    pub(crate) fn tick(self, next: Option<SimTime>) -> Option<SimTime> {
+        let next = next?;
+        match self {
+            Standstill::No => Some(next),
+            Standstill::NobodyFits | Standstill::SameOrder { until: SimTime::MAX, .. } => None,
+            Standstill::SameOrder { until, period } => {
+                Some(next + period.saturating_mul(until.since(next).as_micros() / period.as_micros().max(1)))
+            }
+        }
+    }
+}
+
+impl Pass<'_> {
+    /// Sets [`Pass::standstill`], before anything is decided.
+    pub(crate) fn look_for_standstill(&mut self) {
+        let every = match (self.explains, self.forecasts) {
+            (false, _) => CALM_PASSES,
+            (true, true) => CALM_PASSES_WITH_REASONS,
+            // The simulated world: each of its passes is an event of the digest.
+            (true, false) => return,
+        };
+        if self.changes.calm_passes == 0 || !self.changes.calm_passes.is_multiple_of(every) {
+            return;
+        }
+        let cluster = self.cluster;
+        let eligible: Vec<&Pending> =
+            cluster.pending().filter(|job| self.out_of_the_plan(job).is_none()).collect();
+        if !eligible.iter().any(|job| self.could_act(job)) {
+            self.standstill = Standstill::NobodyFits;
+        } else if let Order::Multifactor(rules) = &self.policy.order
+            && self.priorities_stay(rules, &eligible)
+        {
+            let period = rules.calc_period.max(Multifactor::SHORTEST_PERIOD);
+            self.standstill = Standstill::SameOrder { until: self.next_turn(), period };
+        }
+    }
+
+    /// What holds after this pass.
+    pub(crate) const fn standstill_after(&self) -> Standstill {
+        if self.is_without_effect() { self.standstill } else { Standstill::No }
+    }
+
+    fn could_act(&self, job: &Pending) -> bool {
+        let may_preempt = |rules| {
+            let rights = Rights { rules, site: self.cluster.site() };
+            let by = Claim { spec: &job.spec, value: 0 };
+            self.cluster
+                .running()
+                .any(|other| rights.has_right(by, Claim { spec: &other.spec, value: u64::MAX }))
+        };
+        !matches!(self.attempt(job, None), Err(PassOutcome::NoRoom))
+            || self.policy.preempt.as_ref().is_some_and(may_preempt)
+    }
+
+    fn priorities_stay(&self, rules: &Multifactor, jobs: &[&Pending]) -> bool {
+        let period = rules.calc_period.max(Multifactor::SHORTEST_PERIOD);
+        let is_of_age = |job: &&Pending| job.eligible() + rules.max_age + period <= self.now;
+        rules.weights.fairshare == 0 && (rules.weights.age == 0 || jobs.iter().all(is_of_age))
+    }
+
+    /// Whether each pass takes the ranks anew, so that any timer may find another order.
+    pub(crate) fn ranks_move_between_ticks(&self) -> bool {
+        match &self.policy.order {
+            Order::Multifactor(rules) => rules.calc_period.is_zero() && self.standstill == Standstill::No,
+            _ => self.changes.reordered,
+        }
+    }
+
+    /// Whether it has started and preempted nobody so far.
+    pub(crate) const fn is_without_effect(&self) -> bool {
+        self.starts.is_empty() && self.preemptions.is_empty()
+    }
+
+    /// Before this, no waiting job comes to reach over the beginning or the end of an advance reservation.
+    pub(crate) fn next_turn(&self) -> SimTime {
+        let edges = self.cluster.kept().iter().flat_map(|kept| [kept.start, kept.end]);
+        let turns = edges.filter(|edge| *edge >= self.now).filter_map(|edge| {
+            let limits = self.ranking.entries().map(|entry| entry.limit);
+            Some(edge - limits.filter(|limit| *limit <= edge.since(self.now)).max()?)
+        });
+        turns.min().unwrap_or(SimTime::MAX)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used, clippy::panic)]
+    use std::sync::Arc;
+
+    use switchyard_model::{AdvanceReservation, FleetSpec, JobId, JobSpec, NodeId, Resources, Shape, Site};
+
+    use super::*;
+    use crate::{Cluster, Policy, Scheduler, SlurmSettings};
+
+    const CENTURY: u64 = 100 * 365 * 86_400;
+
+    fn job(id: u64, nodes: u32, limit: u64) -> JobSpec {
+        let shape = Shape::Nodes { nodes, per_node: Resources::cpus(1) };
+        JobSpec::new(JobId(id), SimTime::ZERO, SimDuration::from_secs(limit), shape)
+    }
+
+    /// The starts, in seconds, on two nodes on which no job ends, until the scheduler wants no more passes.
+    fn starts(policy: &Policy, site: &Site, jobs: &[JobSpec]) -> Vec<u64> {
+        let fleet = FleetSpec::uniform("case", 2, Resources::cpus(1)).build().unwrap();
+        let mut cluster = Cluster::with_site(Arc::new(fleet), Arc::new(site.clone()));
+        let mut scheduler = Scheduler::without_reasons(policy.clone());
+        let (mut now, mut starts) = (SimTime::ZERO, Vec::new());
+        for job in jobs {
+            cluster.submit(Arc::new(job.clone()), now).unwrap();
+        }
+        for _ in 0..10 * CALM_PASSES {
+            for start in scheduler.plan(&cluster, now).starts {
+                cluster.start(start.job, start.placement, now).unwrap();
+                starts.push(now.as_micros() / 1_000_000);
+            }
+            match scheduler.wake_at(&cluster, now) {
+                Some(next) if next < SimTime::from_secs(2 * CENTURY) => now = next,
+                _ => return starts,
+            }
+        }
+        panic!("{policy:?} still makes passes at {now}");
+    }
+
+    fn configured(key: &str, value: &str) -> Policy {
+        let mut settings = SlurmSettings::default();
+        settings.set(key, value).unwrap();
+        settings.policy().unwrap()
+    }
+
+    #[test]
+    fn a_century_of_waiting_takes_few_passes() {
+        let mut late = job(1, 1, 60);
+        late.terms.begin = SimTime::from_secs(CENTURY);
+        let maintenance = AdvanceReservation {
+            name: "maintenance".into(),
+            start: SimTime::ZERO,
+            end: SimTime::from_secs(CENTURY),
+            nodes: vec![NodeId(0)],
+            users: vec![],
+            accounts: vec![],
+        };
+        let (open, closed) = (Site::default(), Site { reservations: vec![maintenance], ..Site::default() });
+        let others = [
+            configured("PriorityWeightFairshare", "1000"),
+            configured("SchedulerParameters", "bf_interval=1,sched_interval=1"),
+            Policy { order: Order::Wfp3, ..Policy::named("slurm").unwrap() },
+        ];
+        for policy in Policy::NAMES.map(|name| Policy::named(name).unwrap()).iter().chain(&others) {
+            assert_eq!(starts(policy, &open, &[late.clone()]), [CENTURY]);
+            assert_eq!(starts(policy, &closed, &[job(1, 2, 60)]), [CENTURY]);
+            assert_eq!(starts(policy, &open, &[job(1, 2, 3 * CENTURY), job(2, 2, 3 * CENTURY)]), [0]);
+        }
+    }
+
+    #[test]
+    fn a_job_that_fits_behind_the_head_needs_ticks_only_while_priorities_move() {
+        let mut jobs = [job(1, 1, 3 * CENTURY), job(2, 2, 60), job(3, 1, 60)];
+        let mut policy = configured("SchedulerType", "sched/builtin");
+        assert_eq!(starts(&policy, &Site::default(), &jobs), [0]);
+        // The third is a day younger and one point better: it is first when both have the greatest age.
+        policy.set("PriorityWeightAge", "100000").unwrap();
+        policy.set("PriorityMaxAge", "2-0").unwrap();
+        (jobs[2].terms.begin, jobs[2].terms.nice) = (SimTime::from_secs(86_400), -1);
+        assert_eq!(starts(&policy, &Site::default(), &jobs), [0, 3 * 86_400]);
+    }
+}

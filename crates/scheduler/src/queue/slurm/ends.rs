@@ -1,0 +1,181 @@
+//! When the running jobs end at their limits, in order and node by node. Kept from cycle to cycle.
+
+use std::collections::BTreeMap;
+
+use switchyard_model::{JobId, NodeId, Placement, Resources, SimTime};
+
+use super::bits;
+use super::completing::Held;
+use crate::pass::Pass;
+use crate::pass::queue_tracker::Changes;
+
+/// The end of a job, with its place among those of the same moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct End {
+    pub(super) at: SimTime,
+    kind: Kind,
+    number: u64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Kind {
+    Completing,
+    Running,
+    Preempted,
+    Starting,
+}
+
+/// The ends to come.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Ends {
+    /// In order.
+    all: Vec<(End, Box<[NodeId]>)>,
+    /// What comes back to each node, in order.
+    by_node: Vec<Vec<(End, Resources)>>,
+    running: BTreeMap<JobId, End>,
+    /// Those that count for one cycle only.
+    temporary: Vec<End>,
+    /// The jobs to look up before the next cycle; `None` for all.
+    changed: Option<Vec<JobId>>,
+    /// Counts the changes.
+    version: u64,
+    /// The version in which each node last changed.
+    node_versions: Vec<u64>,
+}
+
+impl Ends {
+    /// To be called in every pass.
+    pub(super) fn note_changes(&mut self, changes: &Changes) {
+        self.changed.take_if(|changed| changes.service || changed.len() > self.all.len());
+        if let Some(changed) = &mut self.changed {
+            changed.extend(changes.started.iter().chain(&changes.ended));
+        }
+    }
+
+    /// A cycle begins, for which the `completing` jobs still run.
+    pub(super) fn begin(&mut self, pass: &Pass<'_>, completing: &[Held]) {
+        let changed = self.changed.take().filter(|_| pass.preemptions.is_empty()).unwrap_or_else(|| {
+            let (nodes, version) = (pass.room.nodes().len(), self.version + 1);
+            *self = Ends {
+                by_node: vec![Vec::new(); nodes],
+                version,
+                node_versions: vec![version; nodes],
+                ..Ends::default()
+            };
+            pass.cluster.running().map(|job| job.spec.id).collect()
+        });
+        while let Some(end) = self.temporary.pop() {
+            self.remove(end);
+        }
+        for id in changed {
+            if let Some(end) = self.running.remove(&id) {
+                self.remove(end);
+            }
+            let Some(job) = pass.cluster.running_job(id) else { continue };
+            let preemption = pass.preemptions.iter().find(|preemption| preemption.victim == id);
+            match preemption.map(|preemption| pass.now + preemption.grace) {
+                Some(at) if at < job.expected_end => {
+                    self.insert_temporary(Kind::Preempted, &job.placement, at)
+                }
+                _ => {
+                    let end = End { at: job.expected_end, kind: Kind::Running, number: id.0 };
+                    self.running.insert(id, end);
+                    self.insert(end, &job.placement);
+                }
+            }
+        }
+        self.changed = pass.preemptions.is_empty().then(Vec::new);
+        for held in completing {
+            self.insert_temporary(Kind::Completing, &held.placement, held.limit);
+        }
+        for (job, start) in &pass.starts {
+            self.start(&start.placement, pass.now + job.spec.limit);
+        }
+    }
+
+    /// A job starts in this pass.
+    pub(super) fn start(&mut self, placement: &Placement, until: SimTime) {
+        self.insert_temporary(Kind::Starting, placement, until);
+    }
+
+    fn insert_temporary(&mut self, kind: Kind, placement: &Placement, at: SimTime) {
+        let end = End { at, kind, number: self.temporary.len() as u64 };
+        self.temporary.push(end);
+        self.insert(end, placement);
+    }
+
+    fn insert(&mut self, end: End, placement: &Placement) {
+        self.all.insert(self.place(end), (end, placement.nodes().collect()));
+        for share in &placement.0 {
+            self.touch(share.node);
+            if let Some(ends) = self.by_node.get_mut(share.node.index()) {
+                ends.insert(ends.partition_point(|(other, _)| *other < end), (end, share.resources()));
+            }
+        }
+    }
+
+    fn remove(&mut self, end: End) {
+        let Ok(place) = self.all.binary_search_by_key(&end, |(other, _)| *other) else { return };
+        for node in self.all.remove(place).1 {
+            self.touch(node);
+            if let Some(ends) = self.by_node.get_mut(node.index()) {
+                ends.retain(|(other, _)| *other != end);
+            }
+        }
+    }
+
+    fn touch(&mut self, node: NodeId) {
+        self.version += 1;
+        if let Some(version) = self.node_versions.get_mut(node.index()) {
+            *version = self.version;
+        }
+    }
+
+    /// Grows with every change of what a node has free or gets back.
+    pub(super) const fn version(&self) -> u64 {
+        self.version
+    }
+
+    /// Whether a node has changed since that version.
+    pub(super) fn has_changed(&self, node: usize, since: u64) -> bool {
+        self.node_versions.get(node).is_some_and(|version| *version > since)
+    }
+
+    fn place(&self, end: End) -> usize {
+        self.all.partition_point(|(other, _)| *other < end)
+    }
+
+    /// The end at this place in the order.
+    pub(super) fn get(&self, place: usize) -> Option<End> {
+        self.all.get(place).map(|(end, _)| *end)
+    }
+
+    /// How many there are up to a time.
+    pub(super) fn count_until(&self, time: SimTime) -> usize {
+        self.all.partition_point(|(end, _)| end.at <= time)
+    }
+
+    /// What comes back to a node, in order.
+    pub(super) fn on(&self, node: usize) -> &[(End, Resources)] {
+        self.by_node.get(node).map_or(&[], Vec::as_slice)
+    }
+
+    /// The place of the first end from place `from` on that concerns one of the nodes.
+    pub(super) fn next_among(&self, nodes: &[u64], from: usize) -> Option<usize> {
+        // Among many nodes it is near; few are asked one by one.
+        let near = bits::len(nodes) as usize;
+        let concerns =
+            |(_, on): &(End, Box<[NodeId]>)| on.iter().any(|node| bits::contains(nodes, node.index()));
+        if let Some(offset) = self.all.get(from..)?.iter().take(near).position(concerns) {
+            return Some(from + offset);
+        }
+        let first = self.get(from + near)?;
+        let next = |node| self.on(node).iter().map(|(end, _)| *end).find(|end| *end >= first);
+        bits::iter(nodes).filter_map(next).min().map(|end| self.place(end))
+    }
+
+    /// The place of the last end that concerns one of the nodes.
+    pub(super) fn last_among(&self, nodes: &[u64]) -> Option<usize> {
+        bits::iter(nodes).filter_map(|node| Some(self.on(node).last()?.0)).max().map(|end| self.place(end))
+    }
+}

@@ -1,0 +1,172 @@
+//! When each node has room for how many parts of one size, as running jobs end. Kept from cycle to cycle: only the nodes that
+//! changed are looked at again.
+
+use std::collections::BTreeMap;
+
+use switchyard_model::{Resources, Shape, SimTime};
+
+use super::bits;
+use super::ends::Ends;
+use crate::cluster::Pending;
+
+/// Nodes times sizes that are kept at most.
+const KEPT_MAX: usize = 1 << 19;
+/// For jobs of up to so many tasks no more than that are counted on a node.
+const FEW_TASKS: u32 = 8;
+
+/// From `at` on a node takes so many parts more.
+#[derive(Clone, Copy, Debug)]
+struct Gain {
+    at: SimTime,
+    node: u32,
+    parts: u32,
+}
+
+/// CPUs, GPUs and memory of a part, whether it needs an idle node, and how many are counted on a node.
+type Size = (u32, u32, u64, bool, u32);
+
+/// The gains of one size, as of a version of the ends.
+#[derive(Debug, Default)]
+struct List {
+    version: u64,
+    /// Earliest first.
+    gains: Vec<Gain>,
+}
+
+/// The lists of the sizes that were asked for, and a cursor in that of the job which is being planned.
+#[derive(Debug, Default)]
+pub(super) struct Gains {
+    others: BTreeMap<Size, List>,
+    size: Size,
+    list: List,
+    /// How many parts the job has.
+    wanted: u32,
+    /// So many gains lie behind the cursor.
+    behind: usize,
+    /// The nodes that take something at the cursor, and how much each takes.
+    open: Vec<u64>,
+    parts: Vec<u32>,
+    /// The result of the last question that has nodes for an answer.
+    nodes: Vec<u64>,
+}
+
+/// A copy begins empty: the page keeps many copies of a scheduler.
+impl Clone for Gains {
+    fn clone(&self) -> Self {
+        Gains::default()
+    }
+}
+
+impl Gains {
+    /// The next questions are about this job.
+    pub(super) fn turn_to(
+        &mut self,
+        job: &Pending,
+        ends: &Ends,
+        free: &[Option<Resources>],
+        capacity: &[Resources],
+    ) {
+        let (wanted, each) = job.request.shape.parts();
+        let most = match job.request.shape {
+            Shape::Nodes { .. } | Shape::Tasks { tasks: 1, .. } => 1,
+            Shape::Tasks { tasks: ..=FEW_TASKS, .. } => FEW_TASKS,
+            Shape::Tasks { .. } => u32::MAX,
+        };
+        let size = (each.cpus, each.gpus, each.memory_mib, job.is_exclusive(), most);
+        if size != self.size {
+            if self.others.len() * free.len() > KEPT_MAX {
+                self.others.clear();
+            }
+            std::mem::swap(self.others.entry(self.size).or_default(), &mut self.list);
+            std::mem::swap(self.others.entry(size).or_default(), &mut self.list);
+        }
+        (self.size, self.wanted, self.behind) = (size, wanted, 0);
+        self.open.resize(free.len().div_ceil(64), 0);
+        self.open.fill(0);
+        self.nodes.clone_from(&self.open);
+        self.parts.resize(free.len(), 0);
+        self.parts.fill(0);
+        self.list.update(ends, free, most, |node, free| {
+            match free.covers(each) && (!job.is_exclusive() || capacity.get(node) == Some(free)) {
+                true if most > 1 => free.times(each).min(most),
+                fits => u32::from(fits),
+            }
+        });
+    }
+
+    /// Whether these nodes have room at `time`, or at the latest time that was asked for so far.
+    pub(super) fn have_room(&mut self, among: &[u64], time: SimTime) -> bool {
+        let ahead = self.list.gains.get(self.behind..).unwrap_or_default();
+        for gain in ahead.iter().take_while(|gain| gain.at <= time) {
+            bits::insert(&mut self.open, gain.node as usize);
+            if let Some(parts) = self.parts.get_mut(gain.node as usize) {
+                *parts += gain.parts;
+            }
+            self.behind += 1;
+        }
+        let (count, (.., most)) = (bits::intersection(&mut self.nodes, among, &self.open), self.size);
+        let parts =
+            bits::iter(&self.nodes).filter_map(|node| self.parts.get(node)).map(|parts| u64::from(*parts));
+        count >= self.wanted
+            || count.saturating_mul(most) >= self.wanted && parts.sum::<u64>() >= u64::from(self.wanted)
+    }
+
+    /// When these nodes first have room, if by `latest`; zero if they have it already.
+    pub(super) fn first_room(&self, among: &[u64], latest: SimTime) -> Option<SimTime> {
+        let mut missing = self.wanted;
+        if missing == 0 {
+            return Some(SimTime::ZERO);
+        }
+        let enough = self.list.gains.iter().take_while(|gain| gain.at <= latest).find(|gain| {
+            missing =
+                missing.saturating_sub(gain.parts * u32::from(bits::contains(among, gain.node as usize)));
+            missing == 0
+        });
+        enough.map(|gain| gain.at)
+    }
+
+    /// Those of the nodes that take something at `time`.
+    pub(super) fn open_at(&mut self, among: &[u64], time: SimTime) -> &[u64] {
+        self.nodes.fill(0);
+        for gain in self.list.gains.iter().take_while(|gain| gain.at <= time) {
+            bits::insert(&mut self.nodes, gain.node as usize);
+        }
+        self.nodes.iter_mut().zip(among).for_each(|(open, among)| *open &= among);
+        &self.nodes
+    }
+}
+
+impl List {
+    /// `takes` says how many parts, up to `most`, fit into what is free on a node.
+    fn update(
+        &mut self,
+        ends: &Ends,
+        free: &[Option<Resources>],
+        most: u32,
+        takes: impl Fn(usize, &Resources) -> u32,
+    ) {
+        let since = std::mem::replace(&mut self.version, ends.version());
+        if since == self.version {
+            return;
+        }
+        self.gains.retain(|gain| !ends.has_changed(gain.node as usize, since));
+        for (node, free) in free.iter().enumerate().filter(|(node, _)| ends.has_changed(*node, since)) {
+            let Some(free) = *free else { continue };
+            let (mut sum, mut before) = (Resources::default(), 0);
+            let later = ends.on(node).iter().map(|(end, amount)| (end.at, *amount));
+            for (at, amount) in std::iter::once((SimTime::ZERO, free)).chain(later) {
+                sum = sum.plus(&amount);
+                let parts = takes(node, &sum);
+                if parts > before {
+                    self.gains.push(Gain { at, node: node as u32, parts: parts - before });
+                    before = parts;
+                }
+                if parts == most {
+                    break;
+                }
+            }
+        }
+        // All but the last few are in order, and this sort makes use of that.
+        self.gains.sort_by_key(|gain| gain.at);
+    }
+}

@@ -1,0 +1,78 @@
+//! The starts that the last cycle found. They hold for the next one as far as it tries the same jobs in the same order on the
+//! same cluster.
+
+use switchyard_model::{JobId, SimTime};
+
+use super::timeline::Slot;
+
+/// What was found for a job.
+#[derive(Clone, Debug)]
+pub(super) struct Found {
+    pub(super) slot: Option<Slot>,
+    /// From then on a search may find something else.
+    pub(super) stands: SimTime,
+}
+
+/// A job, and whether it gets a reservation.
+type Tried = (JobId, bool);
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Memo {
+    found: Vec<(Tried, Found)>,
+    /// How far this cycle has got.
+    next: usize,
+    /// From then on none of it holds.
+    until: SimTime,
+}
+
+impl Memo {
+    /// The cluster has changed.
+    pub(super) const fn forget(&mut self) {
+        self.until = SimTime::ZERO;
+    }
+
+    /// A cycle begins, whose results hold `until` then at most.
+    pub(super) fn begin(&mut self, now: SimTime, until: SimTime) {
+        if self.until <= now {
+            self.found.clear();
+        }
+        (self.next, self.until) = (0, until);
+    }
+
+    /// The results of this cycle hold no longer than that.
+    pub(super) fn limit(&mut self, until: SimTime) {
+        self.until = self.until.min(until);
+    }
+
+    /// The start of the next job: the known one, or what `search` finds.
+    pub(super) fn slot(
+        &mut self,
+        tried: Tried,
+        now: SimTime,
+        search: impl FnOnce() -> Found,
+    ) -> Option<Slot> {
+        let place = self.next;
+        self.next += 1;
+        let known = self.found.get_mut(place).filter(|(job, _)| *job == tried).map(|(_, known)| known);
+        if let Some(known) = known.as_ref().filter(|known| now < known.stands) {
+            return known.slot.clone();
+        }
+        let found = search();
+        match known {
+            Some(known) if known.slot == found.slot => known.stands = found.stands,
+            _ => {
+                self.found.truncate(place);
+                if now < self.until {
+                    self.found.push((tried, found.clone()));
+                }
+            }
+        }
+        found.slot
+    }
+
+    /// The cycle is over. Until when another one comes to the same, if nothing happens.
+    pub(super) fn end(&mut self) -> SimTime {
+        self.found.truncate(self.next);
+        self.found.iter().fold(self.until, |until, (_, found)| until.min(found.stands))
+    }
+}
