@@ -101,43 +101,54 @@ impl<A: Amount> Profile<A> {
     /// Whoever held `amount` for `length` from `old` on holds it from the earlier `new` on.
     ///
     /// A release and a reservation would move all later steps up to four times. Here their number mostly stays, and they with it.
+    /// `near` is about where the steps of `new` are. Returns the places of those that have gained.
     pub(crate) fn move_up(
         &mut self,
-        old: SimTime,
-        new: SimTime,
+        (old, new): (SimTime, SimTime),
+        near: usize,
         length: SimDuration,
         amount: &A,
         scratch: &mut Self,
-    ) {
-        let first = self.steps.partition_point(|step| step.at < new);
+    ) -> Range<usize> {
+        let first = self.count_before(new, near);
         let mut last = first.checked_sub(1).and_then(|place| self.steps.get(place)).map(|step| step.free);
         let (mut next, mut free, changed) = (first, last.unwrap_or_default(), &mut scratch.steps);
         changed.clear();
-        let (end, old_end, none) = (new + length, old + length, A::default());
-        let parts = [
-            (new, end.min(old), *amount, none),
-            (end.min(old), end.max(old), none, none),
-            (end.max(old), old_end, none, *amount),
-            (old_end, old_end + SimDuration::from_micros(1), none, none),
-        ];
-        for (from, until, less, more) in parts.into_iter().filter(|(from, until, ..)| from < until) {
+        let mut copy = |from: SimTime, until: SimTime, change: Option<fn(&A, &A) -> A>| {
+            if from >= until {
+                return 0..0;
+            }
             if let Some(step) = self.steps.get(next).filter(|step| step.at == from) {
                 (free, next) = (step.free, next + 1);
             }
-            let left = |free: A| free.minus(&less).plus(&more);
+            let left = |free: A| change.map_or(free, |change| change(&free, amount));
             if last != Some(left(free)) {
                 changed.push(Step { at: from, free: left(free) });
             }
-            while let Some(step) = self.steps.get(next).filter(|step| step.at < until) {
-                (free, next) = (step.free, next + 1);
-                changed.push(Step { at: step.at, free: left(free) });
+            let begin = first + changed.len() - 1;
+            let later = self.steps.get(next..).unwrap_or_default();
+            let (within, _) = later.split_at(later.iter().take_while(|step| step.at < until).count());
+            match change {
+                _ if within.is_empty() => {}
+                None => changed.extend_from_slice(within),
+                Some(_) => {
+                    changed.extend(within.iter().map(|step| Step { at: step.at, free: left(step.free) }))
+                }
             }
+            (free, next) = (within.last().map_or(free, |step| step.free), next + within.len());
             last = Some(left(free));
-        }
+            begin..first + changed.len()
+        };
+        let (end, old_end) = (new + length, old + length);
+        copy(new, end.min(old), Some(A::minus));
+        copy(end.min(old), end.max(old), None);
+        let gained = copy(end.max(old), old_end, Some(A::plus));
+        copy(old_end, old_end + SimDuration::from_micros(1), None);
         match self.steps.get_mut(first..next).filter(|steps| steps.len() == changed.len()) {
             Some(steps) => steps.copy_from_slice(changed),
             None => drop(self.steps.splice(first..next, changed.iter().copied())),
         }
+        gained
     }
 
     /// What is free all the time in [from, until), of each resource.
@@ -174,10 +185,21 @@ impl<A: Amount> Profile<A> {
         }
     }
 
-    /// Since when `need` has been free without a break at `time`; `time` itself if it wasn't just before.
-    pub(crate) fn free_since(&self, need: &A, time: SimTime) -> SimTime {
-        let before = self.steps.get(..self.steps.partition_point(|step| step.at < time)).unwrap_or_default();
-        before.iter().rev().take_while(|step| step.free.covers(need)).last().map_or(time, |step| step.at)
+    /// How many steps begin before `time`. Quick if that is about `near`.
+    pub(crate) fn count_before(&self, time: SimTime, near: usize) -> usize {
+        const AROUND: usize = 4;
+        let first = near.saturating_sub(AROUND);
+        let around = self.steps.get(first..).and_then(<[_]>::first_chunk::<{ 2 * AROUND }>);
+        match around.map(|steps| steps.iter().filter(|step| step.at < time).count()) {
+            Some(count) if (1..2 * AROUND).contains(&count) => first + count,
+            _ => self.steps.partition_point(|step| step.at < time),
+        }
+    }
+
+    /// Since when `need` has been free without a break at the end of the first `steps`, if it is then.
+    pub(crate) fn free_since(&self, need: &A, steps: usize) -> Option<SimTime> {
+        let before = self.steps.get(..steps)?;
+        before.iter().rev().take_while(|step| step.free.covers(need)).last().map(|step| step.at)
     }
 
     /// The places of the steps that meet [from, until).
@@ -347,7 +369,7 @@ mod tests {
             }
             for &(start, length, cpus) in held.iter().filter(|(start, ..)| from < *start) {
                 let (mut moved, mut expected, amount) = (profile.clone(), profile.clone(), Resources::cpus(cpus));
-                moved.move_up(at(start), at(from), secs(length), &amount, &mut Profile::default());
+                moved.move_up((at(start), at(from)), 5, secs(length), &amount, &mut Profile::default());
                 expected.release(at(start), at(start + length), &amount);
                 expected.reserve(at(from), at(from + length), &amount);
                 prop_assert_eq!(moved, expected);

@@ -7,7 +7,8 @@ use crate::cluster::{Met, Pending, Rules};
 use crate::limits::{Excess, Holder, LimitScope, Used};
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
-use crate::pass::free_capacity::{FreeCapacity, parts_if_empty};
+use crate::pass::free_capacity::{Demand, FreeCapacity, parts_if_empty};
+use crate::shape_memo::ShapeMemo;
 
 /// Why a job may not start, however much is free.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,7 +60,7 @@ impl Pass<'_> {
     /// that it needs.
     pub(crate) fn ineligible_now(&mut self, job: &Pending) -> Option<PassOutcome> {
         self.out_of_the_plan(job).or_else(|| {
-            let reservation = kept_from(self.cluster, self.room, job)?;
+            let reservation = kept_from(self.cluster, self.room, job, &mut self.unreserved)?;
             Some(PassOutcome::Held(Ineligible::Reserved { reservation }))
         })
     }
@@ -153,8 +154,14 @@ impl Pass<'_> {
 
 /// The first advance reservation that keeps nodes from a job, if those that are left to it now are too few even without the
 /// jobs that run there.
-pub(crate) fn kept_from(cluster: &Cluster, room: &FreeCapacity, job: &Pending) -> Option<usize> {
+pub(crate) fn kept_from(
+    cluster: &Cluster,
+    room: &FreeCapacity,
+    job: &Pending,
+    known: &mut ShapeMemo<u64, Demand>,
+) -> Option<usize> {
     let reservation = room.reservation_in_the_way(job)?;
-    let open = parts_if_empty(cluster, job, |node| !room.is_kept_from(job, node));
+    let open =
+        known.get(&room.demand(job), || parts_if_empty(cluster, job, |node| !room.is_kept_from(job, node)));
     (open < u64::from(job.request.parts())).then_some(reservation)
 }

@@ -1,5 +1,6 @@
 //! The pending reason of a waiting job, with evidence, from its outcome in the pass.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{JobId, NodeId, Resources, SimTime};
@@ -8,7 +9,7 @@ use crate::cluster::{HELD, Holdings, Pending};
 use crate::domains::{self, DomainCount};
 use crate::limits::Holder;
 use crate::pass::eligibility::{Ineligible, kept_from};
-use crate::pass::free_capacity::{FreeCapacity, parts_if_empty};
+use crate::pass::free_capacity::{Demand, FreeCapacity, parts_if_empty};
 use crate::place::densest;
 use crate::reason::{LimitOf, PassingBy, Predecessor, ReservationProblem, Shortage};
 use crate::request::parts_on;
@@ -77,9 +78,20 @@ pub(crate) struct Explainer<'a> {
     taken: Holdings,
     now: SimTime,
     passing: PassingBy,
+    /// Worked out once for all jobs that may use the same nodes: a pass must not cost jobs times nodes.
+    usable: BTreeMap<Access, Usable>,
+    /// How many parts the empty nodes could hold that are in service, and those of them that are not reserved.
+    in_service: ShapeMemo<u64, Demand>,
+    unreserved: ShapeMemo<u64, Demand>,
+}
+
+/// What decides which nodes a job may use now: its machines, whether it shares nodes, and the reservations that shut it out.
+type Access = (u32, bool, Vec<usize>);
+
+struct Usable {
+    /// What nodes have left, and how many have just that.
+    left: Vec<(Resources, u32)>,
     counts: ShapeMemo<Free>,
-    /// What nodes have left that a job without constraints of its own may use, and how many have just that.
-    left: Option<Vec<(Resources, u32)>>,
 }
 
 impl<'a> Explainer<'a> {
@@ -90,7 +102,16 @@ impl<'a> Explainer<'a> {
         now: SimTime,
         passing: PassingBy,
     ) -> Self {
-        Explainer { cluster, room, taken, now, passing, counts: ShapeMemo::new(), left: None }
+        Explainer {
+            cluster,
+            room,
+            taken,
+            now,
+            passing,
+            usable: BTreeMap::new(),
+            in_service: ShapeMemo::new(),
+            unreserved: ShapeMemo::new(),
+        }
     }
 
     pub(crate) fn reason(&mut self, job: &Pending, outcome: PassOutcome) -> Reason {
@@ -99,7 +120,10 @@ impl<'a> Explainer<'a> {
             PassOutcome::NeverFits => self.never_fits(job),
             PassOutcome::NodesUnavailable => Reason::NodesUnavailable {
                 ask,
-                in_service: capped(parts_if_empty(self.cluster, job, |_| true)),
+                in_service: capped(
+                    self.in_service
+                        .get(&self.room.demand(job), || parts_if_empty(self.cluster, job, |_| true)),
+                ),
                 unavailable: self.cluster.unavailable(),
                 broken_gpus: self.cluster.broken_in_service(),
             },
@@ -170,13 +194,12 @@ impl<'a> Explainer<'a> {
             return Reason::Licences { name, asked: short.count, free, total };
         }
         let ask = job.request;
-        if let Some(reservation) = kept_from(self.cluster, self.room, job) {
+        if let Some(reservation) = kept_from(self.cluster, self.room, job, &mut self.unreserved) {
             return self.reserved(job, reservation);
         }
         if job.is_exclusive() {
-            let nodes = (0..).map(NodeId).take(self.room.nodes().len());
-            let could = |node: &NodeId| parts_on(&ask.shape, &self.room.free_for(job, *node)) > 0;
-            let idle = nodes.filter(could).fold(0, |idle, _| idle + 1);
+            let could = self.usable_by(job).left.iter().filter(|(free, _)| parts_on(&ask.shape, free) > 0);
+            let idle = could.map(|(_, nodes)| nodes).sum();
             let nodes = job.machines.least_nodes(&ask);
             return Reason::NotIdle { nodes, idle, among: job.machines.count() };
         }
@@ -213,18 +236,23 @@ impl<'a> Explainer<'a> {
         domains::count(self.cluster.fleet(), &job.request.shape, free)
     }
 
-    /// What is free for the job: the same for all jobs of a shape that may use all nodes.
     fn free_for(&mut self, job: &Pending) -> Free {
-        let room = self.room;
-        let nodes = || (0..).map(NodeId).take(room.nodes().len());
-        if job.is_plain() && self.cluster.kept().is_empty() {
-            let left = self.left.get_or_insert_with(|| alike(nodes().map(|node| room.free_for(job, node))));
-            return self.counts.get(&job.request.shape, || Free::of(&job.request, left));
-        }
-        Free::of(&job.request, &alike(nodes().map(|node| room.free_for(job, node))))
+        let Usable { left, counts } = self.usable_by(job);
+        counts.get(&job.request.shape, || Free::of(&job.request, left))
     }
 
-    fn held(&self, job: &Pending, hold: Ineligible) -> Reason {
+    fn usable_by(&mut self, job: &Pending) -> &mut Usable {
+        let (room, now) = (self.room, self.now);
+        let shut = self.cluster.kept().iter().enumerate().filter_map(|(place, kept)| {
+            (kept.shuts(now, now + job.spec.limit) && job.reservation() != Some(place)).then_some(place)
+        });
+        self.usable.entry((job.machines.number, job.is_exclusive(), shut.collect())).or_insert_with(|| {
+            let nodes = (0..).map(NodeId).take(room.nodes().len());
+            Usable { left: alike(nodes.map(|node| room.free_for(job, node))), counts: ShapeMemo::new() }
+        })
+    }
+
+    fn held(&mut self, job: &Pending, hold: Ineligible) -> Reason {
         let spec = &job.spec;
         let partition = || partition_name(self.cluster, job).unwrap_or_default();
         match hold {
@@ -269,13 +297,15 @@ impl<'a> Explainer<'a> {
     }
 
     /// An advance reservation keeps nodes that the job needs.
-    fn reserved(&self, job: &Pending, reservation: usize) -> Reason {
+    fn reserved(&mut self, job: &Pending, reservation: usize) -> Reason {
         let Some(reservation) = self.cluster.site().reservations.get(reservation) else {
             return Reason::NeverFits { ask: job.request };
         };
         Reason::ReservedNodes {
             ask: job.request,
-            open: capped(parts_if_empty(self.cluster, job, |node| !self.room.is_kept_from(job, node))),
+            open: capped(self.unreserved.get(&self.room.demand(job), || {
+                parts_if_empty(self.cluster, job, |node| !self.room.is_kept_from(job, node))
+            })),
             reservation: Arc::clone(&reservation.name),
             start: reservation.start,
             end: reservation.end,

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, GpuSet, JobId, NodeId, NodeShare, Placement, Resources, SimTime};
+use switchyard_model::{Fleet, GpuSet, JobId, NodeId, NodeShare, Placement, Resources, Shape, SimTime};
 
 use crate::cluster::{Pending, ReservedWindow, without};
 use crate::free_tree::FreeTree;
@@ -31,7 +31,30 @@ pub(crate) struct FreeCapacity {
     mix: Option<Mix>,
 }
 
+/// Equal for jobs that find the same room in a pass.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Demand {
+    shape: Shape,
+    machines: u32,
+    exclusive: bool,
+    one_domain: bool,
+    reservation: Option<usize>,
+    /// How many advance reservations it runs into. A longer job runs into the same ones and more.
+    meets: usize,
+}
+
 impl FreeCapacity {
+    pub(crate) fn demand(&self, job: &Pending) -> Demand {
+        Demand {
+            shape: job.request.shape,
+            machines: job.machines.number,
+            exclusive: job.is_exclusive(),
+            one_domain: job.wants_one_domain(),
+            reservation: job.reservation(),
+            meets: self.kept.iter().filter(|kept| kept.shuts(self.now, self.now + job.spec.limit)).count(),
+        }
+    }
+
     /// A room in which jobs are placed by this rule.
     pub(crate) fn ruled_by(rule: PlacementRule) -> Self {
         let mix = (rule == PlacementRule::LeastFragmentation).then(Mix::default);
@@ -240,7 +263,7 @@ fn usable(state: &NodeState) -> Resources {
 }
 
 /// How many parts of a job its nodes in service could hold if they were empty, as far as they `may` be used; in a single
-/// NVSwitch domain, if it wants that.
+/// NVSwitch domain, if it wants that. Counting stops when there is room for all.
 pub(crate) fn parts_if_empty(cluster: &Cluster, job: &Pending, may: impl Fn(NodeId) -> bool) -> u64 {
     let is_open = |node: NodeId| {
         cluster.node(node).is_some_and(|state| state.available) && job.machines.contains(node) && may(node)
@@ -254,5 +277,12 @@ pub(crate) fn parts_if_empty(cluster: &Cluster, job: &Pending, may: impl Fn(Node
         return domains::count(cluster.fleet(), shape, empty).parts;
     }
     let nodes = cluster.fleet().nodes().iter().filter(|node| is_open(node.id));
-    nodes.map(|node| u64::from(parts_on(shape, &cluster.capacity_of(node.id)))).sum()
+    let mut parts = 0;
+    for node in nodes {
+        parts += u64::from(parts_on(shape, &cluster.capacity_of(node.id)));
+        if parts >= u64::from(job.request.parts()) {
+            break;
+        }
+    }
+    parts
 }

@@ -17,7 +17,7 @@ use crate::cluster::{Holdings, Pending, Rules, used};
 use crate::consumables::Consumables;
 use crate::pass::eligibility::Ineligible;
 use crate::pass::explain::{Explainer, PassOutcome};
-use crate::pass::free_capacity::FreeCapacity;
+use crate::pass::free_capacity::{Demand, FreeCapacity};
 use crate::pass::queue_tracker::Changes;
 use crate::pass::ranking::{Entry, Key, Ranking};
 use crate::pass::standstill::Standstill;
@@ -45,7 +45,7 @@ pub(crate) struct Pass<'a> {
     pub(crate) reservations: Vec<Reservation>,
     outcomes: Vec<(&'a Pending, PassOutcome)>,
     /// What was refused for want of room. A pass only takes: who asks for the same later is refused, too.
-    refused: RefCell<Vec<(Shape, u32)>>,
+    refused: RefCell<Vec<Demand>>,
     /// Whether anybody wants to know when they are going to start.
     pub(crate) forecasts: bool,
     /// It looks at the queue not for the first time.
@@ -54,6 +54,8 @@ pub(crate) struct Pass<'a> {
     expected: BTreeMap<JobId, SimTime>,
     /// How many parts of a shape the nodes in service could hold if they were empty.
     pub(crate) in_service: ShapeMemo<u64, (Shape, u32, bool)>,
+    /// The same beside advance reservations.
+    unreserved: ShapeMemo<u64, Demand>,
     /// What the jobs that it starts take beside their nodes.
     pub(crate) taken: Holdings,
     /// Whether timers can change anything before something happens.
@@ -87,6 +89,7 @@ impl<'a> Pass<'a> {
             over_again: false,
             expected: BTreeMap::new(),
             in_service: ShapeMemo::new(),
+            unreserved: ShapeMemo::new(),
             taken: Holdings::default(),
             standstill: Standstill::No,
         }
@@ -104,21 +107,18 @@ impl<'a> Pass<'a> {
 
     /// Where `job` could start now, from no more than `cap` on each node if that is given, or why it can't.
     pub(crate) fn attempt(&self, job: &Pending, cap: Option<&[Resources]>) -> Result<Placement, PassOutcome> {
-        let place = || self.policy.rule().place(job, self.room, cap);
-        let Some(rules) = &job.rules else {
-            let slot_request = (job.request.shape, job.machines.number);
-            if cap.is_some() {
-                return place().ok_or(PassOutcome::NoRoom);
+        let place = || {
+            let demand = self.room.demand(job);
+            if self.refused.borrow().contains(&demand) {
+                return None;
             }
-            if self.refused.borrow().contains(&slot_request) {
-                return Err(PassOutcome::NoRoom);
+            let placement = self.policy.rule().place(job, self.room, cap);
+            if placement.is_none() && cap.is_none() && self.refused.borrow().len() < REFUSED_MAX {
+                self.refused.borrow_mut().push(demand);
             }
-            let placement = place().ok_or(PassOutcome::NoRoom);
-            if placement.is_err() && self.refused.borrow().len() < REFUSED_MAX {
-                self.refused.borrow_mut().push(slot_request);
-            }
-            return placement;
+            placement
         };
+        let Some(rules) = &job.rules else { return place().ok_or(PassOutcome::NoRoom) };
         if !self.licences().covers(&rules.licences) {
             return Err(PassOutcome::NoRoom);
         }

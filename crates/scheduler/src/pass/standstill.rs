@@ -94,6 +94,11 @@ impl Pass<'_> {
         }
     }
 
+    /// Whether a replay may be about to end. The moment of its last pass gives the order of the jobs that never started.
+    pub(crate) fn may_be_among_the_last(&self) -> bool {
+        self.cluster.running().len() == 0 && self.changes.calm_passes < CALM_PASSES
+    }
+
     /// Whether it has started and preempted nobody so far.
     pub(crate) const fn is_without_effect(&self) -> bool {
         self.starts.is_empty() && self.preemptions.is_empty()

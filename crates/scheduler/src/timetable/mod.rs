@@ -9,6 +9,8 @@
 mod by_node;
 mod search;
 
+use std::ops::Range;
+
 use switchyard_model::{NodeId, Placement, Resources, Shape, SimDuration, SimTime};
 
 use crate::consumables::LicenceNeed;
@@ -233,12 +235,20 @@ impl Timetable {
     }
 
     /// Whoever was to hold this for `length` from `old` on does so from the earlier `new` on.
-    pub(crate) fn move_up(&mut self, old: SimTime, new: SimTime, length: SimDuration, claim: &Claim<'_>) {
+    /// Places of steps are those of the sums, as for [`Profile::move_up`].
+    pub(crate) fn move_up(
+        &mut self,
+        (old, new): (SimTime, SimTime),
+        near: usize,
+        length: SimDuration,
+        claim: &Claim<'_>,
+    ) -> Range<usize> {
         if self.nodes.is_none() && claim.licences.is_empty() {
-            return self.sums.move_up(old, new, length, claim.total, &mut self.scratch);
+            return self.sums.move_up((old, new), near, length, claim.total, &mut self.scratch);
         }
         self.give(old, old + length, claim);
         self.take(new, new + length, claim);
+        self.sums.places(old.max(new + length), old + length)
     }
 
     /// The past is over.

@@ -47,11 +47,12 @@ impl Conservative {
         if is_long {
             gaps.begin(reserved.iter());
             for piece in freed_capacity.since(0) {
-                gaps.opened(table.sums(), piece.from, piece.until, None);
+                gaps.opened(table.sums(), piece.from, &table.sums().places(piece.from, piece.until), None);
             }
         }
         freed_capacity.forget_before(freed_capacity.next());
         for booking in reserved.iter_mut() {
+            booking.who.steps_before = table.sums().count_before(booking.slot.at, booking.who.steps_before);
             let (old, length, claim) =
                 (booking.slot.at, booking.who.length(), booking.who.claim(&booking.slot));
             let search_all = || table.earliest_in_sum(&claim, length, now, old, old).unwrap_or(old);
@@ -62,9 +63,9 @@ impl Conservative {
             #[cfg(test)]
             assert_eq!(at, search_all());
             if at < old {
-                table.move_up(old, at, length, &claim);
+                let gained = table.move_up((old, at), booking.who.steps_before, length, &claim);
                 if is_long {
-                    gaps.opened(table.sums(), old.max(at + length), old + length, Some(claim.total));
+                    gaps.opened(table.sums(), old.max(at + length), &gained, Some(claim.total));
                 }
                 booking.slot.at = at;
             }

@@ -3,6 +3,8 @@
 //! A job moves up into what is free just before its slot, or into a gap that holds all of it. There was no such gap when it was last
 //! asked, so that only those count that have opened or grown since.
 
+use std::ops::Range;
+
 use switchyard_model::{Resources, SimDuration, SimTime};
 
 use super::reservation_list::Booking;
@@ -82,8 +84,10 @@ impl Gaps {
                 most: total,
                 last_start: [SimTime::ZERO; GRADES],
             });
-            bounds.least = bounds.least.min(&total);
-            bounds.most = bounds.most.plus(&total.minus(&bounds.most));
+            if !total.covers(&bounds.least) || !bounds.most.covers(&total) {
+                bounds.least = bounds.least.min(&total);
+                bounds.most = bounds.most.plus(&total.minus(&bounds.most));
+            }
             if let Some(last) = bounds.last_start.get_mut(grade(length)) {
                 *last = at.max(*last);
             }
@@ -97,15 +101,14 @@ impl Gaps {
         }
     }
 
-    /// More is free in [from, until) than was: by `amount`, if that is known.
+    /// More is free than was, from `from` on in the steps at `places`: by `amount`, if that is known.
     pub(super) fn opened(
         &mut self,
         sums: &Profile,
         from: SimTime,
-        until: SimTime,
+        places: &Range<usize>,
         amount: Option<&Resources>,
     ) {
-        let places = sums.places(from, until);
         for Class { bounds, gaps } in &mut self.classes {
             let Some(bounds) = bounds.as_ref().filter(|bounds| bounds.may_use(from, SimDuration::MAX)) else {
                 continue;
@@ -125,7 +128,7 @@ impl Gaps {
     /// The earliest start of a job that had its earliest slot at some time since the last walk began.
     pub(super) fn earliest(&mut self, sums: &Profile, booking: &Booking, now: SimTime) -> SimTime {
         let (need, length, own) = (&booking.who.request.total, booking.who.length(), booking.slot.at);
-        let mut best = sums.free_since(need, own).max(now);
+        let mut best = sums.free_since(need, booking.who.steps_before).unwrap_or(own).max(now);
         let Some(Class { bounds: Some(bounds), gaps }) = self.classes.get_mut(class_of(need)) else {
             return best;
         };

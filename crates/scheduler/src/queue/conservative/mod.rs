@@ -146,9 +146,12 @@ impl Conservative {
 
     /// Whoever has come up against a limit gives up its slot. Whether there was anyone.
     fn vacate(&mut self, pass: &mut Pass<'_>) -> bool {
+        if !self.reserved.has_limited() {
+            return false;
+        }
         let is_out = |booking: &Booking| {
-            let limited = booking.who.rules.as_ref().is_some_and(|rules| !rules.caps.is_empty());
-            limited && pass.job(booking.who.key).is_some_and(|job| pass.out_of_the_plan(job).is_some())
+            booking.who.is_limited()
+                && pass.job(booking.who.key).is_some_and(|job| pass.out_of_the_plan(job).is_some())
         };
         let out = self.reserved.take_those(is_out);
         let any = !out.is_empty();

@@ -21,6 +21,8 @@ pub(super) struct Waiter {
     /// Any free pieces will do for it.
     pub(super) fluid: bool,
     pub(super) rules: Option<Arc<Rules>>,
+    /// How many steps of the sums began before its slot when it was last asked to move up.
+    pub(super) steps_before: usize,
 }
 
 impl Waiter {
@@ -31,6 +33,7 @@ impl Waiter {
             limit: job.spec.limit,
             fluid: any_piece_will_do(job, cluster),
             rules: job.rules.clone(),
+            steps_before: 0,
         }
     }
 
@@ -45,6 +48,11 @@ impl Waiter {
 
     pub(super) fn length(&self) -> SimDuration {
         planned_length(self.limit)
+    }
+
+    /// Whether a limit of the site applies to it.
+    pub(super) fn is_limited(&self) -> bool {
+        self.rules.as_ref().is_some_and(|rules| !rules.caps.is_empty())
     }
 
     /// The array whose throttle counts it.
@@ -76,6 +84,8 @@ pub(super) struct ReservationList {
     reserved: Vec<Booking>,
     /// How many of them need certain pieces.
     solid: usize,
+    /// How many of them may come up against a limit.
+    limited: usize,
     /// Those of each array that has a throttle.
     tasks: BTreeMap<JobId, BTreeSet<Key>>,
 }
@@ -84,6 +94,10 @@ impl ReservationList {
     /// Whether someone needs certain pieces.
     pub(super) const fn has_solid(&self) -> bool {
         self.solid > 0
+    }
+
+    pub(super) const fn has_limited(&self) -> bool {
+        self.limited > 0
     }
 
     pub(super) const fn len(&self) -> usize {
@@ -122,6 +136,7 @@ impl ReservationList {
     }
 
     pub(super) fn insert(&mut self, booking: Booking) {
+        self.limited += usize::from(booking.who.is_limited());
         self.solid += usize::from(!booking.who.fluid);
         if let Some(array) = booking.who.array() {
             self.tasks.entry(array).or_default().insert(booking.who.key);
@@ -138,6 +153,7 @@ impl ReservationList {
     }
 
     fn no_longer_counts(&mut self, booking: &Booking) {
+        self.limited -= usize::from(booking.who.is_limited());
         self.solid -= usize::from(!booking.who.fluid);
         if let Some(array) = booking.who.array()
             && let Some(tasks) = self.tasks.get_mut(&array)

@@ -164,7 +164,7 @@ impl Slurm {
             self.unsettle();
         } else if pass.standstill == Standstill::NobodyFits && !self.is_plain_cycle() {
             self.sleeps_until = SimTime::MAX;
-        } else if !pass.ranks_move_between_ticks() {
+        } else if !pass.ranks_move_between_ticks() && !pass.may_be_among_the_last() {
             let main = if self.params.has_main_passes() { self.main_settled } else { SimTime::MAX };
             self.sleeps_until = if self.params.has_backfill() { main.min(self.cycle_settled) } else { main };
         }
@@ -350,15 +350,27 @@ impl Slurm {
     }
 
     /// The jobs in order, as far as a cycle could get.
-    fn within_reach(&self, pass: &Pass<'_>, line: Option<&[Entry]>) -> Vec<Entry> {
-        let most =
-            self.params.bf_max_job_test as usize + pass.starts.len() + self.odd.len() + self.held.len();
-        let skips = Caps::exist(&self.params) || !pass.cluster.is_whole() || !is_plain(pass.cluster);
-        let most = if skips { usize::MAX } else { most };
-        match line {
-            Some(line) => line.iter().take(most).copied().collect(),
-            None => pass.ranking.entries().take(most).copied().collect(),
+    fn within_reach(&self, pass: &mut Pass<'_>, line: Option<&[Entry]>) -> Vec<Entry> {
+        let ranking = pass.ranking;
+        let queue =
+            line.unwrap_or_default().iter().chain(ranking.entries().take_while(|_| line.is_none())).copied();
+        let most = self.params.bf_max_job_test as usize + pass.starts.len();
+        let mut entries = Vec::with_capacity(most.min(ranking.len()));
+        if ranking.len() <= most || Caps::exist(&self.params) || self.is_plain_cycle() {
+            entries.extend(queue);
+        } else if self.odd.is_empty() && pass.cluster.is_whole() && is_plain(pass.cluster) {
+            entries.extend(queue.take(most + self.held.len()));
+        } else {
+            // Only those count that are tried whoever starts before them.
+            let is_unlimited = |job: &Pending| job.rules.as_ref().is_none_or(|rules| rules.caps.is_empty());
+            let mut tried = 0;
+            entries.extend(queue.take_while(|entry| {
+                let job = pass.job_of(entry).filter(|job| entry.array.is_none() && is_unlimited(job));
+                tried += usize::from(job.is_some_and(|job| pass.out_of_the_plan(job).is_none()));
+                tried <= most
+            }));
         }
+        entries
     }
 }
 
