@@ -71,7 +71,7 @@ fn six_numbers(text: &str) -> Option<[u64; 6]> {
             if digits > 9 {
                 return None;
             }
-        } else if digits > 0 && BEHIND.get(place) == Some(&byte) {
+        } else if digits > 0 && (BEHIND.get(place) == Some(&byte) || place == 2 && byte == b' ') {
             place += 1;
             digits = 0;
         } else {

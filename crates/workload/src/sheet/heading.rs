@@ -26,7 +26,7 @@ pub(crate) fn key(name: &str) -> String {
 
 /// Whether `word` is one of these, which are separated by blanks.
 pub(crate) fn is_among(word: &str, words: &str) -> bool {
-    words.split(' ').any(|known| known.eq_ignore_ascii_case(word))
+    words.as_bytes().split(|&byte| byte == b' ').any(|known| known.eq_ignore_ascii_case(word.as_bytes()))
 }
 
 /// The key and the unit of `Run time (min)`, `mem_gb` or `WaitSeconds`.

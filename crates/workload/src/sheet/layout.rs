@@ -7,6 +7,8 @@ use crate::report::lines;
 
 /// So many lines that say something may stand above a header.
 pub(crate) const TITLE_LINES_MAX: usize = 100;
+/// And so many letters: each line is tried with each separator, which takes long in a wide table.
+const TITLE_LETTERS_MAX: usize = 8_000;
 const SAMPLE_ROWS: usize = 200;
 /// As many as a spreadsheet has.
 const COLUMNS_MAX: usize = 16_384;
@@ -39,10 +41,14 @@ impl Layout {
     ) -> Option<Layout> {
         let lines: Vec<&str> = head.lines().collect();
         let separator = separator.or_else(|| declared(lines.first()?));
-        let mut without_rows = None;
+        let (mut without_rows, mut letters) = (None, 0);
         for (at, line) in
             lines.iter().enumerate().filter(|(_, line)| !line.trim().is_empty()).take(TITLE_LINES_MAX)
         {
+            if letters > TITLE_LETTERS_MAX {
+                break;
+            }
+            letters += line.bytes().filter(u8::is_ascii_alphanumeric).count();
             // The command that made a dump lists its columns too.
             if line.contains("sacct -") || at > 0 && !line.contains(char::is_alphabetic) {
                 continue;

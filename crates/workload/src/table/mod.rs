@@ -38,6 +38,12 @@ pub(crate) fn read(
         read.or_else(|error| report.damaged(error, options.skip_damaged))?;
     }
     let has_dates = sheet.has_dates();
+    let mut submitted = columns.place(Meaning::Submit).into_iter().flat_map(|place| layout.values(place));
+    let has_offset =
+        |text: &str| text.split_once(':').is_some_and(|(_, time)| time.contains(['+', '-', 'Z']));
+    if has_dates && !submitted.all(has_offset) {
+        report.notes.push("Its times have no zone; they are taken for UTC.".to_owned());
+    }
     sheet.finish(report);
     Ok(table.finish(&file, &columns, has_dates, report))
 }
@@ -115,9 +121,6 @@ impl Table {
                 rows,
             })
             .collect();
-        if has_dates {
-            report.notes.push("Times without a zone are taken for UTC.".to_owned());
-        }
         self.reader.notes.tell(report);
         let fits_minutes = |row: &&Row| {
             row.runtime > row.spec.limit.saturating_mul(2) && row.runtime <= row.spec.limit.saturating_mul(61)

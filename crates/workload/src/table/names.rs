@@ -1,5 +1,7 @@
 //! What a column can mean, and what such columns are called.
 
+use std::sync::LazyLock;
+
 use crate::sheet::Role;
 use crate::sheet::heading::{self, Unit};
 
@@ -72,6 +74,14 @@ pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 23] = [
     (Meaning::Wait, Role::OtherDuration, "wait wait_s", "waittime waitingtime queuewait"),
 ];
 
+/// The keys of all names. Most cells that are tried as a name are none, and this tells it quickly.
+static KEYS: LazyLock<Vec<String>> = LazyLock::new(|| {
+    let names = MEANINGS
+        .iter()
+        .flat_map(|(.., standard, usual)| standard.split_whitespace().chain(usual.split_whitespace()));
+    names.flat_map(|name| [heading::parse(name).0, heading::key(name)]).collect()
+});
+
 /// How well a name fits a meaning, best first; with the place in the list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Fit {
@@ -115,7 +125,7 @@ impl Meaning {
 /// What a column of this name means.
 pub(super) fn meaning_of(name: &str) -> Option<(Meaning, Fit)> {
     let (key, unit) = heading::parse(name);
-    if !key.starts_with(char::is_alphabetic) || name.contains('%') {
+    if !KEYS.contains(&key) || name.contains('%') {
         return None;
     }
     let has_key =

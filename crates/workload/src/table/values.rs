@@ -49,6 +49,9 @@ pub(super) fn numbered_state(text: &str) -> Option<&'static str> {
 
 /// How a job ended, in the words of several systems.
 pub(super) fn status(text: &str) -> Status {
+    if let Some(status) = Status::named(text) {
+        return status;
+    }
     let text = text.trim_end_matches('.').to_ascii_lowercase().replace([' ', '-'], "_");
     if let Some(status) = Status::named(&text) {
         return status;
