@@ -127,7 +127,7 @@ fn carry_out(
         match intent {
             Intent::ToggleTheme => look.0 = look.0.other(),
             Intent::Enter(line) => {
-                if let Some(next) = terminal.0.enter(simulation.world(), line) {
+                for next in terminal.0.enter(simulation.world(), line) {
                     commands.write_message(IntentMessage(next));
                 }
             }

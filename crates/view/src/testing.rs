@@ -29,7 +29,14 @@ pub(crate) fn job(id: u64, account: &str, submit: u64, limit: u64, nodes: u32) -
 pub(crate) fn world(nodes: u32, jobs: Vec<Job>, secs: u64) -> World {
     let mut fleet = FleetSpec::uniform("test", nodes, Resources { cpus: 8, gpus: 8, memory_mib: 0 });
     fleet.classes[0].nodes_per_rack = 2;
-    let scenario = Scenario {
+    let mut world = World::new(&scenario(), fleet.build().unwrap(), jobs).unwrap();
+    pass(&mut world, secs);
+    world
+}
+
+/// Five replicas under EASY backfill, for jobs that the test brings.
+pub(crate) fn scenario() -> Scenario {
+    Scenario {
         version: 1,
         name: "test".into(),
         about: None,
@@ -46,10 +53,7 @@ pub(crate) fn world(nodes: u32, jobs: Vec<Job>, secs: u64) -> World {
         without: None,
         until: None,
         interventions: Vec::new(),
-    };
-    let mut world = World::new(&scenario, fleet.build().unwrap(), jobs).unwrap();
-    pass(&mut world, secs);
-    world
+    }
 }
 
 /// Lets time pass.

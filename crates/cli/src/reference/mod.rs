@@ -82,12 +82,15 @@ fn keys_and_terminal_commands() {
     let keys = keymap::ROWS.iter().map(|row| [format!("`{}`", row.key.label()), row.words.into()]);
     let camera = keymap::CAMERA.map(|(input, effect)| [input.into(), effect.into()]);
     let tools = terminal::TOOLS.map(|tool| [format!("`{}`", tool.usage), tool.about.into()]);
-    let parts = [
-        ("keys", table(["key", "effect"], keys)),
-        ("camera", table(["input", "effect"], camera)),
-        ("terminal", table(["command", "shows or does"], tools)),
-    ];
+    let parts = [("keys", table(["key", "effect"], keys)), ("camera", table(["input", "effect"], camera))];
     assert_current("page.md", &parts);
+    let options = terminal::options_of_commands()
+        .map(|(name, all)| [format!("`{name}`"), format!("`{}`", all.join("`, `"))]);
+    let parts = [
+        ("commands", table(["command", "shows or does"], tools)),
+        ("options", table(["command", "options"], options)),
+    ];
+    assert_current("terminal.md", &parts);
 }
 
 #[test]

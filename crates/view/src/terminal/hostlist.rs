@@ -1,12 +1,32 @@
 //! Lists of host names as Slurm writes them: `n[01-03,07]`.
 
+use std::cmp::Ordering;
 use std::fmt::Write as _;
 
-use switchyard_model::{Fleet, NodeId};
+use super::table::order_by;
 
-/// These nodes, in short. They are in ascending order.
-pub(super) fn hostlist(fleet: &Fleet, nodes: impl IntoIterator<Item = NodeId>) -> String {
-    compress(nodes.into_iter().filter_map(|node| fleet.node(node)).map(|node| &*node.name))
+/// These names, sorted and in short.
+pub(super) fn hostlist(names: &[&str]) -> String {
+    compress(
+        order_by(names.len(), &|one, other| name_order(names[one], names[other]))
+            .iter()
+            .map(|place| names[*place]),
+    )
+}
+
+/// `n9` comes before `n10`.
+pub(super) fn name_order(one: &str, other: &str) -> Ordering {
+    let (one, other) = (cut(one), cut(other));
+    (one.0, one.1.len(), one.1).cmp(&(other.0, other.1.len(), other.1))
+}
+
+/// Ascending numbers as `0-3,7`.
+pub(super) fn number_ranges(numbers: &[u32]) -> String {
+    let runs = numbers.chunk_by(|one, next| one.checked_add(1) == Some(*next)).map(|run| match run {
+        [first, .., last] => format!("{first}-{last}"),
+        _ => run[0].to_string(),
+    });
+    runs.collect::<Vec<_>>().join(",")
 }
 
 /// A name, cut before the number that it ends with.
@@ -18,7 +38,10 @@ fn cut(name: &str) -> (&str, &str) {
 fn compress<'a>(names: impl Iterator<Item = &'a str>) -> String {
     let mut groups: Vec<(&str, Vec<(&str, &str)>)> = Vec::new();
     for (stem, number) in names.map(cut) {
-        match groups.last_mut().filter(|(other, _)| *other == stem && !number.is_empty()) {
+        match groups
+            .last_mut()
+            .filter(|(other, ranges)| *other == stem && ranges[0] != ("", "") && !number.is_empty())
+        {
             Some((_, ranges)) => match ranges.last_mut().filter(|(_, last)| follows(last, number)) {
                 Some((_, last)) => *last = number,
                 None => ranges.push((number, number)),
@@ -51,10 +74,10 @@ fn compress<'a>(names: impl Iterator<Item = &'a str>) -> String {
     out
 }
 
-/// Whether the second number comes right after the first, written in the same width.
+/// Whether the second number comes right after the first, padded alike.
 fn follows(before: &str, after: &str) -> bool {
-    let number = |digits: &str| digits.parse::<u64>().ok();
-    before.len() == after.len() && number(before).and_then(|before| before.checked_add(1)) == number(after)
+    let next = before.parse::<u64>().ok().and_then(|before| before.checked_add(1));
+    next.is_some_and(|next| format!("{next:0width$}", width = before.len()) == after)
 }
 
 #[cfg(test)]
@@ -63,10 +86,10 @@ mod tests {
 
     #[test]
     fn ranges_need_one_stem_and_one_width() {
-        let list = |names: &[&str]| compress(names.iter().copied());
+        let list = hostlist;
         assert_eq!(list(&["n01", "n02", "n03", "n07"]), "n[01-03,07]");
         assert_eq!(list(&["n07"]), "n07");
-        assert_eq!(list(&["n9", "n10"]), "n[9,10]");
+        assert_eq!(list(&["n10", "n9", "n011", "n"]), "n,n[9-10,011]");
         assert_eq!(list(&["dgx-1", "dgx-2", "login"]), "dgx-[1-2],login");
         assert_eq!(list(&[]), "");
     }

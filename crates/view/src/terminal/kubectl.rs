@@ -5,37 +5,54 @@ use std::fmt::Write as _;
 use switchyard_model::{JobId, NodeId, Resources, Shape, SimDuration, SimTime};
 use switchyard_sim::{JobRecord, JobState, NodeRecord, NodeState, World};
 
-use super::arguments::{Arguments, Complaint};
-use super::sinfo::sound;
+use super::context::Context;
+use super::node::sound;
+use super::options::Options;
+use super::{Complaint, Printed};
 use crate::queue::{Waiter, Waiters};
 use crate::words::node_name;
 
 /// What the API server's absence looks like.
-pub(super) const REFUSED: &str =
+const REFUSED: &str =
     "The connection to the server login:6443 was refused - did you specify the right host or port?\n";
 
-pub(super) fn kubectl(world: &World, arguments: &Arguments<'_>) -> Result<String, Complaint> {
+pub(super) fn kubectl(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let usage = || {
-        let text = "kubectl: here it knows get nodes|pods [-o wide] and describe node|pod NAME\n";
+        let text =
+            "kubectl: here it knows get nodes|pods [-o wide] [--no-headers] and describe node|pod NAME\n";
         Complaint(text.to_owned())
     };
-    let (words, wide) = match arguments.words() {
-        [words @ .., "-o", "wide"] => (words, true),
-        words => (words, false),
+    if !options.admits("-o", "wide") {
+        return Err(usage());
+    }
+    context.controller("").map_err(|_| Complaint(REFUSED.to_owned()))?;
+    let world = context.world;
+    let listed = |table: String| match table.split_once('\n') {
+        Some((_, rows)) if options.has("--no-headers") => Ok(rows.to_owned()),
+        _ => Ok(table),
     };
-    match words {
-        ["get", "nodes" | "node" | "no"] => Ok(nodes(world)),
-        ["get", "pods" | "pod" | "po"] => Ok(pods(world, wide)),
+    match &*options.operands {
+        ["get", "nodes" | "node" | "no"] => listed(nodes(world)),
+        ["get", "pods" | "pod" | "po"] => listed(pods(context, options.has("-o"))),
         ["describe", "node" | "nodes" | "no", name] => {
             let found = world.fleet().nodes().iter().find(|node| *node.name == **name);
             let found = found.and_then(|node| Some((node.id, world.cluster_state().node(node.id)?)));
             let (id, record) = found.ok_or_else(|| missing("nodes", name))?;
-            Ok(describe_node(world, id, record))
+            Ok(describe_node(context, id, record))
         }
         ["describe", "pod" | "pods" | "po", name] => {
-            describe_pod(world, name).ok_or_else(|| missing("pods", name))
+            describe_pod(context, name).ok_or_else(|| missing("pods", name))
         }
         _ => Err(usage()),
+    }
+}
+
+/// `job-7-0`, or `namespace/pod` as a snapshot of Kubernetes has it.
+pub(super) fn pod_name(context: &Context<'_>, job: JobId, part: usize) -> String {
+    match context.live.and_then(|live| live.reported(job)).filter(|pod| pod.id.contains('/')) {
+        Some(pod) if part == 0 => pod.id.to_string(),
+        Some(pod) => format!("{}-{part}", pod.id),
+        None => format!("job-{job}-{part}"),
     }
 }
 
@@ -55,7 +72,7 @@ fn table<const N: usize>(rows: &[[String; N]]) -> String {
     rows.iter().map(line).collect()
 }
 
-/// An age as kubectl writes it: `45s`, `3m20s`, `15m`, `5h12m`, `26h`, `3d`.
+/// An age as kubectl writes it: `45s`, `3m20s`, `15m`, `5h12m`, `26h`, `2d7h`, `9d`, `2y5d`.
 fn age(duration: SimDuration) -> String {
     let secs = duration.as_micros() / 1_000_000;
     match secs {
@@ -64,7 +81,12 @@ fn age(duration: SimDuration) -> String {
         120..10_800 => format!("{}m", secs / 60),
         10_800..28_800 if !(secs / 60).is_multiple_of(60) => format!("{}h{}m", secs / 3_600, secs / 60 % 60),
         10_800..172_800 => format!("{}h", secs / 3_600),
-        _ => format!("{}d", secs / 86_400),
+        _ => match (secs / 86_400, secs / 3_600 % 24) {
+            (days @ ..8, hours @ 1..) => format!("{days}d{hours}h"),
+            (days @ ..730, _) => format!("{days}d"),
+            (days @ ..2_920, _) if !days.is_multiple_of(365) => format!("{}y{}d", days / 365, days % 365),
+            (days, _) => format!("{}y", days / 365),
+        },
     }
 }
 
@@ -85,7 +107,8 @@ fn nodes(world: &World) -> String {
 }
 
 /// The pods of all jobs that haven't ended: those that run, then those that wait.
-fn pods(world: &World, wide: bool) -> String {
+fn pods(context: &Context<'_>, wide: bool) -> String {
+    let world = context.world;
     let waiters = Waiters::of(world);
     let attempts = world.attempts();
     let running = attempts.since(world.now()).into_iter().filter_map(|place| attempts.get(place));
@@ -98,7 +121,7 @@ fn pods(world: &World, wide: bool) -> String {
         let on: Vec<NodeId> = if runs { record.placement.nodes().collect() } else { Vec::new() };
         for part in 0..parts(record) {
             rows.push([
-                format!("job-{}-{part}", record.spec.id),
+                pod_name(context, record.spec.id, part),
                 if runs { "1/1" } else { "0/1" }.to_owned(),
                 if runs { "Running" } else { "Pending" }.to_owned(),
                 record.attempt.saturating_sub(1).to_string(),
@@ -139,7 +162,8 @@ fn amounts(of: &Resources) -> String {
     there.map(|(name, amount, unit)| format!("  {:<17} {amount}{unit}\n", format!("{name}:"))).collect()
 }
 
-fn describe_node(world: &World, id: NodeId, record: &NodeRecord) -> String {
+fn describe_node(context: &Context<'_>, id: NodeId, record: &NodeRecord) -> String {
+    let world = context.world;
     let node = world.fleet().node(id);
     let all = node.map(|node| node.capacity).unwrap_or_default();
     // The device plugin takes broken GPUs off the list.
@@ -164,15 +188,19 @@ fn describe_node(world: &World, id: NodeId, record: &NodeRecord) -> String {
         let placement = world.cluster_state().job(part.job).map(|record| &record.placement);
         let place = placement.and_then(|placement| placement.nodes().position(|node| node == id));
         // Writing to a string never fails.
-        let _ = writeln!(out, "  job-{}-{}", part.job, place.unwrap_or(0));
+        let _ = writeln!(out, "  {}", pod_name(context, part.job, place.unwrap_or(0)));
     }
     out
 }
 
-fn describe_pod(world: &World, name: &str) -> Option<String> {
-    let (job, part) = name.strip_prefix("job-")?.split_once('-')?;
-    let (job, part) = (JobId(job.parse().ok()?), part.parse::<usize>().ok()?);
-    let record = world.cluster_state().job(job).filter(|record| part < parts(record))?;
+fn describe_pod(context: &Context<'_>, name: &str) -> Option<String> {
+    let world = context.world;
+    let number = name.rsplit('-').next()?.parse().unwrap_or(0);
+    let (job, record, part) = world.cluster_state().jobs().iter().find_map(|(&job, record)| {
+        let is_it = |part: &usize| *part < parts(record) && pod_name(context, job, *part) == name;
+        Some((job, record, [0, number].into_iter().find(is_it)?))
+    })?;
+    let (namespace, name) = name.split_once('/').unwrap_or(("default", name));
     let spec = &record.spec;
     let waiters = Waiters::of(world);
     let waits = waiters.place_of(job).and_then(|place| waiters.get(place));
@@ -191,7 +219,7 @@ fn describe_pod(world: &World, name: &str) -> Option<String> {
         None => ("Normal", "Scheduled", record.started_at, "Successfully assigned".to_owned()),
     };
     Some(format!(
-        "Name:         {name}\nNamespace:    default\nNode:         {}\nLabels:       account={}\n              user={}\n\
+        "Name:         {name}\nNamespace:    {namespace}\nNode:         {}\nLabels:       account={}\n              user={}\n\
          Status:       {state}\nRequests:\n{}Events:\n  Type     Reason            Age    Message\n  ----     ------            ---    -------\n  \
          {kind:<7}  {why:<16}  {:<5}  {said}\n",
         node.map_or_else(|| "<none>".to_owned(), |node| node_name(world.fleet(), node)),
@@ -238,7 +266,8 @@ mod tests {
 
     #[test]
     fn ages_have_the_digits_that_matter() {
-        let said = [5, 119, 200, 900, 11_000, 30_000, 200_000].map(|secs| age(SimDuration::from_secs(secs)));
-        assert_eq!(said, ["5s", "119s", "3m20s", "15m", "3h3m", "8h", "2d"]);
+        let said = [5, 119, 200, 900, 11_000, 30_000, 172_800, 200_000, 700_000, 63_600_000]
+            .map(|secs| age(SimDuration::from_secs(secs)));
+        assert_eq!(said, ["5s", "119s", "3m20s", "15m", "3h3m", "8h", "2d", "2d7h", "8d", "2y6d"]);
     }
 }

@@ -3,11 +3,11 @@
 use std::fmt::Write as _;
 
 use switchyard_model::{GpuFault, JobId, Node};
-use switchyard_sim::{Agent, Command, Endpoint, World};
+use switchyard_sim::{Agent, Command, Endpoint};
 
-use super::Answer;
-use super::arguments::{Arguments, Complaint};
-
+use super::context::Context;
+use super::options::Options;
+use super::{Complaint, Printed};
 use crate::intent::Intent;
 
 /// Where a GPU is on the bus.
@@ -15,13 +15,12 @@ fn address(slot: u32) -> String {
     format!("{:08X}:{:02X}:00.0", 0, slot + 1)
 }
 
-pub(super) fn ssh(world: &World, arguments: &Arguments<'_>) -> Result<Answer, Complaint> {
+pub(super) fn ssh(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let usage = || Complaint("usage: ssh NAME nvidia-smi [--gpu-reset -i GPU]\n".to_owned());
-    let (name, reset) = match arguments.words() {
-        [name, "nvidia-smi"] => (name, None),
-        [name, "nvidia-smi", "--gpu-reset" | "-r", "-i", gpu] => {
-            (name, Some(gpu.parse::<u32>().map_err(|_| usage())?))
-        }
+    let world = context.world;
+    let (name, reset) = match (&*options.operands, options.has("-r"), options.value("-i")) {
+        ([name, "nvidia-smi"], false, None) => (name, None),
+        ([name, "nvidia-smi"], true, Some(gpu)) => (name, Some(gpu.parse::<u32>().map_err(|_| usage())?)),
         _ => return Err(usage()),
     };
     let node = world.fleet().nodes().iter().find(|node| *node.name == **name).ok_or_else(|| {
@@ -33,20 +32,22 @@ pub(super) fn ssh(world: &World, arguments: &Arguments<'_>) -> Result<Answer, Co
         return Err(Complaint(format!("ssh: connect to host {name} port 22: No route to host\n")));
     };
     match reset {
-        Some(gpu) => reset_gpu(node, agent, gpu),
-        None => Ok(Answer { text: table(node, agent), intent: None }),
+        Some(gpu) => reset_gpu(context, node, agent, gpu),
+        None => Ok(table(node, agent)),
     }
 }
 
-fn reset_gpu(node: &Node, agent: &Agent, gpu: u32) -> Result<Answer, Complaint> {
+fn reset_gpu(context: &Context<'_>, node: &Node, agent: &Agent, gpu: u32) -> Printed {
     if gpu >= node.capacity.gpus || agent.gpus().of(gpu) == Some(GpuFault::OffBus) {
         return Err(Complaint("No devices were found\n".to_owned()));
     }
     let text = format!("GPU {} was successfully reset.\nAll done.\n", address(gpu));
     let command = Command::ResetGpu { node: node.id, gpu };
     // Resetting one that works changes nothing here.
-    let intent = agent.gpus().of(gpu).map(|_| Intent::Do(command));
-    Ok(Answer { text, intent })
+    if agent.gpus().of(gpu).is_some() {
+        context.send(Intent::Do(command));
+    }
+    Ok(text)
 }
 
 fn table(node: &Node, agent: &Agent) -> String {

@@ -1,82 +1,170 @@
-//! `sacct`: the day's jobs, as the accounting knows them.
+//! `sacct`: jobs as the accounting knows them. They have no steps, so `-X` always holds.
 
-use std::collections::BTreeMap;
-use std::fmt::Write as _;
+use switchyard_model::JobId;
+use switchyard_sim::{AccountingRecord, Attempt, Change, JobState};
 
-use switchyard_model::{JobId, Outcome};
-use switchyard_sim::{AccountingRecord, Change, JobState, World};
+use super::context::Context;
+use super::job::{JobRow, ended_as};
+use super::options::Options;
+use super::selection::{JobName, filter, fold_arrays, named, states};
+use super::table::{Cell, order_by};
+use super::times::second;
+use super::{Complaint, Printed, refuse, report};
 
-use super::PARTITION;
-use super::arguments::{Arguments, Complaint};
-use super::squeue::NAME;
-use crate::words::day;
+pub(super) const OPTIONS: &str = "-A --accounts=ACCOUNTS, -a --allusers, -b --brief, -D --duplicates, --delimiter=TEXT, -E --endtime=TIME, \
+    -e --helpformat, -j --jobs=JOBS, -l --long, --me, -N --nodelist=NODES, -n --noheader, --name=NAMES, -o --format --fields=NAME[%WIDTH], -P --parsable2, \
+    -p --parsable, -q --qos=QOS, -r --partition=PARTITIONS, -S --starttime=TIME, -s --state=STATES, -T --truncate, -u --user --uid=USERS, -X --allocations";
 
-/// State and exit code, as Slurm writes them.
-pub(super) const fn state(state: JobState) -> (&'static str, &'static str) {
-    match state {
-        JobState::Pending => ("PENDING", "0:0"),
-        JobState::Running => ("RUNNING", "0:0"),
-        JobState::Finished(Outcome::Completed) => ("COMPLETED", "0:0"),
-        JobState::Finished(Outcome::TimeLimit) => ("TIMEOUT", "0:0"),
-        JobState::Finished(Outcome::Failed) => ("FAILED", "1:0"),
-        JobState::Finished(Outcome::NodeFail) => ("NODE_FAIL", "1:0"),
-        JobState::Finished(Outcome::Preempted) => ("PREEMPTED", "0:0"),
-        JobState::Finished(Outcome::Cancelled) => ("CANCELLED", "0:0"),
-    }
-}
+pub(super) const FIELDS: &str = "Account%10, AllocCPUS%10, AllocNodes%10, AllocTRES%10, AveCPU%10, AveRSS%10, AveVMSize%10, Cluster%10, Comment%14, \
+    Constraints%19, CPUTime%10, CPUTimeRAW%10, DerivedExitCode%15, Elapsed%10, ElapsedRaw%10, Eligible%19, End%19, ExitCode%8, Group%9, JobID%-12, JobIDRaw%-12, \
+    JobName%10, MaxDiskRead%12, MaxDiskWrite%12, MaxRSS%10, MaxVMSize%10, NCPUS%10, NNodes%8, NodeList%15, NTasks%8, Partition%10, Planned%10, Priority%10, QOS%10, Reason%22, \
+    ReqCPUS%8, ReqMem%10, ReqNodes%8, ReqTRES%10, Reservation%20, Reserved%10, Start%19, State%10, Submit%19, SystemCPU%10, Timelimit%10, \
+    TimelimitRaw%10, TotalCPU%10, UID%6, User%9, UserCPU%10, WorkDir%20";
+
+const FILTERS: [(&str, &str); 5] =
+    [("-A", "Account"), ("-N", "NodeList"), ("--name", "Name"), ("-q", "QOS"), ("-r", "Partition")];
 
 /// What it prints when nobody listens at the daemon's port.
 const REFUSED: &str = "sacct: error: slurm_persist_conn_open_without_init: failed to open persistent connection to \
                        host:dbd:6819: Connection refused\n\
                        sacct: error: Sending PersistInit msg: Connection refused\n\
-                       sacct: error: Problem talking to the database: Connection refused\n";
+                       sacct: error: Problem talking to the database: Connection refused";
 
-/// How the accounting has a job after this.
-const fn after(change: Change) -> JobState {
-    match change {
-        Change::Started => JobState::Running,
-        Change::Ended(outcome) => JobState::Finished(outcome),
-        Change::Requeued => JobState::Pending,
+/// The times between which it looks: "DEFAULT TIME WINDOW" in `sacct(1)`.
+fn window(context: &Context<'_>, options: &Options<'_>) -> Result<(i64, i64), Complaint> {
+    let (calendar, now) = (context.calendar, context.now);
+    let time = |key, default| match options.value(key).map(|text| calendar.parse(text, now).ok_or(text)) {
+        None => Ok(default),
+        Some(Ok(at)) => Ok(at),
+        Some(Err(text)) => {
+            let date = if calendar.0.is_some() {
+                "YYYY-MM-DD[THH:MM[:SS]]"
+            } else {
+                "day2[THH:MM]: this run has no dates"
+            };
+            refuse!("Invalid time specification: {text}\nWrite HH:MM[:SS], today, now-2hours or {date}.")
+        }
+    };
+    let usual = if options.has("-s") { now } else { calendar.midnight(now) };
+    let from = time("-S", if options.has("-j") { 0 } else { usual })?;
+    let to = time("-E", if options.has("-s") && options.has("-S") { from } else { now })?;
+    if from > to {
+        return refuse!(
+            "sacct: error: Start time ({}) requested is after end time ({}).",
+            calendar.moment(from),
+            calendar.moment(to)
+        );
+    }
+    Ok((from, to))
+}
+
+/// A row for each attempt of these jobs that the database has heard of, and one for each job that waits.
+fn attempts<'a>(context: &Context<'a>, jobs: &[JobRow<'a>]) -> Vec<JobRow<'a>> {
+    let world = context.world;
+    let mut known: Vec<(Vec<&AccountingRecord>, Vec<&Attempt>)> = vec![Default::default(); jobs.len()];
+    let place = |job: JobId| jobs.binary_search_by_key(&job, |row| row.spec.id);
+    for record in world.accounting().records() {
+        if let Ok(place) = place(record.job) {
+            known[place].0.push(record);
+        }
+    }
+    for attempt in (0..world.attempts().len()).filter_map(|place| world.attempts().get(place)) {
+        if let (Some(_), Ok(place)) = (&attempt.lost, place(attempt.job)) {
+            known[place].1.push(attempt);
+        }
+    }
+    let mut rows = Vec::new();
+    for (job, (records, requeued)) in jobs.iter().zip(&known) {
+        let mut row = JobRow::waiting(job.record);
+        for record in records {
+            let at = second(record.at);
+            match record.change {
+                Change::Started => {
+                    let earlier = requeued.iter().find(|attempt| attempt.number == record.attempt);
+                    row.placement = earlier.and_then(|attempt| attempt.lost.as_deref()).or(job.placement);
+                    (row.state, row.start) = ("RUNNING", Some(at));
+                }
+                Change::Ended(outcome) => (row.state, row.end) = (ended_as(outcome), Some(at)),
+                Change::Requeued => {
+                    let preempted = world.cluster_state().preemption(record.job, record.attempt).is_some();
+                    rows.push(JobRow {
+                        state: if preempted { "PREEMPTED" } else { "REQUEUED" },
+                        end: Some(at),
+                        ..row
+                    });
+                    row = JobRow { submit: at, ..JobRow::waiting(job.record) };
+                }
+            }
+        }
+        if !records.is_empty() || job.record.state == JobState::Pending {
+            rows.push(row);
+        }
+    }
+    rows
+}
+
+/// Whether it was in this state at some time of the window.
+fn was(row: &JobRow<'_>, state: &str, (from, to): (i64, i64)) -> bool {
+    match state {
+        "PENDING" => {
+            row.eligible() <= to && row.start.or(row.end).is_none_or(|left| left > from.max(row.eligible()))
+        }
+        "RUNNING" => row.start.is_some_and(|start| start <= to) && row.end.is_none_or(|end| end >= from),
+        _ => row.state == state && row.end.is_some_and(|end| (from..=to).contains(&end)),
     }
 }
 
-/// The answer from what the database holds. While that is frozen, nobody sees it.
-pub(super) fn sacct(world: &World, arguments: &Arguments<'_>) -> Result<String, Complaint> {
-    let ([jobs, user, account], []) =
-        arguments.parse([("-j", "--jobs"), ("-u", "--user"), ("-A", "--accounts")], [])?;
-    let jobs = arguments.jobs(jobs)?;
-    if world.accounting().is_down() {
-        return Err(Complaint(REFUSED.to_owned()));
+pub(super) fn sacct(context: &Context<'_>, options: &Options<'_>) -> Printed {
+    if options.has("-e") {
+        return Ok(FIELDS.replace(", ", "\n") + "\n");
     }
-    let today = day(world.now());
-    let ended_before = |record: &AccountingRecord| {
-        matches!(record.change, Change::Ended(_)) && day(record.at) < today && jobs.is_none()
-    };
-    let records = world.accounting().records().iter();
-    let last: BTreeMap<JobId, &AccountingRecord> = records.map(|record| (record.job, record)).collect();
-    let mut out = format!(
-        "{:<12} {:>10} {:>10} {:>10} {:>10} {:>10} {:>8} \n",
-        "JobID", "JobName", "Partition", "Account", "AllocCPUS", "State", "ExitCode"
-    );
-    let line = |width: usize| "-".repeat(width);
-    // Writing to a string never fails.
-    let _ = writeln!(out, "{} {} {2} {2} {2} {2} {3} ", line(12), line(10), line(10), line(8));
-    for (job, record) in last {
-        // What was asked for never changes, so that it can be read in the cluster state.
-        let Some(spec) = world.cluster_state().job(job).map(|record| &record.spec) else { continue };
-        let wanted = jobs.as_ref().is_none_or(|jobs| jobs.contains(&job))
-            && user.is_none_or(|user| *spec.user == *user)
-            && account.is_none_or(|account| *spec.account == *account);
-        if !wanted || ended_before(record) {
-            continue;
-        }
-        let (state, code) = state(after(record.change));
-        let cpus = record.cpus;
-        let _ = writeln!(
-            out,
-            "{:<12} {NAME:>10} {PARTITION:>10} {:>10.10} {cpus:>10} {state:>10} {code:>8} ",
-            job.0, spec.account
+    let names = JobName::list(options, &options.values("-j"))?;
+    let (states, (from, to)) = (states(options, "-s")?, window(context, options)?);
+    if context.world.accounting().is_down() {
+        return refuse!("{REFUSED}");
+    }
+    context.aside.borrow_mut().hangs = context.world.accounting().is_frozen();
+    let mut rows = attempts(context, &named(context, &names).0);
+    rows.retain(|row| match &states {
+        Some(states) => states.iter().any(|state| was(row, state, (from, to))),
+        None => row.submit <= to && row.end.is_none_or(|end| end >= from),
+    });
+    filter(context, options, &FILTERS, &mut rows)?;
+    if rows.is_empty() && states.is_some() && from == to {
+        context.warn(
+            "(As in Slurm, -s looks at one moment unless both -S and -E are given: try -S today -E now.)",
         );
     }
-    Ok(out)
+    if !options.has("-D") {
+        rows.reverse();
+        rows.dedup_by_key(|row| row.spec.id);
+        rows.reverse();
+    }
+    fold_arrays(&mut rows);
+    for row in rows.iter_mut().filter(|row| options.has("-T") && row.start.is_some()) {
+        row.start = row.start.map(|start| start.clamp(from, to));
+        row.end = Some(row.end.unwrap_or(context.now).clamp(from, to));
+    }
+    let default = match (options.has("-b"), options.has("-l")) {
+        (true, _) => "JobID,State,ExitCode",
+        (_, true) => {
+            context.not_simulated("the columns of measured use");
+            "JobID,JobIDRaw,JobName,Partition,AllocCPUS,Elapsed,State,ExitCode,ReqMem,ReqTRES,AllocTRES"
+        }
+        _ => "JobID,JobName,Partition,Account,AllocCPUS,State,ExitCode",
+    };
+    let order = order_by(rows.len(), &|one, other| rows[one].rank().cmp(&rows[other].rank()));
+    report::print(context, options, (FIELDS, default), rows.len(), &|row, field| {
+        let row = &rows[order[row]];
+        match (field, row.start) {
+            ("JobID", _) => row.value(context, "JobArrayID"),
+            ("Priority", _) => row.value(context, "PriorityLong"),
+            ("AllocCPUS" | "AllocNodes", None) => Some(Cell::number(0)),
+            ("AllocTRES", None) | ("NTasks", _) => Some(Cell::default()),
+            ("NodeList", None) => Some(Cell::text("None assigned")),
+            _ => row
+                .value(context, field)
+                .map(|cell| if cell.text == "(null)" { Cell::default() } else { cell }),
+        }
+    })
 }

@@ -1,106 +1,199 @@
-//! `scontrol` and `scancel`: one node or job in full, and orders.
+//! `scontrol` and `scancel`: what an operator orders.
 
-use switchyard_model::{JobId, NodeId, Resources, SimDuration, slurm_time};
-use switchyard_sim::{JobRecord, JobState, Order, OrderError, World};
+use switchyard_model::{JobId, SimDuration, slurm_time};
+use switchyard_sim::{Command, Op, Order, OrderError, World};
 
-use super::arguments::{Arguments, Complaint};
-use super::hostlist::hostlist;
-use super::squeue::{NAME, nodes};
-use super::times::{elapsed_in_full, moment};
-use super::{Answer, PARTITION, sacct, sinfo};
+use super::context::Context;
+use super::job::JobRow;
+use super::options::Options;
+use super::selection::{JobName, filter, named, states};
+use super::squeue::FILTERS;
+use super::{Complaint, Printed, refuse, show};
 use crate::intent::Intent;
-use crate::queue::Waiters;
+
+pub(super) const OPTIONS: &str = "-a --all, -d --details, -o --oneliner";
+pub(super) const KEYWORDS: &str = "hold ping release requeue show update";
+pub(super) const CANCEL_OPTIONS: &str = "-A --account=ACCOUNTS, --me, -n --name --jobname=NAMES, -p --partition=PARTITIONS, -Q --quiet, \
+    -q --qos=QOS, -R --reservation=NAME, -t --state --states=STATES, -u --user=USERS, -v --verbose, -w --nodelist=NODES";
 
 const TIME_FORMATS: &str =
     "Write MIN, MIN:SEC, H:MIN:SEC or DAYS-H[:MIN[:SEC]]; with + or - it is added or taken off.";
 
-fn order(order: Order) -> Answer {
-    Answer { text: String::new(), intent: Some(Intent::Order(order)) }
+/// The first of these words that begins with what was typed, in any case.
+pub(super) fn keyword(known: &'static str, typed: &str) -> Option<&'static str> {
+    let begins = |word: &&str| word.get(..typed.len()).is_some_and(|head| head.eq_ignore_ascii_case(typed));
+    known.split(' ').find(begins).filter(|_| typed.len() > 1)
 }
 
-pub(super) fn scancel(arguments: &Arguments<'_>) -> Result<Answer, Complaint> {
-    match arguments.words() {
-        [job] => Ok(order(Order::Cancel(arguments.job(job)?))),
-        _ => Err(Complaint("scancel: error: No job identification provided\n".to_owned())),
+pub(super) fn scancel(context: &Context<'_>, options: &Options<'_>) -> Printed {
+    let names = JobName::list(options, &options.operands)?;
+    let states = states(options, "-t")?;
+    let filtered =
+        FILTERS.iter().map(|(key, _)| *key).chain(["-t", "-u", "--me"]).any(|key| options.has(key));
+    if names.is_empty() && !filtered {
+        return refuse!("scancel: error: No job identification provided");
     }
-}
-
-pub(super) fn scontrol(world: &World, arguments: &Arguments<'_>) -> Result<Answer, Complaint> {
-    let said = |text| Answer { text, intent: None };
-    match arguments.words() {
-        ["show", "node", name] => Ok(said(show_node(world, find(world, name)?))),
-        ["show", "job", word] => {
-            let job = arguments.job(word)?;
-            let unknown = || Complaint("slurm_load_jobs error: Invalid job id specified\n".to_owned());
-            let record = world.cluster_state().job(job).ok_or_else(unknown)?;
-            Ok(said(show_job(world, record)))
+    context.controller("scancel: error: Kill job error")?;
+    let (mut rows, unknown) = named(context, &names);
+    let failed = |job: &str, why: &str| {
+        if !options.has("-Q") {
+            context.warn(&format!("scancel: error: Kill job error on job id {job}: {why}"));
         }
-        ["hold", job] => Ok(order(Order::Hold(arguments.job(job)?))),
-        ["release", job] => Ok(order(Order::Release(arguments.job(job)?))),
-        ["requeue", job] => Ok(order(Order::Requeue(arguments.job(job)?))),
-        ["update", settings @ ..] => update(world, arguments, settings),
-        [] => Err(Complaint("scontrol: say what: show, hold, release, requeue, update or ping\n".to_owned())),
-        [word, ..] => {
-            Err(Complaint(format!("invalid keyword: {word}\nhelp says how scontrol is used here.\n")))
-        }
-    }
-}
-
-fn find(world: &World, name: &str) -> Result<NodeId, Complaint> {
-    let node = world.fleet().nodes().iter().find(|node| *node.name == *name);
-    node.map(|node| node.id).ok_or_else(|| Complaint(format!("Node {name} not found\n")))
-}
-
-fn update(world: &World, arguments: &Arguments<'_>, settings: &[&str]) -> Result<Answer, Complaint> {
-    let value = |wanted: &str| {
-        let mut pairs = settings.iter().filter_map(|setting| setting.split_once('='));
-        pairs.find(|(key, _)| key.eq_ignore_ascii_case(wanted)).map(|(_, value)| value)
     };
-    if let Some(job) = value("jobid").or_else(|| value("job")) {
-        return update_job(world, arguments.job(job)?, settings);
+    unknown.iter().for_each(|job| failed(job, "Invalid job id specified"));
+    rows.retain(|row| {
+        (row.end.is_none() || !filtered) && states.as_ref().is_none_or(|states| states.contains(&row.state))
+    });
+    filter(context, options, &FILTERS, &mut rows)?;
+    if rows.is_empty() && filtered && !options.has("-Q") {
+        return refuse!("scancel: error: No active jobs match ALL job filters");
     }
-    let (Some(name), Some(state)) = (value("nodename"), value("state")) else {
-        return Err(Complaint(
-            "scontrol: error: say JobId=JOB TimeLimit=MINUTES, or nodename=NAME state=drain|resume\n"
-                .to_owned(),
+    for row in &rows {
+        let (order, job) = (Order::Cancel(row.spec.id), row.text(context, "JobArrayID"));
+        if context.world.cluster_state().order_error(order).is_none() {
+            context.send(Intent::Order(order));
+            if options.has("-v") {
+                context.warn(&format!("scancel: Terminating job {job}"));
+            }
+        } else if row.spec.terms.array.is_none() || rows.len() == 1 {
+            failed(&job, "Job/step already completing or completed");
+        }
+    }
+    Ok(String::new())
+}
+
+pub(super) fn scontrol(context: &Context<'_>, options: &Options<'_>) -> Printed {
+    let Some((word, rest)) = options.operands.split_first() else {
+        return refuse!("scontrol: say what: {KEYWORDS}");
+    };
+    let order: fn(JobId) -> Order = match keyword(KEYWORDS, word).filter(|_| !word.eq_ignore_ascii_case("re"))
+    {
+        Some("show") => return show::show(context, options, rest),
+        Some("update") => return update(context, options, rest),
+        Some("ping") if rest.is_empty() => return Ok(ping(context.world)),
+        Some("ping") => return refuse!("too many arguments for keyword:{word}"),
+        Some("hold") => Order::Hold,
+        Some("release") => Order::Release,
+        Some("requeue") => Order::Requeue,
+        _ => return refuse!("invalid keyword: {word}\nKnown here: {KEYWORDS}"),
+    };
+    if rest.is_empty() {
+        return refuse!("too few arguments for keyword:{word}");
+    }
+    order_jobs(context, options, rest, &|row| order(row.spec.id))
+}
+
+fn order_jobs(
+    context: &Context<'_>,
+    options: &Options<'_>,
+    lists: &[&str],
+    order: &dyn Fn(&JobRow<'_>) -> Order,
+) -> Printed {
+    context.controller("slurm_update error")?;
+    let (rows, unknown) = named(context, &JobName::list(options, lists)?);
+    unknown.iter().for_each(|job| context.warn(&format!("Invalid job id specified for job {job}")));
+    for row in &rows {
+        let failed = |why: &str| context.warn(&format!("{why} for job {}", row.text(context, "JobArrayID")));
+        match context.world.cluster_state().order_error(order(row)) {
+            None => context.send(Intent::Order(order(row))),
+            Some(OrderError::IsSo) if has_open_orders(context.world) => failed("Nothing to change yet"),
+            Some(OrderError::IsSo) => {}
+            Some(OrderError::HasEnded(_)) => failed("Job has already finished"),
+            Some(OrderError::Runs(_)) => failed("Job is no longer pending execution"),
+            Some(OrderError::Waits(_)) => failed("Job is pending execution"),
+            Some(error) => {
+                failed("Requested time limit is invalid");
+                context.warn(&error.to_string());
+            }
+        }
+    }
+    Ok(String::new())
+}
+
+/// Whether an order is still on its way through the log, as it stays while time stands still.
+pub(super) fn has_open_orders(world: &World) -> bool {
+    world.login().asked().any(|op| !matches!(op, Op::Submit(_)))
+}
+
+fn update(context: &Context<'_>, options: &Options<'_>, settings: &[&str]) -> Printed {
+    let (mut jobs, mut nodes, mut state, mut reason, mut limit) = (None, None, None, None, None);
+    let mut words = settings.iter();
+    while let Some(setting) = words.next() {
+        // `scontrol update job 7 ...` is common, too.
+        let apart = || Some((keyword("jobid nodename", setting)?, *words.next()?));
+        let Some((key, value)) = setting.split_once('=').or_else(apart) else {
+            return refuse!("Invalid input: {setting}\nRequest aborted; a value with spaces needs quotes");
+        };
+        let name = key.trim_end_matches(['+', '-']);
+        match keyword("jobid nodename state reason timelimit", name) {
+            Some("jobid") => jobs = Some(value),
+            Some("nodename") => nodes = Some(value),
+            Some("state") => state = Some(value),
+            Some("reason") => reason = Some(value),
+            Some("timelimit") => limit = Some(format!("{}{value}", &key[name.len()..])),
+            _ => return refuse!("Update of this parameter is not supported: {setting}\nRequest aborted"),
+        }
+    }
+    match (jobs, limit, nodes, state.or(reason)) {
+        (Some(jobs), Some(limit), None, None) => {
+            if time_limit(&limit, SimDuration::ZERO).is_none() {
+                return refuse!("scontrol: error: Invalid TimeLimit value\n{TIME_FORMATS}");
+            }
+            order_jobs(context, options, &[jobs], &|row| Order::SetLimit {
+                job: row.spec.id,
+                limit: time_limit(&limit, row.spec.limit).unwrap_or(row.spec.limit),
+            })
+        }
+        (None, None, Some(nodes), Some(_)) => {
+            update_nodes(context, nodes, state, reason.filter(|reason| !reason.is_empty()))
+        }
+        _ => refuse!(
+            "No changes specified; say JobId=JOBS TimeLimit=TIME, or NodeName=NODES State=STATE Reason=TEXT"
+        ),
+    }
+}
+
+fn update_nodes(context: &Context<'_>, list: &str, state: Option<&str>, reason: Option<&str>) -> Printed {
+    let known = |typed| match keyword("drain down resume undrain idle", typed) {
+        Some(state) => Ok(state),
+        None => refuse!(
+            "Invalid input: state={typed}\nRequest aborted\nValid states here are: DRAIN DOWN RESUME UNDRAIN IDLE"
+        ),
+    };
+    let state = state.map(known).transpose()?;
+    context.controller("slurm_update error")?;
+    let nodes = context
+        .nodes(list)
+        .map_err(|name| Complaint(format!("slurm_update error: Invalid node name specified: {name}")))?;
+    let cluster = context.world.cluster_state();
+    let mut refused = Vec::new();
+    for node in nodes {
+        let is_drained = cluster.node(node).is_some_and(|record| record.drained);
+        let is_down = cluster.node_reason(node).is_some_and(|noted| noted.down);
+        let drain = |reason: &str, down| {
+            context.send(Intent::Do(Command::Drain { node, reason: reason.into(), down }));
+        };
+        match (state, reason) {
+            (Some("down"), None) => {
+                return refuse!("You must specify a reason when DOWNING or DRAINING a node. Request denied");
+            }
+            (Some("down"), Some(reason)) => drain(reason, true),
+            (Some("drain"), Some(reason)) => drain(reason, is_down),
+            (None, Some(reason)) if is_drained => drain(reason, is_down),
+            // Slurm wants a reason here too, but scripts for this page may leave it out.
+            (Some("drain"), None) if !is_drained => context.send(Intent::Order(Order::Drain(node))),
+            (Some("drain"), None) => {}
+            (Some(_), _) if is_drained => context.send(Intent::Order(Order::Resume(node))),
+            _ => refused.push(node),
+        }
+    }
+    if !refused.is_empty() {
+        context.warn(&format!(
+            "slurm_update error: Invalid node state specified\nNot drained or set down: {}",
+            context.hostlist(&refused)
         ));
-    };
-    let node = find(world, name)?;
-    match state.to_ascii_lowercase().as_str() {
-        "drain" => Ok(order(Order::Drain(node))),
-        "resume" => Ok(order(Order::Resume(node))),
-        _ => Err(Complaint(format!("Invalid input: state={state}; a node can be set to drain or resume\n"))),
     }
-}
-
-fn update_job(world: &World, job: JobId, settings: &[&str]) -> Result<Answer, Complaint> {
-    let refused = |why: &str| Complaint(format!("{why} for job {job}\n"));
-    let record = world.cluster_state().job(job).ok_or_else(|| refused("Invalid job id specified"))?;
-    let mut limit = None;
-    for setting in settings {
-        match setting.to_ascii_lowercase().split_once('=') {
-            Some(("jobid" | "job", _)) => {}
-            Some((key @ ("timelimit" | "timelimit+" | "timelimit-"), time)) => {
-                let sign = key.trim_start_matches("timelimit");
-                let invalid =
-                    || Complaint(format!("scontrol: error: Invalid TimeLimit value\n{TIME_FORMATS}\n"));
-                limit = Some(time_limit(&format!("{sign}{time}"), record.spec.limit).ok_or_else(invalid)?);
-            }
-            _ => {
-                return Err(Complaint(format!(
-                    "Update of this parameter is not supported: {setting}\nRequest aborted\n"
-                )));
-            }
-        }
-    }
-    let limit = limit.ok_or_else(|| Complaint("No changes specified; say TimeLimit=MINUTES\n".to_owned()))?;
-    let wanted = Order::SetLimit { job, limit };
-    match world.cluster_state().order_error(wanted) {
-        None => Ok(order(wanted)),
-        Some(OrderError::IsSo) => Ok(Answer { text: String::new(), intent: None }),
-        Some(OrderError::HasEnded(_)) => Err(refused("Job has already finished")),
-        Some(error) => Err(Complaint(format!("Requested time limit is invalid for job {job}\n{error}\n"))),
-    }
+    Ok(String::new())
 }
 
 /// A time, rounded up to whole minutes as Slurm keeps limits. With a sign it is added to `old`, or taken from it.
@@ -125,93 +218,4 @@ pub(super) fn ping(world: &World) -> String {
         format!("Slurmctld({kind}) at {} is {state}\n", replica.id().letter())
     };
     replicas.iter().enumerate().map(line).collect()
-}
-
-fn tres(of: &Resources, nodes: Option<usize>) -> String {
-    let mut parts = Vec::new();
-    let mut add = |name: &str, amount: u64, unit: &str| {
-        if amount > 0 {
-            parts.push(format!("{name}={amount}{unit}"));
-        }
-    };
-    add("cpu", of.cpus.into(), "");
-    add("mem", of.memory_mib, "M");
-    add("node", nodes.unwrap_or(0) as u64, "");
-    add("gres/gpu", of.gpus.into(), "");
-    parts.join(",")
-}
-
-fn show_node(world: &World, id: NodeId) -> String {
-    let (Some(node), Some(record)) = (world.fleet().node(id), world.cluster_state().node(id)) else {
-        return String::new();
-    };
-    let (name, all, used) = (&node.name, &node.capacity, record.used());
-    let state = sinfo::state(world, node, record).long;
-    let broken: Vec<String> =
-        world.cluster_state().gpu_faults(id).all().slots().map(|gpu| gpu.to_string()).collect();
-    let drain = match broken.len() {
-        0 => String::new(),
-        count => format!("   GresDrain=gpu:{count}(IDX:{})\n", broken.join(",")),
-    };
-    let features = if node.features.is_empty() { "(null)".to_owned() } else { node.features.join(",") };
-    let gres = match (&node.gpu_model, all.gpus) {
-        (_, 0) => "(null)".to_owned(),
-        (Some(model), gpus) => format!("gpu:{model}:{gpus}"),
-        (None, gpus) => format!("gpu:{gpus}"),
-    };
-    format!(
-        "NodeName={name}\n   CPUAlloc={} CPUTot={}\n   AvailableFeatures={features}\n   ActiveFeatures={features}\n   \
-         Gres={gres}\n{drain}   NodeAddr={name} NodeHostName={name}\n   RealMemory={} AllocMem={}\n   State={state}\n   \
-         Partitions={PARTITION}\n   CfgTRES={}\n   AllocTRES={}\n\n",
-        used.cpus,
-        all.cpus,
-        all.memory_mib,
-        used.memory_mib,
-        tres(all, None),
-        tres(&used, None),
-    )
-}
-
-fn show_job(world: &World, record: &JobRecord) -> String {
-    let (spec, job) = (&record.spec, record.spec.id);
-    let waiters = Waiters::of(world);
-    let waits = waiters.place_of(job).and_then(|place| waiters.get(place));
-    let reason = waits.as_ref().map_or("None", |waits| waits.why.slurm());
-    let (state, code) = sacct::state(record.state);
-    let now = world.now();
-    let (started, ended, ran) = match record.state {
-        JobState::Pending => {
-            let planned = waits.and_then(|waits| waits.planned);
-            let said = |at| planned.map_or_else(|| "Unknown".to_owned(), |start| moment(start + at));
-            (said(SimDuration::ZERO), said(spec.limit), SimDuration::ZERO)
-        }
-        JobState::Running => {
-            let end = record.started_at + spec.limit;
-            (moment(record.started_at), moment(end), now.since(record.started_at))
-        }
-        JobState::Finished(_) if record.placement.0.is_empty() => {
-            ("Unknown".to_owned(), moment(record.ended_at), SimDuration::ZERO)
-        }
-        JobState::Finished(_) => {
-            (moment(record.started_at), moment(record.ended_at), record.ended_at.since(record.started_at))
-        }
-    };
-    let list = hostlist(world.fleet(), record.placement.nodes());
-    let on = if record.state == JobState::Pending || list.is_empty() { "(null)".to_owned() } else { list };
-    let (count, total) = (nodes(record), spec.shape.total());
-    format!(
-        "JobId={job} JobName={NAME}\n   UserId={} Account={}\n   JobState={state} Reason={reason}\n   \
-         Requeue={} Restarts={} ExitCode={code}\n   RunTime={} TimeLimit={}\n   SubmitTime={}\n   \
-         StartTime={started} EndTime={ended}\n   Partition={PARTITION}\n   NodeList={on}\n   \
-         NumNodes={count} NumCPUs={}\n   TRES={}\n\n",
-        spec.user,
-        spec.account,
-        u8::from(!spec.terms.no_requeue),
-        record.attempt.saturating_sub(1),
-        elapsed_in_full(ran),
-        elapsed_in_full(spec.limit),
-        moment(spec.submit),
-        total.cpus,
-        tres(&total, Some(count)),
-    )
 }

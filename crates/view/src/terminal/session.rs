@@ -3,15 +3,24 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use switchyard_experiment::now::LiveCluster;
 use switchyard_sim::World;
 
-use super::{answer, completions, hangs};
+use super::complete::completions;
+use super::context::Context;
+use super::respond;
 use crate::intent::Intent;
 
 /// What stands before a line.
 pub const PROMPT: &str = "login:~$ ";
 /// More lines than this are forgotten, oldest first.
 const LINES_KEPT: usize = 2_000;
+/// Of a long answer so many lines are shown from its start, and from its end, where the remarks are.
+const SHOWN: (usize, usize) = (980, 20);
+/// The tab lays out all that is kept, so long lines and their sum have limits too.
+const LETTERS_SHOWN: usize = 2_000;
+const BYTES_KEPT: usize = 400_000;
+const COMPLETIONS_SHOWN: usize = 100;
 /// More entered lines than this are forgotten.
 const ENTERED_KEPT: usize = 100;
 
@@ -25,6 +34,11 @@ pub struct Session {
     /// A line that has got no answer yet.
     hanging: Option<Arc<str>>,
     changes: u32,
+    /// The sum over `lines`.
+    bytes: usize,
+    /// Who `--me` is.
+    user: Option<Arc<str>>,
+    live: Option<Arc<LiveCluster>>,
 }
 
 /// What the tab shows.
@@ -41,43 +55,66 @@ pub struct TerminalView {
 }
 
 impl Session {
+    /// The snapshot that the world was made from, if any: it knows the names of jobs and the time zone.
+    pub fn set_snapshot(&mut self, live: Option<&Arc<LiveCluster>>) {
+        self.live = live.cloned();
+    }
+
     /// Answers a line; what it asks of the control plane is handed back.
-    pub fn enter(&mut self, world: &World, line: &str) -> Option<Intent> {
+    pub fn enter(&mut self, world: &World, line: &str) -> Vec<Intent> {
         self.wait(world);
         if self.hanging.take().is_some() {
             self.print("^C");
         }
         self.print(&format!("{PROMPT}{line}"));
-        let intent = if hangs(world, line) {
-            self.hanging = Some(line.into());
-            None
-        } else {
-            self.answer(world, line)
-        };
+        let intents = self.answer(world, line);
         if !line.trim().is_empty() && self.entered.last().is_none_or(|last| **last != *line) {
             self.entered.push(line.into());
             let surplus = self.entered.len().saturating_sub(ENTERED_KEPT);
             self.entered.drain(..surplus);
         }
-        intent
+        intents
     }
 
-    fn answer(&mut self, world: &World, line: &str) -> Option<Intent> {
-        let answer = answer(world, line);
-        answer.text.lines().for_each(|line| self.print(line));
-        answer.intent
+    fn answer(&mut self, world: &World, line: &str) -> Vec<Intent> {
+        let context = Context::new(world, self.live.as_deref(), self.user.clone());
+        let answer = respond(&context, line);
+        if answer.hangs {
+            self.hanging = Some(line.into());
+            return Vec::new();
+        }
+        self.user = context.user.into_inner();
+        if answer.clears_screen {
+            self.lines.clear();
+            self.bytes = 0;
+        }
+        let hidden = SHOWN.0..answer.text.lines().count().saturating_sub(SHOWN.1);
+        for (place, line) in answer.text.lines().enumerate() {
+            if !hidden.contains(&place) {
+                self.print(line);
+            } else if place == hidden.start {
+                self.print(&format!(
+                    "({} lines are not shown; a pipe into grep, tail or wc gets them all.)",
+                    hidden.len()
+                ));
+            }
+        }
+        answer.intents
     }
 
     /// Prints the answer of a line that hung, as soon as there is one. Another line gives up on it.
     pub fn wait(&mut self, world: &World) {
-        if let Some(line) = self.hanging.take_if(|line| !hangs(world, line)) {
-            self.answer(world, &line);
+        let accounting = world.accounting();
+        if let Some(line) = self.hanging.take_if(|_| !accounting.is_frozen() || accounting.is_down())
+            && !self.answer(world, &line).is_empty()
+        {
+            self.print("(The answer came late, so no order was given. Enter the line again.)");
         }
     }
 
     /// Completes a line as far as it is clear how it goes on; else lists what is possible.
     pub fn complete(&mut self, world: &World, line: &str) {
-        let possible = completions(world, line);
+        let possible = completions(&Context::new(world, self.live.as_deref(), None), line);
         let Some(first) = possible.first() else { return };
         let common = possible.iter().fold(first.as_str(), |common, other| shared(common, other));
         if common.len() > line.len() || possible.len() == 1 {
@@ -87,7 +124,10 @@ impl Session {
         } else {
             let last = |whole: &String| whole.rsplit(' ').next().unwrap_or_default().to_owned();
             self.print(&format!("{PROMPT}{line}"));
-            self.print(&possible.iter().map(last).collect::<Vec<_>>().join("  "));
+            self.print(&possible.iter().take(COMPLETIONS_SHOWN).map(last).collect::<Vec<_>>().join("  "));
+            if possible.len() > COMPLETIONS_SHOWN {
+                self.print(&format!("(and {} more)", possible.len() - COMPLETIONS_SHOWN));
+            }
         }
     }
 
@@ -107,10 +147,15 @@ impl Session {
     }
 
     fn print(&mut self, line: &str) {
-        if self.lines.len() == LINES_KEPT {
-            self.lines.pop_front();
+        let line = match line.char_indices().nth(LETTERS_SHOWN) {
+            Some((end, _)) => format!("{} (cut here)", &line[..end]),
+            None => line.to_owned(),
+        };
+        self.bytes += line.len();
+        self.lines.push_back(line);
+        while self.lines.len() > LINES_KEPT || self.bytes > BYTES_KEPT {
+            self.bytes -= self.lines.pop_front().map_or(self.bytes, |line| line.len());
         }
-        self.lines.push_back(line.to_owned());
         self.changes += 1;
     }
 }
@@ -154,7 +199,7 @@ mod tests {
     fn what_is_typed_stands_over_its_answer_and_tab_goes_on_as_far_as_it_is_clear() {
         let world = world(2, vec![job(7, "a", 1, 600, 1)], 30);
         let mut session = Session::default();
-        assert_eq!(session.enter(&world, "scontrol ping"), None);
+        assert_eq!(session.enter(&world, "scontrol ping"), []);
         assert!(session.view().transcript.starts_with("login:~$ scontrol ping\nSlurmctld(primary) at "));
         session.complete(&world, "scontrol sh");
         assert_eq!(&*session.view().completed.1, "scontrol show ");
@@ -164,7 +209,7 @@ mod tests {
         assert!(session.view().transcript.ends_with("login:~$ scontrol show node n\nn1  n2\n"));
         session.enter(&world, "scontrol ping");
         assert_eq!(session.view().entered.len(), 1, "the same line is remembered once");
-        (0..3_000).for_each(|_| drop(session.enter(&world, "sinfo")));
+        (0..700).for_each(|_| drop(session.enter(&world, "sinfo")));
         assert_eq!(session.view().transcript.lines().count(), LINES_KEPT);
     }
 }

@@ -1,43 +1,107 @@
 //! `sprio`: what the priorities of waiting jobs are made of.
 
-use std::fmt::Write as _;
+use switchyard_scheduler::{Multifactor, Order, TresWeights};
 
-use switchyard_sim::World;
+use super::context::Context;
+use super::options::Options;
+use super::selection::{JobName, filter, named};
+use super::table::{self, Cell, Fields};
+use super::{Complaint, Printed, refuse};
 
-use super::PARTITION;
-use super::arguments::{Arguments, Complaint};
-use crate::queue::Waiters;
+pub(super) const OPTIONS: &str = "-h --noheader, -j --jobs=JOBS, -l --long, --me, -n --norm, -o --format=%[.][WIDTH]LETTER, \
+    -p --partition=PARTITIONS, -S --sort=[-]LETTER, -u --user --users=USERS, -w --weights";
 
-pub(super) fn sprio(world: &World, arguments: &Arguments<'_>) -> Result<String, Complaint> {
-    let ([jobs], []) = arguments.parse([("-j", "--jobs")], [])?;
-    let jobs = arguments.jobs(jobs)?;
-    let controller = world.leader().and_then(|(leader, _)| leader.controller());
-    let waiters = Waiters::of(world);
-    let rows: Vec<_> = waiters
-        .all()
-        .map(|waiter| waiter.job)
-        .filter(|job| jobs.as_ref().is_none_or(|jobs| jobs.contains(job)))
-        .filter_map(|job| Some((job, controller?.priority_of(job, world.now()))))
-        .collect();
-    if rows.iter().any(|(_, priority)| priority.is_none()) {
-        let policy = world.policy().name;
-        return Err(Complaint(format!(
+pub(super) const FIELDS: Fields = Fields(
+    "%i JobID JOBID, %r Partition PARTITION, %u User USER, %o Account ACCOUNT, %Y Sum PRIORITY, %y NormSum PRIORITY, %S Site SITE, %A Age AGE, \
+    %a NormAge AGE, %B Assoc ASSOC, %F FairShare FAIRSHARE, %f NormFairShare FAIRSHARE, %J JobSize JOBSIZE, %j NormJobSize JOBSIZE, \
+    %P Part PARTITION, %p NormPart PARTITION, %Q QOS QOS, %q NormQOS QOS, %N Nice NICE, %T TRES TRES",
+);
+
+pub(super) fn multifactor(context: &Context<'_>) -> Result<Multifactor, Complaint> {
+    let policy = context.world.policy();
+    match policy.order {
+        Order::Multifactor(rules) => Ok(rules),
+        _ => refuse!(
             "You are not running a supported priority plugin\n(priority/basic).\nOnly 'priority/multifactor' is supported.\n\
-             The policy {policy} orders jobs without priorities; seed-lab has them.\n"
-        )));
+             The policy {} orders jobs without priorities; seed-lab has them.",
+            policy.name
+        ),
     }
-    let mut out = format!(
-        "{:>15} {:>9} {:>10} {:>10} {:>10} {:>10} {:>10}\n",
-        "JOBID", "PARTITION", "PRIORITY", "AGE", "FAIRSHARE", "JOBSIZE", "QOS"
-    );
-    for (job, priority) in rows {
-        let Some(of) = priority else { continue };
-        // Writing to a string never fails.
-        let _ = writeln!(
-            out,
-            "{:>15} {PARTITION:>9} {:>10.0} {:>10.0} {:>10.0} {:>10.0} {:>10.0}",
-            job.0, of.priority, of.age, of.fairshare, of.job_size, of.qos
-        );
+}
+
+pub(super) fn tres_weights(weights: TresWeights) -> String {
+    format!("CPU={},Mem={},GRES/gpu={}", weights.cpus, weights.memory, weights.gpus)
+}
+
+pub(super) fn sprio(context: &Context<'_>, options: &Options<'_>) -> Printed {
+    let names = JobName::list(options, &options.values("-j"))?;
+    context.controller("sprio: error: Couldn't get priority factors from controller")?;
+    let weights = multifactor(context)?.weights;
+    context.note_reported_priorities();
+    let (mut rows, _) = named(context, &names);
+    rows.retain(|row| row.waits() && !row.record.held && row.priority(context).is_some());
+    filter(context, options, &[("-p", "Partition")], &mut rows)?;
+    if rows.is_empty() && (options.has("-j") || options.has("-u")) {
+        return refuse!("Unable to find jobs matching user/id(s) specified");
     }
-    Ok(out)
+    let nice = |row: usize| rows[row].value(context, "Nice").map_or(0, |cell| cell.rank);
+    let factors = [
+        ("Age", weights.age),
+        ("FairShare", weights.fairshare),
+        ("JobSize", weights.job_size),
+        ("Part", weights.partition),
+        ("QOS", weights.qos),
+    ];
+    let mut format = "%.15i %9r".to_owned();
+    for (weighted, normalised, shown) in [
+        (" %.8u", " %.8u", options.has("-u")),
+        (" %.10Y %.10S", " %10y", true),
+        (" %.10A", " %10a", weights.age > 0),
+        (" %.10B", "", false),
+        (" %.10F", " %10f", weights.fairshare > 0),
+        (" %.10J", " %10j", weights.job_size > 0),
+        (" %.10P", " %10p", weights.partition > 0),
+        (" %.10Q", " %10q", weights.qos > 0),
+        (" %.11N", "", (0..rows.len()).any(|row| nice(row) != 0)),
+        (if options.has("-w") { " %T" } else { " %.20T" }, "", weights.tres != TresWeights::default()),
+    ] {
+        if shown || options.has("-l") {
+            format += if options.has("-n") { normalised } else { weighted };
+        }
+    }
+    let columns = FIELDS.columns(options, &format)?;
+    let factor = |field: &str| factors.iter().position(|(name, _)| field.ends_with(name));
+    if options.has("-w") {
+        return table::print(context, options, &columns, &[0], &|_, field| {
+            Some(match (field, factor(field)) {
+                (_, Some(place)) => Cell::number(factors[place].1.into()),
+                ("JobID", _) => Cell::text("Weights"),
+                ("Site", _) => Cell::number(1),
+                ("TRES", _) => Cell::text(&tres_weights(weights.tres)),
+                _ => Cell::default(),
+            })
+        });
+    }
+    let parts: Vec<_> = rows.iter().filter_map(|row| row.priority(context)).collect();
+    let values = |row: usize, field: &str| {
+        let of = parts.get(row)?;
+        let (value, weight) = match (field, factor(field)) {
+            (_, Some(place)) => {
+                ([of.age, of.fairshare, of.job_size, of.partition, of.qos][place], factors[place].1)
+            }
+            ("Sum" | "NormSum", _) => (of.priority, u32::MAX),
+            ("TRES", _) => (of.tres, 1),
+            ("Assoc", _) => (0.0, 1),
+            // What a snapshot's reported priority has beyond the simulated factors.
+            ("Site", _) => return Some(Cell::number(nice(row) - i64::from(of.nice))),
+            ("JobID", _) => return rows[row].value(context, "JobArrayID"),
+            _ => return rows[row].value(context, field),
+        };
+        let text = match field.starts_with("Norm") {
+            true => format!("{:.*}", 7 + usize::from(field == "NormSum"), value / f64::from(weight.max(1))),
+            false => format!("{value:.0}"),
+        };
+        Some(Cell { rank: (value * 1e6) as i64, text })
+    };
+    table::print(context, options, &columns, &FIELDS.order(options, "i", rows.len(), &values)?, &values)
 }

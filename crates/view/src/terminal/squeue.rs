@@ -1,107 +1,72 @@
 //! `squeue`: who waits and who runs.
 
-use std::collections::BTreeMap;
-use std::fmt::Write as _;
+use super::context::Context;
+use super::options::Options;
+use super::selection::{JobName, filter, fold_arrays, is_recent, named, states};
+use super::table::{self, Cell, Fields};
+use super::{Printed, refuse};
 
-use switchyard_model::{JobId, Shape, SimDuration, SimTime};
-use switchyard_sim::{JobRecord, JobState, World};
+pub(super) const OPTIONS: &str = "-A --account --accounts=ACCOUNTS, -a --all, -h --noheader, -j --jobs=JOBS, -L --licenses=NAMES, -l --long, \
+    --me, -n --name=NAMES, -O --Format=NAME[:[.]WIDTH], -o --format=%[.][WIDTH]LETTER, -p --partition --partitions=PARTITIONS, -P --priority, \
+    -q --qos=QOS, -R --reservation=NAME, -r --array, -S --sort=[-]LETTER, --start, -t --states=STATES, -u --user --users=USERS, -w --nodelist --nodes=NODES";
 
-use super::PARTITION;
-use super::arguments::{Arguments, Complaint};
-use super::hostlist::hostlist;
-use super::times::{elapsed, moment};
-use crate::queue::{Waiter, Waiters};
+pub(super) const FIELDS: Fields = Fields(
+    "%a Account ACCOUNT, %b tres-per-node TRES_PER_NODE, %c MinCpus MIN_CPUS, %d MinTmpDisk MIN_TMP_DISK, %e EndTime END_TIME, \
+    %f Feature FEATURES, %g GroupName GROUP, %h OverSubscribe OVER_SUBSCRIBE, %i JobArrayID JOBID, %j Name NAME, %k Comment COMMENT, \
+    %l TimeLimit TIME_LIMIT, %m MinMemory MIN_MEMORY, %o Command COMMAND, %p Priority PRIORITY, %q QOS QOS, %r Reason REASON, \
+    %t StateCompact ST, %u UserName USER, %v Reservation RESERVATION, %y Nice NICE, %z SCT S:C:T, %A JobID JOBID, %B BatchHost EXEC_HOST, \
+    %C NumCPUs CPUS, %D NumNodes NODES, %E Dependency DEPENDENCY, %F ArrayJobID ARRAY_JOB_ID, %K ArrayTaskID ARRAY_TASK_ID, \
+    %L TimeLeft TIME_LEFT, %M TimeUsed TIME, %N NodeList NODELIST, %P Partition PARTITION, %Q PriorityLong PRIORITY, \
+    %R ReasonList NODELIST(REASON), %S StartTime START_TIME, %T State STATE, %U UserID UID, %V SubmitTime SUBMIT_TIME, %W Licenses LICENSES, \
+    %n ReqNodeList REQ_NODES, %x ExcNodeList EXC_NODES, \
+    %Y SchedNodes SCHEDNODES, %Z WorkDir WORK_DIR, - Cluster CLUSTER, - cpus-per-task CPUS_PER_TASK, - EligibleTime ELIGIBLE_TIME, \
+    - gres TRES_PER_NODE, - NumTasks TASKS, - PendingTime PENDING_TIME, - Requeue REQUEUE, - RestartCnt RESTART_COUNT, - tres TRES_ALLOC, \
+    - tres-alloc TRES_ALLOC, - tres-per-job TRES_PER_JOB, - tres-per-task TRES_PER_TASK",
+);
 
-/// The name of a job that was given none: that of `sbatch --wrap`.
-pub(super) const NAME: &str = "wrap";
+/// The filters that `scancel` has too.
+pub(super) const FILTERS: [(&str, &str); 7] = [
+    ("-A", "Account"),
+    ("-L", "Licenses"),
+    ("-n", "Name"),
+    ("-p", "Partition"),
+    ("-q", "QOS"),
+    ("-R", "Reservation"),
+    ("-w", "NodeList"),
+];
 
-struct Row<'a> {
-    job: JobId,
-    record: &'a JobRecord,
-    /// When it is expected to start.
-    planned: Option<SimTime>,
-    /// Where it runs, or why it doesn't.
-    last: String,
-}
-
-pub(super) fn squeue(world: &World, arguments: &Arguments<'_>) -> Result<String, Complaint> {
-    let valued = [("-u", "--user"), ("-A", "--account"), ("-j", "--jobs"), ("-t", "--states")];
-    let ([user, account, jobs, states], [start]) = arguments.parse(valued, ["--start"])?;
-    let jobs = arguments.jobs(jobs)?;
-    let state = |state| if state == JobState::Running { ("R", "RUNNING") } else { ("PD", "PENDING") };
-    let wanted = |row: &Row<'_>| {
-        let (short, long) = state(row.record.state);
-        let one = |word: &str| [short, long, "all"].iter().any(|known| known.eq_ignore_ascii_case(word));
-        user.is_none_or(|user| *row.record.spec.user == *user)
-            && account.is_none_or(|account| *row.record.spec.account == *account)
-            && jobs.as_ref().is_none_or(|jobs| jobs.contains(&row.job))
-            && states.is_none_or(|states| states.split(',').any(one))
+pub(super) fn squeue(context: &Context<'_>, options: &Options<'_>) -> Printed {
+    let start = options.has("--start");
+    let (format, order) = match (start, options.has("-l")) {
+        (true, _) => ("%.18i %.9P %.8j %.8u %.2t %.19S %.6D %20Y %R", "S"),
+        (_, true) => ("%.18i %.9P %.8j %.8u %.8T %.10M %.9l %.6D %R", "P,t,-p"),
+        _ => ("%.18i %.9P %.8j %.8u %.2t %.10M %.6D %R", "P,t,-p"),
     };
-    let waiters = Waiters::of(world);
-    let waiting = waiters.all().filter_map(|Waiter { job, why, planned }| {
-        let record = world.cluster_state().job(job)?;
-        Some(Row { job, record, planned, last: format!("({})", why.slurm()) })
-    });
-    let running = world.cluster_state().jobs().iter().filter(|(_, record)| record.state == JobState::Running);
-    let running = running.map(|(&job, record)| Row {
-        job,
-        record,
-        planned: None,
-        last: hostlist(world.fleet(), record.placement.nodes()),
-    });
-    let rows = waiting.chain(running.filter(|_| !start)).filter(wanted);
-    Ok(if start { expected(world, rows) } else { table(world, rows) })
-}
-
-// Writing to a string never fails.
-
-fn table<'a>(world: &World, rows: impl Iterator<Item = Row<'a>>) -> String {
-    let mut out = format!(
-        "{:>18} {:>9} {:>8} {:>8} {:>2} {:>10} {:>6} NODELIST(REASON)\n",
-        "JOBID", "PARTITION", "NAME", "USER", "ST", "TIME", "NODES"
-    );
-    for Row { job, record, last, .. } in rows {
-        let runs = record.state == JobState::Running;
-        let ran = if runs { world.now().since(record.started_at) } else { SimDuration::ZERO };
-        let (state, ran, nodes) = (if runs { "R" } else { "PD" }, elapsed(ran), nodes(record));
-        let _ = writeln!(
-            out,
-            "{:>18} {PARTITION:>9} {NAME:>8} {:>8.8} {state:>2} {ran:>10} {nodes:>6} {last}",
-            job.0, record.spec.user
-        );
+    let columns = FIELDS.columns(options, format)?;
+    let states = states(options, "-t")?;
+    let names = JobName::list(options, &options.values("-j"))?;
+    context.controller("slurm_load_jobs error")?;
+    let (mut rows, _) = named(context, &names);
+    rows.retain(|row| is_recent(context, row));
+    if names.len() == 1 && rows.is_empty() {
+        return refuse!("slurm_load_jobs error: Invalid job id specified");
     }
-    out
-}
-
-/// When they are expected to start.
-fn expected<'a>(world: &World, rows: impl Iterator<Item = Row<'a>>) -> String {
-    let kept: BTreeMap<JobId, String> = world.plan().map_or_else(BTreeMap::new, |plan| {
-        let list = |nodes: &[_]| hostlist(world.fleet(), nodes.iter().copied());
-        plan.reservations.iter().map(|kept| (kept.job, list(&kept.nodes))).collect()
+    rows.retain(|row| match &states {
+        Some(states) => states.contains(&row.state),
+        None => row.end.is_none() && (row.waits() || !start),
     });
-    let mut out = format!(
-        "{:>18} {:>9} {:>8} {:>8} {:>2} {:>19} {:>6} {:<20} NODELIST(REASON)\n",
-        "JOBID", "PARTITION", "NAME", "USER", "ST", "START_TIME", "NODES", "SCHEDNODES"
-    );
-    for Row { job, record, planned, last } in rows {
-        let at = planned.map_or_else(|| "N/A".to_owned(), moment);
-        let on = kept.get(&job).map_or("(null)", String::as_str);
-        let _ = writeln!(
-            out,
-            "{:>18} {PARTITION:>9} {NAME:>8} {:>8.8} PD {at:>19} {:>6} {on:<20} {last}",
-            job.0,
-            record.spec.user,
-            nodes(record)
-        );
+    filter(context, options, &FILTERS, &mut rows)?;
+    if !options.has("-r") {
+        fold_arrays(&mut rows);
     }
-    out
-}
-
-/// How many nodes it has, or needs at least.
-pub(super) fn nodes(record: &JobRecord) -> usize {
-    match (record.state, record.spec.shape) {
-        (JobState::Pending, Shape::Nodes { nodes, .. }) => nodes as usize,
-        (JobState::Pending, Shape::Tasks { .. }) => 1,
-        _ => record.placement.0.len(),
-    }
+    let values = |row: usize, field: &str| rows[row].value(context, field);
+    // Priorities that are shown alike may differ behind the point; the queue knows.
+    let key = |row: usize, field: &str| match field {
+        "Priority" | "PriorityLong" => {
+            let place = context.place_in_queue(rows[row].spec.id).unwrap_or(0) as i64;
+            Some(Cell { rank: (values(row, "PriorityLong")?.rank << 24) - place, text: String::new() })
+        }
+        _ => values(row, field),
+    };
+    table::print(context, options, &columns, &FIELDS.order(options, order, rows.len(), &key)?, &values)
 }

@@ -4,16 +4,21 @@
 use switchyard_model::{JobId, NodeId, SimDuration};
 use switchyard_sim::{Command, Order, World};
 
-use super::{answer, completions};
+use super::answer;
+use super::context::Context;
 use crate::intent::Intent;
 use crate::testing::{job, pass, world};
 
 /// Job 7 has three of four nodes until 600 s; job 8 wants all four, and job 9 one for longer than there is.
-fn busy() -> World {
+pub(super) fn busy() -> World {
     world(4, vec![job(7, "vision", 1, 600, 3), job(8, "fluids", 2, 600, 4), job(9, "vision", 3, 900, 1)], 63)
 }
 
-fn said(world: &World, line: &str) -> String {
+fn completions(world: &World, line: &str) -> Vec<String> {
+    super::complete::completions(&Context::new(world, None, None), line)
+}
+
+pub(super) fn said(world: &World, line: &str) -> String {
     answer(world, line).text
 }
 
@@ -32,11 +37,11 @@ fn sinfo_groups_nodes_by_state() {
     assert_eq!(
         said(&world, "sinfo"),
         "PARTITION AVAIL  TIMELIMIT  NODES  STATE NODELIST\n\
+         main*        up   infinite      1  down* n4\n\
          main*        up   infinite      1   drng n1\n\
-         main*        up   infinite      2  alloc n[2-3]\n\
-         main*        up   infinite      1  down* n4\n"
+         main*        up   infinite      2  alloc n[2-3]\n"
     );
-    assert_eq!(said(&world, "sinfo -N").lines().nth(1).unwrap(), "n1            1     main* drng");
+    assert_eq!(said(&world, "sinfo -N").lines().nth(1).unwrap(), "n1             1     main* drng  ");
 }
 
 #[test]
@@ -45,7 +50,7 @@ fn squeue_says_who_waits_and_why_and_who_runs_and_where() {
     let head = "             JOBID PARTITION     NAME     USER ST       TIME  NODES NODELIST(REASON)\n";
     let waits = "                 8      main     wrap     kaya PD       0:00      4 (Resources)\n";
     let too = "                 9      main     wrap     kaya PD       0:00      1 (Priority)\n";
-    let runs = "                 7      main     wrap     kaya  R       0:59      3 n[1-3]\n";
+    let runs = "                 7      main     wrap     kaya  R       1:00      3 n[1-3]\n";
     assert_eq!(said(&world, "squeue"), format!("{head}{waits}{too}{runs}"));
     assert_eq!(said(&world, "squeue -A vision -t pd"), format!("{head}{too}"));
     assert_eq!(said(&world, "squeue --jobs=7,8"), format!("{head}{waits}{runs}"));
@@ -97,21 +102,26 @@ fn sacct_shows_what_the_database_holds_and_sdiag_what_it_lacks() {
         let word = |line: &str| line.split_whitespace().nth(5).unwrap().to_owned();
         lines.lines().skip(2).map(word).collect::<Vec<_>>()
     };
-    assert_eq!(states(&world), ["RUNNING"]);
+    assert_eq!(states(&world), ["RUNNING", "PENDING"]);
     pass(&mut world, 11);
-    assert_eq!(states(&world), ["COMPLETED", "RUNNING"]);
+    assert_eq!(states(&world), ["COMPLETED", "RUNNING", "PENDING"]);
 }
 
 #[test]
 fn orders_are_intents_that_the_page_carries_out() {
     let world = busy();
-    let intent = |line| answer(&world, line).intent;
+    let intent = |line| answer(&world, line).intents.pop();
     assert_eq!(intent("scancel 8"), Some(Intent::Order(Order::Cancel(JobId(8)))));
     assert_eq!(intent("scontrol hold 8"), Some(Intent::Order(Order::Hold(JobId(8)))));
     assert_eq!(
         intent("scontrol update NodeName=n2 State=DRAIN Reason=fan"),
+        Some(Intent::Do(Command::Drain { node: NodeId(1), reason: "fan".into(), down: false }))
+    );
+    assert_eq!(
+        intent("scontrol update nodename=n2 state=drain"),
         Some(Intent::Order(Order::Drain(NodeId(1))))
     );
+    assert_eq!(answer(&world, "scancel 7,8 9 99").intents.len(), 3);
 }
 
 #[test]
@@ -123,7 +133,7 @@ fn one_node_and_one_job_in_full() {
     }
     let job = said(&world, "scontrol show job 7");
     for part in
-        ["JobState=RUNNING Reason=None\n", "RunTime=00:00:59 TimeLimit=00:10:00\n", "NodeList=n[1-3]\n"]
+        ["JobState=RUNNING Reason=None ", "RunTime=00:01:00 TimeLimit=00:10:00\n", "NodeList=n[1-3]\n"]
     {
         assert!(job.contains(part), "{part} in {job}");
     }
@@ -156,7 +166,11 @@ fn nonsense_gets_a_sentence() {
     ];
     for line in lines {
         let answer = answer(&world, line);
-        assert_eq!((answer.text.trim().is_empty(), answer.intent), (line.trim().is_empty(), None), "{line}");
+        assert_eq!(
+            (answer.text.trim().is_empty(), answer.intents.first()),
+            (line.trim().is_empty(), None),
+            "{line}"
+        );
     }
     assert!(said(&world, "sprio").contains("Only 'priority/multifactor' is supported."));
 }
@@ -170,6 +184,15 @@ fn lines_are_completed_with_what_there_is() {
         ["n1", "n2", "n3", "n4"].map(|n| format!("scontrol show node {n}"))
     );
     assert_eq!(completions(&world, "scancel "), ["scancel 7", "scancel 8", "scancel 9"]);
+    for (line, rest) in [
+        ("squeue --user=k", "aya"),
+        ("sinfo -p ", "main"),
+        ("sacct -A fluids,v", "ision"),
+        ("squeue --noh", "eader"),
+        ("sinfo | so", "rt"),
+    ] {
+        assert_eq!(completions(&world, line), [format!("{line}{rest}")]);
+    }
     assert!(completions(&world, "nothing ").is_empty());
 }
 
@@ -182,7 +205,7 @@ fn a_time_limit_is_changed_in_slurms_formats() {
     {
         let order = Order::SetLimit { job: JobId(8), limit: SimDuration::from_secs(minutes * 60) };
         let answer = answer(&world, &format!("scontrol update JobId=8 TimeLimit{time}"));
-        assert_eq!(answer.intent, Some(Intent::Order(order)), "{time}");
+        assert_eq!(answer.intents, [Intent::Order(order)], "{time}");
     }
     for (settings, complaint) in [
         ("jobid=99 timelimit=5", "Invalid job id specified"),
@@ -193,7 +216,7 @@ fn a_time_limit_is_changed_in_slurms_formats() {
         ("JobId=8", "No changes specified"),
     ] {
         let answer = answer(&world, &format!("scontrol update {settings}"));
-        assert!(answer.text.contains(complaint) && answer.intent.is_none(), "{}", answer.text);
+        assert!(answer.text.contains(complaint) && answer.intents.is_empty(), "{}", answer.text);
     }
     assert_eq!(completions(&world, "scontrol update j"), ["scontrol update JobId="]);
     assert_eq!(completions(&world, "scontrol update JobId=").len(), 3);

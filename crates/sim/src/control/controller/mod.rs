@@ -205,6 +205,11 @@ impl LeaderController {
         self.planner.scheduler.priority_of(self.planner.cluster.as_ref()?, job, now)
     }
 
+    /// What it plans with.
+    pub const fn scheduler(&self) -> &Scheduler {
+        &self.planner.scheduler
+    }
+
     /// What it plans on.
     pub const fn cluster(&self) -> Option<&Cluster> {
         self.planner.cluster.as_ref()

@@ -1,0 +1,142 @@
+//! The commands that there are, with their options, and how one is called.
+
+use super::context::Context;
+use super::options::Options;
+use super::{
+    Printed, filters, help, kubectl, nvidia_smi, refuse, sacct, scontrol, sdiag, sinfo, sprio, squeue, sshare,
+};
+
+#[derive(Clone, Copy)]
+pub(super) enum Body {
+    /// It asks the cluster.
+    Source(fn(&Context<'_>, &Options<'_>) -> Printed),
+    /// It works on the lines of the command before it.
+    Filter(fn(&Options<'_>, &[&str]) -> Printed),
+}
+use Body::{Filter, Source};
+
+pub(super) struct Program {
+    pub(super) name: &'static str,
+    /// As [`Options::parse`] takes them.
+    pub(super) options: &'static str,
+    /// What its formats may name.
+    pub(super) fields: &'static str,
+    pub(super) body: Body,
+    takes_operands: bool,
+}
+
+const fn program(name: &'static str, options: &'static str, body: Body) -> Program {
+    Program { name, options, fields: "", body, takes_operands: false }
+}
+
+impl Program {
+    const fn with_operands(self) -> Self {
+        Program { takes_operands: true, ..self }
+    }
+
+    const fn with_fields(self, fields: &'static str) -> Self {
+        Program { fields, ..self }
+    }
+
+    pub(super) fn named(name: &str) -> Option<&'static Program> {
+        let name = match name {
+            "egrep" => "grep",
+            "less" | "more" => "cat",
+            "man" => "help",
+            other => other,
+        };
+        PROGRAMS.iter().find(|program| program.name == name)
+    }
+}
+
+const GREP: &str = "-A --after-context=LINES, -B --before-context=LINES, -C --context=LINES, -c --count, -E --extended-regexp, \
+    -e --regexp=PATTERN, -F --fixed-strings, -i --ignore-case, -m --max-count=LINES, -n --line-number, -o --only-matching, \
+    -v --invert-match, -w --word-regexp, -x --line-regexp";
+const SORT: &str = "-b --ignore-leading-blanks, -h --human-numeric-sort, -k --key=FIELD[,FIELD], -n --numeric-sort, -r --reverse, \
+    -s --stable, -t --field-separator=LETTER, -u --unique";
+const CUT: &str = "-c --characters=LIST, -d --delimiter=LETTER, -f --fields=LIST, -s --only-delimited";
+
+pub(super) static PROGRAMS: &[Program] = &[
+    program("squeue", squeue::OPTIONS, Source(squeue::squeue)).with_fields(squeue::FIELDS.0),
+    program("sinfo", sinfo::OPTIONS, Source(sinfo::sinfo)).with_fields(sinfo::FIELDS.0),
+    program("sacct", sacct::OPTIONS, Source(sacct::sacct)).with_fields(sacct::FIELDS),
+    program("sprio", sprio::OPTIONS, Source(sprio::sprio)).with_fields(sprio::FIELDS.0),
+    program("sshare", sshare::OPTIONS, Source(sshare::sshare)).with_fields(sshare::FIELDS),
+    program("sdiag", "", Source(sdiag::sdiag)),
+    program("scontrol", scontrol::OPTIONS, Source(scontrol::scontrol)).with_operands(),
+    program("scancel", scontrol::CANCEL_OPTIONS, Source(scontrol::scancel)).with_operands(),
+    program("ssh", "-i --id=GPU, -r --gpu-reset", Source(nvidia_smi::ssh)).with_operands(),
+    program("kubectl", "--no-headers, -o --output=wide", Source(kubectl::kubectl)).with_operands(),
+    program("whoami", "", Source(|context, _| Ok(context.me() + "\n"))),
+    program("su", "", Source(su)).with_operands(),
+    program("date", "", Source(|context, _| Ok(context.calendar.in_words(context.now) + "\n"))),
+    program("clear", "", Source(clear)),
+    program("help", "", Source(help::help)).with_operands(),
+    program("grep", GREP, Filter(filters::grep)).with_operands(),
+    program("head", "-n --lines=[-]LINES", Filter(filters::head_or_tail)),
+    program("tail", "-n --lines=[+]LINES", Filter(filters::head_or_tail)),
+    program("wc", "-c --bytes, -l --lines, -w --words", Filter(filters::wc)),
+    program("sort", SORT, Filter(filters::sort)),
+    program("uniq", "-c --count, -d --repeated, -u --unique", Filter(filters::uniq)),
+    program("cut", CUT, Filter(filters::cut)),
+    program("awk", "-F=LETTER", Filter(filters::awk)).with_operands(),
+    program("cat", "", Filter(filters::cat)),
+];
+
+/// Runs one command of a pipeline on what the one before it printed.
+pub(super) fn run(context: &Context<'_>, words: &[&str], piped: Option<&str>) -> Printed {
+    // The visitor is an operator anyway.
+    let mut words = words.strip_prefix(&["sudo"]).unwrap_or(words).to_vec();
+    if let (["xargs", rest @ ..], Some(piped)) = (&*words, piped) {
+        let command = rest.strip_prefix(&["-r"]).unwrap_or(rest);
+        if !matches!(command, ["scancel" | "scontrol", ..]) {
+            return refuse!("xargs: only xargs [-r] scancel and xargs [-r] scontrol are supported here");
+        }
+        if command.len() < rest.len() && piped.trim().is_empty() {
+            return Ok(String::new());
+        }
+        words = command.iter().copied().chain(piped.split_whitespace()).collect();
+    }
+    let Some((&name, rest)) = words.split_first() else { return refuse!("usage: sudo COMMAND") };
+    let Some(program) = Program::named(name) else {
+        let hint = match context.world.fleet().nodes().iter().find(|node| node.capacity.gpus > 0) {
+            Some(node) if name == "nvidia-smi" => {
+                format!("The login host has no GPU; try: ssh {} nvidia-smi", node.name)
+            }
+            _ => "help lists what is.".to_owned(),
+        };
+        return refuse!("bash: {name}: command not found\n{hint}");
+    };
+    if rest.iter().take_while(|word| **word != "--").any(|word| matches!(*word, "--help" | "--usage")) {
+        return Ok(help::about(program));
+    }
+    let options = Options::parse(name, program.options, rest)?;
+    if let Some(word) = options.operands.first().filter(|_| !program.takes_operands) {
+        return refuse!(
+            "{name}: error: Unrecognized option: {word}\n\"{name} --help\" lists the options known here."
+        );
+    }
+    match (program.body, piped) {
+        (Source(body), _) => body(context, &options),
+        (Filter(body), Some(piped)) => body(&options, &piped.lines().collect::<Vec<_>>()),
+        (Filter(_), None) => {
+            refuse!("{name}: there are no files here; put it behind a pipe: squeue | {name}")
+        }
+    }
+}
+
+fn su(context: &Context<'_>, options: &Options<'_>) -> Printed {
+    let [name] = *options.operands.strip_prefix(&["-"]).unwrap_or(&options.operands) else {
+        return refuse!("usage: su NAME");
+    };
+    if !context.has_user(name) {
+        return refuse!("su: user {name} does not exist\nTo see who has jobs: squeue -h -o %u | sort -u");
+    }
+    context.user.replace(Some(name.into()));
+    Ok(String::new())
+}
+
+fn clear(context: &Context<'_>, _: &Options<'_>) -> Printed {
+    context.aside.borrow_mut().clears_screen = true;
+    Ok(String::new())
+}

@@ -1,0 +1,95 @@
+//! What Tab offers: commands, options, and the names that this cluster has.
+
+use super::commands::{Body, PROGRAMS, Program};
+use super::context::{Context, user_name};
+use super::options::{entry, names};
+use super::selection::named;
+use super::table::order_by;
+use super::{kubectl, scontrol, show};
+
+/// How a line could go on: whole lines that begin with it.
+pub(super) fn completions(context: &Context<'_>, line: &str) -> Vec<String> {
+    let typed = line.rsplit([' ', '|', '=', ',']).next().unwrap_or_default();
+    let before = &line[..line.len() - typed.len()];
+    let command = before.rsplit('|').next().unwrap_or_default();
+    let mut words: Vec<&str> =
+        command.split([' ', '=']).filter(|word| !matches!(*word, "" | "sudo" | "xargs")).collect();
+    words.pop_if(|word| word.ends_with(','));
+    let known = words.first().and_then(|name| Program::named(name)).map_or("", |program| program.options);
+    let mut found: Vec<String> = Vec::new();
+    let mut offer = |word: &str| {
+        // Slurm's keys may be written in any case.
+        let is_key = word.ends_with('=')
+            && word.get(..typed.len()).is_some_and(|head| head.eq_ignore_ascii_case(typed));
+        if (word.starts_with(typed) || is_key) && !word.is_empty() {
+            found.push(format!("{before}{word}"));
+        }
+    };
+    let world = context.world;
+    match if typed.starts_with('-') { "OPTIONS" } else { expected(&words, known) } {
+        "COMMANDS" => {
+            let fitting = PROGRAMS
+                .iter()
+                .filter(|program| matches!(program.body, Body::Filter(_)) == before.contains('|'));
+            fitting.for_each(|program| offer(program.name));
+        }
+        "OPTIONS" => known.split(", ").filter_map(|entry| names(entry).take(2).last()).for_each(offer),
+        "NODES" => world.fleet().nodes().iter().for_each(|node| offer(&node.name)),
+        "PARTITIONS" => context.partitions().iter().for_each(|partition| offer(&partition.name)),
+        "QOS" => world.site().qos.iter().for_each(|qos| offer(&qos.name)),
+        "USERS" => world.jobs().iter().for_each(|job| offer(user_name(&job.spec.user))),
+        "ACCOUNTS" => world.jobs().iter().for_each(|job| offer(&job.spec.account)),
+        kind @ ("JOBS" | "PODS") => {
+            for row in named(context, &[]).0.iter().filter(|row| row.end.is_none()) {
+                offer(&if kind == "JOBS" {
+                    row.text(context, "JobArrayID")
+                } else {
+                    kubectl::pod_name(context, row.spec.id, 0)
+                });
+            }
+        }
+        words => words.split(' ').for_each(offer),
+    }
+    let mut order = order_by(found.len(), &|one, other| found[one].cmp(&found[other]));
+    order.dedup_by(|one, other| found[*one] == found[*other]);
+    order.iter().map(|place| std::mem::take(&mut found[*place])).collect()
+}
+
+/// The words that may follow these, or their kind in capitals.
+fn expected(words: &[&str], options: &'static str) -> &'static str {
+    let value = words.last().and_then(|last| entry(options, last)?.split_once('=')).map(|(_, value)| value);
+    let key = |word| scontrol::keyword("jobid nodename state reason timelimit", word);
+    match (words, value) {
+        (["sinfo", ..], Some("STATES")) => "allocated down drain idle mixed reserved",
+        (_, Some("STATES")) => "all cancelled completed failed pending preempted running timeout",
+        (_, Some(kind @ ("NODES" | "PARTITIONS" | "QOS" | "USERS" | "ACCOUNTS" | "JOBS" | "wide"))) => kind,
+        (_, Some(_)) => "",
+        ([] | ["help" | "man"], _) => "COMMANDS",
+        (["su"], _) => "USERS",
+        (["kubectl"], _) => "describe get",
+        (["kubectl", "get"], _) => "nodes pods",
+        (["kubectl", "describe"], _) => "node pod",
+        (["kubectl", "describe", "pod"], _) => "PODS",
+        (["scontrol"], _) => scontrol::KEYWORDS,
+        (["scontrol", "show"], _) => show::ENTITIES,
+        (["scontrol", "show", "partition"], _) => "PARTITIONS",
+        ([_, "show" | "describe", "node"] | ["ssh"], _) => "NODES",
+        (
+            ["scontrol", "show", "job"] | ["scontrol", "hold" | "release" | "requeue", ..] | ["scancel", ..],
+            _,
+        ) => "JOBS",
+        (["scontrol", "update", settings @ ..], _) => {
+            match (settings.first().copied().and_then(key), settings.last().copied().and_then(key)) {
+                (_, Some("jobid")) => "JOBS",
+                (_, Some("nodename")) => "NODES",
+                (_, Some("state")) => "down drain resume",
+                (_, Some(_)) => "",
+                (Some("jobid"), _) => "TimeLimit=",
+                (Some(_), _) => "Reason= State=",
+                (None, _) => "JobId= NodeName=",
+            }
+        }
+        (["ssh", _], _) => "nvidia-smi",
+        _ => "OPTIONS",
+    }
+}

@@ -1,0 +1,132 @@
+//! The words behind a command, read as `getopt_long` reads them.
+
+use super::{Complaint, refuse};
+
+/// The options of one call, each under the first of its names.
+pub(super) struct Options<'a> {
+    pub(super) tool: &'a str,
+    given: Vec<(&'static str, &'a str)>,
+    /// The words that are no options.
+    pub(super) operands: Vec<&'a str>,
+}
+
+/// The names in an entry such as `-u --user=USERS`.
+pub(super) fn names(entry: &str) -> impl Iterator<Item = &str> {
+    entry.split('=').next().unwrap_or_default().split(' ')
+}
+
+/// The entry for a name. A long name may be cut short while it stays unambiguous.
+pub(super) fn entry(known: &'static str, name: &str) -> Option<&'static str> {
+    let exact = known.split(", ").find(|entry| names(entry).any(|other| other == name));
+    let mut longer = known.split(", ").filter(|entry| names(entry).any(|other| other.starts_with(name)));
+    exact.or_else(|| longer.next().filter(|_| name.len() > 2 && longer.next().is_none()))
+}
+
+impl<'a> Options<'a> {
+    /// `known` reads `-h --noheader, -u --user=USERS`. Any other option is refused.
+    pub(super) fn parse(tool: &'a str, known: &'static str, words: &[&'a str]) -> Result<Self, Complaint> {
+        let mut options = Options { tool, given: Vec::new(), operands: Vec::new() };
+        let find = |name: &str| match entry(known, name) {
+            Some(entry) => Ok((names(entry).next().unwrap_or_default(), entry.contains('='))),
+            None => refuse!(
+                "{tool}: option '{name}' is not supported here\n\"{tool} --help\" lists those that are."
+            ),
+        };
+        let required = |name: &str, value: Option<&'a str>| match value {
+            Some(value) => Ok(value),
+            None => refuse!("{tool}: option '{name}' requires an argument"),
+        };
+        let mut words = words.iter().copied();
+        while let Some(word) = words.next() {
+            if word == "--" {
+                options.operands.extend(words.by_ref());
+            } else if word.starts_with("--") {
+                let (name, value) =
+                    word.split_once('=').map_or((word, None), |(name, value)| (name, Some(value)));
+                options.given.push(match (find(name)?, value) {
+                    ((key, true), _) => (key, required(name, value.or_else(|| words.next()))?),
+                    ((key, false), None) => (key, ""),
+                    _ => return refuse!("{tool}: option '{name}' doesn't allow an argument"),
+                });
+            } else if let Some(letters) = word.strip_prefix('-').filter(|letters| !letters.is_empty()) {
+                if matches!(tool, "head" | "tail") && letters.parse::<u64>().is_ok() {
+                    options.given.push(("-n", letters));
+                    continue;
+                }
+                let mut letters = letters.chars();
+                while let Some(letter) = letters.next() {
+                    let name = format!("-{letter}");
+                    let (key, has_value) = find(&name)?;
+                    if has_value {
+                        let glued = Some(letters.as_str()).filter(|rest| !rest.is_empty());
+                        options.given.push((key, required(&name, glued.or_else(|| words.next()))?));
+                        break;
+                    }
+                    options.given.push((key, ""));
+                }
+            } else {
+                options.operands.push(word);
+            }
+        }
+        Ok(options)
+    }
+
+    pub(super) fn has(&self, key: &str) -> bool {
+        self.value(key).is_some()
+    }
+
+    /// The value that was given last.
+    pub(super) fn value(&self, key: &str) -> Option<&'a str> {
+        self.given.iter().rev().find(|(other, _)| *other == key).map(|(_, value)| *value)
+    }
+
+    /// The values of an option that may be repeated.
+    pub(super) fn values(&self, key: &str) -> Vec<&'a str> {
+        self.given.iter().filter(|(other, _)| *other == key).map(|(_, value)| *value).collect()
+    }
+
+    /// The items of a value with commas.
+    pub(super) fn list(&self, key: &str) -> Option<Vec<&'a str>> {
+        self.value(key).map(items)
+    }
+
+    /// Whether the option is absent, or lists this.
+    pub(super) fn admits(&self, key: &str, item: &str) -> bool {
+        self.value(key).is_none_or(|list| list.split(',').any(|other| other == item))
+    }
+
+    pub(super) fn number(&self, text: &str) -> Result<usize, Complaint> {
+        text.parse().map_err(|_| self.invalid("number", text))
+    }
+
+    pub(super) fn invalid(&self, what: &str, found: &str) -> Complaint {
+        Complaint(format!("{}: error: Invalid {what}: {found}", self.tool))
+    }
+}
+
+/// Splits at the commas outside brackets.
+pub(super) fn items(list: &str) -> Vec<&str> {
+    let mut inside = false;
+    let separates = |letter| {
+        inside = letter == '[' || (inside && letter != ']');
+        letter == ',' && !inside
+    };
+    list.split(separates).filter(|item| !item.is_empty()).collect()
+}
+
+/// `1,3-5,7-` as inclusive ranges.
+pub(super) fn ranges(list: &str) -> Option<Vec<(u64, u64)>> {
+    let mut ranges = Vec::new();
+    for item in list.split(',') {
+        ranges.push(match item.split_once('-').unwrap_or((item, item)) {
+            ("", last) => (0, last.parse().ok()?),
+            (first, "") => (first.parse().ok()?, u64::MAX),
+            (first, last) => (first.parse().ok()?, last.parse().ok()?),
+        });
+    }
+    ranges.iter().all(|(first, last)| first <= last).then_some(ranges)
+}
+
+pub(super) fn within(ranges: &[(u64, u64)], number: u64) -> bool {
+    ranges.iter().any(|&(first, last)| (first..=last).contains(&number))
+}

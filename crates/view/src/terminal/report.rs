@@ -1,0 +1,65 @@
+//! The tables of `sacct` and `sshare`: `--format=JobID,State%20`, and their parsable forms (Slurm's `src/common/print_fields.c`).
+
+use super::context::Context;
+use super::options::{Options, items};
+use super::table::{Column, Values, check_size};
+use super::{Printed, refuse};
+
+/// `fields` reads `JobID%-12, State%10`: names with their widths, negative for left-aligned. A name may be cut short.
+pub(super) fn print(
+    context: &Context<'_>,
+    options: &Options<'_>,
+    (fields, default): (&str, &str),
+    rows: usize,
+    values: Values<'_>,
+) -> Printed {
+    let tool = options.tool;
+    let parsable = options.has("-p") || options.has("-P");
+    let suffix = if parsable { options.value("--delimiter").unwrap_or("|") } else { " " };
+    let format = if options.has("-o") { options.values("-o").join(",") } else { default.to_owned() };
+    let mut columns = Vec::new();
+    for item in items(if format.eq_ignore_ascii_case("all") { fields } else { &format }) {
+        let (name, width) = item.trim().split_once('%').unwrap_or((item.trim(), ""));
+        let begins =
+            |entry: &&str| entry.get(..name.len()).is_some_and(|head| head.eq_ignore_ascii_case(name));
+        let Some((field, usual)) = fields.split(", ").find(begins).and_then(|entry| entry.split_once('%'))
+        else {
+            return refuse!(
+                "{tool}: error: Invalid field requested: \"{name}\"\n\"{tool} --help\" lists the fields known here."
+            );
+        };
+        let width: i16 = if width.is_empty() { usual } else { width }
+            .parse()
+            .map_err(|_| options.invalid("width", item))?;
+        let (right, width) = (width > 0, if parsable { 0 } else { width.unsigned_abs().into() });
+        columns.push(Column { field, head: field, width, right, suffix });
+    }
+    if let Some(last) = columns.last_mut().filter(|_| options.has("-P")) {
+        last.suffix = "";
+    }
+    let mut out = String::new();
+    let mut line = |text: &dyn Fn(&Column<'_>) -> String| {
+        columns.iter().for_each(|column| column.print(&mut out, &text(column)));
+        out.push('\n');
+        check_size(&out)
+    };
+    if !options.has("-n") {
+        line(&|column| column.head.to_owned())?;
+        if !parsable {
+            line(&|column| "-".repeat(column.width))?;
+        }
+    }
+    for row in 0..rows {
+        line(&|column| match values(row, column.field) {
+            Some(cell) if (1..cell.text.chars().count()).contains(&column.width) => {
+                cell.text.chars().take(column.width - 1).collect::<String>() + "+"
+            }
+            Some(cell) => cell.text,
+            None => {
+                context.not_simulated(column.field);
+                String::new()
+            }
+        })?;
+    }
+    Ok(out)
+}

@@ -1,0 +1,141 @@
+//! Which jobs a command is about: lists of ids, and filters by user, partition, state or node.
+
+use switchyard_model::NodeId;
+
+use super::context::Context;
+use super::hostlist::number_ranges;
+use super::job::{JobRow, MIN_JOB_AGE, STATES, state_named};
+use super::options::{Options, items, ranges, within};
+use super::table::order_by;
+use super::{Complaint, refuse};
+
+/// `4711`, which includes the tasks of that array; `4711_3`; `4711_[1-3,7]`; or what a snapshot calls a job.
+pub(super) struct JobName<'a> {
+    pub(super) text: &'a str,
+    number: Option<u64>,
+    tasks: Option<Vec<(u64, u64)>>,
+}
+
+impl<'a> JobName<'a> {
+    fn parse(text: &'a str) -> Option<Self> {
+        if text.contains(['+', '/']) || text.starts_with("hidden") {
+            return Some(JobName { text, number: None, tasks: None });
+        }
+        let (number, tasks) = match text.split_once('_').unwrap_or((text, "*")) {
+            (number, "*") => (number, None),
+            (number, tasks) => (number, Some(ranges(tasks.trim_matches(['[', ']']).split('%').next()?)?)),
+        };
+        Some(JobName { text, number: Some(number.parse().ok()?), tasks })
+    }
+
+    pub(super) fn list(options: &Options<'_>, lists: &[&'a str]) -> Result<Vec<Self>, Complaint> {
+        let mut names = Vec::new();
+        for list in lists {
+            for text in items(list) {
+                names.push(JobName::parse(text).ok_or_else(|| options.invalid("job id", text))?);
+            }
+        }
+        if names.is_empty() && !lists.is_empty() { Err(options.invalid("job id", "\"\"")) } else { Ok(names) }
+    }
+}
+
+/// The jobs that the names stand for, by number, and the names that stand for none. No names stand for all jobs.
+pub(super) fn named<'a, 'n>(context: &Context<'a>, names: &[JobName<'n>]) -> (Vec<JobRow<'a>>, Vec<&'n str>) {
+    let order = order_by(names.len(), &|one, other| names[one].number.cmp(&names[other].number));
+    let (mut rows, mut used) = (Vec::new(), vec![false; names.len()]);
+    for row in context.world.cluster_state().jobs().values().map(JobRow::of) {
+        let (task, mut wanted) = (row.spec.terms.array, names.is_empty());
+        for number in [None, Some(row.spec.id.0), task.map(|task| task.array.0)] {
+            let from = order.partition_point(|name| names[*name].number < number);
+            for &name in order[from..].iter().take_while(|name| names[**name].number == number) {
+                let fits = match (number, &names[name].tasks) {
+                    (None, _) => row.reported(context).is_some_and(|job| *job.id == *names[name].text),
+                    (Some(array), Some(tasks)) => {
+                        task.is_some_and(|task| task.array.0 == array && within(tasks, task.index.into()))
+                    }
+                    _ => true,
+                };
+                used[name] |= fits;
+                wanted |= fits;
+            }
+        }
+        if wanted {
+            rows.push(row);
+        }
+    }
+    (rows, names.iter().zip(used).filter(|(_, used)| !used).map(|(name, _)| name.text).collect())
+}
+
+/// Whether the controller still lists a job.
+pub(super) fn is_recent(context: &Context<'_>, row: &JobRow<'_>) -> bool {
+    row.end.is_none_or(|end| context.now - end <= MIN_JOB_AGE)
+}
+
+/// The long names of the states that an option lists.
+pub(super) fn states(options: &Options<'_>, key: &str) -> Result<Option<Vec<&'static str>>, Complaint> {
+    let Some(list) = options.list(key) else { return Ok(None) };
+    let mut states = Vec::new();
+    for word in list {
+        match state_named(word) {
+            Some((long, _)) => states.push(long),
+            None if word.eq_ignore_ascii_case("all") => states.extend(STATES.split(' ').step_by(2)),
+            None => {
+                return refuse!(
+                    "{}: error: Invalid job state specified: {word}\nValid job states include: {STATES}",
+                    options.tool
+                );
+            }
+        }
+    }
+    Ok(Some(states))
+}
+
+/// Keeps the rows that pass `-u`, `--me`, and the options that are paired here with a field.
+pub(super) fn filter(
+    context: &Context<'_>,
+    options: &Options<'_>,
+    by: &[(&str, &str)],
+    rows: &mut Vec<JobRow<'_>>,
+) -> Result<(), Complaint> {
+    if let Some(unknown) = options.list("-u").unwrap_or_default().iter().find(|user| !context.has_user(user))
+    {
+        return Err(options.invalid("user", unknown));
+    }
+    for &(key, field) in by.iter().chain(&[("-u", "User"), ("--me", "User")]) {
+        let Some(list) = options.value(key) else { continue };
+        let nodes: Vec<NodeId> = match field {
+            "NodeList" => context
+                .nodes(list)
+                .map_err(|name| Complaint(format!("{}: error: Invalid node name {name}", options.tool)))?,
+            _ => Vec::new(),
+        };
+        let me = (key == "--me").then(|| context.me());
+        rows.retain(|row| match (field, &me) {
+            (_, Some(me)) => row.text(context, field) == *me,
+            ("NodeList", _) => {
+                row.placement.is_some_and(|on| on.nodes().any(|node| nodes.binary_search(&node).is_ok()))
+            }
+            ("Licenses", _) => row.spec.terms.licences.iter().any(|ask| options.admits(key, &ask.name)),
+            _ => options.admits(key, &row.text(context, field)),
+        });
+    }
+    Ok(())
+}
+
+/// Puts the tasks of an array that have not started yet into the row of the first, as Slurm keeps them in one record.
+pub(super) fn fold_arrays(rows: &mut Vec<JobRow<'_>>) {
+    let key = |row: &JobRow<'_>| {
+        let task = row.spec.terms.array.filter(|_| row.waits() && row.record.attempt == 0)?;
+        Some(((task.array, row.record.held, row.spec.limit, task.throttle), task.index))
+    };
+    let keys: Vec<_> = rows.iter().map(key).collect();
+    let order = order_by(keys.len(), &|one, other| keys[one].cmp(&keys[other]));
+    let record = |row: &usize| keys[*row].map(|(record, _)| record);
+    for group in order.chunk_by(|one, other| record(one) == record(other)) {
+        let Some((.., throttle)) = record(&group[0]) else { continue };
+        let indices: Vec<u32> = group.iter().filter_map(|row| Some(keys[*row]?.1)).collect();
+        let list = number_ranges(&indices);
+        rows[group[0]].tasks = Some(if throttle > 0 { format!("{list}%{throttle}") } else { list });
+    }
+    rows.retain(|row| row.tasks.is_some() || key(row).is_none());
+}

@@ -1,0 +1,218 @@
+//! The tables of `squeue`, `sinfo` and `sprio`: their `-o` and `-O` formats and `-S` orders (Slurm's `src/squeue/opts.c`, `print.c`).
+
+use std::cmp::Ordering;
+
+use super::context::Context;
+use super::options::{Options, items};
+use super::{Complaint, Printed, refuse};
+
+const OUTPUT_MB_MAX: usize = 64;
+
+/// One value. It sorts by its rank, then by its text.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Cell {
+    pub(super) rank: i64,
+    pub(super) text: String,
+}
+
+impl Cell {
+    pub(super) fn text(text: &str) -> Self {
+        Cell { rank: 0, text: text.to_owned() }
+    }
+
+    pub(super) fn number(number: i64) -> Self {
+        Cell { rank: number, text: number.to_string() }
+    }
+
+    /// Slurm's word for a text that is not set.
+    pub(super) fn or_null(text: &str) -> Self {
+        Cell::text(if text.is_empty() { "(null)" } else { text })
+    }
+}
+
+/// The value of a field in a row; `None` for a field that is not simulated.
+pub(super) type Values<'a> = &'a dyn Fn(usize, &str) -> Option<Cell>;
+
+#[derive(Clone, Copy, Default)]
+pub(super) struct Column<'a> {
+    /// Empty for the text before the first field.
+    pub(super) field: &'a str,
+    pub(super) head: &'a str,
+    /// Zero for as wide as its value.
+    pub(super) width: usize,
+    pub(super) right: bool,
+    pub(super) suffix: &'a str,
+}
+
+/// The fields of a tool, as `%u UserName USER, ...`: the letter of `-o` (or `-`), the name of `-O`, the heading.
+#[derive(Clone, Copy)]
+pub(super) struct Fields(pub(super) &'static str);
+
+impl Fields {
+    fn find<'a>(self, wanted: &str) -> Option<Column<'a>> {
+        self.0.split(", ").find_map(|entry| {
+            let (letter, rest) = entry.split_once(' ')?;
+            let (field, head) = rest.split_once(' ')?;
+            let fits = letter.strip_prefix('%') == Some(wanted) || field.eq_ignore_ascii_case(wanted);
+            fits.then_some(Column { field, head, ..Column::default() })
+        })
+    }
+
+    /// The columns that `-o` or `-O` ask for, else those of a format in the way of `-o`.
+    pub(super) fn columns<'a>(
+        self,
+        options: &Options<'a>,
+        default: &'a str,
+    ) -> Result<Vec<Column<'a>>, Complaint> {
+        let tool = options.tool;
+        let kind = if tool == "sinfo" { "node" } else { "job" };
+        let find = |name: &str| match self.find(name) {
+            Some(column) => Ok(column),
+            None => refuse!(
+                "{tool}: error: Invalid {kind} format specification: {name}\n\"{tool} --help\" lists the fields known here."
+            ),
+        };
+        let size = |text: &'a str| {
+            let rest = text.strip_prefix(['.', '-']).unwrap_or(text);
+            let (digits, rest) = rest.split_at(rest.bytes().take_while(u8::is_ascii_digit).count());
+            let width = if digits.is_empty() { Ok(0) } else { digits.parse::<u16>() };
+            Ok((
+                usize::from(width.map_err(|_| options.invalid("width", digits))?),
+                text.starts_with('.'),
+                rest,
+            ))
+        };
+        let mut columns = Vec::new();
+        match (options.value("-o"), options.list("-O")) {
+            (Some(_), Some(_)) => {
+                return refuse!("{tool}: error: -O (--Format) is incompatible with -o (--format)");
+            }
+            (_, Some(list)) => {
+                for item in list {
+                    let (name, rest) = item.split_once(':').unwrap_or((item, "20"));
+                    let (width, right, suffix) = size(rest)?;
+                    columns.push(Column { width, right, suffix, ..find(name)? });
+                }
+            }
+            (Some("%all"), _) => {
+                for letter in self.0.split('%').filter_map(|entry| entry.get(..1)) {
+                    columns.push(Column { suffix: "|", ..find(letter)? });
+                }
+                columns.last_mut().into_iter().for_each(|last| last.suffix = "");
+            }
+            (format, _) => {
+                let mut parts = format.unwrap_or(default).split('%');
+                columns.push(Column { suffix: parts.next().unwrap_or_default(), ..Column::default() });
+                for part in parts {
+                    let (width, right, rest) = size(part)?;
+                    let (letter, suffix) = rest.split_at_checked(1).unwrap_or((rest, ""));
+                    columns.push(Column { width, right, suffix, ..find(letter)? });
+                }
+            }
+        }
+        Ok(columns)
+    }
+
+    /// The rows in the order of `-S`, such as `P,t,-p`. Equal ones keep their order.
+    pub(super) fn order(
+        self,
+        options: &Options<'_>,
+        default: &str,
+        rows: usize,
+        values: Values<'_>,
+    ) -> Result<Vec<usize>, Complaint> {
+        let mut keys: Vec<(&str, bool, Vec<Cell>)> = Vec::new();
+        for key in items(options.value("-S").unwrap_or(default)) {
+            let invalid = || options.invalid("sort specification", key);
+            let field = match key.trim_start_matches(['+', '-']) {
+                "#P" => "PartitionOrder",
+                name => self.find(name).ok_or_else(invalid)?.field,
+            };
+            if keys.iter().all(|(other, ..)| *other != field) {
+                let cells: Option<_> = (0..rows).map(|row| values(row, field)).collect();
+                keys.push((field, key.starts_with('-'), cells.ok_or_else(invalid)?));
+            }
+        }
+        Ok(order_by(rows, &|one, other| {
+            let mut orders = keys.iter().map(|(_, reversed, cells)| {
+                let order = cells[one].cmp(&cells[other]);
+                if *reversed { order.reverse() } else { order }
+            });
+            orders.find(|order| order.is_ne()).unwrap_or(Ordering::Equal)
+        }))
+    }
+}
+
+/// The numbers below `count`, sorted stably. Not generic, since each copy of a sort adds to the page's download.
+pub(super) fn order_by(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
+    let mut order: Vec<usize> = (0..count).collect();
+    order.sort_by(|one, other| compare(*one, *other));
+    order
+}
+
+pub(super) fn push_line(out: &mut String, line: &str) {
+    out.push_str(line);
+    out.push('\n');
+}
+
+pub(super) fn check_size(out: &str) -> Result<(), Complaint> {
+    if out.len() > OUTPUT_MB_MAX * 1_000_000 {
+        return refuse!(
+            "The answer has more than {OUTPUT_MB_MAX} MB; ask for fewer rows or narrower columns."
+        );
+    }
+    Ok(())
+}
+
+impl Column<'_> {
+    /// Appends a text, cut or padded to the width, and the suffix.
+    pub(super) fn print(&self, out: &mut String, text: &str) {
+        let blanks = self.width.saturating_sub(text.chars().count());
+        let (left, right) = if self.right { (blanks, 0) } else { (0, blanks) };
+        let kept = if self.width == 0 { usize::MAX } else { self.width };
+        (0..left).for_each(|_| out.push(' '));
+        // A line break in a job's name must not make a row of its own.
+        text.chars().take(kept).for_each(|letter| out.push(if letter.is_control() { '?' } else { letter }));
+        (0..right).for_each(|_| out.push(' '));
+        out.push_str(self.suffix);
+    }
+}
+
+pub(super) fn print(
+    context: &Context<'_>,
+    options: &Options<'_>,
+    columns: &[Column<'_>],
+    rows: &[usize],
+    values: Values<'_>,
+) -> Printed {
+    let mut out = String::new();
+    if !options.has("-h") {
+        if options.has("-l") && options.tool != "sprio" {
+            push_line(&mut out, &context.calendar.in_words(context.now));
+        }
+        columns.iter().for_each(|column| column.print(&mut out, column.head));
+        out.push('\n');
+    }
+    for &row in rows {
+        for column in columns {
+            let cell =
+                if column.field.is_empty() { Some(Cell::default()) } else { values(row, column.field) };
+            let text = cell.as_ref().map_or("N/A", |cell| &cell.text);
+            if cell.is_none() {
+                context.not_simulated(column.field);
+            }
+            // squeue lets times and lists of nodes run over.
+            let whole = options.tool == "squeue"
+                && matches!(
+                    column.field,
+                    "NodeList" | "SchedNodes" | "ReasonList" | "TimeUsed" | "TimeLimit" | "TimeLeft"
+                )
+                && !text.starts_with('(');
+            Column { width: if whole { column.width.max(text.len()) } else { column.width }, ..*column }
+                .print(&mut out, text);
+        }
+        out.push('\n');
+        check_size(&out)?;
+    }
+    Ok(out)
+}
