@@ -83,7 +83,8 @@ impl Request {
         }
         let cpus = cpus.map(|cpus| cpus.max(nodes));
         let memory = |key| record.mebibytes(key).map(|mib| mib.filter(|&mib| mib > 0));
-        let memory_per_cpu = memory("MinMemoryCPU")?;
+        // Beside `--mem-per-gpu`, Slurm at times shows the default per CPU, which doesn't count.
+        let memory_per_cpu = memory("MinMemoryCPU")?.filter(|_| !record.has("MemPerTres"));
         let memory_per_node =
             memory("MinMemoryNode")?.or(memory("MinMemory")?.filter(|_| all.memory.is_none()));
         let by_parts = times(memory_per_node, nodes).or(times(memory_per_cpu, cpus.unwrap_or(nodes)));

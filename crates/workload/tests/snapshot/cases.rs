@@ -47,6 +47,13 @@ fn gpus_have_many_spellings() {
 }
 
 #[test]
+fn memory_per_gpu_counts_before_the_default_per_cpu() {
+    let snapshot =
+        of(&[job(1, "TresPerNode=gpu:2 MinMemoryCPU=500M MemPerTres=gres:gpu:1024"), node("n1", "")]);
+    assert_eq!(size(&snapshot, "1"), "1 nodes 1/2/2048");
+}
+
+#[test]
 fn what_nodes_report_beyond_the_queue_is_hidden_unless_it_has_just_ended() {
     let mut lines = vec![
         job(1, "NodeList=n1 NumCPUs=2 TresPerNode=gpu:1 MinMemoryNode=1000"),
