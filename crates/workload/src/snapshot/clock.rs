@@ -124,7 +124,7 @@ impl Clock {
         match (options.at, sentence) {
             (None, Some(sentence)) => said.say(sentence),
             (Some(at), _) if at < clock.now => {
-                said.say("The queue has events after the given time; the latest stands in")
+                said.say("The queue has events after the given time; the latest stands in");
             }
             _ => {}
         }

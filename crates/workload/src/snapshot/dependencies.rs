@@ -30,7 +30,7 @@ struct Condition<'a> {
 }
 
 pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], said: &mut Assumptions) -> Result<()> {
-    if !queue.rows.iter().any(|row| row.record.has("Dependency")) {
+    if !queue.rows.iter().any(|row| row.record.has("Dependency") || row.label.contains('+')) {
         return Ok(());
     }
     let mut called = Groups::default();
@@ -91,6 +91,15 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], said: &mut Assump
                 &entry.label,
             );
             conditions = conditions.into_iter().min_by_key(|one| met(one, jobs)).into_iter().collect();
+        }
+        if let Some((leader, _)) = entry.label.split_once('+').filter(|_| row.state == State::Waiting) {
+            let jobs = called.get(&format!("{leader}+0"));
+            conditions.push(Condition {
+                kind: DependencyKind::After,
+                jobs,
+                delay: SimDuration::ZERO,
+                failed: false,
+            });
         }
         for mut condition in conditions {
             if count > DEPENDENCIES_MAX && condition.jobs.len() > 1 {

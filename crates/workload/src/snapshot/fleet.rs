@@ -35,7 +35,7 @@ pub(super) fn fleet(name: &str, nodes: &[Node], racked: Option<&Fleet>) -> Fleet
         match racks.last_mut() {
             _ if place < placed => {}
             Some(rack) if follows && rack.nodes.len() < NODES_PER_RACK => {
-                rack.nodes.push(NodeId(place as u32))
+                rack.nodes.push(NodeId(place as u32));
             }
             _ => racks.push(RackSpec { nodes: vec![NodeId(place as u32)], switch: 0 }),
         }

@@ -218,7 +218,10 @@ impl Planner<'_> {
                 matches!(spec.shape, Shape::Tasks { .. }) && row.request.per_node[MEMORY].is_some(),
                 "Memory per node is divided among the tasks of jobs that may run on any number of nodes",
             ),
-            (row.label.contains('+'), "The parts of a heterogeneous job start each by itself"),
+            (
+                row.label.contains('+'),
+                "The parts of a heterogeneous job start each by itself, none before the first",
+            ),
             (
                 record.says("OverSubscribe", "USER") || record.says("OverSubscribe", "MCS"),
                 "Jobs with --exclusive=user or mcs share nodes with anybody",

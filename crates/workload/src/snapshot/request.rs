@@ -99,6 +99,9 @@ impl Request {
             && !exclusive
             && most.or(gpus_per_node).or(tasks_per_node).is_none()
             && all.nodes.unwrap_or(nodes) == 1;
+        // `--gpus=10` takes 4, 4 and 2 of three nodes, which only pieces of one GPU can say.
+        let pieces = tasks.filter(|&tasks| tasks > 1 && gpus.unwrap_or(0) % tasks == 0);
+        let pieces = pieces.or(gpus.filter(|gpus| gpus % nodes > 0));
         Ok(Request {
             nodes,
             total: [cpus, gpus.or(record.has("TellsGpus").then_some(0)), memory],
@@ -106,7 +109,7 @@ impl Request {
             models: asked.models,
             exclusive,
             others: asked.others,
-            loose_tasks: tasks.filter(|&tasks| loose && tasks > 1 && gpus.unwrap_or(0) % tasks == 0),
+            loose_tasks: pieces.filter(|_| loose),
             may_grow: most.is_none_or(|most| most > nodes) && tasks_per_node.is_none(),
             memory_per_cpu,
         })

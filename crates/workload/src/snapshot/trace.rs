@@ -53,13 +53,13 @@ impl QueueTrace {
             match Row::read(record, said) {
                 Err(_) if options.skip_damaged => report.skip(SkipReason::Damaged, record.line),
                 Ok(_) if matches!(record.get("SubmitTime"), "" | "0") => {
-                    report.skip(SkipReason::NoSubmitTime, record.line)
+                    report.skip(SkipReason::NoSubmitTime, record.line);
                 }
                 Ok(row) if row.state == State::Ended && !record.has("NodeList") => {
                     report.skip(SkipReason::CancelledBeforeStart, record.line);
                 }
                 Ok(row) if row.state != State::Ended && row.limit.is_none() => {
-                    report.skip(SkipReason::NoRuntime, record.line)
+                    report.skip(SkipReason::NoRuntime, record.line);
                 }
                 row => rows.push(row?),
             }

@@ -25,6 +25,8 @@ fn all_complete_forms_give_the_same_jobs() {
         assert_eq!(size(&snapshot, "8_9"), "1 nodes 2/1/1000");
         assert_eq!(size(&snapshot, "13"), "3 nodes 2/4/16000");
         assert_eq!(size(&snapshot, "14"), "4 tasks 4/2/2048");
+        assert_eq!(spec(&snapshot, "15").shape.total().gpus, 10);
+        assert_eq!(waits_for(&snapshot, "24+1"), ["24+0"]);
         assert!(spec(&snapshot, "13").terms.exclusive && !spec(&snapshot, "14").terms.exclusive);
         assert_eq!(&*snapshot.reported[&spec(&snapshot, "7").id].name, "my run x=1");
         assert_eq!(&*snapshot.reported[&spec(&snapshot, "24+1").id].name, "wrap");
