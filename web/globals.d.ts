@@ -12,6 +12,8 @@ interface Window {
     switchyard_report(): string;
     switchyard_link(): string;
     switchyard_open_link(fragment: string): string | undefined;
+    /** Internal: a file of web/shell/stored.mjs. */
+    switchyard_open_stored(name: string, size: number, id: number): void;
     /** Internal: between src/access and web/shell/controls.mjs. */
     switchyard_control(action: 'click' | 'focus' | 'blur' | 'number' | 'text' | 'reveal', id: string, value: string): void;
   };
@@ -23,8 +25,10 @@ interface Window {
     messages: typeof import('./shell/messages.mjs');
     mayStart(): boolean;
     pickFile(): void;
+    pickFolder(): void;
     save: typeof import('./shell/save.mjs');
     showControls(json: string): void;
+    stored: typeof import('./shell/stored.mjs');
     workers: typeof import('./shell/workers.mjs');
   };
 }

@@ -14,7 +14,7 @@ use switchyard_view::scene_state::Thing;
 
 use crate::access::Announce;
 use crate::app::AppSystems;
-use crate::driver::{IntentMessage, Notice, Simulation, StartRun, imported_source};
+use crate::driver::{IntentMessage, Notice, Simulation, StartRun};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
 use crate::worker::{Service, Worker};
@@ -40,8 +40,8 @@ pub(crate) struct Comparison {
     state: CompareState,
     view: Arc<CompareView>,
     worker: Option<Worker<CompareService>>,
-    /// The run, and the address of the dropped file, that the tab last heard of.
-    followed: Option<(u64, Option<usize>)>,
+    /// The run, and the revision of the dropped files, that the tab last heard of.
+    followed: Option<(u64, u32)>,
     /// To be selected once the run that was asked for has started.
     to_select: Option<Thing>,
     /// To be set up once the tab follows the link's run.
@@ -97,8 +97,12 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(Update, (select_job.in_set(AppSystems::Input), update.in_set(AppSystems::Simulate)));
 }
 
-fn select_job(mut comparison: ResMut<Comparison>, mut intents: MessageWriter<IntentMessage>) {
-    if comparison.to_select.is_some() {
+fn select_job(
+    mut comparison: ResMut<Comparison>,
+    simulation: Res<Simulation>,
+    mut intents: MessageWriter<IntentMessage>,
+) {
+    if comparison.to_select.is_some() && !simulation.intake.is_busy() {
         intents.write(IntentMessage(Intent::Select(comparison.to_select.take())));
     }
 }
@@ -111,11 +115,11 @@ fn update(
     (time, mut redraw): (Res<Time<Real>>, ResMut<RedrawState>),
     mut extras: ResMut<StateExtras>,
 ) {
-    let now = Some((simulation.run, simulation.trace.as_ref().map(|file| file.bytes.as_ptr().addr())));
+    let now = Some((simulation.run, simulation.intake.import.revision()));
     let mut changed = comparison.followed != now;
     if changed {
         comparison.followed = now;
-        let dropped = imported_source(&simulation, FleetChoice::Derived).ok();
+        let dropped = simulation.intake.import.source(FleetChoice::Described, simulation.world().seed());
         comparison.state.follow(&simulation.source, dropped.as_ref());
         let effect = comparison.linked.take().and_then(|linked| comparison.state.restore(linked));
         comparison.carry_out(effect, &mut out);

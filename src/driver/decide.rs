@@ -3,6 +3,7 @@
 use bevy::prelude::*;
 use switchyard_sim::{Command, Intervention, World as SimWorld};
 use switchyard_view::baseline::act_name;
+use switchyard_view::import::ImportIntent;
 use switchyard_view::intent::Intent;
 use switchyard_view::intent_error::IntentError;
 use switchyard_view::resolve::{Action, Situation, resolve};
@@ -70,7 +71,15 @@ fn carry_out(
         Intent::OpenFilePicker => web::pick_file(),
         Intent::OpenManual => crate::link::open_manual(),
         Intent::SwapBaseline => simulation.swap_baseline()?,
-        Intent::CloseImport => simulation.import = None,
+        Intent::CloseImport => simulation.intake.close(),
+        Intent::RunImported { .. } if !simulation.intake.import.is_on_offer() => {
+            return Err(IntentError::NothingImported);
+        }
+        Intent::RunImported { fleet } | Intent::Import(ImportIntent::Run(fleet)) => {
+            new_run::imported(simulation, *fleet, false, selected)?
+        }
+        Intent::Import(ImportIntent::ToEnd(fleet)) => new_run::imported(simulation, *fleet, true, selected)?,
+        Intent::Import(intent) => simulation.intake.apply(intent),
         _ => {
             let (playing, speed) = (simulation.playback.playing, simulation.playback.speed);
             if let Some(action) =

@@ -1,115 +1,302 @@
-//! Files that the visitor drops or picks: bytes come in from the page between two frames, and are read in the next.
+//! The visitor's files: they come in between two frames, and are read and made into runs without holding a frame up.
 
 use std::cell::RefCell;
 use std::sync::Arc;
+use std::time::Duration;
 
+use bevy::ecs::system::SystemParam;
+use bevy::platform::time::Instant;
 use bevy::prelude::*;
-use switchyard_sim::Scenario;
-use switchyard_view::import::Import;
+use switchyard_sim::{LateStart, World as SimWorld};
+use switchyard_view::compare::CompareIntent;
+use switchyard_view::import::{Answer, Dialog, Import, ImportIntent, Play, Request, Task};
+use switchyard_view::input_file::{InputFile, MOST_BYTES, MOST_IN_PAGE};
 use switchyard_view::intent::{Intent, Tab};
-use switchyard_view::lab::Lab;
-use switchyard_view::link::{Base, Files, checksum};
-use switchyard_view::run_source::TraceFile;
+use switchyard_view::intent_error::IntentError;
+use switchyard_view::run_source::RunSource;
 use switchyard_view::scenario_file;
-use switchyard_view::slurm_conf::SlurmConfImport;
-use switchyard_workload::read;
+use switchyard_view::sizes::FIRST_SEED;
+use wasm_bindgen::prelude::*;
 
-use super::{IntentMessage, Notice, Simulation, new_run};
-use crate::labs;
+use super::new_run::{self, Start};
+use super::reading::Reading;
+use super::{IntentMessage, Notice, Simulation};
+use crate::redraw::RedrawState;
 use crate::scene::Selected;
+use crate::{labs, web};
+
+/// The work of one frame, in seconds: half of what the last one took, within these bounds.
+const BUDGET_SECS: (f64, f64) = (0.012, 0.05);
+/// Small files are read in one frame, unless they are many.
+const SMALL_FILES: Duration = Duration::from_millis(40);
 
 thread_local! {
-    static OFFERED: RefCell<Vec<(String, Vec<u8>)>> = const { RefCell::new(Vec::new()) };
+    static OFFERED: RefCell<Vec<InputFile>> = const { RefCell::new(Vec::new()) };
+    static SNAPSHOT: RefCell<Option<InputFile>> = const { RefCell::new(None) };
+    /// The numbers of the files that the shell stores.
+    static STORED: RefCell<Vec<Arc<u32>>> = const { RefCell::new(Vec::new()) };
 }
 
-/// What links need to know of the files that were dropped.
+#[wasm_bindgen(js_namespace = ["switchyardShell", "stored"])]
+extern "C" {
+    fn store(bytes: &JsValue) -> u32;
+    fn release(id: u32);
+}
+
+/// Takes a file from the page. A large one is not copied into the app's memory.
+pub(crate) fn offer_file(name: &str, bytes: &js_sys::Uint8Array) {
+    match bytes.length() as usize {
+        ..=MOST_IN_PAGE => {
+            let file = InputFile::unexamined(name, bytes.to_vec().into());
+            OFFERED.with_borrow_mut(|offered| offered.push(file));
+        }
+        size => offer_stored(name, size as u64, if size > MOST_BYTES { 0 } else { store(bytes) }),
+    }
+}
+
+/// Takes a file that the shell stores under this number.
+pub(crate) fn offer_stored(name: &str, size: u64, id: u32) {
+    let id = Arc::new(id);
+    STORED.with_borrow_mut(|stored| stored.push(Arc::clone(&id)));
+    OFFERED.with_borrow_mut(|offered| offered.push(InputFile::stored(name, size, id)));
+}
+
+/// Runs a snapshot by itself, whatever files the visitor has opened.
+pub(crate) fn open_snapshot(name: &str, bytes: &[u8]) {
+    SNAPSHOT.set(Some(InputFile::new(name, bytes)));
+}
+
+/// What a run's files are read for.
+pub(crate) enum Purpose {
+    Run(Start),
+    Link,
+    /// Its jobs are saved under this name.
+    Export(String),
+}
+
+/// The files of this visit, and the work on them.
 #[derive(Default)]
-pub(crate) struct Dropped {
-    pub(crate) count: u32,
-    /// The checksum of the last `slurm.conf`.
-    slurm_conf: u32,
-    /// The last scenario, with its checksum.
-    scenario: Option<(u32, Scenario)>,
+pub(crate) struct Intake {
+    pub(crate) import: Import,
+    /// What came of [`Purpose::Link`].
+    pub(crate) for_link: Option<Result<RunSource, String>>,
+    reading: Reading,
+    /// It comes before what `import` asks for.
+    wanted: Option<(RunSource, Purpose)>,
+    was_interrupted: bool,
 }
 
-impl Simulation {
-    pub(crate) fn files<'a>(&'a self, lab: Option<&'a (Base, Arc<Lab>)>) -> Files<'a> {
-        Files {
-            trace: self.trace.as_ref(),
-            slurm_conf: self.slurm_conf.as_ref().map(|conf| (self.dropped.slurm_conf, conf)),
-            scenario: self.dropped.scenario.as_ref(),
-            lab,
+impl Intake {
+    /// Whether acts have to wait, since they may be meant for a run that is not there yet.
+    pub(crate) fn is_busy(&self) -> bool {
+        self.wanted.is_some() || self.import.is_busy() || OFFERED.with_borrow(|files| !files.is_empty())
+    }
+
+    /// The share that is done of what is being read, and its words.
+    pub(crate) fn progress(&self) -> Option<(f32, &str)> {
+        (self.is_busy() && !self.reading.words.is_empty())
+            .then_some((self.reading.share, &self.reading.words))
+    }
+
+    pub(crate) fn dialog(&self) -> Option<Dialog> {
+        let progress = self.progress().map(|(share, words)| (share, words.to_owned()));
+        let files = self.import.view().filter(|_| self.wanted.is_none());
+        (files.is_some() || progress.is_some()).then_some(Dialog { files, progress })
+    }
+
+    /// Has a run's files read, in place of any that were asked for before.
+    pub(crate) fn request(&mut self, source: RunSource, purpose: Purpose) {
+        self.interrupt();
+        (self.wanted, self.for_link) = (Some((source, purpose)), None);
+    }
+
+    /// Forgets the request that is under way. `import` asks again for what it still lacks.
+    pub(super) fn interrupt(&mut self) {
+        if self.reading.is_under_way() {
+            self.reading = Reading::default();
         }
+        (self.wanted, self.was_interrupted) = (None, true);
+    }
+
+    pub(crate) fn cancel(&mut self) {
+        self.interrupt();
+        self.import.cancel();
+    }
+
+    pub(super) fn close(&mut self) {
+        self.cancel();
+        self.import.close();
+    }
+
+    /// [`ImportIntent::Run`] is `new_run`'s.
+    pub(super) fn apply(&mut self, intent: &ImportIntent) {
+        match intent {
+            ImportIntent::PickFolder => web::pick_folder(),
+            ImportIntent::Cancel => self.cancel(),
+            _ => {
+                self.interrupt();
+                self.import.apply(intent);
+            }
+        }
+    }
+
+    fn next_request(&mut self) -> Option<Request> {
+        let Some((source, purpose)) = &self.wanted else {
+            self.import.add(OFFERED.take());
+            return self.import.request();
+        };
+        let task = if matches!(purpose, Purpose::Export(_)) { Task::Export } else { Task::Prepare };
+        Some(Request { task, source: source.clone() })
+    }
+
+    /// Reads until there is something to wait for. Returns what came of `wanted`.
+    fn read(&mut self, deadline: Instant) -> Option<Result<Answer, String>> {
+        while Instant::now() < deadline + SMALL_FILES {
+            let answer = if self.reading.is_under_way() {
+                self.reading.poll(deadline)?
+            } else {
+                let request = self.next_request()?;
+                self.reading.begin(request)?
+            };
+            if self.wanted.is_some() {
+                return Some(answer);
+            }
+            self.import.take(answer);
+        }
+        None
+    }
+
+    /// Works on the world of the run that is wanted, once its files are read.
+    fn build(&mut self, late: &mut Option<LateStart>, deadline: Instant) -> Result<Option<SimWorld>, String> {
+        let Some((source, Purpose::Run(_))) = &self.wanted else { return Ok(None) };
+        let Some(at) = source.from else { return source.world().map(Some) };
+        let mut start = late.take().map_or_else(|| source.late_start(at), Ok)?;
+        while !start.advance().map_err(|error| error.to_string())? {
+            if Instant::now() > deadline {
+                (self.reading.share, self.reading.words) =
+                    (start.progress() as f32, "Scheduling the earlier jobs…".to_owned());
+                *late = Some(start);
+                return Ok(None);
+            }
+        }
+        start.finish().map(Some).map_err(|error| error.to_string())
     }
 }
 
-/// Takes a file from the page.
-pub(crate) fn offer_file(name: String, bytes: Vec<u8>) {
-    OFFERED.with_borrow_mut(|offered| offered.push((name, bytes)));
+#[derive(SystemParam)]
+pub(crate) struct Outputs<'w> {
+    selected: ResMut<'w, Selected>,
+    notices: MessageWriter<'w, Notice>,
+    intents: MessageWriter<'w, IntentMessage>,
 }
 
-/// `scenario` is one that was dropped before the trace that it names.
-pub(super) fn take_files(
+impl Outputs<'_> {
+    fn tell(&mut self, words: String) {
+        self.notices.write(Notice(words));
+    }
+}
+
+/// The late start that is being computed. It can't be sent between threads, so `Simulation` can't hold it.
+#[derive(Default)]
+pub(crate) struct Late(Option<LateStart>);
+
+pub(crate) fn take_files(
     mut simulation: ResMut<Simulation>,
-    mut selected: ResMut<Selected>,
-    mut scenario: Local<Option<Scenario>>,
-    mut notices: MessageWriter<Notice>,
-    mut intents: MessageWriter<IntentMessage>,
+    mut late: NonSendMut<Late>,
+    mut out: Outputs,
+    (time, mut redraw): (Res<Time<Real>>, ResMut<RedrawState>),
 ) {
-    for (file, bytes) in OFFERED.take() {
-        if labs::offer(&file, &bytes) {
-            continue;
+    let intake = &mut simulation.intake;
+    if let Some(file) = SNAPSHOT.take() {
+        intake.request(
+            RunSource::snapshot(vec![file], FIRST_SEED),
+            Purpose::Run(Start::Files { to_end: false }),
+        );
+    }
+    if std::mem::take(&mut intake.was_interrupted) {
+        late.0 = None;
+    }
+    if !intake.is_busy() {
+        return free_memory(intake);
+    }
+    redraw.wake(time.elapsed_secs_f64());
+    let budget = (time.delta_secs_f64() / 2.0).clamp(BUDGET_SECS.0, BUDGET_SECS.1);
+    let deadline = Instant::now() + Duration::from_secs_f64(budget);
+    let can_build =
+        |intake: &Intake| matches!(&intake.wanted, Some((source, Purpose::Run(_))) if source.is_at_hand());
+    if !can_build(intake) {
+        if let Some(answer) = intake.read(deadline) {
+            return hand_on(intake, answer, &mut out);
         }
-        let read = scenario_file::read(&file, &bytes);
-        let is_scenario = read.is_some();
-        simulation.dropped.count += 1;
-        if let Some(Ok(read)) = &read {
-            simulation.dropped.scenario = Some((checksum(&bytes), read.clone()));
-        }
-        match read {
-            Some(read) => *scenario = read.map_err(|why| notices.write(Notice(why))).ok(),
-            None => take_file(file, &bytes, &mut simulation, &mut notices),
-        }
-        match scenario.as_ref().map(|scenario| scenario_file::source(scenario, simulation.trace.as_ref())) {
-            Some(Ok(source)) => {
-                *scenario = None;
-                let (speed, name) = (scenario_file::speed(&source.scenario), source.scenario.name.clone());
-                match new_run::scenario_file(source) {
-                    Ok(next) => {
-                        new_run::replace(&mut simulation, next, &mut selected);
-                        let setup =
-                            speed.map(Intent::SetSpeed).into_iter().chain([Intent::OpenTab(Tab::Events)]);
-                        intents.write_batch(setup.map(IntentMessage));
-                        notices.write(Notice(format!("Playing the scenario \"{name}\".")));
-                    }
-                    Err(error) => drop(notices.write(Notice(error.to_string()))),
-                }
-            }
-            Some(Err(missing)) if is_scenario => drop(notices.write(Notice(missing))),
-            Some(Err(_)) | None => {}
+        announce(intake, &mut out);
+    }
+    if can_build(intake)
+        && let Some(world) = intake.build(&mut late.0, deadline).transpose()
+        && let Some((source, Purpose::Run(start))) = intake.wanted.take()
+    {
+        match world {
+            Ok(world) => show(&mut simulation, source, world, start, &mut out),
+            Err(why) => refuse(intake, why, &mut out),
         }
     }
 }
 
-/// A `slurm.conf` counts for the traces beside it, whichever comes first; of several traces the last one counts.
-fn take_file(file: String, bytes: &[u8], simulation: &mut Simulation, notices: &mut MessageWriter<Notice>) {
-    if let Some(slurm_conf) = SlurmConfImport::read(&file, bytes) {
-        match slurm_conf {
-            Ok(slurm_conf) => {
-                notices.write(Notice(slurm_conf.news()));
-                simulation.import = simulation.import.take().map(|import| import.beside(&slurm_conf));
-                simulation.slurm_conf = Some(slurm_conf);
-                simulation.dropped.slurm_conf = checksum(bytes);
-            }
-            Err(why) => drop(notices.write(Notice(why))),
+fn free_memory(intake: &mut Intake) {
+    intake.reading.words.clear();
+    if intake.import.view().is_none() {
+        intake.reading = Reading::default();
+    }
+    STORED.with_borrow_mut(|all| {
+        all.extract_if(.., |id| Arc::strong_count(id) == 1).for_each(|id| release(*id))
+    });
+}
+
+fn hand_on(intake: &mut Intake, answer: Result<Answer, String>, out: &mut Outputs) {
+    let Some((_, purpose)) = intake.wanted.take() else { return };
+    match (purpose, answer) {
+        (Purpose::Link, Ok(Answer::Prepared(source))) => intake.for_link = Some(Ok(*source)),
+        (Purpose::Link, Err(why)) => intake.for_link = Some(Err(why)),
+        (Purpose::Export(name), Ok(Answer::Exported(bytes))) => {
+            crate::export::save(&name, "application/json", &bytes)
         }
-        return;
+        (Purpose::Export(name), Err(why)) => out.tell(format!("{name} can't be made: {why}.")),
+        (purpose, Ok(Answer::Prepared(source))) => intake.wanted = Some((*source, purpose)),
+        (_, Err(why)) => refuse(intake, why, out),
+        (_, Ok(_)) => {}
     }
-    let outcome = read(&file, bytes, &TraceFile::options());
-    if outcome.is_ok() {
-        simulation.trace = Some(TraceFile { name: file.as_str().into(), bytes: bytes.into() });
+}
+
+fn refuse(intake: &mut Intake, why: String, out: &mut Outputs) {
+    let words = IntentError::CannotRun(why).to_string();
+    intake.import.show_problem(&words);
+    out.tell(words);
+}
+
+/// Once all new files are read: tells of them, and plays a scenario or a lab among them.
+fn announce(intake: &mut Intake, out: &mut Outputs) {
+    let Some((news, play)) = intake.import.finish() else { return };
+    if !news.is_empty() {
+        out.tell(news);
     }
-    let import = Import::new(file, outcome, simulation.slurm_conf.as_ref());
-    notices.write(Notice(import.news()));
-    simulation.import = Some(import);
+    match play {
+        Some(Play::Lab(file)) => drop(labs::offer(&file.name, &file.bytes)),
+        Some(Play::Scenario(source)) => intake.request(*source, Purpose::Run(Start::Scenario)),
+        None => {}
+    }
+}
+
+fn show(simulation: &mut Simulation, source: RunSource, world: SimWorld, start: Start, out: &mut Outputs) {
+    let then = match start {
+        Start::Scenario => {
+            out.tell(format!("Playing the scenario \"{}\".", source.scenario.name));
+            let speed = scenario_file::speed(&source.scenario).map(Intent::SetSpeed);
+            speed.into_iter().chain([Intent::OpenTab(Tab::Events)]).collect()
+        }
+        Start::Files { to_end: true } => {
+            vec![Intent::OpenTab(Tab::Compare), Intent::Compare(CompareIntent::ToEnd)]
+        }
+        Start::Files { .. } | Start::At { .. } => Vec::new(),
+    };
+    out.intents.write_batch(then.into_iter().map(IntentMessage));
+    new_run::replace(simulation, Simulation::started(source, world, start), &mut out.selected);
 }

@@ -7,29 +7,30 @@ mod intake;
 mod memory;
 mod new_run;
 mod playback;
+mod reading;
 mod swap;
+
+use std::sync::Arc;
 
 use bevy::prelude::*;
 use switchyard_model::SimTime;
 use switchyard_sim::World as SimWorld;
 use switchyard_view::baseline::Swap;
 use switchyard_view::colouring::Colouring;
-use switchyard_view::import::Import;
 use switchyard_view::intent::Intent;
 use switchyard_view::intent_error::IntentError;
 use switchyard_view::layout::racks::has_far_racks;
 use switchyard_view::link::LAST_MOMENT;
-use switchyard_view::run_source::{RunSource, TraceFile};
+use switchyard_view::run_source::{LiveCluster, RunSource};
 use switchyard_view::scene_builder::SceneBuilder;
-use switchyard_view::slurm_conf::SlurmConfImport;
 use switchyard_view::summary::RunSummary;
 use switchyard_view::timeline::Timeline;
 
 pub(crate) use check_cost::CheckCost;
-pub(crate) use intake::offer_file;
+pub(crate) use intake::{Purpose, offer_file, offer_stored, open_snapshot, take_files};
 pub(crate) use memory::MemoryWatch;
-pub(crate) use new_run::imported_source;
 pub(crate) use playback::Playback;
+pub(crate) use reading::ReaderService;
 
 use crate::app::AppSystems;
 use crate::scene::CurrentScene;
@@ -75,13 +76,8 @@ pub(crate) struct Simulation {
     pub(crate) previous: Option<RunSummary>,
     /// How time passes.
     pub(crate) playback: Playback,
-    /// The last file that was opened, until its report is put away.
-    pub(crate) import: Option<Import>,
-    /// The last trace that could be read.
-    pub(crate) trace: Option<TraceFile>,
-    /// The last `slurm.conf` that was dropped.
-    pub(crate) slurm_conf: Option<SlurmConfImport>,
-    pub(crate) dropped: intake::Dropped,
+    /// The visitor's files.
+    pub(crate) intake: intake::Intake,
     /// What the picture needs to remember.
     pub(crate) scene_builder: SceneBuilder,
 }
@@ -99,16 +95,13 @@ impl Simulation {
             time,
             is_placeholder: false,
             is_linked: false,
-            dropped: default(),
+            intake: default(),
             run: 0,
             is_scenario_file: false,
             swap: None,
             source,
-            trace: None,
             previous: None,
             playback: Playback::default(),
-            import: None,
-            slurm_conf: None,
             scene_builder,
         }
     }
@@ -116,6 +109,11 @@ impl Simulation {
     /// Goes to any moment, back or forward, over as many frames as that takes. Time then passes or stands as before.
     pub(crate) fn go_to(&mut self, at: SimTime) {
         self.playback.go_to(at.min(LAST_MOMENT));
+    }
+
+    /// The snapshot that the run began with.
+    pub(crate) fn live(&self) -> Option<&Arc<LiveCluster>> {
+        self.source.live()
     }
 
     /// The world at the moment that is shown.
@@ -134,7 +132,8 @@ pub(crate) fn plugin(app: &mut App) {
         }
     };
     app.add_message::<IntentMessage>().add_message::<Notice>().add_message::<StartRun>();
-    app.add_systems(Update, intake::take_files.in_set(AppSystems::Input));
+    app.init_non_send::<intake::Late>();
+    app.add_systems(Update, take_files.in_set(AppSystems::Input));
     app.add_systems(Update, (new_run::start, decide::decide).chain().in_set(AppSystems::Decide));
     app.init_resource::<CheckCost>();
     app.add_plugins(frame::plugin);

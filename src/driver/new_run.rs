@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use bevy::prelude::*;
 use switchyard_model::SimTime;
-use switchyard_sim::Command;
+use switchyard_sim::{Command, World as SimWorld};
 use switchyard_view::intent::{FleetChoice, Intent};
 use switchyard_view::intent_error::IntentError;
 use switchyard_view::kept_run::KeptRun;
@@ -16,7 +16,7 @@ use switchyard_view::sizes::{FIRST_MOMENT, FIRST_SEED};
 use switchyard_view::summary::RunSummary;
 use switchyard_view::timeline::Timeline;
 
-use super::{Notice, Simulation, StartRun};
+use super::{Notice, Purpose, Simulation, StartRun};
 use crate::scene::Selected;
 
 /// The run that a visitor arrives at: its first picture already has a queue.
@@ -30,7 +30,35 @@ pub(super) fn first() -> Result<Simulation, IntentError> {
     Ok(first)
 }
 
+/// How a run comes to the screen.
+#[derive(Clone, Copy)]
+pub(crate) enum Start {
+    /// From the dialog of files; the Compare tab may be asked for its end at once.
+    Files {
+        to_end: bool,
+    },
+    Scenario,
+    /// As [`StartRun`] says.
+    At {
+        at: SimTime,
+        paused: bool,
+    },
+}
+
 impl Simulation {
+    pub(super) fn started(source: RunSource, world: SimWorld, start: Start) -> Self {
+        let mut next = Simulation::of(source, Timeline::new(world));
+        match start {
+            Start::Files { .. } => next.playback.playing = !next.source.is_snapshot(),
+            Start::Scenario => {
+                next.is_scenario_file = true;
+                next.playback.end = scenario_file::end(&next.source.scenario, next.world());
+            }
+            Start::At { at, paused } => return next.opening_at(at, paused),
+        }
+        next
+    }
+
     pub(crate) fn become_first_screen(&mut self) {
         self.time.run_until(FIRST_MOMENT, u64::MAX, 0.0);
         (self.opened_at, self.is_placeholder, self.playback.playing) = (FIRST_MOMENT, false, true);
@@ -67,6 +95,11 @@ pub(super) fn start(
     mut notices: MessageWriter<Notice>,
 ) {
     let Some(StartRun { source, at, paused }) = requests.read().last() else { return };
+    if source.from.is_some() && source.files().next().is_some() {
+        return simulation
+            .intake
+            .request(source.clone(), Purpose::Run(Start::At { at: *at, paused: *paused }));
+    }
     match Simulation::new(source.clone()) {
         Ok(next) => replace(&mut simulation, next.opening_at(*at, *paused), &mut selected),
         Err(error) => drop(notices.write(Notice(error.to_string()))),
@@ -78,14 +111,6 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
     Ok(Some(match intent {
         Intent::NewRun { seed, nodes } => Simulation::new(RunSource::yard(*nodes, *seed))?,
         Intent::TakeUp(run) => kept(run)?,
-        Intent::RunImported { fleet } => {
-            current
-                .import
-                .as_ref()
-                .filter(|import| import.outcome.is_ok())
-                .ok_or(IntentError::NothingImported)?;
-            Simulation::new(imported_source(current, *fleet)?)?
-        }
         Intent::RunAgain { seed, backfill } => again(current, *seed, *backfill)?,
         Intent::SameStartAgain if current.is_scenario_file => {
             let mut next = scenario_file(current.source.clone())?;
@@ -112,9 +137,9 @@ pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<
 pub(super) fn replace(current: &mut Simulation, mut next: Simulation, selected: &mut Selected) {
     next.run = current.run + 1;
     next.playback.set_speed(current.playback.speed);
-    next.slurm_conf = current.slurm_conf.take();
-    next.trace = current.trace.take();
-    next.dropped = std::mem::take(&mut current.dropped);
+    next.intake = std::mem::take(&mut current.intake);
+    next.intake.interrupt();
+    next.intake.import.run_began();
     next.is_linked |= current.is_linked
         && !matches!(next.source.jobs, JobSource::Yard { .. })
         && next.source.scenario.name == current.source.scenario.name;
@@ -124,11 +149,9 @@ pub(super) fn replace(current: &mut Simulation, mut next: Simulation, selected: 
     selected.0.clear();
 }
 
-pub(super) fn scenario_file(source: RunSource) -> Result<Simulation, IntentError> {
-    let mut next = Simulation::new(source)?;
-    next.is_scenario_file = true;
-    next.playback.end = scenario_file::end(&next.source.scenario, next.world());
-    Ok(next)
+fn scenario_file(source: RunSource) -> Result<Simulation, IntentError> {
+    let world = source.world().map_err(IntentError::CannotRun)?;
+    Ok(Simulation::started(source, world, Start::Scenario))
 }
 
 fn kept(run: &KeptRun) -> Result<Simulation, IntentError> {
@@ -142,10 +165,24 @@ fn kept(run: &KeptRun) -> Result<Simulation, IntentError> {
     Ok(next)
 }
 
-/// A run of the last trace that was read.
-pub(crate) fn imported_source(current: &Simulation, fleet: FleetChoice) -> Result<RunSource, IntentError> {
-    let file = current.trace.clone().ok_or(IntentError::NothingImported)?;
-    Ok(RunSource::imported(file, fleet, current.slurm_conf.as_ref(), current.world().seed()))
+/// Starts a run of the visitor's files: at once if they are small, so that a script's next act finds it.
+pub(super) fn imported(
+    current: &mut Simulation,
+    fleet: FleetChoice,
+    to_end: bool,
+    selected: &mut Selected,
+) -> Result<(), IntentError> {
+    let source =
+        current.intake.import.source(fleet, current.world().seed()).ok_or(IntentError::NothingImported)?;
+    let start = Start::Files { to_end };
+    if to_end || !source.is_at_hand() {
+        current.intake.request(source, Purpose::Run(start));
+        return Ok(());
+    }
+    let world = source.world().map_err(IntentError::CannotRun);
+    let world = world.inspect_err(|error| current.intake.import.show_problem(&error.to_string()))?;
+    replace(current, Simulation::started(source, world, start), selected);
+    Ok(())
 }
 
 /// On a yard the seed draws the jobs, too.

@@ -15,7 +15,7 @@ pub(crate) use shell::{copy, save, save_as_png};
 use crate::app::AppSystems;
 use crate::baseline::Baseline;
 use crate::camera::FreeRect;
-use crate::driver::{IntentMessage, Notice, Simulation};
+use crate::driver::{IntentMessage, Notice, Purpose, Simulation};
 use crate::panels::{Drawing, PanelIntents};
 use crate::redraw::is_awake;
 use crate::render::Painting;
@@ -64,6 +64,12 @@ fn carry_out(
                 simulation.playback.playing |= dialog.was_playing;
             }
             (Intent::Export(ExportIntent::CopyCommand), Some(export)) => copy(&export.command()),
+            (Intent::Export(ExportIntent::Save(File::Jobs)), Some(export))
+                if simulation.source.is_large() =>
+            {
+                let source = simulation.source.clone();
+                simulation.intake.request(source, Purpose::Export(export.name(File::Jobs)));
+            }
             (&Intent::Export(ExportIntent::Save(file)), Some(export)) => {
                 let name = export.name(file);
                 match (file, export.bytes(file, baseline.view())) {

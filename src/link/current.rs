@@ -89,7 +89,7 @@ pub(super) fn follow(
     }
     let Simulation { time, source, playback, .. } = &*simulation;
     if cache.run.replace(simulation.run) != Some(simulation.run) {
-        let origin = Origin::of(source, simulation.files(labs.last()));
+        let origin = Origin::of(source, simulation.intake.import.files(labs.last()));
         PRIVATE.set(match origin.as_ref().map(|origin| &origin.base) {
             Some(Base::Yard(_) | Base::Lab(_)) => false,
             Some(Base::Trace(..)) | None => true,

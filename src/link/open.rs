@@ -6,6 +6,7 @@ use std::sync::Arc;
 use bevy::ecs::system::SystemParam;
 use bevy::platform::time::Instant;
 use bevy::prelude::*;
+use switchyard_view::import::ImportView;
 use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::lab::Lab;
 use switchyard_view::link::{Base, Camera, Display, Link, LinkError, Opening};
@@ -13,7 +14,7 @@ use switchyard_view::link::{Base, Camera, Display, Link, LinkError, Opening};
 use super::{address, current, shell};
 use crate::camera::LookAt;
 use crate::compare::Comparison;
-use crate::driver::{MemoryWatch, Simulation};
+use crate::driver::{MemoryWatch, Purpose, Simulation};
 use crate::labs::Labs;
 use crate::panels::Page;
 use crate::redraw::RedrawState;
@@ -104,8 +105,10 @@ pub(super) struct Opener {
 struct PendingLink {
     link: Link,
     lab: Option<(Base, Arc<Lab>)>,
-    /// Which file is missing, and how many had been dropped when that was found out.
+    /// Which file is missing, and the revision of the dropped ones when that was found out.
     missing: Option<(&'static str, u32)>,
+    /// Whether a worker was asked for its jobs.
+    has_asked: bool,
     opening: Option<Opening>,
     /// The page's run. If the visitor starts another, the link gives way.
     run: u64,
@@ -130,10 +133,19 @@ impl PendingLink {
             labs.fetch_for_link(name);
         }
         let now = Instant::now();
-        PendingLink { link, lab, missing: None, opening: None, run, began: now, worked: now }
+        PendingLink {
+            link,
+            lab,
+            missing: None,
+            has_asked: false,
+            opening: None,
+            run,
+            began: now,
+            worked: now,
+        }
     }
 
-    fn begin(&mut self, simulation: &Simulation, labs: &mut Labs) -> Result<(), LinkError> {
+    fn begin(&mut self, simulation: &mut Simulation, labs: &mut Labs) -> Result<(), LinkError> {
         if let (base @ Base::Lab(name), None) = (&self.link.origin.base, &self.lab)
             && let Some(lab) = labs.take_for_link()
         {
@@ -146,25 +158,39 @@ impl PendingLink {
             })?;
             (self.lab, self.missing) = (Some((base.clone(), lab)), None);
         }
-        if self.missing.is_some_and(|(_, drops)| drops == simulation.dropped.count) {
+        let intake = &mut simulation.intake;
+        let revision = intake.import.revision();
+        let has_files = matches!(self.link.origin.base, Base::Trace(..));
+        if has_files && intake.is_busy() {
+            // A scenario file that the link has asked for starts a run of its own.
+            self.missing = self.missing.map(|(words, _)| (words, u32::MAX));
             return Ok(());
         }
-        // A scenario file that the link has asked for starts a run of its own.
+        if self.missing.is_some_and(|(_, seen)| seen == revision) {
+            return Ok(());
+        }
         self.run = simulation.run;
-        let files = simulation.files(self.lab.as_ref());
-        match self.link.origin.source(files) {
-            Ok(source) => self.opening = Some(Opening::new(self.link.clone(), source, files)?),
+        let prepared = intake.for_link.take().filter(|_| self.has_asked).transpose()?;
+        let files = intake.import.files(self.lab.as_ref());
+        match prepared.map_or_else(|| self.link.origin.source(files), Ok) {
+            Ok(source) if !has_files || source.is_at_hand() => {
+                self.opening = Some(Opening::new(self.link.clone(), source, files)?)
+            }
+            Ok(source) => {
+                self.has_asked = true;
+                intake.request(source, Purpose::Link);
+            }
             Err(words) => {
                 // The card covers the report that would say so.
                 let is_unread = self.missing.is_some()
-                    && simulation.import.as_ref().is_some_and(|import| import.outcome.is_err());
-                self.missing = Some((if is_unread { NO_TRACE } else { words }, simulation.dropped.count));
+                    && matches!(intake.import.report(), Some(ImportView::Failed { .. }));
+                self.missing = Some((if is_unread { NO_TRACE } else { words }, revision));
             }
         }
         Ok(())
     }
 
-    fn advance(&mut self, simulation: &Simulation, labs: &mut Labs) -> Result<Outcome, LinkError> {
+    fn advance(&mut self, simulation: &mut Simulation, labs: &mut Labs) -> Result<Outcome, LinkError> {
         if self.opening.is_none() {
             self.begin(simulation, labs)?;
         }
@@ -184,8 +210,14 @@ impl PendingLink {
             }
         }
         self.worked = Instant::now();
-        match (self.show_card(simulation.is_placeholder).as_str(), &mut self.opening) {
-            ("cancel", _) => return Ok(Outcome::Cancelled),
+        match (
+            self.show_card(simulation.is_placeholder, simulation.intake.progress()).as_str(),
+            &mut self.opening,
+        ) {
+            ("cancel", _) => {
+                simulation.intake.cancel();
+                return Ok(Outcome::Cancelled);
+            }
             ("stop", Some(opening)) => {
                 opening.stop();
                 address::mark_stale();
@@ -196,7 +228,10 @@ impl PendingLink {
     }
 
     /// Answers the button that was pressed.
-    fn show_card(&self, covers: bool) -> String {
+    fn show_card(&self, covers: bool, reading: Option<(f32, &str)>) -> String {
+        if let (Some((share, words)), None) = (reading, &self.opening) {
+            return shell::show_opening("reading", words, share.into(), true);
+        }
         let missing = || (0.0, self.missing.map_or("", |missing| missing.0).to_owned());
         let (share, words) = self.opening.as_ref().map_or_else(missing, Opening::progress);
         let quiet = if holds_first_picture() { QUIET_AT_START_SECS } else { QUIET_SECS };
@@ -253,7 +288,7 @@ pub(super) fn work(
     }
     let Some(pending) = &mut opener.pending else { return };
     let outcome = if is_opening() {
-        pending.advance(&shown.simulation, &mut shown.labs)
+        pending.advance(&mut shown.simulation, &mut shown.labs)
     } else {
         Ok(Outcome::Cancelled)
     };

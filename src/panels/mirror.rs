@@ -97,14 +97,14 @@ pub(super) fn refresh(
     });
     let playback = &simulation.playback;
     let pace = Pace { playing: playback.playing, speed: playback.pace, reached: playback.reached };
-    let import = simulation.import.as_ref();
+    let import = simulation.intake.dialog();
     let Shown { page: view, made } = &mut *shown;
     match view {
         // Time runs with every frame; that costs next to nothing.
         Some(view) if !due => {
             view.topbar.follow(world, pace);
             view.tape.follow(&simulation.time);
-            view.import = import.map(|import| import.view.clone());
+            view.import = import;
             view.help = page.0.help();
             view.policies = page.0.policies();
         }
@@ -146,7 +146,7 @@ pub(super) fn refresh(
                     view
                 }),
                 inspector,
-                import: import.map(|import| import.view.clone()),
+                import,
                 help: page.0.help(),
                 policies: page.0.policies(),
                 menu: page.0.menu().map(|place| MenuView::of(world, place)),

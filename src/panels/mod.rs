@@ -140,7 +140,7 @@ fn carry_out(
             }
             intent if page.0.apply(intent, rect.0) => {}
             Intent::Dismiss => {
-                let reported = simulation.import.is_some();
+                let reported = simulation.intake.dialog().is_some();
                 let next = if reported { Intent::CloseImport } else { Intent::Select(None) };
                 commands.write_message(IntentMessage(next));
             }

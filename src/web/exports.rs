@@ -10,7 +10,7 @@ use switchyard_model::SimTime;
 use switchyard_raft::Role;
 use switchyard_sim::Agent;
 use switchyard_view::card::CardView;
-use switchyard_view::import::ImportView;
+use switchyard_view::import::{FileRow, ImportIntent, ImportView};
 use switchyard_view::intent::Intent;
 use switchyard_view::policy::policy_wanted;
 use switchyard_view::scene_state::Thing;
@@ -19,7 +19,7 @@ use switchyard_view::timeline::Timeline;
 use wasm_bindgen::prelude::*;
 
 use crate::app::AppSystems;
-use crate::driver::{IntentMessage, Notice, Simulation, offer_file};
+use crate::driver::{IntentMessage, Notice, Simulation, offer_file, offer_stored, take_files};
 use crate::scene::Selected;
 
 thread_local! {
@@ -46,10 +46,16 @@ impl StateExtras {
     }
 }
 
-/// Hands over a trace file that was dropped or picked.
+/// Hands over a file that was dropped or picked.
 #[wasm_bindgen]
-pub fn switchyard_open_file(name: &str, bytes: Vec<u8>) {
-    offer_file(name.to_owned(), bytes);
+pub fn switchyard_open_file(name: &str, bytes: &js_sys::Uint8Array) {
+    offer_file(name, bytes);
+}
+
+/// Hands over a file that the shell stores under this number.
+#[wasm_bindgen]
+pub fn switchyard_open_stored(name: &str, size: f64, id: u32) {
+    offer_stored(name, size as u64, id);
 }
 
 /// Acts as a visitor would: an intent as JSON, `"kill_leader"` or `{"set_speed":60}`. Returns what is wrong with it, or
@@ -85,7 +91,7 @@ pub fn switchyard_state() -> String {
 }
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, take_intents.in_set(AppSystems::Input));
+    app.add_systems(Update, take_intents.after(take_files).in_set(AppSystems::Input));
     app.add_systems(Update, publish.after(AppSystems::Publish));
     app.init_resource::<StateExtras>();
 }
@@ -99,8 +105,24 @@ fn take_intents(
     if simulation.is_placeholder {
         return;
     }
-    for intent in INTENTS.with_borrow_mut(std::mem::take) {
+    let mut waits = simulation.intake.is_busy();
+    for intent in INTENTS.take() {
+        // What follows a large file, or the start of its run, is meant for that run.
+        if waits && intent != Intent::Import(ImportIntent::Cancel) {
+            INTENTS.with_borrow_mut(|later| later.push(intent));
+            continue;
+        }
+        waits |= match intent {
+            Intent::RunImported { fleet } => {
+                simulation.intake.import.source(fleet, 0).is_some_and(|source| !source.is_at_hand())
+            }
+            Intent::Import(_) => true,
+            _ => false,
+        };
         intents.write(IntentMessage(intent));
+    }
+    if waits {
+        return;
     }
     let moment = |micros: f64| (micros >= 0.0).then(|| SimTime::from_micros(micros as u64));
     let [stop_at, seek] = [STOP_AT.take(), SEEK.take()].map(|asked| asked.map(moment));
@@ -150,6 +172,9 @@ struct State<'a> {
     done: bool,
     waiting: Vec<(u64, String)>,
     import: Option<&'a ImportView>,
+    files: &'a [FileRow],
+    /// The share that is done, while files are read.
+    reading: Option<f32>,
     selected: Option<Thing>,
     /// The card's sentences.
     card: String,
@@ -244,7 +269,9 @@ fn publish(
             .take(WAITING_TOLD)
             .map(|waiting| (waiting.job.0, waiting.reason.to_string()))
             .collect(),
-        import: simulation.import.as_ref().map(|import| &import.view),
+        import: simulation.intake.import.report(),
+        files: simulation.intake.import.rows(),
+        reading: simulation.intake.progress().map(|(share, _)| share),
         selected: selected.thing(),
         card: CardView::of(world).text(),
         notice: &last_notice,

@@ -26,6 +26,10 @@ extern "C" {
     #[wasm_bindgen(js_namespace = switchyardShell, js_name = pickFile)]
     fn shell_pick_file();
 
+    /// Opens the browser's dialog for folders.
+    #[wasm_bindgen(js_namespace = switchyardShell, js_name = pickFolder)]
+    pub(crate) fn pick_folder();
+
     #[wasm_bindgen(js_namespace = switchyardShell, js_name = fail)]
     fn shell_fail(kind: &str, detail: &str);
 }

@@ -1,14 +1,16 @@
 //! Work that must stay out of the frame: a web worker runs this same module and answers requests in their order.
 //!
-//! Requests and replies travel as JSON; no memory is shared, so the site needs no special headers.
+//! Requests and replies travel as JSON, with files beside them; no memory is shared, so the site needs no special headers.
 
 mod serve;
 
 use std::marker::PhantomData;
 
+use js_sys::Uint8Array;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use switchyard_view::run_source::{JobSource, RunSource};
+use switchyard_view::input_file::InputFile;
+use switchyard_view::run_source::RunSource;
 use wasm_bindgen::prelude::*;
 
 /// What a worker computes about one run. `serve` lists all services.
@@ -19,12 +21,19 @@ pub(crate) trait Service: Sized + 'static {
 
     fn new(source: RunSource) -> Result<Self, String>;
     fn handle(&mut self, request: Self::Request) -> Result<Self::Reply, String>;
+
+    /// The run whose files travel with a request, if it is about another than the first.
+    fn source_in(_: &mut Self::Request) -> Option<&mut RunSource> {
+        None
+    }
 }
 
 #[wasm_bindgen(js_namespace = ["switchyardShell", "workers"])]
 extern "C" {
-    fn start(module: JsValue, service: &str, source: &str, trace: &[u8]) -> u32;
-    fn send(id: u32, request: &str);
+    fn start(module: JsValue, service: &str, source: &str, files: Vec<JsValue>) -> u32;
+    fn send(id: u32, request: &str, files: Vec<JsValue>);
+    fn chunk(id: u32) -> Option<Vec<u8>>;
+    fn progress(id: u32) -> Option<f32>;
     fn receive(id: u32) -> Option<String>;
     fn stop(id: u32);
 }
@@ -38,12 +47,29 @@ pub(crate) struct Worker<S> {
 impl<S: Service> Worker<S> {
     /// A failure to start comes as a reply.
     pub(crate) fn start(source: &RunSource) -> Self {
-        let trace = if let JobSource::File(file) = &source.jobs { &file.bytes[..] } else { &[] };
-        Worker { id: start(wasm_bindgen::module(), S::NAME, &json(source), trace), service: PhantomData }
+        Worker {
+            id: start(wasm_bindgen::module(), S::NAME, &json(source), attached(source)),
+            service: PhantomData,
+        }
     }
 
     pub(crate) fn send(&self, request: &S::Request) {
-        send(self.id, &json(request));
+        send(self.id, &json(request), Vec::new());
+    }
+
+    /// For a request that has this run in it.
+    pub(crate) fn send_with(&self, request: &S::Request, source: &RunSource) {
+        send(self.id, &json(request), attached(source));
+    }
+
+    /// The oldest piece of bytes that was sent ahead of a reply.
+    pub(crate) fn chunk(&self) -> Option<Vec<u8>> {
+        chunk(self.id)
+    }
+
+    /// How much of a request is done, if there is news of that.
+    pub(crate) fn progress(&self) -> Option<f32> {
+        progress(self.id)
     }
 
     /// The oldest reply that has not been taken yet.
@@ -56,6 +82,14 @@ impl<S> Drop for Worker<S> {
     fn drop(&mut self) {
         stop(self.id);
     }
+}
+
+fn attached(source: &RunSource) -> Vec<JsValue> {
+    let content = |file: &InputFile| match &file.stored {
+        Some(id) => JsValue::from(**id),
+        None => Uint8Array::from(&file.bytes[..]).into(),
+    };
+    source.files().map(content).collect()
 }
 
 /// What can't be written arrives empty, and the other end reports that.

@@ -1,26 +1,32 @@
 //! The worker's end: what `web/shell/worker.mjs` calls.
 
-use switchyard_view::run_source::{JobSource, RunSource};
+use js_sys::Uint8Array;
+use switchyard_view::run_source::RunSource;
 use wasm_bindgen::prelude::*;
 
 use super::{Service, json, parse};
 use crate::baseline::BaselineService;
 use crate::compare::CompareService;
+use crate::driver::ReaderService;
+
+type Handler = dyn FnMut(&str, Vec<Uint8Array>) -> String;
 
 /// A running service, from JSON to JSON.
 #[wasm_bindgen]
-pub struct WorkerService(Box<dyn FnMut(&str) -> String>);
+pub struct WorkerService(Box<Handler>);
 
 #[wasm_bindgen]
 impl WorkerService {
     /// Starts the service of this name for a run.
     #[wasm_bindgen(constructor)]
-    pub fn new(name: &str, source: &str, trace: &[u8]) -> Result<WorkerService, String> {
+    pub fn new(name: &str, source: &str, files: Vec<Uint8Array>) -> Result<WorkerService, String> {
         let mut source: RunSource = parse(source)?;
-        if let JobSource::File(file) = &mut source.jobs {
-            file.bytes = trace.into();
+        fill(&mut source, files);
+        if source.is_snapshot() {
+            source = source.prepared()?;
         }
         match name {
+            ReaderService::NAME => start::<ReaderService>(source),
             BaselineService::NAME => start::<BaselineService>(source),
             CompareService::NAME => start::<CompareService>(source),
             _ => Err(format!("no service is called {name}")),
@@ -28,14 +34,25 @@ impl WorkerService {
     }
 
     /// Answers one request.
-    pub fn handle(&mut self, request: &str) -> String {
-        self.0(request)
+    pub fn handle(&mut self, request: &str, files: Vec<Uint8Array>) -> String {
+        self.0(request, files)
     }
 }
 
 fn start<S: Service>(source: RunSource) -> Result<WorkerService, String> {
     let mut service = S::new(source)?;
-    Ok(WorkerService(Box::new(move |request| {
-        json(&parse(request).and_then(|request| service.handle(request)))
+    Ok(WorkerService(Box::new(move |request, files| {
+        json(&parse(request).and_then(|mut request| {
+            if let Some(source) = S::source_in(&mut request) {
+                fill(source, files);
+            }
+            service.handle(request)
+        }))
     })))
+}
+
+fn fill(source: &mut RunSource, contents: Vec<Uint8Array>) {
+    for (file, content) in source.files_mut().zip(contents) {
+        file.bytes = content.to_vec().into();
+    }
 }

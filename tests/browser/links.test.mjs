@@ -167,7 +167,7 @@ test('Share copies link, embed and report; of a trace they tell nothing, and its
     copied.push(await page.evaluate(() => navigator.clipboard.readText()));
   }
   const [site, link] = [await siteAddress(), await linkOf(visited)];
-  assert.match(link, /^v=1&trace=\w{8}&trace_conf=\w{8}&i=[\d.]+:crash_node:n1&t=[\d.]+(&event=\d+)?&paused=1$/);
+  assert.match(link, /^v=1&trace=\w{8}&trace_conf=\w{8}&trace_instant=1&i=[\d.]+:crash_node:n1&t=[\d.]+(&event=\d+)?&paused=1$/);
   assert.equal(copied[0], `${site}#${link}`);
   assert.equal(copied[1], `<script src="${site}embed.js"></script>\n<switch-yard state="${link.replaceAll('&', '&amp;')}"></switch-yard>`);
   assert.equal(copied[3], `{{< switchyard state="${link}" >}}`);

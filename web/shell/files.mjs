@@ -3,20 +3,37 @@
 import { element, find } from './elements.mjs';
 import { whenReady } from './loading.mjs';
 import { notify } from './notice.mjs';
+import { store } from './stored.mjs';
 
+/** @typedef {{ name: string, file: File }} Named a file with its path from the folder that was chosen */
+
+// As in crates/view/src/input_file.rs and import/mod.rs.
 const MOST_BYTES = 256 * 2 ** 20;
+const MOST_IN_PAGE = 8_000_000;
+const MOST_FILES = 200;
+
 const picker = find('#file-picker', HTMLInputElement);
 const veil = element('drop-veil');
+/** Files reach the app in the order in which they were given, however long each takes to load. */
+let delivered = Promise.resolve();
 
 /** Opens the browser's file dialogue; call it from a click or a key. */
 export function pickFile() {
+  picker.webkitdirectory = false;
+  picker.click();
+}
+
+/** The same for a folder. */
+export function pickFolder() {
+  picker.webkitdirectory = true;
   picker.click();
 }
 
 /** Takes files that are dropped anywhere on the page, or picked. */
 export function watchFiles() {
   picker.addEventListener('change', () => {
-    for (const file of picker.files ?? []) open(file);
+    const files = [...picker.files ?? []].map((file) => ({ name: file.webkitRelativePath || file.name, file }));
+    open(async () => (picker.webkitdirectory ? files.filter(({ name }) => !name.includes('/.')).sort(byName) : files));
     // So that the same file can be picked again.
     picker.value = '';
   });
@@ -42,7 +59,17 @@ function onDrop(event) {
   veil.hidden = true;
   if (!carriesFiles(event)) return;
   event.preventDefault();
-  for (const file of event.dataTransfer.files) open(file);
+  // The items are gone after this event.
+  const items = [...event.dataTransfer.items].map((item) => ({ entry: item.webkitGetAsEntry(), file: item.getAsFile() }));
+  open(async () => {
+    /** @type {Named[]} */
+    const files = [];
+    for (const { entry, file } of items) {
+      if (entry?.isDirectory) await collect(entry, files);
+      else if (file) files.push({ name: file.name, file });
+    }
+    return files;
+  });
 }
 
 /**
@@ -53,18 +80,64 @@ function carriesFiles(event) {
   return event.dataTransfer?.types.includes('Files') ?? false;
 }
 
-/** @param {File} file */
-async function open(file) {
-  if (file.size > MOST_BYTES) {
-    const size = Math.ceil(file.size / 2 ** 20);
-    notify(`${file.name} has ${size} MB, more than the 256 MB that a page can take; give it to the command line instead.`);
-    return;
+/**
+ * @param {{ name: string }} one
+ * @param {{ name: string }} other
+ */
+function byName(one, other) {
+  return one.name < other.name ? -1 : 1;
+}
+
+/**
+ * Adds the files below an entry, but for hidden ones, until there are too many.
+ * @param {FileSystemEntry} entry
+ * @param {Named[]} files
+ */
+async function collect(entry, files) {
+  if (files.length > MOST_FILES) return;
+  const name = entry.fullPath.slice(1);
+  try {
+    if (entry.isFile) {
+      files.push({ name, file: await new Promise((done, failed) => /** @type {FileSystemFileEntry} */ (entry).file(done, failed)) });
+      return;
+    }
+    const reader = /** @type {FileSystemDirectoryEntry} */ (entry).createReader();
+    /** @type {FileSystemEntry[]} */
+    const children = [];
+    for (let known = -1; known < children.length;) {
+      known = children.length;
+      children.push(...await new Promise((done, failed) => reader.readEntries(done, failed)));
+    }
+    for (const child of children.sort(byName)) if (!child.name.startsWith('.')) await collect(child, files);
+  } catch {
+    notify(`${name} is left out: the browser may not open it.`);
   }
-  const bytes = await file.arrayBuffer().catch(() => null);
-  if (bytes === null) {
-    notify(`${file.name} could not be read; it may be a folder, or the browser may not open it.`);
-    return;
+}
+
+/** @param {() => Promise<Named[]>} list */
+function open(list) {
+  delivered = delivered.then(list).then(deliver).catch(reportError);
+}
+
+/**
+ * Hands over all files between two frames, so that the app takes them as one choice.
+ * @param {Named[]} files
+ */
+async function deliver(files) {
+  const bytes = files.reduce((sum, { file }) => sum + (file.size > MOST_BYTES ? 0 : file.size), 0);
+  if (files.length === 0) return notify('There are no files in that folder.');
+  if (files.length > MOST_FILES || bytes > 2 * MOST_BYTES) return notify(`The page takes ${MOST_FILES} files and 512 MB at a time; choose fewer.`);
+  const huge = files.find(({ file }) => file.size > MOST_BYTES);
+  if (huge) {
+    notify(`${huge.name} has ${Math.ceil(huge.file.size / 2 ** 20)} MB, more than the 256 MB that a page can take; give it to the command line instead.`);
+    if (files.length === 1) return;
   }
+  // Of a file that can't be read here, the worker tells why.
+  const contents = await Promise.all(files.map(({ file }) => (file.size > MOST_IN_PAGE ? null : file.arrayBuffer().catch(() => null))));
   await whenReady;
-  window.wasmBindings.switchyard_open_file(file.name, new Uint8Array(bytes));
+  for (const [index, { name, file }] of files.entries()) {
+    const content = contents[index];
+    if (content) window.wasmBindings.switchyard_open_file(name, new Uint8Array(content));
+    else window.wasmBindings.switchyard_open_stored(name, file.size, file.size > MOST_BYTES ? 0 : store(file));
+  }
 }

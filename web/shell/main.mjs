@@ -5,7 +5,7 @@ import { showControls, watchControls } from './controls.mjs';
 import { correctDevicePixelSize, reportDensityChanges } from './density.mjs';
 import { find } from './elements.mjs';
 import { fail, watchForFailures } from './failure.mjs';
-import { watchFiles, pickFile } from './files.mjs';
+import { watchFiles, pickFile, pickFolder } from './files.mjs';
 import * as guest from './guest.mjs';
 import { keepBrowserKeys, keepPageStill } from './keys.mjs';
 import { takeUpRun } from './kept.mjs';
@@ -14,6 +14,7 @@ import * as loading from './loading.mjs';
 import * as messages from './messages.mjs';
 import { options } from './options.mjs';
 import * as save from './save.mjs';
+import * as stored from './stored.mjs';
 import { hasWebGl2 } from './webgl.mjs';
 import * as workers from './workers.mjs';
 
@@ -23,7 +24,7 @@ function mayStart() {
   return !('failed' in document.documentElement.dataset);
 }
 
-window.switchyardShell = { fail, guest, link, loading, mayStart, messages, pickFile, save, showControls, workers };
+window.switchyardShell = { fail, guest, link, loading, mayStart, messages, pickFile, pickFolder, save, showControls, stored, workers };
 
 /** The keys work at once, but a page that frames this one keeps its focus. */
 function takeKeys() {

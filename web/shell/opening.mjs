@@ -8,6 +8,7 @@ import { options } from './options.mjs';
 /** @type {Record<string, { title: string, about?: string, buttons: Record<string, string> }>} */
 const CARDS = {
   fetch: { title: 'Opening the link', buttons: { cancel: 'Cancel' } },
+  reading: { title: 'Opening the link', about: 'Your files stay in this browser.', buttons: { cancel: 'Cancel' } },
   replay: { title: 'Opening the link', about: 'Its run begins in the middle of a workload.', buttons: { cancel: 'Cancel' } },
   progress: { title: 'Opening the link', about: 'The run is played again up to the link’s moment.', buttons: { stop: 'Stop here', cancel: 'Cancel' } },
   trace: {
@@ -26,7 +27,7 @@ function build(kind) {
   const { title, about = '', buttons } = CARDS[kind];
   // Progress changes too often to be read aloud.
   const status = make('p', { role: kind === 'progress' ? null : 'status' });
-  const bar = make('progress', { hidden: kind !== 'progress' && kind !== 'replay', ariaLabel: 'Simulated so far' });
+  const bar = make('progress', { hidden: kind === 'fetch' || kind === 'trace', ariaLabel: kind === 'reading' ? 'Read so far' : 'Simulated so far' });
   const row = Object.entries(buttons).map(([name, words]) => {
     const onclick = name === 'pick' ? () => pickFile() : () => { pressed = name; };
     return make('button', { onclick, className: name === 'cancel' ? '' : 'first' }, words);

@@ -1,20 +1,27 @@
 // Runs in a web worker. The first message starts a service of the app; each further one is a request to it.
 // It is a classic script without relative imports, because a sandboxed page runs it from a blob.
 
-/** @param {{ bindings: string, module: WebAssembly.Module, service: string, source: string, trace: Uint8Array }} first */
-async function start({ bindings, module, service, source, trace }) {
-  const app = await import(bindings);
-  await app.default({ module_or_path: module });
-  return new app.WorkerService(service, source, trace);
+/** @typedef {{ text: string, files: (Blob | Uint8Array)[] }} Message */
+
+/** @param {Message} message */
+function contents({ files }) {
+  return Promise.all(files.map(async (file) => (file instanceof Blob ? new Uint8Array(await file.arrayBuffer()) : file)));
+}
+
+/** @param {Message & { bindings: string, module: WebAssembly.Module, service: string }} first */
+async function start(first) {
+  const app = await import(first.bindings);
+  await app.default({ module_or_path: first.module });
+  return new app.WorkerService(first.service, first.text, await contents(first));
 }
 
 self.onmessage = (first) => {
   const service = start(first.data);
-  self.onmessage = async ({ data }) => {
-    try {
-      self.postMessage((await service).handle(data));
-    } catch (reason) {
-      self.postMessage(JSON.stringify({ Err: String(reason) }));
-    }
+  let answered = Promise.resolve();
+  self.onmessage = ({ data }) => {
+    answered = answered
+      .then(async () => (await service).handle(data.text, await contents(data)))
+      .catch((reason) => JSON.stringify({ Err: String(reason) }))
+      .then((reply) => self.postMessage(reply));
   };
 };

@@ -2,11 +2,12 @@
 
 import { options } from './options.mjs';
 import { bindings, build, fetchFile, isOpaque } from './site.mjs';
+import * as stored from './stored.mjs';
 
 /** In a frame a worker is only so many requests ahead of the app, so that it stops with it out of view. */
 const MOST_AHEAD = options.framed ? 3 : Infinity;
 
-/** @type {Map<number, { worker: Promise<Worker | undefined>, replies: string[], open: string[] }>} */
+/** @type {Map<number, { worker: Promise<Worker | undefined>, replies: string[], chunks: Uint8Array[], shares: number[], open: object[] }>} */
 const running = new Map();
 let lastId = 0;
 
@@ -24,39 +25,54 @@ async function script() {
   return blob;
 }
 
+/** @param {(Uint8Array | number)[]} files bytes, or the number of a stored file */
+function attached(files) {
+  return files.map((file) => (typeof file === 'number' ? stored.get(file) : file));
+}
+
 /**
  * The worker gets the compiled module, so that it is fetched and compiled once.
  * @param {WebAssembly.Module} module
  * @param {string} service
- * @param {string} source
- * @param {Uint8Array} bytes a view into the app's memory
+ * @param {string} text
+ * @param {(Uint8Array | number)[]} files
  */
-export function start(module, service, source, bytes) {
+export function start(module, service, text, files) {
   /** @type {string[]} */
   const replies = [];
   const fail = () => replies.push(JSON.stringify({ Err: 'the browser could not start a web worker' }));
-  const trace = bytes.slice();
+  /** @type {Uint8Array[]} */
+  const chunks = [];
+  /** @type {number[]} */
+  const shares = [];
+  const first = { bindings, module, service, text, files: attached(files) };
   const worker = script().then((address) => {
     const worker = new Worker(address, { name: service });
-    worker.onmessage = ({ data }) => replies.push(data);
+    worker.onmessage = ({ data }) => {
+      if (typeof data === 'string') replies.push(data);
+      else if (typeof data === 'number') shares.push(data);
+      else chunks.push(data);
+    };
     worker.onerror = (event) => {
       // Or it would reach the window and count as a crash of the page.
       event.preventDefault();
       fail();
     };
-    worker.postMessage({ bindings, module, service, source, trace }, [trace.buffer]);
+    worker.postMessage(first);
     return worker;
   }).catch(() => void fail());
   lastId += 1;
-  running.set(lastId, { worker, replies, open: [] });
+  running.set(lastId, { worker, replies, chunks, shares, open: [] });
   return lastId;
 }
 
 /**
  * @param {number} id
- * @param {string} request
+ * @param {string} text
+ * @param {(Uint8Array | number)[]} files
  */
-export function send(id, request) {
+export function send(id, text, files) {
+  const request = { text, files: attached(files) };
   const one = running.get(id);
   if (one && one.open.push(request) <= MOST_AHEAD) one.worker.then((worker) => worker?.postMessage(request));
 }
@@ -69,6 +85,22 @@ export function receive(id) {
   one.open.shift();
   if (next !== undefined) one.worker.then((worker) => worker?.postMessage(next));
   return one.replies.shift();
+}
+
+/**
+ * The oldest piece of bytes that the worker has sent ahead of its reply.
+ * @param {number} id
+ */
+export function chunk(id) {
+  return running.get(id)?.chunks.shift();
+}
+
+/**
+ * How much of its request the worker has done, if it has said so since the last call.
+ * @param {number} id
+ */
+export function progress(id) {
+  return running.get(id)?.shares.splice(0).pop();
 }
 
 /** @param {number} id */

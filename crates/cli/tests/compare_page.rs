@@ -3,6 +3,8 @@
 #![allow(clippy::unwrap_used, clippy::panic, missing_docs)]
 
 mod common;
+#[path = "compare_page/sites.rs"]
+mod sites;
 
 use std::fs;
 use std::path::PathBuf;
@@ -14,7 +16,8 @@ use switchyard_sim::{Scenario, WorkloadSource};
 use switchyard_view::compare::{
     CompareIntent, CompareState, Effect, Finished, Request, Runner, Stage, Subject,
 };
-use switchyard_view::run_source::{JobSource, RunSource, TraceFile};
+use switchyard_view::input_file::InputFile;
+use switchyard_view::run_source::{JobSource, RunSource};
 use switchyard_workload::LimitModel::AsGiven;
 
 /// The tab's results, and a folder with all files that it offers.
@@ -28,8 +31,9 @@ impl Saved {
     fn of(test: &str, source: &RunSource, intents: &[CompareIntent]) -> Saved {
         let mut state = CompareState::default();
         state.follow(source, None);
+        let policy = if source.site.is_empty() { "slurm" } else { &source.scenario.policy };
         let mut effects: Vec<_> =
-            intents.iter().filter_map(|intent| state.apply(intent, "slurm", AsGiven).unwrap()).collect();
+            intents.iter().filter_map(|intent| state.apply(intent, policy, AsGiven).unwrap()).collect();
         let Some(Effect::Start(source, plan)) = effects.pop() else { panic!() };
         let mut runner = Runner::new(Subject::of(&source));
         for _ in 0..plan.runs() {
@@ -39,7 +43,7 @@ impl Saved {
         let folder = common::scratch(test);
         drop(fs::remove_dir_all(&folder));
         fs::create_dir(&folder).unwrap();
-        if let JobSource::File(file) = &source.jobs {
+        for file in source.files() {
             fs::write(folder.join(&*file.name), &file.bytes).unwrap();
         }
         for item in &finished.save.items {
@@ -106,7 +110,7 @@ fn dropped(fleet: Option<FleetSpec>) -> RunSource {
         )
     };
     let text = format!("; MaxProcs: 16\n{}damaged\n", (1..=90).map(row).collect::<String>());
-    let file = TraceFile { name: "-Ada's $jobs.swf".into(), bytes: text.as_bytes().into() };
+    let file = InputFile::new("-Ada's $jobs.swf", text.as_bytes());
     let workload = WorkloadSource::Trace { file: file.name.clone(), as_is: false };
     RunSource::new(Scenario { fleet, workload, ..Scenario::yard(1) }, JobSource::File(file))
 }

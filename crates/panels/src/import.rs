@@ -1,116 +1,167 @@
-//! The report on a dropped trace, and the choice of machines.
+//! The dialog of the visitor's files: what each is, what was left out, and what can be run.
 
-use egui::{Modal, RichText, ScrollArea, Ui};
-use switchyard_view::compare::{CompareIntent, TO_END};
-use switchyard_view::import::{FleetOffer, ImportView, ReportLine};
-use switchyard_view::intent::{FleetChoice, Intent, Tab};
+use egui::style::ScrollStyle;
+use egui::{Align, Id, Label, Layout, Modal, ProgressBar, RichText, ScrollArea, Ui, vec2};
+use switchyard_view::compare::TO_END;
+use switchyard_view::import::{Dialog, FileRow, FilesView, FleetOffer, ImportIntent, Section, Standing};
+use switchyard_view::intent::{FleetChoice, Intent};
 use switchyard_view::mark::Mark;
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
 use crate::marks::{Icon, mark_ui};
 use crate::outbox::Outbox;
-use crate::widgets::{card, icon_button, medium_font, muted, strong};
+use crate::ui_colours::UiColours;
+use crate::widgets::{card, gold_button, icon_button, intent_button, medium_font, muted, rule, strong};
 
-/// The report.
-pub(crate) fn import_ui(ui: &Ui, view: &ImportView, out: &mut Outbox) {
-    let modal = Modal::new(egui::Id::new("import")).frame(card(ui)).show(ui.ctx(), |ui| {
+/// Lines of a section that are laid out at first, and with each "Show more".
+const LINES: usize = 40;
+const MARK_WIDTH: f32 = 16.0;
+
+pub(crate) fn import_ui(ui: &Ui, dialog: &Dialog, out: &mut Outbox) {
+    let modal = Modal::new(Id::new("import")).frame(card(ui)).show(ui.ctx(), |ui| {
         let room = ui.ctx().content_rect().size();
-        ui.set_width((room.x - 60.0).min(620.0));
-        match view {
-            ImportView::Failed { file, sentence } => failed(ui, file, sentence, out),
-            ImportView::Read { file, headline, skipped, changed, unused, fleets } => {
-                title(ui, file, out);
-                ui.label(strong(headline, 15.0));
-                ScrollArea::vertical()
-                    .max_height((room.y - 330.0).max(80.0))
-                    .min_scrolled_height(80.0)
-                    .show_with_keys(ui, |ui| {
-                        lines(ui, "Skipped", skipped);
-                        lines(ui, "Changed", changed);
-                        if !unused.is_empty() {
-                            ui.label(muted(ui, unused));
-                        }
-                    });
-                ui.separator();
-                for fleet in fleets {
-                    offer(ui, fleet, out);
-                }
-            }
+        ui.set_width((room.x - 52.0).clamp(100.0, if dialog.files.is_some() { 680.0 } else { 420.0 }));
+        match &dialog.files {
+            Some(files) => files_ui(ui, files, dialog, out),
+            None => progress_ui(ui, dialog, out),
         }
     });
-    if modal.should_close() {
+    // A stray click beside it must not end a long read.
+    if modal.should_close() && (dialog.progress.is_none() || !modal.backdrop_response.clicked()) {
         out.send(Intent::CloseImport);
     }
 }
 
-fn title(ui: &mut Ui, file: &str, out: &mut Outbox) {
+/// The list scrolls between the title and what can be run.
+fn files_ui(ui: &mut Ui, view: &FilesView, dialog: &Dialog, out: &mut Outbox) {
+    let room = ui.ctx().content_rect().size();
     ui.horizontal(|ui| {
-        ui.label(muted(ui, file)).heading();
-        ui.with_layout(egui::Layout::right_to_left(egui::Align::Center), |ui| {
+        ui.label(strong("Your files", 16.0)).heading();
+        ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
             if icon_button(ui, Icon::Close, false, "Close (Esc)").clicked() {
                 out.send(Intent::CloseImport);
             }
         });
     });
-}
-
-fn failed(ui: &mut Ui, file: &str, sentence: &str, out: &mut Outbox) {
-    title(ui, file, out);
-    ui.horizontal(|ui| {
-        mark_ui(ui, Mark::Cross);
-        ui.label(strong("This file can't be read.", 15.0));
-    });
-    ui.label(sentence);
-    if ui.button("Open another file").clicked() {
-        out.send(Intent::OpenFilePicker);
-    }
-}
-
-fn lines(ui: &mut Ui, title: &str, lines: &[ReportLine]) {
-    if lines.is_empty() {
-        return;
-    }
-    ui.add_space(4.0);
-    ui.label(RichText::new(title).font(medium_font(13.0)));
-    for line in lines {
+    let pinned = if room.x >= 700.0 && room.y >= 640.0 { usize::MAX } else { 1 };
+    let (below, others) = view.offers.split_at(pinned.min(view.offers.len()));
+    let foot = Id::new("height below the files");
+    let taken = ui.min_rect().height() + ui.data(|data| data.get_temp::<f32>(foot)).unwrap_or(0.0);
+    let height = (room.y - taken - 64.0).max(60.0);
+    ui.spacing_mut().scroll = ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
+    ScrollArea::vertical().max_height(height).min_scrolled_height(height).show_with_keys(ui, |ui| {
+        for problem in &view.problems {
+            ui.label(RichText::new(problem).color(UiColours::of(ui).bad));
+        }
+        view.rows.iter().for_each(|row| row_ui(ui, row, out));
         ui.horizontal_wrapped(|ui| {
-            ui.label(RichText::new(&line.count).font(medium_font(13.0)));
-            ui.label(line.words);
-            ui.label(muted(ui, &line.first));
+            intent_button(ui, "Add files", Intent::OpenFilePicker, out);
+            intent_button(ui, "Add a folder", Intent::Import(ImportIntent::PickFolder), out);
+            if view.rows.len() > 1 {
+                intent_button(ui, "Remove all", Intent::Import(ImportIntent::Clear), out);
+            }
         });
+        view.sections.iter().for_each(|section| section_ui(ui, section));
+        if !others.is_empty() {
+            heading(ui, "Other ways to run");
+        }
+        others.iter().for_each(|offer| offer_ui(ui, offer, false, out));
+    });
+    let top = ui.cursor().top();
+    rule(ui);
+    progress_ui(ui, dialog, out);
+    for (place, offer) in below.iter().enumerate() {
+        offer_ui(ui, offer, place == 0, out);
+    }
+    if below.is_empty() && dialog.progress.is_none() {
+        ui.label(view.hint);
+    }
+    let height = ui.cursor().top() - top;
+    ui.data_mut(|data| data.insert_temp(foot, height));
+}
+
+fn progress_ui(ui: &mut Ui, dialog: &Dialog, out: &mut Outbox) {
+    let Some((share, words)) = &dialog.progress else { return };
+    ui.label(words);
+    ui.add(ProgressBar::new(*share).fill(UiColours::of(ui).info).desired_height(6.0))
+        .named(|| "Read so far".to_owned());
+    intent_button(ui, "Cancel", Intent::Import(ImportIntent::Cancel), out);
+}
+
+fn row_ui(ui: &mut Ui, row: &FileRow, out: &mut Outbox) {
+    let (side, gap) = (ui.spacing().interact_size.y.max(28.0), ui.spacing().item_spacing.x);
+    let buttons = side + gap + if row.action.is_some() { 56.0 + gap } else { 0.0 };
+    let width = (ui.available_width() - MARK_WIDTH - gap - buttons).max(20.0);
+    ui.horizontal_top(|ui| {
+        ui.vertical(|ui| {
+            ui.set_width(MARK_WIDTH);
+            ui.add_space(2.0);
+            match row.standing {
+                Standing::Used => drop(mark_ui(ui, Mark::Check)),
+                Standing::Refused => drop(mark_ui(ui, Mark::Broken)),
+                Standing::Unused | Standing::Unread => {}
+            }
+        });
+        ui.vertical(|ui| {
+            ui.set_width(width);
+            ui.spacing_mut().item_spacing.y = 0.0;
+            ui.add(Label::new(RichText::new(&*row.name).font(medium_font(13.5))).truncate());
+            ui.label(if row.standing == Standing::Refused {
+                RichText::new(&row.role)
+            } else {
+                muted(ui, &row.role)
+            });
+        });
+        if let Some(action) = row.action
+            && ui
+                .add(egui::Button::new(action).min_size(vec2(56.0, side)))
+                .named(|| format!("{action} {}", row.name))
+                .clicked()
+        {
+            out.send(Intent::Import(ImportIntent::Use(row.name.to_string())));
+        }
+        if icon_button(ui, Icon::Close, false, &format!("Remove {}", row.name)).clicked() {
+            out.send(Intent::Import(ImportIntent::Remove(row.name.to_string())));
+        }
+    });
+}
+
+fn heading(ui: &mut Ui, words: &str) {
+    ui.add_space(8.0);
+    ui.label(strong(words, 13.5)).heading();
+}
+
+fn section_ui(ui: &mut Ui, section: &Section) {
+    heading(ui, &section.title);
+    let id = Id::new(&section.title);
+    let shown = ui.data(|data| data.get_temp(id)).unwrap_or(LINES);
+    for line in section.lines.iter().take(shown) {
+        ui.label(line);
+    }
+    if section.lines.len() > shown && ui.button(format!("Show more of the {}", section.lines.len())).clicked()
+    {
+        ui.data_mut(|data| data.insert_temp(id, shown * 2));
     }
 }
 
-fn offer(ui: &mut Ui, fleet: &FleetOffer, out: &mut Outbox) {
-    let intent = Intent::RunImported { fleet: fleet.choice };
+fn offer_ui(ui: &mut Ui, offer: &FleetOffer, is_first: bool, out: &mut Outbox) {
+    let is_narrow = ui.available_width() < 500.0;
+    let about = muted(ui, &offer.about);
     ui.horizontal_wrapped(|ui| {
-        let run = match fleet.choice {
-            FleetChoice::Described => "Run as the slurm.conf says",
-            FleetChoice::Derived => "Run on the trace's machine",
-            FleetChoice::Yard => "Run on the yard",
-        };
-        if ui.button(run).clicked() {
-            out.send(intent.clone());
+        let button = if is_first { gold_button } else { intent_button };
+        button(ui, &offer.button, Intent::Import(ImportIntent::Run(offer.choice)), out)
+            .explained(&offer.title);
+        if offer.choice != FleetChoice::Now {
+            intent_button(ui, "To the end", Intent::Import(ImportIntent::ToEnd(offer.choice)), out)
+                .explained(TO_END)
+                .named(|| format!("To the end: {}", offer.title));
         }
-        if ui
-            .button("To the end")
-            .explained(TO_END)
-            .named(|| format!("To the end: {}", fleet.title))
-            .clicked()
-        {
-            for intent in [intent, Intent::OpenTab(Tab::Compare), Intent::Compare(CompareIntent::ToEnd)] {
-                out.send(intent);
-            }
+        if !is_narrow {
+            ui.add(Label::new(about.clone()).truncate());
         }
-        ui.label(muted(ui, &fleet.about)).on_hover_text(fleet.title);
     });
-    if fleet.changed.is_empty() {
-        return;
+    if is_narrow {
+        ui.label(about);
     }
-    ui.indent(fleet.title, |ui| {
-        for line in &fleet.changed {
-            ui.label(muted(ui, format!("{} jobs there: {}", line.count, line.words)));
-        }
-    });
 }

@@ -5,7 +5,7 @@
 use egui::style::ScrollStyle;
 use egui::{Area, Context, Frame, Id, Margin, Order, Pos2, Rect, ScrollArea, Stroke, Ui, pos2, vec2};
 use switchyard_view::card::CardView;
-use switchyard_view::import::ImportView;
+use switchyard_view::import::Dialog;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::intent::Tab;
 use switchyard_view::lab::LabView;
@@ -53,8 +53,8 @@ pub struct PageView {
     pub inspector: Option<InspectorView>,
     /// The open tab; none while the dock is folded.
     pub tab: Option<TabView>,
-    /// The report on a dropped trace.
-    pub import: Option<ImportView>,
+    /// The visitor's files.
+    pub import: Option<Dialog>,
     /// Whether keys and marks are shown.
     pub help: bool,
     /// Whether the policies to choose from are shown.

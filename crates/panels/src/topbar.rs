@@ -6,6 +6,7 @@ use egui::{
     Align, Button, Layout, Popup, PopupCloseBehavior, Response, ScrollArea, Shape, Stroke, Ui, Vec2, vec2,
 };
 use switchyard_view::export::ExportIntent;
+use switchyard_view::import::ImportIntent;
 use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::keymap::key_for;
 use switchyard_view::lab::LabIntent;
@@ -230,7 +231,9 @@ fn more_menu(ui: &mut Ui, view: &TopbarView, narrow: bool, out: &mut Outbox) {
             row(ui, "New run", new_run, out)
                 .explained(&format!("Other jobs or another size. This run has {}.", view.seed)),
             row(ui, "Open a file", Intent::OpenFilePicker, out)
-                .explained("A trace (SWF, sacct, CSV, JSON), a scenario or a lab"),
+                .explained("Traces, a slurm.conf, a snapshot, a scenario or a lab"),
+            row(ui, "Your files", Intent::Import(ImportIntent::Show), out)
+                .explained("What you have opened, with its notes; add a folder"),
             row(ui, "Your cluster now", Intent::OpenTab(Tab::Now), out)
                 .explained("When the jobs of a real queue start"),
             row(ui, "Export", Intent::Export(ExportIntent::Open), out),

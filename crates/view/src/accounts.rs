@@ -19,7 +19,9 @@ pub struct Accounts {
 impl Accounts {
     /// The accounts that occur in these jobs.
     pub fn of(jobs: &[Job]) -> Self {
-        let names: BTreeSet<&Arc<str>> = jobs.iter().map(|job| &job.spec.account).collect();
+        // Collecting would sort one name for each job first.
+        let mut names = BTreeSet::new();
+        names.extend(jobs.iter().map(|job| &job.spec.account));
         Accounts { names: names.into_iter().cloned().collect() }
     }
 

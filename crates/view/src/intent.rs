@@ -96,6 +96,8 @@ pub enum Intent {
     },
     /// Put the import report away.
     CloseImport,
+    /// Something in the dialog of the visitor's files.
+    Import(crate::import::ImportIntent),
     /// The first screen's scenario from the start, with this seed.
     NewRun {
         /// The seed of all chance.
@@ -184,6 +186,8 @@ pub enum FleetChoice {
     Derived,
     /// The yard of the first screen; the requests are scaled to it.
     Yard,
+    /// The cluster of a snapshot, with its own jobs; a trace is only its history.
+    Now,
 }
 
 /// A tab of the dock.

@@ -3,13 +3,20 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+pub use switchyard_experiment::now::LiveCluster;
 use switchyard_model::{Fleet, FleetSpec, SimTime};
-use switchyard_sim::{Scenario, WorkloadSource, World};
-use switchyard_workload::{ReadOptions, Workload, read};
+use switchyard_scheduler::Policy;
+use switchyard_sim::{LateStart, Scenario, WorkloadSource, World};
+use switchyard_workload::{Workload, read};
 
+use crate::input_file::InputFile;
 use crate::intent::FleetChoice;
+use crate::prepared::Prepared;
 use crate::sizes::{page_scenario, yard_of, yard_scenario};
-use crate::slurm_conf::SlurmConfImport;
+use crate::slurm_conf::SiteImport;
+
+/// Files of more bytes in all take too long for one frame.
+const MOST_AT_ONCE: u64 = 512 << 10;
 
 /// A scenario, and the jobs that it only names.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -18,6 +25,13 @@ pub struct RunSource {
     pub jobs: JobSource,
     /// The moment at which the world begins, if what came before it is replayed by the scheduler alone.
     pub from: Option<SimTime>,
+    /// The files that describe the cluster of a trace.
+    pub site: Vec<InputFile>,
+    /// Whether the jobs of a trace start to the microsecond as `replay` starts them: see `Environment::instant`.
+    pub instant: bool,
+    /// What came of all files, once they are read.
+    #[serde(skip)]
+    pub(crate) prepared: Option<Arc<Prepared>>,
 }
 
 /// Where a run's jobs come from.
@@ -28,28 +42,14 @@ pub enum JobSource {
     /// They are those of the yard of so many nodes, or of the usual one.
     Yard { nodes: Option<u32> },
     /// They are read from a trace.
-    File(TraceFile),
-}
-
-/// A trace as it was dropped.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct TraceFile {
-    pub name: Arc<str>,
-    /// Too large for JSON: a worker gets them beside it.
-    #[serde(skip)]
-    pub bytes: Arc<[u8]>,
-}
-
-impl TraceFile {
-    /// How the page reads traces. A damaged row is no reason to refuse the others; the report counts them.
-    pub fn options() -> ReadOptions {
-        ReadOptions { skip_damaged: true, ..ReadOptions::default() }
-    }
+    File(InputFile),
+    /// They run and wait in a snapshot; its configuration and history are among these files.
+    Snapshot(Vec<InputFile>),
 }
 
 impl RunSource {
     pub const fn new(scenario: Scenario, jobs: JobSource) -> Self {
-        RunSource { scenario, jobs, from: None }
+        RunSource { scenario, jobs, from: None, site: Vec::new(), instant: false, prepared: None }
     }
 
     /// The yard of so many nodes, or the usual one.
@@ -58,26 +58,104 @@ impl RunSource {
     }
 
     /// A dropped trace on the machines that were chosen for it.
-    pub fn imported(
-        file: TraceFile,
-        fleet: FleetChoice,
-        slurm_conf: Option<&SlurmConfImport>,
-        seed: u64,
-    ) -> Self {
-        let slurm_conf = slurm_conf.filter(|_| fleet == FleetChoice::Described);
-        let usual = page_scenario(seed);
+    pub fn imported(file: InputFile, fleet: FleetChoice, site: Option<&SiteImport>, seed: u64) -> Self {
+        let site = site.filter(|_| fleet == FleetChoice::Described);
         let scenario = Scenario {
-            fleet: match slurm_conf {
-                Some(slurm_conf) => Some(slurm_conf.fleet.clone()),
-                None => (fleet == FleetChoice::Yard).then(FleetSpec::yard),
-            },
-            policy: slurm_conf.map_or(usual.policy, |slurm_conf| Arc::clone(&slurm_conf.policy.name)),
-            policies: slurm_conf.map(|slurm_conf| slurm_conf.policy.clone()).into_iter().collect(),
+            fleet: site.map_or_else(
+                || (fleet == FleetChoice::Yard).then(FleetSpec::yard),
+                |site| site.fleet.clone(),
+            ),
             name: Arc::clone(&file.name),
-            workload: WorkloadSource::Trace { file: Arc::clone(&file.name), as_is: slurm_conf.is_some() },
-            ..usual
+            workload: WorkloadSource::Trace { file: Arc::clone(&file.name), as_is: site.is_some() },
+            ..page_scenario(seed)
         };
-        Self::new(scenario, JobSource::File(file))
+        let mut source = RunSource { instant: true, ..Self::new(scenario, JobSource::File(file)) };
+        if let Some(site) = site {
+            source.site.clone_from(&site.files);
+            site.read.policy.iter().for_each(|policy| source.adopt(policy));
+        }
+        source
+    }
+
+    /// A cluster as it stands. Its scenario gets name, machines and policy when the files are read.
+    pub fn snapshot(files: Vec<InputFile>, seed: u64) -> Self {
+        let workload = WorkloadSource::Trace { file: "snapshot".into(), as_is: true };
+        Self::new(Scenario { workload, fleet: None, ..page_scenario(seed) }, JobSource::Snapshot(files))
+    }
+
+    fn adopt(&mut self, policy: &Policy) {
+        self.scenario.policy = Arc::clone(&policy.name);
+        self.scenario.policies.extend(Policy::named(&policy.name).is_err().then(|| policy.clone()));
+    }
+
+    pub const fn is_snapshot(&self) -> bool {
+        matches!(self.jobs, JobSource::Snapshot(_))
+    }
+
+    /// All that it is read from.
+    pub fn files(&self) -> impl Iterator<Item = &InputFile> {
+        let of_jobs = match &self.jobs {
+            JobSource::File(file) => std::slice::from_ref(file),
+            JobSource::Snapshot(files) => files,
+            JobSource::Scenario | JobSource::Yard { .. } => &[],
+        };
+        of_jobs.iter().chain(&self.site)
+    }
+
+    /// In the order of [`files`](Self::files).
+    pub fn files_mut(&mut self) -> impl Iterator<Item = &mut InputFile> {
+        let of_jobs = match &mut self.jobs {
+            JobSource::File(file) => std::slice::from_mut(file),
+            JobSource::Snapshot(files) => files,
+            JobSource::Scenario | JobSource::Yard { .. } => &mut [],
+        };
+        of_jobs.iter_mut().chain(&mut self.site)
+    }
+
+    /// Whether reading its files is a worker's job.
+    pub fn is_large(&self) -> bool {
+        self.files().any(|file| file.stored.is_some() || file.is_packed())
+            || self.files().map(|file| file.size).sum::<u64>() > MOST_AT_ONCE
+    }
+
+    /// Whether the page can make its world right away.
+    pub fn is_at_hand(&self) -> bool {
+        self.prepared.is_some() || !self.is_large() && !self.is_snapshot()
+    }
+
+    /// The snapshot, once it is read.
+    pub fn live(&self) -> Option<&Arc<LiveCluster>> {
+        self.prepared.as_ref()?.live.as_ref()
+    }
+
+    /// The same with its files read.
+    ///
+    /// # Errors
+    /// When they can't be.
+    pub fn prepared(self) -> Result<Self, String> {
+        Ok(match self.contents()? {
+            Some(prepared) => self.with(prepared),
+            None => self,
+        })
+    }
+
+    pub(crate) fn with(mut self, prepared: Arc<Prepared>) -> Self {
+        if let (Some(live), None) = (&prepared.live, &self.scenario.fleet) {
+            (self.scenario.name, self.scenario.fleet) =
+                (Arc::clone(&live.name), Some(live.fleet_spec.clone()));
+            self.adopt(&live.policy);
+        }
+        RunSource { prepared: Some(prepared), ..self }
+    }
+
+    /// What its files hold; nothing if it has none.
+    pub(crate) fn contents(&self) -> Result<Option<Arc<Prepared>>, String> {
+        let read = match (&self.prepared, &self.jobs) {
+            (None, JobSource::File(_)) => self.trace()?.map(|trace| Prepared::of_trace(self, trace)),
+            (None, JobSource::Snapshot(files)) => Some(Prepared::of_snapshot(files)),
+            (prepared, _) => return Ok(prepared.clone()),
+        };
+        Ok(read.transpose()?.map(Arc::new))
     }
 
     /// The jobs that the scenario names as a trace.
@@ -88,24 +166,39 @@ impl RunSource {
         match &self.jobs {
             JobSource::Scenario => Ok(None),
             JobSource::Yard { nodes } => Ok(yard_of(*nodes, self.scenario.seed).1),
-            JobSource::File(file) => read(&file.name, &file.bytes[..], &TraceFile::options())
+            JobSource::File(file) => read(&file.name, &file.bytes[..], &InputFile::options())
                 .map(|(workload, _)| Some(workload))
                 .map_err(|error| error.to_string()),
+            JobSource::Snapshot(_) => Ok(self.contents()?.map(|read| read.workload(&self.scenario.name))),
         }
     }
 
     /// The world at its beginning.
     ///
     /// # Errors
-    /// When the file can't be read or the scenario makes no sense.
+    /// When a file can't be read or the scenario makes no sense.
     pub fn world(&self) -> Result<World, String> {
-        let made = World::from_scenario(&self.scenario, self.trace()?);
-        let begun = made.and_then(|(world, _)| match self.from {
-            Some(at) => {
-                World::starting_at(&self.scenario, Fleet::clone(world.fleet()), world.jobs().to_vec(), at)
-            }
-            None => Ok(world),
-        });
-        begun.map_err(|error| error.to_string())
+        if let Some(at) = self.from {
+            return self.late_start(at)?.finish().map_err(|error| error.to_string());
+        }
+        match self.contents()? {
+            Some(prepared) => prepared.world(&self.scenario),
+            None => World::from_scenario(&self.scenario, self.trace()?).map(|(world, _)| world),
+        }
+        .map_err(|error| error.to_string())
+    }
+
+    /// The way to a world that begins at this moment.
+    ///
+    /// # Errors
+    /// As [`world`](Self::world).
+    pub fn late_start(&self, at: SimTime) -> Result<LateStart, String> {
+        match self.contents()? {
+            Some(prepared) => prepared.late_start(&self.scenario, at),
+            None => World::from_scenario(&self.scenario, self.trace()?).and_then(|(world, _)| {
+                LateStart::new(&self.scenario, Fleet::clone(world.fleet()), world.jobs().to_vec(), at)
+            }),
+        }
+        .map_err(|error| error.to_string())
     }
 }

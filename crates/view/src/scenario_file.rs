@@ -8,7 +8,8 @@ use switchyard_workload::{plain_json, text_of};
 
 use crate::baseline::visitor_acts;
 use crate::card::CardView;
-use crate::run_source::{JobSource, RunSource, TraceFile};
+use crate::input_file::InputFile;
+use crate::run_source::{JobSource, RunSource};
 use crate::words::{clock, grouped};
 
 /// Larger files are traces.
@@ -65,7 +66,7 @@ fn within_limits(scenario: Scenario) -> Result<Scenario, String> {
 ///
 /// # Errors
 /// When the scenario names another trace.
-pub fn source(scenario: &Scenario, trace: Option<&TraceFile>) -> Result<RunSource, String> {
+pub fn source(scenario: &Scenario, trace: Option<&InputFile>) -> Result<RunSource, String> {
     let WorkloadSource::Trace { file, .. } = &scenario.workload else {
         return Ok(RunSource::new(scenario.clone(), JobSource::Scenario));
     };
@@ -182,8 +183,7 @@ mod tests {
     #[test]
     fn a_named_trace_is_found_by_its_file_name() {
         let scenario = with(r#""workload": {"trace": {"file": "../logs/may.swf"}}"#).unwrap();
-        let dropped =
-            |name: &str| source(&scenario, Some(&TraceFile { name: name.into(), bytes: [].into() }));
+        let dropped = |name: &str| source(&scenario, Some(&InputFile::new(name, [])));
         assert!(dropped("may.swf").is_ok());
         assert!(dropped("june.swf").unwrap_err().contains("may.swf: drop that file too"));
     }

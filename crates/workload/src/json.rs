@@ -32,6 +32,11 @@ pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workl
         !skipped
     });
     let mut workload = assemble(&file, rows, report);
+    if document.environment.is_some() {
+        report
+            .notes
+            .push("Its \"environment\" counts only for the scenario that was exported with it.".to_owned());
+    }
     if document.from_zero {
         let lead = std::mem::take(&mut workload.origin).since(SimTime::ZERO);
         for spec in workload.jobs.iter_mut().map(|job| Arc::make_mut(&mut job.spec)) {

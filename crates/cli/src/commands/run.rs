@@ -3,9 +3,12 @@
 use std::path::Path;
 
 use switchyard_model::{Oracle, SimDuration, SimTime};
-use switchyard_sim::{Command, Op, Order, Scenario, ScenarioError, WorkloadSource, World};
+use switchyard_sim::{
+    Command, Environment, LateStart, Op, Order, Scenario, ScenarioError, WorkloadSource, World,
+};
 use switchyard_view::baseline::{BaselineView, Difference, split_last_act};
-use switchyard_workload::{ReadOptions, Workload};
+use switchyard_view::prepared::environment_in;
+use switchyard_workload::{ReadOptions, Report, Workload};
 
 use crate::args::RunArgs;
 use crate::exit::Exit;
@@ -36,13 +39,26 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         scenario.until = until;
     }
     scenario.seed = args.seed.unwrap_or(scenario.seed);
-    let trace = trace_of(&scenario, &args.scenario)?;
-    let (first, fitted) = World::from_scenario(&scenario, trace).map_err(refused)?;
+    let (trace, environment) = trace_of(&scenario, &args.scenario)?.unzip();
+    let environment = environment.flatten();
+    let (first, fitted) = match (trace, environment.clone(), &scenario.fleet) {
+        (Some(trace), Some(environment), Some(fleet)) => {
+            let report = Report { jobs: trace.jobs.len() as u64, ..Report::default() };
+            let fleet = fleet.build().map_err(|error| refused(error.into()))?;
+            World::with_environment(&scenario, fleet, trace.jobs, environment).map(|world| (world, report))
+        }
+        (trace, ..) => World::from_scenario(&scenario, trace),
+    }
+    .map_err(refused)?;
     let begin = |scenario: &Scenario| {
         let (fleet, jobs) = (first.fleet().clone(), first.jobs().to_vec());
-        match args.from {
-            Some(from) => World::starting_at(scenario, fleet, jobs, from),
-            None => World::new(scenario, fleet, jobs),
+        match (args.from, environment.clone()) {
+            (Some(from), Some(environment)) => {
+                LateStart::with_environment(scenario, fleet, jobs, from, environment)?.finish()
+            }
+            (None, Some(environment)) => World::with_environment(scenario, fleet, jobs, environment),
+            (Some(from), None) => World::starting_at(scenario, fleet, jobs, from),
+            (None, None) => World::new(scenario, fleet, jobs),
         }
     };
     let until = args.until.or(scenario.until);
@@ -126,14 +142,15 @@ fn baseline(
 }
 
 /// The trace that the scenario names, if it names one.
-fn trace_of(scenario: &Scenario, path: &Path) -> Result<Option<Workload>, Failure> {
+fn trace_of(scenario: &Scenario, path: &Path) -> Result<Option<(Workload, Option<Environment>)>, Failure> {
     let WorkloadSource::Trace { file, .. } = &scenario.workload else { return Ok(None) };
     let path = path.parent().unwrap_or(Path::new("")).join(&**file);
     let name = open::name_of(&path);
     let bytes = open::bytes_of(&path)?;
     let (workload, report) = switchyard_workload::read(&name, &bytes, &ReadOptions::default())?;
     show::say(&format!("{name}: {report}"));
-    Ok(Some(workload))
+    let environment = environment_in(scenario, &name, &bytes)?;
+    Ok(Some((workload, environment)))
 }
 
 /// Says what broke since the last time.

@@ -1,33 +1,44 @@
 //! The command line that gives the same figures as the tab.
 
+use switchyard_experiment::site_files::OF_CONF;
 use switchyard_experiment::text::quoted;
 use switchyard_model::FleetSpec;
 use switchyard_scheduler::Policy;
 
 use super::{Plan, Subject};
+use crate::input_file::InputFile;
+use crate::slurm_conf::SiteImport;
 
 pub(super) const JOBS_FILE: &str = "switchyard-jobs.json";
 pub(super) const FLEET_FILE: &str = "switchyard-fleet.json";
-/// The policy that `--slurm-conf` gives.
-const OF_CONF: &str = "slurm-conf";
 
-/// What `--fleet` takes; none where the command derives the same machines.
+/// What `--fleet` takes; none where the command derives the same machines, or has them from dropped files.
 pub(super) fn fleet(subject: &Subject) -> Option<&'static str> {
+    if subject.source().is_snapshot() || !subject.source().site.is_empty() {
+        return None;
+    }
     let chosen = &subject.source().scenario.fleet;
     let named = FleetSpec::NAMES.into_iter().find(|name| FleetSpec::named(name) == *chosen);
     named.or_else(|| (chosen.is_some() || subject.is_listed()).then_some(FLEET_FILE))
 }
 
+fn path(file: &InputFile) -> String {
+    format!("{}{}", if file.name.starts_with('-') { "./" } else { "" }, file.name)
+}
+
 pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
+    if subject.source().is_snapshot() {
+        return subject
+            .source()
+            .files()
+            .fold("switchyard now".to_owned(), |line, file| format!("{line} {}", quoted(&path(file))));
+    }
     let single = plan.runs() == 1;
     let mut line = format!("switchyard {}", if single { "replay" } else { "compare" });
     let mut add = |words: &[&str]| words.iter().for_each(|word| line += &format!(" {}", quoted(word)));
     match (subject.recipe(), subject.file()) {
         (Some(recipe), _) => add(&["--generate", &recipe.to_string()]),
-        (_, Some(file)) => {
-            let folder = if file.name.starts_with('-') { "./" } else { "" };
-            add(&[&format!("{folder}{}", file.name), "--skip-damaged"]);
-        }
+        (_, Some(file)) => add(&[&path(file), "--skip-damaged"]),
         _ => add(&[JOBS_FILE]),
     }
     if let Some(fleet) = fleet(subject) {
@@ -44,7 +55,11 @@ pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
         (None, count) => add(&["--slices", &count.to_string()]),
     }
     let of_conf = plan.policies.iter().any(|name| name == OF_CONF);
-    if of_conf {
+    let site = subject.site().ok().flatten();
+    for (flag, file) in site.iter().flat_map(SiteImport::flags) {
+        add(&[flag, &path(file)]);
+    }
+    if of_conf && site.is_none() {
         add(&["--slurm-conf", "slurm.conf"]);
     }
     if !(single && of_conf) {
@@ -60,11 +75,14 @@ pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
 
 /// What else it takes to run the line, and where it can't give the same.
 pub(super) fn remarks(subject: &Subject, plan: &Plan) -> Vec<String> {
+    if subject.source().is_snapshot() {
+        return vec!["These figures are of one draw of runtimes, without new jobs. The command and the Now tab predict each start instead.".to_owned()];
+    }
     let needs_files = subject.is_listed() || fleet(subject) == Some(FLEET_FILE);
     let files = needs_files.then(|| "\"Save results\" has the JSON files that the command reads.".to_owned());
-    let own = plan.policies.iter().filter(|name| Policy::named(name).is_err()).map(|name| match name.as_str() {
-        OF_CONF => "The command also applies the partitions, licences and preemption of the slurm.conf; the page does not, \
-                    so their figures differ where those matter.".to_owned(),
+    let is_unknown = |name: &&String| Policy::named(name).is_err() && subject.source().site.is_empty();
+    let own = plan.policies.iter().filter(is_unknown).map(|name| match name.as_str() {
+        OF_CONF => "This run is from a link or a scenario, and may not have all that the command takes from the slurm.conf.".to_owned(),
         _ => format!("Only the scenario knows the policy {name}: in the command, write it as NAME+KEY=VALUE."),
     });
     files.into_iter().chain(own).collect()

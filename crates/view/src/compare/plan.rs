@@ -103,6 +103,12 @@ impl Plan {
         if !(1..=MOST_WORKLOADS).contains(&self.workloads) {
             return Err(format!("Choose 1 to {MOST_WORKLOADS} seeds or parts; the command line takes more."));
         }
+        if subject.source().is_snapshot() && (self.workloads > 1 || self.limits != ["as-given"]) {
+            return Err(
+                "A snapshot is compared as it stands: in one part, with the time limits that its jobs have."
+                    .to_owned(),
+            );
+        }
         match self.policies.len() * self.limits.len() {
             0 => Err("One has to stay: choose another first.".to_owned()),
             1..=MOST_VARIANTS => Ok(()),

@@ -8,17 +8,20 @@ use switchyard_experiment::comparison::{Comparison, Design, named_apart};
 use switchyard_experiment::figure::usual_slowdown;
 use switchyard_experiment::form::Form;
 use switchyard_experiment::replicate::Replicate;
+use switchyard_experiment::site_files::{Fitted, fit};
 use switchyard_experiment::trial::Trial;
 use switchyard_experiment::waits::GroupWaits;
 use switchyard_experiment::{chart, csv, report};
-use switchyard_model::{FleetSpec, SimTime, Site};
+use switchyard_model::{FleetSpec, SimTime};
 use switchyard_scheduler::metrics::{Curves, Series};
-use switchyard_scheduler::{Overrun, ReplayOptions, Run, replay};
-use switchyard_workload::{Recipe, Workload, WriteFormat, write};
+use switchyard_scheduler::{Overrun, ReplayOptions, Run, StepwiseReplay, replay};
+use switchyard_sim::Environment;
+use switchyard_workload::{Recipe, SlurmConf, Workload, WriteFormat, write};
 
 use super::plan::MOST_JOBS;
 use super::results::{Decision, Results};
 use super::{Download, Plan, Subject, command, sentences};
+use crate::prepared::Prepared;
 use crate::words::{counted, grouped};
 
 type Outcome<T> = Result<T, Box<dyn Error>>;
@@ -71,6 +74,8 @@ impl Runner {
 pub(super) struct Work {
     plan: Plan,
     fleet_spec: FleetSpec,
+    environment: Environment,
+    conf: Option<SlurmConf>,
     /// What a generator is told about the machines.
     processors: Option<u32>,
     /// Of each variant.
@@ -104,10 +109,21 @@ impl Work {
         let replicates = replicates(recipe, jobs.len(), plan.workloads)?;
         let next_part = replicates.get(1).and_then(|_| jobs.get(each)).map(|job| job.spec.submit);
         let fleet = Arc::new(fleet_spec.build()?);
+        let source = subject.source();
+        let environment = match &trace {
+            Some(trace) if subject.file().is_some() => Prepared::of_trace(source, trace.clone())?.environment,
+            _ => source.contents()?.and_then(|read| read.environment.clone()),
+        }
+        .unwrap_or_default();
+        if environment.initial.is_some() && plan.workloads > 1 {
+            return Err("a cluster that is at work can't be cut into parts; choose one".into());
+        }
         let form = |&(_, limits): &_| Form { limits, scale: subject.is_scaled(), ..Form::default() };
         Ok(Work {
             plan: plan.clone(),
             fleet_spec,
+            environment,
+            conf: subject.site()?.and_then(|site| site.read.conf),
             processors: subject.source().scenario.fleet.as_ref().map(|_| fleet.capacity().cpus),
             forms: variants.iter().map(form).collect(),
             reference: None,
@@ -138,10 +154,23 @@ impl Work {
             (Some(part), Some(trace)) => part.cut_from(trace)?,
             _ => return Err("all workloads have been run".into()),
         };
-        let (jobs, _) = form.give(jobs, fleet, &Site::default())?;
-        let options =
-            ReplayOptions { overrun: Overrun::Kill, unix_start: jobs.unix_start, ..ReplayOptions::default() };
-        let run = replay(Arc::clone(fleet), &jobs.jobs, policy, options)?;
+        let (Environment { site, initial, .. }, policy) = (&self.environment, policy.clone());
+        let Fitted { workload: jobs, policy, .. } = match initial {
+            Some(_) => Fitted { workload: jobs, policy, notes: Vec::new() },
+            None => fit(jobs, form, self.conf.as_ref(), fleet, site, policy)?,
+        };
+        let options = ReplayOptions {
+            overrun: Overrun::Kill,
+            unix_start: jobs.unix_start,
+            site: Arc::clone(site),
+            ..ReplayOptions::default()
+        };
+        let run = match initial {
+            Some(initial) => {
+                StepwiseReplay::resume(Arc::clone(fleet), &jobs.jobs, &policy, options, initial)?.finish()?
+            }
+            None => replay(Arc::clone(fleet), &jobs.jobs, &policy, options)?,
+        };
         // Sentences take its name from there.
         let policy = self.titles.get(variant).map_or("", String::as_str).into();
         Ok((jobs, Run { policy, ..run }))

@@ -74,7 +74,7 @@ impl CompareState {
         };
         let (subject, on_yard) = (&self.setup.subject, !self.setup.is_on_scene());
         let matters = is_open || has_results || on_yard || *plan != Plan::usual(subject);
-        (matters && !(on_yard && subject.file().is_some())).then(|| Compared {
+        (matters && !(on_yard && subject.has_files())).then(|| Compared {
             plan: plan.clone(),
             on_yard,
             has_results,
@@ -84,7 +84,7 @@ impl CompareState {
     /// Sets the tab up as a link says, once it follows the link's run.
     pub fn restore(&mut self, Compared { plan, on_yard, has_results }: Compared) -> Option<Effect> {
         self.setup.choose_jobs(on_yard.into());
-        if !self.setup.is_on_scene() && self.setup.subject.file().is_some() {
+        if !self.setup.is_on_scene() && self.setup.subject.has_files() {
             self.setup.choose_jobs(0);
         }
         plan.check(&self.setup.subject).ok()?;

@@ -7,7 +7,9 @@ use switchyard_scheduler::Policy;
 use switchyard_sim::{Command, Intervention, Scenario, WorkloadSource};
 use switchyard_workload::{LimitModel, Recipe, Workload, fleet_for};
 
-use crate::run_source::{JobSource, RunSource, TraceFile};
+use crate::input_file::InputFile;
+use crate::run_source::{JobSource, RunSource};
+use crate::slurm_conf::SiteImport;
 
 /// A run without its faults, acts and expectations.
 #[derive(Clone, Debug)]
@@ -18,7 +20,11 @@ impl Subject {
         let Scenario { name, seed, fleet, workload, policy, policies, timing, .. } = source.scenario.clone();
         let scenario = Scenario { name, fleet, workload, policy, policies, timing, ..Scenario::yard(seed) };
         let named = matches!(scenario.workload, WorkloadSource::Trace { .. });
-        Subject(RunSource::new(scenario, if named { source.jobs.clone() } else { JobSource::Scenario }))
+        Subject(if named {
+            RunSource { scenario, from: None, ..source.clone() }
+        } else {
+            RunSource::new(scenario, JobSource::Scenario)
+        })
     }
 
     pub const fn source(&self) -> &RunSource {
@@ -32,10 +38,7 @@ impl Subject {
     /// Whether jobs, machines and policies to choose from are the same.
     pub(super) fn is(&self, other: &Subject) -> bool {
         let (a, b) = (&self.0.scenario, &other.0.scenario);
-        let same_jobs = match (self.file(), other.file()) {
-            (Some(own), Some(its)) => Arc::ptr_eq(&own.bytes, &its.bytes),
-            _ => a.seed == b.seed,
-        };
+        let same_jobs = self.0.files().eq(other.0.files()) && (self.has_files() || a.seed == b.seed);
         same_jobs && a.workload == b.workload && a.fleet == b.fleet && a.policies == b.policies
     }
 
@@ -44,13 +47,22 @@ impl Subject {
         Some(Recipe::new(name.parse().ok()?, *jobs, *seed))
     }
 
-    pub(super) const fn file(&self) -> Option<&TraceFile> {
+    pub(super) const fn file(&self) -> Option<&InputFile> {
         if let JobSource::File(file) = &self.0.jobs { Some(file) } else { None }
+    }
+
+    pub(super) fn has_files(&self) -> bool {
+        self.0.files().next().is_some()
+    }
+
+    /// What the files beside its trace describe, if there are any.
+    pub(super) fn site(&self) -> Result<Option<SiteImport>, String> {
+        (!self.0.site.is_empty()).then(|| SiteImport::read(&self.0.site)).transpose()
     }
 
     /// Whether the jobs are neither in a file nor made by a generator alone: a scenario's list, a yard of another size.
     pub(super) fn is_listed(&self) -> bool {
-        self.recipe().is_none() && self.file().is_none()
+        self.recipe().is_none() && !self.has_files()
     }
 
     /// Whether a file's requests are fitted to other machines than its own.
@@ -78,7 +90,7 @@ impl Subject {
             let derived = || recipe.generate(None).map(|workload| fleet_for(&workload));
             return Ok((chosen.map_or_else(derived, Ok).map_err(|error| error.to_string())?, None));
         }
-        if self.file().is_some()
+        if self.has_files()
             && let Some(trace) = self.0.trace()?
         {
             return Ok((chosen.unwrap_or_else(|| fleet_for(&trace)), Some(trace)));

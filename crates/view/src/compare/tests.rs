@@ -7,7 +7,8 @@ use switchyard_workload::LimitModel::AsGiven;
 
 use super::CompareIntent::*;
 use super::*;
-use crate::run_source::{JobSource, RunSource, TraceFile};
+use crate::input_file::InputFile;
+use crate::run_source::{JobSource, RunSource};
 
 /// Submission, runtime, processors, limit and user. On four processors job 2 waits for job 1, and job 3 fits beside job 1.
 const JOBS: [[u32; 5]; 3] = [[0, 600, 3, 600, 1], [60, 300, 4, 300, 1], [120, 60, 1, 120, 2]];
@@ -17,7 +18,7 @@ fn source(jobs: &[[u32; 5]]) -> RunSource {
         format!("{id} {at} -1 {runs} {procs} -1 -1 {procs} {limit} -1 1 {user} 1 -1 -1 -1 -1 -1\n")
     };
     let text: String = (1..).zip(jobs).map(row).collect();
-    let file = TraceFile { name: "t.swf".into(), bytes: text.as_bytes().into() };
+    let file = InputFile::new("t.swf", text.as_bytes());
     let workload = WorkloadSource::Trace { file: "t.swf".into(), as_is: true };
     let fleet = Some(FleetSpec::uniform("four", 4, Resources::cpus(1)));
     RunSource::new(

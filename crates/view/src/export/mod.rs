@@ -140,7 +140,7 @@ impl Export {
         let world = &self.world;
         Ok(match file {
             File::Starts => {
-                let origin = self.source.trace()?.map_or(SimTime::ZERO, |trace| trace.origin);
+                let origin = self.source.contents()?.map_or(SimTime::ZERO, |read| read.origin);
                 tables::starts(world, origin).map_err(|error| error.to_string())?
             }
             File::Metrics => tables::metrics(world, &self.source.scenario.workload).into(),
@@ -149,8 +149,8 @@ impl Export {
                 charts::sheet(&self.title(), &both.unwrap_or_else(|| ChartsView::of(world, world))).into()
             }
             File::Scene => Vec::new(),
-            File::Scenario => self.scenario().to_json().into(),
-            File::Jobs => jobs_file(&self.source.trace()?.ok_or("the scenario has its jobs in it")?)?.into(),
+            File::Scenario => self.scenario()?.to_json().into(),
+            File::Jobs => jobs_file(&self.source)?.into(),
         })
     }
 
@@ -159,26 +159,43 @@ impl Export {
     }
 
     /// Without expectations: they were for the whole run, and for no act of the visitor.
-    fn scenario(&self) -> Scenario {
-        let mut scenario = Scenario { expect: Vec::new(), without: None, ..self.source.scenario.clone() };
+    fn scenario(&self) -> Result<Scenario, String> {
+        let own = &self.source.scenario;
+        let own = self.source.contents()?.map_or_else(|| own.clone(), |read| read.completed(own));
+        let mut scenario = Scenario { expect: Vec::new(), without: None, ..own };
         scenario.interventions =
             self.world.interventions().iter().chain(self.world.planned()).cloned().collect();
         scenario.until = scenario.until.map(|until| until.max(self.world.now()));
         if let WorkloadSource::Trace { file, .. } = &mut scenario.workload {
             *file = self.name(File::Jobs).into();
         }
-        scenario
+        Ok(scenario)
     }
 }
 
-/// Written anew: the page skips damaged rows, at which `switchyard run` would stop.
-fn jobs_file(trace: &Workload) -> Result<String, String> {
-    let mut bytes = Vec::new();
-    write(trace, WriteFormat::Json, &mut bytes).map_err(|error| error.to_string())?;
-    let text = String::from_utf8_lossy(&bytes);
+/// Written anew: the page skips damaged rows, at which `switchyard run` would stop. A run with a site has its jobs as they were
+/// fitted to it, and the site with them.
+pub(crate) fn jobs_file(source: &RunSource) -> Result<String, String> {
+    let mut more = ",".to_owned();
+    let trace = match source.contents()?.filter(|read| read.environment.is_some()) {
+        Some(read) => {
+            let environment = serde_json::to_string(&read.environment).map_err(|error| error.to_string())?;
+            more += &format!("\"environment\":{environment},");
+            let from_origin = read.jobs.first().is_some_and(|job| job.spec.submit == SimTime::ZERO);
+            Workload {
+                origin: if from_origin { read.origin } else { SimTime::ZERO },
+                ..read.workload(&source.scenario.name)
+            }
+        }
+        None => source.trace()?.ok_or("the scenario has its jobs in it")?,
+    };
     // Generated jobs begin a little after 0, and a reader would move them there.
-    let begins_late = trace.jobs.first().is_some_and(|job| job.spec.submit > SimTime::ZERO);
-    Ok(if begins_late { text.replacen(',', ",\"from_zero\":true,", 1) } else { text.into_owned() })
+    if trace.jobs.first().is_some_and(|job| job.spec.submit > SimTime::ZERO) {
+        more += "\"from_zero\":true,";
+    }
+    let mut bytes = Vec::new();
+    write(&trace, WriteFormat::Json, &mut bytes).map_err(|error| error.to_string())?;
+    Ok(String::from_utf8_lossy(&bytes).replacen(',', &more, 1))
 }
 
 #[cfg(test)]

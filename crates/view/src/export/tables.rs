@@ -36,6 +36,7 @@ fn schedule(world: &World, open_end: SimTime) -> Run {
     let span = |place| {
         let attempt = world.attempts().get(place)?;
         let record = world.cluster_state().job(attempt.job)?;
+        let preempted = world.cluster_state().preemption(attempt.job, attempt.number);
         Some(Span {
             job: attempt.job,
             attempt: attempt.number,
@@ -47,10 +48,11 @@ fn schedule(world: &World, open_end: SimTime) -> Run {
             backfilled: attempt.backfilled,
             outcome: match record.state {
                 JobState::Finished(outcome) if attempt.lost.is_none() => outcome,
+                _ if preempted.is_some() && attempt.until.is_some() => Outcome::Preempted,
                 // To the figures this means: not finished, and not preempted.
                 _ => Outcome::NodeFail,
             },
-            preempted_at: None,
+            preempted_at: preempted.map(|preempted| preempted.at),
         })
     };
     let spans = (0..world.attempts().len()).filter_map(span).collect();

@@ -6,7 +6,8 @@ use switchyard_sim::Command;
 use switchyard_workload::{ReadOptions, read};
 
 use super::*;
-use crate::run_source::{JobSource, TraceFile};
+use crate::input_file::InputFile;
+use crate::run_source::JobSource;
 use crate::testing::pass;
 
 /// Its clock begins at 1000 s, and its last row is damaged.
@@ -20,7 +21,7 @@ const TRACE: &str = "; MaxProcs: 4
 fn dropped(name: &str, fleet: Option<FleetSpec>) -> RunSource {
     let workload = WorkloadSource::Trace { file: name.into(), as_is: false };
     let scenario = Scenario { name: name.into(), fleet, workload, ..Scenario::yard(1) };
-    RunSource::new(scenario, JobSource::File(TraceFile { name: name.into(), bytes: TRACE.as_bytes().into() }))
+    RunSource::new(scenario, JobSource::File(InputFile::new(name, TRACE.as_bytes())))
 }
 
 fn text(export: &Export, file: File) -> String {

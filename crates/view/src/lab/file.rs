@@ -7,9 +7,10 @@ use switchyard_workload::{ReadOptions, read};
 
 use super::expression::{Condition, Text};
 use super::tuning::Tuning;
+use crate::input_file::InputFile;
 use crate::intent::Intent;
 use crate::pace::{FASTEST, SLOWEST};
-use crate::run_source::{JobSource, RunSource, TraceFile};
+use crate::run_source::{JobSource, RunSource};
 use crate::scenario_file::decode;
 use crate::scene_state::Thing;
 
@@ -204,8 +205,8 @@ impl Lab {
             return RunSource::new(scenario, JobSource::Scenario);
         }
         scenario.workload = WorkloadSource::Trace { file: JOBS_FILE.into(), as_is: true };
-        let bytes = (self.jobs.join("\n") + "\n").into_bytes().into();
-        RunSource::new(scenario, JobSource::File(TraceFile { name: JOBS_FILE.into(), bytes }))
+        let bytes = (self.jobs.join("\n") + "\n").into_bytes();
+        RunSource::new(scenario, JobSource::File(InputFile::new(JOBS_FILE, &bytes)))
     }
 
     fn check_scenario(&self) -> Result<(), String> {

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, SimTime};
+use switchyard_model::SimTime;
 use switchyard_sim::{Intervention, LateStart};
 
 use super::values::moment_text;
@@ -64,11 +64,8 @@ impl Opening {
         let retrace =
             lab.map(|lab| Retrace::new(Arc::clone(lab), source.clone(), &link.path, link.step.clone()));
         let world = RunSource { from: None, ..source.clone() }.world()?;
-        let late_start = source.from.map(|at| {
-            LateStart::new(&source.scenario, Fleet::clone(world.fleet()), world.jobs().to_vec(), at)
-        });
         let mut opening = Opening {
-            late_start: late_start.transpose().map_err(|error| error.to_string())?,
+            late_start: source.from.map(|at| source.late_start(at)).transpose()?,
             retrace: retrace.transpose()?,
             time: Timeline::new(world),
             start: link.origin.opens_at(files),

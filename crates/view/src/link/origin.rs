@@ -7,10 +7,11 @@ use switchyard_sim::{Command, Scenario, WorkloadSource};
 use switchyard_workload::LimitModel;
 
 use crate::compare::Subject;
+use crate::input_file::{InputFile, joint_checksum};
 use crate::intent::FleetChoice;
 use crate::lab::Lab;
-use crate::run_source::{JobSource, RunSource, TraceFile};
-use crate::slurm_conf::SlurmConfImport;
+use crate::run_source::{JobSource, RunSource};
+use crate::slurm_conf::SiteImport;
 
 // The format's defaults for yards and traces. They stay when the first screen changes.
 pub(super) const NODES: u32 = 32;
@@ -71,14 +72,21 @@ impl Default for Base {
 pub enum Machines {
     Derived,
     Yard,
+    /// The nodes and the scheduler of one `slurm.conf`, without its site. Only earlier versions began such runs.
     SlurmConf(u32),
+    /// All files that describe a cluster.
+    Site(u32),
     Scenario(u32),
+    /// The "trace" is all files of a snapshot.
+    Snapshot,
 }
 
 /// A base, and what differs from it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Origin {
     pub base: Base,
+    /// See [`RunSource::instant`].
+    pub instant: bool,
     pub seed: Option<u64>,
     pub policy: Option<Arc<str>>,
     pub lease_secs: Option<u64>,
@@ -87,12 +95,14 @@ pub struct Origin {
     pub limits: Option<LimitModel>,
 }
 
-/// The last files that the page was given, some with their checksums.
+/// The files that the page was given.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Files<'a> {
-    pub trace: Option<&'a TraceFile>,
-    pub slurm_conf: Option<(u32, &'a SlurmConfImport)>,
-    pub scenario: Option<&'a (u32, Scenario)>,
+    pub traces: &'a [InputFile],
+    /// Those that may describe a cluster.
+    pub site: &'a [InputFile],
+    pub snapshot: Option<&'a RunSource>,
+    pub scenario: Option<&'a (InputFile, Scenario)>,
     pub lab: Option<&'a (Base, Arc<Lab>)>,
 }
 
@@ -105,37 +115,64 @@ pub fn checksum(bytes: &[u8]) -> u32 {
 
 fn with_defaults(mut source: RunSource) -> RunSource {
     source.scenario.timing.lease_micros = LEASE_SECS * 1_000_000;
-    if source.scenario.policies.is_empty() {
+    if source.scenario.policies.is_empty() && !source.is_snapshot() {
         source.scenario.policy = POLICY.into();
     }
     source
 }
 
+fn snapshot_checksum(source: &RunSource) -> Option<u32> {
+    if let JobSource::Snapshot(files) = &source.jobs { Some(joint_checksum(files)) } else { None }
+}
+
+/// The one file with this checksum, read without those beside it.
+fn lone_site(files: &[InputFile], wanted: u32) -> Option<SiteImport> {
+    SiteImport::read(std::slice::from_ref(files.iter().find(|file| file.checksums.contains(&wanted))?)).ok()
+}
+
 fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunSource, &'static str> {
-    let file = files.trace.ok_or("Drop the same trace here, or choose it, to see the same run.")?;
-    if checksum(&file.bytes) != trace {
-        return Err(
-            "That trace is another one, if only by its line endings. Drop the very file that the sender used.",
-        );
-    }
-    let (fleet, conf) = match machines {
-        Machines::Derived => (FleetChoice::Derived, None),
-        Machines::Yard => (FleetChoice::Yard, None),
+    let file = files.traces.iter().rfind(|file| file.checksums.contains(&trace)).cloned().ok_or(match files
+        .traces
+    {
+        [] => "Drop the same trace here, or choose it, to see the same run.",
+        _ => "That trace is another one. Drop the very file that the sender used.",
+    });
+    Ok(with_defaults(match machines {
+        Machines::Derived => RunSource::imported(file?, FleetChoice::Derived, None, SEED),
+        Machines::Yard => RunSource::imported(file?, FleetChoice::Yard, None, SEED),
         Machines::SlurmConf(wanted) => {
-            let conf = files.slurm_conf.filter(|conf| conf.0 == wanted);
-            (
-                FleetChoice::Described,
-                Some(conf.ok_or("That is the trace. Now drop the slurm.conf that the sender used.")?.1),
-            )
+            let site = lone_site(files.site, wanted)
+                .ok_or("That is the trace. Now drop the slurm.conf that the sender used.");
+            let mut source = RunSource::imported(file?, FleetChoice::Described, Some(&site?), SEED);
+            source.site.clear();
+            source.scenario.policies.iter_mut().for_each(|policy| policy.preempt = None);
+            source
+        }
+        Machines::Site(wanted) => {
+            let all = SiteImport::read(files.site).ok().filter(|site| joint_checksum(&site.files) == wanted);
+            let site = all.or_else(|| lone_site(files.site, wanted));
+            let site = site.ok_or("That is the trace. Now drop the slurm.conf that the sender used, with the same files beside it.");
+            RunSource::imported(file?, FleetChoice::Described, Some(&site?), SEED)
         }
         Machines::Scenario(wanted) => {
-            let scenario = files.scenario.filter(|scenario| scenario.0 == wanted);
+            let (file, scenario) =
+                (file?, files.scenario.filter(|(file, _)| file.checksums.contains(&wanted)));
             let (_, scenario) =
                 scenario.ok_or("That is the trace. Now drop the scenario file that the sender used.")?;
-            return Ok(RunSource::new(scenario.clone(), JobSource::File(file.clone())));
+            return Ok(RunSource::new(scenario.clone(), JobSource::File(file)));
         }
-    };
-    Ok(with_defaults(RunSource::imported(file.clone(), fleet, conf, SEED)))
+        Machines::Snapshot => {
+            let source = files
+                .snapshot
+                .ok_or("Drop the same snapshot here, with the files that the sender had beside it.")?;
+            if snapshot_checksum(source) != Some(trace) {
+                return Err(
+                    "That snapshot is another one, or the sender had other files beside it, such as a slurm.conf or a history.",
+                );
+            }
+            RunSource { scenario: Scenario { seed: SEED, ..source.scenario.clone() }, ..source.clone() }
+        }
+    }))
 }
 
 impl Origin {
@@ -149,7 +186,15 @@ impl Origin {
     /// The moment of a link that names none.
     pub(super) fn opens_at(&self, files: Files<'_>) -> SimTime {
         let of_yard = matches!(self.base, Base::Yard(_)).then_some(YARD_OPENS_AT);
-        self.from.or(of_yard).or_else(|| self.lab(files)?.first_moment()).unwrap_or_default()
+        let live = files
+            .snapshot
+            .filter(|_| matches!(self.base, Base::Trace(_, Machines::Snapshot)))
+            .and_then(RunSource::live);
+        self.from
+            .or(of_yard)
+            .or(live.map(|live| live.initial.at))
+            .or_else(|| self.lab(files)?.first_moment())
+            .unwrap_or_default()
     }
 
     /// Whether the page's card is to speak of a scenario, not of the yard or a trace.
@@ -171,7 +216,9 @@ impl Origin {
             }
             Base::Lab(_) | Base::LabFile(_) => self.lab(files).ok_or("Fetching the lab…")?.source(),
             Base::Scenario(scenario) => RunSource::new(Scenario::clone(scenario), JobSource::Scenario),
-            &Base::Trace(trace, machines) => trace_source(trace, machines, files)?,
+            &Base::Trace(trace, machines) => {
+                RunSource { instant: self.instant, ..trace_source(trace, machines, files)? }
+            }
         };
         let Scenario { seed, policy, timing, .. } = &mut source.scenario;
         *seed = self.seed.unwrap_or(*seed);
@@ -197,21 +244,34 @@ impl Origin {
             _ => {}
         }
         bases.extend(files.lab.map(|lab| lab.0.clone()));
-        if let Some(trace) = trace.map(|file| checksum(&file.bytes)) {
-            let described = [
-                files.slurm_conf.map(|conf| Machines::SlurmConf(conf.0)),
-                files.scenario.map(|scenario| Machines::Scenario(scenario.0)),
-            ];
-            let all = [Machines::Derived, Machines::Yard].into_iter().chain(described.into_iter().flatten());
-            bases.extend(all.map(|machines| Base::Trace(trace, machines)));
+        if let Some(checksum) = snapshot_checksum(source) {
+            bases.push(Base::Trace(checksum, Machines::Snapshot));
+        } else if let Some(trace) = trace {
+            let mut all = vec![Machines::Derived, Machines::Yard];
+            all.extend((!source.site.is_empty()).then(|| Machines::Site(joint_checksum(&source.site))));
+            all.extend(files.scenario.map(|(file, _)| Machines::Scenario(file.checksums[0])));
+            all.extend(files.site.iter().map(|file| Machines::SlurmConf(file.checksums[0])));
+            bases.extend(all.into_iter().map(|machines| Base::Trace(trace.checksums[0], machines)));
         } else if !matches!(source.scenario.workload, WorkloadSource::Trace { .. }) {
             bases.push(Base::Scenario(Arc::new(source.scenario.clone())));
         }
-        bases.into_iter().find_map(|base| Origin::varied(base, source, Files { trace, ..files }))
+        let snapshot = source.prepared.clone().filter(|_| source.is_snapshot());
+        let snapshot =
+            snapshot.map(|read| RunSource::snapshot(source.files().cloned().collect(), SEED).with(read));
+        let files = Files {
+            traces: trace.map(std::slice::from_ref).unwrap_or_default(),
+            site: if source.site.is_empty() { files.site } else { &source.site },
+            snapshot: snapshot.as_ref(),
+            ..files
+        };
+        bases.into_iter().find_map(|base| Origin::varied(base, source, files))
     }
 
     fn varied(base: Base, source: &RunSource, files: Files<'_>) -> Option<Origin> {
-        let (mut origin, own) = (Origin { base, from: source.from, ..Origin::default() }, &source.scenario);
+        let (mut origin, own) = (
+            Origin { base, instant: source.instant, from: source.from, ..Origin::default() },
+            &source.scenario,
+        );
         let plain = origin.source(files).ok()?.scenario;
         origin.seed = (own.seed != plain.seed).then_some(own.seed);
         origin.policy = (own.policy != plain.policy).then(|| Arc::clone(&own.policy));
@@ -223,9 +283,9 @@ impl Origin {
         }
         let made = origin.source(files).ok()?;
         let has_same_jobs = match &made.jobs {
-            JobSource::File(file) => files.trace.is_some_and(|trace| trace.bytes == file.bytes),
+            JobSource::File(file) => source.files().next().is_some_and(|own| own.checksums == file.checksums),
             _ => true,
         };
-        (has_same_jobs && made.scenario == *own).then_some(origin)
+        (has_same_jobs && made.site.len() == source.site.len() && made.scenario == *own).then_some(origin)
     }
 }

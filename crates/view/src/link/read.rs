@@ -79,8 +79,10 @@ impl Keys {
         if let Some(trace) = self.checksum("trace")? {
             let machines = match (self.checksum("trace_scenario")?, self.checksum("trace_conf")?) {
                 (Some(file), _) => Machines::Scenario(file),
+                (None, Some(file)) if self.flag("trace_instant")? == Some(true) => Machines::Site(file),
                 (None, Some(file)) => Machines::SlurmConf(file),
                 _ if self.flag("trace_yard")? == Some(true) => Machines::Yard,
+                _ if self.flag("trace_now")? == Some(true) => Machines::Snapshot,
                 _ => Machines::Derived,
             };
             return Ok(Base::Trace(trace, machines));
@@ -95,6 +97,7 @@ impl Keys {
             Policy::named(name).map_err(|error| error.to_string())?;
         }
         Ok(Origin {
+            instant: matches!(base, Base::Trace(..)) && self.flag("trace_instant")? == Some(true),
             base,
             seed: self.get("seed", WHOLE, whole)?,
             policy: policy.map(Arc::from),

@@ -26,8 +26,8 @@ impl Origin {
                  Whoever opens it needs the same file."
             }
             Base::Trace(..) => {
-                "Your trace and the file that describes its machines stay private. The link has only their checksums and what \
-                 you did: no file names, users or accounts. Whoever opens it needs both files."
+                "The files with your jobs and machines stay private. The link has only their checksums and what \
+                 you did: no file names, users or accounts. Whoever opens it needs the same files."
             }
         }
     }

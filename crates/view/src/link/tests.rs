@@ -6,10 +6,11 @@ use switchyard_model::SimDuration;
 
 use super::*;
 use crate::compare::Subject;
+use crate::input_file::InputFile;
 use crate::intent::FleetChoice;
 use crate::lab::Lab;
-use crate::run_source::{JobSource, RunSource, TraceFile};
-use crate::slurm_conf::SlurmConfImport;
+use crate::run_source::{JobSource, RunSource};
+use crate::slurm_conf::SiteImport;
 use crate::timeline::StopCondition;
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
@@ -32,22 +33,20 @@ pub(crate) fn open(text: &str) -> Result<Opening, LinkError> {
         )),
         _ => None,
     };
-    let (trace, (sum, conf)) = (trace("copy.txt"), conf("copy.conf"));
-    let files =
-        Files { lab: lab.as_ref(), trace: Some(&trace), slurm_conf: Some((sum, &conf)), scenario: None };
+    let (traces, site) = ([trace("copy.txt")], [conf("copy.conf")]);
+    let files = Files { lab: lab.as_ref(), traces: &traces, site: &site, ..Files::default() };
     let source = link.origin.source(files).map_err(str::to_owned)?;
     let mut opening = Opening::new(link, source, files)?;
     while !opening.advance()? {}
     Ok(opening)
 }
 
-fn trace(name: &str) -> TraceFile {
-    TraceFile { name: name.into(), bytes: kept_file("sacct.txt").as_bytes().into() }
+fn trace(name: &str) -> InputFile {
+    InputFile::new(name, kept_file("sacct.txt").as_bytes())
 }
 
-fn conf(name: &str) -> (u32, SlurmConfImport) {
-    let text = kept_file("slurm.conf");
-    (checksum(text.as_bytes()), SlurmConfImport::read(name, text.as_bytes()).unwrap().unwrap())
+fn conf(name: &str) -> InputFile {
+    InputFile::new(name, kept_file("slurm.conf").as_bytes())
 }
 
 fn written(source: &RunSource, files: Files<'_>, time: &Timeline, swap: Option<&Swap>) -> String {
@@ -268,9 +267,9 @@ fn a_lab_keeps_its_questions_unless_the_link_changes_what_they_speak_of() {
 
 #[test]
 fn of_a_trace_a_link_has_checksums_and_a_renamed_copy_gives_the_same_run() {
-    let (file, (sum, conf)) = (trace("secret.txt"), conf("secret.conf"));
-    let files = Files { slurm_conf: Some((sum, &conf)), ..Files::default() };
-    let described = format!("&trace_conf={sum:08x}");
+    let (file, site, files) = (trace("secret.txt"), [conf("secret.conf")], Files::default());
+    let conf = SiteImport::read(&site).unwrap();
+    let described = format!("&trace_conf={:08x}", checksum(&site[0].bytes));
     for (fleet, key) in [
         (FleetChoice::Derived, ""),
         (FleetChoice::Yard, "&trace_yard=1"),
@@ -284,7 +283,10 @@ fn of_a_trace_a_link_has_checksums_and_a_renamed_copy_gives_the_same_run() {
             let text = written(&source, files, &time, None);
             assert_eq!(
                 text,
-                format!("v=1&trace={:08x}{key}&seed=3{more}&t=300&paused=1", checksum(&file.bytes))
+                format!(
+                    "v=1&trace={:08x}{key}&trace_instant=1&seed=3{more}&t=300&paused=1",
+                    checksum(&file.bytes)
+                )
             );
             assert_eq!(open(&text).unwrap().time.world().digest(), time.world().digest());
             assert!(!report(Origin::of(&source, files).as_ref(), time.world()).contains("secret"));
@@ -294,9 +296,10 @@ fn of_a_trace_a_link_has_checksums_and_a_renamed_copy_gives_the_same_run() {
 
 #[test]
 fn a_scenario_that_names_a_trace_is_a_checksum_too() {
-    let scenario = (0xabc, Scenario::from_json(&kept_file("trace.json")).unwrap());
-    let file = TraceFile { name: "jobs.swf".into(), bytes: kept_file("jobs.swf").as_bytes().into() };
-    let files = Files { trace: Some(&file), scenario: Some(&scenario), ..Files::default() };
+    let with = |checksum| InputFile { checksums: [checksum; 3], ..InputFile::new("a.json", b"") };
+    let scenario = (with(0xabc), Scenario::from_json(&kept_file("trace.json")).unwrap());
+    let file = InputFile::new("jobs.swf", kept_file("jobs.swf").as_bytes());
+    let files = Files { traces: std::slice::from_ref(&file), scenario: Some(&scenario), ..Files::default() };
     let source = RunSource::new(scenario.1.clone(), JobSource::File(file.clone()));
     let text = written(&source, files, &Timeline::new(source.world().unwrap()), None);
     assert!(
@@ -305,7 +308,7 @@ fn a_scenario_that_names_a_trace_is_a_checksum_too() {
     );
     let origin = Link::read(&text).unwrap().origin;
     assert_eq!(origin.source(files).unwrap().scenario, scenario.1);
-    let other = (0xabd, scenario.1.clone());
+    let other = (with(0xabd), scenario.1.clone());
     assert!(origin.source(Files { scenario: Some(&other), ..files }).unwrap_err().contains("scenario file"));
 }
 

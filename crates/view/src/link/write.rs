@@ -53,7 +53,8 @@ impl Parts {
                 match machines {
                     Machines::Derived => {}
                     Machines::Yard => self.number("trace_yard", Some(1)),
-                    Machines::SlurmConf(file) => self.put("trace_conf", hex(file)),
+                    Machines::SlurmConf(file) | Machines::Site(file) => self.put("trace_conf", hex(file)),
+                    Machines::Snapshot => self.number("trace_now", Some(1)),
                     Machines::Scenario(file) => self.put("trace_scenario", hex(file)),
                 }
             }
@@ -63,6 +64,7 @@ impl Parts {
     fn of(link: &Link) -> Parts {
         let (Link { origin, moment, display, .. }, mut parts) = (link, Parts::default());
         parts.base(&origin.base);
+        parts.number("trace_instant", origin.instant.then_some(1));
         let is_lab = matches!(origin.base, Base::Lab(_) | Base::LabFile(_));
         let is_implied = link.questions && link.step.is_some() && origin.policy.is_none();
         parts.number("questions", (is_lab && !is_implied).then_some(link.questions.into()));

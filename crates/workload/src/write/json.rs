@@ -31,6 +31,9 @@ pub(crate) struct JsonFile {
     /// Whether the run begins at second 0, and not with the first submission.
     #[serde(default)]
     pub(crate) from_zero: bool,
+    /// The site of a run that the page exported; whoever runs its scenario reads that.
+    #[serde(default)]
+    pub(crate) environment: Option<serde::de::IgnoredAny>,
     pub(crate) jobs: Vec<JsonJob<'static>>,
 }
 

@@ -1,0 +1,83 @@
+//! Carries out one request to read files: at once if they are small, else in a worker, whose jobs are taken over a few in each frame.
+
+use bevy::platform::time::Instant;
+use js_sys::Uint8Array;
+use switchyard_view::import::{Answer, Output, Reader, Receiver, Reply, Request};
+use switchyard_view::run_source::RunSource;
+use wasm_bindgen::prelude::*;
+
+use crate::worker::{Service, Worker};
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_name = postMessage)]
+    fn post(message: JsValue);
+}
+
+pub(crate) struct ReaderService(Reader);
+
+impl Service for ReaderService {
+    const NAME: &str = "reader";
+    type Request = Request;
+    type Reply = Reply;
+
+    fn new(_: RunSource) -> Result<Self, String> {
+        Ok(Self(Reader::default()))
+    }
+
+    fn handle(&mut self, request: Request) -> Result<Reply, String> {
+        self.0.handle(&request, &mut |output| match output {
+            Output::Progress(share) => post(share.into()),
+            Output::Chunk(bytes) => post(Uint8Array::from(bytes).into()),
+        })
+    }
+
+    fn source_in(request: &mut Request) -> Option<&mut RunSource> {
+        Some(&mut request.source)
+    }
+}
+
+/// Dropping it cancels the request.
+#[derive(Default)]
+pub(super) struct Reading {
+    /// It outlasts a request, since it keeps the trace that it read last.
+    worker: Option<Worker<ReaderService>>,
+    receiver: Option<Receiver>,
+    /// Of the request that is under way.
+    pub(super) words: String,
+    pub(super) share: f32,
+}
+
+impl Reading {
+    pub(super) const fn is_under_way(&self) -> bool {
+        self.receiver.is_some()
+    }
+
+    /// The answer, if it is there at once.
+    pub(super) fn begin(&mut self, request: Request) -> Option<Result<Answer, String>> {
+        (self.words, self.share) = (request.words(), 0.0);
+        if !request.source.is_large() {
+            return Some(Reader::default().answer(&request));
+        }
+        let worker = self.worker.get_or_insert_with(|| Worker::start(&RunSource::yard(None, 0)));
+        worker.send_with(&request, &request.source);
+        self.receiver = Some(Receiver::new(request));
+        None
+    }
+
+    /// Takes what the worker has sent, until `deadline`.
+    pub(super) fn poll(&mut self, deadline: Instant) -> Option<Result<Answer, String>> {
+        let (worker, receiver) = (self.worker.as_ref()?, self.receiver.as_mut()?);
+        self.share = worker.progress().unwrap_or(self.share);
+        while let Some(chunk) = worker.chunk() {
+            self.share = receiver.take(&chunk).unwrap_or(self.share);
+            if Instant::now() > deadline {
+                return None;
+            }
+        }
+        let (reply, receiver) = (worker.receive()?, self.receiver.take()?);
+        // It may have run out of memory.
+        self.worker.take_if(|_| reply.is_err());
+        Some(reply.and_then(|reply| receiver.finish(reply)))
+    }
+}
