@@ -38,6 +38,8 @@ export interface State {
   violations: string[];
   waiting: [number, string][];
   import: { Read?: object; Failed?: object } | null;
+  files: { name: string; standing: 'used' | 'unused' | 'refused' | 'unread'; role: string }[];
+  reading: number | null;
   selected: string | Record<string, number | number[]> | null;
   baseline: { since_micros: number; at_micros: number; swapped: boolean; sentence: string; with: Course; without: Course } | null;
   compare: { stage: 'idle' | 'running' | 'done'; words: string; command: string; tables: string[][][] };
