@@ -142,7 +142,11 @@ impl Intake {
 
     fn next_request(&mut self) -> Option<Request> {
         let Some((source, purpose)) = &self.wanted else {
-            self.import.add(OFFERED.take());
+            let (files, now) = (OFFERED.take(), js_sys::Date::new_0());
+            if !files.is_empty() {
+                self.import.clock = Some(((now.get_time() / 1e3) as u64, now.get_timezone_offset() as i32 * -60));
+            }
+            self.import.add(files);
             return self.import.request();
         };
         let task = if matches!(purpose, Purpose::Export(_)) { Task::Export } else { Task::Prepare };

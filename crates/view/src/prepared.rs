@@ -5,7 +5,8 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use switchyard_experiment::form::Form;
 use switchyard_experiment::now::LiveCluster;
-use switchyard_experiment::site_files::fit;
+use switchyard_experiment::site_files::{SiteFiles, fit};
+use switchyard_workload::snapshot::SnapshotOptions;
 use switchyard_model::{FleetSpec, Job, SimTime, Site};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, LateStart, Scenario, ScenarioError, WorkloadSource, World};
@@ -14,7 +15,7 @@ use switchyard_workload::{
 };
 
 use crate::input_file::InputFile;
-use crate::run_source::RunSource;
+use crate::run_source::{BrowserClock, RunSource};
 use crate::slurm_conf::SiteImport;
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -82,9 +83,11 @@ impl Prepared {
         Ok(Prepared { fleet: spec, environment, policy, origin, jobs: trace.jobs, live: None, report })
     }
 
-    pub(crate) fn of_snapshot(files: &[InputFile]) -> Result<Prepared, String> {
+    pub(crate) fn of_snapshot(files: &[InputFile], clock: Option<BrowserClock>) -> Result<Prepared, String> {
         let files: Vec<_> = files.iter().map(|file| (&*file.name, &*file.bytes)).collect();
-        LiveCluster::read(&files).map(Self::of_live).map_err(|error| error.to_string())
+        let mut options = SnapshotOptions::default();
+(options.written, options.utc_offset) = clock.unzip();
+LiveCluster::read_with(&files, SiteFiles::default(), options).map(Self::of_live).map_err(|error| error.to_string())
     }
 
     pub(crate) fn of_live(live: LiveCluster) -> Prepared {
@@ -96,7 +99,7 @@ impl Prepared {
                 initial: Some(Arc::clone(&live.initial)),
                 instant: true,
             }),
-            policy: None,
+            policy: Policy::named(&live.policy.name).is_err().then(|| live.policy.clone()),
             origin: SimTime::ZERO,
             jobs: live.jobs.clone(),
             live: Some(Arc::new(live)),

@@ -18,6 +18,9 @@ use crate::slurm_conf::SiteImport;
 /// Files of more bytes in all take too long for one frame.
 const MOST_AT_ONCE: u64 = 512 << 10;
 
+/// When a file was opened: the Unix time, and the seconds that the browser was ahead of UTC.
+pub type BrowserClock = (u64, i32);
+
 /// A scenario, and the jobs that it only names.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct RunSource {
@@ -29,6 +32,8 @@ pub struct RunSource {
     pub site: Vec<InputFile>,
     /// Whether the jobs of a trace start to the microsecond as `replay` starts them: see `Environment::instant`.
     pub instant: bool,
+    /// For a snapshot that does not tell its own date or time zone.
+    pub clock: Option<BrowserClock>,
     /// What came of all files, once they are read.
     #[serde(skip)]
     pub(crate) prepared: Option<Arc<Prepared>>,
@@ -49,7 +54,7 @@ pub enum JobSource {
 
 impl RunSource {
     pub const fn new(scenario: Scenario, jobs: JobSource) -> Self {
-        RunSource { scenario, jobs, from: None, site: Vec::new(), instant: false, prepared: None }
+        RunSource { scenario, jobs, from: None, site: Vec::new(), instant: false, clock: None, prepared: None }
     }
 
     /// The yard of so many nodes, or the usual one.
@@ -152,7 +157,7 @@ impl RunSource {
     pub(crate) fn contents(&self) -> Result<Option<Arc<Prepared>>, String> {
         let read = match (&self.prepared, &self.jobs) {
             (None, JobSource::File(_)) => self.trace()?.map(|trace| Prepared::of_trace(self, trace)),
-            (None, JobSource::Snapshot(files)) => Some(Prepared::of_snapshot(files)),
+            (None, JobSource::Snapshot(files)) => Some(Prepared::of_snapshot(files, self.clock)),
             (prepared, _) => return Ok(prepared.clone()),
         };
         Ok(read.transpose()?.map(Arc::new))

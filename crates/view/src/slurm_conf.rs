@@ -2,7 +2,7 @@
 
 use switchyard_experiment::site_files::{Role, SiteFiles};
 use switchyard_model::{Fleet, FleetSpec};
-use switchyard_workload::{FileKind, kind_of};
+use switchyard_workload::{FileKind, kind_of, plain_json};
 
 use crate::input_file::InputFile;
 use crate::words::{counted, unit, units_of};
@@ -68,7 +68,7 @@ impl SiteImport {
 
 pub(crate) fn fleet_of(file: &InputFile) -> Result<FleetSpec, String> {
     let fleet: FleetSpec =
-        serde_json::from_str(&file.text()?).map_err(|error| format!("{}: {error}", file.name))?;
+        serde_json::from_str(&plain_json(&file.text()?)).map_err(|error| format!("{}: {error}", file.name))?;
     fleet.build().map_err(|error| format!("{}: {error}", file.name))?;
     Ok(fleet)
 }

@@ -167,7 +167,7 @@ impl Work {
         };
         let run = match initial {
             Some(initial) => {
-                StepwiseReplay::resume(Arc::clone(fleet), &jobs.jobs, &policy, options, initial)?.finish()?
+                StepwiseReplay::resume(Arc::clone(fleet), &jobs.jobs, &policy, options, initial)?.finish()
             }
             None => replay(Arc::clone(fleet), &jobs.jobs, &policy, options)?,
         };

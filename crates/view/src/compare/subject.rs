@@ -1,7 +1,5 @@
 //! The jobs and machines that policies are compared on.
 
-use std::sync::Arc;
-
 use switchyard_model::{FleetSpec, SimTime};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Command, Intervention, Scenario, WorkloadSource};

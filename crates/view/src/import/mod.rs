@@ -28,7 +28,7 @@ use crate::input_file::{InputFile, MOST_BYTES, base_name};
 use crate::intent::FleetChoice;
 use crate::lab::Lab;
 use crate::link::{Base, Files};
-use crate::run_source::RunSource;
+use crate::run_source::{BrowserClock, RunSource};
 use crate::scenario_file;
 use crate::slurm_conf::SiteImport;
 
@@ -83,6 +83,8 @@ struct Combined {
 
 #[derive(Debug, Default)]
 pub struct Import {
+    /// The page sets it when files come.
+    pub clock: Option<BrowserClock>,
     /// In the order in which they came.
     entries: Vec<Entry>,
     batch: u32,
@@ -271,7 +273,7 @@ impl Import {
             files.extend(
                 self.traces.last().filter(|_| self.trace().is_some_and(|trace| trace.is_history)).cloned(),
             );
-            RunSource::snapshot(files, 0)
+            RunSource { clock: self.clock, ..RunSource::snapshot(files, 0) }
         });
         renew(&mut self.snapshot, snapshot);
         self.view = Arc::new(self.files_view());
@@ -292,7 +294,8 @@ impl Import {
                     source.files().chain(own).any(|file| file.checksums == entry.file.checksums)
                 }
             };
-            self.is_open &= self.fresh().any(|entry| !is_played(&entry));
+            let has_more = self.fresh().any(|entry| !is_played(&entry));
+ self.is_open &= has_more;
             self.stays_open = self.is_open;
         }
         self.view = Arc::new(self.files_view());

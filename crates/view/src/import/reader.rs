@@ -139,7 +139,7 @@ impl Reader {
         let trace = match (&source.jobs, &self.last) {
             (JobSource::File(file), Some((read, trace))) if *read == file.checksums => trace,
             (JobSource::File(file), _) => self.read(file, out)?.0,
-            (JobSource::Snapshot(files), _) => return Prepared::of_snapshot(files),
+            (JobSource::Snapshot(files), _) => return Prepared::of_snapshot(files, source.clock),
             _ => return Err("this run has no files".to_owned()),
         };
         Prepared::of_trace(source, trace.clone())

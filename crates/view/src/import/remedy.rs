@@ -3,7 +3,7 @@
 const RENAME: &str = "rename the columns in the file's header, as submit, runtime, and procs or gpus";
 
 /// A clause with the first words is replaced by the second.
-const REMEDIES: [(&str, &str); 8] = [
+const REMEDIES: [(&str, &str); 9] = [
     ("--columns takes others", "rename them in the file to have others taken"),
     ("name it, as in --columns", "call it so in the file's header"),
     ("--columns", RENAME),
@@ -12,6 +12,7 @@ const REMEDIES: [(&str, &str); 8] = [
         "put their names into a first line (JobID|Submit|...), or write the file without --noheader",
     ),
     ("with --delimiter", "write the file with sacct --parsable2"),
+    ("on the command line with --site", "let it begin with partitions, qos, associations, licences or reservations"),
     ("--site", "add a site file in JSON that has them"),
     ("--fleet", "add a fleet file in JSON that describes the machines"),
     ("--slurm-conf", "add the slurm.conf"),
@@ -19,6 +20,7 @@ const REMEDIES: [(&str, &str); 8] = [
 
 /// A reader's message as a sentence for the page.
 pub fn for_page(message: &str) -> String {
+    let message = &message.replacen("rename them, or with --columns", "rename them, each to the word before it:", 1);
     // What a file said is quoted as it stands.
     let (own, quoted) = message.split_at(message.find("; found \"").unwrap_or(message.len()));
     let mut clauses = own.split("; ");

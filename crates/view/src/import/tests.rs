@@ -18,6 +18,7 @@ const MAIN: File<'_> =
     ("slurm.conf", "ClusterName=a\nGresTypes=gpu\nInclude conf.d/gpu.conf\nPartitionName=all Nodes=ALL\n");
 const NODES: File<'_> = ("gpu.conf", "NodeName=g[1-4] CPUs=8 Gres=gpu\n");
 const GRES: File<'_> = ("gres.conf", "NodeName=g[1-4] Name=gpu File=/dev/nvidia[0-7]\n");
+const UNDATED: File<'_> = ("squeue.txt", "JOBID PARTITION NAME USER ST TIME NODES NODELIST(REASON)\n7 all a ann R 5:00 1 g1\n");
 const NOTES: File<'_> = ("notes.txt", "call the vendor\n");
 
 fn unread(files: &[File<'_>]) -> Vec<InputFile> {
@@ -30,7 +31,7 @@ fn add(import: &mut Import, files: &[File<'_>]) -> (String, Option<Play>) {
 }
 
 fn of(files: &[File<'_>]) -> Import {
-    let mut import = Import::default();
+    let mut import = Import { clock: Some((1_767_620_000, -18_000)), ..Import::default() };
     add(&mut import, files);
     import
 }
@@ -231,7 +232,7 @@ fn a_link_needs_all_files_of_its_run_with_any_line_endings() {
     let example = example();
     for (files, choice) in [
         (&[GRES, JOBS, MAIN, NODES][..], FleetChoice::Described),
-        (&[("now.txt", &example)], FleetChoice::Now),
+        (&[("now.txt", &example)], FleetChoice::Now), (&[MAIN, NODES, UNDATED], FleetChoice::Now),
     ] {
         let sent = of(files).source(choice, 3).unwrap();
         let link = Link { origin: Origin::of(&sent, Files::default()).unwrap(), ..Link::default() };
@@ -244,7 +245,7 @@ fn a_link_needs_all_files_of_its_run_with_any_line_endings() {
         let [sent, received] = [sent, origin.source(receiver.files(None)).unwrap()].map(|source| {
             let mut world = source.world().unwrap();
             world.run_until(world.now().max(SimTime::from_secs(90)), u64::MAX);
-            (world.digest(), world.site().clone())
+            (world.now(), world.digest(), world.site().clone())
         });
         assert_eq!(sent, received);
     }

@@ -67,8 +67,8 @@ impl Opening {
         let mut opening = Opening {
             late_start: source.from.map(|at| source.late_start(at)).transpose()?,
             retrace: retrace.transpose()?,
+            start: link.origin.opens_at(files).max(world.now()),
             time: Timeline::new(world),
-            start: link.origin.opens_at(files),
             link,
             source,
             swap: None,

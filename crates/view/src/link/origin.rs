@@ -10,7 +10,7 @@ use crate::compare::Subject;
 use crate::input_file::{InputFile, joint_checksum};
 use crate::intent::FleetChoice;
 use crate::lab::Lab;
-use crate::run_source::{JobSource, RunSource};
+use crate::run_source::{BrowserClock, JobSource, RunSource};
 use crate::slurm_conf::SiteImport;
 
 // The format's defaults for yards and traces. They stay when the first screen changes.
@@ -87,6 +87,8 @@ pub struct Origin {
     pub base: Base,
     /// See [`RunSource::instant`].
     pub instant: bool,
+    /// The sender's, for a snapshot.
+    pub clock: Option<BrowserClock>,
     pub seed: Option<u64>,
     pub policy: Option<Arc<str>>,
     pub lease_secs: Option<u64>,
@@ -186,15 +188,7 @@ impl Origin {
     /// The moment of a link that names none.
     pub(super) fn opens_at(&self, files: Files<'_>) -> SimTime {
         let of_yard = matches!(self.base, Base::Yard(_)).then_some(YARD_OPENS_AT);
-        let live = files
-            .snapshot
-            .filter(|_| matches!(self.base, Base::Trace(_, Machines::Snapshot)))
-            .and_then(RunSource::live);
-        self.from
-            .or(of_yard)
-            .or(live.map(|live| live.initial.at))
-            .or_else(|| self.lab(files)?.first_moment())
-            .unwrap_or_default()
+        self.from.or(of_yard).or_else(|| self.lab(files)?.first_moment()).unwrap_or_default()
     }
 
     /// Whether the page's card is to speak of a scenario, not of the yard or a trace.
@@ -220,6 +214,9 @@ impl Origin {
                 RunSource { instant: self.instant, ..trace_source(trace, machines, files)? }
             }
         };
+        if source.clock != self.clock {
+ (source.clock, source.prepared) = (self.clock, None);
+}
         let Scenario { seed, policy, timing, .. } = &mut source.scenario;
         *seed = self.seed.unwrap_or(*seed);
         *policy = Arc::clone(self.policy.as_ref().unwrap_or(policy));
@@ -269,7 +266,7 @@ impl Origin {
 
     fn varied(base: Base, source: &RunSource, files: Files<'_>) -> Option<Origin> {
         let (mut origin, own) = (
-            Origin { base, instant: source.instant, from: source.from, ..Origin::default() },
+            Origin { base, instant: source.instant, clock: source.clock, from: source.from, ..Origin::default() },
             &source.scenario,
         );
         let plain = origin.source(files).ok()?.scenario;
