@@ -6,7 +6,9 @@ use bevy::prelude::*;
 use serde_json::{Value, json};
 use switchyard_view::announce::Topic;
 use switchyard_view::intent::{Intent, Tab};
-use switchyard_view::now::{EXAMPLE, Forecaster, NowIntent, NowState, NowView, Question, SCRIPT, SCRIPT_NAME, Step};
+use switchyard_view::now::{
+    EXAMPLE, Forecaster, NowIntent, NowState, NowView, Question, SCRIPT, SCRIPT_NAME, Step,
+};
 use switchyard_view::run_source::RunSource;
 use switchyard_view::scene_state::Thing;
 
@@ -88,7 +90,9 @@ fn update(
         }
     }
     let has_moved = live.is_some_and(|live| world.now() > live.initial.at);
-    let scene = live.map(|_| (simulation.run, simulation.time.history().current(), world.interventions().len(), has_moved));
+    let scene = live.map(|_| {
+        (simulation.run, simulation.time.history().current(), world.interventions().len(), has_moved)
+    });
     let mut changed = std::mem::replace(&mut now.followed, scene) != scene;
     if changed {
         now.state.follow_scene(world.interventions(), has_moved);
@@ -98,7 +102,9 @@ fn update(
     for IntentMessage(intent) in intents.read() {
         match intent {
             Intent::Now(NowIntent::OpenExample) => fetch::request(EXAMPLE.to_owned()),
-            Intent::Now(NowIntent::SaveScript) => crate::export::save(SCRIPT_NAME, "text/x-shellscript", SCRIPT.as_bytes()),
+            Intent::Now(NowIntent::SaveScript) => {
+                crate::export::save(SCRIPT_NAME, "text/x-shellscript", SCRIPT.as_bytes())
+            }
             Intent::Now(intent) => (news, changed) = (now.state.apply(intent), true),
             Intent::Select(_) => selects = true,
             _ => {}

@@ -144,7 +144,8 @@ impl Intake {
         let Some((source, purpose)) = &self.wanted else {
             let (files, now) = (OFFERED.take(), js_sys::Date::new_0());
             if !files.is_empty() {
-                self.import.clock = Some(((now.get_time() / 1e3) as u64, now.get_timezone_offset() as i32 * -60));
+                self.import.clock =
+                    Some(((now.get_time() / 1e3) as u64, now.get_timezone_offset() as i32 * -60));
             }
             self.import.add(files);
             return self.import.request();

@@ -111,7 +111,10 @@ fn tell(
     if let Some(message) = link::take_failure() {
         host.answer = None;
         // A link can name a file that was dropped, and its failure may then quote that.
-        refuse("link", if simulation.dropped.count == 0 { &message } else { "The link can't be opened." });
+        refuse(
+            "link",
+            if simulation.intake.import.revision() == 0 { &message } else { "The link can't be opened." },
+        );
     }
     let is_answer = host.answer.take_if(|due| *due == Due::ThisFrame || !seeking).is_some();
     if is_answer || is_report_due() {

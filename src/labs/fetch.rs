@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 
 use js_sys::{Promise, Uint8Array};
+use switchyard_view::now::EXAMPLE;
 use wasm_bindgen::prelude::*;
 
 /// A path, and its bytes or why there are none.
@@ -28,8 +29,8 @@ extern "C" {
     fn array_buffer(this: &Reply) -> Promise;
 }
 
-/// Asks for a file; it comes out of [`arrived`].
-pub(super) fn request(path: String) {
+/// Asks for a file; it comes out of [`arrived`] or [`take`].
+pub(crate) fn request(path: String) {
     let body = Closure::once_into_js(|reply: JsValue| -> JsValue {
         let reply: Reply = reply.unchecked_into();
         if reply.status() == 200 { reply.array_buffer().into() } else { reply.status().into() }
@@ -38,7 +39,8 @@ pub(super) fn request(path: String) {
     let settled = Closure::once_into_js(move |outcome: JsValue| {
         let bytes = match outcome.as_f64() {
             Some(status) => Err(format!(
-                "the site answered with status {status}. It needs the folder labs/ beside the page"
+                "the site answered with status {status}. It needs the folder {}/ beside the page",
+                path.split('/').next().unwrap_or_default()
             )),
             None if outcome.is_instance_of::<js_sys::ArrayBuffer>() => Ok(Uint8Array::new(&outcome).to_vec()),
             None => Err("it could not be fetched. Check the connection, and try again".to_owned()),
@@ -48,7 +50,12 @@ pub(super) fn request(path: String) {
     answer.then(&settled, &settled);
 }
 
-/// What has come since the last call.
+/// The labs that have come since the last call.
 pub(super) fn arrived() -> Vec<Fetched> {
-    ARRIVED.take()
+    ARRIVED.with_borrow_mut(|arrived| arrived.extract_if(.., |(path, _)| path != EXAMPLE).collect())
+}
+
+/// The file of this path, if it has come.
+pub(crate) fn take(path: &str) -> Option<Result<Vec<u8>, String>> {
+    ARRIVED.with_borrow_mut(|arrived| Some(arrived.remove(arrived.iter().position(|one| one.0 == path)?).1))
 }

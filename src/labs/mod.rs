@@ -1,6 +1,6 @@
 //! Plays labs: fetches their files, and has the driver do what the lab's session asks for.
 
-mod fetch;
+pub(crate) mod fetch;
 
 use std::cell::RefCell;
 use std::sync::Arc;

@@ -72,6 +72,7 @@ pub(super) fn refresh(
     time: Res<Time<Real>>,
     (cost, scene, forecast): (Res<CheckCost>, Res<CurrentScene>, Res<ForecastSteps>),
     (baseline, labs, comparison): (Res<Baseline>, Res<Labs>, Res<Comparison>),
+    now_tab: Res<crate::now::Now>,
     mut shown: ResMut<Shown>,
 ) {
     let world = simulation.world();
@@ -163,6 +164,9 @@ pub(super) fn refresh(
     }
     if let Some(TabView::Compare(compare)) = &mut view.tab {
         *compare = comparison.view();
+    }
+    if let Some(TabView::Now(now)) = &mut view.tab {
+        *now = now_tab.view();
     }
 }
 

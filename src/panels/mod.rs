@@ -20,7 +20,7 @@ use switchyard_panels::{
 };
 use switchyard_sim::Endpoint;
 use switchyard_view::embed::Controls;
-use switchyard_view::intent::Intent;
+use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::layout::control::crown;
 use switchyard_view::layout::labels::Label;
 use switchyard_view::layout::pick::view_of;
@@ -28,6 +28,7 @@ use switchyard_view::layout::stroke::hosts;
 use switchyard_view::menu::MenuPlace;
 use switchyard_view::page::PageState;
 use switchyard_view::panel_layout;
+use switchyard_view::scene_state::Thing;
 use switchyard_view::terminal::Session;
 use switchyard_view::words::side_name;
 
@@ -147,7 +148,10 @@ fn carry_out(
             _ => {}
         }
     }
-    if selected.is_changed() && !selected.0.is_empty() {
+    // The Now tab tells about a selected job itself.
+    let is_told =
+        page.0.open_tab(rect.0) == Some(Tab::Now) && matches!(selected.thing(), Some(Thing::Job(_)));
+    if selected.is_changed() && !selected.0.is_empty() && !is_told {
         page.0.selected(rect.0);
     }
     for Notice(words) in notices.read() {

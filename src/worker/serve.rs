@@ -8,6 +8,7 @@ use super::{Service, json, parse};
 use crate::baseline::BaselineService;
 use crate::compare::CompareService;
 use crate::driver::ReaderService;
+use crate::now::NowService;
 
 type Handler = dyn FnMut(&str, Vec<Uint8Array>) -> String;
 
@@ -29,6 +30,7 @@ impl WorkerService {
             ReaderService::NAME => start::<ReaderService>(source),
             BaselineService::NAME => start::<BaselineService>(source),
             CompareService::NAME => start::<CompareService>(source),
+            NowService::NAME => start::<NowService>(source),
             _ => Err(format!("no service is called {name}")),
         }
     }

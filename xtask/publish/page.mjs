@@ -30,11 +30,11 @@ export async function publishedPage(site, compressor, address) {
   const style = addAsset(files, 'page.css', await styleSheet(html, files));
   for (const name of files.keys()) if (name === bindings || /^(shell|fonts)\//.test(name)) files.delete(name);
 
-  const labs = [...files].filter(([name]) => name.startsWith('labs/'));
-  for (const [name, bytes] of labs) files.set(`${name}.data.js`, asScript(bytes));
+  const fetched = [...files].filter(([name]) => /^(labs|snapshots)\//.test(name));
+  for (const [name, bytes] of fetched) files.set(`${name}.data.js`, asScript(bytes));
   files.set(`${worker}.data.js`, asScript(workerCode));
   files.set(`${module}.gz.data.js`, asScript(compressor.gzip(wasm)));
-  const version = sha256([module, ...labs.sort()].join()).slice(0, 16);
+  const version = sha256([module, ...fetched.sort()].join()).slice(0, 16);
 
   const head = [
     '<meta charset="utf-8">',

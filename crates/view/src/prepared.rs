@@ -6,10 +6,10 @@ use serde::{Deserialize, Serialize};
 use switchyard_experiment::form::Form;
 use switchyard_experiment::now::LiveCluster;
 use switchyard_experiment::site_files::{SiteFiles, fit};
-use switchyard_workload::snapshot::SnapshotOptions;
 use switchyard_model::{FleetSpec, Job, SimTime, Site};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, LateStart, Scenario, ScenarioError, WorkloadSource, World};
+use switchyard_workload::snapshot::SnapshotOptions;
 use switchyard_workload::{
     FileKind, Format, ReadError, Report, Workload, fit_terms, fleet_for, kind_of, scale_to, text_of,
 };
@@ -86,8 +86,10 @@ impl Prepared {
     pub(crate) fn of_snapshot(files: &[InputFile], clock: Option<BrowserClock>) -> Result<Prepared, String> {
         let files: Vec<_> = files.iter().map(|file| (&*file.name, &*file.bytes)).collect();
         let mut options = SnapshotOptions::default();
-(options.written, options.utc_offset) = clock.unzip();
-LiveCluster::read_with(&files, SiteFiles::default(), options).map(Self::of_live).map_err(|error| error.to_string())
+        (options.written, options.utc_offset) = clock.unzip();
+        LiveCluster::read_with(&files, SiteFiles::default(), options)
+            .map(Self::of_live)
+            .map_err(|error| error.to_string())
     }
 
     pub(crate) fn of_live(live: LiveCluster) -> Prepared {

@@ -54,7 +54,15 @@ pub enum JobSource {
 
 impl RunSource {
     pub const fn new(scenario: Scenario, jobs: JobSource) -> Self {
-        RunSource { scenario, jobs, from: None, site: Vec::new(), instant: false, clock: None, prepared: None }
+        RunSource {
+            scenario,
+            jobs,
+            from: None,
+            site: Vec::new(),
+            instant: false,
+            clock: None,
+            prepared: None,
+        }
     }
 
     /// The yard of so many nodes, or the usual one.

@@ -183,7 +183,7 @@ mod tests {
     #[test]
     fn a_named_trace_is_found_by_its_file_name() {
         let scenario = with(r#""workload": {"trace": {"file": "../logs/may.swf"}}"#).unwrap();
-        let dropped = |name: &str| source(&scenario, Some(&InputFile::new(name, [])));
+        let dropped = |name: &str| source(&scenario, Some(&InputFile::new(name, b"")));
         assert!(dropped("may.swf").is_ok());
         assert!(dropped("june.swf").unwrap_err().contains("may.swf: drop that file too"));
     }

@@ -67,8 +67,8 @@ impl SiteImport {
 }
 
 pub(crate) fn fleet_of(file: &InputFile) -> Result<FleetSpec, String> {
-    let fleet: FleetSpec =
-        serde_json::from_str(&plain_json(&file.text()?)).map_err(|error| format!("{}: {error}", file.name))?;
+    let fleet: FleetSpec = serde_json::from_str(&plain_json(&file.text()?))
+        .map_err(|error| format!("{}: {error}", file.name))?;
     fleet.build().map_err(|error| format!("{}: {error}", file.name))?;
     Ok(fleet)
 }

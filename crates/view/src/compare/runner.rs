@@ -167,7 +167,10 @@ impl Work {
         };
         let run = match initial {
             Some(initial) => {
-                StepwiseReplay::resume(Arc::clone(fleet), &jobs.jobs, &policy, options, initial)?.finish()
+                let mut replay =
+                    StepwiseReplay::resume(Arc::clone(fleet), &jobs.jobs, &policy, options, initial)?;
+                while replay.advance(SimTime::MAX)? {}
+                replay.finish()
             }
             None => replay(Arc::clone(fleet), &jobs.jobs, &policy, options)?,
         };

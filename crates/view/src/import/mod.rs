@@ -295,7 +295,7 @@ impl Import {
                 }
             };
             let has_more = self.fresh().any(|entry| !is_played(&entry));
- self.is_open &= has_more;
+            self.is_open &= has_more;
             self.stays_open = self.is_open;
         }
         self.view = Arc::new(self.files_view());

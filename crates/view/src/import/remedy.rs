@@ -12,7 +12,10 @@ const REMEDIES: [(&str, &str); 9] = [
         "put their names into a first line (JobID|Submit|...), or write the file without --noheader",
     ),
     ("with --delimiter", "write the file with sacct --parsable2"),
-    ("on the command line with --site", "let it begin with partitions, qos, associations, licences or reservations"),
+    (
+        "on the command line with --site",
+        "let it begin with partitions, qos, associations, licences or reservations",
+    ),
     ("--site", "add a site file in JSON that has them"),
     ("--fleet", "add a fleet file in JSON that describes the machines"),
     ("--slurm-conf", "add the slurm.conf"),
@@ -20,7 +23,8 @@ const REMEDIES: [(&str, &str); 9] = [
 
 /// A reader's message as a sentence for the page.
 pub fn for_page(message: &str) -> String {
-    let message = &message.replacen("rename them, or with --columns", "rename them, each to the word before it:", 1);
+    let message =
+        &message.replacen("rename them, or with --columns", "rename them, each to the word before it:", 1);
     // What a file said is quoted as it stands.
     let (own, quoted) = message.split_at(message.find("; found \"").unwrap_or(message.len()));
     let mut clauses = own.split("; ");

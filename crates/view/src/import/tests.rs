@@ -18,7 +18,8 @@ const MAIN: File<'_> =
     ("slurm.conf", "ClusterName=a\nGresTypes=gpu\nInclude conf.d/gpu.conf\nPartitionName=all Nodes=ALL\n");
 const NODES: File<'_> = ("gpu.conf", "NodeName=g[1-4] CPUs=8 Gres=gpu\n");
 const GRES: File<'_> = ("gres.conf", "NodeName=g[1-4] Name=gpu File=/dev/nvidia[0-7]\n");
-const UNDATED: File<'_> = ("squeue.txt", "JOBID PARTITION NAME USER ST TIME NODES NODELIST(REASON)\n7 all a ann R 5:00 1 g1\n");
+const UNDATED: File<'_> =
+    ("squeue.txt", "JOBID PARTITION NAME USER ST TIME NODES NODELIST(REASON)\n7 all a ann R 5:00 1 g1\n");
 const NOTES: File<'_> = ("notes.txt", "call the vendor\n");
 
 fn unread(files: &[File<'_>]) -> Vec<InputFile> {
@@ -232,7 +233,8 @@ fn a_link_needs_all_files_of_its_run_with_any_line_endings() {
     let example = example();
     for (files, choice) in [
         (&[GRES, JOBS, MAIN, NODES][..], FleetChoice::Described),
-        (&[("now.txt", &example)], FleetChoice::Now), (&[MAIN, NODES, UNDATED], FleetChoice::Now),
+        (&[("now.txt", &example)], FleetChoice::Now),
+        (&[MAIN, NODES, UNDATED], FleetChoice::Now),
     ] {
         let sent = of(files).source(choice, 3).unwrap();
         let link = Link { origin: Origin::of(&sent, Files::default()).unwrap(), ..Link::default() };

@@ -215,8 +215,8 @@ impl Origin {
             }
         };
         if source.clock != self.clock {
- (source.clock, source.prepared) = (self.clock, None);
-}
+            (source.clock, source.prepared) = (self.clock, None);
+        }
         let Scenario { seed, policy, timing, .. } = &mut source.scenario;
         *seed = self.seed.unwrap_or(*seed);
         *policy = Arc::clone(self.policy.as_ref().unwrap_or(policy));
@@ -266,7 +266,13 @@ impl Origin {
 
     fn varied(base: Base, source: &RunSource, files: Files<'_>) -> Option<Origin> {
         let (mut origin, own) = (
-            Origin { base, instant: source.instant, clock: source.clock, from: source.from, ..Origin::default() },
+            Origin {
+                base,
+                instant: source.instant,
+                clock: source.clock,
+                from: source.from,
+                ..Origin::default()
+            },
             &source.scenario,
         );
         let plain = origin.source(files).ok()?.scenario;

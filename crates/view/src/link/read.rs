@@ -97,10 +97,10 @@ impl Keys {
             Policy::named(name).map_err(|error| error.to_string())?;
         }
         Ok(Origin {
- clock: self.get("trace_clock", "a Unix time and the seconds east of UTC", |text| {
- let (time, offset) = text.split_once(',')?;
- Some((time.parse::<u32>().ok()?.into(), offset.parse::<i32>().ok()?.clamp(-86_399, 86_399)))
- })?,
+            clock: self.get("trace_clock", "a Unix time and the seconds east of UTC", |text| {
+                let (time, offset) = text.split_once(',')?;
+                Some((time.parse::<u32>().ok()?.into(), offset.parse::<i32>().ok()?.clamp(-86_399, 86_399)))
+            })?,
             instant: matches!(base, Base::Trace(..)) && self.flag("trace_instant")? == Some(true),
             base,
             seed: self.get("seed", WHOLE, whole)?,

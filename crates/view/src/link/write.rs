@@ -64,7 +64,7 @@ impl Parts {
     fn of(link: &Link) -> Parts {
         let (Link { origin, moment, display, .. }, mut parts) = (link, Parts::default());
         parts.base(&origin.base);
- parts.put("trace_clock", origin.clock.map(|(time, offset)| format!("{time},{offset}")));
+        parts.put("trace_clock", origin.clock.map(|(time, offset)| format!("{time},{offset}")));
         parts.number("trace_instant", origin.instant.then_some(1));
         let is_lab = matches!(origin.base, Base::Lab(_) | Base::LabFile(_));
         let is_implied = link.questions && link.step.is_some() && origin.policy.is_none();
