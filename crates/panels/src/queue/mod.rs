@@ -207,7 +207,7 @@ fn cells(
         row.col(|ui| drop(ui.add(Label::new(muted(ui, job.why.evidence())).truncate())));
     }
     if very_wide {
-        row.col(|ui| drop(ui.add(Label::new(muted(ui, job.why.slurm()).monospace()).truncate())));
+        row.col(|ui| drop(ui.add(Label::new(muted(ui, job.code).monospace()).truncate())));
     }
     row.col(|ui| {
         let starts = Label::new(strong(job.expected.short(view.now), 12.5)).truncate();

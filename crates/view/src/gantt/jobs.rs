@@ -103,7 +103,7 @@ impl JobLanes {
         })
     }
 
-    fn waits(&self, Waiter { job, why, planned }: Waiter) -> Option<JobLane> {
+    fn waits(&self, Waiter { job, why, planned, .. }: Waiter) -> Option<JobLane> {
         let spec = &self.waiters.record(job)?.spec;
         let kind = if self.reserved == Some(job) { Kind::Reserved } else { Kind::Planned };
         let stretch = match Expected::of(planned, &why) {

@@ -73,6 +73,7 @@ fn waits(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorView
     let queue = Waiters::of(world);
     let place = queue.place_of(job);
     let waiter = place.and_then(|place| queue.get(place));
+    let code = waiter.as_ref().map_or("None", |waiter| waiter.code);
     let (why, planned) = waiter.map_or((Why::NotSeenYet, None), |Waiter { why, planned, .. }| (why, planned));
     let place = place.map_or(String::new(), |place| format!(", {}", ordinal(place as u64 + 1)));
     view.chip(format!("pending{place}"), Tone::Plain, None);
@@ -106,7 +107,7 @@ fn waits(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorView
         }
     }
     view.fact("waits", span(world.now().since(record.spec.submit)));
-    view.fact("Slurm says", why.slurm());
+    view.fact("Slurm says", code);
     let held = if record.held { Order::Release(job) } else { Order::Hold(job) };
     view.acts.push(command_act(world, Command::Order(held)));
     view.acts.push(command_act(world, Command::Order(Order::Cancel(job))));

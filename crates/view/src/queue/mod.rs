@@ -46,6 +46,8 @@ pub struct QueueRow {
     pub attempts: u32,
     /// Why it waits.
     pub why: Why,
+    /// The reason that `squeue` shows.
+    pub code: &'static str,
     /// When it is expected to start.
     pub expected: Expected,
     /// Its priority, if the policy has priorities and has seen it.
@@ -137,7 +139,7 @@ impl QueueView {
             Some(order) => *order.get(row)? as usize,
             None => row,
         };
-        let Waiter { job, why, planned } = self.waiters.get(place)?;
+        let Waiter { job, why, code, planned } = self.waiters.get(place)?;
         let record = self.waiters.record(job)?;
         Some(QueueRow {
             place: place + 1,
@@ -146,6 +148,7 @@ impl QueueView {
             attempts: record.attempt,
             expected: Expected::of(planned, &why),
             why,
+            code,
             priority: self
                 .listing
                 .priorities

@@ -23,6 +23,7 @@ pub struct Waiters {
     others: Vec<JobId>,
     /// Why these wait.
     unseen: Why,
+    behind: Vec<usize>,
 }
 
 /// What the order of the queue comes from: as long as it is equal, so is the order.
@@ -52,6 +53,8 @@ impl PartialEq for Line {
 pub struct Waiter {
     pub job: JobId,
     pub why: Why,
+    /// The reason that `squeue` shows.
+    pub code: &'static str,
     /// When it starts by the leader's policy played forward, if that is known yet.
     pub planned: Option<SimTime>,
 }
@@ -75,7 +78,15 @@ impl Waiters {
             (None, Some(_)) => Why::LeaderCatchesUp,
             (None, None) => Why::NoLeader,
         };
-        Waiters { jobs, plan, forecast: world.quick_forecast(), starting, others, unseen }
+        Waiters {
+            jobs,
+            plan,
+            forecast: world.quick_forecast(),
+            starting,
+            others,
+            unseen,
+            behind: behind_a_blocked_job(world),
+        }
     }
 
     fn planned(&self) -> &[switchyard_scheduler::Waiting] {
@@ -95,18 +106,20 @@ impl Waiters {
     /// The one at this place; the first in line is at 0.
     pub fn get(&self, place: usize) -> Option<Waiter> {
         if let Some(job) = self.starting.get(place) {
-            return Some(Waiter { job: *job, why: Why::Starting, planned: None });
+            return Some(Waiter { job: *job, why: Why::Starting, code: "None", planned: None });
         }
         let place = place - self.starting.len();
         let Some(waiting) = self.planned().get(place) else {
             let job = *self.others.get(place - self.planned().len())?;
-            return Some(Waiter { job, why: self.unseen.clone(), planned: None });
+            return Some(Waiter { job, why: self.unseen.clone(), code: "None", planned: None });
         };
         let why = match is_pending(&self.jobs, waiting.job) {
             true => Why::Reason(waiting.reason.clone()),
             false => Why::Gone,
         };
-        Some(Waiter { job: waiting.job, why, planned: self.forecast.get(&waiting.job).copied() })
+        let is_behind = self.behind.binary_search(&place).is_ok() && why != Why::Gone;
+        let code = if is_behind { "Priority" } else { why.slurm() };
+        Some(Waiter { job: waiting.job, why, code, planned: self.forecast.get(&waiting.job).copied() })
     }
 
     /// What the order comes from.
@@ -150,6 +163,26 @@ impl Waiters {
     pub fn record(&self, job: JobId) -> Option<&JobRecord> {
         self.jobs.get(job)
     }
+}
+
+/// The places in the plan of jobs that lack resources, as an earlier job of their partition does. Slurm's main pass does not try them.
+fn behind_a_blocked_job(world: &World) -> Vec<usize> {
+    let plan = world.plan().filter(|_| world.policy().discipline.slurm_params().is_some());
+    let (mut blocked, mut behind) = (Vec::new(), Vec::new());
+    for (place, waiting) in plan.iter().flat_map(|plan| &plan.waiting).enumerate() {
+        if waiting.reason.slurm_code() == "Resources"
+            && let Some(record) = world.cluster_state().job(waiting.job)
+            && record.spec.terms.reservation.is_none()
+        {
+            let partition = world.site().destination(&record.spec.terms);
+            if blocked.contains(&partition) {
+                behind.push(place);
+            } else {
+                blocked.push(partition);
+            }
+        }
+    }
+    behind
 }
 
 fn is_pending(jobs: &Jobs, job: JobId) -> bool {

@@ -4,8 +4,7 @@ use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
 
 use switchyard_experiment::now::LiveCluster;
-use switchyard_model::{Destination, JobId, JobSpec, NodeId, Partition, Resources};
-use switchyard_scheduler::Discipline;
+use switchyard_model::{JobId, NodeId, Partition, Resources};
 use switchyard_sim::{Endpoint, LeaderController, World};
 use switchyard_workload::slurm_conf::expand_hosts;
 
@@ -47,7 +46,6 @@ pub(super) struct Context<'a> {
     queue: OnceCell<(Waiters, Places)>,
     forecast: OnceCell<Waiters>,
     planned: OnceCell<Places>,
-    first_blocked: OnceCell<Vec<Option<JobId>>>,
     held: OnceCell<Places>,
     largest: OnceCell<Vec<Resources>>,
 }
@@ -68,7 +66,6 @@ impl<'a> Context<'a> {
             queue: OnceCell::new(),
             forecast: OnceCell::new(),
             planned: OnceCell::new(),
-            first_blocked: OnceCell::new(),
             held: OnceCell::new(),
             largest: OnceCell::new(),
         }
@@ -172,29 +169,6 @@ impl<'a> Context<'a> {
     pub(super) fn waiter(&self, job: JobId) -> Option<Waiter> {
         let place = self.place_in_queue(job)?;
         self.queue.get()?.0.get(place)
-    }
-
-    /// Whether Slurm's own scheduler runs, and an earlier job of this partition lacks resources. It then tries no further one.
-    pub(super) fn is_behind_blocked_job(&self, spec: &JobSpec) -> bool {
-        let partition = |spec: &JobSpec| match self.world.site().destination(&spec.terms) {
-            Destination::Partition(place) => place,
-            _ => 0,
-        };
-        let first = self.first_blocked.get_or_init(|| {
-            let mut first = vec![None; self.partitions().len()];
-            let plan =
-                self.world.plan().filter(|_| matches!(self.world.policy().discipline, Discipline::Slurm(_)));
-            for waiting in plan.map_or(&[][..], |plan| &plan.waiting) {
-                if let Some(record) = self.world.cluster_state().job(waiting.job)
-                    && waiting.reason.slurm_code() == "Resources"
-                    && record.spec.terms.reservation.is_none()
-                {
-                    first[partition(&record.spec)].get_or_insert(waiting.job);
-                }
-            }
-            first
-        });
-        spec.terms.reservation.is_none() && first[partition(spec)].is_some_and(|job| job != spec.id)
     }
 
     /// Says that the priority settings of a snapshot's run are not quite the site's.

@@ -154,14 +154,13 @@ impl<'a> JobRow<'a> {
             {
                 reason
             }
-            ("PENDING", _) => context.waiter(self.spec.id).map_or("None", |waiter| waiter.why.slurm()),
+            ("PENDING", _) => context.waiter(self.spec.id).map_or("None", |waiter| waiter.code),
             ("TIMEOUT", _) => "TimeLimit",
             ("FAILED", _) => "NonZeroExitCode",
             ("NODE_FAIL", _) => "NodeDown",
             _ => "None",
         };
-        if reason == "Resources" && context.is_behind_blocked_job(self.spec) { "Priority" } else { reason }
-            .to_owned()
+        reason.to_owned()
     }
 
     /// Slurm drops those that are met.

@@ -86,12 +86,10 @@ pub(super) fn config(context: &Context<'_>, name: Option<&str>) -> Printed {
     let licences: Vec<String> =
         world.site().licences.iter().map(|(name, count)| format!("{name}:{count}")).collect();
     let preempt = policy.preempt.as_ref();
-    let (parameters, scheduler) = match &policy.discipline {
-        Discipline::Slurm(of) => {
-            (parameters(of), if of.bf_interval < 0 { "sched/builtin" } else { "sched/backfill" })
-        }
-        Discipline::Strict => (String::new(), "sched/builtin"),
-        _ => (String::new(), &*foreign),
+    let (parameters, scheduler) = match &policy.discipline.slurm_params() {
+        Some(of) => (parameters(of), if of.bf_interval < 0 { "sched/builtin" } else { "sched/backfill" }),
+        None if policy.discipline == Discipline::Strict => (String::new(), "sched/builtin"),
+        None => (String::new(), &*foreign),
     };
     let settings = format!(
         "ClusterName={}\nLicenses={}\nMinJobAge={MIN_JOB_AGE} sec\nPreemptMode={}\nPreemptType=preempt/{}\nPreemptExemptTime={}\n{}\n\
@@ -105,10 +103,10 @@ pub(super) fn config(context: &Context<'_>, name: Option<&str>) -> Printed {
         ]),
         preempt.map_or("none", |rules| if rules.by == PreemptBy::Qos { "qos" } else { "partition_prio" }),
         elapsed_in_full(preempt.map_or(0, |rules| seconds(rules.exempt))),
-        match &policy.order {
-            Order::Multifactor(rules) => priorities(rules),
-            Order::Fifo => "PriorityType=priority/basic".to_owned(),
-            _ => format!("PriorityType={foreign}"),
+        match policy.order.multifactor() {
+            Some(rules) => priorities(rules),
+            None if policy.order == Order::Fifo => "PriorityType=priority/basic".to_owned(),
+            None => format!("PriorityType={foreign}"),
         },
     );
     let mut out = format!("Configuration data as of {}\n", context.calendar.moment(context.now));

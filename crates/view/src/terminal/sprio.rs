@@ -1,6 +1,6 @@
 //! `sprio`: what the priorities of waiting jobs are made of.
 
-use switchyard_scheduler::{Multifactor, Order, TresWeights};
+use switchyard_scheduler::{Multifactor, TresWeights};
 
 use super::context::Context;
 use super::options::Options;
@@ -19,9 +19,9 @@ pub(super) const FIELDS: Fields = Fields(
 
 pub(super) fn multifactor(context: &Context<'_>) -> Result<Multifactor, Complaint> {
     let policy = context.world.policy();
-    match policy.order {
-        Order::Multifactor(rules) => Ok(rules),
-        _ => refuse!(
+    match policy.order.multifactor() {
+        Some(rules) => Ok(rules.clone()),
+        None => refuse!(
             "You are not running a supported priority plugin\n(priority/basic).\nOnly 'priority/multifactor' is supported.\n\
              The policy {} orders jobs without priorities; seed-lab has them.",
             policy.name
