@@ -132,7 +132,7 @@ impl<A: Amount> Profile<A> {
                 _ if within.is_empty() => {}
                 None => changed.extend_from_slice(within),
                 Some(_) => {
-                    changed.extend(within.iter().map(|step| Step { at: step.at, free: left(step.free) }))
+                    changed.extend(within.iter().map(|step| Step { at: step.at, free: left(step.free) }));
                 }
             }
             (free, next) = (within.last().map_or(free, |step| step.free), next + within.len());

@@ -4,6 +4,7 @@ use switchyard_model::{SimDuration, SimTime};
 
 use super::Pass;
 use super::explain::PassOutcome;
+use super::ranking::Key;
 use crate::preempt::{Claim, Rights};
 use crate::{Multifactor, Order, Pending};
 
@@ -50,13 +51,14 @@ impl Pass<'_> {
         if self.changes.calm_passes == 0 || !self.changes.calm_passes.is_multiple_of(every) {
             return;
         }
-        let cluster = self.cluster;
-        let eligible: Vec<&Pending> =
-            cluster.pending().filter(|job| self.out_of_the_plan(job).is_none()).collect();
-        if !eligible.iter().any(|job| self.could_act(job)) {
+        let (cluster, ranking) = (self.cluster, self.ranking);
+        let queue =
+            ranking.entries().filter_map(|entry| Some((entry.key, cluster.pending_by(entry.handle)?)));
+        let eligible: Vec<_> = queue.filter(|(_, job)| self.out_of_the_plan(job).is_none()).collect();
+        if !eligible.iter().any(|(_, job)| self.could_act(job)) {
             self.standstill = Standstill::NobodyFits;
         } else if let Order::Multifactor(rules) = &self.policy.order
-            && self.priorities_stay(rules, &eligible)
+            && self.order_stays(rules, &eligible)
         {
             let period = rules.calc_period.max(Multifactor::SHORTEST_PERIOD);
             self.standstill = Standstill::SameOrder { until: self.next_turn(), period };
@@ -80,10 +82,20 @@ impl Pass<'_> {
             || self.policy.preempt.as_ref().is_some_and(may_preempt)
     }
 
-    fn priorities_stay(&self, rules: &Multifactor, jobs: &[&Pending]) -> bool {
+    fn order_stays(&self, rules: &Multifactor, jobs: &[(Key, &Pending)]) -> bool {
         let period = rules.calc_period.max(Multifactor::SHORTEST_PERIOD);
-        let is_of_age = |job: &&Pending| job.eligible() + rules.max_age + period <= self.now;
-        rules.weights.fairshare == 0 && (rules.weights.age == 0 || jobs.iter().all(is_of_age))
+        let is_of_age = |(_, job): &(Key, &Pending)| job.eligible() + rules.max_age + period <= self.now;
+        let by_value = self.policy.preempt.is_some()
+            || self.policy.discipline.slurm_params().is_some_and(|params| params.bf_min_prio_reserve > 0);
+        let stays_ahead = |[(key, job), (next_key, next)]: &[(Key, &Pending); 2]| {
+            let (one, other) = (&job.spec, &next.spec);
+            // Fair share moves the jobs of one user alike, but for rounding and for the floor that `nice` can reach.
+            let alike = one.user == other.user && one.account == other.account && one.terms.nice <= 0;
+            let reach = if alike { 0.0 } else { f64::from(rules.weights.fairshare) };
+            job.tier() != next.tier() || next_key.value_as_given() - key.value_as_given() > reach + 2.0
+        };
+        (rules.weights.fairshare == 0 || !by_value && jobs.array_windows().all(stays_ahead))
+            && (rules.weights.age == 0 || jobs.iter().all(is_of_age))
     }
 
     /// Whether each pass takes the ranks anew, so that any timer may find another order.
@@ -190,6 +202,11 @@ mod tests {
         let mut jobs = [job(1, 1, 3 * CENTURY), job(2, 2, 60), job(3, 1, 60)];
         let mut policy = configured("SchedulerType", "sched/builtin");
         assert_eq!(starts(&policy, &Site::default(), &jobs), [0]);
+        let mut by_share = policy.clone();
+        by_share.set("PriorityWeightFairshare", "10000").unwrap();
+        by_share.set("PriorityWeightJobSize", "1000").unwrap();
+        jobs[0].terms.nice = -1000;
+        assert_eq!(starts(&by_share, &Site::default(), &jobs), [0]);
         // The third is a day younger and one point better: it is first when both have the greatest age.
         policy.set("PriorityWeightAge", "100000").unwrap();
         policy.set("PriorityMaxAge", "2-0").unwrap();

@@ -79,6 +79,7 @@ impl Gaps {
                 self.classes.resize_with(place + 1, Class::default);
             }
             let Some(class) = self.classes.get_mut(place) else { continue };
+            #[expect(clippy::unnecessary_lazy_evaluations, reason = "it would fill the array for every job")]
             let bounds = class.bounds.get_or_insert_with(|| Bounds {
                 least: total,
                 most: total,

@@ -75,7 +75,7 @@ impl Ends {
             let preemption = pass.preemptions.iter().find(|preemption| preemption.victim == id);
             match preemption.map(|preemption| pass.now + preemption.grace) {
                 Some(at) if at < job.expected_end => {
-                    self.insert_temporary(Kind::Preempted, &job.placement, at)
+                    self.insert_temporary(Kind::Preempted, &job.placement, at);
                 }
                 _ => {
                     let end = End { at: job.expected_end, kind: Kind::Running, number: id.0 };
