@@ -223,3 +223,14 @@ fn without_backfill_jobs_start_on_the_rounds_of_one_loop() {
     let rows = [(0, 10, 60, 1), (0, 50, 60, 1), (0, 5, 60, 1)];
     assert_eq!(of(1, &rows, Order::Fifo, "bf_interval=-1,sched_interval=1"), [0.9, 11.911, 61.961]);
 }
+
+/// Job 4 keeps the idle node from job 5, until the window reaches the start of job 3, which displaces job 4.
+#[test]
+fn a_cycle_is_made_when_only_the_window_has_moved() {
+    let rows = [(0, 1000, 1000, 1), (0, 400, 400, 2), (0, 60, 60, 4), (0, 2000, 2000, 3), (0, 500, 500, 1)];
+    for (plan_on, _) in PlanOn::ALL {
+        let mut policy = slurm(Order::Fifo, "bf_window=14");
+        policy.set("plan_on", plan_on).unwrap();
+        assert_eq!(starts(&run(4, 1, &jobs(&rows), &policy))[4], 180.0, "{plan_on}");
+    }
+}
