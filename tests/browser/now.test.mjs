@@ -1,0 +1,48 @@
+// The Now tab gives the times of `switchyard now`, and follows the scene.
+
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { promisify } from 'node:util';
+import { useBrowser } from './harness/browser.mjs';
+import { CHECKOUT, CLI } from './harness/first-yard.mjs';
+import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+useBrowser();
+
+const PANEL = 'Now panel';
+
+/** @param {string[]} words */
+async function now(...words) {
+  const [program, ...args] = [...CLI, 'now', ...words];
+  return (await promisify(execFile)(program, args, { cwd: CHECKOUT })).stdout;
+}
+
+/** @param {string} text */
+const exactly = (text) => new RegExp(text.replace(/[.()[\]]/g, '\\$&'));
+
+test('page and command give the same times for the example, with a drain from the tab or the terminal', async (t) => {
+  const printed = now('traces/snapshots/example.txt', '--job=4711', '--drain=gpu[01-04]', '--no-remedies', '--json');
+  const visited = await visitReady(t);
+  await visited.act('pause');
+  await visited.key('9');
+  const [download] = await Promise.all([visited.page.waitForEvent('download'), visited.press('Save the script')]);
+  assert.equal(await readFile(await download.path(), 'utf8'), await now('--script'));
+
+  await visited.press('Open the example');
+  const { sentence, what_ifs: [drained] } = JSON.parse(await printed);
+  await visited.fill('Find a job or user', '4711');
+  await visited.untilText(exactly(sentence), PANEL);
+  await visited.untilText(/13:40:00/);
+
+  await visited.fill('What to drain', 'gpu[01-04]\n');
+  await visited.untilText(exactly(`${drained.sentence}\n${drained.detail}`), PANEL);
+  await visited.press('Take back gpu[01-04] drained');
+  await visited.act({ enter: 'scontrol update nodename=gpu[01-04] state=drain reason=fans' });
+  await visited.untilText(exactly(drained.sentence.replace('gpu[01-04]', 'gpu01,gpu02,gpu03,gpu04')), PANEL);
+
+  await visited.press('Job 4711', PANEL);
+  await visited.until('the job is selected', (state) => JSON.stringify(state.selected).includes('4711'));
+  assertNoErrors(visited);
+});
