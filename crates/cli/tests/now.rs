@@ -20,12 +20,17 @@ fn a_piped_snapshot_gives_the_times_of_the_file() {
     let job = &page["jobs"][1];
     assert_eq!((&page["at"], &job["id"]), (&"2026-03-10T13:40:00".into(), &"4711".into()));
     let about = &job["start"]["about"].as_str().unwrap()[11..16];
-    assert!(said.out.contains(&format!("Your job 4711 starts about {about}, at the latest ")), "{}", said.out);
+    assert!(
+        said.out.contains(&format!("Your job 4711 starts about {about}, at the latest ")),
+        "{}",
+        said.out
+    );
 }
 
 #[test]
 fn a_given_slurm_conf_counts_instead_of_the_snapshots_own() {
-    let text = "SchedulerType=sched/builtin\nSelectType=select/cons_tres\nSelectTypeParameters=CR_Core_Memory\n";
+    let text =
+        "SchedulerType=sched/builtin\nSelectType=select/cons_tres\nSelectTypeParameters=CR_Core_Memory\n";
     let given = now(&["--job=4718", "--slurm-conf", &file("now-builtin.conf", text)]);
     let own = now(&["--job=4718", "--policy=backfill=off,slurm-conf"]);
     let (start, job) = (&given["jobs"][0]["start"], &own["jobs"][0]);
@@ -35,7 +40,9 @@ fn a_given_slurm_conf_counts_instead_of_the_snapshots_own() {
 
 #[test]
 fn wrong_questions_are_usage_errors_and_wrong_files_input_errors() {
-    for (option, words) in [("--job=1", "no job 1"), ("--user=user", "no job of user"), ("--drain=gpu99", "--drain: ")] {
+    for (option, words) in
+        [("--job=1", "no job 1"), ("--user=user", "no job of user"), ("--drain=gpu99", "--drain: ")]
+    {
         let said = switchyard(&["now", EXAMPLE, option]);
         assert!(said.code == 2 && said.err.contains(words), "{}", said.err);
     }

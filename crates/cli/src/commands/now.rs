@@ -89,9 +89,11 @@ fn question(args: &NowArgs, live: &LiveCluster) -> Result<Question, String> {
     for change in what_ifs.iter().flatten() {
         change.check(live).map_err(|error| format!("{}: {error}", change.0.flag()))?;
     }
+    let asked = args.job.as_ref().map(|id| live.find(id)).unwrap_or_default();
     Ok(Question {
         find: args.job.clone().or_else(|| args.user.clone()).unwrap_or_default(),
         job: None,
+        only: asked.first().copied().filter(|_| asked.len() == 1 && what_ifs.is_empty() && !args.json),
         what_ifs,
         remedies: !args.no_remedies,
         rows: if args.all || args.json { usize::MAX } else { LISTED },

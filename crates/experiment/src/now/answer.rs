@@ -6,8 +6,9 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, SimTime};
 
 use super::forecaster::Queued;
-use super::play::{Played, starts};
+use super::play::{HORIZON, Played, starts};
 use super::range::{mean, shifts};
+use super::runtimes::UNLIMITED;
 use super::words::{size, span, why};
 use super::{Change, LiveCluster, Question, Range, sentences, starved};
 
@@ -30,7 +31,7 @@ pub struct Answer {
     pub starved: Vec<Line>,
     pub remedies: Vec<Line>,
     pub draws: usize,
-    /// Up to where all runs got, if one was stopped.
+    /// Up to where all runs got, if one used up its work.
     pub reached: Option<SimTime>,
 }
 
@@ -127,13 +128,18 @@ impl<'a> Findings<'a> {
             job: spec.id,
             place,
             user: spec.user.to_string(),
-            asks: format!("{}, {}", size(&spec.shape), span(spec.limit)),
+            asks: format!(
+                "{}, {}",
+                size(&spec.shape),
+                if spec.limit < UNLIMITED { span(spec.limit) } else { "no limit".to_owned() }
+            ),
             why: why(self.live, spec.id, reason.as_ref(), false),
             start: self.range(spec.id),
             beside: what_ifs.iter().map(|(_, runs)| self.beside(runs, spec.id)).collect(),
         };
         let all_runs = what_ifs.iter().flat_map(|(_, runs)| *runs).chain(self.runs);
-        let reached = all_runs.filter_map(|run| run.stopped).min();
+        let reached =
+            all_runs.filter_map(|run| run.stopped).min().filter(|at| *at < self.live.initial.at + HORIZON);
         Answer {
             job: self.focus.map(|one| one.spec.id),
             headline: sentences::headline(self),

@@ -9,7 +9,7 @@ use switchyard_scheduler::{Policy, ReplayOptions, StepwiseReplay};
 use thiserror::Error;
 
 use super::LocalClock;
-use super::runtimes::LimitUse;
+use super::runtimes::{LimitUse, UNLIMITED};
 use super::words::{counted, grouped};
 
 /// Why files can't be used or a question has no answer, with the remedy.
@@ -164,10 +164,14 @@ impl LiveCluster {
         self.jobs.iter().map(|job| &job.spec).filter(|spec| self.started(spec.id).is_none())
     }
 
-    /// A job's runtime in one run of a forecast. In run 0 it is the limit.
+    /// A job's runtime in one run of a forecast. In run 0 it is the limit; a job without one never ends.
     pub(super) fn runtime(&self, spec: &JobSpec, seed: u64, run: usize) -> SimDuration {
         let elapsed = self.started(spec.id).map_or(SimDuration::ZERO, |start| self.initial.at.since(start));
-        if run == 0 { spec.limit } else { self.limit_use.draw(spec, elapsed, seed, run) }
+        if run == 0 || spec.limit >= UNLIMITED {
+            spec.limit
+        } else {
+            self.limit_use.draw(spec, elapsed, seed, run)
+        }
     }
 
     pub(super) fn assume(&mut self, sentence: &str) {

@@ -21,6 +21,8 @@ pub struct Question {
     pub find: String,
     /// The job to tell about; without it, the first to start of those that were searched for.
     pub job: Option<JobId>,
+    /// Runs end when this job starts, and tell nothing of others. Not for use with what-ifs.
+    pub only: Option<JobId>,
     /// Each is played beside the cluster as it stands.
     pub what_ifs: Vec<Vec<Change>>,
     /// Whether to try what would help.
@@ -92,7 +94,7 @@ impl Forecaster {
         if std::mem::replace(&mut self.setting, setting) != setting {
             self.kept.clear();
         }
-        let mut keys: Vec<Key> = vec![(Vec::new(), None)];
+        let mut keys: Vec<Key> = vec![(Vec::new(), question.only)];
         keys.extend(question.what_ifs.iter().map(|changes| (changes.clone(), None)));
         if let Some(step) = self.play_next(&keys)? {
             return Ok(step);
@@ -117,7 +119,7 @@ impl Forecaster {
     }
 
     fn findings<'a>(&'a self, question: &'a Question) -> Findings<'a> {
-        Findings::new(&self.live, &self.queue, self.played(&[], None), question)
+        Findings::new(&self.live, &self.queue, self.played(&[], question.only), question)
     }
 
     fn played(&self, changes: &[Change], target: Option<JobId>) -> &[Played] {

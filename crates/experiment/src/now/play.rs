@@ -3,15 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_model::{JobId, SimDuration, SimTime};
-use switchyard_scheduler::{Discipline, Reason, StepwiseReplay};
+use switchyard_scheduler::{Discipline, Policy, Reason, StepwiseReplay};
 
 use super::change::Case;
 use super::{LiveCluster, NowError, Start};
 
 /// No run looks further ahead.
-const HORIZON: SimDuration = SimDuration::from_secs(60 * 86_400);
+pub(super) const HORIZON: SimDuration = SimDuration::from_secs(30 * 86_400);
 /// What one run may cost, in the units of [`cost`].
-const WORK: u64 = 300_000_000;
+const WORK: u64 = 400_000_000;
 
 /// When the waiting jobs started.
 pub(super) struct Played {
@@ -78,14 +78,16 @@ pub(super) fn play(
     let mut played = Played { starts: BTreeMap::new(), never: never.clone(), stopped: None };
     let (mut seen, mut work) = (replay.spans().len(), 0);
     while !awaited.is_empty() && replay.advance(SimTime::MAX).map_err(NowError::of)? {
+        if replay.now() > live.initial.at + HORIZON {
+            played.stopped = Some(live.initial.at + HORIZON);
+            break;
+        }
         for span in replay.spans().iter().skip(seen).filter(|span| awaited.remove(&span.job)) {
             played.starts.insert(span.job, span.start);
         }
         seen = replay.spans().len();
         work += cost(&replay, case);
-        if !awaited.is_empty()
-            && (work > WORK * u64::from(effort) || replay.now() > live.initial.at + HORIZON)
-        {
+        if !awaited.is_empty() && work > WORK * u64::from(effort) {
             played.stopped = Some(replay.now());
             break;
         }
@@ -93,12 +95,21 @@ pub(super) fn play(
     Ok(played)
 }
 
-/// An estimate of what a pass costs: it sorts the queue, and plans some of it on all nodes.
+/// An estimate of what a pass costs: it goes through the queue, and plans some of it on the nodes.
 fn cost(replay: &StepwiseReplay<'_>, case: &Case) -> u64 {
     let (waiting, nodes) = (replay.cluster().waiting() as u64, replay.cluster().nodes().len() as u64);
-    let planned = match case.policy.discipline {
-        Discipline::Slurm(params) => waiting.min(params.bf_max_job_test.into()),
-        _ => waiting,
+    let planned = match case.policy.discipline.slurm_params() {
+        Some(params) => params.bf_max_job_test.into(),
+        None if plans_all(&case.policy) => waiting,
+        None => 200,
     };
-    waiting + planned * nodes
+    1_000 + waiting + planned.min(waiting) * (100 + nodes / 8)
+}
+
+/// Whether every waiting job gets a reservation.
+const fn plans_all(policy: &Policy) -> bool {
+    matches!(
+        policy.discipline,
+        Discipline::Conservative | Discipline::ConservativeReplan | Discipline::ConservativeMachine
+    )
 }

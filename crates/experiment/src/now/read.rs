@@ -8,14 +8,14 @@ use switchyard_scheduler::{Discipline, Policy, SlurmSettings};
 use switchyard_workload::snapshot::{ClusterSnapshot, SnapshotOptions, part_of};
 use switchyard_workload::{FileKind, ReadError, ReadOptions, Status, Workload, kind_of, text_of};
 
-use super::runtimes::LimitUse;
+use super::runtimes::{LimitUse, UNLIMITED};
 use super::words::counted;
 use super::{LiveCluster, LocalClock, NowError, Reported, order, unseen_limits};
 use crate::form::Form;
 use crate::site_files::{OF_CONF, SiteFiles, fit};
 
-/// What stands in for `UNLIMITED` in a history.
-const YEAR: SimDuration = SimDuration::from_secs(365 * 86_400);
+/// The name of the policy for pods.
+pub(super) const KUBERNETES: &str = "kubernetes";
 
 impl LiveCluster {
     /// Reads files in any order: a snapshot or its parts, a `slurm.conf` with what belongs to it, histories.
@@ -77,11 +77,8 @@ impl LiveCluster {
         let (site, site_notes) = conf.site(&fleet, false).map_err(NowError::of)?;
         let site = snapshot.site_over(&site);
         let limit_use = LimitUse::of(&history.ended);
-        let mut assumptions = vec![
-            "No other job arrives, no job or node fails, and nodes that are out of service stay so."
-                .to_owned(),
-            limit_use.assumption(),
-        ];
+        let mut assumptions =
+            vec!["No other job arrives, and no job or node fails.".to_owned(), limit_use.assumption()];
         let policy = conf.policy.map_or_else(|| usual_policy(snapshot.kubernetes, &mut assumptions), Ok)?;
         let reported = reported(&snapshot);
         let workload =
@@ -140,7 +137,7 @@ fn usual_policy(kubernetes: bool, assumptions: &mut Vec<String>) -> Result<Polic
     let said = match &mut policy.discipline {
         Discipline::Slurm(params) if kubernetes => {
             params.bf_min_prio_reserve = u32::MAX;
-            policy.name = "kubernetes".into();
+            policy.name = KUBERNETES.into();
             "kube-scheduler is not modelled: pods start by priority wherever they fit, none is preempted, and no room is kept for any."
         }
         _ => "There is no slurm.conf, so the scheduler has Slurm's default settings.",
@@ -188,7 +185,7 @@ impl History {
         for (place, job) in workload.jobs.iter().enumerate() {
             let recorded = workload.recorded(place);
             let was_cut_short = matches!(recorded.status, Status::Preempted | Status::NodeFailed);
-            if recorded.limit_assumed || job.spec.limit >= YEAR || was_cut_short {
+            if recorded.limit_assumed || job.spec.limit >= UNLIMITED || was_cut_short {
                 left_out += 1;
             } else {
                 self.ended.push((Arc::clone(&job.spec), Oracle::new().runtime(&job.truth)));

@@ -1,12 +1,14 @@
 //! What would help one job or the whole queue: changes worth trying, and what each gained when it was played forward.
 
 use switchyard_model::{Destination, SimDuration, SimTime};
-use switchyard_scheduler::{Discipline, Reason};
+use switchyard_scheduler::Reason;
 
 use super::answer::Findings;
 use super::forecaster::Queued;
 use super::play::Played;
 use super::range::mean;
+use super::read::KUBERNETES;
+use super::runtimes::UNLIMITED;
 use super::sentences::{Effect, paired};
 use super::{Change, ChangeKind, Line, Start};
 use crate::text::capital;
@@ -40,7 +42,7 @@ pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
         let list = if names.len() > 3 { "all".to_owned() } else { names.join(",") };
         all.push(candidate(ChangeKind::Resume, list, BY_OPERATOR));
     }
-    if let Discipline::Slurm(params) = live.policy.discipline {
+    if let Some(params) = live.policy.discipline.slurm_params() {
         let longest = live.jobs.iter().map(|job| minutes(job.spec.limit)).max().unwrap_or(0).min(43_200);
         let tested = params.bf_max_job_test as usize;
         let settings = [
@@ -71,6 +73,9 @@ pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
             "The shortest time limit goes first, whatever its priority.",
         ));
     }
+    if &*live.policy.name == KUBERNETES {
+        all.retain(|one| matches!(one.change.0, ChangeKind::Resume | ChangeKind::Top));
+    }
     all.retain(|one| one.change.check(live).is_ok());
     all
 }
@@ -91,6 +96,7 @@ fn for_job(findings: &Findings<'_>, Queued { spec, reason }: &Queued) -> Vec<Can
         Some(Reason::ReservedNodes { start, .. }) => {
             vec![asked / 4, minutes(start.since(findings.live.initial.at)).saturating_sub(2) / 5 * 5]
         }
+        _ if spec.limit >= UNLIMITED => vec![1_440, 240],
         _ => vec![asked / 2, asked / 4],
     };
     limits.dedup();

@@ -9,6 +9,8 @@ use switchyard_model::{JobSpec, SimDuration, stream};
 
 use super::words::counted;
 
+/// What the readers take for no time limit.
+pub(super) const UNLIMITED: SimDuration = SimDuration::from_secs(365 * 86_400);
 /// The whole limit; shares are millionths.
 const WHOLE: u64 = 1_000_000;
 /// With so many ended jobs a user has a distribution of their own.

@@ -7,8 +7,9 @@ use switchyard_model::{JobId, Oracle, SimTime};
 use super::answer::Findings;
 use super::change::Case;
 use super::forecaster::Queued;
-use super::play::Played;
+use super::play::{HORIZON, Played};
 use super::range::{AT_ONCE, mean};
+use super::runtimes::UNLIMITED;
 use super::words::{counted, grouped, shift, span, why};
 use super::{Change, Line, LiveCluster, Range, Start};
 
@@ -50,6 +51,13 @@ pub(super) fn headline(findings: &Findings<'_>) -> String {
 /// When a running job ends.
 fn runs(Findings { live, question, runs, .. }: &Findings<'_>, job: JobId) -> Option<String> {
     let (start, spec) = (live.started(job)?, &live.jobs.iter().find(|one| one.spec.id == job)?.spec);
+    if spec.limit >= UNLIMITED {
+        return Some(format!(
+            "Job {} has run since {}, without a time limit.",
+            live.label(job),
+            live.time(start)
+        ));
+    }
     let ends: Vec<Start> =
         (0..runs.len()).map(|run| Start::At(start + live.runtime(spec, question.seed, run))).collect();
     let end = Range::of(&ends);
@@ -87,9 +95,12 @@ pub(super) fn spread(findings: &Findings<'_>) -> String {
     let source = match findings.runs.len() {
         _ if findings.queue.is_empty() => return String::new(),
         0 | 1 => "Every job is taken to run to its limit".to_owned(),
-        _ => format!("The spread comes from {}", findings.live.limit_use.source()),
+        runs => format!(
+            "The spread comes from {}. The latest is the worst of {runs} runs",
+            findings.live.limit_use.source()
+        ),
     };
-    format!("{source}. Jobs submitted later are not counted, and may go first.")
+    format!("{source}; jobs submitted later are not counted, and may go first.")
 }
 
 pub(super) fn cautions(findings: &Findings<'_>, reached: Option<SimTime>) -> Vec<String> {
@@ -145,6 +156,12 @@ impl Effect {
     pub(super) fn average(&self) -> String {
         let average = match mean(&self.shifts) {
             _ if self.shifts.is_empty() => "no start can be compared".to_owned(),
+            // Those that a change pushes beyond the forecast are missing from the mean.
+            secs if self.beyond > 0 => format!(
+                "the {} within both forecasts average {}",
+                counted(self.shifts.len(), "job"),
+                shift(secs)
+            ),
             -59..60 => "the mean wait stays the same".to_owned(),
             secs => format!("jobs start {} on average", shift(secs)),
         };
@@ -219,6 +236,9 @@ fn emptied(Findings { live, question, runs, .. }: &Findings<'_>, changes: &[Chan
             .map(Start::At)
     };
     let end = Range::of(&(0..runs.len()).map(last_end).collect::<Option<Vec<_>>>()?);
+    if end.about.bound() > live.initial.at + HORIZON {
+        return Some(" Jobs stay on the drained nodes beyond this forecast.".to_owned());
+    }
     Some(format!(
         " The drained nodes are empty about {}, at the latest {}.",
         end.about.words(live),

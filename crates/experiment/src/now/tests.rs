@@ -203,3 +203,10 @@ fn a_cluster_answers_the_same_after_its_way_to_a_worker() {
     let sent = Arc::new(LiveCluster::from_json(&live.to_json(), live.jobs.clone()).unwrap());
     assert_eq!(answer(&sent, "2", &[]), answer(&live, "2", &[]));
 }
+
+#[test]
+fn behind_a_job_without_a_limit_no_time_is_made_up() {
+    let endless = job(2, "bob", 2, 7, "Priority=9").replace("07:00:00", "UNLIMITED");
+    let live = cluster(&[endless, job(3, "cy", 2, 4, "Priority=5")], Some(75));
+    assert_eq!(starts(&live, &[(Policy, "fcfs")]), "2 13:00, 3 after 4 Feb 12:00");
+}

@@ -49,7 +49,7 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_
     if *reason == Reason::Held {
         return match live.reported_reason(job) {
             "" => "Held.".to_owned(),
-            said => format!("Held back by Slurm: {said}."),
+            said => format!("Held back: {said}."),
         };
     }
     let mut text = if with_evidence { format!("{reason} {}", reason.evidence()) } else { reason.to_string() };
