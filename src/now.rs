@@ -114,7 +114,7 @@ fn update(
     match now.selected {
         Some(Thing::Job(job)) if selects => now.state.select(Some(job)),
         None if selects => now.state.select(None),
-        // Who selects a node to drain it still wants to hear of the same job.
+        // Selecting a node keeps the job, so that the effect of a drain on it can be read.
         _ => {}
     }
     if let Some(reply) = worker.receive() {

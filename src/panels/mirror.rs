@@ -157,6 +157,10 @@ pub(super) fn refresh(
     }
     let Some(view) = view else { return };
     (view.topbar.captions, view.topbar.projector) = (page.0.captions(), page.0.projector());
+    if let Some(live) = simulation.live() {
+        // The Now tab names days, and the other tabs count them.
+        view.topbar.day = format!("{}, {}", live.clock.weekday(world.now()), view.topbar.day);
+    }
     view.topbar.manual = crate::link::has_manual();
     view.card.progress = baseline.progress();
     if view.lab.as_ref() != labs.view() {

@@ -23,7 +23,7 @@ async function now(...words) {
 const exactly = (text) => new RegExp(text.replace(/[.()[\]]/g, '\\$&'));
 
 test('page and command give the same times for the example, with a drain from the tab or the terminal', async (t) => {
-  const printed = now('traces/snapshots/example.txt', '--job=4711', '--drain=gpu[01-04]', '--no-remedies', '--json');
+  const printed = now('traces/snapshots/example.txt', '--job=4661', '--drain=gpu[01-04]', '--no-remedies', '--json');
   const visited = await visitReady(t);
   await visited.act('pause');
   await visited.key('9');
@@ -32,7 +32,7 @@ test('page and command give the same times for the example, with a drain from th
 
   await visited.press('Open the example');
   const { sentence, what_ifs: [drained] } = JSON.parse(await printed);
-  await visited.fill('Find a job or user', '4711');
+  await visited.fill('Find a job or user', '4661');
   await visited.untilText(exactly(sentence), PANEL);
   await visited.untilText(/13:40:00/);
 
@@ -42,7 +42,7 @@ test('page and command give the same times for the example, with a drain from th
   await visited.act({ enter: 'scontrol update nodename=gpu[01-04] state=drain reason=fans' });
   await visited.untilText(exactly(drained.sentence.replace('gpu[01-04]', 'gpu01,gpu02,gpu03,gpu04')), PANEL);
 
-  await visited.press('Job 4711', PANEL);
-  await visited.until('the job is selected', (state) => JSON.stringify(state.selected).includes('4711'));
+  await visited.press('Job 4661', PANEL);
+  await visited.until('the job is selected', (state) => JSON.stringify(state.selected).includes('4661'));
   assertNoErrors(visited);
 });

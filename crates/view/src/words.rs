@@ -1,23 +1,10 @@
 //! Names, figures and times in writing, so that every part of the page says them in the same way.
 
-pub use switchyard_experiment::text::capital as capitalised;
+pub use switchyard_experiment::text::{capital as capitalised, grouped};
 use switchyard_model::{Fleet, GpuFault, JobId, NodeId, RackId, Resources, Shape, SimDuration, SimTime};
 use switchyard_sim::{Endpoint, World};
 
 use crate::scene_state::Thing;
-
-/// `n` with commas: `3,600`.
-pub fn grouped(n: u64) -> String {
-    let digits = n.to_string();
-    let mut out = String::with_capacity(digits.len() + digits.len() / 3);
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
-            out.push(',');
-        }
-        out.push(digit);
-    }
-    out
-}
 
 /// `1st`, `12th`.
 pub(crate) fn ordinal(n: u64) -> String {

@@ -32,10 +32,15 @@ impl LocalClock {
         format!("{year}-{month:02}-{day:02}T{}:{:02}", self.short(at, at), secs % 60)
     }
 
+    /// `Mon`.
+    pub fn weekday(self, at: SimTime) -> &'static str {
+        WEEKDAYS[(self.local(at).0 % 7) as usize]
+    }
+
     /// `Mon 5 Jan`.
     pub fn date(self, at: SimTime) -> String {
         let days = self.local(at).0;
-        format!("{} {}", WEEKDAYS[(days % 7) as usize], day_and_month(days))
+        format!("{} {}", self.weekday(at), day_and_month(days))
     }
 
     /// `Mon 5 Jan 2026, 14:35`.
@@ -49,7 +54,7 @@ impl LocalClock {
         let time = format!("{:02}:{:02}", secs / 3_600, secs / 60 % 60);
         match days - self.local(now).0 {
             0 => time,
-            1..7 => format!("{} {time}", WEEKDAYS[(days % 7) as usize]),
+            1..7 => format!("{} {time}", self.weekday(at)),
             -180..180 => format!("{} {time}", day_and_month(days)),
             _ => format!("{} {}", day_and_month(days), civil(days).0),
         }

@@ -17,14 +17,15 @@ const HIGHEST: u64 = 2_000_000_000;
 
 pub(super) fn keep_reported(
     live: &mut LiveCluster,
-    said: &BTreeMap<JobId, ReportedJob>,
+    reported: &BTreeMap<JobId, ReportedJob>,
 ) -> Result<(), NowError> {
-    let by_rows = said.values().all(|one| one.priority.is_none());
-    let reported = |job| {
-        said.get(&job)
+    let by_rows = reported.values().all(|one| one.priority.is_none());
+    let priority_of = |job| {
+        reported
+            .get(&job)
             .and_then(|one| if by_rows { Some(u64::from(u32::MAX - one.position)) } else { one.priority })
     };
-    let mut levels: Vec<u64> = live.waiting().filter_map(|spec| reported(spec.id)).collect();
+    let mut levels: Vec<u64> = live.waiting().filter_map(|spec| priority_of(spec.id)).collect();
     if levels.is_empty() {
         return Ok(());
     }
@@ -50,7 +51,7 @@ pub(super) fn keep_reported(
     let mut jobs = live.jobs.clone();
     for job in &mut jobs {
         let level =
-            reported(job.spec.id).and_then(|priority| fitted.get(levels.binary_search(&priority).ok()?));
+            priority_of(job.spec.id).and_then(|priority| fitted.get(levels.binary_search(&priority).ok()?));
         // Slurm reports 0 for a held job, which says nothing about its place after a release: that is the middle.
         let level = level.filter(|level| **level > 0).or(fitted.get(fitted.len() / 2));
         if let Some((level, own)) =

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_model::{Job, JobId, JobSpec, Oracle, SimDuration, SimTime, Truth};
 use switchyard_scheduler::{Discipline, Policy, SlurmSettings};
 use switchyard_workload::snapshot::{ClusterSnapshot, SnapshotOptions, part_of};
-use switchyard_workload::{FileKind, ReadError, ReadOptions, Status, Workload, kind_of, text_of};
+use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Status, Workload, kind_of, text_of};
 
 use super::runtimes::{LimitUse, UNLIMITED};
 use super::words::counted;
@@ -14,6 +14,8 @@ use super::{LiveCluster, LocalClock, NowError, Reported, order, unseen_limits};
 use crate::form::Form;
 use crate::site_files::{OF_CONF, SiteFiles, fit};
 
+/// A file is recognised by so much of its beginning.
+const HEAD_BYTES: usize = 1 << 18;
 /// The name of the policy for pods.
 pub(super) const KUBERNETES: &str = "kubernetes";
 
@@ -31,12 +33,15 @@ impl LiveCluster {
     ) -> Result<Self, NowError> {
         let (mut parts, mut others, mut history) = (Vec::new(), Vec::new(), History::default());
         for &(name, bytes) in files {
-            match text_of(name, bytes) {
-                Ok(text) if part_of(&text).is_some() => parts.push((name.to_owned(), text)),
-                _ if matches!(kind_of(name, bytes), Ok(FileKind::Jobs(_))) => {
-                    history.add(name, bytes).map_err(NowError::of)?
-                }
-                text => others.push((name.to_owned(), text.map_err(NowError::of)?)),
+            // A history may be large. Only a compressed file has to be whole to be decoded.
+            let head =
+                text_of(name, bytes.get(..HEAD_BYTES).unwrap_or(bytes)).or_else(|_| text_of(name, bytes));
+            let is_part = head.is_ok_and(|head| part_of(&head).is_some());
+            if !is_part && matches!(kind_of(name, bytes), Ok(FileKind::Jobs(_))) {
+                history.add(name, bytes).map_err(NowError::of)?;
+            } else {
+                let texts = if is_part { &mut parts } else { &mut others };
+                texts.push((name.to_owned(), text_of(name, bytes).map_err(NowError::of)?));
             }
         }
         let names: Vec<String> = files.iter().map(|file| file.0.to_owned()).collect();
@@ -180,7 +185,14 @@ struct History {
 impl History {
     fn add(&mut self, name: &str, bytes: &[u8]) -> Result<(), ReadError> {
         let options = ReadOptions { skip_damaged: true, ..ReadOptions::default() };
-        let (workload, _) = switchyard_workload::read(name, bytes, &options)?;
+        let (workload, report) = switchyard_workload::read(name, bytes, &options)?;
+        let is_no_ended_job =
+            |why| matches!(why, SkipReason::Step | SkipReason::NotEnded | SkipReason::CancelledBeforeStart);
+        for (why, entry) in report.skipped.iter().filter(|(why, _)| !is_no_ended_job(*why)) {
+            let rows = counted(entry.count as usize, "row");
+            self.notes.push(format!("{name}: {rows} left out: {} (first: {}).", why.sentence(), entry.first));
+        }
+        self.notes.extend(report.notes.iter().map(|note| format!("{name}: {note}")));
         let mut left_out = 0;
         for (place, job) in workload.jobs.iter().enumerate() {
             let recorded = workload.recorded(place);

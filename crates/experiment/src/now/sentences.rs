@@ -156,13 +156,11 @@ impl Effect {
     pub(super) fn average(&self) -> String {
         let average = match mean(&self.shifts) {
             _ if self.shifts.is_empty() => "no start can be compared".to_owned(),
-            // Those that a change pushes beyond the forecast are missing from the mean.
-            secs if self.beyond > 0 => format!(
-                "the {} within both forecasts average {}",
-                counted(self.shifts.len(), "job"),
-                shift(secs)
-            ),
             -59..60 => "the mean wait stays the same".to_owned(),
+            // Those that a change pushes beyond the forecast are missing from the mean.
+            secs if self.beyond > 0 => {
+                format!("the jobs within the forecast start {} on average", shift(secs))
+            }
             secs => format!("jobs start {} on average", shift(secs)),
         };
         let also = [(self.stuck, "can no longer start"), (self.freed, "can start after all")];

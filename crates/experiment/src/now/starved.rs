@@ -73,6 +73,10 @@ fn user_line(findings: &Findings<'_>, worst: (&Queued, Start), abouts: &[(&Queue
         live.jobs.iter().filter(|job| job.spec.user == spec.user && live.started(job.spec.id).is_some());
     let held = running.fold(Resources::default(), |sum, job| sum.plus(&job.spec.shape.total()));
     let (held, unit) = if spec.shape.total().gpus > 0 { (held.gpus, "GPU") } else { (held.cpus, "CPU") };
+    let passed = match abouts.iter().filter(passes).count() {
+        0 => String::new(),
+        jobs => format!(" and is passed by {} of others", counted(jobs, "younger job")),
+    };
     let how = if about.at().is_some() { "about" } else { "more than" };
     Line {
         words: format!(
@@ -82,9 +86,8 @@ fn user_line(findings: &Findings<'_>, worst: (&Queued, Start), abouts: &[(&Queue
             span(wait(&worst))
         ),
         detail: format!(
-            "It asks for {} and is passed by {} of others. The user has {} waiting and {} in use.",
+            "It asks for {}{passed}. The user has {} waiting and {} in use.",
             size(&spec.shape),
-            counted(abouts.iter().filter(passes).count(), "younger job"),
             counted(abouts.iter().filter(|(other, _)| other.spec.user == spec.user).count(), "job"),
             counted(held as usize, unit)
         ),

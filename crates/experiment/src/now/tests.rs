@@ -169,6 +169,7 @@ fn a_limit_that_only_the_reason_tells_of_still_holds() {
         "QOSGrpNodeLimit",
         "AssocGrpCpuLimit",
         "AssocMaxJobsLimit",
+        "MaxCpuPerAccount",
     ] {
         assert_eq!(starts(&with("ann", reason), &[]), "2 14:00", "{reason}");
     }
@@ -209,4 +210,17 @@ fn behind_a_job_without_a_limit_no_time_is_made_up() {
     let endless = job(2, "bob", 2, 7, "Priority=9").replace("07:00:00", "UNLIMITED");
     let live = cluster(&[endless, job(3, "cy", 2, 4, "Priority=5")], Some(75));
     assert_eq!(starts(&live, &[(Policy, "fcfs")]), "2 13:00, 3 after 4 Feb 12:00");
+}
+
+#[test]
+fn a_damaged_row_of_the_history_is_told() {
+    let row = "|old|2026-01-01T00:00:00|2026-01-01T00:00:00|60|01:40:00|1|1|COMPLETED\n";
+    let history = format!(
+        "JobID|User|Submit|Start|ElapsedRaw|Timelimit|NNodes|NCPUS|State\n7{row}8{}",
+        row.replace("|60|", "|x|")
+    );
+    let queue = job(2, "bob", 1, 1, "Priority=5");
+    let files = [("slurm.conf", CONF.as_bytes()), ("q", queue.as_bytes()), ("h", history.as_bytes())];
+    let told = LiveCluster::read(&files).unwrap().assumptions.concat();
+    assert!(told.contains("h: 1 row left out") && told.contains("line 3"), "{told}");
 }

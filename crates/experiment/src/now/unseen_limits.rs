@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{Association, JobId, JobSpec, Limits, Qos, Shape, Site};
+use switchyard_model::{Association, Job, JobId, JobSpec, Limits, Qos, Shape, Site};
 use switchyard_scheduler::{Limited, Reason};
 
 use super::words::counted;
@@ -28,6 +28,10 @@ impl Kind {
     fn of(reason: &str) -> Option<Kind> {
         let (of_qos, per_user, what) = match reason.trim_end_matches("Limit") {
             "AssocMaxJobs" => (false, true, "Jobs"),
+            // A QOS sets it for each account; the model has it as the account's own.
+            reason if reason.ends_with("PerAccount") => {
+                (false, false, reason.strip_prefix("Max")?.strip_suffix("PerAccount")?)
+            }
             reason => match reason.split_once("Grp") {
                 Some((holder, what)) => (holder == "QOS", false, what),
                 None => (true, true, reason.strip_prefix("QOSMax")?.strip_suffix("PerUser")?),
@@ -106,13 +110,20 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
     }
     let (mut site, mut notes) = (Site::clone(&live.site), Vec::new());
     let mut in_use: BTreeMap<String, BTreeMap<&str, u64>> = BTreeMap::new();
+    // By the name of their account and that of their QOS.
+    let mut by_name: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    for (place, Job { spec, .. }) in live.jobs.iter().enumerate() {
+        for name in spec.terms.qos.iter().filter(|qos| **qos != spec.account).chain([&spec.account]) {
+            by_name.entry(name).or_default().push(place);
+        }
+    }
     for spec in live.waiting() {
         let reason = live.reported_reason(spec.id);
         let Some((kind, holder)) = Kind::of(reason).and_then(|kind| Some((kind, kind.holder(spec)?))) else {
             continue;
         };
         let used = in_use.entry(format!("{reason} {holder}")).or_insert_with(|| {
-            let (used, most) = usage(live, kind, holder);
+            let (used, most) = usage(live, kind, holder, by_name.get(&**holder).map_or(&[], Vec::as_slice));
             let limits = if used.is_empty() { None } else { kind.limits(&mut site, holder) };
             notes.extend(limits.and_then(|limits| kind.set(limits, most)).map(|amount| {
                 format!(
@@ -134,8 +145,15 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
 }
 
 /// What each group of a holder has running, and the lowest limit that allows this and each job that may yet run.
-fn usage<'a>(live: &'a LiveCluster, kind: Kind, holder: &Arc<str>) -> (BTreeMap<&'a str, u64>, u64) {
-    let specs = || live.jobs.iter().map(|job| &job.spec).filter(|spec| kind.holder(spec) == Some(holder));
+fn usage<'a>(
+    live: &'a LiveCluster,
+    kind: Kind,
+    holder: &Arc<str>,
+    places: &[usize],
+) -> (BTreeMap<&'a str, u64>, u64) {
+    let specs = || {
+        places.iter().map(|place| &live.jobs[*place].spec).filter(|spec| kind.holder(spec) == Some(holder))
+    };
     let mut used = BTreeMap::new();
     for spec in specs().filter(|spec| live.started(spec.id).is_some() && kind.amount(spec) > 0) {
         *used.entry(kind.group(spec)).or_default() += kind.amount(spec);

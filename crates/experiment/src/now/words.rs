@@ -4,15 +4,14 @@ use switchyard_model::{JobId, Shape, SimDuration};
 use switchyard_scheduler::{Reason, ReservationProblem};
 
 use super::LiveCluster;
+use crate::text;
 
-/// `3,600`.
 pub(super) fn grouped(n: usize) -> String {
-    if n < 1_000 { n.to_string() } else { format!("{},{:03}", grouped(n / 1_000), n % 1_000) }
+    text::grouped(n as u64)
 }
 
-/// `1 job`, `3,600 jobs`.
 pub(super) fn counted(n: usize, noun: &str) -> String {
-    format!("{} {noun}{}", grouped(n), if n == 1 { "" } else { "s" })
+    text::counted(grouped(n), noun)
 }
 
 /// To the nearest minute.
