@@ -160,6 +160,7 @@ pub(super) fn refresh(
     if let Some(live) = simulation.live() {
         // The Now tab names days, and the other tabs count them.
         view.topbar.day = format!("{}, {}", live.clock.weekday(world.now()), view.topbar.day);
+        view.topbar.fleet = switchyard_view::words::counted(live.fleet.nodes().len() as u64, "node");
     }
     view.topbar.manual = crate::link::has_manual();
     view.card.progress = baseline.progress();

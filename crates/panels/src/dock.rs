@@ -191,10 +191,8 @@ fn tab_button(ui: &mut Ui, tab: Tab, open: bool, topbar: &TopbarView, out: &mut 
     }
     if open {
         // On a narrow page it may have been opened from elsewhere, and lie out of sight.
-        let id = egui::Id::new("tab in sight");
-        if ui.data_mut(|data| std::mem::replace(data.get_temp_mut_or_default(id), tab as usize))
-            != tab as usize
-        {
+        let (id, place) = (egui::Id::new("tab in sight"), (tab, ui.ctx().content_rect().width() as u32));
+        if ui.data_mut(|data| std::mem::replace(data.get_temp_mut_or_default(id), place)) != place {
             response.scroll_to_me(None);
         }
         let line = Rect::from_min_max(

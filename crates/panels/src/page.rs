@@ -73,18 +73,23 @@ pub fn page_ui(
     out: &mut Outbox,
 ) -> Rect {
     let page = plain(ctx.content_rect());
+    // The Now tab tells about a job itself; where room is scarce, the inspector would lie on that.
+    let is_now = matches!(view.tab, Some(TabView::Now(_)));
+    let has_answer = matches!(&view.tab, Some(TabView::Now(now)) if now.answer.is_some());
+    let is_told =
+        has_answer && matches!(view.selected, Some(Thing::Job(_))) && Width::of(page.width()) != Width::Wide;
     let places = places(
         page,
         Contents {
             tab: view.tab.as_ref().map(TabView::tab),
-            inspecting: view.inspector.is_some(),
+            inspecting: view.inspector.is_some() && !is_told,
             lab: view.lab.is_some(),
         },
     );
     let free = rect(places.free);
     let asks =
         view.card.asks() && view.lab.is_none() && view.inspector.is_none() && places.width != Width::Narrow;
-    let crown = crown.filter(|at| asks && free.contains(*at));
+    let crown = crown.filter(|at| asks && !is_now && free.contains(*at));
     // In the order in which Tab goes through them.
     card_area(ctx, view, (&places, crown.is_some()), out);
     if let Some(crown) = crown {

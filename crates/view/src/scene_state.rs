@@ -279,6 +279,8 @@ pub struct HeadReservation {
     pub job: JobId,
     /// When it starts at the latest, in words.
     pub from: String,
+    /// Whether that is only the current plan, as under a real site's scheduler.
+    pub may_move: bool,
 }
 
 /// What the signal before the queue shows.

@@ -2,7 +2,7 @@
 
 use egui::{Align, Button, Id, Key, Response, RichText, Stroke, TextEdit, TextWrapMode, Ui, vec2};
 use switchyard_view::intent::Intent;
-use switchyard_view::now::{CHANGES, Change, ChangeKind, NowIntent, NowView, POLICIES};
+use switchyard_view::now::{CHANGES, Change, ChangeKind, NowIntent, NowView, POLICIES, host_list_example};
 use switchyard_view::scene_state::Thing;
 
 use crate::access::Accessible;
@@ -38,6 +38,12 @@ pub(super) fn what_if_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
     let mut chosen: usize = ui.data(|data| data.get_temp(id)).unwrap_or(0);
     let mut text: String = ui.data(|data| data.get_temp(id)).unwrap_or_default();
     let (kind, verb, hint) = CHANGES[chosen];
+    let own = view
+        .live
+        .as_ref()
+        .filter(|_| kind == ChangeKind::Drain)
+        .and_then(|live| host_list_example(&live.fleet.nodes().first()?.name));
+    let hint = own.as_deref().unwrap_or(hint);
     dropdown(ui, "now change", &format!("What if I {verb}"), &mut |ui| {
         for (place, (_, verb, _)) in CHANGES.iter().enumerate() {
             if choice(ui, place == chosen, verb) {

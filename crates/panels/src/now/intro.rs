@@ -10,7 +10,7 @@ use crate::widgets::{gold_button, intent_button, muted, small, strong};
 
 /// The tab without a snapshot.
 pub(super) fn intro_ui(ui: &mut Ui, out: &mut Outbox) {
-    ui.set_max_width(ui.available_width().min(680.0));
+    ui.set_max_width(ui.available_width().min(760.0));
     ui.add_space(2.0);
     ui.label(strong("When does my job start, and what if I drain these nodes?", 16.0)).heading();
     ui.label(muted(ui, "Open a snapshot of your own cluster, and its queue plays forward under its own configuration. Nothing leaves the browser."));
@@ -21,11 +21,17 @@ pub(super) fn intro_ui(ui: &mut Ui, out: &mut Outbox) {
 
 pub(super) fn steps_ui(ui: &mut Ui, out: &mut Outbox) {
     ui.label(strong("Make a snapshot", 13.5)).heading();
-    ui.label("Save the script, run this line on a login node, and drop the file here. The script only reads; with -a it replaces the names of users and jobs.");
-    command_ui(ui, "Copy the line", ONE_LINE);
-    ui.horizontal_wrapped(|ui| {
+    ui.horizontal(|ui| {
         intent_button(ui, "Save the script", Intent::Now(NowIntent::SaveScript), out);
+        ui.add(
+            Label::new("Run it on a login node. It only reads; -a replaces the names of users and jobs.")
+                .wrap(),
+        );
+    });
+    command_ui(ui, "Copy the line", ONE_LINE);
+    ui.horizontal(|ui| {
         intent_button(ui, "Open a snapshot", Intent::OpenFilePicker, out);
+        ui.label("or drop it on the page.");
     });
     ui.label(small(ui, "The outputs of squeue --json and scontrol show node work too, best with a slurm.conf and a sacct dump. So does kubectl get nodes,pods -A -o json."));
 }

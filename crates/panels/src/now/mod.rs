@@ -82,8 +82,15 @@ fn answer_ui(ui: &mut Ui, view: &NowView, live: &LiveCluster, wide: bool, out: &
         }
         return;
     };
-    ui.label(strong(&answer.headline, 16.0).color(if view.is_stale { colours.muted } else { colours.text }))
+    let headline = ui
+        .label(strong(&answer.headline, 16.0).color(if view.is_stale { colours.muted } else { colours.text }))
         .heading();
+    // A job may be chosen far below the sentence about it.
+    let told =
+        ui.data_mut(|data| std::mem::replace(data.get_temp_mut_or_default(Id::new("now told")), answer.job));
+    if told != answer.job {
+        headline.scroll_to_me(None);
+    }
     if !answer.why.is_empty() {
         ui.label(&answer.why);
     }
@@ -152,7 +159,19 @@ fn section_ui(ui: &mut Ui, wide: bool) -> Section {
     ui.horizontal_wrapped(|ui| {
         (ui.spacing_mut().item_spacing.x, ui.spacing_mut().button_padding.x) = (4.0, 8.0);
         for (place, (_, name, short)) in SECTIONS.iter().enumerate().skip(first) {
-            if ui.add(Button::new(if is_tight { *short } else { *name }).selected(place == open)).clicked() {
+            let colours = UiColours::of(ui);
+            let words = RichText::new(if is_tight { *short } else { *name });
+            let words = words.color(if place == open { colours.text } else { colours.muted });
+            let button =
+                ui.add(Button::selectable(place == open, words).stroke(Stroke::NONE).fill(colours.panel));
+            if place == open {
+                ui.painter().hline(
+                    button.rect.x_range(),
+                    button.rect.bottom() - 1.0,
+                    Stroke::new(2.0, colours.text),
+                );
+            }
+            if button.clicked() {
                 open = place;
                 ui.data_mut(|data| data.insert_temp(id, open));
                 if !wide {
@@ -169,6 +188,7 @@ fn lines_ui(ui: &mut Ui, lines: &[Line], none: &str, out: &mut Outbox) {
         ui.label(muted(ui, none));
     }
     for line in lines {
+        ui.add_space(2.0);
         ui.allocate_ui_with_layout(
             vec2(ui.available_width(), 0.0),
             Layout::right_to_left(Align::Min),

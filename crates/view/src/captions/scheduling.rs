@@ -27,6 +27,10 @@ pub(super) fn first_in_line(world: &World) -> Option<Caption> {
             format!("Nobody may pass it, even with {} idle.", counted(idle.into(), unit(world.fleet())))
         }
         _ if !world.setting().backfill => "Nobody may pass it.".to_owned(),
+        // A site's Slurm plans anew in every cycle.
+        Some(kept) if world.environment().initial.is_some() => {
+            format!("Its reservation is for {}, and may still move.", minute(kept.at, world.now()))
+        }
         Some(kept) => {
             let due = minute(kept.at, world.now());
             format!("Others may pass it if it still starts by {due}, as promised.")

@@ -86,7 +86,11 @@ fn reservation(scene: &SceneState) -> Option<Label> {
     let rack = scene.racks.iter().rev().max_by_key(reserved).filter(|rack| reserved(rack) > 0)?;
     let is_first = scene.queue.first().is_some_and(|first| first.job == kept.job);
     let whom = if is_first { "the first in line".to_owned() } else { format!("job {}", kept.job) };
-    let text = format!("Kept for {whom}, by {} at the latest", kept.from);
+    let text = if kept.may_move {
+        format!("Kept for {whom}, planned for {}", kept.from)
+    } else {
+        format!("Kept for {whom}, by {} at the latest", kept.from)
+    };
     tag(scene, rack.nodes.first()?.id, text)
 }
 

@@ -102,3 +102,10 @@ pub fn spoken(live: &LiveCluster, row: &Row) -> String {
         beside.unwrap_or_default()
     )
 }
+
+/// A host list in the cluster's own names: `gpu[01-04]` for `gpu01`.
+pub fn host_list_example(first: &str) -> Option<String> {
+    let (stem, digits) = first.split_at(first.trim_end_matches(|letter: char| letter.is_ascii_digit()).len());
+    let last = u64::from(digits.parse::<u32>().ok()?) + 3;
+    Some(format!("as in {stem}[{digits}-{last:0width$}]", width = digits.len().min(10)))
+}

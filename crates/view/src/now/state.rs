@@ -165,12 +165,12 @@ impl NowState {
     }
 }
 
-/// A round length that holds the latest starts of most listed jobs.
+/// A round length that holds the likely starts of most listed jobs.
 fn axis(live: &LiveCluster, answer: &Answer) -> SimDuration {
-    let starts = || answer.rows.iter().filter_map(|row| row.start.latest.at().or(row.start.about.at()));
+    let starts = || answer.rows.iter().filter_map(|row| row.start.about.at());
     let lengths = AXIS_HOURS.map(|hours| SimDuration::from_secs(hours * 3_600));
     let holds = |length: &SimDuration| {
-        starts().filter(|at| *at <= live.initial.at + *length).count() * 4 >= starts().count() * 3
+        starts().filter(|at| *at <= live.initial.at + *length).count() * 10 >= starts().count() * 9
     };
     lengths.into_iter().find(holds).unwrap_or(lengths[AXIS_HOURS.len() - 1])
 }

@@ -60,3 +60,8 @@ fn every_offered_policy_is_taken_in_place_of_the_last_and_a_wrong_change_is_refu
     assert!(state.apply(&NowIntent::Try(Change(ChangeKind::Drain, "n4".into()))).is_some());
     assert_eq!(state.view().changes, [Change(ChangeKind::Policy, "fcfs".into())]);
 }
+
+#[test]
+fn the_example_of_a_host_list_has_the_clusters_names() {
+    assert_eq!(["r1n008", "login"].map(host_list_example), [Some("as in r1n[008-011]".into()), None]);
+}

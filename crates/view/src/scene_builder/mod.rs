@@ -82,8 +82,11 @@ impl SceneBuilder {
             replica_traffic: if messages { Vec::new() } else { self.replicas.lights().collect() },
             spines: vec![glows, glows * 0.8],
             queue: self.queue(world),
-            kept: reservation
-                .map(|kept| HeadReservation { job: kept.job, from: minute(kept.at, world.now()) }),
+            kept: reservation.map(|kept| HeadReservation {
+                job: kept.job,
+                from: minute(kept.at, world.now()),
+                may_move: world.environment().initial.is_some(),
+            }),
             pending: world.counts().pending as usize,
             signal: signal(world),
             messages: if messages { self.messages(world) } else { Vec::new() },
