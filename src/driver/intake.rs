@@ -92,6 +92,11 @@ impl Intake {
         self.wanted.is_some() || self.import.is_busy() || OFFERED.with_borrow(|files| !files.is_empty())
     }
 
+    /// Whether a link's files are being read, or wait to be taken.
+    pub(crate) const fn serves_link(&self) -> bool {
+        self.for_link.is_some() || matches!(self.wanted, Some((_, Purpose::Link)))
+    }
+
     /// The share that is done of what is being read, and its words.
     pub(crate) fn progress(&self) -> Option<(f32, &str)> {
         (self.is_busy() && !self.reading.words.is_empty())

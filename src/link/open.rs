@@ -192,6 +192,10 @@ impl PendingLink {
 
     fn advance(&mut self, simulation: &mut Simulation, labs: &mut Labs) -> Result<Outcome, LinkError> {
         if self.opening.is_none() {
+            // Something else that the visitor did has ended the reading of its jobs.
+            if self.has_asked && !simulation.intake.serves_link() {
+                return Ok(Outcome::Cancelled);
+            }
             self.begin(simulation, labs)?;
         }
         if self.run != simulation.run {

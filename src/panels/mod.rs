@@ -123,6 +123,7 @@ fn carry_out(
         page.0.forget_run();
         news.0.forget_old(time.elapsed_secs_f64());
     }
+    terminal.0.set_snapshot(simulation.live());
     terminal.0.wait(simulation.world());
     for IntentMessage(intent) in intents.read() {
         match intent {

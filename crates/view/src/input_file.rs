@@ -24,8 +24,21 @@ pub struct InputFile {
     pub stored: Option<Arc<u32>>,
     #[serde(skip)]
     pub(crate) size: u64,
-    /// Of its bytes as they are, with line feeds alone, and with the line endings of Windows.
-    pub(crate) checksums: [u32; 3],
+    pub(crate) checksums: Checksums,
+}
+
+/// Of a file's bytes as they are, and with either kind of line ending.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Checksums {
+    pub(crate) exact: u32,
+    pub(crate) lf: u32,
+    pub(crate) crlf: u32,
+}
+
+impl Checksums {
+    pub(crate) fn contains(self, checksum: u32) -> bool {
+        [self.exact, self.lf, self.crlf].contains(&checksum)
+    }
 }
 
 impl InputFile {
@@ -35,7 +48,13 @@ impl InputFile {
 
     /// Without checksums; they come when it is examined.
     pub fn unexamined(name: &str, bytes: Arc<[u8]>) -> Self {
-        InputFile { name: name.into(), size: bytes.len() as u64, bytes, stored: None, checksums: [0; 3] }
+        InputFile {
+            name: name.into(),
+            size: bytes.len() as u64,
+            bytes,
+            stored: None,
+            checksums: Checksums::default(),
+        }
     }
 
     pub fn stored(name: &str, size: u64, id: Arc<u32>) -> Self {
@@ -71,7 +90,7 @@ pub(crate) fn base_name(path: &str) -> &str {
     path.rsplit(['/', '\\']).next().unwrap_or(path)
 }
 
-pub(crate) fn checksums(bytes: &[u8]) -> [u32; 3] {
+pub(crate) fn checksums(bytes: &[u8]) -> Checksums {
     let mut copy = Vec::with_capacity(bytes.len() + bytes.len() / 16);
     let mut with = |ending: &[u8]| {
         copy.clear();
@@ -82,10 +101,10 @@ pub(crate) fn checksums(bytes: &[u8]) -> [u32; 3] {
         }
         checksum(&copy)
     };
-    [checksum(bytes), with(b"\n"), with(b"\r\n")]
+    Checksums { exact: checksum(bytes), lf: with(b"\n"), crlf: with(b"\r\n") }
 }
 
 /// One checksum for several files, whatever their names, order and line endings.
 pub(crate) fn joint_checksum(files: &[InputFile]) -> u32 {
-    files.iter().fold(0, |sum, file| sum.wrapping_add(file.checksums[1]))
+    files.iter().fold(0, |sum, file| sum.wrapping_add(file.checksums.lf))
 }

@@ -62,8 +62,8 @@ impl Import {
         let Some(newest) = all.iter().rfind(|entry| scope(entry) != Scope::Detail) else { return Vec::new() };
         let mut parts: Vec<&Entry> = Vec::new();
         for entry in all.iter().filter(|entry| [scope(newest), Scope::Detail].contains(&scope(entry))) {
-            // Nodes and pods, or limits, may come in several files.
-            if matches!(scope(entry), Scope::Whole | Scope::Slurm) {
+            // Any part may come in several files, as running and waiting jobs do.
+            if scope(entry) == Scope::Whole {
                 parts.retain(|older| older.kind != entry.kind);
             }
             parts.push(entry);

@@ -196,7 +196,8 @@ impl Import {
                 .concat(),
             );
         }
-        if let Some(site) = self.site() {
+        // The assumptions of a snapshot have these notes among them.
+        if let Some(site) = self.site().filter(|_| self.read_snapshot().is_none()) {
             let in_no_row =
                 |note: &&String| self.site_files.iter().all(|file| why_unused(note, file).is_none());
             add(

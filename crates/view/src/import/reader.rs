@@ -9,7 +9,7 @@ use super::kind::{Kind, other_than_trace};
 use super::transfer::{Receiver, send_jobs};
 use super::{FleetOffer, TraceReport};
 use crate::export::jobs_file;
-use crate::input_file::{InputFile, checksums};
+use crate::input_file::{Checksums, InputFile, checksums};
 use crate::intent::FleetChoice;
 use crate::prepared::Prepared;
 use crate::run_source::{JobSource, RunSource};
@@ -59,7 +59,7 @@ pub enum Output<'a> {
 
 #[derive(Debug, Serialize, Deserialize)]
 pub enum Reply {
-    Examined([u32; 3], Kind),
+    Examined(Checksums, Kind),
     Described(FleetOffer),
     Prepared(Box<Prepared>),
     /// A `LiveCluster` without its jobs.
@@ -70,7 +70,7 @@ pub enum Reply {
 /// A reply together with its chunks.
 #[derive(Debug)]
 pub enum Answer {
-    Examined([u32; 3], Kind),
+    Examined(Checksums, Kind),
     Described(FleetOffer),
     Prepared(Box<RunSource>),
     Exported(Vec<u8>),
@@ -81,7 +81,7 @@ type Out<'a> = &'a mut dyn FnMut(Output<'_>);
 #[derive(Default)]
 pub struct Reader {
     /// The trace that was read last, by its checksums.
-    last: Option<([u32; 3], Workload)>,
+    last: Option<(Checksums, Workload)>,
 }
 
 impl Reader {

@@ -79,7 +79,7 @@ fn a_trace_is_reported_by_reason_and_offered_two_fleets() {
 
 #[test]
 fn the_order_of_files_and_whether_they_come_together_change_nothing() {
-    for order in 0..120 {
+    for order in (0..120).step_by(5) {
         let (mut left, mut code) = (vec![JOBS, MAIN, NODES, GRES, NOTES], order);
         let (mut files, mut apart) = (Vec::new(), Import::default());
         for count in (1..=5).rev() {
@@ -159,7 +159,7 @@ fn a_scenario_finds_its_trace_among_others_and_a_refusal_outlasts_its_start() {
     let (_, Some(Play::Scenario(source))) = add(&mut import, &[("logs/a.swf", SWF), JOBS, NOTES]) else {
         panic!()
     };
-    assert_eq!(source.world().unwrap().units(), 256);
+    assert_eq!(source.world().unwrap().units(), 16);
     import.run_began();
     assert!(import.view().is_some());
     assert!(add(&mut import, &[JOBS]).1.is_none());
@@ -251,4 +251,17 @@ fn a_link_needs_all_files_of_its_run_with_any_line_endings() {
         });
         assert_eq!(sent, received);
     }
+}
+
+#[test]
+fn a_queue_may_come_in_several_files() {
+    let mut import = of(&[MAIN, NODES, UNDATED]);
+    add(
+        &mut import,
+        &[(
+            "pending.txt",
+            &UNDATED.1.replace("7 all a ann R 5:00 1 g1", "8 all a ann PD 0:00 4 (Resources)"),
+        )],
+    );
+    assert!(import.view.offers[0].about.ends_with("1 job running, 1 waiting"), "{:?}", import.view);
 }

@@ -129,16 +129,15 @@ fn snapshot_checksum(source: &RunSource) -> Option<u32> {
 
 /// The one file with this checksum, read without those beside it.
 fn lone_site(files: &[InputFile], wanted: u32) -> Option<SiteImport> {
-    SiteImport::read(std::slice::from_ref(files.iter().find(|file| file.checksums.contains(&wanted))?)).ok()
+    SiteImport::read(std::slice::from_ref(files.iter().find(|file| file.checksums.contains(wanted))?)).ok()
 }
 
 fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunSource, &'static str> {
-    let file = files.traces.iter().rfind(|file| file.checksums.contains(&trace)).cloned().ok_or(match files
-        .traces
-    {
-        [] => "Drop the same trace here, or choose it, to see the same run.",
-        _ => "That trace is another one. Drop the very file that the sender used.",
-    });
+    let file =
+        files.traces.iter().rfind(|file| file.checksums.contains(trace)).cloned().ok_or(match files.traces {
+            [] => "Drop the same trace here, or choose it, to see the same run.",
+            _ => "That trace is another one. Drop the very file that the sender used.",
+        });
     Ok(with_defaults(match machines {
         Machines::Derived => RunSource::imported(file?, FleetChoice::Derived, None, SEED),
         Machines::Yard => RunSource::imported(file?, FleetChoice::Yard, None, SEED),
@@ -158,7 +157,7 @@ fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunS
         }
         Machines::Scenario(wanted) => {
             let (file, scenario) =
-                (file?, files.scenario.filter(|(file, _)| file.checksums.contains(&wanted)));
+                (file?, files.scenario.filter(|(file, _)| file.checksums.contains(wanted)));
             let (_, scenario) =
                 scenario.ok_or("That is the trace. Now drop the scenario file that the sender used.")?;
             return Ok(RunSource::new(scenario.clone(), JobSource::File(file)));
@@ -246,9 +245,9 @@ impl Origin {
         } else if let Some(trace) = trace {
             let mut all = vec![Machines::Derived, Machines::Yard];
             all.extend((!source.site.is_empty()).then(|| Machines::Site(joint_checksum(&source.site))));
-            all.extend(files.scenario.map(|(file, _)| Machines::Scenario(file.checksums[0])));
-            all.extend(files.site.iter().map(|file| Machines::SlurmConf(file.checksums[0])));
-            bases.extend(all.into_iter().map(|machines| Base::Trace(trace.checksums[0], machines)));
+            all.extend(files.scenario.map(|(file, _)| Machines::Scenario(file.checksums.exact)));
+            all.extend(files.site.iter().map(|file| Machines::SlurmConf(file.checksums.exact)));
+            bases.extend(all.into_iter().map(|machines| Base::Trace(trace.checksums.exact, machines)));
         } else if !matches!(source.scenario.workload, WorkloadSource::Trace { .. }) {
             bases.push(Base::Scenario(Arc::new(source.scenario.clone())));
         }

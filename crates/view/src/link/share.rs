@@ -22,12 +22,14 @@ impl Origin {
             }
             Base::Scenario(_) => "The link contains your whole scenario file, and all that you did.",
             Base::Trace(_, Machines::Derived | Machines::Yard) => {
-                "Your trace stays private. The link has only its checksum and what you did: no file name, users or accounts. \
+                "Your trace stays private. The link has only its checksum and what you did, with any reason that you typed for a drain: \
+                 no file name, users or accounts. \
                  Whoever opens it needs the same file."
             }
             Base::Trace(..) => {
                 "The files with your jobs and machines stay private. The link has only their checksums and what \
-                 you did: no file names, users or accounts. Whoever opens it needs the same files."
+                 you did, with any reason that you typed for a drain: no file names, users or accounts. \
+                 Whoever opens it needs the same files."
             }
         }
     }

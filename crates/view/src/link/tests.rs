@@ -6,7 +6,7 @@ use switchyard_model::SimDuration;
 
 use super::*;
 use crate::compare::Subject;
-use crate::input_file::InputFile;
+use crate::input_file::{Checksums, InputFile};
 use crate::intent::FleetChoice;
 use crate::lab::Lab;
 use crate::run_source::{JobSource, RunSource};
@@ -296,7 +296,10 @@ fn of_a_trace_a_link_has_checksums_and_a_renamed_copy_gives_the_same_run() {
 
 #[test]
 fn a_scenario_that_names_a_trace_is_a_checksum_too() {
-    let with = |checksum| InputFile { checksums: [checksum; 3], ..InputFile::new("a.json", b"") };
+    let with = |exact| InputFile {
+        checksums: Checksums { exact, ..Checksums::default() },
+        ..InputFile::new("a.json", b"")
+    };
     let scenario = (with(0xabc), Scenario::from_json(&kept_file("trace.json")).unwrap());
     let file = InputFile::new("jobs.swf", kept_file("jobs.swf").as_bytes());
     let files = Files { traces: std::slice::from_ref(&file), scenario: Some(&scenario), ..Files::default() };
