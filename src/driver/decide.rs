@@ -76,7 +76,7 @@ fn carry_out(
             return Err(IntentError::NothingImported);
         }
         Intent::RunImported { fleet } | Intent::Import(ImportIntent::Run(fleet)) => {
-            new_run::imported(simulation, *fleet, false, selected)?
+            new_run::imported(simulation, *fleet, false, selected)?;
         }
         Intent::Import(ImportIntent::ToEnd(fleet)) => new_run::imported(simulation, *fleet, true, selected)?,
         Intent::Import(intent) => simulation.intake.apply(intent),

@@ -257,7 +257,7 @@ fn free_memory(intake: &mut Intake) {
         intake.reading = Reading::default();
     }
     STORED.with_borrow_mut(|all| {
-        all.extract_if(.., |id| Arc::strong_count(id) == 1).for_each(|id| release(*id))
+        all.extract_if(.., |id| Arc::strong_count(id) == 1).for_each(|id| release(*id));
     });
 }
 
@@ -267,7 +267,7 @@ fn hand_on(intake: &mut Intake, answer: Result<Answer, String>, out: &mut Output
         (Purpose::Link, Ok(Answer::Prepared(source))) => intake.for_link = Some(Ok(*source)),
         (Purpose::Link, Err(why)) => intake.for_link = Some(Err(why)),
         (Purpose::Export(name), Ok(Answer::Exported(bytes))) => {
-            crate::export::save(&name, "application/json", &bytes)
+            crate::export::save(&name, "application/json", &bytes);
         }
         (Purpose::Export(name), Err(why)) => out.tell(format!("{name} can't be made: {why}.")),
         (purpose, Ok(Answer::Prepared(source))) => intake.wanted = Some((*source, purpose)),

@@ -174,7 +174,7 @@ impl PendingLink {
         let files = intake.import.files(self.lab.as_ref());
         match prepared.map_or_else(|| self.link.origin.source(files), Ok) {
             Ok(source) if !has_files || source.is_at_hand() => {
-                self.opening = Some(Opening::new(self.link.clone(), source, files)?)
+                self.opening = Some(Opening::new(self.link.clone(), source, files)?);
             }
             Ok(source) => {
                 self.has_asked = true;

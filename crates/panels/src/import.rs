@@ -16,6 +16,9 @@ use crate::widgets::{card, gold_button, icon_button, intent_button, medium_font,
 
 /// Lines of a section that are laid out at first, and with each "Show more".
 const LINES: usize = 40;
+const BUTTON_WIDTH: f32 = 52.0;
+/// So that the buttons of several offers stand in columns.
+const OFFER_WIDTH: f32 = 176.0;
 const MARK_WIDTH: f32 = 16.0;
 
 pub(crate) fn import_ui(ui: &Ui, dialog: &Dialog, out: &mut Outbox) {
@@ -38,12 +41,14 @@ fn files_ui(ui: &mut Ui, view: &FilesView, dialog: &Dialog, out: &mut Outbox) {
     let room = ui.ctx().content_rect().size();
     ui.horizontal(|ui| {
         ui.label(strong("Your files", 16.0)).heading();
+        ui.label(muted(ui, view.tally()));
         ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
             if icon_button(ui, Icon::Close, false, "Close (Esc)").clicked() {
                 out.send(Intent::CloseImport);
             }
         });
     });
+    rule(ui);
     let pinned = if room.x >= 700.0 && room.y >= 640.0 { usize::MAX } else { 1 };
     let (below, others) = view.offers.split_at(pinned.min(view.offers.len()));
     let foot = Id::new("height below the files");
@@ -55,6 +60,7 @@ fn files_ui(ui: &mut Ui, view: &FilesView, dialog: &Dialog, out: &mut Outbox) {
             ui.label(RichText::new(problem).color(UiColours::of(ui).bad));
         }
         view.rows.iter().for_each(|row| row_ui(ui, row, out));
+        ui.add_space(4.0);
         ui.horizontal_wrapped(|ui| {
             intent_button(ui, "Add files", Intent::OpenFilePicker, out);
             intent_button(ui, "Add a folder", Intent::Import(ImportIntent::PickFolder), out);
@@ -91,7 +97,7 @@ fn progress_ui(ui: &mut Ui, dialog: &Dialog, out: &mut Outbox) {
 
 fn row_ui(ui: &mut Ui, row: &FileRow, out: &mut Outbox) {
     let (side, gap) = (ui.spacing().interact_size.y.max(28.0), ui.spacing().item_spacing.x);
-    let buttons = side + gap + if row.action.is_some() { 56.0 + gap } else { 0.0 };
+    let buttons = (BUTTON_WIDTH + gap) * if row.action.is_some() { 2.0 } else { 1.0 };
     let width = (ui.available_width() - MARK_WIDTH - gap - buttons).max(20.0);
     ui.horizontal_top(|ui| {
         ui.vertical(|ui| {
@@ -108,20 +114,22 @@ fn row_ui(ui: &mut Ui, row: &FileRow, out: &mut Outbox) {
             ui.spacing_mut().item_spacing.y = 0.0;
             ui.add(Label::new(RichText::new(&*row.name).font(medium_font(13.5))).truncate());
             ui.label(if row.standing == Standing::Refused {
-                RichText::new(&row.role)
+                RichText::new(format!("Left out: {}", row.role))
             } else {
                 muted(ui, &row.role)
             });
         });
         if let Some(action) = row.action
             && ui
-                .add(egui::Button::new(action).min_size(vec2(56.0, side)))
+                .add(egui::Button::new(action).min_size(vec2(BUTTON_WIDTH, side)))
                 .named(|| format!("{action} {}", row.name))
                 .clicked()
         {
             out.send(Intent::Import(ImportIntent::Use(row.name.to_string())));
         }
-        if icon_button(ui, Icon::Close, false, &format!("Remove {}", row.name)).clicked() {
+        let remove =
+            egui::Button::new(muted(ui, "Remove").size(12.0)).frame(false).min_size(vec2(BUTTON_WIDTH, side));
+        if ui.add(remove).named(|| format!("Remove {}", row.name)).clicked() {
             out.send(Intent::Import(ImportIntent::Remove(row.name.to_string())));
         }
     });
@@ -150,8 +158,11 @@ fn offer_ui(ui: &mut Ui, offer: &FleetOffer, is_first: bool, out: &mut Outbox) {
     let about = muted(ui, &offer.about);
     ui.horizontal_wrapped(|ui| {
         let button = if is_first { gold_button } else { intent_button };
-        button(ui, &offer.button, Intent::Import(ImportIntent::Run(offer.choice)), out)
+        let run = button(ui, &offer.button, Intent::Import(ImportIntent::Run(offer.choice)), out)
             .explained(&offer.title);
+        if !is_narrow {
+            ui.add_space((OFFER_WIDTH - run.rect.width()).max(0.0));
+        }
         if offer.choice != FleetChoice::Now {
             intent_button(ui, "To the end", Intent::Import(ImportIntent::ToEnd(offer.choice)), out)
                 .explained(TO_END)

@@ -10,6 +10,7 @@ use super::kind::{Kind, Scope};
 use super::{Entry, FleetOffer, Import, ImportView, ReportLine, TraceReport, for_page};
 use crate::input_file::InputFile;
 use crate::intent::FleetChoice;
+use crate::words::counted;
 
 /// A notice tells of so many files.
 const MOST_TOLD: usize = 4;
@@ -58,6 +59,19 @@ pub enum Standing {
 pub struct Section {
     pub title: String,
     pub lines: Vec<String>,
+}
+
+impl FilesView {
+    /// What the list holds, for a screen that shows only its top.
+    pub fn tally(&self) -> String {
+        let refused = self.rows.iter().filter(|row| row.standing == Standing::Refused).count();
+        let notes: usize = self.sections.iter().map(|section| section.lines.len()).sum();
+        let parts = [
+            (refused > 0).then(|| format!("{refused} of {} left out", self.rows.len())),
+            (notes > 0).then(|| counted(notes as u64, "note")),
+        ];
+        parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
+    }
 }
 
 type Said = (Standing, String, Option<&'static str>);

@@ -220,7 +220,7 @@ impl Import {
         if let Some(entry) = self.entries.iter_mut().find(|entry| entry.kind.is_none()) {
             match answer {
                 Ok(Answer::Examined(checksums, kind)) => {
-                    (entry.file.checksums, entry.kind) = (checksums, Some(kind))
+                    (entry.file.checksums, entry.kind) = (checksums, Some(kind));
                 }
                 other => {
                     let (name, why) = (&entry.file.name, other.err().unwrap_or_default());

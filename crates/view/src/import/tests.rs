@@ -131,7 +131,7 @@ fn of_several_traces_or_clusters_the_last_counts_until_another_is_chosen() {
 #[test]
 fn after_a_refusal_the_visitor_is_offered_the_earlier_trace_and_a_script_is_not() {
     let mut import = of(&[JOBS, NOTES]);
-    assert!(import.is_on_offer());
+    assert!(import.is_on_offer() && import.view.tally().starts_with("1 of 2 left out · "));
     let (news, _) = add(&mut import, &[("b.csv", "foo,bar,baz\n1,2,3\n")]);
     assert!(
         news.contains("rename the columns") && news.contains("foo,bar,baz") && !news.contains("--"),
