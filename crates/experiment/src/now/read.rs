@@ -126,7 +126,7 @@ fn borrowed(files: &[(String, String)]) -> Vec<(&str, &str)> {
 fn over(mut first: SiteFiles, mut second: SiteFiles) -> SiteFiles {
     match (&first.conf, &second.conf) {
         (Some(used), Some(other)) => {
-            second.notes = vec![format!("{} is not used, since {} is.", other.name, used.name)]
+            second.notes = vec![format!("{} is not used, since {} is.", other.name, used.name)];
         }
         (None, _) => (first.conf, first.fleet, first.policy) = (second.conf, second.fleet, second.policy),
         _ => {}

@@ -23,7 +23,7 @@ pub(super) fn lines(findings: &Findings<'_>) -> Vec<Line> {
         match reason {
             Some(Reason::Held) => stuck.entry(live.reported_reason(spec.id)).or_default().push(place),
             Some(reason) if *about == Start::Never => {
-                stuck.entry(reason.slurm_code()).or_default().push(place)
+                stuck.entry(reason.slurm_code()).or_default().push(place);
             }
             // These wait because their users asked for it.
             None
