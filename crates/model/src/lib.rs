@@ -3,6 +3,7 @@
 //! Everything else is said in these words: the scheduler decides about [`JobSpec`]s on a [`Fleet`], the world runs
 //! them for as long as their [`Truth`] says, and a decision is a [`Placement`].
 
+pub mod calendar;
 mod constraints;
 mod deprecated;
 mod fleet;
@@ -18,6 +19,7 @@ mod resources;
 mod run_digest;
 mod site;
 mod slurm_time;
+mod sorting;
 mod stream;
 mod time;
 mod topology;
@@ -39,6 +41,7 @@ pub use site::{
     AdvanceReservation, Association, Destination, Limits, Partition, PreemptMode, Qos, ResourceCap, Site,
 };
 pub use slurm_time::slurm_time;
+pub use sorting::order_by;
 pub use stream::{Stream, stream};
 pub use time::{SimDuration, SimTime};
 pub use topology::{DomainId, DomainSpan, Tier};

@@ -117,7 +117,8 @@ fn headers_have_words_units_and_two_rows() {
         "->&:>",
         "->&:>&T>",
         "max\n>max|\n\nExported on 1 Feb 2026\n",
-        "|>\t&1800>1.800",
+        "|>\t&1800>1.800&runtime>elapsed",
+        "runtime>Duration (total min)&1800>30&|90>|1.5",
     ] {
         assert_same(&changed(TABLE, changes), TABLE);
     }
@@ -133,7 +134,7 @@ fn what_has_two_readings_is_refused_with_a_remedy_that_works() {
         ("46027", "46029", [("dates=serial", 2 * 86_400), ("dates=seconds", 2)]),
         ("1,500", "3,500", [("decimal=point", 2000), ("decimal=comma", 2)]),
     ] {
-        let text = format!("submit;runtime;procs\n{first};9;1\n{second};9;1\n");
+        let text = format!("submit;runtime;cores\n{first};9;1\n{second};9;1\n");
         let said = read("f", text.as_bytes(), &skipping).unwrap_err().to_string();
         assert_has(&said, &format!("f, line 2, column submit: \"{first}\""));
         for (line, gap) in remedies {
@@ -142,6 +143,53 @@ fn what_has_two_readings_is_refused_with_a_remedy_that_works() {
         }
     }
     assert_has(&error_of("submit,runtime,procs\n13/1/26,9,1\n1/14/26,9,1\n"), "some have the day first");
+}
+
+#[test]
+fn under_standard_names_numbers_are_seconds_with_a_decimal_point() {
+    let plain = |rows: &str| format!("submit_s,runtime,procs\n{rows}\n");
+    for (rows, line, otherwise) in [
+        ("0,60,1\n5,12.250,1\n9,1.125,1", "decimal=comma", "0,60,1\n5,12250,1\n9,1125,1"),
+        ("0,12.125,1", "decimal=comma", "0,12125,1"),
+        ("43200,9,1\n43260,9,1", "dates=serial", "2018-04-10,9,1\n2018-06-09,9,1"),
+        ("20100101,9,1\n20100110,9,1", "dates=yyyymmdd", "2010-01-01,9,1\n2010-01-10,9,1"),
+    ] {
+        for separator in ["\t", ";"] {
+            let text = format!("submit,runtime,procs\n{rows}\n").replace(',', separator);
+            assert_same(&text, &plain(rows));
+            assert_has(&report(&text), line);
+            assert_same(&format!("{line}\n{text}"), &plain(otherwise));
+        }
+    }
+}
+
+#[test]
+fn names_of_jobs_are_not_taken_for_numbers() {
+    let id = |text| jobs(&format!("id,submit,runtime,procs\n{text},0,9,1\n")).jobs[0].spec.id.0;
+    assert_eq!(["123_100", "12e3", "12E3", "1.2E+04", "1e+05"].map(id), [1, 1, 1, 12_000, 100_000]);
+    assert_eq!(jobs(&changed(DUMP, "\n8|>\n123_100|")).jobs[1].spec.terms.array.unwrap().index, 100);
+}
+
+#[test]
+fn a_bare_cpu_or_gpu_may_be_a_load_or_a_model() {
+    let text = "submit,runtime,nodes,cpu,gpu\n0,60,2,95,80\n";
+    assert_same(text, "submit,runtime,nodes\n0,60,2\n");
+    assert_has(&report(text), "procs=cpu");
+    assert_same("submit,runtime,cpu,gpu\n0,60,4,3090\n", "submit,runtime,procs\n0,60,4\n");
+    assert_same("submit,runtime,cpu,gpu\n0,60,4,2\n", "submit,runtime,procs,gpus\n0,60,4,2\n");
+}
+
+#[test]
+fn start_and_end_tell_the_unit_of_all_durations() {
+    let with = |cells| {
+        format!(
+            "submit,start,end,runtime,limit,wait,cores\n2026-01-05 08:00,2026-01-05 08:10,2026-01-05 09:10,{cells},4\n"
+        )
+    };
+    for cells in ["60,120,10", "1,2,600", "3600,7200,10", "60,02:00:00,10"] {
+        assert_same(&with(cells), &with("1h,2h,10m"));
+    }
+    assert_has(&report(&with("60,120,10")), "The column limit is read as minutes");
 }
 
 #[test]
@@ -178,6 +226,10 @@ fn sizes_add_up_to_the_same_job() {
         ("num_nodes,ppn,GPUs per node,Memory (GiB)", "2,20,2,8"),
         ("nodes,num_nodes_alloc,num_cores_alloc,num_gpus_alloc,mem_gb", "[3 4],2,40,4,8"),
         ("nodes,cpus_total,gpus_total,memory_total (GB)", "2,40,4,8"),
+        ("nodes,cpus,gpus,Memory (GB per node)", "2,20,2,4"),
+        ("nodes,cores,gpu_num,Memory [GiB/node]", "2,40,4,4"),
+        ("nodes,CPU(s) per node,gpu_num,mem_gb_per_node", "2,20,4,4"),
+        ("nodes,cpus,gpus,Mem (total in GB)", "2,20,2,8"),
         ("tres", "\"cpu=40,gres/gpu=4,mem=8G,node=2\""),
     ] {
         let shape = jobs(&format!("submit,runtime,{header}\n0,9,{row}\n")).jobs[0].spec.shape;

@@ -1,12 +1,9 @@
 //! Simulated moments as the clocks at the site show them.
 
 use switchyard_model::SimTime;
+use switchyard_model::calendar::{date_of, month_name_of, weekday_of};
 
 const DAY: i64 = 86_400;
-/// From 1 January 1970 on.
-const WEEKDAYS: [&str; 7] = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"];
-const MONTHS: [&str; 12] =
-    ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
 /// The site's time zone as it was at the snapshot.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -28,13 +25,13 @@ impl LocalClock {
     /// `2026-01-05T14:35:00`, as Slurm writes it.
     pub fn iso(self, at: SimTime) -> String {
         let (days, secs) = self.local(at);
-        let (year, month, day) = civil(days);
+        let (year, month, day) = date_of(days);
         format!("{year}-{month:02}-{day:02}T{}:{:02}", self.short(at, at), secs % 60)
     }
 
     /// `Mon`.
     pub fn weekday(self, at: SimTime) -> &'static str {
-        WEEKDAYS[(self.local(at).0 % 7) as usize]
+        weekday_of(self.local(at).0)
     }
 
     /// `Mon 5 Jan`.
@@ -45,7 +42,7 @@ impl LocalClock {
 
     /// `Mon 5 Jan 2026, 14:35`.
     pub fn long(self, at: SimTime) -> String {
-        format!("{} {}, {}", self.date(at), civil(self.local(at).0).0, self.short(at, at))
+        format!("{} {}, {}", self.date(at), date_of(self.local(at).0).0, self.short(at, at))
     }
 
     /// As one says it at `now`: `14:35`, `Tue 14:35` or `19 Jan 14:35`.
@@ -56,23 +53,13 @@ impl LocalClock {
             0 => time,
             1..7 => format!("{} {time}", self.weekday(at)),
             -180..180 => format!("{} {time}", day_and_month(days)),
-            _ => format!("{} {}", day_and_month(days), civil(days).0),
+            _ => format!("{} {}", day_and_month(days), date_of(days).0),
         }
     }
 }
 
 fn day_and_month(days: i64) -> String {
-    let (_, month, day) = civil(days);
-    format!("{day} {}", MONTHS[month as usize - 1])
-}
-
-/// Year, month and day. It counts in eras of 400 years that begin on 1 March, so that leap days come last.
-const fn civil(days: i64) -> (i64, i64, i64) {
-    let (era, day) = ((days + 719_468) / 146_097, (days + 719_468) % 146_097);
-    let year = (day - day / 1_460 + day / 36_524 - day / 146_096) / 365;
-    let day = day - (365 * year + year / 4 - year / 100);
-    let month = (5 * day + 2) / 153;
-    (era * 400 + year + month / 10, (month + 2) % 12 + 1, day - (153 * month + 2) / 5 + 1)
+    format!("{} {}", date_of(days).2, month_name_of(days))
 }
 
 #[cfg(test)]

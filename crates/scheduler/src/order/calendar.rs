@@ -1,30 +1,23 @@
 //! The calendar by which usage is reset. It counts from 1 January 1967, a Sunday on which a year began, so that one offset
 //! serves days, weeks and months.
 
-use switchyard_model::{SimDuration, SimTime};
+use switchyard_model::{SimDuration, SimTime, calendar};
 
 use super::UsageReset;
 use crate::Policy;
 
 const DAY_SECS: u64 = 86_400;
+const FIRST_YEAR: i64 = 1967;
 const DAYS_BEFORE_1970: u64 = 1096;
-
-/// The days before a month, which is counted from January 1967.
-fn days_before(month: u64) -> u64 {
-    // Years that begin in March have their leap day at the end.
-    let since_year_zero = |month: u64| {
-        let (year, month) = (1966 + (month + 10) / 12, (month + 10) % 12);
-        year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5
-    };
-    since_year_zero(month) - since_year_zero(0)
-}
 
 /// The next beginning of a period of so many `months` after `now`; `None` for 0 months.
 pub(super) fn next_period(months: u32, now: SimTime, offset: SimDuration) -> Option<SimTime> {
-    let (months, day) = (u64::from(months), (now + offset).as_micros() / (DAY_SECS * 1_000_000));
-    // 400 years have 146,097 days, which tells the month to within one.
-    let near = (day * 4800 / 146_097).checked_div(months)?;
-    let next = (near..near + 3).map(|period| days_before(period * months)).find(|first| *first > day)?;
+    let day = (now + offset).as_micros() / (DAY_SECS * 1_000_000);
+    let (year, month, _) = calendar::date_of(day as i64 - DAYS_BEFORE_1970 as i64);
+    let (months, passed) = (i64::from(months), (year - FIRST_YEAR) * 12 + month - 1);
+    let first = (passed.checked_div(months)? + 1) * months;
+    let next =
+        DAYS_BEFORE_1970.checked_add_signed(calendar::days_to(FIRST_YEAR + first / 12, first % 12 + 1, 1))?;
     let micros = next.checked_mul(DAY_SECS * 1_000_000)?;
     micros.checked_sub(offset.as_micros()).map(SimTime::from_micros)
 }

@@ -1,10 +1,11 @@
 //! What Tab offers: commands, options, and the names that this cluster has.
 
+use switchyard_model::order_by;
+
 use super::commands::{Body, PROGRAMS, Program};
 use super::context::{Context, user_name};
 use super::options::{entry, names};
 use super::selection::named;
-use super::table::order_by;
 use super::{kubectl, scontrol, show};
 
 /// How a line could go on: whole lines that begin with it.

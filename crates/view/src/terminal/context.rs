@@ -4,12 +4,12 @@ use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
 
 use switchyard_experiment::now::LiveCluster;
-use switchyard_model::{JobId, NodeId, Partition, Resources};
+use switchyard_model::{JobId, NodeId, Partition, Resources, order_by};
 use switchyard_sim::{Endpoint, LeaderController, World};
 use switchyard_workload::slurm_conf::expand_hosts;
 
 use super::hostlist::hostlist;
-use super::table::{Cell, order_by, push_line};
+use super::table::{Cell, push_line};
 use super::times::{Calendar, second};
 use super::{Answer, Complaint, refuse};
 use crate::intent::Intent;

@@ -2,9 +2,11 @@
 
 use std::cmp::Ordering;
 
+use switchyard_model::order_by;
+
 use super::options::{Options, ranges, within};
 use super::pattern::{Extent, Pattern, Syntax};
-use super::table::{check_size, order_by, push_line};
+use super::table::{check_size, push_line};
 use super::{Complaint, Printed, refuse};
 
 fn joined(lines: &[&str]) -> String {

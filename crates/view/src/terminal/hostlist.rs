@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 use std::fmt::Write as _;
 
-use super::table::order_by;
+use switchyard_model::order_by;
 
 /// These names, sorted and in short.
 pub(super) fn hostlist(names: &[&str]) -> String {

@@ -1,13 +1,13 @@
 //! `sacct`: jobs as the accounting knows them. They have no steps, so `-X` always holds.
 
-use switchyard_model::JobId;
+use switchyard_model::{JobId, order_by};
 use switchyard_sim::{AccountingRecord, Attempt, Change, JobState};
 
 use super::context::Context;
 use super::job::{JobRow, ended_as};
 use super::options::Options;
 use super::selection::{JobName, filter, fold_arrays, named, states};
-use super::table::{Cell, order_by};
+use super::table::Cell;
 use super::times::second;
 use super::{Complaint, Printed, refuse, report};
 

@@ -1,12 +1,11 @@
 //! Which jobs a command is about: lists of ids, and filters by user, partition, state or node.
 
-use switchyard_model::NodeId;
+use switchyard_model::{NodeId, order_by};
 
 use super::context::Context;
 use super::hostlist::number_ranges;
 use super::job::{JobRow, MIN_JOB_AGE, STATES, state_named};
 use super::options::{Options, items, ranges, within};
-use super::table::order_by;
 use super::{Complaint, refuse};
 
 /// `4711`, which includes the tasks of that array; `4711_3`; `4711_[1-3,7]`; or what a snapshot calls a job.

@@ -1,13 +1,13 @@
 //! `sinfo`: partitions and nodes. Nodes share a row where they agree in the fields that are shown (Slurm's `src/sinfo/sinfo.c`).
 
-use switchyard_model::{NodeId, Partition};
+use switchyard_model::{NodeId, Partition, order_by};
 
 use super::context::Context;
 use super::hostlist::name_order;
 use super::node::NodeRow;
 use super::options::Options;
 use super::show_config::preempt_mode;
-use super::table::{self, Cell, Fields, order_by};
+use super::table::{self, Cell, Fields};
 use super::times::{elapsed, seconds};
 use super::{Complaint, Printed};
 

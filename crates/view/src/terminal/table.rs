@@ -2,6 +2,8 @@
 
 use std::cmp::Ordering;
 
+use switchyard_model::order_by;
+
 use super::context::Context;
 use super::options::{Options, items};
 use super::{Complaint, Printed, refuse};
@@ -141,13 +143,6 @@ impl Fields {
             orders.find(|order| order.is_ne()).unwrap_or(Ordering::Equal)
         }))
     }
-}
-
-/// The numbers below `count`, sorted stably. Not generic, since each copy of a sort adds to the page's download.
-pub(super) fn order_by(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
-    let mut order: Vec<usize> = (0..count).collect();
-    order.sort_by(|one, other| compare(*one, *other));
-    order
 }
 
 pub(super) fn push_line(out: &mut String, line: &str) {

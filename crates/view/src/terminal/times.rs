@@ -1,5 +1,6 @@
 //! Times as Slurm writes and reads them (`src/common/parse_time.c`), in whole seconds since the run began.
 
+use switchyard_model::calendar::{checked_days_to, date_of, month_name_of, weekday_of};
 use switchyard_model::{SimDuration, SimTime};
 
 const DAY: i64 = 86_400;
@@ -29,22 +30,6 @@ pub(super) fn elapsed_in_full(secs: i64) -> String {
         _ if secs == seconds(SimDuration::MAX) => "UNLIMITED".to_owned(),
         days => format!("{days}-{time}"),
     }
-}
-
-/// Days from 1970 to a date.
-const fn days_to(year: i64, month: i64, day: i64) -> i64 {
-    // A year that begins in March has its leap day last.
-    let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-    year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day - 719_469
-}
-
-fn date_of(days: i64) -> (i64, i64, i64) {
-    let mut year = 1971 + days * 400 / 146_097;
-    while days_to(year, 1, 1) > days {
-        year -= 1;
-    }
-    let month = (1..13).rfind(|month| days_to(year, *month, 1) <= days).unwrap_or(1);
-    (year, month, days - days_to(year, month, 0))
 }
 
 fn numbers(text: &str, separator: char) -> Option<Vec<i64>> {
@@ -81,10 +66,8 @@ impl Calendar {
             return self.moment(at);
         }
         let (days, time) = self.day_and_time(at);
-        let (year, month, day) = date_of(days);
-        let name = |names: &'static str, place: i64| names.split(' ').nth(place as usize).unwrap_or_default();
-        let weekday = name("Thu Fri Sat Sun Mon Tue Wed", days.rem_euclid(7));
-        let month = name("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec", month - 1);
+        let (year, _, day) = date_of(days);
+        let (weekday, month) = (weekday_of(days), month_name_of(days));
         format!("{weekday} {month} {day:02} {} {year}", elapsed_in_full(time))
     }
 
@@ -128,13 +111,12 @@ impl Calendar {
             )?,
         };
         let date = match (separator == Some('-'), &*parts) {
-            (true, &[year @ 1970..10_000, month, day]) => (year, month, day),
+            (true, &[year, month, day]) => (year, month, day),
             (false, &[month, day]) => (date_of(self.day_and_time(today).0).0, month, day),
             (false, &[month, day, year @ ..100]) => (2000 + year, month, day),
             _ => return None,
         };
-        let days = days_to(date.0, date.1, date.2);
-        (date_of(days) == date).then_some(days * DAY - self.0?)
+        Some(checked_days_to(date.0, date.1, date.2)? * DAY - self.0?)
     }
 }
 

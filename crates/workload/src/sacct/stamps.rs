@@ -1,6 +1,6 @@
 //! Moments as sacct prints them, and as its output looks after other programs.
 
-use switchyard_model::{SimDuration, SimTime};
+use switchyard_model::{SimDuration, SimTime, calendar};
 
 /// The time since 1970-01-01T00:00:00. Stamps are `YYYY-MM-DDTHH:MM:SS`; with `SLURM_TIME_FORMAT`, or after another program, there
 /// may be a blank in place of the `T`, a fraction, a zone, or the seconds themselves (`%s`).
@@ -37,25 +37,9 @@ fn without_zone(time: &str) -> Option<(&str, i64)> {
 
 fn plain(text: &str) -> Option<SimTime> {
     let [year, month, day, hour, minute, second] = six_numbers(text)?;
-    let valid = (1970..10_000).contains(&year)
-        && (1..=12).contains(&month)
-        && (1..=days_in(year, month)).contains(&day)
-        && hour < 24
-        && minute < 60
-        && second <= 60;
-    valid.then(|| {
-        SimTime::from_secs(days_since_1970(year, month, day) * 86_400 + hour * 3_600 + minute * 60 + second)
-    })
-}
-
-/// How many days the month has.
-const fn days_in(year: u64, month: u64) -> u64 {
-    match month {
-        2 if year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400)) => 29,
-        2 => 28,
-        4 | 6 | 9 | 11 => 30,
-        _ => 31,
-    }
+    let days = calendar::checked_days_to(year as i64, month as i64, day as i64)? as u64;
+    (hour < 24 && minute < 60 && second <= 60)
+        .then(|| SimTime::from_secs(days * 86_400 + hour * 3_600 + minute * 60 + second))
 }
 
 /// The numbers of a stamp. There are several in each row, so this is a plain loop.
@@ -79,15 +63,6 @@ fn six_numbers(text: &str) -> Option<[u64; 6]> {
         }
     }
     (place == BEHIND.len() && digits > 0).then_some(numbers)
-}
-
-/// Days from 1970-01-01 in the Gregorian calendar; `year` is at least 1970.
-fn days_since_1970(year: u64, month: u64, day: u64) -> u64 {
-    // Years that begin in March have their leap day at the end; 306 days lie between March 1 and January 1.
-    let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-    let day_of_year = (153 * month + 2) / 5 + day - 1;
-    let days = year * 365 + year / 4 - year / 100 + year / 400 + day_of_year;
-    days.saturating_sub(719_468) // 0000-03-01 to 1970-01-01
 }
 
 #[cfg(test)]

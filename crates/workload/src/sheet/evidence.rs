@@ -35,6 +35,21 @@ impl Seen {
     }
 }
 
+/// Who writes `60` would write `3.6`, so `3.600` beside it has a thousands separator.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Thousands {
+    /// A number like `60`.
+    pub(super) has_short_whole: bool,
+    /// A number like `3.600`.
+    pub(super) has_trailing_zero: bool,
+}
+
+impl Thousands {
+    pub(super) fn are_suggested(self) -> bool {
+        self.has_short_whole && self.has_trailing_zero
+    }
+}
+
 /// Numbers that may count days, as a spreadsheet keeps dates and durations.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Days {

@@ -31,12 +31,29 @@ pub(crate) fn is_among(word: &str, words: &str) -> bool {
 
 /// The key and the unit of `Run time (min)`, `mem_gb` or `WaitSeconds`.
 pub(crate) fn parse(name: &str) -> (String, Unit) {
+    if let Some(parsed) = with_scope(name) {
+        return parsed;
+    }
     let Some((before, bracket)) = name.split_once(['(', '[']) else { return with_suffix(name) };
     if bracket.contains("per ") || bracket.starts_with("total") {
         return (key(name), Unit::None);
     }
     let (key, suffix) = with_suffix(before);
     (key, if suffix == Unit::None { unit(bracket) } else { suffix })
+}
+
+/// A name with both a unit and a scope: `Memory (GB per node)`, `mem_gb_total`, `Duration (total min)`.
+fn with_scope(name: &str) -> Option<(String, Unit)> {
+    let name = name.to_ascii_lowercase().replace("(s)", "s").replace("/node", " per node");
+    let mut words: Vec<&str> =
+        name.split(|c: char| !c.is_alphanumeric()).filter(|word| !matches!(*word, "" | "in")).collect();
+    words.iter().skip(1).find(|word| is_among(word, "per total"))?;
+    let place = (1..words.len()).find(|&at| {
+        words[at - 1] != "per" && matches!(unit(words[at]), Unit::Seconds(_) | Unit::Mebibytes(_))
+    })?;
+    let unit = unit(words.remove(place));
+    words.retain(|word| *word != "total" || matches!(unit, Unit::Mebibytes(_)));
+    Some((words.concat(), unit))
 }
 
 fn with_suffix(name: &str) -> (String, Unit) {

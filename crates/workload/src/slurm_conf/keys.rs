@@ -101,7 +101,7 @@ pub(super) fn is_known(key: &str) -> bool {
 }
 
 /// Whether a key that is not modelled asks, with this value, for what happens here anyway.
-pub(super) fn is_neutral(key: &str, value: &str) -> bool {
+pub(crate) fn is_neutral(key: &str, value: &str) -> bool {
     let value = value.to_ascii_lowercase();
     let neutral: &[&str] = match key.to_ascii_lowercase().as_str() {
         "allowaccounts" | "allowgroups" | "allowqos" | "allocnodes" | "allowallocnodes" => &["all"],

@@ -41,6 +41,7 @@ use switchyard_model::{Fleet, FleetSpec, Partition, RackSpec, Site};
 pub use error::SlurmConfError;
 pub use gres_conf::{GpuLine, GresConf};
 pub use hosts::expand_hosts;
+pub(crate) use keys::is_neutral;
 pub use notes::Note;
 pub use topology::{Switch, TopologyConf};
 

@@ -29,15 +29,16 @@ pub(super) fn snapshot(
     configured: Option<&FleetSpec>,
     options: &SnapshotOptions,
 ) -> Result<ClusterSnapshot> {
-    let said = &mut Assumptions::default();
+    let assumptions = &mut Assumptions::default();
     let names = files.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ");
     let refuse = |problem: &dyn std::fmt::Display| SnapshotError(format!("{names}: {problem}"));
-    let mut input = Input::read(files, said)?;
+    let mut input = Input::read(files, assumptions)?;
     let history = input.history.take();
     let built = configured.map(FleetSpec::build).transpose().map_err(|error| refuse(&error))?;
-    let rows = input.all(Kind::Job).iter().map(|record| Row::read(record, said)).collect::<Result<_>>()?;
-    let queue = Queue::of(rows, false, said)?;
-    let clock = Clock::of(&input, &queue, options, said)?;
+    let rows =
+        input.all(Kind::Job).iter().map(|record| Row::read(record, assumptions)).collect::<Result<_>>()?;
+    let queue = Queue::of(rows, false, assumptions)?;
+    let clock = Clock::of(&input, &queue, options, assumptions)?;
     let started: Vec<&Row<'_>> = queue
         .entries
         .iter()
@@ -50,9 +51,9 @@ pub(super) fn snapshot(
             .error("the nodes of this running job aren't listed; add %N or %R to squeue's format"));
     }
     let records: Vec<_> = started.iter().map(|row| row.record).collect();
-    let mut nodes = Nodes::read(&input, built.as_ref(), &records, said)?;
+    let mut nodes = Nodes::read(&input, built.as_ref(), &records, assumptions)?;
     if built.is_none() && input.all(Kind::Node).is_empty() && input.all(Kind::Partition).is_empty() {
-        assume_nodes(&queue, &mut nodes, said)?;
+        assume_nodes(&queue, &mut nodes, assumptions)?;
     }
     if nodes.all.is_empty() || !input.has_queue && input.all(Kind::Node).is_empty() {
         return Err(refuse(
@@ -60,9 +61,9 @@ pub(super) fn snapshot(
         ));
     }
     if !input.has_queue {
-        said.say("There is no list of jobs, so nothing waits");
+        assumptions.say("There is no list of jobs, so nothing waits");
     }
-    let allocations = allocations(&queue, &started, &mut nodes, &clock, said)?;
+    let allocations = allocations(&queue, &started, &mut nodes, &clock, assumptions)?;
 
     let named =
         input.all(Kind::Moment).iter().chain(input.all(Kind::Job)).map(|record| record.get("Cluster"));
@@ -73,27 +74,28 @@ pub(super) fn snapshot(
     let name = named.find(|name| !name.is_empty()).unwrap_or("cluster");
     let none = Site::default();
     let configured_site = options.site.as_ref().unwrap_or(&none);
-    let partitions = site::partitions(&input, &queue, &mut nodes, configured_site, said)?;
+    let partitions = site::partitions(&input, &queue, &mut nodes, configured_site, assumptions)?;
+    configuration::tell_not_modelled(&input, &partitions, assumptions);
     let mut seen = site::laid_over(&none, &partitions, &none);
-    seen.reservations = site::reservations(&input, &mut nodes, &clock, said)?;
+    seen.reservations = site::reservations(&input, &mut nodes, &clock, assumptions)?;
     site::add_licences(&input, &mut seen)?;
-    limits::add(&input, name, &mut seen, said)?;
+    limits::add(&input, name, &mut seen, assumptions)?;
     let racked = input.all(Kind::Switch).first().and_then(|_| configuration::racked(&input, &nodes.all));
     if racked.is_none() && !input.all(Kind::Switch).is_empty() {
-        said.say("The topology can't be used, and is left out");
+        assumptions.say("The topology can't be used, and is left out");
     }
     let configuration = configuration::files(&input, &nodes.all, &partitions, racked.is_some());
 
     let site = &site::laid_over(&seen, &partitions, configured_site);
     let (pools, offers) = (Pools::of(&site.partitions, &nodes.all), Offers::of(&nodes.all));
-    let mut planner = Planner { input: &input, clock, site, nodes: &mut nodes, pools, offers, said };
+    let mut planner = Planner { input: &input, clock, site, nodes: &mut nodes, pools, offers, assumptions };
     let mut initial = InitialState::default();
     let mut jobs = plan(&queue, &allocations, &mut planner, &mut initial)?;
-    dependencies::resolve(&queue, &mut jobs, said)?;
-    admit(&mut jobs, site, &mut seen, said);
+    dependencies::resolve(&queue, &mut jobs, assumptions)?;
+    admit(&mut jobs, site, &mut seen, assumptions);
     initial.at = clock.simulated(clock.now);
     initial.held = jobs.iter().filter(|job| job.held).map(|job| job.spec.id).collect();
-    initial.unavailable = unavailable(&nodes.all, said);
+    initial.unavailable = unavailable(&nodes.all, assumptions);
 
     let fleet = fleet::fleet(name, &nodes.all, racked.as_ref().or(built.as_ref()));
     let own = fleet.build().map_err(|error| refuse(&error))?;
@@ -109,7 +111,7 @@ pub(super) fn snapshot(
         configuration,
         history,
         kubernetes: input.kubernetes,
-        assumptions: said.sentences(),
+        assumptions: assumptions.sentences(),
         partitions,
     };
     add_jobs(&mut snapshot, jobs, &queue, &clock)?;
@@ -117,7 +119,7 @@ pub(super) fn snapshot(
 }
 
 /// A queue names only the nodes that are in use, and a waiting job may need more.
-fn assume_nodes(queue: &Queue<'_>, nodes: &mut Nodes, said: &mut Assumptions) -> Result<()> {
+fn assume_nodes(queue: &Queue<'_>, nodes: &mut Nodes, assumptions: &mut Assumptions) -> Result<()> {
     let mut members = Groups::default();
     for (place, node) in nodes.all.iter().enumerate() {
         members.list("").push(place);
@@ -135,7 +137,7 @@ fn assume_nodes(queue: &Queue<'_>, nodes: &mut Nodes, said: &mut Assumptions) ->
             let load = if full { Load::Full } else { Load::Idle };
             let mut node = Node { name, load, size: [None, None, Some(AMPLE_MIB)], ..Node::default() };
             node.join(partition);
-            said.about("Nodes are added until each waiting job fits its partition; they are full if jobs wait for room", &node.name);
+            assumptions.about("Nodes are added until each waiting job fits its partition; they are full if jobs wait for room", &node.name);
             nodes.add(node, row.record)?;
         }
     }
@@ -148,7 +150,7 @@ fn allocations<'a>(
     started: &[&'a Row<'a>],
     nodes: &mut Nodes,
     clock: &Clock,
-    said: &mut Assumptions,
+    assumptions: &mut Assumptions,
 ) -> Result<Vec<Allocation<'a>>> {
     let mut allocations =
         started.iter().map(|row| Allocation::read(row, nodes)).collect::<Result<Vec<_>>>()?;
@@ -186,9 +188,14 @@ fn allocations<'a>(
             .filter_map(|name| partitions.get(name))
             .fold(*needed, |needed, place| most(needed, largest[place]));
     }
-    nodes.guess_sizes(&needed, &in_use, queue.rows.iter().any(|row| row.request.total[CPUS].is_some()), said);
+    nodes.guess_sizes(
+        &needed,
+        &in_use,
+        queue.rows.iter().any(|row| row.request.total[CPUS].is_some()),
+        assumptions,
+    );
     let released = running::use_of_nodes(&ended, nodes.all.len());
-    running::settle(&mut allocations, &mut nodes.all, &released, said);
+    running::settle(&mut allocations, &mut nodes.all, &released, assumptions);
     Ok(allocations)
 }
 
@@ -231,7 +238,7 @@ fn plan(
 }
 
 /// What Slurm has granted stays granted: a reservation by a group that no file shows, or more licences than are configured.
-fn admit(jobs: &mut [Planned], site: &Site, seen: &mut Site, said: &mut Assumptions) {
+fn admit(jobs: &mut [Planned], site: &Site, seen: &mut Site, assumptions: &mut Assumptions) {
     let mut free = site.licences.clone();
     for Planned { spec, start, .. } in jobs {
         let own = spec
@@ -245,7 +252,7 @@ fn admit(jobs: &mut [Planned], site: &Site, seen: &mut Site, said: &mut Assumpti
         for ask in spec.terms.licences.iter_mut().filter(|_| start.is_some()) {
             let Some(free) = free.get_mut(&ask.name) else { continue };
             if ask.count > *free {
-                said.about(
+                assumptions.about(
                     "Where running jobs hold more licences than there are, they get what is left",
                     &ask.name,
                 );
@@ -256,9 +263,9 @@ fn admit(jobs: &mut [Planned], site: &Site, seen: &mut Site, said: &mut Assumpti
     }
 }
 
-fn unavailable(nodes: &[Node], said: &mut Assumptions) -> Vec<UnavailableNode> {
+fn unavailable(nodes: &[Node], assumptions: &mut Assumptions) -> Vec<UnavailableNode> {
     let entry = |(place, node): (u32, &Node)| {
-        said.about("Nodes that are down or drained stay so", &node.name);
+        assumptions.about("Nodes that are down or drained stay so", &node.name);
         UnavailableNode {
             node: NodeId(place),
             down: node.service == Service::Down,

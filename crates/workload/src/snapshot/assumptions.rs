@@ -12,6 +12,7 @@ struct Assumption {
     sentence: &'static str,
     examples: Vec<String>,
     more: u64,
+    of_jobs: bool,
 }
 
 impl Assumptions {
@@ -20,10 +21,19 @@ impl Assumptions {
         self.about(sentence, "");
     }
 
-    /// Something about one job, node or name.
+    /// Something about one node or name.
     pub(super) fn about(&mut self, sentence: &'static str, example: &str) {
+        self.add(sentence, example, false);
+    }
+
+    /// Something about one job, whose bare number would read as a count.
+    pub(super) fn about_job(&mut self, sentence: &'static str, label: &str) {
+        self.add(sentence, label, true);
+    }
+
+    fn add(&mut self, sentence: &'static str, example: &str, of_jobs: bool) {
         let place = self.0.iter().position(|known| known.sentence == sentence).unwrap_or_else(|| {
-            self.0.push(Assumption { sentence, examples: Vec::new(), more: 0 });
+            self.0.push(Assumption { sentence, examples: Vec::new(), more: 0, of_jobs });
             self.0.len() - 1
         });
         let known = &mut self.0[place];
@@ -37,12 +47,16 @@ impl Assumptions {
     }
 
     pub(super) fn sentences(&self) -> Vec<String> {
-        let sentence =
-            |Assumption { sentence, examples, more }: &Assumption| match (examples.join(", "), more) {
-                (examples, _) if examples.is_empty() => format!("{sentence}."),
-                (examples, 0) => format!("{sentence} ({examples})."),
-                (examples, _) => format!("{sentence} ({examples} and {more} more)."),
+        let sentence = |Assumption { sentence, examples, more, of_jobs }: &Assumption| {
+            let noun = match (examples.len(), of_jobs) {
+                (0, _) => return format!("{sentence}."),
+                (_, false) => "",
+                (1, true) => "job ",
+                (_, true) => "jobs ",
             };
+            let more = if *more > 0 { format!(" and {more} more") } else { String::new() };
+            format!("{sentence} ({noun}{}{more}).", examples.join(", "))
+        };
         self.0.iter().map(sentence).collect()
     }
 }

@@ -67,7 +67,7 @@ impl Clock {
         input: &Input,
         queue: &Queue<'_>,
         options: &SnapshotOptions,
-        said: &mut Assumptions,
+        assumptions: &mut Assumptions,
     ) -> Result<Clock> {
         let told = offset_in(input)?;
         let mut clock = Clock { offset: told.or(options.utc_offset), taken: 0, now: 0, zero: 0 };
@@ -122,18 +122,19 @@ impl Clock {
         clock.now = options.at.map_or(taken, |at| at.min(1000 * YEAR).max(of_jobs.unwrap_or(0)));
         clock.taken = if exact.is_some() { taken } else { clock.now };
         match (options.at, sentence) {
-            (None, Some(sentence)) => said.say(sentence),
+            (None, Some(sentence)) => assumptions.say(sentence),
             (Some(at), _) if at < clock.now => {
-                said.say("The queue has events after the given time; the latest stands in");
+                assumptions.say("The queue has events after the given time; the latest stands in");
             }
             _ => {}
         }
         if of_others > Some(taken + SAME_MOMENT) || oldest.is_some_and(|oldest| oldest + SAME_MOMENT < taken)
         {
-            said.say("The files were written more than five minutes apart, and may disagree about what runs");
+            assumptions
+                .say("The files were written more than five minutes apart, and may disagree about what runs");
         }
         if told.is_none() && local == Some(false) {
-            said.say(match clock.offset {
+            assumptions.say(match clock.offset {
                 Some(_) => "The files don't name the cluster's time zone; times are in yours",
                 None => "The files don't name the cluster's time zone; times are UTC",
             });

@@ -2,17 +2,21 @@
 
 use switchyard_model::Fleet;
 
+use super::assumptions::Assumptions;
 use super::input::{Input, Kind};
 use super::nodes::Node;
 use super::record::Record;
 use super::site::SeenPartition;
-use crate::slurm_conf::{SlurmConf, TopologyConf};
+use crate::slurm_conf::{SlurmConf, TopologyConf, is_neutral};
 
 /// How the settings begin that concern a schedule.
 const SETTINGS: &str = "ClusterName SchedulerType SchedulerParameters SelectType Priority Preempt FairShare KillWait \
     MessageTimeout OverTimeLimit Licenses";
 const OF_PARTITIONS: &str = "Default DefaultTime MaxTime MaxNodes PriorityTier PriorityJobFactor GraceTime PreemptMode \
     OverSubscribe QOS TRESBillingWeights";
+/// What is not modelled of a partition, and bears on jobs that it has already accepted.
+const NOT_MODELLED: &str = "Exclusive ExclusiveUser ExclusiveTopo LLN MaxCPUsPerNode MaxCPUsPerSocket MaxMemPerCPU \
+    MaxMemPerNode MinNodes OverTimeLimit ReqResv SelectTypeParameters";
 /// `scontrol` prints these though nobody has set them, and they would be reported as not modelled.
 const DEFAULTS: [(&str, &str); 3] =
     [("PriorityWeightAssoc", "0"), ("OverTimeLimit", "0"), ("FairShareDampeningFactor", "1")];
@@ -24,6 +28,25 @@ fn pair(key: &str, value: &str) -> String {
 
 fn pairs(record: &Record, keys: &str) -> String {
     keys.split(' ').map(|key| pair(key, record.get(key))).collect()
+}
+
+fn not_modelled(partition: &Record) -> impl Iterator<Item = &'static str> {
+    NOT_MODELLED.split(' ').filter(|key| partition.has(key) && !is_neutral(key, partition.get(key)))
+}
+
+/// Where there are settings, the reader of [`files`] tells this instead.
+pub(super) fn tell_not_modelled(input: &Input, partitions: &[SeenPartition], assumptions: &mut Assumptions) {
+    if input.settings.len() > 0 {
+        return;
+    }
+    for SeenPartition { record, .. } in partitions {
+        for key in not_modelled(record) {
+            assumptions.about(
+                "Some settings of partitions are not modelled",
+                &format!("{key} of {}", record.get("PartitionName")),
+            );
+        }
+    }
 }
 
 fn node_lines(nodes: &[Node]) -> String {
@@ -81,6 +104,7 @@ pub(super) fn files(
         text.extend([
             pairs(record, "PartitionName"),
             pair("Nodes", &members),
+            not_modelled(record).map(|key| pairs(record, key)).collect(),
             pairs(record, OF_PARTITIONS) + "\n",
         ]);
     }

@@ -5,7 +5,7 @@ use switchyard_model::{Dependency, DependencyKind, JobSpec, SimDuration, SimTime
 use super::Result;
 use super::assumptions::Assumptions;
 use super::queue::{Queue, State};
-use super::values::{self, Groups, order};
+use super::values::{self, Groups, Index, order};
 
 /// Beyond so many in all, a job waits only for the last task of an array.
 const DEPENDENCIES_MAX: usize = 2_000_000;
@@ -27,9 +27,11 @@ struct Condition<'a> {
     jobs: &'a [usize],
     delay: SimDuration,
     failed: bool,
+    /// Slurm still waits for a job that the files don't list.
+    hidden: bool,
 }
 
-pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], said: &mut Assumptions) -> Result<()> {
+pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut Assumptions) -> Result<()> {
     if !queue.rows.iter().any(|row| row.record.has("Dependency") || row.label.contains('+')) {
         return Ok(());
     }
@@ -39,6 +41,13 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], said: &mut Assump
         let mut names = vec![&*entry.label, whole, queue.rows[entry.row].record.get("JobId")];
         names.dedup();
         names.into_iter().for_each(|name| called.list(name).push(place));
+    }
+    // Also jobs that have just ended: Slurm calls a dependency unfulfilled until it next looks at it.
+    let mut listed = Index::default();
+    for row in &queue.rows {
+        for name in [&*row.label, row.record.get("JobId"), row.record.get("ArrayJobId")] {
+            listed.add(name);
+        }
     }
     let mut namesakes = Groups::default();
     let mut count = 0;
@@ -62,7 +71,7 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], said: &mut Assump
                 "afternotok" => DependencyKind::AfterNotOk,
                 "afterany" | "afterburstbuffer" | "singleton" => DependencyKind::AfterAny,
                 _ => {
-                    said.about(
+                    assumptions.about_job(
                         "Dependencies that are cut off or of an unknown kind count as met",
                         &entry.label,
                     );
@@ -78,15 +87,20 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], said: &mut Assump
                     _ => called.get(target),
                 };
                 let failed = status.starts_with("failed");
-                if jobs.is_empty() && !failed && word != "singleton" {
-                    said.about("Dependencies on jobs that aren't in the queue count as met", &entry.label);
+                let is_absent = jobs.is_empty() && !failed && word != "singleton";
+                let hidden = is_absent && status.starts_with("unfulfilled") && listed.get(target).is_none();
+                if is_absent && !hidden {
+                    assumptions.about_job(
+                        "Dependencies on jobs that have left the queue count as met",
+                        &entry.label,
+                    );
                 }
                 let delay = SimDuration::from_secs(values::seconds(delay).unwrap_or(0).min(values::YEAR));
-                conditions.push(Condition { kind, jobs, delay, failed });
+                conditions.push(Condition { kind, jobs, delay, failed, hidden });
             }
         }
         if text.contains('?') {
-            said.about(
+            assumptions.about_job(
                 "Of dependencies any of which will do, the one that seems to be met first counts",
                 &entry.label,
             );
@@ -99,11 +113,18 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], said: &mut Assump
                 jobs,
                 delay: SimDuration::ZERO,
                 failed: false,
+                hidden: false,
             });
         }
         for mut condition in conditions {
+            if condition.hidden {
+                assumptions.about_job(
+                    "Jobs that still wait for a job that isn't listed count as held",
+                    &entry.label,
+                );
+            }
             if count > DEPENDENCIES_MAX && condition.jobs.len() > 1 {
-                said.about(
+                assumptions.about_job(
                     "Beyond two million dependencies, jobs wait only for the last task of an array",
                     &entry.label,
                 );
@@ -116,7 +137,8 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], said: &mut Assump
                     .error("more than four million dependencies; take one partition at a time"));
             }
             if !apply(&condition, place, jobs) {
-                said.about("A delay after the start of a job that still waits is left out", &entry.label);
+                assumptions
+                    .about_job("A delay after the start of a job that still waits is left out", &entry.label);
             }
         }
     }
@@ -124,20 +146,20 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], said: &mut Assump
 }
 
 /// A rank by when the condition is met. No job fails by itself here.
-fn met(condition: &Condition<'_>, jobs: &[Planned]) -> (bool, bool, SimTime) {
+fn met(condition: &Condition<'_>, jobs: &[Planned]) -> (bool, bool, bool, SimTime) {
     let moment = |&other: &usize| match (jobs[other].start, condition.kind) {
         (None, _) => SimTime::MAX,
         (Some(start), DependencyKind::After) => start + condition.delay,
         (Some(start), _) => start + jobs[other].spec.limit,
     };
     let unlikely = condition.kind == DependencyKind::AfterNotOk && !condition.jobs.is_empty();
-    (condition.failed, unlikely, condition.jobs.last().map_or(SimTime::ZERO, moment))
+    (condition.failed, condition.hidden, unlikely, condition.jobs.last().map_or(SimTime::ZERO, moment))
 }
 
 /// Returns whether the condition is kept as it is.
 fn apply(condition: &Condition<'_>, place: usize, jobs: &mut [Planned]) -> bool {
     let mut exact = true;
-    jobs[place].held |= condition.failed;
+    jobs[place].held |= condition.failed || condition.hidden;
     for &other in condition.jobs.iter().filter(|&&other| other != place) {
         let (job, start) = (jobs[other].spec.id, jobs[other].start);
         let terms = &mut jobs[place].spec.terms;

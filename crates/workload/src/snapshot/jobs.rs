@@ -25,7 +25,7 @@ pub(super) struct Planner<'a> {
     pub(super) nodes: &'a mut Nodes,
     pub(super) pools: Pools<'a>,
     pub(super) offers: Offers,
-    pub(super) said: &'a mut Assumptions,
+    pub(super) assumptions: &'a mut Assumptions,
 }
 
 fn secs(length: Option<SimDuration>) -> Option<u64> {
@@ -47,31 +47,31 @@ fn holds(partition: &Partition, placement: &Placement) -> bool {
 
 impl Planner<'_> {
     fn spec(&mut self, row: &Row<'_>) -> Result<JobSpec> {
-        let mut spec = row.spec(self.said);
+        let mut spec = row.spec(self.assumptions);
         spec.submit = self.clock.simulated(self.clock.submit_and_start(row)?.0);
         if !row.record.has("SubmitTime") && !self.input.kubernetes {
-            self.said.say("Submit times aren't listed: waiting jobs count as submitted now, running ones at their start");
+            self.assumptions.say("Submit times aren't listed: waiting jobs count as submitted now, running ones at their start");
         }
         if !row.record.has("Partition") && self.site.partitions.len() > 1 {
-            self.said.say("The jobs' partitions aren't listed, so any will do");
+            self.assumptions.say("The jobs' partitions aren't listed, so any will do");
         }
         if row.request.others {
-            self.said.about("Generic resources other than whole GPUs are not counted", &row.label);
+            self.assumptions.about_job("Generic resources other than whole GPUs are not counted", &row.label);
         }
         if row.record.has("MinMemory") && !row.record.has("TRES") {
-            self.said.say("MIN_MEMORY counts per node; squeue prints memory per CPU in the same way");
+            self.assumptions.say("MIN_MEMORY counts per node; squeue prints memory per CPU in the same way");
         }
-        self.offers.fit(&mut spec, &row.label, &self.nodes.all, self.said);
+        self.offers.fit(&mut spec, &row.label, &self.nodes.all, self.assumptions);
         let (site, terms) = (self.site, &mut spec.terms);
         if let Some(name) =
             terms.reservation.take_if(|name| site.reservations.iter().all(|one| one.name != *name))
         {
-            self.said.about("Jobs of reservations that aren't known run like any other", &name);
+            self.assumptions.about("Jobs of reservations that aren't known run like any other", &name);
         }
         terms.licences.retain(|ask| {
             let known = site.licences.contains_key(&ask.name);
             if !known {
-                self.said.about("Licences whose number isn't known never run out", &ask.name);
+                self.assumptions.about("Licences whose number isn't known never run out", &ask.name);
             }
             known
         });
@@ -86,7 +86,7 @@ impl Planner<'_> {
     fn limit(&mut self, row: &Row<'_>, own: Option<u64>, elapsed: u64, partition: Option<&Partition>) -> u64 {
         match own {
             Some(UNLIMITED) => {
-                self.said.about("Jobs without a time limit run for another year", &row.label);
+                self.assumptions.about_job("Jobs without a time limit run for another year", &row.label);
                 elapsed + YEAR
             }
             Some(limit) => limit,
@@ -97,7 +97,7 @@ impl Planner<'_> {
                     Some(_) => "Jobs whose time limit isn't listed have their partition's",
                     None => "Jobs whose time limit isn't listed have a day, or twice what they have run",
                 };
-                self.said.about(sentence, &row.label);
+                self.assumptions.about_job(sentence, &row.label);
                 limit.unwrap_or(DAY.max(2 * elapsed))
             }
         }
@@ -115,13 +115,16 @@ impl Planner<'_> {
             row.limit.or(self.clock.moment(row.record, "EndTime")?.map(|end| end.saturating_sub(start)));
         let mut limit = self.limit(row, own, elapsed, partition);
         if limit <= elapsed {
-            self.said
-                .about("Jobs past their limit end in a minute, or when OverTimeLimit is over", &row.label);
+            self.assumptions.about_job(
+                "Jobs past their limit end in a minute, or when OverTimeLimit is over",
+                &row.label,
+            );
             limit = (elapsed + OVERDUE)
                 .max(limit + self.input.settings.seconds("OverTimeLimit")?.unwrap_or(0).min(YEAR));
         }
         if row.elapsed.is_none() && !row.record.has("StartTime") && !self.input.kubernetes {
-            self.said.about("Running jobs whose start isn't listed count as started now", &row.label);
+            self.assumptions
+                .about_job("Running jobs whose start isn't listed count as started now", &row.label);
         }
         spec.limit = SimDuration::from_secs(limit);
         spec.terms.array = entry.array;
@@ -134,7 +137,8 @@ impl Planner<'_> {
         }
         let left_out = placement.0.is_empty();
         if left_out {
-            self.said.about("Running jobs for which their nodes have no CPU left are left out", &row.label);
+            self.assumptions
+                .about_job("Running jobs for which their nodes have no CPU left are left out", &row.label);
         } else {
             self.pools.add_running(pool, &spec, SimDuration::from_secs(limit - elapsed));
         }
@@ -166,13 +170,13 @@ impl Planner<'_> {
         };
         spec.terms.partition = partition.map(|one| Arc::clone(&one.name));
         for node in placement.nodes() {
-            self.said.about(
+            self.assumptions.about(
                 "Nodes are in use by jobs that the queue doesn't show; these run for their partition's longest time from now, or a day",
                 &self.nodes.all[node.index()].name,
             );
         }
         if self.input.has_queue {
-            self.said.say("If PrivateData or a filter hides running jobs, it hides waiting ones too, and starts will be later");
+            self.assumptions.say("If PrivateData or a filter hides running jobs, it hides waiting ones too, and starts will be later");
         }
         Planned { spec, start: Some(now), held: false, limit_given: false, left_out: false }
     }
@@ -181,7 +185,7 @@ impl Planner<'_> {
     pub(super) fn waiting(&mut self, row: &Row<'_>, entries: &[Entry]) -> Result<Vec<Planned>> {
         let mut spec = self.spec(row)?;
         let record = row.record;
-        self.offers.restrict(&mut spec, row, &self.input.node_sets, self.nodes, self.said)?;
+        self.offers.restrict(&mut spec, row, &self.input.node_sets, self.nodes, self.assumptions)?;
         let key = if record.get("Reason") == "BeginTime" {
             record.first(&["EligibleTime", "StartTime"])
         } else {
@@ -228,11 +232,11 @@ impl Planner<'_> {
             ),
         ] {
             if applies {
-                self.said.about(sentence, &row.label);
+                self.assumptions.about_job(sentence, &row.label);
             }
         }
         if asked[GPUS].is_none() && record.has("TellsSomeGpus") {
-            self.said
+            self.assumptions
                 .say("GPUs that waiting jobs ask for in another way than the columns show are not counted");
         }
         Ok(jobs)
@@ -247,7 +251,7 @@ impl Planner<'_> {
         let sentence = match () {
             // Suspending by hand sets the priority to 0; preemption doesn't.
             () if row.state == State::Suspended && row.priority > Some(0) => {
-                self.said.about(
+                self.assumptions.about_job(
                     "Jobs that preemption has suspended wait for any nodes, with the rest of their limit",
                     &row.label,
                 );
@@ -271,7 +275,7 @@ impl Planner<'_> {
             () if self.offers.refuses_all(spec) => "Jobs that accept none of the nodes count as held",
             () => return false,
         };
-        self.said.about(sentence, &row.label);
+        self.assumptions.about_job(sentence, &row.label);
         true
     }
 
@@ -290,7 +294,7 @@ impl Planner<'_> {
             let mut limit = self.limit(row, row.limit, 0, partition).saturating_sub(used.unwrap_or(0)).max(1);
             let most = secs(partition.and_then(|one| one.max_time)).unwrap_or(UNLIMITED).max(1);
             if limit > most && !several && matches!(record.get("Reason"), "Priority" | "Resources") {
-                self.said.about(
+                self.assumptions.about_job(
                     "Jobs that Slurm lets exceed their partition's time limit are cut to it",
                     &row.label,
                 );

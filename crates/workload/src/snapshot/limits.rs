@@ -13,7 +13,12 @@ use super::values::{Index, narrow};
 
 const NOT_MODELLED: &str = "These limits of sacctmgr are not modelled";
 
-pub(super) fn add(input: &Input, cluster: &str, site: &mut Site, said: &mut Assumptions) -> Result<()> {
+pub(super) fn add(
+    input: &Input,
+    cluster: &str,
+    site: &mut Site,
+    assumptions: &mut Assumptions,
+) -> Result<()> {
     let enforces = |word| input.settings.says("AccountingStorageEnforce", word);
     let enforced = input.settings.len() == 0 || ["limits", "safe", "all"].into_iter().any(enforces);
     let mut names = Index::default();
@@ -25,7 +30,7 @@ pub(super) fn add(input: &Input, cluster: &str, site: &mut Site, said: &mut Assu
             preempt_mode: preempt_mode(record),
             grace: length(record, "GraceTime")?.unwrap_or_default(),
             exempt: length(record, "PreemptExemptTime")?,
-            limits: limits(record, enforced, said)?,
+            limits: limits(record, enforced, assumptions)?,
         });
     }
     let records = input.all(Kind::Association);
@@ -36,14 +41,15 @@ pub(super) fn add(input: &Input, cluster: &str, site: &mut Site, said: &mut Assu
     for record in records {
         let (account, user) = (record.get("Account"), record.get("User"));
         if record.get("Cluster") != cluster {
-            said.about("Only the associations of one cluster count", cluster);
+            assumptions.about("Only the associations of one cluster count", cluster);
             continue;
         }
         if !names.add(&format!("{account}|{user}")).1 {
-            said.about("Of a user's associations with several partitions, the first counts for all", user);
+            assumptions
+                .about("Of a user's associations with several partitions, the first counts for all", user);
             continue;
         }
-        let mut limits = limits(record, enforced, said)?;
+        let mut limits = limits(record, enforced, assumptions)?;
         let mut parent = None;
         if user.is_empty() {
             // The others are defaults for its users, whose own rows show them.
@@ -52,13 +58,13 @@ pub(super) fn add(input: &Input, cluster: &str, site: &mut Site, said: &mut Assu
             parent = record.names(record.first(&["ParentName", "Par Name"])).pop().or(above.last().cloned());
             above.push(account.into());
             if parent.is_none() && account != "root" {
-                said.say(
+                assumptions.say(
                     "All accounts count as children of root; sacctmgr -P show assoc tree tells their parents",
                 );
             }
         }
         if record.get("Share") == "parent" {
-            said.about("Fairshare=parent counts as one share", account);
+            assumptions.about("Fairshare=parent counts as one share", account);
         }
         if account == "root" && limits == Limits::default() {
             continue;
@@ -80,17 +86,17 @@ pub(super) fn add(input: &Input, cluster: &str, site: &mut Site, said: &mut Assu
     Ok(())
 }
 
-fn limits(record: &Record, enforced: bool, said: &mut Assumptions) -> Result<Limits> {
+fn limits(record: &Record, enforced: bool, assumptions: &mut Assumptions) -> Result<Limits> {
     for key in "GrpTRESMins GrpTRESRunMins GrpWall MaxTRESPerNode MaxTRESMins MaxTRESPA MaxJobsPA".split(' ')
     {
         if record.has(key) {
-            said.about(NOT_MODELLED, key);
+            assumptions.about(NOT_MODELLED, key);
         }
     }
     let mut cap = |key| -> Result<Option<ResourceCap>> {
         let tres = record.tres(key)?;
         if !tres.models.is_empty() || tres.others || record.get(key).contains("billing") {
-            said.about(NOT_MODELLED, "those on billing or on one kind of GPU or GRES");
+            assumptions.about(NOT_MODELLED, "those on billing or on one kind of GPU or GRES");
         }
         let gpus = tres.gpus.filter(|_| record.get(key).contains("gpu=")).map(narrow);
         let cap = ResourceCap {
@@ -110,7 +116,8 @@ fn limits(record: &Record, enforced: bool, said: &mut Assumptions) -> Result<Lim
         wall: length(record, "MaxWall")?,
     };
     if !enforced && limits != Limits::default() {
-        said.say("The limits of sacctmgr don't count, since AccountingStorageEnforce lacks \"limits\"");
+        assumptions
+            .say("The limits of sacctmgr don't count, since AccountingStorageEnforce lacks \"limits\"");
         return Ok(Limits::default());
     }
     Ok(limits)

@@ -97,7 +97,7 @@ impl Node {
     }
 
     /// Takes `MIXED+DRAIN`, `idle~`, `drng`, `IDLE,POWERED_DOWN` and their like.
-    fn set_state(&mut self, state: &str, reservations_known: bool, said: &mut Assumptions) {
+    fn set_state(&mut self, state: &str, reservations_known: bool, assumptions: &mut Assumptions) {
         let state = state.to_ascii_lowercase();
         let is =
             |any: &str| any.split(' ').any(|name| state.split([',', '+']).any(|word| word.starts_with(name)));
@@ -120,9 +120,10 @@ impl Node {
             () => Service::Up,
         };
         if reserved {
-            said.about("Without scontrol show reservation, reserved nodes count as drained", &self.name);
+            assumptions
+                .about("Without scontrol show reservation, reserved nodes count as drained", &self.name);
         } else if asleep && self.service == Service::Up {
-            said.about("Nodes that are powered down take jobs without delay", &self.name);
+            assumptions.about("Nodes that are powered down take jobs without delay", &self.name);
         }
         if self.reason.is_empty() && self.service != Service::Up {
             self.reason = state.trim_matches(',').into();
@@ -164,7 +165,7 @@ impl Nodes {
         input: &Input,
         configured: Option<&Fleet>,
         in_use: &[&Record],
-        said: &mut Assumptions,
+        assumptions: &mut Assumptions,
     ) -> Result<Nodes> {
         let mut seen = Nodes::default();
         let records = input.all(Kind::Node);
@@ -174,20 +175,20 @@ impl Nodes {
             let names = seen.hosts.expand(list, record)?;
             let described = Node::read(record, names.len() as u64)?;
             if record.get("CPUTot").ends_with('+') || record.get("RealMemory").ends_with('+') {
-                said.about(
+                assumptions.about(
                     "Unequal nodes in one row of sinfo count as the smallest; sinfo -N lists each",
                     list,
                 );
             }
             for name in names {
                 let mut node = Node { name: name.into(), ..described.clone() };
-                node.set_state(record.get("State"), !input.all(Kind::Reservation).is_empty(), said);
+                node.set_state(record.get("State"), !input.all(Kind::Reservation).is_empty(), assumptions);
                 seen.add(node, record)?;
             }
         }
         let mut nodes = Nodes::default();
         for node in configured.map_or(&[][..], Fleet::nodes) {
-            nodes.add(seen.over(node, said), &Record::default())?;
+            nodes.add(seen.over(node, assumptions), &Record::default())?;
         }
         let no_list = seen.all.is_empty() && nodes.all.is_empty();
         let partitions =
@@ -205,7 +206,7 @@ impl Nodes {
             }
         }
         if no_list {
-            said.say("There is no list of nodes, so idle nodes and those out of service are not known; add scontrol show node");
+            assumptions.say("There is no list of nodes, so idle nodes and those out of service are not known; add scontrol show node");
         }
         // Slurm orders nodes by name, with numbers by their value.
         let mut by_name = Index::default();
@@ -216,7 +217,7 @@ impl Nodes {
             let node = std::mem::take(&mut seen.all[place]);
             if nodes.index.add(&node.name).1 {
                 if configured.is_some() {
-                    said.about("Nodes that the configuration lacks are added", &node.name);
+                    assumptions.about("Nodes that the configuration lacks are added", &node.name);
                 }
                 nodes.all.push(node);
             }
@@ -239,7 +240,7 @@ impl Nodes {
     }
 
     /// A configured node as it was seen.
-    fn over(&self, node: &switchyard_model::Node, said: &mut Assumptions) -> Node {
+    fn over(&self, node: &switchyard_model::Node, assumptions: &mut Assumptions) -> Node {
         let configured = Node {
             name: Arc::clone(&node.name),
             size: amounts(&node.capacity).map(Some),
@@ -248,7 +249,7 @@ impl Nodes {
             ..Node::default()
         };
         let Some(place) = self.index.get(&node.name) else {
-            said.about("Configured nodes whose state is not listed count as in service", &node.name);
+            assumptions.about("Configured nodes whose state is not listed count as in service", &node.name);
             return configured;
         };
         let mut seen = self.all[place].clone();
@@ -257,7 +258,7 @@ impl Nodes {
             seen.size[MEMORY] = Some(AMPLE_MIB);
         }
         if seen.size != configured.size {
-            said.about("Nodes differ in size from the configuration; the snapshot counts", &node.name);
+            assumptions.about("Nodes differ in size from the configuration; the snapshot counts", &node.name);
         }
         seen
     }
@@ -292,7 +293,7 @@ impl Nodes {
         needed: &[Amounts],
         in_use: &[Amounts],
         counted: bool,
-        said: &mut Assumptions,
+        assumptions: &mut Assumptions,
     ) {
         let (mut families, mut largest) = (Index::default(), vec![[1, 0, 0]; self.all.len()]);
         for (node, needed) in self.all.iter().zip(needed) {
@@ -302,15 +303,15 @@ impl Nodes {
         for (node, in_use) in self.all.iter_mut().zip(in_use) {
             let most = largest[families.add(node.family()).0];
             if node.size[CPUS].is_none() && !counted {
-                said.say("No file tells CPUs: each job counts as one CPU on each of its nodes");
+                assumptions.say("No file tells CPUs: each job counts as one CPU on each of its nodes");
             } else if node.size[CPUS].is_none() || node.size[GPUS].is_none() && most[GPUS] > 0 {
-                said.about(
+                assumptions.about(
                     "Nodes of unknown size have as many CPUs and GPUs as jobs need of similar ones",
                     &node.name,
                 );
             }
             if node.size[GPUS].unwrap_or(most[GPUS]) > 64 {
-                said.about("At most 64 GPUs of a node count", &node.name);
+                assumptions.about("At most 64 GPUs of a node count", &node.name);
             }
             let cpus = match node.load {
                 Load::Mixed => most[CPUS].max(in_use[CPUS].max(1) + 1),

@@ -10,7 +10,7 @@ use super::record::Record;
 use super::request::Request;
 use super::values::{self, Index, UNLIMITED, narrow, order};
 
-const JOBS_MAX: u64 = 500_000;
+pub(super) const JOBS_MAX: u64 = 500_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum State {
@@ -84,7 +84,7 @@ pub(super) struct Queue<'a> {
 }
 
 impl<'a> Row<'a> {
-    pub(super) fn read(record: &'a Record, said: &mut Assumptions) -> Result<Row<'a>> {
+    pub(super) fn read(record: &'a Record, assumptions: &mut Assumptions) -> Result<Row<'a>> {
         let placed = if record.has("NodeList") { "RUNNING" } else { "PENDING" };
         let mut words = if record.has("JobState") { record.get("JobState") } else { placed }.split(',');
         let (state, state_name) =
@@ -109,7 +109,7 @@ impl<'a> Row<'a> {
             _ if array.is_none() => Some(vec![(0, 0, 1)]),
             None => values::ranges(tasks),
             Some((legible, _)) => {
-                said.about(
+                assumptions.about_job(
                     "Lists of array tasks are cut off, and only the legible part counts; squeue -r lists all",
                     &label,
                 );
@@ -142,7 +142,7 @@ impl<'a> Row<'a> {
     }
 
     /// What the row says by itself, without times and without regard to the cluster.
-    pub(super) fn spec(&self, said: &mut Assumptions) -> JobSpec {
+    pub(super) fn spec(&self, assumptions: &mut Assumptions) -> JobSpec {
         let record = self.record;
         let name = |key| record.has(key).then(|| Arc::<str>::from(record.get(key)));
         let licence = |item: &str| {
@@ -150,7 +150,7 @@ impl<'a> Row<'a> {
             LicenceAsk { name: name.into(), count: narrow(values::count(count).unwrap_or(1)) }
         };
         let licences = record.get("Licenses").split_once('|').map_or(record.get("Licenses"), |(first, _)| {
-            said.about("Of licences any of which will do, the first is taken", &self.label);
+            assumptions.about_job("Of licences any of which will do, the first is taken", &self.label);
             first
         });
         let terms = JobConstraints {
@@ -159,7 +159,7 @@ impl<'a> Row<'a> {
             nice: record.get("Nice").parse().unwrap_or(0),
             licences: values::items(licences).into_iter().map(licence).collect(),
             exclusive: self.request.exclusive,
-            features: self.features(said),
+            features: self.features(assumptions),
             gpu_models: self.request.models.clone(),
             reservation: record.names("Reservation").into_iter().next(),
             no_requeue: record.get("Requeue") == "0",
@@ -174,7 +174,7 @@ impl<'a> Row<'a> {
         }
     }
 
-    fn features(&self, said: &mut Assumptions) -> Vec<Arc<str>> {
+    fn features(&self, assumptions: &mut Assumptions) -> Vec<Arc<str>> {
         let text = self.record.get("Features");
         if text.is_empty() {
             return Vec::new();
@@ -182,7 +182,8 @@ impl<'a> Row<'a> {
         if let Some(features) = crate::sacct::constraints::features(text) {
             return features.into_iter().map(Arc::from).collect();
         }
-        said.about("For a constraint with counts or brackets, any of its features will do", &self.label);
+        assumptions
+            .about_job("For a constraint with counts or brackets, any of its features will do", &self.label);
         let names = text.split(['[', ']', '(', ')', '&', '|', ',']).filter_map(|name| name.split('*').next());
         vec![names.filter(|name| !name.is_empty()).collect::<Vec<_>>().join("|").into()]
     }
@@ -190,7 +191,11 @@ impl<'a> Row<'a> {
 
 impl<'a> Queue<'a> {
     /// Of a job that stands in several files, the record with most fields counts.
-    pub(super) fn of(rows: Vec<Row<'a>>, keep_ended: bool, said: &mut Assumptions) -> Result<Queue<'a>> {
+    pub(super) fn of(
+        rows: Vec<Row<'a>>,
+        keep_ended: bool,
+        assumptions: &mut Assumptions,
+    ) -> Result<Queue<'a>> {
         let (mut count, mut last) = (0, 0);
         let (mut arrays, mut throttles) = (Index::default(), Vec::new());
         for row in &rows {
@@ -224,9 +229,9 @@ impl<'a> Queue<'a> {
             {
                 let label = row.array.map_or_else(|| row.label.clone(), |array| format!("{array}_{index}"));
                 if !labels.add(&label).1 || number_taken {
-                    said.about("Jobs that are listed more than once count once", &label);
+                    assumptions.about_job("Jobs that are listed more than once count once", &label);
                 } else if row.state == State::Ended && !keep_ended {
-                    said.about("Jobs that have ended or are completing are left out", &label);
+                    assumptions.about_job("Jobs that have ended or are completing are left out", &label);
                 } else {
                     let array = row.array.map(|array| ArrayTask {
                         array: JobId(array),

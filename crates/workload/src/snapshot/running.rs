@@ -154,15 +154,16 @@ pub(super) fn settle(
     allocations: &mut Vec<Allocation<'_>>,
     nodes: &mut [Node],
     released: &[Amounts],
-    said: &mut Assumptions,
+    assumptions: &mut Assumptions,
 ) {
     let asked = use_of_nodes(allocations, nodes.len());
-    let mut balances = [CPUS, GPUS, MEMORY].map(|kind| give_out(kind, allocations, nodes, said));
+    let mut balances = [CPUS, GPUS, MEMORY].map(|kind| give_out(kind, allocations, nodes, assumptions));
     for (place, node) in nodes.iter_mut().enumerate() {
         let has_jobs = asked[place][CPUS] > 0;
         if has_jobs && node.service == Service::Down {
             node.service = Service::Drained;
-            said.about("Nodes that are down or silent but have running jobs count as drained", &node.name);
+            assumptions
+                .about("Nodes that are down or silent but have running jobs count as drained", &node.name);
         }
         let by_state = (!has_jobs && node.load == Load::Mixed).then(|| usual_use(node));
         let cpus = balances[CPUS][place].unexplained.or(by_state).unwrap_or(0);
@@ -178,7 +179,8 @@ pub(super) fn settle(
         };
         let amounts = [cpus, rest(GPUS, gpus_with(cpus, node)), rest(MEMORY, 0)];
         if by_state.is_some() && node.used[CPUS].or(node.mean_use).is_none() {
-            said.about("Nodes that are partly in use by jobs of unknown size count as half full", &node.name);
+            assumptions
+                .about("Nodes that are partly in use by jobs of unknown size count as half full", &node.name);
         }
         let shares = vec![Share { node: place, amounts, slots: GpuSet(0) }];
         allocations.push(Allocation { row: None, shares, detail: [Detail::PerNode; 3] });
@@ -199,7 +201,7 @@ fn give_out(
     kind: usize,
     allocations: &mut [Allocation<'_>],
     nodes: &[Node],
-    said: &mut Assumptions,
+    assumptions: &mut Assumptions,
 ) -> Vec<Balance> {
     let least = u64::from(kind == CPUS);
     let balance = |node: &Node| {
@@ -225,7 +227,7 @@ fn give_out(
             }
             Detail::PerNode => shares.map(|share| share.amounts[kind]).collect(),
             Detail::Total => {
-                said.about(
+                assumptions.about_job(
                     "What each node gives to a job is estimated; scontrol -d show job tells it",
                     if kind == CPUS { allocation.label() } else { "" },
                 );
@@ -251,7 +253,7 @@ fn give_out(
                 };
                 let parts: Vec<u64> = shares.map(part).collect();
                 if parts.iter().any(|&part| part > least) {
-                    said.say("Running jobs whose CPUs, GPUs or memory aren't listed share what their nodes seem to have in use");
+                    assumptions.say("Running jobs whose CPUs, GPUs or memory aren't listed share what their nodes seem to have in use");
                 }
                 parts
             }
@@ -265,7 +267,7 @@ fn give_out(
         }
         allocation.shares.retain(|share| share.amounts[CPUS] > 0);
         if cut {
-            said.about(
+            assumptions.about_job(
                 "Where running jobs hold more than their node has, they get what is left",
                 allocation.label(),
             );

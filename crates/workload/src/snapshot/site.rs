@@ -90,7 +90,7 @@ pub(super) fn partitions(
     queue: &Queue<'_>,
     nodes: &mut Nodes,
     configured: &Site,
-    said: &mut Assumptions,
+    assumptions: &mut Assumptions,
 ) -> Result<Vec<SeenPartition>> {
     let mut members = Groups::default();
     let mut seen: Vec<SeenPartition> = Vec::new();
@@ -127,7 +127,7 @@ pub(super) fn partitions(
     for row in queue.rows.iter().filter(|row| row.state != State::Ended) {
         let names = values::items(row.record.get("Partition"));
         if let Some(name) = names.first().filter(|_| names.iter().all(|name| find(&known, name).is_none())) {
-            said.about("Partitions whose nodes no file names have all nodes", name);
+            assumptions.about("Partitions whose nodes no file names have all nodes", name);
             add(&mut seen, name, row.record)?;
             known.push(Partition::new(name, None));
         }
@@ -176,21 +176,21 @@ pub(super) fn reservations(
     input: &Input,
     nodes: &mut Nodes,
     clock: &Clock,
-    said: &mut Assumptions,
+    assumptions: &mut Assumptions,
 ) -> Result<Vec<AdvanceReservation>> {
     let mut all = Vec::new();
     for record in input.all(Kind::Reservation) {
         let name = record.get("ReservationName");
         let members = ids(&nodes.named(record.get("Nodes"), record)?);
         if members.is_empty() || record.has("CoreIDs") {
-            said.about("Reservations of cores, of licences or of unknown nodes are left out", name);
+            assumptions.about("Reservations of cores, of licences or of unknown nodes are left out", name);
             continue;
         }
         let start = clock.moment(record, "StartTime")?.unwrap_or(clock.now);
         let end = clock.moment(record, "EndTime")?.unwrap_or(start + YEAR);
         let flag = |word| record.says("Flags", word);
         if ["FLEX", "MAGNETIC", "TIME_FLOAT", "REPLACE", "HOURLY"].into_iter().any(flag) {
-            said.about("Reservations keep their nodes and times, and hold only jobs that name them, whatever their flags", name);
+            assumptions.about("Reservations keep their nodes and times, and hold only jobs that name them, whatever their flags", name);
         }
         let admitted = |key| {
             let mut names = record.names(key);
@@ -208,7 +208,7 @@ pub(super) fn reservations(
                 continue;
             }
             if days > 0 {
-                said.about("Recurring reservations keep other jobs out for two weeks; their own jobs run in the next one", name);
+                assumptions.about("Recurring reservations keep other jobs out for two weeks; their own jobs run in the next one", name);
             }
             all.push(AdvanceReservation {
                 name: if days == 0 { name.into() } else { format!("{name}+{days}d").into() },

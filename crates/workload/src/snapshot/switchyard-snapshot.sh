@@ -4,9 +4,11 @@
 
 usage() {
   echo "usage: sh switchyard-snapshot.sh [-a] [-d DAYS] FILE
-  -a       replace the names of users, accounts, jobs, reservations and QOS; drop the reasons of nodes
+  -a       replace the names of users, accounts, jobs, reservations and QOS; drop the reasons of nodes;
+           the names of the cluster, partitions, nodes, features and licences stay
   -d DAYS  days of sacct history (default 7; 0 for none)
-  FILE     replaced only by a complete snapshot; - for standard output" >&2
+  FILE     replaced only by a complete snapshot, with its permissions; only you can read a new one;
+           - for standard output" >&2
   exit "$1"
 }
 
@@ -33,6 +35,7 @@ command -v scontrol >/dev/null || fail "scontrol is not on the PATH, which is sh
 
 export LC_ALL=C SLURM_TIME_FORMAT=%s SLURM_BITSTR_LEN=0
 unset SLURM_JSON SLURM_YAML
+umask 077
 work=$(mktemp -d) || fail "there is no temporary directory"
 aside=$file.$$.tmp
 [ "$file" != - ] || aside=$work/out
@@ -69,6 +72,11 @@ section associations wanted sacctmgr -P show assoc ${cluster:+"cluster=$cluster"
   "format=Cluster,Account,User,ParentName,Share,$limits,MaxJobs"
 [ "$days" -eq 0 ] || section history wanted sacct -a -X -P -S "now-${days}days" -E now \
   -o JobIDRaw,User,Account,Partition,QOS,Submit,Start,ElapsedRaw,Timelimit,State,AllocTRES
+
+# A copy is the portable way to take over a file's group and permissions.
+if [ "$file" != - ] && [ -f "$file" ]; then
+  cp -p "$file" "$aside" || fail "$file can't be copied to $aside"
+fi
 
 awk -v anonymous="$anonymous" -v moment="$moment" '
 function allow(name, keys,    all, count) {
@@ -129,7 +137,8 @@ BEGIN {
   allow("nodes", "NodeName CoresPerSocket CPUAlloc CPUEfctv CPUTot AvailableFeatures Gres GresUsed RealMemory " \
     "AllocMem MemSpecLimit Sockets State ThreadsPerCore Partitions CfgTRES AllocTRES")
   allow("partitions", "PartitionName Default QoS DefaultTime GraceTime MaxNodes MaxTime Nodes PriorityJobFactor " \
-    "PriorityTier OverSubscribe PreemptMode State TRESBillingWeights")
+    "PriorityTier OverSubscribe PreemptMode State TRESBillingWeights Exclusive ExclusiveUser ExclusiveTopo LLN " \
+    "MaxCPUsPerNode MaxCPUsPerSocket MaxMemPerCPU MaxMemPerNode MinNodes OverTimeLimit ReqResv SelectTypeParameters")
   allow("reservations", "ReservationName StartTime EndTime Nodes Flags CoreIDs Users Accounts")
   allow("licences", "LicenseName Total")
   allow("topology", "SwitchName BlockName Nodes Switches")

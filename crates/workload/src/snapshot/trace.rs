@@ -37,20 +37,20 @@ impl QueueTrace {
         options: &ReadOptions,
         report: &mut Report,
     ) -> Result<Workload, ReadError> {
-        let rows = self.rows(options, report).map_err(|SnapshotError(said)| {
-            let problem = said.strip_prefix(file).unwrap_or(&said).trim_start_matches(", ").to_owned();
+        let rows = self.rows(options, report).map_err(|SnapshotError(error)| {
+            let problem = error.strip_prefix(file).unwrap_or(&error).trim_start_matches(", ").to_owned();
             ReadError::Unreadable { file: file.to_owned(), problem }
         })?;
         Ok(Workload { unix_start: Some(0), ..assemble(file, rows, report) })
     }
 
     fn rows(&self, options: &ReadOptions, report: &mut Report) -> super::Result<Vec<workload::Row>> {
-        let said = &mut Assumptions::default();
-        said.say("This is a queue, replayed from each job's submission; switchyard now plays it forward as it stands");
+        let assumptions = &mut Assumptions::default();
+        assumptions.say("This is a queue, replayed from each job's submission; switchyard now plays it forward as it stands");
         let mut rows = Vec::new();
         for record in self.0.all(Kind::Job) {
             report.rows += 1;
-            match Row::read(record, said) {
+            match Row::read(record, assumptions) {
                 Err(_) if options.skip_damaged => report.skip(SkipReason::Damaged, record.line),
                 Ok(_) if matches!(record.get("SubmitTime"), "" | "0") => {
                     report.skip(SkipReason::NoSubmitTime, record.line);
@@ -64,7 +64,7 @@ impl QueueTrace {
                 row => rows.push(row?),
             }
         }
-        let queue = Queue::of(rows, true, said)?;
+        let queue = Queue::of(rows, true, assumptions)?;
         let mut clock = Clock::of(&self.0, &queue, &SnapshotOptions::default(), &mut Assumptions::default())?;
         clock.zero = 0;
         let (mut jobs, mut runs) = (Vec::new(), Vec::new());
@@ -79,20 +79,24 @@ impl QueueTrace {
                 }
                 _ if so_far => clock.now - start,
                 _ => {
-                    said.about("Jobs that haven't ended run to their limits, and none is held", &entry.label);
+                    assumptions.about_job(
+                        "Jobs that haven't ended run to their limits, and none is held",
+                        &entry.label,
+                    );
                     limit.unwrap_or(0)
                 }
             };
-            let mut spec = JobSpec { id: entry.id, submit: SimTime::from_secs(submit), ..row.spec(said) };
+            let mut spec =
+                JobSpec { id: entry.id, submit: SimTime::from_secs(submit), ..row.spec(assumptions) };
             spec.limit = SimDuration::from_secs(limit.unwrap_or(runtime).max(1));
             spec.terms.array = entry.array;
             let begin = clock.moment(row.record, "EligibleTime")?.filter(|&begin| begin > submit);
             spec.terms.begin = SimTime::from_secs(begin.unwrap_or(0));
             if !std::mem::take(&mut spec.terms.licences).is_empty() {
-                said.about("Licences are left out", &entry.label);
+                assumptions.about_job("Licences are left out", &entry.label);
             }
             if row.record.get("Partition").contains(',') {
-                said.about("Of several partitions the first counts", &entry.label);
+                assumptions.about_job("Of several partitions the first counts", &entry.label);
             }
             let grown = |kind: usize| {
                 row.request.total[kind].is_some_and(|asked| asked < amounts(&spec.shape.total())[kind])
@@ -120,8 +124,8 @@ impl QueueTrace {
                 left_out: false,
             });
         }
-        dependencies::resolve(&queue, &mut jobs, said)?;
-        report.notes.extend(said.sentences());
+        dependencies::resolve(&queue, &mut jobs, assumptions)?;
+        report.notes.extend(assumptions.sentences());
         let rows = jobs.into_iter().zip(runs).map(|(job, (row, start, runtime))| workload::Row {
             place: Place::Line(row.record.line),
             start: start.map(SimTime::from_secs),

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{GpuSet, SimDuration, slurm_time};
+use switchyard_model::{GpuSet, SimDuration, order_by, slurm_time};
 
 use super::Result;
 use super::record::Record;
@@ -186,11 +186,10 @@ fn size_of_list(list: &str) -> Option<u64> {
     Some(all)
 }
 
-/// The places `0..length` by a key. All sorting goes through here, since each use of a generic sort adds to the page.
+/// The places `0..length` by a key.
 pub(super) fn order(length: usize, key: &dyn Fn(usize) -> (u64, u64)) -> Vec<usize> {
-    let mut keyed: Vec<((u64, u64), usize)> = (0..length).map(|place| (key(place), place)).collect();
-    keyed.sort_unstable();
-    keyed.into_iter().map(|(_, place)| place).collect()
+    let keys: Vec<_> = (0..length).map(key).collect();
+    order_by(length, &|one, other| keys[one].cmp(&keys[other]))
 }
 
 /// Gives each different name a number, in the order in which they come.

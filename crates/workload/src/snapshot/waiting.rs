@@ -164,7 +164,7 @@ impl Offers {
     }
 
     /// Takes out what no node offers, and spells models as the nodes do.
-    pub(super) fn fit(&self, spec: &mut JobSpec, label: &str, nodes: &[Node], said: &mut Assumptions) {
+    pub(super) fn fit(&self, spec: &mut JobSpec, label: &str, nodes: &[Node], assumptions: &mut Assumptions) {
         let terms = &mut spec.terms;
         let asked = terms.features.len() + terms.gpu_models.len();
         terms.features.retain(|choice| choice.split('|').any(|name| !self.features.get(name).is_empty()));
@@ -174,7 +174,8 @@ impl Offers {
         };
         terms.gpu_models = terms.gpu_models.iter().filter_map(known).collect();
         if terms.features.len() + terms.gpu_models.len() < asked {
-            said.about("Features and GPU models that no node is known to have are not asked for", label);
+            assumptions
+                .about_job("Features and GPU models that no node is known to have are not asked for", label);
         }
     }
 
@@ -197,14 +198,17 @@ impl Offers {
         row: &Row<'_>,
         sets: &[Vec<String>],
         nodes: &mut Nodes,
-        said: &mut Assumptions,
+        assumptions: &mut Assumptions,
     ) -> Result<()> {
         let record = row.record;
         let models = spec.terms.gpu_models.iter().map(|model| model.to_ascii_lowercase());
         let mixed = models.into_iter().find(|model| self.mixed.get(model).is_some()).unwrap_or_default();
         if !mixed.is_empty() {
             spec.terms.gpu_models.clear();
-            said.about("On a node with several GPU models, a job that asks for one may get any", &row.label);
+            assumptions.about_job(
+                "On a node with several GPU models, a job that asks for one may get any",
+                &row.label,
+            );
         }
         let selector = if sets.is_empty() { "" } else { record.get("NodeSet") };
         let wishes = [
@@ -238,7 +242,7 @@ impl Offers {
             if self.features.names.get(&feature).is_none()
                 || kind == "only" && (count as u64) < row.request.nodes
             {
-                said.about(
+                assumptions.about_job(
                     "Lists of wanted or excluded nodes that can't be followed are left out",
                     &row.label,
                 );

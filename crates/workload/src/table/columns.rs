@@ -123,15 +123,26 @@ impl<'l> Columns<'l> {
                 continue;
             }
             // A table in the standard names keeps its meaning, unless that would lose resources.
-            if is_standard
-                && is_usual
-                && !matches!(meaning, Meaning::Procs | Meaning::Cpus | Meaning::Gpus | Meaning::MemoryMib)
+            if is_usual && (is_standard && !self.adds_resources(meaning, place) || self.has_gpu_models(place))
             {
                 self.passed_over.push(format!("{}={}", meaning.name(), shown(self.layout.name(place))));
             } else {
                 self.places[meaning as usize] = Some(place);
             }
         }
+    }
+
+    /// A bare `cpu` or `gpu` may as well be a load or a model.
+    fn adds_resources(&self, meaning: Meaning, place: usize) -> bool {
+        (meaning == Meaning::Procs || AMOUNTS.contains(&meaning))
+            && !heading::is_among(&heading::key(self.layout.name(place)), "cpu gpu")
+    }
+
+    /// Whether it is a bare `gpu` whose only numbers are like 3090.
+    fn has_gpu_models(&self, place: usize) -> bool {
+        let numbers = self.layout.values(place).filter_map(number::any).filter(|number| *number > 0.0);
+        heading::key(self.layout.name(place)) == "gpu"
+            && numbers.reduce(f64::min).is_some_and(|least| least >= 1000.0)
     }
 
     fn take_known(&mut self, pairs: &str) {
@@ -178,7 +189,7 @@ impl<'l> Columns<'l> {
         let is_usual = |meaning| matches!(meaning_of(self.column_name(meaning)), Some((_, Fit::Usual(_))));
         let is_named = |meaning| self.named.contains(&meaning);
         let parts = if self.has(Meaning::Nodes) { Meaning::Nodes } else { Meaning::Tasks };
-        let key = heading::key(self.column_name(meaning));
+        let key = heading::parse(self.column_name(meaning)).0;
         match meaning {
             _ if key.contains("pertask") => Scope::Task,
             _ if key.contains("pernode") || key == "ppn" => Scope::Part,
@@ -225,7 +236,17 @@ impl<'l> Columns<'l> {
     /// Tables that [`write`](crate::write) made are in seconds.
     pub(super) fn dialect(&self) -> Dialect {
         let is_own = has_all(&self.layout.names, "job_id submit nodes tasks qos_factor wait");
-        if is_own { Dialect::Seconds } else { Dialect::Any }
+        let is_standard = |meaning| {
+            self.has(meaning) && self.named.contains(&meaning)
+                || matches!(meaning_of(self.column_name(meaning)), Some((_, Fit::Standard(_))))
+        };
+        if is_own {
+            Dialect::Seconds
+        } else if is_standard(Meaning::Runtime) && names::missing(&is_standard).is_none() {
+            Dialect::Standard
+        } else {
+            Dialect::Any
+        }
     }
 
     /// Columns that mean nothing, with their places.
@@ -262,12 +283,12 @@ impl<'l> Columns<'l> {
         }
         for (meaning, scope) in AMOUNTS.into_iter().zip(self.scopes) {
             let name = shown(self.column_name(meaning));
-            let is_clear = name.is_empty() || name == "ppn" || heading::key(&name).contains("per");
-            if self.has(Meaning::Nodes) && self.dialect() == Dialect::Any && !is_clear {
+            let is_clear = name.is_empty() || name == "ppn" || heading::parse(&name).0.contains("per");
+            if self.has(Meaning::Nodes) && self.dialect() != Dialect::Seconds && !is_clear {
                 let (of, other) = if scope == Scope::Job {
-                    ("the whole job", "_per_node")
+                    ("for the whole job", "_per_node")
                 } else {
-                    ("each node", "_total")
+                    ("per node", "_total")
                 };
                 let (amount, unit) = if meaning == Meaning::MemoryMib {
                     ("memory", " with its unit")
@@ -275,7 +296,7 @@ impl<'l> Columns<'l> {
                     (meaning.name(), "")
                 };
                 notes.push(format!(
-                    "The column {name} is read as of {of}; if it isn't, call it {amount}{other}{unit}."
+                    "The column {name} counts {of}; if it shouldn't, call it {amount}{other}{unit}."
                 ));
             }
         }

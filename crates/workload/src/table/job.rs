@@ -23,15 +23,15 @@ const GPUS_PER_NODE: u32 = 8;
 /// It is used to this part, in the mean over the trace.
 const USED_PART: f64 = 0.8;
 
-/// A row.
-pub(super) struct Said<'a> {
+/// The cells of a row, by their meanings.
+pub(super) struct TableRow<'a> {
     pub(super) file: &'a str,
     pub(super) line: u64,
     pub(super) fields: &'a Cells,
     pub(super) columns: &'a Columns<'a>,
 }
 
-impl Said<'_> {
+impl TableRow<'_> {
     /// What stands in the column with this meaning; nothing where there is none.
     pub(super) fn text(&self, meaning: Meaning) -> &str {
         self.columns.place(meaning).map_or("", |place| self.fields.get(place))
@@ -121,15 +121,15 @@ type Outcome = Result<(Row, bool), SkipReason>;
 impl JobReader {
     pub(super) fn job(
         &mut self,
-        said: &Said<'_>,
+        row: &TableRow<'_>,
         names: &mut Names,
         report: &mut Report,
     ) -> Result<Outcome, ReadError> {
-        if self.is_step(said.text(Meaning::Id)) {
+        if self.is_step(row.text(Meaning::Id)) {
             return Ok(Err(SkipReason::Step));
         }
-        let is_negative = |meaning| said.negative(meaning).is_some() && !said.is_none(meaning);
-        let Some(submit) = said.moment(Meaning::Submit)? else {
+        let is_negative = |meaning| row.negative(meaning).is_some() && !row.is_none(meaning);
+        let Some(submit) = row.moment(Meaning::Submit)? else {
             return Ok(Err(if is_negative(Meaning::Submit) {
                 SkipReason::NegativeSubmitTime
             } else {
@@ -139,11 +139,11 @@ impl JobReader {
         // Databases write 0 for what has not happened.
         let happened = |at: &SimTime| *at > SimTime::ZERO || submit == SimTime::ZERO;
         let (start, end) =
-            (said.moment(Meaning::Start)?.filter(happened), said.moment(Meaning::End)?.filter(happened));
+            (row.moment(Meaning::Start)?.filter(happened), row.moment(Meaning::End)?.filter(happened));
         let mut remarks = Vec::new();
-        let given = limit(said, &mut remarks)?;
-        let has_both = said.columns.has(Meaning::Start) && said.columns.has(Meaning::End);
-        let runtime = match (runtime(said, given, &mut remarks)?, start, end) {
+        let given = limit(row, &mut remarks)?;
+        let has_both = row.columns.has(Meaning::Start) && row.columns.has(Meaning::End);
+        let runtime = match (runtime(row, given, &mut remarks)?, start, end) {
             (None | Some(SimDuration::ZERO), None, Some(_)) if has_both => {
                 return Ok(Err(SkipReason::CancelledBeforeStart));
             }
@@ -156,19 +156,21 @@ impl JobReader {
         if start.is_some_and(|start| start < submit) {
             self.notes.add(
                 "a start before the submission; the recorded wait is 0",
-                said.line,
-                said.text(Meaning::Start),
+                row.line,
+                row.text(Meaning::Start),
             );
         }
-        let number = values::count(said.text(Meaning::Id));
+        // The sheet has written out real exponents, so `12e3` is a name.
+        let number =
+            Some(row.text(Meaning::Id)).filter(|id| !id.contains(['e', 'E'])).and_then(values::count);
         let id = JobId(number.unwrap_or(0));
-        let spec = if said.columns.has(Meaning::Gang) {
+        let spec = if row.columns.has(Meaning::Gang) {
             self.any_gang = true;
-            self.pods(said, id, submit, runtime, names)?
+            self.pods(row, id, submit, runtime, names)?
         } else {
-            let shape = size::shape(said, &mut remarks, &mut self.notes)?;
+            let shape = size::shape(row, &mut remarks, &mut self.notes)?;
             let spec = shape.map(|shape| JobSpec::new(id, submit, runtime.max(LEAST_LIMIT), shape));
-            spec.map(|spec| Self::with_names(said, &spec, names)).transpose()?
+            spec.map(|spec| Self::with_names(row, &spec, names)).transpose()?
         };
         let spec = spec.filter(|spec| !takes_nothing(&spec.shape));
         let Some(mut spec) = spec else { return Ok(Err(SkipReason::NoProcessors)) };
@@ -177,17 +179,17 @@ impl JobReader {
             None if self.any_gang => remarks.push(ChangeKind::NoLimitMinutes),
             None => remarks.push(ChangeKind::NoLimit),
         }
-        remarks.into_iter().for_each(|kind| report.change(kind, said.line));
-        let wait = said.time(Meaning::Wait)?;
-        let row = Row {
-            place: Place::Line(said.line),
+        remarks.into_iter().for_each(|kind| report.change(kind, row.line));
+        let wait = row.time(Meaning::Wait)?;
+        let job = Row {
+            place: Place::Line(row.line),
             start: wait.map(|wait| submit + wait).or(start),
             runtime,
-            status: self.status(said),
+            status: self.status(row),
             limit_given: given.is_some(),
             spec: Arc::new(spec),
         };
-        Ok(Ok((row, number.is_some())))
+        Ok(Ok((job, number.is_some())))
     }
 
     /// Whether the id is that of the job above with `.batch` or the like, as in a table that was made of a dump of sacct.
@@ -199,16 +201,16 @@ impl JobReader {
         job == self.last_id && (number::is_digits(step) || is_among(step, "batch extern interactive"))
     }
 
-    fn status(&mut self, said: &Said<'_>) -> Status {
-        let text = said.text(Meaning::Status);
+    fn status(&mut self, row: &TableRow<'_>) -> Status {
+        let text = row.text(Meaning::Status);
         if text.is_empty() {
             return Status::Unknown;
         }
         let status = values::status(
-            values::numbered_state(text).filter(|_| said.columns.is_slurm_database).unwrap_or(text),
+            values::numbered_state(text).filter(|_| row.columns.is_slurm_database).unwrap_or(text),
         );
         if status == Status::Unknown && !number::is_missing(text) {
-            self.notes.add("a status that isn't known; the job counts without one", said.line, text);
+            self.notes.add("a status that isn't known; the job counts without one", row.line, text);
         }
         status
     }
@@ -216,7 +218,7 @@ impl JobReader {
     /// A gang of pods, as a Slurm cluster would get it.
     fn pods(
         &self,
-        said: &Said<'_>,
+        row: &TableRow<'_>,
         id: JobId,
         submit: SimTime,
         runtime: SimDuration,
@@ -224,12 +226,12 @@ impl JobReader {
     ) -> Result<Option<JobSpec>, ReadError> {
         let job = K8sJob {
             id,
-            account: name(said, Meaning::Account, names),
+            account: name(row, Meaning::Account, names),
             submit,
             duration: runtime,
-            gpus: said.count(Meaning::Gpus)?.unwrap_or(0),
-            gang: said.count(Meaning::Gang)?.unwrap_or(1),
-            priority: said
+            gpus: row.count(Meaning::Gpus)?.unwrap_or(0),
+            gang: row.count(Meaning::Gang)?.unwrap_or(1),
+            priority: row
                 .read(Meaning::Priority, "a priority from 0 to 500", |text| {
                     values::count(text)
                         .and_then(|number| u32::try_from(number).ok())
@@ -237,16 +239,16 @@ impl JobReader {
                 })?
                 .unwrap_or(0),
         };
-        let cpus = said.count(Meaning::Cpus)?.unwrap_or(1);
+        let cpus = row.count(Meaning::Cpus)?.unwrap_or(1);
         Ok((job.gang > 0).then(|| (*job.on_slurm(cpus).spec).clone()))
     }
 
-    fn with_names(said: &Said<'_>, spec: &JobSpec, names: &mut Names) -> Result<JobSpec, ReadError> {
+    fn with_names(row: &TableRow<'_>, spec: &JobSpec, names: &mut Names) -> Result<JobSpec, ReadError> {
         let optional = |meaning, names: &mut Names| {
-            let text = unguarded(said.text(meaning));
+            let text = unguarded(row.text(meaning));
             (!text.is_empty()).then(|| names.get(text))
         };
-        let factor = said.read(Meaning::QosFactor, "a factor from 0 to 1", |text| {
+        let factor = row.read(Meaning::QosFactor, "a factor from 0 to 1", |text| {
             let factor: f64 = text.parse().ok()?;
             (0.0..=1.0).contains(&factor).then(|| PerMille(libm::rint(factor * 1000.0) as u16))
         })?;
@@ -256,8 +258,8 @@ impl JobReader {
             ..JobConstraints::default()
         };
         Ok(JobSpec {
-            user: name(said, Meaning::User, names),
-            account: name(said, Meaning::Account, names),
+            user: name(row, Meaning::User, names),
+            account: name(row, Meaning::Account, names),
             qos: factor.unwrap_or_default(),
             terms,
             ..*spec
@@ -304,15 +306,15 @@ fn fits(fleet: &FleetSpec, rows: &[Row]) -> bool {
     })
 }
 
-fn name(said: &Said<'_>, meaning: Meaning, names: &mut Names) -> Arc<str> {
-    let text = unguarded(said.text(meaning));
+fn name(row: &TableRow<'_>, meaning: Meaning, names: &mut Names) -> Arc<str> {
+    let text = unguarded(row.text(meaning));
     names.get(if text.is_empty() { "unknown" } else { text })
 }
 
-fn limit(said: &Said<'_>, remarks: &mut Vec<ChangeKind>) -> Result<Option<SimDuration>, ReadError> {
+fn limit(row: &TableRow<'_>, remarks: &mut Vec<ChangeKind>) -> Result<Option<SimDuration>, ReadError> {
     // The numbers are those of Slurm's database for the same.
     let says = |words, minutes| {
-        let texts = [Meaning::Limit, Meaning::LimitMinutes].map(|meaning| said.text(meaning));
+        let texts = [Meaning::Limit, Meaning::LimitMinutes].map(|meaning| row.text(meaning));
         texts[1] == minutes
             || texts.iter().any(|text| text.starts_with(char::is_alphabetic) && is_among(text, words))
     };
@@ -323,13 +325,13 @@ fn limit(said: &Said<'_>, remarks: &mut Vec<ChangeKind>) -> Result<Option<SimDur
     if says("partition_limit", "4294967294") {
         return Ok(None);
     }
-    if let Some(limit) = said.time(Meaning::Limit)? {
+    if let Some(limit) = row.time(Meaning::Limit)? {
         return Ok(Some(limit));
     }
-    if said.negative(Meaning::LimitMinutes).is_some() {
+    if row.negative(Meaning::LimitMinutes).is_some() {
         return Ok(None);
     }
-    let minutes = said.read(Meaning::LimitMinutes, "a number of minutes", |text| {
+    let minutes = row.read(Meaning::LimitMinutes, "a number of minutes", |text| {
         SimDuration::from_secs_f64(text.parse::<f64>().ok()? * 60.0)
     })?;
     Ok(minutes)
@@ -337,12 +339,12 @@ fn limit(said: &Said<'_>, remarks: &mut Vec<ChangeKind>) -> Result<Option<SimDur
 
 /// How long it runs; -1 where there is a limit means until it is stopped.
 fn runtime(
-    said: &Said<'_>,
+    row: &TableRow<'_>,
     limit: Option<SimDuration>,
     remarks: &mut Vec<ChangeKind>,
 ) -> Result<Option<SimDuration>, ReadError> {
-    match (said.time(Meaning::Runtime)?, limit) {
-        (None, Some(limit)) if said.is_none(Meaning::Runtime) => {
+    match (row.time(Meaning::Runtime)?, limit) {
+        (None, Some(limit)) if row.is_none(Meaning::Runtime) => {
             remarks.push(ChangeKind::RunsToLimit);
             Ok(Some(limit))
         }

@@ -14,7 +14,7 @@ use crate::source::Source;
 use crate::workload::{JOBS_MAX, Names, Row, Workload, assemble};
 
 use columns::Columns;
-use job::{JobReader, Said};
+use job::{JobReader, TableRow};
 use names::Meaning;
 
 pub(crate) use names::{is_standard, recognises, resembles};
@@ -93,19 +93,19 @@ impl Table {
         for (count, field) in self.filled.iter_mut().zip(fields.iter()) {
             *count += u64::from(!field.is_empty());
         }
-        let said = Said { file, line, fields, columns };
-        match self.reader.job(&said, &mut self.names, report)? {
+        let row = TableRow { file, line, fields, columns };
+        match self.reader.job(&row, &mut self.names, report)? {
             Err(reason) => {
-                report.skipped.add_many(reason, 1, Place::Line(line), said.culprit(reason));
+                report.skipped.add_many(reason, 1, Place::Line(line), row.culprit(reason));
             }
-            Ok((row, has_number)) => {
+            Ok((job, has_number)) => {
                 if self.rows.len() as u64 >= JOBS_MAX {
                     return Err(ReadError::TooManyJobs { file: file.to_owned(), line, limit: JOBS_MAX });
                 }
                 if !has_number {
                     self.unnumbered.push(self.rows.len());
                 }
-                self.rows.push(row);
+                self.rows.push(job);
             }
         }
         Ok(())

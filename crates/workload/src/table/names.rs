@@ -61,7 +61,7 @@ pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 23] = [
     (Meaning::Gpus, Role::Count, "gpus num_gpus gpus_per_node",
         "ngpus numgpu gpunum gpucount numberofgpus totalgpus gpustotal numgpusalloc allocgpus numgpusreq reqgpus gpusreq gpusrequested \
          requestedgpus resourcelistngpus gpuspertask gresused gresalloc gpu"),
-    (Meaning::MemoryMib, Role::Memory, "memory_mib mem_mib", "memorypernode mempernode totalmemory memorytotal reqmem memreq requestedmemory ram"),
+    (Meaning::MemoryMib, Role::Memory, "memory_mib mem_mib", "memorypernode mempernode totalmemory memorytotal memtotal reqmem memreq requestedmemory ram"),
     (Meaning::Tres, Role::List, "", "tres tresalloc alloctres tresreq reqtres"),
     (Meaning::Gang, Role::Count, "gang gang_size", ""),
     (Meaning::Priority, Role::Text, "priority", ""),
@@ -71,7 +71,7 @@ pub(super) const MEANINGS: [(Meaning, Role, &str, &str); 23] = [
     (Meaning::Qos, Role::Text, "qos", ""),
     (Meaning::QosFactor, Role::Number, "qos_factor", ""),
     (Meaning::Status, Role::Text, "status state", "jobstatus jobstate finalstate"),
-    (Meaning::Wait, Role::OtherDuration, "wait wait_s", "waittime waitingtime queuewait"),
+    (Meaning::Wait, Role::Wait, "wait wait_s", "waittime waitingtime queuewait"),
 ];
 
 /// The keys of all names. Most cells that are tried as a name are none, and this tells it quickly.

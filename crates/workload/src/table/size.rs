@@ -3,7 +3,7 @@
 use switchyard_model::{Resources, Shape};
 
 use super::columns::Scope;
-use super::job::Said;
+use super::job::TableRow;
 use super::names::Meaning;
 use super::values;
 use crate::error::ReadError;
@@ -13,13 +13,13 @@ use crate::sheet::Notes;
 
 /// `None` for a job of no nodes or tasks.
 pub(super) fn shape(
-    said: &Said<'_>,
+    row: &TableRow<'_>,
     remarks: &mut Vec<ChangeKind>,
     notes: &mut Notes,
 ) -> Result<Option<Shape>, ReadError> {
-    let count = |meaning| Ok::<_, ReadError>(said.count(meaning)?.map(u64::from));
+    let count = |meaning| Ok::<_, ReadError>(row.count(meaning)?.map(u64::from));
     let tres =
-        said.read(Meaning::Tres, "resources like cpu=8,mem=4000M,node=1", values::tres)?.unwrap_or_default();
+        row.read(Meaning::Tres, "resources like cpu=8,mem=4000M,node=1", values::tres)?.unwrap_or_default();
     let (nodes, tasks) = (count(Meaning::Nodes)?.or(tres.nodes), count(Meaning::Tasks)?);
     let total = |amount: Option<u64>, scope| {
         let parts = match scope {
@@ -29,32 +29,32 @@ pub(super) fn shape(
         };
         amount.map(|amount| amount.saturating_mul(parts.unwrap_or(1)))
     };
-    let [of_cpus, of_gpus, of_memory] = said.columns.scopes;
+    let [of_cpus, of_gpus, of_memory] = row.columns.scopes;
     let procs = tres.cpus.or(count(Meaning::Procs)?);
     let cpus = total(count(Meaning::Cpus)?, of_cpus);
     if cpus.is_some() && (procs.is_some() && procs != cpus || nodes.is_some() && tasks > cpus) {
         notes.add(
             "two columns disagree about the processors; the larger number counts",
-            said.line,
-            said.text(Meaning::Cpus),
+            row.line,
+            row.text(Meaning::Cpus),
         );
     }
     let cpus = cpus.max(procs).max(nodes.and(tasks));
     let gpus =
-        count(Meaning::Gpus).or_else(|error| gres_gpus(said.text(Meaning::Gpus)).map(Some).ok_or(error))?;
+        count(Meaning::Gpus).or_else(|error| gres_gpus(row.text(Meaning::Gpus)).map(Some).ok_or(error))?;
     let gpus = tres.gpus.or(total(gpus, of_gpus)).unwrap_or(0);
-    if gpus == 0 && values::has_site_resources(said.text(Meaning::Tres)) {
+    if gpus == 0 && values::has_site_resources(row.text(Meaning::Tres)) {
         let sentence =
             "resources by a number of the site's own; not read as GPUs unless you replace it by gres/gpu";
-        notes.add(sentence, said.line, said.text(Meaning::Tres));
+        notes.add(sentence, row.line, row.text(Meaning::Tres));
     }
-    let memory = said.read(Meaning::MemoryMib, "memory in MiB, or with a unit like 16G", values::count)?;
+    let memory = row.read(Meaning::MemoryMib, "memory in MiB, or with a unit like 16G", values::count)?;
     let memory_mib = tres.memory_mib.or(total(memory, of_memory)).unwrap_or(0);
     let given = nodes.or(tasks);
     let parts = given
         .or(Some(gpus).filter(|gpus| *gpus > 0))
         .or(cpus)
-        .unwrap_or(said.columns.has(Meaning::Gpus).into());
+        .unwrap_or(row.columns.has(Meaning::Gpus).into());
     if parts == 0 {
         return Ok(None);
     }

@@ -85,7 +85,7 @@ fn no_node_gives_more_than_it_has() {
     let all = "NodeList=n1 NumCPUs=8 Nodes=n1 CPU_IDs=0-7 Mem=6000 GRES=gpu:3(IDX:0-2)";
     let snapshot = of(&[job(1, all), job(2, all), node("n1", "State=DOWN*")]);
     assert_eq!([size(&snapshot, "1"), size(&snapshot, "2")], ["n1 7/[0, 1, 2]/6000", "n1 1/[3]/2000"]);
-    assumes(&snapshot, "get what is left (1, 2)");
+    assumes(&snapshot, "get what is left (jobs 1, 2)");
 }
 
 #[test]
@@ -115,7 +115,30 @@ fn dependencies_may_be_gone_or_failed() {
         [waits_for(&snapshot, "2"), waits_for(&snapshot, "4"), held(&snapshot)],
         [["1"], ["1"], ["3"]]
     );
-    assumes(&snapshot, "count as met (2)");
+    assumes(&snapshot, "count as met (job 2)");
+}
+
+#[test]
+fn a_job_that_waits_for_a_hidden_one_is_held() {
+    let snapshot = of(&[
+        job(1, "NodeList=n1"),
+        job(2, "Dependency=afterok:77(unfulfilled)"),
+        job(3, "Dependency=afterok:77(unfulfilled)?afterok:1(unfulfilled)"),
+        job(4, "JobState=COMPLETING"),
+        job(5, "Dependency=afterok:4(unfulfilled)"),
+    ]);
+    assert_eq!([held(&snapshot), waits_for(&snapshot, "3")], [["2"], ["1"]]);
+    assumes(&snapshot, "count as held (job 2)");
+    assumes(&snapshot, "count as met (job 5)");
+}
+
+#[test]
+fn too_many_rows_are_refused_before_any_is_parsed() {
+    let table = format!("JOBID ST\n{}", "1\n".repeat(100_000));
+    let json = format!("{{{}", "\"job_state\"".repeat(1000));
+    let pairs = "JobId=\n".repeat(399_001);
+    let error = ClusterSnapshot::read(&[("a", &table), ("b", &json), ("c", &pairs)], None).unwrap_err();
+    assert!(error.to_string().starts_with("c: more than 500000 jobs"), "{error}");
 }
 
 #[test]

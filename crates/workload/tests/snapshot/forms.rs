@@ -37,7 +37,7 @@ fn all_complete_forms_give_the_same_jobs() {
         let delay = |id| spec(&snapshot, id).terms.begin.since(spec(&snapshot, id).submit);
         assert_eq!([delay("21"), delay("19")], [10_800, 500 * 60 - 4].map(SimDuration::from_secs));
         assert_eq!(out_of_service(&snapshot), [(4, false, "fan"), (5, true, "bad dimm, ticket=4")]);
-        assumes(&snapshot, "another year (9)");
+        assumes(&snapshot, "another year (job 9)");
     }
 }
 
@@ -125,7 +125,7 @@ fn other_releases_write_other_json() {
     assert_eq!(snapshot.fleet.classes[0].node, snapshot.fleet.classes[1].node);
     assert_eq!(snapshot.site.partitions[0].default_time, Some(SimDuration::from_secs(1800)));
     assert_eq!(snapshot.site.reservations[0].start, SimTime::from_secs(11 * 3600));
-    assumes(&snapshot, "another year (2108, 2505)");
+    assumes(&snapshot, "another year (jobs 2108, 2505)");
 }
 
 #[test]

@@ -86,3 +86,22 @@ fn only_queue_and_nodes_are_needed_to_replace_the_file() {
     assert_eq!(snapshot.history, None);
     assumes(&snapshot, "sacctmgr (qos)");
 }
+
+#[test]
+fn a_new_file_is_private_and_an_old_one_keeps_its_permissions() {
+    for (before, mode) in [("rm", "-rw-------"), ("chmod 640", "-rw-r-----")] {
+        let commands = format!(r#"umask 022; {before} "$1"; mv() {{ command mv "$@"; ls -l "$3" >"$3"; }}"#);
+        let (_, listing) = run("mode", &commands, &[]);
+        assert!(listing.starts_with(mode), "{listing}");
+    }
+}
+
+#[test]
+fn settings_of_partitions_that_are_not_modelled_are_told() {
+    let set = r#"cat() { sed 's/User=NO/User=YES/; s/sPerNode=UNLIMITED/sPerNode=4/; s/Limit=NONE/Limit=5/' "$1"; }"#;
+    let snapshot = read(&[&run("settings", set, &[]).1]);
+    let conf = &snapshot.configuration[0].1;
+    assert!(conf.contains("ExclusiveUser=YES MaxCPUsPerNode=4 OverTimeLimit=5 Default"), "{conf}");
+    let partitions = file("partitions.txt").replacen("LLN=NO", "LLN=YES", 1);
+    assumes(&read(&[&partitions, &file("nodes.txt")]), "not modelled (LLN of cpu)");
+}

@@ -4,10 +4,12 @@ mod rewrite;
 
 use super::date::{self, Order};
 use super::duration::{self, DAY};
-use super::evidence::{Days, SERIALS, Seen};
+use super::evidence::{Days, SERIALS, Seen, Thousands};
 use super::heading::{self, Unit};
 use super::{Cells, Layout, Split, number};
 use crate::error::shown;
+
+const MAY_BE_DATES: &str = "The submit times look like dates; they are read as seconds, unless the file begins with the line dates=yyyymmdd.";
 
 /// What a column holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,6 +29,7 @@ pub(crate) enum Role {
     End,
     OtherMoment,
     Runtime,
+    Wait,
     OtherDuration,
 }
 
@@ -40,7 +43,7 @@ impl Role {
     }
 
     pub(crate) fn is_duration(self) -> bool {
-        matches!(self, Role::Runtime | Role::OtherDuration)
+        matches!(self, Role::Runtime | Role::Wait | Role::OtherDuration)
     }
 }
 
@@ -49,6 +52,8 @@ impl Role {
 pub(crate) enum Dialect {
     /// Nothing. They are rewritten as seconds.
     Any,
+    /// As `Any`, but what may be seconds with a decimal point is that, unless a cell shows otherwise.
+    Standard,
     /// They were written as seconds.
     Seconds,
     /// They are whole seconds, unless the numbers show otherwise.
@@ -64,8 +69,7 @@ struct Column {
     unit: Unit,
     marks: Seen,
     has_dates: bool,
-    /// It has a number like `60`, and one like `3.600`: who writes the first would write `3.6`, so these are thousands.
-    suggests_thousands: [bool; 2],
+    thousands: Thousands,
 }
 
 pub(super) struct Notation {
@@ -80,6 +84,7 @@ pub(super) struct Notation {
     moments: Days,
     /// Whether dates are digits alone, as `20260105`.
     is_compact: bool,
+    looks_compact: bool,
     pub(super) has_seen_all: bool,
 }
 
@@ -97,7 +102,7 @@ impl Notation {
                 unit,
                 marks: Seen::default(),
                 has_dates: false,
-                suggests_thousands: [false; 2],
+                thousands: Thousands::default(),
             }
         };
         let mut columns: Vec<Column> = roles.iter().enumerate().map(column).collect();
@@ -106,18 +111,20 @@ impl Notation {
             layout.declares(setting) || columns.iter().any(|column| column.unit == Unit::Dates(order))
         };
         let is_serial = dialect == Dialect::Slurm || layout.declares("dates=serial");
-        let is_compact = |column: &Column| {
-            let values = || layout.values(column.place);
-            column.role == Role::Submit
-                && column.unit == Unit::None
-                && values().next().is_some()
-                && values().all(|text| date::compact(text).is_some())
-        };
-        let is_compact = dialect != Dialect::Seconds
+        let submit = columns.iter().find(|column| column.role == Role::Submit && column.unit == Unit::None);
+        let submits = || submit.into_iter().flat_map(|column| layout.values(column.place));
+        let looks_compact = dialect != Dialect::Seconds
             && !layout.declares("dates=seconds")
-            && columns.iter().any(is_compact);
+            && submits().next().is_some()
+            && submits().all(|text| date::compact(text).is_some());
+        // Eight digits are also the seconds of less than a year.
+        let stays_seconds = dialect == Dialect::Standard
+            && !layout.declares("dates=yyyymmdd")
+            && submit.is_some_and(|column| !heading::key(layout.name(column.place)).contains("yyyy"))
+            && submits().all(|text| text.len() == 8);
         Notation {
-            is_compact,
+            is_compact: looks_compact && !stays_seconds,
+            looks_compact,
             dialect,
             split: layout.split.clone(),
             declared_mark: Seen(["decimal=point", "decimal=comma"].map(|setting| layout.declares(setting))),
@@ -149,12 +156,12 @@ impl Notation {
                 }
             }
             if number::is_digits(text) {
-                column.suggests_thousands[0] |= (1..=3).contains(&text.len()) && text != "0";
+                column.thousands.has_short_whole |= (1..=3).contains(&text.len()) && text != "0";
                 continue;
             }
             let readings =
                 if number::is_plain_fraction(text) { [Some(0.0), None] } else { readings(text, column.role) };
-            column.suggests_thousands[1] |=
+            column.thousands.has_trailing_zero |=
                 text.ends_with('0') && !readings.contains(&None) && readings[0] != readings[1];
             column.marks.learn(readings);
             self.marks.learn(readings);
@@ -180,7 +187,8 @@ impl Notation {
     /// Finds the units that the header doesn't name.
     pub(super) fn find_units(&mut self, sample: &[&Cells]) {
         // Excel shows five decimals of a date; our own tables have six of a second.
-        let is_short = self.dialect == Dialect::Any && self.moments.span() < 3_660.0;
+        let is_short =
+            matches!(self.dialect, Dialect::Any | Dialect::Standard) && self.moments.span() < 3_660.0;
         if self.may_be_serial()
             && (self.has_dates() || self.moments.are_whole_seconds(if is_short { 5 } else { 7 }))
         {
@@ -197,7 +205,7 @@ impl Notation {
             Some(days).filter(|days| days.are_within(&(0.0..32.0)))
         };
         let is_open = |column: &Column| column.role.is_duration() && column.unit == Unit::None;
-        let measured = self.measured_unit(sample);
+        let measured = self.measured_unit(sample, [Role::Start, Role::End], Role::Runtime);
         let decimals = if self.dialect == Dialect::Slurm { 1 } else { 8 };
         let in_days = measured == Some(Unit::Seconds(DAY))
             || measured.is_none()
@@ -208,27 +216,38 @@ impl Notation {
                     .filter(|column| is_open(column))
                     .filter_map(days_of)
                     .any(|days| days.are_whole_seconds(decimals));
+        let of_wait = self.measured_unit(sample, [Role::Submit, Role::Start], Role::Wait);
+        // Where no header names a unit, durations share one. Slurm's limits have their own.
+        let is_shared =
+            self.dialect != Dialect::Slurm && !in_days && self.column(Role::Runtime).is_some_and(is_open);
+        let has_numbers = |column: &Column| {
+            sample.iter().any(|row| number::any(row.get(column.place)).is_some_and(|number| number > 0.0))
+        };
         for column in self.columns.iter_mut().filter(|column| is_open(column)) {
-            match measured {
-                Some(unit) if column.role == Role::Runtime || unit == Unit::HoursMinutes => {
-                    column.unit = unit;
-                }
-                _ if in_days && days_of(column).is_some() => column.unit = Unit::Seconds(DAY),
-                _ => {}
-            }
+            column.unit = match (column.role, measured, of_wait) {
+                (Role::Wait, _, Some(unit))
+                | (Role::Runtime, Some(unit), _)
+                | (_, Some(unit @ Unit::HoursMinutes), _) => unit,
+                (_, Some(unit), _) if is_shared && has_numbers(column) => unit,
+                _ if in_days && days_of(column).is_some() => Unit::Seconds(DAY),
+                _ => Unit::None,
+            };
         }
     }
 
-    /// The unit in which most runtimes are the time from start to end.
-    fn measured_unit(&self, sample: &[&Cells]) -> Option<Unit> {
-        let column = |role| self.columns.iter().find(|column| column.role == role);
-        let (start, end, runtime) = (column(Role::Start)?, column(Role::End)?, column(Role::Runtime)?);
+    fn column(&self, role: Role) -> Option<&Column> {
+        self.columns.iter().find(|column| column.role == role)
+    }
+
+    /// The unit in which most durations of a role are the time between two moments.
+    fn measured_unit(&self, sample: &[&Cells], [from, to]: [Role; 2], role: Role) -> Option<Unit> {
+        let (start, end, length) = (self.column(from)?, self.column(to)?, self.column(role)?);
         let moment = |row: &Cells, column: &Column| {
             let text = row.get(column.place);
             self.moment(text, column, &mut |_| {}).unwrap_or_else(|_| date::parse(text)?.readings[0])
         };
         let measure =
-            |row: &&Cells| Some((row.get(runtime.place).to_owned(), moment(row, end)? - moment(row, start)?));
+            |row: &&Cells| Some((row.get(length.place).to_owned(), moment(row, end)? - moment(row, start)?));
         let runs: Vec<_> = sample
             .iter()
             .filter_map(measure)
@@ -236,8 +255,8 @@ impl Notation {
             .collect();
         let fits = |&unit: &Unit| {
             let agrees = |(text, secs): &&(String, f64)| {
-                let said = self.duration(text, &Column { unit, ..*runtime }, &mut |_| {});
-                said.ok().flatten().is_some_and(|said| (0.5..2.0).contains(&(said / secs)))
+                let read = self.duration(text, &Column { unit, ..*length }, &mut |_| {});
+                read.ok().flatten().is_some_and(|read| (0.5..2.0).contains(&(read / secs)))
             };
             2 * runs.iter().filter(agrees).count() > runs.len()
         };
@@ -249,7 +268,7 @@ impl Notation {
             .filter(|_| self.has_dates())
     }
 
-    /// A sentence for each column of times that aren't seconds.
+    /// A sentence for each column of times that aren't seconds, or may not be.
     pub(super) fn units(&self, layout: &Layout) -> Vec<String> {
         let sentence = |column: &Column| {
             let unit = match column.unit {
@@ -262,9 +281,14 @@ impl Notation {
                     .split(' ')
                     .next()?,
             };
-            Some(format!("The column {} is read as {unit}.", shown(layout.name(column.place))))
+            let name = layout.name(column.place);
+            let is_inferred = heading::parse(name).1 == Unit::None;
+            let remedy =
+                if is_inferred { " For another unit, add (s), (min) or (h) to its name." } else { "" };
+            Some(format!("The column {} is read as {unit}.{remedy}", shown(name)))
         };
-        self.columns.iter().filter_map(sentence).collect()
+        let compact = (self.looks_compact && !self.is_compact).then(|| MAY_BE_DATES.to_owned());
+        self.columns.iter().filter_map(sentence).chain(compact).collect()
     }
 }
 

@@ -13,6 +13,8 @@ const WHICH_ORDER: &str = "may have the day or the month first, and the other da
 const BOTH_ORDERS: &str =
     "is among dates of which some have the day first and some the month; write them as 2026-01-31";
 const WHICH_NUMBER: &str = "may be seconds, or a date as a spreadsheet's serial number; add the line dates=seconds or dates=serial at the top of the file";
+const POINT_IS_DECIMAL: &str =
+    "a point before three digits; read as a decimal mark, unless the file begins with the line decimal=comma";
 const AMONG_DATES: &str = "has no day, but stands among dates; write it as 2026-01-31 08:00:00";
 
 /// What a cell is worth, if it is understood; or why that can't be told.
@@ -66,11 +68,10 @@ impl Notation {
     fn cell(&self, text: &str, column: &Column, tell: Tell<'_>) -> Result<Option<String>, &'static str> {
         let is_slurm = self.dialect == Dialect::Slurm;
         if column.role == Role::Id {
-            return Ok(id(
-                text,
-                is_slurm,
-                self.marks == Seen([false, true]) || self.split == Split::At(b';'),
-            ));
+            let marks = self.declared_mark.or(self.marks);
+            let has_decimal_commas = marks == Seen([false, true])
+                || self.split == Split::At(b';') && self.dialect != Dialect::Standard;
+            return Ok(id(text, is_slurm, has_decimal_commas));
         }
         if number::is_missing(text) {
             if !column.role.is_moment() {
@@ -110,9 +111,10 @@ impl Notation {
             _ if seen == Seen::BOTH => return Err(WHICH_MARK),
             (Split::At(b','), true) => {}
             _ if !self.has_seen_all => return Err(WHICH_MARK),
+            (_, true) if self.dialect == Dialect::Standard => tell(POINT_IS_DECIMAL),
             (_, has_point)
                 if self.dialect == Dialect::WholeSeconds
-                    || self.columns.iter().any(|column| column.suggests_thousands == [true; 2]) =>
+                    || self.columns.iter().any(|column| column.thousands.are_suggested()) =>
             {
                 tell(
                     "a mark before three digits among whole numbers; read as a thousands separator, unless the file begins with the line decimal=point or decimal=comma",
@@ -123,9 +125,7 @@ impl Notation {
                 "a comma before three digits; read as a thousands separator, unless the file begins with the line decimal=comma",
             ),
             (Split::At(b';'), _) | (_, false) => return Err(WHICH_MARK),
-            _ => tell(
-                "a point before three digits; read as a decimal mark, unless the file begins with the line decimal=comma",
-            ),
+            _ => tell(POINT_IS_DECIMAL),
         }
         Ok(readings[0])
     }
@@ -188,7 +188,11 @@ impl Notation {
             return Ok(Some(number * secs));
         }
         if self.has_dates() && (SERIAL_1970..100_000.0).contains(&number) && self.is_serial != Some(false) {
-            tell("dates as a spreadsheet's serial numbers; read as days since 1899-12-30");
+            tell(if self.dialect == Dialect::Standard && !column.has_dates {
+                "dates as a spreadsheet's serial numbers; read as days since 1899-12-30, unless the file begins with the line dates=seconds"
+            } else {
+                "dates as a spreadsheet's serial numbers; read as days since 1899-12-30"
+            });
             return Ok(Some(libm::round((number - SERIAL_1970) * DAY)));
         }
         if number < 1e8 && (is_slurm || column.has_dates) {
@@ -200,7 +204,10 @@ impl Notation {
         if self.may_be_serial() {
             // Up to three years between 2010 and 2035, or a few minutes around noon.
             let days = self.moments;
-            if days.are_within(&(40_179.0..49_310.0)) && (f64::MIN_POSITIVE..1_100.0).contains(&days.span()) {
+            if self.dialect != Dialect::Standard
+                && days.are_within(&(40_179.0..49_310.0))
+                && (f64::MIN_POSITIVE..1_100.0).contains(&days.span())
+            {
                 return Err(WHICH_NUMBER);
             }
             tell(
@@ -237,6 +244,12 @@ impl Notation {
 
 /// An id that was formatted as a number. In a dump of sacct, decimals are the number of a step.
 fn id(text: &str, is_slurm: bool, has_decimal_commas: bool) -> Option<String> {
+    // `123_100` is a task of an array, and `12e3` a name: programs write exponents with their sign.
+    if text.contains('_')
+        || text.split_once(['e', 'E']).is_some_and(|(_, exponent)| !exponent.starts_with('+'))
+    {
+        return None;
+    }
     let [point, comma] = number::readings(text);
     let number = if has_decimal_commas && !is_slurm { comma.or(point) } else { point.or(comma) }?;
     if number::is_whole(number) && number < 9e15 {

@@ -32,7 +32,8 @@ const PARTITION: &str = "PartitionName=name Nodes=nodes.configured Nodes=nodes S
     MaxNodes=maximums.nodes MaxNodes=maximum_nodes_per_job PriorityTier=priority.tier PriorityTier=priority_tier \
     PriorityJobFactor=priority.job_factor PriorityJobFactor=priority_job_factor GraceTime=grace_time \
     GraceTime=preemption_grace_time QOS=qos.assigned QOS=qos TRESBillingWeights=tres.billing_weights \
-    TRESBillingWeights=billing_weights OverSubscribe=partition.oversubscribe Flags=flags";
+    TRESBillingWeights=billing_weights OverSubscribe=partition.oversubscribe Flags=flags \
+    MaxCPUsPerNode=maximums.cpus_per_node OverTimeLimit=maximums.over_time_limit";
 const RESERVATION: &str = "ReservationName=name StartTime=start_time EndTime=end_time Nodes=node_list Flags=flags \
     Users=users Accounts=accounts";
 

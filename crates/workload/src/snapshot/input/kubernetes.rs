@@ -31,7 +31,13 @@ pub(super) struct Objects {
 }
 
 impl Objects {
-    pub(super) fn add(&mut self, entry: &Value, record: Record, input: &mut Input, said: &mut Assumptions) {
+    pub(super) fn add(
+        &mut self,
+        entry: &Value,
+        record: Record,
+        input: &mut Input,
+        assumptions: &mut Assumptions,
+    ) {
         input.kubernetes = true;
         let mut moment = record.clone();
         let conditions = list(entry, "status.conditions").iter();
@@ -42,9 +48,9 @@ impl Objects {
         // The API's own lists name the kind only once.
         let added = match text(entry, "kind").as_str() {
             _ if entry.get("items").is_some() => Ok(()),
-            "Pod" | "" if at(entry, "spec.containers").is_array() => self.pod(entry, record, said),
+            "Pod" | "" if at(entry, "spec.containers").is_array() => self.pod(entry, record, assumptions),
             "Node" | "" => self.node(entry, record),
-            kind => return said.about("Objects other than nodes and pods are left out", kind),
+            kind => return assumptions.about("Objects other than nodes and pods are left out", kind),
         };
         self.error = self.error.take().or(added.err());
     }
@@ -73,7 +79,7 @@ impl Objects {
         Ok(())
     }
 
-    fn pod(&mut self, pod: &Value, mut record: Record, said: &mut Assumptions) -> Result<()> {
+    fn pod(&mut self, pod: &Value, mut record: Record, assumptions: &mut Assumptions) -> Result<()> {
         let (spec, name, namespace) =
             (&pod["spec"], text(pod, "metadata.name"), text(pod, "metadata.namespace"));
         let (label, node) = (format!("{namespace}/{name}"), text(spec, "nodeName"));
@@ -90,14 +96,14 @@ impl Objects {
                 self.small.1.push((record, Amounts::default()));
             }
             self.small.1[place].1 = sum(self.small.1[place].1, asked);
-            said.about(
+            assumptions.about(
                 "Services with less than one CPU count as one job on each node, or none below half a CPU",
                 &label,
             );
             return Ok(());
         }
         if !ended && (asked[0] - nearest(asked[0]).max(1) as f64).abs() > 1e-6 {
-            said.about("Requests are rounded to whole CPUs, at least one", &label);
+            assumptions.about("Requests are rounded to whole CPUs, at least one", &label);
         }
         add_size(asked, &mut record);
         record.add("Label", &label);
@@ -128,14 +134,15 @@ impl Objects {
                 ["podAffinity", "podAntiAffinity"].iter().any(|&kind| affinity[kind][REQUIRED].is_array());
             if among_pods || spec["topologySpreadConstraints"].is_array() || spec["resourceClaims"].is_array()
             {
-                said.about("Affinity between pods, spreading and resource claims are not modelled", &label);
+                assumptions
+                    .about("Affinity between pods, spreading and resource claims are not modelled", &label);
             }
         }
         self.pods.push((record, spec["priority"].as_i64().unwrap_or(0)));
         Ok(())
     }
 
-    pub(super) fn finish(self, input: &mut Input, said: &mut Assumptions) -> Result<()> {
+    pub(super) fn finish(self, input: &mut Input, assumptions: &mut Assumptions) -> Result<()> {
         self.error.map_or(Ok(()), Err)?;
         if !input.kubernetes {
             return Ok(());
@@ -143,7 +150,7 @@ impl Objects {
         if let Some(other) = input.all(Kind::Job).first().or(input.all(Kind::Node).first()) {
             return Err(other.error("this is from Slurm, and another file from Kubernetes; give one cluster"));
         }
-        said.say(
+        assumptions.say(
             "Each pod is scheduled by itself; quotas, volumes, pod groups and autoscaling are not modelled",
         );
         for spec in self.selectors.1.iter().filter(|_| !self.nodes.is_empty()) {
@@ -157,11 +164,12 @@ impl Objects {
         if self.small.1.is_empty()
             && namespaces.next().is_some_and(|first| namespaces.all(|other| other == first))
         {
-            said.say("All pods are of one namespace; what others use counts as free, unless you add -A");
+            assumptions
+                .say("All pods are of one namespace; what others use counts as free, unless you add -A");
         }
         let lowest = self.pods.iter().map(|&(_, priority)| priority).min().unwrap_or(0).min(0);
         if lowest < 0 {
-            said.say("Priorities are shifted so that the lowest is 0");
+            assumptions.say("Priorities are shifted so that the lowest is 0");
         }
         for (mut record, priority) in self.pods {
             record.add("Priority", &priority.saturating_sub(lowest).to_string());

@@ -1,6 +1,7 @@
 //! Tells what a file is, and turns all its forms into records.
 
 mod columns;
+mod count;
 mod json;
 mod kubernetes;
 mod pairs;
@@ -62,7 +63,8 @@ pub(super) struct Input {
 }
 
 impl Input {
-    pub(super) fn read(files: &[(&str, &str)], said: &mut Assumptions) -> Result<Input> {
+    pub(super) fn read(files: &[(&str, &str)], assumptions: &mut Assumptions) -> Result<Input> {
+        count::check(files)?;
         let mut input = Input::default();
         let mut objects = kubernetes::Objects::default();
         for &(name, text) in files {
@@ -78,7 +80,7 @@ impl Input {
             };
             input.has_queue |= matches!(part, Part::Queue | Part::Bundle);
             if !is_json(text) {
-                text::read(&file, text, &mut input, said)?;
+                text::read(&file, text, &mut input, assumptions)?;
                 continue;
             }
             let (mut failure, mut count) = (None, 0);
@@ -86,7 +88,7 @@ impl Input {
                 count += 1;
                 failure = failure.take().or_else(|| value::failure(entry));
                 match part {
-                    Part::Kubernetes => objects.add(entry, Record::new(&file, line), &mut input, said),
+                    Part::Kubernetes => objects.add(entry, Record::new(&file, line), &mut input, assumptions),
                     _ => input.add_json(entry, Record::new(&file, line)),
                 }
                 Ok(())
@@ -96,11 +98,13 @@ impl Input {
                 Some(failure) if count == 1 => {
                     return refuse(&format!("has only Slurm's error \"{failure}\"; run the command again"));
                 }
-                Some(failure) => said.about("Slurm reported an error, so something may be missing", &failure),
+                Some(failure) => {
+                    assumptions.about("Slurm reported an error, so something may be missing", &failure);
+                }
                 None => {}
             }
         }
-        objects.finish(&mut input, said)?;
+        objects.finish(&mut input, assumptions)?;
         Ok(input)
     }
 

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use switchyard_model::calendar;
+
 use super::columns::Header;
 use super::{Input, Kind, pairs};
 use crate::snapshot::assumptions::Assumptions;
@@ -43,7 +45,12 @@ enum Open {
     History,
 }
 
-pub(super) fn read(file: &Arc<str>, text: &str, input: &mut Input, said: &mut Assumptions) -> Result<()> {
+pub(super) fn read(
+    file: &Arc<str>,
+    text: &str,
+    input: &mut Input,
+    assumptions: &mut Assumptions,
+) -> Result<()> {
     let mut open = Open::Nothing;
     let mut unfinished = None;
     let mut cluster = None;
@@ -55,7 +62,8 @@ pub(super) fn read(file: &Arc<str>, text: &str, input: &mut Input, said: &mut As
             begin_bundle(rest, record, input)?;
             Open::Nothing
         } else if let Some(command) = line.strip_prefix("# failed: ") {
-            said.about("Commands failed when the snapshot was written, so their parts are missing", command);
+            assumptions
+                .about("Commands failed when the snapshot was written, so their parts are missing", command);
             continue;
         } else if line.is_empty() || line.starts_with('#') {
             continue;
@@ -96,7 +104,8 @@ pub(super) fn read(file: &Arc<str>, text: &str, input: &mut Input, said: &mut As
                 _ if is_prompt(line) || empty(line).is_some() => {}
                 Open::Table(header) => header.add_row(whole, record, input)?,
                 Open::Settings => add_setting(line, record, &mut input.settings),
-                _ => said.about("Lines that belong to no list are left out", &format!("{file}:{number}")),
+                _ => assumptions
+                    .about("Lines that belong to no list are left out", &format!("{file}:{number}")),
             }
             continue;
         };
@@ -146,8 +155,7 @@ fn date(line: &str) -> Option<String> {
     let (&[_, month, day, time, year] | &[_, month, day, time, _, year]) = words.as_slice() else {
         return None;
     };
-    let month =
-        "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(' ').position(|name| name == month)?;
+    let month = calendar::MONTHS.iter().position(|&name| name == month)?;
     let stamp = format!("{year}-{:02}-{day:0>2}T{time}", month + 1);
     crate::sacct::values::stamp(&stamp).map(|_| stamp)
 }
