@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_model::SimTime;
-use switchyard_scheduler::{Charge, Policy, Reason};
+use switchyard_scheduler::{Charge, Order, Policy, Reason};
 use switchyard_sim::{Command, World};
 
 use crate::intent::Intent;
@@ -162,6 +162,14 @@ fn own_meaning(policy: &Policy) -> String {
         true => format!("Of this scenario: order {order}; others may pass the first in line."),
         false => format!("Of this scenario: order {order}; nobody passes the first in line."),
     }
+}
+
+/// Whether a reservation is a plan and no promise: priorities can put another job first, a site's rules can hold it back, and Slurm plans
+/// anew in every cycle.
+pub(crate) fn reservations_may_move(world: &World) -> bool {
+    let Some(leader) = world.leader().and_then(|(leader, _)| leader.controller()) else { return false };
+    let policy = leader.policy();
+    policy.order != Order::Fifo || policy.discipline.slurm_params().is_some() || !world.site().is_plain()
 }
 
 /// When a job is expected to start, or why nobody can tell.

@@ -115,7 +115,7 @@ fn end_of(now: SimTime) -> SimTime {
 }
 
 fn bands(world: &World, share: impl Fn(SimTime) -> f32) -> Vec<Band> {
-    let mut bands = vec![Band { from: 0.0, to: 0.0, term: None }];
+    let mut bands = vec![Band { from: share(world.began()), to: 0.0, term: None }];
     let mut turn = |at: SimTime, term: Option<u64>| {
         let at = share(at);
         if let Some(last) = bands.last_mut() {

@@ -106,7 +106,7 @@ pub(crate) fn gantt_legend(ui: &mut Ui, view: &GanttView) {
         (
             "kept",
             Kind::Reserved,
-            "Kept for the first in line; the dashed line is its shadow time, when it starts at the latest",
+            "Kept for the first in line; the dashed line is its shadow time, when its reservation begins",
         ),
         (
             "plan",

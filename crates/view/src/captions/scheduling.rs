@@ -27,8 +27,7 @@ pub(super) fn first_in_line(world: &World) -> Option<Caption> {
             format!("Nobody may pass it, even with {} idle.", counted(idle.into(), unit(world.fleet())))
         }
         _ if !world.setting().backfill => "Nobody may pass it.".to_owned(),
-        // A site's Slurm plans anew in every cycle.
-        Some(kept) if world.environment().initial.is_some() => {
+        Some(kept) if crate::policy::reservations_may_move(world) => {
             format!("Its reservation is for {}, and may still move.", minute(kept.at, world.now()))
         }
         Some(kept) => {
@@ -61,7 +60,7 @@ pub(super) fn promise(world: &World, job: JobId) -> Option<Caption> {
     let record = world.cluster_state().job(job).filter(|record| record.attempt == 1)?;
     let attempts = world.attempts();
     let meanwhile = attempts.begun_before(record.spec.submit)..attempts.begun_before(record.started_at);
-    if meanwhile.len() > MOST_STARTS {
+    if meanwhile.len() > MOST_STARTS || crate::policy::reservations_may_move(world) {
         return None;
     }
     let passings =

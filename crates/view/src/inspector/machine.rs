@@ -169,7 +169,7 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
             match kept.filter(|kept| kept.nodes.contains(&id)) {
                 Some(kept) => {
                     view.headline = format!(
-                        "Kept free for job {}, which starts by {}.",
+                        "Kept free for job {}, whose reservation is for {}.",
                         kept.job,
                         moment(kept.at, world.now())
                     );

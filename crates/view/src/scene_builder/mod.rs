@@ -85,7 +85,7 @@ impl SceneBuilder {
             kept: reservation.map(|kept| HeadReservation {
                 job: kept.job,
                 from: minute(kept.at, world.now()),
-                may_move: world.environment().initial.is_some(),
+                may_move: crate::policy::reservations_may_move(world),
             }),
             pending: world.counts().pending as usize,
             signal: signal(world),
