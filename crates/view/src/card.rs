@@ -117,7 +117,10 @@ fn headline(world: &World) -> String {
 fn hint(world: &World) -> String {
     let has_successor =
         world.leader().is_some_and(|(leader, _)| Quorum::without(world, leader.id()) == Quorum::Electing);
-    if has_successor && world.interventions().is_empty() {
+    if world.environment().initial.is_some() && world.interventions().is_empty() {
+        "This is the snapshot's cluster. Play shows one way it may go on; the Now tab has the range."
+            .to_owned()
+    } else if has_successor && world.interventions().is_empty() {
         format!(
             "{} control computers decide which job runs where. The crowned one leads. Switch it off: running jobs continue, the others elect a new leader.",
             world.voters().count()

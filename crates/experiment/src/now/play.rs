@@ -12,6 +12,9 @@ use super::{LiveCluster, NowError, Start};
 pub(super) const HORIZON: SimDuration = SimDuration::from_secs(30 * 86_400);
 /// What one run may cost, in the units of [`cost`].
 const WORK: u64 = 400_000_000;
+/// Beyond this, later submissions decide much, so a run goes on only while it has cost little.
+const NEAR: SimDuration = SimDuration::from_secs(86_400);
+const WORK_BEYOND: u64 = WORK / 8;
 
 /// When the waiting jobs started.
 pub(super) struct Played {
@@ -87,7 +90,9 @@ pub(super) fn play(
         }
         seen = replay.spans().len();
         work += cost(&replay, case);
-        if !awaited.is_empty() && work > WORK * u64::from(effort) {
+        let is_near = replay.now() <= live.initial.at + NEAR.saturating_mul(effort.into());
+        let allowed = if is_near { WORK } else { WORK_BEYOND };
+        if !awaited.is_empty() && work > allowed * u64::from(effort) {
             played.stopped = Some(replay.now());
             break;
         }
