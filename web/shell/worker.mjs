@@ -9,8 +9,8 @@ function contents({ files }) {
 }
 
 /** @param {Message & { bindings: string, module: WebAssembly.Module, service: string }} first */
-async function start(first) {
-  const app = await import(first.bindings);
+async function start({ bindings, ...first }) {
+  const app = await import(bindings);
   await app.default({ module_or_path: first.module });
   return new app.WorkerService(first.service, first.text, await contents(first));
 }
