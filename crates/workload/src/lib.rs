@@ -63,6 +63,7 @@ mod utf16;
 mod workload;
 mod write;
 mod yaml;
+mod yaml_tree;
 
 use std::fmt;
 use std::io::BufRead;

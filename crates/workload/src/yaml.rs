@@ -28,7 +28,7 @@ pub(crate) fn read<T: DeserializeOwned>(text: &str) -> Result<T, Fault> {
 }
 
 /// Spaces for the tabs and no-break spaces that YAML doesn't take, and a comment for a code fence.
-fn plain_line(line: &str) -> String {
+pub(crate) fn plain_line(line: &str) -> String {
     let rest = line.trim_start_matches([' ', '\t', '\u{a0}']);
     let indent = line[..line.len() - rest.len()].replace('\t', "  ").replace('\u{a0}', " ");
     let comment = if rest.starts_with("```") { "#" } else { "" };

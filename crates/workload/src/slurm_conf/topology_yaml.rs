@@ -4,79 +4,78 @@
 
 use std::sync::Arc;
 
-use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_saphyr::Spanned;
-
 use super::Spot;
 use super::error::SlurmConfError;
 use super::nodes::expand;
 use super::notes::{Notes, some};
 use super::topology::Switch;
-use crate::yaml;
+use crate::yaml::Fault;
+use crate::yaml_tree::Node;
 
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Topology {
-    topology: Spanned<String>,
-    #[serde(default)]
-    cluster_default: bool,
-    #[serde(default)]
-    tree: Tree,
-    #[serde(default)]
-    block: Blocks,
-    #[serde(default, rename = "flat")]
-    _flat: IgnoredAny,
-    #[serde(default)]
-    ring: Rings,
-    #[serde(default)]
-    torus3d: Toruses,
-    /// About how Slurm looks for a node, not which it may be.
-    #[serde(default, rename = "enable_one_node_select")]
-    _enable_one_node_select: IgnoredAny,
-}
-
-#[derive(Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields, default)]
-struct Tree {
-    switches: Vec<TreeSwitch>,
-}
-
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct TreeSwitch {
-    switch: Spanned<String>,
-    #[serde(default)]
+/// A switch or a block.
+struct Group {
+    line: u64,
+    name: Arc<str>,
+    nodes: String,
     children: String,
-    #[serde(default)]
-    nodes: String,
 }
 
-#[derive(Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields, default)]
-struct Blocks {
-    block_sizes: Vec<Spanned<IgnoredAny>>,
-    blocks: Vec<Block>,
+impl Group {
+    fn of(name: &Node, nodes: &Node, children: &str) -> Result<Group, Fault> {
+        Ok(Group {
+            line: name.line,
+            name: name.name()?.into(),
+            nodes: nodes.text()?.into(),
+            children: children.into(),
+        })
+    }
 }
 
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Block {
-    block: Spanned<String>,
-    #[serde(default)]
-    nodes: String,
+#[derive(Default)]
+struct Topology {
+    line: u64,
+    name: String,
+    is_default: bool,
+    switches: Vec<Group>,
+    blocks: Vec<Group>,
+    /// Lines and keys.
+    not_modelled: Vec<(u64, &'static str)>,
 }
 
-#[derive(Debug, Default, Deserialize)]
-#[serde(default)]
-struct Rings {
-    rings: Vec<IgnoredAny>,
-}
-
-#[derive(Debug, Default, Deserialize)]
-#[serde(default)]
-struct Toruses {
-    toruses: Vec<IgnoredAny>,
+impl Topology {
+    fn of(node: &Node) -> Result<Topology, Fault> {
+        // The last key is about how Slurm looks for a node, not which it may be.
+        let [name, default, tree, block, ring, torus, ..] = node.fields([
+            "topology",
+            "cluster_default",
+            "tree",
+            "block",
+            "ring",
+            "torus3d",
+            "flat",
+            "enable_one_node_select",
+        ])?;
+        let mut topology = Topology {
+            line: name.line,
+            name: name.name()?.into(),
+            is_default: default.flag()?,
+            ..Topology::default()
+        };
+        let ([switches], [sizes, blocks]) =
+            (tree.fields(["switches"])?, block.fields(["block_sizes", "blocks"])?);
+        for switch in switches.items()? {
+            let [name, nodes, children] = switch.fields(["switch", "nodes", "children"])?;
+            topology.switches.push(Group::of(&name, &nodes, children.text()?)?);
+        }
+        for block in blocks.items()? {
+            let [name, nodes] = block.fields(["block", "nodes"])?;
+            topology.blocks.push(Group::of(&name, &nodes, "")?);
+        }
+        topology.not_modelled.extend(ring.lists_any().then_some((name.line, "ring")));
+        topology.not_modelled.extend(torus.lists_any().then_some((name.line, "torus3d")));
+        topology.not_modelled.extend(sizes.items()?.first().map(|size| (size.line, "block_sizes")));
+        Ok(topology)
+    }
 }
 
 /// Whether a text is YAML rather than lines of `Key=value`.
@@ -95,42 +94,36 @@ pub(crate) fn begins(head: &str) -> bool {
 pub(super) fn read(name: &str, text: &str, notes: &mut Notes) -> Result<(Vec<Switch>, bool), SlurmConfError> {
     let file: Arc<str> = name.into();
     let spot = |line| Spot { file: Arc::clone(&file), line };
-    let topologies: Vec<Topology> = yaml::read(text).map_err(|fault| {
-        let yaml::Fault { line, column, problem } = fault;
-        SlurmConfError::TopologyYaml { at: spot(line), column, problem }
-    })?;
-    let Some(chosen) = topologies.iter().find(|one| one.cluster_default).or(topologies.first()) else {
+    let topologies: Vec<Topology> = Node::read(text)
+        .and_then(|list| list.items()?.iter().map(Topology::of).collect())
+        .map_err(|Fault { line, column, problem }| SlurmConfError::TopologyYaml {
+            at: spot(line),
+            column,
+            problem,
+        })?;
+    let Some(chosen) = topologies.iter().find(|one| one.is_default).or(topologies.first()) else {
         return Ok((Vec::new(), false));
     };
-    let at = |name: &Spanned<String>| spot(name.referenced.line());
-    let others: Vec<&str> = topologies
-        .iter()
-        .filter(|one| !std::ptr::eq(*one, chosen))
-        .map(|one| one.topology.value.as_str())
-        .collect();
+    let others: Vec<&str> =
+        topologies.iter().filter(|one| !std::ptr::eq(*one, chosen)).map(|one| &*one.name).collect();
     if !others.is_empty() {
-        let said = format!("{} counts, for all partitions; not {}.", chosen.topology.value, some(&others));
-        notes.add(&at(&chosen.topology), said);
+        notes.add(
+            &spot(chosen.line),
+            format!("{} counts, for all partitions; not {}.", chosen.name, some(&others)),
+        );
     }
-    for (is_there, key) in
-        [(!chosen.ring.rings.is_empty(), "ring"), (!chosen.torus3d.toruses.is_empty(), "torus3d")]
-    {
-        if is_there {
-            notes.not_modelled(&at(&chosen.topology), key);
-        }
+    for &(line, key) in &chosen.not_modelled {
+        notes.not_modelled(&spot(line), key);
     }
-    if let Some(size) = chosen.block.block_sizes.first() {
-        notes.not_modelled(&spot(size.referenced.line()), "block_sizes");
+    if let (Some(block), Some(first)) = (chosen.blocks.first(), chosen.switches.first()) {
+        return Err(SlurmConfError::SwitchesAndBlocks { at: spot(block.line), first: spot(first.line) });
     }
-    let switch = |name: &Spanned<String>, nodes: &str, children: &str| {
-        let at = at(name);
-        let (nodes, switches) = (expand(&at, "nodes", nodes)?, expand(&at, "children", children)?);
-        Switch { at, name: name.value.as_str().into(), nodes, switches }.checked()
+    let switch = |group: &Group| {
+        let at = spot(group.line);
+        let (nodes, switches) =
+            (expand(&at, "nodes", &group.nodes)?, expand(&at, "children", &group.children)?);
+        Switch { at, name: Arc::clone(&group.name), nodes, switches }.checked()
     };
-    let blocks = chosen.block.blocks.iter().map(|one| switch(&one.block, &one.nodes, ""));
-    let switches = chosen.tree.switches.iter().map(|one| switch(&one.switch, &one.nodes, &one.children));
-    if let (Some(block), Some(first)) = (chosen.block.blocks.first(), chosen.tree.switches.first()) {
-        return Err(SlurmConfError::SwitchesAndBlocks { at: at(&block.block), first: at(&first.switch) });
-    }
-    Ok((blocks.chain(switches).collect::<Result<_, _>>()?, !chosen.block.blocks.is_empty()))
+    let switches = chosen.blocks.iter().chain(&chosen.switches).map(switch).collect::<Result<_, _>>()?;
+    Ok((switches, !chosen.blocks.is_empty()))
 }
