@@ -6,8 +6,9 @@ use std::sync::Arc;
 use std::time::SystemTime;
 
 use switchyard_experiment::now::{Forecaster, LiveCluster, Question, Step};
-use switchyard_experiment::site_files::{SiteFiles, policy_of};
-use switchyard_workload::snapshot::{SCRIPT, SnapshotOptions};
+use switchyard_experiment::site_files::{SiteFiles, is_site_file, policy_of};
+use switchyard_workload::snapshot::{SCRIPT, SnapshotOptions, part_of};
+use switchyard_workload::{FileKind, kind_of, text_of};
 
 use crate::args_now::NowArgs;
 use crate::exit::Exit;
@@ -58,7 +59,7 @@ fn read(args: &NowArgs) -> Result<LiveCluster, Failure> {
         files.push((open::name_of(path), open::bytes_of(path)?));
     }
     let mut given = SiteFiles::default();
-    if let Some(path) = &args.slurm.slurm_conf {
+    if let Some(path) = args.slurm.slurm_conf.as_ref().or_else(|| take_conf(&args.files, &mut files)) {
         let conf = conf::of_text(path, &open::text_of(path)?, &args.slurm)?;
         let (policy, mut notes) = policy_of(&conf)?;
         notes.extend(conf.notes().iter().map(ToString::to_string));
@@ -74,6 +75,30 @@ fn read(args: &NowArgs) -> Result<LiveCluster, Failure> {
     options.utc_offset = args.utc_offset;
     let files: Vec<(&str, &[u8])> = files.iter().map(|(name, bytes)| (name.as_str(), &bytes[..])).collect();
     Ok(LiveCluster::read_with(&files, given, options)?)
+}
+
+/// Takes a `slurm.conf` out of the files, to be read with what lies around it on the disk. With parts of it that are given
+/// from elsewhere it stays, and they are read as a set.
+fn take_conf<'a>(paths: &'a [PathBuf], files: &mut Vec<(String, Vec<u8>)>) -> Option<&'a PathBuf> {
+    let is_conf = |place: &usize| {
+        let (name, bytes) = &files[*place];
+        text_of(name, bytes.get(..1 << 18).unwrap_or(bytes)).is_ok_and(|head| {
+            part_of(&head).is_none() && !head.trim_start().starts_with('{') && is_site_file(name, &head)
+        })
+    };
+    let confs: Vec<usize> = (0..paths.len()).filter(is_conf).collect();
+    let (beside, mains): (Vec<usize>, Vec<usize>) =
+        confs.iter().partition(|place| matches!(&*files[**place].0, "gres.conf" | "topology.conf"));
+    let [main] = mains[..] else { return None };
+    let (path, (name, bytes)) = (&paths[main], &files[main]);
+    let is_main = name == "slurm.conf" || matches!(kind_of(name, bytes), Ok(FileKind::SlurmConf));
+    if !is_main || !path.is_file() || beside.iter().any(|place| paths[*place].parent() != path.parent()) {
+        return None;
+    }
+    for place in confs.into_iter().rev() {
+        files.remove(place);
+    }
+    Some(path)
 }
 
 fn question(args: &NowArgs, live: &LiveCluster) -> Result<Question, String> {

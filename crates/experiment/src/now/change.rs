@@ -125,12 +125,16 @@ impl Case {
     }
 
     /// The jobs of one run. Each needs the same time in every case, so that cases can be compared run by run; one that
-    /// runs into its limit does so with another limit, too.
+    /// runs into its limit does so with another limit, too. One that a shorter limit cuts off does not end well.
     pub(super) fn jobs(&self, live: &LiveCluster, seed: u64, run: usize) -> Vec<Job> {
         let drawn = |(spec, was): (&Arc<JobSpec>, &Job)| {
             let runtime = live.runtime(&was.spec, seed, run);
-            let runtime = if runtime == was.spec.limit { spec.limit } else { runtime.min(spec.limit) };
-            Job { spec: Arc::clone(spec), truth: Truth::new(runtime) }
+            let truth = if runtime > spec.limit {
+                Truth::failing(spec.limit)
+            } else {
+                Truth::new(if runtime == was.spec.limit { spec.limit } else { runtime })
+            };
+            Job { spec: Arc::clone(spec), truth }
         };
         self.specs
             .iter()

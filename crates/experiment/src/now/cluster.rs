@@ -160,6 +160,12 @@ impl LiveCluster {
         self.reported(job).map_or("", |one| &one.reason)
     }
 
+    /// Whether a job that counts as held has a hold that `scontrol release` lifts.
+    pub(super) fn is_releasable(&self, job: JobId) -> bool {
+        let reason = self.reported_reason(job).to_ascii_lowercase();
+        reason.is_empty() || reason.contains("held") || reason.contains("hold")
+    }
+
     pub(super) fn waiting(&self) -> impl Iterator<Item = &Arc<JobSpec>> {
         self.jobs.iter().map(|job| &job.spec).filter(|spec| self.started(spec.id).is_none())
     }

@@ -35,6 +35,9 @@ pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
     if found.is_empty() && focus.is_none() {
         return Vec::new();
     }
+    if focus.is_some_and(|one| one.reason == Some(Reason::Held) && !live.is_releasable(one.spec.id)) {
+        return Vec::new();
+    }
     let mut all = focus.map(|one| for_job(findings, one)).unwrap_or_default();
     let out = &live.initial.unavailable;
     if !out.is_empty() {
@@ -83,7 +86,7 @@ pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
 fn for_job(findings: &Findings<'_>, Queued { spec, reason }: &Queued) -> Vec<Candidate> {
     let (site, id) = (&findings.live.site, findings.live.label(spec.id));
     if *reason == Some(Reason::Held) {
-        let how = format!("Remove what holds it; for a plain hold: scontrol release {id}");
+        let how = format!("Whoever holds it can do this: scontrol release {id}");
         return vec![candidate(ChangeKind::Release, id, &how)];
     }
     let asked = minutes(spec.limit);
@@ -154,8 +157,9 @@ fn gain(findings: &Findings<'_>, change: &Change, runs: &[Played]) -> Option<(Op
     let Some(job) = findings.focus.map(|one| one.spec.id) else {
         let effect = Effect::of(findings, std::slice::from_ref(change), runs);
         let secs = mean(&effect.shifts);
-        let helps = effect.stuck == 0 && (secs <= -WORTHWHILE || effect.freed > 0);
-        return helps.then(|| (Some(secs), effect.average(), effect.detail(findings.live) + " "));
+        let helps = effect.stuck.is_empty() && (secs <= -WORTHWHILE || effect.freed > 0);
+        return helps
+            .then(|| (Some(secs), effect.average(findings.live), effect.detail(findings.live) + " "));
     };
     let (before, (range, secs)) = (findings.range(job).about, findings.beside(runs, job));
     let is_sooner = matches!(range.about, Start::At(at) if at + SimDuration::from_secs(WORTHWHILE as u64) <= before.bound());

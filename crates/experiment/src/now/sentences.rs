@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use switchyard_model::{JobId, Oracle, SimTime};
+use switchyard_workload::snapshot::is_caution;
 
 use super::answer::Findings;
 use super::change::Case;
@@ -11,7 +12,7 @@ use super::play::{HORIZON, Played};
 use super::range::{AT_ONCE, mean};
 use super::runtimes::UNLIMITED;
 use super::words::{counted, grouped, shift, span, why};
-use super::{Change, Line, LiveCluster, Range, Start};
+use super::{Change, ChangeKind, Line, LiveCluster, Range, Start};
 
 pub(super) fn headline(findings: &Findings<'_>) -> String {
     let Findings { live, question, queue, .. } = findings;
@@ -118,7 +119,8 @@ pub(super) fn cautions(findings: &Findings<'_>, reached: Option<SimTime>) -> Vec
         )
     });
     let stopped = reached.map(|at| format!("To bound the work, some runs stop at {}.", live.time(at)));
-    at_odds.into_iter().chain(stopped).collect()
+    let of_files = live.assumptions.iter().filter(|said| is_caution(said)).cloned();
+    at_odds.into_iter().chain(of_files).chain(stopped).collect()
 }
 
 /// What a change does to the whole queue.
@@ -129,7 +131,9 @@ pub(super) struct Effect {
     worst: Option<(i64, JobId)>,
     /// Jobs that start only with the change, and only without it.
     pub(super) freed: usize,
-    pub(super) stuck: usize,
+    pub(super) stuck: Vec<JobId>,
+    /// Jobs that lose their start in only some draws.
+    at_risk: Vec<JobId>,
     beyond: usize,
 }
 
@@ -146,14 +150,17 @@ impl Effect {
                 }
                 (_, Start::Never, Start::Never) => {}
                 (_, Start::Never, _) => effect.freed += 1,
-                (_, _, Start::Never) => effect.stuck += 1,
+                (_, _, Start::Never) => effect.stuck.push(job),
+                _ if range.latest == Start::Never && findings.range(job).latest != Start::Never => {
+                    effect.at_risk.push(job);
+                }
                 _ => effect.beyond += 1,
             }
         }
         effect
     }
 
-    pub(super) fn average(&self) -> String {
+    pub(super) fn average(&self, live: &LiveCluster) -> String {
         let average = match mean(&self.shifts) {
             _ if self.shifts.is_empty() => "no start can be compared".to_owned(),
             -59..60 => "the mean wait stays the same".to_owned(),
@@ -163,10 +170,15 @@ impl Effect {
             }
             secs => format!("jobs start {} on average", shift(secs)),
         };
-        let also = [(self.stuck, "can no longer start"), (self.freed, "can start after all")];
-        also.iter()
-            .filter(|(count, _)| *count > 0)
-            .fold(average, |text, (count, what)| format!("{text}, and {} {what}", counted(*count, "job")))
+        let lost = [(&self.stuck, "can no longer start"), (&self.at_risk, "may no longer start")];
+        let lost = lost.iter().filter(|(jobs, _)| !jobs.is_empty());
+        let lost: Vec<String> = lost.map(|(jobs, what)| format!("{} {what}", named(live, jobs))).collect();
+        let text =
+            if lost.is_empty() { average } else { format!("{}; otherwise {average}", lost.join(" and ")) };
+        match self.freed {
+            0 => text,
+            freed => format!("{text}, and {} can start after all", counted(freed, "job")),
+        }
     }
 
     pub(super) fn detail(&self, live: &LiveCluster) -> String {
@@ -202,13 +214,43 @@ pub(super) fn what_if(findings: &Findings<'_>, changes: &[Change], runs: &[Playe
                 findings.shifts(runs, job).map(|shifts| format!(": {}", paired(&shifts))).unwrap_or_default();
             (
                 format!("With {with}, it {}{moved}.", findings.beside(runs, job).0.sentence(live)),
-                format!("In the whole queue {}: {}", effect.average(), effect.detail(live)),
+                format!("In the whole queue {}: {}", effect.average(live), effect.detail(live)),
             )
         }
-        None => (format!("With {with}, {}.", effect.average()), effect.detail(live)),
+        None => (format!("With {with}, {}.", effect.average(live)), effect.detail(live)),
     };
-    let detail = detail + &emptied(findings, changes).unwrap_or_default();
+    let detail = detail
+        + &timed_out(findings, changes).unwrap_or_default()
+        + &emptied(findings, changes).unwrap_or_default();
     Line { words, detail, secs: (!effect.shifts.is_empty()).then(|| mean(&effect.shifts)), ..Line::default() }
+}
+
+/// `job 7`, `jobs 7, 8, 9 and 2 more`.
+fn named(live: &LiveCluster, jobs: &[JobId]) -> String {
+    let ids = jobs.iter().take(3).map(|job| live.label(*job)).collect::<Vec<_>>().join(", ");
+    match jobs.len() {
+        1 => format!("job {ids}"),
+        count @ 4.. => format!("jobs {ids} and {} more", grouped(count - 3)),
+        _ => format!("jobs {ids}"),
+    }
+}
+
+/// The jobs that a shorter limit cuts off, and in how many runs.
+fn timed_out(Findings { live, question, runs, .. }: &Findings<'_>, changes: &[Change]) -> Option<String> {
+    changes.iter().find(|change| change.0 == ChangeKind::Limit)?;
+    let case = Case::of(live, changes).ok()?;
+    let cut_in = |run| -> Vec<JobId> {
+        let jobs = case.jobs(live, question.seed, run);
+        jobs.iter().filter(|job| Oracle::new().fails(&job.truth)).map(|job| job.spec.id).collect()
+    };
+    let cut: Vec<Vec<JobId>> = (0..runs.len()).map(cut_in).filter(|jobs| !jobs.is_empty()).collect();
+    // The first run, by the limits, cuts off every job that any does.
+    let jobs = named(live, cut.first()?);
+    Some(format!(
+        " The new limit would make {jobs} time out in {} of {}.",
+        cut.len(),
+        counted(runs.len(), "run")
+    ))
 }
 
 /// When the last job leaves the nodes that the changes drain.

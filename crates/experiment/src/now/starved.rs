@@ -41,19 +41,31 @@ pub(super) fn lines(findings: &Findings<'_>) -> Vec<Line> {
     {
         lines.push(user_line(findings, worst.swap_remove(place), &abouts));
     }
-    for places in stuck.values() {
-        let Some(Queued { spec, reason }) = places.first().map(|place| abouts[*place].0) else { continue };
+    let so_far = |one: &&Queued| wait(&(one, Start::At(live.initial.at)));
+    for (code, places) in &stuck {
+        let Some(longest) = places.iter().rev().map(|place| abouts[*place].0).max_by_key(so_far) else {
+            continue;
+        };
+        let (Queued { spec, reason }, waited) = (longest, so_far(&longest));
+        let is_own_wish = matches!(*code, "" | "JobHeldUser" | "Dependency" | "BeginTime");
+        let secs = (!is_own_wish).then_some(waited.as_secs_f64() as i64);
+        let since = secs
+            .filter(|secs| *secs >= 60)
+            .map(|_| format!(" It has waited {}.", span(waited)))
+            .unwrap_or_default();
         let more = if places.len() > 1 {
             format!(" and {} more like it", grouped(places.len() - 1))
         } else {
             String::new()
         };
-        lines.push(Line {
-            words: format!("No start for job {} of {}{more}.", live.label(spec.id), spec.user),
+        let line = Line {
+            words: format!("No start for job {} of {}{more}.{since}", live.label(spec.id), spec.user),
             detail: why(live, spec.id, reason.as_ref(), false),
             job: Some(spec.id),
-            ..Line::default()
-        });
+            secs,
+            change: None,
+        };
+        lines.insert(lines.partition_point(|other| other.secs >= secs), line);
     }
     lines
 }

@@ -117,7 +117,7 @@ fn each_change_moves_the_starts() {
     let line = &answer(&blocked(Some(75)), "", &[(Drain, "n1")]).what_ifs[0];
     assert_eq!(
         line.words,
-        "With n1 drained, jobs start 4 h earlier on average, and 1 job can no longer start."
+        "With n1 drained, job 3 can no longer start; otherwise jobs start 4 h earlier on average."
     );
     assert!(line.detail.ends_with("The drained nodes are empty about 13:00, at the latest 14:00."));
 }
@@ -138,12 +138,15 @@ fn runs_are_paired_so_that_a_change_without_effect_shows_none() {
 }
 
 #[test]
-fn a_cancelled_job_has_ended_but_not_well() {
+fn a_cancelled_or_timed_out_job_has_ended_but_not_well() {
     let after = |id, kind| {
         job(id, "bob", 1, 1, &format!("Priority=5 Reason=Dependency Dependency={kind}:1(unfulfilled)"))
     };
     let live = cluster(&[after(2, "afterok"), after(3, "afterany")], Some(100));
     assert_eq!(starts(&live, &[(Cancel, "1")]), "2 no start, 3 12:00");
+    assert_eq!(starts(&live, &[(Limit, "1=3:00:00")]), "2 no start, 3 13:00");
+    assert_eq!(starts(&live, &[(Limit, "1=10")]), "2 no start, 3 12:00");
+    assert!(answer(&live, "2", &[(Limit, "1=10")]).what_ifs[0].detail.contains("job 1 time out in 4 of 4"));
 }
 
 #[test]
@@ -223,4 +226,38 @@ fn a_damaged_row_of_the_history_is_told() {
     let files = [("slurm.conf", CONF.as_bytes()), ("q", queue.as_bytes()), ("h", history.as_bytes())];
     let told = LiveCluster::read(&files).unwrap().assumptions.concat();
     assert!(told.contains("h: 1 row left out") && told.contains("line 3"), "{told}");
+}
+
+#[test]
+fn a_barred_job_is_starved_and_only_a_held_one_is_released() {
+    let waits = |id, reason| job(id, "bob", 1, 1, &format!("Priority=5 Reason={reason}"));
+    let live =
+        cluster(&[waits(2, "JobHeldUser"), waits(3, "PartitionTimeLimit"), waits(4, "Priority")], None);
+    assert_eq!(answer(&live, "2", &[]).remedies[0].change, Some(Change(ChangeKind::Release, "2".into())));
+    let told = answer(&live, "3", &[]);
+    assert!(told.remedies.is_empty() && told.why.contains("limit is not in the files"));
+    assert_eq!(told.starved[0].words, "No start for job 3 of bob. It has waited 2 h 57 min.");
+    assert_eq!(told.starved.last().unwrap().words, "No start for job 2 of bob.");
+}
+
+#[test]
+fn thin_cut_or_mismatched_files_give_a_caution() {
+    let runs = |id| {
+        job(id, "ann", 1, 4, "StartTime=2026-01-05T10:00:00 RunTime=02:00:00 NodeList=n1")
+            .replace("PENDING", "RUNNING")
+    };
+    let cautions = |other: &str| {
+        let live = LiveCluster::read(&[("a", runs(1).as_bytes()), ("b", other.as_bytes())]).unwrap();
+        answer(&Arc::new(live), "1", &[]).cautions.concat()
+    };
+    let told = cautions(&runs(2));
+    assert!(
+        told.contains("no list of nodes") && !told.contains("apart") && !told.contains("middle"),
+        "{told}"
+    );
+    assert!(cautions(&runs(2).replace("01-05", "01-06")).contains("what runs (a, b)"));
+    let told = cautions(&(runs(2) + "JobId=3 JobState=PENDING Partition=all"));
+    for said in ["copy it again (b)", "Submit times", "CPUs or GPUs", "time limit"] {
+        assert!(told.contains(said), "{said}: {told}");
+    }
 }

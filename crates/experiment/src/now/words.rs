@@ -48,6 +48,12 @@ pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_
     if *reason == Reason::Held {
         return match live.reported_reason(job) {
             "" => "Held.".to_owned(),
+            said @ ("PartitionTimeLimit" | "PartitionNodeLimit") => format!(
+                "Held back: {said}. The partition's limit is not in the files, so no other request can be tried against it; add the slurm.conf or scontrol show partition."
+            ),
+            said if ["QOS", "Assoc", "Max"].iter().any(|word| said.starts_with(word)) => {
+                format!("Held back: {said}. That limit is not in the files, or is not modelled.")
+            }
             said => format!("Held back: {said}."),
         };
     }

@@ -3,6 +3,23 @@
 use crate::error::shown;
 
 const EXAMPLES: usize = 3;
+/// How the sentences begin that put a whole forecast in doubt.
+const CAUTIONS: [&str; 9] = [
+    "There is no list of",
+    "Submit times aren't listed",
+    "Waiting jobs whose CPUs or GPUs aren't listed",
+    "Jobs whose time limit isn't listed",
+    "Running jobs whose start isn't listed",
+    "Lists of array tasks are cut off",
+    "The files were written more than",
+    "A list ends in the middle",
+    "Slurm reported an error",
+];
+
+/// Whether one of a snapshot's assumptions matters enough to stand beside every answer.
+pub fn is_caution(assumption: &str) -> bool {
+    CAUTIONS.iter().any(|beginning| assumption.starts_with(beginning))
+}
 
 #[derive(Debug, Default)]
 pub(super) struct Assumptions(Vec<Assumption>);

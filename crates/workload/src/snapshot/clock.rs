@@ -1,5 +1,7 @@
 //! When the snapshot was taken, and in which time zone. JSON has Unix seconds; text has local time without its zone.
 
+use std::sync::Arc;
+
 use switchyard_model::SimTime;
 
 use super::assumptions::Assumptions;
@@ -14,6 +16,7 @@ const UNDATED: u64 = 946_684_800;
 /// Commands that are run one after the other differ by less.
 const SAME_MOMENT: u64 = 300;
 const OFFSET_MAX: u64 = 15 * 3600;
+const APART: &str = "The files were written more than five minutes apart, and may disagree about what runs";
 
 /// All moments are Unix seconds.
 #[derive(Clone, Copy, Debug)]
@@ -62,6 +65,36 @@ fn offset_in(input: &Input) -> Result<Option<i32>> {
     Ok(None)
 }
 
+/// Names the oldest and the newest file, if they are not of one moment.
+fn name_files_apart(
+    input: &Input,
+    queue: &Queue<'_>,
+    moment: &dyn Fn(&Record, &str) -> Option<u64>,
+    assumptions: &mut Assumptions,
+) {
+    let of_jobs = queue.rows.iter().map(|row| {
+        let elapsed = row.elapsed.filter(|_| row.state == State::Running && !row.record.has("SuspendTime"));
+        (row.record, moment(row.record, "StartTime").zip(elapsed).map(|(start, elapsed)| start + elapsed))
+    });
+    let headers = input.all(Kind::Moment).iter().map(|record| (record, moment(record, "Time")));
+    // Each with its latest moment, and whether it was written then or at some time after.
+    let mut files: Vec<(&Arc<str>, u64, bool)> = Vec::new();
+    for (record, exact) in of_jobs.chain(headers) {
+        let Some(at) = exact.or_else(|| moment(record, "SubmitTime")) else { continue };
+        match files.iter_mut().rfind(|file| Arc::ptr_eq(file.0, &record.file)) {
+            Some(file) => (file.1, file.2) = (file.1.max(at), file.2 || exact.is_some()),
+            None => files.push((&record.file, at, exact.is_some())),
+        }
+    }
+    if let Some(oldest) = files.iter().filter(|file| file.2).min_by_key(|file| file.1)
+        && let Some(newest) = files.iter().max_by_key(|file| file.1)
+        && oldest.1 + SAME_MOMENT < newest.1
+    {
+        assumptions.about(APART, oldest.0);
+        assumptions.about(APART, newest.0);
+    }
+}
+
 impl Clock {
     pub(super) fn of(
         input: &Input,
@@ -102,6 +135,7 @@ impl Clock {
                 youngest = youngest.max(comparable(row.record, "StartTime").zip(row.elapsed));
             }
         }
+        name_files_apart(input, queue, &comparable, assumptions);
         let oldest = input.all(Kind::Moment).iter().filter_map(|record| comparable(record, "Written")).min();
         let exact = exact.max(youngest.map(|(start, elapsed)| start + elapsed));
         let (taken, sentence) = match (exact, of_jobs.max(of_others), options.written) {
@@ -130,8 +164,7 @@ impl Clock {
         }
         if of_others > Some(taken + SAME_MOMENT) || oldest.is_some_and(|oldest| oldest + SAME_MOMENT < taken)
         {
-            assumptions
-                .say("The files were written more than five minutes apart, and may disagree about what runs");
+            assumptions.say(APART);
         }
         if told.is_none() && local == Some(false) {
             assumptions.say(match clock.offset {

@@ -27,6 +27,7 @@ use std::sync::Arc;
 use switchyard_model::{FleetSpec, InitialState, Job, JobId, SimTime, Site};
 use thiserror::Error;
 
+pub use assumptions::is_caution;
 pub use input::part_of;
 pub(crate) use trace::QueueTrace;
 

@@ -36,6 +36,18 @@ pub(super) fn printed(line: &str, text: &str) -> Option<Kind> {
     is.then_some(kind)
 }
 
+/// Whether the text's last record lacks a key that Slurm prints for all, and that the one before it has.
+pub(super) fn is_cut_off(kind: Kind, text: &str) -> bool {
+    let (first, keys) = match kind {
+        Kind::Job => ("\nJobId=", ["JobState=", "NumNodes=", "TRES=", "WorkDir="]),
+        Kind::Node => ("\nNodeName=", ["CPUTot=", "State=", "CfgTRES=", "AllocTRES="]),
+        _ => return false,
+    };
+    let mut records = text.rsplit(first);
+    let (Some(last), Some(before)) = (records.next(), records.next()) else { return false };
+    keys.iter().any(|key| before.contains(key) && !last.contains(key))
+}
+
 /// Adds the pairs of a line.
 pub(super) fn add(kind: Kind, line: &str, record: &mut Record) -> Result<()> {
     let mut rest = line;

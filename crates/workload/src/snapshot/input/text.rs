@@ -114,6 +114,12 @@ pub(super) fn read(
         }
     }
     if let Open::Pairs(kind, record) = open {
+        if pairs::is_cut_off(kind, text) {
+            assumptions.about(
+                "A list ends in the middle of an entry, so jobs or nodes may be missing; copy it again",
+                file,
+            );
+        }
         input.add(kind, record);
     }
     input.history.take_if(|(_, rows)| rows.lines().nth(1).is_none());
