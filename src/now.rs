@@ -103,7 +103,7 @@ fn update(
         match intent {
             Intent::Now(NowIntent::OpenExample) => fetch::request(EXAMPLE.to_owned()),
             Intent::Now(NowIntent::SaveScript) => {
-                crate::export::save(SCRIPT_NAME, "text/x-shellscript", SCRIPT.as_bytes())
+                crate::export::save(SCRIPT_NAME, "text/x-shellscript", SCRIPT.as_bytes());
             }
             Intent::Now(intent) => (news, changed) = (now.state.apply(intent), true),
             Intent::Select(_) => selects = true,

@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bevy::prelude::*;
 use switchyard_model::{JobId, NodeId};
-use switchyard_view::layout::labels::{Label, node_name, tag};
+use switchyard_view::layout::labels::{Label, tag};
 use switchyard_view::layout::lane::lane_pose;
 use switchyard_view::layout::measures::GPU;
 use switchyard_view::layout::paths::{Way, slot_pose};
 use switchyard_view::layout::pose::Pose;
-use switchyard_view::scene_state::Animation;
+use switchyard_view::scene_state::{Animation, SceneState};
 
 use super::draw_list::DrawList;
 use super::draw_list::line::Pen;
@@ -88,7 +88,7 @@ fn take_off(
         {
             continue;
         }
-        let label = slots.first().and_then(|&(node, _)| tag(&scene.0, node, words(*job, slots)));
+        let label = slots.first().and_then(|&(node, _)| tag(&scene.0, node, words(&scene.0, *job, slots)));
         flights.tag = label.map(|label| (label, now + TOLD));
         let from = lane_pose(places.of(*job).unwrap_or(0.0));
         for (i, &(node, slot)) in slots.iter().enumerate() {
@@ -111,9 +111,9 @@ fn take_off(
 }
 
 /// `Job 11 starts on n17`, or how many more nodes it goes to.
-fn words(job: JobId, slots: &[(NodeId, u8)]) -> String {
+fn words(scene: &SceneState, job: JobId, slots: &[(NodeId, u8)]) -> String {
     let nodes: BTreeSet<NodeId> = slots.iter().map(|slot| slot.0).collect();
-    let first = nodes.first().map_or_else(String::new, |node| node_name(*node));
+    let first = nodes.first().map_or_else(String::new, |node| scene.node_name(*node));
     match nodes.len() {
         0 | 1 => format!("Job {job} starts on {first}"),
         several => format!("Job {job} starts on {first} and {} more", several - 1),

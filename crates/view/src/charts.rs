@@ -1,7 +1,7 @@
 //! Figures over time, with marks for what was done and what it led to.
 
 use switchyard_model::SimTime;
-use switchyard_sim::{Sample, World};
+use switchyard_sim::{Environment, Sample, World};
 
 use crate::baseline::{BaselineView, Point};
 use crate::events::{axis_mark, sentence};
@@ -83,9 +83,11 @@ impl ChartsView {
     pub fn of(world: &World, newest: &World) -> Self {
         let (now, last) = (world.figures(), newest.figures());
         let all = world.units();
+        let begin = axis_begin(newest.environment());
+        let before = newest.samples().iter().take_while(|sample| sample.at < begin).count();
         // More points than pixels say nothing more.
-        let stride = newest.samples().len().div_ceil(POINTS).max(1);
-        let samples = || newest.samples().iter().step_by(stride).chain([&last]);
+        let stride = (newest.samples().len() - before).div_ceil(POINTS).max(1);
+        let samples = || newest.samples().iter().skip(before).step_by(stride).chain([&last]);
         let curve = |name: &str, shows, value: &dyn Fn(&Sample) -> f64| {
             let points = samples().map(|sample| [hours(sample.at), value(sample)]).collect();
             Curve { name: name.to_owned(), shows, points }
@@ -131,7 +133,7 @@ impl ChartsView {
         ChartsView {
             charts: vec![utilisation, jobs, wait, fragmentation],
             marks: marks(newest),
-            begin: hours(newest.samples().front().map_or(newest.now(), |first| first.at)),
+            begin: hours(newest.samples().front().map_or(newest.now(), |first| first.at).max(begin)),
             now: hours(world.now()),
             end: hours(newest.now()),
         }
@@ -184,9 +186,15 @@ impl ChartsView {
     }
 }
 
+/// Where time axes begin: of the time before a snapshot nothing is known.
+pub(crate) fn axis_begin(environment: &Environment) -> SimTime {
+    environment.initial.as_ref().map_or(SimTime::ZERO, |initial| initial.at)
+}
+
 /// The marks of all that was done and of what followed.
 pub(crate) fn marks(world: &World) -> Vec<TimeMark> {
-    let events = world.landmarks().iter();
+    let begin = axis_begin(world.environment());
+    let events = world.landmarks().iter().filter(|record| record.at >= begin);
     events
         .filter_map(|record| {
             let mark = axis_mark(world, &record.event)?;
@@ -258,5 +266,13 @@ mod tests {
         pass(&mut world, 1);
         let marks: Vec<Mark> = ChartsView::of(&world, &world).marks.iter().map(|mark| mark.mark).collect();
         assert_eq!(marks, [Mark::Election, Mark::Cross, Mark::Election, Mark::Switch]);
+    }
+
+    #[test]
+    fn the_axis_begins_at_a_snapshot() {
+        let world = crate::testing::snapshot_world(36_000);
+        let view = ChartsView::of(&world, &world);
+        assert!((view.begin - 10.0).abs() < 0.02);
+        assert!(view.charts[0].curves[0].points.iter().all(|point| point[0] >= 10.0));
     }
 }

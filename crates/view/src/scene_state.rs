@@ -24,6 +24,8 @@ pub struct SceneState {
     pub palette: Palette,
     /// Racks in the order of their ids.
     pub racks: Vec<Rack>,
+    /// The host names of the nodes, in the order of their ids.
+    pub node_names: Vec<Arc<str>>,
     /// Replicas of the control plane, in the order of their ids.
     pub replicas: Vec<Replica>,
     /// What stands beside the control plane.
@@ -55,6 +57,11 @@ pub struct SceneState {
 }
 
 impl SceneState {
+    /// A node's host name.
+    pub fn node_name(&self, id: NodeId) -> String {
+        self.node_names.get(id.index()).map_or_else(|| format!("node {id}"), ToString::to_string)
+    }
+
     /// Whether a cut separates two groups of hosts.
     pub fn is_cut(&self) -> bool {
         let hosts = self.racks.iter().flat_map(|rack| rack.nodes.iter().map(|node| node.apart));
@@ -118,7 +125,7 @@ pub struct Node {
     pub id: NodeId,
     /// How the leader sees it, or what it did to itself.
     pub health: Health,
-    /// Its GPUs; at most [`SLOTS_PER_NODE`]. A node with more units shows eight that each stand for a share.
+    /// Its GPUs, or else its CPUs; at most [`SLOTS_PER_NODE`]. A node with more units shows eight that each stand for a share.
     pub slots: Vec<Slot>,
     /// The colour of the job for which the whole node is kept free, if any.
     pub reserved: Option<u8>,

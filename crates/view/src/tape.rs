@@ -3,6 +3,7 @@
 use switchyard_model::SimTime;
 use switchyard_sim::{Command, Event, World};
 
+use crate::charts::axis_begin;
 use crate::events::{axis_mark, sentence};
 use crate::mark::Mark;
 use crate::past::PastView;
@@ -39,6 +40,8 @@ pub struct TapeMark {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TapeView {
+    /// The moment at its left end, in simulated seconds.
+    pub begin_secs: f64,
     /// The moment at its right end, in simulated seconds.
     pub end_secs: f64,
     /// How far the run has come, as a share of the tape.
@@ -69,13 +72,17 @@ impl TapeView {
     /// The tape of a run.
     pub fn of(time: &Timeline) -> Self {
         let newest = time.history().world();
-        let end = end_of(newest.now());
-        let share = |at: SimTime| (at.as_micros() as f64 / end.as_micros() as f64) as f32;
+        let begin = axis_begin(newest.environment());
+        let length = end_of(SimTime::ZERO + newest.now().since(begin)).since(SimTime::ZERO);
+        let end = begin + length;
+        let share =
+            |at: SimTime| (at.max(begin).since(begin).as_micros() as f64 / length.as_micros() as f64) as f32;
         let (branches, branch) = time.branches();
         let mut tape = TapeView {
+            begin_secs: begin.as_secs_f64(),
             end_secs: end.as_micros() as f64 / 1e6,
             bands: bands(newest, share),
-            starts: starts(newest, end),
+            starts: starts(newest, begin, end),
             marks: marks(newest, share),
             left: time.history().branches()[branch].left().map(|left| share(left.at)),
             branches: branches.iter().map(ToString::to_string).collect(),
@@ -90,14 +97,15 @@ impl TapeView {
     /// Follows time alone, which is cheap: what happened stays as it was painted.
     pub fn follow(&mut self, time: &Timeline) {
         let (now, head) = (time.world().now(), time.history().world().now());
-        let share = |at: SimTime| ((at.as_micros() as f64 / 1e6 / self.end_secs) as f32).min(1.0);
+        let length = self.end_secs - self.begin_secs;
+        let share = |at: SimTime| (((at.as_secs_f64() - self.begin_secs) / length) as f32).min(1.0);
         (self.reached, self.shown, self.live) = (share(head), share(now), time.is_live());
         self.behind = if self.live { String::new() } else { format!("{} ago", span(head.since(now))) };
     }
 
     /// The moment at a share of the tape, in simulated seconds.
     pub fn secs_at(&self, share: f32) -> f64 {
-        f64::from(share.clamp(0.0, self.reached)) * self.end_secs
+        self.begin_secs + f64::from(share.min(self.reached).max(0.0)) * (self.end_secs - self.begin_secs)
     }
 
     /// The time of day at a share of the tape.
@@ -142,9 +150,11 @@ fn bands(world: &World, share: impl Fn(SimTime) -> f32) -> Vec<Band> {
     bands
 }
 
-fn starts(world: &World, end: SimTime) -> Vec<f32> {
-    let edge = |part: usize| SimTime::from_micros(end.as_micros() / PARTS as u64 * part as u64);
-    let mut before = 0;
+fn starts(world: &World, begin: SimTime, end: SimTime) -> Vec<f32> {
+    let edge = |part: usize| {
+        SimTime::from_micros(begin.as_micros() + end.since(begin).as_micros() / PARTS as u64 * part as u64)
+    };
+    let mut before = world.attempts().begun_before(begin);
     let mut begun_in = |part: usize| {
         let until = world.attempts().begun_before(edge(part));
         until.saturating_sub(std::mem::replace(&mut before, until)) as f32
@@ -228,5 +238,12 @@ mod tests {
             assert!(end_of(now) > now);
         }
         assert_eq!(end_of(SimTime::from_secs(301)), end_of(SimTime::from_secs(599)));
+    }
+
+    #[test]
+    fn the_tape_begins_at_a_snapshot() {
+        let tape = TapeView::of(&Timeline::new(crate::testing::snapshot_world(36_000)));
+        assert_eq!(tape.clock_at(0.0), "day 1, 10:00:00");
+        assert!((tape.reached - 0.2).abs() < 1e-6 && (tape.secs_at(1.0) - 36_060.0).abs() < 1e-3);
     }
 }

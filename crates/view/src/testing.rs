@@ -6,7 +6,7 @@ use std::sync::Arc;
 use switchyard_model::{
     FleetSpec, Job, JobConstraints, JobId, JobSpec, PerMille, Resources, Shape, SimDuration, SimTime, Truth,
 };
-use switchyard_sim::{Scenario, Timing, WorkloadSource, World};
+use switchyard_sim::{Environment, Scenario, Timing, WorkloadSource, World};
 
 /// A job of `nodes` whole nodes that runs as long as its limit, in seconds.
 pub(crate) fn job(id: u64, account: &str, submit: u64, limit: u64, nodes: u32) -> Job {
@@ -54,6 +54,23 @@ pub(crate) fn scenario() -> Scenario {
         until: None,
         interventions: Vec::new(),
     }
+}
+
+/// A cluster from a snapshot taken at `at` seconds, a minute later.
+pub(crate) fn snapshot_world(at: u64) -> World {
+    let mut initial = switchyard_model::InitialState::default();
+    initial.at = SimTime::from_secs(at);
+    let environment = Environment { initial: Some(Arc::new(initial)), ..Environment::default() };
+    let fleet = FleetSpec::uniform("test", 2, Resources { cpus: 8, gpus: 8, memory_mib: 0 });
+    let mut world = World::with_environment(
+        &scenario(),
+        fleet.build().unwrap(),
+        vec![job(1, "a", 5, 600, 1)],
+        environment,
+    )
+    .unwrap();
+    pass(&mut world, 60);
+    world
 }
 
 /// Lets time pass.

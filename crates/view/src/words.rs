@@ -56,6 +56,21 @@ pub fn units_of(fleet: &Fleet, resources: &Resources) -> u32 {
     if fleet.has_gpus() { resources.gpus } else { resources.cpus }
 }
 
+/// Whether a node's tray shows GPUs. One without any shows its CPUs.
+pub(crate) fn shows_gpus(fleet: &Fleet, node: NodeId) -> bool {
+    fleet.node(node).map_or_else(|| fleet.has_gpus(), |node| node.capacity.gpus > 0)
+}
+
+/// What a node's tray shows.
+pub(crate) fn unit_on(fleet: &Fleet, node: NodeId) -> &'static str {
+    if shows_gpus(fleet, node) { "GPU" } else { "CPU" }
+}
+
+/// How much of that these resources are.
+pub(crate) fn units_on(fleet: &Fleet, node: NodeId, resources: &Resources) -> u32 {
+    if shows_gpus(fleet, node) { resources.gpus } else { resources.cpus }
+}
+
 /// The time of day, `HH:MM:SS`.
 pub fn clock(at: SimTime) -> String {
     let secs = at.as_micros() / 1_000_000;
@@ -207,7 +222,9 @@ pub fn thing_name(world: &World, thing: Thing) -> String {
     let fleet = world.fleet();
     match thing {
         Thing::Node(node) => format!("Node {}", node_name(fleet, node)),
-        Thing::Slot(node, slot) => format!("{} {} of {}", unit(fleet), slot + 1, node_name(fleet, node)),
+        Thing::Slot(node, slot) => {
+            format!("{} {} of {}", unit_on(fleet, node), slot + 1, node_name(fleet, node))
+        }
         Thing::Replica(replica) => format!("Replica {}", replica.letter()),
         Thing::Job(JobId(job)) => format!("Job {job}"),
         Thing::Rack(rack) => format!("Rack {}", rack_name(rack)),

@@ -138,8 +138,11 @@ fn decisions_ui(
                 let about = format!("Show job {job} with {name}");
                 if ui.add(variant_button(ui, variant, words)).on_hover_text(&about).named(|| about).clicked()
                 {
-                    (shown.variant, shown.share) =
-                        (variant, micros as f64 / results.until_micros.max(1) as f64);
+                    (shown.variant, shown.share) = (
+                        variant,
+                        micros.saturating_sub(results.from_micros) as f64
+                            / results.length_micros().max(1) as f64,
+                    );
                     out.send(Intent::Compare(CompareIntent::Open { variant, micros, job: Some(job) }));
                 }
             }

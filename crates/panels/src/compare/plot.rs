@@ -4,7 +4,7 @@ use egui::{
     Align2, CursorIcon, EventFilter, Key, Rect, Response, RichText, Sense, Shape, Stroke, Ui, WidgetInfo,
     pos2, vec2,
 };
-use switchyard_model::SimTime;
+use switchyard_model::{SimDuration, SimTime};
 use switchyard_view::compare::axis::{Clock, tick, ticks};
 use switchyard_view::compare::{CompareIntent, Finished, Plot};
 use switchyard_view::intent::Intent;
@@ -32,11 +32,13 @@ pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut
     let Some(plot) = results.plots.get(shown.plot) else { return };
     let (rect, response) = ui.allocate_exact_size(vec2(ui.available_width(), height), Sense::click());
     let frame = Rect::from_min_max(rect.min + vec2(38.0, 6.0), rect.max - vec2(8.0, 17.0));
-    let until = results.until_micros as f64 / 1e6;
+    let until = results.length_micros() as f64 / 1e6;
     paint(ui, plot, frame, until);
 
     let share_at = |x: f32| f64::from((x - frame.left()) / frame.width()).clamp(0.0, 1.0);
-    let time = |share: f64| SimTime::from_secs((share * until) as u64);
+    let time = |share: f64| {
+        SimTime::from_micros(results.from_micros) + SimDuration::from_secs((share * until) as u64)
+    };
     let readings = |share: f64, between: &str| {
         let each = names
             .iter()

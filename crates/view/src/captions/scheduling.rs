@@ -1,13 +1,14 @@
 //! Captions about the queue: what the first in line was promised, who passed it, and how that came out.
 
 use switchyard_model::{JobId, SimTime};
-use switchyard_sim::{JobRecord, JobState, World};
+use switchyard_scheduler::Reason;
+use switchyard_sim::{JobRecord, JobState, NodeState, World};
 
 use super::caption::{Anchor, Caption, Lifetime, Topic};
 use crate::layout::lane::{Block, lane_blocks};
 use crate::mark::Mark;
 use crate::scene_state::{SceneState, Thing};
-use crate::words::{capitalised, counted, minute, number_word, shape, span, unit};
+use crate::words::{capitalised, counted, minute, number_word, shape, span, unit, units_of};
 
 /// A job that waited through more starts than this gets no caption: counting them would hold up the frame.
 const MOST_STARTS: usize = 2_000;
@@ -17,12 +18,37 @@ fn first_node(record: &JobRecord) -> Option<Thing> {
     record.placement.nodes().next().map(Thing::Node)
 }
 
+/// What is idle and works, on nodes that take jobs.
+fn idle_in_service(world: &World) -> u32 {
+    let fleet = world.fleet();
+    let serving = fleet.nodes().iter().zip(world.agents()).filter(|(node, agent)| {
+        let drained = world.cluster_state().node(node.id).is_some_and(|record| record.drained);
+        agent.is_up() && !drained && world.node_state(node.id) == Some(NodeState::Up)
+    });
+    let idle = serving.map(|(node, agent)| {
+        let busy: u32 = agent.running().map(|part| units_of(fleet, &part.share.resources())).sum();
+        units_of(fleet, &node.capacity).saturating_sub(busy + agent.gpus().all().len())
+    });
+    idle.sum()
+}
+
 pub(super) fn first_in_line(world: &World) -> Option<Caption> {
     let plan = world.plan()?;
     let job = plan.waiting.first()?.job;
     let record = world.cluster_state().job(job).filter(|job| job.state == JobState::Pending && !job.held)?;
-    let idle = world.units().saturating_sub(world.busy_units());
+    let idle = idle_in_service(world);
+    // Only a job that waits for others to end is sure to hold up the queue, and only that of its partition.
+    let blocks = world.site().partitions.len() <= 1
+        && matches!(
+            plan.waiting.first()?.reason,
+            Reason::Resources(_)
+                | Reason::FragmentedResources(_)
+                | Reason::ScatteredDomains { .. }
+                | Reason::NotIdle { .. }
+                | Reason::TooSpread { .. }
+        );
     let body = match plan.head_reservation().filter(|kept| kept.job == job) {
+        _ if !world.setting().backfill && !blocks => String::new(),
         _ if !world.setting().backfill && idle > 0 && plan.waiting.len() > 1 => {
             format!("Nobody may pass it, even with {} idle.", counted(idle.into(), unit(world.fleet())))
         }

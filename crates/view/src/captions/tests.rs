@@ -313,3 +313,17 @@ fn no_silence_is_shorter_than_an_election_timeout() {
     let said = election::won(&world, next, world.now() + SimDuration::from_micros(1_400_000)).body;
     assert!(said.starts_with("It heard nothing for 2 s"), "{said}");
 }
+
+#[test]
+fn drained_nodes_are_not_idle_and_a_job_that_needs_them_blocks_nobody() {
+    let body = |nodes| {
+        let jobs = vec![job(1, "a", 10, 600, 2), job(2, "a", 20, 600, nodes), job(3, "a", 30, 60, 2)];
+        let mut world = world(4, jobs, 8);
+        world.apply(Command::SetBackfill(false)).unwrap();
+        world.apply(Command::Order(switchyard_sim::Order::Drain(NodeId(3)))).unwrap();
+        pass(&mut world, 60);
+        scheduling::first_in_line(&world).unwrap().text()
+    };
+    assert!(body(3).ends_with("even with 8 GPUs idle."), "{}", body(3));
+    assert!(!body(4).contains("4 nodes × 8 GPUs. Nobody"), "{}", body(4));
+}

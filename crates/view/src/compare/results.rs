@@ -29,6 +29,8 @@ pub struct Results {
     /// The first workload, which curves, decisions and starts are of: "seed 56".
     pub workload: String,
     pub plots: Vec<Plot>,
+    /// Where the curves begin: at a snapshot, or at 0.
+    pub from_micros: u64,
     /// Where the curves end.
     pub until_micros: u64,
     /// For each variant but the first.
@@ -66,6 +68,11 @@ pub struct Decision {
 }
 
 impl Results {
+    /// The time that the curves cover.
+    pub const fn length_micros(&self) -> u64 {
+        self.until_micros.saturating_sub(self.from_micros)
+    }
+
     pub(super) fn of(work: &mut Work) -> Results {
         let comparison = &Comparison::new(&work.design, &work.trials);
         let titles = &work.titles;
@@ -83,14 +90,16 @@ impl Results {
                 decision.place.take_if(|(at, _)| *at >= next_part.as_micros());
             }
         }
+        let from = crate::charts::axis_begin(&work.environment);
         Results {
             headline: sentences::headline(comparison, titles),
             scope: sentences::scope(comparison),
             cautions: sentences::cautions(comparison, titles),
             tables,
             workload: sentences::first_workload(comparison),
-            plots: charts.iter().map(plot).collect(),
-            until_micros: charts.first().map_or(0, |chart| chart.until.as_micros()),
+            plots: charts.iter().map(|chart| plot_from(chart, from)).collect(),
+            from_micros: from.as_micros(),
+            until_micros: charts.first().map_or(0, |chart| chart.until.max(from).as_micros()),
             decisions: std::mem::take(&mut work.decisions),
         }
     }
@@ -135,6 +144,30 @@ impl Plot {
         let kind = if self.unit.is_empty() { "up to" } else { "about" };
         format!("{kind} {:.0}{}", f64::from(value.copied().unwrap_or(0.0)), self.unit)
     }
+}
+
+/// The plot of a chart without what lies before `from`.
+fn plot_from(chart: &Chart<'_>, from: SimTime) -> Plot {
+    if from == SimTime::ZERO {
+        return plot(chart);
+    }
+    let moved = |at: SimTime| SimTime::ZERO + at.max(from).since(from);
+    let later = |curve: &&Series| {
+        let mut before = 0;
+        let changes = curve.steps().iter().map(|step| {
+            let value = i64::try_from(step.value).unwrap_or(i64::MAX);
+            (moved(step.at), value - std::mem::replace(&mut before, value))
+        });
+        Series::of_changes(changes.collect())
+    };
+    let curves: Vec<Series> = chart.curves.iter().map(later).collect();
+    plot(&Chart {
+        title: chart.title.clone(),
+        curves: curves.iter().collect(),
+        until: moved(chart.until),
+        whole: chart.whole,
+        stretch: chart.stretch,
+    })
 }
 
 fn plot(chart: &Chart<'_>) -> Plot {
@@ -231,4 +264,24 @@ fn groups(titles: &[String], noun: &str, waits: &GroupWaits) -> Option<Table> {
         "Mean wait of each {noun}'s jobs that started, over all workloads. Those with most jobs come first."
     );
     Some(Table { title: format!("Wait by {noun}"), about, rows, ..Table::default() })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_plot_begins_at_a_snapshot() {
+        let at = SimTime::from_secs;
+        let curve = Series::of_changes(vec![(at(100), 9), (at(200), -6), (at(950), -2)]);
+        let chart = Chart {
+            title: String::new(),
+            curves: vec![&curve],
+            until: at(1_000),
+            whole: None,
+            stretch: None,
+        };
+        let plot = plot_from(&chart, at(900));
+        assert_eq!([0.0, 0.6].map(|share| plot.reading(0, share)), ["up to 3", "up to 1"]);
+    }
 }

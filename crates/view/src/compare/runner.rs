@@ -74,7 +74,7 @@ impl Runner {
 pub(super) struct Work {
     plan: Plan,
     fleet_spec: FleetSpec,
-    environment: Environment,
+    pub(super) environment: Environment,
     conf: Option<SlurmConf>,
     /// What a generator is told about the machines.
     processors: Option<u32>,

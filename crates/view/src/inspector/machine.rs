@@ -10,19 +10,22 @@ use crate::mark::Mark;
 use crate::resolve::has_power;
 use crate::scene_state::{SLOTS_PER_NODE, Thing};
 use crate::topbar::relative;
-use crate::words::{counted, fault_name, grouped, moment, node_name, rack_name, span, unit, units_of};
+use crate::words::{
+    counted, fault_name, grouped, moment, node_name, rack_name, shows_gpus, span, unit, unit_on, units_of,
+    units_on,
+};
 
 pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<InspectorView> {
     let node = world.fleet().node(id)?;
     let agent = world.agents().get(id.index())?;
     let mut view = InspectorView::new(world, Thing::Node(id));
     state(world, id, agent, &mut view);
-    let busy: u32 = agent.running().map(|part| units_of(world.fleet(), &part.share.resources())).sum();
-    let all = units_of(world.fleet(), &node.capacity);
-    view.fact("busy", format!("{busy} of {}", counted(all.into(), unit(world.fleet()))));
+    let busy: u32 = agent.running().map(|part| units_on(world.fleet(), id, &part.share.resources())).sum();
+    let all = units_on(world.fleet(), id, &node.capacity);
+    view.fact("busy", format!("{busy} of {}", counted(all.into(), unit_on(world.fleet(), id))));
     for part in agent.running() {
-        let units = units_of(world.fleet(), &part.share.resources());
-        let words = format!("job {}, {}", part.job, counted(units.into(), unit(world.fleet())));
+        let units = units_on(world.fleet(), id, &part.share.resources());
+        let words = format!("job {}, {}", part.job, counted(units.into(), unit_on(world.fleet(), id)));
         view.link("runs", words, Thing::Job(part.job));
     }
     for (gpu, fault) in agent.gpus().iter() {
@@ -130,10 +133,10 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
     let node = fleet.node(id)?;
     let agent = world.agents().get(id.index())?;
     let mut view = InspectorView::new(world, Thing::Slot(id, slot));
-    let units = units_of(fleet, &node.capacity);
+    let units = units_on(fleet, id, &node.capacity);
     let range = units_of_slot(units, slot);
     if range.len() > 1 {
-        view.title = format!("{}s {} to {} of {}", unit(fleet), range.start + 1, range.end, node.name);
+        view.title = format!("{}s {} to {} of {}", unit_on(fleet, id), range.start + 1, range.end, node.name);
     }
     let broken = agent.gpus().iter().find(|(gpu, _)| range.contains(gpu));
     if let Some((gpu, fault)) = broken {
@@ -154,7 +157,7 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
         };
         view.acts.extend(mend);
     }
-    match part_on(world, agent, &range) {
+    match part_on(shows_gpus(world.fleet(), id), agent, &range) {
         None if broken.is_some() => {}
         Some(part) => {
             view.chip("busy", Tone::Plain, None);
@@ -186,8 +189,9 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
 
 /// The job on a slot of the picture.
 pub(crate) fn job_on(world: &World, id: NodeId, slot: u8) -> Option<JobId> {
-    let units = units_of(world.fleet(), &world.fleet().node(id)?.capacity);
-    let part = part_on(world, world.agents().get(id.index())?, &units_of_slot(units, slot))?;
+    let units = units_on(world.fleet(), id, &world.fleet().node(id)?.capacity);
+    let part =
+        part_on(shows_gpus(world.fleet(), id), world.agents().get(id.index())?, &units_of_slot(units, slot))?;
     Some(part.job)
 }
 
@@ -197,11 +201,11 @@ pub(crate) fn gpus_of_slot(world: &World, id: NodeId, slot: u8) -> std::ops::Ran
 }
 
 /// What runs on these units of a node.
-fn part_on(world: &World, agent: &Agent, range: &std::ops::Range<u32>) -> Option<RunningPart> {
+fn part_on(gpus: bool, agent: &Agent, range: &std::ops::Range<u32>) -> Option<RunningPart> {
     // GPUs have numbers; processors are taken in the order of the jobs.
     let mut before = 0;
     agent.running().find(|part| {
-        if world.fleet().has_gpus() {
+        if gpus {
             return range.clone().any(|unit| part.share.gpus.contains(unit));
         }
         let mine = before..before + part.share.cpus;

@@ -110,7 +110,7 @@ fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
             let is_first = rack.id == scene.racks[0].id;
             out.push(Label {
                 at: if is_first { edge } else { place.pose.world(lip) },
-                text: node_name(node.id),
+                text: scene.node_name(node.id),
                 kind: LabelKind::Trouble(node.health),
                 thing: Some(Thing::Node(node.id)),
                 until: (!is_first).then_some(edge),
@@ -128,11 +128,6 @@ fn far_rows(scene: &SceneState, out: &mut Vec<Label>) {
         let text = format!("{} to {}", row[0].1.name, row[row.len() - 1].1.name);
         out.push(Label { at, text, kind: LabelKind::Row, thing: None, until: None });
     }
-}
-
-/// A node's short name: n01 is the first.
-pub fn node_name(id: NodeId) -> String {
-    format!("n{:02}", u64::from(id.0) + 1)
 }
 
 fn replica_names(scene: &SceneState, out: &mut Vec<Label>) {
@@ -261,12 +256,14 @@ mod tests {
             nodes: vec![node(2 * id), node(2 * id + 1)],
             traffic: 0.0,
         };
-        let labels = labels(&SceneState { racks: (0..2).map(rack).collect(), ..SceneState::default() });
+        let node_names = ["c1", "c2", "g01", "g02"].map(Into::into).to_vec();
+        let labels =
+            labels(&SceneState { racks: (0..2).map(rack).collect(), node_names, ..SceneState::default() });
         let named = labels.iter().filter(|label| matches!(label.kind, LabelKind::Trouble(_)));
         let room = |label: &Label| label.until.map(|until| (100.0 * until.distance(label.at)).round());
         let half = Some((50.0 * RACK.x).round());
         let rooms: Vec<_> = named.map(|label| (label.text.as_str(), room(label))).collect();
-        assert_eq!(rooms, [("n01", None), ("n03", half), ("n04", half)]);
+        assert_eq!(rooms, [("c1", None), ("g01", half), ("g02", half)]);
     }
 
     #[test]
@@ -284,10 +281,5 @@ mod tests {
         assert_eq!(text(up, frozen), named("storage, accounting frozen", Thing::Accounting));
         assert_eq!(text(ServiceState::ReadOnly, up), named("storage read-only, accounting", Thing::Storage));
         assert_eq!(service_names(&SceneState::default()), None);
-    }
-
-    #[test]
-    fn nodes_count_from_one() {
-        assert_eq!(node_name(NodeId(5)), "n06");
     }
 }

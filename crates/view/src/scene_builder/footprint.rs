@@ -27,10 +27,10 @@ pub(super) fn footprint(world: &World, spec: &JobSpec) -> (u32, u8) {
 
 /// The places on the trays to which a starting job flies.
 pub(super) fn slots_of(world: &World, placement: &Placement) -> Vec<(NodeId, u8)> {
-    let gpus = world.fleet().has_gpus();
     let of_node = |share: &NodeShare| {
         let node = share.node;
         let capacity = world.fleet().node(node).map(|node| node.capacity).unwrap_or_default();
+        let gpus = capacity.gpus > 0;
         let units = if gpus { capacity.gpus } else { capacity.cpus }.max(1);
         let shown = units.min(SLOTS_PER_NODE as u32);
         let place = move |unit: u32| (node, u8::try_from(unit * shown / units).unwrap_or(u8::MAX));

@@ -3,6 +3,8 @@
 mod footprint;
 mod parted;
 
+use std::sync::Arc;
+
 use switchyard_model::{Job, NodeId, Rack as FleetRack};
 use switchyard_raft::Role as RaftRole;
 use switchyard_scheduler::Reservation;
@@ -73,6 +75,7 @@ impl SceneBuilder {
         SceneState {
             palette: self.job_colours.by.palette(),
             racks: self.racks(world, reservation, &apart),
+            node_names: world.fleet().nodes().iter().map(|node| Arc::clone(&node.name)).collect(),
             replicas: world.replicas().iter().map(|replica| replica_of(world, replica, &apart)).collect(),
             services: services(world),
             committed: world.highest_applied(),
@@ -137,7 +140,7 @@ impl SceneBuilder {
     /// What stands on a node. `last` is what ran on the one before: large jobs run on many neighbours.
     fn slots(&self, world: &World, id: NodeId, last: &mut Option<Run>) -> Vec<Slot> {
         let Some(node) = world.fleet().node(id) else { return Vec::new() };
-        let gpus = world.fleet().has_gpus();
+        let gpus = node.capacity.gpus > 0;
         let units = if gpus { node.capacity.gpus } else { node.capacity.cpus };
         let mut slots = vec![Slot::default(); (units as usize).min(SLOTS_PER_NODE)];
         let Some(agent) = world.agents().get(id.index()) else { return slots };

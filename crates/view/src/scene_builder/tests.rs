@@ -32,7 +32,7 @@ fn a_job_that_needs_less_than_a_node_has_frames_on_as_many_gpus() {
         let mut job = job(id, "a", submit, 500, 1);
         let per_node = switchyard_model::Resources { cpus: 8, gpus: 6, memory_mib: 0 };
         let shape = Shape::Nodes { nodes: 1, per_node };
-        job.spec = std::sync::Arc::new(JobSpec { shape, ..(*job.spec).clone() });
+        job.spec = Arc::new(JobSpec { shape, ..(*job.spec).clone() });
         job
     };
     let jobs = vec![two(1, 5), two(2, 6)];
@@ -130,4 +130,20 @@ fn a_node_is_marked_as_stopped_only_if_it_stopped() {
         assert_eq!(world.node_state(NodeId(0)), Some(NodeState::Down));
         assert_eq!(health(&world, NodeId(0)), expected);
     }
+}
+
+#[test]
+fn a_node_without_gpus_shows_its_cpus_under_its_own_name() {
+    use switchyard_model::{FleetSpec, NodeClass, Resources};
+    let per_node = Resources { cpus: 64, gpus: 0, memory_mib: 0 };
+    let mut fleet = FleetSpec::uniform("test", 1, Resources { cpus: 8, gpus: 8, memory_mib: 0 });
+    fleet.classes.push(NodeClass { names: vec!["big".into()], ..NodeClass::new("c", 1, per_node) });
+    let mut wide = job(1, "a", 5, 500, 1);
+    Arc::make_mut(&mut wide.spec).shape = Shape::Nodes { nodes: 1, per_node };
+    let mut world = World::new(&crate::testing::scenario(), fleet.build().unwrap(), vec![wide]).unwrap();
+    pass(&mut world, 20);
+    let scene = SceneBuilder::new(&[]).scene(&world, false);
+    let busy = |node: &Node| node.slots.iter().filter(|slot| slot.run.is_some()).count();
+    assert_eq!(scene.racks.iter().flat_map(|rack| &rack.nodes).map(busy).collect::<Vec<_>>(), [0, 8]);
+    assert_eq!(scene.node_name(NodeId(1)), "big");
 }
