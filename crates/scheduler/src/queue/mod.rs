@@ -28,7 +28,7 @@ pub(crate) use slurm::{Partitions, lenient, whole};
 
 /// Who may pass the first job in the queue that doesn't fit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Discipline {
     /// Nobody.
     #[default]
