@@ -125,11 +125,20 @@ test('a year of jobs runs to the end, and opens at any moment', { skip }, async 
   };
   await visited.press(/^Moment in/);
   const clicked = await opened(100 * 86_400e6);
-  await visited.page.getByRole('slider', { name: /^Moment in/ }).focus();
-  for (const key of ['ArrowRight', 'Tab', 'Enter']) {
+  // The progress dialog takes the keys, and gives the focus back when it has closed.
+  const slider = visited.page.getByRole('slider', { name: /^Moment in/ });
+  const step = await slider.inputValue();
+  for (let tries = 0; (await slider.inputValue()) === step; tries++) {
+    assert.ok(tries < 50, 'the arrow key moves the slider');
+    await slider.focus();
     await visited.frames(4);
-    await visited.page.keyboard.press(key);
+    await visited.page.keyboard.press('ArrowRight');
+    await visited.frames(4);
   }
+  await visited.page.keyboard.press('Tab');
+  await visited.page.locator('button:focus', { hasText: 'Open the scene at' }).waitFor({ state: 'attached' });
+  await visited.frames(4);
+  await visited.page.keyboard.press('Enter');
   await opened(clicked);
   assertNoErrors(visited);
 });
