@@ -188,7 +188,7 @@ fn what_is_something_else_is_refused_with_a_sentence() {
     let semicolons = said("sacct_small/sst_jobs500.swf");
     assert!(semicolons.contains("line 1: this is not the Standard Workload Format"), "{semicolons}");
     assert!(semicolons.contains("separated by \";\""), "{semicolons}");
-    assert!(said("sacct_small/slurm2sql_test-data3.txt").contains("separated by \",\" instead of \"|\""));
+    assert!(said("sacct_small/slurm2sql_test-data3.txt").contains("no column Submit"));
     assert!(folder.is_dir());
 }
 

@@ -166,8 +166,8 @@ mod tests {
         assert_eq!(lanes.iter().map(|lane| lane.backfilled).collect::<Vec<_>>(), [false, true, false, false]);
         let (kept, next) = (lanes[2].stretches[0].hours, lanes[3].stretches[0].hours);
         assert!(
-            (kept.0 - lanes[0].stretches[1].hours.1).abs() < 1e-9,
-            "it starts when job 7 must have ended"
+            (kept.0 - lanes[0].stretches[1].hours.1).abs() < 0.1 / 3_600.0,
+            "it starts when the leader hears that job 7 has ended"
         );
         assert!((kept.1 - kept.0 - 1.0 / 6.0).abs() < 1e-9 && next.0 >= kept.1 - 1e-9);
         assert_eq!(lanes[2].why, "Needs 4 empty nodes; 1 is.");
