@@ -11,7 +11,7 @@ use switchyard_model::{PerMille, PreemptMode, SimDuration};
 pub use config::PreemptError;
 pub use mode::{PreemptSetting, PreemptSettingError};
 pub(crate) use rights::{Claim, Rights};
-pub(crate) use select::{Candidate, select};
+pub(crate) use select::{Candidate, Need, select};
 
 /// Which right to preempt counts (Slurm: `PreemptType`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

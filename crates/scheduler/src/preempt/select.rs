@@ -6,7 +6,7 @@ use switchyard_model::{JobId, NodeId, Placement, Resources, Shape};
 
 use super::Preempt;
 use crate::PlacementRule;
-use crate::place::{Offer, choose_consecutive, first_fit};
+use crate::place::{Offer, choose_consecutive, densest, first_fit};
 use crate::request::parts_on;
 
 /// A running job that may have to go.
@@ -14,6 +14,14 @@ use crate::request::parts_on;
 pub(crate) struct Candidate<'a> {
     pub(crate) job: JobId,
     pub(crate) placement: &'a Placement,
+}
+
+/// What the job that needs the room asks for.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Need<'a> {
+    pub(crate) shape: &'a Shape,
+    /// Room on more nodes than this is of no use to it.
+    pub(crate) max_nodes: Option<u32>,
 }
 
 /// One search: gives up candidates in order until the job fits.
@@ -33,7 +41,7 @@ struct Search {
 /// After `_run_now` in Slurm's `src/plugins/select/cons_common/job_test.c`, which is followed to the letter where nodes are chosen as Slurm
 /// chooses them, by [`PlacementRule::Consecutive`]. With any other placement the lowest numbers are.
 pub(crate) fn select(
-    shape: &Shape,
+    need: Need<'_>,
     free: &[Option<Resources>],
     alone: Option<&[Resources]>,
     candidates: &[Candidate<'_>],
@@ -43,7 +51,7 @@ pub(crate) fn select(
     let mut order = candidates.to_vec();
     let mut searches: usize = 0;
     loop {
-        let Search { freed, nodes } = search(shape, free, alone, &order, placement)?;
+        let Search { freed, nodes } = search(need, free, alone, &order, placement)?;
         let before = searches;
         searches += 1;
         if before > rules.reorder_count as usize || order.len() <= searches {
@@ -68,7 +76,7 @@ pub(crate) fn select(
 }
 
 fn search(
-    shape: &Shape,
+    need: Need<'_>,
     free: &[Option<Resources>],
     alone: Option<&[Resources]>,
     order: &[Candidate<'_>],
@@ -89,7 +97,12 @@ fn search(
                 _ => Resources::default(),
             })
             .collect();
-        if let Some(nodes) = choose(shape, &usable, placement) {
+        let is_few =
+            |nodes: &BTreeSet<NodeId>| need.max_nodes.is_none_or(|most| nodes.len() <= most as usize);
+        let Some(chosen) = choose(need.shape, &usable, placement) else { continue };
+        let dense =
+            || Some(densest(need.shape, usable.into_iter())?.into_iter().map(|(node, _)| node).collect());
+        if let Some(nodes) = Some(chosen).filter(is_few).or_else(dense).filter(is_few) {
             return Some(Search { freed: place + 1, nodes });
         }
     }
@@ -128,7 +141,14 @@ mod tests {
         let candidate = |(job, placement)| Candidate { job: JobId(job), placement };
         let candidates: Vec<_> = (0..).zip(&placements).map(candidate).collect();
         let shape = Shape::Nodes { nodes: need, per_node: Resources::cpus(1) };
-        let chosen = select(&shape, &free, None, &candidates, rules, PlacementRule::FirstFit)?;
+        let chosen = select(
+            Need { shape: &shape, max_nodes: None },
+            &free,
+            None,
+            &candidates,
+            rules,
+            PlacementRule::FirstFit,
+        )?;
         Some(chosen.into_iter().map(|job| job.0).collect())
     }
 
@@ -142,8 +162,16 @@ mod tests {
         let candidate = |(job, placement)| Candidate { job: JobId(job), placement };
         let candidates: Vec<_> = (0..).zip(&placements).map(candidate).collect();
         let rules = Preempt { reorder_count: 0, ..Preempt::default() };
-        let victims =
-            |alone, candidates| select(&shape, &free, alone, candidates, &rules, PlacementRule::FirstFit);
+        let victims = |alone, candidates| {
+            select(
+                Need { shape: &shape, max_nodes: None },
+                &free,
+                alone,
+                candidates,
+                &rules,
+                PlacementRule::FirstFit,
+            )
+        };
         assert_eq!(victims(Some(&capacity[..]), &candidates), Some(vec![JobId(0)]));
         assert_eq!(victims(Some(&capacity), &candidates[1..]), Some(vec![JobId(2), JobId(1)]));
         assert_eq!(victims(Some(&capacity), &candidates[1..2]), None);

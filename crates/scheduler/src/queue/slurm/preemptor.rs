@@ -9,7 +9,10 @@ use crate::pass::Pass;
 use crate::pass::queue_tracker::Changes;
 use crate::pass::ranking::Key;
 use crate::plan::Preemption;
-use crate::preempt::{Candidate, Claim, Rights, select};
+use crate::preempt::{Candidate, Claim, Need, Rights, select};
+
+/// A job in this attempt is left to end. Jobs that push each other out in turn would else keep a replay going for ever.
+const LAST_ATTEMPT: u32 = 1000;
 
 /// What has to be remembered about preemption from pass to pass.
 #[derive(Clone, Debug, Default)]
@@ -25,6 +28,7 @@ pub(super) struct Preemptor {
 /// A running job, or one that this pass starts.
 struct Live<'a> {
     spec: &'a JobSpec,
+    attempt: u32,
     start: SimTime,
     submitted: SimTime,
     placement: &'a Placement,
@@ -83,7 +87,11 @@ impl Preemptor {
             pass.cluster.fleet().nodes().iter().map(|node| pass.cluster.capacity_of(node.id)).collect()
         });
         let placement = pass.policy.rule();
-        let victims = select(&job.request.shape, &free, idle.as_deref(), &places, rules, placement);
+        let need = Need {
+            shape: &job.request.shape,
+            max_nodes: job.rules.as_ref().and_then(|rules| rules.max_nodes),
+        };
+        let victims = select(need, &free, idle.as_deref(), &places, rules, placement);
         let victims = victims.unwrap_or_default();
         let mut asked = Vec::new();
         for live in victims.iter().filter_map(|victim| candidates.iter().find(|live| live.spec.id == *victim))
@@ -113,12 +121,14 @@ impl Preemptor {
     ) -> Vec<Live<'a>> {
         let running = pass.cluster.running().map(|running| Live {
             spec: &running.spec,
+            attempt: running.attempt,
             start: running.start,
             submitted: running.submitted,
             placement: &running.placement,
         });
         let started = pass.starts.iter().map(|(job, start)| Live {
             spec: &job.spec,
+            attempt: job.attempt,
             start: pass.now,
             submitted: job.submitted,
             placement: &start.placement,
@@ -128,7 +138,8 @@ impl Preemptor {
             // A job that started before this scheduler's time is not known to rank below its equals.
             let unknown = if live.spec.terms.qos == job.spec.terms.qos { by.value } else { u64::MAX };
             let value = self.values.get(&live.spec.id).copied().unwrap_or(unknown);
-            rights.has_right(by, Claim { spec: live.spec, value })
+            live.attempt < LAST_ATTEMPT
+                && rights.has_right(by, Claim { spec: live.spec, value })
                 && rights.is_exposed(live.spec, live.start, pass.now)
         };
         let mut candidates: Vec<Live<'a>> = running.chain(started).filter(may_go).collect();
