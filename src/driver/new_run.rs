@@ -8,6 +8,7 @@ use switchyard_sim::{Command, World as SimWorld};
 use switchyard_view::intent::{FleetChoice, Intent};
 use switchyard_view::intent_error::IntentError;
 use switchyard_view::kept_run::KeptRun;
+use switchyard_view::kubernetes;
 use switchyard_view::lab::Session;
 use switchyard_view::link::Opening;
 use switchyard_view::run_source::{JobSource, RunSource};
@@ -205,13 +206,17 @@ fn again(current: &Simulation, seed: u64, backfill: bool) -> Result<Simulation, 
     let start = if current.is_scenario_file { scenario_file } else { Simulation::new };
     let mut next = start(source_again(current, seed))?;
     // Commands, not a changed scenario, so that a kept run has them. At the newest moment they begin no branch to name.
-    if next.world().setting().policy != old.setting().policy {
-        next.time.apply(Command::SetPolicy(Arc::clone(&old.setting().policy)), "")?;
+    // Kubernetes has no backfill to switch; its counterpart is Slurm.
+    let to_slurm = kubernetes::is_in_force(old) && backfill != old.setting().backfill;
+    let policy =
+        if to_slurm { kubernetes::last_policy(old, false) } else { Arc::clone(&old.setting().policy) };
+    if next.world().setting().policy != policy {
+        next.time.apply(Command::SetPolicy(policy), "")?;
     }
     if next.world().limits() != old.limits() {
         next.time.apply(Command::SetLimits(old.limits().to_string().into()), "")?;
     }
-    if next.world().asked_setting().backfill != backfill {
+    if !to_slurm && next.world().asked_setting().backfill != backfill {
         next.time.apply(Command::SetBackfill(backfill), "")?;
     }
     next.previous = RunSummary::of(old);

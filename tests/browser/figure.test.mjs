@@ -11,7 +11,7 @@ useBrowser();
 /** A column and a phone take turns, so that each lab is played once. */
 const SIZES = [{ width: 700, height: 450 }, { width: 358, height: 640 }];
 
-test('all ten labs can be played in a figure, and no card has to be scrolled', async (t) => {
+test('all labs can be played in a figure, and no card has to be scrolled', async (t) => {
   const visited = await visitReady(t, { query: 'embed=1', hash: 'v=1&lab=backfill', settings: { viewport: SIZES[0] } });
   await visited.untilText(/Who runs when/);
   for (const [place, [name, moves]] of Object.entries(WAYS).entries()) {

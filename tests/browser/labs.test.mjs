@@ -9,7 +9,7 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
-test('all ten labs, one after the other', async (t) => {
+test('all labs, one after the other', async (t) => {
   const visited = await visitReady(t);
   await visited.press('Labs');
   await visited.press(/^1\. Backfill/);

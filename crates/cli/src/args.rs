@@ -59,9 +59,9 @@ pub(crate) enum Command {
     /// Search for trouble: random faults on random clusters, watched by every invariant; or break a rule on purpose
     #[command(after_help = examples::check())]
     Check(CheckArgs),
-    /// Check a lab file and print its steps, or measure its figures over many seeds
-    #[command(after_help = crate::commands::lab::after_help())]
-    Lab(crate::commands::lab::LabArgs),
+    /// Compare kube-scheduler, bin packing, Slurm and baselines on identical jobs; or play a lab file of the page
+    #[command(after_help = crate::args_lab::after_help())]
+    Lab(crate::args_lab::LabArgs),
     /// Tell what a file is and what is in it: shape, load, limits, quirks
     #[command(after_help = examples::inspect())]
     Inspect(InspectArgs),

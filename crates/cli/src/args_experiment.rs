@@ -69,8 +69,7 @@ pub(crate) struct ReplicateArgs {
 
 impl ReplicateArgs {
     pub(crate) fn threads(&self) -> usize {
-        let cores = || std::thread::available_parallelism().map_or(1, usize::from);
-        self.jobs.map_or_else(cores, usize::from)
+        crate::experiment::pool::threads(self.jobs)
     }
 }
 
@@ -161,7 +160,7 @@ pub(crate) enum Submit {
 /// Results go to standard output or to --output, everything else to standard error.
 #[derive(Debug, clap::Args)]
 pub(crate) struct MergeArgs {
-    /// What `sweep --shard` wrote: all parts of one sweep, in any order
+    /// What `sweep --shard` or `lab --shard` wrote: all parts of one table, in any order
     #[arg(required = true, value_name = "SHARD.csv")]
     pub(crate) shards: Vec<PathBuf>,
 

@@ -107,7 +107,7 @@ fn policy(name: &str) -> Result<PodPolicy, String> {
     PodPolicy::named(name).map_err(|error| error.to_string())
 }
 
-fn demand(text: &str) -> Result<f64, String> {
+pub(crate) fn demand(text: &str) -> Result<f64, String> {
     let demand = text.parse().ok().filter(|&times: &f64| times > 0.0 && times <= f64::from(DEMAND_MAX));
     demand.ok_or_else(|| {
         format!("write a multiple of the cluster's GPUs, above 0 and at most {DEMAND_MAX}, for example 1.3")

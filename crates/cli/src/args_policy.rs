@@ -139,7 +139,7 @@ pub(crate) fn policy_entries(width: usize) -> String {
 
 /// All policies with their sentences.
 fn policy_rows() -> impl Iterator<Item = (&'static str, &'static str)> {
-    Policy::NAMES.into_iter().map(|name| (name, Policy::sentence(name).unwrap_or_default()))
+    Policy::all_names().map(|name| (name, Policy::sentence(name).unwrap_or_default()))
 }
 
 fn orders() -> String {

@@ -106,6 +106,8 @@ pub(crate) enum Failure {
     Table(#[from] TableError),
     #[error(transparent)]
     Snapshot(#[from] switchyard_experiment::now::NowError),
+    #[error(transparent)]
+    Kubernetes(#[from] switchyard_workload::kubernetes::KubernetesError),
     #[error("{0}")]
     Question(String),
 }
@@ -119,6 +121,7 @@ impl Failure {
             | Failure::Row { .. }
             | Failure::Scenario { .. }
             | Failure::Lab { .. }
+            | Failure::Kubernetes(_)
             | Failure::Json { .. }
             | Failure::NoObject { .. }
             | Failure::ConfFleet { .. }

@@ -86,7 +86,7 @@ impl MachineArgs {
 }
 
 /// A fleet that has a name, or one from a file.
-fn named(name: &Path) -> Result<FleetSpec, Failure> {
+pub(crate) fn named(name: &Path) -> Result<FleetSpec, Failure> {
     if let Some(spec) = name.to_str().and_then(FleetSpec::named) {
         return Ok(spec);
     }

@@ -10,6 +10,7 @@ pub mod digest;
 pub mod figure;
 pub mod form;
 pub mod html;
+pub mod lab;
 pub mod now;
 pub mod replicate;
 pub mod report;

@@ -10,7 +10,7 @@ use crate::access::Accessible;
 use crate::baseline::{buttons_ui, table_ui};
 use crate::marks::mark_ui;
 use crate::outbox::Outbox;
-use crate::policy::{policy_ui, switch_ui};
+use crate::policy::{policy_ui, switch_ui, systems_ui};
 use crate::ui_colours::UiColours;
 use crate::widgets::{gold_button, intent_button, medium_font, muted, rule, strong};
 
@@ -34,6 +34,7 @@ pub(crate) fn card_ui(ui: &mut Ui, (view, coached): (&CardView, bool), policies:
             ui.label(RichText::new(&baseline.sentence).color(UiColours::of(ui).info));
         }
     }
+    stranded_ui(ui, view);
     if view.baseline.is_some() || view.progress.is_some() {
         section(ui, "baseline", |ui| {
             ui.horizontal(|ui| buttons_ui(ui, view.baseline.as_ref(), view.progress, out));
@@ -49,6 +50,7 @@ pub(crate) fn card_ui(ui: &mut Ui, (view, coached): (&CardView, bool), policies:
     }
     rule(ui);
     section(ui, "scheduler", |ui| {
+        systems_ui(ui, &view.policy, out);
         switch_ui(ui, &view.backfill, out);
         if view.baseline.is_none() && view.down.is_empty() || view.backfill.asked.is_some() {
             ui.label(muted(ui, &view.backfill.words));
@@ -94,7 +96,8 @@ pub(crate) fn strip_ui(ui: &mut Ui, (view, coached): (&CardView, bool), policies
         buttons_ui(ui, view.baseline.as_ref(), view.progress, out);
     };
     ui.horizontal_wrapped(|ui| {
-        intent_button(ui, &view.backfill.act, Intent::ToggleBackfill, out).explained(&view.backfill.words);
+        intent_button(ui, &view.backfill.act, view.backfill.intent.clone(), out)
+            .explained(&view.backfill.words);
         if !coached {
             kill(ui, view, out);
         }
@@ -112,9 +115,21 @@ pub(crate) fn strip_ui(ui: &mut Ui, (view, coached): (&CardView, bool), policies
         let sentence = view.baseline.as_ref().map_or("", |baseline| &baseline.sentence);
         ui.label(format!("{} {sentence}", view.text()).trim_end());
     }
+    stranded_ui(ui, view);
     if !one_row {
         section(ui, "more", |ui| drop(ui.horizontal_wrapped(|ui| more(ui, out))));
     }
+}
+
+fn stranded_ui(ui: &mut Ui, view: &CardView) {
+    let Some(words) = &view.stranded else { return };
+    section(ui, "stranded", |ui| {
+        ui.horizontal_top(|ui| {
+            mark_ui(ui, Mark::HalfStarted);
+            ui.add(egui::Label::new(RichText::new(words).font(medium_font(13.0))).wrap())
+                .explained("A pod holds its GPUs from its binding on, but its job only works once all its pods are bound.");
+        });
+    });
 }
 
 /// The one act that the first screen asks for, at the crown that it is about.

@@ -43,7 +43,7 @@ pub(crate) fn mark_colour(mark: Mark, colours: &UiColours) -> Color32 {
         Mark::Cross | Mark::Fence | Mark::Cut | Mark::Broken | Mark::MemoryError | Mark::OffBus => {
             colours.bad
         }
-        Mark::Suspect | Mark::Draining | Mark::Drained | Mark::Requeued => colours.warn,
+        Mark::Suspect | Mark::Draining | Mark::Drained | Mark::Requeued | Mark::HalfStarted => colours.warn,
         Mark::Check | Mark::Mended => colours.ok,
         Mark::Switch => colours.info,
         Mark::Job | Mark::Backfilled => colours.muted,
@@ -117,6 +117,11 @@ pub(crate) fn paint_mark(painter: &Painter, rect: Rect, mark: Mark, colours: &Ui
         Mark::MemoryError => {
             pen.closed(&[(0.5, 0.04), (0.98, 0.92), (0.02, 0.92)]);
             pen.line(&[(0.5, 0.34), (0.5, 0.76)]);
+        }
+        Mark::HalfStarted => {
+            for x in [0.18, 0.6] {
+                pen.closed(&[(x, 0.1), (x + 0.22, 0.1), (x + 0.22, 0.9), (x, 0.9)]);
+            }
         }
         Mark::OffBus => {
             for (near, far) in [(0.08, 0.3), (0.7, 0.92)] {

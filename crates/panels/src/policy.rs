@@ -25,8 +25,8 @@ use crate::widgets::{has_keys, medium_font, muted, rule, strong_font, toggle};
 const LIST: Vec2 = vec2(344.0, 420.0);
 /// What the list leaves free above and below it: more than the bar on top is high.
 const EDGE: f32 = 72.0;
-/// The height of the choice of time limits, below the list.
-const LIMITS: f32 = 64.0;
+/// The height of the choices below the list.
+const LIMITS: f32 = 96.0;
 /// The arrow on the button.
 const ARROW: Vec2 = vec2(12.0, 12.0);
 
@@ -48,6 +48,9 @@ pub(crate) fn policy_ui(ui: &mut Ui, view: &PolicyView, open: bool, width: f32, 
         ui.memory_mut(|memory| memory.set_modal_layer(ui.layer_id()));
         list_ui(ui, view, size.y, fresh, out);
         limits_ui(ui, view, out);
+        if systems_ui(ui, view, out) {
+            out.send(Intent::ShowPolicies(false));
+        }
     });
     let Some(list) = list else { return };
     let elsewhere = list.response.clicked_elsewhere() && !button.clicked();
@@ -78,11 +81,11 @@ fn button(ui: &mut Ui, view: &PolicyView, width: f32) -> Response {
 /// The backfill switch, with how it stands.
 pub(crate) fn switch_ui(ui: &mut Ui, view: &SwitchView, out: &mut Outbox) {
     ui.horizontal(|ui| {
-        if toggle(ui, view.on, "Backfill", UiColours::of(ui).info).clicked() {
-            out.send(Intent::ToggleBackfill);
+        if toggle(ui, view.on, view.name, UiColours::of(ui).info).clicked() {
+            out.send(view.intent.clone());
         }
         ui.label(RichText::new(view.state()).font(medium_font(13.0))).explained(&view.words);
-        if has_keys(ui) {
+        if has_keys(ui) && view.intent == Intent::ToggleBackfill {
             ui.label(muted(ui, "B"));
         }
     });
@@ -116,10 +119,7 @@ fn limits_ui(ui: &mut Ui, view: &PolicyView, out: &mut Outbox) {
     ui.horizontal(|ui| {
         for choice in LimitChoice::ALL {
             let in_force = choice.model == view.limits;
-            let button = Button::selectable(in_force, choice.title).frame_when_inactive(true);
-            let button = if in_force { button.stroke((1.5, UiColours::of(ui).info)) } else { button };
-            if ui
-                .add(button)
+            if option_ui(ui, choice.title, in_force)
                 .named(|| format!("Time limits: {}", choice.title))
                 .explained(choice.meaning)
                 .clicked()
@@ -131,6 +131,32 @@ fn limits_ui(ui: &mut Ui, view: &PolicyView, out: &mut Outbox) {
             }
         }
     });
+}
+
+/// Slurm or Kubernetes. Whether one was clicked.
+pub(crate) fn systems_ui(ui: &mut Ui, view: &PolicyView, out: &mut Outbox) -> bool {
+    let mut is_clicked = false;
+    ui.horizontal(|ui| {
+        ui.label(RichText::new("Run by").font(medium_font(13.0)));
+        for system in &view.systems {
+            if option_ui(ui, system.title, system.is_chosen)
+                .named(|| format!("Run by {}", system.title))
+                .explained(system.meaning)
+                .clicked()
+            {
+                is_clicked = true;
+                if !system.is_chosen {
+                    out.send(Intent::SetPolicy(system.policy.clone()));
+                }
+            }
+        }
+    });
+    is_clicked
+}
+
+fn option_ui(ui: &mut Ui, title: &str, is_chosen: bool) -> Response {
+    let button = Button::selectable(is_chosen, title).frame_when_inactive(true);
+    ui.add(if is_chosen { button.stroke((1.5, UiColours::of(ui).info)) } else { button })
 }
 
 fn row_ui(ui: &mut Ui, choice: &PolicyChoice) -> Response {

@@ -63,7 +63,7 @@ pub use pods::{
 };
 pub use policy::{Policy, UnknownPolicy};
 pub use preempt::{Preempt, PreemptBy, PreemptError, PreemptSetting, PreemptSettingError};
-pub use queue::{Discipline, ParamProblem, PlanOn, SlurmOptions, SlurmParams};
+pub use queue::{BoundPod, Discipline, ParamProblem, PlanOn, SlurmOptions, SlurmParams};
 pub use reason::{LimitOf, PassingBy, Predecessor, Reason, ReservationProblem, Shortage};
 pub use replay::{
     Forecast, Overrun, Progress, ReplayError, ReplayOptions, Run, Snapshot, Span, StepwiseReplay, replay,

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use switchyard_kube::Profile;
 use switchyard_model::SimDuration;
 use thiserror::Error;
 
@@ -28,14 +29,14 @@ pub struct Policy {
 
 /// Nobody called a policy that.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("there is no policy \"{name}\"; choose one of {}", Policy::NAMES.join(", "))]
+#[error("there is no policy \"{name}\"; choose one of {}", Policy::all_names().collect::<Vec<_>>().join(", "))]
 pub struct UnknownPolicy {
     /// What was asked for.
     pub name: String,
 }
 
 impl Policy {
-    /// The policies that have a name.
+    /// The policies that have a name and start jobs whole.
     pub const NAMES: [&str; 14] = [
         "fcfs",
         "sjf",
@@ -53,6 +54,14 @@ impl Policy {
         "seed-lab",
     ];
 
+    /// Those that bind each pod of a job by itself.
+    pub const KUBERNETES_NAMES: [&str; 2] = ["kubernetes", "kubernetes-pack"];
+
+    /// [`Policy::NAMES`], then [`Policy::KUBERNETES_NAMES`].
+    pub fn all_names() -> impl Iterator<Item = &'static str> + Clone {
+        Policy::NAMES.into_iter().chain(Policy::KUBERNETES_NAMES)
+    }
+
     /// The policy that people call `name`:
     /// - `fcfs`: first come, first served, nobody passes;
     /// - `sjf`: the shortest time limit first, nobody passes;
@@ -65,10 +74,11 @@ impl Policy {
     /// - `slurm`: Slurm's main passes and backfill cycles with its defaults, by arrival;
     /// - `seed-lab-v01`, `seed-lab-v01-off`: the published backfill experiment, with backfill and without;
     /// - `seed-lab-easy`, `seed-lab-off`: the same with Slurm's priorities as the lab has them now;
-    /// - `seed-lab`: with these priorities and Slurm's backfill, which is the lab's default now.
+    /// - `seed-lab`: with these priorities and Slurm's backfill, which is the lab's default now;
+    /// - `kubernetes`, `kubernetes-pack`: kube-scheduler as it is installed, and with bin packing.
     ///
     /// # Errors
-    /// When it is none of [`Policy::NAMES`].
+    /// When it is none of [`Policy::all_names`].
     pub fn named(name: &str) -> Result<Policy, UnknownPolicy> {
         let (order, discipline) = match name {
             "fcfs" => (Order::Fifo, Discipline::Strict),
@@ -88,6 +98,8 @@ impl Policy {
                 let params = SlurmParams { plan_on: PlanOn::Lowest, ..SlurmParams::default() };
                 (Order::Multifactor(Multifactor::seed_lab()), Discipline::Slurm(params))
             }
+            "kubernetes" => (Order::Fifo, Discipline::Kubernetes(Profile::default())),
+            "kubernetes-pack" => (Order::Fifo, Discipline::Kubernetes(Profile::bin_packing())),
             _ => return Err(UnknownPolicy { name: name.to_owned() }),
         };
         Ok(Policy { name: name.into(), order, discipline, placement: PlacementRule::FirstFit, preempt: None })
@@ -116,9 +128,10 @@ impl Policy {
     }
 
     /// The same policy, but nobody passes anybody. It bears the name of the named policy that it equals, if there is one.
+    /// Kubernetes has no such switch, and stays as it is.
     #[must_use]
     pub fn backfill_off(&self) -> Policy {
-        if !self.has_backfill() {
+        if !self.has_backfill() || self.discipline.is_kubernetes() {
             return self.clone();
         }
         let discipline = match self.discipline {
@@ -176,6 +189,8 @@ impl Policy {
         let of_order = self.order.multifactor().map_or(SimDuration::ZERO, |rules| rules.calc_period);
         let of_discipline = match self.discipline {
             Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => params.longest_timer(),
+            // It asks for no pass that changes nothing.
+            Discipline::Kubernetes(_) => SimDuration::MAX,
             _ => SimDuration::ZERO,
         };
         of_order.max(of_discipline)

@@ -10,7 +10,7 @@ use crate::pass::free_capacity::FreeCapacity;
 use crate::pass::queue_tracker::QueueTracker;
 use crate::pass::standstill::Standstill;
 use crate::queue::DisciplineState;
-use crate::{Cluster, Plan, Policy, PriorityBreakdown, Usage};
+use crate::{BoundPod, Cluster, Plan, Policy, PriorityBreakdown, Usage};
 
 /// Carries out a [`Policy`].
 ///
@@ -110,10 +110,22 @@ impl Scheduler {
     /// Schedules differently from now on. What accounts have used is kept, as far as the new order looks at that.
     pub fn set_policy(&mut self, policy: Policy) {
         self.ranker.set_order(&policy.order);
-        self.discipline_state = DisciplineState::new(&policy.discipline);
+        let before = std::mem::replace(&mut self.discipline_state, DisciplineState::new(&policy.discipline));
+        before.bound_pods().for_each(|(job, pods)| self.restore_pods(job, pods));
         self.room = FreeCapacity::ruled_by(policy.placement);
         self.queue_tracker.forget();
         self.policy = policy;
+    }
+
+    /// The waiting jobs that hold something after the last pass, by number: under [Kubernetes](crate::Discipline::Kubernetes), those of
+    /// which some pods are bound. The [`Cluster`] counts their shares as free.
+    pub fn bound_pods(&self) -> impl Iterator<Item = (JobId, &[BoundPod])> {
+        self.discipline_state.bound_pods()
+    }
+
+    /// Takes over pods that another scheduler has bound. Only Kubernetes keeps them.
+    pub fn restore_pods(&mut self, job: JobId, pods: &[BoundPod]) {
+        self.discipline_state.restore_pods(job, pods);
     }
 
     /// What everyone has used, as far as the policy looks at that.

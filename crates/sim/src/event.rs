@@ -110,6 +110,12 @@ pub enum Event {
     SubmissionRefused(JobId),
     /// A running job has to make room for another.
     JobPreempted { job: JobId, attempt: u32, terms: Preempted },
+    /// Under Kubernetes, more pods of a job are bound, and wait for the others.
+    PodsBound {
+        job: JobId,
+        /// How many are bound now.
+        pods: u32,
+    },
 }
 
 impl Event {

@@ -72,7 +72,10 @@ impl Policies {
         let mut known: Vec<Policy> = Vec::new();
         for policy in own {
             let name = || Arc::clone(&policy.name);
-            if find(&known, &policy.name).is_some() {
+            // Scenarios may be older than the policies of Kubernetes, and keep their own of these names.
+            let is_free = Policy::KUBERNETES_NAMES.contains(&&*policy.name)
+                && known.iter().all(|other| other.name != policy.name);
+            if !is_free && find(&known, &policy.name).is_some() {
                 return Err(PolicyProblem::Taken { name: name() });
             }
             known.push(policy.clone());
@@ -125,7 +128,8 @@ impl Policies {
 }
 
 fn names(own: &[Policy]) -> impl Iterator<Item = &str> {
-    Policy::NAMES.into_iter().chain(own.iter().map(|policy| &*policy.name))
+    let published = Policy::all_names().filter(|name| own.iter().all(|policy| &*policy.name != *name));
+    published.map(|name| -> &str { name }).chain(own.iter().map(|policy| &*policy.name))
 }
 
 fn find(own: &[Policy], name: &str) -> Option<Policy> {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use imbl::{OrdMap, Vector};
 use switchyard_model::{Fleet, GpuFaults, JobId, NodeId, Outcome, SimDuration, SimTime};
 use switchyard_raft::{Membership, PeerId};
+use switchyard_scheduler::metrics::ResourceTime;
 
 use crate::attempts::{Attempts, PendingQueue};
 use crate::cluster_state::{
@@ -13,6 +14,7 @@ use crate::cluster_state::{
 use crate::event::{Event, Record};
 use crate::policies::Policies;
 use crate::sabotage::Broken;
+use crate::stranding::Stranded;
 
 /// The story keeps this many events; older ones are dropped, and their number is told.
 const EVENTS_KEPT: usize = 20_000;
@@ -94,6 +96,8 @@ pub(crate) struct Recorder {
     passed: OrdMap<(JobId, u32), OvertakenJob>,
     wait_sum: SimDuration,
     waits: u64,
+    /// Of pods that wait no longer.
+    stranded: ResourceTime,
 }
 
 impl Recorder {
@@ -112,6 +116,7 @@ impl Recorder {
             passed: OrdMap::new(),
             wait_sum: SimDuration::ZERO,
             waits: 0,
+            stranded: ResourceTime::default(),
         }
     }
 
@@ -142,6 +147,13 @@ impl Recorder {
             Entry::Gpus { node, .. } => self.cluster_state.gpu_faults(*node),
             _ => GpuFaults::default(),
         };
+        if let Entry::Bind { job, pods, at } = entry
+            && pods.is_empty()
+        {
+            let mut ended = Stranded::default();
+            ended.add(self.cluster_state.bound_pods(*job), fleet, *at);
+            self.stranded += ended.time;
+        }
         let applied = self.cluster_state.apply(entry, fleet, policies, broken);
         if applied == Applied::Done
             && let Some(event) = self.account_for(entry, gpus)
@@ -227,6 +239,9 @@ impl Recorder {
                 Some(Event::JobRequeued { job: *job, attempt: *attempt, cause: *cause })
             }
             &Entry::Preempt { job, attempt, terms } => Some(Event::JobPreempted { job, attempt, terms }),
+            Entry::Bind { job, pods, .. } => {
+                (!pods.is_empty()).then_some(Event::PodsBound { job: *job, pods: pods.len() as u32 })
+            }
             Entry::Node { node, state, .. } => match state {
                 NodeState::Joining => None,
                 NodeState::Up => Some(Event::NodeUp(*node)),
@@ -307,6 +322,10 @@ impl Recorder {
 
     pub(crate) const fn pending_queue(&self) -> &PendingQueue {
         &self.pending_queue
+    }
+
+    pub(crate) fn stranded(&self, now: SimTime, fleet: &Fleet) -> Stranded {
+        Stranded::at(now, self.stranded, &self.cluster_state, fleet)
     }
 
     /// Mean time from submission to start over all starts so far.

@@ -2,7 +2,7 @@
 //! And with a rule broken, one doesn't.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
-use switchyard_sim::search::{explore, play, shrink};
+use switchyard_sim::search::{explore, explore_under, play, shrink};
 use switchyard_sim::{Invariant, Sabotage, Scenario};
 
 const STEPS: u64 = 1_000_000;
@@ -22,6 +22,16 @@ fn seeds_0_to_999() {
 #[test]
 fn seeds_1000_to_1999() {
     search(1_000..2_000);
+}
+
+#[test]
+fn under_kubernetes() {
+    for seed in 0..400 {
+        let policy = if seed % 2 == 0 { "kubernetes" } else { "kubernetes-pack" };
+        let failure =
+            explore_under(Some(policy), seed, None, STEPS).failure.map(|(failure, _)| failure.line());
+        assert_eq!(failure, None, "seed {seed}");
+    }
 }
 
 fn first_to_notice(rule: Sabotage) -> Scenario {

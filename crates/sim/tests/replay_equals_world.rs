@@ -171,6 +171,15 @@ fn every_named_policy_gives_one_schedule_when_nothing_falls_together() {
 }
 
 #[test]
+fn kubernetes_gives_one_schedule() {
+    for name in Policy::KUBERNETES_NAMES {
+        for seed in 0..6 {
+            assert_equal(&Policy::named(name).unwrap(), seed, &jobs(seed, 150, seed < 3));
+        }
+    }
+}
+
+#[test]
 fn the_workload_is_one_that_tells_policies_apart() {
     let jobs = jobs(0, 150, true);
     let starts: Vec<Starts> = named().map(|policy| replayed(&policy, &jobs)).collect();

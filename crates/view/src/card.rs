@@ -6,6 +6,7 @@ use switchyard_sim::{Command, Endpoint, NodeState, World};
 use crate::baseline::BaselineView;
 use crate::events::sentence;
 use crate::intent::Intent;
+use crate::kubernetes;
 use crate::policy::PolicyView;
 use crate::quorum::Quorum;
 use crate::scene_state::Thing;
@@ -50,6 +51,8 @@ pub struct CardView {
     pub policy: PolicyView,
     /// The backfill switch.
     pub backfill: SwitchView,
+    /// What half-started jobs hold and have cost.
+    pub stranded: Option<String>,
     /// The cut that stands; nothing while the network is whole.
     pub cut: Option<String>,
     /// What is dead; the first few.
@@ -76,6 +79,7 @@ impl CardView {
             touched: !world.interventions().is_empty(),
             policy: PolicyView::of(world),
             backfill: SwitchView::of(world),
+            stranded: kubernetes::stranded(world),
             cut: cut(world),
             down,
             more_down,
@@ -120,6 +124,11 @@ fn hint(world: &World) -> String {
     if world.environment().initial.is_some() && world.interventions().is_empty() {
         "This is the snapshot's cluster. Play shows one way it may go on; the Now tab has the range."
             .to_owned()
+    } else if has_successor && world.interventions().is_empty() && kubernetes::is_in_force(world) {
+        format!(
+            "{} API servers share one replicated store. The crowned one runs the scheduler; on each node a kubelet runs the pods.",
+            world.voters().count()
+        )
     } else if has_successor && world.interventions().is_empty() {
         format!(
             "{} control computers decide which job runs where. The crowned one leads. Switch it off: running jobs continue, the others elect a new leader.",

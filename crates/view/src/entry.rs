@@ -40,6 +40,12 @@ pub(crate) fn told(fleet: &Fleet, entry: &switchyard_raft::Entry) -> String {
             format!("Job {job} has ended: {how}.")
         }
         Some(Entry::Preempt { job, .. }) => format!("Job {job} has to make room for another job."),
+        Some(Entry::Bind { job, pods, .. }) if pods.is_empty() => {
+            format!("No pod of job {job} waits for the others any more.")
+        }
+        Some(Entry::Bind { job, pods, .. }) => {
+            format!("Job {job} has {} bound.", counted(pods.len() as u64, "pod"))
+        }
         Some(Entry::Requeue { job, .. }) => format!("Job {job} goes back to the queue."),
         Some(Entry::Node { node, state, .. }) => {
             let how = match state {
@@ -83,6 +89,7 @@ pub(crate) fn word(entry: &switchyard_raft::Entry) -> &'static str {
         Some(Entry::Start { .. }) => "start",
         Some(Entry::Finish { .. }) => "end",
         Some(Entry::Preempt { .. }) => "preempt",
+        Some(Entry::Bind { .. }) => "bind",
         Some(Entry::Requeue { .. }) => "requeue",
         Some(Entry::Node { state: NodeState::Up, .. }) => "up",
         Some(Entry::Node { state: NodeState::Suspect, .. }) => "suspect",

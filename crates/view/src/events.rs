@@ -51,6 +51,7 @@ impl EventFilter {
                     | Event::JobPlaced { .. }
                     | Event::JobFinished { .. }
                     | Event::JobPreempted { .. }
+                    | Event::PodsBound { .. }
                     | Event::JobRequeued { .. }
                     | Event::SubmissionRefused(_)
             ),
@@ -136,6 +137,7 @@ pub fn mark(world: &World, event: &Event) -> Mark {
         Event::JobAccepted(_) | Event::JobFinished { .. } => Mark::Job,
         Event::JobPlaced { backfilled: true, .. } => Mark::Backfilled,
         Event::JobPlaced { .. } => Mark::Job,
+        Event::PodsBound { .. } => Mark::HalfStarted,
         Event::JobRequeued { .. } | Event::JobPreempted { .. } => Mark::Requeued,
         Event::NodeFencedItself { .. } => Mark::Fence,
         Event::NodeUp(_) => Mark::Check,
@@ -181,6 +183,7 @@ fn about(world: &World, event: &Event) -> Option<Thing> {
         | Event::JobPlaced { job, .. }
         | Event::JobFinished { job, .. }
         | Event::JobPreempted { job, .. }
+        | Event::PodsBound { job, .. }
         | Event::JobRequeued { job, .. } => Some(Thing::Job(*job)),
         Event::AccountingSilent | Event::AccountingCaughtUp { .. } => Some(Thing::Accounting),
         Event::SubmissionRefused(_) => Some(Thing::Storage),
@@ -263,6 +266,12 @@ pub fn sentence(world: &World, event: &Event) -> String {
             format!("Job {job} went back to the queue: it was preempted.")
         }
         Event::JobPreempted { job, terms, .. } => preempted(*job, terms),
+        Event::PodsBound { job, pods } => {
+            format!(
+                "Job {job} is half-started: {} bound, waiting for the rest.",
+                counted((*pods).into(), "pod")
+            )
+        }
         Event::Ordered(order) => describe_order(fleet, *order).committed,
         Event::NodeFencedItself { node, stopped } => format!(
             "{} got no answer from a leader in time, and stopped {} by itself.",

@@ -51,6 +51,10 @@ pub enum IntentError {
     NoAct,
     #[error("This can't be run: {0}.")]
     CannotRun(String),
+    #[error(
+        "Kubernetes has no backfill: it keeps nothing for the first in line, so any pod that fits may pass. Choose Slurm first."
+    )]
+    NoBackfill,
     /// That policy is in force, or will be.
     #[error("The policy is {name} already, or on its way.")]
     PolicyStands { name: Arc<str> },

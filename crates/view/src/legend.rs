@@ -27,6 +27,11 @@ pub fn marks_of(scene: &SceneState) -> Vec<(Mark, &'static str)> {
     let is = |health| nodes().any(|node| node.health == health);
     let has = |fault| nodes().flat_map(|node| &node.slots).any(|slot| slot.fault == Some(fault));
     let all = [
+        (
+            nodes().flat_map(|node| &node.slots).any(|slot| slot.held.is_some()),
+            Mark::HalfStarted,
+            "held idle",
+        ),
         (is(Health::Suspect), Mark::Suspect, "silent"),
         (is(Health::Fenced), Mark::Fence, "stopped"),
         (is(Health::Draining), Mark::Draining, "draining"),
@@ -51,7 +56,7 @@ pub const MESSAGES: [(Kind, &str); 7] = [
 ];
 
 /// The marks, for the help page.
-pub const MARKS: [(Mark, &str); 12] = [
+pub const MARKS: [(Mark, &str); 13] = [
     (Mark::Crown, "leader"),
     (Mark::Suspect, "silent: its jobs may still run (suspect)"),
     (Mark::Fence, "stopped its own jobs (fenced)"),
@@ -60,6 +65,7 @@ pub const MARKS: [(Mark, &str); 12] = [
     (Mark::Cross, "down: nothing runs there"),
     (Mark::MemoryError, "GPU with a memory error: to be reset"),
     (Mark::OffBus, "GPU disconnected: gone until its node restarts"),
+    (Mark::HalfStarted, "GPU held idle: its pod waits for the rest of the job"),
     (Mark::Cut, "cut in the network"),
     (Mark::Election, "election"),
     (Mark::Backfilled, "started past a job that waits before it"),

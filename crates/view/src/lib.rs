@@ -29,6 +29,7 @@ pub mod intent_error;
 pub mod invariants;
 pub mod kept_run;
 pub mod keymap;
+pub mod kubernetes;
 pub mod lab;
 pub mod layout;
 pub mod legend;

@@ -39,6 +39,8 @@ pub enum Mark {
     MemoryError,
     /// A GPU that is off the bus: a dashed square.
     OffBus,
+    /// Pods that hold GPUs and wait for the rest of their job: the two bars of a pause.
+    HalfStarted,
 }
 
 impl Mark {

@@ -178,7 +178,7 @@ fn of_job(world: &World, job: JobId) -> MenuGroup {
 
 fn signal(world: &World) -> MenuGroup {
     let backfill = SwitchView::of(world);
-    let acts = vec![(Intent::ToggleBackfill, &*backfill.act), (Intent::ShowPolicies(true), "Another policy")];
+    let acts = vec![(backfill.intent, &*backfill.act), (Intent::ShowPolicies(true), "Another policy")];
     group("Scheduling".to_owned(), acts)
 }
 

@@ -7,6 +7,7 @@ use switchyard_scheduler::{Charge, Order, Policy, Reason};
 use switchyard_sim::{Command, World};
 
 use crate::intent::Intent;
+use crate::kubernetes;
 use crate::queue::Why;
 use crate::switch::on_its_way;
 use crate::topbar::relative;
@@ -26,7 +27,7 @@ pub(crate) const EASY: &str =
 
 /// What the page calls the published policies, and what they do in plain words.
 #[rustfmt::skip]
-const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len()] = [
+const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNETES_NAMES.len()] = [
     ("fcfs", "Strict order", None),
     ("sjf", "Shortest first", None),
     ("easy", "EASY by totals", Some("Backfill that keeps enough free in total for the first in line, on whichever nodes.")),
@@ -41,6 +42,8 @@ const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len()] = [
     ("seed-lab-off", "Priorities, strict", Some("Age, fair share, size and QOS decide the order; nobody passes the first in line.")),
     ("seed-lab-easy", "Priorities, EASY", Some("Age, fair share, size and QOS decide the order; small jobs may go first.")),
     ("seed-lab", "Priorities, Slurm", Some("Age, fair share, size and QOS decide the order, with Slurm's backfill.")),
+    ("kubernetes", "Kubernetes", Some("Pod by pod, on the node with the most CPU and memory left; GPUs don't count. Nothing is kept for anybody.")),
+    ("kubernetes-pack", "Kubernetes, packing", Some("Pod by pod, on the fullest node that has room, GPUs first. Nothing is kept for anybody.")),
 ];
 
 /// What the page calls a policy. The terminal and the command line have its exact name.
@@ -78,6 +81,17 @@ pub struct PolicyChoice {
     pub in_force: bool,
 }
 
+/// Slurm or Kubernetes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SystemChoice {
+    pub title: &'static str,
+    pub meaning: &'static str,
+    /// Whether it is in force, or asked for.
+    pub is_chosen: bool,
+    /// The policy that a click chooses.
+    pub policy: Arc<str>,
+}
+
 /// The policy and what else there is.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PolicyView {
@@ -89,6 +103,8 @@ pub struct PolicyView {
     pub asked: Option<(Arc<str>, &'static str)>,
     /// All that can be chosen.
     pub choices: Vec<PolicyChoice>,
+    /// Who can run the cluster.
+    pub systems: [SystemChoice; 2],
     /// The model of the workload's time limits.
     pub limits: String,
 }
@@ -104,7 +120,17 @@ impl PolicyView {
                 world.policies().get(&name).map_or_else(|no| no.to_string(), |policy| meaning(&policy));
             PolicyChoice { meaning, in_force: name == policy.name, name }
         };
+        let system = |title, meaning, is_kubernetes| SystemChoice {
+            title,
+            meaning,
+            is_chosen: kubernetes::is_wanted(world) == is_kubernetes,
+            policy: kubernetes::last_policy(world, is_kubernetes),
+        };
         PolicyView {
+            systems: [
+                system("Slurm", "A job gets all its nodes at once, or none.", false),
+                system("Kubernetes", "The same jobs as pods, which kube-scheduler places one by one.", true),
+            ],
             meaning: meaning(&policy),
             asked: (asked != policy.name).then(|| (asked, on_its_way(world))),
             choices: world.policies().names().map(choice).collect(),
@@ -159,6 +185,9 @@ fn meaning(policy: &Policy) -> String {
 fn own_meaning(policy: &Policy) -> String {
     let order = policy.order.name();
     match policy.has_backfill() {
+        _ if policy.discipline.is_kubernetes() => {
+            "Of this scenario: kube-scheduler with a profile of its own.".to_owned()
+        }
         true => format!("Of this scenario: order {order}; others may pass the first in line."),
         false => format!("Of this scenario: order {order}; nobody passes the first in line."),
     }

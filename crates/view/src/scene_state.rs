@@ -32,6 +32,8 @@ pub struct SceneState {
     pub services: Vec<Service>,
     /// Highest log index that a majority has written, as far as any replica that is up knows.
     pub committed: u64,
+    /// Whether Kubernetes runs the cluster.
+    pub is_kubernetes: bool,
     /// Racks whose leaf switch doesn't work.
     pub dead_leaves: Vec<RackId>,
     /// Power feeds in the order of their numbers, each with its racks.
@@ -163,6 +165,8 @@ pub enum Health {
 pub struct Slot {
     /// The job on it.
     pub run: Option<Run>,
+    /// The half-started job whose pod holds it without working.
+    pub held: Option<Run>,
     /// The colour of the job that will get it, if it is kept free for one.
     pub reserved: Option<u8>,
     /// What is wrong with the GPU, if anything is; where a slot stands for several, with the first that is broken. Nothing, while

@@ -93,6 +93,8 @@ fn starts(world: &World, quorum: Quorum, nodes: &Nodes) -> String {
             "{leader} leads, and starts jobs only on the {} it reaches.",
             counted(nodes.connected, "node")
         )
+    } else if crate::kubernetes::is_in_force(world) {
+        format!("{leader} leads: its scheduler binds pods, and the nodes' kubelets run them.")
     } else {
         format!("{leader} leads and starts jobs.")
     }

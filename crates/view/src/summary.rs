@@ -49,7 +49,11 @@ impl RunSummary {
             interventions: interventions(world, end),
             next: [
                 (
-                    if backfill { "The same jobs without backfill" } else { "The same jobs with backfill" },
+                    match backfill {
+                        _ if crate::kubernetes::is_in_force(world) => "The same jobs under Slurm",
+                        true => "The same jobs without backfill",
+                        false => "The same jobs with backfill",
+                    },
                     Intent::RunAgain { seed, backfill: !backfill },
                 ),
                 ("Again with another seed", Intent::RunAgain { seed: seed.wrapping_add(1), backfill }),

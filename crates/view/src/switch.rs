@@ -1,17 +1,22 @@
-//! The backfill switch: how it stands by what is committed, and what was asked for since.
+//! The switch of backfill, or of bin packing under Kubernetes: how it stands by what is committed, and what was asked for since.
 
 use switchyard_sim::World;
 
-use crate::policy::EASY;
+use crate::intent::Intent;
+use crate::kubernetes;
+use crate::policy::{EASY, policy_wanted};
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct SwitchView {
-    /// Whether backfill is on, by what is committed.
+    /// What it switches.
+    pub name: &'static str,
+    /// Whether it is on, by what is committed.
     pub on: bool,
     /// How it was asked to be, while that is not committed.
     pub asked: Option<bool>,
     /// What throwing it does, as the words of a button.
     pub act: String,
+    pub intent: Intent,
     /// What that means.
     pub words: String,
 }
@@ -19,22 +24,31 @@ pub struct SwitchView {
 impl SwitchView {
     /// The switch of a world.
     pub fn of(world: &World) -> Self {
-        let on = world.setting().backfill;
-        let wanted = backfill_wanted(world);
-        let asked = (wanted != on).then_some(wanted);
-        let meaning = match on {
-            true => EASY,
-            false => "Jobs start strictly in order, even while machines stand idle.",
+        let (name, on, wanted, intent, meanings) = if kubernetes::is_wanted(world) {
+            let wanted = *policy_wanted(world) == *kubernetes::PACKING;
+            let other =
+                Intent::SetPolicy(if wanted { kubernetes::DEFAULT } else { kubernetes::PACKING }.into());
+            let meanings = [
+                "Pods spread out by CPU and memory. GPUs don't count in the score.",
+                "Pods fill up nodes, so that whole ones stay free.",
+            ];
+            ("Bin packing", *world.setting().policy == *kubernetes::PACKING, wanted, other, meanings)
+        } else {
+            let meanings = ["Jobs start strictly in order, even while machines stand idle.", EASY];
+            ("Backfill", world.setting().backfill, backfill_wanted(world), Intent::ToggleBackfill, meanings)
         };
+        let asked = (wanted != on).then_some(wanted);
         SwitchView {
+            name,
             on,
             asked,
             act: match asked {
-                None => format!("Turn backfill {}", word(!on)),
-                Some(wanted) => format!("Backfill {}: asked", word(wanted)),
+                None => format!("Turn {} {}", name.to_lowercase(), word(!on)),
+                Some(wanted) => format!("{name} {}: asked", word(wanted)),
             },
+            intent,
             words: match asked {
-                None => meaning.to_owned(),
+                None => meanings[usize::from(on)].to_owned(),
                 Some(wanted) => format!("It is asked to be {}. {}", word(wanted), on_its_way(world)),
             },
         }
@@ -43,8 +57,8 @@ impl SwitchView {
     /// How it stands, in a word or two.
     pub fn state(&self) -> String {
         match self.asked {
-            None => format!("Backfill {}", word(self.on)),
-            Some(wanted) => format!("Backfill {}, {} asked", word(self.on), word(wanted)),
+            None => format!("{} {}", self.name, word(self.on)),
+            Some(wanted) => format!("{} {}, {} asked", self.name, word(self.on), word(wanted)),
         }
     }
 }

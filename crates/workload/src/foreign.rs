@@ -77,7 +77,10 @@ const JSON: [(&[&str], Foreign); 15] = [
     (&["\"COMMAND\"", "\"RECORDS\""], ("the output of LSF's bjobs in JSON", TABLE)),
     (
         &["\"apiVersion\""],
-        ("an object of Kubernetes", "give the output of kubectl get nodes,pods -A -o json to switchyard now"),
+        (
+            "an object of Kubernetes",
+            "give the output of kubectl get nodes,pods -A -o json to switchyard now or switchyard lab",
+        ),
     ),
     (&["\"cell_type\""], ("a Jupyter notebook", ORIGINAL)),
     (&["\"traceEvents\""], ("a trace for Perfetto", ORIGINAL)),

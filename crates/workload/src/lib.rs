@@ -29,7 +29,7 @@
 //! job with a name instead of a number gets a number.
 //!
 //! Pods and GPU nodes come from tables of their own: see [`openb`]; a cluster's configuration from its `slurm.conf`: see
-//! [`slurm_conf`].
+//! [`slurm_conf`]. What `kubectl` prints and a scheduler's configuration: see [`kubernetes`].
 
 mod batsim;
 mod detect;
@@ -41,6 +41,7 @@ pub mod generate;
 mod inflate;
 mod json;
 mod kind;
+pub mod kubernetes;
 mod limits;
 pub mod openb;
 mod plain_json;

@@ -100,6 +100,7 @@ impl Tray<'_> {
             Some(GpuFault::OffBus) => return self.socket(draw_list, at),
         }
         match view.run.filter(|_| view.level > 0.0) {
+            None if let Some(held) = slot.held => self.pause(draw_list, at, plate, held.colour),
             None => draw_list.solid.block(at, plate, 0.01, idle),
             Some(run) => {
                 let height = plate.y + (GPU.y * self.scale - plate.y) * ease_out(view.level);
@@ -125,6 +126,15 @@ impl Tray<'_> {
             let material =
                 if view.awaits.is_some() { MaterialId::Run(colour) } else { MaterialId::Reserved(colour) };
             draw_list.line.frame(at, size, Pen::new(material, 1.8));
+        }
+    }
+
+    /// A GPU that a pod holds without working: the two bars of a pause, on a plate in the job's colour.
+    fn pause(&self, draw_list: &mut DrawList, at: &Frame, plate: Vec3, colour: u8) {
+        draw_list.solid.block(at, plate, 0.01, MaterialId::Run(colour));
+        let bar = Vec3::new(GPU.x * 0.2, GPU.y * self.scale * 1.15, GPU.z * 0.3);
+        for side in [-1.0, 1.0] {
+            draw_list.solid.block(&at.moved(Vec3::X * side * GPU.x * 0.2), bar, 0.006, MaterialId::Warn);
         }
     }
 

@@ -4,16 +4,17 @@ use super::Finding;
 use super::files::File;
 
 /// Each crate, and the crates of this house that it may depend on. Tests may reach wider.
-const MAY_IMPORT: [(&str, &[&str]); 9] = [
+const MAY_IMPORT: [(&str, &[&str]); 10] = [
     ("model", &[]),
-    ("workload", &["model"]),
-    ("scheduler", &["model"]),
-    ("experiment", &["model", "workload", "scheduler"]),
+    ("kube", &["model"]),
+    ("workload", &["model", "kube"]),
+    ("scheduler", &["model", "kube"]),
+    ("experiment", &["model", "kube", "workload", "scheduler"]),
     ("raft", &[]),
     ("sim", &["model", "workload", "scheduler", "raft"]),
     ("view", &["model", "workload", "scheduler", "experiment", "raft", "sim"]),
     ("panels", &["model", "raft", "sim", "view"]),
-    ("cli", &["model", "workload", "scheduler", "experiment", "raft", "sim", "view"]),
+    ("cli", &["model", "kube", "workload", "scheduler", "experiment", "raft", "sim", "view"]),
 ];
 
 /// Foreign crates that only the app may use.

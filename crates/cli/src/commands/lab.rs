@@ -1,159 +1,178 @@
-//! `switchyard lab`: plays a lab file without the page, and measures its figures over seeds.
+//! `switchyard lab`: schedulers on identical jobs, with repeats; or a lab file of the page.
 
-use std::path::PathBuf;
-use std::sync::Arc;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 
-use clap::Args;
-use switchyard_view::intent::Intent;
-use switchyard_view::lab::{Control, Figure, Lab, LabIntent, LabView, Player};
+use switchyard_experiment::lab::configuration::{Configuration, OWN, USUAL};
+use switchyard_experiment::lab::figures::{self, Values};
+use switchyard_experiment::lab::report;
+use switchyard_experiment::text::counted;
+use switchyard_model::RunDigest;
+use switchyard_workload::kubernetes::{PodJob, PodTrace, read_scheduler_configuration};
 
-use crate::exit::{self, Exit};
+use crate::args_lab::LabArgs;
+use crate::exit::Exit;
+use crate::experiment::pool;
 use crate::failure::Failure;
-use crate::{open, show};
+use crate::lab::input::{self, Input};
+use crate::lab::{lesson, rows};
+use crate::show::progress::Runs;
+use crate::show::{self, lab_json, lab_table};
+use crate::sweep::store::{Expected, Store};
+use crate::sweep::table::{self, Key};
+use crate::{interrupt, open, output, paths};
 
-/// A way through a lab that is longer goes in a circle.
-const MOST_STEPS: usize = 200;
-
-const EXAMPLES: &str = "\
-Examples:
-  switchyard lab traces/labs/backfill.json --press Later. --press '30 min'
-  switchyard lab traces/labs/leader-lost.json --seeds 100 \\
-      --measure elected:since_act
-
-";
-
-#[derive(Args, Debug)]
-pub(crate) struct LabArgs {
-    /// The lab (JSON); `-` is standard input
-    file: PathBuf,
-    /// Press the answer or button with these words when it comes; may be repeated, in order [default: let time pass, else the
-    /// last button]
-    #[arg(long, value_name = "WORDS")]
-    press: Vec<String>,
-    /// Print the spread of a figure at the beginning of a step, instead of the steps; may be repeated
-    #[arg(long, value_name = "STEP:FIGURE", value_parser = measure)]
-    measure: Vec<Measure>,
-    /// Measure with the seeds from 0 to N - 1
-    #[arg(long, value_name = "N", default_value_t = 20, requires = "measure", value_parser = clap::value_parser!(u64).range(1..=10_000))]
-    seeds: u64,
-}
-
-#[derive(Clone, Debug)]
-struct Measure {
-    words: String,
-    step: String,
-    figure: Figure,
-}
-
-fn measure(words: &str) -> Result<Measure, String> {
-    let (step, figure) =
-        words.split_once(':').ok_or("write a step's id and a figure, as in see:mean_wait")?;
-    Ok(Measure { words: words.to_owned(), step: step.to_owned(), figure: Figure::parse(figure)? })
-}
-
-pub(crate) fn after_help() -> String {
-    format!("{EXAMPLES}{}", exit::HELP)
-}
+const LIGHT_LOAD_PERCENT: f64 = 30.0;
 
 pub(crate) fn run(args: &LabArgs) -> Result<Exit, Failure> {
-    let refused = |problem| Failure::Lab { file: open::name_of(&args.file), problem };
-    let lab = Arc::new(Lab::read(&open::bytes_of(&args.file)?).map_err(refused)?);
-    if !args.measure.is_empty() {
-        show::result(&spreads(&lab, args).map_err(refused)?)?;
-        return Ok(Exit::Ok);
-    }
-    let mut lines = Vec::new();
-    let played = play(&lab, None, &args.press, &mut |_, view| {
-        describe(view, &mut lines);
-        true
-    });
-    // The steps before a mistake help to find it.
-    show::result(&lines.join("\n"))?;
-    played.map(|()| Exit::Ok).map_err(refused)
-}
-
-/// Shows each step to `goes_on`, until that says no or the lab ends.
-fn play(
-    lab: &Arc<Lab>,
-    seed: Option<u64>,
-    presses: &[String],
-    goes_on: &mut dyn FnMut(&Player, &LabView) -> bool,
-) -> Result<(), String> {
-    let mut player = Player::new(Arc::clone(lab), seed)?;
-    let mut presses = presses.iter().peekable();
-    for _ in 0..MOST_STEPS {
-        while !player.prepare()? {}
-        let view = player.view();
-        if !goes_on(&player, &view) {
-            return Ok(());
+    let inputs: Vec<&Path> =
+        args.files.iter().chain(&args.fleet).chain(&args.scheduler_config).map(PathBuf::as_path).collect();
+    paths::check(&inputs, &[("--output", args.output.as_deref()), ("--html", args.html.as_deref())])?;
+    let (configurations, mut notes) = configurations(args)?;
+    let (name, text) = match input::read(args)? {
+        Input::Lesson(name, _) if args.json || args.html.is_some() => {
+            return Err(Failure::Question(format!(
+                "{name} is a lab file; give it without --json and --html"
+            )));
         }
-        if view.is_last {
-            return presses.next().map_or(Ok(()), |words| {
-                Err(format!("no button \"{words}\" came; give --press the words of one, in their order"))
-            });
-        }
-        let named = controls(&view)
-            .find(|(words, _)| presses.next_if_eq(&words).is_some())
-            .map(|(_, control)| control);
-        match named.or(view.buttons.iter().rfind(|button| button.leads_on && view.progress.is_none())) {
-            Some(Control { intent: Intent::Lab(intent), .. }) => player.press(intent)?,
-            _ => player.press(&LabIntent::Next)?,
-        }
-    }
-    Err(format!("it has not ended after {MOST_STEPS} steps; show the way out with --press"))
-}
-
-fn controls(view: &LabView) -> impl Iterator<Item = (String, &Control)> {
-    let options = view.settings.iter().flat_map(|(label, options)| {
-        options.iter().map(move |option| (format!("{label}: {}", option.text), option))
-    });
-    options.chain(view.answers.iter().chain(&view.buttons).map(|control| (control.text.clone(), control)))
-}
-
-fn describe(view: &LabView, lines: &mut Vec<String>) {
-    lines.push(format!("{}: {}", view.step, view.text));
-    let mut add = |line: String| lines.extend((!line.is_empty()).then(|| format!("    {line}")));
-    add(view.columns.join(" | "));
-    view.rows.iter().for_each(|row| add(row.join(" | ")));
-    view.goals
-        .iter()
-        .for_each(|(goal, is_met)| add(format!("{}: {goal}", if *is_met { "met" } else { "not met" })));
-    view.reply.iter().for_each(|(answer, reply)| add(format!("\"{answer}\" {reply}")));
-    add(controls(view).map(|(words, _)| format!("[{words}]")).collect::<Vec<_>>().join(" "));
-}
-
-/// A line for each measure. A step that is entered several times counts the first time.
-fn spreads(lab: &Arc<Lab>, args: &LabArgs) -> Result<String, String> {
-    let mut values = vec![Vec::new(); args.measure.len()];
-    for (round, seed) in (0..args.seeds).enumerate() {
-        let mut note = |player: &Player, view: &LabView| {
-            for (measure, values) in args.measure.iter().zip(&mut values) {
-                if measure.step == view.step && values.len() == round {
-                    values.extend(player.figure(&measure.figure));
-                }
+        Input::Lesson(name, bytes) => return lesson::run(&args.lesson, &name, &bytes),
+        Input::Table(name, text) => (name, text),
+        Input::Trace(trace) => {
+            notes.extend_from_slice(&trace.notes);
+            notes.extend(light_load(&trace));
+            notes.iter().for_each(|note| show::say(note));
+            let text = table_of(args, &trace, &configurations)?;
+            let is_to_stdout =
+                args.output.as_ref().map_or(args.shard.is_some(), |path| path.as_os_str() == "-");
+            if is_to_stdout {
+                show::result(text.trim_end_matches('\n'))?;
             }
-            values.iter().any(|values| values.len() == round)
-        };
-        play(lab, Some(seed), &args.press, &mut note).map_err(|problem| format!("seed {seed}: {problem}"))?;
-        if let Some((measure, _)) = args.measure.iter().zip(&values).find(|(_, values)| values.len() == round)
-        {
-            let steps = lab.step_ids().join(", ");
-            return Err(format!(
-                "seed {seed}: {} had no value; lead to its step with --press, or choose among {steps}",
-                measure.words
-            ));
+            if is_to_stdout || args.shard.is_some() {
+                return Ok(Exit::Ok);
+            }
+            (trace.name.to_string(), text)
         }
-    }
-    let line = |(measure, mut values): (&Measure, Vec<u64>)| {
-        values.sort_unstable();
-        // By nearest rank.
-        let [least, low, median, high, most] = [0, 5, 50, 95, 100].map(|percent: usize| {
-            measure.figure.unit.words(values[(percent * values.len()).div_ceil(100).max(1) - 1])
-        });
-        format!(
-            "{}: median {median}, nine in ten {low} to {high}, all {} seeds {least} to {most}",
-            measure.words, args.seeds
-        )
     };
-    Ok(args.measure.iter().zip(values).map(line).collect::<Vec<_>>().join("\n"))
+    let results = rows::results(&name, &text)?;
+    if let Some(path) = &args.html {
+        output::replace(path, report::page(&results, &notes, &crate::command_line()))?;
+    }
+    show::result(&if args.json { lab_json::page(&results, &notes) } else { lab_table::page(&results) })?;
+    if !results.has_started_jobs() {
+        show::say(
+            "No job could run: none fits these nodes. Look at their GPUs, taints and labels, or give another --fleet.",
+        );
+        return Ok(Exit::NoProgress);
+    }
+    Ok(Exit::Ok)
+}
+
+/// Says so where the jobs themselves keep utilisation low.
+fn light_load(trace: &PodTrace) -> Option<String> {
+    let end = trace.jobs.iter().map(|job| job.job.spec.submit + job.duration).max()?;
+    let gpus = |job: &PodJob| job.pods.iter().map(|pod| pod.requests.gpus as f64).sum::<f64>();
+    let work: f64 = trace.jobs.iter().map(|job| gpus(job) * job.duration.as_secs_f64()).sum();
+    let most = 100.0 * work / (f64::from(trace.fleet.capacity().gpus) * end.as_secs_f64());
+    (most < LIGHT_LOAD_PERCENT).then(|| {
+        format!("Even if no job waited, utilisation would be {most:.1} %. So it and the makespan say little here; compare the waits.")
+    })
+}
+
+/// With what there is to say about `--scheduler-config`.
+fn configurations(args: &LabArgs) -> Result<(Vec<Configuration>, Vec<String>), Failure> {
+    let (own, notes) = match &args.scheduler_config {
+        Some(path) => read_scheduler_configuration(&open::name_of(path), &open::text_of(path)?)
+            .map(|(own, notes)| (Some(own), notes))?,
+        None => (None, Vec::new()),
+    };
+    let mut names: Vec<&str> =
+        args.configs.iter().map(|name| name.trim()).filter(|name| !name.is_empty()).collect();
+    if names.is_empty() {
+        names = own.map(|_| OWN).into_iter().chain(USUAL).collect();
+    }
+    let mut all: Vec<Configuration> = Vec::new();
+    for name in names {
+        let next = Configuration::parse(name, own).map_err(Failure::Question)?;
+        if all.iter().any(|other| other.name == next.name) {
+            return Err(Failure::Question(format!(
+                "{} is named twice in --configs; name it once",
+                next.name
+            )));
+        }
+        all.push(next);
+    }
+    if own.is_some() && !all.iter().any(|one| one.name.starts_with(OWN)) {
+        return Err(Failure::Question(format!("--scheduler-config runs as {OWN}; add that to --configs")));
+    }
+    Ok((all, notes))
+}
+
+/// Does the runs that are not in `--output` yet, and returns the table of all.
+fn table_of(args: &LabArgs, trace: &PodTrace, configurations: &[Configuration]) -> Result<String, Failure> {
+    let (runs, experiment) =
+        (configurations.len() * args.repeats as usize, digest(args, trace, configurations));
+    let with_shard =
+        |line: String, last: String| if args.shard.is_some() { format!("{line},{last}") } else { line };
+    let header = with_shard(rows::header(), table::SHARD.to_owned());
+    let holds = |run: usize| args.shard.is_none_or(|shard| shard.holds(run));
+    let path = args.output.as_deref().filter(|path| path.as_os_str() != "-");
+    // Nobody can go on with a table in a pipe or a device.
+    let kept = path.filter(|path| !path.exists() || path.is_file());
+    let expected = Expected { header: &header, experiment: &experiment, runs, holds: &holds };
+    let mut store = kept.map(|path| Store::open(path, &expected)).transpose()?;
+    interrupt::announce(match kept {
+        Some(path) => format!(
+            "Interrupted: what is done is in {}; give the same command again, and it goes on there.",
+            path.display()
+        ),
+        None => "Interrupted: nothing is kept; with --output FILE.csv a comparison goes on where it stopped."
+            .to_owned(),
+    });
+    let tasks: Vec<usize> =
+        (0..runs).filter(|run| holds(*run) && !store.as_ref().is_some_and(|store| store.has(*run))).collect();
+    let workload =
+        format!("{} ({}, {})", trace.name, counted(trace.jobs.len(), "job"), counted(trace.pods(), "pod"));
+    let fleet = format!(
+        "{} with {}",
+        counted(trace.nodes.len(), "node"),
+        counted(trace.fleet.capacity().gpus as usize, "GPU")
+    );
+    let only_runs: Vec<OnceLock<Values>> = configurations.iter().map(|_| OnceLock::new()).collect();
+    let work = |run: usize| {
+        let (place, repeat) = (run % configurations.len(), run / configurations.len());
+        let configuration = &configurations[place];
+        let values = match only_runs[place].get().filter(|_| !configuration.draws()) {
+            Some(values) => *values,
+            None => figures::values(trace, &configuration.run(trace, args.seed, repeat as u32)?),
+        };
+        only_runs[place].get_or_init(|| values);
+        let texts = [workload.clone(), fleet.clone(), configuration.name.clone(), repeat.to_string()];
+        let row = rows::row(&Key { experiment: experiment.clone(), run, runs }, texts, &values);
+        Ok(with_shard(row, args.shard.map(|shard| shard.to_string()).unwrap_or_default()))
+    };
+    let (mut progress, mut done) = (Runs::new(tasks.len()), BTreeMap::new());
+    pool::each(pool::threads(args.jobs), &tasks, work, |run, row: String| {
+        progress.tick();
+        done.insert(run, row.clone());
+        store.as_mut().map_or(Ok(()), |store| store.add(run, row))
+    })?;
+    progress.clear();
+    if let Some((store, path)) = store.zip(kept) {
+        show::say(&format!("{}: {}.", path.display(), counted(store.len(), "run")));
+        store.finish()?;
+        return open::text_of(path);
+    }
+    let text = table::page(&header, done.values());
+    path.map_or(Ok(()), |path| output::replace(path, &text))?;
+    Ok(text)
+}
+
+/// Tells the tables of different comparisons apart.
+fn digest(args: &LabArgs, trace: &PodTrace, configurations: &[Configuration]) -> String {
+    let mut digest = RunDigest::default();
+    let mut absorb = |part: &dyn std::fmt::Debug| digest.absorb(format!("{part:?}").as_bytes());
+    absorb(&(args.seed, args.repeats, configurations, &trace.name, &trace.nodes, &trace.budgets));
+    trace.jobs.iter().for_each(|job| absorb(job));
+    digest.to_string()
 }

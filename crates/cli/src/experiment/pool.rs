@@ -3,6 +3,11 @@
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::mpsc;
 
+/// As many as are given, or as there are cores.
+pub(crate) fn threads(given: Option<u16>) -> usize {
+    given.map_or_else(|| std::thread::available_parallelism().map_or(1, usize::from), usize::from)
+}
+
 /// Calls `work` for each of `tasks` on up to `threads` threads, and `done` with each result in the order of completion.
 /// Stops at the first error of either.
 pub(crate) fn each<T: Send, E: Send>(

@@ -62,6 +62,7 @@ const fn kind(event: &Event) -> &'static str {
         Event::JobPlaced { .. } => "job_started",
         Event::JobFinished { .. } => "job_finished",
         Event::JobPreempted { .. } => "job_preempted",
+        Event::PodsBound { .. } => "pods_bound",
         Event::JobRequeued { .. } => "job_requeued",
         Event::NodeFencedItself { .. } => "node_fenced",
         Event::NodeUp(_) => "node_up",

@@ -8,6 +8,8 @@ pub(crate) mod explanation_json;
 pub(crate) mod inspect_json;
 pub(crate) mod inspect_page;
 pub(crate) mod inspect_slurm;
+pub(crate) mod lab_json;
+pub(crate) mod lab_table;
 pub(crate) mod metrics;
 pub(crate) mod never;
 pub(crate) mod now_json;

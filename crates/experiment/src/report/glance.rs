@@ -33,7 +33,7 @@ fn head(compared: &Compared) -> String {
 }
 
 /// The colour of a policy.
-pub(super) fn key(index: usize) -> String {
+pub(crate) fn key(index: usize) -> String {
     format!("<span class=\"key\" style=\"background:var(--c{})\"></span>", index % 8)
 }
 

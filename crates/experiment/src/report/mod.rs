@@ -10,15 +10,14 @@ use crate::comparison::{Compared, Comparison, Row, interval, probability, signs}
 use crate::digest;
 use crate::html::{Forest, Tag, escaped};
 use crate::text::{capital, described};
-use glance::{key, panel};
+pub(crate) use glance::key;
+use glance::panel;
 
 const CSS: &str = include_str!("report.css");
 const WIDTH: u32 = 920;
 
 /// The report; `command` is the command line that gives the same.
 pub fn page(comparison: &Comparison<'_>, command: &str) -> String {
-    let (light, dark) = declarations();
-    let css = CSS.replace("/*light*/", &light).replace("/*dark*/", &dark);
     let title = title(comparison);
     let body = [
         Tag("h1").with(&title),
@@ -32,11 +31,18 @@ pub fn page(comparison: &Comparison<'_>, command: &str) -> String {
         definitions(comparison),
         identity(comparison, command),
     ];
+    document(&title, &body)
+}
+
+/// A whole file in the style of reports.
+pub(crate) fn document(title: &str, body: &[String]) -> String {
+    let (light, dark) = declarations();
+    let css = CSS.replace("/*light*/", &light).replace("/*dark*/", &dark);
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <title>{}</title>\n<style>\n{css}</style>\n</head>\n<body>\n<main>\n{}\n</main>\n</body>\n</html>\n",
-        escaped(&title),
+        escaped(title),
         body.join("\n")
     )
 }

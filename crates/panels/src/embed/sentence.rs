@@ -48,5 +48,5 @@ fn acts(ui: &mut Ui, card: &CardView, out: &mut Outbox) {
         None if card.asks() => gold_button(ui, "Kill the leader", Intent::KillLeader, out),
         None => intent_button(ui, "Kill the leader", Intent::KillLeader, out),
     };
-    intent_button(ui, &card.backfill.act, Intent::ToggleBackfill, out).explained(&card.backfill.words);
+    intent_button(ui, &card.backfill.act, card.backfill.intent.clone(), out).explained(&card.backfill.words);
 }

@@ -38,6 +38,8 @@ pub(crate) enum PassOutcome {
     },
     /// It fits, and nobody is before it.
     NotReached,
+    /// The discipline has given the reason itself.
+    Given,
 }
 
 /// What is free for a job after the pass.
@@ -128,7 +130,7 @@ impl<'a> Explainer<'a> {
                 broken_gpus: self.cluster.broken_in_service(),
             },
             PassOutcome::Held(hold) => self.held(job, hold),
-            PassOutcome::NoRoom => self.no_room(job),
+            PassOutcome::NoRoom | PassOutcome::Given => self.no_room(job),
             PassOutcome::WouldDelay { head, until } => Reason::WouldDelayReservation {
                 head,
                 until,

@@ -24,7 +24,7 @@ use crate::pass::standstill::Standstill;
 use crate::place::densest;
 use crate::plan::{Plan, Preemption, Reservation, Start, Waiting};
 use crate::policy::Policy;
-use crate::reason::PassingBy;
+use crate::reason::{PassingBy, Reason};
 use crate::shape_memo::ShapeMemo;
 
 /// So many refusals are remembered; looking through more would cost what it saves.
@@ -44,6 +44,8 @@ pub(crate) struct Pass<'a> {
     pub(crate) preemptions: Vec<Preemption>,
     pub(crate) reservations: Vec<Reservation>,
     outcomes: Vec<(&'a Pending, PassOutcome)>,
+    /// One for each outcome that is [`PassOutcome::Given`].
+    given: Vec<Reason>,
     /// What was refused for want of room. A pass only takes: who asks for the same later is refused, too.
     refused: RefCell<Vec<Demand>>,
     /// Whether anybody wants to know when they are going to start.
@@ -84,6 +86,7 @@ impl<'a> Pass<'a> {
             preemptions: Vec::new(),
             reservations: Vec::new(),
             outcomes: Vec::new(),
+            given: Vec::new(),
             refused: RefCell::default(),
             forecasts: true,
             over_again: false,
@@ -184,6 +187,12 @@ impl<'a> Pass<'a> {
         }
     }
 
+    /// The same where the discipline has the reason itself.
+    pub(crate) fn note_reason(&mut self, job: &'a Pending, reason: Reason) {
+        self.outcomes.push((job, PassOutcome::Given));
+        self.given.push(reason);
+    }
+
     /// Notes when `job`, which stays, is expected to start.
     pub(crate) fn expect(&mut self, job: JobId, at: SimTime) {
         self.expected.insert(job, at);
@@ -252,10 +261,13 @@ impl<'a> Pass<'a> {
             _ => PassingBy::Nobody,
         };
         let mut explainer = Explainer::new(self.cluster, self.room, self.taken, self.now, passing);
-        let expected = self.expected;
+        let (expected, mut given) = (self.expected, self.given.into_iter());
         let waiting = outcomes.into_iter().map(|(job, outcome)| Waiting {
             job: job.spec.id,
-            reason: explainer.reason(job, outcome),
+            reason: matches!(outcome, PassOutcome::Given)
+                .then(|| given.next())
+                .flatten()
+                .unwrap_or_else(|| explainer.reason(job, outcome)),
             expected: expected.get(&job.spec.id).copied(),
         });
         let waiting = waiting.collect();

@@ -1,4 +1,4 @@
-//! Queue disciplines: FCFS, EASY, conservative, Slurm.
+//! Queue disciplines: FCFS, EASY, conservative, Slurm, Kubernetes.
 //!
 //! The first job in the queue that doesn't fit is the *head*. Strictly, nobody passes it. Under EASY (Lifka 1995) others
 //! may, as long as the head still starts by its *shadow time*: when there is room for it if all jobs before it run to their
@@ -8,11 +8,13 @@
 
 mod conservative;
 mod easy;
+mod kubernetes;
 mod names;
 mod reserve;
 mod slurm;
 
 use serde::{Deserialize, Serialize};
+use switchyard_kube::Profile;
 use switchyard_model::{JobId, SimTime};
 
 use crate::Cluster;
@@ -20,8 +22,10 @@ use crate::pass::Pass;
 
 use conservative::Conservative;
 use easy::EasyBackfill;
+use kubernetes::Kubernetes;
 use slurm::Slurm;
 
+pub use kubernetes::BoundPod;
 pub(crate) use reserve::reservation;
 pub use slurm::{ParamProblem, PlanOn, SlurmOptions, SlurmParams};
 pub(crate) use slurm::{Partitions, lenient, whole};
@@ -62,6 +66,9 @@ pub enum Discipline {
         /// The rest.
         options: SlurmOptions,
     },
+    /// kube-scheduler with this profile: each pod of a job is bound by itself, as soon as it is tried and fits, and holds its share
+    /// until the last one is. A job whose first pod has waited for the job's time limit starts over. Nobody has a reservation.
+    Kubernetes(Profile),
 }
 
 impl Discipline {
@@ -81,6 +88,11 @@ impl Discipline {
         }
     }
 
+    /// Whether it is kube-scheduler.
+    pub const fn is_kubernetes(&self) -> bool {
+        matches!(self, Discipline::Kubernetes(_))
+    }
+
     /// Its options; the defaults if it has none.
     pub fn slurm_options(&self) -> SlurmOptions {
         match self {
@@ -96,6 +108,7 @@ pub(crate) enum DisciplineState {
     Easy(EasyBackfill),
     Conservative(Box<Conservative>),
     Slurm(Box<Slurm>),
+    Kubernetes(Box<Kubernetes>),
 }
 
 impl DisciplineState {
@@ -110,6 +123,9 @@ impl DisciplineState {
             Discipline::ConservativeMachine => DisciplineState::conservative(false, true),
             Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => {
                 DisciplineState::Slurm(Box::new(Slurm::new(*params)))
+            }
+            Discipline::Kubernetes(profile) => {
+                DisciplineState::Kubernetes(Box::new(Kubernetes::new(*profile)))
             }
         }
     }
@@ -135,6 +151,7 @@ impl DisciplineState {
             DisciplineState::Easy(easy) => easy.run(pass, planned),
             DisciplineState::Conservative(conservative) => conservative.run(pass, planned),
             DisciplineState::Slurm(slurm) => slurm.run(pass, planned),
+            DisciplineState::Kubernetes(kubernetes) => kubernetes.run(pass),
         }
     }
 
@@ -144,6 +161,20 @@ impl DisciplineState {
             DisciplineState::Easy(_) => None,
             DisciplineState::Conservative(conservative) => conservative.wake_at(cluster, now),
             DisciplineState::Slurm(slurm) => slurm.wake_at(cluster, now),
+            DisciplineState::Kubernetes(kubernetes) => kubernetes.wake_at(),
+        }
+    }
+
+    /// See [`Scheduler::bound_pods`](crate::Scheduler::bound_pods).
+    pub(crate) fn bound_pods(&self) -> impl Iterator<Item = (JobId, &[BoundPod])> {
+        let kubernetes =
+            if let DisciplineState::Kubernetes(kubernetes) = self { Some(kubernetes) } else { None };
+        kubernetes.into_iter().flat_map(|kubernetes| kubernetes.bound_pods())
+    }
+
+    pub(crate) fn restore_pods(&mut self, job: JobId, pods: &[BoundPod]) {
+        if let DisciplineState::Kubernetes(kubernetes) = self {
+            kubernetes.restore(job, pods);
         }
     }
 }

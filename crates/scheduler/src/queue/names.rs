@@ -41,6 +41,7 @@ impl Discipline {
             Discipline::ConservativeReplan => "conservative-replan",
             Discipline::ConservativeMachine => "conservative-machine",
             Discipline::Slurm(_) | Discipline::SlurmWith { .. } => "slurm",
+            Discipline::Kubernetes(_) => "kubernetes",
         }
     }
 
@@ -64,6 +65,9 @@ impl Discipline {
             }
             Discipline::Slurm(_) | Discipline::SlurmWith { .. } => {
                 "Slurm: a strict main pass at every event, and backfill cycles on a timer that plan everyone."
+            }
+            Discipline::Kubernetes(_) => {
+                "kube-scheduler: each pod of a job is bound by itself as soon as it fits."
             }
         }
     }

@@ -77,6 +77,9 @@ impl Reason {
             Reason::NoSuchDomain { most, .. } => {
                 format!("The largest domain that it may use has {}.", Kind::Gpus.count((*most).into()))
             }
+            Reason::PodsPending { message, .. } => {
+                message.as_deref().unwrap_or("The scheduler tries one pod at a time.").to_owned()
+            }
             Reason::Held => "It keeps its place in line.".to_owned(),
             Reason::BeginTime { requeued: false, .. } => "Its begin time has not come yet.".to_owned(),
             Reason::BeginTime { requeued: true, .. } => "Its requeue delay is not over.".to_owned(),

@@ -8,7 +8,7 @@ mod slurm;
 
 use std::sync::Arc;
 
-use switchyard_model::{DependencyKind, JobId, Outcome, SimDuration, SimTime};
+use switchyard_model::{DependencyKind, JobId, Outcome, Resources, SimDuration, SimTime};
 
 use crate::Request;
 use crate::limits::{Excess, LimitScope};
@@ -203,6 +203,17 @@ pub enum Reason {
         name: Arc<str>,
         /// Why not.
         problem: ReservationProblem,
+    },
+    /// Under Kubernetes, not all of its pods are bound.
+    PodsPending {
+        /// How many it has.
+        pods: u32,
+        /// How many of them are bound and wait for the others.
+        bound: u32,
+        /// What those hold.
+        held: Resources,
+        /// The scheduler's message for the next one; `None` if that fits and waits for its attempt.
+        message: Option<Arc<str>>,
     },
 }
 

@@ -17,6 +17,11 @@ impl Reason {
             | Reason::FragmentedResources(_)
             | Reason::ScatteredDomains { .. }
             | Reason::NotIdle { .. } => "Running jobs that end and leave it room.".to_owned(),
+            Reason::PodsPending { message: None, .. } => "The scheduler's next attempt.".to_owned(),
+            Reason::PodsPending { .. } => {
+                "Room on one node for each pod, before another pod takes it: nothing is kept for it."
+                    .to_owned()
+            }
             Reason::TooSpread { .. } => {
                 "Running jobs that end and leave room on fewer nodes, or leave to use more nodes.".to_owned()
             }

@@ -62,6 +62,25 @@ impl fmt::Display for Reason {
                 "Can never run on this fleet: needs {} in one NVSwitch domain.",
                 Kind::Gpus.count(ask.total.gpus.into())
             ),
+            Reason::PodsPending { bound: 0, message: None, .. } => {
+                f.write_str("A pod fits now, and waits for its turn.")
+            }
+            Reason::PodsPending { pods: 1, .. } => f.write_str("No node has room for its pod."),
+            Reason::PodsPending { pods, bound: 0, .. } => {
+                write!(f, "No node has room for any of its {pods} pods.")
+            }
+            Reason::PodsPending { pods, bound, held, .. } => {
+                let held = if held.gpus > 0 {
+                    Kind::Gpus.count(held.gpus.into())
+                } else {
+                    Kind::Cpus.count(held.cpus.into())
+                };
+                write!(
+                    f,
+                    "Half-started: {bound} of {pods} pods {} {held}, waiting for the rest.",
+                    verb(*bound, "hold")
+                )
+            }
             Reason::Held => f.write_str("Held by the operator."),
             Reason::BeginTime { at, requeued: false } => write!(f, "Asked to start at {at} or later."),
             Reason::BeginTime { at, requeued: true } => {

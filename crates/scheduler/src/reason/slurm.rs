@@ -11,6 +11,7 @@ impl Reason {
             | Reason::FragmentedResources(_)
             | Reason::ScatteredDomains { .. }
             | Reason::NotIdle { .. }
+            | Reason::PodsPending { .. }
             | Reason::TooSpread { .. } => "Resources",
             Reason::Licences { .. } => "Licenses",
             Reason::WouldDelayReservation { .. } | Reason::BehindHead { .. } => "Priority",

@@ -3,7 +3,7 @@
 use crate::{Order, Policy};
 
 /// Each named policy: its name, what it is, and how it decides.
-const POLICIES: [(&str, &str, &str); Policy::NAMES.len()] = [
+const POLICIES: [(&str, &str, &str); Policy::NAMES.len() + Policy::KUBERNETES_NAMES.len()] = [
     (
         "fcfs",
         "First come, first served; nobody passes anybody.",
@@ -74,15 +74,25 @@ const POLICIES: [(&str, &str, &str); Policy::NAMES.len()] = [
         "slurm-scheduler-lab as it is now, with Slurm's backfill: its default.",
         "Slurm's priorities with the seed lab's weights, and Slurm's backfill cycles.",
     ),
+    (
+        "kubernetes",
+        "kube-scheduler as it is installed: pods are bound one by one.",
+        "Each pod goes to the emptiest node as soon as it fits. A job works once all its pods have one.",
+    ),
+    (
+        "kubernetes-pack",
+        "kube-scheduler with bin packing (MostAllocated).",
+        "As Kubernetes, but each pod goes to the node whose GPUs are fullest.",
+    ),
 ];
 
 impl Policy {
-    /// What the policy with this name is, for help texts; `None` for a name that is none of [`Policy::NAMES`].
+    /// What the policy with this name is, for help texts; `None` for a name that is none of [`Policy::all_names`].
     pub fn sentence(name: &str) -> Option<&'static str> {
         POLICIES.iter().find(|row| row.0 == name).map(|row| row.1)
     }
 
-    /// How the policy with this name decides, for readers new to it; empty for a name that is none of [`Policy::NAMES`].
+    /// How the policy with this name decides, for readers new to it; empty for a name that is none of [`Policy::all_names`].
     pub fn meaning(name: &str) -> &'static str {
         POLICIES.iter().find(|row| row.0 == name).map_or("", |row| row.2)
     }

@@ -14,8 +14,8 @@ mod tests;
 use thiserror::Error;
 
 use crate::{
-    Discipline, Multifactor, Order, ParamProblem, PlanOn, Policy, Preempt, PreemptError, PreemptSettingError,
-    PriorityError, SlurmOptions, SlurmParams,
+    Discipline, Multifactor, Order, ParamProblem, PlacementRule, PlanOn, Policy, Preempt, PreemptError,
+    PreemptSettingError, PriorityError, SlurmOptions, SlurmParams,
 };
 
 pub use conf::SlurmSettings;
@@ -66,6 +66,14 @@ pub enum SettingError {
         off: bool,
         /// What was given.
         found: String,
+    },
+    /// kube-scheduler would not look at them.
+    #[error(
+        "the policy {policy} orders and places pods by itself, and preempts nobody; leave out order, placement and preempt"
+    )]
+    KubernetesParts {
+        /// The policy's name.
+        policy: String,
     },
     /// Priorities that can't be calculated.
     #[error(transparent)]
@@ -169,8 +177,13 @@ impl Policy {
     /// Whether its parameters go together.
     ///
     /// # Errors
-    /// When priorities can't be calculated with them.
+    /// When priorities can't be calculated with them, or Kubernetes is given a part that it has itself.
     pub fn check(&self) -> Result<(), SettingError> {
+        let has_parts =
+            self.order != Order::Fifo || self.placement != PlacementRule::FirstFit || self.preempt.is_some();
+        if self.discipline.is_kubernetes() && has_parts {
+            return Err(SettingError::KubernetesParts { policy: self.name.to_string() });
+        }
         match self.order.multifactor().map(Multifactor::check) {
             Some(Err(PriorityError::NeverForgets)) if self.follows_calendar() => Ok(()),
             Some(checked) => Ok(checked?),

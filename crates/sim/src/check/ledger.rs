@@ -24,6 +24,8 @@ enum Stage {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Ledger {
     pub(super) environment: Environment,
+    /// Kubernetes may put several parts of a job on one node.
+    pub(super) pods_share_nodes: bool,
     site: SiteLedger,
     jobs: OrdMap<JobId, (Stage, u32)>,
     /// What running jobs hold of each node.
@@ -97,7 +99,7 @@ impl Ledger {
                 // What ran before the run began holds what it was seen to hold.
                 if let Some(record) = cluster_state.job(*job)
                     && !self.environment.is_past(*at)
-                    && !is_whole(&record.spec.shape, placement)
+                    && !is_whole(&record.spec.shape, placement, self.pods_share_nodes)
                 {
                     findings.broken(Invariant::GangWhole, || {
                         format!(
@@ -112,6 +114,7 @@ impl Ledger {
                             format!("job {job} is given a broken GPU of node {}", share.node.0)
                         });
                     }
+                    self.must_be_free(None, share, cluster_state, findings);
                     self.held.entry(share.node).or_default().push((*job, *share));
                 }
                 self.balance(placement, cluster_state, fleet, findings);
@@ -136,8 +139,32 @@ impl Ledger {
             Entry::Preempt { job, attempt, .. } => {
                 self.moves(*job, Some((Stage::Runs, *attempt)), (Stage::Runs, *attempt), findings);
             }
+            Entry::Bind { job, pods, .. } => {
+                pods.iter()
+                    .for_each(|pod| self.must_be_free(Some(*job), &pod.share, cluster_state, findings));
+            }
             Entry::Node { .. } => {}
             Entry::Gpus { node, faults, .. } => drop(self.broken.insert(*node, faults.all())),
+        }
+    }
+
+    /// No pod may hold these GPUs but those of `binding`, and no running job those of a pod.
+    fn must_be_free(
+        &self,
+        binding: Option<JobId>,
+        share: &NodeShare,
+        cluster_state: &ClusterState,
+        findings: &mut Findings,
+    ) {
+        let others = cluster_state.half_started().filter(|(job, _)| Some(*job) != binding);
+        let pods = others.flat_map(|(job, pods)| pods.iter().map(move |pod| (job, pod.share)));
+        let running = binding.and(self.held.get(&share.node)).into_iter().flatten().copied();
+        if let Some((job, _)) =
+            pods.chain(running).find(|(_, held)| held.node == share.node && held.gpus.overlaps(share.gpus))
+        {
+            findings.broken(Invariant::Exclusive, || {
+                format!("a GPU of node {} that job {job} holds is given away", share.node.0)
+            });
         }
     }
 
@@ -184,8 +211,12 @@ impl Ledger {
 }
 
 /// Whether a placement covers all that was asked for.
-fn is_whole(shape: &Shape, placement: &Placement) -> bool {
+fn is_whole(shape: &Shape, placement: &Placement, pods_share_nodes: bool) -> bool {
     match shape {
+        Shape::Nodes { nodes, per_node } if pods_share_nodes => {
+            placement.0.iter().map(|share| u64::from(share.resources().times(per_node))).sum::<u64>()
+                >= u64::from(*nodes)
+        }
         Shape::Nodes { nodes, per_node } => {
             placement.0.len() == *nodes as usize
                 && placement.0.iter().all(|share| covers(&share.resources(), per_node))

@@ -93,6 +93,11 @@ impl InvariantChecker {
         self.ledger.environment = environment.clone();
     }
 
+    /// Starts may come from this discipline from now on.
+    pub(crate) const fn schedules_by(&mut self, discipline: &Discipline) {
+        self.ledger.pods_share_nodes |= discipline.is_kubernetes();
+    }
+
     /// It watches no more: for speed. There is no way back, since it would have missed something.
     pub(crate) fn fall_asleep(&mut self) {
         *self = InvariantChecker {
@@ -320,6 +325,7 @@ impl InvariantChecker {
         cluster: &Cluster,
         cluster_state: &ClusterState,
     ) {
+        self.schedules_by(discipline);
         let promises = matches!(discipline, Discipline::EasyMachine | Discipline::ConservativeMachine);
         if !self.asleep && promises {
             reservation_is_kept(plan, cluster, cluster_state, &mut self.findings);

@@ -69,7 +69,7 @@ impl SiteLedger {
                     self.delayed.insert(job, at + delay.unwrap_or_default());
                 }
             }
-            Entry::Request(_) | Entry::Node { .. } | Entry::Gpus { .. } => {}
+            Entry::Request(_) | Entry::Node { .. } | Entry::Gpus { .. } | Entry::Bind { .. } => {}
         }
     }
 

@@ -48,7 +48,9 @@ impl AccountingRecord {
                 }
                 _ => return None,
             },
-            Entry::Node { .. } | Entry::Gpus { .. } | Entry::Preempt { .. } => return None,
+            Entry::Node { .. } | Entry::Gpus { .. } | Entry::Preempt { .. } | Entry::Bind { .. } => {
+                return None;
+            }
         };
         let record = jobs.get(job)?;
         let cpus = record.placement.0.iter().map(|share| share.cpus).sum();

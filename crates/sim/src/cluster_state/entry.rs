@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{
     GpuFault, GpuFaults, JobId, JobSpec, NodeId, Outcome, Placement, SimDuration, SimTime,
 };
+use switchyard_scheduler::BoundPod;
 
 use super::{NodeReason, NodeState, Order, Preempted};
 
@@ -163,6 +164,13 @@ pub enum Entry {
     },
     /// A running job has to make room. It holds its nodes until all its parts have ended.
     Preempt { job: JobId, attempt: u32, terms: Preempted },
+    /// Under Kubernetes, just these pods of a waiting job are bound. They are given back before it starts.
+    Bind {
+        job: JobId,
+        pods: Vec<BoundPod>,
+        /// When this was decided.
+        at: SimTime,
+    },
 }
 
 impl Entry {

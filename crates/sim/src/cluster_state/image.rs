@@ -10,11 +10,15 @@ impl ClusterState {
     /// As bytes for a snapshot. Sessions are in it, so that a request that is repeated later is still known.
     pub(crate) fn encode(&self) -> Option<Arc<[u8]>> {
         let mut image = postcard::to_stdvec(self).ok()?;
-        if !self.gpus.is_empty() || !self.extras.is_empty() {
+        let has_more = !self.extras.is_empty() || !self.pods.is_empty();
+        if !self.gpus.is_empty() || has_more {
             image.extend(postcard::to_stdvec(&self.gpus).ok()?);
         }
-        if !self.extras.is_empty() {
+        if has_more {
             image.extend(postcard::to_stdvec(&self.extras).ok()?);
+        }
+        if !self.pods.is_empty() {
+            image.extend(postcard::to_stdvec(&self.pods).ok()?);
         }
         Some(image.into())
     }
@@ -26,7 +30,10 @@ impl ClusterState {
             (cluster_state.gpus, rest) = postcard::take_from_bytes(rest).ok()?;
         }
         if !rest.is_empty() {
-            cluster_state.extras = postcard::from_bytes(rest).ok()?;
+            (cluster_state.extras, rest) = postcard::take_from_bytes(rest).ok()?;
+        }
+        if !rest.is_empty() {
+            cluster_state.pods = postcard::from_bytes(rest).ok()?;
         }
         Some(cluster_state)
     }
@@ -45,6 +52,9 @@ impl ClusterState {
             digest.absorb(&bytes);
         }
         if let (false, Ok(bytes)) = (self.extras.is_empty(), postcard::to_stdvec(&self.extras)) {
+            digest.absorb(&bytes);
+        }
+        if let (false, Ok(bytes)) = (self.pods.is_empty(), postcard::to_stdvec(&self.pods)) {
             digest.absorb(&bytes);
         }
     }

@@ -10,6 +10,7 @@ mod image;
 mod jobs;
 mod nodes;
 mod orders;
+mod pods;
 mod preemptions;
 mod reasons;
 mod roster;
@@ -23,6 +24,7 @@ use switchyard_model::{
     Fleet, GpuFaults, GpuSet, JobId, JobSpec, NodeId, NodeShare, Outcome, Placement, Resources, SimTime,
 };
 use switchyard_raft::Membership;
+use switchyard_scheduler::BoundPod;
 
 use crate::policies::{Policies, Setting};
 use crate::sabotage::{Broken, Sabotage};
@@ -103,6 +105,9 @@ pub struct ClusterState {
     gpus: BTreeMap<NodeId, GpuFaults>,
     #[serde(skip)]
     extras: Extras,
+    /// Of half-started jobs. In an image it comes last, and only if there is any.
+    #[serde(skip)]
+    pods: BTreeMap<JobId, Arc<[BoundPod]>>,
 }
 
 /// What few runs have. It enters images and digests only if there is any.
@@ -139,6 +144,7 @@ impl ClusterState {
             accounting: Vector::new(),
             gpus: BTreeMap::new(),
             extras: Extras::default(),
+            pods: BTreeMap::new(),
         }
     }
 
@@ -223,6 +229,7 @@ impl ClusterState {
                 }
                 applied
             }
+            Entry::Bind { job, pods, .. } => self.apply_bind(*job, pods),
             Entry::Node { node, incarnation, state, .. } => self.apply_node(*node, *incarnation, *state),
             Entry::Gpus { node, incarnation, faults, .. } => self.apply_gpus(*node, *incarnation, *faults),
         };

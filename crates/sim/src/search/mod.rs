@@ -69,8 +69,16 @@ pub struct Explored {
 /// Plays the run of this seed. With a broken rule, only the invariant counts that must notice. A run that takes more than
 /// `steps` events ends before its time.
 pub fn explore(seed: u64, broken: Option<Sabotage>, steps: u64) -> Explored {
+    explore_under(None, seed, broken, steps)
+}
+
+/// The same run, but it begins with the policy of this name in place of the one that is drawn.
+pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, steps: u64) -> Explored {
     let mut chance = stream(seed, "search");
     let mut plan = draw::Plan::new(seed, &mut chance);
+    if let Some(name) = policy {
+        plan.scenario.policy = name.into();
+    }
     plan.scenario.broken.extend(broken.into_iter().chain(broken.and_then(Sabotage::backed_by)));
     let wanted = broken.map(Sabotage::caught_by);
     let Ok((mut world, _)) = World::from_scenario(&plan.scenario, None) else {

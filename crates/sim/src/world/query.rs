@@ -25,6 +25,7 @@ use crate::net::{Flight, InFlightMessage, Network};
 use crate::policies::{Policies, Setting};
 use crate::record::{Counts, OvertakenJob, Sample, Usage};
 use crate::sabotage::Sabotage;
+use crate::stranding::Stranded;
 use crate::timing::Timing;
 use crate::wire::Wire;
 
@@ -199,6 +200,11 @@ impl World {
             usage.add_node(busy, all);
         }
         usage
+    }
+
+    /// What half-started jobs hold under Kubernetes, and have held since the run began.
+    pub fn stranded(&self) -> Stranded {
+        self.context.recorder.stranded(self.now(), self.fleet())
     }
 
     /// The figures of this moment.

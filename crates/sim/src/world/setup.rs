@@ -77,6 +77,7 @@ impl World {
             truths,
         );
         context.checker.set_environment(&environment);
+        context.checker.schedules_by(&context.policies.in_force(context.policies.first()).discipline);
         context.environment = environment;
         context.broken = scenario.broken.iter().collect();
         context.broken_since.turn(0, context.broken);

@@ -157,6 +157,9 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
     match commands[..] {
         [Command::SetBackfill(true)] => with("backfill"),
         [Command::SetBackfill(false)] => ["without backfill", "with backfill"].map(str::to_owned),
+        [Command::SetPolicy(name)] if **name == *crate::kubernetes::DEFAULT => {
+            ["with Kubernetes", "with the old policy"].map(str::to_owned)
+        }
         [Command::SetPolicy(_)] => ["with the new policy", "with the old policy"].map(str::to_owned),
         [Command::CrashReplica(id)] => power(id.letter().into(), ["off", "on"]),
         [Command::RestartReplica(id)] => power(id.letter().into(), ["on", "off"]),

@@ -30,6 +30,7 @@ pub enum Topic {
     Setting,
     Baseline,
     Promise,
+    HalfStarted,
     Backfill,
     TimeLimit,
     FirstInLine,

@@ -5,6 +5,7 @@ use switchyard_scheduler::Reason;
 use switchyard_sim::{JobRecord, JobState, NodeState, World};
 
 use super::caption::{Anchor, Caption, Lifetime, Topic};
+use crate::kubernetes;
 use crate::layout::lane::{Block, lane_blocks};
 use crate::mark::Mark;
 use crate::scene_state::{SceneState, Thing};
@@ -48,6 +49,9 @@ pub(super) fn first_in_line(world: &World) -> Option<Caption> {
                 | Reason::TooSpread { .. }
         );
     let body = match plan.head_reservation().filter(|kept| kept.job == job) {
+        _ if kubernetes::is_in_force(world) => {
+            "Nothing is kept for it: any pod that fits may pass.".to_owned()
+        }
         _ if !world.setting().backfill && !blocks => String::new(),
         _ if !world.setting().backfill && idle > 0 && plan.waiting.len() > 1 => {
             format!("Nobody may pass it, even with {} idle.", counted(idle.into(), unit(world.fleet())))
@@ -127,6 +131,29 @@ pub(super) fn backfill_set(world: &World, on: bool) -> Caption {
         ),
     };
     Caption::new(Topic::Setting, Thing::Signal, title, &body).marked(Mark::Switch)
+}
+
+pub(super) fn kubernetes_set(world: &World) -> Option<Caption> {
+    let body = "Jobs are pods now, placed one by one. A pod that finds no room goes behind its equals.";
+    kubernetes::is_in_force(world).then(|| {
+        Caption::new(Topic::Setting, Thing::Signal, "Kubernetes runs the cluster.", body).marked(Mark::Switch)
+    })
+}
+
+pub(super) fn half_started(world: &World, job: JobId) -> Option<Caption> {
+    let pods = world.cluster_state().bound_pods(job);
+    let held: u64 = pods.iter().map(|pod| u64::from(units_of(world.fleet(), &pod.share.resources()))).sum();
+    let body = format!(
+        "It holds {} and does no work until its last pod has a node.",
+        counted(held, unit(world.fleet()))
+    );
+    let caption = Caption::new(
+        Topic::HalfStarted,
+        Thing::Node(pods.last()?.share.node),
+        &format!("Job {job} is half-started."),
+        &body,
+    );
+    Some(caption.marked(Mark::HalfStarted))
 }
 
 /// The blocks in the lane whose jobs have `started` in the baseline, each with its start there.

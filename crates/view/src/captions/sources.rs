@@ -98,6 +98,7 @@ pub(super) fn of_events(world: &World, count: usize, speed: f64) -> Vec<Caption>
 fn of_job(world: &World, event: &Event) -> Option<Caption> {
     match *event {
         Event::JobPlaced { job, attempt, backfilled: true } => scheduling::passed(world, job, attempt),
+        Event::PodsBound { job, .. } => scheduling::half_started(world, job),
         Event::JobPlaced { job, .. } => scheduling::promise(world, job),
         Event::JobFinished { job, outcome: Outcome::TimeLimit } => scheduling::timed_out(world, job),
         _ => None,
@@ -115,6 +116,7 @@ fn of_change(world: &World, Record { at, event }: &Record, deciders: &[ReplicaId
             Some(faults::requeued(world, job, node, evidence))
         }
         Event::BackfillSet(on) => Some(scheduling::backfill_set(world, on)),
+        Event::PolicySet(_) => scheduling::kubernetes_set(world),
         Event::GpusChanged { node, .. } => Some(as_told(Topic::NodeNews, Thing::Node(node))),
         // The first reports of a run are no news.
         Event::NodeUp(_) if at.since(world.began()).as_micros() <= world.timing().suspect_micros => None,

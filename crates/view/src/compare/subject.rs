@@ -73,7 +73,9 @@ impl Subject {
 
     /// The scenario's own policies, then the published ones.
     pub(super) fn policy_names(&self) -> impl Iterator<Item = &str> {
-        self.0.scenario.policies.iter().map(|policy| &*policy.name).chain(Policy::NAMES)
+        let own = self.0.scenario.policies.iter().map(|policy| &*policy.name);
+        let published = Policy::all_names().map(|name| -> &str { name });
+        own.clone().chain(published.filter(move |name| own.clone().all(|other| other != *name)))
     }
 
     pub(super) fn policy(&self, name: &str) -> Result<Policy, String> {

@@ -6,6 +6,7 @@ use switchyard_sim::{Endpoint, World, replica_of};
 use super::machine::is_cut;
 use super::{InspectorView, Tone, act};
 use crate::intent::Intent;
+use crate::kubernetes;
 use crate::mark::Mark;
 use crate::policy::PolicyView;
 use crate::queue::{Waiter, Waiters};
@@ -75,6 +76,11 @@ fn running(world: &World, status: &switchyard_raft::Status, applied: u64, view: 
     };
     view.headline = headline;
     view.evidence = evidence;
+    if kubernetes::is_in_force(world) {
+        let scheduler = if status.role == switchyard_raft::Role::Leader { ", kube-scheduler" } else { "" };
+        view.fact("runs", format!("API server, etcd{scheduler}"));
+        view.about("The API server keeps nodes and pods in etcd, the replicated store. Here the scheduler runs where etcd leads.");
+    }
     view.fact("term", status.term.to_string());
     view.about("The number of the election: each one begins a new term.");
     view.fact("log", format!("{} written, {} on disk", status.last_index, status.durable_index));
@@ -115,11 +121,13 @@ pub(super) fn signal(world: &World) -> InspectorView {
     }
     view.fact("queue", counted(queue.len() as u64, "job"));
     let (policy, backfill) = (PolicyView::of(world), SwitchView::of(world));
+    let is_kubernetes = kubernetes::is_wanted(world);
     view.fact("policy", policy.state());
     view.about(policy.words());
     view.fact(
-        "backfill",
+        if is_kubernetes { "packing" } else { "backfill" },
         match (backfill.asked, backfill.on) {
+            _ if is_kubernetes => backfill.state(),
             (Some(_), _) => backfill.state(),
             (None, true) => "on: jobs may pass the first if it still starts by its promised time".to_owned(),
             (None, false) => "off: strictly in order".to_owned(),
@@ -127,6 +135,6 @@ pub(super) fn signal(world: &World) -> InspectorView {
     );
     view.about(backfill.words);
     view.acts.push(act(Intent::ShowPolicies(true), "Another policy"));
-    view.acts.push(act(Intent::ToggleBackfill, &backfill.act));
+    view.acts.push(act(backfill.intent, &backfill.act));
     view
 }

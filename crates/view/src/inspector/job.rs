@@ -6,6 +6,7 @@ use switchyard_sim::{Command, JobRecord, JobState, Order, Reply, World};
 use super::{FreeBars, InspectorView, Tone, act, command_act};
 use crate::accounts::Accounts;
 use crate::intent::Intent;
+use crate::kubernetes;
 use crate::mark::Mark;
 use crate::policy::{EXPECTED, Expected};
 use crate::queue::{Waiter, Waiters, Why};
@@ -77,6 +78,14 @@ fn waits(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorView
     let (why, planned) = waiter.map_or((Why::NotSeenYet, None), |Waiter { why, planned, .. }| (why, planned));
     let place = place.map_or(String::new(), |place| format!(", {}", ordinal(place as u64 + 1)));
     view.chip(format!("pending{place}"), Tone::Plain, None);
+    let bound: Vec<NodeId> = world.cluster_state().bound_pods(job).iter().map(|pod| pod.share.node).collect();
+    if !bound.is_empty() {
+        view.chip("half-started", Tone::Warn, Some(Mark::HalfStarted));
+        view.fact("pods on", node_names(world.fleet(), &bound));
+        view.about(
+            "If the other pods haven't come within the job's time limit, all are deleted and made again.",
+        );
+    }
     view.headline = why.sentence();
     view.evidence = why.evidence();
     view.bars = free_bars(world, record);
@@ -107,7 +116,9 @@ fn waits(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorView
         }
     }
     view.fact("waits", span(world.now().since(record.spec.submit)));
-    view.fact("Slurm says", code);
+    if !kubernetes::is_in_force(world) {
+        view.fact("Slurm says", code);
+    }
     let held = if record.held { Order::Release(job) } else { Order::Hold(job) };
     view.acts.push(command_act(world, Command::Order(held)));
     view.acts.push(command_act(world, Command::Order(Order::Cancel(job))));
@@ -118,7 +129,11 @@ fn free_bars(world: &World, record: &JobRecord) -> Option<FreeBars> {
     let fleet = world.fleet();
     let units = |resources: &switchyard_model::Resources| crate::words::units_of(fleet, resources);
     let free = |state: &switchyard_scheduler::NodeState| if state.available { units(&state.free) } else { 0 };
-    let free: Vec<u32> = cluster.nodes().iter().map(free).collect();
+    let mut free: Vec<u32> = cluster.nodes().iter().map(free).collect();
+    for pod in world.cluster_state().half_started().flat_map(|(_, pods)| pods) {
+        let free = free.get_mut(pod.share.node.index())?;
+        *free = free.saturating_sub(units(&pod.share.resources()));
+    }
     let need = units(record.spec.shape.parts().1);
     let last = NodeId(u32::try_from(free.len().checked_sub(1)?).ok()?);
     Some(FreeBars {

@@ -6,6 +6,7 @@ use switchyard_sim::{Agent, Command, Endpoint, NodeState, Order, RunningPart, Wo
 use super::{InspectorView, Tone, act, command_act};
 use crate::accounts::Accounts;
 use crate::intent::Intent;
+use crate::kubernetes;
 use crate::mark::Mark;
 use crate::resolve::has_power;
 use crate::scene_state::{SLOTS_PER_NODE, Thing};
@@ -27,6 +28,11 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
         let units = units_on(world.fleet(), id, &part.share.resources());
         let words = format!("job {}, {}", part.job, counted(units.into(), unit_on(world.fleet(), id)));
         view.link("runs", words, Thing::Job(part.job));
+    }
+    for (job, share) in kubernetes::held_on(world, id) {
+        let units =
+            counted(units_on(world.fleet(), id, &share.resources()).into(), unit_on(world.fleet(), id));
+        view.link("held idle", format!("job {job}, {units}"), Thing::Job(job));
     }
     for (gpu, fault) in agent.gpus().iter() {
         let known = if knows(world, id, gpu) { "" } else { ", which the control plane doesn't know yet" };
@@ -103,7 +109,11 @@ fn state(world: &World, id: NodeId, agent: &Agent, view: &mut InspectorView) {
             ("It has not reported yet.", "It gets jobs after its first report.".to_owned())
         }
         (NodeState::Up, true, false) => (
-            "It reports and takes jobs.",
+            if kubernetes::is_in_force(world) {
+                "Its kubelet reports and takes pods."
+            } else {
+                "It reports and takes jobs."
+            },
             format!("Each report that is answered renews its lease of {lease}."),
         ),
     };
@@ -159,6 +169,13 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
     }
     match part_on(shows_gpus(world.fleet(), id), agent, &range) {
         None if broken.is_some() => {}
+        None if let Some((job, _)) = kubernetes::held_on(world, id)
+            .find(|(_, share)| range.clone().any(|gpu| share.gpus.contains(gpu))) =>
+        {
+            view.chip("held idle", Tone::Warn, Some(Mark::HalfStarted));
+            view.headline = format!("A pod of job {job} holds it, and waits for the job's other pods.");
+            view.link("held by", format!("job {job}"), Thing::Job(job));
+        }
         Some(part) => {
             view.chip("busy", Tone::Plain, None);
             view.headline = format!("Job {} runs here since {}.", part.job, moment(part.since, world.now()));

@@ -138,6 +138,7 @@ fn replica_names(scene: &SceneState, out: &mut Vec<Label>) {
             Pose::on_arc(CONTROL_RADIUS - TIMER_RADIUS - 0.17, super::control::replica_angle(i, count));
         let letter = ReplicaId::letter(replica.id);
         let (text, kind) = match replica.role {
+            Role::Leader if scene.is_kubernetes => (format!("{letter} scheduler"), LabelKind::Leader),
             Role::Leader => (format!("{letter} leader"), LabelKind::Leader),
             _ => (letter.to_string(), LabelKind::Replica),
         };
@@ -154,7 +155,11 @@ fn replica_names(scene: &SceneState, out: &mut Vec<Label>) {
         // Right of the line's end: see the scene's control plane.
         let angle = super::control::replica_angle(count - 1, count) + COMMITTED / CONTROL_RADIUS;
         let beside = Pose::on_arc(CONTROL_RADIUS, angle).at;
-        let text = format!("{} agreed", counted(scene.committed, "decision"));
+        let text = format!(
+            "{} {}",
+            counted(scene.committed, "decision"),
+            if scene.is_kubernetes { "in etcd" } else { "agreed" }
+        );
         out.push(Label { at: beside.with_y(y), text, kind: LabelKind::Committed, thing: None, until: None });
     }
 }

@@ -137,7 +137,11 @@ fn tray_bounds(rack: &Rack, pose: &Pose, place: usize) -> Bounds {
 fn slot_bounds(rack: &Rack, pose: &Pose, place: usize, slot: usize) -> Bounds {
     let node = &rack.nodes[place];
     let nodes = rack.nodes.len();
-    let height = if node.slots[slot].run.is_some() { GPU.y * tray_scale(nodes) } else { GPU_IDLE };
+    let height = if node.slots[slot].run.or(node.slots[slot].held).is_some() {
+        GPU.y * tray_scale(nodes)
+    } else {
+        GPU_IDLE
+    };
     Bounds {
         pose: pose.child(tray_at(place, nodes) + slot_at(slot, node.slots.len())),
         size: GPU.with_y(height),

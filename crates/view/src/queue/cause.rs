@@ -27,6 +27,8 @@ pub enum Cause {
     Never,
     /// Nobody has decided about it since it came, or nobody can.
     Undecided,
+    /// Some of its pods are bound, and hold their share while they wait for the others.
+    HalfStarted,
 }
 
 impl Cause {
@@ -34,7 +36,12 @@ impl Cause {
     pub const fn of(why: &Why) -> Self {
         let Why::Reason(reason) = why else { return Cause::Undecided };
         match reason {
-            Reason::Resources(_) | Reason::NotIdle { .. } | Reason::Licences { .. } => Cause::Busy,
+            Reason::PodsPending { bound: 1.., .. } => Cause::HalfStarted,
+            Reason::PodsPending { message: None, .. } => Cause::Priority,
+            Reason::PodsPending { .. }
+            | Reason::Resources(_)
+            | Reason::NotIdle { .. }
+            | Reason::Licences { .. } => Cause::Busy,
             Reason::FragmentedResources(_) | Reason::ScatteredDomains { .. } | Reason::TooSpread { .. } => {
                 Cause::Scattered
             }
@@ -69,6 +76,7 @@ impl Cause {
             Cause::Held => "Its time has not come, or it is held",
             Cause::NodesAway => "Nodes are out of service or reserved",
             Cause::Never => "Can never start as it is",
+            Cause::HalfStarted => "Half-started: its pods wait for the rest",
             Cause::Undecided => "Not decided yet",
         }
     }

@@ -94,6 +94,9 @@ pub fn resolve(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, I
             Action::Apply(vec![partition(now.world, side)?])
         }
         Intent::Heal => Action::Apply(vec![Command::Heal]),
+        Intent::ToggleBackfill if crate::kubernetes::is_wanted(now.world) => {
+            return Err(IntentError::NoBackfill);
+        }
         Intent::ToggleBackfill => Action::Apply(vec![Command::SetBackfill(!backfill_wanted(now.world))]),
         Intent::SetPolicy(name) if *name == policy_wanted(now.world) => {
             return Err(IntentError::PolicyStands { name: Arc::clone(name) });

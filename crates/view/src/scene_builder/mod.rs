@@ -15,6 +15,7 @@ use switchyard_sim::{
 use crate::accounts::Accounts;
 use crate::colouring::{Colouring, JobColours};
 use crate::glow::Glow;
+use crate::kubernetes::held_on;
 use crate::scene_state::{
     Animation, End, Feed, HeadReservation, Health, Kind, Message, Node, Rack, Replica, Role, Run,
     SLABS_SHOWN, SLOTS_PER_NODE, SceneState, Signal, Slab, Slot, Tint, Waiting,
@@ -79,6 +80,7 @@ impl SceneBuilder {
             replicas: world.replicas().iter().map(|replica| replica_of(world, replica, &apart)).collect(),
             services: services(world),
             committed: world.highest_applied(),
+            is_kubernetes: crate::kubernetes::is_in_force(world),
             dead_leaves: world.network().dead_leaves().iter().copied().collect(),
             feeds: feeds(world),
             passes: reference.and_then(|from| passes(world, from)),
@@ -173,6 +175,19 @@ impl SceneBuilder {
             } else {
                 (next_cpu..next_cpu + part.share.cpus).for_each(&mut put);
                 next_cpu += part.share.cpus;
+            }
+        }
+        for (job, pod) in held_on(world, id).filter(|_| agent.is_up()) {
+            let run = world
+                .cluster_state()
+                .job(job)
+                .map(|record| Run { job, colour: self.colour_of(world, record) });
+            let cpus = if gpus { 0..0 } else { next_cpu..next_cpu + pod.cpus };
+            next_cpu = cpus.end;
+            for unit in pod.gpus.slots().chain(cpus) {
+                if let Some(slot) = slots.get_mut(place(unit)).filter(|slot| slot.run.is_none()) {
+                    slot.held = run;
+                }
             }
         }
         let busy = slots.iter().filter(|slot| slot.run.is_some()).count();

@@ -66,7 +66,7 @@ pub(super) static PROGRAMS: &[Program] = &[
     program("scontrol", scontrol::OPTIONS, Source(scontrol::scontrol)).with_operands(),
     program("scancel", scontrol::CANCEL_OPTIONS, Source(scontrol::scancel)).with_operands(),
     program("ssh", "-i --id=GPU, -r --gpu-reset", Source(nvidia_smi::ssh)).with_operands(),
-    program("kubectl", "--no-headers, -o --output=wide", Source(kubectl::kubectl)).with_operands(),
+    program("kubectl", kubectl::OPTIONS, Source(kubectl::kubectl)).with_operands(),
     program("whoami", "", Source(|context, _| Ok(context.me() + "\n"))),
     program("su", "", Source(su)).with_operands(),
     program("date", "", Source(|context, _| Ok(context.calendar.in_words(context.now) + "\n"))),

@@ -19,7 +19,7 @@ const fn tool(usage: &'static str, about: &'static str) -> Tool {
 }
 
 /// All commands, in the order of `help`.
-pub const TOOLS: [Tool; 25] = [
+pub const TOOLS: [Tool; 28] = [
     tool("sinfo [-N] [-l] [-s] [-R] [-o FORMAT]", "nodes by partition and state; -R: why they are out"),
     tool("squeue [--me] [-p PARTITION] [-t STATE] [--start]", "who waits and who runs, and why or where"),
     tool("sacct [-j JOBS] [-S TIME] [-E TIME] [-o FIELDS]", "jobs from the accounting, today's by default"),
@@ -39,8 +39,11 @@ pub const TOOLS: [Tool; 25] = [
     tool("scancel [JOBS] [-u USER] [-t STATE]", "take jobs back: 7 8, 7,8 or 4711_[1-3]"),
     tool("ssh NAME nvidia-smi", "the GPUs of a node"),
     tool("ssh NAME nvidia-smi --gpu-reset -i GPU", "one of them anew, after a memory error"),
-    tool("kubectl get nodes|pods [-o wide]", "the same nodes and jobs in the words of Kubernetes"),
+    tool("kubectl get nodes|pods|events [-o wide]", "the same nodes and jobs in the words of Kubernetes"),
     tool("kubectl describe node|pod NAME", "one of them in full"),
+    tool("kubectl top nodes|pods", "what is in use, and which GPUs are only held"),
+    tool("kubectl cordon|uncordon|drain NODE", "no new pods there, or again; drain also evicts"),
+    tool("kubectl delete pod|job NAME", "start a pod's job again; take a job back"),
     tool("... | grep, head, tail, wc, sort, uniq, cut", "filter an answer; pipes can be chained"),
     tool("... | awk '{print $1}' | xargs scancel", "pick columns; hand them to scancel or scontrol"),
     tool("whoami", "who --me and $USER stand for"),

@@ -10,7 +10,7 @@ const M: usize = 397;
 
 /// A seeded generator with CPython's sequence.
 #[derive(Clone, Debug)]
-pub(crate) struct PythonRandom {
+pub struct PythonRandom {
     words: [u32; N],
     next: usize,
     /// Box-Muller makes two values; the second is kept for the next call.
@@ -19,7 +19,7 @@ pub(crate) struct PythonRandom {
 
 impl PythonRandom {
     /// `random.Random(seed)`.
-    pub(crate) fn new(seed: u64) -> Self {
+    pub fn new(seed: u64) -> Self {
         let (low, high) = (seed as u32, (seed >> 32) as u32);
         let key = [low, high];
         let key = if high == 0 { &key[..1] } else { &key[..] };
@@ -78,12 +78,22 @@ impl PythonRandom {
     ///
     /// An empty slice has nothing to choose; the items are constants of a generator.
     pub(crate) fn choice<T: Copy>(&mut self, items: &[T]) -> Option<T> {
-        let length = u32::try_from(items.len()).ok().filter(|&length| length > 0)?;
-        let bits = u32::BITS - length.leading_zeros();
+        items.get(self.below(items.len())?).copied()
+    }
+
+    /// `shuffle(items)`: from the end, each changes places with one that is not behind it.
+    pub fn shuffle<T>(&mut self, items: &mut [T]) {
+        for place in (1..items.len()).rev() {
+            items.swap(place, self.below(place + 1).unwrap_or(place));
+        }
+    }
+
+    fn below(&mut self, length: usize) -> Option<usize> {
+        let length = u32::try_from(length).ok().filter(|&length| length > 0)?;
         loop {
-            let place = self.u32() >> (u32::BITS - bits);
+            let place = self.u32() >> length.leading_zeros();
             if place < length {
-                return items.get(place as usize).copied();
+                return Some(place as usize);
             }
         }
     }

@@ -20,6 +20,7 @@ use thiserror::Error;
 
 pub use k8s_lab::{K8S_LAB_GAP_SECS, K8S_LAB_LIGHT_GAP_SECS, K8sJob, k8s_jobs, k8s_lab};
 pub use lublin::{LublinJobs, lublin};
+pub use mersenne::PythonRandom;
 pub use poisson::Poisson;
 pub use recipe::{Pace, Recipe, RecipeError};
 pub use seed_lab::{SEED_LAB_GAP_SECS, seed_lab, seed_lab_v01};

@@ -17,6 +17,8 @@ mod submit_line;
 pub(crate) mod values;
 mod vocabulary;
 
+pub(crate) use stamps::stamp;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -33,7 +33,7 @@ impl LeaderController {
             Entry::Preempt { job, .. } if applied == Applied::Done => {
                 self.relaunch(*job, cluster_state, context);
             }
-            Entry::Finish { .. } | Entry::Requeue { .. } | Entry::Preempt { .. } => {}
+            Entry::Finish { .. } | Entry::Requeue { .. } | Entry::Preempt { .. } | Entry::Bind { .. } => {}
             Entry::Node { node, state, evidence, .. } => {
                 let now = self.clock(context);
                 let Some(liveness) = self.liveness_of.get_mut(node.index()) else { return };

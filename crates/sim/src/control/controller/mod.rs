@@ -25,6 +25,7 @@ mod orders;
 mod pass_timer;
 mod passes;
 mod planner;
+mod pods;
 mod preemption;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -32,7 +33,7 @@ use std::sync::{Arc, OnceLock};
 
 use switchyard_model::{GpuFaults, JobId, NodeId, Outcome, ReplicaId, SimDuration, SimTime, Stream};
 use switchyard_raft::{RawNode, Term};
-use switchyard_scheduler::{Cluster, Plan, Policy, PriorityBreakdown, Scheduler};
+use switchyard_scheduler::{BoundPod, Cluster, Plan, Policy, PriorityBreakdown, Scheduler};
 
 use self::cluster::{charge_for_the_past, cluster_of};
 pub(crate) use self::launch::launch_order;
@@ -109,6 +110,8 @@ pub struct LeaderController {
     passes_again: bool,
     forecast: OnceLock<Arc<BTreeMap<JobId, SimTime>>>,
     played: forecast::ForecastCache,
+    /// The bound pods as they will stand in the cluster state when everything proposed is applied.
+    proposed_pods: BTreeMap<JobId, Vec<BoundPod>>,
     liveness_of: Vec<NodeLiveness>,
     /// No node can be silent for too long before this, unless one is lost or changes its state.
     calm_until: SimTime,
@@ -156,6 +159,7 @@ impl LeaderController {
             passes_again: false,
             forecast: OnceLock::new(),
             played: forecast::ForecastCache::default(),
+            proposed_pods: BTreeMap::new(),
             liveness_of: Vec::new(),
             calm_until: SimTime::ZERO,
             asked: BTreeMap::new(),
@@ -238,6 +242,7 @@ impl LeaderController {
             context.policies.in_force(cluster_state.setting()).without_foresight(),
         );
         charge_for_the_past(cluster_state, &mut self.planner.scheduler, context);
+        self.restore_pods(cluster_state);
         self.planner.cluster = Some(cluster_of(cluster_state, context));
         self.liveness_of = vec![NodeLiveness::new(self.clock(context), context); cluster_state.nodes().len()];
         self.parts = vec![BTreeMap::new(); cluster_state.nodes().len()];

@@ -90,7 +90,8 @@ impl LeaderController {
             cluster,
             cluster_state,
         );
-        let mut refused = false;
+        let mut refused = !self.propose_bindings(core, context.now);
+        let Some(cluster) = &mut self.planner.cluster else { return };
         for start in &self.plan.starts {
             let Some(record) = cluster_state.job(start.job) else { continue };
             let entry = Entry::Start {

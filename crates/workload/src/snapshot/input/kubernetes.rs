@@ -1,16 +1,17 @@
 //! Nodes and pods of `kubectl get -o json` as records: a pod is a job on one node, its namespace the user.
 
 use serde_json::Value;
+use switchyard_kube::{Node, PodSpec};
 
 use super::{Input, Kind};
-use crate::slurm_json::value::{at, list, plain, text};
+use crate::kubernetes::objects::{self, REQUIRED, gpu_model, is_service};
+use crate::slurm_json::value::{at, list, text};
 use crate::snapshot::assumptions::Assumptions;
 use crate::snapshot::record::Record;
 use crate::snapshot::values::Index;
 use crate::snapshot::waiting::NODE_SETS_MAX;
 use crate::snapshot::{Result, SnapshotError};
 
-const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 const MIB: f64 = 1_048_576.0;
 
 /// CPUs, bytes and GPUs.
@@ -19,12 +20,11 @@ type Amounts = [f64; 3];
 /// What can become records only when all nodes and pods are known.
 #[derive(Default)]
 pub(super) struct Objects {
-    /// Each with its labels and taints.
-    nodes: Vec<(Record, Value, Vec<Value>)>,
+    nodes: Vec<(Record, Node)>,
     /// Each with its priority.
     pods: Vec<(Record, i64)>,
     /// The specs of waiting pods that differ in which nodes they accept.
-    selectors: (Index, Vec<Value>),
+    selectors: (Index, Vec<PodSpec>),
     /// The small pods of each node, taken together.
     small: (Index, Vec<(Record, Amounts)>),
     error: Option<SnapshotError>,
@@ -56,13 +56,8 @@ impl Objects {
     }
 
     fn node(&mut self, node: &Value, mut record: Record) -> Result<()> {
-        let [cpus, bytes, gpus] =
-            amounts(at(node, "status.allocatable"), at(node, "status.capacity"), &record)?;
-        let labels = at(node, "metadata.labels");
-        let model =
-            ["nvidia.com/gpu.product", "cloud.google.com/gke-accelerator", "amd.com/gpu.product-name"]
-                .iter()
-                .find_map(|&label| labels[label].as_str());
+        let read = objects::node(node).map_err(|error| record.error(&error.to_string()))?;
+        let ([cpus, bytes, gpus], model) = (as_numbers(read.allocatable), gpu_model(&read));
         record.add("NodeName", &text(node, "metadata.name"));
         record.add("CPUTot", &nearest(cpus).max(1).to_string());
         record.add("RealMemory", &((bytes / MIB) as u64).to_string());
@@ -75,7 +70,7 @@ impl Objects {
             record.add("State", "DRAIN");
             record.add("Reason", "SchedulingDisabled");
         }
-        self.nodes.push((record, labels.clone(), list(node, "spec.taints").to_vec()));
+        self.nodes.push((record, read));
         Ok(())
     }
 
@@ -83,12 +78,11 @@ impl Objects {
         let (spec, name, namespace) =
             (&pod["spec"], text(pod, "metadata.name"), text(pod, "metadata.namespace"));
         let (label, node) = (format!("{namespace}/{name}"), text(spec, "nodeName"));
-        let asked = requests(spec, &record)?;
+        let read = objects::pod_spec(pod).map_err(|error| record.error(&error.to_string()))?;
+        let asked = as_numbers(read.requests);
         let ended = matches!(text(pod, "status.phase").as_str(), "Succeeded" | "Failed")
             || at(pod, "metadata.deletionTimestamp").is_string();
-        let owner = text(&at(pod, "metadata.ownerReferences")[0], "kind");
-        let service = spec["restartPolicy"] == "Always"
-            || matches!(owner.as_str(), "DaemonSet" | "ReplicaSet" | "StatefulSet" | "Node");
+        let service = is_service(pod);
         if !ended && !node.is_empty() && service && asked[0] < 1.0 && asked[2] < 1.0 {
             let (place, new) = self.small.0.add(&node);
             if new {
@@ -127,7 +121,7 @@ impl Objects {
             let key = format!("{}{}{}", spec["nodeSelector"], spec["tolerations"], affinity["nodeAffinity"]);
             let (place, new) = self.selectors.0.add(&key);
             if new && place < NODE_SETS_MAX {
-                self.selectors.1.push(spec.clone());
+                self.selectors.1.push(read);
             }
             record.add("NodeSet", &place.to_string());
             let among_pods =
@@ -154,10 +148,7 @@ impl Objects {
             "Each pod is scheduled by itself; quotas, volumes, pod groups and autoscaling are not modelled",
         );
         for spec in self.selectors.1.iter().filter(|_| !self.nodes.is_empty()) {
-            let accepted = self.nodes.iter().filter(|(node, labels, taints)| {
-                selects(spec, node.get("NodeName"), labels)
-                    && taints.iter().all(|taint| tolerates(spec, taint))
-            });
+            let accepted = self.nodes.iter().filter(|(_, node)| spec.accepts(0, node));
             input.node_sets.push(accepted.map(|(node, ..)| node.get("NodeName").to_owned()).collect());
         }
         let mut namespaces = self.pods.iter().map(|(pod, _)| pod.get("UserId"));
@@ -203,95 +194,6 @@ fn add_size([cpus, bytes, gpus]: Amounts, record: &mut Record) {
     record.add("TresPerNode", &format!("gpu:{}", nearest(gpus)));
 }
 
-/// What the scheduler counts: all containers and sidecars, or an init container if that needs more, and the overhead.
-fn requests(spec: &Value, record: &Record) -> Result<Amounts> {
-    let of =
-        |holder: &Value| amounts(at(holder, "resources.requests"), at(holder, "resources.limits"), record);
-    let most = |one: Amounts, other: Amounts| std::array::from_fn(|place| one[place].max(other[place]));
-    let mut lasting = Amounts::default();
-    let mut peak = amounts(at(spec, "resources.requests"), &Value::Null, record)?;
-    for container in list(spec, "initContainers") {
-        let with_it = sum(lasting, of(container)?);
-        peak = most(peak, with_it);
-        if container["restartPolicy"] == "Always" {
-            lasting = with_it;
-        }
-    }
-    for container in list(spec, "containers") {
-        lasting = sum(lasting, of(container)?);
-    }
-    Ok(sum(most(lasting, peak), amounts(&spec["overhead"], &Value::Null, record)?))
-}
-
-/// The resources of `first`, and those that only `second` has.
-fn amounts(first: &Value, second: &Value, record: &Record) -> Result<Amounts> {
-    let mut amounts = Amounts::default();
-    let others = second.as_object().into_iter().flatten().filter(|(name, _)| first[name.as_str()].is_null());
-    for (name, value) in first.as_object().into_iter().flatten().chain(others) {
-        let place = match name.rsplit('/').next().unwrap_or_default() {
-            "cpu" => 0,
-            "memory" => 1,
-            "gpu" | "gpu.shared" | "i915" | "xe" | "gaudi" | "tpu" | "neuron" => 2,
-            kind if kind.starts_with("mig-") => 2,
-            _ => continue,
-        };
-        let value = plain(value);
-        amounts[place] += quantity(&value).ok_or_else(|| {
-            let found = crate::error::shown(&format!("{name}: {value}"));
-            record.error(&format!("expected a quantity like 500m or 16Gi, found \"{found}\""))
-        })?;
-    }
-    Ok(amounts)
-}
-
-fn quantity(text: &str) -> Option<f64> {
-    let digits = text.trim_end_matches(|letter: char| letter.is_ascii_alphabetic());
-    let factor = match &text.as_bytes()[digits.len()..] {
-        b"" => 1.0,
-        b"m" => 1e-3,
-        [unit] => 1000u64.pow(1 + "kMGTPE".find(char::from(*unit))? as u32) as f64,
-        [unit, b'i'] => 1024u64.pow(1 + "KMGTPE".find(char::from(*unit))? as u32) as f64,
-        _ => return None,
-    };
-    digits.parse::<f64>().ok().filter(|number| *number >= 0.0).map(|number| number * factor)
-}
-
-fn selects(spec: &Value, node: &str, labels: &Value) -> bool {
-    let holds = |rule: &Value, value: Option<&str>| {
-        let listed = list(rule, "values").iter().any(|one| one.as_str() == value);
-        let numbers = value.and_then(quantity).zip(quantity(&text(rule, "values")));
-        match text(rule, "operator").as_str() {
-            "In" => listed,
-            "NotIn" => !listed,
-            "Exists" => value.is_some(),
-            "DoesNotExist" => value.is_none(),
-            "Gt" => numbers.is_some_and(|(value, bound)| value > bound),
-            _ => numbers.is_some_and(|(value, bound)| value < bound),
-        }
-    };
-    let matches = |term: &Value| {
-        list(term, "matchExpressions")
-            .iter()
-            .all(|rule| holds(rule, labels[text(rule, "key").as_str()].as_str()))
-            && list(term, "matchFields").iter().all(|rule| holds(rule, Some(node)))
-    };
-    let terms = list(&at(spec, "affinity.nodeAffinity")[REQUIRED], "nodeSelectorTerms");
-    let mut wanted = spec["nodeSelector"].as_object().into_iter().flatten();
-    wanted.all(|(label, value)| labels[label.as_str()].as_str() == value.as_str())
-        && (terms.is_empty() || terms.iter().any(matches))
-}
-
-fn tolerates(spec: &Value, taint: &Value) -> bool {
-    // These go when the node is back in service.
-    let key = text(taint, "key");
-    let of_state = matches!(
-        key.strip_prefix("node.kubernetes.io/"),
-        Some("unschedulable" | "not-ready" | "unreachable")
-    );
-    let covers = |toleration: &Value| {
-        let same = |name| text(toleration, name) == text(taint, name);
-        let same_or_any = |name| same(name) || text(toleration, name).is_empty();
-        same_or_any("key") && same_or_any("effect") && (toleration["operator"] == "Exists" || same("value"))
-    };
-    of_state || taint["effect"] == "PreferNoSchedule" || list(spec, "tolerations").iter().any(covers)
+fn as_numbers(amounts: switchyard_kube::Amounts) -> Amounts {
+    [amounts.cpu_milli as f64 / 1000.0, amounts.memory_bytes as f64, amounts.gpus as f64]
 }

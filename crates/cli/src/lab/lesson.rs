@@ -1,0 +1,160 @@
+//! Plays a lab file without the page, and measures its figures over seeds.
+
+use std::sync::Arc;
+
+use clap::Args;
+use switchyard_view::intent::Intent;
+use switchyard_view::lab::{Control, Figure, Lab, LabIntent, LabView, Player};
+
+use crate::exit::Exit;
+use crate::failure::Failure;
+use crate::show;
+
+/// A way through a lab that is longer goes in a circle.
+const MOST_STEPS: usize = 200;
+
+#[derive(Args, Debug)]
+#[command(next_help_heading = "A lab file of the page")]
+pub(crate) struct LessonArgs {
+    /// Press the answer or button with these words when it comes; may be repeated, in order [default: let time pass, else the
+    /// last button]
+    #[arg(long, value_name = "WORDS", requires = "files")]
+    press: Vec<String>,
+    /// Print the spread of a figure at the beginning of a step, instead of the steps; may be repeated
+    #[arg(long, value_name = "STEP:FIGURE", value_parser = measure, requires = "files")]
+    measure: Vec<Measure>,
+    /// Measure with the seeds from 0 to N - 1
+    #[arg(long, value_name = "N", default_value_t = 20, requires = "measure", value_parser = clap::value_parser!(u64).range(1..=10_000))]
+    seeds: u64,
+}
+
+#[derive(Clone, Debug)]
+struct Measure {
+    words: String,
+    step: String,
+    figure: Figure,
+}
+
+fn measure(words: &str) -> Result<Measure, String> {
+    let (step, figure) =
+        words.split_once(':').ok_or("write a step's id and a figure, as in see:mean_wait")?;
+    Ok(Measure { words: words.to_owned(), step: step.to_owned(), figure: Figure::parse(figure)? })
+}
+
+impl LessonArgs {
+    pub(crate) fn is_asked_for(&self) -> bool {
+        !self.press.is_empty() || !self.measure.is_empty()
+    }
+}
+
+/// Whether a file begins like a lab file: with a member `lab` that is a number.
+pub(crate) fn is_one(head: &[u8]) -> bool {
+    let text: String = String::from_utf8_lossy(head)
+        .chars()
+        .filter(|letter| !letter.is_whitespace() && *letter != '\0')
+        .collect();
+    text.split("\"lab\":").skip(1).any(|rest| rest.starts_with(|letter: char| letter.is_ascii_digit()))
+}
+
+pub(crate) fn run(args: &LessonArgs, file: &str, bytes: &[u8]) -> Result<Exit, Failure> {
+    let refused = |problem| Failure::Lab { file: file.to_owned(), problem };
+    let lab = Arc::new(Lab::read(bytes).map_err(refused)?);
+    if !args.measure.is_empty() {
+        show::result(&spreads(&lab, args).map_err(refused)?)?;
+        return Ok(Exit::Ok);
+    }
+    let mut lines = Vec::new();
+    let played = play(&lab, None, &args.press, &mut |_, view| {
+        describe(view, &mut lines);
+        true
+    });
+    // The steps before a mistake help to find it.
+    show::result(&lines.join("\n"))?;
+    played.map(|()| Exit::Ok).map_err(refused)
+}
+
+/// Shows each step to `goes_on`, until that says no or the lab ends.
+fn play(
+    lab: &Arc<Lab>,
+    seed: Option<u64>,
+    presses: &[String],
+    goes_on: &mut dyn FnMut(&Player, &LabView) -> bool,
+) -> Result<(), String> {
+    let mut player = Player::new(Arc::clone(lab), seed)?;
+    let mut presses = presses.iter().peekable();
+    for _ in 0..MOST_STEPS {
+        while !player.prepare()? {}
+        let view = player.view();
+        if !goes_on(&player, &view) {
+            return Ok(());
+        }
+        if view.is_last {
+            return presses.next().map_or(Ok(()), |words| {
+                Err(format!("no button \"{words}\" came; give --press the words of one, in their order"))
+            });
+        }
+        let named = controls(&view)
+            .find(|(words, _)| presses.next_if_eq(&words).is_some())
+            .map(|(_, control)| control);
+        match named.or(view.buttons.iter().rfind(|button| button.leads_on && view.progress.is_none())) {
+            Some(Control { intent: Intent::Lab(intent), .. }) => player.press(intent)?,
+            _ => player.press(&LabIntent::Next)?,
+        }
+    }
+    Err(format!("it has not ended after {MOST_STEPS} steps; show the way out with --press"))
+}
+
+fn controls(view: &LabView) -> impl Iterator<Item = (String, &Control)> {
+    let options = view.settings.iter().flat_map(|(label, options)| {
+        options.iter().map(move |option| (format!("{label}: {}", option.text), option))
+    });
+    options.chain(view.answers.iter().chain(&view.buttons).map(|control| (control.text.clone(), control)))
+}
+
+fn describe(view: &LabView, lines: &mut Vec<String>) {
+    lines.push(format!("{}: {}", view.step, view.text));
+    let mut add = |line: String| lines.extend((!line.is_empty()).then(|| format!("    {line}")));
+    add(view.columns.join(" | "));
+    view.rows.iter().for_each(|row| add(row.join(" | ")));
+    view.goals
+        .iter()
+        .for_each(|(goal, is_met)| add(format!("{}: {goal}", if *is_met { "met" } else { "not met" })));
+    view.reply.iter().for_each(|(answer, reply)| add(format!("\"{answer}\" {reply}")));
+    add(controls(view).map(|(words, _)| format!("[{words}]")).collect::<Vec<_>>().join(" "));
+}
+
+/// A line for each measure. A step that is entered several times counts the first time.
+fn spreads(lab: &Arc<Lab>, args: &LessonArgs) -> Result<String, String> {
+    let mut values = vec![Vec::new(); args.measure.len()];
+    for (round, seed) in (0..args.seeds).enumerate() {
+        let mut note = |player: &Player, view: &LabView| {
+            for (measure, values) in args.measure.iter().zip(&mut values) {
+                if measure.step == view.step && values.len() == round {
+                    values.extend(player.figure(&measure.figure));
+                }
+            }
+            values.iter().any(|values| values.len() == round)
+        };
+        play(lab, Some(seed), &args.press, &mut note).map_err(|problem| format!("seed {seed}: {problem}"))?;
+        if let Some((measure, _)) = args.measure.iter().zip(&values).find(|(_, values)| values.len() == round)
+        {
+            let steps = lab.step_ids().join(", ");
+            return Err(format!(
+                "seed {seed}: {} had no value; lead to its step with --press, or choose among {steps}",
+                measure.words
+            ));
+        }
+    }
+    let line = |(measure, mut values): (&Measure, Vec<u64>)| {
+        values.sort_unstable();
+        // By nearest rank.
+        let [least, low, median, high, most] = [0, 5, 50, 95, 100].map(|percent: usize| {
+            measure.figure.unit.words(values[(percent * values.len()).div_ceil(100).max(1) - 1])
+        });
+        format!(
+            "{}: median {median}, nine in ten {low} to {high}, all {} seeds {least} to {most}",
+            measure.words, args.seeds
+        )
+    };
+    Ok(args.measure.iter().zip(values).map(line).collect::<Vec<_>>().join("\n"))
+}

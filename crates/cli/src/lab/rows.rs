@@ -1,0 +1,78 @@
+//! The runs of a comparison as a table in the form of a sweep's, so that it can be sharded, continued and merged.
+
+use switchyard_experiment::lab::figures::{FIGURES, Values};
+use switchyard_experiment::lab::results::Results;
+
+use crate::failure::Failure;
+use crate::sweep::table::{self, Key};
+
+/// Between the key of a row and its figures.
+const COLUMNS: [&str; 4] = ["workload", "fleet", "configuration", "repeat"];
+
+pub(crate) fn header() -> String {
+    table::KEY
+        .into_iter()
+        .chain(COLUMNS)
+        .chain(FIGURES.iter().map(|figure| figure.key))
+        .collect::<Vec<_>>()
+        .join(",")
+}
+
+pub(crate) fn is_table(head: &[u8]) -> bool {
+    let beginning = [&table::KEY[..], &COLUMNS].concat().join(",");
+    String::from_utf8_lossy(head).trim_start_matches('\u{feff}').starts_with(&beginning)
+}
+
+/// `texts` are the values of the columns before the figures.
+pub(crate) fn row(key: &Key, texts: [String; COLUMNS.len()], values: &Values) -> String {
+    let key = [key.experiment.clone(), key.run.to_string(), key.runs.to_string()];
+    let values = values.iter().map(|value| value.map(|value| value.to_string()).unwrap_or_default());
+    table::line(&key.into_iter().chain(texts).chain(values).collect::<Vec<_>>())
+}
+
+/// The results in a whole table, which messages call `file`.
+pub(crate) fn results(file: &str, text: &str) -> Result<Results, Failure> {
+    let refused = |problem: String| Failure::Lab { file: file.to_owned(), problem };
+    let mut lines = text.lines();
+    match lines.next().and_then(|first| first.strip_prefix(&header())) {
+        Some("") => {}
+        Some(_) => {
+            return Err(refused("it is one shard; put all together with switchyard merge first".to_owned()));
+        }
+        None => {
+            return Err(refused(
+                "its columns are not those that --output writes; run the comparison again".to_owned(),
+            ));
+        }
+    }
+    let mut results = Results { workload: String::new(), fleet: String::new(), runs: Vec::new() };
+    let (mut found, mut runs) = (0, 1);
+    for (number, line) in (2..).zip(lines).filter(|(_, line)| !line.trim().is_empty()) {
+        let damaged =
+            || refused(format!("line {number} is no row that --output writes; run the comparison again"));
+        let fields = table::fields(line).ok_or_else(damaged)?;
+        let [_, _, _, workload, fleet, name, _, figures @ ..] = &fields[..] else { return Err(damaged()) };
+        let value = |text: &String| {
+            if text.is_empty() {
+                Some(None)
+            } else {
+                text.parse().ok().filter(|value: &f64| value.is_finite()).map(Some)
+            }
+        };
+        let values: Vec<Option<f64>> =
+            figures.iter().map(value).collect::<Option<_>>().ok_or_else(damaged)?;
+        let values: Values = values.try_into().map_err(|_| damaged())?;
+        (found, runs) = (found + 1, Key::of(&fields).ok_or_else(damaged)?.runs);
+        (results.workload, results.fleet) = (workload.clone(), fleet.clone());
+        match results.runs.iter_mut().find(|(known, _)| known == name) {
+            Some((_, repeats)) => repeats.push(values),
+            None => results.runs.push((name.clone(), vec![values])),
+        }
+    }
+    if found != runs {
+        return Err(refused(format!(
+            "it has {found} of {runs} runs; give the command that wrote it again, and it goes on"
+        )));
+    }
+    Ok(results)
+}

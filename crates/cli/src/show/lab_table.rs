@@ -1,0 +1,96 @@
+//! A comparison of configurations as tables for a terminal.
+
+use switchyard_experiment::lab::configuration::Configuration;
+use switchyard_experiment::lab::figures::FIGURES;
+use switchyard_experiment::lab::results::{Difference, GANGS, REPEATS_MIN, RULES, Results};
+use switchyard_experiment::text::counted;
+use switchyard_scheduler::metrics::Verdict;
+
+use super::{WIDTH, entries, visible, wrapped};
+
+const GAP: usize = 1;
+
+pub(crate) fn page(results: &Results) -> String {
+    let names: Vec<String> = results.runs.iter().map(|(name, _)| visible(name)).collect();
+    let repeats = counted(results.repeats(), "repeat");
+    let mut parts = vec![wrapped(&visible(&format!(
+        "{} on {}; mean ± standard deviation of {repeats}.",
+        results.workload, results.fleet
+    )))];
+    parts.extend(tables(results, &names));
+    let base = names.first().map_or("", String::as_str);
+    if names.len() > 1 && results.repeats() >= REPEATS_MIN {
+        parts.push(wrapped(&format!(
+            "Against {base}: ✓ better, ✗ worse. Where repeats vary too much for a verdict: ↓ lower in all of them, ↑ higher in all, ? neither."
+        )));
+    }
+    let said: Vec<[String; 2]> = (0..)
+        .zip(&names)
+        .map(|(place, name)| {
+            [
+                Configuration::about(name) + ".",
+                if place == 0 {
+                    "The others are compared with it.".to_owned()
+                } else {
+                    results.summary(place)
+                },
+            ]
+        })
+        .collect();
+    let rows: Vec<(&str, Vec<&str>)> = names
+        .iter()
+        .zip(&said)
+        .map(|(name, said)| (&**name, said.iter().map(String::as_str).collect()))
+        .collect();
+    parts.push(entries(&rows, WIDTH).trim_matches('\n').to_owned());
+    parts.extend(results.has_torn_gangs().then(|| wrapped(GANGS)));
+    parts.push(wrapped(&format!("{RULES} --html and --json define the figures and give the intervals.")));
+    parts.join("\n\n")
+}
+
+/// A column for each figure that any run has, in as many tables as the width needs.
+fn tables(results: &Results, names: &[String]) -> Vec<String> {
+    let width = |texts: &[String]| texts.iter().map(|text| text.chars().count()).max().unwrap_or(0);
+    let heads = ["", ""].into_iter().chain(names.iter().map(String::as_str));
+    let first: Vec<String> = heads.map(|name| format!("{name:0$}", width(names))).collect();
+    let mut tables = vec![first.clone()];
+    for (place, figure) in FIGURES.iter().enumerate() {
+        let cells: Vec<_> =
+            (0..names.len()).map(|configuration| results.cell(configuration, place)).collect();
+        if cells.iter().all(Option::is_none) {
+            continue;
+        }
+        let is_judged = figure.better.is_some() && results.repeats() >= REPEATS_MIN;
+        let texts = cells.iter().map(|cell| {
+            let mark = cell.as_ref().and_then(|cell| cell.difference).filter(|_| is_judged).map_or(' ', mark);
+            format!("{} {mark}", cell.as_ref().map_or("–".to_owned(), |cell| cell.show(figure)))
+        });
+        let column: Vec<String> =
+            [figure.name, figure.shown.0].map(|head| format!("{head}  ")).into_iter().chain(texts).collect();
+        let own = width(&column) + GAP;
+        if tables.last().is_some_and(|lines| *lines != first && width(lines) + own > WIDTH) {
+            tables.push(first.clone());
+        }
+        tables
+            .last_mut()
+            .into_iter()
+            .flatten()
+            .zip(column)
+            .for_each(|(line, text)| *line += &format!("{text:>own$}"));
+    }
+    tables
+        .iter()
+        .map(|lines| lines.iter().map(|line| line.trim_end()).collect::<Vec<_>>().join("\n"))
+        .collect()
+}
+
+fn mark(difference: Difference) -> char {
+    match difference.verdict {
+        Some(Verdict::Better) => '✓',
+        Some(Verdict::Worse) => '✗',
+        Some(Verdict::Equal) => ' ',
+        None if !difference.is_apart => '?',
+        None if difference.mean < 0.0 => '↓',
+        None => '↑',
+    }
+}

@@ -1,0 +1,130 @@
+//! `switchyard lab` compares schedulers: on a cluster's own dump, in shards, and with wrong input.
+#![allow(clippy::unwrap_used)]
+
+mod common;
+
+use common::{figures, file, scratch, shared, switchyard};
+use serde_json::{Value, json};
+
+fn node(name: &str) -> Value {
+    let has = json!({"cpu": "64", "memory": "512Gi", "nvidia.com/gpu": "8", "pods": "110"});
+    json!({"kind": "Node", "metadata": {"name": name}, "status": {"allocatable": has}})
+}
+
+/// Created and started at this minute, and finished an hour later.
+fn pod(name: &str, minute: u32, gpus: u32) -> Value {
+    let at = |hour: u32| format!("2026-01-05T{hour:02}:{minute:02}:00Z");
+    let container =
+        json!({"resources": {"requests": {"cpu": "8"}, "limits": {"nvidia.com/gpu": gpus.to_string()}}});
+    json!({
+        "kind": "Pod",
+        "metadata": {"name": name, "namespace": "team", "creationTimestamp": at(8), "ownerReferences": [{"kind": "Job", "name": name}]},
+        "spec": {"containers": [container], "restartPolicy": "Never"},
+        "status": {"phase": "Succeeded", "startTime": at(8), "containerStatuses": [{"state": {"terminated": {"finishedAt": at(9)}}}]},
+    })
+}
+
+fn list(name: &str, items: &[Value]) -> String {
+    file(name, &json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string())
+}
+
+fn pods() -> [Value; 3] {
+    [pod("a", 0, 1), pod("b", 0, 1), pod("c", 10, 8)]
+}
+
+fn mean_waits(args: &[&str]) -> Vec<f64> {
+    let all = figures(&[&["lab"], args].concat());
+    let wait = |one: &Value| one["figures"]["mean_wait_s"]["mean"].as_f64().unwrap().round();
+    all["configurations"].as_array().unwrap().iter().map(wait).collect()
+}
+
+/// The default spreads the small pods over both nodes, so the large one waits 50 minutes; a third of that is the mean.
+#[test]
+fn bin_packing_helps_this_cluster_whichever_way_its_dump_is_cut() {
+    let nodes = [node("x"), node("y")];
+    let whole = list("lab-whole.json", &[&nodes[..], &pods()].concat());
+    assert_eq!(mean_waits(&[&whole, "--configs", "K0,K0-pack"]), [1000.0, 0.0]);
+    let (nodes, pods) = (list("lab-nodes.json", &nodes), list("lab-pods.json", &pods()));
+    assert_eq!(mean_waits(&[&pods, &nodes, &pods, "--configs", "k0, k0-pack"]), [1000.0, 0.0]);
+    let said = switchyard(&["lab", &whole, "--configs", "K0,K0-pack"]);
+    assert!(said.out.contains("Better: utilisation"), "{}", said.out);
+    assert!(said.out.lines().all(|line| line.chars().count() <= 80));
+}
+
+#[test]
+fn a_scheduler_configuration_runs_as_k0_own() {
+    let dump = list("lab-own.json", &[&[node("x"), node("y")][..], &pods()].concat());
+    let yaml = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\nprofiles:\n- pluginConfig:\n  \
+                - name: NodeResourcesFit\n    args: {scoringStrategy: {type: MostAllocated}}\n  plugins:\n    score:\n      \
+                disabled: [{name: NodeResourcesBalancedAllocation}]\n";
+    let own = file("lab-own.yaml", yaml);
+    assert_eq!(mean_waits(&[&dump, "--scheduler-config", &own, "--configs", "K0,K0-own"]), [1000.0, 0.0]);
+    let said = switchyard(&[
+        "lab",
+        &dump,
+        "--scheduler-config",
+        &file("lab-odd.yaml", &yaml.replace("MostA", "Fulla")),
+    ]);
+    assert!(said.code == 3 && said.err.contains("MostAllocated"), "{}", said.err);
+    assert!(switchyard(&["lab", &dump, &own]).err.contains("--scheduler-config"));
+}
+
+#[test]
+fn shards_and_a_continued_table_give_the_report_of_one_run() {
+    let args = ["lab", "--generate", "k8s-lab:150:3", "--configs", "K0,S0,D-random", "--repeats", "5"];
+    let path = |name: &str| {
+        drop(std::fs::remove_file(scratch(name)));
+        scratch(name).to_str().unwrap().to_owned()
+    };
+    let (one, two, merged, whole) =
+        (path("lab-1.csv"), path("lab-2.csv"), path("lab-merged.csv"), path("lab-whole.csv"));
+    for (shard, output) in [("1/2", &one), ("2/2", &two)] {
+        assert_eq!(switchyard(&[&args[..], &["--shard", shard, "-o", output]].concat()).code, 0);
+    }
+    assert!(switchyard(&["lab", &one]).err.contains("switchyard merge"));
+    assert_eq!(switchyard(&["merge", &two, &one, "-o", &merged]).code, 0);
+    let expected = switchyard(&args).out;
+    assert_eq!(switchyard(&["lab", &merged]).out, expected);
+    let table = std::fs::read_to_string(&merged).unwrap();
+    std::fs::write(&whole, &table[..table.len() / 2]).unwrap();
+    assert_eq!(switchyard(&[&args[..], &["-o", &whole]].concat()).out, expected);
+    assert_eq!(std::fs::read_to_string(&whole).unwrap(), table);
+    assert_ne!(switchyard(&[&args[..], &["-o", &whole, "--seed", "1"]].concat()).code, 0);
+}
+
+#[test]
+fn a_file_name_stays_text_in_the_report() {
+    let dump = list("lab-<b>.json", &[&[node("x")][..], &pods()].concat());
+    let html = scratch("lab.html");
+    assert_eq!(switchyard(&["lab", &dump, "--html", html.to_str().unwrap()]).code, 0);
+    let page = std::fs::read_to_string(html).unwrap();
+    assert!(page.contains("lab-&lt;b&gt;.json") && !page.contains("lab-<b>"));
+}
+
+#[test]
+fn wrong_input_names_its_remedy() {
+    let only_pods = list("lab-only-pods.json", &pods());
+    for (args, code, words) in [
+        (&["--configs", "K1"][..], 2, "Kueue"),
+        (&["--configs", "S0+speed=2"], 2, "limits="),
+        (&["--configs", "K0,k0"], 2, "twice"),
+        (&["--configs", "K0-own"], 2, "--scheduler-config"),
+        (&["--demand", "1.3"], 2, "openb"),
+        (&[&only_pods], 2, "--fleet"),
+    ] {
+        let said = switchyard(&[&["lab"], args].concat());
+        assert!(said.code == code && said.err.contains(words), "{args:?}: {}", said.err);
+    }
+}
+
+#[test]
+fn openb_at_130_per_cent_makes_pods_wait() {
+    let Some((pods, nodes)) =
+        shared("openb_pod_list_default.csv").zip(shared("openb_node_list_gpu_node.csv"))
+    else {
+        return;
+    };
+    let waits =
+        |demand| mean_waits(&[&pods, &nodes, "--demand", demand, "--configs", "K0", "--repeats", "1"])[0];
+    assert!(waits("1.3") > waits("0.5"));
+}

@@ -1,0 +1,49 @@
+//! `switchyard lab` against the published rows of k8s-gpu-scheduler-lab, and against recordings of kube-scheduler 1.34.3.
+#![allow(clippy::unwrap_used, clippy::panic, clippy::print_stderr)]
+
+mod published;
+mod recorded_scores;
+mod recorded_traces;
+mod world;
+
+use std::path::PathBuf;
+
+use switchyard_experiment::lab::configuration::Configuration;
+use switchyard_experiment::lab::figures::{self, Figure};
+use switchyard_kube::Profile;
+use switchyard_model::FleetSpec;
+use switchyard_scheduler::metrics::Sample;
+use switchyard_workload::Workload;
+use switchyard_workload::generate::k8s_lab;
+use switchyard_workload::kubernetes::PodTrace;
+
+/// A folder of recordings, if it lies beside the checkout.
+fn recorded(folder: &str) -> Option<PathBuf> {
+    let path = PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/parity/k8s")).join(folder);
+    if !path.is_dir() {
+        eprintln!("skipped: there is no {}", path.display());
+    }
+    path.is_dir().then_some(path)
+}
+
+/// The lab's profile `default` or `light`, with seed 0.
+fn trace(profile: &str, fleet: &FleetSpec) -> PodTrace {
+    let jobs = if profile == "light" { k8s_lab(300, 0, 45.0) } else { k8s_lab(800, 0, 12.0) };
+    PodTrace::of_jobs(&Workload::new(profile, jobs), fleet.build().unwrap()).unwrap()
+}
+
+/// Each figure over so many repeats, by its key.
+fn measure(
+    trace: &PodTrace,
+    name: &str,
+    own: Option<Profile>,
+    repeats: u32,
+) -> impl Fn(&str) -> Sample + use<> {
+    let configuration = Configuration::parse(name, own).unwrap();
+    let runs: Vec<_> = (0..repeats)
+        .map(|repeat| figures::values(trace, &configuration.run(trace, 0, repeat).unwrap()))
+        .collect();
+    move |key| {
+        Sample::of(&runs.iter().filter_map(|values| values[Figure::place(key).unwrap()]).collect::<Vec<_>>())
+    }
+}

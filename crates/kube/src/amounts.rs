@@ -1,0 +1,80 @@
+//! What a pod requests and a node has, in the units of the Kubernetes API.
+
+use switchyard_model::Resources;
+
+/// CPU, memory and whole GPUs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Amounts {
+    /// Thousandths of a core.
+    pub cpu_milli: u64,
+    /// Bytes.
+    pub memory_bytes: u64,
+    /// `nvidia.com/gpu`.
+    pub gpus: u64,
+}
+
+/// One of the [`Amounts`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the names say it")]
+pub enum Resource {
+    Cpu,
+    Memory,
+    Gpu,
+}
+
+impl Resource {
+    /// All three.
+    pub const ALL: [Resource; 3] = [Resource::Cpu, Resource::Memory, Resource::Gpu];
+}
+
+impl Amounts {
+    /// Of one resource.
+    pub const fn of(&self, resource: Resource) -> u64 {
+        match resource {
+            Resource::Cpu => self.cpu_milli,
+            Resource::Memory => self.memory_bytes,
+            Resource::Gpu => self.gpus,
+        }
+    }
+
+    /// The sum, saturating.
+    #[must_use]
+    pub fn plus(self, other: Amounts) -> Amounts {
+        self.combined(other, u64::saturating_add)
+    }
+
+    /// What is left without `other`; nothing where that has more.
+    #[must_use]
+    pub fn minus(self, other: Amounts) -> Amounts {
+        self.combined(other, u64::saturating_sub)
+    }
+
+    /// The larger amount of each.
+    #[must_use]
+    pub fn max(self, other: Amounts) -> Amounts {
+        self.combined(other, u64::max)
+    }
+
+    /// Whether it has at least `need` of everything.
+    pub const fn covers(&self, need: &Amounts) -> bool {
+        self.gpus >= need.gpus && self.cpu_milli >= need.cpu_milli && self.memory_bytes >= need.memory_bytes
+    }
+
+    fn combined(self, other: Amounts, by: fn(u64, u64) -> u64) -> Amounts {
+        Amounts {
+            cpu_milli: by(self.cpu_milli, other.cpu_milli),
+            memory_bytes: by(self.memory_bytes, other.memory_bytes),
+            gpus: by(self.gpus, other.gpus),
+        }
+    }
+}
+
+impl From<Resources> for Amounts {
+    fn from(resources: Resources) -> Amounts {
+        Amounts {
+            cpu_milli: u64::from(resources.cpus) * 1000,
+            memory_bytes: resources.memory_mib.saturating_mul(1 << 20),
+            gpus: resources.gpus.into(),
+        }
+    }
+}

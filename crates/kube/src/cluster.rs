@@ -1,0 +1,110 @@
+//! The scheduler's cache: nodes with the pods that are bound or nominated to them.
+
+use std::sync::Arc;
+
+use switchyard_model::SimTime;
+
+use crate::{Amounts, Node, PodSpec};
+
+/// A pod of one scheduler. Another pod may get the number when this one is removed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct PodId(pub(crate) u32);
+
+impl PodId {
+    /// Small numbers: a place in a list.
+    pub const fn index(self) -> usize {
+        self.0 as usize
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Resident {
+    pub(crate) id: PodId,
+    pub(crate) spec: Arc<PodSpec>,
+    pub(crate) since: SimTime,
+    /// It was preempted and is in its grace period.
+    pub(crate) terminating: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct NodeInfo {
+    pub(crate) node: Arc<Node>,
+    pub(crate) requested: Amounts,
+    pub(crate) scored: Amounts,
+    pub(crate) pods: Vec<Resident>,
+    /// Preemptors that wait for room here.
+    pub(crate) nominated: Vec<(PodId, Arc<PodSpec>)>,
+}
+
+impl NodeInfo {
+    /// What is left for a pod, and whether there is a place for one more. Nominated pods count unless their priority is lower.
+    pub(crate) fn room_for(&self, id: Option<PodId>, priority: i32) -> (Amounts, bool) {
+        let (mut taken, mut pods) = (self.requested, self.pods.len());
+        for (_, spec) in
+            self.nominated.iter().filter(|(other, spec)| Some(*other) != id && spec.priority >= priority)
+        {
+            (taken, pods) = (taken.plus(spec.requests), pods + 1);
+        }
+        (self.node.allocatable.minus(taken), pods < self.node.max_pods as usize)
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Cluster {
+    pub(crate) nodes: Vec<NodeInfo>,
+    /// Bound pods with terms of affinity. Without any, no pod need be looked at for the sake of another.
+    pub(crate) with_affinity: usize,
+    /// Those of them that keep other pods away.
+    pub(crate) with_anti_affinity: usize,
+}
+
+impl Cluster {
+    pub(crate) fn add_node(&mut self, node: Node) {
+        let nothing = Amounts::default();
+        let node = Arc::new(node);
+        self.nodes.push(NodeInfo {
+            node,
+            requested: nothing,
+            scored: nothing,
+            pods: Vec::new(),
+            nominated: Vec::new(),
+        });
+    }
+
+    pub(crate) fn node(&self, place: u32) -> Option<&NodeInfo> {
+        self.nodes.get(place as usize)
+    }
+
+    pub(crate) fn node_mut(&mut self, place: u32) -> Option<&mut NodeInfo> {
+        self.nodes.get_mut(place as usize)
+    }
+
+    /// All nodes with their places.
+    pub(crate) fn all(&self) -> impl Iterator<Item = (u32, &NodeInfo)> {
+        (0..).zip(&self.nodes)
+    }
+
+    /// All bound pods with their nodes.
+    pub(crate) fn residents(&self) -> impl Iterator<Item = (&PodSpec, &Node)> {
+        self.nodes.iter().flat_map(|info| info.pods.iter().map(|pod| (&*pod.spec, &*info.node)))
+    }
+
+    pub(crate) fn bind(&mut self, place: u32, pod: Resident) {
+        let Some(info) = self.nodes.get_mut(place as usize) else { return };
+        info.requested = info.requested.plus(pod.spec.requests);
+        info.scored = info.scored.plus(pod.spec.scored_requests);
+        self.with_affinity += usize::from(!pod.spec.affinity.is_empty());
+        self.with_anti_affinity += usize::from(pod.spec.repels());
+        info.pods.push(pod);
+    }
+
+    pub(crate) fn unbind(&mut self, place: u32, id: PodId) -> Option<Resident> {
+        let info = self.nodes.get_mut(place as usize)?;
+        let pod = info.pods.swap_remove(info.pods.iter().position(|pod| pod.id == id)?);
+        info.requested = info.requested.minus(pod.spec.requests);
+        info.scored = info.scored.minus(pod.spec.scored_requests);
+        self.with_affinity -= usize::from(!pod.spec.affinity.is_empty());
+        self.with_anti_affinity -= usize::from(pod.spec.repels());
+        Some(pod)
+    }
+}

@@ -1,0 +1,138 @@
+//! Jobs whose pods wait for each other, as those of a distributed training do, under a scheduler that knows nothing of that.
+//!
+//! Each pod holds its share from its binding on, and work begins when the last one is bound. Half-started jobs can block each other for
+//! ever, so a job whose first pod has waited for its deadline starts over: its pods are deleted and created again.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use switchyard_model::{JobId, Resources, Shape, SimDuration, SimTime};
+
+use crate::{Decision, KubeScheduler, Node, PodId, PodSpec};
+
+/// After so many restarts a job keeps what it has, so that a run ends.
+const RESTARTS_MAX: u32 = 100;
+
+/// What each pod of a job requests: a pod for each node that it asks for, or its tasks in pods that fill the smallest of `nodes`.
+pub fn pod_sizes(shape: Shape, nodes: impl Iterator<Item = Resources>) -> impl Iterator<Item = Resources> {
+    let (parts, &each) = shape.parts();
+    let per_pod = match shape {
+        Shape::Nodes { .. } => 1,
+        Shape::Tasks { .. } => {
+            nodes.map(|node| node.times(&each)).filter(|tasks| *tasks > 0).min().unwrap_or(1)
+        }
+    };
+    (0..parts.div_ceil(per_pod)).map(move |pod| each.scaled(per_pod.min(parts - pod * per_pod)))
+}
+
+/// What happened to a job.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
+pub enum GangEvent {
+    /// One of its pods, by its place among them, is bound. With the last one the job is complete.
+    Bound { job: JobId, pod: usize, node: u32, is_complete: bool },
+    /// Its deadline has passed, and it holds nothing any more.
+    Restarted { job: JobId },
+}
+
+#[derive(Clone, Debug)]
+struct Gang {
+    pods: Vec<(Arc<PodSpec>, PodId)>,
+    unbound: usize,
+    patience: SimDuration,
+    deadline: Option<SimTime>,
+    restarts: u32,
+}
+
+/// A scheduler with the jobs that its pods belong to. Their pods must not preempt.
+#[derive(Clone, Debug)]
+pub struct Gangs {
+    scheduler: KubeScheduler,
+    gangs: BTreeMap<JobId, Gang>,
+    /// By [`PodId::index`]: the job, and the pod's place in it.
+    owners: Vec<(JobId, usize)>,
+    deadlines: BTreeSet<(SimTime, JobId)>,
+}
+
+impl Gangs {
+    /// Without jobs.
+    pub const fn new(scheduler: KubeScheduler) -> Gangs {
+        Gangs { scheduler, gangs: BTreeMap::new(), owners: Vec::new(), deadlines: BTreeSet::new() }
+    }
+
+    /// The scheduler.
+    pub const fn scheduler(&self) -> &KubeScheduler {
+        &self.scheduler
+    }
+
+    /// See [`KubeScheduler::update_node`].
+    pub fn update_node(&mut self, place: u32, node: Node, now: SimTime) {
+        self.scheduler.update_node(place, node, now);
+    }
+
+    /// Creates a job's pods, of which some may have been bound to a node since some moment. It starts over when it isn't complete
+    /// `patience` after the first binding.
+    pub fn add(
+        &mut self,
+        job: JobId,
+        pods: Vec<(Arc<PodSpec>, Option<(u32, SimTime)>)>,
+        patience: SimDuration,
+        now: SimTime,
+    ) {
+        self.remove(job, now);
+        let unbound = pods.iter().filter(|(_, bound)| bound.is_none()).count();
+        let first = pods.iter().filter_map(|(_, bound)| Some(bound.as_ref()?.1)).min();
+        let deadline = first.filter(|_| unbound > 0).map(|first| now.max(first + patience));
+        let mut gang = Gang { pods: Vec::new(), unbound, patience, deadline, restarts: 0 };
+        for (spec, bound) in pods {
+            let id = match bound {
+                Some((node, since)) => self.scheduler.add_bound_pod(Arc::clone(&spec), node, since, now),
+                None => self.scheduler.add_pod(Arc::clone(&spec), now),
+            };
+            self.owners.resize(self.owners.len().max(id.index() + 1), (job, 0));
+            self.owners[id.index()] = (job, gang.pods.len());
+            gang.pods.push((spec, id));
+        }
+        self.deadlines.extend(deadline.map(|at| (at, job)));
+        self.gangs.insert(job, gang);
+    }
+
+    /// Deletes a job's pods.
+    pub fn remove(&mut self, job: JobId, now: SimTime) {
+        let Some(gang) = self.gangs.remove(&job) else { return };
+        gang.deadline.into_iter().for_each(|at| _ = self.deadlines.remove(&(at, job)));
+        gang.pods.iter().for_each(|(_, id)| self.scheduler.remove_pod(*id, now));
+    }
+
+    /// The next thing that happens before `limit`, with its moment.
+    pub fn next_before(&mut self, limit: SimTime) -> Option<(SimTime, GangEvent)> {
+        let due = self.deadlines.first().copied().filter(|(at, _)| *at < limit);
+        while let Some(attempt) = self.scheduler.attempt_before(due.map_or(limit, |(at, _)| at)) {
+            if let Decision::Bound { node } = attempt.decision {
+                return Some((attempt.at, self.bound(attempt.pod, node, attempt.at)?));
+            }
+        }
+        let (at, job) = due?;
+        let gang = self.gangs.get(&job)?.clone();
+        self.add(job, gang.pods.into_iter().map(|(spec, _)| (spec, None)).collect(), gang.patience, at);
+        self.gangs.get_mut(&job)?.restarts = gang.restarts + 1;
+        Some((at, GangEvent::Restarted { job }))
+    }
+
+    /// When something happens next unless an event comes first.
+    pub fn next_at(&self) -> Option<SimTime> {
+        self.scheduler.next_binding().into_iter().chain(self.deadlines.first().map(|(at, _)| *at)).min()
+    }
+
+    fn bound(&mut self, id: PodId, node: u32, at: SimTime) -> Option<GangEvent> {
+        let &(job, pod) = self.owners.get(id.index())?;
+        let gang = self.gangs.get_mut(&job)?;
+        gang.unbound -= 1;
+        if gang.unbound == 0 {
+            gang.deadline.take().into_iter().for_each(|at| _ = self.deadlines.remove(&(at, job)));
+        } else if gang.deadline.is_none() && gang.restarts < RESTARTS_MAX {
+            self.deadlines.insert((*gang.deadline.insert(at + gang.patience), job));
+        }
+        Some(GangEvent::Bound { job, pod, node, is_complete: gang.unbound == 0 })
+    }
+}

@@ -1,0 +1,63 @@
+//! Why a pod fits nowhere, in the words of the event `FailedScheduling`.
+
+use crate::cluster::Cluster;
+use crate::filter::{Filter, Rejections};
+use crate::preempt::{NoRoom, Preemptor};
+
+const WORDS: [(Rejections, &str); 12] = [
+    (Rejections::CORDONED, "node(s) were unschedulable"),
+    (Rejections::TAINT, "node(s) had untolerated taint(s)"),
+    (Rejections::NODE_AFFINITY, "node(s) didn't match Pod's node affinity/selector"),
+    (Rejections::PODS, "Too many pods"),
+    (Rejections::CPU, "Insufficient cpu"),
+    (Rejections::MEMORY, "Insufficient memory"),
+    (Rejections::GPU, "Insufficient nvidia.com/gpu"),
+    (
+        Rejections::SPREAD_LABEL,
+        "node(s) didn't match pod topology spread constraints (missing required label)",
+    ),
+    (Rejections::SPREAD, "node(s) didn't match pod topology spread constraints"),
+    (Rejections::AFFINITY, "node(s) didn't match pod affinity rules"),
+    (Rejections::ANTI_AFFINITY, "node(s) didn't match pod anti-affinity rules"),
+    (Rejections::OTHERS_ANTI_AFFINITY, "node(s) didn't satisfy existing pods anti-affinity rules"),
+];
+
+/// `None` if the pod fits somewhere.
+pub(crate) fn why_not(cluster: &Cluster, preemptor: Preemptor<'_>, preemption: bool) -> Option<String> {
+    let filter = Filter::new(cluster, preemptor.id, preemptor.pod);
+    let rejected =
+        |(place, info)| Some(filter.reject(place, info)).filter(|by| !by.is_empty()).map(NoRoom::Still);
+    let mut text = summary(&cluster.all().map(rejected).collect::<Option<Vec<_>>>()?);
+    if !preemption {
+        return Some(text);
+    }
+    text.push_str(" no new claims to deallocate, preemption: ");
+    if !preemptor.pod.preempts {
+        return Some(text + "not eligible due to preemptionPolicy=Never.");
+    }
+    let mut copy = cluster.clone();
+    let failures: Option<Vec<NoRoom>> =
+        cluster.all().map(|(place, _)| preemptor.victims_on(&mut copy, place).err()).collect();
+    Some(
+        text + &failures
+            .map_or_else(|| "found a potential placement for pod.".to_owned(), |all| summary(&all)),
+    )
+}
+
+/// Each reason with the number of nodes that give it, sorted as text.
+fn summary(nodes: &[NoRoom]) -> String {
+    let mut reasons: Vec<String> = Vec::new();
+    let mut add = |words: &str, gives: &dyn Fn(&NoRoom) -> bool| {
+        let count = nodes.iter().filter(|node| gives(node)).count();
+        if count > 0 {
+            let reason = format!("{count} {words}");
+            reasons.insert(reasons.partition_point(|other| *other < reason), reason);
+        }
+    };
+    for (rejection, words) in WORDS {
+        add(words, &|node| matches!(node, NoRoom::Still(by) if by.meets(rejection)));
+    }
+    add("No preemption victims found for incoming pod", &|node| *node == NoRoom::NoVictims);
+    add("Preemption is not helpful for scheduling", &|node| *node == NoRoom::NotHelpful);
+    format!("0/{} nodes are available: {}.", nodes.len(), reasons.join(", "))
+}

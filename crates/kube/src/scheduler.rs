@@ -1,0 +1,376 @@
+//! The scheduling cycle: one pod at a time is filtered, scored and bound, or else preempts or goes back to wait.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use rand::RngExt as _;
+use slab::Slab;
+use switchyard_model::{SimTime, Stream, stream};
+
+use crate::cluster::{Cluster, NodeInfo, Resident};
+use crate::filter::{Filter, Rejections, looks_at_other_pods};
+use crate::preempt::Preemptor;
+use crate::queue::Queue;
+use crate::{DisruptionBudget, Node, PodId, PodSpec, Profile, Scores, message};
+
+/// What came of an attempt.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
+pub enum Decision {
+    /// The pod is bound to the node at this place.
+    Bound { node: u32 },
+    /// It fits nowhere.
+    Unschedulable,
+    /// It is nominated to a node. The caller removes the victims when their grace period is over; those that were terminating
+    /// already are not among them.
+    Preempts { node: u32, victims: Vec<PodId> },
+}
+
+/// One scheduling cycle.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the names say it")]
+pub struct Attempt {
+    pub at: SimTime,
+    pub pod: PodId,
+    pub decision: Decision,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stage {
+    Gated,
+    Queued { nominated: Option<u32> },
+    Bound { node: u32 },
+}
+
+#[derive(Clone, Debug)]
+struct Pod {
+    spec: Arc<PodSpec>,
+    stage: Stage,
+    /// How many [gains](KubeScheduler::gains) there had been at its last failure, and the reasons of that.
+    failed: Option<(u64, Rejections)>,
+}
+
+/// The model of kube-scheduler. Before an event at some moment is told, all [attempts](Self::attempt_before) before that moment
+/// have to be made; moments never go back.
+#[derive(Clone, Debug)]
+pub struct KubeScheduler {
+    profile: Profile,
+    cluster: Cluster,
+    queue: Queue,
+    pods: Slab<Pod>,
+    budgets: Vec<DisruptionBudget>,
+    ties: Stream,
+    /// Where the next search for feasible nodes begins.
+    next_node: usize,
+    /// The last nodes on which something became free. A pod that has failed need look at no others.
+    gains: VecDeque<u32>,
+    gains_in_all: u64,
+}
+
+impl KubeScheduler {
+    /// With empty nodes. They are known by their places in this list.
+    pub fn new(profile: Profile, nodes: Vec<Node>) -> KubeScheduler {
+        let mut cluster = Cluster::default();
+        nodes.into_iter().for_each(|node| cluster.add_node(node));
+        KubeScheduler {
+            profile,
+            cluster,
+            queue: Queue::new(profile),
+            pods: Slab::new(),
+            budgets: Vec::new(),
+            ties: stream(profile.seed, "kube-scheduler ties"),
+            next_node: 0,
+            gains: VecDeque::new(),
+            gains_in_all: 0,
+        }
+    }
+
+    /// The node at this place.
+    pub fn node(&self, place: u32) -> Option<&Node> {
+        Some(&self.cluster.node(place)?.node)
+    }
+
+    /// A node joins. All unschedulable pods are tried again.
+    pub fn add_node(&mut self, node: Node, now: SimTime) {
+        self.cluster.add_node(node);
+        self.forget_failures();
+        self.queue.wake(now, &|_, _| true);
+    }
+
+    /// A node changes. That wakes the pods that a plugin rejected which now says something else of it.
+    pub fn update_node(&mut self, place: u32, node: Node, now: SimTime) {
+        let Some(info) = self.cluster.node_mut(place) else { return };
+        let new = Arc::new(node);
+        let old = std::mem::replace(&mut info.node, Arc::clone(&new));
+        self.forget_failures();
+        let pods = &self.pods;
+        self.queue.wake(now, &|id, by| {
+            let Some(Pod { spec, .. }) = pods.get(id.index()) else { return false };
+            let has_grown = !old.allocatable.covers(&new.allocatable) || new.max_pods > old.max_pods;
+            let mended = Rejections::CORDONED
+                .when(old.unschedulable && !new.unschedulable)
+                .with(Rejections::TAINT.when(!spec.tolerates_all(&old) && spec.tolerates_all(&new)))
+                .with(Rejections::NODE_AFFINITY.when(!spec.selects(place, &old) && spec.selects(place, &new)))
+                .with(Rejections::FIT.when(has_grown && new.allocatable.covers(&spec.requests)))
+                .with(Rejections::OTHER_PODS.when(old.labels != new.labels));
+            by.meets(mended)
+        });
+    }
+
+    /// From now on preemption heeds this budget.
+    pub fn add_budget(&mut self, budget: DisruptionBudget) {
+        self.budgets.push(budget);
+    }
+
+    /// A pod is created.
+    pub fn add_pod(&mut self, spec: Arc<PodSpec>, now: SimTime) -> PodId {
+        let id = self.add_gated_pod(spec);
+        self.ungate(id, now);
+        id
+    }
+
+    /// A pod with a scheduling gate is created. It isn't tried until it is [ungated](Self::ungate).
+    pub fn add_gated_pod(&mut self, spec: Arc<PodSpec>) -> PodId {
+        PodId(self.pods.insert(Pod { spec, stage: Stage::Gated, failed: None }) as u32)
+    }
+
+    /// A pod's last gate goes: it enters the queue now, behind its equals.
+    pub fn ungate(&mut self, id: PodId, now: SimTime) {
+        if let Some(pod) = self.pods.get_mut(id.index()).filter(|pod| pod.stage == Stage::Gated) {
+            pod.stage = Stage::Queued { nominated: None };
+            self.queue.add(id, pod.spec.priority, now);
+        }
+    }
+
+    /// A pod appears that has been on a node since `since`, whether it fits there or not.
+    pub fn add_bound_pod(&mut self, spec: Arc<PodSpec>, node: u32, since: SimTime, now: SimTime) -> PodId {
+        let id = self.add_gated_pod(spec);
+        self.bind(id, node, since, now);
+        id
+    }
+
+    /// A waiting pod gets other tolerations, and is woken if taints kept it waiting.
+    pub fn set_tolerations(&mut self, id: PodId, tolerations: Vec<crate::Toleration>, now: SimTime) {
+        let Some(pod) = self.pods.get_mut(id.index()) else { return };
+        (Arc::make_mut(&mut pod.spec).tolerations, pod.failed) = (tolerations, None);
+        self.queue.wake(now, &|other, by| other == id && by.meets(Rejections::TAINT));
+    }
+
+    /// A pod has ended or is deleted. If it was bound, all pods that lacked room are woken, whichever node it was on.
+    pub fn remove_pod(&mut self, id: PodId, now: SimTime) {
+        self.withdraw_nomination(id, now);
+        match self.pods.try_remove(id.index()).map(|pod| pod.stage) {
+            Some(Stage::Bound { node }) => {
+                if self.cluster.unbind(node, id).is_some_and(|pod| pod.spec.repels()) {
+                    self.forget_failures();
+                }
+                self.note_gain(node, now);
+            }
+            Some(Stage::Queued { .. }) => self.queue.remove(id),
+            Some(Stage::Gated) | None => {}
+        }
+    }
+
+    /// Makes the next attempt, if that begins before `limit`.
+    pub fn attempt_before(&mut self, limit: SimTime) -> Option<Attempt> {
+        let (at, queued) = self.queue.pop_before(limit)?;
+        let id = queued.pod;
+        let decision = match self.search(id) {
+            Ok((feasible, looked_at)) => {
+                self.next_node = (self.next_node + looked_at) % self.cluster.nodes.len();
+                let node = self.select(id, feasible);
+                self.queue.succeed(at);
+                self.bind(id, node, at, at);
+                Decision::Bound { node }
+            }
+            Err(by) => {
+                self.queue.fail(at, queued, by);
+                self.note_failure(id, by, at)
+            }
+        };
+        Some(Attempt { at, pod: id, decision })
+    }
+
+    /// When the next pod is bound if no event comes first and nobody preempts.
+    pub fn next_binding(&self) -> Option<SimTime> {
+        let is_queued = |pod: &Pod| matches!(pod.stage, Stage::Queued { .. });
+        self.pods.iter().find(|(id, pod)| is_queued(pod) && self.search(PodId(*id as u32)).is_ok())?;
+        let mut queue = self.queue.clone();
+        loop {
+            let (at, queued) = queue.pop_before(SimTime::MAX)?;
+            match self.search(queued.pod) {
+                Ok(_) => return Some(at),
+                Err(by) => queue.fail(at, queued, by),
+            }
+        }
+    }
+
+    /// The node that a pod has preempted others on, while it waits for them to go.
+    pub fn nominated_node(&self, id: PodId) -> Option<u32> {
+        match self.pods.get(id.index())?.stage {
+            Stage::Queued { nominated } => nominated,
+            Stage::Gated | Stage::Bound { .. } => None,
+        }
+    }
+
+    /// What the plugins would give the feasible nodes if such a pod were next.
+    pub fn scores(&self, pod: &PodSpec) -> Scores {
+        let feasible = self.feasible(&Filter::new(&self.cluster, None, pod)).map(|(nodes, _)| nodes);
+        Scores::of(&self.profile, &self.cluster, pod, feasible.unwrap_or_default())
+    }
+
+    /// The message of `FailedScheduling` for such a pod; `None` if it fits somewhere.
+    pub fn why_not(&self, pod: &PodSpec) -> Option<String> {
+        message::why_not(
+            &self.cluster,
+            Preemptor { id: None, pod, budgets: &self.budgets },
+            self.profile.preemption,
+        )
+    }
+
+    /// Feasible nodes and how many were looked at; else why there is none.
+    fn search(&self, id: PodId) -> Result<(Vec<u32>, usize), Rejections> {
+        let pod = self.pods.get(id.index()).ok_or(Rejections::NONE)?;
+        let filter = Filter::new(&self.cluster, Some(id), &pod.spec);
+        let passes = |place: &u32| {
+            self.cluster.node(*place).is_some_and(|info| filter.reject(*place, info).is_empty())
+        };
+        if let Some((mut gains, by)) = self.gains_since_failure(pod)
+            && !gains.any(passes)
+        {
+            return Err(by);
+        }
+        match self.nominated_node(id).filter(passes) {
+            Some(node) => Ok((vec![node], 0)),
+            None => self.feasible(&filter),
+        }
+    }
+
+    /// The only nodes of which the filters may say something else than at the pod's last failure, and the reasons of that.
+    fn gains_since_failure(&self, pod: &Pod) -> Option<(impl Iterator<Item = &u32>, Rejections)> {
+        let (seen, by) = pod.failed.filter(|_| !looks_at_other_pods(&self.cluster, &pod.spec))?;
+        let first = (self.gains.len() as u64).checked_sub(self.gains_in_all - seen)?;
+        Some((self.gains.range(first as usize..), by))
+    }
+
+    /// Goes round from where the last search ended, until enough nodes have passed.
+    fn feasible(&self, filter: &Filter<'_>) -> Result<(Vec<u32>, usize), Rejections> {
+        let nodes = self.cluster.nodes.len();
+        let enough = self.profile.nodes_to_find(nodes);
+        let (mut feasible, mut looked_at, mut reasons) = (Vec::new(), 0, Rejections::NONE);
+        for (place, info) in
+            self.cluster.all().skip(self.next_node).chain(self.cluster.all().take(self.next_node))
+        {
+            let by = filter.reject(place, info);
+            reasons = reasons.with(by);
+            feasible.extend(by.is_empty().then_some(place));
+            looked_at += 1;
+            if feasible.len() == enough {
+                break;
+            }
+        }
+        if feasible.is_empty() { Err(reasons) } else { Ok((feasible, looked_at)) }
+    }
+
+    /// One of the best nodes, each as likely as the others.
+    fn select(&mut self, id: PodId, feasible: Vec<u32>) -> u32 {
+        let best = match self.pods.get(id.index()).filter(|_| feasible.len() > 1) {
+            Some(pod) => Scores::of(&self.profile, &self.cluster, &pod.spec, feasible).best(),
+            None => feasible,
+        };
+        let drawn = self.ties.random_range(0..best.len().max(1) as u32);
+        best.get(drawn as usize).copied().unwrap_or(0)
+    }
+
+    fn bind(&mut self, id: PodId, node: u32, since: SimTime, now: SimTime) {
+        if self.nominated_node(id) == Some(node) {
+            self.set_nomination(id, None);
+        }
+        self.withdraw_nomination(id, now);
+        let Some(pod) = self.pods.get_mut(id.index()) else { return };
+        pod.stage = Stage::Bound { node };
+        let spec = Arc::clone(&pod.spec);
+        // Only a pod with labels can be the one that another waits for.
+        if !spec.labels.0.is_empty() {
+            self.queue.wake(now, &|_, by| by.meets(Rejections::AFFINITY.with(Rejections::SPREAD)));
+        }
+        self.cluster.bind(node, Resident { id, spec, since, terminating: false });
+    }
+
+    /// Notes the failure, and preempts if the pod may and that helps.
+    fn note_failure(&mut self, id: PodId, by: Rejections, now: SimTime) -> Decision {
+        let Some(pod) = self.pods.get(id.index()) else { return Decision::Unschedulable };
+        let may_preempt =
+            pod.spec.preempts && self.profile.preemption && !self.waits_for_victims(id, &pod.spec);
+        let search = may_preempt.then(|| {
+            match self.gains_since_failure(pod).filter(|_| self.nominated_node(id).is_none()) {
+                Some((gains, _)) => (Arc::clone(&pod.spec), gains.copied().collect::<Vec<u32>>()),
+                None => (Arc::clone(&pod.spec), (0..self.cluster.nodes.len() as u32).collect()),
+            }
+        });
+        let seen = self.gains_in_all;
+        self.pods.get_mut(id.index()).into_iter().for_each(|pod| pod.failed = Some((seen, by)));
+        let Some((spec, nodes)) = search else { return Decision::Unschedulable };
+        self.withdraw_nomination(id, now);
+        let preemptor = Preemptor { id: Some(id), pod: &spec, budgets: &self.budgets };
+        let Some(chosen) = preemptor.choose(&mut self.cluster, &nodes, &mut self.ties) else {
+            return Decision::Unschedulable;
+        };
+        let (mut victims, mut outranked) = (Vec::new(), Vec::new());
+        if let Some(NodeInfo { pods, nominated, .. }) = self.cluster.node_mut(chosen.node) {
+            for victim in &chosen.victims {
+                for pod in pods.iter_mut().filter(|pod| pod.id == victim.id && !pod.terminating) {
+                    pod.terminating = true;
+                    victims.push(pod.id);
+                }
+            }
+            outranked.extend(
+                nominated.iter().filter(|(_, other)| other.priority < spec.priority).map(|(id, _)| *id),
+            );
+        }
+        outranked.into_iter().for_each(|other| self.withdraw_nomination(other, now));
+        self.set_nomination(id, Some(chosen.node));
+        Decision::Preempts { node: chosen.node, victims }
+    }
+
+    /// Whether pods of lower priority are still terminating on its nominated node.
+    fn waits_for_victims(&self, id: PodId, spec: &PodSpec) -> bool {
+        let info = self.nominated_node(id).and_then(|node| self.cluster.node(node));
+        info.is_some_and(|info| {
+            info.pods.iter().any(|pod| pod.terminating && pod.spec.priority < spec.priority)
+        })
+    }
+
+    fn set_nomination(&mut self, id: PodId, node: Option<u32>) {
+        if let Some(info) = self.nominated_node(id).and_then(|old| self.cluster.node_mut(old)) {
+            info.nominated.retain(|(other, _)| *other != id);
+        }
+        let Some(pod) = self.pods.get_mut(id.index()) else { return };
+        (pod.stage, pod.failed) = (Stage::Queued { nominated: node }, None);
+        if let Some(info) = node.and_then(|node| self.cluster.node_mut(node)) {
+            info.nominated.push((id, Arc::clone(&pod.spec)));
+        }
+    }
+
+    /// The room that was kept for a preemptor is free again.
+    fn withdraw_nomination(&mut self, id: PodId, now: SimTime) {
+        if let Some(node) = self.nominated_node(id) {
+            self.set_nomination(id, None);
+            self.note_gain(node, now);
+        }
+    }
+
+    fn note_gain(&mut self, node: u32, now: SimTime) {
+        if self.gains.len() >= self.cluster.nodes.len() {
+            self.gains.pop_front();
+        }
+        self.gains.push_back(node);
+        self.gains_in_all += 1;
+        self.queue.wake(now, &|_, by| by.meets(Rejections::FIT.with(Rejections::OTHER_PODS)));
+    }
+
+    fn forget_failures(&mut self) {
+        self.gains.clear();
+        self.gains_in_all += 1;
+    }
+}

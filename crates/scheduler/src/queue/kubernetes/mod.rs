@@ -1,0 +1,266 @@
+//! kube-scheduler as a discipline: a job's pods are bound one by one, and the job starts with the last.
+//!
+//! The decisions are those of [`switchyard_kube`]. A job has pods only while nothing but room holds it back, as if a gate stood
+//! before the scheduler. No pass is asked for the attempts that fail: the next pass makes up for them, on the cluster as it was.
+
+mod pods;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_kube::{GangEvent, Gangs, KubeScheduler, PodSpec, Profile};
+use switchyard_model::{GpuSet, JobId, NodeId, NodeShare, Resources, SimDuration, SimTime};
+
+use crate::pass::Pass;
+use crate::pass::explain::PassOutcome;
+use crate::{Cluster, Pending, Reason};
+
+pub use pods::BoundPod;
+
+/// A waiting job that has pods.
+#[derive(Clone, Debug, Default)]
+struct Admitted {
+    attempt: u32,
+    sizes: Vec<Resources>,
+    bound: Vec<BoundPod>,
+    /// The last of those have no GPUs until the pass ends; so many each is to get.
+    fresh: Vec<u32>,
+    /// The last pass has decided that it starts.
+    starts: bool,
+}
+
+/// kube-scheduler at work.
+#[derive(Clone, Debug)]
+pub(crate) struct Kubernetes {
+    profile: Profile,
+    /// The pods of admitted and running jobs; `None` until the next pass makes them.
+    gangs: Option<Gangs>,
+    admitted: BTreeMap<JobId, Admitted>,
+    broken: Arc<BTreeMap<NodeId, GpuSet>>,
+    next: Option<SimTime>,
+}
+
+impl Kubernetes {
+    pub(crate) fn new(profile: Profile) -> Self {
+        Kubernetes { profile, gangs: None, admitted: BTreeMap::new(), broken: Arc::default(), next: None }
+    }
+
+    pub(crate) fn bound_pods(&self) -> impl Iterator<Item = (JobId, &[BoundPod])> {
+        let waiting = self.admitted.iter().filter(|(_, job)| !job.starts && !job.bound.is_empty());
+        waiting.map(|(id, job)| (*id, &job.bound[..]))
+    }
+
+    pub(crate) fn restore(&mut self, job: JobId, bound: &[BoundPod]) {
+        self.gangs = None;
+        self.admitted.entry(job).or_default().bound = bound.to_vec();
+    }
+
+    pub(crate) const fn wake_at(&self) -> Option<SimTime> {
+        self.next
+    }
+
+    pub(crate) fn run(&mut self, pass: &mut Pass<'_>) {
+        let cluster = pass.cluster;
+        let mut gangs = match self.gangs.take() {
+            Some(mut gangs) => {
+                self.advance(&mut gangs, pass.now);
+                self.choose_gpus(cluster);
+                self.follow(gangs, pass)
+            }
+            None => self.rebuild(cluster, pass.now),
+        };
+        self.admitted.values_mut().for_each(|job| job.starts = false);
+        self.admit(&mut gangs, pass);
+        self.advance(&mut gangs, pass.now + SimDuration::from_micros(1));
+        self.choose_gpus(cluster);
+        self.start_complete(pass);
+        if !pass.starts.is_empty() {
+            self.admit(&mut gangs, pass);
+        }
+        if pass.explains {
+            self.explain(&gangs, pass);
+        }
+        self.next = gangs.next_at();
+        self.gangs = Some(gangs);
+    }
+
+    fn advance(&mut self, gangs: &mut Gangs, limit: SimTime) {
+        while let Some((since, event)) = gangs.next_before(limit) {
+            let (GangEvent::Bound { job, .. } | GangEvent::Restarted { job }) = event;
+            let Some(job) = self.admitted.get_mut(&job) else { continue };
+            if let GangEvent::Bound { pod, node, .. } = event
+                && let Some(&Resources { cpus, memory_mib, gpus }) = job.sizes.get(pod)
+            {
+                let share = NodeShare { node: NodeId(node), cpus, memory_mib, gpus: GpuSet::default() };
+                job.bound.push(BoundPod { share, since });
+                job.fresh.push(gpus);
+            } else {
+                (job.bound, job.fresh) = Default::default();
+            }
+        }
+    }
+
+    /// Tells the scheduler what has happened since the last pass.
+    fn follow(&mut self, mut gangs: Gangs, pass: &Pass<'_>) -> Gangs {
+        let (cluster, changes, now) = (pass.cluster, pass.changes, pass.now);
+        let mut is_surprised = changes.anew || self.broken != *cluster.all_broken();
+        for job in &changes.started {
+            is_surprised |= self.admitted.remove(job).is_none_or(|job| !job.starts);
+        }
+        let stays = |id: &JobId| {
+            let attempts = cluster.pending_job(*id).zip(self.admitted.get(id));
+            attempts.is_some_and(|(job, admitted)| job.attempt == admitted.attempt)
+        };
+        let gone: Vec<JobId> =
+            changes.ended.iter().chain(&changes.withdrawn).copied().filter(|id| !stays(id)).collect();
+        for job in gone {
+            self.admitted.remove(&job);
+            gangs.remove(job, now);
+        }
+        if is_surprised {
+            return self.rebuild(cluster, now);
+        }
+        for node in cluster.fleet().nodes().iter().filter(|_| changes.nodes) {
+            let is_cordoned = gangs.scheduler().node(node.id.0).is_some_and(|known| known.unschedulable);
+            if is_cordoned == pods::is_available(cluster, node.id) {
+                gangs.update_node(node.id.0, pods::node(cluster, node), now);
+            }
+        }
+        for (id, admitted) in self.admitted.iter_mut().filter(|_| changes.nodes) {
+            let is_stuck = admitted.bound.iter().any(|pod| !pods::is_available(cluster, pod.share.node));
+            if let Some(job) = cluster.pending_job(*id).filter(|_| is_stuck) {
+                admitted.create_pods(job, &mut gangs, cluster, now);
+            }
+        }
+        gangs
+    }
+
+    /// A scheduler that has just been started: it knows the bound pods, and nothing of the order of the others.
+    fn rebuild(&mut self, cluster: &Cluster, now: SimTime) -> Gangs {
+        let nodes = cluster.fleet().nodes().iter().map(|node| pods::node(cluster, node)).collect();
+        let mut gangs = Gangs::new(KubeScheduler::new(self.profile, nodes));
+        for job in cluster.running() {
+            let pod = |share: &NodeShare| {
+                (Arc::new(PodSpec::new(share.resources().into())), Some((share.node.0, job.start)))
+            };
+            gangs.add(job.spec.id, job.placement.0.iter().map(pod).collect(), SimDuration::MAX, now);
+        }
+        self.broken = Arc::clone(cluster.all_broken());
+        self.admitted.retain(|id, admitted| {
+            let job = cluster.pending_job(*id).filter(|_| !admitted.bound.is_empty());
+            job.map(|job| admitted.create_pods(job, &mut gangs, cluster, now)).is_some()
+        });
+        gangs
+    }
+
+    /// Creates the pods of jobs that may start, and deletes those of jobs that no longer may.
+    fn admit(&mut self, gangs: &mut Gangs, pass: &mut Pass<'_>) {
+        let (cluster, now) = (pass.cluster, pass.now);
+        for job in cluster.pending() {
+            let id = job.spec.id;
+            match (self.admitted.get(&id).map(|admitted| admitted.starts), gate(job, pass)) {
+                (None, None) => self.admitted.entry(id).or_default().create_pods(job, gangs, cluster, now),
+                (Some(false), Some(_)) => {
+                    self.admitted.remove(&id);
+                    gangs.remove(id, now);
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Gives pods that have just been bound the lowest GPUs that nobody holds.
+    fn choose_gpus(&mut self, cluster: &Cluster) {
+        if self.admitted.values().all(|job| job.fresh.is_empty()) {
+            return;
+        }
+        let mut free: Vec<GpuSet> = cluster.nodes().iter().map(|node| node.free_gpus).collect();
+        let mut take = |share: &mut NodeShare, count: u32| {
+            let Some(free) = free.get_mut(share.node.index()) else { return };
+            share.gpus = share.gpus.union(free.lowest(count).unwrap_or_default());
+            *free = free.minus(share.gpus);
+        };
+        self.admitted.values_mut().flat_map(|job| &mut job.bound).for_each(|pod| take(&mut pod.share, 0));
+        for job in self.admitted.values_mut() {
+            let first = job.bound.len() - job.fresh.len();
+            job.bound
+                .iter_mut()
+                .skip(first)
+                .zip(job.fresh.drain(..))
+                .for_each(|(pod, count)| take(&mut pod.share, count));
+        }
+    }
+
+    fn start_complete(&mut self, pass: &mut Pass<'_>) {
+        for (id, admitted) in self.admitted.iter_mut().filter(|(_, job)| job.bound.len() == job.sizes.len()) {
+            let Some(job) = pass.cluster.pending_job(*id) else { continue };
+            admitted.starts = gate(job, pass).is_none();
+            if admitted.starts {
+                pass.start(job, pods::placement(&admitted.bound), false);
+            }
+        }
+    }
+
+    /// The jobs by priority, then by arrival. The scheduler's own order of their pods changes with every failed attempt.
+    fn explain(&self, gangs: &Gangs, pass: &mut Pass<'_>) {
+        let cluster = pass.cluster;
+        let jobs: Vec<&Pending> = cluster.pending().collect();
+        let priorities: Vec<i32> = jobs.iter().map(|job| pods::priority(job, cluster)).collect();
+        let mut messages: Vec<(Resources, u32, Option<Arc<str>>)> = Vec::new();
+        for place in
+            switchyard_model::order_by(jobs.len(), &|one, other| priorities[other].cmp(&priorities[one]))
+        {
+            let job = jobs[place];
+            let Some(admitted) = self.admitted.get(&job.spec.id) else {
+                let outcome = gate(job, pass).unwrap_or(PassOutcome::NoRoom);
+                pass.note(job, outcome);
+                continue;
+            };
+            let Some(&size) = admitted.sizes.first().filter(|_| !admitted.starts) else { continue };
+            let known =
+                messages.iter().find(|(other, nodes, _)| (*other, *nodes) == (size, job.machines.number));
+            let message = known.map(|(.., message)| message.clone()).unwrap_or_else(|| {
+                let message = gangs.scheduler().why_not(&pods::spec(job, size, cluster)).map(Arc::from);
+                messages.push((size, job.machines.number, message.clone()));
+                message
+            });
+            let (bound, held) = (admitted.bound.len() as u32, pods::placement(&admitted.bound).total());
+            pass.note_reason(
+                job,
+                Reason::PodsPending { pods: admitted.sizes.len() as u32, bound, held, message },
+            );
+        }
+    }
+}
+
+impl Admitted {
+    /// Pods that were bound stay so, unless their node is out of service or their GPUs are gone.
+    fn create_pods(&mut self, job: &Pending, gangs: &mut Gangs, cluster: &Cluster, now: SimTime) {
+        let is_usable = |BoundPod { share, .. }: &BoundPod| {
+            cluster.node(share.node).is_some_and(|node| {
+                node.available
+                    && node.free.covers(&share.resources())
+                    && share.gpus.minus(node.free_gpus).is_empty()
+            })
+        };
+        let mut before = std::mem::take(&mut self.bound);
+        before.retain(is_usable);
+        (self.attempt, self.sizes) = (job.attempt, pods::sizes(job));
+        let mut pods = Vec::new();
+        for equal in self.sizes.chunk_by(|one, next| one == next) {
+            let spec = pods::spec(job, equal[0], cluster);
+            let mut kept = before.iter().filter(|pod| pod.share.resources() == equal[0]);
+            for pod in equal.iter().map(|_| kept.next()) {
+                self.bound.extend(pod);
+                pods.push((Arc::clone(&spec), pod.map(|pod| (pod.share.node.0, pod.since))));
+            }
+        }
+        gangs.add(job.spec.id, pods, job.spec.limit, now);
+    }
+}
+
+/// What holds a job back beside room.
+fn gate(job: &Pending, pass: &mut Pass<'_>) -> Option<PassOutcome> {
+    let lacks_licences = !job.licences().is_empty() && !pass.licences().covers(job.licences());
+    pass.out_of_the_plan(job).or(lacks_licences.then_some(PassOutcome::NoRoom))
+}

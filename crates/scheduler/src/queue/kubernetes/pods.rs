@@ -1,0 +1,61 @@
+//! Jobs as pods, and the fleet as the nodes of Kubernetes.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_kube::{Node, PodSpec, pod_sizes};
+use switchyard_model::{NodeId, NodeShare, Placement, Resources, SimTime};
+
+use crate::cluster::without;
+use crate::{Cluster, Pending};
+
+/// A pod that holds its share of a node while it waits for the other pods of its job.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BoundPod {
+    /// What it holds.
+    pub share: NodeShare,
+    /// When it was bound.
+    pub since: SimTime,
+}
+
+/// What each pod of a job requests.
+pub(super) fn sizes(job: &Pending) -> Vec<Resources> {
+    pod_sizes(job.spec.shape, job.machines.kinds.iter().map(|(node, _)| *node)).collect()
+}
+
+/// The job's quality of service is its priority class.
+pub(super) fn priority(job: &Pending, cluster: &Cluster) -> i32 {
+    let own = cluster.site().qos.iter().find(|qos| Some(&qos.name) == job.spec.terms.qos.as_ref());
+    own.map_or(job.spec.qos.0.into(), |qos| qos.priority.try_into().unwrap_or(i32::MAX))
+}
+
+pub(super) fn spec(job: &Pending, size: Resources, cluster: &Cluster) -> Arc<PodSpec> {
+    let only_nodes = job.machines.only.as_ref().map(|only| only.iter().map(|node| node.0).collect());
+    Arc::new(PodSpec { priority: priority(job, cluster), only_nodes, ..PodSpec::new(size.into()) })
+}
+
+/// A node that is out of service counts as cordoned, and broken GPUs are not allocatable.
+pub(super) fn node(cluster: &Cluster, node: &switchyard_model::Node) -> Node {
+    let unschedulable = !is_available(cluster, node.id);
+    Node { unschedulable, ..Node::new(&node.name, without(node.capacity, cluster.broken(node.id)).into()) }
+}
+
+pub(super) fn is_available(cluster: &Cluster, node: NodeId) -> bool {
+    cluster.node(node).is_some_and(|state| state.available)
+}
+
+/// Pods on one node make one share.
+pub(super) fn placement(pods: &[BoundPod]) -> Placement {
+    let mut shares: Vec<NodeShare> = Vec::new();
+    for BoundPod { share, .. } in pods {
+        match shares.binary_search_by_key(&share.node, |other| other.node) {
+            Err(place) => shares.insert(place, *share),
+            Ok(place) => {
+                let both = &mut shares[place];
+                (both.cpus, both.memory_mib) = (both.cpus + share.cpus, both.memory_mib + share.memory_mib);
+                both.gpus = both.gpus.union(share.gpus);
+            }
+        }
+    }
+    Placement(shares)
+}

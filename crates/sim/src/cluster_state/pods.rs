@@ -1,0 +1,32 @@
+//! What the cluster state holds of half-started jobs under Kubernetes: the pods that are bound and wait for the others.
+
+use switchyard_model::JobId;
+use switchyard_scheduler::BoundPod;
+
+use super::{Applied, ClusterState, JobState};
+
+impl ClusterState {
+    /// The waiting jobs of which some pods are bound, by number. What those hold is not in use by [`NodeRecord`](super::NodeRecord).
+    pub fn half_started(&self) -> impl Iterator<Item = (JobId, &[BoundPod])> {
+        self.pods.iter().map(|(job, pods)| (*job, &pods[..]))
+    }
+
+    /// The bound pods of one waiting job.
+    pub fn bound_pods(&self, job: JobId) -> &[BoundPod] {
+        self.pods.get(&job).map_or(&[], |pods| pods)
+    }
+
+    pub(super) fn apply_bind(&mut self, job: JobId, pods: &[BoundPod]) -> Applied {
+        if self.bound_pods(job) == pods {
+            return Applied::Duplicate;
+        }
+        if pods.is_empty() {
+            self.pods.remove(&job);
+        } else if self.job(job).is_some_and(|record| record.state == JobState::Pending) {
+            self.pods.insert(job, pods.into());
+        } else {
+            return Applied::Stale;
+        }
+        Applied::Done
+    }
+}

@@ -1,0 +1,40 @@
+//! Under Kubernetes the leader writes each binding to the log, so that the next leader finds half-started jobs as they are.
+
+use switchyard_model::{JobId, SimTime};
+use switchyard_scheduler::BoundPod;
+
+use super::{Core, LeaderController};
+use crate::cluster_state::{ClusterState, Entry};
+
+impl LeaderController {
+    /// Gives a scheduler that has just been made the pods that are bound.
+    pub(super) fn restore_pods(&mut self, cluster_state: &ClusterState) {
+        self.proposed_pods = cluster_state.half_started().map(|(job, pods)| (job, pods.to_vec())).collect();
+        self.proposed_pods.iter().for_each(|(job, pods)| self.planner.scheduler.restore_pods(*job, pods));
+    }
+
+    /// Proposes what the last pass has changed: first what is given back, since others may have got it. Whether all was taken.
+    pub(super) fn propose_bindings(&mut self, core: &mut Core, at: SimTime) -> bool {
+        let bound: Vec<(JobId, &[BoundPod])> = self.planner.scheduler.bound_pods().collect();
+        let has_lost = |(job, before): &(&JobId, &Vec<BoundPod>)| {
+            !bound
+                .binary_search_by_key(*job, |(job, _)| *job)
+                .is_ok_and(|place| bound[place].1.starts_with(before))
+        };
+        let emptied: Vec<(JobId, &[BoundPod])> =
+            self.proposed_pods.iter().filter(has_lost).map(|(job, _)| (*job, &[][..])).collect();
+        for &(job, pods) in emptied.iter().chain(&bound) {
+            if self.proposed_pods.get(&job).is_some_and(|before| before == pods) {
+                continue;
+            }
+            if !Self::propose(core, &Entry::Bind { job, pods: pods.to_vec(), at }) {
+                return false;
+            }
+            match pods {
+                [] => self.proposed_pods.remove(&job),
+                _ => self.proposed_pods.insert(job, pods.to_vec()),
+            };
+        }
+        true
+    }
+}

@@ -1,0 +1,42 @@
+//! What half-started jobs hold without working, now and over time.
+
+use switchyard_model::{Fleet, SimTime};
+use switchyard_scheduler::BoundPod;
+use switchyard_scheduler::metrics::ResourceTime;
+
+use crate::cluster_state::ClusterState;
+
+/// GPUs (processors, in a fleet without GPUs) that pods hold while they wait for the other pods of their jobs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Stranded {
+    /// Jobs that are half-started now.
+    pub jobs: u32,
+    /// What they hold.
+    pub units: u32,
+    /// What all pods have held in this way so far, times for how long.
+    pub time: ResourceTime,
+}
+
+impl Stranded {
+    /// Counts the pods of one job until `now`.
+    pub(crate) fn add(&mut self, pods: &[BoundPod], fleet: &Fleet, now: SimTime) {
+        self.jobs += 1;
+        for BoundPod { share, since } in pods {
+            let units = if fleet.has_gpus() { share.gpus.len() } else { share.cpus };
+            self.units += units;
+            self.time += ResourceTime::of(units.into(), now.since(*since));
+        }
+    }
+
+    /// `past` is the time of pods that wait no longer.
+    pub(crate) fn at(
+        now: SimTime,
+        past: ResourceTime,
+        cluster_state: &ClusterState,
+        fleet: &Fleet,
+    ) -> Stranded {
+        let mut all = Stranded { time: past, ..Stranded::default() };
+        cluster_state.half_started().for_each(|(_, pods)| all.add(pods, fleet, now));
+        all
+    }
+}

@@ -1,0 +1,303 @@
+//! Jobs as groups of pods on nodes of Kubernetes, together with the same jobs and machines as Slurm would get them.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_kube::{
+    Amounts, DisruptionBudget, Labels, Node, Operator, PodSpec, Requirement, Selector, ZONE, pod_sizes,
+};
+use switchyard_model::{
+    Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, NodeClass, NodeId, Oracle, PerMille, PodNode,
+    RackSpec, Resources, Shape, SimDuration, SimTime, Truth,
+};
+
+use super::KubernetesError;
+use super::objects::gpu_model;
+use crate::Workload;
+use crate::limits::exact_limit;
+
+/// The most pods that a trace may have.
+pub const PODS_MAX: usize = 1_000_000;
+
+const NODES_PER_RACK: usize = 4;
+const GPU_MODEL: &str = "nvidia.com/gpu.product";
+const DAY: SimDuration = SimDuration::from_secs(86_400);
+
+/// Pods that belong together.
+#[derive(Clone, Debug)]
+pub struct PodJob {
+    /// The same work as one job for Slurm. Its pods are created at its submission.
+    pub job: Job,
+    /// How long each pod runs.
+    pub duration: SimDuration,
+    /// At least one.
+    pub pods: Vec<Arc<PodSpec>>,
+}
+
+/// What schedulers are compared on.
+#[derive(Clone, Debug)]
+pub struct PodTrace {
+    /// The file's or the generator's name.
+    pub name: Arc<str>,
+    /// The machines with their racks.
+    pub fleet: Arc<Fleet>,
+    /// The same machines, in the same order.
+    pub nodes: Vec<Node>,
+    /// By submission.
+    pub jobs: Vec<PodJob>,
+    /// What preemption heeds.
+    pub budgets: Vec<DisruptionBudget>,
+    /// What was assumed or left out, a sentence each.
+    pub notes: Vec<String>,
+}
+
+/// Pods that belong together, before there is a job for Slurm.
+pub(super) struct Group {
+    pub(super) account: Arc<str>,
+    pub(super) submit: SimTime,
+    pub(super) duration: SimDuration,
+    pub(super) pods: Vec<Arc<PodSpec>>,
+}
+
+impl PodTrace {
+    /// A pod for each node that a job asks for. Its quality of service is its priority class, which never preempts.
+    ///
+    /// # Errors
+    /// With more than [`PODS_MAX`] pods.
+    pub fn of_jobs(workload: &Workload, fleet: Fleet) -> Result<PodTrace, KubernetesError> {
+        // A trace that counts from its own beginning keeps that, since the reference model ticks from there.
+        let offset =
+            Some(workload.origin.since(SimTime::ZERO)).filter(|offset| *offset < DAY).unwrap_or_default();
+        let kinds: Vec<Resources> =
+            fleet.nodes().chunk_by(|a, b| a.capacity == b.capacity).map(|run| run[0].capacity).collect();
+        let (mut jobs, mut pods, mut with_terms) = (Vec::new(), 0, 0);
+        for job in &workload.jobs {
+            let terms = JobConstraints { qos: job.spec.terms.qos.clone(), ..JobConstraints::default() };
+            with_terms += usize::from(terms != job.spec.terms);
+            let sizes: Vec<Resources> =
+                pod_sizes(job.spec.shape, kinds.iter().copied()).take(PODS_MAX + 1).collect();
+            pods += sizes.len();
+            check_count(&workload.name, pods)?;
+            let mut specs = Vec::new();
+            for equal in sizes.chunk_by(|a, b| a == b) {
+                let spec =
+                    Arc::new(PodSpec { priority: job.spec.qos.0.into(), ..PodSpec::new(equal[0].into()) });
+                specs.extend(std::iter::repeat_n(spec, equal.len()));
+            }
+            let spec = Arc::new(JobSpec { submit: job.spec.submit + offset, terms, ..(*job.spec).clone() });
+            let duration = Oracle::new().runtime(&job.truth).min(spec.limit);
+            jobs.extend((!specs.is_empty()).then(|| PodJob {
+                job: Job { spec, truth: Truth::new(duration) },
+                duration,
+                pods: specs,
+            }));
+        }
+        let note = format!(
+            "Partitions, features, dependencies and the like are left out for all configurations; {with_terms} jobs have some."
+        );
+        Ok(PodTrace {
+            name: Arc::clone(&workload.name),
+            nodes: Self::nodes_of(&fleet),
+            fleet: Arc::new(fleet),
+            jobs,
+            budgets: Vec::new(),
+            notes: (with_terms > 0).then_some(note).into_iter().collect(),
+        })
+    }
+
+    /// A fleet as nodes of Kubernetes.
+    pub fn nodes_of(fleet: &Fleet) -> Vec<Node> {
+        let node = |node: &switchyard_model::Node| {
+            with_model(Node::new(&node.name, node.capacity.into()), node.gpu_model.as_ref())
+        };
+        fleet.nodes().iter().map(node).collect()
+    }
+
+    /// Nodes of Kubernetes as a fleet, without their taints and labels.
+    ///
+    /// # Errors
+    /// When they make none.
+    pub fn fleet_of(nodes: &[Node]) -> Result<Fleet, KubernetesError> {
+        fleet_of(nodes, vec![Vec::new(); nodes.len()])
+            .build()
+            .map_err(|error| KubernetesError(error.to_string()))
+    }
+
+    /// The nodes of the openb trace.
+    pub fn nodes_of_openb(nodes: &[PodNode]) -> Vec<Node> {
+        let node = |node: &PodNode| {
+            let all = amounts(node.cpu_milli, node.memory_mib, node.usable_gpus());
+            with_model(Node::new(&node.name, all), Some(&node.model))
+        };
+        nodes.iter().map(node).collect()
+    }
+
+    /// The pods of the openb trace, each a job that runs as long as it was recorded. A part of a GPU counts as a whole one. With a `gap`
+    /// they are created that far apart, else as recorded.
+    ///
+    /// # Errors
+    /// When the pods have no times, are too many, or the nodes make no fleet.
+    pub fn of_openb(
+        name: &str,
+        pods: &[switchyard_model::PodSpec],
+        nodes: Vec<Node>,
+        gap: Option<SimDuration>,
+    ) -> Result<PodTrace, KubernetesError> {
+        let group = |(place, pod): (u64, &switchyard_model::PodSpec)| {
+            let models =
+                Requirement { key: GPU_MODEL.into(), operator: Operator::In, values: pod.models.clone() };
+            let node_selector = Selector((!pod.models.is_empty()).then_some(models).into_iter().collect());
+            let spec =
+                PodSpec { node_selector, ..PodSpec::new(amounts(pod.cpu_milli, pod.memory_mib, pod.gpus)) };
+            Some(Group {
+                account: "".into(),
+                submit: gap.map(|gap| SimTime::ZERO + gap.saturating_mul(place)).or(pod.created)?,
+                duration: pod.deleted?.since(pod.scheduled.or(pod.created)?),
+                pods: vec![Arc::new(spec)],
+            })
+        };
+        let groups: Option<Vec<Group>> = (0..).zip(pods).map(group).collect();
+        let groups = groups.ok_or_else(|| {
+            KubernetesError(format!("{name}: every pod needs a creation_time and a deletion_time here; switchyard pods places pods without"))
+        })?;
+        Self::of_groups(name, groups, nodes)
+    }
+
+    /// Slurm gets whole CPUs, a node for each of the job's largest pods, and the nodes that those accept as a feature.
+    pub(super) fn of_groups(
+        name: &str,
+        mut groups: Vec<Group>,
+        nodes: Vec<Node>,
+    ) -> Result<PodTrace, KubernetesError> {
+        check_count(name, groups.iter().map(|group| group.pods.len()).sum())?;
+        groups.sort_by_key(|group| group.submit);
+        let first = groups.first().map_or(SimTime::ZERO, |group| group.submit);
+        let mut priorities: Vec<i32> =
+            groups.iter().flat_map(|group| &group.pods).map(|pod| pod.priority).collect();
+        priorities.sort_unstable();
+        priorities.dedup();
+        let mut features: Vec<Vec<Arc<str>>> = vec![Vec::new(); nodes.len()];
+        let mut sets: BTreeMap<String, Option<Arc<str>>> = BTreeMap::new();
+        let mut jobs = Vec::new();
+        for (number, Group { account, submit, duration, pods }) in (1..).zip(groups) {
+            let Some(largest) = pods.iter().max_by_key(|pod| (pod.requests.gpus, pod.requests.cpu_milli))
+            else {
+                continue;
+            };
+            let key =
+                format!("{:?}", (&largest.node_selector, &largest.required_nodes, &largest.tolerations));
+            let feature = sets.entry(key).or_insert_with(|| {
+                let accepted: Vec<bool> =
+                    (0..).zip(&nodes).map(|(place, node)| largest.accepts(place, node)).collect();
+                let feature: Arc<str> = format!("nodes-of-job-{number}").into();
+                accepted.contains(&false).then(|| {
+                    features
+                        .iter_mut()
+                        .zip(accepted)
+                        .filter(|(_, is)| *is)
+                        .for_each(|(of_node, _)| of_node.push(Arc::clone(&feature)));
+                    feature
+                })
+            });
+            let gpus = pods.iter().fold(0u64, |sum, pod| sum.saturating_add(pod.requests.gpus));
+            let count = if gpus > 0 { gpus.div_ceil(largest.requests.gpus) } else { pods.len() as u64 };
+            let Amounts { cpu_milli, memory_bytes, gpus } = largest.requests;
+            let per_node = Resources {
+                cpus: narrow(cpu_milli.div_ceil(1000)).max(1),
+                gpus: narrow(gpus),
+                memory_mib: memory_bytes >> 20,
+            };
+            let rank = priorities.partition_point(|priority| *priority < largest.priority);
+            let spec = JobSpec {
+                user: Arc::clone(&account),
+                account,
+                qos: PerMille((rank * 1000 / (priorities.len() - 1).max(1)) as u16),
+                terms: JobConstraints {
+                    features: feature.iter().cloned().collect(),
+                    ..JobConstraints::default()
+                },
+                ..JobSpec::new(
+                    JobId(number),
+                    SimTime::ZERO + submit.since(first),
+                    exact_limit(duration),
+                    Shape::Nodes { nodes: narrow(count), per_node },
+                )
+            };
+            jobs.push(PodJob {
+                job: Job { spec: Arc::new(spec), truth: Truth::new(duration) },
+                duration,
+                pods,
+            });
+        }
+        let fleet = fleet_of(&nodes, features)
+            .build()
+            .map_err(|error| KubernetesError(format!("{name}: {error}")))?;
+        Ok(PodTrace {
+            name: name.into(),
+            fleet: Arc::new(fleet),
+            nodes,
+            jobs,
+            budgets: Vec::new(),
+            notes: Vec::new(),
+        })
+    }
+
+    /// How many pods there are.
+    pub fn pods(&self) -> usize {
+        self.jobs.iter().map(|job| job.pods.len()).sum()
+    }
+}
+
+fn check_count(name: &str, pods: usize) -> Result<(), KubernetesError> {
+    match pods > PODS_MAX {
+        true => Err(KubernetesError(format!("{name} has more than {PODS_MAX} pods; give a part of it"))),
+        false => Ok(()),
+    }
+}
+
+fn narrow(amount: u64) -> u32 {
+    amount.try_into().unwrap_or(u32::MAX)
+}
+
+fn amounts(cpu_milli: u64, memory_mib: u64, gpus: u32) -> Amounts {
+    Amounts { cpu_milli, memory_bytes: memory_mib.saturating_mul(1 << 20), gpus: gpus.into() }
+}
+
+fn with_model(mut node: Node, model: Option<&Arc<str>>) -> Node {
+    node.labels.0.extend(model.map(|model| (GPU_MODEL.into(), Arc::clone(model))));
+    node
+}
+
+/// Racks by a label that ends in `rack`, else four nodes in a row; a switch for each zone.
+fn fleet_of(nodes: &[Node], features: Vec<Vec<Arc<str>>>) -> FleetSpec {
+    let rack_of = |Labels(labels): &Labels| {
+        labels.iter().find(|(key, _)| key.ends_with("rack")).map(|(_, value)| Arc::clone(value))
+    };
+    let mut zones: BTreeMap<Option<&str>, BTreeMap<Option<Arc<str>>, Vec<NodeId>>> = BTreeMap::new();
+    for (place, node) in (0..).zip(nodes) {
+        zones
+            .entry(node.labels.get(ZONE))
+            .or_default()
+            .entry(rack_of(&node.labels))
+            .or_default()
+            .push(NodeId(place));
+    }
+    let mut racks = Vec::new();
+    for (switch, of_zone) in (0..).zip(zones.values()) {
+        for (label, ids) in of_zone {
+            let height = if label.is_some() { ids.len() } else { NODES_PER_RACK };
+            racks.extend(ids.chunks(height).map(|ids| RackSpec { nodes: ids.to_vec(), switch }));
+        }
+    }
+    let class = |(node, features): (&Node, Vec<Arc<str>>)| {
+        let Amounts { cpu_milli, memory_bytes, gpus } = node.allocatable;
+        let has = Resources {
+            cpus: narrow(cpu_milli.div_ceil(1000)).max(1),
+            gpus: narrow(gpus),
+            memory_mib: memory_bytes >> 20,
+        };
+        let (names, gpu_model) = (vec![Arc::clone(&node.name)], gpu_model(node).map(Arc::from));
+        NodeClass { names, features, gpu_model, ..NodeClass::new(&node.name, 1, has) }
+    };
+    FleetSpec { racks, ..FleetSpec::of("nodes", nodes.iter().zip(features).map(class).collect()) }
+}
