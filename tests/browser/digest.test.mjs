@@ -28,8 +28,9 @@ async function stopAt(visited, secs) {
  * The same commands at the same moments, at these speeds.
  * @param {TestContext} t
  * @param {number[]} speeds
+ * @param {(visited: Visit) => Promise<unknown>} reschedule
  */
-async function inTheBrowser(t, speeds) {
+async function inTheBrowser(t, speeds, reschedule = (visited) => visited.act('toggle_backfill')) {
   const visited = await visitReady(t);
   // A run begins at the speed of the one before: slowly, so that the first stop is not missed.
   await visited.act({ set_speed: 0.01 });
@@ -44,7 +45,7 @@ async function inTheBrowser(t, speeds) {
   await stopAt(visited, 12);
   await visited.act({ kill: { replica: 0 } });
   await visited.act({ kill: { node: 3 } });
-  await visited.act('toggle_backfill');
+  await reschedule(visited);
   await visited.until('the commands are done', (state) => !state.replicas[0].up && !state.nodes[3].up);
   await visited.act({ set_speed: speeds[2] });
   const { digest } = await stopAt(visited, END_SECS);
@@ -59,4 +60,11 @@ test('one run, three ways: command line, from 1x up, fast throughout', async (t)
   assert.match(native, /^[0-9a-f]{16}$/);
   assert.equal(await inTheBrowser(t, [1, 30, 300]), native);
   assert.equal(await inTheBrowser(t, [3600, 3600, 3600]), native);
+});
+
+test('the same under Kubernetes, chosen on the card', async (t) => {
+  const at = 12 * SECOND;
+  const commands = [{ at, do: { crash_replica: 'A' } }, { at, do: { crash_node: 'n3' } }, { at, do: { set_policy: 'kubernetes' } }];
+  const { digest: native } = await onTheCommandLine(commands, END_SECS);
+  assert.equal(await inTheBrowser(t, [3600, 3600, 3600], (visited) => visited.press('Run by Kubernetes')), native);
 });

@@ -31,6 +31,6 @@ test('all labs can be played in a figure, and no card has to be scrolled', async
       await visited.frames(4);
     }
   }
-  assert.equal((await visited.text()).match(/ done\s/g)?.length, 10);
+  assert.equal((await visited.text()).match(/ done\s/g)?.length, Object.keys(WAYS).length);
   assertNoErrors(visited);
 });

@@ -20,7 +20,7 @@ test('all labs, one after the other', async (t) => {
       await (control.length === 1 ? visited.key(control) : visited.press(control, 'Lab'));
     }
   }
-  assert.equal((await visited.text()).match(/ done\s/g)?.length, 10);
+  assert.equal((await visited.text()).match(/ done\s/g)?.length, Object.keys(WAYS).length);
   assertNoErrors(visited);
 });
 

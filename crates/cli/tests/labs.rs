@@ -60,6 +60,8 @@ fn the_small_cases_come_out_as_their_texts_say() {
             "priorities",
             "Mean wait | 77 min | 173 min Big job starts | 02:30 | 01:00 All done at | 04:30 | 04:30",
         ),
+        ("kubernetes", "Job 17 waits | 110 min | 35 min"),
+        ("gangs", "Job 2 starts | 01:00 | 01:20"),
         (
             "fair-share",
             "Vision waits | 30 min | 150 min Climate waits | 89 min | 59 min Mean of all | 77 min | 77 min",

@@ -13,16 +13,32 @@ use crate::{Decision, KubeScheduler, Node, PodId, PodSpec};
 /// After so many restarts a job keeps what it has, so that a run ends.
 const RESTARTS_MAX: u32 = 100;
 
-/// What each pod of a job requests: a pod for each node that it asks for, or its tasks in pods that fill the smallest of `nodes`.
-pub fn pod_sizes(shape: Shape, nodes: impl Iterator<Item = Resources>) -> impl Iterator<Item = Resources> {
+/// What each pod of a job requests: a pod for each node that it asks for, or its tasks in pods that fill the smallest node. Where such
+/// pods would waste so much of larger nodes that the job never fits, they are as large as fills every node.
+///
+/// `nodes` are the kinds of nodes, each with its number.
+pub fn pod_sizes(shape: Shape, nodes: &[(Resources, u32)]) -> impl Iterator<Item = Resources> + use<> {
     let (parts, &each) = shape.parts();
-    let per_pod = match shape {
-        Shape::Nodes { .. } => 1,
-        Shape::Tasks { .. } => {
-            nodes.map(|node| node.times(&each)).filter(|tasks| *tasks > 0).min().unwrap_or(1)
+    let tasks =
+        || nodes.iter().map(|(node, count)| (node.times(&each), *count)).filter(|(tasks, _)| *tasks > 0);
+    let per_pod = match (shape, tasks().map(|(tasks, _)| tasks).min()) {
+        (Shape::Tasks { .. }, Some(least)) => {
+            let room = tasks().fold(0u64, |sum, (tasks, count)| {
+                sum.saturating_add(u64::from(tasks / least) * u64::from(count))
+            });
+            if room >= parts.div_ceil(least).into() {
+                least
+            } else {
+                tasks().fold(least, |all, (tasks, _)| gcd(all, tasks))
+            }
         }
+        _ => 1,
     };
     (0..parts.div_ceil(per_pod)).map(move |pod| each.scaled(per_pod.min(parts - pod * per_pod)))
+}
+
+const fn gcd(one: u32, other: u32) -> u32 {
+    if other == 0 { one } else { gcd(other, one % other) }
 }
 
 /// What happened to a job.

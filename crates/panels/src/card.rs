@@ -26,7 +26,9 @@ pub(crate) fn card_ui(ui: &mut Ui, (view, coached): (&CardView, bool), policies:
         ui.label(strong(&baseline.headline, 15.5)).heading();
         ui.label(muted(ui, &baseline.intro));
         table_ui(ui, baseline);
-        ui.label(muted(ui, &baseline.winners));
+        if view.stranded.is_none() {
+            ui.label(muted(ui, &baseline.winners));
+        }
     } else {
         ui.label(RichText::new(&view.headline).size(14.5)).heading();
         ui.label(muted(ui, &view.hint));
@@ -110,12 +112,12 @@ pub(crate) fn strip_ui(ui: &mut Ui, (view, coached): (&CardView, bool), policies
         }
     });
     if let Some(baseline) = view.main_baseline() {
-        ui.label(format!("{} {}", baseline.sentence, baseline.winners));
+        ui.label(format!("{} {}", baseline.sentence, view.stranded.as_ref().unwrap_or(&baseline.winners)));
     } else {
-        let sentence = view.baseline.as_ref().map_or("", |baseline| &baseline.sentence);
+        let sentence = view.baseline.as_ref().map(|baseline| &baseline.sentence).or(view.stranded.as_ref());
+        let sentence = sentence.map_or("", String::as_str);
         ui.label(format!("{} {sentence}", view.text()).trim_end());
     }
-    stranded_ui(ui, view);
     if !one_row {
         section(ui, "more", |ui| drop(ui.horizontal_wrapped(|ui| more(ui, out))));
     }

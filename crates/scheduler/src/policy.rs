@@ -216,7 +216,7 @@ mod tests {
             assert_eq!(&*Policy::named(name).unwrap().name, name);
         }
         let said = Policy::named("eazy").unwrap_err().to_string();
-        let names = Policy::NAMES.join(", ");
+        let names = Policy::all_names().collect::<Vec<_>>().join(", ");
         assert_eq!(said, format!("there is no policy \"eazy\"; choose one of {names}"));
     }
 

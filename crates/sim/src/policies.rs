@@ -185,7 +185,7 @@ mod tests {
     #[test]
     fn what_can_not_be_had_is_refused_in_a_sentence() {
         let said = |own: &[Policy], first: &str| Policies::new(own, &first.into()).unwrap_err().to_string();
-        let known = Policy::NAMES.join(", ");
+        let known = Policy::all_names().collect::<Vec<_>>().join(", ");
         assert_eq!(
             said(&[own("mine")], "yours"),
             format!("there is no policy \"yours\"; choose one of {known}, mine")

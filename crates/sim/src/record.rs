@@ -147,14 +147,16 @@ impl Recorder {
             Entry::Gpus { node, .. } => self.cluster_state.gpu_faults(*node),
             _ => GpuFaults::default(),
         };
-        if let Entry::Bind { job, pods, at } = entry
-            && pods.is_empty()
-        {
-            let mut ended = Stranded::default();
-            ended.add(self.cluster_state.bound_pods(*job), fleet, *at);
-            self.stranded += ended.time;
+        let mut freed = Stranded::default();
+        if let Entry::Bind { job, pods, at } = entry {
+            let before = self.cluster_state.bound_pods(*job);
+            let before = if pods.starts_with(before) { &[] } else { before };
+            freed.add(before.iter().filter(|pod| !pods.contains(pod)), fleet, *at);
         }
         let applied = self.cluster_state.apply(entry, fleet, policies, broken);
+        if applied == Applied::Done {
+            self.stranded += freed.time;
+        }
         if applied == Applied::Done
             && let Some(event) = self.account_for(entry, gpus)
         {

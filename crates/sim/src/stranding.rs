@@ -19,7 +19,7 @@ pub struct Stranded {
 
 impl Stranded {
     /// Counts the pods of one job until `now`.
-    pub(crate) fn add(&mut self, pods: &[BoundPod], fleet: &Fleet, now: SimTime) {
+    pub(crate) fn add<'a>(&mut self, pods: impl Iterator<Item = &'a BoundPod>, fleet: &Fleet, now: SimTime) {
         self.jobs += 1;
         for BoundPod { share, since } in pods {
             let units = if fleet.has_gpus() { share.gpus.len() } else { share.cpus };
@@ -36,7 +36,7 @@ impl Stranded {
         fleet: &Fleet,
     ) -> Stranded {
         let mut all = Stranded { time: past, ..Stranded::default() };
-        cluster_state.half_started().for_each(|(_, pods)| all.add(pods, fleet, now));
+        cluster_state.half_started().for_each(|(_, pods)| all.add(pods.iter(), fleet, now));
         all
     }
 }

@@ -6,7 +6,7 @@ mod harness;
 use harness::{assert_sound, job, pass, scenario};
 use switchyard_model::{JobId, NodeId};
 use switchyard_scheduler::{Policy, Reason};
-use switchyard_sim::{Command, JobState, Scenario, World};
+use switchyard_sim::{Command, JobState, Order, Scenario, World};
 
 /// Of three nodes job 1 takes two for 600 s, and job 2 needs two.
 fn torn() -> World {
@@ -66,6 +66,19 @@ fn a_pod_on_a_dead_node_is_bound_no_more() {
     pass(&mut world, 120);
     assert_eq!(world.stranded().units, 0);
     finish(world);
+}
+
+#[test]
+fn the_time_of_a_pod_counts_once_when_its_sibling_is_lost() {
+    let scenario = Scenario { policy: "kubernetes".into(), ..scenario(1, 3, 4) };
+    let jobs = vec![job(1, 10, 600, 700, 2), job(2, 20, 100, 3000, 3)];
+    let mut world = World::new(&scenario, scenario.fleet.clone().unwrap().build().unwrap(), jobs).unwrap();
+    pass(&mut world, 120);
+    let node = world.cluster_state().bound_pods(JobId(2))[0].share.node;
+    world.apply(Command::Order(Order::Drain(node))).unwrap();
+    pass(&mut world, 100);
+    // From second 20 on: one pod for 100 s, the other for 200.
+    assert_eq!((world.stranded().units, (world.stranded().time.as_secs_f64() / 8.0).round()), (8, 300.0));
 }
 
 #[test]

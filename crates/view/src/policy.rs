@@ -267,8 +267,8 @@ mod tests {
     fn every_policy_says_what_it_means_and_what_is_different_here() {
         let view = PolicyView::of(&world(2, vec![], 30));
         let names: Vec<&str> = view.choices.iter().map(|choice| &*choice.name).collect();
-        assert_eq!(names, Policy::NAMES);
-        assert_eq!(TITLES.map(|row| row.0), Policy::NAMES);
+        assert_eq!(names, Policy::all_names().collect::<Vec<_>>());
+        assert!(TITLES.iter().map(|row| row.0).eq(Policy::all_names()));
         assert!(view.choices.iter().all(|choice| choice.meaning.ends_with('.')));
         assert!(view.choices.iter().all(|choice| choice.in_force == (&*choice.name == "easy-machine")));
         let of = |name: &str| &view.choices.iter().find(|choice| &*choice.name == name).unwrap().meaning;

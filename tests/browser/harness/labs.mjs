@@ -49,6 +49,16 @@ export const WAYS = {
     ['look', 'Next'], ['guess', 'Everything.'], ['act', 'Freeze the database'], ['see', 'Thaw the database', /four records wait/],
     ['complete', 'Next'], ['guess-storage', 'New jobs.'], ['act-storage', 'Make it read-only'], ['refused', 'Next', /Yes\./], ['why', 'Next lab'],
   ],
+  kubernetes: [
+    ['look', 'Next'], ['guess', 'Much later.'], ['act', 'Run by Kubernetes'], ['see', 'Next', /Job 17 waits/], ['order', 'Next'], ['why', 'Next lab'],
+  ],
+  gangs: [
+    ['look', 'Next'], ['guess', 'Job 2 takes them, and waits.'], ['torn', 'Next', /holds 24 GPUs idle/], ['act', 'Try it with Slurm'],
+    ['see', 'Next', /Stranded GPU-hours/], ['why', 'Next lab'],
+  ],
+  fragmentation: [
+    ['look', 'Next'], ['guess', 'All.'], ['three', 'Next', /0 %.+25 %.+100 %/s], ['act', 'Again, with bin packing'], ['see', 'Next'], ['why', 'Next lab'],
+  ],
   sandbox: [
     ['dares', 'Twenty faults in an hour'], ['faults', 'k'], ['faults', 'Other dares', /1 so far/], ['dares', 'Lose an accepted job'],
     ['lose', 'Check'], ['survived', 'Just tell me'], ['impossible', 'Other dares'], ['dares', 'Finish'], ['why', 'All labs'],

@@ -127,15 +127,11 @@ impl Model {
     /// The error lists the changes that there are.
     fn change(&mut self, change: &str) -> Result<(), String> {
         match (self, change.split_once('=').unwrap_or((change, ""))) {
-            (Model::Kube { gangs_wait, .. }, ("gangs", value @ ("wait" | "independent"))) => {
-                *gangs_wait = value == "wait"
-            }
-            (Model::Kube { profile, .. }, ("queue", value @ ("1.32" | "1.34"))) => {
-                profile.pops_from_backoff = value == "1.34"
-            }
+            (Model::Kube { gangs_wait, .. }, ("gangs", "wait")) => *gangs_wait = true,
+            (Model::Kube { profile, .. }, ("queue", "1.32")) => profile.pops_from_backoff = false,
             (Model::Kube { profile, .. }, ("preempt", "never")) => profile.preemption = false,
             (Model::Kube { profile, .. }, ("speed", value)) if let Ok(speed @ 1..=1000) = value.parse() => {
-                profile.speed = speed
+                profile.speed = speed;
             }
             (Model::Kube { profile, .. }, ("attempt", value))
                 if let Ok(millis @ 0.1..=1000.0) = value.parse::<f64>() =>
@@ -146,7 +142,7 @@ impl Model {
                 return Err("choose among gangs=wait, queue=1.32, preempt=never, speed=1 to 1000 and attempt=0.1 to 1000".to_owned());
             }
             (Model::Slurm { limits, .. }, ("limits", value)) => {
-                *limits = value.parse::<LimitModel>().map_err(|error| error.to_string())?
+                *limits = value.parse::<LimitModel>().map_err(|error| error.to_string())?;
             }
             (Model::Slurm { policy, .. }, ("policy", value)) if Policy::NAMES.contains(&value) => {
                 *policy = Policy::named(value).map_err(|error| error.to_string())?;
@@ -157,9 +153,7 @@ impl Model {
                     Policy::NAMES.join(", ")
                 ));
             }
-            (Model::Reference { has_queue, .. }, ("queue", value @ ("none" | "kube"))) => {
-                *has_queue = value == "kube"
-            }
+            (Model::Reference { has_queue, .. }, ("queue", "none")) => *has_queue = false,
             (
                 Model::Reference { baseline: baseline @ Baseline::Random { .. }, .. },
                 ("draws", "every-tick"),
@@ -167,7 +161,7 @@ impl Model {
                 *baseline = Baseline::Random { draws_when_idle: true };
             }
             (Model::Reference { .. }, _) => {
-                return Err("choose queue=none or queue=kube; D-random also has draws=every-tick".to_owned());
+                return Err("choose queue=none; D-random also has draws=every-tick".to_owned());
             }
         }
         Ok(())

@@ -94,6 +94,7 @@ pub fn values(trace: &PodTrace, schedule: &Schedule) -> Values {
         let finished = || stays.iter().filter(|stay| stay.ending == Ending::Finished);
         let complete =
             finished().map(|stay| stay.bound).max().filter(|_| finished().count() == job.pods.len());
+        let assembled = assembled(stays, job.pods.len());
         for stay in stays {
             let held = |until: SimTime| ResourceTime::of(gpus(stay), stay.end.min(until).since(stay.bound));
             match stay.ending {
@@ -101,7 +102,11 @@ pub fn values(trace: &PodTrace, schedule: &Schedule) -> Values {
                 Ending::Evicted => lost += held(SimTime::MAX),
                 Ending::GaveUp => {}
             }
-            stranded += held(assembled(stays, stay, job.pods.len()));
+            stranded += held(
+                assembled
+                    .get(assembled.partition_point(|at| *at < stay.bound))
+                    .map_or(SimTime::MAX, |at| *at),
+            );
         }
         let spec = &job.job.spec;
         waits.extend(
@@ -145,22 +150,17 @@ pub fn values(trace: &PodTrace, schedule: &Schedule) -> Values {
     ]
 }
 
-/// The first moment from a stay's binding on at which no pod of its job is still to be bound.
-fn assembled(stays: &[&Stay], stay: &Stay, pods: usize) -> SimTime {
-    if stays.len() == pods && stays.iter().all(|stay| stay.ending == Ending::Finished) {
-        return stays.last().map_or(SimTime::MAX, |last| last.bound);
-    }
-    let placed = |at: SimTime| {
-        stays
-            .iter()
-            .filter(|other| other.bound <= at && (other.ending == Ending::Finished || at < other.end))
-            .count()
-    };
-    stays
-        .iter()
-        .map(|other| other.bound)
-        .find(|at| *at >= stay.bound && placed(*at) >= pods)
-        .unwrap_or(SimTime::MAX)
+/// The bindings after which no pod of a job was still to be bound, in order.
+fn assembled(stays: &[&Stay], pods: usize) -> Vec<SimTime> {
+    let lost = stays.iter().filter(|stay| stay.ending != Ending::Finished).map(|stay| (stay.end, -1));
+    let mut changes: Vec<(SimTime, i64)> = stays.iter().map(|stay| (stay.bound, 1)).chain(lost).collect();
+    changes.sort_unstable();
+    let mut placed = 0;
+    changes.retain(|(_, change)| {
+        placed += change;
+        placed >= pods as i64
+    });
+    changes.into_iter().map(|(at, _)| at).collect()
 }
 
 /// The length of the union of the stretches in which the pods were pending.

@@ -65,3 +65,16 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn tasks_go_into_pods_that_fit_the_fleet() {
+    use switchyard_model::{Resources, Shape};
+    let nodes = [(Resources::cpus(64), 1), (Resources::cpus(96), 2)];
+    let sizes = |tasks| -> Vec<u32> {
+        switchyard_kube::pod_sizes(Shape::Tasks { tasks, per_task: Resources::cpus(1) }, &nodes)
+            .map(|pod| pod.cpus)
+            .collect()
+    };
+    assert_eq!(sizes(150), [64, 64, 22]);
+    assert_eq!(sizes(256), [32; 8]);
+}

@@ -48,6 +48,7 @@ pub struct Course {
     pub started: Vec<(JobId, SimTime)>,
     /// Jobs that the other course has refused, or was never given. Waits leave them out.
     pub own_jobs: u32,
+    pub is_kubernetes: bool,
     pub digest: String,
     pub curve: Vec<Point>,
 }
@@ -140,6 +141,7 @@ impl<'a> Side<'a> {
             best_gain: gains.max_by_key(|(_, gain)| *gain),
             started: started.take(JOBS_NAMED).collect(),
             own_jobs: self.own_jobs,
+            is_kubernetes: crate::kubernetes::is_in_force(world),
             digest: world.digest().to_string(),
             curve: samples().step_by(stride).map(|sample| self.point(sample)).chain([now]).collect(),
         }

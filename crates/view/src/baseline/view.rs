@@ -50,7 +50,11 @@ pub struct BaselineView {
 impl BaselineView {
     /// Words the difference that `act` has made.
     pub fn of(fleet: &Fleet, act: &[Intervention], difference: Arc<Difference>, swapped: bool) -> Self {
-        let mut names = act_name(fleet, act);
+        let mut names = match [&difference.with, &difference.without].map(|course| course.is_kubernetes) {
+            [with, without] if with == without => act_name(fleet, act),
+            systems => systems
+                .map(|is_kubernetes| if is_kubernetes { "with Kubernetes" } else { "with Slurm" }.to_owned()),
+        };
         names.rotate_left(swapped.into());
         let [name, label] = names;
         let [shown, other] = courses(&difference, swapped);
@@ -157,9 +161,6 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
     match commands[..] {
         [Command::SetBackfill(true)] => with("backfill"),
         [Command::SetBackfill(false)] => ["without backfill", "with backfill"].map(str::to_owned),
-        [Command::SetPolicy(name)] if **name == *crate::kubernetes::DEFAULT => {
-            ["with Kubernetes", "with the old policy"].map(str::to_owned)
-        }
         [Command::SetPolicy(_)] => ["with the new policy", "with the old policy"].map(str::to_owned),
         [Command::CrashReplica(id)] => power(id.letter().into(), ["off", "on"]),
         [Command::RestartReplica(id)] => power(id.letter().into(), ["on", "off"]),

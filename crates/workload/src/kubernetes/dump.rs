@@ -1,6 +1,6 @@
 //! `kubectl get nodes,pods -o json` as a trace: each pod comes when it was created, and runs as long as it did.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::BufRead;
 use std::sync::Arc;
 
@@ -46,19 +46,28 @@ struct Pod {
     created: SimTime,
     started: Option<SimTime>,
     ended: Option<SimTime>,
+    has_failed: bool,
 }
 
-/// The objects of one or several files. An object that is in several counts once, as the last one has it.
+/// The objects of one or several files. An object that is in several counts once, as the newest one has it.
 #[derive(Debug, Default)]
 pub struct Dump {
-    files: Vec<String>,
+    files: Vec<File>,
+}
+
+#[derive(Debug, Default)]
+struct File {
+    name: String,
     nodes: BTreeMap<String, Node>,
     /// By namespace, name and time of creation.
-    pods: BTreeMap<(String, SimTime), Pod>,
-    /// What pods that run for ever take, with their nodes.
-    services: BTreeMap<String, (String, Amounts)>,
-    selectors: Vec<Selector>,
-    budgets: Vec<DisruptionBudget>,
+    pods: BTreeMap<(String, String, SimTime), Pod>,
+    /// What pods that run for ever take, with their nodes; by namespace and name.
+    services: BTreeMap<(String, String), (String, Amounts)>,
+    /// Those of which it has any pod.
+    namespaces: BTreeSet<String>,
+    selectors: BTreeMap<(String, String), Selector>,
+    budgets: BTreeMap<(String, String), DisruptionBudget>,
+    /// The latest moment that it names.
     latest: SimTime,
 }
 
@@ -68,33 +77,141 @@ impl Dump {
     /// # Errors
     /// When it is no JSON, or an object lacks what it needs.
     pub fn add<'a>(&mut self, name: &str, input: Box<dyn BufRead + 'a>) -> Result<(), KubernetesError> {
-        self.files.push(name.to_owned());
+        let mut file = File { name: name.to_owned(), ..File::default() };
         let mut take = |object: &Value, line| {
-            self.object(object).map_err(|problem| ReadError::Json {
+            file.object(object).map_err(|problem| ReadError::Json {
                 file: name.to_owned(),
                 line,
                 column: 1,
                 problem: problem.0,
             })
         };
-        Ok(entries::each(name, Source::open(name, input)?.reader(), &mut take)?)
+        entries::each(name, Source::open(name, input)?.reader(), &mut take)?;
+        self.files.insert(self.files.partition_point(|other| other.latest <= file.latest), file);
+        Ok(())
     }
 
     /// Whether any file had nodes.
     pub fn has_nodes(&self) -> bool {
-        !self.nodes.is_empty()
+        self.files.iter().any(|file| !file.nodes.is_empty())
     }
 
     /// Whether any file had pods.
     pub fn has_pods(&self) -> bool {
-        !self.pods.is_empty() || !self.services.is_empty()
+        self.files.iter().any(|file| !file.namespaces.is_empty())
     }
 
+    /// Whether a file with pods of this namespace is newer than `file`, so that what only `file` has is gone.
+    fn is_outdated(&self, file: &File, namespace: &str) -> bool {
+        self.files.iter().any(|other| other.latest > file.latest && other.namespaces.contains(namespace))
+    }
+
+    fn services(&self) -> BTreeMap<&(String, String), &(String, Amounts)> {
+        let current =
+            |file| move |((namespace, _), _): &(&(String, String), _)| !self.is_outdated(file, namespace);
+        self.files.iter().flat_map(|file| file.services.iter().filter(current(file))).collect()
+    }
+
+    /// The nodes by name, without what their services take.
+    pub fn nodes(&self) -> Vec<Node> {
+        let mut nodes: BTreeMap<String, Node> =
+            self.files.iter().flat_map(|file| file.nodes.clone()).collect();
+        for (name, requests) in self.services().into_values() {
+            if let Some(node) = nodes.get_mut(name) {
+                (node.allocatable, node.max_pods) =
+                    (node.allocatable.minus(*requests), node.max_pods.saturating_sub(1));
+            }
+        }
+        nodes.into_values().collect()
+    }
+
+    /// Each pod with how long it has run, by creation.
+    fn pods(&self) -> Vec<(&Pod, Option<SimDuration>)> {
+        let (mut pods, latest) =
+            (BTreeMap::new(), self.files.last().map_or(SimTime::ZERO, |file| file.latest));
+        for file in &self.files {
+            for ((namespace, name, created), pod) in &file.pods {
+                let seen = || if self.is_outdated(file, namespace) { file.latest } else { latest };
+                let ran = pod.started.map(|started| pod.ended.unwrap_or_else(seen).since(started));
+                pods.insert((created, namespace, name), (pod, ran));
+            }
+        }
+        pods.into_values().collect()
+    }
+
+    /// The pods as jobs on these nodes.
+    ///
+    /// # Errors
+    /// When no pod is a job that has started, there are too many, or the nodes make no fleet.
+    pub fn trace(self, nodes: Vec<Node>) -> Result<PodTrace, KubernetesError> {
+        let (name, pods) =
+            (self.files.iter().map(|file| &*file.name).collect::<Vec<_>>().join(", "), self.pods());
+        let mut known: Vec<SimDuration> = pods.iter().filter_map(|(_, ran)| *ran).collect();
+        known.sort_unstable();
+        let median = *known.get(known.len() / 2).ok_or_else(|| {
+            KubernetesError(format!(
+                "{name}: no pod of a job has started, so there is nothing to replay; give kubectl get nodes,pods -A -o json with finished pods"
+            ))
+        })?;
+        let count = |is: fn(&Pod) -> bool| pods.iter().filter(|(pod, _)| is(pod)).count();
+        let notes = [
+            (self.services().len(), "pods that run for ever (Deployments, DaemonSets and the like) keep their share of their nodes".to_owned()),
+            (count(|pod| pod.started.is_some() && pod.ended.is_none()), "pods that were last seen running count with their time until then".to_owned()),
+            (count(|pod| pod.started.is_none()), format!("pods that never started run as long as the median pod, {median}")),
+        ];
+        let selectors: BTreeMap<_, _> = self.files.iter().flat_map(|file| &file.selectors).collect();
+        let spec = |(pod, _): &(&Pod, _)| {
+            let mut spec = pod.spec.clone();
+            selectors
+                .values()
+                .filter(|one| one.matches(&pod.spec.labels))
+                .for_each(|one| spec.selected_by_service(one));
+            Arc::new(spec)
+        };
+        let group = |mut gang: Vec<(&Pod, Option<SimDuration>)>| {
+            let (submit, account) =
+                (gang[0].0.created, gang[0].0.spec.labels.get(NAMESPACE).unwrap_or_default().into());
+            // A pod that failed early was replaced.
+            if gang.iter().any(|(pod, _)| !pod.has_failed) {
+                gang.retain(|(pod, _)| {
+                    pod.ended.is_none_or(|ended| !pod.has_failed || ended.since(submit) > GROUP_WINDOW)
+                });
+            }
+            // The pod that started last did not wait for the others.
+            let duration = gang.iter().filter_map(|(_, ran)| *ran).min().unwrap_or(median);
+            Group { account, submit, duration, pods: gang.iter().map(spec).collect() }
+        };
+        let (mut gangs, mut open): (Vec<Vec<_>>, BTreeMap<&str, (usize, SimTime)>) = Default::default();
+        for &(pod, ran) in &pods {
+            match pod.group.as_deref().and_then(|group| open.get(group)) {
+                Some(&(place, first)) if pod.created.since(first) <= GROUP_WINDOW => {
+                    gangs[place].push((pod, ran))
+                }
+                _ => {
+                    open.extend(pod.group.as_deref().map(|group| (group, (gangs.len(), pod.created))));
+                    gangs.push(vec![(pod, ran)]);
+                }
+            }
+        }
+        let mut trace = PodTrace::of_groups(&name, gangs.into_iter().map(group).collect(), nodes)?;
+        trace.notes = notes
+            .iter()
+            .filter(|(count, _)| *count > 0)
+            .map(|(count, what)| format!("{name}: {what} ({count})."))
+            .collect();
+        let budgets: BTreeMap<_, _> = self.files.iter().flat_map(|file| &file.budgets).collect();
+        trace.budgets = budgets.into_values().cloned().collect();
+        Ok(trace)
+    }
+}
+
+impl File {
     fn object(&mut self, object: &Value) -> Result<(), KubernetesError> {
         let within = |mut selector: Selector| {
             selector.0.push(Requirement::equal(NAMESPACE, &namespace(object)));
             selector
         };
+        let key = (namespace(object), text(object, "metadata.name"));
         for condition in list(object, "status.conditions") {
             let stamps =
                 ["lastHeartbeatTime", "lastTransitionTime"].map(|name| stamp(&text(condition, name)));
@@ -110,28 +227,31 @@ impl Dump {
                 self.nodes.insert(text(object, "metadata.name"), objects::node(object)?);
             }
             "Service" if at(object, "spec.selector").is_object() => {
-                self.selectors.push(within(equal_to(at(object, "spec.selector"))))
+                self.selectors.insert(key, within(equal_to(at(object, "spec.selector"))));
             }
-            "PodDisruptionBudget" => self.budgets.push(DisruptionBudget {
-                selector: within(selector(at(object, "spec.selector"))),
-                allowed: text(object, "status.disruptionsAllowed").parse().unwrap_or(0),
-            }),
+            "PodDisruptionBudget" => {
+                let allowed = text(object, "status.disruptionsAllowed").parse().unwrap_or(0);
+                self.budgets.insert(
+                    key,
+                    DisruptionBudget { selector: within(selector(at(object, "spec.selector"))), allowed },
+                );
+            }
             _ => {}
         }
         Ok(())
     }
 
     fn pod(&mut self, pod: &Value) -> Result<(), KubernetesError> {
-        let (spec, name) =
-            (objects::pod_spec(pod)?, format!("{}/{}", namespace(pod), text(pod, "metadata.name")));
+        let (spec, namespace, name) = (objects::pod_spec(pod)?, namespace(pod), text(pod, "metadata.name"));
+        self.namespaces.insert(namespace.clone());
         let has_ended = matches!(text(pod, "status.phase").as_str(), "Succeeded" | "Failed");
         if is_service(pod) {
             let node = if has_ended { String::new() } else { text(pod, "spec.nodeName") };
-            self.services.insert(name, (node, spec.requests));
+            self.services.insert((namespace, name), (node, spec.requests));
             return Ok(());
         }
         let created = stamp(&text(pod, "metadata.creationTimestamp")).ok_or_else(|| {
-            let name = crate::error::shown(&name);
+            let name = crate::error::shown(&format!("{namespace}/{name}"));
             KubernetesError(format!(
                 "the pod {name} has no creationTimestamp; give what kubectl get prints, not a manifest"
             ))
@@ -144,72 +264,12 @@ impl Dump {
             list(pod, "status.conditions").iter().filter_map(|one| stamp(&text(one, "lastTransitionTime")));
         let ended = has_ended.then(|| finished.max().or(changed.max()).or(started).unwrap_or(created));
         self.latest = [Some(created), started, ended].into_iter().flatten().fold(self.latest, SimTime::max);
-        self.pods.insert((name, created), Pod { spec, group: group_of(pod), created, started, ended });
+        let has_failed = text(pod, "status.phase") == "Failed";
+        self.pods.insert(
+            (namespace, name, created),
+            Pod { spec, group: group_of(pod), created, started, ended, has_failed },
+        );
         Ok(())
-    }
-
-    /// The nodes by name, without what their services take.
-    pub fn nodes(&self) -> Vec<Node> {
-        let mut nodes = self.nodes.clone();
-        for (name, requests) in self.services.values() {
-            if let Some(node) = nodes.get_mut(name) {
-                (node.allocatable, node.max_pods) =
-                    (node.allocatable.minus(*requests), node.max_pods.saturating_sub(1));
-            }
-        }
-        nodes.into_values().collect()
-    }
-
-    /// The pods as jobs on these nodes.
-    ///
-    /// # Errors
-    /// When no pod is a job that has started, there are too many, or the nodes make no fleet.
-    pub fn trace(self, nodes: Vec<Node>) -> Result<PodTrace, KubernetesError> {
-        let name = self.files.join(", ");
-        let ran = |pod: &Pod| Some(pod.ended.unwrap_or(self.latest).since(pod.started?));
-        let mut known: Vec<SimDuration> = self.pods.values().filter_map(ran).collect();
-        known.sort_unstable();
-        let median = *known.get(known.len() / 2).ok_or_else(|| {
-            KubernetesError(format!(
-                "{name}: no pod of a job has started, so there is nothing to replay; give kubectl get nodes,pods -A -o json with finished pods"
-            ))
-        })?;
-        let count = |is: fn(&Pod) -> bool| self.pods.values().filter(|pod| is(pod)).count();
-        let notes = [
-            (self.services.len(), "pods that run for ever (Deployments, DaemonSets and the like) keep their share of their nodes".to_owned()),
-            (count(|pod| pod.started.is_some() && pod.ended.is_none()), "pods that still run count with their time so far".to_owned()),
-            (count(|pod| pod.started.is_none()), format!("pods that never started run as long as the median pod, {median}")),
-        ];
-        let mut pods: Vec<&Pod> = self.pods.values().collect();
-        pods.sort_by_key(|pod| pod.created);
-        let (mut groups, mut open): (Vec<Group>, BTreeMap<&str, usize>) = Default::default();
-        for pod in pods {
-            let mut spec = pod.spec.clone();
-            self.selectors
-                .iter()
-                .filter(|one| one.matches(&pod.spec.labels))
-                .for_each(|one| spec.selected_by_service(one));
-            let (duration, account) =
-                (ran(pod).unwrap_or(median), spec.labels.get(NAMESPACE).unwrap_or_default().into());
-            let gang = pod.group.as_deref().and_then(|group| groups.get_mut(*open.get(group)?));
-            if let Some(gang) = gang.filter(|gang| pod.created.since(gang.submit) <= GROUP_WINDOW) {
-                // The pod that started last did not wait for the others.
-                gang.duration =
-                    if pod.started.is_some() { gang.duration.min(duration) } else { gang.duration };
-                gang.pods.push(Arc::new(spec));
-            } else {
-                open.extend(pod.group.as_deref().map(|group| (group, groups.len())));
-                groups.push(Group { account, submit: pod.created, duration, pods: vec![Arc::new(spec)] });
-            }
-        }
-        let mut trace = PodTrace::of_groups(&name, groups, nodes)?;
-        trace.notes = notes
-            .iter()
-            .filter(|(count, _)| *count > 0)
-            .map(|(count, what)| format!("{name}: {what} ({count})."))
-            .collect();
-        trace.budgets = self.budgets;
-        Ok(trace)
     }
 }
 
@@ -223,4 +283,67 @@ fn group_of(pod: &Value) -> Option<String> {
             .and(at(pod, "metadata.ownerReferences")[0]["name"].as_str())
     };
     Some(format!("{}/{}", namespace(pod), GROUP_KEYS.into_iter().find_map(named).or_else(indexed)?))
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use serde_json::json;
+
+    use super::*;
+
+    /// Of one GPU on the node `n`, from one day of January 2026 to another, or still running.
+    fn pod(name: &str, owner: &str, from: u32, to: Option<u32>) -> Value {
+        let day = |day: u32| format!("2026-01-{day:02}T00:00:00Z");
+        json!({
+            "kind": "Pod",
+            "metadata": {"name": name, "creationTimestamp": day(from), "ownerReferences": [{"kind": owner}], "labels": {"pod-group-name": &name[..1]}},
+            "spec": {"nodeName": "n", "containers": [{"resources": {"limits": {"nvidia.com/gpu": "1"}}}]},
+            "status": {
+                "phase": if to.is_some() { "Succeeded" } else { "Running" },
+                "startTime": day(from),
+                "containerStatuses": [{"state": {"terminated": {"finishedAt": to.map(day)}}}],
+            },
+        })
+    }
+
+    /// The GPUs that are left of eight, and each job's pods and days.
+    fn read(files: &[&[Value]]) -> (u64, Vec<(usize, u64)>) {
+        let node = json!({"kind": "Node", "metadata": {"name": "n"}, "status": {"allocatable": {"cpu": "8", "nvidia.com/gpu": "8"}}});
+        let mut dump = Dump::default();
+        for items in files.iter().copied().chain([&[node][..]]) {
+            dump.add("dump", Box::new(json!({"items": items}).to_string().as_bytes())).unwrap();
+        }
+        let nodes = dump.nodes();
+        let trace = dump.trace(nodes).unwrap();
+        let jobs = trace.jobs.iter().map(|job| (job.pods.len(), job.duration.as_micros() / 86_400_000_000));
+        (trace.nodes[0].allocatable.gpus, jobs.collect())
+    }
+
+    #[test]
+    fn what_a_newer_dump_lacks_is_gone_in_whichever_order_they_come() {
+        let old = [
+            pod("a", "Job", 1, None),
+            pod("b", "Job", 2, None),
+            pod("web-1", "ReplicaSet", 1, None),
+            pod("c", "Job", 3, Some(4)),
+        ];
+        let new = [pod("b", "Job", 2, Some(9)), pod("web-2", "ReplicaSet", 8, None)];
+        assert_eq!(read(&[&old, &new]), (7, vec![(1, 3), (1, 7), (1, 1)]));
+        assert_eq!(read(&[&new, &old]), read(&[&old, &new]));
+    }
+
+    #[test]
+    fn a_gang_runs_as_long_as_its_last_pod_and_without_one_that_was_replaced() {
+        let (mut crashed, mut waiting) = (pod("g-0", "Job", 1, Some(1)), pod("g-1", "Job", 1, None));
+        (crashed["status"]["phase"], waiting["status"]) = (json!("Failed"), json!({"phase": "Pending"}));
+        let pods = [
+            crashed,
+            waiting,
+            pod("g-2", "Job", 1, Some(6)),
+            pod("g-3", "Job", 1, Some(5)),
+            pod("h", "Job", 2, Some(3)),
+        ];
+        assert_eq!(read(&[&pods]).1, [(3, 4), (1, 1)]);
+    }
 }

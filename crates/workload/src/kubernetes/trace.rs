@@ -68,14 +68,16 @@ impl PodTrace {
         // A trace that counts from its own beginning keeps that, since the reference model ticks from there.
         let offset =
             Some(workload.origin.since(SimTime::ZERO)).filter(|offset| *offset < DAY).unwrap_or_default();
-        let kinds: Vec<Resources> =
-            fleet.nodes().chunk_by(|a, b| a.capacity == b.capacity).map(|run| run[0].capacity).collect();
+        let kinds: Vec<(Resources, u32)> = fleet
+            .nodes()
+            .chunk_by(|a, b| a.capacity == b.capacity)
+            .map(|run| (run[0].capacity, run.len() as u32))
+            .collect();
         let (mut jobs, mut pods, mut with_terms) = (Vec::new(), 0, 0);
         for job in &workload.jobs {
             let terms = JobConstraints { qos: job.spec.terms.qos.clone(), ..JobConstraints::default() };
             with_terms += usize::from(terms != job.spec.terms);
-            let sizes: Vec<Resources> =
-                pod_sizes(job.spec.shape, kinds.iter().copied()).take(PODS_MAX + 1).collect();
+            let sizes: Vec<Resources> = pod_sizes(job.spec.shape, &kinds).take(PODS_MAX + 1).collect();
             pods += sizes.len();
             check_count(&workload.name, pods)?;
             let mut specs = Vec::new();
@@ -163,7 +165,7 @@ impl PodTrace {
         Self::of_groups(name, groups, nodes)
     }
 
-    /// Slurm gets whole CPUs, a node for each of the job's largest pods, and the nodes that those accept as a feature.
+    /// Slurm gets whole CPUs, a task for each of the job's largest pods, and the nodes that those accept as a feature.
     pub(super) fn of_groups(
         name: &str,
         mut groups: Vec<Group>,
@@ -202,7 +204,7 @@ impl PodTrace {
             let gpus = pods.iter().fold(0u64, |sum, pod| sum.saturating_add(pod.requests.gpus));
             let count = if gpus > 0 { gpus.div_ceil(largest.requests.gpus) } else { pods.len() as u64 };
             let Amounts { cpu_milli, memory_bytes, gpus } = largest.requests;
-            let per_node = Resources {
+            let per_task = Resources {
                 cpus: narrow(cpu_milli.div_ceil(1000)).max(1),
                 gpus: narrow(gpus),
                 memory_mib: memory_bytes >> 20,
@@ -220,7 +222,7 @@ impl PodTrace {
                     JobId(number),
                     SimTime::ZERO + submit.since(first),
                     exact_limit(duration),
-                    Shape::Nodes { nodes: narrow(count), per_node },
+                    Shape::Tasks { tasks: narrow(count), per_task },
                 )
             };
             jobs.push(PodJob {

@@ -20,7 +20,7 @@ pub struct BoundPod {
 
 /// What each pod of a job requests.
 pub(super) fn sizes(job: &Pending) -> Vec<Resources> {
-    pod_sizes(job.spec.shape, job.machines.kinds.iter().map(|(node, _)| *node)).collect()
+    pod_sizes(job.spec.shape, &job.machines.kinds).collect()
 }
 
 /// The job's quality of service is its priority class.

@@ -16,14 +16,14 @@ impl LeaderController {
     /// Proposes what the last pass has changed: first what is given back, since others may have got it. Whether all was taken.
     pub(super) fn propose_bindings(&mut self, core: &mut Core, at: SimTime) -> bool {
         let bound: Vec<(JobId, &[BoundPod])> = self.planner.scheduler.bound_pods().collect();
-        let has_lost = |(job, before): &(&JobId, &Vec<BoundPod>)| {
-            !bound
-                .binary_search_by_key(*job, |(job, _)| *job)
-                .is_ok_and(|place| bound[place].1.starts_with(before))
+        let kept = |(job, before): (&JobId, &Vec<BoundPod>)| {
+            let now =
+                bound.binary_search_by_key(job, |(job, _)| *job).map_or(&[][..], |place| bound[place].1);
+            (!now.starts_with(before))
+                .then(|| (*job, before.iter().filter(|pod| now.contains(pod)).copied().collect()))
         };
-        let emptied: Vec<(JobId, &[BoundPod])> =
-            self.proposed_pods.iter().filter(has_lost).map(|(job, _)| (*job, &[][..])).collect();
-        for &(job, pods) in emptied.iter().chain(&bound) {
+        let shrunk: Vec<(JobId, Vec<BoundPod>)> = self.proposed_pods.iter().filter_map(kept).collect();
+        for (job, pods) in shrunk.iter().map(|(job, pods)| (*job, &pods[..])).chain(bound) {
             if self.proposed_pods.get(&job).is_some_and(|before| before == pods) {
                 continue;
             }
