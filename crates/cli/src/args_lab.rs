@@ -46,7 +46,7 @@ pub(crate) struct LabArgs {
     #[arg(long, value_name = "NAME,NAME", value_delimiter = ',')]
     pub(crate) configs: Vec<String>,
 
-    /// Your own KubeSchedulerConfiguration (YAML), which runs as K0-own
+    /// Your own KubeSchedulerConfiguration (YAML), which runs as K0-own: the profile that most pods name
     #[arg(long, value_name = "FILE")]
     pub(crate) scheduler_config: Option<PathBuf>,
 
@@ -69,6 +69,10 @@ pub(crate) struct LabArgs {
     /// Bring openb's pods to this multiple of the GPUs, and create them all at once in random order
     #[arg(long, value_name = "TIMES", value_parser = args_pods::demand)]
     pub(crate) demand: Option<f64>,
+
+    /// Keep only the jobs of the last N days of the trace
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
+    pub(crate) last_days: Option<u32>,
 
     /// Print one JSON object instead of tables
     #[arg(long)]
@@ -106,6 +110,7 @@ impl LabArgs {
             ("--generate", self.generate.is_some()),
             ("--fleet", self.fleet.is_some()),
             ("--demand", self.demand.is_some()),
+            ("--last-days", self.last_days.is_some()),
             ("--output", self.output.is_some()),
             ("--shard", self.shard.is_some()),
         ];

@@ -52,6 +52,17 @@ fn bin_packing_helps_this_cluster_whichever_way_its_dump_is_cut() {
 }
 
 #[test]
+fn an_old_pod_and_one_that_fits_nowhere_are_left_out_with_a_word() {
+    let old: Value = serde_json::from_str(&pod("old", 0, 1).to_string().replace("2026", "2025")).unwrap();
+    let dump = list("lab-odd.json", &[&[node("x"), node("y"), old, pod("huge", 0, 9)][..], &pods()].concat());
+    let args = ["lab", &dump, "--last-days", "7", "--configs", "K0"];
+    assert_eq!(mean_waits(&args[1..]), [1000.0]);
+    let notes = figures(&args)["notes"].to_string();
+    assert!(notes.contains("(1 of 4). The first, in the namespace team: 0/2 nodes are available"), "{notes}");
+    assert!(notes.contains("really waited 0.0 min"), "{notes}");
+}
+
+#[test]
 fn a_scheduler_configuration_runs_as_k0_own() {
     let dump = list("lab-own.json", &[&[node("x"), node("y")][..], &pods()].concat());
     let yaml = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\nprofiles:\n- pluginConfig:\n  \
@@ -103,6 +114,8 @@ fn a_file_name_stays_text_in_the_report() {
 
 #[test]
 fn wrong_input_names_its_remedy() {
+    let (empty, yaml) =
+        (list("lab-empty.json", &[]), file("lab-dump.yaml", "apiVersion: v1\nitems: []\nkind: List\n"));
     let only_pods = list("lab-only-pods.json", &pods());
     for (args, code, words) in [
         (&["--configs", "K1"][..], 2, "Kueue"),
@@ -110,6 +123,9 @@ fn wrong_input_names_its_remedy() {
         (&["--configs", "K0,k0"], 2, "twice"),
         (&["--configs", "K0-own"], 2, "--scheduler-config"),
         (&["--demand", "1.3"], 2, "openb"),
+        (&["-o", "json"], 2, "--json"),
+        (&[&empty], 3, "no nodes and no pods"),
+        (&[&yaml], 3, "-o json"),
         (&[&only_pods], 2, "--fleet"),
     ] {
         let said = switchyard(&[&["lab"], args].concat());

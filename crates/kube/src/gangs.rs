@@ -41,6 +41,9 @@ const fn gcd(one: u32, other: u32) -> u32 {
     if other == 0 { one } else { gcd(other, one % other) }
 }
 
+/// A pod's node, and since when it is bound there.
+type Binding = (u32, SimTime);
+
 /// What happened to a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "some fields need no more than their names")]
@@ -91,7 +94,7 @@ impl Gangs {
     pub fn add(
         &mut self,
         job: JobId,
-        pods: Vec<(Arc<PodSpec>, Option<(u32, SimTime)>)>,
+        pods: Vec<(Arc<PodSpec>, Option<Binding>)>,
         patience: SimDuration,
         now: SimTime,
     ) {

@@ -44,7 +44,7 @@ fn a_half_started_job_holds_gpus_that_nobody_can_use() {
             .starts_with("0/3 nodes are available: 3 Insufficient cpu, 3 Insufficient nvidia.com/gpu.")
     );
     // From second 20 until job 1 ends at 610.
-    assert_eq!((finish(world).stranded().time.as_secs_f64() / 8.0).round(), 590.0);
+    assert_eq!((finish(world).stranded().time.as_secs_f64() / 8.0).round() as u32, 590);
 }
 
 #[test]

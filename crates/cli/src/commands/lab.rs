@@ -8,7 +8,7 @@ use switchyard_experiment::lab::configuration::{Configuration, OWN, USUAL};
 use switchyard_experiment::lab::figures::{self, Values};
 use switchyard_experiment::lab::report;
 use switchyard_experiment::text::counted;
-use switchyard_model::RunDigest;
+use switchyard_model::{RunDigest, SimDuration};
 use switchyard_workload::kubernetes::{PodJob, PodTrace, read_scheduler_configuration};
 
 use crate::args_lab::LabArgs;
@@ -29,7 +29,16 @@ pub(crate) fn run(args: &LabArgs) -> Result<Exit, Failure> {
     let inputs: Vec<&Path> =
         args.files.iter().chain(&args.fleet).chain(&args.scheduler_config).map(PathBuf::as_path).collect();
     paths::check(&inputs, &[("--output", args.output.as_deref()), ("--html", args.html.as_deref())])?;
-    let (configurations, mut notes) = configurations(args)?;
+    if let Some(form) = args
+        .output
+        .as_ref()
+        .and_then(|path| path.to_str())
+        .filter(|name| ["json", "yaml", "wide"].contains(name))
+    {
+        return Err(Failure::Question(format!(
+            "-o names a file for the table of runs, as in -o runs.csv, and no form like {form}; for JSON give --json"
+        )));
+    }
     let (name, text) = match input::read(args)? {
         Input::Lesson(name, _) if args.json || args.html.is_some() => {
             return Err(Failure::Question(format!(
@@ -38,10 +47,14 @@ pub(crate) fn run(args: &LabArgs) -> Result<Exit, Failure> {
         }
         Input::Lesson(name, bytes) => return lesson::run(&args.lesson, &name, &bytes),
         Input::Table(name, text) => (name, text),
-        Input::Trace(trace) => {
-            notes.extend_from_slice(&trace.notes);
-            notes.extend(light_load(&trace));
-            notes.iter().for_each(|note| show::say(note));
+        Input::Trace(mut trace) => {
+            let (configurations, notes) = configurations(args, &trace.scheduler)?;
+            args.last_days
+                .into_iter()
+                .for_each(|days| trace.keep_last(SimDuration::from_secs(u64::from(days) * 86_400)));
+            trace.leave_out_unschedulable();
+            trace.notes.extend(notes.into_iter().chain(light_load(&trace)));
+            trace.notes.iter().for_each(|note| show::say(note));
             let text = table_of(args, &trace, &configurations)?;
             let is_to_stdout =
                 args.output.as_ref().map_or(args.shard.is_some(), |path| path.as_os_str() == "-");
@@ -55,16 +68,16 @@ pub(crate) fn run(args: &LabArgs) -> Result<Exit, Failure> {
         }
     };
     let results = rows::results(&name, &text)?;
-    if let Some(path) = &args.html {
-        output::replace(path, report::page(&results, &notes, &crate::command_line()))?;
-    }
-    show::result(&if args.json { lab_json::page(&results, &notes) } else { lab_table::page(&results) })?;
     if !results.has_started_jobs() {
         show::say(
             "No job could run: none fits these nodes. Look at their GPUs, taints and labels, or give another --fleet.",
         );
         return Ok(Exit::NoProgress);
     }
+    if let Some(path) = &args.html {
+        output::replace(path, report::page(&results, &crate::command_line()))?;
+    }
+    show::result(&if args.json { lab_json::page(&results) } else { lab_table::page(&results) })?;
     Ok(Exit::Ok)
 }
 
@@ -75,14 +88,14 @@ fn light_load(trace: &PodTrace) -> Option<String> {
     let work: f64 = trace.jobs.iter().map(|job| gpus(job) * job.duration.as_secs_f64()).sum();
     let most = 100.0 * work / (f64::from(trace.fleet.capacity().gpus) * end.as_secs_f64());
     (most < LIGHT_LOAD_PERCENT).then(|| {
-        format!("Even if no job waited, utilisation would be {most:.1} %. So it and the makespan say little here; compare the waits.")
+        format!("Even if no job waited, utilisation would be {most:.1} %. So it, the makespan and fragmentation say little; compare the waits, or cut off old jobs with --last-days.")
     })
 }
 
 /// With what there is to say about `--scheduler-config`.
-fn configurations(args: &LabArgs) -> Result<(Vec<Configuration>, Vec<String>), Failure> {
+fn configurations(args: &LabArgs, scheduler: &str) -> Result<(Vec<Configuration>, Vec<String>), Failure> {
     let (own, notes) = match &args.scheduler_config {
-        Some(path) => read_scheduler_configuration(&open::name_of(path), &open::text_of(path)?)
+        Some(path) => read_scheduler_configuration(&open::name_of(path), &open::text_of(path)?, scheduler)
             .map(|(own, notes)| (Some(own), notes))?,
         None => (None, Vec::new()),
     };
@@ -147,7 +160,8 @@ fn table_of(args: &LabArgs, trace: &PodTrace, configurations: &[Configuration]) 
             None => figures::values(trace, &configuration.run(trace, args.seed, repeat as u32)?),
         };
         only_runs[place].get_or_init(|| values);
-        let texts = [workload.clone(), fleet.clone(), configuration.name.clone(), repeat.to_string()];
+        let notes = if run == 0 { serde_json::json!(trace.notes).to_string() } else { String::new() };
+        let texts = [workload.clone(), fleet.clone(), configuration.name.clone(), repeat.to_string(), notes];
         let row = rows::row(&Key { experiment: experiment.clone(), run, runs }, texts, &values);
         Ok(with_shard(row, args.shard.map(|shard| shard.to_string()).unwrap_or_default()))
     };

@@ -72,12 +72,18 @@ pub(crate) fn read(args: &LabArgs) -> Result<Input, Failure> {
                 machines.push(Machines::Fleet(Box::new(fleet)));
             }
             Ok(FileKind::FleetJson) => {
-                machines.push(Machines::Fleet(open::json_in(&name, &open::rest_of(path, reader)?)?))
+                machines.push(Machines::Fleet(open::json_in(&name, &open::rest_of(path, reader)?)?));
             }
             _ if String::from_utf8_lossy(&head).contains("KubeSchedulerConfiguration") => {
                 return Err(Failure::Question(format!(
                     "{name} configures kube-scheduler; give it with --scheduler-config"
                 )));
+            }
+            _ if head.starts_with(b"apiVersion:") => {
+                return Err(Failure::Lab {
+                    file: name,
+                    problem: "it is kubectl's YAML; give what it prints with -o json".to_owned(),
+                });
             }
             _ => {
                 let (workload, report) = load::read(&name, Box::new(reader), &args.format)?;
@@ -95,10 +101,15 @@ pub(crate) fn read(args: &LabArgs) -> Result<Input, Failure> {
     let work = match one(work, "jobs")? {
         Some(work) => work,
         None if is_only_machines => {
-            if !args.files.is_empty() {
-                show::say(&format!("The files have no pods, so the jobs are generated: {USUAL_JOBS}."));
-            }
+            show::say(&format!("No file with pods or jobs is given, so they are generated: {USUAL_JOBS}."));
             Work::Jobs(Box::new(USUAL_JOBS.generate(None)?))
+        }
+        None if !dump.has_pods() => {
+            let problem = "it lists no nodes and no pods; give kubectl get nodes,pods -A -o json".to_owned();
+            return Err(Failure::Lab {
+                file: args.files.first().map(|path| open::name_of(path)).unwrap_or_default(),
+                problem,
+            });
         }
         None => Work::Dump,
     };

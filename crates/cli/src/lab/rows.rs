@@ -6,8 +6,8 @@ use switchyard_experiment::lab::results::Results;
 use crate::failure::Failure;
 use crate::sweep::table::{self, Key};
 
-/// Between the key of a row and its figures.
-const COLUMNS: [&str; 4] = ["workload", "fleet", "configuration", "repeat"];
+/// Between the key of a row and its figures. Only run 0 has the notes, as a list in JSON.
+const COLUMNS: [&str; 5] = ["workload", "fleet", "configuration", "repeat", "notes"];
 
 pub(crate) fn header() -> String {
     table::KEY
@@ -45,13 +45,16 @@ pub(crate) fn results(file: &str, text: &str) -> Result<Results, Failure> {
             ));
         }
     }
-    let mut results = Results { workload: String::new(), fleet: String::new(), runs: Vec::new() };
+    let mut results =
+        Results { workload: String::new(), fleet: String::new(), notes: Vec::new(), runs: Vec::new() };
     let (mut found, mut runs) = (0, 1);
     for (number, line) in (2..).zip(lines).filter(|(_, line)| !line.trim().is_empty()) {
         let damaged =
             || refused(format!("line {number} is no row that --output writes; run the comparison again"));
         let fields = table::fields(line).ok_or_else(damaged)?;
-        let [_, _, _, workload, fleet, name, _, figures @ ..] = &fields[..] else { return Err(damaged()) };
+        let [_, _, _, workload, fleet, name, _, notes, figures @ ..] = &fields[..] else {
+            return Err(damaged());
+        };
         let value = |text: &String| {
             if text.is_empty() {
                 Some(None)
@@ -64,6 +67,7 @@ pub(crate) fn results(file: &str, text: &str) -> Result<Results, Failure> {
         let values: Values = values.try_into().map_err(|_| damaged())?;
         (found, runs) = (found + 1, Key::of(&fields).ok_or_else(damaged)?.runs);
         (results.workload, results.fleet) = (workload.clone(), fleet.clone());
+        results.notes.extend(serde_json::from_str::<Vec<String>>(notes).unwrap_or_default());
         match results.runs.iter_mut().find(|(known, _)| known == name) {
             Some((_, repeats)) => repeats.push(values),
             None => results.runs.push((name.clone(), vec![values])),

@@ -4,8 +4,9 @@ use serde_json::{Map, Value, json};
 use switchyard_experiment::lab::configuration::Configuration;
 use switchyard_experiment::lab::figures::FIGURES;
 use switchyard_experiment::lab::results::{Cell, RULES, Results};
+use switchyard_scheduler::metrics::Better;
 
-pub(crate) fn page(results: &Results, notes: &[String]) -> String {
+pub(crate) fn page(results: &Results) -> String {
     let configuration = |(place, (name, _)): (usize, &(String, _))| {
         let of_figure = |(figure, about): (usize, &str)| {
             (about.to_owned(), results.cell(place, figure).map_or(Value::Null, |one| cell(&one)))
@@ -18,7 +19,7 @@ pub(crate) fn page(results: &Results, notes: &[String]) -> String {
             "figures": FIGURES.iter().map(|figure| figure.key).enumerate().map(of_figure).collect::<Map<_, _>>(),
         })
     };
-    let definitions = FIGURES.map(|figure| json!({ "key": figure.key, "better": figure.better.map(|way| way.name()), "definition": figure.definition }));
+    let definitions = FIGURES.map(|figure| json!({ "key": figure.key, "better": figure.better.map(Better::name), "definition": figure.definition }));
     super::json(&json!({
         "version": env!("CARGO_PKG_VERSION"),
         "workload": results.workload,
@@ -27,7 +28,8 @@ pub(crate) fn page(results: &Results, notes: &[String]) -> String {
         "configurations": results.runs.iter().enumerate().map(configuration).collect::<Vec<_>>(),
         "definitions": definitions.to_vec(),
         "rules": RULES,
-        "notes": notes,
+        "notes": results.notes,
+        "cautions": results.cautions(),
     }))
 }
 

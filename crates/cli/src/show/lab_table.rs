@@ -2,7 +2,7 @@
 
 use switchyard_experiment::lab::configuration::Configuration;
 use switchyard_experiment::lab::figures::FIGURES;
-use switchyard_experiment::lab::results::{Difference, GANGS, REPEATS_MIN, RULES, Results};
+use switchyard_experiment::lab::results::{Difference, REPEATS_MIN, RULES, Results};
 use switchyard_experiment::text::counted;
 use switchyard_scheduler::metrics::Verdict;
 
@@ -43,7 +43,7 @@ pub(crate) fn page(results: &Results) -> String {
         .map(|(name, said)| (&**name, said.iter().map(String::as_str).collect()))
         .collect();
     parts.push(entries(&rows, WIDTH).trim_matches('\n').to_owned());
-    parts.extend(results.has_torn_gangs().then(|| wrapped(GANGS)));
+    parts.extend(results.cautions().iter().map(|words| wrapped(&visible(words))));
     parts.push(wrapped(&format!("{RULES} --html and --json define the figures and give the intervals.")));
     parts.join("\n\n")
 }

@@ -90,7 +90,7 @@ impl Configuration {
             .and_then(|base| NAMES.iter().find(|(name, _)| *name == base))
             .map_or("", |(_, about)| about);
         let change = |change: &str| match change.split_once('=').unwrap_or((change, "")) {
-            ("gangs", "wait") => "; pods wait for the rest of their job before they work".to_owned(),
+            ("gangs", "wait") => "; pods wait for the rest of their job, and none is preempted".to_owned(),
             ("speed", times) => format!("; replayed at {times} times the speed"),
             ("attempt", millis) => format!("; a failed attempt takes {millis} ms"),
             ("queue", "1.32") => "; with the queue of 1.32, which waits out each backoff".to_owned(),

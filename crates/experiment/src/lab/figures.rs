@@ -135,8 +135,8 @@ pub fn values(trace: &PodTrace, schedule: &Schedule) -> Values {
         of_gpus(node),
         of_gpus(rack),
         of_gpus(switch),
-        // Against waits of milliseconds, a ratio says nothing.
-        sizes.starvation.filter(|_| one.is_some_and(|secs| secs >= 1.0)),
+        // Against waits of seconds, a ratio says nothing.
+        sizes.starvation.filter(|_| one.is_some_and(|secs| secs >= 30.0)),
         sizes.rho,
         Some(schedule.stays.iter().filter(|stay| stay.ending == Ending::Evicted).count() as f64),
         of_gpus(lost.as_hours_f64()),

@@ -2,7 +2,7 @@
 
 use super::configuration::Configuration;
 use super::figures::{FIGURES, Figure};
-use super::results::{Cell, GANGS, RULES, Results, Stability, signed};
+use super::results::{Cell, RULES, Results, Stability, signed};
 use crate::html::{Tag, escaped};
 use crate::report::{document, key};
 use crate::text::{capital, counted};
@@ -10,8 +10,8 @@ use crate::text::{capital, counted};
 /// The figures that get bars.
 const AT_A_GLANCE: [&str; 4] = ["utilisation", "mean_wait_s", "p95_wait_s", "stranded_gang_gpu_h"];
 
-/// `notes` say what was assumed of the input; `command` gives the same again.
-pub fn page(results: &Results, notes: &[String], command: &str) -> String {
+/// `command` gives the same again.
+pub fn page(results: &Results, command: &str) -> String {
     let title = "Schedulers on identical jobs";
     let base = results.runs.first().map_or("", |(name, _)| name);
     let each = |describe: &dyn Fn(usize, &str) -> String, skipped: usize| {
@@ -32,11 +32,11 @@ pub fn page(results: &Results, notes: &[String], command: &str) -> String {
         Tag("h1").with(title),
         format!("<p class=\"sub\">Simulated: {}</p>", escaped(&subtitle)),
         format!("<h2>In short</h2>\n{}", glance(results)),
-        if results.has_torn_gangs() {
-            format!("<p class=\"caution\">{}</p>", escaped(GANGS))
-        } else {
-            String::new()
-        },
+        results
+            .cautions()
+            .iter()
+            .map(|words| format!("<p class=\"caution\">{}</p>", escaped(words)))
+            .collect(),
         match results.runs.len() {
             0 | 1 => String::new(),
             _ => {
@@ -52,7 +52,7 @@ pub fn page(results: &Results, notes: &[String], command: &str) -> String {
         format!("<h2>Definitions</h2>\n<dl>{}</dl>", FIGURES.iter().map(definition).collect::<String>()),
         format!(
             "<h2>The same again</h2>\n{}",
-            notes.iter().map(|note| Tag("p").with(note)).collect::<String>()
+            results.notes.iter().map(|note| Tag("p").with(note)).collect::<String>()
         ),
         format!(
             "<p>With switchyard {}, this gives the same figures.</p>\n{}",

@@ -20,10 +20,10 @@ const HEADLINES: [&str; 6] = [
     "never_started",
 ];
 
-pub const RULES: &str = "A verdict needs at least 5 repeats, a standard deviation within 5 % of the mean on both sides, and a 95 % bootstrap \
+pub const RULES: &str = "A verdict needs at least 5 repeats, a standard deviation within 5 % of the mean (or too small to matter) on both sides, and a 95 % bootstrap \
     interval of the difference that excludes 0. Repeats vary the scheduler's random choices, not the jobs: another trace may rank \
     close configurations the other way.";
-pub const GANGS: &str = "Without gangs=wait, the K and D configurations count a pod as working from its own binding, even if the rest of \
+const GANGS: &str = "Without gangs=wait, the K and D configurations count a pod as working from its own binding, even if the rest of \
     its job is not there yet. That flatters them beside S0 for jobs that can only work together.";
 
 /// How far the repeats of one figure agree.
@@ -72,6 +72,8 @@ pub struct Results {
     /// What was run, and on what, in words.
     pub workload: String,
     pub fleet: String,
+    /// What was assumed of the input.
+    pub notes: Vec<String>,
     /// Each configuration's name and repeats. The others are compared with the first.
     pub runs: Vec<(String, Vec<Values>)>,
 }
@@ -139,14 +141,26 @@ impl Results {
                 .iter()
                 .filter(|(_, difference)| (difference.verdict, difference.is_apart) == (verdict, is_apart));
             let said: Vec<String> = said
-                .map(|(figure, difference)| format!("{} {}", figure.name, signed(figure, difference.mean)))
+                .map(|(figure, difference)| {
+                    let interval = difference.interval.filter(|_| is_apart);
+                    let interval = interval.map(|one| {
+                        format!(" ({} to {})", figure.show(one.low), figure.show(one.high))
+                            .replace('-', "\u{2212}")
+                    });
+                    format!(
+                        "{} {}{}",
+                        figure.name,
+                        signed(figure, difference.mean),
+                        interval.unwrap_or_default()
+                    )
+                })
                 .collect();
             (!said.is_empty()).then(|| format!("{words}: {}.", said.join(", ")))
         };
         let kinds = [
             (Some(Verdict::Better), false, "Better"),
             (Some(Verdict::Worse), false, "Worse"),
-            (None, true, "The same way in all repeats, but by unsure amounts"),
+            (None, true, "No verdict, yet the same way in all repeats"),
             (None, false, "Repeats vary too much for a verdict"),
         ];
         let mut clauses: Vec<String> = kinds.into_iter().filter_map(clause).collect();
@@ -161,13 +175,37 @@ impl Results {
         (0..self.runs.len()).filter_map(makespan).any(|cell| cell.sample.mean > 0.0)
     }
 
-    /// Whether the caution [`GANGS`] applies.
-    pub fn has_torn_gangs(&self) -> bool {
-        let is_torn = |(place, (name, _)): (usize, &(String, _))| {
-            let stranded = Figure::place("stranded_gang_gpu_h").and_then(|figure| self.alone(place, figure));
-            !name.contains("gangs=wait") && stranded.is_some_and(|cell| cell.sample.mean > 0.05)
+    /// Where the configurations differ in more than their choices, so that figures can mislead.
+    pub fn cautions(&self) -> Vec<String> {
+        let having = |key: &str| -> Vec<&str> {
+            let has = |place: usize| {
+                Figure::place(key)
+                    .and_then(|figure| self.alone(place, figure))
+                    .is_some_and(|cell| cell.sample.mean > 0.05)
+            };
+            (0..)
+                .zip(&self.runs)
+                .filter(|(place, _)| has(*place))
+                .map(|(_, (name, _))| name.as_str())
+                .collect()
         };
-        self.runs.iter().enumerate().any(is_torn)
+        let (mut evicting, incomplete) = (having("evictions"), having("never_started").join(", "));
+        evicting.retain(|name| name.starts_with('K'));
+        let cautions = [
+            (
+                !evicting.is_empty() && evicting.len() < self.runs.len(),
+                format!(
+                    "Pods are preempted under {}, and run again from their beginning; S0 and gangs=wait never preempt. To compare like with like, add +preempt=never.",
+                    evicting.join(", ")
+                ),
+            ),
+            (
+                !incomplete.is_empty(),
+                format!("Some jobs never start under {incomplete}, and the waits leave them out."),
+            ),
+            (having("stranded_gang_gpu_h").iter().any(|name| !name.contains("gangs=wait")), GANGS.to_owned()),
+        ];
+        cautions.into_iter().filter_map(|(applies, words)| applies.then_some(words)).collect()
     }
 }
 
@@ -184,7 +222,7 @@ fn difference(figure: &Figure, base: &Cell, cell: &Cell) -> Difference {
         mean,
         interval,
         verdict: is_allowed.then(|| if is_clear { better.judge(mean) } else { Verdict::Equal }),
-        is_apart: base.stability.max(cell.stability) == Stability::Unstable
+        is_apart: base.stability.max(cell.stability) >= Stability::Unstable
             && (is_below(base, cell) || is_below(cell, base)),
     }
 }
@@ -233,7 +271,9 @@ mod tests {
                 .collect()
         };
         let runs = vec![("K0".to_owned(), runs(first)), ("S0".to_owned(), runs(second))];
-        Results { workload: String::new(), fleet: String::new(), runs }.cell(1, place).unwrap()
+        Results { workload: String::new(), fleet: String::new(), notes: Vec::new(), runs }
+            .cell(1, place)
+            .unwrap()
     }
 
     #[test]

@@ -143,7 +143,7 @@ fn usual_policy(kubernetes: bool, assumptions: &mut Vec<String>) -> Result<Polic
         Discipline::Slurm(params) if kubernetes => {
             params.bf_min_prio_reserve = u32::MAX;
             policy.name = KUBERNETES.into();
-            "kube-scheduler is not modelled: pods start by priority wherever they fit, none is preempted, and no room is kept for any."
+            "kube-scheduler is not modelled in this forecast: pods start by priority wherever they fit, none is preempted, and no room is kept for any."
         }
         _ => "There is no slurm.conf, so the scheduler has Slurm's default settings.",
     };

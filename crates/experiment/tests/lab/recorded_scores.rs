@@ -66,7 +66,7 @@ fn all_recorded_scores_and_messages() {
     let mut compared = 0;
     for name in ["default", "most_gpu", "most_gpu_weighted", "rtcr_gpu"] {
         let yaml = std::fs::read_to_string(folder.join(format!("config/{name}.yaml"))).unwrap();
-        let (profile, notes) = read_scheduler_configuration(name, &yaml).unwrap();
+        let (profile, notes) = read_scheduler_configuration(name, &yaml, "").unwrap();
         assert_eq!((notes, profile == Profile::bin_packing()), (vec![], name == "most_gpu_weighted"));
         for file in std::fs::read_dir(folder.join(name)).unwrap().map(|entry| entry.unwrap().path()) {
             let case: Value = serde_json::from_slice(&std::fs::read(&file).unwrap()).unwrap();

@@ -65,9 +65,12 @@ fn the_measured_means_are_within_two_standard_deviations() {
     let Some(folder) = recorded("trace") else { return };
     let summary: Value =
         serde_json::from_slice(&std::fs::read(folder.join("summary.json")).unwrap()).unwrap();
-    let (profile, _) =
-        read_scheduler_configuration("", &std::fs::read_to_string(folder.join("scheduler.yaml")).unwrap())
-            .unwrap();
+    let (profile, _) = read_scheduler_configuration(
+        "",
+        &std::fs::read_to_string(folder.join("scheduler.yaml")).unwrap(),
+        "",
+    )
+    .unwrap();
     let keys = [
         "makespan_h",
         "utilisation",

@@ -34,7 +34,7 @@ fn cluster(pod: &PodSpec, on: &[u32]) -> KubeScheduler {
     });
     let mut scheduler = KubeScheduler::new(Profile::default(), nodes.collect());
     on.iter().for_each(|node| {
-        _ = scheduler.add_bound_pod(Arc::new(pod.clone()), *node, SimTime::ZERO, SimTime::ZERO)
+        scheduler.add_bound_pod(Arc::new(pod.clone()), *node, SimTime::ZERO, SimTime::ZERO);
     });
     scheduler
 }

@@ -5,6 +5,7 @@ use switchyard_kube::{Plugin, Profile, SHAPE_POINTS_MAX, Strategy};
 
 use super::KubernetesError;
 use super::objects::is_accelerator;
+use super::objects::scheduler_name;
 use crate::error::shown;
 use crate::slurm_json::value::{at, list, text};
 
@@ -14,7 +15,7 @@ const KNOWN: &str = "apiVersion kind clientConnection leaderElection enableProfi
     delayCacheUntilActive healthzBindAddress metricsBindAddress profiles percentageOfNodesToScore podInitialBackoffSeconds \
     podMaxBackoffSeconds";
 
-/// The profile of `default-scheduler`, or else the first, with a sentence for each setting that is not modelled. The configuration may
+/// The profile of the name `scheduler`, or else the first, with a sentence for each setting that is not modelled. The configuration may
 /// stand in a ConfigMap. `file` is what messages call it.
 ///
 /// # Errors
@@ -22,6 +23,7 @@ const KNOWN: &str = "apiVersion kind clientConnection leaderElection enableProfi
 pub fn read_scheduler_configuration(
     file: &str,
     yaml: &str,
+    scheduler: &str,
 ) -> Result<(Profile, Vec<String>), KubernetesError> {
     let parse = |yaml: &str| {
         crate::yaml::read::<Value>(yaml).map_err(|fault| {
@@ -42,7 +44,7 @@ pub fn read_scheduler_configuration(
         )));
     }
     let mut reader = Reader { profile: Profile::default(), notes: Vec::new() };
-    reader.document(&document).map_err(|problem| KubernetesError(format!("{file}: {problem}")))?;
+    reader.document(&document, scheduler).map_err(|problem| KubernetesError(format!("{file}: {problem}")))?;
     Ok((reader.profile, reader.notes.iter().map(|note| format!("{file}: {note}")).collect()))
 }
 
@@ -56,17 +58,16 @@ impl Reader {
         self.notes.push(format!("{} is not modelled, and has no effect here.", shown(what)));
     }
 
-    fn document(&mut self, document: &Value) -> Result<(), String> {
+    fn document(&mut self, document: &Value, scheduler: &str) -> Result<(), String> {
         let members = document.as_object().into_iter().flatten().map(|(name, _)| name);
         members
             .filter(|name| !KNOWN.split_whitespace().any(|known| known == *name))
             .for_each(|name| self.not_modelled(name));
         let profiles = list(document, "profiles");
-        let is_default =
-            |profile: &&Value| ["", "default-scheduler"].contains(&text(profile, "schedulerName").as_str());
-        let chosen = profiles.iter().find(is_default).or(profiles.first()).unwrap_or(&Value::Null);
+        let is_named = |profile: &&Value| scheduler_name(profile) == scheduler;
+        let chosen = profiles.iter().find(is_named).or(profiles.first()).unwrap_or(&Value::Null);
         if profiles.len() > 1 {
-            let name = shown(&text(chosen, "schedulerName"));
+            let name = shown(&scheduler_name(chosen));
             self.notes.push(format!("of {} profiles, \"{name}\" schedules all pods here.", profiles.len()));
         }
         let percentage = number(document, "percentageOfNodesToScore", 0, 100, 0)?;
@@ -126,10 +127,10 @@ impl Reader {
             match (plugin, name.as_str()) {
                 ("NodeResourcesFit", "scoringStrategy") => self.strategy(value)?,
                 ("NodeResourcesBalancedAllocation", "resources") => {
-                    self.profile.balanced = self.resources(args)?.map(|weight| weight > 0)
+                    self.profile.balanced = self.resources(args)?.map(|weight| weight > 0);
                 }
                 ("InterPodAffinity", "hardPodAffinityWeight") => {
-                    self.profile.hard_affinity_weight = number(args, name, 0, 100, 1)? as u8
+                    self.profile.hard_affinity_weight = number(args, name, 0, 100, 1)? as u8;
                 }
                 _ => self.not_modelled(&format!("{name} of {plugin}")),
             }

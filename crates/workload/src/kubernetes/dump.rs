@@ -30,6 +30,8 @@ const GROUP_KEYS: [&str; 7] = [
 /// A pod that is created so much later than the first of its group belongs to a later run of it.
 const GROUP_WINDOW: SimDuration = SimDuration::from_secs(60);
 
+const SCHEDULERS_NAMED: usize = 5;
+
 /// Whether a file begins like what `kubectl get -o json` prints.
 pub fn is_dump(head: &[u8]) -> bool {
     Source::open("", Box::new(head)).is_ok_and(|source| {
@@ -47,6 +49,7 @@ struct Pod {
     started: Option<SimTime>,
     ended: Option<SimTime>,
     has_failed: bool,
+    scheduler: String,
 }
 
 /// The objects of one or several files. An object that is in several counts once, as the newest one has it.
@@ -185,7 +188,7 @@ impl Dump {
         for &(pod, ran) in &pods {
             match pod.group.as_deref().and_then(|group| open.get(group)) {
                 Some(&(place, first)) if pod.created.since(first) <= GROUP_WINDOW => {
-                    gangs[place].push((pod, ran))
+                    gangs[place].push((pod, ran));
                 }
                 _ => {
                     open.extend(pod.group.as_deref().map(|group| (group, (gangs.len(), pod.created))));
@@ -193,12 +196,29 @@ impl Dump {
                 }
             }
         }
+        let recorded = recorded(&gangs);
         let mut trace = PodTrace::of_groups(&name, gangs.into_iter().map(group).collect(), nodes)?;
         trace.notes = notes
             .iter()
             .filter(|(count, _)| *count > 0)
             .map(|(count, what)| format!("{name}: {what} ({count})."))
             .collect();
+        trace.notes.extend(recorded.map(|words| format!("{name}: {words}")));
+        let mut named: BTreeMap<&str, usize> = BTreeMap::new();
+        pods.iter().for_each(|(pod, _)| *named.entry(&pod.scheduler).or_default() += 1);
+        named
+            .iter()
+            .max_by_key(|(_, count)| **count)
+            .into_iter()
+            .for_each(|(most, _)| (*most).clone_into(&mut trace.scheduler));
+        for (other, count) in
+            named.iter().filter(|(other, _)| **other != super::DEFAULT_SCHEDULER).take(SCHEDULERS_NAMED)
+        {
+            let other = crate::error::shown(other);
+            trace.notes.push(format!(
+                "{name}: pods that name the scheduler \"{other}\" are scheduled like all others ({count})."
+            ));
+        }
         let budgets: BTreeMap<_, _> = self.files.iter().flat_map(|file| &file.budgets).collect();
         trace.budgets = budgets.into_values().cloned().collect();
         Ok(trace)
@@ -264,13 +284,29 @@ impl File {
             list(pod, "status.conditions").iter().filter_map(|one| stamp(&text(one, "lastTransitionTime")));
         let ended = has_ended.then(|| finished.max().or(changed.max()).or(started).unwrap_or(created));
         self.latest = [Some(created), started, ended].into_iter().flatten().fold(self.latest, SimTime::max);
+        let scheduler = objects::scheduler_name(at(pod, "spec"));
         let has_failed = text(pod, "status.phase") == "Failed";
         self.pods.insert(
             (namespace, name, created),
-            Pod { spec, group: group_of(pod), created, started, ended, has_failed },
+            Pod { spec, group: group_of(pod), created, started, ended, scheduler, has_failed },
         );
         Ok(())
     }
+}
+
+/// What really happened, to hold the configurations against.
+fn recorded(gangs: &[Vec<(&Pod, Option<SimDuration>)>]) -> Option<String> {
+    let created = |gang: &Vec<(&Pod, _)>| Some(gang.first()?.0.created);
+    let wait = |gang: &Vec<(&Pod, _)>| {
+        let last = gang.iter().try_fold(SimTime::ZERO, |last, (pod, _)| Some(last.max(pod.started?)))?;
+        Some(last.since(created(gang)?).as_secs_f64())
+    };
+    let waits: Vec<f64> = gangs.iter().filter_map(wait).collect();
+    let hours = created(gangs.last()?)?.since(created(gangs.first()?)?).as_secs_f64() / 3600.0;
+    let minutes = waits.iter().sum::<f64>() / waits.len().max(1) as f64 / 60.0;
+    Some(format!(
+        "the jobs came within {hours:.1} h, and those that started really waited {minutes:.1} min on average."
+    ))
 }
 
 /// The gang that a label or an annotation names, or else the Indexed Job that the pod is of.

@@ -39,6 +39,13 @@ pub fn node(node: &Value) -> Result<Node, KubernetesError> {
     })
 }
 
+/// Of a pod's `spec`, or of a profile.
+pub(super) fn scheduler_name(holder: &Value) -> String {
+    Some(text(holder, "schedulerName"))
+        .filter(|name| !name.is_empty())
+        .unwrap_or_else(|| super::DEFAULT_SCHEDULER.to_owned())
+}
+
 /// The model of a node's GPUs, where a label names it.
 pub(crate) fn gpu_model(node: &Node) -> Option<&str> {
     let keys = ["nvidia.com/gpu.product", "cloud.google.com/gke-accelerator", "amd.com/gpu.product-name"];

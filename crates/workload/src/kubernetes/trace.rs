@@ -47,6 +47,8 @@ pub struct PodTrace {
     pub jobs: Vec<PodJob>,
     /// What preemption heeds.
     pub budgets: Vec<DisruptionBudget>,
+    /// The scheduler that most pods name.
+    pub scheduler: String,
     /// What was assumed or left out, a sentence each.
     pub notes: Vec<String>,
 }
@@ -103,6 +105,7 @@ impl PodTrace {
             fleet: Arc::new(fleet),
             jobs,
             budgets: Vec::new(),
+            scheduler: super::DEFAULT_SCHEDULER.to_owned(),
             notes: (with_terms > 0).then_some(note).into_iter().collect(),
         })
     }
@@ -240,6 +243,7 @@ impl PodTrace {
             nodes,
             jobs,
             budgets: Vec::new(),
+            scheduler: super::DEFAULT_SCHEDULER.to_owned(),
             notes: Vec::new(),
         })
     }
@@ -275,7 +279,7 @@ fn fleet_of(nodes: &[Node], features: Vec<Vec<Arc<str>>>) -> FleetSpec {
     let rack_of = |Labels(labels): &Labels| {
         labels.iter().find(|(key, _)| key.ends_with("rack")).map(|(_, value)| Arc::clone(value))
     };
-    let mut zones: BTreeMap<Option<&str>, BTreeMap<Option<Arc<str>>, Vec<NodeId>>> = BTreeMap::new();
+    let mut zones: BTreeMap<_, BTreeMap<_, Vec<NodeId>>> = BTreeMap::new();
     for (place, node) in (0..).zip(nodes) {
         zones
             .entry(node.labels.get(ZONE))

@@ -89,6 +89,10 @@ pub(crate) fn misplaced(head: &str) -> Option<(&'static str, &'static str)> {
     match part_of(head)? {
         Part::Configuration => None,
         Part::Partitions if !crate::slurm_json::is_json(head) => None,
+        part @ Part::Kubernetes => Some((
+            part.describe(),
+            "give it to switchyard now for a forecast, or to switchyard lab to compare schedulers",
+        )),
         part if part.stands_alone() => Some((part.describe(), "give it to switchyard now")),
         part => Some((part.describe(), "give it to switchyard now, with the queue and the nodes")),
     }
