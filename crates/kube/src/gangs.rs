@@ -1,7 +1,8 @@
 //! Jobs whose pods wait for each other, as those of a distributed training do, under a scheduler that knows nothing of that.
 //!
 //! Each pod holds its share from its binding on, and work begins when the last one is bound. Half-started jobs can block each other for
-//! ever, so a job whose first pod has waited for its deadline starts over: its pods are deleted and created again.
+//! ever, so a job whose first pod has waited for its deadline starts over: its pods are deleted and created again. Under load that alone
+//! never ends, so after a few restarts the job is suspended, and gets pods again when they all fit, one such job at a time.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -10,7 +11,8 @@ use switchyard_model::{JobId, Resources, Shape, SimDuration, SimTime};
 
 use crate::{Decision, KubeScheduler, Node, PodId, PodSpec};
 
-/// After so many restarts a job keeps what it has, so that a run ends.
+/// From so many restarts on a job is suspended; after the most it stays so, so that a run ends.
+const RESTARTS_UNTIL_SUSPENDED: u32 = 3;
 const RESTARTS_MAX: u32 = 100;
 
 /// What each pod of a job requests: a pod for each node that it asks for, or its tasks in pods that fill the smallest node. Where such
@@ -71,12 +73,23 @@ pub struct Gangs {
     /// By [`PodId::index`]: the job, and the pod's place in it.
     owners: Vec<(JobId, usize)>,
     deadlines: BTreeSet<(SimTime, JobId)>,
+    /// The ids of their pods mean nothing.
+    suspended: BTreeMap<JobId, Gang>,
+    /// The job that was resumed last, until it is complete or suspended again.
+    resumed: Option<JobId>,
 }
 
 impl Gangs {
     /// Without jobs.
     pub const fn new(scheduler: KubeScheduler) -> Gangs {
-        Gangs { scheduler, gangs: BTreeMap::new(), owners: Vec::new(), deadlines: BTreeSet::new() }
+        Gangs {
+            scheduler,
+            gangs: BTreeMap::new(),
+            owners: Vec::new(),
+            deadlines: BTreeSet::new(),
+            suspended: BTreeMap::new(),
+            resumed: None,
+        }
     }
 
     /// The scheduler.
@@ -87,6 +100,12 @@ impl Gangs {
     /// See [`KubeScheduler::update_node`].
     pub fn update_node(&mut self, place: u32, node: Node, now: SimTime) {
         self.scheduler.update_node(place, node, now);
+        self.resume(now);
+    }
+
+    /// Whether the job has no pods until they all fit.
+    pub fn is_suspended(&self, job: JobId) -> bool {
+        self.suspended.contains_key(&job)
     }
 
     /// Creates a job's pods, of which some may have been bound to a node since some moment. It starts over when it isn't complete
@@ -98,7 +117,7 @@ impl Gangs {
         patience: SimDuration,
         now: SimTime,
     ) {
-        self.remove(job, now);
+        let was_there = self.delete(job, now).is_some();
         let unbound = pods.iter().filter(|(_, bound)| bound.is_none()).count();
         let first = pods.iter().filter_map(|(_, bound)| Some(bound.as_ref()?.1)).min();
         let deadline = first.filter(|_| unbound > 0).map(|first| now.max(first + patience));
@@ -114,13 +133,45 @@ impl Gangs {
         }
         self.deadlines.extend(deadline.map(|at| (at, job)));
         self.gangs.insert(job, gang);
+        if was_there {
+            self.resume(now);
+        }
     }
 
     /// Deletes a job's pods.
     pub fn remove(&mut self, job: JobId, now: SimTime) {
-        let Some(gang) = self.gangs.remove(&job) else { return };
+        self.delete(job, now);
+        self.resume(now);
+    }
+
+    fn delete(&mut self, job: JobId, now: SimTime) -> Option<Gang> {
+        self.suspended.remove(&job);
+        self.resumed.take_if(|resumed| *resumed == job);
+        let gang = self.gangs.remove(&job)?;
         gang.deadline.into_iter().for_each(|at| _ = self.deadlines.remove(&(at, job)));
         gang.pods.iter().for_each(|(_, id)| self.scheduler.remove_pod(*id, now));
+        Some(gang)
+    }
+
+    fn create_again(&mut self, job: JobId, gang: Gang, now: SimTime) {
+        self.add(job, gang.pods.into_iter().map(|(spec, _)| (spec, None)).collect(), gang.patience, now);
+        self.gangs.get_mut(&job).into_iter().for_each(|new| new.restarts = gang.restarts);
+    }
+
+    /// Gives pods to the first suspended job that fits.
+    fn resume(&mut self, now: SimTime) {
+        if self.resumed.is_some() {
+            return;
+        }
+        let fits = |gang: &Gang| {
+            gang.restarts < RESTARTS_MAX
+                && self.scheduler.has_room_for(gang.pods.iter().map(|(spec, _)| &**spec))
+        };
+        let first = self.suspended.iter().find(|(_, gang)| fits(gang)).map(|(job, _)| *job);
+        if let Some((job, gang)) = first.and_then(|job| self.suspended.remove_entry(&job)) {
+            self.create_again(job, gang, now);
+            self.resumed = Some(job);
+        }
     }
 
     /// The next thing that happens before `limit`, with its moment.
@@ -132,9 +183,14 @@ impl Gangs {
             }
         }
         let (at, job) = due?;
-        let gang = self.gangs.get(&job)?.clone();
-        self.add(job, gang.pods.into_iter().map(|(spec, _)| (spec, None)).collect(), gang.patience, at);
-        self.gangs.get_mut(&job)?.restarts = gang.restarts + 1;
+        let mut gang = self.delete(job, at)?;
+        gang.restarts += 1;
+        if gang.restarts < RESTARTS_UNTIL_SUSPENDED {
+            self.create_again(job, gang, at);
+        } else {
+            self.suspended.insert(job, gang);
+        }
+        self.resume(at);
         Some((at, GangEvent::Restarted { job }))
     }
 
@@ -149,9 +205,13 @@ impl Gangs {
         gang.unbound -= 1;
         if gang.unbound == 0 {
             gang.deadline.take().into_iter().for_each(|at| _ = self.deadlines.remove(&(at, job)));
-        } else if gang.deadline.is_none() && gang.restarts < RESTARTS_MAX {
+        } else if gang.deadline.is_none() {
             self.deadlines.insert((*gang.deadline.insert(at + gang.patience), job));
         }
-        Some(GangEvent::Bound { job, pod, node, is_complete: gang.unbound == 0 })
+        let is_complete = gang.unbound == 0;
+        if self.resumed.take_if(|resumed| is_complete && *resumed == job).is_some() {
+            self.resume(at);
+        }
+        Some(GangEvent::Bound { job, pod, node, is_complete })
     }
 }

@@ -11,7 +11,7 @@ use crate::cluster::{Cluster, NodeInfo, Resident};
 use crate::filter::{Filter, Rejections, looks_at_other_pods};
 use crate::preempt::Preemptor;
 use crate::queue::Queue;
-use crate::{DisruptionBudget, Node, PodId, PodSpec, Profile, Scores, message};
+use crate::{Amounts, DisruptionBudget, Node, PodId, PodSpec, Profile, Scores, message};
 
 /// What came of an attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -226,6 +226,22 @@ impl KubeScheduler {
             Preemptor { id: None, pod, budgets: &self.budgets },
             self.profile.preemption,
         )
+    }
+
+    /// Whether first fit finds room for all these pods at once, by their requests, selectors and tolerations.
+    pub fn has_room_for<'a>(&self, mut pods: impl Iterator<Item = &'a PodSpec>) -> bool {
+        let mut taken: Vec<Amounts> = Vec::new();
+        pods.all(|pod| {
+            let fits = |(place, info): &(u32, &NodeInfo)| {
+                let free =
+                    info.node.allocatable.minus(*taken.get(*place as usize).unwrap_or(&info.requested));
+                free.covers(&pod.requests) && !info.node.unschedulable && pod.accepts(*place, &info.node)
+            };
+            let Some((place, _)) = self.cluster.all().find(fits) else { return false };
+            taken.extend(self.cluster.nodes[taken.len()..].iter().map(|info| info.requested));
+            taken[place as usize] = taken[place as usize].plus(pod.requests);
+            true
+        })
     }
 
     /// Feasible nodes and how many were looked at; else why there is none.

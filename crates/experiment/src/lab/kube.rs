@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
 use std::sync::Arc;
 
-use switchyard_kube::{Decision, GangEvent, Gangs, KubeScheduler, PodId, PodSpec, Profile};
+use switchyard_kube::{Decision, GangEvent, Gangs, KubeScheduler, PodId, Profile};
 use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_workload::kubernetes::PodTrace;
 
@@ -93,6 +93,7 @@ pub(super) fn independent(trace: &PodTrace, profile: Profile) -> Schedule {
 pub(super) fn waiting(trace: &PodTrace, profile: Profile) -> Schedule {
     let mut gangs =
         Gangs::new(KubeScheduler::new(Profile { preemption: false, ..profile }, trace.nodes.clone()));
+    let empty = gangs.scheduler().clone();
     let mut stays: Vec<Stay> = Vec::new();
     // Since when the pods of each incomplete job are pending, and the places of their stays.
     let mut open: BTreeMap<usize, (SimTime, Vec<usize>)> = BTreeMap::new();
@@ -134,7 +135,8 @@ pub(super) fn waiting(trace: &PodTrace, profile: Profile) -> Schedule {
             gangs.remove(JobId(job as u64), at);
         } else if let Some((place, next)) = coming.next() {
             open.insert(place, (submit, Vec::new()));
-            if fits_when_empty(trace, &next.pods) {
+            // A job that can never be complete would only block the others.
+            if empty.has_room_for(next.pods.iter().map(|pod| &**pod)) {
                 gangs.add(
                     JobId(place as u64),
                     next.pods.iter().map(|pod| (Arc::clone(pod), None)).collect(),
@@ -150,17 +152,4 @@ pub(super) fn waiting(trace: &PodTrace, profile: Profile) -> Schedule {
     open.values().for_each(|(_, places)| close(&mut stays, places, horizon, Ending::GaveUp));
     let left = open.iter().flat_map(|(job, (since, _))| PodKey::of_job(trace, *job).map(|key| (key, *since)));
     Schedule::until_last_release(stays, left.collect())
-}
-
-/// Whether first fit places all pods on the empty nodes. A job that can never be complete would only block the others.
-fn fits_when_empty(trace: &PodTrace, pods: &[Arc<PodSpec>]) -> bool {
-    let mut free: Vec<_> = trace.nodes.iter().map(|node| node.allocatable).collect();
-    let mut pods: Vec<&Arc<PodSpec>> = pods.iter().collect();
-    pods.sort_by_key(|pod| Reverse((pod.requests.gpus, pod.requests.cpu_milli)));
-    pods.iter().all(|pod| {
-        let mut nodes = (0..).zip(&trace.nodes).zip(&mut free);
-        let room =
-            nodes.find(|((place, node), free)| free.covers(&pod.requests) && pod.accepts(*place, node));
-        room.map(|(_, free)| *free = free.minus(pod.requests)).is_some()
-    })
 }

@@ -27,11 +27,16 @@ fn a_deadlock_ends_when_one_job_starts_over() {
 }
 
 #[test]
-fn a_job_that_can_never_be_complete_stops_starting_over() {
-    let mut gangs = gangs(1, true);
+fn a_job_that_is_torn_three_times_waits_until_it_fits() {
+    let mut gangs = gangs(2, true);
+    gangs.add(JobId(0), vec![(pod(8, 0), Some((0, SimTime::ZERO)))], SimDuration::MAX, SimTime::ZERO);
     gangs.add(JobId(1), vec![(pod(8, 0), None); 2], SimDuration::from_secs(60), SimTime::ZERO);
-    let events = std::iter::from_fn(|| gangs.next_before(SimTime::MAX)).take(1000);
-    assert_eq!(events.filter(|(_, event)| matches!(event, GangEvent::Restarted { .. })).count(), 100);
+    let events = std::iter::from_fn(|| gangs.next_before(at(1000.0)));
+    assert_eq!(events.filter(|(_, event)| matches!(event, GangEvent::Restarted { .. })).count(), 3);
+    assert!(gangs.is_suspended(JobId(1)));
+    gangs.remove(JobId(0), at(1000.0));
+    let last = std::iter::from_fn(|| gangs.next_before(SimTime::MAX)).last();
+    assert!(matches!(last, Some((_, GangEvent::Bound { is_complete: true, .. }))));
 }
 
 proptest! {

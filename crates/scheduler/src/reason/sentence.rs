@@ -67,7 +67,7 @@ impl fmt::Display for Reason {
             }
             Reason::PodsPending { pods: 1, .. } => f.write_str("No node has room for its pod."),
             Reason::PodsPending { pods, bound: 0, .. } => {
-                write!(f, "No node has room for any of its {pods} pods.")
+                write!(f, "None of its {pods} pods has a node.")
             }
             Reason::PodsPending { pods, bound, held, .. } => {
                 let held = if held.gpus > 0 {

@@ -5,7 +5,7 @@
 
 mod pods;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_kube::{GangEvent, Gangs, KubeScheduler, PodSpec, Profile};
@@ -16,6 +16,8 @@ use crate::pass::explain::PassOutcome;
 use crate::{Cluster, Pending, Reason};
 
 pub use pods::BoundPod;
+
+const SUSPENDED: &str = "It was half-started too often, and is suspended until all its pods fit at once.";
 
 /// A waiting job that has pods.
 #[derive(Clone, Debug, Default)]
@@ -111,7 +113,8 @@ impl Kubernetes {
             let attempts = cluster.pending_job(*id).zip(self.admitted.get(id));
             attempts.is_some_and(|(job, admitted)| job.attempt == admitted.attempt)
         };
-        let gone: Vec<JobId> =
+        // By number: the order decides which suspended job is resumed.
+        let gone: BTreeSet<JobId> =
             changes.ended.iter().chain(&changes.withdrawn).copied().filter(|id| !stays(id)).collect();
         for job in gone {
             self.admitted.remove(&job);
@@ -224,6 +227,7 @@ impl Kubernetes {
                 messages.push((size, job.machines.number, message.clone()));
                 message
             });
+            let message = if gangs.is_suspended(job.spec.id) { Some(SUSPENDED.into()) } else { message };
             let (bound, held) = (admitted.bound.len() as u32, pods::placement(&admitted.bound).total());
             pass.note_reason(
                 job,
