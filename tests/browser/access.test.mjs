@@ -69,7 +69,7 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   const visited = await visitReady(t);
   const { page } = visited;
   await visited.key('Tab');
-  assert.equal(await focused(visited), 'switch Backfill');
+  assert.equal(await focused(visited), 'button Run by Slurm');
   await page.getByRole('button', { name: 'Pause' }).focus();
   await page.keyboard.press('Space');
   assert.equal(await focused(visited), 'button Play');
