@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Job, JobSpec};
+use switchyard_model::{Job, JobSpec, SharedSort};
 use switchyard_scheduler::Run;
 
 /// The jobs of one group under one policy.
@@ -52,7 +52,7 @@ impl GroupWaits {
     /// The groups, those with most jobs first.
     pub fn by_size(&self) -> Vec<(&str, &[Tally])> {
         let mut groups: Vec<_> = self.groups.iter().map(|(name, tallies)| (&**name, &tallies[..])).collect();
-        groups.sort_unstable_by_key(|(name, tallies)| {
+        groups.shared_sort_by_key(|(name, tallies)| {
             (std::cmp::Reverse(tallies.first().map(|tally| tally.jobs)), *name)
         });
         groups

@@ -1,5 +1,6 @@
 //! The invariants: which hold, what was seen when one did not, and the rules that protect them, which can be broken on purpose.
 
+use switchyard_model::SharedSort;
 use switchyard_sim::{Invariant, Sabotage, World};
 
 use crate::topbar::Figure;
@@ -51,7 +52,7 @@ impl InvariantsView {
                 .collect(),
         };
         let mut rows: Vec<InvariantRow> = Invariant::ALL.iter().map(row).collect();
-        rows.sort_by_key(|row| row.broke.is_none());
+        rows.shared_sort_by_key(|row| row.broke.is_none());
         let summary = format!(
             "{} Checked after every one of {} events.",
             figure(world).0.about,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_model::SimTime;
+use switchyard_model::{SharedSort, SimTime};
 use switchyard_sim::{Scenario, WorkloadSource, World};
 use switchyard_workload::{plain_json, text_of};
 
@@ -91,7 +91,7 @@ pub fn speed(scenario: &Scenario) -> Option<f64> {
         scenario.interventions.iter().map(|one| one.at).chain([SimTime::ZERO]).collect();
     let mut gaps: Vec<_> =
         moments.iter().zip(moments.iter().skip(1)).map(|(one, next)| next.since(*one)).collect();
-    gaps.sort();
+    gaps.shared_sort();
     let least =
         (gaps.get(gaps.len() / 2)?.as_secs_f64() / 2.0).max(moments.last()?.as_secs_f64() / WATCH_SECS);
     Some([0.1, 0.3, 1.0, 3.0, 10.0, 30.0].into_iter().find(|speed| *speed >= least).unwrap_or(60.0))

@@ -1,6 +1,6 @@
 //! The tape along the bottom: what happened when, and which moment is shown.
 
-use switchyard_model::SimTime;
+use switchyard_model::{SharedSort, SimTime};
 use switchyard_sim::{Command, Event, World};
 
 use crate::charts::axis_begin;
@@ -173,7 +173,7 @@ fn marks(world: &World, share: impl Fn(SimTime) -> f32) -> Vec<TapeMark> {
     let broke = broke.map(|broke| (broke.at, Mark::Broken, format!("{} broke.", broke.invariant.name())));
     let mut all: Vec<_> = happened.chain(broke).collect();
     // What broke comes first where marks lie on each other.
-    all.sort_by_key(|(at, mark, _)| (*at, *mark != Mark::Broken));
+    all.shared_sort_by_key(|(at, mark, _)| (*at, *mark != Mark::Broken));
     let mut marks: Vec<TapeMark> = Vec::new();
     for (time, mark, words) in all {
         let at = share(time);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_model::{JobId, Oracle, SimTime};
+use switchyard_model::{JobId, Oracle, SharedSort, SimTime};
 use switchyard_workload::snapshot::is_caution;
 
 use super::answer::Findings;
@@ -34,7 +34,7 @@ pub(super) fn headline(findings: &Findings<'_>) -> String {
     }
     let abouts: Vec<Start> = queue.iter().map(|one| findings.range(one.spec.id).about).collect();
     let mut known: Vec<u64> = abouts.iter().filter_map(|about| Some(about.at()?.as_micros())).collect();
-    known.sort_unstable();
+    known.shared_sort();
     let time = |micros: &u64| live.time(SimTime::from_micros(*micros));
     let jobs = counted(queue.len(), "waiting job");
     match (known.get(queue.len().saturating_sub(1) / 2), known.last()) {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use switchyard_model::{
     CompactPlacement, Dependency, DependencyKind, Fleet, Job, JobConstraints, JobId, Outcome, PreemptMode,
-    SimDuration, SimTime,
+    SharedSort, SimDuration, SimTime,
 };
 
 use super::overrun::Planned;
@@ -64,9 +64,9 @@ impl Driver {
             options.overrun.plan(&Job { spec, truth: job.truth })
         };
         let mut jobs: Vec<Planned> = jobs.iter().map(plan).collect();
-        jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
+        jobs.shared_sort_by_key(|job| (job.spec.submit, job.spec.id));
         let mut index: Vec<(JobId, usize)> = jobs.iter().map(|job| job.spec.id).zip(0..).collect();
-        index.sort_unstable();
+        index.shared_sort();
         if let Some([(job, _), _]) = index.array_windows().find(|[(a, _), (b, _)]| a == b) {
             return Err(ReplayError::DuplicateJob { job: *job });
         }

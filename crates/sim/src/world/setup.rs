@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, FleetSpec, Job, ReplicaId, RunDigest, SimTime, Site};
+use switchyard_model::{Fleet, FleetSpec, Job, ReplicaId, RunDigest, SharedSort, SimTime, Site};
 use switchyard_scheduler::StepwiseReplay;
 use switchyard_workload::{LimitModel, Recipe, Report, Workload, fit_terms, fleet_for, scale_to};
 
@@ -65,7 +65,7 @@ impl World {
         let fleet = Arc::new(fleet);
         let seed = scenario.seed;
         let mut jobs = jobs;
-        jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
+        jobs.shared_sort_by_key(|job| (job.spec.submit, job.spec.id));
         environment.fill_limits(&mut jobs);
         let truths = jobs.iter().map(|job| (job.spec.id, job.truth)).collect();
         let mut context = SimContext::new(
@@ -90,9 +90,9 @@ impl World {
         let agents = fleet.nodes().iter().map(|node| Agent::new(node.id, scenario.replicas)).collect();
         let jobs = Arc::new(jobs);
         let mut expected = scenario.expect.clone();
-        expected.sort_by_key(|expectation| expectation.by.unwrap_or(SimTime::MAX));
+        expected.shared_sort_by_key(|expectation| expectation.by.unwrap_or(SimTime::MAX));
         let mut planned = scenario.interventions.clone();
-        planned.sort_by_key(|intervention| intervention.at);
+        planned.shared_sort_by_key(|intervention| intervention.at);
         let world = World {
             seed,
             context,

@@ -1,6 +1,6 @@
 //! Which captions are on screen: few at a time, each until it can have been read, however fast the world runs.
 
-use switchyard_model::{SimDuration, SimTime};
+use switchyard_model::{SharedSort, SimDuration, SimTime};
 use switchyard_sim::World;
 
 use super::caption::{Caption, Lifetime, Topic};
@@ -186,7 +186,7 @@ impl Narrator {
 
     fn choose(&mut self, viewing: Viewing) {
         let paused = viewing.speed.is_none();
-        self.entries.sort_by_key(|entry| entry.rank(paused));
+        self.entries.shared_sort_by_key(|entry| entry.rank(paused));
         let mut topics: Vec<Topic> = Vec::new();
         for entry in &mut self.entries {
             let Caption { topic, lifetime, .. } = entry.caption;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, SimTime};
+use switchyard_model::{JobId, SharedSort, SimTime};
 use switchyard_scheduler::Plan;
 use switchyard_sim::{Event, JobRecord, JobState, Jobs, World};
 
@@ -203,7 +203,7 @@ fn newcomers(world: &World) -> Vec<JobId> {
             _ => None,
         })
         .collect();
-    came.sort_unstable();
+    came.shared_sort();
     came.dedup();
     came.into_iter().map(|(_, job)| job).collect()
 }

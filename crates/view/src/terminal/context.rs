@@ -4,7 +4,7 @@ use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
 
 use switchyard_experiment::now::LiveCluster;
-use switchyard_model::{JobId, NodeId, Partition, Resources, order_by};
+use switchyard_model::{JobId, NodeId, Partition, Resources, SharedSort, order_by};
 use switchyard_sim::{Endpoint, LeaderController, World};
 use switchyard_workload::slurm_conf::expand_hosts;
 
@@ -145,7 +145,7 @@ impl<'a> Context<'a> {
             let place = by_name.binary_search_by(|node| (*nodes[*node].name).cmp(&name));
             found.push(nodes[by_name[place.map_err(|_| name)?]].id);
         }
-        found.sort_unstable();
+        found.shared_sort();
         found.dedup();
         Ok(found)
     }

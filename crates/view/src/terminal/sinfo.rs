@@ -1,6 +1,6 @@
 //! `sinfo`: partitions and nodes. Nodes share a row where they agree in the fields that are shown (Slurm's `src/sinfo/sinfo.c`).
 
-use switchyard_model::{NodeId, Partition, order_by};
+use switchyard_model::{NodeId, Partition, SharedSort, order_by};
 
 use super::context::Context;
 use super::hostlist::name_order;
@@ -152,7 +152,7 @@ pub(super) fn sinfo(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let mut rows: Vec<(usize, Vec<NodeId>)> = Vec::new();
     for group in by_key.chunk_by(|one, other| !by_node && entries[*one].0 == entries[*other].0) {
         let mut members: Vec<NodeId> = group.iter().filter_map(|entry| entries[*entry].2).collect();
-        members.sort_unstable();
+        members.shared_sort();
         members.dedup();
         rows.push((entries[group[0]].1, members));
     }

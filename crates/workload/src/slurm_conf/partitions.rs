@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, NodeId, Partition, PreemptMode, SimDuration, slurm_time};
+use switchyard_model::{Fleet, NodeId, Partition, PreemptMode, SharedSort, SimDuration, slurm_time};
 
 use super::error::SlurmConfError;
 use super::keys::{self, Concern};
@@ -197,7 +197,7 @@ pub(super) fn resolve(
                 }
             }
         }
-        nodes.sort_unstable();
+        nodes.shared_sort();
         nodes.dedup();
         say_missing(line, &missing, nodes.len(), notes);
         Partition { nodes: Some(nodes), ..line.partition.clone() }

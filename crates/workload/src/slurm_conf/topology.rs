@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{NodeId, RackSpec};
+use switchyard_model::{NodeId, RackSpec, SharedSort};
 
 use super::Spot;
 use super::error::SlurmConfError;
@@ -132,7 +132,7 @@ impl TopologyConf {
             if nodes.is_empty() {
                 continue;
             }
-            nodes.sort_unstable();
+            nodes.shared_sort();
             let top = self.tops.get(place).copied().unwrap_or_default();
             // Blocks have nothing above them, and jobs may span them.
             let key = if self.blocks { None } else { Some(top.parent.unwrap_or(place)) };
@@ -177,7 +177,7 @@ impl TopologyConf {
         switch: usize,
         notes: &mut Notes,
     ) {
-        alone.sort_unstable();
+        alone.shared_sort();
         if alone.is_empty() {
             return;
         }
