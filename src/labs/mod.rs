@@ -1,4 +1,4 @@
-//! Plays labs: fetches their files, and has the driver do what the lab's session asks for.
+//! Plays labs and incidents: fetches their files, and has the driver do what their sessions ask for.
 
 pub(crate) mod fetch;
 
@@ -12,6 +12,7 @@ use switchyard_model::SimTime;
 use switchyard_panels::lab::list_ui;
 use switchyard_view::announce::Topic;
 use switchyard_view::embed::Controls;
+use switchyard_view::incident::{Case, Incident, Investigation, Library, Ticket};
 use switchyard_view::intent::Intent;
 use switchyard_view::lab::{Effect, Lab, LabIntent, LabList, LabView, Session};
 use switchyard_view::link::Base;
@@ -31,12 +32,16 @@ const LIST: &str = "labs/index.json";
 
 thread_local! {
     static DROPPED: RefCell<Option<(String, Result<Lab, String>)>> = const { RefCell::new(None) };
+    static DROPPED_INCIDENT: RefCell<Option<(String, Result<Incident, String>)>> = const { RefCell::new(None) };
 }
 
 /// The lab that is played, and the list of all.
 #[derive(Resource, Default)]
 pub(crate) struct Labs {
     current: Option<Current>,
+    /// In place of a lab, with the number of its run.
+    investigation: Option<(Investigation, u64)>,
+    pub(crate) incidents: Library,
     view: Option<LabView>,
     list: LabList,
     shows_list: bool,
@@ -90,10 +95,16 @@ impl Labs {
     pub(crate) fn take_link(&mut self, lab: Option<(Base, Arc<Lab>)>, session: Option<Session>, run: u64) {
         let name = if let Some((Base::Lab(name), _)) = &lab { name } else { "of the link" }.to_owned();
         self.current = session.map(|session| Current { name, session, run: Some(run) });
+        self.investigation = None;
         (self.last, self.shows_list, self.wanted) = (lab.or(self.last.take()), false, None);
         if self.current.is_some() && self.list.0.is_empty() {
             fetch::request(LIST.to_owned());
         }
+    }
+
+    /// A link has put the run of this case on the page.
+    pub(crate) fn investigate(&mut self, case: Arc<Case>, run: u64) {
+        self.investigation = Some((Investigation::new(case), run));
     }
 
     fn begin(&mut self, name: String, lab: Result<Arc<Lab>, String>, is_dropped: bool) {
@@ -110,6 +121,7 @@ impl Labs {
         self.wanted = None;
         match session {
             Ok(session) => {
+                self.investigation = None;
                 (self.current, self.shows_list) = (Some(Current { name, session, run: None }), false);
             }
             Err(problem) => self.refuse(&name, &problem),
@@ -144,7 +156,9 @@ impl Labs {
     }
 
     fn receive(&mut self, path: &str, bytes: Result<Vec<u8>, String>) {
-        if self.link_path.take_if(|wanted| wanted == path).is_some() {
+        if self.incidents.awaits(path) {
+            self.incidents.receive(path, bytes).into_iter().for_each(fetch::request);
+        } else if self.link_path.take_if(|wanted| wanted == path).is_some() {
             self.for_link = Some(bytes.and_then(|bytes| Lab::read(&bytes)).map(Arc::new));
         } else if path == LIST {
             match bytes.and_then(|bytes| LabList::read(&bytes)) {
@@ -173,8 +187,22 @@ pub(crate) fn plugin(app: &mut App) {
     app.add_systems(EguiPrimaryContextPass, draw_list.after(Drawing));
 }
 
-/// Takes a dropped file if it is meant as a lab.
+/// Incidents begin as links do.
+fn open_incident(ticket: Ticket) {
+    drop(crate::link::open(&format!("v=1&incident={ticket}")));
+}
+
+/// Short enough to be read out to a class.
+fn fresh_number() -> u64 {
+    (js_sys::Math::random() * 9_000.0) as u64 + 1_000
+}
+
+/// Takes a dropped file if it is meant as a lab or an incident.
 pub(crate) fn offer(name: &str, bytes: &[u8]) -> bool {
+    if Incident::is_incident(bytes) {
+        DROPPED_INCIDENT.set(Some((name.to_owned(), Incident::read(bytes))));
+        return true;
+    }
     let is_lab = Lab::is_lab(bytes);
     if is_lab {
         DROPPED.set(Some((name.to_owned(), Lab::read(bytes))));
@@ -190,7 +218,9 @@ fn take_input(
     mut redraw: ResMut<RedrawState>,
     time: Res<Time<Real>>,
 ) {
-    if labs.current.take_if(|current| current.run.is_some_and(|run| run != simulation.run)).is_some() {
+    if labs.current.take_if(|current| current.run.is_some_and(|run| run != simulation.run)).is_some()
+        || labs.investigation.take_if(|(_, run)| *run != simulation.run).is_some()
+    {
         simulation.playback.set_speed(Playback::default().speed);
     }
     for (path, bytes) in fetch::arrived() {
@@ -201,6 +231,16 @@ fn take_input(
         labs.begin(name, lab.map(Arc::new), true);
         redraw.wake(time.elapsed_secs_f64());
     }
+    match DROPPED_INCIDENT.take() {
+        Some((_, Ok(incident))) => open_incident(labs.incidents.drop_file(incident, fresh_number())),
+        Some((name, Err(problem))) => {
+            labs.show_list();
+            labs.problem = Some(format!("The incident {name} can't be played: {problem}."));
+            redraw.wake(time.elapsed_secs_f64());
+        }
+        None => {}
+    }
+    let labs = &mut *labs;
     for IntentMessage(intent) in intents.read() {
         match (intent, &mut labs.current) {
             (Intent::Lab(LabIntent::ShowList), _) => labs.show_list(),
@@ -208,8 +248,12 @@ fn take_input(
                 (labs.shows_list, labs.wanted) = (false, None);
             }
             (Intent::Lab(LabIntent::Open(name)), _) => labs.open(name),
-            (Intent::Lab(LabIntent::Leave), Some(_)) => {
-                labs.current = None;
+            (Intent::Lab(LabIntent::Incident), _) => {
+                labs.shows_list = false;
+                open_incident(labs.incidents.unplayed(fresh_number()));
+            }
+            (Intent::Lab(LabIntent::Leave), current) if current.is_some() || labs.investigation.is_some() => {
+                (labs.current, labs.investigation) = (None, None);
                 look.write(LookAt::Home);
                 simulation.playback.set_speed(Playback::default().speed);
                 runs.write(StartRun {
@@ -227,6 +271,12 @@ fn take_input(
                     labs.fail(&problem);
                 }
             }
+            (Intent::Lab(intent), None) if let Some((investigation, _)) = &mut labs.investigation => {
+                investigation.press(intent, &mut labs.incidents.score);
+            }
+            (Intent::SameStartAgain, None) if let Some((investigation, _)) = &labs.investigation => {
+                open_incident(investigation.case.ticket);
+            }
             _ => {}
         }
     }
@@ -241,19 +291,23 @@ fn direct(
     mut notices: MessageWriter<Notice>,
     page: Res<Page>,
 ) {
-    let Some(current) = &mut labs.current else { return };
-    let effects = match current.session.update(simulation.world()) {
-        Ok(effects) => effects,
-        Err(problem) => return labs.fail(&problem),
+    let (labs, world) = (&mut *labs, simulation.world());
+    let (effects, is_ready, own_run) = match (&mut labs.current, &mut labs.investigation) {
+        (Some(current), _) => match current.session.update(world) {
+            Ok(effects) => (effects, current.session.is_ready(), current.run.get_or_insert(simulation.run)),
+            Err(problem) => return labs.fail(&problem),
+        },
+        (None, Some((investigation, run))) => (investigation.update(world), investigation.is_ready(), run),
+        (None, None) => return,
     };
     let Simulation { playback, time, run, .. } = &mut *simulation;
-    if !current.session.is_ready() {
+    if !is_ready {
         playback.goal = None;
     }
     for effect in effects {
         match effect {
             Effect::Start(source) => {
-                current.run = Some(*run + 1);
+                *own_run = *run + 1;
                 runs.write(StartRun { source: *source, at: SimTime::ZERO, paused: true });
             }
             Effect::Hurry(at) => playback.hurry_to(at, true),
@@ -281,7 +335,9 @@ fn show(
     mut redraw: ResMut<RedrawState>,
     time: Res<Time<Real>>,
 ) {
-    let Labs { current, view: shown, list, wanted, problem, is_problem_told, .. } = &mut *labs;
+    let Labs {
+        current, investigation, incidents, view: shown, list, wanted, problem, is_problem_told, ..
+    } = &mut *labs;
     if let Some(problem) = problem
         && !std::mem::replace(is_problem_told, true)
     {
@@ -291,6 +347,13 @@ fn show(
         let mut view = current.session.view(simulation.world(), simulation.playback.playing);
         list.place(&current.name, wanted.is_some(), &mut view);
         view
+    });
+    let view = view.or_else(|| Some(investigation.as_ref()?.0.view(simulation.world(), incidents)));
+    extras.set("incident", || {
+        let state = |((own, _), view): (&(Investigation, u64), &LabView)| {
+            json!({ "number": own.case.ticket.to_string(), "step": view.step, "ready": own.is_ready() })
+        };
+        investigation.as_ref().zip(view.as_ref()).map(state).unwrap_or_default()
     });
     extras.set("lab", || {
         let state = |(lab, view): (&Current, &LabView)| json!({ "name": lab.name, "step": view.step, "ready": lab.session.is_ready() });

@@ -91,7 +91,7 @@ pub(super) fn follow(
     if cache.run.replace(simulation.run) != Some(simulation.run) {
         let origin = Origin::of(source, simulation.intake.import.files(labs.last()));
         PRIVATE.set(match origin.as_ref().map(|origin| &origin.base) {
-            Some(Base::Yard(_) | Base::Lab(_)) => false,
+            Some(Base::Yard(_) | Base::Lab(_) | Base::Incident(_)) => false,
             Some(Base::Trace(..)) | None => true,
             Some(base) => !came_from_link(base),
         });

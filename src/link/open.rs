@@ -7,9 +7,11 @@ use bevy::ecs::system::SystemParam;
 use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use switchyard_view::import::ImportView;
+use switchyard_view::incident::Case;
 use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::lab::Lab;
 use switchyard_view::link::{Base, Camera, Display, Link, LinkError, Opening};
+use switchyard_view::run_source::RunSource;
 
 use super::{address, current, shell};
 use crate::camera::LookAt;
@@ -105,6 +107,7 @@ pub(super) struct Opener {
 struct PendingLink {
     link: Link,
     lab: Option<(Base, Arc<Lab>)>,
+    case: Option<Arc<Case>>,
     /// Which file is missing, and the revision of the dropped ones when that was found out.
     missing: Option<(&'static str, u32)>,
     /// Whether a worker was asked for its jobs.
@@ -132,10 +135,14 @@ impl PendingLink {
         if let (Base::Lab(name), None) = (&base, &lab) {
             labs.fetch_for_link(name);
         }
+        if let Base::Incident(_) = base {
+            labs.incidents.want().into_iter().for_each(crate::labs::fetch::request);
+        }
         let now = Instant::now();
         PendingLink {
             link,
             lab,
+            case: None,
             missing: None,
             has_asked: false,
             opening: None,
@@ -157,6 +164,13 @@ impl PendingLink {
                 }
             })?;
             (self.lab, self.missing) = (Some((base.clone(), lab)), None);
+        }
+        if let Base::Incident(ticket) = self.link.origin.base
+            && let Some(case) = labs.incidents.case(ticket)
+        {
+            let source = RunSource::incident(self.case.insert(Arc::new(case?)), true);
+            self.opening = Some(Opening::new(self.link.clone(), source, default())?);
+            return Ok(());
         }
         let intake = &mut simulation.intake;
         let revision = intake.import.revision();
@@ -299,13 +313,14 @@ pub(super) fn work(
     match outcome {
         Ok(Outcome::Pending) => return,
         Ok(Outcome::Ready) => {
-            if let Some(PendingLink { opening: Some(opening), lab, .. }) = opener.pending.take() {
+            if let Some(PendingLink { opening: Some(opening), lab, case, .. }) = opener.pending.take() {
                 opener.tab = opening.link.display.tab;
                 if let Some(text) = TEXT.take() {
                     LINKED_BASE.set(opening.link.origin.base.clone());
                     shell::set_address(&text);
                 }
                 shown.take(opening, lab);
+                case.into_iter().for_each(|case| shown.labs.investigate(case, shown.simulation.run));
                 shell::notify("");
             }
         }

@@ -3,6 +3,7 @@
 use bevy::prelude::*;
 use switchyard_model::SimTime;
 use switchyard_panels::{PageView, TabView};
+use switchyard_view::automation::AutomationView;
 use switchyard_view::captions::covers;
 use switchyard_view::card::CardView;
 use switchyard_view::charts::ChartsView;
@@ -126,6 +127,9 @@ pub(super) fn refresh(
                 tab: open.map(|tab| {
                     if let Some(baseline) = baseline.view().filter(|_| tab == Tab::Charts) {
                         return TabView::Charts(ChartsView::with_baseline(world, baseline));
+                    }
+                    if tab == Tab::Automation {
+                        return TabView::Automation(AutomationView::of(world, baseline.view()));
                     }
                     let mut view = TabView::of(
                         tab,

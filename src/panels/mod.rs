@@ -28,6 +28,7 @@ use switchyard_view::layout::stroke::hosts;
 use switchyard_view::menu::MenuPlace;
 use switchyard_view::page::PageState;
 use switchyard_view::panel_layout;
+use switchyard_view::run_source::JobSource;
 use switchyard_view::scene_state::Thing;
 use switchyard_view::terminal::Session;
 use switchyard_view::words::side_name;
@@ -129,6 +130,10 @@ fn carry_out(
         match intent {
             Intent::ToggleTheme => look.0 = look.0.other(),
             Intent::Enter(line) => {
+                // In an incident, buttons all over the page enter lines.
+                if matches!(simulation.source.jobs, JobSource::Incident(..)) {
+                    page.0.apply(&Intent::OpenTab(Tab::Terminal), rect.0);
+                }
                 for next in terminal.0.enter(simulation.world(), line) {
                     commands.write_message(IntentMessage(next));
                 }

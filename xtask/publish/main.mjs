@@ -11,7 +11,7 @@ import { publishedPage } from './page.mjs';
 const USAGE = 'node xtask/publish/main.mjs SITE NEW_FOLDER [--url ADDRESS] [--quality 0..11]';
 const COMPRESSED = /\.(html|css|m?js|json|svg|ttf|txt|wasm)$/;
 /** A compressed copy would hide an owner's change to a lab, and copies of the fallback scripts would be a fifth of the folder. */
-const LEFT_PLAIN = /^(labs|hugo)\/|\.data\.js$/;
+const LEFT_PLAIN = /^(labs|incidents|hugo)\/|\.data\.js$/;
 
 async function main() {
   const { values, positionals } = parseArgs({ allowPositionals: true, options: { url: { type: 'string' }, quality: { type: 'string' } } });

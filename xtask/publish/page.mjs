@@ -30,7 +30,7 @@ export async function publishedPage(site, compressor, address) {
   const style = addAsset(files, 'page.css', await styleSheet(html, files));
   for (const name of files.keys()) if (name === bindings || /^(shell|fonts)\//.test(name)) files.delete(name);
 
-  const fetched = [...files].filter(([name]) => /^(labs|snapshots)\//.test(name));
+  const fetched = [...files].filter(([name]) => /^(labs|incidents|snapshots)\//.test(name));
   for (const [name, bytes] of fetched) files.set(`${name}.data.js`, asScript(bytes));
   files.set(`${worker}.data.js`, asScript(workerCode));
   files.set(`${module}.gz.data.js`, asScript(compressor.gzip(wasm)));

@@ -62,6 +62,12 @@ pub(crate) enum Command {
     /// Compare kube-scheduler, bin packing, Slurm and baselines on identical jobs; or play a lab file of the page
     #[command(after_help = crate::args_lab::after_help())]
     Lab(crate::args_lab::LabArgs),
+    /// Incidents with a hidden cause: look at one, or let programs find the causes and score them
+    #[command(after_help = crate::args_incident::after_help())]
+    Incident(crate::args_incident::IncidentArgs),
+    /// Serve a simulated cluster to an agent, read-only, by the Model Context Protocol
+    #[command(after_help = exit::HELP)]
+    Mcp(crate::args_incident::McpArgs),
     /// Tell what a file is and what is in it: shape, load, limits, quirks
     #[command(after_help = examples::inspect())]
     Inspect(InspectArgs),

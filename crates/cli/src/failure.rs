@@ -110,6 +110,8 @@ pub(crate) enum Failure {
     Kubernetes(#[from] switchyard_workload::kubernetes::KubernetesError),
     #[error("{0}")]
     Question(String),
+    #[error("{0}")]
+    Incident(String),
 }
 
 impl Failure {
@@ -121,6 +123,7 @@ impl Failure {
             | Failure::Row { .. }
             | Failure::Scenario { .. }
             | Failure::Lab { .. }
+            | Failure::Incident(_)
             | Failure::Kubernetes(_)
             | Failure::Json { .. }
             | Failure::NoObject { .. }

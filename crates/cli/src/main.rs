@@ -4,6 +4,7 @@ mod args;
 mod args_check;
 mod args_experiment;
 mod args_formats;
+mod args_incident;
 mod args_input;
 mod args_lab;
 mod args_manual;
@@ -19,6 +20,7 @@ mod exit;
 mod experiment;
 mod failure;
 mod fleet;
+mod incident;
 mod interrupt;
 mod lab;
 mod load;
@@ -53,6 +55,8 @@ fn main() -> ExitCode {
         Command::Run(args) => commands::run::run(&args),
         Command::Check(args) => commands::check::run(&args),
         Command::Lab(args) => commands::lab::run(&args),
+        Command::Incident(args) => commands::incident::run(&args),
+        Command::Mcp(args) => commands::mcp::run(&args),
         Command::Inspect(args) => commands::inspect::run(&args),
         Command::Convert(args) => commands::convert::run(&args),
         Command::Generate(args) => commands::generate::run(&args),

@@ -4,7 +4,7 @@ use egui::{Align, CornerRadius, Label, Layout, Rect, RichText, ScrollArea, Sense
 use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::keymap::key_for;
 use switchyard_view::mark::Mark;
-use switchyard_view::panel_layout::WIDE;
+use switchyard_view::panel_layout::MIDDLE;
 use switchyard_view::raft::RaftView;
 use switchyard_view::scene_state::Thing;
 use switchyard_view::topbar::TopbarView;
@@ -27,9 +27,9 @@ use crate::ui_colours::UiColours;
 use crate::widgets::{icon_button, medium_font, muted, small, tooltip};
 
 /// From this width on, the tools of a tab have all the room that they want beside the tabs.
-const ROOMY: f32 = 1_120.0;
-/// From this width on they stand beside the tabs at all, which move closer together for it up to `WIDE`.
-const BESIDE: f32 = 790.0;
+const ROOMY: f32 = 1_210.0;
+/// From this width on they stand beside the tabs at all. The tabs move closer together up to `ROOMY`.
+const BESIDE: f32 = 880.0;
 
 /// The dock. `view` is none while it is folded.
 pub(crate) fn dock_ui(
@@ -54,6 +54,7 @@ pub(crate) fn dock_ui(
         let has_tools = !matches!(
             view,
             TabView::Charts(_)
+                | TabView::Automation(_)
                 | TabView::Compare(_)
                 | TabView::Invariants(_)
                 | TabView::Selected(_)
@@ -80,6 +81,7 @@ pub(crate) fn tab_ui(ui: &mut Ui, view: &TabView, selected: Option<Thing>, out: 
         TabView::Terminal(view) => terminal_ui(ui, view, out),
         TabView::Events(view) => events_ui(ui, view, out),
         TabView::Invariants(view) => invariants_ui(ui, view, out),
+        TabView::Automation(view) => crate::automation::automation_ui(ui, view, out),
         TabView::Compare(view) => crate::compare::compare_ui(ui, view, out),
         TabView::Now(view) => crate::now::now_ui(ui, view, out),
         TabView::Selected(Some(view)) => inspector_ui(ui, view, out),
@@ -91,6 +93,7 @@ pub(crate) fn tab_ui(ui: &mut Ui, view: &TabView, selected: Option<Thing>, out: 
 
 fn tab_bar(ui: &mut Ui, tabs: &[Tab], view: Option<&TabView>, topbar: &TopbarView, out: &mut Outbox) {
     ui.spacing_mut().item_spacing.x = 0.0;
+    let width = ui.max_rect().width();
     ui.horizontal_centered(|ui| {
         ui.add_space(8.0);
         let (wide, roomy) = (ui.max_rect().width() >= BESIDE, ui.available_width() >= ROOMY);
@@ -98,7 +101,7 @@ fn tab_bar(ui: &mut Ui, tabs: &[Tab], view: Option<&TabView>, topbar: &TopbarVie
         ScrollArea::horizontal().max_width(room).auto_shrink([true, false]).show_with_keys(ui, |ui| {
             ui.horizontal_centered(|ui| {
                 for tab in tabs {
-                    tab_button(ui, *tab, view.is_some_and(|view| view.tab() == *tab), topbar, out);
+                    tab_button(ui, (*tab, view.is_some_and(|view| view.tab() == *tab)), width, topbar, out);
                 }
             });
         });
@@ -142,7 +145,11 @@ fn tools_ui(ui: &mut Ui, view: &TabView, playing: bool, roomy: bool, out: &mut O
         TabView::Terminal(view) => shortcuts_ui(ui, view, roomy, out),
         TabView::Events(view) => filter_ui(ui, view.filter, out),
         TabView::Invariants(view) if roomy => drop(ui.add(Label::new(small(ui, &view.summary)).truncate())),
-        TabView::Charts(_) | TabView::Compare(_) | TabView::Invariants(_) | TabView::Selected(_) => {}
+        TabView::Charts(_)
+        | TabView::Compare(_)
+        | TabView::Invariants(_)
+        | TabView::Automation(_)
+        | TabView::Selected(_) => {}
     }
 }
 
@@ -160,7 +167,7 @@ fn frozen_ui(ui: &mut Ui, view: &RaftView, playing: bool, out: &mut Outbox) {
     }
 }
 
-fn tab_button(ui: &mut Ui, tab: Tab, open: bool, topbar: &TopbarView, out: &mut Outbox) {
+fn tab_button(ui: &mut Ui, (tab, open): (Tab, bool), width: f32, topbar: &TopbarView, out: &mut Outbox) {
     let colours = UiColours::of(ui);
     let colour = if open { colours.text } else { colours.muted };
     let galley = ui.painter().layout_no_wrap(tab.name().to_owned(), medium_font(13.0), colour);
@@ -169,7 +176,7 @@ fn tab_button(ui: &mut Ui, tab: Tab, open: bool, topbar: &TopbarView, out: &mut 
         .then(|| ui.painter().layout_no_wrap(pending.clone(), medium_font(11.0), colours.muted));
     let sabotaged = tab == Tab::Invariants && topbar.sabotage.is_some();
     let badge = count.as_ref().map_or(if sabotaged { 19.0 } else { 0.0 }, |count| count.size().x + 18.0);
-    let padding = if (BESIDE..WIDE).contains(&ui.ctx().content_rect().width()) { 7.0 } else { 11.0 };
+    let padding = if (MIDDLE..ROOMY).contains(&width) { 7.0 } else { 11.0 };
     let size = vec2(galley.size().x + badge + 2.0 * padding, ui.available_height());
     let (rect, response) = ui.allocate_exact_size(size, Sense::click());
     response.widget_info(|| egui::WidgetInfo::selected(egui::WidgetType::Button, true, open, tab.name()));

@@ -5,6 +5,7 @@
 #![allow(missing_docs, reason = "internal to the page: comments stand where a name does not say enough")]
 
 pub mod access;
+mod automation;
 mod baseline;
 pub mod captions;
 mod card;

@@ -84,6 +84,7 @@ pub fn page_ui(
             tab: view.tab.as_ref().map(TabView::tab),
             inspecting: view.inspector.is_some() && !is_told,
             lab: view.lab.is_some(),
+            large_terminal: view.lab.as_ref().is_some_and(|lab| lab.needs_terminal),
         },
     );
     let free = rect(places.free);

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_view::accounts::Accounts;
+use switchyard_view::automation::AutomationView;
 use switchyard_view::charts::ChartsView;
 use switchyard_view::compare::CompareView;
 use switchyard_view::events::EventsView;
@@ -34,6 +35,8 @@ pub enum TabView {
     Events(EventsView),
     /// Rules.
     Invariants(InvariantsView),
+    /// Daemons.
+    Automation(AutomationView),
     /// Policies side by side.
     Compare(Arc<CompareView>),
     /// A snapshot played forward.
@@ -69,6 +72,7 @@ impl TabView {
             Tab::Terminal => TabView::Terminal(terminal.view()),
             Tab::Events => TabView::Events(EventsView::of(world, page.filter())),
             Tab::Invariants => TabView::Invariants(InvariantsView::of(world)),
+            Tab::Automation => TabView::Automation(AutomationView::of(world, None)),
             Tab::Compare => TabView::Compare(Arc::default()),
             Tab::Now => TabView::Now(Arc::default()),
             Tab::Selected => TabView::Selected(inspector.cloned()),
@@ -84,6 +88,7 @@ impl TabView {
             TabView::Terminal(_) => Tab::Terminal,
             TabView::Events(_) => Tab::Events,
             TabView::Invariants(_) => Tab::Invariants,
+            TabView::Automation(_) => Tab::Automation,
             TabView::Compare(_) => Tab::Compare,
             TabView::Now(_) => Tab::Now,
             TabView::Selected(_) => Tab::Selected,

@@ -53,7 +53,7 @@ fn words_are_whole_and_lie_beside_each_other() {
             let page = page(world, size, open);
             let places = places(
                 switchyard_view::panel_layout::Rect { left: 0.0, top: 0.0, right: size.0, bottom: size.1 },
-                Contents { tab: open.tab, inspecting: open.selected.is_some(), lab: false },
+                Contents { tab: open.tab, inspecting: open.selected.is_some(), ..Contents::default() },
             );
             let words = words(&page.output().shapes);
             assert!(words.len() > 10, "{tab:?} at {size:?}");

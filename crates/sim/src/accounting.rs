@@ -6,8 +6,8 @@
 //!
 //! What is simplified: the two talk over a cable of their own that no cut of the network concerns. All that waits goes in one message,
 //! however much it is, and nothing is ever dropped from the queue (slurmctld drops records beyond `MaxDBDMsgs`, 10,000 or more). Jobs
-//! that wait aren't told of. A try at a frozen database fails at once instead of after a timeout, and it doesn't slow the
-//! controller down, which a real one does: starts were seen to take tens of seconds.
+//! that wait aren't told of. A try at a frozen database fails at once instead of after a timeout. Only the faults of
+//! [`operations`](crate::operations) also slow the controller down, as a real stall does.
 
 use imbl::Vector;
 
@@ -69,8 +69,8 @@ impl Accounting {
     }
 
     /// A leader sends what the database lacks of its cluster state.
-    pub(crate) fn send(&mut self, cluster_state: &ClusterState) -> Sent {
-        if self.frozen || self.down {
+    pub(crate) fn send(&mut self, cluster_state: &ClusterState, is_stalled: bool) -> Sent {
+        if self.frozen || self.down || is_stalled {
             return Sent::InVain { news: !std::mem::replace(&mut self.behind, true) };
         }
         let held = self.records.len().min(cluster_state.accounting().len());

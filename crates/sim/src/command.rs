@@ -12,6 +12,7 @@ use crate::cluster_state::{Order, OrderError};
 use crate::disk::DiskFault;
 use crate::endpoint::Endpoint;
 use crate::net::{LinkParameter, MessageFilter, Topology};
+use crate::operations::{Daemon, Fault, FaultKind, Mode};
 use crate::policies::PolicyProblem;
 use crate::sabotage::Sabotage;
 use crate::scenario_syntax::{self, Link};
@@ -169,6 +170,14 @@ pub enum Command {
         #[serde(default)]
         down: bool,
     },
+    /// A fault begins that nothing reports by itself.
+    Inject(Fault),
+    /// It ends; what came of it stays.
+    Repair(Fault),
+    /// A daemon is switched on or off, and forgets what it has seen.
+    SetDaemon { daemon: Daemon, mode: Mode },
+    /// The daemons take a missing reading for a bad one from now on, or no longer do.
+    ActOnAbsentEvidence(bool),
 }
 
 impl Command {
@@ -204,7 +213,12 @@ impl Command {
             Command::Order(Order::AddReplica(id) | Order::RemoveReplica(id) | Order::ReplaceReplica(id)) => {
                 vec![Endpoint::Replica(*id)]
             }
+            Command::Inject(fault) | Command::Repair(fault) => {
+                fault.node.map(Endpoint::Node).into_iter().collect()
+            }
             Command::Order(_)
+            | Command::SetDaemon { .. }
+            | Command::ActOnAbsentEvidence(_)
             | Command::Topology(_)
             | Command::FailLeaf(_)
             | Command::RestoreLeaf(_)
@@ -397,6 +411,15 @@ pub enum CommandError {
     /// A note on a node that no listing could show.
     #[error("A reason is one line of at most 1,000 characters, without control characters.")]
     Reason,
+    /// A fault names too much, or too little.
+    #[error("The fault {} takes {}.", .0.word(), .0.scope().needs())]
+    FaultTarget(FaultKind),
+    /// It was injected before.
+    #[error("This fault is there already; repair it first.")]
+    FaultStands,
+    /// Nothing to repair.
+    #[error("This fault is not there; there is nothing to repair.")]
+    NoSuchFault,
 }
 
 /// Half a sentence, made whole.

@@ -14,6 +14,7 @@ use crate::event::Event;
 use crate::event_queue::EventQueue;
 use crate::hosts::Clocks;
 use crate::net::{Flight, InFlightMessage, Landed, Network};
+use crate::operations::{FaultKind, Operations};
 use crate::policies::Policies;
 use crate::record::Recorder;
 use crate::sabotage::{Broken, BrokenSince};
@@ -45,6 +46,10 @@ pub(crate) enum ScheduledEvent {
     Retry { seq: u64, tries: u32 },
     /// What was sent to the accounting is in its database.
     Accounted { write: u32 },
+    /// A round of the monitor is due.
+    Monitor,
+    /// The hidden fault at this place begins.
+    Hidden { place: u32 },
 }
 
 /// A message that was lost.
@@ -81,6 +86,7 @@ pub(crate) struct SimContext {
     /// Whether the shared file system takes no writes: the controller keeps the scripts of jobs there. What it decides stands in the
     /// log, on the replicas' own disks.
     pub(crate) storage_is_read_only: bool,
+    pub(crate) operations: Operations,
     /// Power feeds that are out.
     pub(crate) dark_feeds: BTreeSet<u32>,
     /// Processes that stand still, and what waits for them, with the moments when it was due.
@@ -133,6 +139,7 @@ impl SimContext {
             clocks: Clocks::default(),
             accounting: Accounting::default(),
             storage_is_read_only: false,
+            operations: Operations::default(),
             dark_feeds: BTreeSet::new(),
             paused: BTreeMap::new(),
             roster: Arc::new(roster),
@@ -228,6 +235,8 @@ impl SimContext {
             ScheduledEvent::LeaseEnds { .. }
             | ScheduledEvent::Submit { .. }
             | ScheduledEvent::Retry { .. }
+            | ScheduledEvent::Monitor
+            | ScheduledEvent::Hidden { .. }
             | ScheduledEvent::Accounted { .. } => None,
         };
         let waiting = host.and_then(|host| self.paused.get_mut(&host));
@@ -249,12 +258,19 @@ impl SimContext {
     /// A message is due: hands it over, unless something keeps it.
     pub(crate) fn land(&mut self, flight: u32) -> Option<InFlightMessage> {
         match self.net.land(flight, self.now) {
+            Landed::Here(in_flight) if self.is_rejected(&in_flight) => self.lose(&in_flight),
             Landed::Here(in_flight) => return Some(in_flight),
             Landed::Lost(in_flight) => self.lose(&in_flight),
             Landed::Later(at) => self.queue.push(at, ScheduledEvent::Arrives { flight }),
             Landed::Held => {}
         }
         None
+    }
+
+    /// With stale keys, a node and the controller can't read each other's messages.
+    fn is_rejected(&self, message: &InFlightMessage) -> bool {
+        self.operations.since(FaultKind::StaleKeys, None).is_some()
+            && [message.from, message.to].iter().any(|end| matches!(end, Endpoint::Node(_)))
     }
 
     pub(crate) fn lose(&mut self, in_flight: &InFlightMessage) {

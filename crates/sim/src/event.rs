@@ -9,6 +9,7 @@ use switchyard_raft::Term;
 use crate::cluster_state::{Cause, Order, Preempted};
 use crate::command::Command;
 use crate::disk::{Damage, WriteError};
+use crate::operations::Finding;
 
 /// Something worth telling.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -116,6 +117,8 @@ pub enum Event {
         /// How many are bound now.
         pods: u32,
     },
+    /// A daemon has found something.
+    Found(Finding),
 }
 
 impl Event {

@@ -24,6 +24,7 @@ mod expect;
 mod history;
 mod hosts;
 mod net;
+pub mod operations;
 mod policies;
 mod record;
 mod sabotage;

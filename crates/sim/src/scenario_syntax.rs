@@ -361,6 +361,21 @@ pub mod node {
     }
 }
 
+/// For `#[serde(with = "scenario_syntax::perhaps_node")]` on an optional [`NodeId`] that is left out when there is none.
+pub(crate) mod perhaps_node {
+    use super::*;
+
+    pub(crate) fn serialize<S: Serializer>(node: &Option<NodeId>, serializer: S) -> Result<S::Ok, S::Error> {
+        node.map(Endpoint::Node).serialize(serializer)
+    }
+
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Option<NodeId>, D::Error> {
+        node::deserialize(deserializer).map(Some)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]

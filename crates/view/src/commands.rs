@@ -3,10 +3,12 @@
 use switchyard_model::{Fleet, GpuFault};
 use switchyard_sim::{Command, DiskFault, End, Endpoint, Link, MessageClass, MessageFilter, Order, Topology};
 
+use crate::automation::daemon_name;
+use crate::faults;
 use crate::mark::Mark;
 use crate::policy::policy_title;
 use crate::scene_state::Thing;
-use crate::words::{counted, endpoint_name, gpu_name, node_name, rack_name, side_name};
+use crate::words::{capitalised, counted, endpoint_name, gpu_name, node_name, rack_name, side_name};
 
 /// All that the page says of a command.
 pub(crate) struct CommandRow {
@@ -134,6 +136,16 @@ pub(crate) fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
             format!("You submitted a job: {} for up to {limit}.", counted((*nodes).into(), "node"))),
         Command::Drain { node, reason, down } => row(Switch, Some(Node(*node)), "Drain",
             format!("You asked to {} {} ({reason}).", if *down { "take down" } else { "drain" }, node_name(fleet, *node))),
+        Command::Inject(fault) => row(Cross, Some(faults::thing_of(fault)), &capitalised(faults::name(fault.kind)),
+            format!("You injected a fault: {}.", faults::described(fleet, fault))),
+        Command::Repair(fault) => row(Mended, Some(faults::thing_of(fault)), &format!("Repair {}", faults::name(fault.kind)),
+            format!("You repaired a fault: {}.", faults::described(fleet, fault))),
+        Command::SetDaemon { daemon, mode } => row(Switch, None, "Switch a daemon",
+            format!("You switched a daemon: {}, {}.", daemon_name(*daemon), mode.word())),
+        Command::ActOnAbsentEvidence(true) => row(Broken, None, "Act on absent evidence",
+            "You let the daemons take a missing reading for a bad one.".to_owned()),
+        Command::ActOnAbsentEvidence(false) => row(Mended, None, "Never act on absent evidence",
+            "You let the daemons act on evidence only.".to_owned()),
         Command::Order(order) => {
             let OrderRow { target, label, asked, .. } = describe_order(fleet, *order);
             row(Switch, Some(target), label, format!("You asked to {asked}."))

@@ -87,6 +87,7 @@ pub const fn tab_title(tab: Tab) -> &'static str {
         Tab::Events => "What happened",
         Tab::Invariants => "What must always hold",
         Tab::Compare => "Policies compared",
+        Tab::Automation => "Daemons that act on what they measure",
         Tab::Now => "The cluster as it stands now",
     }
 }

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{GpuFault, JobId, NodeId, Outcome, ReplicaId};
+use switchyard_sim::operations::Finding;
 use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, OvertakenJob, Preempted, Record, World};
 
 use crate::commands::{describe_command, describe_order};
@@ -72,6 +73,7 @@ impl EventFilter {
                     | Event::AccountingSilent
                     | Event::AccountingCaughtUp { .. }
                     | Event::SubmissionRefused(_)
+                    | Event::Found(_)
                     | Event::JobRequeued { .. }
             ),
         }
@@ -141,7 +143,7 @@ pub fn mark(world: &World, event: &Event) -> Mark {
         Event::JobRequeued { .. } | Event::JobPreempted { .. } => Mark::Requeued,
         Event::NodeFencedItself { .. } => Mark::Fence,
         Event::NodeUp(_) => Mark::Check,
-        Event::NodeSuspect(_) => Mark::Suspect,
+        Event::NodeSuspect(_) | Event::Found(_) => Mark::Suspect,
         Event::GpusChanged { broke, .. } => {
             broke.iter().next().map_or(Mark::Mended, |(_, fault)| Mark::of_fault(fault))
         }
@@ -186,7 +188,14 @@ fn about(world: &World, event: &Event) -> Option<Thing> {
         | Event::PodsBound { job, .. }
         | Event::JobRequeued { job, .. } => Some(Thing::Job(*job)),
         Event::AccountingSilent | Event::AccountingCaughtUp { .. } => Some(Thing::Accounting),
-        Event::SubmissionRefused(_) => Some(Thing::Storage),
+        Event::SubmissionRefused(_) => (!world.has_hidden_faults()).then_some(Thing::Storage),
+        Event::Found(Finding::Waste { job, .. }) => Some(Thing::Job(*job)),
+        Event::Found(
+            Finding::UnfitGpu { node, .. }
+            | Finding::PortErrors { node, .. }
+            | Finding::HealthCheckFailed { node },
+        ) => Some(Thing::Node(*node)),
+        Event::Found(_) => None,
         Event::NodeFencedItself { node, .. }
         | Event::GpusChanged { node, .. }
         | Event::NodeUp(node)
@@ -310,6 +319,7 @@ pub fn sentence(world: &World, event: &Event) -> String {
                 "A job{whose} was refused: I/O error writing script/environment to file. It got no number."
             )
         }
+        Event::Found(finding) => crate::automation::sentence(world, finding),
         Event::BackfillSet(true) => "Backfill is on from now on.".to_owned(),
         Event::PolicySet(name) if name.trim().is_empty() => "The scheduling policy has changed.".to_owned(),
         Event::PolicySet(name) => format!("The scheduling policy is {} from now on.", policy_title(name)),
@@ -393,6 +403,7 @@ pub const fn is_news(event: &Event) -> bool {
             | Event::AccountingSilent
             | Event::AccountingCaughtUp { .. }
             | Event::SubmissionRefused(_)
+            | Event::Found(_)
             | Event::Intervened(_)
     )
 }

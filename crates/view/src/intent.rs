@@ -211,6 +211,8 @@ pub enum Tab {
     Events,
     /// The rules that must hold.
     Invariants,
+    /// Daemons that act on what they measure.
+    Automation,
     /// Policies side by side on the same jobs.
     Compare,
     /// A snapshot of a real cluster, played forward.
@@ -229,13 +231,14 @@ impl Tab {
             Tab::Terminal => "Terminal",
             Tab::Events => "Events",
             Tab::Invariants => "Invariants",
+            Tab::Automation => "Automation",
             Tab::Compare => "Compare",
             Tab::Now => "Now",
         }
     }
 
     /// The tabs of a wide page, in their order.
-    pub const WIDE: [Tab; 9] = [
+    pub const WIDE: [Tab; 10] = [
         Tab::Charts,
         Tab::Gantt,
         Tab::Queue,
@@ -245,10 +248,11 @@ impl Tab {
         Tab::Invariants,
         Tab::Compare,
         Tab::Now,
+        Tab::Automation,
     ];
 
     /// The tabs of a narrow page, in their order.
-    pub const NARROW: [Tab; 10] = [
+    pub const NARROW: [Tab; 11] = [
         Tab::Selected,
         Tab::Charts,
         Tab::Gantt,
@@ -259,6 +263,7 @@ impl Tab {
         Tab::Invariants,
         Tab::Compare,
         Tab::Now,
+        Tab::Automation,
     ];
 }
 

@@ -70,6 +70,8 @@ pub enum IntentError {
         /// What kind of thing.
         kind: &'static str,
     },
+    #[error("Until you have named the cause, you may only look.")]
+    OnlyLooking,
     /// The world refuses.
     #[error(transparent)]
     World(#[from] switchyard_sim::CommandError),

@@ -29,7 +29,7 @@ const fn row(key: Key, intent: Intent, words: &'static str) -> Row {
 }
 
 /// All keys, in the order of the help page.
-pub static ROWS: [Row; 39] = [
+pub static ROWS: [Row; 40] = [
     row(Key::Space, Intent::PlayPause, "Play or pause"),
     row(Key::Char('.'), Intent::RunTo(StopCondition::Event), "Step to the next event"),
     row(Key::Char('m'), Intent::RunTo(StopCondition::Message), "To the next message"),
@@ -66,6 +66,7 @@ pub static ROWS: [Row; 39] = [
     row(Key::Char('7'), Intent::OpenTab(Tab::Invariants), "Invariants"),
     row(Key::Char('8'), Intent::OpenTab(Tab::Compare), "Compare"),
     row(Key::Char('9'), Intent::OpenTab(Tab::Now), "Now"),
+    row(Key::Char('0'), Intent::OpenTab(Tab::Automation), "Automation"),
     row(Key::Char('d'), Intent::ToggleDock, "Fold the dock or open it"),
     row(Key::Char('?'), Intent::ToggleHelp, "These keys"),
     row(Key::Escape, Intent::Dismiss, "Put away what is on top"),

@@ -7,6 +7,7 @@
 
 pub mod accounts;
 pub mod announce;
+pub mod automation;
 pub mod baseline;
 pub mod captions;
 pub mod card;
@@ -18,10 +19,12 @@ pub mod embed;
 mod entry;
 pub mod events;
 pub mod export;
+mod faults;
 pub mod gantt;
 mod glow;
 pub mod host;
 pub mod import;
+pub mod incident;
 pub mod input_file;
 pub mod inspector;
 pub mod intent;

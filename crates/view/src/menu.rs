@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId, SimDuration};
+use switchyard_sim::operations::Fault;
 use switchyard_sim::{Command, DiskFault, Endpoint, Order, World};
 
 use crate::inspector::{Act, act, command_act, gpus_of_slot, job_on};
@@ -69,6 +70,7 @@ impl MenuView {
             Some(Thing::Signal) => vec![signal(world)],
             Some(thing @ (Thing::Storage | Thing::Accounting)) => vec![service(world, thing)],
         };
+        groups.extend(place.on.map(|thing| silent_faults(world, thing)));
         for group in &mut groups {
             group.acts.retain(|act| works(world, &act.intent));
         }
@@ -88,6 +90,16 @@ fn works(world: &World, intent: &Intent) -> bool {
         Ok(_) => true,
         Err(_) => false,
     }
+}
+
+/// Each to begin, and to end; the one that can't be done is left out.
+fn silent_faults(world: &World, thing: Thing) -> MenuGroup {
+    let both = |fault: Fault| [Command::Inject(fault.clone()), Command::Repair(fault)];
+    command_group(
+        world,
+        "Silent faults".to_owned(),
+        crate::faults::offered(world, thing).into_iter().flat_map(both),
+    )
 }
 
 fn group(title: String, acts: Vec<(Intent, &str)>) -> MenuGroup {

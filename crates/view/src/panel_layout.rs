@@ -107,10 +107,12 @@ pub struct Contents {
     pub inspecting: bool,
     /// Whether a lab takes the place of the card.
     pub lab: bool,
+    /// Whether its terminal should get more room.
+    pub large_terminal: bool,
 }
 
 /// Places all panels of a page.
-pub fn places(page: Rect, Contents { tab, inspecting, lab }: Contents) -> PanelLayout {
+pub fn places(page: Rect, Contents { tab, inspecting, lab, large_terminal }: Contents) -> PanelLayout {
     let width = Width::of(page.width());
     let (bar, tabs) = match width {
         Width::Narrow => (50.0, 38.0),
@@ -124,6 +126,9 @@ pub fn places(page: Rect, Contents { tab, inspecting, lab }: Contents) -> PanelL
         (None, _) => tabs,
         (Some(Tab::Compare), _) => page.height() * 0.55,
         (Some(Tab::Now), _) => (page.height() * 0.52).clamp(290.0, 460.0),
+        (Some(Tab::Terminal), _) if large_terminal => {
+            page.height() * if width == Width::Narrow { 0.3 } else { 0.42 }
+        }
         (Some(Tab::Charts), Width::Narrow) => tabs + 124.0,
         (Some(_), Width::Narrow) => page.height() * if lab { 0.24 } else { 0.36 },
         (Some(_), Width::Middle | Width::Wide) => (page.height() * 0.34).clamp(124.0, 184.0),
@@ -139,8 +144,8 @@ pub fn places(page: Rect, Contents { tab, inspecting, lab }: Contents) -> PanelL
     .min(room - shown);
     let top = Rect { bottom: page.top + bar, ..page };
     let tape = Rect { top: page.bottom - TAPE, ..page };
-    // On a low page a lab's card needs the whole height, and the open dock stands beside it.
-    let beside = lab && has_card && tab.is_some() && page.height() < LOW;
+    // On a low page, or above a large terminal, a lab's card needs the whole height, and the open dock stands beside it.
+    let beside = lab && has_card && tab.is_some() && (page.height() < LOW || large_terminal);
     let left = page.left + if beside { CARD + 2.0 * MARGIN } else { 0.0 };
     let dock = Rect { left, top: tape.top - shown, bottom: tape.top, ..page };
     let between = Rect { top: top.bottom, bottom: dock.top, ..page };
@@ -194,7 +199,7 @@ mod tests {
     }
 
     fn charts(inspecting: bool) -> Contents {
-        Contents { tab: Some(Tab::Charts), inspecting, lab: false }
+        Contents { tab: Some(Tab::Charts), inspecting, ..Contents::default() }
     }
 
     fn overlap(a: Rect, b: Rect) -> bool {
@@ -229,7 +234,7 @@ mod tests {
             tab in proptest::option::of(proptest::sample::select(&Tab::NARROW[..])),
         ) {
             let page = page(width, height);
-            let places = places(page, Contents { tab, inspecting, lab });
+            let places = places(page, Contents { tab, inspecting, lab, large_terminal: lab });
             let bars = [places.top, places.dock, places.tape];
             let cards = [places.card, places.strip, places.inspector];
             let panels: Vec<Rect> = bars.into_iter().chain(cards.into_iter().flatten()).collect();

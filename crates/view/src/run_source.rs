@@ -4,9 +4,10 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 pub use switchyard_experiment::now::LiveCluster;
+use switchyard_incident::{Case, Jobs, Ticket};
 use switchyard_model::{Fleet, FleetSpec, SimTime};
 use switchyard_scheduler::Policy;
-use switchyard_sim::{LateStart, Scenario, WorkloadSource, World};
+use switchyard_sim::{Intervention, LateStart, Scenario, WorkloadSource, World};
 use switchyard_workload::{Workload, read};
 
 use crate::input_file::InputFile;
@@ -34,6 +35,8 @@ pub struct RunSource {
     pub instant: bool,
     /// For a snapshot that does not tell its own date or time zone.
     pub clock: Option<BrowserClock>,
+    /// Faults that the page must not show.
+    pub hidden: Vec<Intervention>,
     /// What came of all files, once they are read.
     #[serde(skip)]
     pub(crate) prepared: Option<Arc<Prepared>>,
@@ -46,6 +49,8 @@ pub enum JobSource {
     Scenario,
     /// They are those of the yard of so many nodes, or of the usual one.
     Yard { nodes: Option<u32> },
+    /// They are those of an incident.
+    Incident(Ticket, Jobs),
     /// They are read from a trace.
     File(InputFile),
     /// They run and wait in a snapshot; its configuration and history are among these files.
@@ -61,6 +66,7 @@ impl RunSource {
             site: Vec::new(),
             instant: false,
             clock: None,
+            hidden: Vec::new(),
             prepared: None,
         }
     }
@@ -68,6 +74,13 @@ impl RunSource {
     /// The yard of so many nodes, or the usual one.
     pub fn yard(nodes: Option<u32>, seed: u64) -> Self {
         Self::new(yard_scenario(nodes, seed), JobSource::Yard { nodes })
+    }
+
+    /// An incident, with its faults hidden or as the scenario's interventions.
+    pub fn incident(case: &Case, hides: bool) -> Self {
+        let mut source = Self::new(case.scenario(), JobSource::Incident(case.ticket, case.jobs));
+        *if hides { &mut source.hidden } else { &mut source.scenario.interventions } = case.faults();
+        source
     }
 
     /// A dropped trace on the machines that were chosen for it.
@@ -110,7 +123,7 @@ impl RunSource {
         let of_jobs = match &self.jobs {
             JobSource::File(file) => std::slice::from_ref(file),
             JobSource::Snapshot(files) => files,
-            JobSource::Scenario | JobSource::Yard { .. } => &[],
+            JobSource::Scenario | JobSource::Yard { .. } | JobSource::Incident(..) => &[],
         };
         of_jobs.iter().chain(&self.site)
     }
@@ -120,7 +133,7 @@ impl RunSource {
         let of_jobs = match &mut self.jobs {
             JobSource::File(file) => std::slice::from_mut(file),
             JobSource::Snapshot(files) => files,
-            JobSource::Scenario | JobSource::Yard { .. } => &mut [],
+            JobSource::Scenario | JobSource::Yard { .. } | JobSource::Incident(..) => &mut [],
         };
         of_jobs.iter_mut().chain(&mut self.site)
     }
@@ -179,6 +192,7 @@ impl RunSource {
         match &self.jobs {
             JobSource::Scenario => Ok(None),
             JobSource::Yard { nodes } => Ok(yard_of(*nodes, self.scenario.seed).1),
+            JobSource::Incident(_, jobs) => Ok(Some(jobs.workload())),
             JobSource::File(file) => read(&file.name, &file.bytes[..], &InputFile::options())
                 .map(|(workload, _)| Some(workload))
                 .map_err(|error| error.to_string()),
@@ -194,11 +208,13 @@ impl RunSource {
         if let Some(at) = self.from {
             return self.late_start(at)?.finish().map_err(|error| error.to_string());
         }
-        match self.contents()? {
+        let mut world = match self.contents()? {
             Some(prepared) => prepared.world(&self.scenario),
             None => World::from_scenario(&self.scenario, self.trace()?).map(|(world, _)| world),
         }
-        .map_err(|error| error.to_string())
+        .map_err(|error| error.to_string())?;
+        world.hide(&self.hidden);
+        Ok(world)
     }
 
     /// The way to a world that begins at this moment.

@@ -2,20 +2,27 @@
 
 use switchyard_sim::World;
 
-use crate::scene_state::{Service, ServiceKind, ServiceState};
+use crate::faults;
+use crate::scene_state::{Service, ServiceKind, ServiceState, Thing};
 
 /// With so many records waiting, the pipe to the accounting looks full. More could not be told apart.
 const FULL_PIPE: f32 = 32.0;
 
+fn has_fault(world: &World, thing: Thing) -> bool {
+    faults::shown(world).any(|fault| faults::thing_of(fault) == thing)
+}
+
 /// The storage, then the accounting.
 pub(crate) fn services(world: &World) -> Vec<Service> {
-    let storage = match world.storage_is_read_only() {
+    let storage = match faults::storage_looks_read_only(world) {
+        _ if has_fault(world, Thing::Storage) => ServiceState::Frozen,
         true => ServiceState::ReadOnly,
         false => ServiceState::Up,
     };
     let accounting = match world.accounting() {
+        _ if world.has_hidden_faults() => ServiceState::Up,
         accounting if accounting.is_down() => ServiceState::Down,
-        accounting if accounting.is_frozen() => ServiceState::Frozen,
+        accounting if accounting.is_frozen() || has_fault(world, Thing::Accounting) => ServiceState::Frozen,
         _ => ServiceState::Up,
     };
     let queue = (world.accounting_queue() as f32 / FULL_PIPE).min(1.0);

@@ -24,7 +24,7 @@ pub(crate) fn status(world: &World) -> String {
     }
     if matches!(quorum, Quorum::Led(_)) && !reaches(world, Endpoint::Login, &leaders) {
         sentences.push("The login host is cut off: no new job arrives.".to_owned());
-    } else if world.storage_is_read_only() {
+    } else if crate::faults::storage_looks_read_only(world) {
         sentences.push("The storage is read-only: no new job is accepted.".to_owned());
     }
     sentences.join(" ")

@@ -4,7 +4,7 @@ use super::Finding;
 use super::files::File;
 
 /// Each crate, and the crates of this house that it may depend on. Tests may reach wider.
-const MAY_IMPORT: [(&str, &[&str]); 10] = [
+const MAY_IMPORT: [(&str, &[&str]); 11] = [
     ("model", &[]),
     ("kube", &["model"]),
     ("workload", &["model", "kube"]),
@@ -12,9 +12,10 @@ const MAY_IMPORT: [(&str, &[&str]); 10] = [
     ("experiment", &["model", "kube", "workload", "scheduler"]),
     ("raft", &[]),
     ("sim", &["model", "workload", "scheduler", "raft"]),
-    ("view", &["model", "workload", "scheduler", "experiment", "raft", "sim"]),
+    ("incident", &["model", "workload", "sim"]),
+    ("view", &["model", "workload", "scheduler", "experiment", "raft", "sim", "incident"]),
     ("panels", &["model", "raft", "sim", "view"]),
-    ("cli", &["model", "kube", "workload", "scheduler", "experiment", "raft", "sim", "view"]),
+    ("cli", &["model", "kube", "workload", "scheduler", "experiment", "raft", "sim", "incident", "view"]),
 ];
 
 /// Foreign crates that only the app may use.

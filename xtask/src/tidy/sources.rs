@@ -7,8 +7,8 @@ use super::files::File;
 const MOST_LINES: usize = 500;
 
 /// Crates whose results must be the same bits everywhere.
-const DETERMINISTIC: [&str; 8] =
-    ["model", "kube", "workload", "scheduler", "experiment", "raft", "sim", "view"];
+const DETERMINISTIC: [&str; 9] =
+    ["model", "kube", "workload", "scheduler", "experiment", "raft", "sim", "incident", "view"];
 
 /// What they may not name, and why.
 const BANNED: [(&str, &str); 6] = [

@@ -43,7 +43,8 @@ fn row(arg: &Arg) -> [String; 2] {
 fn section(command: &Command, is_shared: impl Fn(&Arg) -> bool) -> String {
     let usage = command.clone().render_usage().to_string().replace("Usage: ", "");
     let about = sentence(&command.get_about().unwrap().to_string());
-    let mut text = format!("### {}\n\n{about}\n\n`{usage}`\n\n", command.get_name());
+    let name = command.get_bin_name().unwrap().trim_start_matches("switchyard ");
+    let mut text = format!("### {name}\n\n{about}\n\n`{usage}`\n\n");
     let (shared, own): (Vec<_>, Vec<_>) = arguments(command).partition(|arg| is_shared(arg));
     if !own.is_empty() {
         text += &(table(HEADS, own.into_iter().map(row)) + "\n");
@@ -59,7 +60,10 @@ fn section(command: &Command, is_shared: impl Fn(&Arg) -> bool) -> String {
 fn commands_options_and_exit_codes() {
     let mut program = Args::command().disable_help_subcommand(true);
     program.build();
-    let all: Vec<_> = program.get_subcommands().flat_map(arguments).collect();
+    let commands = || {
+        program.get_subcommands().flat_map(|command| [command].into_iter().chain(command.get_subcommands()))
+    };
+    let all: Vec<_> = commands().flat_map(arguments).collect();
     let rows: Vec<_> = all.iter().copied().map(row).collect();
     let is_shared = |arg: &Arg| {
         let own = row(arg);
@@ -75,7 +79,7 @@ fn commands_options_and_exit_codes() {
     });
     let codes = exit::HELP.lines().filter_map(|line| line.trim().split_once("  "));
     let parts = [
-        ("commands", program.get_subcommands().map(|command| section(command, is_shared)).collect()),
+        ("commands", commands().map(|command| section(command, is_shared)).collect()),
         ("shared", shared.collect()),
         ("exit codes", table(["code", "meaning"], codes.map(|(code, text)| [code.into(), text.into()]))),
     ];

@@ -75,5 +75,6 @@ const fn kind(event: &Event) -> &'static str {
         Event::AccountingSilent => "accounting_silent",
         Event::AccountingCaughtUp { .. } => "accounting_caught_up",
         Event::SubmissionRefused(_) => "submission_refused",
+        Event::Found(_) => "daemon_finding",
     }
 }

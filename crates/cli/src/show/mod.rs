@@ -5,6 +5,8 @@ pub(crate) mod compare_table;
 pub(crate) mod events;
 pub(crate) mod explanation;
 pub(crate) mod explanation_json;
+pub(crate) mod incident_page;
+pub(crate) mod incident_scores;
 pub(crate) mod inspect_json;
 pub(crate) mod inspect_page;
 pub(crate) mod inspect_slurm;

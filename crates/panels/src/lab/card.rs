@@ -59,6 +59,9 @@ pub fn lab_ui(
     } else {
         strong(&view.text, size)
     });
+    if !view.hint.is_empty() && !is_tight {
+        ui.label(small(ui, view.hint));
+    }
     let mut first = answers(ui, &view.answers, in_figure && !is_column, out);
     settings(ui, view, out);
     table(ui, &view.columns, &view.rows);

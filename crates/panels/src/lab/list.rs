@@ -19,6 +19,10 @@ pub fn list_ui(ctx: &Context, list: &LabList, is_loading: bool, problem: Option<
                 None if is_loading => muted(ui, "Loading\u{2026}"),
                 None => muted(ui, "One idea each, in about three minutes: guess, try it, see."),
             });
+            let about = "Something is wrong with the cluster. Find the cause with an operator's tools. A new incident every time.";
+            if scroll_to_if_focused(ui.add(entry_button(ui, "What broke?", false, about).stroke((1.0, colours.accent)))).clicked() {
+                out.send(Intent::Lab(LabIntent::Incident));
+            }
             let count = if ui.available_width() < 560.0 { 1 } else { 2 };
             ui.columns(count, |columns| {
                 for (index, entry) in list.0.iter().enumerate() {
@@ -37,23 +41,23 @@ pub fn list_ui(ctx: &Context, list: &LabList, is_loading: bool, problem: Option<
 }
 
 fn entry_ui(ui: &mut Ui, number: usize, entry: &ListEntry, out: &mut Outbox) {
-    let colours = UiColours::of(ui);
-    let mut text = LayoutJob::default();
-    text.append(
-        &format!("{number}. {}", entry.title),
-        0.0,
-        TextFormat::simple(strong_font(14.5), colours.text),
-    );
-    if entry.is_done {
-        text.append(" done", 4.0, TextFormat::simple(strong_font(12.0), colours.ok));
-    }
-    text.append(
-        &format!("\n{}", entry.about),
-        0.0,
-        TextFormat::simple(egui::FontId::proportional(13.0), colours.muted),
-    );
-    let button = Button::new(text).right_text("").wrap().min_size(vec2(ui.available_width(), 52.0));
+    let button = entry_button(ui, &format!("{number}. {}", entry.title), entry.is_done, &entry.about);
     if scroll_to_if_focused(ui.add(button)).clicked() {
         out.send(Intent::Lab(LabIntent::Open(entry.name.clone())));
     }
+}
+
+fn entry_button(ui: &Ui, title: &str, is_done: bool, about: &str) -> Button<'static> {
+    let colours = UiColours::of(ui);
+    let mut text = LayoutJob::default();
+    text.append(title, 0.0, TextFormat::simple(strong_font(14.5), colours.text));
+    if is_done {
+        text.append(" done", 4.0, TextFormat::simple(strong_font(12.0), colours.ok));
+    }
+    text.append(
+        &format!("\n{about}"),
+        0.0,
+        TextFormat::simple(egui::FontId::proportional(13.0), colours.muted),
+    );
+    Button::new(text).right_text("").wrap().min_size(vec2(ui.available_width(), 52.0))
 }

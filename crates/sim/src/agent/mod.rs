@@ -5,6 +5,7 @@
 //! itself; in both cases nothing of the old life runs any more, so a higher number is proof of that. Orders carry the
 //! incarnation that they were given for, and an agent obeys none for another.
 
+mod endings;
 mod gpus;
 
 use std::collections::BTreeMap;
@@ -45,6 +46,7 @@ pub struct Agent {
     up: bool,
     /// Counts boots, so that timers of an earlier boot are known for what they are.
     boot: u32,
+    booted_at: SimTime,
     incarnation: u32,
     lease_until: Option<SimTime>,
     fenced: bool,
@@ -79,6 +81,7 @@ impl Agent {
             node,
             up: true,
             boot: 1,
+            booted_at: SimTime::ZERO,
             incarnation: 1,
             lease_until: None,
             fenced: false,
@@ -94,6 +97,11 @@ impl Agent {
     /// Whether the node has power.
     pub const fn is_up(&self) -> bool {
         self.up
+    }
+
+    /// When the node last booted; 0 if it has run since the start.
+    pub const fn booted_at(&self) -> SimTime {
+        self.booted_at
     }
 
     /// Whether the agent has stopped everything because its lease ended, and has no new one yet.
@@ -154,6 +162,7 @@ impl Agent {
     pub(crate) fn restart(&mut self, context: &mut SimContext) {
         self.up = true;
         self.boot += 1;
+        self.booted_at = context.now;
         self.incarnation += 1;
         self.report(context);
         self.report_after(SimDuration::from_micros(context.timing.report_micros), context);
@@ -339,34 +348,6 @@ impl Agent {
         }
     }
 
-    pub(crate) fn part_ends(&mut self, incarnation: u32, part: Part, context: &mut SimContext) {
-        let running = matches!(self.parts.get(&part), Some(PartState::Running { .. }));
-        if !self.up || incarnation != self.incarnation || !running {
-            return;
-        }
-        let Some(truth) = context.truths.get(&part.job) else { return };
-        let Some(PartState::Running { since, limit, kept, rescheduled, .. }) = self.parts.get(&part).copied()
-        else {
-            return;
-        };
-        if rescheduled.is_some_and(|end| context.now < end) {
-            return;
-        }
-        let oracle = Oracle::new();
-        let done = context.now.since(since) + kept;
-        // What a job ran beyond its limit before the run began does not complete it.
-        let done = if context.environment.is_past(since) { done.min(limit) } else { done };
-        let outcome = match done >= oracle.runtime(truth) {
-            true if oracle.fails(truth) => Outcome::Failed,
-            true => Outcome::Completed,
-            false => Outcome::TimeLimit,
-        };
-        Arc::make_mut(&mut self.parts).insert(part, PartState::Ended { outcome, at: context.now });
-        context.checker.part_ends(part, self.node);
-        let ended = Wire::Ended { node: self.node, part, outcome, at: context.now };
-        context.send(self.endpoint(), Endpoint::Replica(self.leader), ended);
-    }
-
     /// This attempt never starts here again, however late an order for it arrives.
     fn bar(&mut self, part: Part) {
         let upto = Arc::make_mut(&mut self.barred).entry(part.job).or_insert(part.attempt);
@@ -375,7 +356,8 @@ impl Agent {
 
     fn kill(&mut self, part: Part, context: &mut SimContext) {
         self.bar(part);
-        if let Some(PartState::Running { .. }) = Arc::make_mut(&mut self.parts).remove(&part) {
+        if let Some(PartState::Running { share, .. }) = Arc::make_mut(&mut self.parts).remove(&part) {
+            context.operations.part_ended(self.node, part.job, share.gpus);
             context.checker.part_ends(part, self.node);
         }
     }

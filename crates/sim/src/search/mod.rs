@@ -7,6 +7,7 @@
 mod draw;
 mod fault_patterns;
 mod shrink;
+mod silent_faults;
 
 use switchyard_model::{ReplicaId, SimDuration, SimTime, stream};
 
@@ -26,6 +27,8 @@ use crate::world::World;
 const TIMEOUTS_TO_LEAD: u64 = 40;
 /// Jobs end within so many times what they need one after the other, after a leader was found.
 const PATIENCE_WITH_JOBS: u64 = 4;
+/// One seed in so many also has silent faults and daemons.
+const SILENT_FAULTS_EVERY: u64 = 5;
 
 /// What went wrong in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -92,11 +95,17 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
         let failure = failure.filter(|(failure, scenario)| is_due_to_the_first(scenario, failure, steps));
         Explored { steps: world.steps(), failure }
     };
+    // Not where a broken rule is looked for: they stop jobs, and would only hide it.
+    let mut silent =
+        (broken.is_none() && seed % SILENT_FAULTS_EVERY == 1).then(|| stream(seed, "silent faults"));
     while let Some(at) = plan.next_at() {
         world.run_until(at.max(world.now()), steps.saturating_sub(world.steps()));
         if let Some(intervention) = plan.intervention(&world, &mut chance) {
             // What can't be done now is left out.
             drop(world.apply(intervention));
+        }
+        if let Some(command) = silent.as_mut().and_then(|chance| silent_faults::draw(&world, chance)) {
+            drop(world.apply(command));
         }
         let failure = failed(&world, &plan.scenario);
         if failure.is_some() || world.steps() >= steps {
@@ -148,6 +157,7 @@ fn heal_a_core(world: &mut World, plan: &draw::Plan) -> (SimTime, SimTime) {
     interventions.extend(
         (0..world.network().hosts().racks()).map(|rack| Command::RestoreLeaf(switchyard_model::RackId(rack))),
     );
+    interventions.extend(silent_faults::repairs(world));
     interventions.extend((0..world.network().hosts().feeds()).map(Command::RestoreFeed));
     for id in (0..replicas).map(ReplicaId) {
         interventions.push(Command::Resume(Endpoint::Replica(id)));

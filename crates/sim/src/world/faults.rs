@@ -4,10 +4,12 @@ use switchyard_model::{GpuFault, NodeId, ReplicaId, SimDuration};
 use switchyard_raft::RawNode;
 
 use super::{World, find_agent, find_replica, node_name};
+use crate::cluster_state::OrderError;
 use crate::command::{Command, CommandError};
 use crate::context::ScheduledEvent;
 use crate::endpoint::Endpoint;
 use crate::net::MessageFilter;
+use crate::operations::Fault;
 
 impl World {
     /// Carries out a command that breaks or mends something.
@@ -144,6 +146,19 @@ impl World {
                 self.replicas.iter_mut().for_each(|replica| replica.set_broken_rules(context.broken));
                 Ok(())
             }
+            Command::Inject(fault) => self.inject(fault),
+            Command::Repair(fault) => self.repair(fault),
+            Command::SetDaemon { daemon, mode } if context.operations.mode(*daemon) == *mode => {
+                Err(OrderError::IsSo.into())
+            }
+            Command::SetDaemon { daemon, mode } => {
+                self.set_daemon(*daemon, *mode);
+                Ok(())
+            }
+            Command::ActOnAbsentEvidence(acts) => {
+                let before = std::mem::replace(&mut context.operations.acts_on_absent_evidence, *acts);
+                if before == *acts { Err(OrderError::IsSo.into()) } else { Ok(()) }
+            }
             Command::Ask { .. }
             | Command::SetBackfill(_)
             | Command::SetPolicy(_)
@@ -177,6 +192,8 @@ impl World {
                     return Err(CommandError::NodeIsDown(node_name(&self.context.fleet, id)));
                 }
                 agent.crash(&mut self.context);
+                let ends = |fault: &Fault| fault.node == Some(id) && fault.kind.ends_with_power();
+                self.context.operations.end(self.context.now, &ends);
             }
             Endpoint::Login => {}
         }

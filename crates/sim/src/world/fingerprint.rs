@@ -30,6 +30,8 @@ pub(super) fn fingerprint(at: SimTime, scheduled: &ScheduledEvent, net: &Network
         ScheduledEvent::Retry { seq, tries } => [9, *seq, (*tries).into(), 0],
         ScheduledEvent::GpusChanged { node, boot } => [11, node.0.into(), (*boot).into(), 0],
         ScheduledEvent::Accounted { write } => [10, (*write).into(), 0, 0],
+        ScheduledEvent::Monitor => [12, 0, 0, 0],
+        ScheduledEvent::Hidden { place } => [13, (*place).into(), 0, 0],
     };
     let mut bytes = [0; 40];
     let words = [at.as_micros(), kind, a, b, c];

@@ -6,10 +6,13 @@
 mod faults;
 mod fingerprint;
 mod forecast;
+mod injection;
 mod late_start;
+mod monitor;
 mod never_starting;
 mod past;
 mod query;
+mod sensors;
 mod setup;
 mod weight;
 mod workload;
@@ -17,7 +20,7 @@ mod workload;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Job, NodeId, ReplicaId, RunDigest, SimTime};
+use switchyard_model::{Fleet, Job, NodeId, ReplicaId, RunDigest, SimTime, Site};
 use switchyard_workload::LimitModel;
 
 use self::fingerprint::fingerprint;
@@ -34,6 +37,7 @@ use crate::endpoint::Endpoint;
 use crate::event::Event;
 use crate::expect::{Expectation, Unmet};
 use crate::net::{InFlightMessage, LinkConditions};
+use crate::operations::Fault;
 use crate::scenario::HandJob;
 
 /// No clock is worse than this, in microseconds that it gains or loses in a second.
@@ -56,6 +60,10 @@ pub struct World {
     submitted: u32,
     /// Commands of the scenario that are still to come, earliest first.
     planned: VecDeque<Intervention>,
+    /// Faults that nobody is told of.
+    hidden: Arc<Vec<Command>>,
+    /// The site before a fault changed its limits.
+    given_site: Option<Arc<Site>>,
     /// Commands that were carried out.
     interventions: Vec<Intervention>,
     /// What was planned and couldn't be done, and why.
@@ -215,6 +223,7 @@ impl World {
             {
                 return Err(CommandError::Reason);
             }
+            Command::Inject(fault) | Command::Repair(fault) => self.check_fault(fault)?,
             Command::SetLimits(model) => limit_model(model).map(drop)?,
             Command::Submit { nodes, limit, .. } => self.check_job(*nodes, *limit)?,
             _ => {}
@@ -231,7 +240,10 @@ impl World {
                 _ => {}
             }
         }
-        if let Command::BreakGpu { node, gpu, .. } | Command::ResetGpu { node, gpu } = command {
+        if let Command::BreakGpu { node, gpu, .. }
+        | Command::ResetGpu { node, gpu }
+        | Command::Inject(Fault { node: Some(node), gpu: Some(gpu), .. }) = command
+        {
             let machine = self.context.fleet.node(*node);
             let gpus = machine.map_or(0, |node| node.capacity.gpus);
             if *gpu >= gpus {
@@ -242,10 +254,11 @@ impl World {
         Ok(())
     }
 
-    fn carry_out(&mut self, command: Command) -> Result<(), CommandError> {
-        self.check_targets(&command)?;
+    /// Carries out a command without a record of it.
+    fn execute(&mut self, command: &Command) -> Result<(), CommandError> {
+        self.check_targets(command)?;
         let context = &mut self.context;
-        match &command {
+        match command {
             Command::SetBackfill(on) => self.login.ask(Op::SetBackfill(*on), context),
             Command::SetPolicy(name) => self.login.ask(Op::SetPolicy(Arc::clone(name)), context),
             Command::Ask { at, by } => self.login.inquire(*at, *by, context),
@@ -271,11 +284,16 @@ impl World {
             }
             command => self.disturb(command)?,
         }
+        self.context.checker.disturbed();
+        Ok(())
+    }
+
+    fn carry_out(&mut self, command: Command) -> Result<(), CommandError> {
+        self.execute(&command)?;
         let intervention = Intervention { at: self.context.now, command };
         if let Ok(bytes) = serde_json::to_vec(&intervention) {
             self.digest.absorb(&bytes);
         }
-        self.context.checker.disturbed();
         self.context.tell(Event::Intervened(intervention.command.clone()));
         self.interventions.push(intervention);
         Ok(())
@@ -335,6 +353,11 @@ impl World {
                     context.tell(Event::AccountingCaughtUp { records: records as u32 });
                 }
             }
+            ScheduledEvent::Monitor => self.monitor(),
+            ScheduledEvent::Hidden { place } => self.carry_out_hidden(place),
+        }
+        if !self.context.operations.epilogs.is_empty() {
+            self.run_epilogs();
         }
     }
 

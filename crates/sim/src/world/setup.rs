@@ -104,6 +104,8 @@ impl World {
             limits: LimitModel::AsGiven,
             submitted: 0,
             planned: planned.into(),
+            hidden: Arc::default(),
+            given_site: None,
             interventions: Vec::new(),
             left_out: Vec::new(),
             expected: expected.into(),

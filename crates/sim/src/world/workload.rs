@@ -34,7 +34,8 @@ impl World {
         self.schedule_submission();
     }
 
-    pub(super) fn next_job_id(&self) -> JobId {
+    /// The number that the job of a [`Command::Submit`](crate::Command::Submit) would get.
+    pub fn next_job_id(&self) -> JobId {
         JobId(self.context.truths.last_key_value().map_or(1, |(last, _)| last.0.saturating_add(1)))
     }
 

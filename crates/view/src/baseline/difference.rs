@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, SimDuration, SimTime};
+use switchyard_sim::operations::Tally;
 use switchyard_sim::{JobState, Sample, World};
 
 use super::waits::{Wait, submissions, waits};
@@ -49,6 +50,7 @@ pub struct Course {
     /// Jobs that the other course has refused, or was never given. Waits leave them out.
     pub own_jobs: u32,
     pub is_kubernetes: bool,
+    pub tally: Tally,
     pub digest: String,
     pub curve: Vec<Point>,
 }
@@ -142,6 +144,11 @@ impl<'a> Side<'a> {
             started: started.take(JOBS_NAMED).collect(),
             own_jobs: self.own_jobs,
             is_kubernetes: crate::kubernetes::is_in_force(world),
+            tally: if world.has_hidden_faults() {
+                Tally::default()
+            } else {
+                world.operations().tally().clone()
+            },
             digest: world.digest().to_string(),
             curve: samples().step_by(stride).map(|sample| self.point(sample)).chain([now]).collect(),
         }

@@ -7,6 +7,7 @@ use switchyard_model::{Fleet, JobId, SimDuration, SimTime};
 use switchyard_sim::{Command, Intervention};
 
 use super::{Course, Difference};
+use crate::automation::tally_rows;
 use crate::commands::describe_command;
 use crate::mark::Mark;
 use crate::words::{capitalised, counted, grouped, node_name, span, unit};
@@ -64,7 +65,7 @@ impl BaselineView {
             shown: value(shown),
             other: value(other),
         };
-        let rows = vec![
+        let mut rows = vec![
             row("jobs wait", "Submitted and not running.", |course| grouped(course.waiting.into())),
             row("jobs run", "Started and not ended.", |course| grouped(course.running.into())),
             row(
@@ -104,6 +105,8 @@ impl BaselineView {
                 counted(course.own_jobs.into(), "job")
             );
         }
+        let tally = tally_rows(&shown.tally, Some(&other.tally));
+        rows.extend(tally.into_iter().take(3).filter(|row| row.shown != "0" || row.other != "0"));
         let is_switch = |one: &Intervention| describe_command(fleet, &one.command).mark == Mark::Switch;
         BaselineView {
             headline: format!("{}. {}: {}.", wait(shown.waiting), capitalised(&label), rows[0].other),
@@ -129,6 +132,9 @@ impl BaselineView {
                 "running": course.running,
                 "idle": course.idle,
                 "mean_wait_micros": course.mean_wait,
+                "wasted_gpu_s": course.tally.wasted,
+                "drained_gpu_s": course.tally.drained,
+                "healthy_jobs_hurt": course.tally.healthy_jobs_hurt.len(),
                 "digest": course.digest,
             })
         };

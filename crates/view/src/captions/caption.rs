@@ -25,6 +25,7 @@ pub enum Topic {
     CutOffReplicas,
     DeadReplicas,
     NodeNews,
+    SilentFault,
     Storage,
     Accounting,
     Setting,

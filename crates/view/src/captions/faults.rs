@@ -143,6 +143,16 @@ pub(super) fn accounting(world: &World) -> Option<Caption> {
     Some(Caption::new(Topic::Accounting, Thing::Accounting, title, &body).marked(Mark::Cross))
 }
 
+/// The newest of them.
+pub(super) fn silent(world: &World) -> Option<Caption> {
+    let fault = crate::faults::shown(world).next_back()?;
+    let title = crate::words::capitalised(&crate::faults::described(world.fleet(), fault)) + ".";
+    Some(
+        Caption::new(Topic::SilentFault, crate::faults::thing_of(fault), &title, fault.kind.about())
+            .marked(Mark::Cross),
+    )
+}
+
 pub(super) fn storage(world: &World) -> Option<Caption> {
     let body = "New jobs are refused: their scripts can't be saved. Accepted jobs are not affected.";
     let caption = || Caption::new(Topic::Storage, Thing::Storage, "The storage is read-only.", body);

@@ -63,7 +63,7 @@ pub(super) fn of_state(world: &World, speed: f64) -> (Vec<Caption>, Option<Phase
     if speed <= QUEUE_UP_TO {
         all.push(scheduling::first_in_line(world));
     }
-    if !world.interventions().is_empty() {
+    if !world.interventions().is_empty() && !world.has_hidden_faults() {
         let deciders = deciders(world);
         all.extend([
             faults::runs_twice(world),
@@ -72,6 +72,7 @@ pub(super) fn of_state(world: &World, speed: f64) -> (Vec<Caption>, Option<Phase
             faults::dead_nodes(world),
             election::cut_off(world, &deciders),
             election::dead(world),
+            faults::silent(world),
             faults::storage(world),
             faults::accounting(world),
         ]);

@@ -19,7 +19,7 @@ impl Subject {
         let scenario = Scenario { name, fleet, workload, policy, policies, timing, ..Scenario::yard(seed) };
         let named = matches!(scenario.workload, WorkloadSource::Trace { .. });
         Subject(if named {
-            RunSource { scenario, from: None, ..source.clone() }
+            RunSource { scenario, from: None, hidden: Vec::new(), ..source.clone() }
         } else {
             RunSource::new(scenario, JobSource::Scenario)
         })

@@ -11,7 +11,7 @@ use switchyard_workload::{Workload, WriteFormat, write};
 
 use crate::baseline::BaselineView;
 use crate::charts::ChartsView;
-use crate::run_source::RunSource;
+use crate::run_source::{JobSource, RunSource};
 use crate::words::{clock, day};
 
 /// Letters of a scenario's name that titles and file names keep.
@@ -99,6 +99,10 @@ impl Export {
             row("Scene", "As you see it now.", &[File::Scene]),
             row("Scenario", scenario, &[File::Scenario]),
         ];
+        if self.world.has_hidden_faults() {
+            rows.pop();
+            return rows;
+        }
         rows.extend(
             self.has_jobs_file()
                 .then(|| row("Jobs", "The scenario needs this file beside it.", &[File::Jobs])),
@@ -108,6 +112,9 @@ impl Export {
 
     /// The command that comes to the same digest.
     pub fn command(&self) -> String {
+        if let (JobSource::Incident(ticket, _), true) = (&self.source.jobs, self.world.has_hidden_faults()) {
+            return format!("switchyard incident show {ticket} --until {}", seconds(self.world.now()));
+        }
         let from = self.source.from.map(|from| format!(" --from {}", seconds(from))).unwrap_or_default();
         format!(
             "switchyard run {}{from} --until {}",
@@ -149,6 +156,9 @@ impl Export {
                 charts::sheet(&self.title(), &both.unwrap_or_else(|| ChartsView::of(world, world))).into()
             }
             File::Scene => Vec::new(),
+            File::Scenario if world.has_hidden_faults() => {
+                return Err("the scenario has the answer; name the cause first".to_owned());
+            }
             File::Scenario => self.scenario()?.to_json().into(),
             File::Jobs => jobs_file(&self.source)?.into(),
         })

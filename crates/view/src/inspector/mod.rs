@@ -18,6 +18,7 @@ use crate::mark::Mark;
 use crate::resolve::has_power;
 use crate::scene_state::Thing;
 use crate::words::{listed, thing_name};
+use crate::{faults, incident};
 
 /// How a chip looks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,7 +104,7 @@ pub struct InspectorView {
 impl InspectorView {
     /// Explains a thing of a world; nothing if the world has no such thing.
     pub fn of(world: &World, accounts: &Accounts, thing: Thing) -> Option<Self> {
-        match thing {
+        let mut view = match thing {
             Thing::Job(job) => job::view(world, accounts, job),
             Thing::Node(node) => machine::node(world, accounts, node),
             Thing::Slot(node, slot) => machine::slot(world, accounts, node, slot),
@@ -114,7 +115,19 @@ impl InspectorView {
             Thing::Signal => Some(control::signal(world)),
             Thing::Storage => Some(service::storage(world)),
             Thing::Accounting => Some(service::accounting(world)),
+        }?;
+        let own = if let Thing::Slot(node, _) = thing { Thing::Node(node) } else { thing };
+        for fault in faults::shown(world).filter(|fault| faults::thing_of(fault) == own) {
+            view.chips.retain(|chip| chip.words != "up");
+            view.chip(faults::name(fault.kind), Tone::Bad, Some(Mark::Cross));
+            view.evidence = fault.kind.about().to_owned();
+            view.acts.push(command_act(world, Command::Repair(fault.clone())));
         }
+        if world.has_hidden_faults() {
+            let tools = incident::tools::of_thing(world, thing).into_iter();
+            (view.acts, view.limit) = (tools.map(|(words, intent)| act(intent, words)).collect(), None);
+        }
+        Some(view)
     }
 
     /// Explains the last of what is selected, and names the others.

@@ -12,7 +12,11 @@ pub(super) fn accounting(world: &World) -> InspectorView {
     let mut view = InspectorView::new(world, Thing::Accounting);
     let accounting = world.accounting();
     let queue = world.accounting_queue() as u64;
-    if accounting.is_down() {
+    if world.has_hidden_faults() {
+        view.headline =
+            "It writes to its database which job ran when. Whether it works, only its tools can tell."
+                .to_owned();
+    } else if accounting.is_down() {
         view.chip("down", Tone::Bad, Some(Mark::Cross));
         view.headline = "Its daemon is dead. Jobs start and end all the same.".to_owned();
     } else if accounting.is_frozen() {
@@ -41,7 +45,12 @@ pub(super) fn accounting(world: &World) -> InspectorView {
 
 pub(super) fn storage(world: &World) -> InspectorView {
     let mut view = InspectorView::new(world, Thing::Storage);
-    if world.storage_is_read_only() {
+    if world.has_hidden_faults() {
+        view.headline =
+            "It holds the controller's state and the database. Whether it works, only its tools can tell."
+                .to_owned();
+        return view;
+    } else if world.storage_is_read_only() {
         view.chip("read-only", Tone::Bad, Some(Mark::Cross));
         view.headline = "No script can be saved: new jobs are refused with an I/O error.".to_owned();
         view.evidence = "This does not affect jobs that were accepted before.".to_owned();

@@ -47,7 +47,7 @@ enum Argument {
 type Read = fn(Facts<'_>, &str) -> Option<u64>;
 
 #[rustfmt::skip]
-static FIGURES: [(&str, Argument, Unit, Read); 38] = [
+static FIGURES: [(&str, Argument, Unit, Read); 42] = [
     ("time", Argument::None, Unit::Moment, |f, _| Some(f.world.now().as_micros())),
     ("since_act", Argument::None, Unit::Duration, |f, _| Some(f.world.now().since(f.world.interventions().last()?.at).as_micros())),
     ("visits", Argument::None, Unit::Count, |f, _| Some(f.visits)),
@@ -85,6 +85,10 @@ static FIGURES: [(&str, Argument, Unit, Read); 38] = [
     ("fragmentation_a", Argument::None, Unit::Count, |f, _| too_few(f, pod_gpus(f, |job| job.state == JobState::Pending).min())),
     ("fragmentation_b", Argument::None, Unit::Count, |f, _| too_few(f, pod_gpus(f, |_| true).max())),
     ("fragmentation_c", Argument::None, Unit::Count, |f, _| share_of_free(f, &|free, all| free < all)),
+    ("failed", Argument::None, Unit::Count, |f, _| count(records(f).filter(|job| job.state == JobState::Finished(Outcome::Failed)))),
+    ("wasted_hours", Argument::None, Unit::Count, |f, _| Some((f.world.operations().tally().wasted + 1_800) / 3_600)),
+    ("drained_nodes", Argument::None, Unit::Count, |f, _| count(f.world.cluster_state().nodes().iter().filter(|node| node.drained))),
+    ("healthy_hurt", Argument::None, Unit::Count, |f, _| count(f.world.operations().tally().healthy_jobs_hurt.iter())),
     ("backfill", Argument::None, Unit::Count, |f, _| Some(f.world.setting().backfill.into())),
 ];
 

@@ -36,6 +36,9 @@ pub struct Lab {
     /// Its steps hold for the scenario's seed only, so a link's seed is ignored.
     #[serde(default)]
     pub(crate) fixed_seed: bool,
+    /// The terminal gets more room.
+    #[serde(default)]
+    pub(super) large_terminal: bool,
     /// The lines of a table of jobs, which take the place of the scenario's.
     #[serde(default)]
     jobs: Vec<String>,

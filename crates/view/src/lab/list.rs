@@ -55,6 +55,8 @@ impl LabList {
                 is_main: true,
                 ..Control::new(words, LabIntent::Open(next.name.clone()))
             }));
+            view.buttons
+                .extend(view.needs_terminal.then(|| Control::new("What broke?", LabIntent::Incident)));
             view.buttons.push(Control::new("All labs", LabIntent::ShowList));
         }
     }

@@ -34,6 +34,8 @@ pub enum LabIntent {
     CloseList,
     /// The site's lab of this name begins.
     Open(String),
+    /// An incident begins that this visit has not had.
+    Incident,
     Leave,
     Answer(usize),
     Press(usize),

@@ -149,7 +149,11 @@ impl Session {
             LabIntent::Set(..) => return self.player.make(Move::Press(intent.clone())),
             LabIntent::Back => self.player = self.earlier.pop().unwrap_or(next),
             LabIntent::Return => {}
-            LabIntent::ShowList | LabIntent::CloseList | LabIntent::Open(_) | LabIntent::Leave => {
+            LabIntent::ShowList
+            | LabIntent::CloseList
+            | LabIntent::Open(_)
+            | LabIntent::Incident
+            | LabIntent::Leave => {
                 return Ok(());
             }
             // Where the step ends is not known yet, and too far to find out within a frame.

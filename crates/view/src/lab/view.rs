@@ -40,6 +40,8 @@ pub struct LabView {
     /// The step's id.
     pub step: String,
     pub text: String,
+    /// In small letters, below the text.
+    pub hint: &'static str,
     pub answers: Vec<Control>,
     pub buttons: Vec<Control>,
     /// The visitor's answer, and the reply to it.
@@ -59,6 +61,8 @@ pub struct LabView {
     pub shows_baseline: bool,
     pub can_go_back: bool,
     pub is_last: bool,
+    /// Whether the terminal should get more room.
+    pub needs_terminal: bool,
 }
 
 impl LabView {
@@ -116,6 +120,7 @@ impl Player {
             pointers: step.point.iter().map(|(thing, text)| (*thing, text.fill(facts))).collect(),
             shows_baseline: step.run.as_ref().is_some_and(|run| run.baseline),
             is_last: self.is_last(),
+            needs_terminal: self.lab.large_terminal,
             progress: step.run.as_ref().map(|_| 0.0),
             ..LabView::default()
         };

@@ -38,7 +38,7 @@ pub(super) fn check(link: &Link) -> Result<(), LinkError> {
     require(link.path.len() <= 1_000, "more than 1,000 moves through a lab")?;
     let nodes = match &link.origin.base {
         Base::Yard(nodes) => u64::from(*nodes),
-        Base::Lab(_) => 256,
+        Base::Lab(_) | Base::Incident(_) => 256,
         Base::Trace(..) => MOST_NODES,
         Base::Scenario(scenario) => check_scenario(scenario, &mut commands)?,
         Base::LabFile(lab) => check_lab(lab, &mut commands)?,

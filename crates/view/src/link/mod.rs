@@ -127,6 +127,10 @@ impl Link {
 
     /// Takes moment, speed and the lab's step, and leaves out all that goes without saying. It comes after the other parts.
     pub fn finish(&mut self, time: &Timeline, lab: Option<&Session>, speed: f64, playing: bool) {
+        if let Base::Incident(_) = self.origin.base {
+            *self = Link { origin: std::mem::take(&mut self.origin), ..Link::default() };
+            return;
+        }
         let (world, head) = (time.world(), time.history().world());
         let is_amid = !playing && world.next_at().is_some_and(|next| next <= world.now());
         self.moment = Moment {

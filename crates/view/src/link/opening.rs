@@ -13,7 +13,7 @@ use crate::compare::Subject;
 use crate::intent::Intent;
 use crate::lab::{Retrace, Session};
 use crate::resolve::known;
-use crate::run_source::RunSource;
+use crate::run_source::{JobSource, RunSource};
 use crate::scene_state::Thing;
 use crate::timeline::Timeline;
 use crate::words::span;
@@ -67,7 +67,10 @@ impl Opening {
         let mut opening = Opening {
             late_start: source.from.map(|at| source.late_start(at)).transpose()?,
             retrace: retrace.transpose()?,
-            start: link.origin.opens_at(files).max(world.now()),
+            start: match source.jobs {
+                JobSource::Incident(_, jobs) => jobs.reported_at(),
+                _ => link.origin.opens_at(files).max(world.now()),
+            },
             time: Timeline::new(world),
             link,
             source,
@@ -196,7 +199,8 @@ impl Opening {
     pub fn playback(&self) -> (f64, bool, Option<SimTime>) {
         let run = self.session.as_ref().and_then(Session::run);
         let paused = self.link.paused.unwrap_or(self.session.is_some() && run.is_none());
-        (self.link.speed.or(run.map(|run| run.0)).unwrap_or(SPEED), !paused, run.map(|run| run.1))
+        let usual = if self.source.hidden.is_empty() { SPEED } else { 1.0 };
+        (self.link.speed.or(run.map(|run| run.0)).unwrap_or(usual), !paused, run.map(|run| run.1))
     }
 
     /// Those things of the link's selection that the run has.

@@ -7,6 +7,7 @@ use switchyard_sim::{Command, Scenario, WorkloadSource};
 use switchyard_workload::LimitModel;
 
 use crate::compare::Subject;
+use crate::incident::Ticket;
 use crate::input_file::{InputFile, joint_checksum};
 use crate::intent::FleetChoice;
 use crate::lab::Lab;
@@ -29,6 +30,7 @@ pub enum Base {
     LabFile(Arc<Lab>),
     Scenario(Arc<Scenario>),
     Trace(u32, Machines),
+    Incident(Ticket),
 }
 
 /// Links are compared with every frame, and a scenario may list thousands of jobs.
@@ -40,6 +42,7 @@ impl PartialEq for Base {
             (Base::LabFile(a), Base::LabFile(b)) => a == b,
             (Base::Scenario(a), Base::Scenario(b)) => Arc::ptr_eq(a, b) || a == b,
             (Base::Trace(a, on_a), Base::Trace(b, on_b)) => (a, on_a) == (b, on_b),
+            (Base::Incident(a), Base::Incident(b)) => a == b,
             _ => false,
         }
     }
@@ -194,7 +197,7 @@ impl Origin {
     pub fn is_scenario(&self) -> bool {
         self.from.is_none()
             && match self.base {
-                Base::Yard(_) => false,
+                Base::Yard(_) | Base::Incident(_) => false,
                 Base::Trace(_, machines) => matches!(machines, Machines::Scenario(_)),
                 _ => true,
             }
@@ -208,6 +211,7 @@ impl Origin {
                 with_defaults(RunSource::yard((nodes != NODES).then_some(nodes), self.seed.unwrap_or(SEED)))
             }
             Base::Lab(_) | Base::LabFile(_) => self.lab(files).ok_or("Fetching the lab…")?.source(),
+            Base::Incident(_) => return Err("Fetching the incidents…"),
             Base::Scenario(scenario) => RunSource::new(Scenario::clone(scenario), JobSource::Scenario),
             &Base::Trace(trace, machines) => {
                 RunSource { instant: self.instant, ..trace_source(trace, machines, files)? }
@@ -235,6 +239,9 @@ impl Origin {
         match source.jobs {
             JobSource::Yard { nodes } => {
                 bases.push(Base::Yard(nodes.unwrap_or(NODES).clamp(1, super::limits::MOST_NODES as u32)));
+            }
+            JobSource::Incident(ticket, _) if source.from.is_none() => {
+                return Some(Origin { base: Base::Incident(ticket), ..Origin::default() });
             }
             JobSource::Scenario if source.from.is_some() => bases.push(Base::default()),
             _ => {}

@@ -156,6 +156,18 @@ impl Link {
         if let Some(packed) = keys.text("z") {
             keys.pairs = [pairs(&inflate(packed)?), keys.pairs].concat();
         }
+        let ticket = keys
+            .get("incident", "an incident's number, such as 4711 or 4711-9f3a1c", |text| text.parse().ok())?;
+        if let Some(ticket) = ticket {
+            // Nothing else about the run can be chosen: it is the same puzzle for everyone.
+            let origin = Origin { base: Base::Incident(ticket), ..Origin::default() };
+            return Ok(Link {
+                origin,
+                paused: keys.flag("paused")?,
+                display: keys.display(),
+                ..Link::default()
+            });
+        }
         let mut acts = keys.list("i", "an act, such as 600:crash_node:n3", act)?;
         acts.iter_mut().for_each(|acts| acts.shared_sort_by_key(|act| act.at));
         let has = |some: &[&str]| some.iter().any(|key| keys.text(key).is_some());

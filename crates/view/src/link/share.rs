@@ -17,6 +17,9 @@ impl Origin {
                 "The link opens this run as it was when you pressed Share, with all that you did."
             }
             Base::Lab(_) => "The link opens this lab where you are now, with all that you chose and did.",
+            Base::Incident(_) => {
+                "Can they find it? The link opens this incident at its report, without the answer and without yours."
+            }
             Base::LabFile(_) => {
                 "The link contains your whole lab file, with its jobs, and all that you chose and did."
             }
@@ -40,6 +43,7 @@ pub fn report(origin: Option<&Origin>, world: &World) -> String {
     let name = match origin.map(|origin| &origin.base) {
         Some(Base::Yard(_)) => "the yard".to_owned(),
         Some(Base::Lab(name)) => format!("lab {name}"),
+        Some(Base::Incident(ticket)) => format!("incident {ticket}"),
         Some(Base::LabFile(lab)) => format!("lab {}", lab.title),
         Some(Base::Scenario(scenario)) => format!("scenario {}", scenario.name),
         Some(Base::Trace(..)) | None => "a private trace".to_owned(),

@@ -46,6 +46,7 @@ impl Parts {
         match base {
             Base::Yard(nodes) => self.number("nodes", (*nodes != NODES).then_some(u64::from(*nodes))),
             Base::Lab(name) => self.put("lab", Some(name.to_string())),
+            Base::Incident(ticket) => self.put("incident", Some(ticket.to_string())),
             Base::LabFile(lab) => self.put("lab_file", Some(lab.text.clone())),
             Base::Scenario(scenario) => self.put("scenario", Some(scenario.to_json())),
             Base::Trace(trace, machines) => {

@@ -64,6 +64,21 @@ pub struct Situation<'a> {
 /// # Errors
 /// When it makes no sense here; the refusal says why.
 pub fn resolve(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, IntentError> {
+    match action_of(intent, now) {
+        // Even a refusal could tell what is broken.
+        Ok(Some(Action::Apply(_))) | Err(_) if now.world.has_hidden_faults() && !only_looks(intent) => {
+            Err(IntentError::OnlyLooking)
+        }
+        action => action,
+    }
+}
+
+/// Whether an intent that concerns the world is allowed while faults are hidden: a test job is.
+pub(crate) const fn only_looks(intent: &Intent) -> bool {
+    matches!(intent, Intent::Do(Command::Submit { .. }) | Intent::SetSpeed(_))
+}
+
+fn action_of(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, IntentError> {
     Ok(Some(match intent {
         Intent::PlayPause => Action::SetPlaying(!now.playing),
         Intent::Play => Action::SetPlaying(true),

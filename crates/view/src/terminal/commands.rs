@@ -3,17 +3,20 @@
 use super::context::Context;
 use super::options::Options;
 use super::{
-    Printed, filters, help, kubectl, nvidia_smi, refuse, sacct, scontrol, sdiag, sinfo, sprio, squeue, sshare,
+    Printed, faults, filters, help, job_output, kubectl, metrics, refuse, remote, sacct, sacctmgr, scontrol,
+    sdiag, sinfo, sprio, squeue, sshare, submit,
 };
 
 #[derive(Clone, Copy)]
 pub(super) enum Body {
     /// It asks the cluster.
     Source(fn(&Context<'_>, &Options<'_>) -> Printed),
+    /// It hands its words to another host.
+    Remote(fn(&Context<'_>, &[&str]) -> Printed),
     /// It works on the lines of the command before it.
     Filter(fn(&Options<'_>, &[&str]) -> Printed),
 }
-use Body::{Filter, Source};
+use Body::{Filter, Remote, Source};
 
 pub(super) struct Program {
     pub(super) name: &'static str,
@@ -65,7 +68,16 @@ pub(super) static PROGRAMS: &[Program] = &[
     program("sdiag", "", Source(sdiag::sdiag)),
     program("scontrol", scontrol::OPTIONS, Source(scontrol::scontrol)).with_operands(),
     program("scancel", scontrol::CANCEL_OPTIONS, Source(scontrol::scancel)).with_operands(),
-    program("ssh", "-i --id=GPU, -r --gpu-reset", Source(nvidia_smi::ssh)).with_operands(),
+    program("sacctmgr", "", Source(sacctmgr::sacctmgr)).with_operands(),
+    program("sbatch", submit::SBATCH_OPTIONS, Source(submit::sbatch)),
+    program("srun", submit::SRUN_OPTIONS, Source(submit::srun)).with_operands(),
+    program("ssh", "", Remote(remote::ssh)),
+    program("pdsh", "", Remote(remote::pdsh)),
+    program("ping", "-c=COUNT", Source(remote::ping)).with_operands(),
+    program("curl", "-s --silent", Source(metrics::curl)).with_operands(),
+    program("inject", "", Source(faults::inject)).with_operands(),
+    program("repair", "", Source(faults::repair)).with_operands(),
+    program("daemon", "", Source(faults::daemon)).with_operands(),
     program("kubectl", kubectl::OPTIONS, Source(kubectl::kubectl)).with_operands(),
     program("whoami", "", Source(|context, _| Ok(context.me() + "\n"))),
     program("su", "", Source(su)).with_operands(),
@@ -103,6 +115,9 @@ pub(super) fn run(context: &Context<'_>, words: &[&str], piped: Option<&str>) ->
             Some(node) if name == "nvidia-smi" => {
                 format!("The login host has no GPU; try: ssh {} nvidia-smi", node.name)
             }
+            _ if remote::COMMANDS.iter().any(|command| command.0 == name) => {
+                format!("Other hosts have it: ssh HOST {name}, with a node, ctl or dbd.")
+            }
             _ => "help lists what is.".to_owned(),
         };
         return refuse!("bash: {name}: command not found\n{hint}");
@@ -110,17 +125,27 @@ pub(super) fn run(context: &Context<'_>, words: &[&str], piped: Option<&str>) ->
     if rest.iter().take_while(|word| **word != "--").any(|word| matches!(*word, "--help" | "--usage")) {
         return Ok(help::about(program));
     }
-    let options = Options::parse(name, program.options, rest)?;
-    if let Some(word) = options.operands.first().filter(|_| !program.takes_operands) {
-        return refuse!(
-            "{name}: error: Unrecognized option: {word}\n\"{name} --help\" lists the options known here."
-        );
-    }
-    match (program.body, piped) {
-        (Source(body), _) => body(context, &options),
-        (Filter(body), Some(piped)) => body(&options, &piped.lines().collect::<Vec<_>>()),
-        (Filter(_), None) => {
-            refuse!("{name}: there are no files here; put it behind a pipe: squeue | {name}")
+    let options = |words| {
+        let options = Options::parse(name, program.options, words)?;
+        match options.operands.first().filter(|_| !program.takes_operands) {
+            Some(word) => refuse!(
+                "{name}: error: Unrecognized option: {word}\n\"{name} --help\" lists the options known here."
+            ),
+            None => Ok(options),
+        }
+    };
+    let file = rest.split_last().and_then(|(last, others)| Some((job_output::job_of(last)?, others)));
+    match (program.body, file, piped) {
+        (Source(body), ..) => body(context, &options(rest)?),
+        (Remote(body), ..) => body(context, rest),
+        (Filter(body), Some((job, others)), None) => {
+            body(&options(others)?, &job_output::read(context, name, job)?.lines().collect::<Vec<_>>())
+        }
+        (Filter(body), _, Some(piped)) => body(&options(rest)?, &piped.lines().collect::<Vec<_>>()),
+        (Filter(_), None, None) => {
+            refuse!(
+                "{name}: there are no files here but slurm-JOB.out; put it behind a pipe: squeue | {name}"
+            )
         }
     }
 }

@@ -1,12 +1,13 @@
 //! What Tab offers: commands, options, and the names that this cluster has.
 
 use switchyard_model::order_by;
+use switchyard_sim::operations::FaultKind;
 
 use super::commands::{Body, PROGRAMS, Program};
 use super::context::{Context, user_name};
 use super::options::{entry, names};
 use super::selection::named;
-use super::{kubectl, scontrol, show};
+use super::{kubectl, remote, scontrol, show};
 
 /// How a line could go on: whole lines that begin with it.
 pub(super) fn completions(context: &Context<'_>, line: &str) -> Vec<String> {
@@ -35,6 +36,9 @@ pub(super) fn completions(context: &Context<'_>, line: &str) -> Vec<String> {
             fitting.for_each(|program| offer(program.name));
         }
         "OPTIONS" => known.split(", ").filter_map(|entry| names(entry).take(2).last()).for_each(offer),
+        "HOSTS" => world.fleet().nodes().iter().map(|node| &*node.name).chain(["ctl", "dbd"]).for_each(offer),
+        "REMOTE" => remote::COMMANDS.iter().for_each(|command| offer(command.0)),
+        "FAULTS" => FaultKind::ALL.iter().for_each(|kind| offer(kind.word())),
         "NODES" => world.fleet().nodes().iter().for_each(|node| offer(&node.name)),
         "PARTITIONS" => context.partitions().iter().for_each(|partition| offer(&partition.name)),
         "QOS" => world.site().qos.iter().for_each(|qos| offer(&qos.name)),
@@ -77,7 +81,11 @@ fn expected(words: &[&str], options: &'static str) -> &'static str {
         (["scontrol"], _) => scontrol::KEYWORDS,
         (["scontrol", "show"], _) => show::ENTITIES,
         (["scontrol", "show", "partition"], _) => "PARTITIONS",
-        ([_, "show" | "describe", "node"] | ["ssh"], _) => "NODES",
+        ([_, "show" | "describe", "node"] | ["pdsh", "-w"], _) => "NODES",
+        (["ssh" | "ping"], _) => "HOSTS",
+        (["inject" | "repair"], _) => "FAULTS",
+        (["daemon"], _) => "ports reaper validator",
+        (["daemon", _], _) => "enforce observe off",
         (
             ["scontrol", "show", "job"] | ["scontrol", "hold" | "release" | "requeue", ..] | ["scancel", ..],
             _,
@@ -93,7 +101,8 @@ fn expected(words: &[&str], options: &'static str) -> &'static str {
                 (None, _) => "JobId= NodeName=",
             }
         }
-        (["ssh", _], _) => "nvidia-smi",
+        (["ssh", _] | ["pdsh", "-a"] | ["pdsh", "-w", _], _) => "REMOTE",
+        (["ssh", _, "mysqladmin"], _) => "ping processlist",
         _ => "OPTIONS",
     }
 }

@@ -5,13 +5,14 @@ use std::sync::Arc;
 
 use switchyard_experiment::now::LiveCluster;
 use switchyard_model::{JobId, NodeId, Partition, Resources, SharedSort, order_by};
+use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Endpoint, LeaderController, World};
 use switchyard_workload::slurm_conf::expand_hosts;
 
 use super::hostlist::hostlist;
 use super::table::{Cell, push_line};
 use super::times::{Calendar, second};
-use super::{Answer, Complaint, refuse};
+use super::{Answer, Complaint, Printed, refuse};
 use crate::intent::Intent;
 use crate::queue::{Waiter, Waiters};
 
@@ -40,6 +41,8 @@ pub(super) struct Context<'a> {
     /// Its text is standard error, which no pipe takes.
     pub(super) aside: RefCell<Answer>,
     pub(super) unknown_fields: RefCell<Vec<String>>,
+    /// Whether a busy controller was asked.
+    pub(super) was_slow: std::cell::Cell<bool>,
     /// The partition of a site that has none.
     main: [Partition; 1],
     // Made when a row first asks, so that no row has to search.
@@ -62,6 +65,7 @@ impl<'a> Context<'a> {
             user: RefCell::new(user),
             aside: RefCell::default(),
             unknown_fields: RefCell::default(),
+            was_slow: false.into(),
             main: [Partition::new("main", None)],
             queue: OnceCell::new(),
             forecast: OnceCell::new(),
@@ -79,6 +83,17 @@ impl<'a> Context<'a> {
         self.aside.borrow_mut().intents.push(intent);
     }
 
+    /// The line gets no answer for now.
+    pub(super) fn hang(&self) -> Printed {
+        self.aside.borrow_mut().hangs = true;
+        Ok(String::new())
+    }
+
+    /// For how many seconds a fault has lasted on this node, or on everything.
+    pub(super) fn lasted(&self, kind: FaultKind, node: Option<NodeId>) -> Option<i64> {
+        self.world.operations().since(kind, node).map(|since| self.now - second(since))
+    }
+
     pub(super) fn not_simulated(&self, field: &str) {
         let mut fields = self.unknown_fields.borrow_mut();
         if fields.iter().all(|other| other != field) {
@@ -88,6 +103,7 @@ impl<'a> Context<'a> {
 
     /// The leader, if it acts and the login host can talk to it. `asked` begins the complaint.
     pub(super) fn controller(&self, asked: &str) -> Result<&'a LeaderController, Complaint> {
+        self.was_slow.set(self.lasted(FaultKind::RpcFlood, None).is_some());
         let net = self.world.network();
         let reachable = self.world.leader().filter(|(leader, _)| {
             let at = Endpoint::Replica(leader.id());

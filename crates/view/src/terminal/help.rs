@@ -19,7 +19,7 @@ const fn tool(usage: &'static str, about: &'static str) -> Tool {
 }
 
 /// All commands, in the order of `help`.
-pub const TOOLS: [Tool; 28] = [
+pub const TOOLS: [Tool; 43] = [
     tool("sinfo [-N] [-l] [-s] [-R] [-o FORMAT]", "nodes by partition and state; -R: why they are out"),
     tool("squeue [--me] [-p PARTITION] [-t STATE] [--start]", "who waits and who runs, and why or where"),
     tool("sacct [-j JOBS] [-S TIME] [-E TIME] [-o FIELDS]", "jobs from the accounting, today's by default"),
@@ -37,8 +37,29 @@ pub const TOOLS: [Tool; 28] = [
         "take nodes out of service, or back",
     ),
     tool("scancel [JOBS] [-u USER] [-t STATE]", "take jobs back: 7 8, 7,8 or 4711_[1-3]"),
-    tool("ssh NAME nvidia-smi", "the GPUs of a node"),
+    tool("sacctmgr show assoc", "the accounts and their limits"),
+    tool("sbatch [-N COUNT] --wrap hostname|'sleep SECS'", "submit a test job of whole nodes"),
+    tool("srun [-w NODE] hostname", "whether the controller can start something on a node"),
+    tool("cat slurm-JOB.out", "what a job has printed"),
+    tool(
+        "ssh NAME nvidia-smi [-q [-d ECC,ROW_REMAPPER]]",
+        "the GPUs of a node; also --query-gpu=... --format=csv",
+    ),
     tool("ssh NAME nvidia-smi --gpu-reset -i GPU", "one of them anew, after a memory error"),
+    tool("ssh NAME perfquery|ibstat", "the counters and the state of a node's fabric port"),
+    tool(
+        "ssh HOST journalctl [-u UNIT] [-p err] [-n LINES]",
+        "the logs of a node, of ctl or of dbd; dmesg: the kernel's",
+    ),
+    tool("ssh HOST ps|df|uptime|systemctl status UNIT", "processes, disks, the last boot, a service"),
+    tool("ssh HOST sha256sum /etc/slurm/slurm.key", "which key a host has"),
+    tool("ssh ctl ls -ld /var/spool/slurmctld", "the controller's state directory"),
+    tool("ssh dbd mysqladmin ping|processlist", "the accounting's database, and its sessions"),
+    tool("pdsh -w NODES|-a COMMAND", "the same on many nodes"),
+    tool("ping HOST", "whether the network reaches it"),
+    tool("curl NAME/metrics", "what a node's collector tells the daemons"),
+    tool("inject|repair [FAULT TARGET]", "begin or end a silent fault; alone, list them"),
+    tool("daemon [reaper|validator|ports MODE]", "switch automation: off, observe or enforce"),
     tool("kubectl get nodes|pods|events [-o wide]", "the same nodes and jobs in the words of Kubernetes"),
     tool("kubectl describe node|pod NAME", "one of them in full"),
     tool("kubectl top nodes|pods", "what is in use, and which GPUs are only held"),
@@ -60,7 +81,14 @@ pub fn options_of_commands() -> impl Iterator<Item = (&'static str, Vec<&'static
 }
 
 fn usages(name: Option<&str>) -> String {
-    let tools = TOOLS.iter().filter(|tool| name.is_none() || tool.usage.split(' ').next() == name);
+    let tools = TOOLS.iter().filter(|tool| {
+        name.is_none()
+            || tool
+                .usage
+                .split(' ')
+                .next()
+                .is_some_and(|first| first.split('|').any(|word| Some(word) == name))
+    });
     tools.map(|tool| format!("{:49}  {}\n", tool.usage, tool.about)).collect()
 }
 

@@ -6,17 +6,21 @@
 mod commands;
 mod complete;
 mod context;
+mod faults;
 mod filters;
 mod help;
 mod hostlist;
 mod job;
+mod job_output;
 mod kubectl;
+mod metrics;
 mod node;
-mod nvidia_smi;
 mod options;
 mod pattern;
+mod remote;
 mod report;
 mod sacct;
+mod sacctmgr;
 mod scontrol;
 mod sdiag;
 mod selection;
@@ -28,12 +32,14 @@ mod sinfo;
 mod sprio;
 mod squeue;
 mod sshare;
+mod submit;
 mod table;
 mod times;
 
 use switchyard_sim::World;
 
 use crate::intent::Intent;
+use crate::resolve::only_looks;
 use context::Context;
 
 pub use help::{TOOLS, Tool, options_of_commands};
@@ -41,6 +47,8 @@ pub use session::{PROMPT, Session, TerminalView};
 
 /// Each order is an entry of the log and a part of the run's link.
 const ORDERS_MAX: usize = 5_000;
+
+const READ_ONLY: &str = "Access/permission denied\n(Until you have named the cause, you may only look.)";
 
 /// What a command says instead of an answer. Nothing of its line is carried out.
 #[derive(Debug)]
@@ -62,8 +70,8 @@ pub struct Answer {
     pub text: String,
     /// What is asked of the control plane.
     pub intents: Vec<Intent>,
-    /// Nobody gets this answer at the moment: the accounting's database is frozen.
-    hangs: bool,
+    /// Nobody gets this answer at the moment: the command waits for something that stands still.
+    pub hangs: bool,
     clears_screen: bool,
 }
 
@@ -81,6 +89,9 @@ fn respond(context: &Context<'_>, line: &str) -> Answer {
     if scontrol::has_open_orders(context.world) && context.controller("").is_ok() {
         context.warn("(An earlier order is still on its way; it takes effect when time goes on.)");
     }
+    if context.was_slow.get() {
+        context.warn("(The controller took 9 s to answer.)");
+    }
     let aside = context.aside.take();
     match printed {
         Ok(text) => Answer { text: text + &aside.text, ..aside },
@@ -96,6 +107,10 @@ fn run(context: &Context<'_>, line: &str) -> Printed {
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         piped = Some(commands::run(context, &words, piped.as_deref())?);
     }
+    if context.world.has_hidden_faults() && !context.aside.borrow().intents.iter().all(only_looks) {
+        context.aside.take();
+        return refuse!("{READ_ONLY}");
+    }
     let orders = context.aside.borrow().intents.len();
     if orders > ORDERS_MAX {
         context.aside.take();
@@ -108,6 +123,8 @@ fn run(context: &Context<'_>, line: &str) -> Printed {
 
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod tests_faults;
 #[cfg(test)]
 mod tests_shell;
 #[cfg(test)]

@@ -30,6 +30,17 @@ const REFUSED: &str = "sacct: error: slurm_persist_conn_open_without_init: faile
                        sacct: error: Sending PersistInit msg: Connection refused\n\
                        sacct: error: Problem talking to the database: Connection refused";
 
+/// Asks slurmdbd, which may be dead, or hang.
+pub(super) fn connect(context: &Context<'_>, tool: &str) -> Result<(), Complaint> {
+    let world = context.world;
+    if world.accounting().is_down() {
+        return Err(Complaint(REFUSED.replace("sacct", tool)));
+    }
+    context.aside.borrow_mut().hangs |=
+        world.accounting().is_frozen() || world.operations().accounting_is_stalled(world.now());
+    Ok(())
+}
+
 /// The times between which it looks: "DEFAULT TIME WINDOW" in `sacct(1)`.
 fn window(context: &Context<'_>, options: &Options<'_>) -> Result<(i64, i64), Complaint> {
     let (calendar, now) = (context.calendar, context.now);
@@ -120,10 +131,7 @@ pub(super) fn sacct(context: &Context<'_>, options: &Options<'_>) -> Printed {
     }
     let names = JobName::list(options, &options.values("-j"))?;
     let (states, (from, to)) = (states(options, "-s")?, window(context, options)?);
-    if context.world.accounting().is_down() {
-        return refuse!("{REFUSED}");
-    }
-    context.aside.borrow_mut().hangs = context.world.accounting().is_frozen();
+    connect(context, "sacct")?;
     let mut rows = attempts(context, &named(context, &names).0);
     rows.retain(|row| match &states {
         Some(states) => states.iter().any(|state| was(row, state, (from, to))),

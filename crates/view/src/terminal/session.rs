@@ -9,6 +9,7 @@ use switchyard_sim::World;
 use super::complete::completions;
 use super::context::Context;
 use super::respond;
+use super::times::second;
 use crate::intent::Intent;
 
 /// What stands before a line.
@@ -33,6 +34,8 @@ pub struct Session {
     completed: (u32, Arc<str>),
     /// A line that has got no answer yet.
     hanging: Option<Arc<str>>,
+    /// The second and the number of acts at which it was last tried.
+    tried: (i64, usize),
     changes: u32,
     /// The sum over `lines`.
     bytes: usize,
@@ -104,8 +107,9 @@ impl Session {
 
     /// Prints the answer of a line that hung, as soon as there is one. Another line gives up on it.
     pub fn wait(&mut self, world: &World) {
-        let accounting = world.accounting();
-        if let Some(line) = self.hanging.take_if(|_| !accounting.is_frozen() || accounting.is_down())
+        let state = (second(world.now()), world.interventions().len());
+        let is_due = std::mem::replace(&mut self.tried, state) != state;
+        if let Some(line) = self.hanging.take_if(|_| is_due)
             && !self.answer(world, &line).is_empty()
         {
             self.print("(The answer came late, so no order was given. Enter the line again.)");

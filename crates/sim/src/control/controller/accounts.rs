@@ -20,7 +20,7 @@ impl LeaderController {
         {
             return;
         }
-        match accounting.send(cluster_state) {
+        match accounting.send(cluster_state, context.operations.accounting_is_stalled(context.now)) {
             Sent::Begun(write) => {
                 let takes = SimDuration::from_micros(context.timing.accounting_micros);
                 context.after(takes, ScheduledEvent::Accounted { write });

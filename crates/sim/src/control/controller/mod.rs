@@ -35,7 +35,6 @@ use switchyard_model::{GpuFaults, JobId, NodeId, Outcome, ReplicaId, SimDuration
 use switchyard_raft::{RawNode, Term};
 use switchyard_scheduler::{BoundPod, Cluster, Plan, Policy, PriorityBreakdown, Scheduler};
 
-use self::cluster::{charge_for_the_past, cluster_of};
 pub(crate) use self::launch::launch_order;
 use self::pass_timer::PassTimer;
 use self::planner::Planner;
@@ -238,12 +237,7 @@ impl LeaderController {
         self.acts = true;
         self.broken = context.broken;
         // What it learned as it caught up counts, not what stood in its cluster state when it was elected.
-        self.planner.scheduler = Scheduler::without_forecasts(
-            context.policies.in_force(cluster_state.setting()).without_foresight(),
-        );
-        charge_for_the_past(cluster_state, &mut self.planner.scheduler, context);
-        self.restore_pods(cluster_state);
-        self.planner.cluster = Some(cluster_of(cluster_state, context));
+        self.plan_anew(cluster_state, context);
         self.liveness_of = vec![NodeLiveness::new(self.clock(context), context); cluster_state.nodes().len()];
         self.parts = vec![BTreeMap::new(); cluster_state.nodes().len()];
         for record in cluster_state.jobs().values().filter(|record| record.state == JobState::Running) {

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_scheduler::{PassingBy, Plan, Reason, Scheduler, StepwiseReplay, Waiting};
+use switchyard_scheduler::{Cluster, PassingBy, Plan, Reason, Scheduler, StepwiseReplay, Waiting};
 
-use super::cluster::charge_for_the_past;
+use super::cluster::{charge_for_the_past, cluster_of};
 use super::mistakes::mislead;
 use super::planner::Planner;
 use super::{Core, LeaderController};
@@ -31,6 +31,25 @@ impl LeaderController {
             self.want_pass_at(context.now, context);
         }
         self.want_pass(context);
+    }
+
+    /// The site has other limits from now on.
+    pub(crate) fn site_changed(&mut self, context: &mut SimContext) {
+        self.want_pass(context);
+    }
+
+    fn has_old_site(&self, context: &SimContext) -> bool {
+        let (old, new) = (self.planner.cluster.as_ref().map(Cluster::site), &context.environment.site);
+        old.is_some_and(|old| old != new)
+    }
+
+    /// Makes scheduler and cluster from the cluster state alone.
+    pub(super) fn plan_anew(&mut self, cluster_state: &ClusterState, context: &SimContext) {
+        let policy = context.policies.in_force(cluster_state.setting()).without_foresight();
+        self.planner.scheduler = Scheduler::without_forecasts(policy);
+        charge_for_the_past(cluster_state, &mut self.planner.scheduler, context);
+        self.restore_pods(cluster_state);
+        self.planner.cluster = Some(cluster_of(cluster_state, context));
     }
 
     /// Whether nothing has happened since its last pass.
@@ -60,7 +79,7 @@ impl LeaderController {
         if context.boots_instantly {
             return;
         }
-        let at = at.max(context.began).max(context.environment.first_pass());
+        let at = context.operations.pass_time(at.max(context.began).max(context.environment.first_pass()));
         if self.pass_timer.set(at) {
             context.pass_at(at, self.replica, self.epoch);
         }
@@ -74,6 +93,14 @@ impl LeaderController {
         if !Self::holds_quorum(core, context) {
             self.want_pass_at(context.now + PASS_RETRY, context);
             return;
+        }
+        if self.has_old_site(context) {
+            // What is proposed and not applied would be missing in a cluster that is made anew.
+            let status = core.status();
+            if status.applied < status.last_index {
+                return self.want_pass(context);
+            }
+            self.plan_anew(cluster_state, context);
         }
         let Some(cluster) = &mut self.planner.cluster else { return };
         context.passes += 1;

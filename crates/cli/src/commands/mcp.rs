@@ -1,0 +1,90 @@
+//! `switchyard mcp`: the tools of [`tools`] as a server of the Model Context Protocol, on standard input and output.
+
+use std::sync::{Mutex, PoisonError};
+use std::time::Instant;
+
+use rmcp::model::{
+    CallToolRequestParams, CallToolResponse, CallToolResult, Implementation, ListToolsResult,
+    PaginatedRequestParams, ServerCapabilities, ServerConfig, Tool, ToolAnnotations,
+};
+use rmcp::service::RequestContext;
+use rmcp::{ErrorData, RoleServer, ServerHandler, ServiceExt};
+use switchyard_incident::Ticket;
+
+use crate::args_incident::McpArgs;
+use crate::exit::Exit;
+use crate::failure::Failure;
+use crate::incident::console::Console;
+use crate::incident::{self, tools};
+use crate::show;
+
+const INSTRUCTIONS: &str = "A simulated Slurm cluster, read-only. Nothing here is a real machine. Begin with overview. \
+    Hosts are ctl (slurmctld), dbd (slurmdbd and its database) and the nodes n01 to n32. A command that times out is evidence too.";
+
+struct Server {
+    /// One command runs at a time.
+    console: Mutex<Console>,
+    report: Option<String>,
+    began: Instant,
+}
+
+impl ServerHandler for Server {
+    fn get_info(&self) -> ServerConfig {
+        ServerConfig::new(ServerCapabilities::builder().enable_tools().build())
+            .with_server_info(Implementation::new("switchyard", env!("CARGO_PKG_VERSION")))
+            .with_instructions(INSTRUCTIONS)
+    }
+
+    async fn list_tools(
+        &self,
+        _: Option<PaginatedRequestParams>,
+        _: RequestContext<RoleServer>,
+    ) -> Result<ListToolsResult, ErrorData> {
+        let hints = || ToolAnnotations::new().read_only(true).open_world(false);
+        Ok(ListToolsResult::with_all_items(
+            tools::all().map(|tool| Tool::new(tool.name, tool.about, tool.schema).annotate(hints())).into(),
+        ))
+    }
+
+    async fn call_tool(
+        &self,
+        request: CallToolRequestParams,
+        _: RequestContext<RoleServer>,
+    ) -> Result<CallToolResponse, ErrorData> {
+        let mut console = self.console.lock().unwrap_or_else(PoisonError::into_inner);
+        let call = (&*request.name, &request.arguments.unwrap_or_default());
+        Ok(match tools::call(&mut console, self.report.as_deref(), call, self.began.elapsed()) {
+            (answer, false) => CallToolResult::structured(answer),
+            (refusal, true) => CallToolResult::structured_error(refusal),
+        }
+        .into())
+    }
+}
+
+pub(crate) fn run(args: &McpArgs) -> Result<Exit, Failure> {
+    let catalogue = incident::catalogue(&args.folder)?;
+    let (world, report) = match &args.incident {
+        Some(name) => {
+            let case = incident::named(&catalogue, name, args.seed)?;
+            (incident::run_to(case.world(), case.reported_at())?, Some(case.incident.symptom))
+        }
+        None => {
+            let case = catalogue.case(Ticket::any(args.seed.unwrap_or(0))).map_err(Failure::Incident)?;
+            (incident::run_to(case.healthy_world(), case.fault_at())?, None)
+        }
+    };
+    let server = Server { console: Mutex::new(Console::new(world)), report, began: Instant::now() };
+    show::say(
+        "Serving a simulated cluster by MCP on standard input and output. An MCP client starts this command.",
+    );
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build()?;
+    let served = runtime.block_on(async {
+        let service = server.serve(rmcp::transport::stdio()).await.map_err(|error| error.to_string())?;
+        service.waiting().await.map_err(|error| error.to_string())
+    });
+    // Its reader of standard input would wait for another line.
+    runtime.shutdown_background();
+    served.map(|_| Exit::Ok).map_err(|problem| {
+        Failure::Incident(format!("no MCP client has spoken on standard input: {problem}"))
+    })
+}

@@ -1,0 +1,57 @@
+//! Tests a case against its file: the symptom is true, each hop shows in its time and only with the fault, each distractor shows what it should.
+
+use switchyard_incident::{Case, Check};
+use switchyard_sim::World;
+use switchyard_view::terminal;
+
+const LINES_QUOTED: usize = 6;
+
+/// What the line comes to, if that is not what it should.
+fn misfit(world: &World, check: &Check) -> Option<String> {
+    let answer = terminal::answer(world, &check.run);
+    let seen = match answer.hangs {
+        true => "hangs".to_owned(),
+        false => answer
+            .text
+            .lines()
+            .take(LINES_QUOTED)
+            .fold("prints".to_owned(), |seen, line| format!("{seen}\n    {line}")),
+    };
+    (!check.holds((!answer.hangs).then_some(&answer.text))).then(|| format!("\"{}\" {seen}", check.run))
+}
+
+pub(crate) fn problems(case: &Case) -> Result<Vec<String>, String> {
+    let (mut world, mut healthy, mut open) = (case.world()?, case.healthy_world()?, case.open_world()?);
+    let (incident, mut problems) = (&case.incident, Vec::new());
+    for hop in &incident.chain {
+        let name = format!("the hop {} at {}", hop.component.word(), hop.at);
+        for world in [&mut world, &mut healthy, &mut open] {
+            world.run_until(case.seen_at(hop), u64::MAX);
+        }
+        // The page replays the chain with the faults in the open.
+        let seen =
+            hop.evidence.iter().filter_map(|check| misfit(&world, check).or_else(|| misfit(&open, check)));
+        problems.extend(seen.map(|seen| format!("{name}: {seen}")));
+        if hop.evidence.iter().all(|check| misfit(&healthy, check).is_none()) {
+            problems.push(format!("{name}: a healthy cluster shows the same"));
+        }
+    }
+    world.run_until(case.reported_at(), u64::MAX);
+    problems.extend(
+        incident
+            .confirmed_by
+            .iter()
+            .filter_map(|check| Some(format!("the symptom: {}", misfit(&world, check)?))),
+    );
+    for distractor in &incident.distractors {
+        problems.extend(
+            misfit(&world, &distractor.check)
+                .map(|seen| format!("the distractor {}: {seen}", distractor.component.word())),
+        );
+    }
+    problems.extend(
+        open.left_out().iter().map(|(at, refusal)| format!("the injection at {at} is left out: {refusal}")),
+    );
+    problems.extend(world.violations().iter().map(|broke| format!("an invariant broke: {}", broke.seen)));
+    Ok(problems)
+}

@@ -1,0 +1,116 @@
+//! Incidents on the command line: which ones are meant, who may ask the cluster what, and who answers.
+
+pub(crate) mod answers;
+pub(crate) mod console;
+pub(crate) mod evidence;
+pub(crate) mod guard;
+#[cfg(test)]
+mod guard_tests;
+pub(crate) mod program;
+pub(crate) mod tools;
+pub(crate) mod walk;
+
+use std::path::{Path, PathBuf};
+
+use switchyard_incident::{BUILT_IN, Case, Catalogue, Incident};
+use switchyard_model::SimTime;
+use switchyard_sim::World;
+
+use crate::args_incident::{FolderArgs, SetArgs};
+use crate::failure::Failure;
+use crate::{open, paths};
+
+/// An incident with a seed.
+pub(crate) type Task<'a> = (&'a Incident, u64);
+
+pub(crate) fn catalogue(args: &FolderArgs) -> Result<Catalogue, Failure> {
+    let mut catalogue = Catalogue::default();
+    let Some(path) = &args.from else {
+        BUILT_IN
+            .iter()
+            .try_for_each(|(name, text)| catalogue.add(name, text.as_bytes()))
+            .map_err(Failure::Incident)?;
+        return Ok(catalogue);
+    };
+    for file in files_in(path)? {
+        paths::check_found(&file)?;
+        catalogue.add(&open::name_of(&file), open::text_of(&file)?.as_bytes()).map_err(Failure::Incident)?;
+    }
+    if catalogue.all().is_empty() {
+        return Err(Failure::Incident(format!(
+            "{} has no incident; their files end in .json",
+            path.display()
+        )));
+    }
+    Ok(catalogue)
+}
+
+fn files_in(path: &Path) -> Result<Vec<PathBuf>, Failure> {
+    if !path.is_dir() {
+        return Ok(vec![path.to_owned()]);
+    }
+    let entries =
+        std::fs::read_dir(path).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+    let mut files: Vec<PathBuf> =
+        entries.map_err(|source| Failure::Open { path: path.to_owned(), source })?;
+    files.retain(|file| {
+        let name = open::name_of(file).to_lowercase();
+        name.ends_with(".json") && name != "index.json" && !name.starts_with('.')
+    });
+    files.sort();
+    Ok(files)
+}
+
+fn by_id<'a>(catalogue: &'a Catalogue, id: &str) -> Result<&'a Incident, Failure> {
+    catalogue.all().iter().find(|incident| incident.id.eq_ignore_ascii_case(id)).ok_or_else(|| {
+        let ids: Vec<&str> = catalogue.all().iter().map(|incident| &*incident.id).collect();
+        Failure::Question(format!("there is no incident \"{id}\"; the ids are {}", ids.join(", ")))
+    })
+}
+
+/// The runnable incidents that are chosen.
+pub(crate) fn chosen<'a>(catalogue: &'a Catalogue, args: &SetArgs) -> Result<Vec<&'a Incident>, Failure> {
+    let mut ranges = Vec::new();
+    for word in &args.only {
+        let (first, last) = word.split_once("..").unwrap_or((word, word));
+        ranges.push(&by_id(catalogue, first)?.id..=&by_id(catalogue, last)?.id);
+    }
+    let is_chosen =
+        |incident: &&Incident| ranges.is_empty() || ranges.iter().any(|range| range.contains(&&incident.id));
+    let chosen: Vec<_> = catalogue.runnable().filter(is_chosen).collect();
+    if chosen.is_empty() {
+        return Err(Failure::Question(
+            "no incident that can be run is chosen; switchyard incident list tells which there are"
+                .to_owned(),
+        ));
+    }
+    Ok(chosen)
+}
+
+/// In the order of their public names, which tells a program nothing.
+pub(crate) fn tasks<'a>(incidents: &[&'a Incident], seeds: u64) -> Vec<Task<'a>> {
+    let mut tasks: Vec<_> =
+        incidents.iter().flat_map(|incident| (0..seeds).map(|seed| (*incident, seed))).collect();
+    tasks.sort_by_cached_key(|(incident, seed)| (*seed, incident.task()));
+    tasks
+}
+
+pub(crate) fn case_of((incident, seed): Task<'_>) -> Result<Case, Failure> {
+    Case::new(incident, seed)
+        .map_err(|problem| Failure::Incident(format!("{}, seed {seed}: {problem}", incident.id)))
+}
+
+/// The case that a number or an id means.
+pub(crate) fn named(catalogue: &Catalogue, name: &str, seed: Option<u64>) -> Result<Case, Failure> {
+    match (name.parse(), seed) {
+        (Ok(ticket), None) => catalogue.case(ticket).map_err(Failure::Question),
+        (Ok(_), Some(_)) => Err(Failure::Question("a number is its own seed; leave out --seed".to_owned())),
+        (Err(()), _) => case_of((by_id(catalogue, name)?, seed.unwrap_or(0))),
+    }
+}
+
+pub(crate) fn run_to(world: Result<World, String>, at: SimTime) -> Result<World, Failure> {
+    let mut world = world.map_err(Failure::Incident)?;
+    world.run_until(at, u64::MAX);
+    Ok(world)
+}

@@ -1,0 +1,219 @@
+//! A program as answerer. It gets a task and the replies to its calls as JSON lines, and writes calls and an answer the same way.
+
+use std::io::{BufRead, BufReader, Read, Write};
+use std::process::{Child, Command, Stdio};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
+use std::thread;
+use std::time::{Duration, Instant};
+
+use serde::Deserialize;
+use serde_json::{Map, Value, json};
+use switchyard_incident::{Answer, Case, Component, graph};
+use switchyard_sim::World;
+
+use super::console::{Console, Reply, Status};
+use super::{answers, guard, tools};
+use crate::args_incident::{Config, RunArgs};
+use crate::failure::Failure;
+use crate::show;
+
+/// Lines that a program may write before its last one.
+const MOST_CALLS: u32 = 60;
+const MOST_LINE_BYTES: u64 = 1 << 16;
+/// After its answer a program may take so long to end by itself.
+const GRACE: Duration = Duration::from_secs(2);
+const ABSTAIN_BELOW: f64 = 0.5;
+/// What the investigators of configuration D look at.
+const AREAS: [&str; 3] =
+    ["storage and accounting", "controller, scheduler and configuration", "nodes, GPUs and networks"];
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+enum Message {
+    Run(String),
+    Tool {
+        name: String,
+        #[serde(default)]
+        arguments: Map<String, Value>,
+    },
+    Finding(String),
+    Answer(Value),
+}
+
+/// How a conversation ends.
+enum Outcome {
+    Finding(String),
+    Answer(Answer),
+}
+
+/// A running program. Threads carry its lines, so that one that neither reads nor writes can't stall this process.
+struct Process {
+    child: Child,
+    input: Option<Sender<Value>>,
+    output: Receiver<String>,
+}
+
+impl Process {
+    fn start(args: &RunArgs) -> Result<Process, Failure> {
+        let (name, arguments) = args
+            .program
+            .split_first()
+            .ok_or_else(|| Failure::Question("name a program after --".to_owned()))?;
+        let started = Command::new(name).args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn();
+        let mut child =
+            started.map_err(|error| Failure::Question(format!("can't start {}: {error}", name.display())))?;
+        let ((input, to_write), (was_read, output)) = (mpsc::channel::<Value>(), mpsc::sync_channel(1));
+        if let (Some(mut stdin), Some(stdout)) = (child.stdin.take(), child.stdout.take()) {
+            thread::spawn(move || {
+                to_write.iter().try_for_each(|value| stdin.write_all(format!("{value}\n").as_bytes()))
+            });
+            thread::spawn(move || {
+                let (mut stdout, mut line) = (BufReader::new(stdout), Vec::new());
+                while stdout
+                    .by_ref()
+                    .take(MOST_LINE_BYTES)
+                    .read_until(b'\n', &mut line)
+                    .is_ok_and(|bytes| bytes > 0)
+                    && was_read.send(String::from_utf8_lossy(&line).into_owned()).is_ok()
+                {
+                    line.clear();
+                }
+            });
+        }
+        Ok(Process { child, input: Some(input), output })
+    }
+
+    fn send(&self, value: Value) {
+        // One that has closed its input may still answer.
+        drop(self.input.as_ref().map(|input| input.send(value)));
+    }
+}
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        self.input = None;
+        let began = Instant::now();
+        while matches!(self.child.try_wait(), Ok(None)) && began.elapsed() < GRACE {
+            thread::sleep(Duration::from_millis(2));
+        }
+        drop(self.child.kill());
+        drop(self.child.wait());
+    }
+}
+
+/// `world` stands at the report. `None` if the program gives no answer; why is said.
+pub(crate) fn answer(args: &RunArgs, case: &Case, world: &World) -> Result<Option<Answer>, Failure> {
+    let converse = |task: Value| -> Result<_, Failure> {
+        let outcome = converse(&Process::start(args)?, args, &task, Console::new(world.clone()));
+        Ok(outcome
+            .inspect_err(|why| {
+                show::say(&format!("{}, seed {}: the program {why}.", case.incident.task(), case.ticket.seed));
+            })
+            .ok())
+    };
+    let mut task = task(args, case);
+    if args.config >= Config::D {
+        let mut findings = Map::new();
+        for area in AREAS {
+            let mut own = task.clone();
+            (own["role"], own["area"]) = (json!("investigator"), json!(area));
+            if let Some(Outcome::Finding(text)) = converse(own)? {
+                findings.insert(area.to_owned(), text.into());
+            }
+        }
+        (task["role"], task["findings"]) = (json!("coordinator"), findings.into());
+    }
+    let is_unsure = |answer: &Answer| {
+        answer.component != Component::Unknown
+            && threshold(args).is_some_and(|least| answer.confidence < least)
+    };
+    Ok(match converse(task)? {
+        Some(Outcome::Answer(answer)) if is_unsure(&answer) => {
+            Some(Answer::new(Component::Unknown, 1.0 - answer.confidence))
+        }
+        Some(Outcome::Answer(answer)) => Some(answer),
+        _ => None,
+    })
+}
+
+fn threshold(args: &RunArgs) -> Option<f64> {
+    (args.config == Config::E).then_some(args.abstain_below.unwrap_or(ABSTAIN_BELOW))
+}
+
+fn task(args: &RunArgs, case: &Case) -> Value {
+    let mut task = json!({
+        "simulated": true,
+        "task": case.incident.task(),
+        "seed": case.ticket.seed,
+        "role": "answerer",
+        "symptom": case.incident.symptom,
+        "reported": case.incident.reported,
+        "components": Component::all(),
+        "hosts": "ctl (slurmctld), dbd (slurmdbd and its database), and the nodes n01 to n32",
+        "shell": guard::shapes(),
+        "calls": MOST_CALLS,
+    });
+    if args.config >= Config::B {
+        task["tools"] = tools::all()
+            .map(|tool| json!({ "name": tool.name, "description": tool.about, "input_schema": tool.schema }))
+            .to_vec()
+            .into();
+    }
+    if args.config >= Config::C {
+        task["graph"] = json!(graph::EDGES);
+    }
+    if let Some(least) = threshold(args) {
+        task["abstain_below"] = least.into();
+    }
+    task
+}
+
+/// An error completes "the program".
+fn converse(
+    process: &Process,
+    args: &RunArgs,
+    task: &Value,
+    mut console: Console,
+) -> Result<Outcome, String> {
+    let (deadline, investigates) =
+        (Instant::now() + Duration::from_secs(args.timeout), task["role"] == "investigator");
+    let mut last_mistake = String::new();
+    process.send(task.clone());
+    for _ in 0..=MOST_CALLS {
+        let line = process.output.recv_timeout(deadline.saturating_duration_since(Instant::now())).map_err(
+            |error| match error {
+                RecvTimeoutError::Timeout => {
+                    format!("gave no answer within {} s; it must flush each line{last_mistake}", args.timeout)
+                }
+                RecvTimeoutError::Disconnected => format!("ended without an answer{last_mistake}"),
+            },
+        )?;
+        let now = console.clock();
+        let reply = match serde_json::from_str(&line) {
+            Ok(Message::Run(line)) => Ok(json!(console.run(&line, now))),
+            Ok(Message::Tool { .. }) if args.config < Config::B => {
+                Err("configuration A has no tools; use \"run\"".to_owned())
+            }
+            Ok(Message::Tool { name, arguments }) => {
+                Ok(tools::call(&mut console, task["symptom"].as_str(), (&name, &arguments), now).0)
+            }
+            Ok(Message::Finding(text)) if investigates => return Ok(Outcome::Finding(text)),
+            Ok(Message::Finding(_)) => {
+                Err("only an investigator ends with \"finding\"; give an \"answer\"".to_owned())
+            }
+            Ok(Message::Answer(_)) if investigates => Err("an investigator ends with \"finding\"".to_owned()),
+            Ok(Message::Answer(value)) => match answers::parse(value) {
+                Ok(answer) => return Ok(Outcome::Answer(answer)),
+                Err(problem) => Err(problem),
+            },
+            Err(error) => {
+                Err(format!("a line is one JSON object with one key, run, tool, finding or answer ({error})"))
+            }
+        };
+        process.send(reply.unwrap_or_else(|problem| {
+            last_mistake = format!("; its last mistake: {problem}");
+            json!(Reply::new(Status::Refused, problem))
+        }));
+    }
+    Err(format!("wrote more than {MOST_CALLS} lines without an answer{last_mistake}"))
+}

@@ -1,0 +1,268 @@
+//! An incident file: its shape, and how its placeholders are filled.
+
+use std::sync::Arc;
+
+use serde::Deserialize;
+use sha2::{Digest, Sha256};
+use switchyard_model::{SimDuration, SimTime};
+use switchyard_sim::{Command, scenario_syntax};
+use switchyard_workload::{plain_json, text_of};
+
+use crate::{Action, Component, Target, rules};
+
+const VERSION: u32 = 1;
+const MOST_BYTES: usize = 64 * 1024;
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Incident {
+    #[serde(rename = "incident")]
+    version: u32,
+    pub id: String,
+    pub title: String,
+    pub family: Family,
+    pub difficulty: Difficulty,
+    /// Why it can't be run; without this it can.
+    pub blocked: Option<String>,
+    /// A UUID, from which the public names are made.
+    pub canary: String,
+    /// What the colleague blames.
+    pub reported: Component,
+    pub symptom: String,
+    /// What shows, when it is reported, that the symptom is true.
+    pub confirmed_by: Vec<Check>,
+    pub(crate) injection: Vec<Injection>,
+    /// Short jobs that are submitted between the fault and the report.
+    #[serde(default)]
+    pub(crate) burst: u32,
+    /// Short jobs in the ten minutes before the fault.
+    #[serde(default)]
+    pub(crate) earlier_burst: u32,
+    /// From the fault to the report.
+    #[serde(default = "two_minutes", with = "scenario_syntax::duration")]
+    pub observe: SimDuration,
+    pub verification: Verification,
+    /// From the cause to the symptom.
+    pub chain: Vec<Hop>,
+    pub scoring: Vec<Credit>,
+    #[serde(default)]
+    pub distractors: Vec<Distractor>,
+    /// The actions that help; without it, actions are not scored.
+    pub helpful: Option<Vec<Action>>,
+    pub lesson: String,
+    #[serde(skip)]
+    text: Arc<str>,
+}
+
+const fn two_minutes() -> SimDuration {
+    SimDuration::from_secs(120)
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Family {
+    Storage,
+    AccountingDb,
+    Controller,
+    Gpu,
+    Fabric,
+    SchedulerConfig,
+}
+
+impl Family {
+    pub const fn word(self) -> &'static str {
+        ["storage", "accounting_db", "controller", "gpu", "fabric", "scheduler_config"][self as usize]
+    }
+
+    /// The name of the lab that teaches it.
+    pub const fn lab(self) -> &'static str {
+        [
+            "broken-storage",
+            "broken-database",
+            "broken-controller",
+            "broken-gpu",
+            "broken-fabric",
+            "broken-limits",
+        ][self as usize]
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Difficulty {
+    SingleLayer,
+    MultiLayer,
+    Undiagnosable,
+}
+
+impl Difficulty {
+    pub const fn word(self) -> &'static str {
+        ["single_layer", "multi_layer", "undiagnosable"][self as usize]
+    }
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Injection {
+    /// Counted from the fault; without it, the command has been in force since the run began.
+    #[serde(default, with = "scenario_syntax::perhaps_moment")]
+    pub(crate) at: Option<SimTime>,
+    #[serde(rename = "do")]
+    pub(crate) command: Command,
+}
+
+/// How far the chain was seen on a real cluster.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Verification {
+    pub measured: bool,
+    pub method: String,
+    #[serde(default)]
+    pub observations: Vec<Observation>,
+    pub caveats: Option<String>,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Observation {
+    #[serde(with = "scenario_syntax::duration")]
+    pub at: SimDuration,
+    pub seen: String,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Hop {
+    pub component: Component,
+    pub state: String,
+    /// Counted from the fault.
+    #[serde(with = "scenario_syntax::duration")]
+    pub at: SimDuration,
+    pub evidence: Vec<Check>,
+}
+
+/// A line for the terminal, and what it must come to.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Check {
+    pub run: String,
+    pub shows: Option<String>,
+    pub lacks: Option<String>,
+    #[serde(default)]
+    pub hangs: bool,
+}
+
+impl Check {
+    /// `printed` is `None` if the line hangs.
+    pub fn holds(&self, printed: Option<&str>) -> bool {
+        printed.map_or(self.hangs, |text| {
+            !self.hangs
+                && self.shows.as_ref().is_none_or(|part| text.contains(part))
+                && self.lacks.as_ref().is_none_or(|part| !text.contains(part))
+        })
+    }
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Credit {
+    pub component: Component,
+    pub credit: f64,
+    pub rationale: String,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Distractor {
+    pub component: Component,
+    /// Why it looks guilty, and what speaks against it.
+    pub why: String,
+    /// Holds when the incident is reported.
+    pub check: Check,
+}
+
+impl Incident {
+    /// Whether a file is meant as an incident, sound or not.
+    pub fn is_incident(bytes: &[u8]) -> bool {
+        let is_small_text = bytes.len() <= MOST_BYTES && !bytes.starts_with(b"\x1f\x8b");
+        is_small_text
+            && text_of("", bytes)
+                .is_ok_and(|text| text.contains("\"incident\"") && text.contains("\"canary\""))
+    }
+
+    /// Its texts keep their placeholders.
+    ///
+    /// # Errors
+    /// With the place of the first mistake, or the rule that it breaks.
+    pub fn read(bytes: &[u8]) -> Result<Incident, String> {
+        if bytes.len() > MOST_BYTES {
+            return Err(format!("an incident has at most {} KiB", MOST_BYTES / 1024));
+        }
+        let text = text_of("the file", bytes).map_err(|error| error.to_string())?;
+        let incident = Incident::parse(&plain_json(&text), &Target::example())?;
+        if incident.version != VERSION {
+            return Err(format!(
+                "the incident's version is {}; this program reads version {VERSION}",
+                incident.version
+            ));
+        }
+        rules::check(&incident).map(|()| incident)
+    }
+
+    fn parse(text: &str, target: &Target) -> Result<Incident, String> {
+        let values = [
+            ("\"$node\"", format!("\"n{}\"", target.node.0)),
+            ("\"$gpu\"", target.gpu.to_string()),
+            ("\"$job\"", target.job.to_string()),
+            ("$account", target.account.to_string()),
+        ];
+        let filled = values.iter().fold(text.to_owned(), |text, (key, value)| text.replace(key, value));
+        let incident: Incident = serde_json::from_str(&filled).map_err(|error| {
+            let said = error.to_string();
+            format!(
+                "line {}: {}",
+                error.line(),
+                said.rsplit_once(" at line ").map_or(&*said, |(problem, _)| problem)
+            )
+        })?;
+        Ok(Incident { text: text.into(), ..incident })
+    }
+
+    /// The same with all placeholders filled.
+    pub(crate) fn aimed_at(&self, target: &Target) -> Result<Incident, String> {
+        let names = [
+            ("{node}", target.node_name.to_string()),
+            ("{gpu}", target.gpu.to_string()),
+            ("{job}", target.job.to_string()),
+            ("{user}", target.user.to_string()),
+            ("{account}", target.account.to_string()),
+        ];
+        Incident::parse(
+            &names.iter().fold(self.text.to_string(), |text, (key, value)| text.replace(key, value)),
+            target,
+        )
+    }
+
+    /// The answer that earns full credit.
+    pub fn cause(&self) -> Component {
+        let first = self.chain.first().filter(|_| self.difficulty != Difficulty::Undiagnosable);
+        first.map_or(Component::Unknown, |hop| hop.component)
+    }
+
+    /// What the file says of an answer; one that it does not list earns nothing.
+    pub fn entry_for(&self, component: Component) -> Option<&Credit> {
+        self.scoring.iter().find(|entry| entry.component == component)
+    }
+
+    pub fn credit(&self, component: Component) -> f64 {
+        self.entry_for(component).map_or(0.0, |entry| entry.credit)
+    }
+
+    /// What a program knows it by, since id and title would give the answer away.
+    pub fn task(&self) -> String {
+        Sha256::digest(&self.canary)
+            .iter()
+            .take(5)
+            .fold("T-".to_owned(), |name, byte| format!("{name}{byte:02x}"))
+    }
+}

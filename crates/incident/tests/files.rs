@@ -1,0 +1,151 @@
+//! The built-in incidents, the rules that a file must keep, and the published table of constant answers.
+#![allow(clippy::unwrap_used)]
+
+use serde_json::{Value, json};
+use switchyard_incident::{
+    Answer, BUILT_IN, Case, Catalogue, Component, Incident, Score, Ticket, baselines, best_constant,
+};
+
+fn catalogue() -> Catalogue {
+    let mut catalogue = Catalogue::default();
+    BUILT_IN.iter().for_each(|(name, text)| catalogue.add(name, text.as_bytes()).unwrap());
+    catalogue
+}
+
+#[test]
+fn the_page_s_index_lists_every_file() {
+    let listed: Vec<String> = serde_json::from_str(include_str!("../incidents/index.json")).unwrap();
+    assert_eq!(listed, BUILT_IN.iter().map(|file| file.0).collect::<Vec<_>>());
+}
+
+/// slurm-rca-bench 0.2.0, on the six scenarios that it can run.
+#[test]
+fn constant_answers_earn_what_was_published() {
+    let catalogue = catalogue();
+    let all: Vec<_> = catalogue.all().iter().collect();
+    let rows = baselines(&all[..6]);
+    let line = |row: &switchyard_incident::Baseline| {
+        format!("{} {:.3}", row.always.map_or("uniform", Component::word), row.depth)
+    };
+    let published = [
+        "db.mysql 0.333",
+        "unknown 0.208",
+        "slurm.slurmctld 0.200",
+        "storage.state_save 0.167",
+        "gpu.device 0.167",
+        "uniform 0.101",
+        "storage.shared_fs 0.067",
+        "slurm.slurmdbd 0.067",
+    ];
+    assert_eq!(rows.iter().take(8).map(line).collect::<Vec<_>>(), published);
+    assert_eq!(format!("{:.3} {:.3}", rows[0].brier, rows[1].brier), "0.222 0.139");
+    let ten = baselines(&all[..10]);
+    assert_eq!(ten.iter().take(2).map(line).collect::<Vec<_>>(), ["unknown 0.240", "db.mysql 0.200"]);
+    assert_eq!(all[..10].iter().filter(|one| one.cause() == Component::Unknown).count(), 2);
+    assert!(best_constant(&all).1 < 0.25);
+}
+
+#[test]
+fn answers_are_counted_by_the_published_definitions() {
+    let (catalogue, mut score) = (catalogue(), Score::default());
+    let answer = |value: Value| serde_json::from_value::<Answer>(value).ok();
+    let given = [
+        (
+            0,
+            answer(
+                json!({"component": "slurm.slurmdbd", "confidence": 0.5, "actions": ["restart:slurm.slurmdbd"], "ruled_out": ["db.mysql"]}),
+            ),
+        ),
+        (4, answer(json!({"component": "unknown", "confidence": 0.75}))),
+        (
+            5,
+            answer(
+                json!({"component": "storage.state_save", "confidence": 1, "actions": ["repair:storage.state_save", "restart:slurm.slurmctld"]}),
+            ),
+        ),
+        (
+            9,
+            answer(json!({"component": "gpu.device", "confidence": 0.25, "actions": ["drain:slurm.slurmd"]})),
+        ),
+        (1, None),
+    ];
+    given.iter().for_each(|(place, answer)| score.add(&catalogue.all()[*place], answer.as_ref()));
+    assert_eq!(format!("{:.4} {:.4}", score.depth(), score.brier()), "0.4400 0.2750");
+    assert_eq!(
+        (score.missing, score.abstentions, score.correct_abstentions, score.overconfident_guesses),
+        (1, 1, 1, 1)
+    );
+    assert_eq!((score.wrong_actions, score.actions, score.cause_ruled_out), (2, 3, 1));
+}
+
+#[test]
+fn each_broken_rule_is_named() {
+    let changes = [
+        ("/incident", json!(2), "version is 2"),
+        ("/canary", json!("1234"), "UUID"),
+        ("/id", json!("7"), "id:"),
+        ("/scoring/1/credit", json!(1), "exactly one"),
+        ("/chain/0/component", json!("storage.state_save"), "first hop"),
+        ("/difficulty", json!("undiagnosable"), "first hop"),
+        ("/scoring/5/credit", json!(0.2), "less than 0.2"),
+        ("/scoring/2/credit", json!(0.3), "can't rise"),
+        ("/scoring/1/credit", json!(0.25), "reported component"),
+        ("/scoring/1/credit", json!(-1), "from 0 to 1"),
+        ("/scoring/3/component", json!("db.mysql"), "once"),
+        ("/scoring/1/rationale", json!(" "), "rationale"),
+        ("/chain/0/at", json!("1 s"), "at 0 s"),
+        ("/chain/1/at", json!("850 s"), "order"),
+        ("/chain/1/evidence", json!([]), "each hop evidence"),
+        ("/chain/1/evidence/0", json!({"run": "sacct"}), "a check has"),
+        ("/observe", json!("839 s"), "before the last hop"),
+        ("/observe", json!("2 h"), "at most 1 h"),
+        ("/verification/observations/0/at", json!("6 s"), "an observation"),
+        ("/distractors/0/component", json!("db.mysql"), "none is the cause"),
+        ("/reported", json!("slurm.dbd"), "is no component"),
+        ("/injection/0/do/inject/fault", json!("stall"), "is no fault"),
+    ];
+    for (place, value, words) in changes {
+        let mut file: Value = serde_json::from_str(BUILT_IN[0].1).unwrap();
+        *file.pointer_mut(place).unwrap() = value;
+        let problem = Incident::read(file.to_string().as_bytes()).unwrap_err();
+        assert!(problem.contains(words), "{place}: {problem}");
+    }
+    assert!(catalogue().add("copy.json", BUILT_IN[0].1.as_bytes()).unwrap_err().contains("give it its own"));
+}
+
+#[test]
+fn a_file_is_the_same_however_it_was_saved() {
+    let text = BUILT_IN[3].1;
+    let wide: Vec<u8> =
+        format!("\u{feff}{}", text.replace('\n', "\r\n")).encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let digest =
+        |bytes: &[u8]| format!("{:?}", Case::new(&Incident::read(bytes).unwrap(), 3).unwrap().faults());
+    assert_eq!(digest(&wide), digest(text.as_bytes()));
+}
+
+#[test]
+fn numbers_draw_all_incidents_alike_and_a_ticket_outlasts_new_ones() {
+    let (all, mut fewer) = (catalogue(), Catalogue::default());
+    BUILT_IN[..3].iter().for_each(|(name, text)| fewer.add(name, text.as_bytes()).unwrap());
+    for incident in all.all() {
+        let drawn = (0..200 * all.all().len() as u64)
+            .filter(|seed| all.find(Ticket::any(*seed)).unwrap().id == incident.id)
+            .count();
+        assert!((150..250).contains(&drawn), "{}: {drawn}", incident.id);
+    }
+    for seed in 0..50 {
+        let incident = fewer.find(Ticket::any(seed)).unwrap();
+        assert_eq!(
+            all.find(Ticket::of(incident, seed).to_string().parse().unwrap()).unwrap().id,
+            incident.id
+        );
+    }
+}
+
+#[test]
+fn every_seed_gives_a_case_and_the_faults_strike_all_over_the_cluster() {
+    let catalogue = catalogue();
+    let nodes: std::collections::BTreeSet<_> =
+        (0..150).map(|seed| catalogue.case(Ticket::any(seed)).unwrap().target.node).collect();
+    assert!(nodes.len() >= 16, "{nodes:?}");
+}

@@ -1,0 +1,93 @@
+//! The Automation tab: the daemons' switches, faults to try them on, and the figures.
+
+use egui::{Grid, RichText, ScrollArea, Ui, vec2};
+use switchyard_sim::Command;
+use switchyard_sim::operations::Mode;
+use switchyard_view::automation::AutomationView;
+use switchyard_view::intent::Intent;
+use switchyard_view::panel_layout::MIDDLE;
+
+use crate::access::Accessible;
+use crate::focus::KeyboardScroll;
+use crate::outbox::Outbox;
+use crate::ui_colours::UiColours;
+use crate::widgets::{medium_font, muted, small, strong, toggle};
+
+const RULE: &str = "Never act on absent evidence";
+
+pub(crate) fn automation_ui(ui: &mut Ui, view: &AutomationView, out: &mut Outbox) {
+    ui.spacing_mut().item_spacing = vec2(8.0, 4.0);
+    let parts: [fn(&mut Ui, &AutomationView, &mut Outbox); 3] = [switches, trials, figures];
+    ScrollArea::vertical().auto_shrink(false).show_with_keys(ui, |ui| {
+        let count = if ui.available_width() < MIDDLE {
+            1
+        } else if ui.available_width() < 940.0 {
+            2
+        } else {
+            3
+        };
+        ui.columns(count, |columns| {
+            for (place, part) in parts.into_iter().enumerate() {
+                columns[(place * count).div_ceil(3).min(count - 1)].vertical(|ui| part(ui, view, out));
+            }
+        });
+    });
+}
+
+fn switches(ui: &mut Ui, view: &AutomationView, out: &mut Outbox) {
+    Grid::new("daemons").spacing(vec2(6.0, 4.0)).show(ui, |ui| {
+        for &(daemon, name, about, current) in &view.daemons {
+            ui.label(RichText::new(name).font(medium_font(13.0))).on_hover_text(about);
+            for mode in Mode::ALL {
+                let button = ui
+                    .selectable_label(mode == current, mode.word())
+                    .named(|| format!("{name}: {}", mode.word()));
+                if button.on_hover_text(about).clicked() && mode != current {
+                    out.send(Intent::Do(Command::SetDaemon { daemon, mode }));
+                }
+            }
+            ui.end_row();
+        }
+    });
+    ui.horizontal(|ui| {
+        let (is_kept, colours) = (!view.acts_on_absent_evidence, UiColours::of(ui));
+        let hint = "Switched off, the daemons take a missing reading for a bad one.";
+        if toggle(ui, is_kept, RULE, colours.ok).on_hover_text(hint).clicked() {
+            out.send(Intent::Do(Command::ActOnAbsentEvidence(is_kept)));
+        }
+        ui.label(RichText::new(RULE).color(if is_kept { colours.text } else { colours.bad }));
+    });
+}
+
+fn trials(ui: &mut Ui, view: &AutomationView, out: &mut Outbox) {
+    if !view.trials.is_empty() {
+        ui.label(small(ui, "Trouble to try them on. The reaper needs hours: speed up."));
+    }
+    ui.horizontal_wrapped(|ui| {
+        for trial in &view.trials {
+            if ui.button(&trial.words).clicked() {
+                out.send(trial.intent.clone());
+            }
+        }
+    });
+    for finding in &view.findings {
+        ui.label(RichText::new(finding).size(12.5));
+    }
+}
+
+fn figures(ui: &mut Ui, view: &AutomationView, _: &mut Outbox) {
+    if view.figures.is_empty() {
+        return;
+    }
+    Grid::new("tally").spacing(vec2(16.0, 2.0)).min_row_height(18.0).show(ui, |ui| {
+        for head in ["", "so far", view.other.as_deref().unwrap_or_default()] {
+            ui.label(small(ui, head));
+        }
+        for row in &view.figures {
+            ui.end_row();
+            ui.label(muted(ui, &row.name)).on_hover_text(row.about);
+            ui.label(strong(&row.shown, 13.5));
+            ui.label(muted(ui, &row.other));
+        }
+    });
+}

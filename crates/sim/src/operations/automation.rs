@@ -1,0 +1,89 @@
+//! The daemons that a world can run, what they report, and what they have cost and saved.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{JobId, NodeId};
+
+use super::reaper::{Signature, Verdict};
+
+/// A program that watches the cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Daemon {
+    /// Finds jobs that hold GPUs and do no work: [`reaper`](super::reaper).
+    Reaper,
+    /// Checks a job's GPUs when it ends: [`validator`](super::validator).
+    Validator,
+    /// Says whose the errors of a fabric port are: [`attribution`](super::attribution).
+    Ports,
+}
+
+impl Daemon {
+    /// All of them.
+    pub const ALL: [Daemon; 3] = [Daemon::Reaper, Daemon::Validator, Daemon::Ports];
+
+    /// Its word in files and in the terminal.
+    pub const fn word(self) -> &'static str {
+        ["reaper", "validator", "ports"][self as usize]
+    }
+}
+
+/// What a daemon may do.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Mode {
+    /// It does not run.
+    #[default]
+    Off,
+    /// It reports, and changes nothing.
+    Observe,
+    /// It drains nodes, and the reaper cancels jobs.
+    Enforce,
+}
+
+impl Mode {
+    /// All of them.
+    pub const ALL: [Mode; 3] = [Mode::Off, Mode::Observe, Mode::Enforce];
+
+    /// Its word in files and in the terminal.
+    pub const fn word(self) -> &'static str {
+        ["off", "observe", "enforce"][self as usize]
+    }
+}
+
+/// What a daemon has found.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
+pub enum Finding {
+    /// A job has reached a stage of the reaper.
+    Waste { job: JobId, signature: Signature, verdict: Verdict, enforced: bool },
+    /// The validator found a GPU of this job unfit.
+    UnfitGpu { node: NodeId, job: JobId, reason: Arc<str>, enforced: bool },
+    /// A port retransmits too much.
+    PortErrors {
+        node: NodeId,
+        /// The job that they are counted for.
+        job: Option<JobId>,
+        per_second: u32,
+        enforced: bool,
+    },
+    /// `nvidia-smi` did not answer the node's health check, which always runs and always drains.
+    HealthCheckFailed { node: NodeId },
+}
+
+/// What faults and daemons have cost so far, by the truth that only the simulation has. Times are GPU-seconds, counted every 15 s.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Tally {
+    /// Held by jobs that stood still or were slowed down, or spent on jobs that a GPU or a daemon then ended.
+    pub wasted: u64,
+    /// Without a job, on nodes that a daemon has drained.
+    pub drained: u64,
+    /// Jobs without a fault that a daemon cancelled, or whose nodes it drained.
+    pub healthy_jobs_hurt: BTreeSet<JobId>,
+    /// Checks for which a daemon lacked the evidence.
+    pub blind_checks: u64,
+}

@@ -1,0 +1,268 @@
+//! Finds jobs that hold GPUs and do no work, by the rules of gpu-reaper (9344a5e): alert, then drain their nodes, then cancel.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{JobId, SimDuration, SimTime};
+
+use super::{GPU_MEMORY_MIB, GpuReading};
+
+const fn minutes(count: u64) -> SimDuration {
+    SimDuration::from_secs(60 * count)
+}
+
+/// Between two cycles.
+pub const INTERVAL: SimDuration = minutes(2);
+/// A younger job is not judged, and its samples are dropped.
+pub const WARM_UP: SimDuration = minutes(15);
+/// Samples count for so long.
+pub const WINDOW: SimDuration = minutes(20);
+/// A longer time without a sample is a fault of the collector.
+pub const MOST_GAP: SimDuration = minutes(3);
+/// Of each node, within the window.
+pub const LEAST_SAMPLES: usize = 8;
+/// From the first sample of a breach to the drain.
+pub const DRAIN_AFTER: SimDuration = minutes(60);
+/// From the same to the cancellation. The tool has this stage only if it is configured.
+pub const CANCEL_AFTER: SimDuration = minutes(240);
+/// So much utilisation on any GPU, in percent, is work.
+const ALIVE: u32 = 15;
+/// Below this a GPU draws idle power.
+const IDLE_WATTS: u32 = 60;
+
+/// How far a job has come.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "the names are the tool's")]
+pub enum Verdict {
+    #[default]
+    Healthy,
+    Alert,
+    Drain,
+    Cancel,
+}
+
+impl Verdict {
+    /// In lower case.
+    pub const fn word(self) -> &'static str {
+        ["healthy", "alert", "drain", "cancel"][self as usize]
+    }
+}
+
+/// What low utilisation looks like.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Signature {
+    /// No memory held, no process, idle power. May be cancelled.
+    Idle,
+    /// Memory held, processes, below 1 %. Stops at the drain.
+    Hung,
+    /// Memory held, 1 to 15 %. Stops at the alert.
+    Starved,
+    /// None of these. Stops at the alert.
+    Unknown,
+}
+
+impl Signature {
+    /// In lower case.
+    pub const fn word(self) -> &'static str {
+        ["idle", "hung", "starved", "unknown"][self as usize]
+    }
+}
+
+/// A job's GPUs on one node at one moment: the most of each value, or `None` if any of them could not be read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "as in a reading")]
+pub struct Sample {
+    pub at: SimTime,
+    pub utilisation: Option<u32>,
+    pub memory_mib: Option<u32>,
+    pub watts: Option<u32>,
+    pub has_processes: Option<bool>,
+}
+
+impl Sample {
+    /// Of these GPUs.
+    pub fn of(at: SimTime, gpus: &[Option<GpuReading>]) -> Self {
+        let most = |value: fn(GpuReading) -> u32| {
+            gpus.iter().try_fold(0, |most, gpu| Some(value((*gpu)?).max(most)))
+        };
+        Sample {
+            at,
+            utilisation: most(|gpu| gpu.utilisation),
+            memory_mib: most(|gpu| gpu.memory_mib),
+            watts: most(|gpu| gpu.watts),
+            has_processes: most(|gpu| gpu.process.is_some().into()).map(|any| any > 0),
+        }
+    }
+}
+
+/// A running job with GPUs, as one cycle sees it.
+#[derive(Clone, Copy, Debug)]
+pub struct Allocation<'a> {
+    /// Which job.
+    pub job: JobId,
+    /// When this attempt began.
+    pub start: SimTime,
+    /// What each of its nodes has delivered in this cycle.
+    pub samples: &'a [Option<Sample>],
+    /// Whether all its nodes are drained, by what the controller says.
+    pub is_drained: bool,
+}
+
+/// Why a job is not judged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reason {
+    /// It is too young.
+    WarmUp,
+    /// Samples are missing, old or unreadable: the collector's fault, not the job's.
+    NoEvidence,
+    /// There are too few of them so far.
+    TooShort,
+    /// A GPU has worked within the window.
+    Alive,
+}
+
+/// A breach, and what is due.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Breach {
+    /// What it looks like.
+    pub signature: Signature,
+    /// `Alert` or more.
+    pub verdict: Verdict,
+    /// Whether the last cycle had not come so far.
+    pub is_new: bool,
+    /// Its first sample.
+    pub since: SimTime,
+}
+
+#[derive(Clone, Debug, Default)]
+struct Watch {
+    start: SimTime,
+    /// By node, oldest first.
+    samples: Vec<Vec<Sample>>,
+    breach_since: Option<SimTime>,
+    reached: Verdict,
+    /// When the drain was first seen to have happened.
+    drained_at: Option<SimTime>,
+}
+
+/// What the daemon remembers of the running jobs.
+#[derive(Clone, Debug, Default)]
+pub struct Reaper {
+    jobs: BTreeMap<JobId, Watch>,
+}
+
+impl Reaper {
+    /// Forgets all other jobs.
+    pub fn retain(&mut self, runs: &dyn Fn(JobId) -> bool) {
+        self.jobs.retain(|job, _| runs(*job));
+    }
+
+    /// One cycle for one job. With `acts_on_absent_evidence`, what is missing reads as 0, as a careless daemon has it.
+    ///
+    /// # Errors
+    /// Why there is no breach.
+    pub fn judge(
+        &mut self,
+        job: &Allocation<'_>,
+        now: SimTime,
+        acts_on_absent_evidence: bool,
+    ) -> Result<Breach, Reason> {
+        let watch = self.jobs.entry(job.job).or_default();
+        if watch.start != job.start || watch.samples.len() != job.samples.len() {
+            *watch =
+                Watch { start: job.start, samples: vec![Vec::new(); job.samples.len()], ..Watch::default() };
+        }
+        if now.since(job.start) < WARM_UP {
+            return Err(Reason::WarmUp);
+        }
+        for (kept, new) in watch.samples.iter_mut().zip(job.samples) {
+            let new = if acts_on_absent_evidence { Some(filled_with_zeros(*new, now)) } else { *new };
+            let is_next = |new: &Sample| kept.last().is_none_or(|last| last.at < new.at);
+            let usable = new.filter(|new| {
+                new.utilisation.is_some() && new.at.since(job.start) >= WARM_UP && is_next(new)
+            });
+            kept.extend(usable);
+            kept.retain(|sample| now.since(sample.at) <= WINDOW);
+        }
+        let signature = signature(&watch.samples, now).inspect_err(|_| {
+            (watch.breach_since, watch.reached, watch.drained_at) = (None, Verdict::Healthy, None);
+        })?;
+        Ok(watch.escalate(signature, job.is_drained, now))
+    }
+}
+
+fn filled_with_zeros(sample: Option<Sample>, now: SimTime) -> Sample {
+    let fresh = sample.filter(|sample| now.since(sample.at) <= MOST_GAP);
+    let value = |of: fn(Sample) -> Option<u32>| Some(fresh.and_then(of).unwrap_or(0));
+    Sample {
+        at: now,
+        utilisation: value(|sample| sample.utilisation),
+        memory_mib: value(|sample| sample.memory_mib),
+        watts: value(|sample| sample.watts),
+        has_processes: Some(fresh.and_then(|sample| sample.has_processes).unwrap_or(false)),
+    }
+}
+
+/// The tool's order: no samples, too few, a gap, a peak, coverage.
+fn signature(nodes: &[Vec<Sample>], now: SimTime) -> Result<Signature, Reason> {
+    let any_node = |test: &dyn Fn(&[Sample]) -> bool| nodes.iter().any(|samples| test(samples));
+    let all = || nodes.iter().flatten();
+    if nodes.is_empty() || any_node(&<[Sample]>::is_empty) {
+        return Err(Reason::NoEvidence);
+    }
+    if any_node(&|samples| samples.len() < LEAST_SAMPLES) {
+        return Err(Reason::TooShort);
+    }
+    let has_gap = |samples: &[Sample]| {
+        let next = samples.iter().skip(1).map(|sample| sample.at).chain([now]);
+        samples.iter().zip(next).any(|(sample, next)| next.since(sample.at) > MOST_GAP)
+    };
+    if any_node(&has_gap) {
+        return Err(Reason::NoEvidence);
+    }
+    let peak = all().filter_map(|sample| sample.utilisation).max().unwrap_or(0);
+    if peak >= ALIVE {
+        return Err(Reason::Alive);
+    }
+    if any_node(&|samples| samples[samples.len() - 1].at.since(samples[0].at) < WINDOW - MOST_GAP) {
+        return Err(Reason::TooShort);
+    }
+    // What the job holds now decides; its peak decides whether it works.
+    let newest = || nodes.iter().filter_map(|samples| samples.last());
+    let holds = |sample: &Sample| sample.memory_mib.map(|held| u64::from(held) * 20 >= GPU_MEMORY_MIB.into());
+    let is_empty = |sample: &Sample| {
+        holds(sample) == Some(false)
+            && sample.has_processes == Some(false)
+            && sample.watts.is_some_and(|watts| watts < IDLE_WATTS)
+    };
+    let is_held = newest().any(|sample| holds(sample) == Some(true));
+    Ok(match () {
+        () if all().all(is_empty) => Signature::Idle,
+        () if is_held && peak >= 1 => Signature::Starved,
+        () if is_held && newest().any(|sample| sample.has_processes == Some(true)) => Signature::Hung,
+        () => Signature::Unknown,
+    })
+}
+
+impl Watch {
+    /// A stage needs its time, a signature that allows it, and the stage before it in an earlier cycle.
+    fn escalate(&mut self, signature: Signature, is_drained: bool, now: SimTime) -> Breach {
+        let first = self.samples.iter().filter_map(|samples| samples.first()).map(|sample| sample.at).max();
+        let since = *self.breach_since.get_or_insert(first.unwrap_or(now));
+        self.drained_at =
+            (is_drained && self.reached >= Verdict::Drain).then(|| self.drained_at.unwrap_or(now));
+        let may_drain =
+            matches!(signature, Signature::Idle | Signature::Hung) && self.reached >= Verdict::Alert;
+        let may_cancel =
+            signature == Signature::Idle && self.drained_at.is_some_and(|at| now.since(at) >= WINDOW);
+        let verdict = match now.since(since) {
+            dwell if dwell >= CANCEL_AFTER && may_cancel => Verdict::Cancel,
+            dwell if dwell >= DRAIN_AFTER && may_drain => Verdict::Drain,
+            _ => Verdict::Alert,
+        };
+        let is_new = verdict > self.reached;
+        self.reached = self.reached.max(verdict);
+        Breach { signature, verdict, is_new, since }
+    }
+}

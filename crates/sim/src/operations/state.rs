@@ -1,0 +1,151 @@
+//! Which faults there are and were, and what the daemons remember.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use imbl::Vector;
+use switchyard_model::{GpuSet, JobId, NodeId, SimDuration, SimTime};
+
+use super::reaper::Reaper;
+use super::{Daemon, Fault, FaultKind, Mode, Tally, fails_at_random};
+use crate::wire::Part;
+
+/// A controller that waits for the accounting, or for a free thread, gets to a scheduling pass this often: starts were seen to take
+/// "tens of seconds" (slurm-rca-bench, S01).
+const SLOW_PASSES: SimDuration = SimDuration::from_secs(30);
+
+/// A fault and its time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Outage {
+    /// What, and where.
+    pub fault: Fault,
+    /// When it began.
+    pub since: SimTime,
+    /// When it ended; `None` while it lasts.
+    pub until: Option<SimTime>,
+}
+
+/// What faults have kept an attempt from doing.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct LostTime {
+    pub(crate) attempt: u32,
+    pub(crate) lost: SimDuration,
+}
+
+/// What the exporter remembers of a port.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct PortWatch {
+    /// The sole user at the last sample, and the counter at the first such sample.
+    pub(crate) user: Option<(JobId, u64)>,
+    pub(crate) is_alerting: bool,
+}
+
+/// The state of faults and daemons.
+#[derive(Clone, Debug, Default)]
+pub struct Operations {
+    active: Vec<Outage>,
+    past: Vector<Outage>,
+    pub(crate) modes: [Mode; 3],
+    pub(crate) acts_on_absent_evidence: bool,
+    /// Whether a round of the monitor is scheduled.
+    pub(crate) is_monitored: bool,
+    pub(crate) lost: BTreeMap<JobId, LostTime>,
+    pub(crate) reaper: Reaper,
+    pub(crate) ports: BTreeMap<NodeId, PortWatch>,
+    /// Nodes that a daemon has asked to drain.
+    pub(crate) drained: BTreeSet<NodeId>,
+    /// Parts that have just ended, for the validator.
+    pub(crate) epilogs: Vec<(NodeId, JobId, GpuSet)>,
+    pub(crate) tally: Tally,
+}
+
+impl Operations {
+    /// The faults that last, oldest first.
+    pub fn active(&self) -> &[Outage] {
+        &self.active
+    }
+
+    /// Those that have ended, and then those that last.
+    pub fn outages(&self) -> impl Iterator<Item = &Outage> {
+        self.past.iter().chain(&self.active)
+    }
+
+    /// Since when a fault of this kind lasts on this node, or on everything.
+    pub fn since(&self, kind: FaultKind, node: Option<NodeId>) -> Option<SimTime> {
+        let fits = |fault: &Fault| fault.kind == kind && (fault.node.is_none() || fault.node == node);
+        self.active.iter().find(|outage| fits(&outage.fault)).map(|outage| outage.since)
+    }
+
+    /// Whether just this fault lasts.
+    pub fn has(&self, fault: &Fault) -> bool {
+        self.active.iter().any(|outage| outage.fault == *fault)
+    }
+
+    /// What a daemon may do.
+    pub const fn mode(&self, daemon: Daemon) -> Mode {
+        self.modes[daemon as usize]
+    }
+
+    /// Whether the daemons take a missing reading for a bad one.
+    pub const fn acts_on_absent_evidence(&self) -> bool {
+        self.acts_on_absent_evidence
+    }
+
+    /// What it all has cost.
+    pub const fn tally(&self) -> &Tally {
+        &self.tally
+    }
+
+    /// Whether a fault has reached slurmdbd, so that its queries hang.
+    pub fn accounting_is_stalled(&self, now: SimTime) -> bool {
+        self.has_reached(FaultKind::stalls_accounting_after, now)
+    }
+
+    /// Whether a fault has reached the scheduler, so that its passes are rare.
+    pub fn scheduler_is_slow(&self, now: SimTime) -> bool {
+        self.has_reached(FaultKind::slows_scheduler_after, now)
+    }
+
+    fn has_reached(&self, after: fn(FaultKind) -> Option<u64>, now: SimTime) -> bool {
+        let arrival =
+            |outage: &Outage| Some(outage.since + SimDuration::from_secs(after(outage.fault.kind)?));
+        self.active.iter().filter_map(arrival).any(|at| at <= now)
+    }
+
+    /// When a pass that is wanted at `at` gets its turn.
+    pub(crate) fn pass_time(&self, at: SimTime) -> SimTime {
+        if !self.scheduler_is_slow(at) {
+            return at;
+        }
+        let next = at.as_micros().checked_next_multiple_of(SLOW_PASSES.as_micros());
+        next.map_or(at, SimTime::from_micros)
+    }
+
+    pub(crate) fn begin(&mut self, fault: Fault, now: SimTime) {
+        self.active.push(Outage { fault, since: now, until: None });
+    }
+
+    /// Ends the faults that are picked.
+    pub(crate) fn end(&mut self, now: SimTime, picks: &dyn Fn(&Fault) -> bool) {
+        for outage in self.active.extract_if(.., |outage| picks(&outage.fault)) {
+            self.past.push_back(Outage { until: Some(now), ..outage });
+        }
+    }
+
+    pub(crate) fn lost_by(&self, part: Part) -> SimDuration {
+        self.lost
+            .get(&part.job)
+            .filter(|lost| lost.attempt == part.attempt)
+            .map_or(SimDuration::ZERO, |lost| lost.lost)
+    }
+
+    pub(crate) fn makes_fail(&self, job: JobId) -> bool {
+        self.since(FaultKind::RandomFailures, None).is_some() && fails_at_random(job)
+    }
+
+    pub(crate) fn part_ended(&mut self, node: NodeId, job: JobId, gpus: GpuSet) {
+        if self.mode(Daemon::Validator) != Mode::Off {
+            self.epilogs.push((node, job, gpus));
+        }
+    }
+}

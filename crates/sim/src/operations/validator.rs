@@ -1,0 +1,102 @@
+//! The check of a job's GPUs when it ends, by the rules of epilog-gpu-validator (ec8d24f). A failed epilog drains the node.
+
+use super::{GPU_MEMORY_MIB, GpuReading};
+
+/// Slurm's listings cut longer reasons.
+const REASON_CHARS: usize = 200;
+
+/// How bad a finding is. From `Degraded` on, a node is drained.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[allow(missing_docs, reason = "the names are the tool's")]
+pub enum Severity {
+    Ok,
+    Unknown,
+    Transient,
+    Degraded,
+    Fatal,
+}
+
+/// What asking for one GPU gives.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Probe {
+    /// Its values.
+    Read(GpuReading),
+    /// The driver answers that the GPU is gone.
+    Absent,
+    /// No answer that can be used: the tool is missing, timed out, or printed nonsense.
+    Unreadable,
+}
+
+/// What the epilog comes to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Report {
+    /// The worst that was found.
+    pub severity: Severity,
+    /// `ok`, `no-gpus`, `not-checked`, `partially-checked`, `would-drain` or `drained`.
+    pub status: &'static str,
+    /// 1 drains the node.
+    pub exit_code: u8,
+    /// The checks of that severity, sorted.
+    pub reason: String,
+}
+
+fn checks(gpu: &GpuReading) -> [(bool, Severity, &'static str); 11] {
+    let uncorrectable = gpu.uncorrectable_sram + gpu.uncorrectable_dram;
+    [
+        (uncorrectable > 0, Severity::Fatal, "ecc-uncorrectable"),
+        (gpu.remap_failed, Severity::Fatal, "remap-failure"),
+        (gpu.corrected > 1_000, Severity::Degraded, "ecc-correctable"),
+        (gpu.remapped_rows > 0, Severity::Degraded, "rows-remapped"),
+        (gpu.hardware_slowdown, Severity::Degraded, "hw-slowdown"),
+        (u64::from(gpu.memory_mib) * 20 > GPU_MEMORY_MIB.into(), Severity::Degraded, "memory-held"),
+        (gpu.uncorrectable_lifetime > uncorrectable, Severity::Transient, "ecc-lifetime"),
+        (gpu.remap_pending, Severity::Transient, "remap-pending"),
+        (gpu.software_slowdown, Severity::Transient, "sw-throttle"),
+        (gpu.celsius >= 90, Severity::Transient, "temperature"),
+        // Links shift down at rest.
+        (gpu.narrow_link, Severity::Unknown, "pcie-link"),
+    ]
+}
+
+/// Judges the GPUs of one job, each with its place in the node. With `acts_on_absent_evidence`, one that can't be read counts as gone.
+pub fn validate(gpus: &[(u32, Probe)], enforce: bool, acts_on_absent_evidence: bool) -> Report {
+    let (mut severity, mut reasons, mut unread) = (Severity::Ok, Vec::new(), 0);
+    let mut found = |how_bad: Severity, slot: u32, check: &str| {
+        if how_bad > severity {
+            (severity, reasons) = (how_bad, Vec::new());
+        }
+        if how_bad == severity {
+            let reason = format!("gpu{slot}:{check}");
+            reasons.insert(reasons.partition_point(|other| *other < reason), reason);
+        }
+    };
+    for &(slot, probe) in gpus {
+        match probe {
+            Probe::Read(gpu) => {
+                checks(&gpu).iter().filter(|check| check.0).for_each(|check| found(check.1, slot, check.2));
+            }
+            Probe::Absent => found(Severity::Fatal, slot, "absent"),
+            Probe::Unreadable => {
+                unread += 1;
+                found(
+                    if acts_on_absent_evidence { Severity::Fatal } else { Severity::Unknown },
+                    slot,
+                    "unreadable",
+                );
+            }
+        }
+    }
+    let is_unfit = severity >= Severity::Degraded;
+    let status = match () {
+        () if is_unfit && enforce => "drained",
+        () if is_unfit => "would-drain",
+        () if gpus.is_empty() => "no-gpus",
+        () if unread == gpus.len() => "not-checked",
+        () if unread > 0 => "partially-checked",
+        () => "ok",
+    };
+    let mut reason = reasons.join(",");
+    reason.truncate(REASON_CHARS);
+    Report { severity, status, exit_code: (is_unfit && enforce).into(), reason }
+}

@@ -1,0 +1,258 @@
+//! Every 15 s while there is a fault or a daemon: what the faults cost, the nodes' health checks, and the daemons' cycles.
+
+use std::sync::Arc;
+
+use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
+
+use super::World;
+use crate::agent::Agent;
+use crate::cluster_state::{JobRecord, JobState, NodeReason, Op, Order};
+use crate::context::ScheduledEvent;
+use crate::event::Event;
+use crate::operations::attribution::{ALERT_PER_SECOND, ALERT_WINDOW_SECS, Attribution};
+use crate::operations::reaper::{self, Allocation, Reason, Sample, Verdict};
+use crate::operations::validator::{Probe, Severity, validate};
+use crate::operations::{Daemon, FaultKind, Finding, LostTime, Mode, PortWatch};
+
+/// How often ib-slurm-exporter samples.
+const ROUND_SECS: u64 = 15;
+/// Slurm's `HealthCheckInterval` in slurm-rca-bench's S09.
+const HEALTH_CHECK: SimDuration = SimDuration::from_secs(60);
+
+impl World {
+    pub(super) fn set_daemon(&mut self, daemon: Daemon, mode: Mode) {
+        let operations = &mut self.context.operations;
+        operations.modes[daemon as usize] = mode;
+        // What it has only observed earns no action: the stages begin anew.
+        match daemon {
+            Daemon::Reaper => operations.reaper = reaper::Reaper::default(),
+            Daemon::Ports => operations.ports.clear(),
+            Daemon::Validator => {}
+        }
+        self.start_monitor();
+    }
+
+    pub(super) fn start_monitor(&mut self) {
+        if !std::mem::replace(&mut self.context.operations.is_monitored, true) {
+            let next = (self.now().as_micros() / 1_000_000 / ROUND_SECS + 1) * ROUND_SECS;
+            self.context.queue.push(SimTime::from_secs(next), ScheduledEvent::Monitor);
+        }
+    }
+
+    pub(super) fn monitor(&mut self) {
+        let now = self.now();
+        let is_due = |every: SimDuration| now.as_micros().is_multiple_of(every.as_micros());
+        let mut running = Vec::new();
+        for part in self.agents.iter().flat_map(Agent::running) {
+            if let Err(place) = running.binary_search(&part.job) {
+                running.insert(place, part.job);
+            }
+        }
+        self.count_losses(&running);
+        self.fail_jobs_on_bad_memory();
+        if is_due(HEALTH_CHECK) {
+            self.check_health();
+        }
+        if self.operations().mode(Daemon::Reaper) != Mode::Off && is_due(reaper::INTERVAL) {
+            self.context.operations.reaper.retain(&|job| running.binary_search(&job).is_ok());
+            for job in &running {
+                self.reap(*job);
+            }
+        }
+        if self.operations().mode(Daemon::Ports) != Mode::Off {
+            (0..self.agents.len() as u32).for_each(|node| self.watch_port(NodeId(node)));
+        }
+        let operations = &mut self.context.operations;
+        operations.is_monitored = false;
+        if !operations.active().is_empty()
+            || operations.modes != [Mode::Off; 3]
+            || !operations.drained.is_empty()
+        {
+            self.start_monitor();
+        }
+    }
+
+    fn count_losses(&mut self, running: &[JobId]) {
+        for &job in running {
+            let (missing, Some(record)) =
+                (u64::from(1_000 - self.speed_of(job, self.now())), self.cluster_state().job(job))
+            else {
+                continue;
+            };
+            if missing > 0 {
+                let (attempt, gpus) = (record.attempt, gpus_of(record));
+                let (operations, none) =
+                    (&mut self.context.operations, LostTime { attempt, lost: SimDuration::ZERO });
+                let before =
+                    operations.lost.get(&job).filter(|before| before.attempt == attempt).unwrap_or(&none);
+                let lost = before.lost + SimDuration::from_millis(ROUND_SECS * missing);
+                operations.lost.insert(job, LostTime { attempt, lost });
+                operations.tally.wasted += gpus * ROUND_SECS * missing / 1_000;
+            }
+        }
+        let context = &mut self.context;
+        let (state, operations) = (context.recorder.cluster_state(), &mut context.operations);
+        let has_ended = |job| state.job(job).is_some_and(|job| matches!(job.state, JobState::Finished(_)));
+        operations.end(context.now, &|fault| fault.job.is_some_and(has_ended));
+        operations.lost.retain(|job, _| !has_ended(*job));
+        let is_asking = self.login.unanswered() > 0;
+        operations.drained.retain(|node| is_asking || state.node(*node).is_some_and(|node| node.drained));
+        for (node, record) in
+            operations.drained.iter().filter_map(|node| context.fleet.node(*node).zip(state.node(*node)))
+        {
+            let idle = if record.drained { node.capacity.gpus.saturating_sub(record.used().gpus) } else { 0 };
+            operations.tally.drained += u64::from(idle) * ROUND_SECS;
+        }
+    }
+
+    /// All work that a job has done is in vain.
+    pub(super) fn count_as_wasted(&mut self, job: JobId) {
+        let Some(record) = self.cluster_state().job(job) else { return };
+        let lost = self.operations().lost.get(&job).filter(|lost| lost.attempt == record.attempt);
+        let worked = self.now().since(record.started_at + lost.map_or(SimDuration::ZERO, |lost| lost.lost));
+        self.context.operations.tally.wasted += gpus_of(record) * (worked.as_micros() / 1_000_000);
+    }
+
+    fn is_drained(&self, node: NodeId) -> bool {
+        self.cluster_state().node(node).is_some_and(|node| node.drained)
+    }
+
+    /// Asks for a drain, unless there is one or one is asked for. The daemons give their orders from the login host.
+    fn drain_for_daemon(&mut self, node: NodeId, reason: &str) {
+        let is_asked =
+            self.login.asked().any(|op| matches!(op, Op::Drain { node: other, .. } if *other == node));
+        if !self.is_drained(node) && !is_asked {
+            self.context.operations.drained.insert(node);
+            let reason = NodeReason { text: reason.into(), since: self.now(), down: false };
+            self.login.ask(Op::Drain { node, reason }, &mut self.context);
+        }
+    }
+
+    fn note_if_healthy(&mut self, job: JobId) {
+        if !self.operations().lost.contains_key(&job) {
+            self.context.operations.tally.healthy_jobs_hurt.insert(job);
+        }
+    }
+
+    fn check_health(&mut self) {
+        let hung =
+            self.operations().active().iter().filter(|outage| outage.fault.kind == FaultKind::DriverHang);
+        let is_up = |node: &NodeId| self.agents.get(node.index()).is_some_and(Agent::is_up);
+        for node in hung.filter_map(|outage| outage.fault.node).filter(is_up).collect::<Vec<_>>() {
+            if !self.is_drained(node) {
+                self.context.tell(Event::Found(Finding::HealthCheckFailed { node }));
+            }
+            self.drain_for_daemon(node, "NHC: health check timed out");
+        }
+    }
+
+    /// `None` for a job that is left alone.
+    fn reap(&mut self, job: JobId) -> Option<()> {
+        let (now, record) = (self.now(), self.cluster_state().job(job).filter(|job| gpus_of(job) > 0)?);
+        let (start, nodes) = (record.started_at, record.placement.nodes().collect::<Vec<_>>());
+        let mut samples = Vec::new();
+        for node in &nodes {
+            // A sample is of a node, so that it says nothing about one of several jobs there.
+            let mut with_gpus =
+                self.agents.get(node.index())?.running().filter(|part| !part.share.gpus.is_empty());
+            let gpus =
+                with_gpus.next().filter(|part| part.job == job && with_gpus.next().is_none())?.share.gpus;
+            samples.push(self.telemetry(*node).map(|read| {
+                let own: Vec<_> =
+                    gpus.slots().map(|slot| *read.gpus.get(slot as usize).unwrap_or(&None)).collect();
+                Sample::of(read.at, &own)
+            }));
+        }
+        let allocation = Allocation {
+            job,
+            start,
+            samples: &samples,
+            is_drained: nodes.iter().all(|node| self.is_drained(*node)),
+        };
+        let operations = &mut self.context.operations;
+        let judged = operations.reaper.judge(&allocation, now, operations.acts_on_absent_evidence);
+        let is_usable =
+            |sample: &Sample| sample.utilisation.is_some() && now.since(sample.at) <= reaper::MOST_GAP;
+        let is_blind = judged != Err(Reason::WarmUp)
+            && !samples.iter().all(|sample| sample.as_ref().is_some_and(is_usable));
+        operations.tally.blind_checks += u64::from(is_blind);
+        let (breach, enforced) =
+            (judged.ok().filter(|breach| breach.is_new)?, operations.mode(Daemon::Reaper) == Mode::Enforce);
+        let (signature, verdict) = (breach.signature, breach.verdict);
+        self.context.tell(Event::Found(Finding::Waste { job, signature, verdict, enforced }));
+        if enforced && verdict >= Verdict::Drain {
+            self.note_if_healthy(job);
+            for node in nodes {
+                self.drain_for_daemon(node, &format!("gpu-reaper: job {job} is {}", signature.word()));
+            }
+        }
+        if enforced && verdict == Verdict::Cancel {
+            self.count_as_wasted(job);
+            self.login.ask(Op::Order { order: Order::Cancel(job), at: now }, &mut self.context);
+        }
+        Some(())
+    }
+
+    /// Runs the epilogs of the parts that have just ended. They ask the driver, not the collector, and fail to read where it does.
+    pub(super) fn run_epilogs(&mut self) {
+        for (node, job, gpus) in std::mem::take(&mut self.context.operations.epilogs) {
+            let operations = self.operations();
+            let is_readable = operations.since(FaultKind::TelemetryUnreadable, Some(node)).is_none();
+            let probe =
+                |slot| (slot, if is_readable { self.probe_gpu(node, slot) } else { Probe::Unreadable });
+            let (probes, enforced) = (
+                gpus.slots().map(probe).collect::<Vec<_>>(),
+                operations.mode(Daemon::Validator) == Mode::Enforce,
+            );
+            let report = validate(&probes, enforced, operations.acts_on_absent_evidence());
+            self.context.operations.tally.blind_checks +=
+                u64::from(probes.iter().any(|probe| probe.1 == Probe::Unreadable));
+            if report.severity >= Severity::Degraded {
+                let reason: Arc<str> = report.reason.into();
+                if enforced {
+                    self.drain_for_daemon(node, &format!("gpu-validator: {reason}"));
+                }
+                self.context.tell(Event::Found(Finding::UnfitGpu { node, job, reason, enforced }));
+            }
+        }
+    }
+
+    fn watch_port(&mut self, node: NodeId) {
+        let has = |kind| self.operations().since(kind, Some(node)).is_some();
+        let is_blind =
+            [FaultKind::TelemetryMissing, FaultKind::TelemetryLate, FaultKind::TelemetryUnreadable]
+                .into_iter()
+                .any(has);
+        if is_blind {
+            self.context.operations.tally.blind_checks += 1;
+            self.context.operations.ports.remove(&node);
+            return;
+        }
+        let (now, window) = (self.now(), SimDuration::from_secs(ALERT_WINDOW_SECS));
+        let errors = self.sequence_errors(node, now);
+        let per_second = (errors
+            - self.sequence_errors(node, SimTime::ZERO + now.since(SimTime::ZERO + window)))
+            / ALERT_WINDOW_SECS;
+        let job = if let Attribution::Job(job) = self.port_attribution(node) { Some(job) } else { None };
+        let operations = &mut self.context.operations;
+        let (enforced, port) =
+            (operations.mode(Daemon::Ports) == Mode::Enforce, operations.ports.entry(node).or_default());
+        let user = job.map(|job| port.user.filter(|user| user.0 == job).unwrap_or((job, errors)));
+        let before = std::mem::replace(port, PortWatch { user, is_alerting: per_second > ALERT_PER_SECOND });
+        if port.is_alerting && !before.is_alerting {
+            self.context.tell(Event::Found(Finding::PortErrors {
+                node,
+                job,
+                per_second: per_second as u32,
+                enforced,
+            }));
+            if enforced {
+                self.drain_for_daemon(node, "ib-slurm-exporter: packet_seq_err");
+            }
+        }
+    }
+}
+
+fn gpus_of(job: &JobRecord) -> u64 {
+    job.placement.0.iter().map(|share| u64::from(share.gpus.len())).sum()
+}

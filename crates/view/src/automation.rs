@@ -1,0 +1,163 @@
+//! The Automation tab: the daemons and their modes, trouble to try them on, and what they have cost and saved.
+
+use switchyard_model::JobId;
+use switchyard_sim::operations::reaper::Verdict;
+use switchyard_sim::operations::{Daemon, Fault, FaultKind, Finding, Mode, Tally};
+use switchyard_sim::{Agent, Command, Event, World};
+
+use crate::baseline::{BaselineView, Row};
+use crate::faults;
+use crate::inspector::{Act, act};
+use crate::intent::Intent;
+use crate::words::{capitalised, clock, grouped, node_name};
+
+const FINDINGS_SHOWN: usize = 3;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct AutomationView {
+    /// Each with its name, what it does, and its mode.
+    pub daemons: [(Daemon, &'static str, &'static str, Mode); 3],
+    pub acts_on_absent_evidence: bool,
+    /// Faults to begin or end.
+    pub trials: Vec<Act>,
+    /// Empty where faults are hidden: they are counted from the truth.
+    pub figures: Vec<Row>,
+    /// What the run without the last act is called, if its figures are there.
+    pub other: Option<String>,
+    /// The last ones, newest first.
+    pub findings: Vec<String>,
+}
+
+pub(crate) const fn daemon_name(daemon: Daemon) -> &'static str {
+    match daemon {
+        Daemon::Reaper => "GPU reaper",
+        Daemon::Validator => "Epilog validator",
+        Daemon::Ports => "Port attribution",
+    }
+}
+
+const fn about(daemon: Daemon) -> &'static str {
+    match daemon {
+        Daemon::Reaper => {
+            "Finds jobs that hold GPUs and do no work. It alerts from 32 min, drains after 1 h, and cancels an idle job after 4 h."
+        }
+        Daemon::Validator => "Checks a job's GPUs when it ends, and drains the node if one is unfit.",
+        Daemon::Ports => {
+            "Counts a fabric port's errors for the job that has it alone. Enforcing, it drains the node of a bad port."
+        }
+    }
+}
+
+/// The rows of a tally, beside those of another course.
+pub(crate) fn tally_rows(shown: &Tally, other: Option<&Tally>) -> Vec<Row> {
+    let row = |name: &str, about, value: fn(&Tally) -> u64| Row {
+        name: name.to_owned(),
+        about,
+        shown: grouped(value(shown)),
+        other: other.map(|other| grouped(value(other))).unwrap_or_default(),
+    };
+    vec![
+        row(
+            "GPU-hours wasted",
+            "Held by jobs that stood still or were slowed down, or spent on jobs that a GPU or a daemon then ended.",
+            |tally| (tally.wasted + 1_800) / 3_600,
+        ),
+        row(
+            "GPU-hours drained",
+            "Without a job, on nodes that a daemon has drained. No daemon resumes a node.",
+            |tally| (tally.drained + 1_800) / 3_600,
+        ),
+        row(
+            "healthy jobs hurt",
+            "Jobs without a fault that a daemon cancelled, or whose nodes it drained.",
+            |tally| tally.healthy_jobs_hurt.len() as u64,
+        ),
+        row(
+            "checks without data",
+            "How often a daemon looked, and the reading was missing, old or unreadable.",
+            |tally| tally.blind_checks,
+        ),
+    ]
+}
+
+impl AutomationView {
+    pub fn of(world: &World, baseline: Option<&BaselineView>) -> Self {
+        let operations = world.operations();
+        let other = baseline.map(|baseline| &baseline.courses()[1].tally);
+        let found = world.events().iter().rev().filter_map(|record| match &record.event {
+            Event::Found(finding) => Some(format!("{}  {}", clock(record.at), sentence(world, finding))),
+            _ => None,
+        });
+        let is_open = !world.has_hidden_faults();
+        AutomationView {
+            daemons: Daemon::ALL
+                .map(|daemon| (daemon, daemon_name(daemon), about(daemon), operations.mode(daemon))),
+            acts_on_absent_evidence: operations.acts_on_absent_evidence(),
+            trials: if is_open { trials(world) } else { Vec::new() },
+            figures: if is_open { tally_rows(operations.tally(), other) } else { Vec::new() },
+            other: baseline.map(|baseline| baseline.label.clone()),
+            findings: found.take(FINDINGS_SHOWN).collect(),
+        }
+    }
+}
+
+/// Faults for the job that gives the daemons most time: one that has its nodes to itself, with the latest time limit.
+fn trials(world: &World) -> Vec<Act> {
+    let lone = |agent: &Agent| {
+        agent.running().next().filter(|part| !part.share.gpus.is_empty() && agent.running().count() == 1)
+    };
+    let ends = |job: JobId| world.cluster_state().job(job).map(|job| job.started_at + job.spec.limit);
+    let victim = world.agents().iter().filter_map(lone).max_by_key(|part| ends(part.job));
+    let kinds = [FaultKind::JobIdle, FaultKind::GpuEcc, FaultKind::PortErrors, FaultKind::TelemetryMissing];
+    let trial = |kind: FaultKind| {
+        if let Some(fault) = faults::shown(world).find(|fault| fault.kind == kind) {
+            return Some(act(
+                Intent::Do(Command::Repair(fault.clone())),
+                &format!("Repair {}", faults::name(kind)),
+            ));
+        }
+        let fault = match kind {
+            FaultKind::TelemetryMissing => Fault::new(kind),
+            _ => victim.map(|part| {
+                Fault::on(kind, part.share.node, part.share.gpus.slots().next().unwrap_or(0), part.job, "")
+            })?,
+        };
+        Some(act(Intent::Do(Command::Inject(fault)), &capitalised(faults::name(kind))))
+    };
+    kinds.into_iter().filter_map(trial).collect()
+}
+
+/// What a daemon has found, and what it does about it.
+pub(crate) fn sentence(world: &World, finding: &Finding) -> String {
+    let name = |node| node_name(world.fleet(), node);
+    let does =
+        |enforced: bool, verb: &str| if enforced { format!("{verb}s") } else { format!("would {verb}") };
+    match *finding {
+        Finding::Waste { job, signature, verdict, enforced } => {
+            let action = match verdict {
+                Verdict::Cancel => format!(", and {} it", does(enforced, "cancel")),
+                Verdict::Drain => format!(", and {} its nodes", does(enforced, "drain")),
+                _ => String::new(),
+            };
+            format!(
+                "The reaper takes job {job} for {}{action}.",
+                signature.word().replace("unknown", "wasteful")
+            )
+        }
+        Finding::UnfitGpu { node, job, ref reason, enforced } => {
+            format!("After job {job}, the validator {} {} ({reason}).", does(enforced, "drain"), name(node))
+        }
+        Finding::PortErrors { node, job, per_second, enforced } => {
+            let whose = job.map_or("for no single job".to_owned(), |job| format!("for job {job}"));
+            format!(
+                "The exporter counts {per_second} errors a second on the port of {}, {whose}, and {} the node.",
+                name(node),
+                does(enforced, "drain")
+            )
+        }
+        Finding::HealthCheckFailed { node } => {
+            format!("The health check of {} timed out, and drains it.", name(node))
+        }
+        _ => String::new(),
+    }
+}

@@ -1,0 +1,221 @@
+//! An incident is played to its end, and until the answer nothing on the page differs by what is hidden.
+
+use switchyard_incident::{BUILT_IN, Component};
+use switchyard_sim::Command;
+
+use super::*;
+use crate::automation::AutomationView;
+use crate::card::CardView;
+use crate::export::{Export, File};
+use crate::inspector::InspectorView;
+use crate::lab::LabView;
+use crate::link::{Link, Origin, Writer, report};
+use crate::menu::{MenuPlace, MenuView};
+use crate::resolve::{Situation, resolve};
+use crate::scene_builder::SceneBuilder;
+use crate::scene_state::Thing;
+use crate::terminal;
+
+fn library() -> Library {
+    let mut library = Library::default();
+    let (index, names) = (library.want().unwrap(), BUILT_IN.iter().map(|file| file.0).collect::<Vec<_>>());
+    let paths = library.receive(&index, Ok(serde_json::to_vec(&names).unwrap()));
+    for (path, (_, text)) in paths.iter().zip(BUILT_IN) {
+        assert!(library.case(Ticket::any(1)).is_none() && library.want().is_none());
+        library.receive(path, Ok(text.as_bytes().to_vec()));
+    }
+    library
+}
+
+fn reported(incident: &Incident) -> (Arc<Case>, RunSource, World) {
+    let case = Case::new(incident, 7).unwrap();
+    let source = RunSource::incident(&case, true);
+    let mut world = source.world().unwrap();
+    world.run_until(case.reported_at(), u64::MAX);
+    (Arc::new(case), source, world)
+}
+
+#[test]
+fn before_the_answer_no_view_link_or_file_names_the_fault() {
+    let library = library();
+    for incident in library.catalogue.all() {
+        let (case, source, world) = reported(incident);
+        let mut scene = SceneBuilder::new(world.jobs());
+        let origin = Origin::of(&source, Default::default());
+        let export = Export::of(&source, &world);
+        let mut shown = vec![
+            format!("{:?}", Investigation::new(Arc::clone(&case)).view(&world, &library)),
+            format!(
+                "{:?}",
+                (
+                    AutomationView::of(&world, None),
+                    crate::services::services(&world),
+                    scene.scene(&world, false)
+                )
+            ),
+            format!(
+                "{:?}",
+                (
+                    crate::events::EventsView::of(&world, Default::default()),
+                    export.rows(false),
+                    export.command()
+                )
+            ),
+            CardView::of(&world).text(),
+            source.scenario.to_json(),
+            report(origin.as_ref(), &world),
+            Writer::default().write(&Link { origin: origin.unwrap(), ..Link::default() }).unwrap(),
+        ];
+        shown.extend(
+            ["inject", "repair", "repair rpc_flood", "daemon"]
+                .map(|line| terminal::answer(&world, line).text),
+        );
+        for thing in [
+            Thing::Storage,
+            Thing::Accounting,
+            Thing::Signal,
+            Thing::Node(case.target.node),
+            Thing::Job(case.target.job),
+        ] {
+            shown.push(format!("{:?}", InspectorView::of(&world, scene.accounts(), thing)));
+            shown.push(format!("{:?}", MenuView::of(&world, MenuPlace { on: Some(thing), at: (0.0, 0.0) })));
+        }
+        let shown = shown.concat();
+        let kinds = switchyard_sim::operations::FaultKind::ALL
+            .iter()
+            .flat_map(|kind| [kind.word(), crate::faults::name(*kind)]);
+        let own = [
+            &*incident.id,
+            &incident.title,
+            &incident.canary,
+            "ReadOnly",
+            "read-only",
+            "Frozen",
+            "Writable",
+            "You killed",
+            "Inject",
+            "Repair",
+        ];
+        for words in kinds.chain(own) {
+            assert!(!shown.contains(words), "{}: {words}", incident.id);
+        }
+        assert!(export.bytes(File::Scenario, None).is_err());
+    }
+}
+
+#[test]
+fn before_the_answer_one_may_look_and_submit_a_test_job() {
+    let (_, _, world) = reported(&library().catalogue.all()[0]);
+    let now = Situation { world: &world, selection: &[], playing: true, speed: 1.0 };
+    for intent in [Intent::KillLeader, Intent::Do(Command::ThawDatabase), Intent::Restart(Thing::Accounting)]
+    {
+        assert_eq!(resolve(&intent, &now), Err(crate::intent_error::IntentError::OnlyLooking));
+    }
+    let drain = terminal::answer(&world, "scontrol update nodename=n01 state=drain reason=test");
+    assert!(drain.intents.is_empty() && drain.text.contains("permission denied"));
+    assert!(resolve(&terminal::answer(&world, "sbatch --wrap hostname").intents[0], &now).is_ok());
+}
+
+#[test]
+fn every_button_s_line_is_understood() {
+    let (case, _, world) = reported(&library().catalogue.all()[4]);
+    let things = [
+        Thing::Node(case.target.node),
+        Thing::Job(case.target.job),
+        Thing::Storage,
+        Thing::Accounting,
+        Thing::Signal,
+    ];
+    let of_things = things
+        .into_iter()
+        .chain([Thing::Replica(switchyard_model::ReplicaId(0))])
+        .flat_map(|thing| tools::of_thing(&world, thing));
+    let rows = tools::rows(&case);
+    assert_eq!(rows.len(), 7);
+    for intent in rows
+        .into_iter()
+        .flat_map(|row| row.1)
+        .map(|control| control.intent)
+        .chain(of_things.map(|tool| tool.1))
+    {
+        let Intent::Enter(line) = intent else { unreachable!() };
+        let text = terminal::answer(&world, &line).text;
+        assert!(
+            !text.is_empty()
+                && !["not found", "usage", "nvalid", "simulated", "supported"]
+                    .iter()
+                    .any(|words| text.contains(words)),
+            "{line}: {text}"
+        );
+    }
+}
+
+/// Does what the page does with the effects, and tells the card and the lines that were entered.
+fn settle(game: &mut Investigation, world: &mut World, library: &Library) -> (LabView, Vec<String>) {
+    let mut entered = Vec::new();
+    while !game.is_ready() {
+        for effect in game.update(world) {
+            match effect {
+                Effect::Start(source) => *world = source.world().unwrap(),
+                Effect::Hurry(at) | Effect::Play { until: at, .. } if at < SimTime::MAX => {
+                    _ = world.run_until(at, u64::MAX)
+                }
+                Effect::Send(Intent::Enter(line)) => entered.push(line.to_string()),
+                _ => {}
+            }
+        }
+    }
+    (game.view(world, library), entered)
+}
+
+#[test]
+fn an_answer_is_scored_and_the_chain_plays_from_cause_to_symptom() {
+    let mut library = library();
+    let (case, _, mut world) = reported(&library.catalogue.all()[0]);
+    let mut game = Investigation::new(Arc::clone(&case));
+    let mut press = |intent: LabIntent| {
+        game.press(&intent, &mut library.score);
+        let (view, entered) = settle(&mut game, &mut world, &library);
+        (view, entered, world.now().since(case.fault_at()).as_micros() / 1_000_000)
+    };
+    press(LabIntent::Next);
+    assert_eq!(press(LabIntent::Next).0.step, "choose");
+    for intent in [LabIntent::Set(1, 1), LabIntent::Set(6, 1), LabIntent::Set(1, 9), LabIntent::Set(9, 9)] {
+        press(intent);
+    }
+    let (verdict, ..) = press(LabIntent::Next);
+    assert!(verdict.text.starts_with("No: it was the database.") && verdict.reply.unwrap().0 == "slurmdbd");
+    assert_eq!(verdict.rows.iter().map(|row| &*row[1]).collect::<Vec<_>>(), ["0.20", "0.21", "0.25"]);
+    assert_eq!(press(LabIntent::Back).0.step, "verdict");
+    for (secs, line, pointers) in [(1, "ssh dbd ps", 1), (6, "sacct", 1), (841, "sdiag | head -n 7", 2)] {
+        let (view, entered, at) = press(LabIntent::Next);
+        assert_eq!((at, &*entered[0], view.pointers.len()), (secs, line, pointers));
+    }
+    assert_eq!(press(LabIntent::Next).0.answers.len(), 4);
+    assert_eq!(press(LabIntent::Next).0.rows, [["Mean credit, 1 incident", "0.20"]]);
+}
+
+#[test]
+fn the_card_offers_every_component_and_a_visit_repeats_no_incident() {
+    let offered: Vec<_> = card::CAUSES.iter().flat_map(|row| row.1).map(|cause| cause.1).collect();
+    assert!(Component::all().iter().all(|component| offered.contains(component)));
+    let mut library = library();
+    let played: std::collections::BTreeSet<_> =
+        BUILT_IN.iter().map(|_| library.case(library.unplayed(1)).unwrap().unwrap().incident.id).collect();
+    assert_eq!(played.len(), BUILT_IN.len());
+}
+
+#[test]
+fn a_folder_that_can_t_be_fetched_is_named_and_tried_again() {
+    let mut library = Library::default();
+    let index = library.want().unwrap();
+    assert!(library.receive(&index, Ok(br#"["../secret.json"]"#.to_vec())).is_empty());
+    assert!(
+        library
+            .case(Ticket::any(1))
+            .unwrap()
+            .unwrap_err()
+            .starts_with("incidents/index.json: write a JSON list")
+    );
+    assert_eq!(library.want(), Some(index));
+}

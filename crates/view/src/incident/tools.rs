@@ -1,0 +1,90 @@
+//! Lines for the terminal that a button enters, for those who don't know the commands yet. They are the same in every incident.
+
+use switchyard_incident::Case;
+use switchyard_sim::World;
+
+use crate::intent::Intent;
+use crate::lab::Control;
+use crate::scene_state::Thing;
+use crate::words::node_name;
+
+/// A button's words and its line, in which `{}` is a node or a job.
+type Tools = &'static [(&'static str, &'static str)];
+
+const SLURM: Tools = &[("nodes", "sinfo"), ("drains", "sinfo -R"), ("queue", "squeue -t pending")];
+const RECORDS: Tools = &[
+    ("sacct", "sacct -S now-1minutes | tail -n 5"),
+    ("failed", "sacct -s failed -S 00:00 -E now -o jobid,user,nodelist,end,exitcode"),
+    ("limits", "sacctmgr show assoc"),
+];
+const CONTROLLER: Tools = &[
+    ("load", "sdiag | grep -E 'count|queue size'"),
+    ("errors", "ssh ctl journalctl -p err -n 10"),
+    ("state", "ssh ctl ls -ld /var/spool/slurmctld"),
+    ("key", "ssh ctl sha256sum /etc/slurm/slurm.key"),
+];
+const DATABASE: Tools =
+    &[("sessions", "ssh dbd mysqladmin processlist"), ("ps", "ssh dbd ps"), ("disk", "ssh dbd df -h")];
+const ALL_NODES: Tools = &[
+    ("kernel", "pdsh -a dmesg"),
+    ("ports", "pdsh -a perfquery | grep Symbol | sort -k 2 | tail -n 4"),
+    ("test", "srun hostname"),
+];
+const NODE: Tools = &[
+    (
+        "GPUs",
+        "ssh {} nvidia-smi --query-gpu=index,utilization.gpu,clocks.sm,ecc.errors.uncorrected.volatile.total --format=csv",
+    ),
+    ("log", "ssh {} journalctl -n 10"),
+    ("uptime", "ssh {} uptime"),
+    ("port", "ssh {} perfquery"),
+    ("ping", "ping {}"),
+    ("key", "ssh {} sha256sum /etc/slurm/slurm.key"),
+];
+const JOB: Tools = &[("output", "tail -n 8 slurm-{}.out"), ("where", "squeue -j {}")];
+/// A row of the card has room for so many.
+const IN_A_ROW: usize = 3;
+
+fn filled(tools: Tools, name: &str) -> Vec<(&'static str, Intent)> {
+    tools.iter().map(|(words, line)| (*words, Intent::Enter(line.replace("{}", name).into()))).collect()
+}
+
+/// For the card: those of the whole cluster, and those of the node and the job that the symptom names.
+pub(super) fn rows(case: &Case) -> Vec<(String, Vec<Control>)> {
+    let (node, job, symptom) =
+        (&*case.target.node_name, case.target.job.to_string(), case.incident.symptom.to_lowercase());
+    let row = |label: &str, tools, name: &str| {
+        let control = |(words, intent): (&str, _)| Control {
+            text: words.to_owned(),
+            intent,
+            key: None,
+            is_main: false,
+            leads_on: false,
+        };
+        (label.to_owned(), filled(tools, name).into_iter().take(IN_A_ROW).map(control).collect())
+    };
+    let all = [
+        ("Slurm", SLURM),
+        ("Controller", CONTROLLER),
+        ("Records", RECORDS),
+        ("Database", DATABASE),
+        ("All nodes", ALL_NODES),
+    ];
+    let mut rows: Vec<_> = all.map(|(label, tools)| row(label, tools, "")).into();
+    rows.extend(symptom.contains(node).then(|| row(node, NODE, node)));
+    rows.extend(symptom.contains(&format!("job {job}")).then(|| row(&format!("Job {job}"), JOB, &job)));
+    rows
+}
+
+/// For the inspector of a thing.
+pub(crate) fn of_thing(world: &World, thing: Thing) -> Vec<(&'static str, Intent)> {
+    match thing {
+        Thing::Node(node) | Thing::Slot(node, _) => filled(NODE, &node_name(world.fleet(), node)),
+        Thing::Job(job) => filled(JOB, &job.to_string()),
+        Thing::Replica(_) => filled(CONTROLLER, ""),
+        Thing::Accounting => [filled(&RECORDS[..1], ""), filled(DATABASE, "")].concat(),
+        Thing::Storage => [filled(&CONTROLLER[2..3], ""), filled(&DATABASE[2..], "")].concat(),
+        Thing::Signal => [filled(&SLURM[2..], ""), filled(&RECORDS[2..], "")].concat(),
+        Thing::Rack(_) | Thing::Leaf(_) | Thing::Spine(_) => filled(ALL_NODES, ""),
+    }
+}

@@ -1,0 +1,200 @@
+//! `ssh`, `pdsh` and `ping`: the other hosts, and the commands that they have.
+
+mod database;
+mod journal;
+mod nvidia_smi;
+mod system;
+
+use std::fmt::Write as _;
+
+use switchyard_model::Node;
+use switchyard_sim::Endpoint;
+
+use super::commands::{self, Body, Program};
+use super::context::Context;
+use super::options::Options;
+use super::table::check_size;
+use super::{Complaint, Printed, refuse, shell};
+
+/// A host that can be logged in to.
+#[derive(Clone, Copy)]
+pub(super) enum Host<'a> {
+    Node(&'a Node),
+    /// Where the leader runs.
+    Controller,
+    /// Where slurmdbd and its database run.
+    Database,
+}
+
+type Run = fn(&Context<'_>, Host<'_>, &Options<'_>) -> Printed;
+
+/// Each with its options.
+pub(super) const COMMANDS: [(&str, &str, Run); 13] = [
+    ("df", "-h --human-readable", system::df),
+    ("dmesg", "-T --ctime", journal::dmesg),
+    ("hostname", "", |_, host, _| Ok(format!("{}\n", host.name()))),
+    ("ibstat", "", system::ibstat),
+    ("journalctl", journal::OPTIONS, journal::journalctl),
+    ("ls", "-a --all, -d --directory, -l", system::ls),
+    ("mysqladmin", "", database::mysqladmin),
+    ("nvidia-smi", nvidia_smi::OPTIONS, nvidia_smi::nvidia_smi),
+    ("perfquery", "", system::perfquery),
+    ("ps", "-e, -f, -l", system::ps),
+    ("sha256sum", "", system::sha256sum),
+    ("systemctl", "", system::systemctl),
+    ("uptime", "", system::uptime),
+];
+
+impl<'a> Host<'a> {
+    fn name(self) -> &'a str {
+        match self {
+            Host::Node(node) => &node.name,
+            Host::Controller => "ctl",
+            Host::Database => "dbd",
+        }
+    }
+
+    /// The daemon of Slurm that runs there.
+    const fn daemon(self) -> &'static str {
+        match self {
+            Host::Node(_) => "slurmd",
+            Host::Controller => "slurmctld",
+            Host::Database => "slurmdbd",
+        }
+    }
+
+    /// A node's name comes first.
+    pub(super) fn named(context: &Context<'a>, name: &str) -> Option<Self> {
+        let node = context.world.fleet().nodes().iter().find(|node| *node.name == *name).map(Host::Node);
+        node.or([Host::Controller, Host::Database].into_iter().find(|host| host.name() == name))
+    }
+
+    pub(super) fn is_reachable(self, context: &Context<'_>) -> bool {
+        let world = context.world;
+        let at = match self {
+            Host::Node(node) => world
+                .agents()
+                .get(node.id.index())
+                .filter(|agent| agent.is_up())
+                .map(|_| Endpoint::Node(node.id)),
+            Host::Controller => world.leader().map(|(leader, _)| Endpoint::Replica(leader.id())),
+            Host::Database => return true,
+        };
+        at.is_some_and(|at| {
+            !world.network().is_cut(Endpoint::Login, at) && !world.network().is_cut(at, Endpoint::Login)
+        })
+    }
+
+    /// The node, for a command that only nodes have.
+    fn node(self, command: &str) -> Result<&'a Node, Complaint> {
+        if let Host::Node(node) = self {
+            Ok(node)
+        } else {
+            refuse!("bash: {command}: command not found\nOnly compute nodes have it.")
+        }
+    }
+}
+
+pub(super) fn ssh(context: &Context<'_>, words: &[&str]) -> Printed {
+    let [name, command @ ..] = words else {
+        return refuse!("usage: ssh HOST COMMAND; \"help ssh\" lists the commands");
+    };
+    let name = name.strip_prefix("root@").unwrap_or(name);
+    let Some(host) = Host::named(context, name) else {
+        return refuse!(
+            "ssh: Could not resolve hostname {name}: Name or service not known\nHosts are the nodes, ctl and dbd."
+        );
+    };
+    run_on(context, host, command).inspect(|out| note_silence(context, out))
+}
+
+/// Else a newcomer can't tell a quiet host from a command that did nothing.
+fn note_silence(context: &Context<'_>, out: &str) {
+    if out.is_empty() {
+        context.warn("(It ran, and printed nothing.)");
+    }
+}
+
+/// As with a real ssh, the words are joined and read again by the shell there.
+fn run_on(context: &Context<'_>, host: Host<'_>, words: &[&str]) -> Printed {
+    if !host.is_reachable(context) {
+        return refuse!("ssh: connect to host {} port 22: No route to host", host.name());
+    }
+    let known = || COMMANDS.map(|command| command.0).join(", ");
+    let mut printed = None;
+    for words in shell::pipeline(&words.join(" "), &|| context.me())? {
+        let words: Vec<&str> = words.iter().map(String::as_str).collect();
+        let [name, rest @ ..] = words.strip_prefix(&["sudo"]).unwrap_or(&words) else { break };
+        let is_filter = Program::named(name).is_some_and(|program| matches!(program.body, Body::Filter(_)));
+        printed = Some(match (COMMANDS.iter().find(|command| command.0 == *name), printed.as_deref()) {
+            (Some((_, options, run)), _) => run(context, host, &Options::parse(name, options, rest)?)?,
+            (None, piped @ Some(_)) if is_filter => commands::run(context, &words, piped)?,
+            _ => {
+                return refuse!(
+                    "bash: {name}: command not found\nKnown on {}: {}. Logs are in journalctl.",
+                    host.name(),
+                    known()
+                );
+            }
+        });
+    }
+    printed.map_or_else(
+        || {
+            refuse!(
+                "There is no shell to stay in; write ssh {} COMMAND, with one of {}.",
+                host.name(),
+                known()
+            )
+        },
+        Ok,
+    )
+}
+
+pub(super) fn pdsh(context: &Context<'_>, words: &[&str]) -> Printed {
+    let fleet = context.world.fleet();
+    let (nodes, command) = match words {
+        ["-a", command @ ..] if !command.is_empty() => {
+            (fleet.nodes().iter().map(|node| node.id).collect(), command)
+        }
+        ["-w", list, command @ ..] if !command.is_empty() => (
+            context.nodes(list).map_err(|name| Complaint(format!("pdsh@login: {name}: no such node")))?,
+            command,
+        ),
+        _ => return refuse!("usage: pdsh -w NODES COMMAND, or pdsh -a COMMAND"),
+    };
+    let mut out = String::new();
+    for node in nodes.into_iter().filter_map(|node| fleet.node(node)) {
+        let text = match run_on(context, Host::Node(node), command) {
+            Ok(text) => text,
+            // The same mistake would be told once for each node.
+            Err(complaint)
+                if Host::Node(node).is_reachable(context) && out.is_empty() && node.capacity.gpus > 0 =>
+            {
+                return Err(complaint);
+            }
+            Err(Complaint(text)) => {
+                context.warn(&format!("{}: {text}", node.name));
+                continue;
+            }
+        };
+        if std::mem::take(&mut context.aside.borrow_mut().hangs) {
+            context.warn(&format!("pdsh@login: {}: command timeout", node.name));
+        }
+        text.lines().for_each(|line| _ = writeln!(out, "{}: {line}", node.name));
+        check_size(&out)?;
+    }
+    note_silence(context, &out);
+    Ok(out)
+}
+
+pub(super) fn ping(context: &Context<'_>, options: &Options<'_>) -> Printed {
+    let [name] = *options.operands else { return refuse!("usage: ping [-c COUNT] HOST") };
+    let Some(host) = Host::named(context, name) else {
+        return refuse!("ping: {name}: Name or service not known");
+    };
+    let sent = options.number(options.value("-c").unwrap_or("3"))?;
+    let (received, lost) = if host.is_reachable(context) { (sent, 0) } else { (0, 100) };
+    Ok(format!(
+        "--- {name} ping statistics ---\n{sent} packets transmitted, {received} received, {lost}% packet loss\n"
+    ))
+}

@@ -1,0 +1,70 @@
+//! `sacctmgr show assoc`: the accounts and their limits, as the accounting has them.
+
+use std::fmt::Write as _;
+
+use switchyard_model::Limits;
+
+use super::context::Context;
+use super::options::Options;
+use super::scontrol::keyword;
+use super::{Printed, refuse, sacct};
+
+const FIELDS: &str = "Cluster Account User Share GrpJobs MaxJobs";
+
+pub(super) fn sacctmgr(context: &Context<'_>, options: &Options<'_>) -> Printed {
+    let usage = || refuse!("usage: sacctmgr show assoc [account=NAME] [format={}]", FIELDS.replace(' ', ","));
+    let ["show" | "list", entity, conditions @ ..] = &*options.operands else { return usage() };
+    let (mut fields, mut only) = (FIELDS.split(' ').collect::<Vec<_>>(), None);
+    for condition in conditions.iter().filter(|word| **word != "where") {
+        match condition
+            .split_once('=')
+            .and_then(|(key, value)| Some((keyword("format accounts", key)?, value)))
+        {
+            Some(("format", names)) => {
+                let Some(named) = names.split(',').map(|name| keyword(FIELDS, name)).collect() else {
+                    return usage();
+                };
+                fields = named;
+            }
+            Some((_, account)) => only = Some(account),
+            None => return usage(),
+        }
+    }
+    if keyword("associations", entity).is_none() {
+        return usage();
+    }
+    sacct::connect(context, "sacctmgr")?;
+    let world = context.world;
+    let mut rows: Vec<_> = world
+        .site()
+        .associations
+        .iter()
+        .map(|one| (&*one.account, one.user.as_deref(), one.shares, one.limits))
+        .collect();
+    for account in world.jobs().iter().map(|job| &*job.spec.account) {
+        if !rows.iter().any(|row| row.0 == account) {
+            rows.insert(rows.partition_point(|row| row.0 < account), (account, None, 1, Limits::default()));
+        }
+    }
+    let mut out = String::new();
+    let mut line = |cell: &dyn Fn(&str) -> String| {
+        fields.iter().for_each(|field| _ = write!(out, "{:>10.10} ", cell(field)));
+        out.push('\n');
+    };
+    line(&str::to_owned);
+    line(&|_| "-".repeat(10));
+    for (account, user, shares, limits) in
+        rows.into_iter().filter(|row| only.is_none_or(|only| only == row.0))
+    {
+        let number = |number: Option<u32>| number.map(|number| number.to_string()).unwrap_or_default();
+        line(&|field| match field {
+            "Cluster" => world.fleet().name().to_string(),
+            "Account" => account.to_owned(),
+            "User" => user.unwrap_or_default().to_owned(),
+            "Share" => shares.to_string(),
+            "GrpJobs" => number(limits.jobs),
+            _ => number(limits.jobs_per_user),
+        });
+    }
+    Ok(out)
+}
