@@ -29,7 +29,9 @@ use crate::widgets::{icon_button, medium_font, muted, small, tooltip};
 /// From this width on, the tools of a tab have all the room that they want beside the tabs.
 const ROOMY: f32 = 1_210.0;
 /// From this width on they stand beside the tabs at all. The tabs move closer together up to `ROOMY`.
-const BESIDE: f32 = 880.0;
+const BESIDE: f32 = 790.0;
+/// Below this width the tools leave no room for the last tab, which the menu of the top bar opens too.
+const ALL_TABS: f32 = 900.0;
 
 /// The dock. `view` is none while it is folded.
 pub(crate) fn dock_ui(
@@ -100,8 +102,11 @@ fn tab_bar(ui: &mut Ui, tabs: &[Tab], view: Option<&TabView>, topbar: &TopbarVie
         let room = ui.available_width() - 40.0;
         ScrollArea::horizontal().max_width(room).auto_shrink([true, false]).show_with_keys(ui, |ui| {
             ui.horizontal_centered(|ui| {
-                for tab in tabs {
-                    tab_button(ui, (*tab, view.is_some_and(|view| view.tab() == *tab)), width, topbar, out);
+                let is_open = |tab: Tab| view.is_some_and(|view| view.tab() == tab);
+                let has_room =
+                    |tab: Tab| tab != Tab::Automation || is_open(tab) || !(BESIDE..ALL_TABS).contains(&width);
+                for tab in tabs.iter().filter(|tab| has_room(**tab)) {
+                    tab_button(ui, (*tab, is_open(*tab)), width, topbar, out);
                 }
             });
         });

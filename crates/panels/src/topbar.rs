@@ -231,11 +231,13 @@ fn more_menu(ui: &mut Ui, view: &TopbarView, narrow: bool, out: &mut Outbox) {
             row(ui, "New run", new_run, out)
                 .explained(&format!("Other jobs or another size. This run has {}.", view.seed)),
             row(ui, "Open a file", Intent::OpenFilePicker, out)
-                .explained("Traces, a slurm.conf, a snapshot, a scenario or a lab"),
+                .explained("Traces, a slurm.conf, a snapshot, a scenario, a lab or an incident"),
             row(ui, "Your files", Intent::Import(ImportIntent::Show), out)
                 .explained("What you have opened, with its notes; add a folder"),
             row(ui, "Your cluster now", Intent::OpenTab(Tab::Now), out)
                 .explained("When the jobs of a real queue start"),
+            row(ui, "Automation", Intent::OpenTab(Tab::Automation), out)
+                .explained("Daemons that drain nodes and cancel jobs, on trial"),
             row(ui, "Export", Intent::Export(ExportIntent::Open), out),
         ];
         rows.extend(narrow.then(|| row(ui, "Share", Intent::Share, out)));

@@ -113,7 +113,7 @@ fn in_300_streams_no_healthy_job_is_hurt_and_all_waste_is_found_in_its_time() {
             furthest,
             "{seed}: {record:?}"
         );
-        // The evidence of a moment reaches back to the onset, the end of the warm-up or the last hole. One lost cycle is no hole until the next.
+        // The evidence of a moment reaches back to the onset, the end of the warm-up or the last hole.
         let clean_since = |at: u64| {
             holes.iter().copied().filter(|hole| *hole < at).max().unwrap_or(0).max(onset).max(15 * MINUTE)
         };
@@ -125,7 +125,8 @@ fn in_300_streams_no_healthy_job_is_hurt_and_all_waste_is_found_in_its_time() {
                 reached().all(|at| at >= clean_since(at) + dwell),
                 "{seed}: {stage:?} too early in {record:?}"
             );
-            let due = clean_since(u64::MAX) + dwell.max(20 * MINUTE) + 5 * MINUTE;
+            // Three cycles with their jitter: the first sample, the end of the window, and the cycle that acts.
+            let due = clean_since(u64::MAX) + dwell.max(20 * MINUTE) + 7 * MINUTE;
             assert!(
                 stage > furthest || reached().any(|at| at <= due),
                 "{seed}: {stage:?} too late in {record:?}"

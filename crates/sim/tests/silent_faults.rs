@@ -86,11 +86,11 @@ fn a_stall_reaches_slurmdbd_after_its_delay_and_jobs_run_on_but_start_late() {
 
 #[test]
 fn a_bad_port_slows_only_jobs_across_nodes() {
-    for (nodes, end) in [(1, 330..=330), (2, 1_380..=1_440)] {
+    for (nodes, end) in [(1, 330..=330), (2, 1_370..=1_440)] {
         let mut world = world(&[(10, nodes, 320)]);
         inject(&mut world, FaultKind::PortErrors);
         run_to(&mut world, 2_000);
-        // 300 s of work at 0.214 of the speed take 1,402 s.
+        // 300 s of work at 0.214 of the speed take 1,402 s; the loss is counted every 15 s, so the last stretch may be cut short.
         assert!(
             course(&world, 1).0 == COMPLETED && end.contains(&course(&world, 1).2),
             "{:?}",

@@ -252,12 +252,16 @@ mod tests {
         let node = Thing::Node(NodeId(1));
         let gpus = ["Break the memory of GPU 1", "Disconnect GPU 1"];
         let usual = ["Kill", "Cut off", "Pause its process", "Drain", "Zoom to"];
-        assert_eq!(words(&world, node), [&usual[..], &gpus].concat());
+        let silent = ["Hung driver", "Bad fabric port", "Missing telemetry"];
+        assert_eq!(words(&world, node), [&usual[..], &gpus, &silent].concat());
         world.apply(Command::Order(Order::Drain(NodeId(1)))).unwrap();
         world.apply(Command::Partition([Endpoint::Node(NodeId(1))].into())).unwrap();
         pass(&mut world, 5);
         world.apply(Command::CrashNode(NodeId(1))).unwrap();
-        assert_eq!(words(&world, node), ["Restart", "Mend its cut", "Resume", "Zoom to"]);
+        assert_eq!(
+            words(&world, node),
+            [&["Restart", "Mend its cut", "Resume", "Zoom to"][..], &silent].concat()
+        );
     }
 
     #[test]
@@ -265,11 +269,14 @@ mod tests {
         let world = world(4, vec![job(7, "a", 1, 600, 3), job(8, "b", 2, 600, 4)], 60);
         let menu = MenuView::of(&world, MenuPlace { on: Some(Thing::Slot(NodeId(0), 2)), at: (3.0, 4.0) });
         let titles: Vec<&str> = menu.groups.iter().map(|group| group.title.as_str()).collect();
-        assert_eq!(titles, ["Job 7", "GPU 3 of n1", "Node n1"]);
-        assert_eq!(words(&world, Thing::Job(JobId(7))), ["Requeue", "Cancel"]);
-        assert_eq!(words(&world, Thing::Job(JobId(8))), ["Hold", "Cancel"]);
+        assert_eq!(titles, ["Job 7", "GPU 3 of n1", "Node n1", "Silent faults"]);
+        assert_eq!(
+            words(&world, Thing::Job(JobId(7))),
+            ["Requeue", "Cancel", "Idle job", "Hung job", "Starved job", "Limit of one job"]
+        );
+        assert_eq!(words(&world, Thing::Job(JobId(8)))[..2], ["Hold", "Cancel"]);
         let idle = MenuView::of(&world, MenuPlace { on: Some(Thing::Slot(NodeId(3), 2)), at: (3.0, 4.0) });
-        assert_eq!(idle.groups.len(), 2);
+        assert_eq!(idle.groups.len(), 3);
     }
 
     #[test]
@@ -291,13 +298,22 @@ mod tests {
     #[test]
     fn a_service_is_spoiled_or_mended_as_it_stands() {
         let mut world = world(2, vec![], 30);
-        assert_eq!(words(&world, Thing::Storage), ["Make it read-only", "Zoom to"]);
-        assert_eq!(words(&world, Thing::Accounting), ["Freeze its database", "Kill its daemon", "Zoom to"]);
+        assert_eq!(words(&world, Thing::Storage), ["Make it read-only", "Zoom to", "Stalled volume"]);
+        assert_eq!(
+            words(&world, Thing::Accounting)[..3],
+            ["Freeze its database", "Kill its daemon", "Zoom to"]
+        );
         world.apply(Command::MakeStorageReadOnly).unwrap();
         world.apply(Command::FreezeDatabase).unwrap();
         world.apply(Command::CrashAccounting).unwrap();
-        assert_eq!(words(&world, Thing::Storage), ["Make it writable", "Zoom to"]);
-        assert_eq!(words(&world, Thing::Accounting), ["Thaw its database", "Restart its daemon", "Zoom to"]);
+        world
+            .apply(Command::Inject(Fault::new(switchyard_sim::operations::FaultKind::StorageStall)))
+            .unwrap();
+        assert_eq!(words(&world, Thing::Storage), ["Make it writable", "Zoom to", "Repair stalled volume"]);
+        assert_eq!(
+            words(&world, Thing::Accounting)[..3],
+            ["Thaw its database", "Restart its daemon", "Zoom to"]
+        );
     }
 
     #[test]

@@ -107,7 +107,11 @@ pub(crate) fn answer(args: &RunArgs, case: &Case, world: &World) -> Result<Optio
         let outcome = converse(&Process::start(args)?, args, &task, Console::new(world.clone()));
         Ok(outcome
             .inspect_err(|why| {
-                show::say(&format!("{}, seed {}: the program {why}.", case.incident.task(), case.ticket.seed));
+                show::say(&format!(
+                    "{}, seed {}: the program {why}.",
+                    case.incident.task(),
+                    case.ticket.seed
+                ));
             })
             .ok())
     };

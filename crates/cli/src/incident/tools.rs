@@ -163,8 +163,10 @@ mod tests {
     #[test]
     fn every_topic_is_answered_with_every_filter() {
         let mut console = console("S03");
+        let running = console.run("squeue -h -t running -o %i", console.clock()).output;
+        let job = running.lines().next().unwrap();
         let values = json!({
-            "host": "n01", "job": 1, "user": "ada", "account": "vision", "nodes": "n[01-02]", "state": "all", "start": "00:01", "end": "now",
+            "host": "n01", "job": job, "user": "ada", "account": "vision", "nodes": "n[01-02]", "state": "all", "start": "00:01", "end": "now",
             "unit": "slurmd", "lines": 3, "priority": "err", "since": "now-5minutes",
         });
         for topic in &TOPICS {

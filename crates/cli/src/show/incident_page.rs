@@ -101,9 +101,9 @@ fn answer(case: &Case) -> String {
         rows.push((
             "chain",
             format!(
-                "{} within {}: {} See: {}",
+                "{} after {} s: {} See: {}",
                 hop.component.word(),
-                hop.at,
+                hop.at.as_secs_f64(),
                 hop.state,
                 hop.evidence.first().map_or("", |check| &check.run)
             ),

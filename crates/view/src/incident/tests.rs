@@ -43,12 +43,13 @@ fn before_the_answer_no_view_link_or_file_names_the_fault() {
         let mut scene = SceneBuilder::new(world.jobs());
         let origin = Origin::of(&source, Default::default());
         let export = Export::of(&source, &world);
+        let automation = AutomationView::of(&world, None);
         let mut shown = vec![
             format!("{:?}", Investigation::new(Arc::clone(&case)).view(&world, &library)),
             format!(
                 "{:?}",
                 (
-                    AutomationView::of(&world, None),
+                    (automation.trials, automation.figures, automation.findings),
                     crate::services::services(&world),
                     scene.scene(&world, false)
                 )

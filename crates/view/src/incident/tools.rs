@@ -11,7 +11,8 @@ use crate::words::node_name;
 /// A button's words and its line, in which `{}` is a node or a job.
 type Tools = &'static [(&'static str, &'static str)];
 
-const SLURM: Tools = &[("nodes", "sinfo"), ("drains", "sinfo -R"), ("queue", "squeue -t pending")];
+const SLURM: Tools =
+    &[("nodes", "sinfo"), ("drains", "sinfo -R -o '%H %N %E'"), ("queue", "squeue -t pending")];
 const RECORDS: Tools = &[
     ("sacct", "sacct -S now-1minutes | tail -n 5"),
     ("failed", "sacct -s failed -S 00:00 -E now -o jobid,user,nodelist,end,exitcode"),

@@ -14,7 +14,8 @@ const FIELDS: &str = "Cluster Account User Share GrpJobs MaxJobs";
 pub(super) fn sacctmgr(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let usage = || refuse!("usage: sacctmgr show assoc [account=NAME] [format={}]", FIELDS.replace(' ', ","));
     let ["show" | "list", entity, conditions @ ..] = &*options.operands else { return usage() };
-    let (mut fields, mut only) = (FIELDS.split(' ').collect::<Vec<_>>(), None);
+    let (mut fields, mut only) =
+        (FIELDS.split(' ').filter(|field| *field != "Share").collect::<Vec<_>>(), None);
     for condition in conditions.iter().filter(|word| **word != "where") {
         match condition
             .split_once('=')

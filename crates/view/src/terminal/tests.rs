@@ -138,7 +138,7 @@ fn one_node_and_one_job_in_full() {
         assert!(job.contains(part), "{part} in {job}");
     }
     let gpus = said(&world, "ssh n1 nvidia-smi");
-    assert_eq!(gpus.matches("100%").count(), 8);
+    assert_eq!(gpus.matches("/python").count(), 8);
     assert!(said(&world, "ssh n4 nvidia-smi").contains("No running processes found"));
     let widths: Vec<usize> = gpus.lines().filter(|line| !line.is_empty()).map(str::len).collect();
     assert!(widths.iter().all(|width| *width == widths[0]), "{gpus}");
