@@ -15,7 +15,7 @@
   const SCRIPT = Object(document.currentScript).src || new Error().stack?.match(/https?:\S+/)?.[0];
   const STYLE = `
     :host { display: block; position: relative; max-width: 100%; aspect-ratio: 4/3; border-radius: 8px; outline: 1px solid #8884; --height: 520px }
-    @media (width < 600px) { :host(:is([lab], [state*="lab="], [controls=full])) { --height: 640px } }
+    @media (width < 600px) { :host(:is([lab], [state*="lab="], [state*="incident="], [controls=full])) { --height: 640px } }
     :host([controls=none]) { --height: 440px }
     :host([hidden]), [hidden] { display: none }
     div, iframe, button, img, i { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; border-radius: inherit }

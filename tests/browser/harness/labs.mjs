@@ -59,6 +59,21 @@ export const WAYS = {
   fragmentation: [
     ['look', 'Next'], ['guess', 'All.'], ['three', 'Next', /0 %.+25 %.+100 %/s], ['act', 'Again, with bin packing'], ['see', 'Next'], ['why', 'Next lab'],
   ],
+  'broken-database': [
+    ['look', 'Next'], ['guess', 'Is slurmdbd running?'], ['act', 'Lock the table'], ['symptom', 'Next'], ['checks', 'Next'], ['see', 'Next', /It would, if/], ['why', 'Next lab'],
+  ],
+  'broken-storage': [['look', 'Next'], ['guess', 'Whoever submits a job.'], ['act', 'Stall the volume'], ['see', 'Next'], ['cause', 'Next'], ['why', 'Next lab']],
+  'broken-controller': [['look', 'Next'], ['guess', 'They are refused.'], ['act', 'Start the loops'], ['see', 'Next', /waited 28 s/], ['why', 'Next lab']],
+  'broken-limits': [['look', 'Next'], ['guess', 'They are refused.'], ['act', 'Limit climate to one job'], ['see', 'Lift the limit'], ['why', 'Next lab']],
+  'broken-gpu': [
+    ['look', 'Next'], ['guess', 'Only job 1.'], ['act', 'Break the GPU'], ['see', 'Next'], ['again', 'Break it, with the check'], ['drained', 'Next'], ['why', 'Next lab'],
+  ],
+  'broken-fabric': [['look', 'Next'], ['guess', 'None.'], ['act', 'Damage the port'], ['see', 'Next'], ['cause', 'Next'], ['why', 'Next lab']],
+  'key-rotation': [['look', 'Next'], ['guess', 'sinfo.'], ['act', 'Rotate the key'], ['inside', 'Next'], ['see', 'Next'], ['why', 'Next lab']],
+  'absent-evidence': [
+    ['look', 'Let the reaper act'], ['guess', 'Take no reading for 0 %.'], ['act', 'Cut the readings'], ['see', 'Next', /548 GPU-hours/],
+    ['again', 'Cut the readings again'], ['why', 'Next lab'],
+  ],
   sandbox: [
     ['dares', 'Twenty faults in an hour'], ['faults', 'k'], ['faults', 'Other dares', /1 so far/], ['dares', 'Lose an accepted job'],
     ['lose', 'Check'], ['survived', 'Just tell me'], ['impossible', 'Other dares'], ['dares', 'Finish'], ['why', 'All labs'],

@@ -6,6 +6,7 @@ mod command_line;
 use std::{env, fs};
 
 use switchyard_scheduler::metrics::{Better, Unit, definition};
+use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Invariant, Sabotage};
 use switchyard_view::{keymap, terminal};
 
@@ -91,6 +92,14 @@ fn keys_and_terminal_commands() {
         ("options", table(["command", "options"], options)),
     ];
     assert_current("terminal.md", &parts);
+}
+
+#[test]
+fn silent_faults_and_the_guard_s_shapes() {
+    let row = |kind: &FaultKind| [format!("`{}`", kind.word()), kind.scope().needs().into(), kind.about().into()];
+    assert_current("automation.md", &[("faults", table(["fault", "takes", "effect"], FaultKind::ALL.iter().map(row)))]);
+    let shapes = crate::incident::guard::shapes().into_iter().map(|shape| [format!("`{shape}`")]);
+    assert_current("benchmark.md", &[("shapes", table(["allowed"], shapes))]);
 }
 
 #[test]
