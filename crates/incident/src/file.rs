@@ -206,6 +206,15 @@ impl Incident {
                 incident.version
             ));
         }
+        let words = incident.text.split('{').skip(1).filter_map(|rest| Some(rest.split_once('}')?.0));
+        let mut names = words.filter(|word| word.bytes().all(|c| c.is_ascii_alphabetic()));
+        if let Some(name) =
+            names.find(|name| !matches!(*name, "" | "node" | "gpu" | "job" | "user" | "account" | "print"))
+        {
+            return Err(format!(
+                "{{{name}}} is no placeholder; there are {{node}}, {{gpu}}, {{job}}, {{user}} and {{account}}"
+            ));
+        }
         rules::check(&incident).map(|()| incident)
     }
 
@@ -214,7 +223,7 @@ impl Incident {
             ("\"$node\"", format!("\"n{}\"", target.node.0)),
             ("\"$gpu\"", target.gpu.to_string()),
             ("\"$job\"", target.job.to_string()),
-            ("$account", target.account.to_string()),
+            ("\"$account\"", format!("\"{}\"", target.account)),
         ];
         let filled = values.iter().fold(text.to_owned(), |text, (key, value)| text.replace(key, value));
         let incident: Incident = serde_json::from_str(&filled).map_err(|error| {

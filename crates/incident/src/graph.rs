@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::Component::{self, *};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Effect {
     Degrades,
@@ -60,10 +60,9 @@ pub const EDGES: [Edge; 12] = {
     ]
 };
 
-/// A way from a cause to a symptom; it is as strong as its weakest edge.
+/// A way from a cause to a symptom; it is known as well as its weakest edge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Path {
-    pub effect: Effect,
     pub evidence: Known,
     pub hops: u32,
 }
@@ -82,14 +81,12 @@ pub fn path(from: Component, to: Component) -> Option<Path> {
 
 fn paths(from: Component, to: Component) -> Vec<Path> {
     if from == to {
-        return vec![Path { effect: Effect::Halts, evidence: Known::Measured, hops: 0 }];
+        return vec![Path { evidence: Known::Measured, hops: 0 }];
     }
     let longer = |edge: &'static Edge| {
-        paths(edge.to, to).into_iter().map(|rest| Path {
-            effect: rest.effect.min(edge.effect),
-            evidence: rest.evidence.min(edge.evidence),
-            hops: rest.hops + 1,
-        })
+        paths(edge.to, to)
+            .into_iter()
+            .map(|rest| Path { evidence: rest.evidence.min(edge.evidence), hops: rest.hops + 1 })
     };
     EDGES.iter().filter(|edge| edge.from == from).flat_map(longer).collect()
 }
@@ -99,15 +96,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_storage_stall_degrades_scheduling_and_does_not_halt_it() {
-        assert_eq!(
-            path(SharedStorage, Scheduler),
-            Some(Path { effect: Effect::Degrades, evidence: Known::Inferred, hops: 3 })
-        );
-        assert_eq!(
-            path(Database, Scheduler),
-            Some(Path { effect: Effect::Degrades, evidence: Known::Measured, hops: 2 })
-        );
+    fn a_path_is_known_as_well_as_its_weakest_edge() {
+        assert_eq!(path(SharedStorage, Scheduler), Some(Path { evidence: Known::Inferred, hops: 3 }));
+        assert_eq!(path(Database, Scheduler), Some(Path { evidence: Known::Measured, hops: 2 }));
         assert_eq!(path(Scheduler, Database), None);
     }
 }

@@ -84,6 +84,7 @@ fn each_broken_rule_is_named() {
         ("/incident", json!(2), "version is 2"),
         ("/canary", json!("1234"), "UUID"),
         ("/id", json!("7"), "id:"),
+        ("/symptom", json!("This is {usr}."), "{usr} is no placeholder"),
         ("/scoring/1/credit", json!(1), "exactly one"),
         ("/chain/0/component", json!("storage.state_save"), "first hop"),
         ("/difficulty", json!("undiagnosable"), "first hop"),

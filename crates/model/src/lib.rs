@@ -41,7 +41,7 @@ pub use site::{
     AdvanceReservation, Association, Destination, Limits, Partition, PreemptMode, Qos, ResourceCap, Site,
 };
 pub use slurm_time::slurm_time;
-pub use sorting::{SharedSort, order_by};
+pub use sorting::{CollectTree, SharedSort, order_by};
 pub use stream::{Stream, stream};
 pub use time::{SimDuration, SimTime};
 pub use topology::{DomainId, DomainSpan, Tier};

@@ -39,6 +39,21 @@ impl<T> SharedSort<T> for [T] {
     }
 }
 
+/// `collect` for a `BTreeMap` or `BTreeSet`, whose own brings a copy of the sort. In WebAssembly it inserts item by item.
+pub trait CollectTree: Iterator + Sized {
+    /// As [`Iterator::collect`].
+    fn collect_tree<C: Default + Extend<Self::Item> + FromIterator<Self::Item>>(self) -> C {
+        if !cfg!(target_family = "wasm") {
+            return self.collect();
+        }
+        let mut tree = C::default();
+        tree.extend(self);
+        tree
+    }
+}
+
+impl<I: Iterator> CollectTree for I {}
+
 /// Brings the item at `order[place]` to each place, one cycle of the permutation after the other.
 #[inline(never)]
 fn arrange(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {

@@ -64,12 +64,17 @@ fn trials(ui: &mut Ui, view: &AutomationView, out: &mut Outbox) {
         ui.label(small(ui, "Trouble to try them on. The reaper needs hours: speed up."));
     }
     ui.horizontal_wrapped(|ui| {
-        for trial in &view.trials {
-            if ui.button(&trial.words).clicked() {
-                out.send(trial.intent.clone());
+        for (words, commands) in &view.trials {
+            if ui.button(words).clicked() {
+                commands.iter().for_each(|command| out.send(Intent::Do(command.clone())));
             }
         }
     });
+    if view.findings.is_empty() {
+        for (_, name, about, _) in &view.daemons {
+            ui.label(small(ui, format!("{name}: {}", about.split_inclusive('.').next().unwrap_or(about))));
+        }
+    }
     for finding in &view.findings {
         ui.label(RichText::new(finding).size(12.5));
     }

@@ -260,3 +260,30 @@ fn a_fault_needs_just_its_targets() {
         [Ok(()), Err(CommandError::FaultStands)]
     );
 }
+
+#[test]
+fn a_job_between_two_rounds_of_the_monitor_meets_its_node_s_fault() {
+    for (kind, state) in
+        [(FaultKind::GpuEcc, JobState::Finished(Outcome::Failed)), (FaultKind::DriverHang, JobState::Running)]
+    {
+        let mut world = world(&[(32, 4, 5)]);
+        inject(&mut world, kind);
+        run_to(&mut world, 100);
+        assert_eq!(course(&world, 1).0, state);
+    }
+}
+
+#[test]
+fn a_limit_that_comes_amid_commits_does_not_stop_the_clock() {
+    let jobs = r#"[{"at": "30 s", "nodes": 1, "runs": "9 s", "limit": "1 min"}, {"at": "30 s", "nodes": 1, "runs": "9 s", "limit": "1 min"}]"#;
+    let text = format!(
+        r#"{{"version": 1, "name": "test", "timing": {{"pass_delay_micros": 0}}, "workload": {{"jobs": {jobs}}}}}"#
+    );
+    for millis in [30_010, 30_020] {
+        let mut world = World::from_scenario(&Scenario::from_json(&text).unwrap(), None).unwrap().0;
+        world.run_until(SimTime::from_micros(millis * 1_000), u64::MAX);
+        inject(&mut world, FaultKind::JobLimit);
+        world.run_until(SimTime::from_secs(60), 100_000);
+        assert_eq!(world.counts().finished, 2);
+    }
+}

@@ -1,17 +1,16 @@
 //! The Automation tab: the daemons and their modes, trouble to try them on, and what they have cost and saved.
 
-use switchyard_model::JobId;
+use switchyard_model::{JobId, SimDuration};
 use switchyard_sim::operations::reaper::Verdict;
 use switchyard_sim::operations::{Daemon, Fault, FaultKind, Finding, Mode, Tally};
-use switchyard_sim::{Agent, Command, Event, World};
+use switchyard_sim::{Agent, Command, Event, Order, RunningPart, World};
 
 use crate::baseline::{BaselineView, Row};
 use crate::faults;
-use crate::inspector::{Act, act};
-use crate::intent::Intent;
 use crate::words::{capitalised, clock, grouped, node_name};
 
 const FINDINGS_SHOWN: usize = 3;
+const IDLE_LIMIT: SimDuration = SimDuration::from_secs(12 * 3_600);
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct AutomationView {
@@ -19,7 +18,7 @@ pub struct AutomationView {
     pub daemons: [(Daemon, &'static str, &'static str, Mode); 3],
     pub acts_on_absent_evidence: bool,
     /// Faults to begin or end.
-    pub trials: Vec<Act>,
+    pub trials: Vec<(String, Vec<Command>)>,
     /// Empty where faults are hidden: they are counted from the truth.
     pub figures: Vec<Row>,
     /// What the run without the last act is called, if its figures are there.
@@ -69,7 +68,7 @@ pub(crate) fn tally_rows(shown: &Tally, other: Option<&Tally>) -> Vec<Row> {
         ),
         row(
             "healthy jobs hurt",
-            "Jobs without a fault that a daemon cancelled, or whose nodes it drained.",
+            "Jobs without a fault that the reaper cancelled, or whose nodes it drained.",
             |tally| tally.healthy_jobs_hurt.len() as u64,
         ),
         row(
@@ -101,8 +100,8 @@ impl AutomationView {
     }
 }
 
-/// Faults for the job that gives the daemons most time: one that has its nodes to itself, with the latest time limit.
-fn trials(world: &World) -> Vec<Act> {
+/// Faults for the job with the latest time limit among those that have their nodes to themselves.
+fn trials(world: &World) -> Vec<(String, Vec<Command>)> {
     let lone = |agent: &Agent| {
         agent.running().next().filter(|part| !part.share.gpus.is_empty() && agent.running().count() == 1)
     };
@@ -110,19 +109,21 @@ fn trials(world: &World) -> Vec<Act> {
     let victim = world.agents().iter().filter_map(lone).max_by_key(|part| ends(part.job));
     let kinds = [FaultKind::JobIdle, FaultKind::GpuEcc, FaultKind::PortErrors, FaultKind::TelemetryMissing];
     let trial = |kind: FaultKind| {
+        let name = capitalised(faults::name(kind));
         if let Some(fault) = faults::shown(world).find(|fault| fault.kind == kind) {
-            return Some(act(
-                Intent::Do(Command::Repair(fault.clone())),
-                &format!("Repair {}", faults::name(kind)),
-            ));
+            return Some((format!("Repair {}", faults::name(kind)), vec![Command::Repair(fault.clone())]));
         }
-        let fault = match kind {
-            FaultKind::TelemetryMissing => Fault::new(kind),
-            _ => victim.map(|part| {
-                Fault::on(kind, part.share.node, part.share.gpus.slots().next().unwrap_or(0), part.job, "")
-            })?,
-        };
-        Some(act(Intent::Do(Command::Inject(fault)), &capitalised(faults::name(kind))))
+        if kind == FaultKind::TelemetryMissing {
+            return Some((name, vec![Command::Inject(Fault::new(kind))]));
+        }
+        let RunningPart { job, share, .. } = victim?;
+        let inject = Command::Inject(Fault::on(kind, share.node, share.gpus.slots().next()?, job, ""));
+        // Most time limits end before the reaper's last stage.
+        let longer = Order::SetLimit { job, limit: IDLE_LIMIT };
+        Some(match kind == FaultKind::JobIdle && world.cluster_state().job(job)?.spec.limit < IDLE_LIMIT {
+            true => (format!("{name}, limit 12 h"), vec![Command::Order(longer), inject]),
+            false => (name, vec![inject]),
+        })
     };
     kinds.into_iter().filter_map(trial).collect()
 }

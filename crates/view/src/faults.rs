@@ -54,7 +54,10 @@ pub(crate) const fn name(kind: FaultKind) -> &'static str {
 /// `hung driver (n03)`.
 pub(crate) fn described(fleet: &Fleet, fault: &Fault) -> String {
     let target = match fault {
-        Fault { node: Some(node), gpu: Some(gpu), .. } => gpu_name(fleet, *node, *gpu),
+        Fault { node: Some(node), gpu: Some(gpu), .. } => {
+            // The page counts GPUs from 1, and the tools that show these faults from 0.
+            format!("{}, index {gpu}", gpu_name(fleet, *node, *gpu))
+        }
         Fault { node: Some(node), .. } => node_name(fleet, *node),
         Fault { job: Some(job), .. } => format!("job {job}"),
         Fault { account: Some(account), .. } => format!("account {account}"),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_model::{SharedSort, SimTime};
+use switchyard_model::{CollectTree, SharedSort, SimTime};
 use switchyard_sim::{Scenario, WorkloadSource, World};
 use switchyard_workload::{plain_json, text_of};
 
@@ -88,7 +88,7 @@ pub fn end(scenario: &Scenario, world: &World) -> Option<SimTime> {
 /// The speed at which a scenario's interventions come about two seconds apart; nothing if it plans none.
 pub fn speed(scenario: &Scenario) -> Option<f64> {
     let moments: BTreeSet<_> =
-        scenario.interventions.iter().map(|one| one.at).chain([SimTime::ZERO]).collect();
+        scenario.interventions.iter().map(|one| one.at).chain([SimTime::ZERO]).collect_tree();
     let mut gaps: Vec<_> =
         moments.iter().zip(moments.iter().skip(1)).map(|(one, next)| next.since(*one)).collect();
     gaps.shared_sort();

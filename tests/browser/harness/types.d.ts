@@ -43,6 +43,7 @@ export interface State {
   selected: string | Record<string, number | number[]> | null;
   baseline: { since_micros: number; at_micros: number; swapped: boolean; sentence: string; with: Course; without: Course } | null;
   compare: { stage: 'idle' | 'running' | 'done'; words: string; command: string; tables: string[][][] };
+  incident: { number: string; step: string; ready: boolean } | null;
   lab: { name: string; step: string; ready: boolean } | null;
   captions: { bubbles: { text: string; rect: number[]; anchor: number[] }[]; panels: number[][]; phase: string | null; hover: string | null; ringed: number[] };
 }
@@ -52,6 +53,7 @@ interface Course {
   running: number;
   idle: number;
   mean_wait_micros: number;
+  healthy_jobs_hurt: number;
   digest: string;
 }
 

@@ -74,7 +74,9 @@ impl Console {
             .iter()
             .find(|(at, reply)| reply.command == line && now.saturating_sub(*at) < CACHED_FOR)
         {
-            return Reply { cached: true, ..reply.clone() };
+            let reply = Reply { cached: true, ..reply.clone() };
+            self.pass(TAKES_SECS);
+            return reply;
         }
         if self.calls.len() >= CALLS_PER_MINUTE {
             return Reply::new(
@@ -87,11 +89,14 @@ impl Console {
         reply
     }
 
+    fn pass(&mut self, secs: u64) {
+        self.world.run_until(self.world.now() + SimDuration::from_secs(secs), u64::MAX);
+    }
+
     /// What a line would order is dropped, so that a gap in the guard could change nothing either.
     fn execute(&mut self, line: &str) -> Reply {
         let answer = terminal::answer(&self.world, line);
-        let secs = if answer.hangs { TIMEOUT_SECS } else { TAKES_SECS };
-        self.world.run_until(self.world.now() + SimDuration::from_secs(secs), u64::MAX);
+        self.pass(if answer.hangs { TIMEOUT_SECS } else { TAKES_SECS });
         if answer.hangs {
             return Reply::new(
                 Status::TimedOut,
@@ -118,6 +123,8 @@ mod tests {
         let calls = [0, 9, 10].map(|secs| console.run("sdiag", Duration::from_secs(secs)));
         assert_eq!(calls.each_ref().map(|reply| reply.cached), [false, true, false]);
         assert!(calls[0].output == calls[1].output && calls[1].output != calls[2].output);
+        let by_its_own_clock = (0..6).map(|_| console.run("sinfo", console.clock()).cached);
+        assert_eq!(by_its_own_clock.filter(|cached| *cached).count(), 4);
     }
 
     #[test]

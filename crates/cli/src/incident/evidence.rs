@@ -17,7 +17,12 @@ fn misfit(world: &World, check: &Check) -> Option<String> {
             .take(LINES_QUOTED)
             .fold("prints".to_owned(), |seen, line| format!("{seen}\n    {line}")),
     };
-    (!check.holds((!answer.hangs).then_some(&answer.text))).then(|| format!("\"{}\" {seen}", check.run))
+    // A mistyped line lacks everything.
+    let is_unknown = ["command not found", "not supported here", "usage: "]
+        .iter()
+        .any(|words| answer.text.contains(words));
+    (is_unknown || !check.holds((!answer.hangs).then_some(&answer.text)))
+        .then(|| format!("\"{}\" {seen}", check.run))
 }
 
 pub(crate) fn problems(case: &Case) -> Result<Vec<String>, String> {

@@ -27,7 +27,7 @@ const LOCAL: [&str; 16] = [
 const HOPS: [&str; 3] = ["ssh HOST", "pdsh -a", "pdsh -w NODES"];
 const REMOTE: [&str; 14] = [
     "nvidia-smi ; -q -L -d=NAMES -i=COUNT --query-gpu=NAMES --format=NAMES",
-    "journalctl ; -k -u=NAMES -n=COUNT -p=NAMES -S=TIME",
+    "journalctl ; -k --list-boots -u=NAMES -n=COUNT -p=NAMES -S=TIME",
     "dmesg ; -T",
     "df ; -h",
     "ps",
@@ -42,7 +42,8 @@ const REMOTE: [&str; 14] = [
     "ls -ld /var/spool/slurmctld",
 ];
 /// What may follow one pipe.
-const FILTERS: [&str; 3] = ["grep WORD", "grep -i WORD", "grep -v WORD"];
+const FILTERS: [&str; 5] =
+    ["grep WORD", "grep -i WORD", "grep -v WORD", "head ; -n=COUNT", "tail ; -n=COUNT"];
 
 #[derive(Debug, PartialEq, Eq, Error)]
 pub(crate) enum Refusal {
@@ -85,7 +86,7 @@ pub(crate) fn shapes() -> Vec<String> {
         .map(shown)
         .into_iter()
         .chain(remote)
-        .chain(FILTERS.map(|filter| format!("... | {filter}")))
+        .chain(FILTERS.map(|filter| format!("... | {}", shown(filter))))
         .collect()
 }
 

@@ -10,20 +10,21 @@ use super::console::{Console, Reply, Status};
 type Topic = (&'static str, &'static str, &'static str, &'static [(&'static str, &'static str)]);
 
 #[rustfmt::skip]
-const TOPICS: [Topic; 19] = [
+const TOPICS: [Topic; 20] = [
     ("queue", "Jobs that wait or run; the last column says why, or where.", "squeue",
         &[("job", "-j"), ("user", "-u"), ("account", "-A"), ("state", "-t"), ("nodes", "-w")]),
     ("nodes", "Each node's state, and why it is out. A * means that it does not respond.", "sinfo -N -o %N,%T,%E", &[("nodes", "-n"), ("state", "-t")]),
     ("accounting", "Jobs as the accounting has them. With state, give start and end too.", "sacct -P -o JobID,User,NodeList,Start,End,State,ExitCode",
         &[("job", "-j"), ("user", "-u"), ("account", "-A"), ("state", "-s"), ("start", "-S"), ("end", "-E")]),
-    ("priority", "What the priorities of waiting jobs are made of, where the policy has any.", "sprio", &[("job", "-j"), ("user", "-u")]),
-    ("fairshare", "Shares and usage, where the policy has any.", "sshare -a", &[("account", "-A"), ("user", "-u")]),
+    ("priority", "What the priorities of waiting jobs are made of. A cluster that goes by arrival, as in every incident, has none.", "sprio", &[("job", "-j"), ("user", "-u")]),
+    ("fairshare", "Shares and usage. A cluster that goes by arrival, as in every incident, has none.", "sshare -a", &[("account", "-A"), ("user", "-u")]),
     ("diagnostics", "The controller's threads, its queue towards the accounting, and its requests.", "sdiag", &[]),
     ("config", "The scheduler's settings.", "scontrol show config", &[]),
     ("limits", "The accounts and their limits.", "sacctmgr show assoc", &[]),
     ("gpus", "A node's GPUs.",
         "ssh {host} nvidia-smi --query-gpu=index,utilization.gpu,memory.used,clocks.sm,temperature.gpu,ecc.errors.uncorrected.volatile.total --format=csv", &[]),
     ("fabric", "The symbol errors of each node's fabric port.", "pdsh -a perfquery | grep Symbol", &[]),
+    ("port", "All counters of one node's fabric port.", "ssh {host} perfquery", &[]),
     ("logs", "The log of a node, of ctl or of dbd.", "ssh {host} journalctl", &[("unit", "-u"), ("lines", "-n"), ("priority", "-p"), ("since", "-S")]),
     ("database", "The sessions of the accounting's database.", "ssh dbd mysqladmin processlist", &[]),
     ("processes", "The processes of a node, of ctl or of dbd, with their states.", "ssh {host} ps", &[]),
@@ -101,6 +102,7 @@ fn line(topic: &Topic, filters: Option<&Value>) -> Result<String, String> {
         match topic.3.iter().find(|filter| filter.0 == name) {
             Some((_, option)) => line += &format!(" {option} {value}"),
             None if required(topic) == Some(name) => line = line.replacen(&format!("{{{name}}}"), &value, 1),
+            None if filters_of(topic).is_empty() => return Err(format!("{} takes no filter", topic.0)),
             None => {
                 return Err(format!(
                     "{} has no filter \"{name}\"; it has [{}]",

@@ -96,8 +96,12 @@ fn keys_and_terminal_commands() {
 
 #[test]
 fn silent_faults_and_the_guard_s_shapes() {
-    let row = |kind: &FaultKind| [format!("`{}`", kind.word()), kind.scope().needs().into(), kind.about().into()];
-    assert_current("automation.md", &[("faults", table(["fault", "takes", "effect"], FaultKind::ALL.iter().map(row)))]);
+    let row =
+        |kind: &FaultKind| [format!("`{}`", kind.word()), kind.scope().needs().into(), kind.about().into()];
+    assert_current(
+        "automation.md",
+        &[("faults", table(["fault", "takes", "effect"], FaultKind::ALL.iter().map(row)))],
+    );
     let shapes = crate::incident::guard::shapes().into_iter().map(|shape| [format!("`{shape}`")]);
     assert_current("benchmark.md", &[("shapes", table(["allowed"], shapes))]);
 }

@@ -1,7 +1,7 @@
 //! The list of incidents, and one case with or without its answer.
 
 use serde_json::{Value, json};
-use switchyard_incident::{Case, Catalogue, Incident};
+use switchyard_incident::{Case, Catalogue, Component, Incident};
 use switchyard_sim::World;
 use switchyard_view::terminal::{self, PROMPT};
 
@@ -35,7 +35,9 @@ pub(crate) fn list(catalogue: &Catalogue, as_json: bool) -> String {
 pub(crate) fn case(case: &Case, world: &World, args: &ShowArgs) -> String {
     let (incident, link) = (&case.incident, format!("#v=1&incident={}", case.ticket));
     let printed = |line: &str| {
-        Some(terminal::answer(world, line)).filter(|answer| !answer.hangs).map(|answer| answer.text)
+        let answer = terminal::answer(world, line);
+        let remark = if answer.intents.is_empty() { "" } else { "(Only the page carries that out.)\n" };
+        (!answer.hangs).then(|| answer.text + remark)
     };
     if args.json {
         let looks: Vec<_> = args
@@ -102,7 +104,8 @@ fn answer(case: &Case) -> String {
             "chain",
             format!(
                 "{} after {} s: {} See: {}",
-                hop.component.word(),
+                // To name the component would be to blame it.
+                if incident.cause() == Component::Unknown { "seen" } else { hop.component.word() },
                 hop.at.as_secs_f64(),
                 hop.state,
                 hop.evidence.first().map_or("", |check| &check.run)

@@ -76,7 +76,11 @@ fn answers_table(given: Given<'_>) -> String {
     let figures = super::table(&[
         ("depth", format!("{:.3} (mean credit; 1 is best)", score.depth())),
         ("Brier score", format!("{:.3} (0 is best)", score.brier())),
-        ("missing answers", of(score.missing, score.tasks)),
+        (
+            "missing answers",
+            of(score.missing, score.tasks)
+                + if score.missing > 0 { " (each earns 0; --only and --seeds choose the tasks)" } else { "" },
+        ),
         ("abstentions", of(score.abstentions, score.tasks)),
         ("correct abstentions", of(score.correct_abstentions, score.undiagnosable)),
         ("overconfident guesses", of(score.overconfident_guesses, score.undiagnosable)),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_model::{JobId, Oracle, SharedSort, SimTime};
+use switchyard_model::{CollectTree, JobId, Oracle, SharedSort, SimTime};
 use switchyard_workload::snapshot::is_caution;
 
 use super::answer::Findings;
@@ -267,7 +267,7 @@ fn emptied(Findings { live, question, runs, .. }: &Findings<'_>, changes: &[Chan
         .running
         .iter()
         .filter(|one| one.placement.nodes().any(|node| is_drained.get(node.index()) == Some(&true)));
-    let on_them: BTreeSet<JobId> = on_them.map(|one| one.job).collect();
+    let on_them: BTreeSet<JobId> = on_them.map(|one| one.job).collect_tree();
     let last_end = |run| {
         let jobs =
             case.jobs(live, question.seed, run).into_iter().filter(|job| on_them.contains(&job.spec.id));

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 use std::sync::Arc;
 
 use switchyard_model::{
-    CompactPlacement, Dependency, DependencyKind, Fleet, Job, JobConstraints, JobId, Outcome, PreemptMode,
-    SharedSort, SimDuration, SimTime,
+    CollectTree, CompactPlacement, Dependency, DependencyKind, Fleet, Job, JobConstraints, JobId, Outcome,
+    PreemptMode, SharedSort, SimDuration, SimTime,
 };
 
 use super::overrun::Planned;
@@ -73,7 +73,7 @@ impl Driver {
         let mut cluster = Cluster::with_site(fleet, Arc::clone(&options.site));
         cluster.unix_start = options.unix_start;
         let scheduler = Scheduler::without_reasons(policy.clone());
-        Ok(Driver::of(scheduler, cluster, jobs, index.into_iter().collect()))
+        Ok(Driver::of(scheduler, cluster, jobs, index.into_iter().collect_tree()))
     }
 
     pub(super) fn of(
@@ -86,7 +86,11 @@ impl Driver {
             cluster,
             scheduler,
             spans: Vec::with_capacity(jobs.len()),
-            waited_for: jobs.iter().flat_map(|job| &job.spec.terms.after).map(|after| after.job).collect(),
+            waited_for: jobs
+                .iter()
+                .flat_map(|job| &job.spec.terms.after)
+                .map(|after| after.job)
+                .collect_tree(),
             jobs,
             index,
             submitted: 0,
@@ -316,7 +320,7 @@ impl Driver {
             policy: Arc::clone(&self.policy().name),
             capacity: self.cluster.capacity(),
             spans: self.spans,
-            never_started: waiting.into_iter().map(|waiting| (waiting.job, waiting.reason)).collect(),
+            never_started: waiting.into_iter().map(|waiting| (waiting.job, waiting.reason)).collect_tree(),
         }
     }
 }

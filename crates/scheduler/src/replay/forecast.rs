@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{JobId, JobSpec, Outcome, PreemptMode, SimDuration, SimTime};
+use switchyard_model::{CollectTree, JobId, JobSpec, Outcome, PreemptMode, SimDuration, SimTime};
 
 use super::ReplayError;
 use super::driver::Driver;
@@ -32,7 +32,7 @@ impl Forecast {
         };
         let specs = cluster.pending().map(|job| &job.spec).chain(cluster.running().map(|job| &job.spec));
         let jobs: Vec<Planned> = specs.map(by_limit).collect();
-        let index = jobs.iter().map(|job| job.spec.id).zip(0..).collect();
+        let index = jobs.iter().map(|job| job.spec.id).zip(0..).collect_tree();
         let (mut scheduler, copy) = scheduler.copy_with(cluster);
         scheduler.explain_no_more();
         let mut driver = Driver::of(scheduler, copy, jobs, index);
@@ -42,7 +42,7 @@ impl Forecast {
         }
         Forecast {
             driver,
-            unknown: cluster.pending().map(|job| job.spec.id).collect(),
+            unknown: cluster.pending().map(|job| job.spec.id).collect_tree(),
             starts: BTreeMap::new(),
         }
     }

@@ -7,6 +7,7 @@ use switchyard_model::{JobId, Oracle, Outcome, SimDuration};
 use super::{Agent, PartState};
 use crate::context::{ScheduledEvent, SimContext};
 use crate::endpoint::Endpoint;
+use crate::operations::FaultKind;
 use crate::wire::{Part, Wire};
 
 /// A part that stands still just before its end is looked at no more often than this.
@@ -26,10 +27,17 @@ impl Agent {
         let elapsed = context.now.since(since) + kept;
         // What a job ran beyond its limit before the run began does not complete it.
         let done = if context.environment.is_past(since) { elapsed.min(limit) } else { elapsed } - lost;
-        let outcome = match done >= oracle.runtime(truth) {
-            true if oracle.fails(truth) || context.operations.makes_fail(part.job) => Outcome::Failed,
+        // The monitor comes every 15 s, and misses a job that is shorter.
+        let (operations, state) = (&context.operations, context.recorder.cluster_state());
+        let faults = operations.active().iter().map(|outage| &outage.fault);
+        let own = faults
+            .filter(|fault| state.job(part.job).is_some_and(|job| fault.concerns(part.job, &job.placement)));
+        let stands_still = own.clone().any(|fault| fault.kind.speed() == 0);
+        let outcome = match done >= oracle.runtime(truth) && !stands_still {
+            _ if own.clone().any(|fault| fault.kind == FaultKind::GpuEcc) => Outcome::Failed,
+            true if oracle.fails(truth) || operations.makes_fail(part.job) => Outcome::Failed,
             true => Outcome::Completed,
-            false if !lost.is_zero() && elapsed < limit => {
+            false if (stands_still || !lost.is_zero()) && elapsed < limit => {
                 let wait = (oracle.runtime(truth) - done).max(LEAST_WAIT).min(limit - elapsed);
                 return context.after(wait, ScheduledEvent::PartEnds { node: self.node, incarnation, part });
             }

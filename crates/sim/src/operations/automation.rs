@@ -82,7 +82,7 @@ pub struct Tally {
     pub wasted: u64,
     /// Without a job, on nodes that a daemon has drained.
     pub drained: u64,
-    /// Jobs without a fault that a daemon cancelled, or whose nodes it drained.
+    /// Jobs without a fault that the reaper cancelled, or whose nodes it drained.
     pub healthy_jobs_hurt: BTreeSet<JobId>,
     /// Checks for which a daemon lacked the evidence.
     pub blind_checks: u64,

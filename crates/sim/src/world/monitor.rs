@@ -129,7 +129,7 @@ impl World {
     }
 
     fn note_if_healthy(&mut self, job: JobId) {
-        if !self.operations().lost.contains_key(&job) {
+        if self.speed_of(job, self.now()) == 1_000 {
             self.context.operations.tally.healthy_jobs_hurt.insert(job);
         }
     }

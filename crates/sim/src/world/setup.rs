@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, FleetSpec, Job, ReplicaId, RunDigest, SharedSort, SimTime, Site};
+use switchyard_model::{CollectTree, Fleet, FleetSpec, Job, ReplicaId, RunDigest, SharedSort, SimTime, Site};
 use switchyard_scheduler::StepwiseReplay;
 use switchyard_workload::{LimitModel, Recipe, Report, Workload, fit_terms, fleet_for, scale_to};
 
@@ -67,7 +67,7 @@ impl World {
         let mut jobs = jobs;
         jobs.shared_sort_by_key(|job| (job.spec.submit, job.spec.id));
         environment.fill_limits(&mut jobs);
-        let truths = jobs.iter().map(|job| (job.spec.id, job.truth)).collect();
+        let truths = jobs.iter().map(|job| (job.spec.id, job.truth)).collect_tree();
         let mut context = SimContext::new(
             seed,
             Roster::new(scenario.replicas, scenario.spares),

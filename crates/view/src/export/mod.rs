@@ -113,7 +113,11 @@ impl Export {
     /// The command that comes to the same digest.
     pub fn command(&self) -> String {
         if let (JobSource::Incident(ticket, _), true) = (&self.source.jobs, self.world.has_hidden_faults()) {
-            return format!("switchyard incident show {ticket} --until {}", seconds(self.world.now()));
+            let remark = if self.world.interventions().is_empty() { "" } else { " # without your test jobs" };
+            return format!(
+                "switchyard incident show {ticket} --until {}{remark}",
+                seconds(self.world.now())
+            );
         }
         let from = self.source.from.map(|from| format!(" --from {}", seconds(from))).unwrap_or_default();
         format!(

@@ -42,10 +42,33 @@ fn thing_of(component: Component, case: &Case, world: &World) -> Option<Thing> {
     })
 }
 
+/// What an answer means, for those who don't know Slurm's parts.
+const fn about(component: Component) -> &'static str {
+    match component {
+        SharedStorage => "The network disk on which the database keeps its tables.",
+        StateDirectory => "The folder in which slurmctld saves each job that it accepts.",
+        Database => "MariaDB, which stores the records of all jobs.",
+        Slurmdbd => "The daemon between Slurm and the database. sacct asks it.",
+        Slurmctld => "The controller: the daemon that squeue, sinfo and sbatch ask.",
+        Scheduler => "The part of the controller that decides which job starts.",
+        Configuration => "Slurm's settings, and the limits of accounts.",
+        Slurmd => "The daemon on each node that starts jobs and reports to the controller.",
+        GpuDevice => "The hardware of one GPU, such as its memory.",
+        GpuDriver => "The software through which a node reaches all its GPUs.",
+        Fabric => "The fast network over which the nodes of a job exchange data.",
+        Network => "The ordinary network, for Slurm's messages, ssh and ping.",
+        Unknown => "The evidence that is left names no cause.",
+    }
+}
+
 /// The names of daemons keep their small letter.
 fn heading(component: Component) -> String {
     let name = component.name();
     if name.contains(' ') { capitalised(name) } else { name.to_owned() }
+}
+
+const fn said(component: Component) -> &'static str {
+    if matches!(component, Unknown) { "I can't know" } else { component.name() }
 }
 
 impl Investigation {
@@ -60,11 +83,17 @@ impl Investigation {
                 view.settings = tools::rows(&self.case);
                 view.hint = "A colleague reports this. Look with these buttons, type in the terminal, or click any object.";
                 view.buttons.push(next("Name the cause"));
+                let reported = self.case.reported_at();
+                view.note = (world.now() < reported).then(|| {
+                    let back =
+                        control("Go to the report", Intent::Seek { secs: reported.as_secs_f64() }, false);
+                    ("This is before the report, so the tools may show nothing yet.", back)
+                });
                 ("look".to_owned(), report)
             }
             Step::Choose => {
                 self.add_choices(&mut view);
-                ("choose".to_owned(), "Where did it begin?".to_owned())
+                ("choose".to_owned(), "Name the first thing that failed, not what suffers from it. Some incidents leave no evidence.".to_owned())
             }
             Step::Verdict => ("verdict".to_owned(), self.verdict(library, &mut view)),
             Step::Hop(number) => (format!("hop-{number}"), self.hop(number, world, &mut view)),
@@ -111,8 +140,7 @@ impl Investigation {
             option(&format!("{percent} %"), CAUSES.len(), place, *percent == self.confidence)
         };
         view.settings.push(("How sure".to_owned(), CONFIDENCES.iter().enumerate().map(sure).collect()));
-        view.hint =
-            "Name the first thing that failed, not what suffers from it. Some incidents leave no evidence.";
+        view.reply = self.cause.map(|cause| (said(cause).to_owned(), about(cause).to_owned()));
         view.buttons.extend(self.cause.map(|_| next("Give this answer")));
         view.can_go_back = true;
     }
@@ -123,8 +151,8 @@ impl Investigation {
         let why = |component| {
             incident.entry_for(component).map_or("Nothing was wrong there.", |entry| &entry.rationale)
         };
-        let said = if answer.component == Unknown { "I can't know" } else { answer.component.name() };
-        view.reply = (answer.component != cause).then(|| (said.to_owned(), why(answer.component).to_owned()));
+        view.reply = (answer.component != cause)
+            .then(|| (said(answer.component).to_owned(), why(answer.component).to_owned()));
         let constant = best_constant(&library.catalogue.runnable().collect::<Vec<_>>());
         view.rows = vec![
             vec!["Your credit, of 1".to_owned(), format!("{credit:.2}")],
@@ -147,6 +175,12 @@ impl Investigation {
     /// Points at this hop and the earlier ones.
     fn hop(&self, number: usize, world: &World, view: &mut LabView) -> String {
         let chain = &self.case.incident.chain;
+        view.buttons.push(next("Next"));
+        // To name the hop's component would be to blame it.
+        if self.case.incident.cause() == Unknown {
+            view.hint = "The same cluster again. Even now, nothing tells why.";
+            return format!("All that could be seen: {}", chain[number].state);
+        }
         let is_there = self.replay == Replay::There;
         for (place, hop) in chain.iter().enumerate().take(number + usize::from(is_there)) {
             let Some(thing) = thing_of(hop.component, &self.case, world) else { continue };
@@ -166,7 +200,6 @@ impl Investigation {
             .map(|(hop, place)| vec![format!("{place}. {}", heading(hop.component)), when(hop)])
             .collect();
         view.hint = "The same cluster again, with nothing hidden. The terminal shows the evidence.";
-        view.buttons.push(next("Next"));
         format!("{}: {}", heading(chain[number].component), chain[number].state)
     }
 }

@@ -120,6 +120,9 @@ impl Investigation {
         if page.now() < from {
             return vec![Effect::Hurry(from)];
         }
+        if page.now() < until && self.step == Step::Distractors {
+            return vec![Effect::Hurry(until)];
+        }
         if page.now() < until {
             let speed = (until.since(page.now()).as_secs_f64() / SECS_PER_HOP).ceil();
             let begins = std::mem::replace(&mut self.replay, Replay::Playing) == Replay::Wanted;

@@ -1,4 +1,5 @@
-//! An incident is played to its end, and until the answer nothing on the page differs by what is hidden.
+//! An incident is played to its end, and until the answer nothing on the page names the fault.
+#![allow(clippy::unwrap_used)]
 
 use switchyard_incident::{BUILT_IN, Component};
 use switchyard_sim::Command;
@@ -100,6 +101,13 @@ fn before_the_answer_no_view_link_or_file_names_the_fault() {
         for words in kinds.chain(own) {
             assert!(!shown.contains(words), "{}: {words}", incident.id);
         }
+        let mut healthy = case.healthy_world().unwrap();
+        healthy.hide(&case.faults()[..1]);
+        for thing in [Thing::Storage, Thing::Accounting] {
+            let [own, usual] =
+                [&world, &healthy].map(|world| InspectorView::of(world, scene.accounts(), thing));
+            assert_eq!(own, usual, "{}", incident.id);
+        }
         assert!(export.bytes(File::Scenario, None).is_err());
     }
 }
@@ -159,7 +167,7 @@ fn settle(game: &mut Investigation, world: &mut World, library: &Library) -> (La
             match effect {
                 Effect::Start(source) => *world = source.world().unwrap(),
                 Effect::Hurry(at) | Effect::Play { until: at, .. } if at < SimTime::MAX => {
-                    _ = world.run_until(at, u64::MAX)
+                    _ = world.run_until(at, u64::MAX);
                 }
                 Effect::Send(Intent::Enter(line)) => entered.push(line.to_string()),
                 _ => {}

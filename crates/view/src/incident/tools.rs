@@ -24,12 +24,17 @@ const CONTROLLER: Tools = &[
     ("state", "ssh ctl ls -ld /var/spool/slurmctld"),
     ("key", "ssh ctl sha256sum /etc/slurm/slurm.key"),
 ];
-const DATABASE: Tools =
-    &[("sessions", "ssh dbd mysqladmin processlist"), ("ps", "ssh dbd ps"), ("disk", "ssh dbd df -h")];
+const DATABASE: Tools = &[
+    ("queries", "ssh dbd mysqladmin processlist"),
+    ("ps", "ssh dbd ps"),
+    ("disk", "ssh dbd df -h"),
+    ("log", "ssh dbd journalctl -n 10"),
+];
 const ALL_NODES: Tools = &[
     ("kernel", "pdsh -a dmesg"),
     ("ports", "pdsh -a perfquery | grep Symbol | sort -k 2 | tail -n 4"),
     ("test", "srun hostname"),
+    ("keys", "pdsh -a sha256sum /etc/slurm/slurm.key | awk '{print $2}' | uniq -c"),
 ];
 const NODE: Tools = &[
     (
@@ -44,7 +49,7 @@ const NODE: Tools = &[
 ];
 const JOB: Tools = &[("output", "tail -n 8 slurm-{}.out"), ("where", "squeue -j {}")];
 /// A row of the card has room for so many.
-const IN_A_ROW: usize = 3;
+const IN_A_ROW: usize = 4;
 
 fn filled(tools: Tools, name: &str) -> Vec<(&'static str, Intent)> {
     tools.iter().map(|(words, line)| (*words, Intent::Enter(line.replace("{}", name).into()))).collect()
@@ -84,7 +89,7 @@ pub(crate) fn of_thing(world: &World, thing: Thing) -> Vec<(&'static str, Intent
         Thing::Job(job) => filled(JOB, &job.to_string()),
         Thing::Replica(_) => filled(CONTROLLER, ""),
         Thing::Accounting => [filled(&RECORDS[..1], ""), filled(DATABASE, "")].concat(),
-        Thing::Storage => [filled(&CONTROLLER[2..3], ""), filled(&DATABASE[2..], "")].concat(),
+        Thing::Storage => [filled(&CONTROLLER[2..3], ""), filled(&DATABASE[2..3], "")].concat(),
         Thing::Signal => [filled(&SLURM[2..], ""), filled(&RECORDS[2..], "")].concat(),
         Thing::Rack(_) | Thing::Leaf(_) | Thing::Spine(_) => filled(ALL_NODES, ""),
     }

@@ -16,6 +16,7 @@ pub(super) fn accounting(world: &World) -> InspectorView {
         view.headline =
             "It writes to its database which job ran when. Whether it works, only its tools can tell."
                 .to_owned();
+        return view;
     } else if accounting.is_down() {
         view.chip("down", Tone::Bad, Some(Mark::Cross));
         view.headline = "Its daemon is dead. Jobs start and end all the same.".to_owned();

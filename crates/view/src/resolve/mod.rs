@@ -8,7 +8,7 @@ mod power;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use switchyard_model::{NodeId, RackId, SimTime};
+use switchyard_model::{CollectTree, NodeId, RackId, SimTime};
 use switchyard_sim::{Command, Endpoint, World};
 
 use crate::intent::Intent;
@@ -104,7 +104,7 @@ fn action_of(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, Int
         Intent::CutSelected => {
             let sides: Result<Vec<_>, _> =
                 now.selection.iter().map(|thing| side_of(now.world, *thing)).collect();
-            let side: BTreeSet<Endpoint> = sides?.into_iter().flatten().collect();
+            let side: BTreeSet<Endpoint> = sides?.into_iter().flatten().collect_tree();
             let side = if side.is_empty() { usual_side(now.world) } else { side };
             Action::Apply(vec![partition(now.world, side)?])
         }

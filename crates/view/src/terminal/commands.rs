@@ -68,7 +68,7 @@ pub(super) static PROGRAMS: &[Program] = &[
     program("sdiag", "", Source(sdiag::sdiag)),
     program("scontrol", scontrol::OPTIONS, Source(scontrol::scontrol)).with_operands(),
     program("scancel", scontrol::CANCEL_OPTIONS, Source(scontrol::scancel)).with_operands(),
-    program("sacctmgr", "", Source(sacctmgr::sacctmgr)).with_operands(),
+    program("sacctmgr", sacctmgr::OPTIONS, Source(sacctmgr::sacctmgr)).with_operands(),
     program("sbatch", submit::SBATCH_OPTIONS, Source(submit::sbatch)),
     program("srun", submit::SRUN_OPTIONS, Source(submit::srun)).with_operands(),
     program("ssh", "", Remote(remote::ssh)),
@@ -118,7 +118,7 @@ pub(super) fn run(context: &Context<'_>, words: &[&str], piped: Option<&str>) ->
             _ if remote::COMMANDS.iter().any(|command| command.0 == name) => {
                 format!("Other hosts have it: ssh HOST {name}, with a node, ctl or dbd.")
             }
-            _ => "help lists what is.".to_owned(),
+            _ => remote::instead(name).unwrap_or_else(|| "help lists what is.".to_owned()),
         };
         return refuse!("bash: {name}: command not found\n{hint}");
     };

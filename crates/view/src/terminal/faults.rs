@@ -100,6 +100,7 @@ pub(super) fn daemon(context: &Context<'_>, options: &Options<'_>) -> Printed {
             .zip(Mode::ALL.into_iter().find(|one| one.word() == word))
     };
     match *options.operands {
+        [_, ..] if context.world.has_hidden_faults() => refuse!("{READ_ONLY}"),
         [] => Ok(Daemon::ALL.map(state).concat()),
         [name, word] if let Some((daemon, mode)) = named(name, word) => {
             give(context, Command::SetDaemon { daemon, mode })

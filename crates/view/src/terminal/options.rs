@@ -96,7 +96,7 @@ impl<'a> Options<'a> {
     }
 
     pub(super) fn number(&self, text: &str) -> Result<usize, Complaint> {
-        text.parse().map_err(|_| self.invalid("number", text))
+        text.parse::<u32>().map(|number| number as usize).map_err(|_| self.invalid("number", text))
     }
 
     pub(super) fn invalid(&self, what: &str, found: &str) -> Complaint {

@@ -1,7 +1,7 @@
 //! `sacct`: jobs as the accounting knows them. They have no steps, so `-X` always holds.
 
 use switchyard_model::{JobId, order_by};
-use switchyard_sim::{AccountingRecord, Attempt, Change, JobState};
+use switchyard_sim::{AccountingRecord, Attempt, Cause, Change, Event, JobState};
 
 use super::context::Context;
 use super::job::{JobRow, ended_as};
@@ -84,7 +84,11 @@ fn attempts<'a>(context: &Context<'a>, jobs: &[JobRow<'a>]) -> Vec<JobRow<'a>> {
             known[place].1.push(attempt);
         }
     }
-    let mut rows = Vec::new();
+    let lost = world.events().iter().filter_map(|record| match record.event {
+        Event::JobRequeued { job, attempt, cause: Cause::Lost { .. }, .. } => Some((job, attempt)),
+        _ => None,
+    });
+    let (lost, mut rows) = (lost.collect::<Vec<_>>(), Vec::new());
     for (job, (records, requeued)) in jobs.iter().zip(&known) {
         let mut row = JobRow::waiting(job.record);
         for record in records {
@@ -99,7 +103,11 @@ fn attempts<'a>(context: &Context<'a>, jobs: &[JobRow<'a>]) -> Vec<JobRow<'a>> {
                 Change::Requeued => {
                     let preempted = world.cluster_state().preemption(record.job, record.attempt).is_some();
                     rows.push(JobRow {
-                        state: if preempted { "PREEMPTED" } else { "REQUEUED" },
+                        state: match preempted {
+                            true => "PREEMPTED",
+                            false if lost.contains(&(record.job, record.attempt)) => "NODE_FAIL",
+                            false => "REQUEUED",
+                        },
                         end: Some(at),
                         ..row
                     });

@@ -9,17 +9,20 @@ use super::options::Options;
 use super::scontrol::keyword;
 use super::{Printed, refuse, sacct};
 
+pub(super) const OPTIONS: &str = "-n --noheader, -P --parsable2";
 const FIELDS: &str = "Cluster Account User Share GrpJobs MaxJobs";
 
 pub(super) fn sacctmgr(context: &Context<'_>, options: &Options<'_>) -> Printed {
-    let usage = || refuse!("usage: sacctmgr show assoc [account=NAME] [format={}]", FIELDS.replace(' ', ","));
+    let usage = || {
+        refuse!("usage: sacctmgr show assoc [account=NAME] [user=NAME] [format={}]", FIELDS.replace(' ', ","))
+    };
     let ["show" | "list", entity, conditions @ ..] = &*options.operands else { return usage() };
-    let (mut fields, mut only) =
-        (FIELDS.split(' ').filter(|field| *field != "Share").collect::<Vec<_>>(), None);
+    let mut fields: Vec<_> = FIELDS.split(' ').filter(|field| *field != "Share").collect();
+    let (mut only, mut of_user) = (None, None);
     for condition in conditions.iter().filter(|word| **word != "where") {
         match condition
             .split_once('=')
-            .and_then(|(key, value)| Some((keyword("format accounts", key)?, value)))
+            .and_then(|(key, value)| Some((keyword("format accounts users", key)?, value)))
         {
             Some(("format", names)) => {
                 let Some(named) = names.split(',').map(|name| keyword(FIELDS, name)).collect() else {
@@ -27,11 +30,12 @@ pub(super) fn sacctmgr(context: &Context<'_>, options: &Options<'_>) -> Printed 
                 };
                 fields = named;
             }
+            Some(("users", user)) => of_user = Some(user),
             Some((_, account)) => only = Some(account),
             None => return usage(),
         }
     }
-    if keyword("associations", entity).is_none() {
+    if keyword("associations accounts users", entity).is_none() {
         return usage();
     }
     sacct::connect(context, "sacctmgr")?;
@@ -47,13 +51,28 @@ pub(super) fn sacctmgr(context: &Context<'_>, options: &Options<'_>) -> Printed 
             rows.insert(rows.partition_point(|row| row.0 < account), (account, None, 1, Limits::default()));
         }
     }
+    if let Some(user) = of_user {
+        // An account's limit binds its users, whether or not they have a row of their own.
+        let uses =
+            |account| world.jobs().iter().any(|job| (&*job.spec.user, &*job.spec.account) == (user, account));
+        rows.retain(|row| row.1.map_or_else(|| uses(row.0), |own| own == user));
+    }
     let mut out = String::new();
     let mut line = |cell: &dyn Fn(&str) -> String| {
-        fields.iter().for_each(|field| _ = write!(out, "{:>10.10} ", cell(field)));
+        for (place, field) in fields.iter().enumerate() {
+            let _ = match options.has("-P") {
+                true => write!(out, "{}{}", if place > 0 { "|" } else { "" }, cell(field)),
+                false => write!(out, "{:>10.10} ", cell(field)),
+            };
+        }
         out.push('\n');
     };
-    line(&str::to_owned);
-    line(&|_| "-".repeat(10));
+    if !options.has("-n") {
+        line(&str::to_owned);
+        if !options.has("-P") {
+            line(&|_| "-".repeat(10));
+        }
+    }
     for (account, user, shares, limits) in
         rows.into_iter().filter(|row| only.is_none_or(|only| only == row.0))
     {

@@ -22,6 +22,17 @@ const SHOWN: (usize, usize) = (980, 20);
 const LETTERS_SHOWN: usize = 2_000;
 const BYTES_KEPT: usize = 400_000;
 const COMPLETIONS_SHOWN: usize = 100;
+/// Words of the real tools that someone who looks for a hidden fault may not know.
+const TERMS: [(&str, &str); 4] = [
+    (" STAT ", "(STAT: S sleeps, as is usual. T is stopped. D waits for a disk or a driver.)"),
+    (
+        ": Xid ",
+        "(Xid: the GPU driver's report. 48, 63 and 64: errors in a GPU's memory. 119: the driver waits in vain.)",
+    ),
+    (" nhc: ", "(nhc: the node's health check, which runs every minute.)"),
+    ("DBD Agent queue", "(DBD Agent queue: records that slurmdbd has not taken yet. Usually 0.)"),
+];
+
 /// More entered lines than this are forgotten.
 const ENTERED_KEPT: usize = 100;
 
@@ -101,6 +112,10 @@ impl Session {
                     hidden.len()
                 ));
             }
+        }
+        if world.has_hidden_faults() {
+            let terms = TERMS.iter().filter(|(word, _)| answer.text.contains(word));
+            terms.for_each(|(_, meaning)| self.print(meaning));
         }
         answer.intents
     }

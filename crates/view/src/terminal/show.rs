@@ -9,6 +9,7 @@ use super::hostlist::hostlist;
 use super::job::{JobRow, tres};
 use super::node::{NodeRow, gres};
 use super::options::Options;
+use super::remote::{Host, booted};
 use super::scontrol::keyword;
 use super::selection::{JobName, fold_arrays, is_recent, named};
 use super::show_config::config;
@@ -26,7 +27,7 @@ const JOB: &str = "JobId=JobID ArrayJobId=ArrayJobID ArrayTaskId=ArrayTaskID Job
     NodeList SchedNodeList=SchedNodes\nBatchHost\nNumNodes NumCPUs NumTasks CPUs/Task=MinCpus\nTRES=tres\n\
     Nodes\nMinCPUsNode=MinCpus MinMemoryNode MinMemoryCPU\nFeatures=Feature\nReservation\nOverSubscribe Licenses\nTresPerNode=gres TresPerTask=tres-per-task";
 const NODE: &str = "NodeName=NodeHost\nCPUAlloc CPUTot=CPUs\nAvailableFeatures=Features\nActiveFeatures=Features\nGres\nGresDrain\nGresUsed\n\
-    NodeAddr NodeHostName=NodeHost\nRealMemory=Memory AllocMem\nState\nPartitions\nCfgTRES\nAllocTRES\nReason=SignedReason";
+    NodeAddr NodeHostName=NodeHost\nRealMemory=Memory AllocMem\nState\nPartitions\nBootTime SlurmdStartTime=BootTime\nCfgTRES\nAllocTRES\nReason=SignedReason";
 const PARTITION: &str = "PartitionName\nDefault\nDefaultTime GraceTime\nMaxNodes MaxTime\nNodes\nPriorityJobFactor PriorityTier OverSubscribe\n\
     PreemptMode\nState TotalCPUs TotalNodes\nTRES";
 const RESERVATION: &str =
@@ -164,6 +165,7 @@ fn nodes(context: &Context<'_>, options: &Options<'_>, list: Option<&str>) -> Pr
             out += &record(options, NODE, &|field| match field {
                 "State" => Some(row.value(context, "StateComplete")?.text.to_ascii_uppercase()),
                 "Partitions" => (!partitions.is_empty()).then(|| partitions.join(",")),
+                "BootTime" => booted(context, Host::Node(row.node)).map(|at| context.calendar.moment(at)),
                 "GresUsed" if !options.has("-d") => None,
                 _ => Some(row.value(context, field)?.text),
             });

@@ -40,6 +40,9 @@ pub(super) fn sbatch(context: &Context<'_>, options: &Options<'_>) -> Printed {
         return refuse!("{failed}: I/O error writing script/environment to file");
     }
     context.send(Intent::Do(Command::Submit { nodes: nodes as u32, runs, limit }));
+    if world.jobs().last().is_some_and(|job| job.spec.submit > world.now()) {
+        context.warn("(The numbers below this one are kept for the run's own jobs.)");
+    }
     Ok(format!("Submitted batch job {}\n", world.next_job_id()))
 }
 

@@ -1,4 +1,5 @@
 //! Silent faults in the terminal: how they are given, and what the tools show of them.
+#![allow(clippy::unwrap_used)]
 
 use switchyard_sim::World;
 use switchyard_sim::operations::{FaultKind, Scope};
@@ -90,4 +91,47 @@ fn lost_logs_begin_at_the_boot_and_a_job_s_output_shows_when_it_slowed_down() {
     pass(&mut world, 60);
     world.apply(switchyard_sim::Command::RestartNode(switchyard_model::NodeId(0))).unwrap();
     assert!(enter(&mut world, "ssh n1 journalctl").starts_with("00:03:30 n1 kernel: Linux version"));
+}
+
+#[test]
+fn a_boot_shows_in_the_journal_the_node_and_the_accounting() {
+    let node = switchyard_model::NodeId(0);
+    for (fault, earlier) in
+        [("date", "Launching batch job 1"), ("inject logs_lost n1", "no persistent journal")]
+    {
+        let mut world = busy();
+        assert!(enter(&mut world, "ssh n1 journalctl -b -1").starts_with("No journal boot entry"));
+        world.apply(switchyard_sim::Command::CrashNode(node)).unwrap();
+        enter(&mut world, fault);
+        pass(&mut world, 570);
+        world.apply(switchyard_sim::Command::RestartNode(node)).unwrap();
+        pass(&mut world, 120);
+        assert!(enter(&mut world, "ssh n1 journalctl -b -1").contains(earlier));
+        assert!(enter(&mut world, "ssh n1 last reboot").ends_with("- crash\n"));
+        assert!(enter(&mut world, "scontrol show node n1").contains("BootTime=00:10:00"));
+        assert!(enter(&mut world, "sacct -D -n -P -j 1 -o state").starts_with("NODE_FAIL\n"));
+        for since in ["'3 min ago'", "-3min", "now-3minutes"] {
+            let lines = enter(&mut world, &format!("ssh n1 journalctl --since {since}"));
+            assert!(lines.starts_with("00:10:00 n1 kernel"), "{since}: {lines}");
+        }
+        assert_eq!(enter(&mut world, "ssh n1 journalctl -xeu slurmd --since -1min"), "-- No entries --\n");
+    }
+}
+
+#[test]
+fn only_the_stalled_volume_hangs_and_a_missing_tool_names_another() {
+    let mut world = busy();
+    enter(&mut world, "inject storage_stall");
+    let hangs =
+        ["", "/var/lib/mysql", "/"].map(|path| answer(&world, &format!("ssh dbd df -h {path}")).hangs);
+    assert_eq!(hangs, [true, true, false]);
+    assert!(enter(&mut world, "ping storage").contains(" 0% packet loss"));
+    assert!(enter(&mut world, "ssh dbd mysql -e 'show full processlist;'").contains("| slurm_acct_db |"));
+    assert!(enter(&mut world, "ssh dbd iostat").contains("Use ssh HOST df -h"));
+    assert_eq!(
+        enter(&mut busy(), "sacctmgr -nP show assoc user=$USER format=account,grpjobs | grep vision")
+            .lines()
+            .last(),
+        Some("vision|")
+    );
 }

@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{NodeId, RackSpec, SharedSort};
+use switchyard_model::{CollectTree, NodeId, RackSpec, SharedSort};
 
 use super::Spot;
 use super::error::SlurmConfError;
@@ -102,7 +102,7 @@ impl TopologyConf {
             return Vec::new();
         }
         let by_name: BTreeMap<&str, NodeId> =
-            names.iter().zip(0..).map(|(name, id)| (&**name, NodeId(id))).collect();
+            names.iter().zip(0..).map(|(name, id)| (&**name, NodeId(id))).collect_tree();
         let mut at_leaf: BTreeMap<NodeId, &str> = BTreeMap::new();
         let mut racks: Vec<RackSpec> = Vec::new();
         let mut above: Vec<Option<usize>> = Vec::new();

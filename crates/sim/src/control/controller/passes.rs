@@ -98,7 +98,7 @@ impl LeaderController {
             // What is proposed and not applied would be missing in a cluster that is made anew.
             let status = core.status();
             if status.applied < status.last_index {
-                return self.want_pass(context);
+                return self.want_pass_at(context.now + PASS_RETRY, context);
             }
             self.plan_anew(cluster_state, context);
         }

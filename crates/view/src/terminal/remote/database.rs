@@ -1,4 +1,4 @@
-//! `mysqladmin`: whether the accounting's database answers, and what its sessions do.
+//! `mysqladmin` and `mysql`: whether the accounting's database answers, and what its sessions do.
 
 use std::fmt::Write as _;
 
@@ -15,10 +15,23 @@ pub(super) fn is_stopped(context: &Context<'_>) -> bool {
 }
 
 pub(super) fn mysqladmin(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
-    if !matches!(host, Host::Database) {
-        return refuse!("bash: mysqladmin: command not found\nThe database is on dbd.");
+    ask(context, host, options.tool, &options.operands)
+}
+
+/// The shell of `ssh` splits a statement that was quoted only once, so its last word may be an operand.
+pub(super) fn mysql(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
+    let statement = options.operands.last().copied().or(options.value("-e")).unwrap_or_default();
+    if !statement.trim_end_matches(';').to_ascii_lowercase().ends_with("processlist") {
+        return refuse!("mysql: only this is simulated: mysql -e 'show processlist'");
     }
-    match *options.operands {
+    ask(context, host, options.tool, &["processlist"])
+}
+
+fn ask(context: &Context<'_>, host: Host<'_>, tool: &str, words: &[&str]) -> Printed {
+    if !matches!(host, Host::Database) {
+        return refuse!("bash: {tool}: command not found\nThe database is on dbd.");
+    }
+    match *words {
         ["ping" | "processlist"] if is_stopped(context) => context.hang(),
         ["ping"] => Ok("mysqld is alive\n".to_owned()),
         ["processlist"] => Ok(sessions(context)),
@@ -27,7 +40,8 @@ pub(super) fn mysqladmin(context: &Context<'_>, host: Host<'_>, options: &Option
 }
 
 fn sessions(context: &Context<'_>) -> String {
-    let insert = "insert into job_table (id_job, ...";
+    let table = format!("{}_job_table", context.world.fleet().name().replace('|', "_"));
+    let insert = format!("insert into {table} ...");
     let mut rows = vec!["Id|User|db|Command|Time|State|Info".to_owned()];
     let (lock, stall) =
         (context.lasted(FaultKind::DatabaseLock, None), context.lasted(FaultKind::StorageStall, None));
@@ -41,7 +55,7 @@ fn sessions(context: &Context<'_>) -> String {
         });
     }
     rows.extend(lock.map(|secs| {
-        format!("31|backup|slurm_acct_db|Query|{secs}|User sleep|LOCK TABLES job_table WRITE; DO SLEEP(...")
+        format!("31|backup|slurm_acct_db|Query|{secs}|User sleep|SELECT SLEEP(3600) /* holds LOCK TABLES */")
     }));
     rows.push("57|root||Query|0|starting|show processlist".to_owned());
     let mut widths = [0; 7];

@@ -14,8 +14,8 @@ use crate::terminal::times::second;
 use crate::terminal::{Printed, refuse};
 use crate::words::node_name;
 
-pub(super) const OPTIONS: &str =
-    "-k --dmesg, -n --lines=LINES, --no-pager, -p --priority=err, -S --since=TIME, -u --unit=UNIT";
+pub(super) const OPTIONS: &str = "-0, -1, -b --boot, -e --pager-end, -k --dmesg, --list-boots, -n --lines=LINES, --no-pager, \
+    -p --priority=err|warning, -S --since=TIME, -u --unit=UNIT, -x --catalog";
 const KERNEL: &str = "kernel";
 /// Of a line that a fault repeats, only the last ones are kept, as a journal that is full keeps them.
 const REPEATS_KEPT: i64 = 200;
@@ -27,23 +27,51 @@ struct Journal<'a> {
 }
 
 pub(super) fn journalctl(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
-    if options.value("-p").is_some_and(|level| !matches!(level, "err" | "3")) || !options.operands.is_empty()
+    if let Some(level) = options.value("-p").filter(|level| !matches!(*level, "err" | "3" | "warning" | "4"))
     {
-        return refuse!("journalctl: known here: {OPTIONS}");
+        return refuse!("journalctl: the priority {level} is not supported here; use err or warning");
     }
+    let (start, rest) = match (options.value("-S"), &*options.operands) {
+        // The shell of `ssh` splits "10 min ago".
+        (Some(count), [unit, "ago"]) => (Some(format!("{count} {unit} ago")), &[][..]),
+        (start, rest) => (start.map(str::to_owned), rest),
+    };
+    if !matches!(rest, [] | ["0"]) {
+        return refuse!("journalctl: {} is not supported here; known are {OPTIONS}", rest[0]);
+    }
+    let boot = booted(context, host);
+    let is_kept =
+        !matches!(host, Host::Node(node) if context.lasted(FaultKind::LogsLost, Some(node.id)).is_some());
+    let earlier = boot.filter(|_| is_kept);
+    if options.has("--list-boots") {
+        let line = |index, at| format!("{index:>3} {}\n", context.calendar.moment(at));
+        let before = earlier.map(|_| line(-1, 0)).unwrap_or_default();
+        return Ok(format!("IDX FIRST ENTRY\n{before}{}", line(0, boot.unwrap_or(0))));
+    }
+    let within = match (options.has("-1"), earlier) {
+        (true, Some(boot)) => 0..boot,
+        (true, None) if is_kept => {
+            return refuse!("No journal boot entry found from the specified boot offset (-1).");
+        }
+        (true, None) => {
+            return refuse!(
+                "Specifying boot ID or boot offset has no effect, no persistent journal was found."
+            );
+        }
+        (false, _) => boot.filter(|_| options.has("-b")).unwrap_or(0)..i64::MAX,
+    };
     let unit = options
         .value("-u")
         .map(|unit| unit.trim_end_matches(".service"))
         .or(options.has("-k").then_some(KERNEL));
-    let since = options
-        .value("-S")
-        .map(|text| context.calendar.parse(text, context.now).ok_or_else(|| options.invalid("time", text)))
-        .transpose()?;
+    let since =
+        start.map(|text| moment(context, &text).ok_or_else(|| options.invalid("time", &text))).transpose()?;
     let mut lines = Journal::of(context, host);
     lines.retain(|(at, own, text)| {
         let is_error = text.to_ascii_lowercase().contains("error")
             || ["Xid", "blocked", "not responding", "over limit"].iter().any(|word| text.contains(word));
         unit.is_none_or(|unit| unit == *own)
+            && within.contains(at)
             && since.is_none_or(|since| *at >= since)
             && (is_error || !options.has("-p"))
     });
@@ -53,6 +81,13 @@ pub(super) fn journalctl(context: &Context<'_>, host: Host<'_>, options: &Option
         let _ = writeln!(out, "{} {} {unit}: {text}", context.calendar.moment(*at), host.name());
     }
     Ok(if out.is_empty() { "-- No entries --\n".to_owned() } else { out })
+}
+
+/// As Slurm reads it, or so long before now: `-10min`, `10 min ago`.
+fn moment(context: &Context<'_>, text: &str) -> Option<i64> {
+    let span = text.strip_suffix("ago").or(text.strip_prefix('-'));
+    let text = span.map_or_else(|| text.to_owned(), |span| format!("now-{}", span.replace(' ', "")));
+    context.calendar.parse(&text, context.now)
 }
 
 pub(super) fn dmesg(context: &Context<'_>, host: Host<'_>, _: &Options<'_>) -> Printed {
@@ -84,7 +119,7 @@ impl<'a> Journal<'a> {
         }
         if let Some(at) = booted(context, host) {
             journal.add(at, KERNEL, "Linux version 6.8.0");
-            journal.add(at, "slurmd", "slurmd version 25.11.4 started");
+            journal.add(at, "slurmd", "slurmd started");
         }
         journal.lines.retain(|line| (first..=context.now).contains(&line.0));
         journal.lines.shared_sort_by_key(|line| line.0);

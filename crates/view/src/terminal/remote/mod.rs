@@ -10,6 +10,8 @@ use std::fmt::Write as _;
 use switchyard_model::Node;
 use switchyard_sim::Endpoint;
 
+pub(super) use system::booted;
+
 use super::commands::{self, Body, Program};
 use super::context::Context;
 use super::options::Options;
@@ -29,21 +31,43 @@ pub(super) enum Host<'a> {
 type Run = fn(&Context<'_>, Host<'_>, &Options<'_>) -> Printed;
 
 /// Each with its options.
-pub(super) const COMMANDS: [(&str, &str, Run); 13] = [
+pub(super) const COMMANDS: [(&str, &str, Run); 16] = [
+    ("date", "", |context, _, _| Ok(context.calendar.in_words(context.now) + "\n")),
     ("df", "-h --human-readable", system::df),
     ("dmesg", "-T --ctime", journal::dmesg),
     ("hostname", "", |_, host, _| Ok(format!("{}\n", host.name()))),
     ("ibstat", "", system::ibstat),
     ("journalctl", journal::OPTIONS, journal::journalctl),
+    ("last", "-x", system::last),
     ("ls", "-a --all, -d --directory, -l", system::ls),
+    ("mysql", "-e --execute=STATEMENT", database::mysql),
     ("mysqladmin", "", database::mysqladmin),
     ("nvidia-smi", nvidia_smi::OPTIONS, nvidia_smi::nvidia_smi),
-    ("perfquery", "", system::perfquery),
+    ("perfquery", "-x --extended", system::perfquery),
     ("ps", "-e, -f, -l", system::ps),
     ("sha256sum", "", system::sha256sum),
     ("systemctl", "", system::systemctl),
     ("uptime", "", system::uptime),
 ];
+
+/// Commands that are not simulated, and what tells the same here.
+const INSTEAD: [(&str, &str); 9] = [
+    ("top htop free vmstat pgrep", "ssh HOST ps, and ssh HOST uptime"),
+    ("iostat mount findmnt nfsstat", "ssh HOST df -h, and ssh HOST dmesg"),
+    ("md5sum sha1sum cksum", "ssh HOST sha256sum /etc/slurm/slurm.key"),
+    ("dcgmi", "ssh NODE nvidia-smi -q"),
+    ("ibstatus iblinkinfo", "pdsh -a ibstat"),
+    ("ibqueryerrors ibdiagnet", "pdsh -a perfquery | grep Error"),
+    ("ipmitool", "ssh NODE last reboot; these nodes have no management controller"),
+    ("dshbak", "sort"),
+    ("time timeout", "the command alone; if it hangs, the next line ends it"),
+];
+
+/// What to type in place of a command that there is not.
+pub(super) fn instead(name: &str) -> Option<String> {
+    let (_, line) = INSTEAD.iter().find(|(names, _)| names.split(' ').any(|other| other == name))?;
+    Some(format!("It is not simulated. Use {line}."))
+}
 
 impl<'a> Host<'a> {
     fn name(self) -> &'a str {
@@ -66,6 +90,10 @@ impl<'a> Host<'a> {
     /// A node's name comes first.
     pub(super) fn named(context: &Context<'a>, name: &str) -> Option<Self> {
         let node = context.world.fleet().nodes().iter().find(|node| *node.name == *name).map(Host::Node);
+        // As `scontrol ping` names it.
+        let is_leader =
+            context.world.leader().is_some_and(|(leader, _)| name.chars().eq([leader.id().letter()]));
+        let name = if is_leader { "ctl" } else { name };
         node.or([Host::Controller, Host::Database].into_iter().find(|host| host.name() == name))
     }
 
@@ -102,7 +130,7 @@ pub(super) fn ssh(context: &Context<'_>, words: &[&str]) -> Printed {
     let name = name.strip_prefix("root@").unwrap_or(name);
     let Some(host) = Host::named(context, name) else {
         return refuse!(
-            "ssh: Could not resolve hostname {name}: Name or service not known\nHosts are the nodes, ctl and dbd."
+            "ssh: Could not resolve hostname {name}: Name or service not known\nYou may log in to the nodes, ctl (the primary controller) and dbd."
         );
     };
     run_on(context, host, command).inspect(|out| note_silence(context, out))
@@ -130,11 +158,11 @@ fn run_on(context: &Context<'_>, host: Host<'_>, words: &[&str]) -> Printed {
             (Some((_, options, run)), _) => run(context, host, &Options::parse(name, options, rest)?)?,
             (None, piped @ Some(_)) if is_filter => commands::run(context, &words, piped)?,
             _ => {
-                return refuse!(
-                    "bash: {name}: command not found\nKnown on {}: {}. Logs are in journalctl.",
-                    host.name(),
-                    known()
-                );
+                let hint = instead(name).unwrap_or_else(|| match Program::named(name) {
+                    Some(_) if !is_filter => "Only the login host has it; leave out ssh.".to_owned(),
+                    _ => format!("Known on {}: {}. Logs are in journalctl.", host.name(), known()),
+                });
+                return refuse!("bash: {name}: command not found\n{hint}");
             }
         });
     }
@@ -162,7 +190,7 @@ pub(super) fn pdsh(context: &Context<'_>, words: &[&str]) -> Printed {
         ),
         _ => return refuse!("usage: pdsh -w NODES COMMAND, or pdsh -a COMMAND"),
     };
-    let mut out = String::new();
+    let (mut out, hung_before) = (String::new(), std::mem::take(&mut context.aside.borrow_mut().hangs));
     for node in nodes.into_iter().filter_map(|node| fleet.node(node)) {
         let text = match run_on(context, Host::Node(node), command) {
             Ok(text) => text,
@@ -183,17 +211,21 @@ pub(super) fn pdsh(context: &Context<'_>, words: &[&str]) -> Printed {
         text.lines().for_each(|line| _ = writeln!(out, "{}: {line}", node.name));
         check_size(&out)?;
     }
+    context.aside.borrow_mut().hangs = hung_before;
     note_silence(context, &out);
     Ok(out)
 }
 
 pub(super) fn ping(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let [name] = *options.operands else { return refuse!("usage: ping [-c COUNT] HOST") };
-    let Some(host) = Host::named(context, name) else {
-        return refuse!("ping: {name}: Name or service not known");
+    let answers = match Host::named(context, name) {
+        Some(host) => host.is_reachable(context),
+        // The file servers that df names. One that stalls still answers a ping.
+        None if matches!(name, "storage" | "scratch") => true,
+        None => return refuse!("ping: {name}: Name or service not known"),
     };
     let sent = options.number(options.value("-c").unwrap_or("3"))?;
-    let (received, lost) = if host.is_reachable(context) { (sent, 0) } else { (0, 100) };
+    let (received, lost) = if answers { (sent, 0) } else { (0, 100) };
     Ok(format!(
         "--- {name} ping statistics ---\n{sent} packets transmitted, {received} received, {lost}% packet loss\n"
     ))

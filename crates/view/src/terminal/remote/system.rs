@@ -2,8 +2,9 @@
 
 use std::fmt::Write as _;
 
-use switchyard_model::SimTime;
+use switchyard_model::{Node, SimTime};
 use switchyard_sim::operations::FaultKind;
+use switchyard_sim::{Agent, RunningPart};
 
 use super::{Host, database};
 use crate::terminal::context::Context;
@@ -15,7 +16,7 @@ pub(in crate::terminal) const STATE_DIRECTORY: &str = "/var/spool/slurmctld";
 const KEY: &str = "/etc/slurm/slurm.key";
 
 /// When it last booted, if that was within the run.
-pub(super) fn booted(context: &Context<'_>, host: Host<'_>) -> Option<i64> {
+pub(in crate::terminal) fn booted(context: &Context<'_>, host: Host<'_>) -> Option<i64> {
     let Host::Node(node) = host else { return None };
     Some(context.world.agents().get(node.id.index())?.booted_at())
         .filter(|at| *at > SimTime::ZERO)
@@ -28,24 +29,55 @@ pub(super) fn uptime(context: &Context<'_>, host: Host<'_>, _: &Options<'_>) -> 
         Some(minutes) => format!("{}:{:02}", minutes / 60, minutes % 60),
         None => format!("{} days", 41 + context.now / 86_400),
     };
-    Ok(format!(" {} up {up},  1 user\n", context.calendar.moment(context.now)))
+    // Linux counts the tasks that run, and those that wait for a disk.
+    let load = match host {
+        Host::Node(node) => parts(context, node).map(|part| part.share.gpus.len().max(1)).sum(),
+        Host::Controller if context.lasted(FaultKind::RpcFlood, None).is_some() => 16,
+        Host::Database if context.lasted(FaultKind::StorageStall, None).is_some() => 4,
+        _ => 0,
+    };
+    let now = context.calendar.moment(context.now);
+    Ok(format!(" {now} up {up},  1 user,  load average: {load}.12, {load}.08, {load}.05\n"))
 }
 
-pub(super) fn df(context: &Context<'_>, host: Host<'_>, _: &Options<'_>) -> Printed {
-    let shared = match host {
-        Host::Database if context.lasted(FaultKind::StorageStall, None).is_some() => return context.hang(),
-        Host::Database => "storage:/mysql  2.0T  312G  1.7T  16% /var/lib/mysql".to_owned(),
-        Host::Controller => format!("storage:/state  100G  1.2G   99G   2% {STATE_DIRECTORY}"),
-        Host::Node(_) => "scratch:/data   900T  611T  289T  68% /scratch".to_owned(),
+fn parts<'a>(context: &Context<'a>, node: &Node) -> impl Iterator<Item = RunningPart> + 'a {
+    context.world.agents().get(node.id.index()).into_iter().flat_map(Agent::running)
+}
+
+/// A machine that crashed has recorded no shutdown.
+pub(super) fn last(context: &Context<'_>, host: Host<'_>, _: &Options<'_>) -> Printed {
+    let line = |when: &str, end| format!("reboot   system boot  6.8.0  {when:12} {end}\n");
+    Ok(match booted(context, host) {
+        Some(at) => line(&context.calendar.moment(at), "still running") + &line("41 days ago", "- crash"),
+        None => line("41 days ago", "still running"),
+    })
+}
+
+pub(super) fn df(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
+    let (figures, mount) = match host {
+        Host::Database => ("storage:/mysql  2.0T  312G  1.7T  16%", "/var/lib/mysql"),
+        Host::Controller => ("storage:/state  100G  1.2G   99G   2%", STATE_DIRECTORY),
+        Host::Node(_) => ("scratch:/data   900T  611T  289T  68%", "/scratch"),
     };
-    Ok(format!(
-        "Filesystem      Size  Used Avail Use% Mounted on\n/dev/nvme0n1p2  880G   97G  783G  12% /\n{shared}\n"
-    ))
+    let is_asked = |shared: bool| {
+        options.operands.is_empty() || options.operands.iter().any(|path| path.starts_with(mount) == shared)
+    };
+    let mut out = "Filesystem      Size  Used Avail Use% Mounted on\n".to_owned();
+    if is_asked(false) {
+        out += "/dev/nvme0n1p2  880G   97G  783G  12% /\n";
+    }
+    if is_asked(true) {
+        if matches!(host, Host::Database) && context.lasted(FaultKind::StorageStall, None).is_some() {
+            return context.hang();
+        }
+        let _ = writeln!(out, "{figures} {mount}");
+    }
+    Ok(out)
 }
 
 pub(super) fn ls(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
     match (host, &*options.operands) {
-        (Host::Controller, [path]) if path.trim_end_matches('/') == STATE_DIRECTORY => {
+        (Host::Controller, [path]) if options.has("-d") && path.trim_end_matches('/') == STATE_DIRECTORY => {
             let write = if context.world.storage_is_read_only() { '-' } else { 'w' };
             Ok(format!("dr{write}xr-xr-x 12 slurm slurm 4096 {STATE_DIRECTORY}\n"))
         }
@@ -88,8 +120,17 @@ pub(super) fn systemctl(context: &Context<'_>, host: Host<'_>, options: &Options
 }
 
 pub(super) fn ps(context: &Context<'_>, host: Host<'_>, _: &Options<'_>) -> Printed {
-    let mut out = "    PID STAT COMMAND\n".to_owned();
-    let mut process = |pid: u64, state: &str, name: &str| _ = writeln!(out, "{pid:7} {state:4} {name}");
+    let mut out = "USER      PID %CPU STAT COMMAND\n".to_owned();
+    let is_flooded = context.lasted(FaultKind::RpcFlood, None).is_some();
+    let mut process = |pid: u64, state: &str, name: &str| {
+        let (user, cpu) = match name {
+            "mariadbd" => ("mysql", if state == "Ssl" { "1.4" } else { "0.0" }),
+            "slurmctld" if is_flooded => ("slurm", "1580"),
+            "slurmctld" | "slurmdbd" => ("slurm", "0.6"),
+            _ => ("root", "0.0"),
+        };
+        let _ = writeln!(out, "{user:5} {pid:7} {cpu:>4} {state:4} {name}");
+    };
     if !is_dead(context, host.daemon()) {
         process(1_388, "Ssl", host.daemon());
     }
@@ -101,13 +142,7 @@ pub(super) fn ps(context: &Context<'_>, host: Host<'_>, _: &Options<'_>) -> Prin
         Host::Database => process(1_412, "Ssl", "mariadbd"),
         Host::Controller => {}
         Host::Node(node) => {
-            for part in context
-                .world
-                .agents()
-                .get(node.id.index())
-                .into_iter()
-                .flat_map(switchyard_sim::Agent::running)
-            {
+            for part in parts(context, node) {
                 process(2_000 + part.job.0 % 4_000, "Sl", &format!("slurmstepd: [{}.batch]", part.job));
             }
             if context.lasted(FaultKind::DriverHang, Some(node.id)).is_some_and(|secs| secs >= 60) {
