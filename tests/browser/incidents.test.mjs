@@ -55,10 +55,14 @@ test('every incident has the digest of the command line, and no script is told i
 
 test('a visitor looks, may not act, answers, sees the chain, and gets another incident', async (t) => {
   const visited = await visitReady(t);
-  const { number } = await incident('show', 'S12');
+  const { number, reported_s } = await incident('show', 'S12');
   await open(visited, number);
   await visited.press('Database: ps');
   await visited.untilText(/Dsl +mariadbd/);
+  await visited.untilText(/D waits for a disk/);
+  await visited.seek(300);
+  await visited.press('Go to the report');
+  await visited.until('the report', ({ now_micros }) => now_micros === reported_s * 1e6);
   await visited.act('kill_leader');
   await visited.until('the refusal', ({ notice }) => notice.includes('you may only look'));
   for (const control of ['Name the cause', 'Records: database', 'How sure: 50 %', 'Give this answer']) await visited.press(control, 'Lab');
@@ -72,7 +76,7 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   assert.equal(await visited.page.evaluate(() => window.wasmBindings.switchyard_link()), `v=1&incident=${number}`);
   await visited.press('Another incident');
   const next = await reach(visited, 'look');
-  assert.notEqual((await incident('show', next.incident.number, '--reveal')).answer.id, 'S12');
+  assert.notEqual((await incident('show', next.incident?.number ?? '', '--reveal')).answer.id, 'S12');
   await visited.press('Leave the lab');
   await visited.until('the first yard', (state) => state.incident === null && state.speed === 60 && state.scenario === 'The yard');
   assertNoErrors(visited);
@@ -102,8 +106,8 @@ test('without its rule the reaper hurts healthy jobs, and the baseline shows non
   await visited.seek(900);
   await visited.press('Never act on absent evidence');
   await visited.seek(7200);
-  const { baseline } = await visited.until('both courses', (state) => state.baseline?.at_micros >= 7200e6);
-  assert.ok(baseline.with.healthy_jobs_hurt > 0 && baseline.without.healthy_jobs_hurt === 0, JSON.stringify(baseline));
+  const { baseline } = await visited.until('both courses', (state) => (state.baseline?.at_micros ?? 0) >= 7200e6);
+  assert.ok(baseline && baseline.with.healthy_jobs_hurt > 0 && baseline.without.healthy_jobs_hurt === 0, JSON.stringify(baseline));
   await visited.untilText(/The reaper takes job \d+ for idle/);
   assertNoErrors(visited);
 });

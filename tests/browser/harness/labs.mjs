@@ -66,7 +66,8 @@ export const WAYS = {
   'broken-controller': [['look', 'Next'], ['guess', 'They are refused.'], ['act', 'Start the loops'], ['see', 'Next', /waited 28 s/], ['why', 'Next lab']],
   'broken-limits': [['look', 'Next'], ['guess', 'They are refused.'], ['act', 'Limit climate to one job'], ['see', 'Lift the limit'], ['why', 'Next lab']],
   'broken-gpu': [
-    ['look', 'Next'], ['guess', 'Only job 1.'], ['act', 'Break the GPU'], ['see', 'Next'], ['again', 'Break it, with the check'], ['drained', 'Next'], ['why', 'Next lab'],
+    ['look', 'Next'], ['guess', 'Only job 1.'], ['act', 'Break the GPU'], ['see', 'Next'], ['again', 'Break it, with the check'], ['drained', 'Next'],
+    ['driver', 'Hang the driver'], ['hung', 'Next'], ['why', 'Next lab'],
   ],
   'broken-fabric': [['look', 'Next'], ['guess', 'None.'], ['act', 'Damage the port'], ['see', 'Next'], ['cause', 'Next'], ['why', 'Next lab']],
   'key-rotation': [['look', 'Next'], ['guess', 'sinfo.'], ['act', 'Rotate the key'], ['inside', 'Next'], ['see', 'Next'], ['why', 'Next lab']],

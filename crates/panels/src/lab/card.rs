@@ -66,11 +66,10 @@ pub fn lab_ui(
     settings(ui, view, out);
     table(ui, &view.columns, &view.rows);
     view.goals.iter().for_each(|(words, is_met)| goal(ui, words, *is_met));
-    if let Some((answer, reply)) = &view.reply {
-        well(ui, &mut |ui| {
-            ui.label(small(ui, format!("You said: {answer}")));
-            ui.label(reply);
-        });
+    // Beside a large terminal a low card has no room for both, and the buttons must be seen.
+    let is_reply_last = view.needs_terminal && (ui.ctx().content_rect().height() < LOW || !has_keys(ui));
+    if !is_reply_last {
+        reply(ui, view);
     }
     if let Some(measured) = &view.measured {
         measured_ui(ui, measured);
@@ -87,6 +86,9 @@ pub fn lab_ui(
     if let Some(first) = first.filter(|_| hands_on_focus) {
         first.request_focus();
     }
+    if is_reply_last {
+        reply(ui, view);
+    }
     // Below the buttons, which would move under the pointer when it appears.
     if let Some(baseline) = baseline.filter(|_| view.shows_baseline) {
         rule(ui);
@@ -95,6 +97,15 @@ pub fn lab_ui(
     let has_focus = ui.memory(egui::Memory::focused).and_then(|id| ui.ctx().read_response(id));
     let has_focus = has_focus.is_some_and(|control| control.layer_id == ui.layer_id());
     ui.data_mut(|data| data.insert_temp(memory_id(), (step_id(view), has_focus)));
+}
+
+fn reply(ui: &mut Ui, view: &LabView) {
+    if let Some((answer, reply)) = &view.reply {
+        well(ui, &mut |ui| {
+            ui.label(small(ui, format!("You said: {answer}")));
+            ui.label(reply);
+        });
+    }
 }
 
 /// One below the other, or `in_rows` where height is scarce. Returns the first.

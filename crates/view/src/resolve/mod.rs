@@ -100,7 +100,9 @@ fn action_of(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, Int
             let on = !has_power(now.world, selection::last(now.selection)?);
             Action::Apply(power_of_all(now.world, now.selection, on)?)
         }
-        Intent::Partition(side) => Action::Apply(vec![partition(now.world, side.iter().copied().collect())?]),
+        Intent::Partition(side) => {
+            Action::Apply(vec![partition(now.world, side.iter().copied().collect_tree())?])
+        }
         Intent::CutSelected => {
             let sides: Result<Vec<_>, _> =
                 now.selection.iter().map(|thing| side_of(now.world, *thing)).collect();

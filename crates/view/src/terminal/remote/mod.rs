@@ -150,7 +150,7 @@ fn run_on(context: &Context<'_>, host: Host<'_>, words: &[&str]) -> Printed {
     }
     let known = || COMMANDS.map(|command| command.0).join(", ");
     let mut printed = None;
-    for words in shell::pipeline(&words.join(" "), &|| context.me())? {
+    for words in shell::pipeline(words.join(" ").trim_end_matches(';'), &|| context.me())? {
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         let [name, rest @ ..] = words.strip_prefix(&["sudo"]).unwrap_or(&words) else { break };
         let is_filter = Program::named(name).is_some_and(|program| matches!(program.body, Body::Filter(_)));
