@@ -128,10 +128,7 @@ fn only_the_stalled_volume_hangs_and_a_missing_tool_names_another() {
     assert!(enter(&mut world, "ping storage").contains(" 0% packet loss"));
     assert!(enter(&mut world, "ssh dbd mysql -e 'show full processlist;'").contains("| slurm_acct_db |"));
     assert!(enter(&mut world, "ssh dbd iostat").contains("Use ssh HOST df -h"));
-    assert_eq!(
-        enter(&mut busy(), "sacctmgr -nP show assoc user=$USER format=account,grpjobs | grep vision")
-            .lines()
-            .last(),
-        Some("vision|")
-    );
+    let limits =
+        |user| enter(&mut busy(), &format!("sacctmgr -nP show assoc user={user} format=account,grpjobs"));
+    assert_eq!([limits("kaya"), limits("ada")], ["vision|\n", ""]);
 }
