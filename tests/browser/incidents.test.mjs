@@ -60,7 +60,10 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   await visited.press('Database: ps');
   await visited.untilText(/Dsl +mariadbd/);
   await visited.untilText(/D waits for a disk/);
-  await visited.seek(300);
+  await visited.act({ seek: { secs: 300 } });
+  await visited.untilText(/before the report/, 'Lab');
+  await visited.act({ enter: 'sbatch --wrap hostname' });
+  await visited.untilText(/Submitted batch job/);
   await visited.press('Go to the report');
   await visited.until('the report', ({ now_micros }) => now_micros === reported_s * 1e6);
   await visited.act('kill_leader');
@@ -103,6 +106,7 @@ test('without its rule the reaper hurts healthy jobs, and the baseline shows non
   await visited.key('0');
   await visited.press('GPU reaper: enforce');
   await visited.press('Missing telemetry');
+  await visited.act('play');
   await visited.seek(900);
   await visited.press('Never act on absent evidence');
   await visited.seek(7200);

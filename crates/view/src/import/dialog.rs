@@ -8,6 +8,7 @@ use switchyard_experiment::site_files::Role;
 use super::choice::is_whole;
 use super::kind::{Kind, Scope};
 use super::{Entry, FleetOffer, Import, ImportView, ReportLine, TraceReport, for_page};
+use crate::incident::Incident;
 use crate::input_file::InputFile;
 use crate::intent::FleetChoice;
 use crate::words::counted;
@@ -148,6 +149,7 @@ impl Import {
                 Some(Err(missing)) => unused(&missing, None),
                 _ => unused("A scenario.", Some("Play")),
             },
+            Some(Kind::Lab) if Incident::is_incident(&file.bytes) => unused("An incident.", Some("Play")),
             Some(Kind::Lab) => unused("A lab.", Some("Play")),
             Some(Kind::Site | Kind::Fleet | Kind::Refused(_)) => self.site_row(file),
         };

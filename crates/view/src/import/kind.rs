@@ -9,6 +9,7 @@ use switchyard_workload::snapshot::{Part, part_of};
 use switchyard_workload::{FileKind, kind_of, text_of};
 
 use super::TraceReport;
+use crate::incident::Incident;
 use crate::input_file::{InputFile, MOST_IN_PAGE};
 use crate::lab::Lab;
 use crate::scenario_file;
@@ -26,6 +27,7 @@ pub enum Kind {
     /// With what it holds.
     Snapshot(Scope, String),
     Scenario,
+    /// Or an incident, which is played on the same card.
     Lab,
     /// With the reason.
     Refused(String),
@@ -54,7 +56,7 @@ pub(super) fn other_than_trace(file: &InputFile) -> Result<Option<Kind>, String>
         head.extend(bytes.iter().take(HEAD));
     }
     let Ok(head) = text_of(name, &head) else { return Ok(None) };
-    if bytes.len() <= MOST_IN_PAGE && Lab::is_lab(bytes) {
+    if bytes.len() <= MOST_IN_PAGE && (Lab::is_lab(bytes) || Incident::is_incident(bytes)) {
         return Ok(Some(Kind::Lab));
     }
     if let Some(part) = part_of(&head) {

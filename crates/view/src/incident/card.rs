@@ -83,10 +83,8 @@ impl Investigation {
                 view.settings = tools::rows(&self.case);
                 view.hint = "A colleague reports this. Look with these buttons, type in the terminal, or click any object.";
                 view.buttons.push(next("Name the cause"));
-                let reported = self.case.reported_at();
-                view.note = (world.now() < reported).then(|| {
-                    let back =
-                        control("Go to the report", Intent::Seek { secs: reported.as_secs_f64() }, false);
+                view.note = (world.now() < self.case.reported_at()).then(|| {
+                    let back = control("Go to the report", Intent::Lab(LabIntent::Back), false);
                     ("This is before the report, so the tools may show nothing yet.", back)
                 });
                 ("look".to_owned(), report)

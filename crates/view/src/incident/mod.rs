@@ -76,6 +76,10 @@ impl Investigation {
                 }
                 return;
             }
+            // Not a seek: a test job in the past begins a timeline that has yet to get there.
+            (Step::Look, LabIntent::Back) => {
+                return self.effects.push(Effect::Hurry(self.case.reported_at()));
+            }
             (Step::Choose, LabIntent::Back) => Step::Look,
             (Step::Look, LabIntent::Next) => Step::Choose,
             (Step::Choose, LabIntent::Next) if self.cause.is_some() => {
