@@ -66,6 +66,7 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   await visited.untilText(/Submitted batch job/);
   await visited.press('Go to the report');
   await visited.until('the report', ({ now_micros }) => now_micros === reported_s * 1e6);
+  await visited.press('Database: disk');
   await visited.act('kill_leader');
   await visited.until('the refusal', ({ notice }) => notice.includes('you may only look'));
   for (const control of ['Name the cause', 'Records: database', 'How sure: 50 %', 'Give this answer']) await visited.press(control, 'Lab');
@@ -76,6 +77,7 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
     await visited.press('Next', 'Lab');
   }
   await visited.untilText(/\| Commit /);
+  assert.doesNotMatch(await visited.text(), /storage:\/mysql/, 'the df that hung is not answered by the replay');
   assert.equal(await visited.page.evaluate(() => window.wasmBindings.switchyard_link()), `v=1&incident=${number}`);
   await visited.press('Another incident');
   const next = await reach(visited, 'look');

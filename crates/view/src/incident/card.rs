@@ -12,7 +12,7 @@ use crate::words::{capitalised, counted, span};
 
 /// The answers, in rows.
 pub(super) const CAUSES: [(&str, &[(&str, Component)]); 6] = [
-    ("Storage", &[("shared volume", SharedStorage), ("state directory", StateDirectory)]),
+    ("Storage", &[("shared storage", SharedStorage), ("state directory", StateDirectory)]),
     ("Records", &[("database", Database), ("slurmdbd", Slurmdbd)]),
     ("Control", &[("slurmctld", Slurmctld), ("scheduler", Scheduler), ("config", Configuration)]),
     ("Node", &[("slurmd", Slurmd), ("GPU", GpuDevice), ("driver", GpuDriver)]),
@@ -153,11 +153,11 @@ impl Investigation {
             .then(|| (said(answer.component).to_owned(), why(answer.component).to_owned()));
         let constant = best_constant(&library.catalogue.runnable().collect::<Vec<_>>());
         view.rows = vec![
-            vec!["Your credit, of 1".to_owned(), format!("{credit:.2}")],
-            vec!["Without looking".to_owned(), format!("{:.2}", constant.1)],
+            vec!["Your credit (1 is best)".to_owned(), format!("{credit:.2}")],
+            vec!["A blind guess earns".to_owned(), format!("{:.2}", constant.1)],
             vec!["Your Brier score".to_owned(), format!("{:.2}", answer.brier(incident))],
         ];
-        view.hint = "Without looking: the best that one fixed answer earns over all incidents. Brier: 0 is sure and right, 1 sure and wrong.";
+        view.hint = "The Brier score is 0 if you were sure and right, 1 if sure and wrong.";
         view.buttons.push(next("Show what happened"));
         let verdict = match credit {
             1.0.. => "Right",

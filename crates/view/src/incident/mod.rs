@@ -119,6 +119,8 @@ impl Investigation {
             return vec![
                 Effect::Start(Box::new(RunSource::incident(&self.case, false))),
                 Effect::Send(Intent::Home),
+                // A line that still hangs would be answered by the healthy cluster at the replay's start.
+                Effect::Send(Intent::Enter("clear".into())),
             ];
         }
         if page.now() < from {

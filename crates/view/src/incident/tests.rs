@@ -198,7 +198,7 @@ fn an_answer_is_scored_and_the_chain_plays_from_cause_to_symptom() {
     assert_eq!(press(LabIntent::Back).0.step, "verdict");
     for (secs, line, pointers) in [(1, "ssh dbd ps", 1), (6, "sacct", 1), (841, "sdiag | head -n 7", 2)] {
         let (view, entered, at) = press(LabIntent::Next);
-        assert_eq!((at, &*entered[0], view.pointers.len()), (secs, line, pointers));
+        assert_eq!((at, &**entered.last().unwrap(), view.pointers.len()), (secs, line, pointers));
     }
     assert_eq!(press(LabIntent::Next).0.answers.len(), 4);
     assert_eq!(press(LabIntent::Next).0.rows, [["Mean credit, 1 incident", "0.20"]]);

@@ -23,12 +23,14 @@ const LETTERS_SHOWN: usize = 2_000;
 const BYTES_KEPT: usize = 400_000;
 const COMPLETIONS_SHOWN: usize = 100;
 /// Words of the real tools that someone who looks for a hidden fault may not know.
-const TERMS: [(&str, &str); 4] = [
-    (" STAT ", "(STAT: S sleeps, as is usual. T is stopped. D waits for a disk or a driver.)"),
+const TERMS: [(&str, &str); 6] = [
+    (" STAT ", "(STAT, first letter: S sleeps, as is usual. T is stopped. D waits for a disk or a driver.)"),
     (
         ": Xid ",
-        "(Xid: the GPU driver's report. 48, 63 and 64: errors in a GPU's memory. 119: the driver waits in vain.)",
+        "(Xid: the GPU driver's report. 48, 63 and 64: errors in a GPU's memory. 119: the driver is stuck.)",
     ),
+    ("mariadbd", "(mariadbd: the database's process.)"),
+    (" nfs: ", "(nfs: a disk that is reached over the network.)"),
     (" nhc: ", "(nhc: the node's health check, which runs every minute.)"),
     ("DBD Agent queue", "(DBD Agent queue: records that slurmdbd has not taken yet. Usually 0.)"),
 ];
