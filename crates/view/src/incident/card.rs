@@ -176,7 +176,7 @@ impl Investigation {
         view.buttons.push(next("Next"));
         // To name the hop's component would be to blame it.
         if self.case.incident.cause() == Unknown {
-            view.hint = "The same cluster again. Even now, nothing tells why.";
+            view.hint = "The same cluster again. What the simulator did to it, no tool could show.";
             return format!("All that could be seen: {}", chain[number].state);
         }
         let is_there = self.replay == Replay::There;
