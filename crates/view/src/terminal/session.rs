@@ -23,16 +23,20 @@ const LETTERS_SHOWN: usize = 2_000;
 const BYTES_KEPT: usize = 400_000;
 const COMPLETIONS_SHOWN: usize = 100;
 /// Words of the real tools that someone who looks for a hidden fault may not know.
+/// The lines are short enough for a phone, where the terminal does not wrap.
 const TERMS: [(&str, &str); 6] = [
-    (" STAT ", "(STAT, first letter: S sleeps, as is usual. T is stopped. D waits for a disk or a driver.)"),
+    (
+        " STAT ",
+        "(STAT, first letter: S sleeps, as is usual.\n T is stopped.\n D waits for a disk or a driver.)",
+    ),
     (
         ": Xid ",
-        "(Xid: the GPU driver's report. 48, 63 and 64: errors in a GPU's memory. 119: the driver is stuck.)",
+        "(Xid: the GPU driver's report.\n 48, 63, 64: errors in a GPU's memory.\n 119: the driver is stuck.)",
     ),
     ("mariadbd", "(mariadbd: the database's process.)"),
-    (" nfs: ", "(nfs: a disk that is reached over the network.)"),
-    (" nhc: ", "(nhc: the node's health check, which runs every minute.)"),
-    ("DBD Agent queue", "(DBD Agent queue: records that slurmdbd has not taken yet. Usually 0.)"),
+    (" nfs: ", "(nfs: a disk reached over the network.)"),
+    (" nhc: ", "(nhc: the node's health check, every minute.)"),
+    ("DBD Agent queue", "(DBD Agent queue: records that slurmdbd\n has not taken yet. Usually 0.)"),
 ];
 
 /// More entered lines than this are forgotten.
@@ -117,7 +121,7 @@ impl Session {
         }
         if world.has_hidden_faults() {
             let terms = TERMS.iter().filter(|(word, _)| answer.text.contains(word));
-            terms.for_each(|(_, meaning)| self.print(meaning));
+            terms.flat_map(|(_, meaning)| meaning.lines()).for_each(|line| self.print(line));
         }
         answer.intents
     }
