@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use egui::{Align, Color32, Layout, Rect, RichText, ScrollArea, Sense, Stroke, Ui, Vec2, pos2, vec2};
+use egui::{Align, Color32, Layout, Rect, RichText, Sense, Stroke, Ui, Vec2, pos2, vec2};
 use egui_plot::{
     AxisHints, GridMark, HoverPosition, Line, LineStyle, Plot, PlotPoint, PlotPoints, PlotTransform, VLine,
 };
@@ -11,34 +11,23 @@ use switchyard_view::intent::Intent;
 use switchyard_view::mark::Mark;
 
 use crate::access::Accessible;
-use crate::focus::KeyboardScroll;
 use crate::marks::{mark_colour, paint_mark};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
 
 /// A chart needs this much room.
-const LEAST: Vec2 = vec2(250.0, 100.0);
+const LEAST: Vec2 = vec2(250.0, 130.0);
 
-/// The charts, beside each other where there is room. A click shows that moment.
-pub(crate) fn charts_ui(ui: &mut Ui, view: &ChartsView, out: &mut Outbox) {
-    let room = ui.available_size();
-    let columns = ((room.x / LEAST.x) as usize).clamp(1, view.charts.len().max(1));
-    // Two rows of two say more than one row of three and a lonely one.
-    let columns = if columns == 3 { 2 } else { columns };
+/// The charts, in two columns if `room` is wide enough. They take most of its height, so that what follows peeks out. A click
+/// goes to that moment.
+pub(crate) fn charts_ui(ui: &mut Ui, view: &ChartsView, room: Vec2, out: &mut Outbox) {
+    let columns = if room.x >= 2.0 * LEAST.x { 2 } else { 1 };
     let rows = view.charts.len().div_ceil(columns);
-    let height = (room.y / rows as f32 - 6.0).max(LEAST.y);
-    ScrollArea::vertical().auto_shrink(false).show_with_keys(ui, |ui| {
-        for row in view.charts.chunks(columns) {
-            row_ui(ui, view, row, (columns, height), out);
-        }
-    });
-}
-
-/// The first charts, as many as fit beside each other.
-pub(crate) fn first_charts_ui(ui: &mut Ui, view: &ChartsView, out: &mut Outbox) {
-    let columns = ((ui.available_width() / LEAST.x) as usize).clamp(1, view.charts.len().max(1));
-    row_ui(ui, view, &view.charts, (columns, ui.available_height()), out);
+    let height = (0.85 * room.y / rows as f32).clamp(LEAST.y, 220.0);
+    for row in view.charts.chunks(columns) {
+        row_ui(ui, view, row, (columns, height), out);
+    }
 }
 
 fn row_ui(ui: &mut Ui, view: &ChartsView, row: &[Chart], (columns, height): (usize, f32), out: &mut Outbox) {
@@ -59,7 +48,7 @@ const fn style(shows: Shows, colours: &UiColours) -> (Color32, bool, bool) {
         Shows::Busy => (colours.info, false, true),
         Shows::Running | Shows::Wait => (colours.text, false, false),
         Shows::Pending => (colours.warn, true, false),
-        Shows::Shown => (colours.warn, false, false),
+        Shows::Shown => (colours.text, false, false),
         Shows::Other => (colours.info, true, false),
         Shows::Carved => (colours.muted, false, true),
     }
@@ -79,13 +68,14 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
     if chart.curves.len() > 1 {
         keys(ui, chart);
     }
-    ui.style_mut().text_styles.insert(egui::TextStyle::Body, medium_font(11.0));
+    ui.style_mut().text_styles.insert(egui::TextStyle::Body, medium_font(12.0));
     // A label of the time axis is about 60 px wide, and wants as much air.
     let labels = f64::from((ui.available_width() / 80.0).max(2.0));
     let unit = chart.unit;
     let highest =
         chart.curves.iter().flat_map(|curve| &curve.points).map(|point| point[1]).fold(1.0, f64::max);
-    let highest = chart.top.unwrap_or(highest) * 1.08;
+    let lowest = chart.bottom;
+    let highest = lowest + (chart.top.unwrap_or(highest) - lowest) * 1.08;
     let hours = (view.end - view.begin).max(1e-3);
     // As close as the labels are high: a low chart would have none otherwise.
     let values = AxisHints::new_y().min_thickness(34.0).label_spacing(10.0..=11.0);
@@ -104,12 +94,12 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
         .grid_spacing(8.0..=24.0)
         .grid_color(colours.line)
         .x_grid_spacer(move |input| steps(input.bounds, time_step(hours, labels)))
-        .y_grid_spacer(move |input| steps(input.bounds, round_step(highest / 2.5)))
+        .y_grid_spacer(move |input| steps(input.bounds, round_step((highest - lowest) / 2.5)))
         .custom_y_axes(vec![values])
         .x_axis_formatter(move |mark: GridMark, range: &RangeInclusive<f64>| {
-            match mark.value > range.start() + hours / 20.0 {
+            match mark.value > range.start() + hours / 20.0 && mark.value < range.end() - hours / 12.0 {
                 true => time_of(mark.value, range),
-                // The other axis begins here, too.
+                // The label would touch the other axis, or be cut off at the right edge.
                 false => String::new(),
             }
         })
@@ -121,7 +111,7 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
         })
         .show(ui, |plot| {
             plot.set_plot_bounds_x(view.begin..=view.begin + hours * 1.04);
-            plot.set_plot_bounds_y(0.0..=highest);
+            plot.set_plot_bounds_y(lowest..=highest);
             for curve in chart.curves.iter().rev() {
                 plot.line(line_of(curve, colours));
             }
@@ -146,7 +136,7 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
 
 /// Fills what lies between two curves whose points have the same times.
 fn shade_between(ui: &Ui, shown: &Curve, other: &Curve, transform: &PlotTransform) {
-    let colour = UiColours::of(ui).warn.gamma_multiply(0.14);
+    let colour = UiColours::of(ui).text.gamma_multiply(0.1);
     let place = |hours: f64, value: f64| transform.position_from_point(&PlotPoint::new(hours, value));
     let mut mesh = egui::Mesh::default();
     for ([from, to], there) in shown.points.array_windows().zip(&other.points) {
@@ -157,11 +147,11 @@ fn shade_between(ui: &Ui, shown: &Curve, other: &Curve, transform: &PlotTransfor
 
 /// What the curves of a chart are called, in a row above it.
 fn keys(ui: &mut Ui, chart: &Chart) {
-    let (frame, _) = ui.allocate_exact_size(vec2(ui.available_width(), 11.0), Sense::hover());
+    let (frame, _) = ui.allocate_exact_size(vec2(ui.available_width(), 15.0), Sense::hover());
     let (colours, mut left) = (UiColours::of(ui), frame.left() + 34.0);
     for curve in &chart.curves {
         let (colour, dashed, _) = style(curve.shows, colours);
-        let name = ui.painter().layout_no_wrap(curve.name.clone(), medium_font(11.0), colours.muted);
+        let name = ui.painter().layout_no_wrap(curve.name.clone(), medium_font(12.0), colours.muted);
         let corner = pos2(left + 19.0, frame.bottom() - name.size().y - 1.0);
         let middle = corner.y + name.size().y / 2.0;
         let ends = [pos2(left, middle), pos2(left + 15.0, middle)];

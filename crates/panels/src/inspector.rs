@@ -135,7 +135,7 @@ fn free_bars(ui: &mut Ui, bars: &FreeBars) {
     response.on_hover_text(&bars.about);
     let (below, _) = ui.allocate_exact_size(vec2(width, 14.0), Sense::hover());
     let words = |at, anchor, words: &str| {
-        ui.painter().text(at, anchor, words, medium_font(11.5), colours.muted);
+        ui.painter().text(at, anchor, words, medium_font(12.0), colours.muted);
     };
     words(below.left_center(), Align2::LEFT_CENTER, &bars.ends.0);
     words(below.center(), Align2::CENTER_CENTER, &bars.about);

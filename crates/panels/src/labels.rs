@@ -5,7 +5,6 @@ use switchyard_view::layout::labels::LabelKind;
 use switchyard_view::mark::Mark;
 use switchyard_view::scene_state::Health;
 
-use crate::legend::painted_legend;
 use crate::marks::paint_mark;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
@@ -24,14 +23,15 @@ pub struct ScreenLabel {
     pub room: f32,
 }
 
-/// Paints labels; `free` is what no panel covers, `bubbles` are where captions lie.
+/// Paints labels; `free` is what no panel covers, `notes` are where the caption's labels are. Returns the text that it painted.
 pub fn paint_labels(
     painter: &Painter,
     free: Rect,
     labels: &[ScreenLabel],
-    bubbles: &[Rect],
+    notes: &[Rect],
     colours: &UiColours,
-) {
+) -> Vec<String> {
+    let mut painted = Vec::new();
     // Where the picture is small, names make way for more important ones.
     let rank = |label: &ScreenLabel| match label.kind {
         LabelKind::Leader | LabelKind::Head => 0,
@@ -39,36 +39,36 @@ pub fn paint_labels(
         _ => 2,
     };
     let mut taken: Vec<Rect> = Vec::new();
-    let mut tags: Vec<Rect> = bubbles.to_vec();
+    let mut tags: Vec<Rect> = notes.to_vec();
     for label in (0..3).flat_map(|turn| labels.iter().filter(move |label| rank(label) == turn)) {
-        let label = &fitted(painter.ctx(), free, label, labels);
+        let label = &fitted(free, label, labels);
         let is_name = !matches!(label.kind, LabelKind::Tag | LabelKind::Trouble(_));
         let room = room_of(label);
-        let is_cut = !painter.clip_rect().with_max_y(free.bottom() + 2.0).contains_rect(room)
-            || (room.left() < free.left() && is_under_panel(painter.ctx(), room.left_center()));
+        let is_cut = !free.expand(2.0).contains_rect(room);
         let is_aside =
             matches!(label.kind, LabelKind::Committed | LabelKind::Services) && free.width() < ASIDES;
-        let is_covered = bubbles.iter().any(|bubble| bubble.shrink2(vec2(4.0, 1.0)).intersects(room));
+        let is_covered = notes.iter().any(|note| note.intersects(room));
         if is_name && (is_cut || is_aside || is_covered || taken.iter().any(|other| other.intersects(room))) {
             continue;
         }
         taken.push(room);
+        painted.push(label.words.clone());
         match label.kind {
-            LabelKind::Leader | LabelKind::Head => {
-                words(painter, label, strong_font(12.5), colours.text, colours);
-            }
-            LabelKind::Replica => words(painter, label, strong_font(12.0), colours.text, colours),
+            LabelKind::Leader => words(painter, label, strong_font(13.0), colours.leader_text, colours),
+            LabelKind::Replica | LabelKind::Head => words(painter, label, strong_font(13.0), colours.text, colours),
+            LabelKind::Part => words(painter, label, medium_font(14.0), colours.muted, colours),
             LabelKind::Rack | LabelKind::Position | LabelKind::More => {
-                words(painter, label, medium_font(11.5), colours.muted, colours);
+                words(painter, label, medium_font(12.0), colours.muted, colours);
             }
             LabelKind::Committed | LabelKind::Services => {
-                beside(painter, painter.clip_rect(), label, Align2::LEFT_CENTER, colours);
+                beside(painter, free, label, Align2::LEFT_CENTER, colours);
             }
             LabelKind::Row => beside(painter, free, label, Align2::RIGHT_CENTER, colours),
             LabelKind::Tag => tag(painter, free, label, &mut tags, colours),
             LabelKind::Trouble(health) => trouble(painter, label, health, colours),
         }
     }
+    painted
 }
 
 /// About where a label's words lie.
@@ -79,33 +79,28 @@ fn room_of(label: &ScreenLabel) -> Rect {
         LabelKind::Position => (Align2::CENTER_CENTER, 6.0, 8.0),
         _ => (Align2::CENTER_CENTER, 6.0, 2.0),
     };
-    align.anchor_size(label.at, vec2(letter * label.words.len() as f32 + gap, 11.0))
+    let longest = label.words.lines().map(str::len).max().unwrap_or(0);
+    align.anchor_size(label.at, vec2(letter * longest as f32 + gap, 12.0 * label.words.lines().count() as f32))
 }
 
 /// The label as it is painted. The leader keeps only its letter where the word would hide a neighbour's.
-fn fitted(ctx: &egui::Context, free: Rect, label: &ScreenLabel, all: &[ScreenLabel]) -> ScreenLabel {
+fn fitted(free: Rect, label: &ScreenLabel, all: &[ScreenLabel]) -> ScreenLabel {
     let hides =
         |other: &ScreenLabel| other.kind == LabelKind::Replica && room_of(other).intersects(room_of(label));
     let mut fitted = label.clone();
     match label.kind {
-        LabelKind::More => fitted.at = more_position(ctx, free, label.at),
+        LabelKind::More => fitted.at = more_position(free, label.at),
         LabelKind::Leader if all.iter().any(hides) => fitted.words = label.words.chars().take(1).collect(),
         _ => {}
     }
     fitted
 }
 
-fn is_under_panel(ctx: &egui::Context, at: Pos2) -> bool {
-    ctx.layer_id_at(at).is_some_and(|layer| layer.order != egui::Order::Background)
-}
-
-/// Where "and 6 more" stands: `at` its place, unless that is under a panel or off the page.
-pub fn more_position(ctx: &egui::Context, free: Rect, at: Pos2) -> Pos2 {
+/// Where "and 6 more" goes: at its place, unless that is off the page.
+fn more_position(free: Rect, at: Pos2) -> Pos2 {
     const HALF_WIDTH: f32 = 40.0;
-    let is_covered = |x: f32| is_under_panel(ctx, at + vec2(x, -16.0));
-    let is_hidden = at.x < HALF_WIDTH || is_covered(-HALF_WIDTH) || is_covered(HALF_WIDTH);
     // The lane falls to the right, and the words stay before it.
-    let right = if is_hidden { (free.left() + HALF_WIDTH - at.x).max(0.0) } else { 0.0 };
+    let right = (free.left() + HALF_WIDTH - at.x).max(0.0);
     at + vec2(right, (0.27 * right).min(free.bottom() - 9.0 - at.y).max(0.0))
 }
 
@@ -120,17 +115,17 @@ fn words(painter: &Painter, label: &ScreenLabel, font: egui::FontId, colour: Col
 
 /// Words that begin or end at their place, if they have room there.
 fn beside(painter: &Painter, free: Rect, label: &ScreenLabel, align: Align2, colours: &UiColours) {
-    let galley = painter.layout_no_wrap(label.words.clone(), medium_font(11.5), colours.muted);
+    let size = if label.kind == LabelKind::Row && free.width() >= ASIDES { 14.0 } else { 12.0 };
+    let galley = painter.layout_no_wrap(label.words.clone(), medium_font(size), colours.muted);
     let rect = align.anchor_size(label.at, galley.size());
-    if free.contains_rect(rect) && painted_legend(painter.ctx()).is_none_or(|legend| !legend.intersects(rect))
-    {
+    if free.contains_rect(rect) {
         painter.galley(rect.min, galley, colours.muted);
     }
 }
 
 /// Words in a box that stays on the free part of the page, unless one of the `others` is there.
 fn tag(painter: &Painter, free: Rect, label: &ScreenLabel, others: &mut Vec<Rect>, colours: &UiColours) {
-    let galley = painter.layout_no_wrap(label.words.clone(), medium_font(11.5), colours.text);
+    let galley = painter.layout_no_wrap(label.words.clone(), medium_font(12.0), colours.text);
     let size = galley.size() + vec2(14.0, 6.0);
     let room = free.shrink2(size / 2.0 + Vec2::splat(4.0));
     if !room.is_positive() {
@@ -161,7 +156,7 @@ fn trouble(painter: &Painter, label: &ScreenLabel, health: Health, colours: &UiC
         Health::Fenced => Mark::Fence,
         Health::Down => Mark::Cross,
     };
-    let galley = painter.layout_no_wrap(label.words.clone(), medium_font(11.5), colours.text);
+    let galley = painter.layout_no_wrap(label.words.clone(), medium_font(12.0), colours.text);
     let size = galley.size() + vec2(24.0, 4.0);
     if size.x + 2.0 > label.room {
         return;

@@ -1,19 +1,26 @@
-//! Everything flat on the page: bars, cards, the dock, dialogs, and the scene's words.
+//! Everything flat on the page: the caption, metrics, the action bar, Details, dialogs, and the scene's labels.
 //!
 //! Plain egui, drawn from the views of `switchyard-view`. A visitor's intents go into an [`Outbox`]; nothing here changes the
 //! world, and nothing knows Bevy or the browser, so each panel can be tested alone.
 #![allow(missing_docs, reason = "internal to the page: comments stand where a name does not say enough")]
 
 pub mod access;
+mod action_bar;
+mod annotations;
 mod automation;
+mod caption;
+mod control;
+mod details;
+mod header;
+mod hover_tag;
+mod ledger;
+mod metrics;
+mod new_cluster;
+mod scene_tools;
 mod baseline;
-pub mod captions;
-mod card;
 mod charts;
 pub mod colours;
 pub mod compare;
-mod dock;
-pub mod embed;
 mod events;
 pub mod export;
 mod focus;
@@ -43,23 +50,22 @@ mod rows;
 mod setup;
 mod speed;
 mod style;
-mod summary;
 mod tab;
 mod tape;
 mod terminal;
 mod theme;
-mod toast;
-mod topbar;
 mod ui_colours;
 mod widgets;
 
 pub use labels::{ScreenLabel, paint_labels};
 pub use outbox::Outbox;
 pub use overflow::take_overflows;
-pub use page::{PageView, page_ui, plain};
+pub use page::{Drawn, PageUi, PageView, Stage};
+pub use action_bar::Enlarge;
+pub use annotations::{Annotations, paint_annotations};
+pub use hover_tag::{HoverTag, hover_tag_ui};
 pub use pen::{PenView, pen_ui};
 pub use setup::{SetUp, draw_digits};
 pub use tab::TabView;
 pub use theme::Theme;
-pub use toast::Toast;
 pub use ui_colours::UiColours;

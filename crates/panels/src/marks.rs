@@ -19,15 +19,16 @@ pub(crate) enum Icon {
     Down,
     /// Fold up.
     Up,
-    /// Keys and marks.
-    Help,
+    Crown,
+    Partition,
+    /// A panel at the side.
+    Panel,
     More,
     /// From the start.
     Again,
     /// Full screen.
     Expand,
     NewTab,
-    Share,
 }
 
 /// A mark of 14 px in a row of words.
@@ -157,10 +158,17 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
         }
         Icon::Down => pen.line(&[(0.15, 0.35), (0.5, 0.7), (0.85, 0.35)]),
         Icon::Up => pen.line(&[(0.15, 0.65), (0.5, 0.3), (0.85, 0.65)]),
-        Icon::Help => {
-            painter.circle_stroke(rect.center(), rect.width() * 0.48, pen.stroke);
-            pen.line(&[(0.36, 0.38), (0.42, 0.28), (0.56, 0.27), (0.64, 0.37), (0.5, 0.52), (0.5, 0.6)]);
-            painter.circle_filled(pen.at(0.5, 0.74), 1.0, colour);
+        Icon::Crown => {
+            pen.closed(&[(0.04, 0.22), (0.3, 0.46), (0.5, 0.14), (0.7, 0.46), (0.96, 0.22), (0.85, 0.82), (0.15, 0.82)]);
+        }
+        Icon::Partition => {
+            pen.line(&[(-0.05, 0.5), (0.24, 0.5)]);
+            pen.line(&[(0.76, 0.5), (1.05, 0.5)]);
+            pen.line(&[(0.62, 0.05), (0.38, 0.95)]);
+        }
+        Icon::Panel => {
+            pen.closed(&[(0.06, 0.14), (0.94, 0.14), (0.94, 0.86), (0.06, 0.86)]);
+            pen.line(&[(0.62, 0.14), (0.62, 0.86)]);
         }
         Icon::Again => {
             let arc = (0..=16_u8).map(|step| 0.43 * Vec2::angled(-2.7 + 0.335 * f32::from(step)));
@@ -178,13 +186,6 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
             pen.line(&[(0.38, 0.14), (0.07, 0.14), (0.07, 0.93), (0.86, 0.93), (0.86, 0.62)]);
             pen.line(&[(0.58, 0.05), (0.95, 0.05), (0.95, 0.42)]);
             pen.line(&[(0.95, 0.05), (0.45, 0.55)]);
-        }
-        Icon::Share => {
-            let dots = [(0.82, 0.14), (0.18, 0.5), (0.82, 0.86)];
-            pen.line(&dots);
-            for (x, y) in dots {
-                painter.circle_filled(pen.at(x, y), 2.4, colour);
-            }
         }
         Icon::More => {
             for x in [0.15, 0.5, 0.85] {

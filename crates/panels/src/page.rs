@@ -1,228 +1,283 @@
-//! The whole page: which panels there are, in areas of their own, so that each owns the pointer over it.
+//! The whole page. Each part is an area of its own, so that it owns the pointer over it.
 //!
-//! Plain egui: views in, intents out, and what is left to the scene.
+//! Views go in; intents come out, with the room that is left to the scene.
 
 use egui::style::ScrollStyle;
-use egui::{Area, Context, Frame, Id, Margin, Order, Pos2, Rect, ScrollArea, Stroke, Ui, pos2, vec2};
-use switchyard_view::card::CardView;
+use egui::{
+    Area, Color32, Context, CursorIcon, Frame, Id, LayerId, Margin, Mesh, Order, Pos2, Rangef, Rect, ScrollArea, Sense,
+    Stroke, Ui, pos2, vec2,
+};
+use switchyard_view::action_bar::ActionBarView;
+use switchyard_view::baseline::BaselineView;
+use switchyard_view::captions::Caption;
+use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_view::import::Dialog;
 use switchyard_view::inspector::InspectorView;
-use switchyard_view::intent::Tab;
 use switchyard_view::lab::LabView;
+use switchyard_view::ledger::LedgerView;
 use switchyard_view::legend::LegendView;
 use switchyard_view::menu::MenuView;
-use switchyard_view::panel_layout::{self, Contents, PanelLayout, Width, places};
+use switchyard_view::metrics::MetricsView;
+use switchyard_view::page::PageState;
+use switchyard_view::panel_layout::{self, Contents, DETAILS_WIDTH, Form, PanelLayout, places};
 use switchyard_view::scene_state::Thing;
 use switchyard_view::tape::TapeView;
-use switchyard_view::topbar::TopbarView;
 
-use crate::card::{card_ui, coach_ui, strip_ui};
-use crate::dock::dock_ui;
+use crate::action_bar::{BarOutput, Enlarge, action_bar_ui};
+use crate::caption::{CaptionRoom, caption_ui};
+use crate::details::details_ui;
 use crate::focus::{KeyboardScroll, paint_focus_ring};
+use crate::header::{navigation_ui, navigation_width, paint_brand};
 use crate::help::help_ui;
 use crate::import::import_ui;
-use crate::inspector::inspector_ui;
-use crate::lab::lab_ui;
-use crate::legend::{colouring_ui, legend_size, paint_legend};
+use crate::lab::{has_worksheet, worksheet_ui};
 use crate::menu::menu_ui;
+use crate::metrics::metrics_ui;
+use crate::new_cluster::ClusterForm;
 use crate::outbox::Outbox;
-use crate::policy::policy_ui;
-use crate::summary::summary_ui;
+use crate::policy::cluster_menu;
+use crate::scene_tools::scene_tools_ui;
 use crate::tab::TabView;
-use crate::tape::tape_ui;
-use crate::toast::{Toast, toast_ui};
-use crate::topbar::topbar_ui;
+use crate::tape::timeline_ui;
 use crate::ui_colours::UiColours;
-use crate::widgets::card;
 
-/// All that the page shows.
+const WORKSHEET_MARGIN: Margin = Margin { left: 16, right: 12, top: 12, bottom: 10 };
+
+/// Everything that the page shows, except for the caption.
 #[derive(Debug)]
 pub struct PageView {
-    /// The bar on top.
-    pub topbar: TopbarView,
-    /// What happened when.
+    pub state: PageState,
+    pub bar: ActionBarView,
+    pub metrics: MetricsView,
     pub tape: TapeView,
-    /// The card beside the scene.
-    pub card: CardView,
-    /// The lab that takes its place.
+    /// The lab or incident that is being played.
     pub lab: Option<LabView>,
-    /// What the colours of jobs stand for.
+    /// What the colors of jobs stand for.
     pub legend: LegendView,
     pub selected: Option<Thing>,
-    /// The same, explained.
     pub inspector: Option<InspectorView>,
-    /// The open tab; none while the dock is folded.
+    /// The view in Details; none while that is closed.
     pub tab: Option<TabView>,
+    pub baseline: Option<BaselineView>,
+    /// How much of the baseline has been computed, in percent, while it is far behind.
+    pub baseline_progress: Option<u8>,
+    /// Only while the charts are open.
+    pub ledger: Option<LedgerView>,
     /// The visitor's files.
     pub import: Option<Dialog>,
-    /// Whether keys and marks are shown.
-    pub help: bool,
-    /// Whether the policies to choose from are shown.
-    pub policies: bool,
-    /// What can be done to a thing, while that is asked.
+    /// The actions for a thing, while that menu is open.
     pub menu: Option<MenuView>,
+    pub has_manual: bool,
 }
 
-/// Draws the page at `now`, the page's time in seconds; returns what is left to the scene. `toast` is what just happened, `crown`
-/// where the leader's crown is seen.
-pub fn page_ui(
-    ctx: &Context,
-    view: &PageView,
-    (toast, crown): (&Toast, Option<Pos2>),
-    now: f64,
-    out: &mut Outbox,
-) -> Rect {
-    let page = plain(ctx.content_rect());
-    // The Now tab tells about a job itself; where room is scarce, the inspector would lie on that.
-    let is_now = matches!(view.tab, Some(TabView::Now(_)));
-    let has_answer = matches!(&view.tab, Some(TabView::Now(now)) if now.answer.is_some());
-    let is_told =
-        has_answer && matches!(view.selected, Some(Thing::Job(_))) && Width::of(page.width()) != Width::Wide;
-    let places = places(
-        page,
-        Contents {
-            tab: view.tab.as_ref().map(TabView::tab),
-            inspecting: view.inspector.is_some() && !is_told,
+/// What the page is drawn over.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Stage {
+    pub around: Surroundings,
+    /// Whether the camera is so close that the scene reaches behind the metrics.
+    pub is_zoomed: bool,
+}
+
+/// What came of drawing the page.
+#[derive(Clone, Copy, Debug)]
+pub struct Drawn {
+    /// What is left to the scene.
+    pub free: Rect,
+    pub caption: Option<Rect>,
+    pub is_caption_hovered: bool,
+    /// What the visitor has asked of the browser.
+    pub enlarge: Option<Enlarge>,
+}
+
+/// What the page keeps from one frame to the next.
+#[derive(Debug)]
+pub struct PageUi {
+    details_width: f32,
+    /// The greatest height of the worksheet in this step and at this width, so that the scene doesn't move with each word.
+    worksheet: (Id, f32),
+    new_cluster: Option<ClusterForm>,
+}
+
+impl Default for PageUi {
+    fn default() -> Self {
+        PageUi { details_width: DETAILS_WIDTH, worksheet: (Id::NULL, 120.0), new_cluster: None }
+    }
+}
+
+impl PageUi {
+    pub fn ui(&mut self, ctx: &Context, view: &PageView, caption: &Caption, stage: Stage, out: &mut Outbox) -> Drawn {
+        let (colors, controls) = (UiColours::of_context(ctx), stage.around.controls);
+        let worksheet = view.lab.as_ref().filter(|lab| has_worksheet(lab));
+        let contents = Contents {
+            controls,
+            caption: controls != Controls::None || view.state.captions(),
             lab: view.lab.is_some(),
-            large_terminal: view.lab.as_ref().is_some_and(|lab| lab.needs_terminal),
-        },
-    );
-    let free = rect(places.free);
-    let asks =
-        view.card.asks() && view.lab.is_none() && view.inspector.is_none() && places.width != Width::Narrow;
-    let crown = crown.filter(|at| asks && !is_now && free.contains(*at));
-    // In the order in which Tab goes through them.
-    card_area(ctx, view, (&places, crown.is_some()), out);
-    if let Some(crown) = crown {
-        coach_ui(ctx, crown, out);
-    }
-    bars(ctx, view, &places, out);
-    let inspector = places.inspector.map(rect).zip(view.inspector.as_ref());
-    let inspector = inspector
-        .map(|(rect, inspector)| floating(ctx, "inspector", rect, |ui| inspector_ui(ui, inspector, out)));
-    let legend = legend_size(&view.legend, free.width());
-    let corner = match places.width {
-        // Beside the lane, not on it: as far right as the inspector lets it.
-        Width::Wide => {
-            let (right, bottom) = (ctx.content_rect().right(), free.bottom() - 10.0);
-            let top = bottom - legend.y - 12.0;
-            let is_free = inspector.is_none_or(|inspector| inspector.bottom() < top);
-            Some(pos2(if is_free { right - 14.0 } else { free.right() - 2.0 }, bottom))
-        }
-        Width::Middle if places.card.is_none() => Some(free.right_bottom() - vec2(8.0, 6.0)),
-        // There its menu has the legend.
-        Width::Middle | Width::Narrow => None,
-    };
-    if let Some(corner) = corner {
-        // Above the words of the scene, which may come to lie there when the camera moves.
-        let painter = ctx.layer_painter(egui::LayerId::new(Order::Middle, Id::new("legend")));
-        paint_legend(&painter, corner, (&view.legend, free.width()), UiColours::of_context(ctx));
-    }
-    // At the end no job is left to colour, and the summary may lie there.
-    if view.card.summary.is_none() {
-        let chip =
-            Area::new(Id::new("colouring")).order(Order::Middle).fixed_pos(free.min + vec2(12.0, 12.0));
-        chip.fade_in(false).show(ctx, |ui| colouring_ui(ui, &view.legend, out));
-    }
-    // The import report says by itself what the toast would say, and the toast would lie on it.
-    if toast.is_shown(now) && view.import.is_none() {
-        // Where neither the queue, the legend nor the strip of buttons is.
-        let (at, pivot) = match places.width {
-            Width::Wide | Width::Middle if view.inspector.is_none() => {
-                (pos2(ctx.content_rect().right() - 12.0, free.top() + 12.0), egui::Align2::RIGHT_TOP)
-            }
-            Width::Wide => (free.center_bottom() - vec2(0.0, 52.0), egui::Align2::CENTER_BOTTOM),
-            Width::Middle => (free.center_top() + vec2(0.0, 8.0), egui::Align2::CENTER_TOP),
-            Width::Narrow if view.card.summary.is_some() => (free.center_bottom(), egui::Align2::CENTER_TOP),
-            // Below the choice of colours.
-            Width::Narrow => (free.center_top() + vec2(0.0, 46.0), egui::Align2::CENTER_TOP),
+            worksheet: worksheet.map(|_| self.worksheet.1),
+            details: view.tab.is_some(),
+            details_width: self.details_width,
         };
-        toast_area(ctx, toast, at, pivot);
+        let layout = places(plain(ctx.content_rect()), contents);
+        let (free, band) = (rect(layout.free), layout.caption.map(rect));
+        // The parts are drawn in the order in which Tab goes through them.
+        if let Some(band) = band {
+            paint_fade(ctx, free, colors.backdrop);
+            area(ctx, "caption", band.with_min_y(0.0), Frame::new().fill(colors.backdrop), |ui| {
+                brand_ui(ui, view, &layout);
+                caption_ui(ui, caption, caption_room(band, &layout), out);
+            });
+        }
+        if let Some((lab, place)) = worksheet.zip(layout.worksheet.map(rect)) {
+            self.worksheet_area(ctx, lab, place, out);
+        }
+        let bar = layout.bar.map(rect).map(|place| bar_area(ctx, view, place, (&layout, stage.around), out)).unwrap_or_default();
+        if let Some(header) = layout.header.map(rect) {
+            let place = navigation_rect(header, layout.form);
+            area(ctx, "navigation", place, Frame::NONE, |ui| navigation_ui(ui, view, layout.form, out));
+            ctx.set_sublayer(layer("caption"), layer("navigation"));
+        }
+        if let Some(place) = layout.metrics.map(rect) {
+            let is_opaque = stage.is_zoomed || place.top() >= free.bottom();
+            let fill = colors.backdrop.gamma_multiply(ctx.animate_bool(Id::new("metrics are opaque"), is_opaque));
+            area(ctx, "metrics", place, Frame::new().fill(fill), |ui| metrics_ui(ui, &view.metrics));
+        }
+        if let Some((tab, place)) = view.tab.as_ref().zip(layout.details.map(rect)) {
+            panel(ctx, "details", place, Margin::ZERO, |ui| {
+                details_ui(ui, view, tab, controls, out);
+                if layout.form == Form::Desktop {
+                    self.resize_ui(ui, place);
+                }
+            });
+            if layout.form == Form::Desktop && view.lab.is_none() {
+                scene_tools_ui(ctx, view, free, out);
+            }
+        }
+        if view.state.policies() && !bar.has_cluster_menu {
+            let corner = Area::new(Id::new("cluster menu")).order(Order::Middle).fixed_pos(pos2(12.0, 8.0));
+            corner.show(ctx, |ui| {
+                let anchor = ui.allocate_response(vec2(1.0, 1.0), Sense::hover());
+                cluster_menu(ui, &anchor, &view.bar.policy, true, out);
+            });
+        }
+        self.dialogs(ctx, view, out);
+        let is_caption_hovered = ctx.pointer_hover_pos().is_some_and(|at| band.is_some_and(|band| band.contains(at)));
+        Drawn { free, caption: band, is_caption_hovered, enlarge: bar.enlarge }
     }
-    dialogs(ctx, view, out);
-    free
-}
 
-pub(crate) fn toast_area(ctx: &Context, toast: &Toast, at: Pos2, pivot: egui::Align2) {
-    let area = Area::new(toast.id()).order(Order::Foreground).pivot(pivot).fixed_pos(at);
-    area.interactable(false).show(ctx, |ui| toast_ui(ui, toast));
-}
+    fn worksheet_area(&mut self, ctx: &Context, lab: &LabView, place: Rect, out: &mut Outbox) {
+        let contents = Id::new((&lab.title, &lab.step, lab.note.is_some(), place.width() as u32));
+        panel(ctx, "worksheet", place, WORKSHEET_MARGIN, |ui| {
+            // A new id for each step, so that it is read from the top.
+            ui.push_id(contents, |ui| {
+                scrolling(ui, &mut |ui| {
+                    worksheet_ui(ui, lab, out);
+                    let height = ui.min_rect().height().ceil() + WORKSHEET_MARGIN.sum().y;
+                    if !ui.is_sizing_pass() && (self.worksheet.0 != contents || self.worksheet.1 < height) {
+                        self.worksheet = (contents, height);
+                    }
+                });
+            });
+        });
+    }
 
-/// What lies over all panels.
-pub(crate) fn dialogs(ctx: &Context, view: &PageView, out: &mut Outbox) {
-    Area::new(Id::new("dialogs")).order(Order::Background).fixed_pos(Pos2::ZERO).interactable(false).show(
-        ctx,
-        |ui| {
-            if view.help {
+    /// The left edge of Details can be dragged.
+    fn resize_ui(&mut self, ui: &Ui, panel: Rect) {
+        let edge = ui.interact(panel.with_max_x(panel.left() + 8.0), ui.id().with("resize"), Sense::DRAG);
+        let edge = edge.on_hover_and_drag_cursor(CursorIcon::ResizeHorizontal);
+        if edge.hovered() || edge.dragged() {
+            ui.painter().vline(panel.left() + 1.0, panel.y_range(), Stroke::new(2.0, UiColours::of(ui).info));
+        }
+        if let Some(pointer) = edge.interact_pointer_pos().filter(|_| edge.dragged()) {
+            self.details_width = panel.right() - pointer.x + 4.0;
+        }
+    }
+
+    /// What lies over all panels.
+    fn dialogs(&mut self, ctx: &Context, view: &PageView, out: &mut Outbox) {
+        let dialogs = Area::new(Id::new("dialogs")).order(Order::Background).fixed_pos(Pos2::ZERO).interactable(false);
+        dialogs.show(ctx, |ui| {
+            if view.state.help() {
                 help_ui(ui, out);
             }
             if let Some(import) = &view.import {
                 import_ui(ui, import, out);
             }
-        },
-    );
-    if let Some(menu) = &view.menu {
-        menu_ui(ctx, menu, out);
-    }
-    paint_focus_ring(ctx);
-}
-
-fn bars(ctx: &Context, view: &PageView, places: &PanelLayout, out: &mut Outbox) {
-    let colours = UiColours::of_context(ctx);
-    let bar = Frame::new().fill(colours.panel);
-    let (top, dock) = (rect(places.top), rect(places.dock));
-    area(ctx, "top", top, bar.inner_margin(Margin::symmetric(12, 0)), |ui| {
-        topbar_ui(ui, &view.topbar, out);
-    });
-    area(ctx, "dock", dock, bar, |ui| {
-        let tabs: &[Tab] = match places.width {
-            Width::Narrow => &Tab::NARROW,
-            Width::Wide | Width::Middle => &Tab::WIDE,
-        };
-        dock_ui(ui, (tabs, places.tabs), view.tab.as_ref(), &view.topbar, view.selected, out);
-    });
-    area(ctx, "tape", rect(places.tape), bar, |ui| tape_ui(ui, &view.tape, out));
-    let edges = ctx.layer_painter(egui::LayerId::new(Order::Middle, Id::new("tape")));
-    edges.hline(dock.x_range(), dock.bottom(), Stroke::new(1.0, colours.line));
-    let edges = ctx.layer_painter(egui::LayerId::new(Order::Middle, Id::new("dock")));
-    let line = Stroke::new(1.0, colours.line);
-    edges.hline(dock.x_range(), dock.top(), line);
-    let edges = ctx.layer_painter(egui::LayerId::new(Order::Middle, Id::new("top")));
-    edges.hline(top.x_range(), top.bottom() - 0.5, line);
-}
-
-/// The lab, the summary or the card: beside the scene, or in the strip below it.
-fn card_area(ctx: &Context, view: &PageView, (places, coached): (&PanelLayout, bool), out: &mut Outbox) {
-    let summary = view.card.summary.as_ref();
-    let contents = |ui: &mut Ui| {
-        scrolling(ui, &mut |ui| match (&view.lab, summary) {
-            (Some(lab), _) => lab_ui(ui, lab, view.card.baseline.as_ref(), false, out),
-            (None, Some(summary)) => summary_ui(ui, summary, view.card.previous.as_ref(), out),
-            (None, None) if places.card.is_some() => card_ui(ui, (&view.card, coached), view.policies, out),
-            (None, None) => strip_ui(ui, (&view.card, coached), view.policies, out),
         });
+        if view.state.new_cluster() {
+            self.new_cluster.get_or_insert_with(|| ClusterForm::of(&view.bar)).ui(ctx, out);
+        } else {
+            self.new_cluster = None;
+        }
+        if let Some(menu) = &view.menu {
+            menu_ui(ctx, menu, out);
+        }
+        paint_focus_ring(ctx);
+    }
+}
+
+fn bar_area(ctx: &Context, view: &PageView, place: Rect, (layout, around): (&PanelLayout, Surroundings), out: &mut Outbox) -> BarOutput {
+    let mut bar = BarOutput::default();
+    panel(ctx, "actions", place, Margin::ZERO, |ui| bar = action_bar_ui(ui, view, layout, around, out));
+    let edge = Rect::from_x_y_ranges(place.x_range(), place.top() - 8.0..=place.top() + 8.0);
+    timeline_ui(ctx, &view.tape, bar.timeline.unwrap_or(edge), layout.form == Form::Desktop, out);
+    ctx.set_sublayer(layer("actions"), layer("timeline"));
+    bar
+}
+
+fn navigation_rect(header: Rect, form: Form) -> Rect {
+    let (margin, height) = match form {
+        Form::Desktop => (14.0, 34.0),
+        Form::Compact => (4.0, 32.0),
+        Form::Tablet | Form::Phone => (4.0, 44.0),
     };
-    if let Some(card) = summary.map_or(places.card, |_| Some(places.summary)) {
-        floating(ctx, "card", rect(card), contents);
-    } else if let Some(strip) = places.strip {
-        let frame =
-            Frame::new().fill(UiColours::of_context(ctx).panel).inner_margin(Margin::symmetric(12, 6));
-        area(ctx, "strip", rect(strip), frame, contents);
-    }
-    // The open list has the keyboard, so it must be seen even where no card has its button.
-    let has_button = view.lab.is_none() && summary.is_none() && places.card.or(places.strip).is_some();
-    if view.policies && !has_button {
-        lone_policies(ctx, view, rect(places.free), out);
+    let width = navigation_width(form, header.width());
+    Rect::from_center_size(pos2(header.right() - margin - width / 2.0, header.center().y), vec2(width, height))
+}
+
+/// A low page has no room for the logo. On a phone or a tablet, a lab's title takes the place of the name.
+fn brand_ui(ui: &Ui, view: &PageView, layout: &PanelLayout) {
+    let Some(header) = layout.header.map(rect).filter(|_| layout.form != Form::Compact) else { return };
+    let is_desktop = layout.form == Form::Desktop;
+    let room = header.with_min_x(if is_desktop { 24.0 } else { 16.0 }).with_max_x(navigation_rect(header, layout.form).left());
+    let lab = view.lab.as_ref().filter(|_| !is_desktop);
+    paint_brand(ui, room, lab.map_or("Switchyard", |lab| &lab.title));
+}
+
+fn caption_room(band: Rect, layout: &PanelLayout) -> CaptionRoom {
+    let is_stacked = layout.stacked_actions.is_some() || band.width() < 600.0;
+    let (top, largest_title, button_height) = match layout.form {
+        Form::Desktop => (13.0, 26.0, 30.0),
+        Form::Tablet => (0.0, 26.0, 32.0),
+        Form::Phone => (0.0, 22.0, if band.height() > 130.0 { 44.0 } else { 36.0 }),
+        Form::Compact => (8.0, 20.0, 30.0),
+    };
+    let rect = Rect::from_min_max(band.min + vec2(16.0, top), band.max - vec2(16.0, 3.0));
+    let shared = layout.header.map(self::rect).filter(|header| header.bottom() > band.top());
+    let navigation = shared.map(|header| navigation_rect(header, layout.form));
+    let left = if layout.form == Form::Desktop { 150.0 } else { rect.left() };
+    CaptionRoom {
+        rect,
+        title: Rangef::new(left, navigation.map_or(rect.right(), |navigation| navigation.left() - 4.0)),
+        body_top: navigation.map_or(0.0, |navigation| navigation.bottom() + if layout.form == Form::Desktop { 7.0 } else { 1.0 }),
+        largest_title,
+        button_height,
+        is_stacked,
     }
 }
 
-pub(crate) fn lone_policies(ctx: &Context, view: &PageView, free: Rect, out: &mut Outbox) {
-    let chooser =
-        Area::new(Id::new("policy")).order(Order::Foreground).fixed_pos(free.min + vec2(12.0, 12.0));
-    chooser.fade_in(false).show(ctx, |ui| policy_ui(ui, &view.card.policy, true, 180.0, out));
+/// Blends the top of the scene into the caption band.
+fn paint_fade(ctx: &Context, free: Rect, color: Color32) {
+    let fade = Rect::from_x_y_ranges(ctx.content_rect().x_range(), free.top()..=free.top() + 22.0);
+    let mut mesh = Mesh::default();
+    let clear = Color32::TRANSPARENT;
+    for (corner, color) in [(fade.left_top(), color), (fade.right_top(), color), (fade.left_bottom(), clear), (fade.right_bottom(), clear)] {
+        mesh.colored_vertex(corner, color);
+    }
+    mesh.add_triangle(0, 1, 2);
+    mesh.add_triangle(1, 2, 3);
+    ctx.layer_painter(LayerId::background()).add(mesh);
 }
 
-/// A card's contents may be longer than their room; a bar in sight says so.
+/// Contents may be longer than their room; a scroll bar that is always in sight says so.
 pub(crate) fn scrolling(ui: &mut Ui, add: &mut dyn FnMut(&mut Ui)) {
     ui.spacing_mut().scroll = ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
     let scroll = ScrollArea::vertical().auto_shrink([false, true]).min_scrolled_height(0.0);
@@ -230,44 +285,36 @@ pub(crate) fn scrolling(ui: &mut Ui, add: &mut dyn FnMut(&mut Ui)) {
 }
 
 /// A plain rectangle, as egui has it.
-pub(crate) fn rect(of: panel_layout::Rect) -> Rect {
+fn rect(of: panel_layout::Rect) -> Rect {
     Rect::from_min_max(pos2(of.left, of.top), pos2(of.right, of.bottom))
 }
 
-/// A rectangle of egui's, plain.
-pub fn plain(of: Rect) -> panel_layout::Rect {
+fn plain(of: Rect) -> panel_layout::Rect {
     panel_layout::Rect { left: of.left(), top: of.top(), right: of.right(), bottom: of.bottom() }
 }
 
-/// A panel that fills its rectangle.
+pub(crate) fn layer(name: &str) -> LayerId {
+    LayerId::new(Order::Middle, Id::new(name))
+}
+
+/// An opaque area with a line along its top and its left edge.
+fn panel(ctx: &Context, name: &str, rect: Rect, margin: Margin, add: impl FnOnce(&mut Ui)) {
+    let colors = UiColours::of_context(ctx);
+    area(ctx, name, rect, Frame::new().fill(colors.panel).inner_margin(margin), add);
+    let (painter, line) = (ctx.layer_painter(layer(name)), Stroke::new(1.0, colors.line));
+    painter.hline(rect.x_range(), rect.top() + 0.5, line);
+    if rect.left() > 0.0 {
+        painter.vline(rect.left() + 0.5, rect.y_range(), line);
+    }
+}
+
+/// An area that fills its rectangle, and takes no more room whatever is put into it.
 pub(crate) fn area(ctx: &Context, name: &str, rect: Rect, frame: Frame, add: impl FnOnce(&mut Ui)) {
-    let area =
-        Area::new(Id::new(name)).order(Order::Middle).fixed_pos(rect.min).movable(false).constrain(false);
+    let area = Area::new(Id::new(name)).order(Order::Middle).fixed_pos(rect.min).movable(false).constrain(false);
     area.fade_in(false).show(ctx, |ui| {
         ui.set_clip_rect(rect);
         ui.set_min_size(rect.size());
-        ui.set_max_size(rect.size());
-        let margin = frame.inner_margin.sum();
-        frame.show(ui, |ui| {
-            ui.set_min_size(rect.size() - margin);
-            ui.set_max_size(rect.size() - margin);
-            add(ui);
-        });
+        ui.painter().rect_filled(rect, 0.0, frame.fill);
+        add(&mut ui.new_child(egui::UiBuilder::new().max_rect(rect - frame.inner_margin)));
     });
-}
-
-/// A card that is as high as it needs to be, within its rectangle. Tells where it lies.
-fn floating(ctx: &Context, name: &str, rect: Rect, add: impl FnOnce(&mut Ui)) -> Rect {
-    let area =
-        Area::new(Id::new(name)).order(Order::Middle).fixed_pos(rect.min).movable(false).constrain(false);
-    let shown = area.fade_in(false).show(ctx, |ui| {
-        let frame = card(ui);
-        let inner = rect.size() - frame.inner_margin.sum();
-        frame.show(ui, |ui| {
-            ui.set_width(inner.x);
-            ui.set_max_height(inner.y);
-            add(ui);
-        });
-    });
-    shown.response.rect
 }

@@ -9,10 +9,10 @@ use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, strong};
 
 /// Room for the button.
-pub(crate) const WIDTH: f32 = 88.0;
+pub(crate) const WIDTH: f32 = 100.0;
 
 /// The button, and what it opens.
-pub(crate) fn past_ui(ui: &mut Ui, rect: Rect, view: &PastView, out: &mut Outbox) {
+pub(crate) fn past_ui(ui: &Ui, rect: Rect, view: &PastView, out: &mut Outbox) -> egui::Response {
     let colours = UiColours::of(ui);
     let response = ui.interact(rect, ui.id().with("past"), Sense::click());
     let headline = view.headline();
@@ -22,7 +22,7 @@ pub(crate) fn past_ui(ui: &mut Ui, rect: Rect, view: &PastView, out: &mut Outbox
         ui.painter().rect(rect, CornerRadius::same(4), colours.raised, edge, StrokeKind::Inside);
     }
     let words = format!("History: {} MB", view.taken);
-    ui.painter().text(rect.center(), Align2::CENTER_CENTER, words, medium_font(11.5), colours.muted);
+    ui.painter().text(rect.center(), Align2::CENTER_CENTER, words, medium_font(12.0), colours.muted);
     let popup = Popup::menu(&response).close_behavior(PopupCloseBehavior::CloseOnClickOutside).width(260.0);
     popup.show(|ui| {
         ui.label(strong(&headline, 13.0));
@@ -36,7 +36,7 @@ pub(crate) fn past_ui(ui: &mut Ui, rect: Rect, view: &PastView, out: &mut Outbox
                 }
             }
         });
-        ui.label(muted(ui, "With less, going back takes longer; nothing is forgotten."));
+        ui.label(muted(ui, "A lower limit makes going back slower, but nothing is lost."));
     });
-    response.on_hover_text(format!("{headline}. Click to change that."));
+    response.on_hover_text(format!("{headline}. Click to change the limit."))
 }

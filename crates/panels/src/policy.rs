@@ -1,55 +1,55 @@
-//! The chooser of the scheduling policy: a button with the one in force, and below it all there are with what they mean.
+//! The cluster menu: the scheduler, its policies with what they mean, time limits, and the way to a new cluster.
 //!
 //! Whether it is open is the page's state and not egui's, so that a key, the host page and a test open it, too.
 
 use egui::style::ScrollStyle;
 use egui::text::{LayoutJob, TextWrapping};
 use egui::{
-    Align, Atom, Button, Key, Layout, Popup, PopupKind, Rect, Response, RichText, ScrollArea, TextFormat, Ui,
-    Vec2, WidgetInfo, WidgetType, vec2,
+    Align, Button, Key, Layout, Popup, PopupKind, Response, RichText, ScrollArea, TextFormat, Ui,
+    Vec2, vec2,
 };
 use switchyard_view::intent::Intent;
-use switchyard_view::keymap;
 use switchyard_view::policy::{LimitChoice, PolicyChoice, PolicyView, policy_title};
-use switchyard_view::switch::SwitchView;
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
-use crate::marks::{Icon, paint_icon};
 use crate::outbox::Outbox;
 use crate::rows::{focus, follow_arrows};
 use crate::ui_colours::UiColours;
-use crate::widgets::{has_keys, medium_font, muted, rule, strong_font, toggle};
+use crate::widgets::{medium_font, muted, rule, strong_font};
 
 /// Width of the list, and its greatest height, where the page has room for them.
 const LIST: Vec2 = vec2(344.0, 420.0);
-/// What the list leaves free above and below it: more than the bar on top is high.
-const EDGE: f32 = 72.0;
-/// The height of the choices below the list.
-const LIMITS: f32 = 96.0;
-/// The arrow on the button.
-const ARROW: Vec2 = vec2(12.0, 12.0);
+/// The height of everything in the menu but the list, with a margin.
+const OTHER_ROWS: f32 = 230.0;
 
-/// The chooser, as wide as `width`.
-pub(crate) fn policy_ui(ui: &mut Ui, view: &PolicyView, open: bool, width: f32, out: &mut Outbox) {
-    let button = button(ui, view, width);
+/// The menu, next to the `button` that opens it.
+pub(crate) fn cluster_menu(ui: &Ui, button: &Response, view: &PolicyView, open: bool, out: &mut Outbox) {
     if button.clicked() {
         out.send(Intent::ShowPolicies(!open));
     }
     let page = ui.ctx().content_rect();
     let room = (page.bottom() - button.rect.bottom()).max(button.rect.top() - page.top());
-    let size = LIST.min(vec2(page.width() - 24.0, room - EDGE - LIMITS));
-    let popup = Popup::from_response(&button).kind(PopupKind::Menu).open(open).gap(4.0).width(size.x);
+    let size = LIST.min(vec2(page.width() - 24.0, (room - OTHER_ROWS).max(60.0)));
+    let popup = Popup::from_response(button).kind(PopupKind::Menu).open(open).gap(4.0).width(size.x);
     // Opened a moment ago: the keyboard begins at the one in force.
     let fresh = ui.ctx().read_response(popup.get_id()).is_none();
     let list = popup.show(|ui| {
         ui.set_width(size.x - 14.0);
         // Tab goes round in here, not on to what the list covers.
         ui.memory_mut(|memory| memory.set_modal_layer(ui.layer_id()));
-        list_ui(ui, view, size.y, fresh, out);
-        limits_ui(ui, view, out);
         if systems_ui(ui, view, out) {
             out.send(Intent::ShowPolicies(false));
+        }
+        if view.asked.is_some() {
+            ui.label(muted(ui, view.words()));
+        }
+        rule(ui);
+        list_ui(ui, view, size.y, fresh, out);
+        limits_ui(ui, view, out);
+        rule(ui);
+        if ui.button("New cluster").explained("Start over with another size or other jobs").clicked() {
+            out.send(Intent::ShowNewCluster(true));
         }
     });
     let Some(list) = list else { return };
@@ -57,38 +57,6 @@ pub(crate) fn policy_ui(ui: &mut Ui, view: &PolicyView, open: bool, width: f32, 
     if !fresh && elsewhere || ui.input(|input| input.key_pressed(Key::Escape)) {
         out.send(Intent::ShowPolicies(false));
     }
-}
-
-fn button(ui: &mut Ui, view: &PolicyView, width: f32) -> Response {
-    let colours = UiColours::of(ui);
-    let key = keymap::key_for(&Intent::ShowPolicies(true)).filter(|_| has_keys(ui)).unwrap_or_default();
-    let key = RichText::new(key).font(medium_font(11.0)).color(colours.muted);
-    let name = RichText::new(view.short()).font(medium_font(13.0));
-    let room_for_arrow = Atom::custom(ui.id().with("arrow"), ARROW);
-    let size = vec2(width, ui.spacing().interact_size.y);
-    let button = ui.add_sized(size, Button::new(name).right_text((key, room_for_arrow)).truncate());
-    let inset = ui.spacing().button_padding.x + ARROW.x / 2.0;
-    let arrow = Rect::from_center_size(button.rect.right_center() - vec2(inset, 0.0), ARROW);
-    paint_icon(ui.painter(), arrow, Icon::Down, colours.muted);
-    button.widget_info(|| {
-        let mut info = WidgetInfo::labeled(WidgetType::ComboBox, true, "Scheduling policy");
-        info.current_text_value = Some(view.state());
-        info
-    });
-    button.explained(&view.words())
-}
-
-/// The backfill switch, with how it stands.
-pub(crate) fn switch_ui(ui: &mut Ui, view: &SwitchView, out: &mut Outbox) {
-    ui.horizontal(|ui| {
-        if toggle(ui, view.on, view.name, UiColours::of(ui).info).clicked() {
-            out.send(view.intent.clone());
-        }
-        ui.label(RichText::new(view.state()).font(medium_font(13.0))).explained(&view.words);
-        if has_keys(ui) && view.intent == Intent::ToggleBackfill {
-            ui.label(muted(ui, "B"));
-        }
-    });
 }
 
 fn list_ui(ui: &mut Ui, view: &PolicyView, height: f32, fresh: bool, out: &mut Outbox) {
@@ -115,7 +83,7 @@ fn list_ui(ui: &mut Ui, view: &PolicyView, height: f32, fresh: bool, out: &mut O
 fn limits_ui(ui: &mut Ui, view: &PolicyView, out: &mut Outbox) {
     ui.spacing_mut().item_spacing.y = 5.0;
     rule(ui);
-    ui.label(muted(ui, "Time limits of waiting and later jobs"));
+    ui.label(muted(ui, "Time limits of pending and future jobs"));
     ui.horizontal(|ui| {
         for choice in LimitChoice::ALL {
             let in_force = choice.model == view.limits;
@@ -134,13 +102,13 @@ fn limits_ui(ui: &mut Ui, view: &PolicyView, out: &mut Outbox) {
 }
 
 /// Slurm or Kubernetes. Whether one was clicked.
-pub(crate) fn systems_ui(ui: &mut Ui, view: &PolicyView, out: &mut Outbox) -> bool {
+fn systems_ui(ui: &mut Ui, view: &PolicyView, out: &mut Outbox) -> bool {
     let mut is_clicked = false;
     ui.horizontal(|ui| {
-        ui.label(RichText::new("Run by").font(medium_font(13.0)));
+        ui.label(RichText::new("Scheduler").font(medium_font(13.0)));
         for system in &view.systems {
             if option_ui(ui, system.title, system.is_chosen)
-                .named(|| format!("Run by {}", system.title))
+                .named(|| format!("Scheduler: {}", system.title))
                 .explained(system.meaning)
                 .clicked()
             {

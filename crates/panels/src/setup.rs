@@ -1,11 +1,11 @@
 //! Makes an egui context ready for the page: fonts, both looks, and the digits that run.
 
 use egui::{Color32, Context};
-use switchyard_view::embed::{BESIDE, Controls, Surroundings};
+use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_view::panel_layout::MIDDLE;
 
 use crate::theme::Theme;
-use crate::widgets::{medium_font, strong_font};
+use crate::widgets::medium_font;
 use crate::{fonts, style};
 
 /// How a context was set up last: nothing yet, or theme, room for fingers, and reduced motion.
@@ -15,8 +15,8 @@ pub struct SetUp(Option<(Theme, bool, bool)>);
 impl SetUp {
     /// Fonts and styles. Tells whether words can be drawn: fonts count from the next pass on.
     pub fn follow(&mut self, ctx: &Context, theme: Theme, around: Surroundings) -> bool {
-        let roomy =
-            ctx.content_rect().width() < if around.controls == Controls::Full { MIDDLE } else { BESIDE };
+        // An embed is often narrow without being on a phone.
+        let roomy = ctx.content_rect().width() < if around.controls == Controls::Full { MIDDLE } else { 560.0 };
         let now = SetUp(Some((theme, roomy, around.reduced_motion)));
         let first = self.0.is_none();
         if first {
@@ -35,17 +35,10 @@ impl SetUp {
 /// Has all digits of the running figures ready: a letter that is drawn for the first time shows a frame late, and egui draws
 /// it anew for each fraction of a pixel that it may stand at. Digits are of one width, so one text for each is enough.
 pub fn draw_digits(ctx: &Context) {
-    let fonts = [medium_font(18.0), medium_font(16.0), strong_font(15.0), medium_font(11.5)];
+    let fonts = [medium_font(40.0), medium_font(26.0), medium_font(24.0), egui::FontId::proportional(15.0)];
     ctx.fonts_mut(|all| {
         for (font, d) in fonts.iter().flat_map(|font| ('0'..='9').map(move |digit| (font, digit))) {
-            let texts = [
-                format!("{d}{d}:{d}{d}:{d}{d}.{d}{d}{d}"),
-                format!("{d}.{d} %"),
-                format!("{d}{d}.{d} %"),
-                format!("{d} / {d} / {d}"),
-                format!("this computer manages {d}{d}×"),
-                format!("{d}{d} / {d}{d} / {d}{d}"),
-            ];
+            let texts = [format!("{d}{d}:{d}{d}:{d}{d}"), format!("{d}{d}{d}%")];
             for text in texts {
                 all.layout_no_wrap(text, font.clone(), Color32::WHITE);
             }

@@ -1,35 +1,27 @@
-//! The speed: a slider on which equal ways are equal factors, with the reached speed beside the requested one.
+//! The speed: a slider on which equal distances are equal factors.
 
-use egui::{Align2, EventFilter, Key, Rect, Response, Sense, Stroke, Ui, pos2, vec2};
+use egui::{Align2, EventFilter, FontId, Key, Rect, Response, Sense, Stroke, Ui, pos2, vec2};
+use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::intent::Intent;
 use switchyard_view::pace;
-use switchyard_view::topbar::TopbarView;
 
-use crate::access::{self, Accessible};
+use crate::access;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, strong_font};
+use crate::widgets::medium_font;
 
-/// Length of the slider.
-const LENGTH: f32 = 88.0;
-
-/// The slider and both speeds.
-pub(crate) fn speed_ui(ui: &mut Ui, view: &TopbarView, out: &mut Outbox) {
-    let (rect, response) = ui.allocate_exact_size(vec2(LENGTH + 52.0, 34.0), Sense::hover());
-    response
-        .on_hover_text("Simulated seconds per second; below, what this computer manages if that is less.")
-        .reads(|| view.reached.clone());
-    let track = Rect::from_min_size(rect.min, vec2(LENGTH, 20.0));
-    slider(ui, track, view.pace.speed, out);
-    let colours = UiColours::of(ui);
-    let painter = ui.painter();
-    let at = track.right_center() + vec2(5.0, 0.0);
-    painter.text(at, Align2::LEFT_CENTER, pace::words(view.pace.speed), strong_font(14.0), colours.text);
-    let at = pos2(rect.left() + 4.0, rect.bottom());
-    painter.text(at, Align2::LEFT_BOTTOM, &view.reached, medium_font(11.5), colours.muted);
+/// For a menu: the slider, below the requested and the actual speed. Returns the slider.
+pub(crate) fn speed_ui(ui: &mut Ui, view: &ActionBarView, out: &mut Outbox) -> Response {
+    let rect = ui.allocate_exact_size(vec2(ui.available_width(), 54.0), Sense::hover()).0.shrink2(vec2(8.0, 4.0));
+    let (colors, painter) = (UiColours::of(ui), ui.painter());
+    painter.text(rect.min, Align2::LEFT_TOP, format!("Speed: {}", pace::words(view.pace.speed)), medium_font(13.0), colors.text);
+    if let Some(actual) = &view.actual_speed {
+        painter.text(rect.right_top(), Align2::RIGHT_TOP, format!("Actual speed: {actual}"), FontId::proportional(13.0), colors.muted);
+    }
+    slider(ui, rect.with_min_y(rect.top() + 18.0), view.pace.speed, out)
 }
 
-fn slider(ui: &mut Ui, rect: Rect, speed: f64, out: &mut Outbox) {
+fn slider(ui: &Ui, rect: Rect, speed: f64, out: &mut Outbox) -> Response {
     let response = ui.interact(rect, ui.id().with("speed"), Sense::click_and_drag());
     let response = response.on_hover_text("Speed: simulated seconds per second ([ and ])");
     response.widget_info(|| egui::WidgetInfo::slider(true, speed, "Speed"));
@@ -54,6 +46,7 @@ fn slider(ui: &mut Ui, rect: Rect, speed: f64, out: &mut Outbox) {
     let handle = Rect::from_center_size(pos2(x_of(speed), middle), vec2(8.0, 14.0));
     let colour = if response.hovered() || response.dragged() { colours.text } else { colours.muted };
     painter.rect_filled(handle, 2.0, colour);
+    response
 }
 
 /// Arrow keys and screen readers go from tick to tick.
@@ -67,12 +60,12 @@ fn step_without_pointer(ui: &Ui, slider: &Response, speed: f64, out: &mut Outbox
     if !slider.has_focus() {
         return;
     }
-    let filter = EventFilter { horizontal_arrows: true, vertical_arrows: true, ..EventFilter::default() };
+    let filter = EventFilter { horizontal_arrows: true, ..EventFilter::default() };
     ui.memory_mut(|memory| memory.set_focus_lock_filter(slider.id, filter));
     let pressed = |key| ui.input(|input| input.key_pressed(key));
     out.send(Intent::SetSpeed(match () {
-        () if pressed(Key::ArrowLeft) || pressed(Key::ArrowDown) => pace::slower(speed),
-        () if pressed(Key::ArrowRight) || pressed(Key::ArrowUp) => pace::faster(speed),
+        () if pressed(Key::ArrowLeft) => pace::slower(speed),
+        () if pressed(Key::ArrowRight) => pace::faster(speed),
         () if pressed(Key::Home) => pace::SLOWEST,
         () if pressed(Key::End) => pace::FASTEST,
         () => return,

@@ -46,8 +46,8 @@ fn text_styles(roomy: bool) -> BTreeMap<TextStyle, FontId> {
     let text = |size| FontId::new(size, FontFamily::Proportional);
     BTreeMap::from([
         (TextStyle::Body, text(13.0 + more)),
-        (TextStyle::Small, text(11.5 + more / 2.0)),
-        (TextStyle::Button, named(MEDIUM, 12.5 + 2.0 * more)),
+        (TextStyle::Small, text(12.0 + more / 2.0)),
+        (TextStyle::Button, named(MEDIUM, 13.0 + 1.5 * more)),
         (TextStyle::Heading, named(STRONG, 16.0)),
         (TextStyle::Monospace, FontId::new(12.0, FontFamily::Monospace)),
     ])

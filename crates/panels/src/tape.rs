@@ -1,103 +1,125 @@
-//! The tape along the bottom: what happened, painted; dragging it goes back in time.
+//! The timeline along the action bar: a line with marks for what happened. Dragging it goes back in time.
 
 use egui::{
-    Align2, Color32, CornerRadius, EventFilter, Key, Painter, Rect, Response, Sense, Stroke, Ui, pos2, vec2,
+    Align2, Color32, Context, CornerRadius, EventFilter, Frame, Id, Key, Painter, Rect, Response, Sense, Stroke, Ui, pos2,
+    vec2,
 };
 use switchyard_view::intent::Intent;
 use switchyard_view::tape::TapeView;
 
 use crate::access;
+use crate::control::take_right;
 use crate::marks::paint_mark;
 use crate::outbox::Outbox;
+use crate::page::area;
 use crate::past::{self, past_ui};
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font, tooltip};
 
-/// Room for the button that returns to now.
+/// Room for the button that returns to the present.
 const LIVE: f32 = 66.0;
 /// Room for the button that chooses a branch.
-const BRANCHES: f32 = 190.0;
-/// An arrow key goes this part of the run.
+const BRANCHES: f32 = 220.0;
+/// An arrow key moves by this fraction of the run.
 const STEPS: f32 = 100.0;
-/// Height of the bands of terms.
-const BAND: f32 = 11.0;
+/// The height of the bands of terms.
+const BAND: f32 = 15.0;
+/// The heights of the rows that appear above the line: terms with job starts, and buttons.
+const HISTORY: f32 = 30.0;
+const BUTTONS: f32 = 30.0;
+/// A click this close to a mark goes to that mark.
+const SNAP: f32 = 8.0;
 
-/// The tape, over the whole width that there is.
-pub(crate) fn tape_ui(ui: &mut Ui, view: &TapeView, out: &mut Outbox) {
-    let colours = UiColours::of(ui);
-    let (all, _) = ui.allocate_exact_size(ui.available_size(), Sense::hover());
-    let branches = if view.branches.len() > 1 { BRANCHES.min(all.width() / 4.0) } else { 0.0 };
-    let tape =
-        Rect::from_min_max(all.min + vec2(12.0, 0.0), all.max - vec2(LIVE + past::WIDTH + branches, 0.0));
-    paint(ui.painter(), tape, view, colours);
-    seek_ui(ui, tape, view, out);
-    let button = Rect::from_min_size(pos2(all.right() - LIVE, all.top()), vec2(LIVE, all.height()));
-    live_ui(ui, button, view, out);
-    let past =
-        Rect::from_min_size(pos2(button.left() - past::WIDTH, all.top()), vec2(past::WIDTH, all.height()));
-    past_ui(ui, past.shrink2(vec2(2.0, 4.0)), &view.past, out);
-    if branches > 0.0 {
-        let rect = Rect::from_min_max(pos2(tape.right(), all.top()), pos2(past.left(), all.bottom()));
-        branches_ui(ui, rect.shrink2(vec2(6.0, 3.0)), view, out);
-    }
-}
-
-/// The tape of a figure: a line with a knob, and marks for what happened.
-pub(crate) fn slim_tape_ui(ui: &Ui, tape: Rect, view: &TapeView, out: &mut Outbox) {
-    let (colours, painter) = (UiColours::of(ui), ui.painter());
-    let at = |share: f32| tape.lerp_inside(vec2(share, 0.5));
-    for (until, colour) in
-        [(1.0, colours.raised), (view.reached, colours.line_strong), (view.shown, colours.info)]
-    {
-        painter.rect_filled(Rect::from_min_max(at(0.0), at(until)).expand(2.0), 2.0, colour);
-    }
-    // Not the election with which every run begins, and of close neighbours only the last.
-    let mut later = f32::INFINITY;
-    for mark in view.marks.iter().rev().filter(|mark| mark.at > 0.02) {
-        if [later, view.shown].iter().any(|other| (other - mark.at).abs() * tape.width() < 11.0) {
-            continue;
+/// Draws the timeline along the middle of `line`. If it `expands`, hovering or focusing it shows its history above it.
+pub(crate) fn timeline_ui(ctx: &Context, view: &TapeView, line: Rect, expands: bool, out: &mut Outbox) {
+    let memory = Id::new("timeline is expanded");
+    let is_expanded = expands && ctx.data(|data| data.get_temp(memory)).unwrap_or(false);
+    let whole = line.with_min_y(line.top() - if is_expanded { HISTORY + BUTTONS } else { 0.0 });
+    area(ctx, "timeline", whole, Frame::NONE, |ui| {
+        let colors = UiColours::of(ui);
+        let track = line.shrink2(vec2(7.0, 0.0));
+        let history = track.translate(vec2(0.0, -HISTORY)).with_max_y(line.top());
+        if is_expanded {
+            ui.painter().rect_filled(whole.with_max_y(line.center().y), 0.0, colors.panel);
+            paint_history(ui.painter(), history, view, colors);
         }
-        later = mark.at;
-        painter.circle_filled(at(mark.at), 7.0, colours.panel);
-        paint_mark(painter, Rect::from_center_size(at(mark.at), vec2(9.0, 9.0)), mark.mark, colours);
-    }
-    painter.circle(at(view.shown), 5.5, colours.text, Stroke::new(1.5, colours.panel));
-    seek_ui(ui, tape, view, out);
+        paint_line(ui.painter(), track, view, colors);
+        let slider = seek_ui(ui, if is_expanded { track.union(history) } else { track }, view, out);
+        let mut has_focus = slider.has_focus();
+        if is_expanded {
+            let buttons = buttons_ui(ui, whole.with_max_y(whole.top() + BUTTONS), view, out);
+            has_focus |= buttons.iter().any(|button| button.has_focus() || egui::Popup::is_id_open(ctx, button.id.with("popup")));
+        }
+        // Not when the pointer merely crosses the line on its way to a button.
+        let rests = is_expanded || ui.input(|input| input.pointer.time_since_last_movement() > 0.2);
+        let is_hovered = rests && ui.rect_contains_pointer(whole);
+        ui.data_mut(|data| data.insert_temp(memory, is_hovered || has_focus || slider.dragged()));
+    });
 }
 
-/// What pointer, keys and screen readers do with a tape.
-fn seek_ui(ui: &Ui, tape: Rect, view: &TapeView, out: &mut Outbox) {
+fn buttons_ui(ui: &mut Ui, mut row: Rect, view: &TapeView, out: &mut Outbox) -> Vec<Response> {
+    let live = take_right(&mut row, LIVE);
+    let past = take_right(&mut row, past::WIDTH);
+    let mut buttons = Vec::new();
+    if view.branches.len() > 1 {
+        buttons.push(branches_ui(ui, take_right(&mut row, BRANCHES).shrink2(vec2(6.0, 4.0)), view, out));
+    }
+    buttons.push(past_ui(ui, past.shrink2(vec2(2.0, 4.0)), &view.past, out));
+    buttons.push(live_ui(ui, live, view, out));
+    buttons
+}
+
+fn paint_line(painter: &Painter, track: Rect, view: &TapeView, colors: &UiColours) {
+    let at = |share: f32| track.lerp_inside(vec2(share, 0.5));
+    let left = at(0.0) - vec2(7.0, 0.0);
+    painter.line_segment([left, at(1.0) + vec2(7.0, 0.0)], Stroke::new(3.0, colors.line));
+    for (until, color) in [(view.reached, colors.line_strong), (view.shown, colors.faint)] {
+        painter.line_segment([left, at(until)], Stroke::new(3.0, color));
+    }
+    // Not the election with which every run begins, and of close neighbors only the first: the action, not what followed.
+    let mut earlier = f32::NEG_INFINITY;
+    for mark in view.marks.iter().filter(|mark| mark.at > 0.02) {
+        if (mark.at - earlier) * track.width() >= 12.0 {
+            earlier = mark.at;
+            painter.circle_filled(at(mark.at), 8.0, colors.panel);
+            paint_mark(painter, Rect::from_center_size(at(mark.at), vec2(11.0, 11.0)), mark.mark, colors);
+        }
+    }
+    painter.circle_filled(at(view.shown), 5.5, if view.live { colors.text } else { colors.info });
+}
+
+/// What the pointer, keys and screen readers do with the timeline.
+fn seek_ui(ui: &Ui, tape: Rect, view: &TapeView, out: &mut Outbox) -> Response {
     let colours = UiColours::of(ui);
     let response = ui.interact(tape, ui.id().with("tape"), Sense::click_and_drag());
-    let words = format!("The run up to now, {} of it shown", if view.live { "all" } else { "a part" });
-    response.widget_info(|| egui::WidgetInfo::slider(true, view.secs_at(view.shown), &words));
+    response.widget_info(|| egui::WidgetInfo::slider(true, view.secs_at(view.shown), "Timeline"));
     let step = f64::from(view.shown / view.reached.max(f32::EPSILON) * STEPS);
     let spoken = || if view.live { "now".to_owned() } else { view.clock_at(view.shown) };
     if let Some(step) = access::slider(&response, step, 0.0..=f64::from(STEPS), spoken) {
         out.send(go_to(view, step as f32 / STEPS * view.reached));
     }
     let share = |x: f32| (x - tape.left()) / tape.width();
+    let near = |at: f32| view.marks.iter().find(|mark| (mark.at - at).abs() * tape.width() < SNAP);
     if let Some(pointer) =
         response.interact_pointer_pos().filter(|_| response.dragged() || response.clicked())
     {
-        out.send(Intent::Seek { secs: view.secs_at(share(pointer.x)) });
+        // A little after the mark, so that its caption is the one that is shown.
+        let mark = near(share(pointer.x)).filter(|_| response.clicked());
+        let secs = mark.map_or(view.secs_at(share(pointer.x)), |mark| view.secs_at(mark.at) + 0.05);
+        out.send(Intent::Seek { secs });
     }
     keys(ui, &response, view, out);
-    if response.has_focus() {
-        let edge = Stroke::new(1.0, colours.info);
-        ui.painter().rect_stroke(tape, CornerRadius::same(2), edge, egui::StrokeKind::Outside);
-    }
     if let Some(pointer) = response.hover_pos() {
         let at = share(pointer.x);
-        let near = view.marks.iter().find(|mark| (mark.at - at).abs() * tape.width() < 7.0);
         ui.painter().vline(pointer.x, tape.y_range(), Stroke::new(1.0, colours.muted));
-        response.on_hover_ui_at_pointer(|ui| {
-            ui.label(match near {
+        response.clone().on_hover_ui_at_pointer(|ui| {
+            ui.label(match near(at) {
                 Some(mark) => mark.words.clone(),
-                None => format!("{}: drag to go there", view.clock_at(at)),
+                None => view.clock_at(at),
             });
         });
     }
+    response
 }
 
 /// Once the tape has the focus, arrows go back and forth a hundredth of the run, Home to its start and End to now.
@@ -126,9 +148,10 @@ fn go_to(view: &TapeView, to: f32) -> Intent {
     }
 }
 
-fn paint(painter: &Painter, tape: Rect, view: &TapeView, colours: &UiColours) {
+/// The terms of the leaders, and below them how many jobs started when.
+fn paint_history(painter: &Painter, tape: Rect, view: &TapeView, colours: &UiColours) {
     let x = |share: f32| tape.left() + share * tape.width();
-    let (top, below) = (tape.top() + 4.0, tape.top() + 4.0 + BAND);
+    let (top, below) = (tape.top(), tape.top() + BAND);
     let span =
         |from: f32, to: f32| Rect::from_min_max(pos2(x(from), top), pos2(x(to).max(x(from) + 1.0), below));
     painter.rect_filled(span(0.0, 1.0), CornerRadius::same(2), colours.panel_alt);
@@ -140,7 +163,7 @@ fn paint(painter: &Painter, tape: Rect, view: &TapeView, colours: &UiColours) {
             continue;
         };
         painter.rect_filled(rect, CornerRadius::ZERO, colours.term(term));
-        let name = painter.layout_no_wrap(format!("term {term}"), strong_font(10.0), colours.on_term);
+        let name = painter.layout_no_wrap(format!("term {term}"), strong_font(12.0), colours.on_term);
         if name.size().x + 8.0 < rect.width() {
             let at = pos2(rect.left() + 4.0, rect.center().y - name.size().y / 2.0);
             painter.galley(at, name, colours.on_term);
@@ -157,38 +180,31 @@ fn paint(painter: &Painter, tape: Rect, view: &TapeView, colours: &UiColours) {
         let ends = [pos2(x(left), tape.top()), pos2(x(left), tape.bottom())];
         painter.extend(egui::Shape::dashed_line(&ends, Stroke::new(1.0, colours.muted), 3.0, 3.0));
     }
-    for mark in &view.marks {
-        let square = Rect::from_center_size(pos2(x(mark.at), below + 6.0), vec2(9.0, 9.0));
-        paint_mark(painter, square, mark.mark, colours);
-    }
-    let now = x(view.shown);
-    painter.vline(now, tape.y_range(), Stroke::new(2.0, colours.text));
-    let flag = [pos2(now - 5.0, tape.top()), pos2(now + 5.0, tape.top()), pos2(now, tape.top() + 6.0)];
-    painter.add(egui::Shape::convex_polygon(flag.to_vec(), colours.text, Stroke::NONE));
 }
 
-fn live_ui(ui: &mut Ui, rect: Rect, view: &TapeView, out: &mut Outbox) {
+fn live_ui(ui: &Ui, rect: Rect, view: &TapeView, out: &mut Outbox) -> Response {
     let colours = UiColours::of(ui);
     let response = ui.interact(rect, ui.id().with("live"), Sense::click());
     response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::Button, !view.live, "Live"));
     let pill = Rect::from_center_size(rect.center(), vec2(46.0, 18.0));
     let (fill, edge, words) = match view.live {
         true => (Color32::TRANSPARENT, Stroke::new(1.0, colours.line_strong), colours.muted),
-        false => (colours.accent, Stroke::NONE, colours.on_accent),
+        false => (colours.raised, Stroke::new(1.0, colours.info), colours.text),
     };
     let edge = if response.has_focus() { Stroke::new(2.0, colours.info) } else { edge };
     ui.painter().rect(pill, CornerRadius::same(9), fill, edge, egui::StrokeKind::Inside);
-    ui.painter().text(pill.center(), Align2::CENTER_CENTER, "Live", strong_font(11.5), words);
+    ui.painter().text(pill.center(), Align2::CENTER_CENTER, "Live", strong_font(12.0), words);
     let about = match view.live {
-        true => "The newest moment is shown.".to_owned(),
-        false => format!("This was {}. {}", view.behind, tooltip("Return to now", &Intent::GoLive)),
+        true => "You are watching the present.".to_owned(),
+        false => format!("This was {}. {}", view.behind, tooltip("Return to the present", &Intent::GoLive)),
     };
-    if response.on_hover_text(about).clicked() && !view.live {
+    if response.clicked() && !view.live {
         out.send(Intent::GoLive);
     }
+    response.on_hover_text(about)
 }
 
-fn branches_ui(ui: &mut Ui, rect: Rect, view: &TapeView, out: &mut Outbox) {
+fn branches_ui(ui: &Ui, rect: Rect, view: &TapeView, out: &mut Outbox) -> Response {
     let colours = UiColours::of(ui);
     let response = ui.interact(rect, ui.id().with("branches"), Sense::click());
     let name = view.branches.get(view.branch).map_or("", String::as_str);
@@ -211,7 +227,7 @@ fn branches_ui(ui: &mut Ui, rect: Rect, view: &TapeView, out: &mut Outbox) {
         inner.left_center(),
         Align2::LEFT_CENTER,
         words,
-        medium_font(11.5),
+        medium_font(12.0),
         colours.text,
     );
     egui::Popup::menu(&response).show(|ui| {
@@ -222,5 +238,5 @@ fn branches_ui(ui: &mut Ui, rect: Rect, view: &TapeView, out: &mut Outbox) {
             }
         }
     });
-    response.on_hover_text("What was done in the past began another timeline; each is kept.");
+    response.on_hover_text("Acting in the past, or undoing an action, starts a new timeline. The old ones are kept.")
 }

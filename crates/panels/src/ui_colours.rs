@@ -10,6 +10,8 @@ use crate::theme::Theme;
 #[derive(Debug)]
 pub struct UiColours {
     theme: Theme,
+    /// Behind the caption: the color that the scene fades to.
+    pub backdrop: Color32,
     pub panel: Color32,
     /// Rows and wells on panels.
     pub panel_alt: Color32,
@@ -27,6 +29,8 @@ pub struct UiColours {
     pub faint: Color32,
     /// Gold: the leader, now, the one act that is asked for.
     pub accent: Color32,
+    /// Gold that can be read as text.
+    pub leader_text: Color32,
     /// Words on gold.
     pub on_accent: Color32,
     /// Curves and links.
@@ -51,6 +55,7 @@ const fn rgb(hex: u32) -> Color32 {
 
 static DARK: UiColours = UiColours {
     theme: Theme::Dark,
+    backdrop: rgb(0x0A_0F18),
     panel: rgb(0x12_1A28),
     panel_alt: rgb(0x18_2233),
     raised: rgb(0x1F_2B3F),
@@ -60,6 +65,7 @@ static DARK: UiColours = UiColours {
     muted: rgb(0xA2_AFC4),
     faint: rgb(0x71_809A),
     accent: rgb(0xF4_C550),
+    leader_text: rgb(0xF4_C550),
     on_accent: rgb(0x1B_1503),
     info: rgb(0x8E_C3FF),
     ok: rgb(0x7F_E0B0),
@@ -72,6 +78,7 @@ static DARK: UiColours = UiColours {
 
 static LIGHT: UiColours = UiColours {
     theme: Theme::Light,
+    backdrop: rgb(0xE9_E8E4),
     panel: rgb(0xFF_FFFF),
     panel_alt: rgb(0xF5_F4F0),
     raised: rgb(0xEC_EAE4),
@@ -81,6 +88,7 @@ static LIGHT: UiColours = UiColours {
     muted: rgb(0x56_5F6E),
     faint: rgb(0x85_8B95),
     accent: rgb(0xE0_A310),
+    leader_text: rgb(0x7D_5700),
     on_accent: rgb(0x1B_1503),
     info: rgb(0x1F_5FBF),
     ok: rgb(0x16_7A4F),

@@ -105,7 +105,7 @@ pub(crate) fn gold_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Ou
     let mut button =
         Button::new(text).fill(colours.accent).stroke(Stroke::NONE).wrap_mode(egui::TextWrapMode::Extend);
     if let Some(key) = key.as_deref().filter(|_| has_keys(ui)) {
-        button = button.right_text(RichText::new(key).font(strong_font(11.5)).color(colours.on_accent));
+        button = button.right_text(RichText::new(key).font(strong_font(12.0)).color(colours.on_accent));
     }
     let response = ui.add(button).shortcut(key.as_deref());
     if response.clicked() {
@@ -118,7 +118,7 @@ fn with_key<'a>(ui: &Ui, words: &str, key: Option<&str>) -> Button<'a> {
     let button = Button::new(words.to_owned()).wrap_mode(egui::TextWrapMode::Extend);
     match key.filter(|_| has_keys(ui)) {
         Some(key) => button
-            .right_text(RichText::new(key.to_owned()).font(medium_font(11.0)).color(UiColours::of(ui).muted)),
+            .right_text(RichText::new(key.to_owned()).font(medium_font(12.0)).color(UiColours::of(ui).muted)),
         None => button,
     }
 }
@@ -151,25 +151,6 @@ pub(crate) fn icon_button(ui: &mut Ui, icon: Icon, framed: bool, words: &str) ->
     response
 }
 
-/// A value over its name, with its definition on hover. Painted, so that it is as wide as its words in any layout.
-pub(crate) fn figure(
-    ui: &mut Ui,
-    (value, font): (&str, FontId),
-    colour: Color32,
-    label: &str,
-    about: &str,
-) -> Response {
-    let colours = UiColours::of(ui);
-    let value = ui.painter().layout_no_wrap(value.to_owned(), font, colour);
-    let label = ui.painter().layout_no_wrap(label.to_owned(), medium_font(11.5), colours.muted);
-    let size = vec2(value.size().x.max(label.size().x), value.size().y + label.size().y - 1.0);
-    let (rect, response) = ui.allocate_exact_size(size, Sense::hover());
-    let below = rect.left_top() + vec2(0.0, value.size().y - 1.0);
-    ui.painter().galley(rect.left_top(), value, colour);
-    ui.painter().galley(below, label, colours.muted);
-    response.explained(about)
-}
-
 /// A square in an account's colour.
 pub(crate) fn swatch(ui: &mut Ui, account: u8, side: f32) -> Response {
     let (rect, response) = ui.allocate_exact_size(Vec2::splat(side), Sense::hover());
@@ -192,7 +173,7 @@ pub(crate) fn chip(ui: &mut Ui, words: &str, colour: Color32, mark: Option<switc
                 if let Some(mark) = mark {
                     mark_ui(ui, mark);
                 }
-                ui.label(RichText::new(words).font(medium_font(11.5)).color(UiColours::of(ui).text));
+                ui.label(RichText::new(words).font(medium_font(12.0)).color(UiColours::of(ui).text));
             });
         });
 }
@@ -212,8 +193,3 @@ pub(crate) fn toggle(ui: &mut Ui, on: bool, words: &str, colour: Color32) -> Res
     response
 }
 
-/// A thin upright rule between groups of a bar.
-pub(crate) fn bar_rule(ui: &mut Ui, height: f32) {
-    let (rect, _) = ui.allocate_exact_size(vec2(9.0, height), Sense::hover());
-    ui.painter().vline(rect.center().x, rect.y_range(), Stroke::new(1.0, UiColours::of(ui).line));
-}

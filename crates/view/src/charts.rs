@@ -58,6 +58,8 @@ pub struct Chart {
     pub now: String,
     /// The unit of the scale, as it is written behind a number.
     pub unit: &'static str,
+    /// The bottom of the scale. A comparison starts just below its lowest value, so that a small difference is visible.
+    pub bottom: f64,
     /// The top of the scale, if it is fixed.
     pub top: Option<f64>,
     pub curves: Vec<Curve>,
@@ -95,38 +97,42 @@ impl ChartsView {
         let gpus = world.fleet().has_gpus();
         let share = |part: u32, whole: u32| f64::from(part) * 100.0 / f64::from(whole.max(1));
         let utilisation = Chart {
-            title: if gpus { "GPU utilisation" } else { "CPU utilisation" },
-            about: "What a job runs on, of all there is, dead nodes included.",
+            title: if gpus { "GPU utilization" } else { "CPU utilization" },
+            about: "The share of all GPUs that are allocated to a job. Nodes that are down count as idle.",
             now: percent(now.busy.into(), all.into()),
-            unit: " %",
+            unit: "%",
+            bottom: 0.0,
             top: Some(100.0),
             curves: vec![curve("busy", Shows::Busy, &|sample| share(sample.busy, all))],
         };
         let jobs = Chart {
             title: "Jobs",
-            about: "Running: started and not ended. Waiting (pending): accepted, and not started. By what is committed.",
-            now: format!("{} running, {} waiting", grouped(now.running.into()), grouped(now.pending.into())),
+            about: "Running and pending jobs, according to the committed log.",
+            now: format!("{} running, {} pending", grouped(now.running.into()), grouped(now.pending.into())),
             unit: "",
+            bottom: 0.0,
             top: None,
             curves: vec![
                 curve("running", Shows::Running, &|sample| sample.running.into()),
-                curve("waiting", Shows::Pending, &|sample| sample.pending.into()),
+                curve("pending", Shows::Pending, &|sample| sample.pending.into()),
             ],
         };
         let wait = Chart {
             title: "Mean wait of started jobs",
-            about: "Start minus submission, in minutes: the mean over all starts so far. Who still waits doesn't count yet.",
-            now: world.mean_wait().map_or_else(|| "no start yet".to_owned(), span),
+            about: "The average time from submission to start, over all starts so far. Jobs that are still pending aren't included.",
+            now: world.mean_wait().map_or_else(|| "none started".to_owned(), span),
             unit: " min",
+            bottom: 0.0,
             top: None,
             curves: vec![curve("mean wait", Shows::Wait, &|sample| sample.mean_wait.as_secs_f64() / 60.0)],
         };
         let fragmentation = Chart {
-            title: "Fragmentation: free on busy nodes",
-            about: "What is free on nodes where a job runs, of all there is: whole nodes are not to be had there. Other \
-                    definitions give other figures.",
+            title: "Fragmentation",
+            about: "The share of all GPUs that are free on partly used nodes, where no whole-node job can use them. Other \
+                    definitions give different numbers.",
             now: percent(now.carved.into(), all.into()),
-            unit: " %",
+            unit: "%",
+            bottom: 0.0,
             top: None,
             curves: vec![curve("fragmented", Shows::Carved, &|sample| share(sample.carved, all))],
         };
@@ -149,13 +155,16 @@ impl ChartsView {
                 shows,
                 points: points.iter().map(|point| [hours(point.at), value(point)]).collect(),
             };
+            let values = || shown.iter().chain(other).map(value);
+            let (least, most) = (values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max));
             Chart {
                 title,
                 about,
                 now: instead(&last(shown), &last(other)),
                 unit,
+                bottom: (least - 0.15 * (most - least)).min(most - 1.0).floor().max(0.0),
                 top: None,
-                curves: vec![curve("now", Shows::Shown, shown), curve(&baseline.label, Shows::Other, other)],
+                curves: vec![curve("this run", Shows::Shown, shown), curve(&baseline.label, Shows::Other, other)],
             }
         };
         // The figure of one moment swings with every large job.
@@ -163,14 +172,14 @@ impl ChartsView {
             baseline.courses().map(|course| world.units().saturating_sub(course.idle).to_string());
         let busy = if world.fleet().has_gpus() { "Busy GPUs" } else { "Busy CPUs" };
         let charts = vec![
-            chart("Jobs that wait", "Submitted and not running.", "", 0, &|point| point.waiting.into()),
-            chart("Waited since then", "By all jobs together, since your act.", " h", 1, &|point| {
+            chart("Pending jobs", "Jobs that have been submitted and are not running.", "", 0, &|point| point.waiting.into()),
+            chart("Total wait time", "Time spent pending since your last change, summed over all jobs.", " h", 1, &|point| {
                 point.waited.as_secs_f64() / 3_600.0
             }),
-            chart("Jobs that run", "Started and not ended.", "", 0, &|point| point.running.into()),
+            chart("Running jobs", "Jobs that have started and not yet ended.", "", 0, &|point| point.running.into()),
             Chart {
                 now: format!("mean {}", instead(&mean_here, &mean_there)),
-                ..chart(busy, "What a job runs on. The mean is since your act.", "", 0, &|point| {
+                ..chart(busy, "Allocated to a job. The mean covers the time since your last change.", "", 0, &|point| {
                     point.busy.into()
                 })
             },
@@ -204,7 +213,7 @@ pub(crate) fn marks(world: &World) -> Vec<TimeMark> {
 }
 
 fn instead(here: &str, there: &str) -> String {
-    if here == there { format!("{here} either way") } else { format!("{here} instead of {there}") }
+    if here == there { format!("{here} in both") } else { format!("{here} vs. {there}") }
 }
 
 fn hours(at: SimTime) -> f64 {

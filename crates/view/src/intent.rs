@@ -47,6 +47,16 @@ pub enum Intent {
     Faster,
     /// One step down the speeds.
     Slower,
+    /// The selected node dies. Without one, a node of the largest running job does.
+    KillNode,
+    /// What is selected is cut off. Without a selection, each press replaces the partition with one that teaches the next idea.
+    PartitionNetwork,
+    /// The run goes back to just before the visitor's last action, which stays available as a branch.
+    Undo,
+    /// The dialog for a new cluster appears or goes away.
+    ShowNewCluster(bool),
+    /// The jobs of the default cluster, from the start, on this many nodes.
+    SameJobsOn { seed: u64, nodes: u32 },
     /// The replica that leads dies.
     KillLeader,
     /// A replica, a node or all nodes of a rack lose power.
@@ -120,7 +130,7 @@ pub enum Intent {
     ToggleHelp,
     /// Dark or light.
     ToggleTheme,
-    /// A tab of the dock.
+    /// Details opens at this view.
     OpenTab(Tab),
     /// This rule is broken on purpose from now on.
     BreakRule(Sabotage),
@@ -136,7 +146,7 @@ pub enum Intent {
     SortQueue(Column),
     /// Which part of the queue is shown.
     FilterQueue(QueueFilter),
-    /// The dock folds away or comes back.
+    /// Details opens or closes.
     ToggleDock,
     /// The run, or the lab, begins again as it began.
     SameStartAgain,
@@ -190,18 +200,18 @@ pub enum FleetChoice {
     Now,
 }
 
-/// A tab of the dock.
+/// A view in Details.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Tab {
-    /// What is selected; on narrow pages only, where there is no room beside the scene.
+    /// All fields of what is selected.
     Selected,
     /// Figures over time.
-    #[default]
     Charts,
     /// Who ran where and when, and what is kept for whom.
     Gantt,
     /// Who waits, and why.
+    #[default]
     Queue,
     /// The logs of the replicas.
     Raft,
@@ -216,6 +226,7 @@ pub enum Tab {
     /// Policies side by side on the same jobs.
     Compare,
     /// A snapshot of a real cluster, played forward.
+    #[serde(alias = "forecast")]
     Now,
 }
 
@@ -223,47 +234,27 @@ impl Tab {
     /// Its name on the page.
     pub const fn name(self) -> &'static str {
         match self {
-            Tab::Selected => "Selected",
+            Tab::Selected => "Selection",
             Tab::Charts => "Charts",
             Tab::Gantt => "Gantt",
             Tab::Queue => "Queue",
-            Tab::Raft => "Raft",
+            Tab::Raft => "Log",
             Tab::Terminal => "Terminal",
             Tab::Events => "Events",
             Tab::Invariants => "Invariants",
             Tab::Automation => "Automation",
             Tab::Compare => "Compare",
-            Tab::Now => "Now",
+            Tab::Now => "Forecast",
         }
     }
 
-    /// The tabs of a wide page, in their order.
-    pub const WIDE: [Tab; 10] = [
-        Tab::Charts,
-        Tab::Gantt,
-        Tab::Queue,
-        Tab::Raft,
-        Tab::Terminal,
-        Tab::Events,
-        Tab::Invariants,
-        Tab::Compare,
-        Tab::Now,
-        Tab::Automation,
-    ];
-
-    /// The tabs of a narrow page, in their order.
-    pub const NARROW: [Tab; 11] = [
-        Tab::Selected,
-        Tab::Charts,
-        Tab::Gantt,
-        Tab::Queue,
-        Tab::Raft,
-        Tab::Terminal,
-        Tab::Events,
-        Tab::Invariants,
-        Tab::Compare,
-        Tab::Now,
-        Tab::Automation,
+    /// The five tabs of Details, each with its views.
+    pub const GROUPS: [(&'static str, &'static [Tab]); 5] = [
+        ("Jobs", &[Tab::Queue, Tab::Gantt, Tab::Now]),
+        ("Metrics", &[Tab::Charts, Tab::Compare]),
+        ("Raft", &[Tab::Raft, Tab::Invariants]),
+        ("Operations", &[Tab::Events, Tab::Automation]),
+        ("Terminal", &[Tab::Terminal]),
     ];
 }
 

@@ -29,68 +29,70 @@ const fn row(key: Key, intent: Intent, words: &'static str) -> Row {
 }
 
 /// All keys, in the order of the help page.
-pub static ROWS: [Row; 40] = [
+pub static ROWS: [Row; 42] = [
     row(Key::Space, Intent::PlayPause, "Play or pause"),
     row(Key::Char('.'), Intent::RunTo(StopCondition::Event), "Step to the next event"),
-    row(Key::Char('m'), Intent::RunTo(StopCondition::Message), "To the next message"),
-    row(Key::Char(','), Intent::RunTo(StopCondition::Pass), "To the next scheduling pass"),
-    row(Key::Char('j'), Intent::RunTo(StopCondition::Start), "To the next start of a job"),
-    row(Key::Char('e'), Intent::RunTo(StopCondition::Election), "To the next election"),
-    row(Key::Char('t'), Intent::RunTo(StopCondition::Trouble), "To the next trouble"),
-    row(Key::Char('l'), Intent::GoLive, "Back to now"),
+    row(Key::Char('m'), Intent::RunTo(StopCondition::Message), "Jump to the next message"),
+    row(Key::Char(','), Intent::RunTo(StopCondition::Pass), "Jump to the next scheduling pass"),
+    row(Key::Char('j'), Intent::RunTo(StopCondition::Start), "Jump to the next job start"),
+    row(Key::Char('e'), Intent::RunTo(StopCondition::Election), "Jump to the next election"),
+    row(Key::Char('t'), Intent::RunTo(StopCondition::Trouble), "Jump to the next fault"),
+    row(Key::Char('l'), Intent::GoLive, "Return to the present"),
     row(Key::Char(']'), Intent::Faster, "Faster"),
     row(Key::Char('['), Intent::Slower, "Slower"),
+    row(Key::Char('v'), Intent::KillNode, "Kill a node"),
     row(Key::Char('k'), Intent::KillLeader, "Kill the leader"),
-    row(Key::Char('a'), Intent::OpenMenu, "All that can be done to what is selected, or to the yard"),
-    row(Key::Char('x'), Intent::KillOrRestartSelected, "Kill or restart what is selected"),
-    row(Key::Char('p'), Intent::CutSelected, "Cut off what is selected, or the leader with a minority"),
-    row(Key::Char('c'), Intent::TakePen(Some(CutDirection::Both)), "Draw a cut through the network"),
+    row(Key::Char('a'), Intent::OpenMenu, "Open the actions menu for the selection"),
+    row(Key::Char('x'), Intent::KillOrRestartSelected, "Kill or restart the selection"),
+    row(Key::Char('p'), Intent::PartitionNetwork, "Partition the network, or cut off the selection"),
+    row(Key::Char('c'), Intent::TakePen(Some(CutDirection::Both)), "Draw a network partition"),
     row(Key::Char('h'), Intent::Heal, "Heal the network"),
-    row(Key::Char('b'), Intent::ToggleBackfill, "Backfill on or off"),
-    row(Key::Char('s'), Intent::ShowPolicies(true), "Choose the scheduling policy"),
-    row(Key::Char('w'), Intent::SwapBaseline, "Show the run without your last act, or with it"),
-    row(Key::Char('r'), Intent::SameStartAgain, "Same start again"),
-    row(Key::Char('g'), Intent::Lab(LabIntent::ShowList), "Labs: guided lessons"),
-    row(Key::Char('n'), Intent::ToggleCaptions, "Captions on or off"),
-    row(Key::Char('i'), Intent::ExplainNext, "What is what: explain the next object"),
-    row(Key::Char('z'), Intent::ToggleProjector, "Projector mode on or off"),
-    row(Key::Home, Intent::Home, "Show the whole yard"),
-    row(Key::Char('f'), Intent::Frame, "Zoom to what is selected"),
-    row(Key::Char('o'), Intent::OpenFilePicker, "Open a trace, a scenario or a lab"),
-    row(Key::Char('1'), Intent::OpenTab(Tab::Charts), "Charts"),
-    row(Key::Char('2'), Intent::OpenTab(Tab::Gantt), "Gantt"),
-    row(Key::Char('3'), Intent::OpenTab(Tab::Queue), "Queue"),
-    row(Key::Char('4'), Intent::OpenTab(Tab::Raft), "Raft"),
+    row(Key::Char('b'), Intent::ToggleBackfill, "Turn backfill on or off"),
+    row(Key::Char('s'), Intent::ShowPolicies(true), "Choose the scheduler and policy"),
+    row(Key::Char('u'), Intent::Undo, "Undo your last action"),
+    row(Key::Char('w'), Intent::SwapBaseline, "Switch between your run and the baseline"),
+    row(Key::Char('r'), Intent::SameStartAgain, "Restart"),
+    row(Key::Char('g'), Intent::Lab(LabIntent::ShowList), "Learn: labs and incidents"),
+    row(Key::Char('n'), Intent::ToggleCaptions, "Turn captions on or off"),
+    row(Key::Char('i'), Intent::ExplainNext, "Guided tour: explain the next object"),
+    row(Key::Char('z'), Intent::ToggleProjector, "Turn large text for presenting on or off"),
+    row(Key::Home, Intent::Home, "Reset the view"),
+    row(Key::Char('f'), Intent::Frame, "Zoom to the selection"),
+    row(Key::Char('o'), Intent::OpenFilePicker, "Open a trace, scenario or lab"),
+    row(Key::Char('1'), Intent::OpenTab(Tab::Charts), "Metrics: Charts"),
+    row(Key::Char('2'), Intent::OpenTab(Tab::Gantt), "Jobs: Gantt"),
+    row(Key::Char('3'), Intent::OpenTab(Tab::Queue), "Jobs: Queue"),
+    row(Key::Char('4'), Intent::OpenTab(Tab::Raft), "Raft: Log"),
     row(Key::Char('5'), Intent::OpenTab(Tab::Terminal), "Terminal"),
-    row(Key::Char('6'), Intent::OpenTab(Tab::Events), "Events"),
-    row(Key::Char('7'), Intent::OpenTab(Tab::Invariants), "Invariants"),
-    row(Key::Char('8'), Intent::OpenTab(Tab::Compare), "Compare"),
-    row(Key::Char('9'), Intent::OpenTab(Tab::Now), "Now"),
-    row(Key::Char('0'), Intent::OpenTab(Tab::Automation), "Automation"),
-    row(Key::Char('d'), Intent::ToggleDock, "Fold the dock or open it"),
-    row(Key::Char('?'), Intent::ToggleHelp, "These keys"),
-    row(Key::Escape, Intent::Dismiss, "Put away what is on top"),
+    row(Key::Char('6'), Intent::OpenTab(Tab::Events), "Operations: Events"),
+    row(Key::Char('7'), Intent::OpenTab(Tab::Invariants), "Raft: Invariants"),
+    row(Key::Char('8'), Intent::OpenTab(Tab::Compare), "Metrics: Compare"),
+    row(Key::Char('9'), Intent::OpenTab(Tab::Now), "Jobs: Forecast"),
+    row(Key::Char('0'), Intent::OpenTab(Tab::Automation), "Operations: Automation"),
+    row(Key::Char('d'), Intent::ToggleDock, "Open or close Details"),
+    row(Key::Char('?'), Intent::ToggleHelp, "Show these shortcuts"),
+    row(Key::Escape, Intent::Dismiss, "Close a menu or dialog, or clear the selection"),
 ];
 
 /// What moves the camera: keys, pointer, touch. The camera reads these itself.
 pub const CAMERA: [(&str, &str); 7] = [
-    ("Arrows", "Turn"),
+    ("Arrows", "Orbit"),
     ("+ and \u{2212}", "Zoom"),
-    ("Drag", "Turn; with Shift or the right button, move"),
-    ("Shift click", "Select one more"),
-    ("Right click, long press", "What can be done"),
+    ("Drag", "Orbit; pan with Shift or the right button"),
+    ("Shift + click", "Add to the selection"),
+    ("Right-click, long press", "Open the actions menu"),
     ("Wheel, pinch", "Zoom (embedded: Ctrl + wheel)"),
-    ("Double click", "Zoom to"),
+    ("Double-click", "Zoom to an object"),
 ];
 
 /// How panels are used without a pointer. egui reads these itself.
 pub const PANELS: [(&str, &str); 6] = [
-    ("Tab, Shift Tab", "To the next control, or the last"),
-    ("Enter, Space", "Press it"),
-    ("Arrows on the tape", "Back and forth in time"),
+    ("Tab, Shift + Tab", "Move to the next or previous control"),
+    ("Enter, Space", "Activate the control"),
+    ("Arrows on the timeline", "Move backward and forward in time"),
     ("Page Up, Page Down", "Scroll"),
-    ("Up, Down", "From entry to entry in a menu"),
-    ("Esc", "Back to the scene; Tab then leaves it"),
+    ("Up, Down", "Move between menu items"),
+    ("Esc", "Return to the scene; Tab then leaves the page"),
 ];
 
 impl Key {
@@ -112,6 +114,8 @@ pub fn intent_of(key: Key) -> Option<Intent> {
 
 /// The label of the key for this intent.
 pub fn key_for(intent: &Intent) -> Option<String> {
+    // With a selection, the two do the same.
+    let intent = if *intent == Intent::CutSelected { &Intent::PartitionNetwork } else { intent };
     ROWS.iter().find(|row| row.intent == *intent).map(|row| row.key.label())
 }
 

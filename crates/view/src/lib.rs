@@ -6,11 +6,11 @@
 #![allow(missing_docs, reason = "internal to the page: comments stand where a name does not say enough")]
 
 pub mod accounts;
+pub mod action_bar;
 pub mod announce;
 pub mod automation;
 pub mod baseline;
 pub mod captions;
-pub mod card;
 pub mod charts;
 pub mod colouring;
 mod commands;
@@ -35,11 +35,13 @@ pub mod keymap;
 pub mod kubernetes;
 pub mod lab;
 pub mod layout;
+pub mod ledger;
 pub mod legend;
 pub mod link;
 pub mod mark;
 pub mod menu;
 pub mod message;
+pub mod metrics;
 pub mod now;
 pub mod pace;
 pub mod page;
@@ -67,7 +69,6 @@ pub mod switch;
 pub mod tape;
 pub mod terminal;
 pub mod timeline;
-pub mod topbar;
 pub mod words;
 
 #[cfg(test)]

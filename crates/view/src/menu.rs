@@ -11,9 +11,8 @@ use crate::inspector::{Act, act, command_act, gpus_of_slot, job_on};
 use crate::intent::{CutDirection, Intent};
 use crate::resolve::{Action, Situation, resolve, side_of};
 use crate::scene_state::Thing;
-use crate::sizes::SIZES;
 use crate::switch::SwitchView;
-use crate::words::{counted, grouped, node_name, thing_name};
+use crate::words::{node_name, thing_name};
 
 /// How much longer a slow disk takes for a write.
 const SLOW: SimDuration = SimDuration::from_millis(100);
@@ -49,7 +48,7 @@ impl MenuView {
     /// The menu for what lies at `place`.
     pub fn of(world: &World, place: MenuPlace) -> Self {
         let mut groups = match place.on {
-            None | Some(Thing::Spine(_)) => vec![yard(), sizes(world)],
+            None | Some(Thing::Spine(_)) => vec![cluster()],
             Some(Thing::Slot(node, slot)) => {
                 let job = job_on(world, node, slot).map(|job| of_job(world, job));
                 let gpus = of_gpus(
@@ -114,7 +113,7 @@ fn command_group(world: &World, title: String, commands: impl IntoIterator<Item 
 fn of_hosts(world: &World, thing: Thing, commands: impl IntoIterator<Item = Command>) -> MenuGroup {
     let mut acts = vec![act(Intent::Kill(thing), "Kill"), act(Intent::Restart(thing), "Restart")];
     if let Ok(side) = side_of(world, thing) {
-        acts.push(act(Intent::Partition(side.iter().copied().collect()), "Cut off"));
+        acts.push(act(Intent::Partition(side.iter().copied().collect()), "Isolate"));
         acts.push(command_act(world, Command::HealSide(side)));
     }
     acts.extend(commands.into_iter().map(|command| command_act(world, command)));
@@ -190,7 +189,7 @@ fn of_job(world: &World, job: JobId) -> MenuGroup {
 
 fn signal(world: &World) -> MenuGroup {
     let backfill = SwitchView::of(world);
-    let acts = vec![(backfill.intent, &*backfill.act), (Intent::ShowPolicies(true), "Another policy")];
+    let acts = vec![(backfill.intent, &*backfill.act), (Intent::ShowPolicies(true), "Change the policy")];
     group("Scheduling".to_owned(), acts)
 }
 
@@ -209,30 +208,15 @@ fn service(world: &World, thing: Thing) -> MenuGroup {
     group
 }
 
-/// What concerns everyone.
-fn yard() -> MenuGroup {
+fn cluster() -> MenuGroup {
     let acts = vec![
-        (Intent::KillLeader, "Kill the leader"),
-        (Intent::TakePen(Some(CutDirection::Both)), "Draw a cut"),
+        (Intent::Home, "Reset the view"),
+        (Intent::ExplainNext, "Guided tour"),
+        (Intent::TakePen(Some(CutDirection::Both)), "Draw a partition"),
         (Intent::Heal, "Heal the network"),
-        (Intent::Home, "Show the whole yard"),
-        (Intent::ExplainNext, "Explain the next object"),
+        (Intent::ShowNewCluster(true), "New cluster"),
     ];
-    group("The yard".to_owned(), acts)
-}
-
-/// The same kinds of jobs on more or fewer machines.
-fn sizes(world: &World) -> MenuGroup {
-    let new = |nodes: u32| {
-        let intent = Intent::NewRun { seed: world.seed(), nodes: Some(nodes) };
-        act(intent, &format!("{}, {} GPUs", counted(nodes.into(), "node"), grouped(u64::from(nodes) * 8)))
-    };
-    let (seed, nodes) = (world.seed().wrapping_add(1), world.fleet().nodes().len() as u32);
-    let another = act(Intent::NewRun { seed, nodes: Some(nodes) }, &format!("as many, with seed {seed}"));
-    MenuGroup {
-        title: "A new run on".to_owned(),
-        acts: SIZES.map(new).into_iter().chain([another]).collect(),
-    }
+    group("Cluster".to_owned(), acts)
 }
 
 #[cfg(test)]

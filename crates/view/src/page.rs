@@ -5,15 +5,17 @@ use crate::events::EventFilter;
 use crate::gantt::LaneOf;
 use crate::intent::{CutDirection, Intent, Tab};
 use crate::menu::MenuPlace;
-use crate::panel_layout::{LOW, Rect, Width};
 use crate::queue::{QueueFilter, Sort};
 
 /// What of the page is open.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct PageState {
     tab: Tab,
-    /// Whether the dock shows more than its tabs; nothing until the visitor decides.
+    /// Whether Details is open; nothing until the visitor decides.
     open: Option<bool>,
+    /// Whether Details shows the selection. The view behind it comes back when the selection is cleared.
+    inspecting: bool,
+    new_cluster: bool,
     controls: Controls,
     help: bool,
     captions_off: bool,
@@ -29,29 +31,24 @@ pub struct PageState {
 }
 
 impl PageState {
-    /// The tab that is open on a page of this size; nothing while the dock is folded. Low pages keep it folded until
-    /// the visitor opens it, and only narrow ones have a tab for the selection.
-    pub fn open_tab(&self, page: Rect) -> Option<Tab> {
-        if self.controls != Controls::Full {
-            return (self.open == Some(true)).then_some(self.tab);
-        }
-        let narrow = Width::of(page.width()) == Width::Narrow;
-        let tab = if self.tab == Tab::Selected && !narrow { Tab::Charts } else { self.tab };
-        self.open.unwrap_or(page.height() >= LOW).then_some(tab)
+    /// The view that Details shows; nothing while it is closed.
+    pub fn open_tab(&self) -> Option<Tab> {
+        if self.inspecting { Some(Tab::Selected) } else { (self.open == Some(true)).then_some(self.tab) }
     }
 
-    /// The tab that somebody has opened, even if it is folded now. A figure shows no other.
-    pub fn asked_tab(&self) -> Option<Tab> {
-        self.open.map(|_| self.tab)
-    }
-
-    /// The tab that was chosen: `Some(None)` if the dock was folded, nothing if that is left to the page's size.
+    /// The view for a link: `Some(None)` if Details was closed, and nothing if it was never touched.
     pub fn dock(&self) -> Option<Option<Tab>> {
-        self.open.map(|open| open.then_some(self.tab))
+        (self.inspecting || self.open.is_some()).then(|| self.open_tab())
     }
 
     pub fn set_dock(&mut self, dock: Option<Option<Tab>>) {
+        self.inspecting = dock == Some(Some(Tab::Selected));
+        let dock = dock.filter(|_| !self.inspecting);
         (self.open, self.tab) = (dock.map(|tab| tab.is_some()), dock.flatten().unwrap_or_default());
+    }
+
+    pub const fn new_cluster(&self) -> bool {
+        self.new_cluster
     }
 
     /// How much of the page is shown around the scene.
@@ -68,7 +65,7 @@ impl PageState {
         self.help
     }
 
-    /// Whether the scene has captions.
+    /// Whether captions follow the consequences of actions and point at them in the scene.
     pub const fn captions(&self) -> bool {
         !self.captions_off
     }
@@ -119,13 +116,12 @@ impl PageState {
     }
 
     /// Applies what an intent means for the page; tells whether it means anything.
-    pub fn apply(&mut self, intent: &Intent, page: Rect) -> bool {
+    pub fn apply(&mut self, intent: &Intent) -> bool {
         match intent {
-            Intent::OpenTab(tab) => {
-                self.tab = *tab;
-                self.open = Some(true);
-            }
-            Intent::ToggleDock => self.open = Some(self.open_tab(page).is_none()),
+            Intent::OpenTab(Tab::Selected) => self.inspecting = true,
+            Intent::OpenTab(tab) => (self.tab, self.open, self.inspecting) = (*tab, Some(true), false),
+            Intent::ToggleDock => (self.open, self.inspecting) = (Some(self.open_tab().is_none()), false),
+            Intent::ShowNewCluster(show) => (self.new_cluster, self.policies) = (*show, false),
             Intent::ToggleHelp => self.help = !self.help,
             Intent::ToggleCaptions => self.captions_off = !self.captions_off,
             Intent::ToggleProjector => {
@@ -138,6 +134,7 @@ impl PageState {
             Intent::Dismiss if self.menu.is_some() => self.menu = None,
             Intent::Dismiss if self.pen.is_some() => self.pen = None,
             Intent::Dismiss if self.policies => self.policies = false,
+            Intent::Dismiss if self.new_cluster => self.new_cluster = false,
             Intent::Dismiss if self.help => self.help = false,
             Intent::ReadMessage(number) => self.message = *number,
             Intent::FilterEvents(filter) => self.filter = *filter,
@@ -154,11 +151,9 @@ impl PageState {
         (self.part, self.message, self.menu) = (QueueFilter::All, None, None);
     }
 
-    /// Something was selected: a narrow page explains it in the sheet, since there is no room beside the scene.
-    pub fn selected(&mut self, page: Rect) {
-        if self.controls == Controls::Full && Width::of(page.width()) == Width::Narrow {
-            self.apply(&Intent::OpenTab(Tab::Selected), page);
-        }
+    /// The selection was cleared.
+    pub const fn stop_inspecting(&mut self) {
+        self.inspecting = false;
     }
 }
 
@@ -166,51 +161,37 @@ impl PageState {
 mod tests {
     use super::*;
 
-    const PHONE: Rect = Rect { left: 0.0, top: 0.0, right: 390.0, bottom: 844.0 };
-    const EMBED: Rect = Rect { left: 0.0, top: 0.0, right: 800.0, bottom: 450.0 };
-    const DESK: Rect = Rect { left: 0.0, top: 0.0, right: 1_280.0, bottom: 720.0 };
-
     #[test]
-    fn low_pages_begin_folded_and_open_at_a_tab() {
+    fn details_starts_closed_and_remembers_its_view() {
         let mut page = PageState::default();
-        assert_eq!(page.open_tab(EMBED), None);
-        assert_eq!(page.open_tab(DESK), Some(Tab::Charts));
-        page.apply(&Intent::OpenTab(Tab::Queue), EMBED);
-        assert_eq!(page.open_tab(EMBED), Some(Tab::Queue));
-        page.apply(&Intent::ToggleDock, EMBED);
-        assert_eq!((page.open_tab(EMBED), page.open_tab(DESK)), (None, None));
+        assert_eq!((page.open_tab(), page.dock()), (None, None));
+        page.apply(&Intent::OpenTab(Tab::Gantt));
+        page.apply(&Intent::ToggleDock);
+        assert_eq!((page.open_tab(), page.dock()), (None, Some(None)));
+        page.apply(&Intent::ToggleDock);
+        assert_eq!(page.open_tab(), Some(Tab::Gantt));
     }
 
     #[test]
-    fn a_selection_opens_the_sheet_of_a_phone_and_nothing_elsewhere() {
-        let mut page = PageState::default();
-        page.selected(DESK);
-        assert_eq!(page.open_tab(DESK), Some(Tab::Charts));
-        page.selected(PHONE);
-        assert_eq!(page.open_tab(PHONE), Some(Tab::Selected));
-        assert_eq!(page.open_tab(DESK), Some(Tab::Charts), "after turning the phone there is an inspector");
-    }
-
-    #[test]
-    fn a_figure_has_a_tab_only_when_one_is_asked_for() {
-        let mut page = PageState::default();
-        page.set_controls(Controls::Minimal);
-        page.selected(PHONE);
-        assert_eq!((page.open_tab(DESK), page.asked_tab()), (None, None));
-        page.apply(&Intent::OpenTab(Tab::Queue), EMBED);
-        assert_eq!(page.open_tab(EMBED), Some(Tab::Queue));
-        page.apply(&Intent::ToggleDock, EMBED);
-        assert_eq!((page.open_tab(EMBED), page.asked_tab()), (None, Some(Tab::Queue)));
+    fn inspecting_leaves_details_as_it_was() {
+        for before in [None, Some(Tab::Terminal)] {
+            let mut page = PageState::default();
+            page.set_dock(Some(before));
+            page.apply(&Intent::OpenTab(Tab::Selected));
+            assert_eq!(page.dock(), Some(Some(Tab::Selected)));
+            page.stop_inspecting();
+            assert_eq!(page.open_tab(), before);
+        }
     }
 
     #[test]
     fn escape_takes_the_help_away_first() {
         let mut page = PageState::default();
-        page.apply(&Intent::ToggleHelp, DESK);
-        assert!(page.apply(&Intent::Dismiss, DESK) && !page.help());
-        assert!(!page.apply(&Intent::Dismiss, DESK), "now it is for what lies below");
-        page.apply(&Intent::ShowPolicies(true), DESK);
-        page.apply(&Intent::ShowPolicies(true), DESK);
-        assert!(page.policies() && page.apply(&Intent::Dismiss, DESK) && !page.policies());
+        page.apply(&Intent::ToggleHelp);
+        assert!(page.apply(&Intent::Dismiss) && !page.help());
+        assert!(!page.apply(&Intent::Dismiss), "now it is for what lies below");
+        page.apply(&Intent::ShowPolicies(true));
+        page.apply(&Intent::ShowPolicies(true));
+        assert!(page.policies() && page.apply(&Intent::Dismiss) && !page.policies());
     }
 }

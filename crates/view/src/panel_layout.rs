@@ -1,40 +1,31 @@
-//! Where each panel lies on pages of every size, and what is left to the scene.
+//! Where the caption, the scene, the metrics, Details and the action bar are, on pages of every size.
+//!
+//! The bands depend on the size of the page alone, so nothing moves when a caption changes. All lengths are logical pixels.
 
-use crate::intent::Tab;
+use crate::embed::Controls;
 
-/// Space between cards and edges, in logical pixels, as all lengths here.
-const MARGIN: f32 = 12.0;
-/// Width of the card on the left.
-const CARD: f32 = 262.0;
-/// Width of the summary where height is scarce.
-const SUMMARY: f32 = 380.0;
-/// Width of the inspector.
-const INSPECTOR: f32 = 278.0;
-/// Height of the strip that stands in for the card: with one row of buttons, with two, and with a lab.
-const STRIP: f32 = 94.0;
-const STRIP_UPRIGHT: f32 = 168.0;
-const STRIP_LAB: f32 = 270.0;
-/// The scene keeps this height, whatever is open.
-const LEAST_SCENE: f32 = 90.0;
-/// Height of the tape.
-const TAPE: f32 = 28.0;
-/// A page that is lower than this keeps its dock folded until it is opened, and its bar low.
+/// A page that is lower than this has no header, and only one row of actions.
 pub const LOW: f32 = 560.0;
-/// From this width on there is room for the dock instead of the sheet.
+/// Narrower pages are laid out for phones.
 pub const MIDDLE: f32 = 700.0;
-/// From this width on there is room for the card.
-pub const WIDE: f32 = 1_000.0;
+/// From this width on, the metrics and Details are beside the scene.
+pub const WIDE: f32 = 1_100.0;
+/// The width of Details until the visitor resizes it, and the least that it can be.
+pub const DETAILS_WIDTH: f32 = 580.0;
+const LEAST_DETAILS_WIDTH: f32 = 400.0;
+/// From this width on, playback and actions fit in one row.
+const ONE_ROW: f32 = 600.0;
+/// A phone that is at least this tall has room for sparklines and for large action buttons.
+const TALL: f32 = 740.0;
+const METRICS_WIDTH: f32 = 260.0;
+const WORKSHEET_WIDTH: f32 = 320.0;
 
-/// A rectangle in logical pixels; y counts downwards.
+/// A rectangle; y counts downward.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rect {
-    /// Left edge.
     pub left: f32,
-    /// Upper edge.
     pub top: f32,
-    /// Right edge.
     pub right: f32,
-    /// Lower edge.
     pub bottom: f32,
 }
 
@@ -47,159 +38,169 @@ impl Rect {
         self.bottom - self.top
     }
 
-    fn shrunk(self, by: f32) -> Self {
-        Rect { left: self.left + by, top: self.top + by, right: self.right - by, bottom: self.bottom - by }
+    fn take_top(&mut self, height: f32) -> Rect {
+        let band = Rect { bottom: self.top + height.round(), ..*self };
+        self.top = band.bottom;
+        band
+    }
+
+    fn take_bottom(&mut self, height: f32) -> Rect {
+        let band = Rect { top: self.bottom - height.round(), ..*self };
+        self.bottom = band.top;
+        band
+    }
+
+    fn take_right(&mut self, width: f32) -> Rect {
+        let column = Rect { left: self.right - width.round(), ..*self };
+        self.right = column.left;
+        column
     }
 }
 
-/// The kinds of pages.
+/// The kinds of layout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Width {
-    /// Room for the card, the inspector and the dock.
-    Wide,
-    /// The card becomes a strip; the inspector lies over the dock.
-    Middle,
-    /// A sheet below the scene holds everything.
-    Narrow,
+pub enum Form {
+    Desktop,
+    Tablet,
+    Phone,
+    /// An embed or a low window: caption, scene and one row of actions.
+    Compact,
 }
 
-impl Width {
-    /// The kind of a page of this width.
-    pub fn of(width: f32) -> Self {
-        match width {
-            width if width < MIDDLE => Width::Narrow,
-            width if width < WIDE => Width::Middle,
-            _ => Width::Wide,
+impl Form {
+    pub fn of(page: Rect, controls: Controls) -> Self {
+        match page.width() {
+            _ if controls != Controls::Full || page.height() < LOW => Form::Compact,
+            width if width < MIDDLE => Form::Phone,
+            width if width < WIDE => Form::Tablet,
+            _ => Form::Desktop,
         }
     }
 }
 
-/// What stands where.
+/// What asks for room.
+#[derive(Clone, Copy, Debug)]
+pub struct Contents {
+    pub controls: Controls,
+    /// Whether there is a caption. Only an embed without controls can do without one.
+    pub caption: bool,
+    /// Whether a lab or an incident is being played.
+    pub lab: bool,
+    /// The height that the lab's tables and settings need, if it has any.
+    pub worksheet: Option<f32>,
+    pub details: bool,
+    pub details_width: f32,
+}
+
+impl Default for Contents {
+    fn default() -> Self {
+        Contents {
+            controls: Controls::Full,
+            caption: true,
+            lab: false,
+            worksheet: None,
+            details: false,
+            details_width: DETAILS_WIDTH,
+        }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PanelLayout {
-    /// The kind of page.
-    pub width: Width,
-    /// The bar on top.
-    pub top: Rect,
-    /// The dock, or the sheet.
-    pub dock: Rect,
-    /// Height of its tabs.
-    pub tabs: f32,
-    pub tape: Rect,
-    /// The card, which may grow down to the rectangle's end; none where there is only room for a strip.
-    pub card: Option<Rect>,
-    /// The summary at the end of a run, which takes the place of card and strip.
-    pub summary: Rect,
-    /// The strip between scene and dock, which stands in for the card.
-    pub strip: Option<Rect>,
-    /// The inspector, if it is shown and has a place of its own.
-    pub inspector: Option<Rect>,
+    pub form: Form,
+    /// The logo, Learn, Details and the menu. Where the caption shares this row, the title stays between them.
+    pub header: Option<Rect>,
+    pub caption: Option<Rect>,
+    pub metrics: Option<Rect>,
+    pub worksheet: Option<Rect>,
+    pub details: Option<Rect>,
+    pub bar: Option<Rect>,
+    /// The height of the actions, if they are above the playback controls instead of beside them.
+    pub stacked_actions: Option<f32>,
     /// What is left to the scene.
     pub free: Rect,
 }
 
-/// What asks for room.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Contents {
-    /// The open tab; none while the dock is folded.
-    pub tab: Option<Tab>,
-    /// Whether something is selected.
-    pub inspecting: bool,
-    /// Whether a lab takes the place of the card.
-    pub lab: bool,
-    /// Whether its terminal should get more room.
-    pub large_terminal: bool,
+pub fn places(page: Rect, contents: Contents) -> PanelLayout {
+    let form = Form::of(page, contents.controls);
+    let (is_narrow, is_tall) = (page.width() < ONE_ROW, page.height() >= TALL);
+    let mut rest = page;
+    let header = (contents.controls == Controls::Full).then(|| match form {
+        Form::Desktop => Rect { bottom: page.top + 60.0, ..page },
+        Form::Compact => Rect { bottom: page.top + 44.0, ..page },
+        Form::Tablet | Form::Phone => rest.take_top(48.0),
+    });
+    let caption = contents.caption.then(|| {
+        rest.take_top(match form {
+            Form::Desktop => 96.0,
+            Form::Tablet => 84.0,
+            Form::Phone if is_tall => 148.0,
+            Form::Phone => 124.0,
+            Form::Compact if is_narrow && contents.controls == Controls::None => 84.0,
+            Form::Compact if is_narrow => 116.0,
+            Form::Compact => 78.0,
+        })
+    });
+    let stacked_actions = match form {
+        Form::Phone if is_tall || contents.lab => Some(96.0),
+        Form::Compact if is_narrow && contents.lab => Some(84.0),
+        Form::Phone => Some(44.0),
+        Form::Compact if is_narrow => Some(40.0),
+        _ => None,
+    };
+    let bar = (contents.controls != Controls::None).then(|| {
+        let one_row = if form == Form::Compact { 54.0 } else { 72.0 };
+        rest.take_bottom(stacked_actions.map_or(one_row, |actions| actions + 58.0))
+    });
+    let mut layout = PanelLayout { form, header, caption, metrics: None, worksheet: None, details: None, bar, stacked_actions, free: rest };
+    let is_beside = form == Form::Desktop || form == Form::Compact && !is_narrow && rest.width() > 1.2 * rest.height();
+    if contents.details || contents.worksheet.is_some() {
+        place_panels(&mut layout, contents, is_beside);
+    } else if contents.controls != Controls::None {
+        let free = &mut layout.free;
+        layout.metrics = Some(match form {
+            Form::Desktop => free.take_right(METRICS_WIDTH),
+            Form::Compact if is_beside => free.take_right(if page.width() < MIDDLE { 170.0 } else { 200.0 }),
+            Form::Tablet => free.take_bottom(112.0),
+            Form::Phone if is_tall => free.take_bottom(104.0),
+            Form::Phone | Form::Compact => free.take_bottom(46.0),
+        });
+    }
+    layout
 }
 
-/// Places all panels of a page.
-pub fn places(page: Rect, Contents { tab, inspecting, lab, large_terminal }: Contents) -> PanelLayout {
-    let width = Width::of(page.width());
-    let (bar, tabs) = match width {
-        Width::Narrow => (50.0, 38.0),
-        Width::Middle if page.height() < LOW => (42.0, 30.0),
-        Width::Middle | Width::Wide => (48.0, 30.0),
-    };
-    let upright = page.width() < page.height();
-    let has_card = width == Width::Wide || lab && !upright && page.width() >= 2.0 * CARD;
-    let room = (page.height() - bar - TAPE - LEAST_SCENE).max(tabs);
-    let shown = match (tab, width) {
-        (None, _) => tabs,
-        (Some(Tab::Compare), _) => page.height() * 0.55,
-        (Some(Tab::Now), _) => (page.height() * 0.52).clamp(290.0, 460.0),
-        (Some(Tab::Terminal), _) if large_terminal => {
-            page.height() * if width == Width::Narrow { 0.3 } else { 0.42 }
+/// Details and a lab's worksheet replace the metrics. They share one panel, with the worksheet on top.
+fn place_panels(layout: &mut PanelLayout, contents: Contents, is_beside: bool) {
+    let free = &mut layout.free;
+    let worksheet = contents.worksheet.unwrap_or(0.0);
+    let mut panel = match (is_beside, contents.details) {
+        (true, true) => {
+            let most = free.width() * if layout.form == Form::Desktop { 0.7 } else { 0.58 };
+            free.take_right(contents.details_width.max(LEAST_DETAILS_WIDTH).min(most))
         }
-        (Some(Tab::Charts), Width::Narrow) => tabs + 124.0,
-        (Some(_), Width::Narrow) => page.height() * if lab { 0.24 } else { 0.36 },
-        (Some(_), Width::Middle | Width::Wide) => (page.height() * 0.34).clamp(124.0, 184.0),
-    }
-    .min(room);
-    let strip = match () {
-        () if has_card => 0.0,
-        () if lab => STRIP_LAB.min(page.height() / 3.0),
-        () if tab == Some(Tab::Now) => 0.0,
-        () if upright && width == Width::Narrow => STRIP_UPRIGHT,
-        () => STRIP,
-    }
-    .min(room - shown);
-    let top = Rect { bottom: page.top + bar, ..page };
-    let tape = Rect { top: page.bottom - TAPE, ..page };
-    // On a low page, or above a large terminal, a lab's card needs the whole height, and the open dock stands beside it.
-    let beside = lab && has_card && tab.is_some() && (page.height() < LOW || large_terminal);
-    let left = page.left + if beside { CARD + 2.0 * MARGIN } else { 0.0 };
-    let dock = Rect { left, top: tape.top - shown, bottom: tape.top, ..page };
-    let between = Rect { top: top.bottom, bottom: dock.top, ..page };
-    let inner = between.shrunk(MARGIN);
-    let inspector = Rect { left: inner.right - INSPECTOR, ..inner };
-    let inspector = match width {
-        Width::Wide => Some(inspector),
-        // Over the dock, so that there is room to read.
-        Width::Middle => Some(Rect { bottom: tape.top - MARGIN, ..inspector }),
-        Width::Narrow => None,
+        (true, false) => free.take_right(WORKSHEET_WIDTH.min(free.width() * 0.45)),
+        (false, true) => {
+            let wanted = (free.height() * 0.62).max(300.0) + worksheet;
+            free.take_bottom(wanted.min(free.height() * 0.72))
+        }
+        (false, false) => free.take_bottom(worksheet.min(free.height() * 0.55)),
     };
-    PanelLayout {
-        width,
-        top,
-        dock,
-        tabs,
-        tape,
-        card: has_card.then_some(Rect {
-            right: inner.left + CARD,
-            bottom: if beside { tape.top - MARGIN } else { inner.bottom },
-            ..inner
-        }),
-        summary: Rect {
-            right: inner.right.min(inner.left + if width == Width::Wide { CARD } else { SUMMARY }),
-            ..inner
-        },
-        strip: (strip >= STRIP / 2.0).then_some(Rect { top: between.bottom - strip, ..between }),
-        inspector: inspector.filter(|_| inspecting),
-        free: free(Rect { bottom: between.bottom - strip, ..between }, width, has_card, inspecting),
+    if contents.worksheet.is_some() {
+        let height = if contents.details { worksheet.min(panel.height() * 0.55) } else { panel.height() };
+        layout.worksheet = Some(panel.take_top(height));
     }
-}
-
-/// The part in which the camera centres the yard. On a page with room on both sides it does not change when something
-/// is selected, so that the picture stands still.
-fn free(between: Rect, width: Width, has_card: bool, inspecting: bool) -> Rect {
-    let has_inspector = between.width() >= 1_200.0 || inspecting && width != Width::Narrow;
-    Rect {
-        left: between.left + if has_card { CARD + MARGIN } else { 0.0 },
-        right: between.right - if has_inspector { INSPECTOR + MARGIN } else { 0.0 },
-        ..between
-    }
+    layout.details = contents.details.then_some(panel);
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    #![allow(clippy::unwrap_used)]
     use proptest::prelude::*;
+
+    use super::*;
 
     fn page(width: f32, height: f32) -> Rect {
         Rect { left: 0.0, top: 0.0, right: width, bottom: height }
-    }
-
-    fn charts(inspecting: bool) -> Contents {
-        Contents { tab: Some(Tab::Charts), inspecting, ..Contents::default() }
     }
 
     fn overlap(a: Rect, b: Rect) -> bool {
@@ -207,44 +208,36 @@ mod tests {
     }
 
     #[test]
-    fn the_first_screen_is_laid_out_as_the_art_has_it() {
-        let places = places(page(1_280.0, 720.0), charts(true));
-        assert_eq!(places.top, Rect { bottom: 48.0, ..page(1_280.0, 720.0) });
-        assert!((places.dock.height() - 184.0).abs() < 1e-3);
-        assert_eq!(places.card.map(|card| (card.left, card.top, card.right)), Some((12.0, 60.0, 274.0)));
-        assert_eq!(places.inspector.map(|card| (card.left, card.right)), Some((990.0, 1_268.0)));
+    fn the_scene_has_three_quarters_of_the_first_screen() {
+        let layout = places(page(1_280.0, 720.0), Contents::default());
+        assert_eq!(layout.free, Rect { left: 0.0, top: 96.0, right: 1_020.0, bottom: 648.0 });
+        assert_eq!(layout.metrics.map(|metrics| metrics.width()), Some(260.0));
+        assert!(layout.free.height() / 720.0 > 0.75);
     }
 
     #[test]
-    fn selecting_does_not_move_the_picture_of_a_wide_page() {
-        let free = |inspecting| places(page(1_280.0, 720.0), charts(inspecting)).free;
-        assert_eq!(free(false), free(true));
-    }
-
-    #[test]
-    fn an_embedded_page_leaves_the_scene_more_than_half_its_height() {
-        let places = places(page(800.0, 450.0), Contents::default());
-        assert!(places.free.height() > 225.0 && places.card.is_none() && places.strip.is_some());
+    fn details_replaces_the_metrics_and_nothing_else_moves() {
+        let closed = places(page(1_280.0, 720.0), Contents::default());
+        let open = places(page(1_280.0, 720.0), Contents { details: true, ..Contents::default() });
+        assert_eq!((open.details.map(|details| details.width()), open.metrics), (Some(580.0), None));
+        assert_eq!((open.header, open.caption, open.bar), (closed.header, closed.caption, closed.bar));
     }
 
     proptest! {
         #[test]
         fn no_panel_covers_the_scene_or_another(
-            width in 320.0f32..4_000.0, height in 400.0f32..2_200.0, inspecting: bool, lab: bool,
-            tab in proptest::option::of(proptest::sample::select(&Tab::NARROW[..])),
+            width in 320.0f32..4_000.0, height in 340.0f32..2_200.0, lab: bool, details: bool,
+            worksheet in proptest::option::of(20.0f32..900.0), details_width in 0.0f32..5_000.0,
+            controls in proptest::sample::select(&[Controls::Full, Controls::Minimal, Controls::None][..]),
         ) {
-            let page = page(width, height);
-            let places = places(page, Contents { tab, inspecting, lab, large_terminal: lab });
-            let bars = [places.top, places.dock, places.tape];
-            let cards = [places.card, places.strip, places.inspector];
-            let panels: Vec<Rect> = bars.into_iter().chain(cards.into_iter().flatten()).collect();
-            for panel in &panels {
-                prop_assert!(!overlap(*panel, places.free), "{panel:?} covers {:?}", places.free);
-                prop_assert!(panel.left >= 0.0 && panel.right <= width && panel.top >= 0.0 && panel.bottom <= height);
-            }
-            prop_assert!(places.free.width() > 100.0 && places.free.height() > 60.0, "{places:?}");
-            if let (Some(card), Some(inspector)) = (places.card, places.inspector) {
-                prop_assert!(!overlap(card, inspector));
+            let contents = Contents { controls, caption: true, lab, worksheet, details, details_width };
+            let layout = places(page(width, height), contents);
+            let parts = [layout.caption, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free)];
+            let parts: Vec<Rect> = parts.into_iter().flatten().collect();
+            for (place, part) in parts.iter().enumerate() {
+                prop_assert!(part.width() > 0.0 && part.height() > 0.0, "{layout:?}");
+                prop_assert!(part.left >= 0.0 && part.right <= width && part.top >= 0.0 && part.bottom <= height);
+                prop_assert!(parts[..place].iter().all(|other| !overlap(*part, *other)), "{layout:?}");
             }
         }
     }

@@ -32,6 +32,8 @@ pub struct SceneState {
     pub services: Vec<Service>,
     /// Highest log index that a majority has written, as far as any replica that is up knows.
     pub committed: u64,
+    /// Whether the blocks are GPUs rather than CPUs.
+    pub has_gpus: bool,
     /// Whether Kubernetes runs the cluster.
     pub is_kubernetes: bool,
     /// Racks whose leaf switch doesn't work.

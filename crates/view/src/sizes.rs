@@ -13,7 +13,7 @@ pub const FIRST_MOMENT: SimTime = SimTime::from_secs(600);
 /// Nodes of the yards that the menu offers.
 pub const SIZES: [u32; 4] = [1, 32, 256, 2_048];
 /// Nodes of the first screen's yard, for which its jobs are made.
-const USUAL: u32 = 32;
+pub const USUAL: u32 = 32;
 /// Jobs that fill the first screen's yard, and how soon.
 const FIRST_JOBS: u32 = 48;
 const FILLED_WITHIN: SimDuration = SimDuration::from_secs(180);
@@ -33,6 +33,13 @@ pub fn page_scenario(seed: u64) -> Scenario {
 
 fn size_of(nodes: Option<u32>) -> u32 {
     nodes.unwrap_or(USUAL).clamp(1, SIZES[SIZES.len() - 1])
+}
+
+/// The jobs of the first screen on `nodes` nodes. Unlike [`yard_scenario`], this shows what more or fewer nodes would change.
+pub fn same_jobs_on(nodes: u32, seed: u64) -> Scenario {
+    let mut fleet = FleetSpec::yard();
+    fleet.classes.iter_mut().for_each(|class| class.count = size_of(Some(nodes)));
+    Scenario { fleet: Some(fleet), ..page_scenario(seed) }
 }
 
 /// The first screen's scenario on `nodes` nodes, or on its own.

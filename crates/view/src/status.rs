@@ -1,4 +1,4 @@
-//! The card's sentences about the cluster: whether jobs start, and whether those that run go on.
+//! The state of the cluster in a sentence or two: whether jobs can start, and whether running jobs continue.
 
 use switchyard_model::{ReplicaId, SimTime};
 use switchyard_sim::{Endpoint, Sabotage, World};
@@ -17,17 +17,21 @@ pub(crate) fn status(world: &World) -> String {
     let mut sentences = vec![starts(world, quorum, &nodes)];
     sentences.extend(running_jobs(world, &nodes));
     if nodes.fenced > 0 {
-        sentences.push(format!("Without a lease, {} may run nothing.", counted(nodes.fenced, "node")));
-    }
-    if nodes.fenced + nodes.expiring > 0 {
-        sentences.push("A lease is a permit to run jobs.".to_owned());
+        sentences.push(format!("The lease has expired on {}, so no jobs can run there.", counted(nodes.fenced, "node")));
     }
     if matches!(quorum, Quorum::Led(_)) && !reaches(world, Endpoint::Login, &leaders) {
-        sentences.push("The login host is cut off: no new job arrives.".to_owned());
+        sentences.push("The login node is cut off, so no jobs can be submitted.".to_owned());
     } else if crate::faults::storage_looks_read_only(world) {
-        sentences.push("The storage is read-only: no new job is accepted.".to_owned());
+        sentences.push("The state directory is read-only, so new jobs are rejected.".to_owned());
     }
     sentences.join(" ")
+}
+
+/// What will happen to the running jobs while no leader can be elected.
+pub(crate) fn running_jobs_now(world: &World) -> Option<String> {
+    let nodes = Nodes::of(world, &electable(world));
+    let stopped = || (nodes.fenced > 0).then(|| "Running jobs stopped when their leases expired.".to_owned());
+    running_jobs(world, &nodes).or_else(stopped)
 }
 
 /// The nodes with power, by whether they can renew their leases.
@@ -75,44 +79,42 @@ fn reaches(world: &World, host: Endpoint, replicas: &[ReplicaId]) -> bool {
 
 fn starts(world: &World, quorum: Quorum, nodes: &Nodes) -> String {
     if let Some(obstacle) = quorum.obstacle() {
-        return format!("Nobody can be elected and nothing starts: {obstacle}.");
+        return format!("No leader can be elected, so no jobs can start: {obstacle}.");
     }
     let Some(leader) = world.leader().map(|(leader, _)| leader.id().letter()) else {
-        return "Nothing starts until a leader is elected.".to_owned();
+        return "No jobs can start until a leader is elected.".to_owned();
     };
     if quorum == Quorum::Electing {
         format!("{leader} can no longer commit anything. The others can elect a new leader.")
     } else if world.plan().is_none() {
-        format!("{leader} is elected, and first applies what is in its log.")
+        format!("{leader} was just elected and is applying its log.")
     } else if nodes.connected == 0 {
-        format!("{leader} leads but reaches no node: nothing starts.")
+        format!("Leader {leader} can't reach any nodes, so no jobs can start.")
     } else if nodes.drained == nodes.connected {
-        format!("{leader} leads, but every node it reaches is drained: nothing starts.")
+        format!("Every reachable node is drained, so no jobs can start.")
     } else if nodes.disconnected > 0 {
         format!(
-            "{leader} leads, and starts jobs only on the {} it reaches.",
+            "Leader {leader} can start jobs only on the {} it can reach.",
             counted(nodes.connected, "node")
         )
     } else if crate::kubernetes::is_in_force(world) {
-        format!("{leader} leads: its scheduler binds pods, and the nodes' kubelets run them.")
+        format!("Leader {leader} is scheduling pods normally.")
     } else {
-        format!("{leader} leads and starts jobs.")
+        format!("Leader {leader} is scheduling jobs normally.")
     }
 }
 
 fn running_jobs(world: &World, nodes: &Nodes) -> Option<String> {
     if nodes.expiring == 0 {
-        let all_well = nodes.connected == world.agents().len() as u64
-            && world.agents().iter().all(|agent| agent.gpus().is_empty() && !agent.is_fenced());
-        return (all_well && world.busy_units() > 0).then(|| "Running jobs continue.".to_owned());
+        return None;
     }
     let expiring = counted(nodes.expiring, "node");
     let fences = !world.broken_rules().any(|rule| rule == Sabotage::AgentsFenceThemselves);
     Some(match nodes.last_lease.filter(|_| fences) {
         // By a clock that is slow.
-        Some(end) if end < world.now() => format!("Jobs on {expiring} stop when the leases end."),
-        Some(end) => format!("Jobs on {expiring} stop by {}, when the leases end.", moment(end, world.now())),
-        None => format!("Jobs on {expiring} run on, even without a lease."),
+        Some(end) if end < world.now() => format!("Jobs on {expiring} will stop when their leases expire."),
+        Some(end) => format!("Jobs on {expiring} will stop by {}, when their leases expire.", moment(end, world.now())),
+        None => format!("Jobs on {expiring} keep running, even without a lease."),
     })
 }
 
@@ -138,12 +140,12 @@ mod tests {
         world.apply(Command::Partition(side)).unwrap();
     }
 
-    /// `L` stands for the leader.
+    /// `#` stands for the leader.
     #[track_caller]
     fn assert_begins(world: &World, expected: &str) {
         let leader = world.leader().map_or('?', |(leader, _)| leader.id().letter());
         let said = status(world);
-        assert!(said.starts_with(&expected.replace('L', &leader.to_string())), "{said}");
+        assert!(said.starts_with(&expected.replace('#', &leader.to_string())), "{said}");
     }
 
     #[test]
@@ -151,11 +153,11 @@ mod tests {
         let (mut world, ids) = busy();
         cut(&mut world, &ids[3..], 1);
         let end = world.agents()[0].lease_until().unwrap();
-        let leads = "L leads, and starts jobs only on the 3 nodes it reaches.";
-        assert_begins(&world, &format!("{leads} Jobs on 1 node stop by {}", moment(end, end)));
+        let leads = "Leader # can start jobs only on the 3 nodes it can reach.";
+        assert_begins(&world, &format!("{leads} Jobs on 1 node will stop by {}", moment(end, end)));
         world.run_until(end, u64::MAX);
         assert_eq!(world.busy_units(), 24);
-        assert_begins(&world, &format!("{leads} Without a lease, 1 node"));
+        assert_begins(&world, &format!("{leads} The lease has expired on 1 node"));
     }
 
     #[test]
@@ -164,11 +166,11 @@ mod tests {
         cut(&mut world, &ids[..2], 2);
         assert_begins(
             &world,
-            "L can no longer commit anything. The others can elect a new leader. Jobs on 2 nodes stop",
+            "# can no longer commit anything. The others can elect a new leader. Jobs on 2 nodes will stop",
         );
         pass(&mut world, 10);
         assert!(ids[2..].contains(&world.leader().unwrap().0.id()));
-        assert_begins(&world, "L leads, and starts jobs only on the 2 nodes it reaches.");
+        assert_begins(&world, "Leader # can start jobs only on the 2 nodes it can reach.");
     }
 
     #[test]
@@ -176,22 +178,22 @@ mod tests {
         let (mut world, ids) = busy();
         cut(&mut world, &ids[..2], 0);
         cut(&mut world, &ids[2..4], 0);
-        let split = "Nobody can be elected and nothing starts: no side of the network has a majority of the replicas.";
-        assert_begins(&world, &format!("{split} Jobs on 4 nodes stop"));
+        let split = "No leader can be elected, so no jobs can start: no side of the network has a majority of the replicas.";
+        assert_begins(&world, &format!("{split} Jobs on 4 nodes will stop"));
         pass(&mut world, 60);
-        assert_begins(&world, &format!("{split} Without a lease, 4 nodes"));
+        assert_begins(&world, &format!("{split} The lease has expired on 4 nodes"));
         world.apply(Command::Heal).unwrap();
-        assert_eq!(status(&world), "Nothing starts until a leader is elected.");
+        assert_eq!(status(&world), "No jobs can start until a leader is elected.");
         pass(&mut world, 60);
-        assert_begins(&world, "L leads and starts jobs. Running jobs continue.");
+        assert_begins(&world, "Leader # is scheduling jobs normally.");
     }
 
     #[test]
     fn majority_without_nodes_or_users() {
         let (mut world, ids) = busy();
         cut(&mut world, &ids[..3], 0);
-        assert_begins(&world, "L leads but reaches no node: nothing starts.");
-        assert!(status(&world).ends_with("no new job arrives."));
+        assert_begins(&world, "Leader # can't reach any nodes");
+        assert!(status(&world).ends_with("no jobs can be submitted."));
     }
 
     #[test]
@@ -199,11 +201,11 @@ mod tests {
         let (mut world, ids) = busy();
         world.apply(Command::CrashReplica(ids[0])).unwrap();
         world.apply(Command::Pause(Endpoint::Replica(ids[1]))).unwrap();
-        assert_eq!(status(&world), "Nothing starts until a leader is elected. Running jobs continue.");
+        assert_eq!(status(&world), "No jobs can start until a leader is elected.");
         world.apply(Command::BreakDisk { replica: ids[2], fault: DiskFault::Hung }).unwrap();
         assert_begins(
             &world,
-            "Nobody can be elected and nothing starts: 2 of 5 replicas work, and a majority is 3.",
+            "No leader can be elected, so no jobs can start: 2 of 5 replicas work, and a majority is 3.",
         );
         pass(&mut world, 60);
         assert!(world.leader().is_none());
@@ -214,7 +216,7 @@ mod tests {
         let mut world = world(1, vec![], 30);
         world.apply(Command::Order(switchyard_sim::Order::Drain(NodeId(0)))).unwrap();
         pass(&mut world, 5);
-        assert_begins(&world, "L leads, but every node it reaches is drained");
+        assert_begins(&world, "Every reachable node is drained");
     }
 
     #[test]
@@ -222,6 +224,6 @@ mod tests {
         let (mut world, _) = busy();
         world.apply(Command::BreakRule(Sabotage::AgentsFenceThemselves)).unwrap();
         cut(&mut world, &[], 1);
-        assert!(status(&world).contains("Jobs on 1 node run on, even without a lease. A lease is "));
+        assert!(status(&world).contains("Jobs on 1 node keep running, even without a lease."));
     }
 }

@@ -3,9 +3,10 @@
 use switchyard_model::SimTime;
 use switchyard_sim::{Event, World};
 
+use crate::captions::{Caption, Offer, Topic};
 use crate::events::sentence;
 use crate::intent::Intent;
-use crate::words::{counted, percent, span, unit, units_of};
+use crate::words::{counted, grouped, percent, span, unit};
 
 /// How many interventions are spelled out.
 const INTERVENTIONS_SHOWN: usize = 2;
@@ -19,6 +20,8 @@ pub struct RunSummary {
     pub utilisation: String,
     /// `GPU` or `CPU`.
     pub unit: &'static str,
+    /// Work that failed or was cut off, and what else to know about these numbers; may be empty.
+    pub caveats: String,
     /// What was done to the run.
     pub interventions: String,
     /// The runs to offer, with the words of their buttons.
@@ -35,14 +38,16 @@ impl RunSummary {
         }
         // What came before a snapshot is known only in part.
         let begin = world.environment().initial.as_ref().map_or(SimTime::ZERO, |initial| initial.at);
-        let (unit_millis, end) = allocated(world, begin);
+        let end = last_end(world);
+        let ledger = world.ledger();
         let took = end.since(begin);
         let (seed, backfill) = (world.seed(), world.setting().backfill);
         Some(RunSummary {
             headline: headline(world, &span(took)),
-            mean_wait: world.mean_wait().map_or_else(|| "no start".to_owned(), span),
+            mean_wait: world.mean_wait().map_or_else(|| "none".to_owned(), span),
+            caveats: caveats(world),
             utilisation: percent(
-                unit_millis,
+                (ledger.allocated().as_micros() / 1_000) as u64,
                 u64::from(world.units()).saturating_mul(took.as_micros() / 1_000),
             ),
             unit: unit(world.fleet()),
@@ -50,43 +55,69 @@ impl RunSummary {
             next: [
                 (
                     match backfill {
-                        _ if crate::kubernetes::is_in_force(world) => "The same jobs under Slurm",
-                        true => "The same jobs without backfill",
-                        false => "The same jobs with backfill",
+                        _ if crate::kubernetes::is_in_force(world) => "Rerun with Slurm",
+                        true => "Rerun without backfill",
+                        false => "Rerun with backfill",
                     },
                     Intent::RunAgain { seed, backfill: !backfill },
                 ),
-                ("Again with another seed", Intent::RunAgain { seed: seed.wrapping_add(1), backfill }),
+                ("Try another seed", Intent::RunAgain { seed: seed.wrapping_add(1), backfill }),
             ],
         })
     }
+
+    /// `previous` is the result of the run that this one repeats.
+    pub(crate) fn caption(&self, previous: Option<&RunSummary>) -> Caption {
+        let RunSummary { mean_wait, unit, utilisation, .. } = self;
+        let before = previous.map(|run| {
+            // With what was done to it, or an outage would pass for the effect of backfill.
+            format!("The previous run had {} and {}. {}", run.mean_wait, run.utilisation, run.interventions)
+        });
+        let numbers = format!("Mean wait was {mean_wait}, and {unit} utilization was {utilisation}.");
+        let sentences = [&self.headline, &numbers, &self.caveats, &self.interventions, &before.unwrap_or_default()];
+        let text: Vec<&str> = sentences.into_iter().map(|text| text.trim()).filter(|text| !text.is_empty()).collect();
+        let [(first, again), (second, other_seed)] = self.next.clone();
+        let offers = vec![Offer::main(first, again), Offer::new(second, other_seed)];
+        Caption { offers, ..Caption::of_text(Topic::Finished, &text.join(" ")) }
+    }
+}
+
+fn caveats(world: &World) -> String {
+    let (ledger, unit) = (world.ledger(), unit(world.fleet()));
+    let mut sentences = Vec::new();
+    if ledger.jobs.failed > 0 {
+        sentences.push(format!("{} failed.", counted(ledger.jobs.failed, "job")));
+    }
+    if ledger.cut_off.jobs > 0 {
+        let (jobs, share) = (counted(ledger.cut_off.jobs, "job"), 100.0 * ledger.cut_off.share());
+        sentences.push(format!("{jobs} timed out, which cut off {share:.1}% of the {unit}-hours."));
+    }
+    let lost = ledger.interrupted.as_hours_f64().round() as u64;
+    if lost > 0 {
+        sentences.push(format!("Requeued jobs lost {} {unit}-hours.", grouped(lost)));
+    }
+    if crate::kubernetes::is_in_force(world) {
+        sentences.push("Under Kubernetes, the mean wait can vary by 20% or more between runs.".to_owned());
+    }
+    sentences.join(" ")
 }
 
 fn headline(world: &World, took: &str) -> String {
     let (ended, left) = (u64::from(world.counts().finished), world.never_starting().len() as u64);
     let refused = (world.jobs().len() as u64).saturating_sub(ended + left);
-    let refused = if refused > 0 { format!(", {refused} refused") } else { String::new() };
+    let refused = if refused > 0 { format!(" {} rejected.", counted(refused, "more job") + if refused == 1 { " was" } else { " were" }) } else { String::new() };
     let left = if left > 0 {
-        format!(" {} can't start; the queue says why.", counted(left, "job"))
+        format!(" {} can never start; the Queue view explains why.", counted(left, "job"))
     } else {
         String::new()
     };
-    format!("The run is over: {} in {took}{refused}.{left}", counted(ended, "job"))
+    format!("The run finished: {} in {took}.{refused}{left}", counted(ended, "job"))
 }
 
-/// Units times milliseconds over all attempts since `begin`, and when the last one ended.
-fn allocated(world: &World, begin: SimTime) -> (u64, SimTime) {
-    let (mut sum, mut end) = (0_u64, SimTime::ZERO);
-    for attempt in (0..).map_while(|place| world.attempts().get(place)) {
-        let last = || world.cluster_state().job(attempt.job).map(|record| record.placement.total());
-        let resources = attempt.lost.as_ref().map(|placement| placement.total()).or_else(last);
-        let units = resources.map_or(0, |resources| units_of(world.fleet(), &resources));
-        let until = attempt.until.unwrap_or(world.now());
-        let millis = until.since(attempt.from.max(begin)).as_micros() / 1_000;
-        sum = sum.saturating_add(millis.saturating_mul(units.into()));
-        end = end.max(until);
-    }
-    (sum, end)
+/// When the last job ended.
+fn last_end(world: &World) -> SimTime {
+    let attempts = (0..).map_while(|place| world.attempts().get(place));
+    attempts.map(|attempt| attempt.until.unwrap_or(world.now())).max().unwrap_or(SimTime::ZERO)
 }
 
 /// What was done after the last job came and ended has no part in the result.
@@ -96,10 +127,8 @@ fn interventions(world: &World, end: SimTime) -> String {
     let shown = all.iter().take(INTERVENTIONS_SHOWN);
     let mut sentences: Vec<_> =
         shown.map(|done| sentence(world, &Event::Intervened(done.command.clone()))).collect();
-    if all.is_empty() {
-        sentences.push("Nothing was done to it.".to_owned());
-    } else if all.len() > INTERVENTIONS_SHOWN {
-        sentences.push(format!("The tape marks {} more.", all.len() - INTERVENTIONS_SHOWN));
+    if all.len() > INTERVENTIONS_SHOWN {
+        sentences.push(format!("The timeline shows {} more.", all.len() - INTERVENTIONS_SHOWN));
     }
     sentences.join(" ")
 }
@@ -119,14 +148,14 @@ mod tests {
         assert_eq!(RunSummary::of(&world), None);
         pass(&mut world, 1_000);
         let summary = RunSummary::of(&world).unwrap();
-        assert_eq!(summary.headline, "The run is over: 2 jobs in 8 min 20 s.");
-        assert_eq!((&*summary.mean_wait, &*summary.utilisation), ("50 s", "60.0 %"));
-        assert_eq!(summary.interventions, "Nothing was done to it.");
+        assert_eq!(summary.headline, "The run finished: 2 jobs in 8 min 20 s.");
+        assert_eq!((&*summary.mean_wait, &*summary.utilisation), ("50 s", "60.0%"));
+        assert_eq!(summary.interventions, "");
         let next =
             [Intent::RunAgain { seed: 3, backfill: false }, Intent::RunAgain { seed: 4, backfill: true }];
         assert_eq!(summary.next.map(|(_, intent)| intent), next);
         world.apply(Command::SetBackfill(false)).unwrap();
-        assert_eq!(RunSummary::of(&world).unwrap().interventions, "Nothing was done to it.");
+        assert_eq!(RunSummary::of(&world).unwrap().interventions, "");
     }
 
     #[test]
@@ -141,9 +170,9 @@ mod tests {
         let summary = RunSummary::of(&world).unwrap();
         assert_eq!(
             summary.headline,
-            "The run is over: 1 job in 10 s. 1 job can't start; the queue says why."
+            "The run finished: 1 job in 10 s. 1 job can never start; the Queue view explains why."
         );
-        assert_eq!(summary.utilisation, "90.0 %");
+        assert_eq!(summary.utilisation, "90.0%");
     }
 
     #[test]
@@ -151,7 +180,7 @@ mod tests {
         let mut world = world(1, vec![job(1, "a", 10, 10, 1), job(2, "a", 40, 10, 1)], 30);
         world.apply(Command::MakeStorageReadOnly).unwrap();
         pass(&mut world, 60);
-        assert_eq!(RunSummary::of(&world).unwrap().headline, "The run is over: 1 job in 20 s, 1 refused.");
+        assert_eq!(RunSummary::of(&world).unwrap().headline, "The run finished: 1 job in 20 s. 1 more job was rejected.");
         assert_eq!(RunSummary::of(&world).unwrap().interventions, "You made the storage read-only.");
     }
 }

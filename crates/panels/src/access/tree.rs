@@ -9,17 +9,17 @@ use super::Item;
 
 /// The id of each area and the name of its region, in reading order. `OTHERS` are named by their first heading.
 const REGIONS: [(&str, &str); 11] = [
-    ("card", "What is happening"),
-    ("strip", "What is happening"),
-    ("coach", "Try this"),
-    ("captions", "Captions"),
-    ("inspector", "Selection"),
-    ("pen hint", "Draw a cut"),
+    ("caption", "What is happening"),
+    ("worksheet", "Lab"),
+    ("pen hint", "Draw a partition"),
+    ("actions", "Actions"),
+    ("metrics", "Metrics"),
     (OTHERS, "Note"),
-    ("top", "Playback and figures"),
-    ("dock", "Details"),
-    ("tape", "Timeline"),
-    ("colouring", "Colours"),
+    ("timeline", "Timeline"),
+    ("navigation", "Navigation"),
+    ("details", "Details"),
+    ("scene top", "Scene tools"),
+    ("scene bottom", "Stepping"),
 ];
 const OTHERS: &str = "";
 /// Items whose middles differ by less than this stand on one line, in logical pixels.

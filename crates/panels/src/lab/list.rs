@@ -13,26 +13,31 @@ use crate::widgets::{dialog, muted, small, strong_font};
 pub fn list_ui(ctx: &Context, list: &LabList, is_loading: bool, problem: Option<&str>, out: &mut Outbox) {
     let colours = UiColours::of_context(ctx);
     let modal = Modal::new(Id::new("labs")).frame(Frame::NONE).show(ctx, |ui| {
-        dialog(ui, "Labs", 680.0, &mut |ui| {
+        dialog(ui, "Learn", 680.0, &mut |ui| {
             ui.label(match problem {
                 Some(problem) => RichText::new(problem).color(colours.bad),
                 None if is_loading => muted(ui, "Loading\u{2026}"),
-                None => muted(ui, "One idea each, in about three minutes: guess, try it, see."),
+                None => muted(ui, "Each lab teaches one idea in about three minutes. You make a prediction, try it, and see the result."),
             });
-            let about = "Something is wrong with the cluster. Find the cause with an operator's tools. A new incident every time.";
-            if scroll_to_if_focused(ui.add(entry_button(ui, "What broke?", false, about).stroke((1.0, colours.accent)))).clicked() {
-                out.send(Intent::Lab(LabIntent::Incident));
-            }
             let count = if ui.available_width() < 560.0 { 1 } else { 2 };
             ui.columns(count, |columns| {
                 for (index, entry) in list.0.iter().enumerate() {
                     entry_ui(&mut columns[index * count / list.0.len()], index + 1, entry, out);
                 }
             });
+            let about = "Something is wrong with the cluster. Find the cause with an operator's tools. You get a different incident each time.";
+            if scroll_to_if_focused(ui.add(entry_button(ui, "What broke?", false, about))).clicked() {
+                out.send(Intent::Lab(LabIntent::Incident));
+            }
             if list.0.is_empty() && !is_loading && ui.button("Try again").clicked() {
                 out.send(Intent::Lab(LabIntent::ShowList));
             }
-            ui.label(small(ui, "A lab is one JSON file. Drop your own on the page to play it."));
+            let tour = entry_button(ui, "Guided tour", false, "What each object in the scene stands for.");
+            if scroll_to_if_focused(ui.add(tour)).clicked() {
+                out.send(Intent::Lab(LabIntent::CloseList));
+                out.send(Intent::ExplainNext);
+            }
+            ui.label(small(ui, "A lab is a single JSON file. Drop your own on the page to run it."));
         })
     });
     if modal.inner || modal.should_close() {

@@ -1,7 +1,9 @@
-//! Labs: the card of the one that is played, and the list of all.
+//! Labs and incidents: the list, a step's buttons in the action bar, and its worksheet.
 
-mod card;
 mod list;
+mod steps;
+mod worksheet;
 
-pub use card::lab_ui;
 pub use list::list_ui;
+pub(crate) use steps::{exit_ui, steps_ui};
+pub(crate) use worksheet::{has_worksheet, worksheet_ui};

@@ -29,9 +29,9 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, width: f32, out: &mut Out
     ui.spacing_mut().item_spacing.y = 0.0;
     let roomy = width >= MIDDLE;
     let exact = |width: f32| Column::exact(width).clip(true);
-    let first = if view.filter == QueueFilter::ByAccount { "team" } else { "why they wait" };
+    let first = if view.filter == QueueFilter::ByAccount { "Team" } else { "Reason" };
     let by_gpus = view.groups().iter().any(|group| group.tally.gpus > 0);
-    let mut heads = vec![first, "jobs", if by_gpus { "GPUs" } else { "CPUs" }, "longest wait"];
+    let mut heads = vec![first, "Jobs", if by_gpus { "GPUs" } else { "CPUs" }, "Longest wait"];
     let name = if roomy { exact(270.0) } else { Column::remainder().clip(true) };
     let mut table = TableBuilder::new(ui)
         .sense(Sense::CLICK)
@@ -42,7 +42,7 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, width: f32, out: &mut Out
         .column(exact(if roomy { 110.0 } else { 76.0 }));
     if roomy {
         table = table.column(exact(90.0)).column(Column::remainder());
-        heads.extend(["first starts by", "share of what is asked"]);
+        heads.extend(["First start", "Share of the demand"]);
     }
     let units = |tally: &Tally| if by_gpus { tally.gpus } else { tally.cpus };
     let all = view.groups().iter().map(|group| units(&group.tally)).sum::<u64>().max(1);

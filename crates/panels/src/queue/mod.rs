@@ -8,7 +8,6 @@ use egui::{
 };
 use egui_extras::{Column, TableBuilder};
 use switchyard_view::intent::Intent;
-use switchyard_view::panel_layout::{MIDDLE, WIDE};
 use switchyard_view::policy::{EXPECTED, Expected};
 use switchyard_view::queue::{Column as By, QueueRow, QueueView, Sort};
 use switchyard_view::scene_state::Thing;
@@ -21,32 +20,29 @@ use crate::overflow::note_overflow;
 use crate::ui_colours::UiColours;
 pub(crate) use groups::filter_ui;
 
-use crate::widgets::{medium_font, muted, small, strong, swatch};
+use crate::widgets::{muted, small, strong, swatch};
 
-const ROW: f32 = 20.0;
-/// Height of a row on a narrow page: two lines, and room for a finger.
+const ROW: f32 = 28.0;
+/// The height of a row in a narrow panel: two lines, and room for a finger.
 const TALL_ROW: f32 = 44.0;
-/// What a column is called, what it means, and what a click on it sorts by.
+/// From these widths on, the queue is a table; has the requests too; has the evidence and the axis of start times; and has
+/// Slurm's reason code.
+const TABLE: f32 = 480.0;
+const WITH_REQUESTS: f32 = 720.0;
+const WITH_EVIDENCE: f32 = 1_100.0;
+const WITH_CODES: f32 = 1_300.0;
+/// A column's name, its definition, and what a click on it sorts by.
 type Head = (&'static str, &'static str, Option<By>);
-const HEADS: [Head; 6] = [
-    ("#", "Place in the queue: who is first starts first, unless others fit beside it", Some(By::Place)),
-    ("job", "The job's number", Some(By::Job)),
-    ("team, user", "The account that pays, and who submitted it", Some(By::Account)),
-    ("nodes × GPUs", "How many nodes or tasks, and how many GPUs (or CPUs) on each", Some(By::Size)),
-    ("limit", "How long it may run; then it is stopped", Some(By::Limit)),
-    ("waits", "Time since it was submitted", Some(By::Wait)),
-];
-/// Where the policy has priorities.
-const PRIORITY: Head =
-    ("priority", "Slurm's weighted sum; sprio in the terminal tells the parts. The highest is first", None);
-const WHY: Head =
-    ("why it waits", "The one reason that matters most, by the leader's last scheduling pass", None);
-/// On wide pages, and on very wide ones.
-const EVIDENCE: Head = ("evidence", "What the reason rests on", None);
-const SLURM: Head = ("Slurm says", "What squeue shows in NODELIST(REASON)", None);
-const VERY_WIDE: f32 = 1_500.0;
-/// The head of the column of predicted starts.
-const STARTS: Head = ("start by", EXPECTED, Some(By::Start));
+const PLACE: Head = ("#", "Position in the queue. Jobs start in this order unless they are backfilled", Some(By::Place));
+const JOB: Head = ("Job", "The job ID", Some(By::Job));
+const TEAM: Head = ("Team", "The account that the job is charged to", Some(By::Account));
+const SIZE: Head = ("Size", "Nodes or tasks, times the GPUs (or CPUs) on each", Some(By::Size));
+const LIMIT: Head = ("Time limit", "How long the job may run before it is stopped", Some(By::Limit));
+const PENDING: Head = ("Pending", "Time since the job was submitted", Some(By::Wait));
+const PRIORITY: Head = ("Priority", "Slurm's multifactor priority. Run sprio in the terminal to see the factors", None);
+const REASON: Head = ("Reason", "The main reason why the job is pending, from the last scheduling pass", None);
+const EVIDENCE: Head = ("Evidence", "The numbers behind the reason", None);
+const CODE: Head = ("Reason code", "What squeue shows in NODELIST(REASON)", None);
 /// Width of the axis of predicted starts.
 const AXIS: f32 = 96.0;
 /// Slices of a job that are painted beside its shape.
@@ -60,7 +56,7 @@ pub(crate) fn queue_ui(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, o
     let width = ui.available_width();
     if view.filter.groups() {
         groups::groups_ui(ui, view, width, out);
-    } else if width < MIDDLE {
+    } else if width < TABLE {
         list(ui, view, selected, out);
     } else {
         table(ui, view, selected, width, out);
@@ -68,40 +64,37 @@ pub(crate) fn queue_ui(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, o
 }
 
 fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out: &mut Outbox) {
-    let wide = width >= WIDE;
+    let wide = width >= WITH_EVIDENCE;
     ui.spacing_mut().item_spacing.y = 0.0;
     let exact = |width: f32| Column::exact(width).clip(true);
     let newly_selected = newly_selected(ui, view, selected);
     let mut table = TableBuilder::new(ui)
         // The keyboard goes from job to job and not from cell to cell: the number of a job takes the focus.
         .sense(Sense::CLICK)
-        .cell_layout(Layout::left_to_right(Align::Center))
-        .column(exact(26.0))
-        .column(exact(48.0))
-        .column(exact(126.0))
-        .column(exact(94.0))
-        .column(exact(58.0))
-        .column(exact(70.0));
-    let mut heads = HEADS.to_vec();
-    if view.has_priorities() {
-        table = table.column(exact(62.0));
-        heads.push(PRIORITY);
+        .min_scrolled_height(0.0)
+        .cell_layout(Layout::left_to_right(Align::Center));
+    let has_requests = width >= WITH_REQUESTS;
+    let columns = [
+        (PLACE, exact(22.0), true),
+        (JOB, exact(44.0), true),
+        (TEAM, exact(if has_requests { 126.0 } else { 76.0 }), true),
+        (SIZE, exact(if has_requests { 94.0 } else { 46.0 }), true),
+        (LIMIT, exact(62.0), has_requests),
+        (PENDING, exact(54.0), true),
+        (PRIORITY, exact(62.0), has_requests && view.has_priorities()),
+        (REASON, Column::remainder().at_least(120.0).clip(true), true),
+        (EVIDENCE, exact(244.0), wide),
+        (CODE, exact(92.0), width >= WITH_CODES),
+        ((view.start_heading(), EXPECTED, Some(By::Start)), exact(if view.start_heading().len() > 10 { 84.0 } else { 62.0 }), true),
+    ];
+    let mut heads = Vec::new();
+    for (head, column, _) in columns.into_iter().filter(|(_, _, is_shown)| *is_shown) {
+        table = table.column(column);
+        heads.push(head);
     }
-    table = table.column(Column::remainder().at_least(170.0).clip(true));
-    heads.push(WHY);
     if let Some(row) = newly_selected {
         table = table.scroll_to_row(row, None);
     }
-    if wide {
-        table = table.column(exact(244.0));
-        heads.push(EVIDENCE);
-    }
-    if width >= VERY_WIDE {
-        table = table.column(exact(92.0));
-        heads.push(SLURM);
-    }
-    heads.push(STARTS);
-    table = table.column(exact(92.0));
     if wide {
         table = table.column(exact(AXIS));
     }
@@ -124,7 +117,7 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
                 let Some(job) = view.row(row.index()) else { return };
                 let thing = Thing::Job(job.spec.id);
                 row.set_selected(selected == Some(thing));
-                let named = cells(&mut row, view, &job, (wide, width >= VERY_WIDE));
+                let named = cells(&mut row, view, &job, width);
                 if named || row.response().clicked() {
                     out.send(Intent::Select(Some(thing)));
                 }
@@ -174,9 +167,10 @@ fn cells(
     row: &mut egui_extras::TableRow<'_, '_>,
     view: &QueueView,
     job: &QueueRow,
-    (wide, very_wide): (bool, bool),
+    width: f32,
 ) -> bool {
-    words(row, RichText::new(job.place.to_string()));
+    let (has_requests, wide) = (width >= WITH_REQUESTS, width >= WITH_EVIDENCE);
+    row.col(|ui| drop(ui.label(muted(ui, job.place.to_string()))));
     let mut named = false;
     row.col(|ui| {
         let name = Label::new(strong(job.spec.id.to_string(), 12.5)).sense(Sense::click()).selectable(false);
@@ -184,35 +178,38 @@ fn cells(
     });
     row.col(|ui| {
         swatch(ui, job.account, 9.0);
-        ui.label(&*job.spec.account);
-        if job.spec.user != job.spec.account {
+        ui.add(Label::new(&*job.spec.account).truncate());
+        if has_requests && job.spec.user != job.spec.account {
             ui.add(Label::new(muted(ui, &*job.spec.user)).truncate());
         }
     });
     row.col(|ui| {
-        ui.label(shape_short(&job.spec.shape));
-        slices(ui, job);
+        ui.add(Label::new(shape_short(&job.spec.shape)).truncate());
+        if has_requests {
+            slices(ui, job);
+        }
     });
-    for (column, value) in [("limit", span(job.spec.limit)), ("waits", job.waits(view.now))] {
+    let limit = has_requests.then(|| ("time limit", span(job.spec.limit)));
+    for (column, value) in limit.into_iter().chain([("pending", job.waits(view.now))]) {
         row.col(|ui| drop(ui.add(Label::new(&value).truncate()).named(|| format!("{column} {value}"))));
     }
-    if view.has_priorities() {
+    if has_requests && view.has_priorities() {
         words(
             row,
             RichText::new(job.priority.map_or_else(String::new, |priority| grouped(priority.round() as u64))),
         );
     }
-    words(row, RichText::new(job.why.sentence()).font(medium_font(12.5)));
+    words(row, RichText::new(job.why.sentence()));
     if wide {
         row.col(|ui| drop(ui.add(Label::new(muted(ui, job.why.evidence())).truncate())));
     }
-    if very_wide {
+    if width >= WITH_CODES {
         row.col(|ui| drop(ui.add(Label::new(muted(ui, job.code).monospace()).truncate())));
     }
     row.col(|ui| {
         let starts = Label::new(strong(job.expected.short(view.now), 12.5)).truncate();
         ui.add(starts)
-            .named(|| format!("start by {}", job.expected.short(view.now)))
+            .named(|| format!("{} {}", view.start_heading(), job.expected.short(view.now)))
             .on_hover_text(job.expected.about());
     });
     if wide {
@@ -257,7 +254,6 @@ fn slices(ui: &mut Ui, job: &QueueRow) {
 /// Two lines for each job.
 fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox) {
     ui.spacing_mut().item_spacing.y = 0.0;
-    ui.spacing_mut().item_spacing.y = 0.0;
     let list = ScrollArea::vertical().auto_shrink(false).show_rows(ui, TALL_ROW, view.len(), |ui, range| {
         for job in view.rows(range) {
             let thing = Thing::Job(job.spec.id);
@@ -281,10 +277,12 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
                     ));
                     ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
                         let starts = match job.expected {
-                            Expected::At(_) => format!(", starts {}", job.expected.short(view.now)),
+                            Expected::At(_) => {
+ let verb = if job.is_bound { "starts by" } else { "expected" };
+ format!(", {verb} {}", job.expected.short(view.now)) },
                             Expected::Unknown(_) => String::new(),
                         };
-                        ui.label(muted(ui, format!("waits {}{starts}", job.waits(view.now))));
+                        ui.label(muted(ui, format!("pending {}{starts}", job.waits(view.now))));
                     });
                 });
                 ui.add(Label::new(job.why.sentence()).truncate());

@@ -49,6 +49,8 @@ pub struct Course {
     pub started: Vec<(JobId, SimTime)>,
     /// Jobs that the other course has refused, or was never given. Waits leave them out.
     pub own_jobs: u32,
+    /// Jobs that have failed in the whole run.
+    pub failed: u64,
     pub is_kubernetes: bool,
     pub tally: Tally,
     pub digest: String,
@@ -143,6 +145,7 @@ impl<'a> Side<'a> {
             best_gain: gains.max_by_key(|(_, gain)| *gain),
             started: started.take(JOBS_NAMED).collect(),
             own_jobs: self.own_jobs,
+            failed: world.ledger().jobs.failed,
             is_kubernetes: crate::kubernetes::is_in_force(world),
             tally: if world.has_hidden_faults() {
                 Tally::default()

@@ -43,11 +43,11 @@ fn waits_count_from_the_act_and_include_those_that_still_last() {
     assert_eq!(seen.courses().map(|course| course.mean_wait.as_micros() / 1_000_000), [510, 270]);
     assert_eq!(
         seen.sentence,
-        "Without backfill: 2 jobs wait instead of 1, on average 8 GPUs idle instead of 1; mean wait since then 9 min instead of 5 min."
+        "Without backfill, 2 jobs are pending instead of 1. On average, 8 GPUs sat idle instead of 1, and the mean wait since the change is 9 min instead of 5 min."
     );
-    assert_eq!(seen.winners, "So far job 3 waited 8 min longer, and no job waited less.");
+    assert_eq!(seen.winners, "So far, job 3 waited 8 min longer, and no job waited less.");
     assert_eq!(seen.started_there.iter().map(|(job, _)| *job).collect::<Vec<_>>(), [JobId(3)]);
-    assert_eq!(view(&mut replayer, &shown, true).headline, "1 job waits. Without backfill: 2.");
+    assert_eq!(view(&mut replayer, &shown, true).headline, "1 job is pending. Without backfill, it would be 2.");
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn a_refused_job_is_no_gain() {
     let seen = view(&mut Replayer::new(full()), &shown, false);
     assert_eq!((seen.difference.with.gainers, seen.telling), (0, false));
     assert!(
-        seen.sentence.ends_with("1 job that the cluster took only without the fault."),
+        seen.sentence.ends_with("1 job that the cluster accepted only without the fault."),
         "{}",
         seen.sentence
     );
@@ -106,7 +106,7 @@ fn the_first_yard_answers_within_twenty_minutes() {
     shown.apply(Command::SetBackfill(false)).unwrap();
     pass(&mut shown, 1_200);
     let seen = view(&mut replayer, &shown, false);
-    assert_eq!(seen.headline, "20 jobs wait. With backfill: 4.");
+    assert_eq!(seen.headline, "20 jobs are pending. With backfill, it would be 4.");
     assert!(seen.sentence.ends_with("12 min instead of 6 min."), "{}", seen.sentence);
 }
 

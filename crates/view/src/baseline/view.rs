@@ -10,7 +10,7 @@ use super::{Course, Difference};
 use crate::automation::tally_rows;
 use crate::commands::describe_command;
 use crate::mark::Mark;
-use crate::words::{capitalised, counted, grouped, node_name, span, unit};
+use crate::words::{capitalised, counted, counted_are, grouped, node_name, span, unit};
 
 /// A line of the table.
 #[derive(Clone, Debug, PartialEq)]
@@ -29,13 +29,10 @@ pub struct BaselineView {
     pub label: String,
     /// Whether the scene shows the baseline.
     pub swapped: bool,
-    /// Whether the act was about scheduling, so that the figures are all there is to see of it.
-    pub is_main_news: bool,
     /// The moment of the act.
     pub since: SimTime,
     pub headline: String,
-    /// What is compared.
-    pub intro: String,
+    /// Named as `switchyard run --baseline` prints them; the page uses [`BaselineView::page_rows`].
     pub rows: Vec<Row>,
     /// Who gains and who loses.
     pub winners: String,
@@ -66,16 +63,16 @@ impl BaselineView {
             other: value(other),
         };
         let mut rows = vec![
-            row("jobs wait", "Submitted and not running.", |course| grouped(course.waiting.into())),
-            row("jobs run", "Started and not ended.", |course| grouped(course.running.into())),
+            row("jobs wait", "Jobs that have been submitted and are not running.", |course| grouped(course.waiting.into())),
+            row("jobs run", "Jobs that have started and not yet ended.", |course| grouped(course.running.into())),
             row(
                 &format!("mean idle {}s", unit(fleet)),
-                "Without a job, dead nodes included: the mean since your act.",
+                "The average since your last change, including nodes that are down.",
                 |course| grouped(course.idle.into()),
             ),
             row(
                 "mean wait",
-                "Time waited since your act, per job that waited then or came later. Those that still wait count too. One run, with one seed.",
+                "Time spent pending since your last change, averaged over the jobs that were pending then or arrived later. Waiting before the change is not counted.",
                 |course| rounded(course.mean_wait),
             ),
         ];
@@ -87,7 +84,7 @@ impl BaselineView {
                 false => format!("instead of {}", row.other),
             };
             format!(
-                "{}: {} {}, on average {} idle {}; mean wait since then {} {}.",
+                "{}, {} {}. On average, {} sat idle {}, and the mean wait since the change is {} {}.",
                 capitalised(&name),
                 wait(shown.waiting),
                 instead(&rows[0]),
@@ -101,20 +98,25 @@ impl BaselineView {
             [(shown, &name), (other, &label)].into_iter().filter(|(course, _)| course.own_jobs > 0)
         {
             sentence += &format!(
-                " Not in the mean: {} that the cluster took only {name}.",
+                " The mean leaves out {} that the cluster accepted only {name}.",
                 counted(course.own_jobs.into(), "job")
             );
         }
         let tally = tally_rows(&shown.tally, Some(&other.tally));
         rows.extend(tally.into_iter().take(3).filter(|row| row.shown != "0" || row.other != "0"));
-        let is_switch = |one: &Intervention| describe_command(fleet, &one.command).mark == Mark::Switch;
+        if shown.failed + other.failed > 0 {
+            rows.push(row("failed jobs", "Jobs that have failed since the start of the run.", |course| grouped(course.failed)));
+        }
+        let headline = if shown.waiting == other.waiting {
+            format!("{}, the same as {label}.", wait(shown.waiting))
+        } else {
+            format!("{}. {}, it would be {}.", wait(shown.waiting), capitalised(&label), rows[0].other)
+        };
         BaselineView {
-            headline: format!("{}. {}: {}.", wait(shown.waiting), capitalised(&label), rows[0].other),
-            intro: format!("Same jobs, {} {name}:", rounded(difference.at.since(difference.since))),
+            headline,
             winners: winners(shown, other),
             telling: shown.mean_wait.as_micros().abs_diff(other.mean_wait.as_micros()) >= 60_000_000,
             started_there: other.started.clone(),
-            is_main_news: swapped || act.iter().all(is_switch),
             since: difference.since,
             label,
             swapped,
@@ -124,6 +126,17 @@ impl BaselineView {
         }
     }
 
+    /// The table with the page's labels.
+    pub fn page_rows(&self) -> Vec<Row> {
+        let label = |name: &str| match name {
+            "jobs wait" => "Pending jobs".to_owned(),
+            "jobs run" => "Running jobs".to_owned(),
+            "mean wait" => "Mean wait since the change".to_owned(),
+            other => capitalised(other),
+        };
+        self.rows.iter().map(|row| Row { name: label(&row.name), ..row.clone() }).collect()
+    }
+
     /// For `switchyard_state()` and `switchyard run --baseline --json`.
     pub fn json(&self) -> Value {
         let course = |course: &Course| {
@@ -131,6 +144,7 @@ impl BaselineView {
                 "waiting": course.waiting,
                 "running": course.running,
                 "idle": course.idle,
+                "failed": course.failed,
                 "mean_wait_micros": course.mean_wait,
                 "wasted_gpu_s": course.tally.wasted,
                 "drained_gpu_s": course.tally.drained,
@@ -168,11 +182,17 @@ pub fn act_name(fleet: &Fleet, act: &[Intervention]) -> [String; 2] {
         [Command::SetBackfill(true)] => with("backfill"),
         [Command::SetBackfill(false)] => ["without backfill", "with backfill"].map(str::to_owned),
         [Command::SetPolicy(_)] => ["with the new policy", "with the old policy"].map(str::to_owned),
-        [Command::CrashReplica(id)] => power(id.letter().into(), ["off", "on"]),
-        [Command::RestartReplica(id)] => power(id.letter().into(), ["on", "off"]),
-        [Command::CrashNode(id)] => power(node_name(fleet, *id), ["off", "on"]),
-        [Command::RestartNode(id)] => power(node_name(fleet, *id), ["on", "off"]),
-        _ if all(Mark::Cut) => with("the cut"),
+        [Command::CrashReplica(id)] => power(id.letter().into(), ["down", "still up"]),
+        [Command::RestartReplica(id)] => power(id.letter().into(), ["restarted", "still down"]),
+        [Command::CrashNode(id)] => power(node_name(fleet, *id), ["down", "still up"]),
+        [Command::RestartNode(id)] => power(node_name(fleet, *id), ["restarted", "still down"]),
+        [Command::Heal, Command::Partition(_)] => {
+            ["with the new partition", "with the previous partition"].map(str::to_owned)
+        }
+        [Command::SetDaemon { .. }] => with("the automation change"),
+        [Command::Order(_)] => with("your command"),
+        [Command::Submit { .. }] => with("your job"),
+        _ if all(Mark::Cut) => with("the partition"),
         _ if all(Mark::Cross) => with("the fault"),
         _ if all(Mark::Mended) => with("the repair"),
         _ => with("the change"),
@@ -186,13 +206,13 @@ fn winners(shown: &Course, other: &Course) -> String {
         (jobs, _) => format!("{} waited {how}", counted(jobs.into(), "job")),
     };
     match shown.gainers + other.gainers {
-        0 => "So far no job has waited longer for it, and none has waited less.".to_owned(),
-        _ => format!("So far {}, and {}.", who(other, "longer"), who(shown, "less")),
+        0 => "So far, the change has made no difference to any job's wait.".to_owned(),
+        _ => format!("So far, {}, and {}.", who(other, "longer"), who(shown, "less")),
     }
 }
 
 fn wait(jobs: u32) -> String {
-    format!("{} {}", counted(jobs.into(), "job"), if jobs == 1 { "waits" } else { "wait" })
+    format!("{} pending", counted_are(jobs.into(), "job"))
 }
 
 /// To the minute from a minute on, else to the second.

@@ -1,138 +1,204 @@
-//! One caption: its words, what it points at, and what it is about.
+//! One caption: its words, its buttons, and what it points at.
 
 use glam::Vec3;
-use switchyard_model::SimTime;
+use switchyard_model::{RackId, ReplicaId};
 
-use crate::mark::Mark;
+use crate::inspector::InspectorView;
+use crate::intent::{Intent, Tab};
 use crate::scene_state::Thing;
 
-/// Seconds to find a caption, and to read each of its words (240 a minute).
-const NOTICE_SECS: f64 = 1.0;
-const WORD_SECS: f64 = 0.25;
+/// How long the scene stays dimmed for something that has already happened, in seconds of play.
+const FOCUS_SECS: f64 = 12.0;
+/// A first sentence with more characters than this is too long for a title.
+const LONGEST_TITLE: usize = 90;
 
-/// What a caption is about, the most urgent first. One caption of each topic is shown at a time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+/// What a caption is about. While the topic stays the same, its numbers may change on screen.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Topic {
+    #[default]
+    Headline,
+    /// The reply to something that the visitor asked for, such as the reason for a refusal.
+    Notice,
     /// The answer to "what is this?".
     Explanation,
-    /// A lab points at something.
-    Pointer,
-    RunsTwice,
-    Election,
-    Requeue,
-    CutOffNodes,
-    DeadNodes,
-    CutOffReplicas,
-    DeadReplicas,
-    NodeNews,
-    SilentFault,
-    Storage,
-    Accounting,
-    Setting,
+    LabStep,
+    Selection,
+    Violation,
+    Finished,
     Baseline,
-    Promise,
-    HalfStarted,
-    Backfill,
-    TimeLimit,
-    FirstInLine,
+    NoQuorum,
+    Electing,
+    Elected,
+    /// A node is dead or cut off, and the leader is waiting for its lease to expire.
+    Waiting,
+    Requeued,
+    Restarted,
+    Setting,
+    Compared,
+    Change,
 }
 
-impl Topic {
-    /// Whether it comes up all the time in a healthy cluster.
-    pub fn is_routine(self) -> bool {
-        self >= Topic::Promise
-    }
-
-    /// Whether it is told even while a lab points at something.
-    pub(super) fn is_urgent(self) -> bool {
-        self <= Topic::Requeue
-    }
-}
-
-/// What a caption's line leads to.
+/// A place in the scene.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Anchor {
     Thing(Thing),
     Point(Vec3),
 }
 
-/// How long a caption is shown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Lifetime {
-    /// It tells of an event: until it is read.
-    Event,
-    /// It tells of a state: until it is read, a while longer if that lasts, and whenever time stands still.
-    State,
-    /// As long as its state lasts, and until it is read.
-    Lasting,
-    /// Just as long as its state lasts: what follows it repeats it.
-    Live,
+/// A button in the caption.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Offer {
+    pub label: String,
+    pub intent: Intent,
+    /// Whether it is the suggested next step, and so drawn in gold.
+    pub is_main: bool,
 }
 
+impl Offer {
+    pub fn new(label: impl Into<String>, intent: Intent) -> Self {
+        Offer { label: label.into(), intent, is_main: false }
+    }
+
+    pub fn main(label: impl Into<String>, intent: Intent) -> Self {
+        Offer { is_main: true, ..Offer::new(label, intent) }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tone {
+    Plain,
+    Good,
+    Bad,
+}
+
+/// A short label next to something in the scene.
 #[derive(Clone, Debug, PartialEq)]
+pub struct Note {
+    pub anchor: Anchor,
+    pub text: String,
+    pub tone: Tone,
+    /// The votes that a candidate has, and the votes that it needs.
+    pub votes: Option<(usize, usize)>,
+}
+
+impl Note {
+    pub(super) fn at(thing: Thing, tone: Tone, text: impl Into<String>) -> Self {
+        Note { anchor: Anchor::Thing(thing), text: text.into(), tone, votes: None }
+    }
+}
+
+/// What the camera frames, unless the visitor has moved it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Shot {
+    #[default]
+    Cluster,
+    ControlPlane,
+    /// One rack of a large cluster, together with the front of the queue.
+    Rack(RackId),
+}
+
+/// How the scene points at the subject of a caption.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Focus {
+    /// What stays lit while everything else is dimmed. If it is empty, nothing is dimmed.
+    pub lit: Vec<Thing>,
+    pub notes: Vec<Note>,
+    pub arrows: Vec<(Thing, Thing, Tone)>,
+    pub shot: Shot,
+    /// After this many seconds of play the scene returns to normal. Without a value, it lasts as long as the caption.
+    pub secs: Option<f64>,
+}
+
+impl Focus {
+    pub(super) fn briefly(lit: Vec<Thing>, notes: Vec<Note>) -> Self {
+        Focus { lit, notes, secs: Some(FOCUS_SECS), ..Focus::default() }
+    }
+
+    /// The things that a lab points at, each with its label.
+    pub fn of_pointers(pointers: &[(Thing, String)], dims: bool) -> Self {
+        Focus {
+            lit: pointers.iter().filter(|_| dims).map(|(thing, _)| *thing).collect(),
+            notes: pointers.iter().map(|(thing, text)| Note::at(*thing, Tone::Plain, text)).collect(),
+            ..Focus::default()
+        }
+    }
+}
+
+/// What the last action cost, shown as a third metric.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cost {
+    pub label: &'static str,
+    pub value: String,
+    pub unit: String,
+    /// How the number comes about.
+    pub detail: String,
+    /// Its definition.
+    pub about: &'static str,
+    pub tone: Tone,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Caption {
     pub topic: Topic,
-    pub anchor: Anchor,
-    pub lifetime: Lifetime,
+    /// One short sentence that names the consequence.
     pub title: String,
-    /// Why, or what follows from it; may be empty.
+    /// The supporting line; may be empty.
     pub body: String,
-    pub mark: Option<Mark>,
-    /// Votes that are in, and that are needed.
-    pub votes: Option<(usize, usize)>,
-    /// When it was last true, if the world has moved on while it is read.
-    pub as_of: Option<SimTime>,
+    /// At most three.
+    pub offers: Vec<Offer>,
+    pub focus: Focus,
+    pub cost: Option<Cost>,
 }
 
 impl Caption {
-    pub(super) fn new(topic: Topic, thing: Thing, title: &str, body: &str) -> Self {
-        Caption {
-            topic,
-            anchor: Anchor::Thing(thing),
-            lifetime: Lifetime::State,
-            title: title.to_owned(),
-            body: body.to_owned(),
-            mark: None,
-            votes: None,
-            as_of: None,
+    pub fn new(topic: Topic, title: impl Into<String>, body: impl Into<String>) -> Self {
+        Caption { topic, title: title.into(), body: body.into(), ..Caption::default() }
+    }
+
+    /// The first sentence of `text` becomes the title, unless it is too long for one.
+    pub fn of_text(topic: Topic, text: &str) -> Self {
+        let ends = [". ", "? ", "! "].into_iter().filter_map(|stop| text.find(stop));
+        let (title, body) = text.split_at(ends.min().map_or(text.len(), |stop| stop + 1));
+        if title.chars().count() > LONGEST_TITLE {
+            return Self::new(topic, "", text);
         }
+        Self::new(topic, title, body.trim_start())
     }
 
-    /// A lab's words at a thing; their first sentence is the title.
-    pub fn pointer(thing: Thing, words: &str) -> Self {
-        Self::of_text(Topic::Pointer, thing, words)
+    pub fn of_selection(view: &InspectorView) -> Self {
+        let actions = view.acts.iter().filter(|act| act.intent != Intent::Frame).take(1);
+        let mut offers = vec![Offer::new("Zoom to", Intent::Frame)];
+        offers.extend(actions.map(|act| Offer::new(&act.words, act.intent.clone())));
+        offers.push(Offer::new("Inspect", Intent::OpenTab(Tab::Selected)));
+        Caption { offers, ..Self::new(Topic::Selection, &view.headline, &view.detail) }
     }
 
-    pub(super) fn of_text(topic: Topic, thing: Thing, text: &str) -> Self {
-        let (title, body) = text.split_at(text.find(". ").map_or(text.len(), |stop| stop + 1));
-        Self::new(topic, thing, title, body.trim_start())
+    /// Explains a kind of object, and points at one of them.
+    pub(super) fn explanation(name: &str, what: &str, anchor: Anchor) -> Self {
+        let lit = if let Anchor::Thing(thing) = anchor { vec![thing] } else { Vec::new() };
+        let notes = vec![Note { anchor, text: name.to_owned(), tone: Tone::Plain, votes: None }];
+        Self::new(Topic::Explanation, name, what).pointing(Focus { lit, notes, ..Focus::default() })
     }
 
-    pub(super) fn marked(self, mark: Mark) -> Self {
-        Caption { mark: Some(mark), ..self }
+    pub(super) fn pointing(self, focus: Focus) -> Self {
+        Caption { focus, ..self }
     }
 
-    pub(super) fn with_lifetime(self, lifetime: Lifetime) -> Self {
-        Caption { lifetime, ..self }
+    pub(super) fn costing(self, cost: Option<Cost>) -> Self {
+        Caption { cost, ..self }
     }
 
     /// All its words.
     pub fn text(&self) -> String {
-        format!("{} {}", self.title, self.body).trim_end().to_owned()
+        format!("{} {}", self.title, self.body).trim().to_owned()
     }
 
-    /// Whether a screen reader hears it. Acts and elections are announced anyway, and routine would never end.
-    pub fn is_spoken(&self) -> bool {
-        match self.topic {
-            Topic::Election => self.lifetime == Lifetime::Lasting,
-            Topic::DeadReplicas | Topic::Setting | Topic::Baseline => false,
-            topic => !topic.is_routine(),
-        }
-    }
-
-    /// How long it takes to read.
+    /// How long it takes to read: a second to notice it, then 240 words a minute.
     pub fn reading_secs(&self) -> f64 {
-        let words = self.title.split(' ').count() + self.body.split(' ').count();
-        NOTICE_SECS + WORD_SECS * words as f64
+        1.0 + 0.25 * self.text().split(' ').count() as f64
     }
+}
+
+pub(super) fn replicas(ids: &[ReplicaId]) -> Vec<Thing> {
+    ids.iter().copied().map(Thing::Replica).collect()
 }

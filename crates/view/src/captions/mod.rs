@@ -1,21 +1,25 @@
-//! Captions: what happens, told where it happens, and what each object of the scene is.
+//! The caption at the top of the page, and what it points at in the scene.
 //!
-//! `sources` finds the captions that a world calls for, the [`Narrator`] chooses among them by the wall clock, and [`placement`]
-//! finds room for their bubbles.
+//! [`story`] words the consequences of the last action from the state of the world alone. The [`Narrator`] keeps each caption on
+//! screen long enough to be read, however fast the simulation runs.
 
+mod anchor;
 mod caption;
 mod election;
-mod faults;
 pub mod glossary;
+mod headline;
+mod losses;
 mod narrator;
-pub mod placement;
+mod nodes;
+mod offers;
 mod scheduling;
-mod sources;
+mod story;
 #[cfg(test)]
 mod tests;
 
-pub use caption::{Anchor, Caption, Lifetime, Topic};
-pub use election::Phases;
-pub use narrator::{Narrator, Viewing};
-pub use scheduling::{ring_caption, ringed};
-pub use sources::covers;
+pub use anchor::{anchor_bounds, lit_bounds};
+pub use caption::{Anchor, Caption, Cost, Focus, Note, Offer, Shot, Tone, Topic};
+pub use headline::headline;
+pub use narrator::{Narrator, Reader};
+pub use scheduling::ringed;
+pub use story::{Context, covers, story};

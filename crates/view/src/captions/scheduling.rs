@@ -1,183 +1,108 @@
-//! Captions about the queue: what the first in line was promised, who passed it, and how that came out.
+//! Captions about a change of scheduling policy, and about how the run compares with its baseline.
 
 use switchyard_model::{JobId, SimTime};
-use switchyard_scheduler::Reason;
-use switchyard_sim::{JobRecord, JobState, NodeState, World};
+use switchyard_sim::World;
 
-use super::caption::{Anchor, Caption, Lifetime, Topic};
+use super::caption::{Caption, Cost, Tone, Topic};
+use super::losses::hours;
+use crate::baseline::BaselineView;
 use crate::kubernetes;
-use crate::layout::lane::{Block, lane_blocks};
-use crate::mark::Mark;
-use crate::scene_state::{SceneState, Thing};
-use crate::words::{capitalised, counted, minute, number_word, shape, span, unit, units_of};
+use crate::layout::lane::lane_blocks;
+use crate::policy::policy_title;
+use crate::scene_state::SceneState;
+use crate::words::{capitalised, counted, grouped, unit};
 
-/// A job that waited through more starts than this gets no caption: counting them would hold up the frame.
-const MOST_STARTS: usize = 2_000;
-
-/// A job may have ended before its caption is read; its node stays.
-fn first_node(record: &JobRecord) -> Option<Thing> {
-    record.placement.nodes().next().map(Thing::Node)
-}
-
-/// What is idle and works, on nodes that take jobs.
-fn idle_in_service(world: &World) -> u32 {
-    let fleet = world.fleet();
-    let serving = fleet.nodes().iter().zip(world.agents()).filter(|(node, agent)| {
-        let drained = world.cluster_state().node(node.id).is_some_and(|record| record.drained);
-        agent.is_up() && !drained && world.node_state(node.id) == Some(NodeState::Up)
-    });
-    let idle = serving.map(|(node, agent)| {
-        let busy: u32 = agent.running().map(|part| units_of(fleet, &part.share.resources())).sum();
-        units_of(fleet, &node.capacity).saturating_sub(busy + agent.gpus().all().len())
-    });
-    idle.sum()
-}
-
-pub(super) fn first_in_line(world: &World) -> Option<Caption> {
-    let plan = world.plan()?;
-    let job = plan.waiting.first()?.job;
-    let record = world.cluster_state().job(job).filter(|job| job.state == JobState::Pending && !job.held)?;
-    let idle = idle_in_service(world);
-    // Only a job that waits for others to end is sure to hold up the queue, and only that of its partition.
-    let blocks = world.site().partitions.len() <= 1
-        && matches!(
-            plan.waiting.first()?.reason,
-            Reason::Resources(_)
-                | Reason::FragmentedResources(_)
-                | Reason::ScatteredDomains { .. }
-                | Reason::NotIdle { .. }
-                | Reason::TooSpread { .. }
-        );
-    let body = match plan.head_reservation().filter(|kept| kept.job == job) {
-        _ if kubernetes::is_in_force(world) => {
-            "Nothing is kept for it: any pod that fits may pass.".to_owned()
-        }
-        _ if !world.setting().backfill && !blocks => String::new(),
-        _ if !world.setting().backfill && idle > 0 && plan.waiting.len() > 1 => {
-            format!("Nobody may pass it, even with {} idle.", counted(idle.into(), unit(world.fleet())))
-        }
-        _ if !world.setting().backfill => "Nobody may pass it.".to_owned(),
-        Some(kept) if crate::policy::reservations_may_move(world) => {
-            format!("Its reservation is for {}, and may still move.", minute(kept.at, world.now()))
-        }
-        Some(kept) => {
-            let due = minute(kept.at, world.now());
-            format!("Others may pass it if it still starts by {due}, as promised.")
-        }
-        None => String::new(),
-    };
-    let title = format!("Job {job} is first in line.");
-    let body = format!("It needs {}. {body}", shape(&record.spec.shape));
-    Some(Caption::new(Topic::FirstInLine, Thing::Job(job), &title, &body))
-}
-
-/// Why `job` could start before the first in line.
-pub(super) fn passed(world: &World, job: JobId, attempt: u32) -> Option<Caption> {
-    let first = world.passed(job, attempt)?;
-    let record = world.cluster_state().job(job).filter(|record| record.attempt == attempt)?;
-    let (head, due) = (first.job, minute(first.due, world.now()));
-    let body = if record.started_at + record.spec.limit <= first.due {
-        format!("Its limit of {} ends by {due}, the start promised to job {head}.", span(record.spec.limit))
-    } else {
-        format!("It leaves free what job {head} needs for its promised start, {due}.")
-    };
-    let title = format!("Backfill: job {job} passed the first in line.");
-    Some(Caption::new(Topic::Backfill, first_node(record)?, &title, &body).marked(Mark::Backfilled))
-}
-
-/// What became of the promise to `job`, which has started; nothing if nobody passed it.
-pub(super) fn promise(world: &World, job: JobId) -> Option<Caption> {
-    let record = world.cluster_state().job(job).filter(|record| record.attempt == 1)?;
-    let attempts = world.attempts();
-    let meanwhile = attempts.begun_before(record.spec.submit)..attempts.begun_before(record.started_at);
-    if meanwhile.len() > MOST_STARTS || crate::policy::reservations_may_move(world) {
-        return None;
-    }
-    let passings =
-        meanwhile.filter_map(|place| attempts.get(place).and_then(|one| world.passed(one.job, one.number)));
-    let mut passings = passings.filter(|passed| passed.job == job);
-    let (due, count) = (passings.next()?.due, 1 + passings.count());
-    let (promised, started) = (minute(due, world.now()), minute(record.started_at, world.now()));
-    let late = if record.started_at > due && promised != started { ", later than promised" } else { "" };
-    let jobs = if count == 1 { "job" } else { "jobs" };
-    let body = format!("{} {jobs} passed it. It started {started}{late}.", capitalised(&number_word(count)));
-    let title = format!("Job {job} was promised {promised} at the latest.");
-    Some(Caption::new(Topic::Promise, first_node(record)?, &title, &body))
-}
-
-pub(super) fn timed_out(world: &World, job: JobId) -> Option<Caption> {
-    let record = world.cluster_state().job(job)?;
-    let body = format!("It had asked for {}, and its time was up.", span(record.spec.limit));
-    Some(Caption::new(
-        Topic::TimeLimit,
-        first_node(record)?,
-        &format!("Job {job} was stopped unfinished."),
-        &body,
-    ))
-}
+/// A smaller difference in total wait time is the jitter of messages, not another schedule.
+const LEAST_HOURS: f64 = 0.05;
 
 pub(super) fn backfill_set(world: &World, on: bool) -> Caption {
-    let (title, body) = match on {
-        true => (
-            "Backfill is on.",
-            "Small jobs may go first, if the first in line still starts by its promised time.".to_owned(),
-        ),
-        false => (
-            "Backfill is off.",
-            format!(
-                "Nobody may pass the first in line. Watch the queue and the idle {}s.",
-                unit(world.fleet())
-            ),
-        ),
+    let (title, body) = if on {
+        (
+            "Backfill is on, so small jobs can skip ahead.",
+            "A job may start early only if it won't delay the first job in the queue.".to_owned(),
+        )
+    } else {
+        (
+            "Backfill is off, so jobs start strictly in order.",
+            format!("Small jobs now wait behind the first in the queue, even if {}s sit idle.", unit(world.fleet())),
+        )
     };
-    Caption::new(Topic::Setting, Thing::Signal, title, &body).marked(Mark::Switch)
+    Caption::new(Topic::Setting, title, body)
 }
 
-pub(super) fn kubernetes_set(world: &World) -> Option<Caption> {
-    let body = "Jobs are pods now, placed one by one. A pod that finds no room goes behind its equals.";
-    kubernetes::is_in_force(world).then(|| {
-        Caption::new(Topic::Setting, Thing::Signal, "Kubernetes runs the cluster.", body).marked(Mark::Switch)
+pub(super) fn policy_set(world: &World, name: &str) -> Caption {
+    if !kubernetes::is_wanted(world) {
+        let meaning = crate::policy::PolicyView::of(world).meaning;
+        return Caption::new(Topic::Setting, format!("The policy is now {}.", policy_title(name)), meaning);
+    }
+    let (title, body) = if name == kubernetes::PACKING {
+        ("Kubernetes now packs pods onto as few nodes as it can.", "That keeps whole nodes free for large jobs.")
+    } else {
+        (
+            "Kubernetes now places jobs one pod at a time.",
+            "Nothing is reserved, so a large job can hold GPUs while it waits for the rest.",
+        )
+    };
+    Caption::new(Topic::Setting, title, body)
+}
+
+/// Hours that jobs have spent pending since the action: here, minus in the other run.
+fn extra_wait(view: &BaselineView) -> f64 {
+    let [shown, other] = view.courses().map(|course| course.curve.last().map_or(0.0, |now| now.waited.as_secs_f64()));
+    (shown - other) / 3_600.0
+}
+
+/// The difference that the last action has made, once there is one. Failed jobs matter more than pending ones: a broken GPU
+/// keeps the queue short by killing whatever lands on it.
+pub(super) fn compared(world: &World, view: &BaselineView) -> Option<Caption> {
+    let [shown, other] = view.courses();
+    let extra = extra_wait(view);
+    if shown.failed == other.failed && extra.abs() < LEAST_HOURS {
+        return None;
+    }
+    let unit = unit(world.fleet());
+    let mut sentences = Vec::new();
+    let title = if shown.failed == other.failed {
+        view.headline.clone()
+    } else {
+        sentences.push(view.headline.clone());
+        let failed = counted(shown.failed, "job");
+        format!("{failed} failed. {}, it would be {}.", capitalised(&view.label), grouped(other.failed))
+    };
+    if shown.idle != other.idle {
+        let idle = counted(shown.idle.into(), unit);
+        sentences.push(format!("On average, {idle} sat idle instead of {}.", grouped(other.idle.into())));
+    }
+    if sentences.len() < 2 && !view.started_there.is_empty() {
+        sentences.push("Circled jobs would have started by now.".to_owned());
+    }
+    let cost = Cost {
+        label: if extra > 0.0 { "Extra waiting" } else { "Waiting saved" },
+        value: hours(extra.abs()),
+        unit: "hours".to_owned(),
+        detail: "Summed over all jobs".to_owned(),
+        about: "The total time that jobs have spent pending since your change, compared with the baseline.",
+        tone: if extra > 0.0 { Tone::Bad } else { Tone::Good },
+    };
+    Some(Caption::new(Topic::Compared, title, sentences.join(" ")).costing(Some(cost)))
+}
+
+/// What partly scheduled jobs have held idle under Kubernetes.
+pub(super) fn stranded(world: &World) -> Option<Cost> {
+    let (stranded, unit) = (world.stranded(), unit(world.fleet()));
+    let time = world.ledger().stranded.as_hours_f64();
+    (time >= LEAST_HOURS && kubernetes::is_in_force(world)).then(|| Cost {
+        label: "Held by partial jobs",
+        value: hours(time),
+        unit: format!("{unit}-hours"),
+        detail: format!("{} held right now", counted(stranded.units.into(), unit)),
+        about: "A pod holds its GPUs once it is bound, but its job does no work until all of its pods are bound.",
+        tone: Tone::Bad,
     })
 }
 
-pub(super) fn half_started(world: &World, job: JobId) -> Option<Caption> {
-    let pods = world.cluster_state().bound_pods(job);
-    let held: u64 = pods.iter().map(|pod| u64::from(units_of(world.fleet(), &pod.share.resources()))).sum();
-    let body = format!(
-        "It holds {} and does no work until its last pod has a node.",
-        counted(held, unit(world.fleet()))
-    );
-    let caption = Caption::new(
-        Topic::HalfStarted,
-        Thing::Node(pods.last()?.share.node),
-        &format!("Job {job} is half-started."),
-        &body,
-    );
-    Some(caption.marked(Mark::HalfStarted))
-}
-
-/// The blocks in the lane whose jobs have `started` in the baseline, each with its start there.
-pub fn ringed(scene: &SceneState, started: &[(JobId, SimTime)]) -> Vec<(Block, SimTime)> {
-    let start = |block: Block| Some((block, started.iter().find(|(job, _)| *job == block.job)?.1));
-    lane_blocks(&scene.queue).into_iter().filter_map(start).collect()
-}
-
-/// What the rings mean, at the `chosen` job if that has one. `label` names the baseline: "with backfill".
-pub fn ring_caption(
-    ringed: &[(Block, SimTime)],
-    label: &str,
-    chosen: Option<Thing>,
-    now: SimTime,
-) -> Option<Caption> {
-    let chosen = ringed.iter().find(|(block, _)| chosen == Some(Thing::Job(block.job)));
-    // Not at the first in line, which has a caption of its own.
-    let (block, _) = chosen.or(ringed.get(ringed.len() * 2 / 3))?;
-    let title = format!("Jobs in a ring would have started {label}.");
-    let body = match chosen {
-        Some((_, at)) => format!("In that run, job {} started {}.", block.job, minute(*at, now)),
-        None => "Point at one to see when.".to_owned(),
-    };
-    let anchor = Anchor::Point(block.pose().world(glam::Vec3::Z * block.ring_radii().y));
-    let caption = Caption::new(Topic::Baseline, Thing::Job(block.job), &title, &body);
-    Some(Caption { anchor, ..caption.with_lifetime(Lifetime::Lasting) })
+/// The jobs drawn in the queue that have already `started` in the baseline.
+pub fn ringed(scene: &SceneState, started: &[(JobId, SimTime)]) -> Vec<JobId> {
+    let drawn = lane_blocks(&scene.queue).into_iter().map(|block| block.job);
+    drawn.filter(|job| started.iter().any(|(other, _)| other == job)).collect()
 }

@@ -1,8 +1,6 @@
 //! Where the replicas of the control plane stand, and how high the entries of their logs lie.
 
-use glam::Vec3;
-
-use super::measures::{CONTROL_RADIUS, CONTROL_STEP_DEG, HEAD_HEIGHT, PLATFORM_HEIGHT, SLAB, SLAB_GAP};
+use super::measures::{CONTROL_RADIUS, CONTROL_STEP_DEG, PLATFORM_HEIGHT, SLAB, SLAB_GAP};
 use super::pose::Pose;
 use crate::scene_state::{Replica, Role, SLABS_SHOWN, SceneState};
 
@@ -20,8 +18,8 @@ pub fn replica_pose(place: usize, count: usize) -> Pose {
 /// Height of the crown over the head.
 pub const CROWN: f32 = 0.3;
 
-/// Slabs that a replica keeps under its head, however far it lags.
-const STUB: u64 = 2;
+/// The slabs that a replica keeps however far it lags. A tower that shrank further would look as if it had lost its log.
+const STUB: u64 = 8;
 
 /// Log heights that all columns share: equal indices lie equally high, so a replica that lags stands lower. One
 /// that lags by more than the drawn window stands on the last entries of its own log.
@@ -62,13 +60,6 @@ impl LogLevels {
     }
 }
 
-/// Where the crown's tip is, if somebody wears it.
-pub fn crown(scene: &SceneState) -> Option<Vec3> {
-    let place = scene.replicas.iter().position(|replica| replica.role == Role::Leader)?;
-    let head = LogLevels::of(scene).head(&scene.replicas[place]);
-    Some(replica_pose(place, scene.replicas.len()).at + Vec3::Y * (head + HEAD_HEIGHT + CROWN))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -96,7 +87,8 @@ mod tests {
         let pitch = SLAB + SLAB_GAP;
         assert!((levels.head(&scene.replicas[0]) - 11.0 * pitch).abs() < 1e-5);
         assert!((levels.head(&scene.replicas[1]) - 9.0 * pitch).abs() < 1e-5);
-        assert!((levels.head(&scene.replicas[2]) - 2.0 * pitch).abs() < 1e-5, "below the window: a stub");
+        assert!((levels.head(&scene.replicas[2]) - 3.0 * pitch).abs() < 1e-5, "a short log is drawn whole");
+        assert!((LogLevels { base: 500 }.height(&replica(20)) - 8.0 * pitch).abs() < 1e-5, "far behind");
         assert!(levels.head(&replica(0)).abs() < 1e-5, "an empty log has no height");
     }
 

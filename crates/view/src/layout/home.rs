@@ -1,6 +1,7 @@
 //! Where the camera has to stand so that the yard, or one thing, fills the free part of the canvas.
 
 use glam::{Quat, Vec2, Vec3};
+use switchyard_model::RackId;
 
 use super::control::replica_pose;
 use super::lane::{lane_blocks, lane_pose};
@@ -85,13 +86,23 @@ pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     fit(&yard_points(scene), HOME_YAW_DEG, pitch, inner, canvas_height)
 }
 
-/// The view of an election: the replicas, with room for captions above them and the phases below.
+/// The view of an election: the replicas, with room for votes above them and names below.
 pub fn control_plane(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     let count = scene.replicas.len();
-    let about = [Vec3::new(-0.6, 0.0, 0.0), Vec3::new(0.6, 0.0, 0.0), Vec3::Y * 3.2, Vec3::Y * -1.0];
+    let about = [Vec3::new(-1.0, 0.0, 0.0), Vec3::new(1.0, 0.0, 0.0), Vec3::Y * 2.3, Vec3::Y * -0.7];
     let points: Vec<Vec3> =
         (0..count).flat_map(|place| about.map(|by| replica_pose(place, count).at + by)).collect();
     fit(&points, HOME_YAW_DEG, HOME_PITCH_DEG, free, canvas_height)
+}
+
+/// The view of one rack and the front of the queue. A cluster with a single row of racks is shown whole.
+pub fn rack_and_queue(scene: &SceneState, rack: RackId, free: Vec2, canvas_height: f32) -> View {
+    let (whole, places) = (home(scene, free, canvas_height), rack_places(scene.racks.len()));
+    let has_rows = places.last().is_some_and(|place| place.row > 0);
+    let Some(place) = places.get(rack.0 as usize).filter(|_| has_rows) else { return whole };
+    let mut points = vec![SIGNAL + Vec3::new(0.6, 0.0, 0.6), lane_pose(3.0).world(Vec3::Z * LANE_NUMBERS)];
+    points.extend([-1.5, 1.5].map(|x| place.pose.world(Vec3::new(x, RACK.y + 0.6, 0.0))));
+    fit(&points, HOME_YAW_DEG, whole.pitch_deg, free * 0.92, canvas_height)
 }
 
 /// Points that must be seen at home. The far end of a long queue may leave the picture.

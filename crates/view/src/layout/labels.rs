@@ -31,6 +31,8 @@ pub struct Label {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LabelKind {
+    /// Name of a part of the scene, for a newcomer.
+    Part,
     /// Name of a rack, on the floor before it.
     Rack,
     /// Names of the racks of a far row, left of it.
@@ -71,6 +73,32 @@ pub fn labels(scene: &SceneState) -> Vec<Label> {
     out
 }
 
+/// The few labels of the first screen: the three parts of the scene, and the leader. Replicas are named once the control plane has
+/// a fault or is the subject (`names_replicas`), since captions then call them by their letters.
+pub fn overview_labels(scene: &SceneState, names_replicas: bool) -> Vec<Label> {
+    let part = |at, text: &str| Label { at, text: text.to_owned(), kind: LabelKind::Part, thing: None, until: None };
+    let mut out = Vec::new();
+    replica_names(scene, &mut out);
+    let has_fault = scene.replicas.iter().any(|replica| replica.apart || replica.role == Role::Down || replica.term > 1);
+    out.retain(|label| match label.kind {
+        LabelKind::Replica => names_replicas || has_fault,
+        kind => kind == LabelKind::Leader,
+    });
+    if !names_replicas && !has_fault {
+        out.iter_mut().for_each(|leader| "Leader".clone_into(&mut leader.text));
+    }
+    if let Some(first) = rack_places(scene.racks.len()).first() {
+        let beside = first.pose.world(Vec3::new(-RACK.x * 0.75, RACK.y * 0.4, RACK.z / 2.0));
+        out.push(Label { kind: LabelKind::Row, ..part(beside, if scene.has_gpus { "GPU nodes" } else { "Nodes" }) });
+    }
+    if !scene.replicas.is_empty() {
+        let beside = replica_pose(0, scene.replicas.len()).at + Vec3::new(-0.6, 0.4, 0.0);
+        out.push(Label { kind: LabelKind::Row, ..part(beside, "Control plane\n(Raft replicas)") });
+    }
+    out.push(part(lane_pose(2.6).world(Vec3::Z * (LANE_DEPTH / 2.0 + 0.22)), "Job queue"));
+    out
+}
+
 /// Words in a box above the rack of a node.
 pub fn tag(scene: &SceneState, node: NodeId, text: String) -> Option<Label> {
     let rack = scene.find_node(node)?.0;
@@ -84,12 +112,11 @@ fn reservation(scene: &SceneState) -> Option<Label> {
     let kept = scene.kept.as_ref()?;
     let reserved = |rack: &&Rack| rack.nodes.iter().filter(|node| node.kept_for().is_some()).count();
     let rack = scene.racks.iter().rev().max_by_key(reserved).filter(|rack| reserved(rack) > 0)?;
-    let is_first = scene.queue.first().is_some_and(|first| first.job == kept.job);
-    let whom = if is_first { "the first in line".to_owned() } else { format!("job {}", kept.job) };
+    let whom = format!("job {}", kept.job);
     let text = if kept.may_move {
-        format!("Kept for {whom}, planned for {}", kept.from)
+        format!("Reserved for {whom}, expected at {}", kept.from)
     } else {
-        format!("Kept for {whom}, by {} at the latest", kept.from)
+        format!("Reserved for {whom}, which starts by {}", kept.from)
     };
     tag(scene, rack.nodes.first()?.id, text)
 }
@@ -98,12 +125,14 @@ fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
     let (count, is_cut) = (scene.racks.len(), scene.is_cut());
     let places = rack_places(count);
     for (place, rack) in places.iter().zip(&scene.racks).filter(|(place, _)| !is_far(place, count)) {
-        let at = place.pose.world(Vec3::new(0.0, 0.0, RACK.z / 2.0 + 0.3));
+        // The floor in front of a back row is hidden by the row before it, so those racks have their names on top.
+        let is_front = place.row == 0;
+        let at = place.pose.world(if is_front { Vec3::Z * (RACK.z / 2.0 + 0.3) } else { Vec3::Y * RACK.y });
         let thing = Some(Thing::Rack(rack.id));
         let text =
             if is_cut && rack.is_apart() { format!("{} cut off", rack.name) } else { rack.name.to_string() };
         out.push(Label { at, text, kind: LabelKind::Rack, thing, until: None });
-        for (i, node) in rack.nodes.iter().enumerate().filter(|(_, node)| node.health != Health::Up) {
+        for (i, node) in rack.nodes.iter().enumerate().filter(|(_, node)| is_front && node.health != Health::Up) {
             let lip = super::racks::tray_at(i, rack.nodes.len()) + Vec3::new(0.0, 0.1, RACK.z / 2.0);
             let edge = place.pose.world(lip - Vec3::X * RACK.x / 2.0);
             // Left of the first rack is the floor; the names of others stand on half of their own trays.
@@ -138,8 +167,8 @@ fn replica_names(scene: &SceneState, out: &mut Vec<Label>) {
             Pose::on_arc(CONTROL_RADIUS - TIMER_RADIUS - 0.17, super::control::replica_angle(i, count));
         let letter = ReplicaId::letter(replica.id);
         let (text, kind) = match replica.role {
-            Role::Leader if scene.is_kubernetes => (format!("{letter} scheduler"), LabelKind::Leader),
-            Role::Leader => (format!("{letter} leader"), LabelKind::Leader),
+            Role::Leader => (format!("{letter} (leader)"), LabelKind::Leader),
+            Role::Down => (format!("{letter} (down)"), LabelKind::Replica),
             _ => (letter.to_string(), LabelKind::Replica),
         };
         out.push(Label {
@@ -157,8 +186,8 @@ fn replica_names(scene: &SceneState, out: &mut Vec<Label>) {
         let beside = Pose::on_arc(CONTROL_RADIUS, angle).at;
         let text = format!(
             "{} {}",
-            counted(scene.committed, "decision"),
-            if scene.is_kubernetes { "in etcd" } else { "agreed" }
+            counted(scene.committed, "entry"),
+            if scene.is_kubernetes { "in etcd" } else { "committed" }
         );
         out.push(Label { at: beside.with_y(y), text, kind: LabelKind::Committed, thing: None, until: None });
     }

@@ -3,7 +3,9 @@
 //! A command names ids, so that a replay does not depend on who leads then or on what was selected.
 
 mod cut;
+mod lesson;
 mod power;
+mod victim;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -23,6 +25,7 @@ use crate::timeline::StopCondition;
 use cut::partition;
 pub(crate) use cut::side_of;
 pub use cut::usual_side;
+pub use lesson::is_partitioned;
 pub use power::has_power;
 use power::{kill_leader, power, power_of_all};
 
@@ -93,6 +96,22 @@ fn action_of(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, Int
         Intent::SetSpeed(speed) => return Err(IntentError::Speed { found: *speed }),
         Intent::Faster => Action::SetSpeed(pace::faster(now.speed)),
         Intent::Slower => Action::SetSpeed(pace::slower(now.speed)),
+        Intent::KillNode => {
+            let selected = now.selection.last().and_then(|thing| match *thing {
+                Thing::Node(node) | Thing::Slot(node, _) => Some(node),
+                _ => None,
+            });
+            let selected = selected.filter(|node| has_power(now.world, Thing::Node(*node)));
+            let node = selected.or_else(|| victim::node_to_kill(now.world)).ok_or(IntentError::NoNodeIsUp)?;
+            Action::Apply(vec![Command::CrashNode(node)])
+        }
+        Intent::PartitionNetwork if now.selection.iter().any(|thing| side_of(now.world, *thing).is_ok()) => {
+            return action_of(&Intent::CutSelected, now);
+        }
+        Intent::PartitionNetwork => {
+            let heal = is_partitioned(now.world).then_some(Command::Heal);
+            Action::Apply(heal.into_iter().chain([Command::Partition(lesson::next_side(now.world))]).collect())
+        }
         Intent::KillLeader => Action::Apply(vec![kill_leader(now.world)?]),
         Intent::Kill(thing) => Action::Apply(power(now.world, *thing, false)?),
         Intent::Restart(thing) => Action::Apply(power(now.world, *thing, true)?),

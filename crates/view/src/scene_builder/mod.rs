@@ -80,6 +80,7 @@ impl SceneBuilder {
             replicas: world.replicas().iter().map(|replica| replica_of(world, replica, &apart)).collect(),
             services: services(world),
             committed: world.highest_applied(),
+            has_gpus: world.fleet().has_gpus(),
             is_kubernetes: crate::kubernetes::is_in_force(world),
             dead_leaves: world.network().dead_leaves().iter().copied().collect(),
             feeds: feeds(world),
@@ -331,7 +332,8 @@ fn replica_of(world: &World, replica: &SimReplica, apart: &impl Fn(Endpoint) -> 
             role: if replica.is_spare() { Role::Spare } else { Role::Down },
             term: entries.last().map_or(0, |entry| entry.term),
             last: replica.disk().durable_index(),
-            log: log.map(|entry| Slab { term: entry.term, committed: false }).collect(),
+            // Solid, because these entries are safe on its disk. Outlines would look as if they were gone.
+            log: log.map(|entry| Slab { term: entry.term, committed: true }).collect(),
             timer: 0.0,
             paused: false,
             apart,

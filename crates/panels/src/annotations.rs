@@ -1,0 +1,102 @@
+//! The short labels and arrows with which a caption points into the scene.
+
+use egui::epaint::CubicBezierShape;
+use egui::{Color32, Painter, Pos2, Rect, Shape, Stroke, StrokeKind, Vec2, pos2, vec2};
+use switchyard_view::captions::{Note, Tone};
+
+use crate::ui_colours::UiColours;
+use crate::widgets::strong_font;
+
+const PADDING: Vec2 = vec2(8.0, 4.0);
+/// Between a label and what it names.
+const GAP: f32 = 7.0;
+/// The step from one vote's box to the next.
+const BALLOT: f32 = 16.0;
+
+/// What a caption points at, with the places where the camera sees it.
+#[derive(Clone, Debug, Default)]
+pub struct Annotations<'a> {
+    pub notes: Vec<(&'a Note, Rect)>,
+    pub arrows: Vec<(Rect, Rect, Tone)>,
+    /// Everything that is lit. Labels keep off it.
+    pub subjects: Vec<Rect>,
+}
+
+const fn color(tone: Tone, colors: &UiColours) -> Color32 {
+    match tone {
+        Tone::Plain => colors.text,
+        Tone::Good => colors.ok,
+        Tone::Bad => colors.bad,
+    }
+}
+
+/// Paints them within `free`, and returns each label's text and place.
+pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) -> Vec<(String, Rect)> {
+    let (colors, painter) = (UiColours::of_context(painter.ctx()), painter.with_clip_rect(free));
+    let mut obstacles = view.subjects.clone();
+    for (from, to, tone) in &view.arrows {
+        let curve = paint_arrow(&painter, *from, *to, color(*tone, colors));
+        obstacles.extend((0..=12_u8).map(|step| Rect::from_center_size(curve.sample(f32::from(step) / 12.0), Vec2::splat(8.0))));
+    }
+    let mut placed: Vec<(String, Rect)> = Vec::new();
+    for (note, subject) in view.notes.iter().filter(|(_, subject)| free.intersects(*subject)) {
+        let ink = color(note.tone, colors);
+        let size = if free.width() < 500.0 { 12.0 } else { 14.0 };
+        let text = painter.layout(note.text.clone(), strong_font(size), ink, (free.width() / 2.0).min(240.0));
+        let ballots = note.votes.map_or(0.0, |(_, needed)| needed as f32 * BALLOT + 3.0);
+        let Some(rect) = place(text.size() + 2.0 * PADDING + vec2(ballots, 0.0), *subject, free, &obstacles, &placed) else {
+            continue;
+        };
+        let (from, to) = (rect.clamp(subject.center()), subject.clamp(rect.center()));
+        painter.line_segment([from, to], Stroke::new(1.2, ink.gamma_multiply(0.8)));
+        painter.rect_filled(rect, 5.0, colors.backdrop.gamma_multiply(0.88));
+        if let Some((votes, needed)) = note.votes {
+            for vote in 0..needed {
+                let middle = rect.left_center() + vec2(PADDING.x + 6.0 + vote as f32 * BALLOT, 0.0);
+                let fill = if vote < votes { ink } else { Color32::TRANSPARENT };
+                painter.rect(Rect::from_center_size(middle, Vec2::splat(12.0)), 2.0, fill, Stroke::new(1.5, ink), StrokeKind::Inside);
+            }
+        }
+        painter.galley((rect.min + PADDING + vec2(ballots, 0.0)).round(), text, ink);
+        placed.push((note.text.clone(), rect));
+    }
+    placed
+}
+
+/// The nearest place around `subject` that covers nothing, or else the one that covers the least. Never on another label.
+fn place(size: Vec2, subject: Rect, free: Rect, obstacles: &[Rect], labels: &[(String, Rect)]) -> Option<Rect> {
+    let within = free.shrink(4.0);
+    let candidates = [0.0, 22.0, 48.0, 80.0].into_iter().flat_map(|away| {
+        let reach = (subject.size() + size) / 2.0 + Vec2::splat(GAP + away);
+        [vec2(0.0, -1.0), vec2(-1.0, 0.0), vec2(1.0, 0.0), vec2(0.0, 1.0)].map(|way| {
+            let rect = Rect::from_center_size(subject.center() + way * reach, size);
+            rect.translate((within.min - rect.min).max(Vec2::ZERO) + (within.max - rect.max).min(Vec2::ZERO))
+        })
+    });
+    let covered = |rect: &Rect| {
+        let overlaps = obstacles.iter().chain([&subject]).map(|obstacle| obstacle.intersect(*rect));
+        overlaps.filter(Rect::is_positive).map(|overlap| overlap.area() as u32).sum::<u32>()
+    };
+    candidates.filter(|rect| labels.iter().all(|(_, label)| !label.intersects(*rect))).min_by_key(covered)
+}
+
+/// An arrow between neighbors arches over them. One that leads down to the queue swings out to the left, around the replicas.
+fn paint_arrow(painter: &Painter, from: Rect, to: Rect, color: Color32) -> CubicBezierShape {
+    let points: [Pos2; 4] = if to.top() > from.bottom() {
+        let (start, end) = (from.center_bottom() + vec2(0.0, 3.0), to.left_center() - vec2(6.0, 0.0));
+        let left = start.x.min(end.x) - 0.9 * (end.y - start.y);
+        [start, pos2(left, start.y + 0.35 * (end.y - start.y)), pos2(left, end.y + 12.0), end]
+    } else {
+        let side = (from.center().x - to.center().x).signum();
+        let (start, end) = (from.center_top() + vec2(0.0, 0.15 * from.height()), to.center_top() + vec2(0.35 * side * to.width(), 0.2 * to.height()));
+        let lift = vec2(0.0, -0.25 * (end.x - start.x).abs());
+        [start, start.lerp(end, 0.25) + lift, start.lerp(end, 0.75) + lift, end]
+    };
+    let (tip, way) = (points[3], (points[3] - points[2]).normalized());
+    let shaft = [points[0], points[1], points[2], tip - 8.0 * way];
+    let curve = CubicBezierShape::from_points_stroke(shaft, false, Color32::TRANSPARENT, Stroke::new(2.4, color));
+    painter.add(curve);
+    let head = vec![tip, tip - 12.0 * way + 6.0 * way.rot90(), tip - 12.0 * way - 6.0 * way.rot90()];
+    painter.add(Shape::convex_polygon(head, color, Stroke::NONE));
+    curve
+}

@@ -1,0 +1,118 @@
+//! The logo, and the ways to everything else: Learn, Details and the menu.
+
+use egui::{Align, Rect, Response, Ui, WidgetInfo, WidgetType, pos2, vec2};
+use switchyard_view::export::ExportIntent;
+use switchyard_view::import::ImportIntent;
+use switchyard_view::intent::{CutDirection, Intent};
+use switchyard_view::lab::LabIntent;
+use switchyard_view::panel_layout::{Form, MIDDLE};
+
+use crate::access::Accessible;
+use crate::control::{Control, Look, menu, menu_item, take_left, wrapped};
+use crate::marks::{Icon, paint_logo};
+use crate::outbox::Outbox;
+use crate::page::PageView;
+use crate::scene_tools::{baseline_items, jump_items};
+use crate::speed::speed_ui;
+use crate::ui_colours::UiColours;
+use crate::widgets::strong_font;
+
+const LEARN: f32 = 58.0;
+const MENU: f32 = 44.0;
+
+/// Which of Learn and Details have buttons of their own, and how wide Details is.
+fn details_width(form: Form, page_width: f32) -> Option<f32> {
+    match form {
+        Form::Compact if page_width < MIDDLE => None,
+        Form::Desktop | Form::Tablet => Some(90.0),
+        Form::Phone | Form::Compact => Some(66.0),
+    }
+}
+
+pub(crate) fn navigation_width(form: Form, page_width: f32) -> f32 {
+    details_width(form, page_width).map_or(MENU, |details| LEARN + details + MENU)
+}
+
+/// Paints the logo and `name` into `rect`.
+pub(crate) fn paint_brand(ui: &Ui, rect: Rect, name: &str) {
+    let colors = UiColours::of(ui);
+    paint_logo(ui.painter(), Rect::from_center_size(rect.left_center() + vec2(12.0, 0.0), vec2(24.0, 16.0)), colors);
+    let name = wrapped(ui, name, strong_font(16.0), colors.text, vec2(rect.width() - 34.0, 22.0), Align::Min);
+    ui.painter().galley(pos2(rect.left() + 34.0, rect.center().y - name.size().y / 2.0).round(), name, colors.text);
+}
+
+pub(crate) fn navigation_ui(ui: &mut Ui, view: &PageView, form: Form, out: &mut Outbox) {
+    let mut row = ui.max_rect();
+    let details_width = details_width(form, ui.ctx().content_rect().width());
+    if let Some(width) = details_width {
+        let about = "Short guided labs, and incidents to diagnose";
+        Control::new("Learn", Look::Plain).sends(ui, take_left(&mut row, LEARN), Intent::Lab(LabIntent::ShowList), about, out);
+        let is_open = view.tab.is_some();
+        let details = Control::new("Details", if is_open { Look::Raised } else { Look::Plain });
+        let about = "Jobs, metrics, the Raft log, events and a terminal";
+        let details = details.icon((width > 80.0).then_some(Icon::Panel));
+        let response = details.sends(ui, take_left(&mut row, width), Intent::ToggleDock, about, out);
+        response.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, is_open, "Details"));
+    }
+    let button = Control::icon_only("Menu", Icon::More, Look::Plain).show(ui, ui.id().with("menu"), row);
+    menu(&button, |ui| {
+        let mut items = Vec::new();
+        if details_width.is_none() {
+            items.push(menu_item(ui, "Learn", Intent::Lab(LabIntent::ShowList), out));
+            items.push(menu_item(ui, "Details", Intent::ToggleDock, out));
+        }
+        items.extend(file_items(ui, out));
+        ui.separator();
+        items.extend(preference_items(ui, view, out));
+        if form != Form::Desktop {
+            ui.separator();
+            items.extend(run_items(ui, view, out));
+        }
+        items
+    });
+}
+
+fn file_items(ui: &mut Ui, out: &mut Outbox) -> [Response; 4] {
+    [
+        menu_item(ui, "Share", Intent::Share, out).explained("Get a link to this run, or HTML to embed it"),
+        menu_item(ui, "Export", Intent::Export(ExportIntent::Open), out).explained("Save metrics, charts or the scenario"),
+        menu_item(ui, "Open a file", Intent::OpenFilePicker, out)
+            .explained("A job trace, slurm.conf, snapshot, scenario, lab or incident"),
+        menu_item(ui, "Your files", Intent::Import(ImportIntent::Show), out).explained("The files that you have opened"),
+    ]
+}
+
+fn preference_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> Vec<Response> {
+    let mut switch = |ui: &mut Ui, label: &str, on: bool, intent| {
+        let item = menu_item(ui, &format!("{label}: {}", if on { "on" } else { "off" }), intent, out);
+        item.widget_info(|| WidgetInfo::selected(WidgetType::Checkbox, true, on, label));
+        item
+    };
+    let mut items = vec![
+        switch(ui, "Captions", view.state.captions(), Intent::ToggleCaptions),
+        switch(ui, "Present", view.state.projector(), Intent::ToggleProjector).explained("Enlarge everything for a projector"),
+        menu_item(ui, "Switch theme", Intent::ToggleTheme, out),
+        menu_item(ui, "Shortcuts and legend", Intent::ToggleHelp, out),
+    ];
+    items.extend(view.has_manual.then(|| menu_item(ui, "Manual", Intent::OpenManual, out)));
+    items
+}
+
+/// What a desktop has in the action bar, on the timeline and in the corners of the scene.
+fn run_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> Vec<Response> {
+    let mut items = vec![
+        menu_item(ui, &view.bar.cluster, Intent::ShowPolicies(true), out).named(|| format!("Cluster: {}", view.bar.cluster)),
+        speed_ui(ui, &view.bar, out),
+        menu_item(ui, "Draw a partition", Intent::TakePen(Some(CutDirection::Both)), out),
+    ];
+    items.extend(baseline_items(ui, view, out));
+    items.extend((!view.tape.live).then(|| menu_item(ui, "Return to the present", Intent::GoLive, out)));
+    for (branch, name) in view.tape.branches.iter().enumerate().filter(|(branch, _)| *branch != view.tape.branch) {
+        items.push(menu_item(ui, &format!("Timeline {}: {name}", branch + 1), Intent::SwitchBranch(branch), out));
+    }
+    ui.separator();
+    items.extend(jump_items(ui, out));
+    ui.separator();
+    items.extend(crate::legend::color_items(ui, &view.legend, out));
+    items
+}

@@ -1,0 +1,142 @@
+//! The metrics beside or below the scene: large numbers with sparklines, and the baseline next to each.
+
+use egui::{Align, Align2, Color32, FontId, Mesh, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, pos2, vec2};
+use switchyard_view::captions::{Cost, Tone};
+use switchyard_view::metrics::{Metric, MetricsView, Sparkline};
+
+use crate::access::Accessible;
+use crate::action_bar::grid;
+use crate::control::wrapped;
+use crate::ui_colours::UiColours;
+use crate::widgets::medium_font;
+
+/// Room to the right of a sparkline, for the labels of its axis.
+const AXIS: f32 = 38.0;
+
+/// In a column if the room is upright, else in a row.
+pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView) {
+    let room = ui.max_rect();
+    let metrics = [&view.pending, &view.utilization];
+    if room.width() > 1.5 * room.height() {
+        // A phone has room for two, and its caption states the cost.
+        let cost = view.cost.as_ref().filter(|_| room.width() >= 600.0);
+        let columns = if room.width() >= 600.0 { 3 } else { 2 };
+        let cells = grid(room.shrink2(vec2(16.0, 3.0)), columns, columns);
+        let size = if room.height() < 60.0 { 18.0 } else { 26.0 };
+        for (metric, cell) in metrics.into_iter().zip(&cells) {
+            metric_ui(ui, metric, view.other, cell.with_max_x(cell.right() - 4.0), size);
+        }
+        if let Some((cost, cell)) = cost.zip(cells.get(2)) {
+            cost_ui(ui, cost, *cell, size);
+        }
+        return;
+    }
+    let is_large = room.height() >= 460.0;
+    let (size, inset) = if is_large { (40.0, vec2(16.0, 32.0)) } else { (22.0, vec2(10.0, 6.0)) };
+    let (cost_height, gap) = if is_large { (132.0, 24.0) } else { (64.0, 8.0) };
+    let mut rest = Rect::from_min_max(room.min + inset, room.max - vec2(inset.x + 8.0, 8.0));
+    let height = ((rest.height() - cost_height) / 2.0).min(182.0);
+    for metric in metrics {
+        metric_ui(ui, metric, view.other, rest.with_max_y(rest.top() + height - gap), size);
+        rest.min.y += height;
+    }
+    if let Some(cost) = &view.cost {
+        cost_ui(ui, cost, rest.with_max_y(rest.top() + 92.0_f32.min(rest.height())), size);
+    }
+    if let Some(legend) = view.legend.as_ref().filter(|_| is_large) {
+        let colors = UiColours::of(ui);
+        let text = wrapped(ui, legend, FontId::proportional(13.0), colors.info, vec2(rest.width() - 24.0, 36.0), Align::Min);
+        let at = pos2(rest.left() + 24.0, rest.top() + cost_height - 34.0);
+        paint_dashes(ui.painter(), at + vec2(-6.0, 9.0), colors.info);
+        ui.painter().galley(at, text, colors.info);
+    }
+}
+
+/// The dashes that stand for the baseline, ending at `right`.
+fn paint_dashes(painter: &Painter, right: Pos2, color: Color32) {
+    painter.extend(Shape::dashed_line(&[right - vec2(18.0, 0.0), right], Stroke::new(1.5, color), 4.0, 3.0));
+}
+
+/// Paints a label with a large value below it, and returns where the value is.
+fn paint_number(ui: &Ui, rect: Rect, label: &str, value: &str, size: f32, color: Color32) -> Rect {
+    let label_size = if size >= 26.0 { 14.0 } else { 12.0 };
+    let label = ui.painter().text(rect.min, Align2::LEFT_TOP, label, medium_font(label_size), UiColours::of(ui).muted);
+    ui.painter().text(pos2(rect.left(), label.bottom() - 0.1 * size), Align2::LEFT_TOP, value, medium_font(size), color)
+}
+
+fn metric_ui(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) {
+    let (colors, painter) = (UiColours::of(ui), ui.painter());
+    let value = paint_number(ui, rect, &metric.label, &metric.value, size, colors.text);
+    let baseline = metric.baseline.as_ref().map(|baseline| format!("{other} {baseline}"));
+    if let Some(baseline) = &baseline {
+        let at = pos2(rect.right(), value.bottom() - 0.19 * size);
+        let text = painter.text(at, Align2::RIGHT_BOTTOM, baseline, medium_font(if size >= 40.0 { 14.0 } else { 12.0 }), colors.info);
+        if text.left() - 30.0 > value.right() {
+            paint_dashes(painter, text.left_center() - vec2(6.0, 0.0), colors.info);
+        }
+    }
+    let has_time_axis = size >= 40.0;
+    let plot = Rect::from_min_max(
+        pos2(rect.left(), value.bottom() + 0.15 * size),
+        rect.max - vec2(AXIS, if has_time_axis { 22.0 } else { 6.0 }),
+    );
+    if plot.height() >= 16.0 {
+        paint_sparkline(painter, plot, &metric.sparkline, has_time_axis, colors);
+    }
+    let spoken = || format!("{}: {}{}", metric.label, metric.value, baseline.map(|text| format!(", {text}")).unwrap_or_default());
+    ui.interact(rect, ui.id().with(&metric.label), Sense::hover()).reads(spoken).explained(&metric.about);
+}
+
+fn cost_ui(ui: &Ui, cost: &Cost, rect: Rect, size: f32) {
+    let colors = UiColours::of(ui);
+    let color = match cost.tone {
+        Tone::Plain => colors.text,
+        Tone::Good => colors.ok,
+        Tone::Bad => colors.bad,
+    };
+    let value = paint_number(ui, rect, cost.label, &cost.value, size, color);
+    let at = value.right_bottom() + vec2(8.0, -0.17 * size);
+    ui.painter().text(at, Align2::LEFT_BOTTOM, &cost.unit, medium_font(if size >= 40.0 { 16.0 } else { 13.0 }), color);
+    if value.bottom() + 15.0 <= rect.bottom() {
+        let font = FontId::proportional(if size >= 40.0 { 13.0 } else { 12.0 });
+        let detail = wrapped(ui, &cost.detail, font, colors.muted, vec2(rect.width() + 8.0, 18.0), Align::Min);
+        ui.painter().galley(value.left_bottom() - vec2(0.0, 2.0), detail, colors.muted);
+    }
+    let spoken = || format!("{}: {} {}. {}", cost.label, cost.value, cost.unit, cost.detail);
+    ui.interact(rect, ui.id().with("cost"), Sense::hover()).reads(spoken).explained(cost.about);
+}
+
+fn paint_sparkline(painter: &Painter, plot: Rect, line: &Sparkline, has_time_axis: bool, colors: &UiColours) {
+    let at = |[x, y]: [f32; 2]| plot.lerp_inside(vec2(x, 1.0 - y));
+    let steps = |curve: &[[f32; 2]]| {
+        let mut points: Vec<Pos2> = curve.array_windows().flat_map(|[from, to]| [at(*from), at([to[0], from[1]])]).collect();
+        points.extend(curve.last().copied().map(at));
+        // A point on a straight stretch would be drawn as a joint, and would restart the dashes.
+        points.dedup_by(|next, last| next.distance(*last) < 0.5);
+        points
+    };
+    let mut fill = Mesh::default();
+    for (place, [from, to]) in line.shown.array_windows().enumerate() {
+        let (other, color) = match line.baseline.get(place) {
+            Some([_, other]) if (from[1] > *other) == line.higher_is_worse => (*other, colors.bad.gamma_multiply(0.32)),
+            Some([_, other]) => (*other, colors.info.gamma_multiply(0.18)),
+            None => (0.0, colors.text.gamma_multiply(0.06)),
+        };
+        fill.add_colored_rect(Rect::from_two_pos(at(*from), at([to[0], other])), color);
+    }
+    painter.add(fill);
+    painter.hline(plot.x_range(), plot.bottom() + 0.5, Stroke::new(1.0, colors.line_strong));
+    painter.extend(Shape::dashed_line(&steps(&line.baseline), Stroke::new(1.5, colors.info), 4.0, 3.0));
+    painter.add(Shape::line(steps(&line.shown), Stroke::new(1.8, colors.text)));
+    if let Some(now) = line.shown.last() {
+        painter.circle_filled(at(*now), 3.4, colors.text);
+    }
+    let Some([low, high, begin]) = &line.labels else { return };
+    let label = |at: Pos2, align, text: &str| painter.text(at, align, text, FontId::proportional(12.0), colors.muted);
+    label(plot.right_top() + vec2(9.0, 2.0), Align2::LEFT_CENTER, high);
+    label(plot.right_bottom() + vec2(9.0, -1.0), Align2::LEFT_CENTER, low);
+    if has_time_axis {
+        label(plot.left_bottom() + vec2(0.0, 5.0), Align2::LEFT_TOP, begin);
+        label(plot.right_bottom() + vec2(0.0, 5.0), Align2::RIGHT_TOP, "now");
+    }
+}

@@ -1,0 +1,61 @@
+//! The tools in the corners of the scene while Details is open.
+
+use egui::{Context, Frame, Rect, Response, Ui, vec2};
+use switchyard_view::intent::{CutDirection, Intent};
+use switchyard_view::timeline::StopCondition;
+
+use crate::access::Accessible;
+use crate::control::{Control, Look, menu, menu_item, take_left, take_right};
+use crate::legend::color_items;
+use crate::marks::Icon;
+use crate::outbox::Outbox;
+use crate::page::{PageView, area};
+
+const HEIGHT: f32 = 30.0;
+
+pub(crate) fn scene_tools_ui(ctx: &Context, view: &PageView, free: Rect, out: &mut Outbox) {
+    let inner = free.shrink2(vec2(12.0, 10.0));
+    let quiet = |name| Control::new(name, Look::Quiet).size(14.0);
+    area(ctx, "scene top", inner.with_max_y(inner.top() + HEIGHT), Frame::NONE, |ui| {
+        let mut row = ui.max_rect();
+        let label = format!("Color by {}", view.legend.by.name());
+        let colors = Control::new(&label, Look::Quiet).size(14.0).with_menu();
+        let colors = colors.show(ui, ui.id().with("colors"), take_left(&mut row, colors.width(ui).min(inner.width() / 3.0)));
+        menu(&colors, |ui| color_items(ui, &view.legend, out));
+        let pen = quiet("Draw a partition");
+        let pen_rect = take_right(&mut row, pen.width(ui).min(inner.width() / 3.0));
+        if view.baseline.is_some() || view.baseline_progress.is_some() {
+            let label = view.baseline_progress.map_or("Baseline".to_owned(), |percent| format!("Baseline {percent}%"));
+            let baseline = Control::new(&label, Look::Quiet).size(14.0).with_menu();
+            let rect = row.with_min_x((row.right() - baseline.width(ui)).max(row.left()));
+            menu(&baseline.show(ui, ui.id().with("baseline"), rect), |ui| baseline_items(ui, view, out));
+        }
+        let about = "Draw a line between hosts, or a loop around some, to cut them off from the rest";
+        pen.sends(ui, pen_rect, Intent::TakePen(Some(CutDirection::Both)), about, out);
+    });
+    let bottom = Rect::from_min_size(inner.left_bottom() - vec2(0.0, HEIGHT), vec2(176.0, HEIGHT));
+    area(ctx, "scene bottom", bottom, Frame::NONE, |ui| {
+        let mut row = ui.max_rect();
+        let step = quiet("Step").icon(Some(Icon::Step));
+        step.sends(ui, take_left(&mut row, 78.0), Intent::RunTo(StopCondition::Event), "Step to the next event", out);
+        let jump = quiet("Jump to").with_menu().show(ui, ui.id().with("jump"), row);
+        menu(&jump.explained("Run to the next event of some kind, and pause there"), |ui| jump_items(ui, out));
+    });
+}
+
+pub(crate) fn jump_items(ui: &mut Ui, out: &mut Outbox) -> Vec<Response> {
+    let item = |moment: StopCondition| menu_item(ui, &format!("Next {}", moment.words()), Intent::RunTo(moment), out);
+    StopCondition::ALL.into_iter().map(item).collect()
+}
+
+pub(crate) fn baseline_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> Vec<Response> {
+    let mut items = Vec::new();
+    if let Some(baseline) = &view.baseline {
+        let label = if baseline.swapped { "Show your run" } else { "Show baseline" };
+        items.push(menu_item(ui, label, Intent::SwapBaseline, out).explained(&format!("The same jobs {}", baseline.label)));
+    }
+    if view.baseline.is_some() || view.baseline_progress.is_some() {
+        items.push(menu_item(ui, "Stop comparing", Intent::CloseBaseline, out));
+    }
+    items
+}

@@ -1,0 +1,65 @@
+//! The bar along the bottom: playback, the four actions, and which cluster is running.
+
+use switchyard_sim::World;
+
+use crate::pace::{self, Pace};
+use crate::policy::PolicyView;
+use crate::switch::SwitchView;
+use crate::words::{clock, clock_millis, counted, day};
+
+/// From this share of the requested speed on, the actual speed isn't worth mentioning.
+const KEEPS_UP: f64 = 0.85;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct ActionBarView {
+    pub pace: Pace,
+    /// The time of day, as precise as can be read at this speed.
+    pub clock: String,
+    /// Only from the second day on, or when the run has a calendar.
+    pub day: Option<String>,
+    /// The actual speed, if this computer can't keep up with the requested one.
+    pub actual_speed: Option<String>,
+    /// Whether nothing has been done yet, so that "Kill a node" is the suggested next step.
+    pub is_untouched: bool,
+    pub switch: SwitchView,
+    pub policy: PolicyView,
+    /// `32 nodes, Slurm`.
+    pub cluster: String,
+    pub nodes: u32,
+    pub seed: u64,
+}
+
+impl ActionBarView {
+    pub fn of(world: &World, pace: Pace) -> Self {
+        let nodes = world.fleet().nodes().len() as u32;
+        let scheduler = if crate::kubernetes::is_wanted(world) { "Kubernetes" } else { "Slurm" };
+        let mut view = ActionBarView {
+            pace,
+            clock: String::new(),
+            day: None,
+            actual_speed: None,
+            is_untouched: world.interventions().is_empty(),
+            switch: SwitchView::of(world),
+            policy: PolicyView::of(world),
+            cluster: format!("{}, {scheduler}", counted(nodes.into(), "node")),
+            nodes,
+            seed: world.seed(),
+        };
+        view.follow(world, pace);
+        view
+    }
+
+    /// Updates what changes with every frame.
+    pub fn follow(&mut self, world: &World, pace: Pace) {
+        let now = world.now();
+        self.pace = pace;
+        self.clock = match pace.speed {
+            speed if speed < 1.0 => clock_millis(now),
+            speed if speed < 30.0 || !pace.playing => clock(now),
+            _ => clock(now).chars().take("00:00".len()).collect(),
+        };
+        self.day = (day(now) > 1).then(|| format!("day {}", day(now)));
+        let lags = pace.playing && pace.reached > 0.0 && pace.reached < pace.speed * KEEPS_UP;
+        self.actual_speed = lags.then(|| pace::words(pace.reached));
+    }
+}

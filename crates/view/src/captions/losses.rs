@@ -1,0 +1,110 @@
+//! The jobs that a fault interrupted, and the work that they lost.
+
+use std::collections::BTreeSet;
+
+use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
+use switchyard_sim::{JobState, World};
+
+use super::caption::{Cost, Tone};
+use crate::words::{counted, grouped, span, unit, units_of};
+
+/// A job that was running on a node when that node failed or was cut off.
+#[derive(Clone, Debug)]
+pub(super) struct Victim {
+    pub job: JobId,
+    pub nodes: Vec<NodeId>,
+    /// GPUs, or CPUs on a cluster without GPUs.
+    pub units: u32,
+    pub started: SimTime,
+    /// When it went back to the queue, if it has.
+    pub requeued: Option<SimTime>,
+    /// When it started again, if it has.
+    pub restarted: Option<SimTime>,
+}
+
+impl Victim {
+    fn ran(&self) -> Option<SimDuration> {
+        self.requeued.map(|at| at.since(self.started))
+    }
+
+    pub(super) fn is_pending(&self, world: &World) -> bool {
+        world.cluster_state().job(self.job).is_some_and(|record| record.state == JobState::Pending)
+    }
+}
+
+/// The largest job comes first. Jobs that ended without being requeued are left out.
+pub(super) fn victims(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Vec<Victim> {
+    let attempts = world.attempts();
+    let running_then = attempts.since(at).into_iter().filter_map(|place| attempts.get(place));
+    let mut found = Vec::new();
+    for attempt in running_then.take_while(|attempt| attempt.from <= at) {
+        let Some(record) = world.cluster_state().job(attempt.job) else {
+            debug_assert!(false, "job {} has an attempt but no record", attempt.job);
+            continue;
+        };
+        let placement = attempt.lost.as_deref().unwrap_or(&record.placement);
+        let has_ended = attempt.until.is_some() && attempt.lost.is_none();
+        if has_ended || !placement.nodes().any(|node| nodes.contains(&node)) {
+            continue;
+        }
+        found.push(Victim {
+            job: attempt.job,
+            nodes: placement.nodes().collect(),
+            units: units_of(world.fleet(), &placement.total()),
+            started: attempt.from,
+            requeued: attempt.until,
+            restarted: (record.attempt > attempt.number).then_some(record.started_at),
+        });
+    }
+    found.sort_by_key(|victim| std::cmp::Reverse(victim.units));
+    found
+}
+
+/// What these jobs have lost so far, by the ledger.
+fn lost_hours(world: &World, victims: &[Victim]) -> f64 {
+    let requeued = victims.iter().filter(|victim| victim.requeued.is_some());
+    requeued.map(|victim| world.lost_by(victim.job).as_hours_f64()).sum()
+}
+
+/// `9.1`, or `554` where a decimal would say nothing.
+pub(super) fn hours(amount: f64) -> String {
+    if amount < 100.0 { format!("{amount:.1}") } else { grouped(amount.round() as u64) }
+}
+
+/// `9.1 GPU-hours`.
+pub(super) fn lost_work(world: &World, victims: &[Victim]) -> String {
+    format!("{} {}-hours", hours(lost_hours(world, victims)), unit(world.fleet()))
+}
+
+/// Nothing until the first of them is requeued.
+pub(super) fn cost(world: &World, victims: &[Victim]) -> Option<Cost> {
+    let unit = unit(world.fleet());
+    let requeued: Vec<&Victim> = victims.iter().filter(|victim| victim.requeued.is_some()).collect();
+    let lost = lost_hours(world, victims);
+    let detail = match requeued[..] {
+        [] => return None,
+        [only] => {
+            let ran = only.ran()?;
+            let this_attempt = f64::from(only.units) * ran.as_secs_f64() / 3_600.0;
+            if lost > this_attempt + 0.05 {
+                format!("All interrupted runs of job {}", only.job)
+            } else {
+                format!("{} × {}, no checkpoint", counted(only.units.into(), unit), whole_minutes(ran))
+            }
+        }
+        _ => format!("{}, no checkpoints", counted(requeued.len() as u64, "job")),
+    };
+    Some(Cost {
+        label: "Lost work",
+        value: hours(lost),
+        unit: format!("{unit}-hours"),
+        detail,
+        about: "The time that the affected jobs had already used when they were requeued. Without checkpoints, they start over.",
+        tone: Tone::Bad,
+    })
+}
+
+pub(super) fn whole_minutes(duration: SimDuration) -> String {
+    let secs = duration.as_secs_f64();
+    span(SimDuration::from_secs(if secs < 60.0 { secs.round() } else { (secs / 60.0).round() * 60.0 } as u64))
+}

@@ -1,0 +1,210 @@
+//! Captions about nodes that were killed or cut off: why the leader waits, and what becomes of their jobs.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use switchyard_model::{NodeId, ReplicaId, SimTime};
+use switchyard_sim::{Agent, Endpoint, Sabotage, World};
+
+use super::caption::{Caption, Focus, Note, Shot, Tone, Topic};
+use super::election::reaches;
+use super::losses::{Victim, cost, lost_work, victims, whole_minutes};
+use crate::scene_state::Thing;
+use crate::words::{counted, minute, node_name, rack_name, span};
+
+/// Some nodes as the subject of a sentence, with the words that agree with it.
+struct Subject {
+    name: String,
+    /// For a label in the scene.
+    short: String,
+    thing: Thing,
+    is: &'static str,
+    it: &'static str,
+    its: &'static str,
+}
+
+impl Subject {
+    fn of(world: &World, nodes: &BTreeSet<NodeId>) -> Option<Self> {
+        let (fleet, first) = (world.fleet(), *nodes.first()?);
+        let count = counted(nodes.len() as u64, "node");
+        let whole_rack = fleet.racks().iter().find(|rack| rack.nodes.iter().eq(nodes));
+        let (name, short, thing, is_one) = match whole_rack {
+            _ if nodes.len() == 1 => {
+                let name = node_name(fleet, first);
+                (format!("Node {name}"), name, Thing::Node(first), true)
+            }
+            Some(rack) => {
+                let name = rack_name(rack.id);
+                (format!("Rack {name}"), name, Thing::Rack(rack.id), true)
+            }
+            None if nodes.len() == fleet.nodes().len() => (format!("All {count}"), count, Thing::Node(first), false),
+            None => (count.clone(), count, Thing::Node(first), false),
+        };
+        let (is, it, its) = if is_one { ("is", "it", "its") } else { ("are", "they", "their") };
+        Some(Subject { name, short, thing, is, it, its })
+    }
+}
+
+fn agents(world: &World) -> impl Iterator<Item = (NodeId, &Agent)> {
+    world.fleet().nodes().iter().map(|node| node.id).zip(world.agents())
+}
+
+fn is_broken(world: &World, rule: Sabotage) -> bool {
+    world.broken_rules().any(|broken| broken == rule)
+}
+
+pub(super) fn dead_nodes(world: &World) -> BTreeSet<NodeId> {
+    agents(world).filter(|(_, agent)| !agent.is_up()).map(|(node, _)| node).collect()
+}
+
+/// Nodes that are running, but can't renew their leases with any replica that leads or could lead.
+pub(super) fn cut_off_nodes(world: &World, deciders: &[ReplicaId]) -> BTreeSet<NodeId> {
+    let is_cut_off = |node, agent: &Agent| agent.is_up() && !reaches(world, Endpoint::Node(node), deciders);
+    agents(world).filter(|(node, agent)| is_cut_off(*node, agent)).map(|(node, _)| node).collect()
+}
+
+/// `job 7`, or `3 jobs`, and whether that is one.
+fn jobs(victims: &[Victim]) -> (String, bool) {
+    match victims {
+        [only] => (format!("job {}", only.job), true),
+        _ => (counted(victims.len() as u64, "job"), false),
+    }
+}
+
+fn shot(world: &World, nodes: &BTreeSet<NodeId>) -> Shot {
+    let mut racks = world.fleet().racks().iter().filter(|rack| rack.nodes.iter().any(|node| nodes.contains(node)));
+    match (racks.next(), racks.next()) {
+        (Some(only), None) => Shot::Rack(only.id),
+        _ => Shot::Cluster,
+    }
+}
+
+/// What has become of the jobs on `nodes`, which were killed at `at`.
+pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Option<Caption> {
+    let subject = Subject::of(world, nodes)?;
+    let Subject { name, is, it, .. } = &subject;
+    let killed = Note::at(subject.thing, Tone::Bad, format!("{} killed {}", subject.short, minute(at, world.now())));
+    let victims = victims(world, nodes, at);
+    let mut lit: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
+    let Some(largest) = victims.first() else {
+        let body = format!("The cluster has less capacity until {it} {is} restarted.");
+        let caption = Caption::new(Topic::Change, format!("{name} {is} down, but no job lost any work."), body);
+        return Some(caption.pointing(Focus::briefly(lit, vec![killed])));
+    };
+    let (jobs, is_one) = jobs(&victims);
+    if victims.iter().any(|victim| victim.requeued.is_none()) {
+        let title = format!("{name} {is} down, and {jobs} {} stuck.", if is_one { "is" } else { "are" });
+        let body = if is_broken(world, Sabotage::RequeueWaitsForTheLease) {
+            "With the lease rule off, the scheduler requeues as soon as a node misses its heartbeats.".to_owned()
+        } else {
+            let lease = span(world.timing().lease());
+            format!("A silent node might still be running, so the scheduler waits {lease} before requeueing.")
+        };
+        lit.extend(victims.iter().flat_map(|victim| &victim.nodes).copied().map(Thing::Node));
+        let mut notes = vec![killed];
+        let survivor = largest.nodes.iter().rev().find(|node| !nodes.contains(node));
+        notes.extend(survivor.map(|node| {
+            let text = format!("Job {} stuck for {}", largest.job, whole_minutes(world.now().since(at)));
+            Note::at(Thing::Node(*node), Tone::Plain, text)
+        }));
+        let focus = Focus { lit, notes, shot: shot(world, nodes), ..Focus::default() };
+        return Some(Caption::new(Topic::Waiting, title, body).pointing(focus).costing(cost(world, &victims)));
+    }
+    let title = format!("{name} {is} down, so {jobs} {} to start over.", if is_one { "has" } else { "have" });
+    Some(aftermath(world, title, &victims, (nodes, killed)))
+}
+
+/// The same for nodes that were cut off at `at`.
+pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Option<Caption> {
+    let subject = Subject::of(world, nodes)?;
+    let Subject { name, is, it, its, .. } = &subject;
+    let note = Note::at(subject.thing, Tone::Bad, format!("{} cut off", subject.short));
+    let victims = victims(world, nodes, at);
+    let lit: Vec<Thing> = match subject.thing {
+        Thing::Rack(_) => vec![subject.thing],
+        _ => nodes.iter().copied().map(Thing::Node).collect(),
+    };
+    if victims.is_empty() {
+        let caption = Caption::new(
+            Topic::Change,
+            format!("{name} {is} cut off from the leader."),
+            "No job can start there until the network heals.",
+        );
+        return Some(caption.pointing(Focus::briefly(lit, vec![note])));
+    }
+    let is_busy = |node: &NodeId| world.agents().get(node.index()).is_some_and(|agent| agent.running().next().is_some());
+    if nodes.iter().any(is_busy) || victims.iter().all(|victim| victim.requeued.is_none()) {
+        let body = if is_broken(world, Sabotage::AgentsFenceThemselves) {
+            "The rule that makes a node stop its jobs when its lease expires is turned off.".to_owned()
+        } else {
+            let lease = span(world.timing().lease());
+            format!("A node that can't reach the leader for {lease} stops its jobs, so that no job runs twice.")
+        };
+        let focus = Focus { lit, notes: vec![note], shot: shot(world, nodes), ..Focus::default() };
+        let title = format!("{name} {is} cut off, but {its} jobs keep running.");
+        return Some(Caption::new(Topic::Waiting, title, body).pointing(focus).costing(cost(world, &victims)));
+    }
+    let lease = if *it == "it" { "lease" } else { "leases" };
+    Some(aftermath(world, format!("{name} lost {its} {lease} and stopped {its} jobs."), &victims, (nodes, note)))
+}
+
+/// The victims are back in the queue, or have restarted.
+fn aftermath(world: &World, title: String, victims: &[Victim], (nodes, fault): (&BTreeSet<NodeId>, Note)) -> Caption {
+    let (jobs, is_one) = jobs(victims);
+    let lost = lost_work(world, victims);
+    let mut lit: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
+    let caption = if let Some(pending) = victims.iter().find(|victim| victim.is_pending(world)) {
+        let body = if is_one {
+            format!("{} lost {lost} and is back in the queue.", crate::words::capitalised(&jobs))
+        } else {
+            format!("The {jobs} lost {lost} and went back to the queue.")
+        };
+        let job = Thing::Job(pending.job);
+        let when = pending.requeued.map(|at| minute(at, world.now())).unwrap_or_default();
+        let from = nodes.iter().find(|node| pending.nodes.contains(node)).copied().map(Thing::Node);
+        lit.extend(victims.iter().filter(|victim| victim.is_pending(world)).map(|victim| Thing::Job(victim.job)));
+        let notes = vec![fault, Note::at(job, Tone::Plain, format!("Job {} requeued {when}", pending.job))];
+        let arrows = from.map(|from| (from, job, Tone::Bad)).into_iter().collect();
+        Caption::new(Topic::Requeued, title, body).pointing(Focus {
+            arrows,
+            shot: shot(world, nodes),
+            ..Focus::briefly(lit, notes)
+        })
+    } else if let Some((victim, at)) = victims.iter().find_map(|victim| Some((victim, victim.restarted?))) {
+        let (job, when) = (Thing::Job(victim.job), minute(at, world.now()));
+        let waited = whole_minutes(at.since(victim.requeued.unwrap_or(at)));
+        let (title, body) = if is_one {
+            (
+                format!("Job {} restarted from scratch at {when}.", victim.job),
+                format!("It lost {lost} and spent {waited} back in the queue."),
+            )
+        } else {
+            (format!("All {jobs} have restarted from scratch."), format!("Together they lost {lost}."))
+        };
+        let is_running = world.cluster_state().job(victim.job).is_some_and(|record| record.ended_at < at);
+        let notes = vec![Note::at(job, Tone::Good, format!("Job {} restarted", victim.job))];
+        let focus = if is_running { Focus::briefly(vec![job], notes) } else { Focus::default() };
+        Caption::new(Topic::Restarted, title, body).pointing(Focus { secs: Some(4.0), ..focus })
+    } else {
+        Caption::new(Topic::Requeued, title, format!("That cost {lost}."))
+    };
+    caption.costing(cost(world, victims))
+}
+
+/// A job that is running twice right now.
+pub(super) fn runs_twice(world: &World) -> Option<Caption> {
+    let mut seen = BTreeMap::new();
+    let mut parts = agents(world).flat_map(|(node, agent)| agent.running().map(move |part| (node, part)));
+    let (job, old, new) = parts.find_map(|(node, part)| {
+        let this = (part.attempt, node);
+        let other = *seen.entry(part.job).or_insert(this);
+        (other.0 != this.0).then(|| (part.job, this.min(other).1, this.max(other).1))
+    })?;
+    let name = |node| node_name(world.fleet(), node);
+    let body = format!("It never stopped on {}, and it was started again on {}.", name(old), name(new));
+    let notes = vec![
+        Note::at(Thing::Node(old), Tone::Bad, "Still running"),
+        Note::at(Thing::Node(new), Tone::Bad, "Second copy"),
+    ];
+    let caption = Caption::new(Topic::Violation, format!("Job {job} is running twice."), body);
+    Some(caption.pointing(Focus::briefly(vec![Thing::Job(job)], notes)))
+}

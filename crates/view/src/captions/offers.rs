@@ -1,0 +1,53 @@
+//! The button that repairs what is broken.
+
+use switchyard_sim::{Command, Endpoint, Intervention, World};
+
+use super::caption::Offer;
+use crate::intent::Intent;
+use crate::resolve::{has_power, is_partitioned};
+use crate::scene_state::Thing;
+use crate::words::node_name;
+
+/// Repairs what the last action broke. If that is fine again, it repairs whatever broke most recently before.
+pub(super) fn repair(world: &World, action: &[Intervention]) -> Option<Offer> {
+    let rack = world.fleet().racks().iter().find(|rack| {
+        let crashes = |node| action.iter().any(|one| one.command == Command::CrashNode(node));
+        action.len() > 1 && rack.nodes.iter().copied().all(crashes) && !has_power(world, Thing::Rack(rack.id))
+    });
+    if let Some(rack) = rack {
+        return Some(Offer::main("Restart rack", Intent::Restart(Thing::Rack(rack.id))));
+    }
+    world.interventions().iter().rev().enumerate().find_map(|(age, one)| {
+        let is_last_action = age < action.len();
+        let (label, intent) = repair_of(world, &one.command, is_last_action)?;
+        Some(Offer { label, intent, is_main: is_last_action })
+    })
+}
+
+fn repair_of(world: &World, command: &Command, is_last_action: bool) -> Option<(String, Intent)> {
+    let restart = |thing, name: &str| (!has_power(world, thing)).then(|| (format!("Restart {name}"), Intent::Restart(thing)));
+    let command_if = |applies: bool, label: &str, command| applies.then(|| (label.to_owned(), Intent::Do(command)));
+    match command {
+        Command::CrashNode(node) if is_last_action => restart(Thing::Node(*node), "node"),
+        Command::CrashNode(node) => restart(Thing::Node(*node), &node_name(world.fleet(), *node)),
+        Command::CrashReplica(id) => restart(Thing::Replica(*id), &id.letter().to_string()),
+        Command::FailLeaf(rack) => restart(Thing::Leaf(*rack), "switch"),
+        Command::CrashAccounting => restart(Thing::Accounting, "accounting"),
+        Command::Partition(_) | Command::CutLink(_) | Command::Mute(_) | Command::Topology(_) => {
+            is_partitioned(world).then(|| ("Heal".to_owned(), Intent::Heal))
+        }
+        Command::FailFeed(feed) => command_if(world.dark_feeds().contains(feed), "Restore power", Command::RestoreFeed(*feed)),
+        Command::Pause(host @ (Endpoint::Node(_) | Endpoint::Replica(_))) => {
+            command_if(world.is_paused(*host), "Resume", Command::Resume(*host))
+        }
+        Command::FreezeDatabase => command_if(world.accounting().is_frozen(), "Unfreeze", Command::ThawDatabase),
+        Command::MakeStorageReadOnly => {
+            command_if(world.storage_is_read_only(), "Make writable", Command::MakeStorageWritable)
+        }
+        Command::Inject(fault) => {
+            let stands = crate::faults::shown(world).any(|shown| shown == fault);
+            command_if(stands, "Repair", Command::Repair(fault.clone()))
+        }
+        _ => None,
+    }
+}

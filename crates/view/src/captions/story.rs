@@ -1,0 +1,140 @@
+//! Words the consequences of the last action, from the state of the world.
+
+use std::collections::BTreeSet;
+
+use switchyard_model::{NodeId, ReplicaId};
+use switchyard_sim::{Cause, Command, Event, Intervention, Invariant, Scenario, World};
+
+use super::caption::{Caption, Focus, Offer, Topic};
+use super::{election, nodes, offers, scheduling};
+use crate::baseline::{BaselineView, split_last_act, visitor_acts};
+use crate::events::sentence;
+use crate::intent::{Intent, Tab};
+use crate::quorum::Quorum;
+use crate::scenario_file::attribute;
+use crate::scene_state::Thing;
+use crate::status::status;
+use crate::summary::RunSummary;
+use crate::words::{capitalised, counted};
+
+/// What a caption needs to know besides the world.
+#[derive(Clone, Copy, Debug)]
+pub struct Context<'a> {
+    /// Tells the visitor's actions from those that the run had planned.
+    pub scenario: &'a Scenario,
+    pub baseline: Option<&'a BaselineView>,
+    /// The result of the run that this one repeats.
+    pub previous: Option<&'a RunSummary>,
+}
+
+/// Whether captions report this event, so that a screen reader needn't announce it separately.
+pub const fn covers(event: &Event) -> bool {
+    matches!(
+        event,
+        Event::JobRequeued { cause: Cause::Lost { .. }, .. }
+            | Event::NodeFencedItself { .. }
+            | Event::NodeSuspect(_)
+            | Event::NodeDown(_)
+    )
+}
+
+/// The caption for the world as it is now. There is none until something has been done, or while an incident hides its fault.
+pub fn story(world: &World, context: Context<'_>) -> Option<Caption> {
+    if world.has_hidden_faults() {
+        return None;
+    }
+    let action = split_last_act(world.interventions()).1;
+    if let Some(baseline) = context.baseline.filter(|view| view.swapped) {
+        let caption = Caption::new(Topic::Baseline, "This is the baseline: the run without your last change.", &baseline.headline);
+        return Some(Caption { offers: vec![Offer::main("Back to your run", Intent::SwapBaseline)], ..caption });
+    }
+    let violation = violation(world);
+    if let Some(summary) = RunSummary::of(world).filter(|_| violation.is_none()) {
+        return Some(summary.caption(context.previous));
+    }
+    let mut caption = violation.or_else(|| consequence(world, action, context))?;
+    caption.cost = caption.cost.or_else(|| scheduling::stranded(world));
+    caption.offers.extend(offers::repair(world, action));
+    if action.last().is_some_and(|last| visitor_acts(world, context.scenario).last() == Some(last)) {
+        caption.offers.push(Offer::new("Undo", Intent::Undo));
+    }
+    Some(caption)
+}
+
+fn violation(world: &World) -> Option<Caption> {
+    let latest = world.violations().last()?;
+    let runs_twice = world.violations().iter().any(|violation| violation.invariant == Invariant::RunsOnce);
+    let caption = runs_twice.then(|| nodes::runs_twice(world)).flatten().unwrap_or_else(|| {
+        let seen = capitalised(latest.seen.trim_end_matches('.'));
+        Caption::new(Topic::Violation, "An invariant was violated.", format!("{seen}."))
+    });
+    Some(Caption { offers: vec![Offer::new("Show invariants", Intent::OpenTab(Tab::Invariants))], ..caption })
+}
+
+fn consequence(world: &World, action: &[Intervention], context: Context<'_>) -> Option<Caption> {
+    let last = action.last()?;
+    let of_the_action = match Quorum::of(world) {
+        Quorum::Led(leader) => specific(world, action, leader),
+        // Every run begins with an election, which no action caused.
+        Quorum::Electing if crate::raft::highest_term(world) <= 1 && last.at == world.began() => None,
+        Quorum::Electing => Some(election::under_way(world)),
+        lost => election::no_quorum(world, lost),
+    };
+    let compared = context.baseline.and_then(|view| scheduling::compared(world, view));
+    Some(match (of_the_action, compared) {
+        (Some(caption), Some(compared)) if caption.topic == Topic::Setting => {
+            Caption { cost: scheduling::stranded(world).or(compared.cost.clone()), ..compared }
+        }
+        (Some(caption), _) => caption,
+        (None, compared) => {
+            let mut done = sentence(world, &Event::Intervened(last.command.clone()));
+            attribute(&mut done, context.scenario, last.at.as_secs_f64());
+            match compared {
+                Some(compared) => Caption { body: format!("{done} {}", compared.body), ..compared },
+                None => Caption::of_text(Topic::Change, &format!("{done} {}", status(world))),
+            }
+        }
+    })
+}
+
+/// For the kinds of action that have a story of their own, while `leader` has a quorum.
+fn specific(world: &World, action: &[Intervention], leader: ReplicaId) -> Option<Caption> {
+    let Intervention { at, command } = action.last()?;
+    match command {
+        Command::CrashNode(_) => {
+            let crashed = action.iter().filter_map(|one| match one.command {
+                Command::CrashNode(node) => Some(node),
+                _ => None,
+            });
+            nodes::killed(world, &crashed.collect::<BTreeSet<NodeId>>(), *at)
+        }
+        Command::FailFeed(_) => nodes::killed(world, &nodes::dead_nodes(world), *at),
+        Command::CrashReplica(_) => election::outcome(world, leader, *at),
+        Command::Partition(_) | Command::Mute(_) | Command::FailLeaf(_) => {
+            let cut_off = nodes::cut_off_nodes(world, &[leader]);
+            nodes::cut_off(world, &cut_off, *at).or_else(|| election::outcome(world, leader, *at))
+        }
+        Command::SetBackfill(on) => Some(scheduling::backfill_set(world, *on)),
+        Command::SetPolicy(name) => Some(scheduling::policy_set(world, name)),
+        Command::FreezeDatabase | Command::CrashAccounting => {
+            let waiting = counted(world.accounting_queue() as u64, "record");
+            let body = format!("Only reports need it. The backlog is {waiting} so far.");
+            Some(about(Thing::Accounting, "Accounting isn't responding, but jobs keep running.", &body))
+        }
+        Command::MakeStorageReadOnly => Some(about(
+            Thing::Storage,
+            "The state directory is read-only, so new jobs are rejected.",
+            "The controller can't save their scripts. Jobs that it has already accepted aren't affected.",
+        )),
+        Command::Inject(fault) => {
+            let title = format!("{}.", capitalised(&crate::faults::described(world.fleet(), fault)));
+            // Like a setting, this gives way to the comparison with the baseline once that shows a difference.
+            Some(Caption { topic: Topic::Setting, ..about(crate::faults::thing_of(fault), &title, fault.kind.about()) })
+        }
+        _ => None,
+    }
+}
+
+fn about(thing: Thing, title: &str, body: &str) -> Caption {
+    Caption::new(Topic::Change, title, body).pointing(Focus::briefly(vec![thing], Vec::new()))
+}

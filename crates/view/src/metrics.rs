@@ -1,0 +1,180 @@
+//! The metrics beside the scene: pending jobs and utilization, each with a sparkline and the baseline's value.
+
+use switchyard_model::{SimDuration, SimTime};
+use switchyard_sim::World;
+
+use crate::baseline::{BaselineView, Point};
+use crate::captions::Cost;
+use crate::charts::axis_begin;
+use crate::words::{grouped, span, unit};
+
+/// After an action, sparklines show this much of the past.
+const WINDOW: SimDuration = SimDuration::from_secs(300);
+/// In a long run samples are far apart, so the window grows until it has this many.
+const LEAST_POINTS: usize = 12;
+/// Before an action, they show at most this many of the latest samples.
+const MOST_POINTS: usize = 180;
+
+/// Curves hold their value until the next point. Both coordinates go from 0 to 1.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Sparkline {
+    pub shown: Vec<[f32; 2]>,
+    /// Empty without a baseline.
+    pub baseline: Vec<[f32; 2]>,
+    /// Labels for the bottom and the top of the axis, and for its left end. Only a comparison has them.
+    pub labels: Option<[String; 3]>,
+    pub higher_is_worse: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Metric {
+    pub label: String,
+    pub value: String,
+    /// The value in the other run.
+    pub baseline: Option<String>,
+    /// Its definition.
+    pub about: String,
+    pub sparkline: Sparkline,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct MetricsView {
+    pub pending: Metric,
+    pub utilization: Metric,
+    /// What the last action cost. The page fills it in from the caption.
+    pub cost: Option<Cost>,
+    /// What the dashed line is.
+    pub legend: Option<String>,
+    /// The word for the other run: "baseline", or "your run" while the scene shows the baseline.
+    pub other: &'static str,
+    pub running: String,
+    /// Jobs that failed or ran out of time.
+    pub failed: u64,
+    /// How many invariants hold, of how many.
+    pub invariants: (usize, usize),
+    /// The rules that are broken on purpose, if any.
+    pub sabotage: Option<String>,
+}
+
+/// One run: pending jobs and utilization in percent, over time.
+type Series = Vec<(SimTime, [f64; 2])>;
+
+impl MetricsView {
+    pub fn of(world: &World, baseline: Option<&BaselineView>) -> Self {
+        let (unit, all) = (unit(world.fleet()), world.units());
+        let values = |pending: u32, busy: u32| [f64::from(pending), 100.0 * f64::from(busy) / f64::from(all.max(1))];
+        let (shown, other): (Series, Series) = if let Some(view) = baseline {
+            let series = |curve: &[Point]| recent(curve).iter().map(|point| (point.at, values(point.waiting, point.busy))).collect();
+            let [shown, other] = view.courses();
+            (series(&shown.curve), series(&other.curve))
+        } else {
+            let (begin, now) = (axis_begin(world.environment()), world.figures());
+            let samples = world.samples().iter().rev().take(MOST_POINTS).filter(|sample| sample.at >= begin);
+            let mut series: Series = [&now].into_iter().chain(samples).map(|sample| (sample.at, values(sample.pending, sample.busy))).collect();
+            series.reverse();
+            (series, Vec::new())
+        };
+        let metric = |which: usize, label: String, about: String, format: fn(f64) -> String| {
+            let latest = |series: &Series| series.last().map(|(_, values)| format(values[which]));
+            Metric {
+                label,
+                about,
+                value: latest(&shown).unwrap_or_default(),
+                baseline: latest(&other),
+                sparkline: sparkline(&shown, &other, which, format),
+            }
+        };
+        let outcomes = world.ledger().jobs;
+        let swapped = baseline.is_some_and(|view| view.swapped);
+        MetricsView {
+            pending: metric(0, "Pending jobs".to_owned(), "Jobs that have been submitted and are waiting to start.".to_owned(), |jobs| grouped(jobs as u64)),
+            utilization: metric(
+                1,
+                format!("{unit} utilization"),
+                format!("The share of all {} {unit}s that are allocated to a job right now. Nodes that are down count as idle.", grouped(all.into())),
+                whole_percent,
+            ),
+            cost: None,
+            legend: baseline.map(|view| format!("{}: same jobs, {}", if swapped { "Your run" } else { "Baseline" }, view.label)),
+            other: if swapped { "your run" } else { "baseline" },
+            running: grouped(world.counts().running.into()),
+            failed: outcomes.failed + outcomes.timed_out,
+            invariants: crate::invariants::holding(world),
+            sabotage: crate::invariants::sabotage(world).map(|(_, rules)| rules),
+        }
+    }
+}
+
+/// Only a full cluster is 100%, and only an idle one 0%.
+fn whole_percent(percent: f64) -> String {
+    let rounded = if percent > 0.0 && percent < 100.0 { percent.round().clamp(1.0, 99.0) } else { percent };
+    format!("{rounded:.0}%")
+}
+
+fn recent(curve: &[Point]) -> &[Point] {
+    let Some(now) = curve.last() else { return curve };
+    let in_window = curve.partition_point(|point| now.at.since(point.at) > WINDOW);
+    &curve[in_window.min(curve.len().saturating_sub(LEAST_POINTS))..]
+}
+
+/// A comparison fits its axis to both runs, so that a small difference is visible. A single run starts at zero.
+fn sparkline(shown: &Series, other: &Series, which: usize, format: fn(f64) -> String) -> Sparkline {
+    let (Some((begin, _)), Some((end, _))) = (shown.first(), shown.last()) else { return Sparkline::default() };
+    let values = || shown.iter().chain(other).map(|(_, values)| values[which]);
+    let (least, most) = (values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max));
+    let (low, high) = match (other.is_empty(), which) {
+        (true, 0) => (0.0, most.max(1.0)),
+        (true, _) => (0.0, 100.0),
+        (false, 0) => ((least - 1.0).max(0.0), most.max(least + 1.0)),
+        (false, _) => {
+            let high = ((most / 5.0).ceil() * 5.0).max(5.0);
+            (((least / 5.0).floor() * 5.0).min(high - 5.0), high)
+        }
+    };
+    let length = end.since(*begin);
+    let curve = |series: &Series| {
+        let x = |at: SimTime| at.since(*begin).as_secs_f64() / length.as_secs_f64().max(1e-6);
+        series.iter().map(|(at, values)| [x(*at).min(1.0) as f32, ((values[which] - low) / (high - low)) as f32]).collect()
+    };
+    let minutes = SimDuration::from_secs((length.as_secs_f64() / 60.0).round().max(1.0) as u64 * 60);
+    Sparkline {
+        shown: curve(shown),
+        baseline: curve(other),
+        labels: (!other.is_empty()).then(|| [format(low), format(high), format!("{} ago", span(minutes))]),
+        higher_is_worse: which == 0,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use switchyard_model::NodeId;
+    use switchyard_sim::Command;
+
+    use super::*;
+    use crate::baseline::Difference;
+    use crate::testing::{job, pass, world};
+
+    #[test]
+    fn a_comparison_fits_its_axis_to_both_runs() {
+        // One of ten busy nodes dies, so utilization falls from 100% to 90%.
+        let mut without = world(10, (1..=10).map(|id| job(id, "a", 10, 9_000, 1)).collect(), 900);
+        let (mut with, since) = (without.clone(), without.now());
+        assert_eq!(MetricsView::of(&with, None).utilization.sparkline.labels, None);
+        with.apply(Command::CrashNode(NodeId(0))).unwrap();
+        pass(&mut with, 120);
+        pass(&mut without, 120);
+        let difference = Difference::of(&with, &without, since).into();
+        let view = MetricsView::of(&with, Some(&BaselineView::of(with.fleet(), with.interventions(), difference, false)));
+        assert_eq!((&*view.utilization.value, view.utilization.baseline.as_deref()), ("90%", Some("100%")));
+        assert_eq!((&*view.pending.value, view.pending.baseline.as_deref()), ("1", Some("0")));
+        let line = &view.utilization.sparkline;
+        assert_eq!(line.labels.clone().unwrap(), ["90%", "100%", "5 min ago"]);
+        assert_eq!((line.shown.last(), line.baseline.last()), (Some(&[1.0, 0.0]), Some(&[1.0, 1.0])));
+    }
+
+    #[test]
+    fn an_almost_full_cluster_is_not_rounded_up_to_full() {
+        assert_eq!([0.0, 0.2, 86.7, 99.7, 100.0].map(whole_percent), ["0%", "1%", "87%", "99%", "100%"]);
+    }
+}
