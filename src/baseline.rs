@@ -126,7 +126,7 @@ fn follow(
         Ok(false) => {}
         Err(why) => {
             baseline.close();
-            notices.write(Notice(format!("The run without your last act can't be computed: {why}.")));
+            notices.write(Notice(format!("The baseline can't be computed: {why}.")));
         }
     }
     for IntentMessage(intent) in intents.read() {

@@ -46,6 +46,14 @@ fn queue_keys(
         Some(place) => place + 1,
         None => waiting.len(),
     };
+    // bevy_egui reads all keys of a frame with the modifiers that are held at its end. So a modifier that changes
+    // after a key waits for the next frame, or a quick Ctrl+V would type "v".
+    let is_modifier = |input: &KeyboardInput| {
+        use WindowKey::{Alt, Control, Meta, Shift, Super};
+        matches!(input.logical_key, Alt | Control | Meta | Shift | Super)
+    };
+    let first_key = waiting.iter().position(|input| input.state.is_pressed() && !is_modifier(input));
+    let due = (first_key.unwrap_or(due)..due).find(|&place| is_modifier(&waiting[place])).unwrap_or(due);
     keyboard.write_batch(waiting.drain(..due));
     unread.clear(&keyboard);
 }
@@ -113,6 +121,7 @@ fn read_keys(
 fn has_overlay(ctx: &egui::Context, Page(page): &Page) -> bool {
     page.help()
         || page.policies()
+        || page.new_cluster()
         || page.menu().is_some()
         || page.pen().is_some()
         || egui::Popup::is_any_open(ctx)

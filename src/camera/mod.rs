@@ -27,9 +27,9 @@ pub(crate) struct InputCapture {
     pub keyboard: bool,
 }
 
-/// While this is set, a camera that the visitor has not moved shows the control plane instead of the whole yard.
-#[derive(Resource, Default)]
-pub(crate) struct CloseUp(pub bool);
+/// What the caption is about. A camera that the visitor has not moved frames it.
+#[derive(Resource, Default, PartialEq)]
+pub(crate) struct Subject(pub switchyard_view::captions::Shot);
 
 /// Asks the camera to go somewhere.
 #[derive(Message, Clone, Copy, Debug, PartialEq)]
@@ -42,7 +42,7 @@ pub(crate) enum LookAt {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<CloseUp>();
+    app.init_resource::<Subject>();
     app.init_resource::<FreeRect>().init_resource::<InputCapture>().add_message::<LookAt>();
     app.add_plugins((controls::plugin, orbit::plugin, pointer::plugin));
 }

@@ -3,15 +3,16 @@
 
 use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
+use switchyard_view::captions::Shot;
 use switchyard_view::layout::home::{self, DISTANCE, View};
-use switchyard_view::layout::measures::RACK_RADIUS;
+use switchyard_view::layout::measures::{RACK_RADIUS, RACKS_IN_FIRST_ROW};
 use switchyard_view::layout::pick::view_of;
 use switchyard_view::layout::racks::{rack_places, row_radius};
 use switchyard_view::layout::sight;
 use switchyard_view::link::Camera;
 use switchyard_view::scene_state::{SceneState, Thing};
 
-use super::{CloseUp, FreeRect, LookAt, Sight};
+use super::{FreeRect, LookAt, Sight, Subject};
 use crate::app::AppSystems;
 use crate::driver::IntentMessage;
 use crate::render::{FrameEnvironment, Picture};
@@ -24,8 +25,8 @@ const GLIDE: f32 = 0.6;
 /// How fast the camera closes in on its goal, per second.
 const FOLLOW: f32 = 13.0;
 /// The slow turn: degrees per second at its fastest, and how far it swings.
-const TURN_DEG_PER_S: f32 = 1.2;
-const SWING_DEG: f32 = 14.0;
+const TURN_DEG_PER_S: f32 = 0.6;
+const SWING_DEG: f32 = 5.0;
 /// How far the camera may turn, tilt and wander, in degrees and metres.
 const YAW: (f32, f32) = (-75.0, 75.0);
 const PITCH: (f32, f32) = (12.0, 80.0);
@@ -71,7 +72,7 @@ struct Fitted {
     canvas: Vec2,
     racks: usize,
     replicas: usize,
-    close_up: bool,
+    shot: Shot,
 }
 
 impl Default for Orbit {
@@ -101,6 +102,16 @@ impl Orbit {
     pub(crate) fn for_link(&self) -> Camera {
         let view = View { distance: self.goal.distance / self.link_scale, ..self.goal };
         self.framed.map_or(if self.at_home { Camera::Home } else { Camera::At(view) }, Camera::On)
+    }
+
+    /// Whether the camera is anywhere but at the view of the whole cluster.
+    pub(crate) fn is_zoomed(&self) -> bool {
+        let is_close_up = |fitted: Fitted| match fitted.shot {
+            Shot::Cluster => false,
+            Shot::ControlPlane => true,
+            Shot::Rack(_) => fitted.racks > RACKS_IN_FIRST_ROW,
+        };
+        !self.at_home || self.framed.is_some() || self.fitted.is_some_and(is_close_up)
     }
 
     fn take_link(&mut self, camera: Camera) {
@@ -184,7 +195,7 @@ fn steer(
     mut orbit: ResMut<Orbit>,
     mut requests: MessageReader<LookAt>,
     mut intents: MessageReader<IntentMessage>,
-    close_up: Res<CloseUp>,
+    subject: Res<Subject>,
     scene: Res<CurrentScene>,
     free: Res<FreeRect>,
     window: Single<&Window, With<PrimaryWindow>>,
@@ -201,17 +212,20 @@ fn steer(
         canvas,
         racks: scene.0.racks.len(),
         replicas: scene.0.replicas.len(),
-        close_up: close_up.0,
+        shot: subject.0,
     };
     let size = fitted.free.size();
     // Before the panels are there it is not known what they leave, and the first view would be another's.
     let is_known = free.0.is_some() && fitted.racks + fitted.replicas > 0;
     if orbit.at_home && orbit.fitted != Some(fitted) && is_known {
-        let fit = if close_up.0 { home::control_plane } else { home::home };
-        let whole = fit(&scene.0, size, canvas.y);
+        let whole = match subject.0 {
+            Shot::Cluster => home::home(&scene.0, size, canvas.y),
+            Shot::ControlPlane => home::control_plane(&scene.0, size, canvas.y),
+            Shot::Rack(rack) => home::rack_and_queue(&scene.0, rack, size, canvas.y),
+        };
         let framed = orbit.framed.and_then(|thing| view_of(&scene.0, thing));
         let view = framed.map_or(whole, |bounds| home::frame(&bounds, &whole, size, canvas.y));
-        if orbit.fitted.is_some_and(|old| old.close_up != close_up.0) {
+        if orbit.fitted.is_some_and(|old| old.shot != subject.0) {
             orbit.send(view);
         }
         // The first view is there at once, and so is one for a canvas of another size.

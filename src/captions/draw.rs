@@ -1,28 +1,29 @@
-//! Hands the captions to egui where the camera sees their anchors, and tells tests what was drawn.
+//! Paints the scene's labels and what the caption points at, and tells scripts what was drawn.
 
 use bevy::prelude::*;
 use bevy_egui::{EguiContexts, EguiPrimaryContextPass, egui};
 use serde_json::json;
-use switchyard_panels::captions::{
-    CaptionsView, DrawnBubble, DrawnCaptions, captions_ui, hover_tag_ui, more_position, room_for,
-};
-use switchyard_view::captions::Topic;
-use switchyard_view::captions::placement::{anchor_point, label_parts, scene_parts};
-use switchyard_view::layout::labels::LabelKind;
+use switchyard_panels::{Annotations, ScreenLabel, UiColours, hover_tag_ui, paint_annotations, paint_labels};
+use switchyard_view::captions::{Anchor, Shot, anchor_bounds};
+use switchyard_view::layout::labels::{Label, overview_labels};
+use switchyard_view::layout::pick::Bounds;
 
 use super::Captions;
 use super::explain::Explanation;
 use crate::app::AppSystems;
 use crate::camera::{FreeRect, Sight};
-use crate::panels::Drawing;
-use crate::scene::{CurrentScene, Labels, Ringed};
+use crate::labs::Labs;
+use crate::panels::{Drawing, Page};
+use crate::scene::{CurrentScene, Labels, Ringed, Spotlight};
 use crate::web::StateExtras;
 
-/// In logical pixels.
-const LOW_SCENE: f32 = 300.0;
-
 #[derive(Resource, Default)]
-pub(crate) struct Drawn(pub(crate) DrawnCaptions);
+pub(crate) struct Drawn {
+    /// Where the caption is.
+    pub(crate) band: Option<egui::Rect>,
+    notes: Vec<(String, egui::Rect)>,
+    labels: Vec<String>,
+}
 
 pub(super) fn plugin(app: &mut App) {
     app.init_resource::<Drawn>();
@@ -32,56 +33,90 @@ pub(super) fn plugin(app: &mut App) {
 
 fn draw(
     mut contexts: EguiContexts,
-    (scene, labels, sight, free): (Res<CurrentScene>, Res<Labels>, Res<Sight>, Res<FreeRect>),
-    explanation: Res<Explanation>,
-    mut captions: ResMut<Captions>,
+    (scene, all_labels, spotlight): (Res<CurrentScene>, Res<Labels>, Res<Spotlight>),
+    (sight, free, page, labs): (Res<Sight>, Res<FreeRect>, Res<Page>, Res<Labs>),
+    (captions, explanation): (Res<Captions>, Res<Explanation>),
     mut drawn: ResMut<Drawn>,
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
     let Some(free) = free.0 else { return Ok(()) };
-    let corner = |px: Vec2| egui::pos2(px.x, px.y);
-    let free = egui::Rect::from_min_max(corner(free.min), corner(free.max));
-    captions.room = room_for(free);
+    let free = egui::Rect::from_x_y_ranges(free.min.x..=free.max.x, free.min.y..=free.max.y);
+    let painter = ctx.layer_painter(egui::LayerId::background());
+    let focus = &captions.shown().focus;
+    let seen = |anchor| on_screen(&anchor_bounds(&scene.0, anchor)?, &sight);
+    let arrow = |&(from, to, tone)| Some((seen(Anchor::Thing(from))?, seen(Anchor::Thing(to))?, tone));
+    let annotations = Annotations {
+        notes: focus.notes.iter().filter_map(|note| Some((note, seen(note.anchor)?))).collect(),
+        arrows: focus.arrows.iter().filter_map(arrow).collect(),
+        subjects: spotlight.boxes.iter().filter_map(|bounds| on_screen(bounds, &sight)).collect(),
+    };
+    drawn.notes = paint_annotations(&painter, free, &annotations);
+
+    // Racks and queue positions are named only for those who are reading about them.
+    let is_detailed = page.0.open_tab().is_some() || labs.view().is_some();
+    let is_election = focus.shot == Shot::ControlPlane;
+    let overview;
+    let labels = if is_detailed && !is_election {
+        &all_labels.0
+    } else {
+        overview = overview_labels(&scene.0, is_election);
+        &overview
+    };
+    // While the caption points at something, only what it might name keeps its label.
+    let is_relevant = |label: &&Label| focus.lit.is_empty() || is_detailed || is_election && label.thing.is_some();
+    let labels: Vec<ScreenLabel> = labels.iter().filter(is_relevant).filter_map(|label| screen_label(label, &sight)).collect();
+    let notes: Vec<egui::Rect> = drawn.notes.iter().map(|(_, rect)| *rect).collect();
+    drawn.labels = paint_labels(&painter, free, &labels, &notes, UiColours::of_context(ctx));
     if let Some(tag) = &explanation.hover {
         hover_tag_ui(ctx, tag);
     }
-    if captions.shown.is_empty() {
-        drawn.0 = DrawnCaptions::default();
-        return Ok(());
-    }
-    let more = labels.0.iter().find(|label| label.kind == LabelKind::More).map(|label| label.at);
-    let project = |at: Vec3| {
-        let seen = corner(sight.point(at)?);
-        let seen = if more == Some(at) { more_position(ctx, free, seen) } else { seen };
-        Some(Vec2::new(seen.x, seen.y))
-    };
-    // A line to those words ends just above them.
-    let tip = |at: Vec3| Some(project(at)? - Vec2::Y * if more == Some(at) { 12.0 } else { 0.0 });
-    // In a low scene, what a lab points at leaves no room for more.
-    let is_full = free.height() < LOW_SCENE && captions.shown.iter().any(|one| one.topic <= Topic::Pointer);
-    let shown = captions.shown.iter().filter(|one| !is_full || one.topic <= Topic::Pointer);
-    let seen = shown.filter_map(|one| Some((one, tip(anchor_point(&scene.0, one.anchor)?)?)));
-    let mut parts = scene_parts(&scene.0, &project);
-    parts.extend(label_parts(&labels.0, &project));
-    let view =
-        CaptionsView { free, captions: seen.collect(), phases: captions.narrator.phases(), scene: parts };
-    captions_ui(ctx, view, &mut drawn.0);
     Ok(())
 }
 
+fn point_on_screen(at: Vec3, sight: &Sight) -> Option<egui::Pos2> {
+    sight.point(at).map(|at| egui::pos2(at.x, at.y))
+}
+
+/// The rectangle around a box, as the camera sees it.
+fn on_screen(bounds: &Bounds, sight: &Sight) -> Option<egui::Rect> {
+    let corners = (0..8).map(|corner: u8| {
+        let side = |bit: u8| f32::from(corner >> bit & 1);
+        bounds.pose.world(bounds.size * Vec3::new(side(0) - 0.5, side(1), side(2) - 0.5))
+    });
+    let points: Option<Vec<egui::Pos2>> = corners.map(|corner| point_on_screen(corner, sight)).collect();
+    Some(egui::Rect::from_points(&points?))
+}
+
+fn screen_label(label: &Label, sight: &Sight) -> Option<ScreenLabel> {
+    let at = point_on_screen(label.at, sight)?;
+    let until = label.until.and_then(|until| point_on_screen(until, sight));
+    let room = until.map_or(f32::INFINITY, |until| at.distance(until));
+    Some(ScreenLabel { at, words: label.text.clone(), kind: label.kind, room })
+}
+
 fn publish(
-    (captions, drawn, explanation, rings): (Res<Captions>, Res<Drawn>, Res<Explanation>, Res<Ringed>),
+    (captions, drawn, explanation): (Res<Captions>, Res<Drawn>, Res<Explanation>),
+    (rings, spotlight): (Res<Ringed>, Res<Spotlight>),
     mut extras: ResMut<StateExtras>,
 ) {
-    let edges = |rect: &egui::Rect| vec![rect.left(), rect.top(), rect.right(), rect.bottom()];
-    let bubble = |one: &DrawnBubble| json!({ "text": one.text, "rect": edges(&one.rect), "anchor": [one.anchor.x, one.anchor.y] });
+    let edges = |rect: &egui::Rect| [rect.left(), rect.top(), rect.right(), rect.bottom()];
+    extras.set("card", || captions.story().text().into());
     extras.set("captions", || {
+        let caption = captions.shown();
+        let bubble = |band: &egui::Rect| json!({ "text": caption.text(), "rect": edges(band), "anchor": [band.center().x, band.bottom()] });
+        let note = |(text, rect): &(String, egui::Rect)| json!({ "text": text, "rect": edges(rect) });
         json!({
-            "bubbles": drawn.0.bubbles.iter().map(bubble).collect::<Vec<_>>(),
-            "panels": drawn.0.panels.iter().map(edges).collect::<Vec<_>>(),
-            "phase": captions.narrator.phases().and_then(|phases| phases.names.get(phases.current)),
+            "title": caption.title,
+            "body": caption.body,
+            "notes": drawn.notes.iter().map(note).collect::<Vec<_>>(),
+            "labels": drawn.labels,
+            "dimmed": !caption.focus.lit.is_empty() && !spotlight.boxes.is_empty(),
             "hover": explanation.hover.as_ref().map(|tag| format!("{}: {}", tag.title, tag.about)),
             "ringed": rings.0,
+            // Scripts from the time when captions floated over the scene still read these.
+            "bubbles": drawn.band.iter().map(bubble).collect::<Vec<_>>(),
+            "panels": [],
+            "phase": null,
         })
     });
 }

@@ -2,9 +2,9 @@
 
 use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
-use switchyard_panels::captions::HoverTag;
+use switchyard_panels::HoverTag;
 use switchyard_view::announce::Topic;
-use switchyard_view::captions::Caption;
+use switchyard_view::captions::{Caption, Offer};
 use switchyard_view::captions::glossary::{Tour, about_detail, about_thing, explain};
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::intent::Intent;
@@ -28,7 +28,9 @@ pub(super) struct Explanation {
 
 impl Explanation {
     pub(super) fn caption(&self, scene: &SceneState) -> Option<Caption> {
-        self.clicked.as_ref().map(|(caption, _)| caption.clone()).or_else(|| self.tour.current(scene))
+        let offers = vec![Offer::main("Next", Intent::ExplainNext), Offer::new("End tour", Intent::Dismiss)];
+        let stop = || self.tour.current(scene).map(|stop| Caption { offers, ..stop });
+        self.clicked.as_ref().map(|(caption, _)| caption.clone()).or_else(stop)
     }
 }
 
@@ -51,7 +53,7 @@ pub(super) fn answer(
                 *clicked = None;
                 tour.advance(&scene.0);
                 let text = tour.current(&scene.0).map(|stop| stop.text());
-                spoken.write(Announce(Topic::Answer, text.unwrap_or_else(|| "That was all.".to_owned())));
+                spoken.write(Announce(Topic::Answer, text.unwrap_or_else(|| "That is the end of the tour.".to_owned())));
             }
             // These come with the question itself, or help to look at the answer.
             Intent::Select(_)

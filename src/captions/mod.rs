@@ -1,44 +1,65 @@
-//! Captions over the scene: follows the world by the wall clock, and notices when time jumps.
+//! Chooses the one caption that the page shows, by the wall clock.
 
 mod draw;
 mod explain;
 
 use bevy::prelude::*;
 use switchyard_model::SimTime;
-use switchyard_view::captions::{Caption, Narrator, Topic, Viewing, ring_caption, ringed};
+use switchyard_view::captions::{
+    Caption, Context, Cost, Focus, Narrator, Offer, Reader, Topic, headline, ringed, story,
+};
+use switchyard_view::embed::Controls;
 use switchyard_view::intent::Intent;
-use switchyard_view::scene_state::Thing;
+use switchyard_view::lab::LabView;
+use switchyard_view::panel_layout::MIDDLE;
+use switchyard_view::scenario_file;
 
 pub(crate) use self::draw::Drawn;
 use self::explain::Explanation;
 use crate::app::AppSystems;
 use crate::baseline::Baseline;
-use crate::camera::CloseUp;
-use crate::driver::{IntentMessage, Simulation};
-use crate::panels::Page;
+use crate::camera::Subject;
+use crate::driver::{IntentMessage, Notice, Simulation};
+use crate::labs::Labs;
+use crate::panels::{Page, Shown};
 use crate::redraw::RedrawState;
-use crate::scene::{CurrentScene, Hovered, ReducedMotion, Ringed, Selected};
+use crate::scene::{CurrentScene, Lit, ReducedMotion, Ringed, Selected};
 
 /// The world is looked at this often, in seconds.
 const EVERY: f64 = 0.1;
 /// A longer time between two frames was not spent reading: the tab was hidden.
 const LONGEST_FRAME: f64 = 1.0;
 
-/// Things that the scene points at, with their words. They show with captions off, too.
-#[derive(Resource, Default, PartialEq)]
-pub(crate) struct Pointer(pub Vec<(Thing, String)>);
-
-/// What captions have for a screen reader: each text is sent once, as it appears.
+/// A caption for screen readers. Each is sent once, as it appears.
 #[derive(Message, Clone, Debug)]
 pub(crate) struct Captioned(pub String);
 
 #[derive(Resource, Default)]
-struct Captions {
+pub(crate) struct Captions {
     narrator: Narrator,
-    /// All that get a bubble, the most important first.
-    shown: Vec<Caption>,
-    /// How many the page has room for.
-    room: usize,
+    /// The caption for the world as it is, even while the narrator holds an older one or something else has the band.
+    story: Caption,
+    /// The reply to the visitor's last request, and for how many more seconds it is shown.
+    notice: Option<(Caption, f64)>,
+    /// A selection takes the band until the visitor acts; then the consequence matters more.
+    is_selection_newer: bool,
+    /// Whether the visitor has done something that calls for a new caption at once.
+    is_interrupted: bool,
+    pub(crate) is_hovered: bool,
+}
+
+impl Captions {
+    pub(crate) const fn shown(&self) -> &Caption {
+        self.narrator.shown()
+    }
+
+    pub(crate) const fn story(&self) -> &Caption {
+        &self.story
+    }
+
+    pub(crate) const fn cost(&self) -> Option<&Cost> {
+        self.story.cost.as_ref()
+    }
 }
 
 /// Whether this frame is on its way to a moment that a link or a host has asked for. It may arrive within the frame.
@@ -48,7 +69,7 @@ pub(crate) struct Jumping(pub bool);
 /// Where the run stood in a frame.
 #[derive(Clone, Copy, PartialEq)]
 struct Position {
-    /// The run, and its course of events.
+    /// The run, and its branch.
     course: (u64, usize),
     now: SimTime,
     interventions: usize,
@@ -56,11 +77,10 @@ struct Position {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Pointer>().init_resource::<Captions>().init_resource::<Explanation>();
+    app.init_resource::<Captions>().init_resource::<Explanation>().init_resource::<Jumping>();
     app.add_message::<Captioned>().add_plugins(draw::plugin);
-    app.init_resource::<Jumping>();
     app.add_systems(Update, note_goal.after(AppSystems::Decide).before(AppSystems::Simulate));
-    let systems = (notice_jumps, explain::answer, explain::hover, narrate).chain();
+    let systems = (notice_interruptions, explain::answer, explain::hover, narrate, point).chain();
     app.add_systems(Update, systems.after(AppSystems::Mirror).before(AppSystems::Present));
 }
 
@@ -68,19 +88,21 @@ fn note_goal(simulation: Res<Simulation>, mut jumping: ResMut<Jumping>) {
     jumping.0 = simulation.playback.goal.is_some();
 }
 
-/// Captions don't outlive a jump in time, and make way for what follows an act.
-fn notice_jumps(
-    (simulation, jumping): (Res<Simulation>, Res<Jumping>),
+/// A caption doesn't outlive a jump in time, and makes way for whatever the visitor does.
+fn notice_interruptions(
+    (simulation, jumping, selected): (Res<Simulation>, Res<Jumping>, Res<Selected>),
     mut intents: MessageReader<IntentMessage>,
+    mut notices: MessageReader<Notice>,
     mut before: Local<Option<Position>>,
     mut captions: ResMut<Captions>,
 ) {
     let (world, playback) = (simulation.world(), &simulation.playback);
-    let (mut asked, mut seeks) = (false, jumping.0);
+    let (mut asked, mut seeks, mut selects, mut dismisses) = (false, jumping.0, false, false);
     for IntentMessage(intent) in intents.read() {
         asked = true;
-        seeks |=
-            matches!(intent, Intent::Seek { .. } | Intent::GoLive | Intent::RunTo(_) | Intent::SwapBaseline);
+        seeks |= matches!(intent, Intent::Seek { .. } | Intent::GoLive | Intent::RunTo(_) | Intent::SwapBaseline);
+        selects |= matches!(intent, Intent::Select(_) | Intent::SelectAlso(_));
+        dismisses |= matches!(intent, Intent::Dismiss | Intent::Lab(_) | Intent::ExplainNext | Intent::ToggleCaptions);
     }
     let now = Position {
         course: (simulation.run, simulation.time.history().current()),
@@ -88,70 +110,100 @@ fn notice_jumps(
         interventions: world.interventions().len(),
         is_placeholder: simulation.is_placeholder,
     };
-    let Some(before) = before.replace(now) else { return };
+    let before = before.replace(now).unwrap_or(now);
     let hurries = playback.seek.is_some() && now.now != before.now;
-    if seeks || before.is_placeholder || hurries || now.course != before.course || now.now < before.now {
-        captions.narrator = Narrator::default();
-        captions.shown.retain(|caption| caption.topic <= Topic::Pointer);
-    } else if asked && now.interventions != before.interventions {
-        captions.narrator.interrupt();
+    let jumped = seeks || before.is_placeholder || hurries || now.course != before.course || now.now < before.now;
+    let acted = asked && now.interventions != before.interventions;
+    if selects || now.course.0 != before.course.0 {
+        captions.is_selection_newer = !selected.0.is_empty();
+    } else if acted {
+        captions.is_selection_newer = false;
+    }
+    if acted || selects || dismisses {
+        captions.notice = None;
+    }
+    captions.is_interrupted |= jumped || acted || selects || dismisses;
+    if let Some(Notice(text)) = notices.read().last() {
+        let notice = Caption::of_text(Topic::Notice, text);
+        let secs = notice.reading_secs().max(4.0);
+        (captions.notice, captions.is_interrupted) = (Some((notice, secs)), true);
     }
 }
 
 fn narrate(
-    (simulation, scene, baseline): (Res<Simulation>, Res<CurrentScene>, Res<Baseline>),
-    (page, pointer, explanation): (Res<Page>, Res<Pointer>, Res<Explanation>),
-    (hovered, selected, reduced): (Res<Hovered>, Res<Selected>, Res<ReducedMotion>),
-    time: Res<Time<Real>>,
+    (simulation, scene, baseline, labs): (Res<Simulation>, Res<CurrentScene>, Res<Baseline>, Res<Labs>),
+    (page, shown, explanation): (Res<Page>, Res<Shown>, Res<Explanation>),
+    (time, window): (Res<Time<Real>>, Single<&Window>),
     mut last: Local<f64>,
     mut captions: ResMut<Captions>,
-    (mut rings, mut close_up, mut redraw): (ResMut<Ringed>, ResMut<CloseUp>, ResMut<RedrawState>),
+    (mut rings, mut redraw): (ResMut<Ringed>, ResMut<RedrawState>),
     mut spoken: MessageWriter<Captioned>,
 ) {
     let now = time.elapsed_secs_f64();
-    if now - *last < EVERY {
+    let is_first = captions.story.title.is_empty() && captions.story.body.is_empty();
+    if now - *last < EVERY && !captions.is_interrupted && !is_first {
         return;
     }
     let wall_secs = (now - std::mem::replace(&mut *last, now)).min(LONGEST_FRAME);
-    let (world, playback) = (simulation.world(), &simulation.playback);
-    let ringed = baseline.view().map(|view| ringed(&scene.0, &view.started_there)).unwrap_or_default();
-    let rings_changed = rings.set_if_neq(Ringed(ringed.iter().map(|(block, _)| block.job).collect()));
+    let (world, playing, controls) = (simulation.world(), simulation.playback.playing, page.0.controls());
+    let started_there = baseline.view().map(|view| ringed(&scene.0, &view.started_there));
+    let rings_changed = rings.set_if_neq(Ringed(started_there.unwrap_or_default()));
 
-    let mut shown: Vec<Caption> = explanation.caption(&scene.0).into_iter().collect();
-    let pointed =
-        pointer.0.iter().filter(|(thing, _)| switchyard_view::selection::visible(world, *thing).is_ok());
-    shown.extend(pointed.map(|(thing, words)| Caption::pointer(*thing, words)));
-    let is_busy = !shown.is_empty() || !pointer.0.is_empty();
-    let hurries = playback.playing && playback.seek.is_some_and(|goal| goal > world.now());
-    if page.0.captions() && !hurries && playback.goal.is_none() {
-        // Close up, the racks are only a backdrop and may be covered.
-        let room = if close_up.0 { captions.room.max(2) } else { captions.room };
-        let most = room.saturating_sub(shown.len()).max(1);
-        let viewing =
-            Viewing { speed: playback.playing.then_some(playback.pace), most, only_urgent: is_busy };
-        let chosen = hovered.0.or(selected.thing());
-        let compared = baseline.view().filter(|_| captions.narrator.phases().is_none());
-        if compared.is_none() {
-            captions.narrator.forget(Topic::Baseline);
-        }
-        let ring = compared.and_then(|view| ring_caption(&ringed, &view.label, chosen, world.now()));
-        for new in captions.narrator.update(world, viewing, ring, wall_secs) {
-            if new.is_spoken() {
-                spoken.write(Captioned(new.text()));
-            }
-        }
-        shown.extend(captions.narrator.shown().cloned());
-    } else {
-        captions.narrator = Narrator::default();
+    let captions = &mut *captions;
+    let headline = headline(world, controls, window.width() < MIDDLE);
+    captions.story = consequences(&simulation, &baseline).unwrap_or_else(|| headline.clone());
+    if let Some((_, left)) = captions.notice.as_mut().filter(|_| !captions.is_hovered) {
+        *left -= wall_secs;
+    }
+    captions.notice.take_if(|(_, left)| *left <= 0.0);
+    let inspector = shown.page.as_ref().and_then(|page| page.inspector.as_ref());
+    let mut wanted = (captions.notice.as_ref().map(|(notice, _)| notice.clone()))
+        .or_else(|| explanation.caption(&scene.0))
+        .or_else(|| labs.view().map(|lab| lab_step(lab, playing)))
+        .or_else(|| inspector.filter(|_| captions.is_selection_newer).map(Caption::of_selection))
+        .unwrap_or_else(|| if page.0.captions() { captions.story.clone() } else { headline });
+    if controls == Controls::None {
+        wanted.offers.clear();
+    } else if !simulation.time.is_live() && wanted.topic == Topic::Headline {
+        wanted.offers.push(Offer::new("Return to the present", Intent::GoLive));
     }
 
-    let is_slow_motion = playback.playing && playback.pace < playback.speed;
-    // A cut has to be seen as a whole.
-    let follows_election =
-        captions.narrator.phases().is_some() && !is_busy && !reduced.0 && !scene.0.is_cut();
-    close_up.0 = follows_election && (is_slow_motion || close_up.0);
-    if captions.shown != shown || rings_changed {
-        captions.shown = shown;
+    let before = captions.shown().clone();
+    // Only the consequences of an action wait their turn. What the visitor asked for comes and goes at once.
+    let is_asked = |topic| matches!(topic, Topic::Notice | Topic::Explanation | Topic::LabStep | Topic::Selection);
+    let changes_hands = before.topic != wanted.topic && (is_asked(before.topic) || is_asked(wanted.topic));
+    let interrupts = std::mem::take(&mut captions.is_interrupted) || changes_hands;
+    let is_new = captions.narrator.update(wanted, Reader { playing, hovering: captions.is_hovered, interrupts }, wall_secs);
+    let caption = captions.shown();
+    // Screen readers are told the others where they arise.
+    let is_story = !is_asked(caption.topic) && caption.topic != Topic::Headline;
+    if is_new && is_story && caption.title != before.title && simulation.playback.seek.is_none() {
+        spoken.write(Captioned(caption.text()));
+    }
+    if *caption != before || rings_changed {
         redraw.wake(now);
     }
+}
+
+/// A dropped scenario speaks for itself until something happens in it, and again at its end.
+fn consequences(simulation: &Simulation, baseline: &Baseline) -> Option<Caption> {
+    let (world, scenario) = (simulation.world(), &simulation.source.scenario);
+    let of_the_file = simulation.is_scenario_file.then(|| scenario_file::caption(scenario, world)).flatten();
+    let context = Context { scenario, baseline: baseline.view(), previous: simulation.previous.as_ref() };
+    of_the_file.or_else(|| story(world, context))
+}
+
+/// While a step plays, the whole scene is worth watching, so nothing is dimmed.
+fn lab_step(lab: &LabView, playing: bool) -> Caption {
+    let (title, body) = lab.caption();
+    Caption { focus: Focus::of_pointers(&lab.pointers, !playing), ..Caption::new(Topic::LabStep, title, body) }
+}
+
+/// Tells the scene and the camera what the caption points at.
+fn point(captions: Res<Captions>, reduced: Res<ReducedMotion>, mut lit: ResMut<Lit>, mut subject: ResMut<Subject>) {
+    let focus = &captions.shown().focus;
+    if lit.0 != focus.lit {
+        lit.0.clone_from(&focus.lit);
+    }
+    subject.set_if_neq(Subject(if reduced.0 { default() } else { focus.shot }));
 }

@@ -2,7 +2,7 @@
 
 use bevy::prelude::*;
 use switchyard_sim::{Command, Intervention, World as SimWorld};
-use switchyard_view::baseline::act_name;
+use switchyard_view::baseline::{act_name, undo};
 use switchyard_view::import::ImportIntent;
 use switchyard_view::intent::Intent;
 use switchyard_view::intent_error::IntentError;
@@ -13,7 +13,6 @@ use super::playback::run_to;
 use super::{IntentMessage, Notice, Simulation, new_run};
 use crate::camera::LookAt;
 use crate::labs::Labs;
-use crate::panels::Page;
 use crate::scene::Selected;
 use crate::web;
 
@@ -24,7 +23,7 @@ pub(super) fn decide(
     mut selected: ResMut<Selected>,
     mut look: MessageWriter<LookAt>,
     mut notices: MessageWriter<Notice>,
-    (labs, page): (Res<Labs>, Res<Page>),
+    labs: Res<Labs>,
 ) {
     for IntentMessage(intent) in intents.read() {
         if *intent == Intent::SameStartAgain {
@@ -35,7 +34,7 @@ pub(super) fn decide(
             }
         }
         if let Err(error) =
-            carry_out(intent, page.0.captions(), &mut simulation, &mut selected, &mut look, &mut notices)
+            carry_out(intent, &mut simulation, &mut selected, &mut look, &mut notices)
         {
             notices.write(Notice(error.to_string()));
         }
@@ -44,7 +43,6 @@ pub(super) fn decide(
 
 fn carry_out(
     intent: &Intent,
-    captions: bool,
     simulation: &mut Simulation,
     selected: &mut ResMut<Selected>,
     look: &mut MessageWriter<LookAt>,
@@ -71,6 +69,12 @@ fn carry_out(
         Intent::OpenFilePicker => web::pick_file(),
         Intent::OpenManual => crate::link::open_manual(),
         Intent::SwapBaseline => simulation.swap_baseline()?,
+        Intent::Undo => {
+            if !undo(&mut simulation.time, &simulation.source.scenario) {
+                return Err(IntentError::NothingToUndo);
+            }
+            simulation.playback.resume_normally();
+        }
         Intent::CloseImport => simulation.intake.close(),
         Intent::RunImported { .. } if !simulation.intake.import.is_on_offer() => {
             return Err(IntentError::NothingImported);
@@ -94,10 +98,11 @@ fn carry_out(
                     | Intent::KillOrRestartSelected
                     | Intent::Partition(_)
                     | Intent::CutSelected
+                    | Intent::PartitionNetwork
             );
-            // Captions tell of the election by themselves.
-            if may_depose && simulation.playback.slow_down(simulation.time.world()) && !captions {
-                notices.write(Notice("Slow motion, until the others have elected a new leader.".to_owned()));
+            let is_slowed = may_depose && simulation.playback.slow_down(simulation.time.world());
+            if !is_slowed && matches!(intent, Intent::KillNode | Intent::PartitionNetwork) {
+                simulation.playback.pace_the_lease(simulation.time.world());
             }
         }
     }
@@ -107,16 +112,11 @@ fn carry_out(
 fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<Notice>) {
     match action {
         Action::Apply(commands) => {
-            let past = !simulation.time.is_live();
             for command in commands {
                 let name = branch_name(simulation.world(), &command);
                 if let Err(refusal) = simulation.time.apply(command, &name) {
                     notices.write(Notice(refusal.to_string()));
                 }
-            }
-            if past && simulation.time.is_live() {
-                let words = "Another timeline begins here. The old one is kept: choose it beside the tape.";
-                notices.write(Notice(words.to_owned()));
             }
         }
         Action::Seek(at) => {

@@ -13,7 +13,7 @@ use switchyard_view::lab::Session;
 use switchyard_view::link::Opening;
 use switchyard_view::run_source::{JobSource, RunSource};
 use switchyard_view::scenario_file;
-use switchyard_view::sizes::{FIRST_MOMENT, FIRST_SEED};
+use switchyard_view::sizes::{FIRST_MOMENT, FIRST_SEED, same_jobs_on};
 use switchyard_view::summary::RunSummary;
 use switchyard_view::timeline::Timeline;
 
@@ -111,6 +111,9 @@ pub(super) fn start(
 pub(super) fn requested(intent: &Intent, current: &Simulation) -> Result<Option<Simulation>, IntentError> {
     Ok(Some(match intent {
         Intent::NewRun { seed, nodes } => Simulation::new(RunSource::yard(*nodes, *seed))?,
+        Intent::SameJobsOn { seed, nodes } => {
+            Simulation::new(RunSource::new(same_jobs_on(*nodes, *seed), JobSource::Scenario))?
+        }
         Intent::TakeUp(run) => kept(run)?,
         Intent::RunAgain { seed, backfill } => again(current, *seed, *backfill)?,
         Intent::SameStartAgain if current.is_scenario_file => {

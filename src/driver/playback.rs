@@ -1,9 +1,11 @@
 //! How time passes: the requested speed, the frame's budget, and the speed that is reached.
 
+use std::ops::Range;
+
 use bevy::platform::time::Instant;
 use bevy::prelude::*;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_sim::{Progress, World};
+use switchyard_sim::{Command, Endpoint, Progress, World};
 use switchyard_view::layout::racks::has_far_racks;
 use switchyard_view::link::is_flooded;
 use switchyard_view::slow_motion::{SlowMotion, next_fault};
@@ -27,7 +29,9 @@ const FIRST_SPEED: f64 = 60.0;
 /// In a run from a link, all searches of one frame for a kind of moment take this long at most.
 const SEARCH_SECS: f64 = 1.0;
 const TOO_MUCH: &str =
-    "Time has stopped, since this run would fill the memory. Heal the network, or begin another run.";
+    "This run is paused because it would run out of memory. Heal the network, or start another run.";
+/// The wait for a lease to expire takes this long on the wall clock: long enough to read why, and no longer.
+const LEASE_SECS: f64 = 8.0;
 
 /// How time passes.
 #[derive(Clone, Debug)]
@@ -52,6 +56,8 @@ pub(crate) struct Playback {
     pub(crate) goal: Option<SimTime>,
     /// Time passes slowly for a while.
     slow: Option<SlowMotion>,
+    /// While the leader waits for a lease to expire, time passes at the speed that makes that take `LEASE_SECS`.
+    lease_wait: Option<(Range<SimTime>, f64)>,
     /// The speed now: the requested one, or that of slow motion.
     pub(crate) pace: f64,
     /// What is left of a microsecond from the last frame.
@@ -73,6 +79,7 @@ impl Default for Playback {
             seek: None,
             goal: None,
             slow: None,
+            lease_wait: None,
             pace: FIRST_SPEED,
             carry: 0.0,
             searching_since: None,
@@ -88,7 +95,7 @@ impl Playback {
 
     /// The requested speed, from now on.
     pub(crate) fn set_speed(&mut self, speed: f64) {
-        (self.speed, self.pace, self.slow) = (speed, speed, None);
+        (self.speed, self.pace, self.slow, self.lease_wait) = (speed, speed, None, None);
     }
 
     /// Has time pass as fast as it can up to a moment, and stop there if `paused`.
@@ -111,6 +118,24 @@ impl Playback {
         self.slow.is_some()
     }
 
+    /// Fast-forwards, or slows down, to the requeue if the last action has killed or cut off nodes.
+    pub(super) fn pace_the_lease(&mut self, world: &World) {
+        let silences_nodes = world.interventions().last().is_some_and(|last| match &last.command {
+            Command::Partition(side) => side.iter().any(|host| !matches!(host, Endpoint::Replica(_))),
+            command => matches!(command, Command::CrashNode(_)),
+        });
+        let (now, lease) = (world.now(), world.timing().lease());
+        // The leader waits a little longer than the lease, to allow for clock drift.
+        let until = now + lease + SimDuration::from_micros(lease.as_micros() / 50);
+        self.lease_wait = silences_nodes.then(|| (now..until, lease.as_secs_f64() / LEASE_SECS));
+    }
+
+    /// After an undo, nothing is left to wait for or to slow down.
+    pub(super) fn resume_normally(&mut self) {
+        (self.goal, self.seek, self.ended) = (None, None, false);
+        self.set_speed(self.speed);
+    }
+
     /// Goes on with the slow motion of an election that an act has caused, as soon as time passes.
     pub(super) fn resume_slow_motion(&mut self, world: &World) {
         if self.speed > 1.0 && !world.interventions().is_empty() {
@@ -127,8 +152,9 @@ impl Playback {
             self.pace = pace;
             until
         } else {
-            (self.slow, self.pace) = (None, self.speed);
-            let micros = wall_secs.min(FRAME_MAX_SECS) * self.speed * 1e6 + self.carry;
+            self.lease_wait.take_if(|(wait, _)| !wait.contains(&now));
+            (self.slow, self.pace) = (None, self.lease_wait.as_ref().map_or(self.speed, |(_, speed)| *speed));
+            let micros = wall_secs.min(FRAME_MAX_SECS) * self.pace * 1e6 + self.carry;
             self.carry = micros.fract();
             self.seek.unwrap_or(now + SimDuration::from_micros(micros as u64))
         };
@@ -216,7 +242,6 @@ pub(crate) fn advance(
     if !playback.ended && !has_goal && !world.jobs().is_empty() && world.is_done() {
         playback.ended = true;
         playback.playing = false;
-        notices.write(Notice(format!("All {} jobs have ended.", world.counts().finished)));
     }
 }
 
@@ -228,6 +253,6 @@ pub(super) fn run_to(simulation: &mut Simulation, moment: StopCondition) -> Opti
         gave_up = simulation.is_linked && (began.elapsed().as_secs_f64() > SEARCH_SECS || is_flooded(world));
         gave_up
     });
-    let how_far = if gave_up { "so far; ask again to look further" } else { "within the next half hour" };
-    (!came).then(|| format!("No {} {how_far}.", moment.words()))
+    let how_far = if gave_up { "yet. Try again to search further" } else { "in the next half hour" };
+    (!came).then(|| format!("Found no {} {how_far}.", moment.words()))
 }

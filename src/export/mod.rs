@@ -101,10 +101,9 @@ fn draw(
     Ok(())
 }
 
-/// The scene's room, and all to its right: captions and the legend lie there.
+/// Everything down to the bottom of the scene, so that the picture has its caption and its metrics.
 fn save_scene(mut dialog: ResMut<Dialog>, free: Res<FreeRect>, window: Single<&Window, With<PrimaryWindow>>) {
     if let (Some(name), Some(free)) = (dialog.picture.take(), free.0) {
-        let (corner, size) = (free.min / window.size(), free.size() / window.size());
-        shell::save_canvas(&name, &[corner.x, corner.y, 1.0 - corner.x, size.y]);
+        shell::save_canvas(&name, &[0.0, 0.0, 1.0, free.max.y / window.height()]);
     }
 }

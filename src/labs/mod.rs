@@ -22,7 +22,6 @@ use switchyard_view::sizes::{FIRST_MOMENT, FIRST_SEED};
 use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::camera::{FreeRect, LookAt};
-use crate::captions::Pointer;
 use crate::driver::{IntentMessage, Notice, Playback, Simulation, StartRun};
 use crate::panels::{Drawing, Page, PanelIntents};
 use crate::redraw::RedrawState;
@@ -329,7 +328,6 @@ fn direct(
 fn show(
     mut labs: ResMut<Labs>,
     simulation: Res<Simulation>,
-    mut pointer: ResMut<Pointer>,
     mut extras: ResMut<StateExtras>,
     mut announce: MessageWriter<Announce>,
     mut redraw: ResMut<RedrawState>,
@@ -365,7 +363,6 @@ fn show(
     if let Some(news) = view.as_ref().and_then(|view| view.news(shown.as_ref())) {
         announce.write(Announce(Topic::Lab, news));
     }
-    pointer.0 = view.as_ref().map(|view| view.pointers.clone()).unwrap_or_default();
     redraw.wake(time.elapsed_secs_f64());
     *shown = view;
 }

@@ -14,31 +14,24 @@ use bevy::input::touch::{Touch, Touches};
 use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
 use bevy_egui::{EguiContexts, EguiPlugin, EguiPrimaryContextPass, egui};
-use switchyard_panels::embed::Figure;
-use switchyard_panels::{
-    Outbox, PenView, ScreenLabel, SetUp, Toast, UiColours, draw_digits, page_ui, paint_labels, pen_ui, plain,
-};
+use switchyard_panels::{Outbox, PageUi, PenView, SetUp, Stage, draw_digits, pen_ui};
 use switchyard_sim::Endpoint;
-use switchyard_view::embed::Controls;
 use switchyard_view::intent::{Intent, Tab};
-use switchyard_view::layout::control::crown;
-use switchyard_view::layout::labels::Label;
 use switchyard_view::layout::pick::view_of;
 use switchyard_view::layout::stroke::hosts;
 use switchyard_view::menu::MenuPlace;
 use switchyard_view::page::PageState;
-use switchyard_view::panel_layout;
 use switchyard_view::run_source::JobSource;
-use switchyard_view::scene_state::Thing;
 use switchyard_view::terminal::Session;
 use switchyard_view::words::side_name;
 
-use self::mirror::Shown;
+pub(crate) use self::mirror::Shown;
 use crate::app::AppSystems;
-use crate::camera::{FreeRect, InputCapture, Sight};
-use crate::captions::Drawn;
-use crate::driver::{IntentMessage, Notice, Simulation};
-use crate::scene::{CurrentScene, Labels, Selected};
+use crate::camera::{FreeRect, InputCapture, Orbit, Sight};
+use crate::captions::{Captions, Drawn};
+use crate::driver::{IntentMessage, Simulation};
+use crate::labs::Labs;
+use crate::scene::{CurrentScene, Selected};
 use crate::theme::Look;
 use crate::web::guest::{CurrentSurroundings, enlarge};
 
@@ -54,31 +47,21 @@ pub(crate) struct Drawing;
 #[derive(Resource, Default)]
 pub(crate) struct PanelIntents(pub(crate) Outbox);
 
-/// What just happened.
-#[derive(Resource, Default)]
-struct News(Toast);
-
 /// The terminal of this run.
 #[derive(Resource, Default)]
 struct Terminal(Session);
-
-/// The page's size, in logical pixels, as egui last drew it.
-#[derive(Resource, Default)]
-struct PageRect(panel_layout::Rect);
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<forecast::ForecastSteps>();
     app.add_plugins(EguiPlugin::default());
     app.init_resource::<Page>()
         .init_resource::<PanelIntents>()
-        .init_resource::<News>()
         .init_resource::<Terminal>()
-        .init_resource::<Shown>()
-        .init_resource::<PageRect>();
+        .init_resource::<Shown>();
     app.add_systems(Update, send_intents.in_set(AppSystems::Input));
     app.add_systems(
         Update,
-        (carry_out, forecast::advance, mirror::refresh, mirror::tell_news).chain().in_set(AppSystems::Mirror),
+        (carry_out, forecast::advance, mirror::refresh).chain().in_set(AppSystems::Mirror),
     );
     app.add_systems(Update, capture_input.before(AppSystems::Input));
     app.add_systems(EguiPrimaryContextPass, draw.in_set(Drawing));
@@ -104,25 +87,22 @@ fn send_intents(mut intents: ResMut<PanelIntents>, mut out: MessageWriter<Intent
     }
 }
 
-/// Carries out what concerns the page alone, and says why an intent was not granted.
+/// Carries out what concerns the page alone.
 fn carry_out(
     mut intents: MessageReader<IntentMessage>,
-    mut notices: MessageReader<Notice>,
     simulation: Res<Simulation>,
     selected: Res<Selected>,
     (scene, sight): (Res<CurrentScene>, Res<Sight>),
-    rect: Res<PageRect>,
-    time: Res<Time<Real>>,
+    labs: Res<Labs>,
     mut look: ResMut<Look>,
     mut page: ResMut<Page>,
-    mut news: ResMut<News>,
     mut terminal: ResMut<Terminal>,
     mut commands: Commands,
     mut run: Local<u64>,
+    mut had_selection: Local<bool>,
 ) {
     if std::mem::replace(&mut *run, simulation.run) != simulation.run {
         page.0.forget_run();
-        news.0.forget_old(time.elapsed_secs_f64());
     }
     terminal.0.set_snapshot(simulation.live());
     terminal.0.wait(simulation.world());
@@ -132,20 +112,22 @@ fn carry_out(
             Intent::Enter(line) => {
                 // In an incident, buttons all over the page enter lines.
                 if matches!(simulation.source.jobs, JobSource::Incident(..)) {
-                    page.0.apply(&Intent::OpenTab(Tab::Terminal), rect.0);
+                    page.0.apply(&Intent::OpenTab(Tab::Terminal));
                 }
                 for next in terminal.0.enter(simulation.world(), line) {
                     commands.write_message(IntentMessage(next));
                 }
             }
+            // A lab has the caption, so its selection is explained in Details.
+            Intent::Select(Some(_)) if labs.view().is_some() => drop(page.0.apply(&Intent::OpenTab(Tab::Selected))),
             Intent::Complete(line) => terminal.0.complete(simulation.world(), line),
             Intent::OpenMenu => {
                 let on = selected.thing();
                 let seen = on.and_then(|thing| sight.point(view_of(&scene.0, thing)?.pose.at));
-                let at = seen.map_or((rect.0.width() / 2.0, rect.0.height() / 4.0), |at| (at.x, at.y));
-                page.0.apply(&Intent::ShowMenu(Some(MenuPlace { on, at })), rect.0);
+                let at = seen.map_or((sight.canvas().x / 2.0, sight.canvas().y / 4.0), |at| (at.x, at.y));
+                page.0.apply(&Intent::ShowMenu(Some(MenuPlace { on, at })));
             }
-            intent if page.0.apply(intent, rect.0) => {}
+            intent if page.0.apply(intent) => {}
             Intent::Dismiss => {
                 let reported = simulation.intake.dialog().is_some();
                 let next = if reported { Intent::CloseImport } else { Intent::Select(None) };
@@ -154,14 +136,8 @@ fn carry_out(
             _ => {}
         }
     }
-    // The Now tab tells about a selected job itself.
-    let is_told =
-        page.0.open_tab(rect.0) == Some(Tab::Now) && matches!(selected.thing(), Some(Thing::Job(_)));
-    if selected.is_changed() && !selected.0.is_empty() && !is_told {
-        page.0.selected(rect.0);
-    }
-    for Notice(words) in notices.read() {
-        news.0.answer(words.clone(), time.elapsed_secs_f64());
+    if std::mem::replace(&mut *had_selection, !selected.0.is_empty()) && selected.0.is_empty() {
+        page.0.stop_inspecting();
     }
 }
 
@@ -195,17 +171,12 @@ fn draw(
     mut contexts: EguiContexts,
     mut set: Local<SetUp>,
     mut warm: Local<bool>,
-    mut figure: Local<Figure>,
-    (look, around, captions): (Res<Look>, Res<CurrentSurroundings>, Res<Drawn>),
-    shown: Res<Shown>,
-    news: Res<News>,
-    time: Res<Time<Real>>,
-    (page, simulation, scene): (Res<Page>, Res<Simulation>, Res<CurrentScene>),
-    scene_labels: Res<Labels>,
-    sight: Res<Sight>,
+    mut page_ui: Local<PageUi>,
+    (look, around, orbit, sight): (Res<Look>, Res<CurrentSurroundings>, Res<Orbit>, Res<Sight>),
+    (shown, page, simulation, scene): (Res<Shown>, Res<Page>, Res<Simulation>, Res<CurrentScene>),
+    (mut captions, mut drawn_caption): (ResMut<Captions>, ResMut<Drawn>),
     mut intents: ResMut<PanelIntents>,
     mut free_rect: ResMut<FreeRect>,
-    mut page_rect: ResMut<PageRect>,
 ) -> Result {
     let ctx = contexts.ctx_mut()?;
     if !set.follow(ctx, look.0, around.0) {
@@ -213,26 +184,17 @@ fn draw(
     }
     // A frame may be drawn twice; only the last drawing counts.
     intents.0.clear();
-    page_rect.0 = plain(ctx.content_rect());
     if !std::mem::replace(&mut *warm, true) {
         draw_digits(ctx);
     }
     let Some(view) = &shown.page else { return Ok(()) };
-    let colours = UiColours::of_context(ctx);
-    let painter = ctx.layer_painter(egui::LayerId::background());
-    let crown = crown(&scene.0).and_then(|at| seen(at, &sight));
-    let now = time.elapsed_secs_f64();
-    let free = if around.0.controls == Controls::Full {
-        page_ui(ctx, view, (&news.0, crown), now, &mut intents.0)
-    } else {
-        let toast = news.0.is_shown(now).then_some(&news.0);
-        figure.ui(ctx, view, (around.0, page.0.asked_tab()), toast, &mut intents.0)
-    };
-    if let Some(how) = figure.enlarge.take() {
+    let stage = Stage { around: around.0, is_zoomed: orbit.is_zoomed() };
+    let drawn = page_ui.ui(ctx, view, captions.shown(), stage, &mut intents.0);
+    let free = drawn.free;
+    (captions.is_hovered, drawn_caption.band) = (drawn.is_caption_hovered, drawn.caption);
+    if let Some(how) = drawn.enlarge {
         enlarge(how);
     }
-    let bubbles: Vec<_> = captions.0.bubbles.iter().map(|bubble| bubble.rect).collect();
-    paint_labels(&painter, free, &on_screen(&scene_labels, &sight), &bubbles, colours);
     if let Some(direction) = page.0.pen() {
         let hosts: Vec<_> =
             hosts(&scene.0).into_iter().filter_map(|(host, at)| Some((host, seen(at, &sight)?))).collect();
@@ -243,19 +205,6 @@ fn draw(
     let free = FreeRect(Some(Rect::from_corners(corner(free.min), corner(free.max))));
     free_rect.set_if_neq(free);
     Ok(())
-}
-
-/// The scene's words where the camera sees their places.
-fn on_screen(labels: &Labels, sight: &Sight) -> Vec<ScreenLabel> {
-    let seen = |label: &Label| {
-        let at = seen(label.at, sight)?;
-        let room = label
-            .until
-            .and_then(|until| seen(until, sight))
-            .map_or(f32::INFINITY, |until| at.distance(until));
-        Some(ScreenLabel { at, words: label.text.clone(), kind: label.kind, room })
-    };
-    labels.0.iter().filter_map(seen).collect()
 }
 
 /// Where a place is seen.

@@ -24,7 +24,7 @@ use self::panels::PanelPainter;
 pub(crate) use self::picture::{FrameEnvironment, Lists, Picture, Zone};
 pub(crate) use self::record::{Block, Curtain, Halo, Segment, Stroke, Triangle};
 use self::scene::ScenePainter;
-pub(crate) use self::uniforms::Materials;
+pub(crate) use self::uniforms::{Dimming, MOST_SPOTS, Materials};
 use crate::camera::Sight;
 use crate::redraw::is_awake;
 use crate::web::fail;

@@ -37,8 +37,8 @@ impl PanelPainter {
     pub(super) fn new(gl: &Gl) -> Result<Self, String> {
         const HEAD: &str = "#version 300 es\n";
         let program = gl.program(
-            &(HEAD.to_owned() + include_str!("shaders/panel.vert")),
-            &(HEAD.to_owned() + include_str!("shaders/panel.frag")),
+            &(HEAD.to_owned() + include_str!("../../assets/shaders/panel.vert")),
+            &(HEAD.to_owned() + include_str!("../../assets/shaders/panel.frag")),
         )?;
         gl.check(&program)?;
         let context = &gl.context;

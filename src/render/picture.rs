@@ -4,7 +4,7 @@ use bevy::prelude::*;
 
 use super::arena::{Arena, Span};
 use super::record::{Block, Curtain, Halo, Segment, Triangle};
-use super::uniforms::Materials;
+use super::uniforms::{Dimming, Materials};
 
 /// What is drawn. Whoever draws a part of the scene keeps a [`Zone`] of it.
 #[derive(Resource, Default)]
@@ -17,6 +17,8 @@ pub(crate) struct Picture {
     pub(super) halos: Arena<Halo>,
     /// What colours there are, and how they take light.
     pub(crate) materials: Materials,
+    /// What is dimmed, and how much.
+    pub(crate) dimming: Dimming,
     /// Fog and light about the point that the camera looks at.
     pub(crate) environment: FrameEnvironment,
 }

@@ -9,13 +9,14 @@ use super::gl::Gl;
 use super::list::List;
 use super::picture::Picture;
 use super::record::{Block, Curtain, Halo, Segment, Triangle};
-use super::uniforms::{Eye, Materials, SHADOW_MAP};
+use super::uniforms::{Dimming, Eye, MOST_SPOTS, Materials, SHADOW_MAP};
 use crate::camera::Sight;
 use crate::theme::palette::{MATERIAL_COUNT, MaterialId};
 
 /// Where the shaders find eye and paints.
 const EYE: u32 = 0;
 const MATERIALS: u32 = 1;
+const DIMMING: u32 = 2;
 
 pub(super) struct ScenePainter {
     blocks: List,
@@ -27,6 +28,7 @@ pub(super) struct ScenePainter {
     programs: Programs,
     eye: Uniform<Eye>,
     materials: Uniform<Materials>,
+    dimming: Uniform<Dimming>,
     shadows: Shadows,
     /// Whether the shadow map no longer fits the scene.
     stale: bool,
@@ -47,15 +49,16 @@ struct Programs {
 /// The text of a shader: what all share, and its own parts.
 macro_rules! shader {
     ($($part:literal),*) => {
-        &[include_str!("shaders/common.glsl") $(, include_str!(concat!("shaders/", $part)))*]
+        &[include_str!("../../assets/shaders/common.glsl") $(, include_str!(concat!("../../assets/shaders/", $part)))*]
     };
 }
 
 impl Programs {
     fn new(gl: &Gl) -> Result<Self, String> {
         let head = format!(
-            "#version 300 es\n#define HUES {MATERIAL_COUNT}\n#define FLOOR {}\n",
-            MaterialId::Floor.index()
+            "#version 300 es\n#define HUES {MATERIAL_COUNT}\n#define SPOTS {MOST_SPOTS}\n#define FLOOR {}\n#define WALL {}\n",
+            MaterialId::Floor.index(),
+            MaterialId::CutWall.index()
         );
         let text = |parts: &[&str]| head.clone() + &parts.concat();
         let program = |vertex: &[&str], fragment: &[&str]| gl.program(&text(vertex), &text(fragment));
@@ -75,7 +78,7 @@ impl Programs {
         };
         for program in programs.all() {
             gl.check(program)?;
-            for (name, place) in [("Eye", EYE), ("Paints", MATERIALS)] {
+            for (name, place) in [("Eye", EYE), ("Paints", MATERIALS), ("Dimming", DIMMING)] {
                 let index = gl.context.get_uniform_block_index(program, name);
                 if index != Context::INVALID_INDEX {
                     gl.context.uniform_block_binding(program, index, place);
@@ -103,6 +106,7 @@ impl ScenePainter {
             programs: Programs::new(gl)?,
             eye: Uniform::new(gl, EYE)?,
             materials: Uniform::new(gl, MATERIALS)?,
+            dimming: Uniform::new(gl, DIMMING)?,
             shadows: Shadows::new(gl)?,
             stale: true,
         })
@@ -152,6 +156,7 @@ impl ScenePainter {
         self.segments.follow(gl, &mut picture.segments);
         self.halos.follow(gl, &mut picture.halos);
         self.materials.set(gl, &picture.materials);
+        self.dimming.set(gl, &picture.dimming);
         let eye = Eye::new(sight, &picture.environment, size);
         self.stale |= self.eye.value.is_none_or(|old| !old.is_lit_as(&eye));
         self.eye.set(gl, &eye);
@@ -224,9 +229,9 @@ impl Shadows {
         gl.bind_texture(kind, Some(&map));
         gl.tex_storage_2d(kind, 1, Context::DEPTH_COMPONENT24, SHADOW_MAP as i32, SHADOW_MAP as i32);
         for (name, value) in [
-            // The card compares four neighbours and blends their answers.
-            (Context::TEXTURE_MIN_FILTER, Context::LINEAR),
-            (Context::TEXTURE_MAG_FILTER, Context::LINEAR),
+            // WebGL leaves linear filtering of a depth texture undefined, so the shader blends the samples.
+            (Context::TEXTURE_MIN_FILTER, Context::NEAREST),
+            (Context::TEXTURE_MAG_FILTER, Context::NEAREST),
             (Context::TEXTURE_WRAP_S, Context::CLAMP_TO_EDGE),
             (Context::TEXTURE_WRAP_T, Context::CLAMP_TO_EDGE),
             (Context::TEXTURE_COMPARE_MODE, Context::COMPARE_REF_TO_TEXTURE),

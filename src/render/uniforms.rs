@@ -4,6 +4,7 @@
 
 use bevy::prelude::*;
 use bytemuck::{Pod, Zeroable};
+use switchyard_view::layout::pick::Bounds;
 
 use super::picture::FrameEnvironment;
 use crate::camera::Sight;
@@ -36,6 +37,41 @@ pub(crate) struct Materials {
 impl Default for Materials {
     fn default() -> Self {
         Self::zeroed()
+    }
+}
+
+/// How many boxes can stay lit while the rest is dimmed.
+pub(crate) const MOST_SPOTS: usize = 32;
+
+/// Fades everything outside some boxes into the background.
+#[repr(C)]
+#[derive(Clone, Copy, Debug, PartialEq, Pod, Zeroable)]
+pub(crate) struct Dimming {
+    /// The strength from 0 to 1, and the number of boxes.
+    settings: [f32; 4],
+    /// For each box, its middle and the cosine of its yaw; then half its size and the sine.
+    spots: [[f32; 8]; MOST_SPOTS],
+}
+
+impl Default for Dimming {
+    fn default() -> Self {
+        Self::zeroed()
+    }
+}
+
+impl Dimming {
+    pub(crate) fn around(boxes: &[Bounds], margin: Vec3) -> Self {
+        let mut dimming = Self::zeroed();
+        for (spot, Bounds { pose, size }) in dimming.spots.iter_mut().zip(boxes) {
+            let (middle, half) = (pose.at + Vec3::Y * size.y / 2.0, *size / 2.0 + margin);
+            *spot = [middle.x, middle.y, middle.z, pose.yaw.cos(), half.x, half.y, half.z, pose.yaw.sin()];
+        }
+        dimming.settings[1] = boxes.len().min(MOST_SPOTS) as f32;
+        dimming
+    }
+
+    pub(crate) const fn set_strength(&mut self, strength: f32) {
+        self.settings[0] = strength;
     }
 }
 

@@ -19,6 +19,7 @@ mod replica_links;
 mod reservation_path;
 mod selection;
 mod services;
+mod spotlight;
 mod yard;
 
 use bevy::prelude::*;
@@ -27,6 +28,7 @@ use switchyard_view::layout::labels::{Label, labels};
 use switchyard_view::scene_state::{SceneState, Thing};
 
 use self::flights::{Flights, fly};
+pub(crate) use self::spotlight::{Lit, Spotlight};
 use crate::app::AppSystems;
 
 /// What the picture shows now; whoever drives the simulation replaces it.
@@ -69,7 +71,7 @@ pub(crate) fn plugin(app: &mut App) {
         .init_resource::<ReducedMotion>();
     app.add_plugins((
         materials::plugin,
-        (power::plugin, reservation_path::plugin, replica_links::plugin, changes::plugin),
+        (power::plugin, reservation_path::plugin, replica_links::plugin, changes::plugin, spotlight::plugin),
         yard::plugin,
         network::plugin,
         flights::plugin,

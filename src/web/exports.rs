@@ -9,7 +9,6 @@ use serde::Serialize;
 use switchyard_model::SimTime;
 use switchyard_raft::Role;
 use switchyard_sim::Agent;
-use switchyard_view::card::CardView;
 use switchyard_view::import::{FileRow, ImportIntent, ImportView};
 use switchyard_view::intent::Intent;
 use switchyard_view::policy::policy_wanted;
@@ -176,8 +175,6 @@ struct State<'a> {
     /// The share that is done, while files are read.
     reading: Option<f32>,
     selected: Option<Thing>,
-    /// The card's sentences.
-    card: String,
     notice: &'a str,
     frames: u64,
     #[serde(flatten)]
@@ -273,7 +270,6 @@ fn publish(
         files: simulation.intake.import.rows(),
         reading: simulation.intake.progress().map(|(share, _)| share),
         selected: selected.thing(),
-        card: CardView::of(world).text(),
         notice: &last_notice,
         frames: *frames,
         extras: &extras.0,

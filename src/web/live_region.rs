@@ -51,7 +51,7 @@ fn tell(
     for IntentMessage(intent) in intents.read() {
         *jumping |= matches!(
             intent,
-            Intent::Seek { .. } | Intent::GoLive | Intent::SwitchBranch(_) | Intent::SwapBaseline
+            Intent::Seek { .. } | Intent::GoLive | Intent::SwitchBranch(_) | Intent::SwapBaseline | Intent::Undo
         );
         if let Some(answer) = answer(intent, &simulation, &page) {
             announcer.offer(Topic::Answer, &answer, now);
@@ -96,12 +96,13 @@ fn answer(intent: &Intent, simulation: &Simulation, page: &Page) -> Option<Strin
         Intent::PlayPause if playback.playing => "Playing.".to_owned(),
         Intent::PlayPause => format!("Paused at {}.", clock(world.now())),
         Intent::Faster | Intent::Slower => format!("Speed {}.", pace::words(playback.speed)),
-        Intent::SameStartAgain => "Back at the start, with the same jobs.".to_owned(),
+        Intent::SameStartAgain => "Restarted with the same jobs.".to_owned(),
+        Intent::Undo => format!("Undone. Back at {}.", clock(world.now())),
         Intent::ToggleCaptions => switch("Captions", page.0.captions()),
-        Intent::ToggleProjector => switch("Projector mode", page.0.projector()),
+        Intent::ToggleProjector => switch("Presenting", page.0.projector()),
         Intent::Select(thing) => {
             let about = InspectorView::of(world, simulation.scene_builder.accounts(), (*thing)?)?;
-            format!("{}: {}", about.title, about.headline)
+            format!("{} {}", about.headline, about.detail)
         }
         _ => return None,
     })

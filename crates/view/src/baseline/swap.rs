@@ -43,17 +43,29 @@ impl Swap {
         } else {
             let (acts, with) = (visitor_acts(time.world(), scenario), time.history().current());
             let act = split_last_act(&acts).1;
-            let since = act.first()?.at;
+            act.first()?;
             if let Some(last) = last.filter(|last| last.acts == acts && last.is_untouched(time, scenario)) {
                 time.switch_to(last.without);
             } else {
-                // At one moment, what the scenario plans comes before what the visitor does.
-                let before = time.world().interventions().partition_point(|one| one.at <= since) - act.len();
-                time.branch_before(before, &act_name(time.world().fleet(), act)[1]);
+                branch_without(time, act);
             }
             Swap { with, without: time.history().current(), acts, at }
         };
         time.seek(at);
         Some(swap)
     }
+}
+
+/// Goes back to just before the visitor's last action, on a new branch. Returns whether there was one.
+pub fn undo(time: &mut Timeline, scenario: &Scenario) -> bool {
+    let acts = visitor_acts(time.world(), scenario);
+    branch_without(time, split_last_act(&acts).1);
+    !acts.is_empty()
+}
+
+fn branch_without(time: &mut Timeline, act: &[Intervention]) {
+    let Some(first) = act.first() else { return };
+    // At one moment, what the scenario plans comes before what the visitor does.
+    let before = time.world().interventions().partition_point(|one| one.at <= first.at) - act.len();
+    time.branch_before(before, &act_name(time.world().fleet(), act)[1]);
 }

@@ -76,7 +76,7 @@ fn consequence(world: &World, action: &[Intervention], context: Context<'_>) -> 
     let of_the_action = match Quorum::of(world) {
         Quorum::Led(leader) => specific(world, action, leader),
         // Every run begins with an election, which no action caused.
-        Quorum::Electing if crate::raft::highest_term(world) <= 1 && last.at == world.began() => None,
+        Quorum::Electing if last.at == world.began() => None,
         Quorum::Electing => Some(election::under_way(world)),
         lost => election::no_quorum(world, lost),
     };

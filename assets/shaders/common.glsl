@@ -33,6 +33,26 @@ layout(std140) uniform Paints {
     vec4 pools[8];
 } paints;
 
+layout(std140) uniform Dimming {
+    // strength, number of boxes
+    vec4 settings;
+    // for each box: its middle and the cosine of its yaw, then half its size and the sine
+    vec4 spots[2 * SPOTS];
+} dimming;
+
+// How far a point fades into the background, because the caption points at something else.
+float dim_share(vec3 world) {
+    if (dimming.settings.x <= 0.0) return 0.0;
+    for (int i = 0; i < int(dimming.settings.y); i++) {
+        vec4 middle = dimming.spots[2 * i];
+        vec4 reach = dimming.spots[2 * i + 1];
+        vec3 off = world - middle.xyz;
+        vec3 local = vec3(off.x * middle.w - off.z * reach.w, off.y, off.x * reach.w + off.z * middle.w);
+        if (all(lessThan(abs(local), reach.xyz))) return 0.0;
+    }
+    return dimming.settings.x;
+}
+
 int material_of(vec4 look) {
     return int(look.x * 255.0 + 0.5);
 }

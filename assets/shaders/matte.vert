@@ -8,8 +8,9 @@ out vec3 light;
 // the place on the shadow map
 out vec3 shadow;
 out float alpha;
+out float dim;
 
-void paint(vec3 at, vec3 normal, int material, float opacity) {
+void paint(vec3 at, vec3 normal, int material, float opacity, float dimmed) {
     vec3 base = paints.colour[material].rgb;
     vec4 part = paints.part[material];
     vec3 lit = base * part.x / 3.14159265;
@@ -22,4 +23,5 @@ void paint(vec3 at, vec3 normal, int material, float opacity) {
     shade = base * part.y + lit * (paints.ambient.rgb + paints.key.rgb * facing * (1.0 - paints.key.w));
     shadow = (eye.light_from_world * vec4(above, 1.0)).xyz * 0.5 + 0.5;
     alpha = opacity;
+    dim = dimmed;
 }

@@ -9,6 +9,6 @@ out vec3 colour;
 void main() {
     place = vec2(gl_VertexID & 1, gl_VertexID >> 1) * 2.0 - 1.0;
     // The strengths are those of light that is added before it is encoded.
-    colour = encoded(paints.colour[material_of(look)].rgb) * look.y * paints.ambient.w * 1.6;
+    colour = encoded(paints.colour[material_of(look)].rgb) * look.y * paints.ambient.w * 1.6 * (1.0 - dim_share(at));
     gl_Position = seen(at + (eye.right.xyz * place.x + eye.up.xyz * place.y) * radius);
 }

@@ -1,0 +1,70 @@
+//! Dims everything in the scene except what the caption points at.
+
+use bevy::prelude::*;
+use switchyard_view::captions::lit_bounds;
+use switchyard_view::layout::pick::Bounds;
+use switchyard_view::scene_state::Thing;
+
+use super::{CurrentScene, ReducedMotion};
+use crate::app::AppSystems;
+use crate::redraw::RedrawState;
+use crate::render::{Dimming, MOST_SPOTS, Picture};
+
+/// How far the rest fades into the background.
+const STRENGTH: f32 = 0.62;
+const FADE_SECS: f32 = 0.35;
+/// Outlines and marks are a little larger than the things that they belong to.
+const MARGIN: Vec3 = Vec3::new(0.02, 0.04, 0.08);
+
+/// What stays lit. If it is empty, nothing is dimmed.
+#[derive(Resource, Default)]
+pub(crate) struct Lit(pub Vec<Thing>);
+
+#[derive(Resource, Default)]
+pub(crate) struct Spotlight {
+    /// Where the lit things are.
+    pub(crate) boxes: Vec<Bounds>,
+    strength: f32,
+}
+
+pub(super) fn plugin(app: &mut App) {
+    app.init_resource::<Lit>().init_resource::<Spotlight>();
+    app.add_systems(Update, follow.in_set(AppSystems::Present));
+}
+
+fn follow(
+    (scene, lit, reduced, time): (Res<CurrentScene>, Res<Lit>, Res<ReducedMotion>, Res<Time<Real>>),
+    mut spotlight: ResMut<Spotlight>,
+    mut picture: ResMut<Picture>,
+    mut redraw: ResMut<RedrawState>,
+) {
+    if lit.is_changed() || scene.is_changed() {
+        spotlight.boxes = lit_bounds(&scene.0, &lit.0, MOST_SPOTS - 1);
+        // While the dimming fades out, what was lit stays lit.
+        if !spotlight.boxes.is_empty() {
+            picture.dimming = Dimming::around(&with_messages(&spotlight.boxes, &lit.0), MARGIN);
+        }
+    }
+    let wanted = if spotlight.boxes.is_empty() { 0.0 } else { STRENGTH };
+    let most = if reduced.0 { STRENGTH } else { STRENGTH * time.delta_secs() / FADE_SECS };
+    let step = (wanted - spotlight.strength).clamp(-most, most);
+    if step.abs() > f32::EPSILON {
+        spotlight.strength += step;
+        redraw.wake(time.elapsed_secs_f64());
+    }
+    picture.dimming.set_strength(spotlight.strength);
+}
+
+/// Where several replicas are lit, so is the space between them, through which their messages fly.
+fn with_messages(boxes: &[Bounds], lit: &[Thing]) -> Vec<Bounds> {
+    let mut boxes = boxes.to_vec();
+    if lit.len() > 1 && lit.iter().all(|thing| matches!(thing, Thing::Replica(_))) {
+        let corners = boxes.iter().map(|bounds| (bounds.pose.at, bounds.pose.at + bounds.size.y * Vec3::Y));
+        let around = corners.reduce(|all, one| (all.0.min(one.0), all.1.max(one.1)));
+        boxes.extend(around.map(|(low, high)| Bounds {
+            pose: switchyard_view::layout::pose::Pose::upright(low.midpoint(high).with_y(low.y)),
+            size: high - low + Vec3::new(0.4, 0.8, 1.0),
+        }));
+    }
+    boxes
+}
