@@ -1,4 +1,4 @@
-//! Names, figures and times in writing, so that every part of the page says them in the same way.
+//! Formats names, numbers and times, so that every part of the page writes them the same way.
 
 pub use switchyard_experiment::text::{capital as capitalised, grouped};
 use switchyard_model::{Fleet, GpuFault, JobId, NodeId, RackId, Resources, Shape, SimDuration, SimTime};
@@ -18,10 +18,22 @@ pub(crate) fn ordinal(n: u64) -> String {
     format!("{n}{suffix}")
 }
 
-/// `1 node`, `3 nodes`.
+/// `1 node`, `3 nodes`, `2 entries`, `4 switches`. The noun must have a regular plural.
 pub fn counted(n: u64, noun: &str) -> String {
-    let plural = if n == 1 { "" } else { "s" };
-    format!("{} {noun}{plural}", grouped(n))
+    if n == 1 { format!("1 {noun}") } else { format!("{} {}", grouped(n), plural(noun)) }
+}
+
+fn plural(noun: &str) -> String {
+    match noun.strip_suffix('y') {
+        Some(stem) if !stem.ends_with(['a', 'e', 'o', 'u']) => format!("{stem}ies"),
+        _ if ["s", "x", "ch", "sh"].iter().any(|end| noun.ends_with(end)) => format!("{noun}es"),
+        _ => format!("{noun}s"),
+    }
+}
+
+/// A count with its verb: `1 job is`, `3 jobs are`.
+pub fn counted_are(n: u64, noun: &str) -> String {
+    format!("{} {}", counted(n, noun), if n == 1 { "is" } else { "are" })
 }
 
 /// A small number as a word, a larger one in digits.
@@ -38,12 +50,12 @@ pub fn term_name(term: u64) -> String {
     }
 }
 
-/// `part` of `whole` in per cent with one digit: `92.2 %`.
+/// `part` of `whole` as a percentage with one decimal: `92.2%`.
 pub fn percent(part: u64, whole: u64) -> String {
     if whole == 0 {
-        return "0 %".to_owned();
+        return "0%".to_owned();
     }
-    format!("{:.1} %", part as f64 * 100.0 / whole as f64)
+    format!("{:.1}%", part as f64 * 100.0 / whole as f64)
 }
 
 /// What is scarce in this fleet, in the singular: `GPU`, or `CPU` where there are no GPUs.
@@ -114,16 +126,16 @@ pub fn node_name(fleet: &Fleet, node: NodeId) -> String {
     fleet.node(node).map_or_else(|| format!("node {node}"), |node| node.name.to_string())
 }
 
-/// A GPU by its place in its node, which people count from 1: `GPU 6 of n04`.
+/// A GPU by its index, which starts at 0 as in `nvidia-smi`: `GPU 5 on n04`.
 pub fn gpu_name(fleet: &Fleet, node: NodeId, gpu: u32) -> String {
-    format!("GPU {} of {}", u64::from(gpu) + 1, node_name(fleet, node))
+    format!("GPU {gpu} on {}", node_name(fleet, node))
 }
 
 /// What is wrong with a GPU, in short.
 pub const fn fault_name(fault: GpuFault) -> &'static str {
     match fault {
         GpuFault::MemoryError => "memory error",
-        GpuFault::OffBus => "disconnected",
+        GpuFault::OffBus => "fell off the bus",
     }
 }
 
@@ -137,7 +149,7 @@ pub fn node_names(fleet: &Fleet, nodes: &[NodeId]) -> String {
     let consecutive = nodes.windows(2).all(|pair| matches!(pair, [a, b] if a.0.checked_add(1) == Some(b.0)));
     let name = |node: &NodeId| node_name(fleet, *node);
     match nodes {
-        [] => "no node".to_owned(),
+        [] => "no nodes".to_owned(),
         [one] => name(one),
         [first, .., last] if consecutive && nodes.len() > 2 => format!("{} to {}", name(first), name(last)),
         [first, second] => format!("{} and {}", name(first), name(second)),
@@ -184,7 +196,7 @@ pub fn side_name<'a>(fleet: &Fleet, side: impl IntoIterator<Item = &'a Endpoint>
 /// `a`, `a and b`, `a, b and c`; after five, how many more.
 pub fn listed(names: &[String]) -> String {
     match names {
-        [] => "nobody".to_owned(),
+        [] => "none".to_owned(),
         [one] => one.clone(),
         [head @ .., last] if names.len() <= 6 => format!("{} and {last}", head.join(", ")),
         head => format!("{} and {} more", head[..5].join(", "), head.len() - 5),
@@ -223,16 +235,16 @@ pub fn thing_name(world: &World, thing: Thing) -> String {
     match thing {
         Thing::Node(node) => format!("Node {}", node_name(fleet, node)),
         Thing::Slot(node, slot) => {
-            format!("{} {} of {}", unit_on(fleet, node), slot + 1, node_name(fleet, node))
+            format!("{} {slot} on {}", unit_on(fleet, node), node_name(fleet, node))
         }
         Thing::Replica(replica) => format!("Replica {}", replica.letter()),
         Thing::Job(JobId(job)) => format!("Job {job}"),
         Thing::Rack(rack) => format!("Rack {}", rack_name(rack)),
         Thing::Leaf(rack) => format!("Leaf switch of {}", rack_name(rack)),
         Thing::Spine(number) => format!("Spine switch {}", u32::from(number) + 1),
-        Thing::Signal => "The signal".to_owned(),
-        Thing::Storage => "The storage".to_owned(),
-        Thing::Accounting => "The accounting".to_owned(),
+        Thing::Signal => "Scheduler".to_owned(),
+        Thing::Storage => "Shared storage".to_owned(),
+        Thing::Accounting => "Accounting".to_owned(),
     }
 }
 
@@ -245,9 +257,16 @@ mod tests {
     #[test]
     fn figures_are_grouped_and_carry_their_unit() {
         assert_eq!([0, 999, 1_000, 1_234_567].map(grouped), ["0", "999", "1,000", "1,234,567"]);
-        assert_eq!(percent(236, 256), "92.2 %");
-        assert_eq!(percent(0, 0), "0 %");
-        assert_eq!(counted(1, "node"), "1 node");
+        assert_eq!(percent(236, 256), "92.2%");
+        assert_eq!(percent(0, 0), "0%");
+    }
+
+    #[test]
+    fn nouns_and_verbs_agree_with_their_count() {
+        assert_eq!([1, 0].map(|n| counted(n, "entry")), ["1 entry", "0 entries"]);
+        let plurals = ["GPU", "key", "switch", "pass"].map(|noun| counted(2, noun));
+        assert_eq!(plurals, ["2 GPUs", "2 keys", "2 switches", "2 passes"]);
+        assert_eq!([1, 2].map(|n| counted_are(n, "job")), ["1 job is", "2 jobs are"]);
     }
 
     #[test]
@@ -273,6 +292,7 @@ mod tests {
         let node = |id| Endpoint::Node(NodeId(id));
         let side = [Endpoint::Replica(ReplicaId(0)), node(0), node(1), node(2), node(3), node(7)];
         assert_eq!(side_name(&fleet, &side), "A, rack R1 and n08");
+        assert_eq!(gpu_name(&fleet, NodeId(3), 0), "GPU 0 on n04");
         assert_eq!(node_names(&fleet, &[4, 5, 6].map(NodeId)), "n05 to n07");
         assert_eq!(node_names(&fleet, &[4, 6, 9, 11].map(NodeId)), "n05, n07 and 2 more");
     }
