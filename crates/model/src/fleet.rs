@@ -165,7 +165,7 @@ pub struct Rack {
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum FleetError {
     /// Nothing to run on.
-    #[error("fleet \"{name}\" has no nodes; give a class with a count of at least 1")]
+    #[error("cluster \"{name}\" has no nodes; add a class with a count of at least 1")]
     Empty { name: Arc<str> },
     /// A node without processors can't run anything.
     #[error("class \"{class}\" has nodes without CPUs; a node needs at least 1")]
@@ -182,7 +182,7 @@ pub enum FleetError {
         cpus: u32,
     },
     /// More CPUs than a fleet may have.
-    #[error("fleet \"{name}\" has {cpus} CPUs; up to {} are supported", u32::MAX)]
+    #[error("cluster \"{name}\" has {cpus} CPUs; up to {} are supported", u32::MAX)]
     TooManyCpusInAll {
         name: Arc<str>,
         /// What was asked.
@@ -203,14 +203,14 @@ pub enum FleetError {
         gpus: u32,
     },
     /// More nodes than a fleet may have.
-    #[error("fleet \"{name}\" has {nodes} nodes; up to {NODES_MAX} are supported")]
+    #[error("cluster \"{name}\" has {nodes} nodes; up to {NODES_MAX} are supported")]
     TooManyNodes {
         name: Arc<str>,
         /// What was asked.
         nodes: u64,
     },
     /// Racks that don't hold each node once.
-    #[error("the racks of fleet \"{name}\": {problem}")]
+    #[error("invalid racks in cluster \"{name}\": {problem}")]
     Racks {
         name: Arc<str>,
         /// What is wrong, and what to do.

@@ -42,30 +42,35 @@ fn listed(spec: &FleetSpec) -> Result<Vec<Rack>, FleetError> {
     if let Some(class) = spec.classes.iter().find(|class| matches!(class.domains, Domains::Nodes { .. })) {
         let class = &class.name;
         return Err(wrong(format!(
-            "class \"{class}\" has NVSwitch domains of several nodes, which stand in racks of their class; leave the list out"
+            "class \"{class}\" has multi-node NVSwitch domains, which determine its racks; remove the list of racks"
         )));
     }
     let count: u32 = spec.classes.iter().map(|class| class.count).sum();
     let mut placed = vec![false; count as usize];
     for (number, rack) in spec.racks.iter().enumerate() {
         if rack.nodes.is_empty() {
-            return Err(wrong(format!("rack {number} has no nodes; leave it out")));
+            return Err(wrong(format!("rack {number} has no nodes; remove it")));
         }
         if rack.switch as usize >= spec.racks.len() {
-            return Err(wrong(format!("rack {number} is under switch {}; number them from 0", rack.switch)));
+            return Err(wrong(format!(
+                "rack {number} is under switch {}; number the switches consecutively from 0",
+                rack.switch
+            )));
         }
         for node in &rack.nodes {
             match placed.get_mut(node.index()) {
                 Some(placed) if !*placed => *placed = true,
-                Some(_) => return Err(wrong(format!("node {node} stands in two racks; name it once"))),
+                Some(_) => return Err(wrong(format!("node {node} is in two racks; list it only once"))),
                 None => {
-                    return Err(wrong(format!("rack {number} has node {node}; there are {count}, from 0")));
+                    return Err(wrong(format!(
+                        "rack {number} lists node {node}, but there are only {count} nodes, numbered from 0"
+                    )));
                 }
             }
         }
     }
     if let Some(node) = placed.iter().position(|placed| !placed) {
-        return Err(wrong(format!("node {node} stands in no rack; name each node once")));
+        return Err(wrong(format!("node {node} is not in any rack; list every node once")));
     }
     let rack = |(id, rack): (u32, &RackSpec)| Rack {
         id: RackId(id),
@@ -120,16 +125,16 @@ mod tests {
     #[test]
     fn each_node_stands_in_one_rack() {
         for (racks, problem) in [
-            (&[(&[0, 1, 2, 3][..], 0)][..], "node 4 stands in no rack; name each node once"),
-            (&[(&[0, 1, 2, 3, 4], 0), (&[4], 0)], "node 4 stands in two racks; name it once"),
-            (&[(&[0, 1, 2, 3, 4, 5], 0)], "rack 0 has node 5; there are 5, from 0"),
-            (&[(&[0, 1, 2, 3, 4], 0), (&[], 0)], "rack 1 has no nodes; leave it out"),
-            (&[(&[0, 1, 2, 3, 4], 1)], "rack 0 is under switch 1; number them from 0"),
+            (&[(&[0, 1, 2, 3][..], 0)][..], "node 4 is not in any rack; list every node once"),
+            (&[(&[0, 1, 2, 3, 4], 0), (&[4], 0)], "node 4 is in two racks; list it only once"),
+            (&[(&[0, 1, 2, 3, 4, 5], 0)], "rack 0 lists node 5, but there are only 5 nodes, numbered from 0"),
+            (&[(&[0, 1, 2, 3, 4], 0), (&[], 0)], "rack 1 has no nodes; remove it"),
+            (&[(&[0, 1, 2, 3, 4], 1)], "rack 0 is under switch 1; number the switches consecutively from 0"),
         ] {
             let said = fleet(racks, Domains::Node).unwrap_err();
-            assert_eq!(said, format!("the racks of fleet \"f\": {problem}"));
+            assert_eq!(said, format!("invalid racks in cluster \"f\": {problem}"));
         }
         let said = fleet(&[(&[0, 1, 2, 3, 4], 0)], Domains::Nodes { nodes: 2 }).unwrap_err();
-        assert!(said.contains("class \"a\" has NVSwitch domains of several nodes"), "{said}");
+        assert!(said.contains("class \"a\" has multi-node NVSwitch domains"), "{said}");
     }
 }

@@ -42,7 +42,7 @@ pub struct Config {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ConfigError {
     /// The replica isn't one of the voters.
-    #[error("voters: replica {id} is not among them; add it, or give none if it is to join later")]
+    #[error("voters: replica {id} is not listed; add it, or leave the list empty if it joins later")]
     NotAVoter {
         /// The replica's own id.
         id: PeerId,
@@ -54,11 +54,11 @@ pub enum ConfigError {
         id: PeerId,
     },
     /// `heartbeat_ticks` is zero.
-    #[error("heartbeat_ticks is 0; give at least 1")]
+    #[error("heartbeat_ticks is 0; it must be at least 1")]
     NoHeartbeat,
     /// The election timeout doesn't leave room for a heartbeat.
     #[error(
-        "election_ticks is {election_ticks}, heartbeat_ticks is {heartbeat_ticks}; an election timeout must be longer than a heartbeat"
+        "election_ticks is {election_ticks} and heartbeat_ticks is {heartbeat_ticks}; the election timeout must be longer than the heartbeat interval"
     )]
     ElectionNotAboveHeartbeat {
         /// The shortest election timeout.
@@ -67,13 +67,13 @@ pub enum ConfigError {
         heartbeat_ticks: u32,
     },
     /// Twice the election timeout doesn't fit into 32 bits.
-    #[error("election_ticks is {election_ticks}; give at most {}", u32::MAX / 2)]
+    #[error("election_ticks is {election_ticks}; it must be at most {}", u32::MAX / 2)]
     ElectionTooLong {
         /// The shortest election timeout.
         election_ticks: u32,
     },
     /// A limit is zero, so that nothing could ever be sent or written.
-    #[error("{option} is 0; give at least 1")]
+    #[error("{option} is 0; it must be at least 1")]
     ZeroLimit {
         /// The name of the option.
         option: &'static str,

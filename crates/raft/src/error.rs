@@ -8,10 +8,10 @@ use crate::message::{Index, PeerId, Term};
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum NewError {
     /// The configuration makes no sense.
-    #[error("configuration: {0}")]
+    #[error("invalid configuration: {0}")]
     Config(#[from] ConfigError),
     /// The restored log has a hole, or doesn't begin at index 1 or after the snapshot.
-    #[error("restored log: entry {expected} is missing, {found} stands in its place; the disk has lost data")]
+    #[error("restored log: expected entry {expected} but found entry {found}; the disk has lost data")]
     Gap {
         /// The index that should stand there.
         expected: Index,
@@ -20,7 +20,7 @@ pub enum NewError {
     },
     /// Log and snapshot don't belong together.
     #[error(
-        "restored log: it doesn't pass through the snapshot's entry {index} of term {term}; they were not written together"
+        "restored log: the snapshot's entry {index} of term {term} is missing; the log and the snapshot were not written together"
     )]
     SnapshotOffLog {
         /// The last entry in the snapshot.
@@ -29,7 +29,7 @@ pub enum NewError {
     },
     /// The terms in the restored log fall.
     #[error(
-        "restored log: entry {index} has term {term} after term {previous}; the disk has mixed up its writes"
+        "restored log: entry {index} has term {term} after term {previous}; the disk reordered its writes"
     )]
     FallingTerm {
         index: Index,
@@ -48,7 +48,9 @@ pub enum NewError {
         last_term: Term,
     },
     /// The log ends before what is known to be committed.
-    #[error("restored log: it ends at {last_index}, but {commit} is committed; the disk has lost data")]
+    #[error(
+        "restored log: the last entry is {last_index}, but the commit index is {commit}; the disk has lost data"
+    )]
     CommitBeyondLog {
         /// The hard state's commit index.
         commit: Index,
@@ -75,7 +77,7 @@ pub enum StepError {
         id: PeerId,
     },
     /// A message of this kind can't have term 0.
-    #[error("{kind} from {from} has term 0, but terms start with 1")]
+    #[error("{kind} from {from} has term 0, but terms start at 1")]
     NoTerm {
         /// The sender.
         from: PeerId,
@@ -84,7 +86,7 @@ pub enum StepError {
     },
     /// The entries of an append don't follow each other, or have impossible terms.
     #[error(
-        "append from {from}: the entry at place {place} doesn't fit the one before it or the sender's term"
+        "append from {from}: the entry at position {place} is inconsistent with the previous entry or the sender's term"
     )]
     MalformedEntries {
         /// The sender.
@@ -93,7 +95,7 @@ pub enum StepError {
         place: usize,
     },
     /// A snapshot without voters, or of a place that no leader of this term can have committed.
-    #[error("snapshot from {from} at entry {index}: it has no voters, or an impossible index or term")]
+    #[error("snapshot from {from} at entry {index} has no voters, or an invalid index or term")]
     MalformedSnapshot {
         /// The sender.
         from: PeerId,
@@ -101,7 +103,7 @@ pub enum StepError {
         index: Index,
     },
     /// Two replicas claim to lead the same term: the other one broke the rules, or its disk lied.
-    #[error("{from} and {leader} both claim to lead term {term}; a vote was lost or given twice")]
+    #[error("{from} and {leader} both claim to be the leader of term {term}; a vote was lost or cast twice")]
     SecondLeader {
         /// The sender.
         from: PeerId,
@@ -111,7 +113,7 @@ pub enum StepError {
     },
     /// A leader wants to replace an entry that is committed here.
     #[error(
-        "leader {from} of term {term} would replace entry {index}, which is committed here; committed data was lost"
+        "leader {from} of term {term} would overwrite entry {index}, which is committed here; committed data was lost"
     )]
     CommittedConflict {
         /// The sender.
@@ -121,7 +123,7 @@ pub enum StepError {
         index: Index,
     },
     /// An answer speaks of something that this leader has never sent.
-    #[error("{kind} from {from} answers something that was never sent")]
+    #[error("{kind} from {from} replies to a request that was never sent")]
     UnaskedAnswer {
         /// The sender.
         from: PeerId,
@@ -134,19 +136,19 @@ pub enum StepError {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ProposeError {
     /// Only the leader takes proposals.
-    #[error("this replica does not lead; {}", ask(*leader))]
+    #[error("this replica is not the leader; {}", ask(*leader))]
     NotLeader {
         /// Whom to ask instead, if known.
         leader: Option<PeerId>,
     },
     /// The leader is handing over, and appends nothing meanwhile.
-    #[error("the leader is handing over to replica {target}; try again there in a moment")]
+    #[error("leadership is being transferred to replica {target}; retry there shortly")]
     HandingOver {
         /// The next leader, if all goes well.
         target: PeerId,
     },
     /// An empty command can't be told from none.
-    #[error("the proposal is empty; give it at least one byte")]
+    #[error("the proposal is empty; it must contain at least one byte")]
     Empty,
 }
 
@@ -163,13 +165,13 @@ pub enum ReadError {
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum TransferError {
     /// Only the leader can hand over.
-    #[error("this replica does not lead; {}", ask(*leader))]
+    #[error("this replica is not the leader; {}", ask(*leader))]
     NotLeader {
         /// Whom to ask instead, if known.
         leader: Option<PeerId>,
     },
     /// The target can't lead.
-    #[error("replica {target} can't take over; name one of the other voters")]
+    #[error("cannot transfer leadership to replica {target}; choose another voter")]
     NotAnotherVoter { target: PeerId },
 }
 
@@ -177,34 +179,34 @@ pub enum TransferError {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ChangeError {
     /// Only the leader changes the group.
-    #[error("this replica does not lead; {}", ask(*leader))]
+    #[error("this replica is not the leader; {}", ask(*leader))]
     NotLeader {
         /// Whom to ask instead, if known.
         leader: Option<PeerId>,
     },
     /// Changes come one after the other.
-    #[error("the change of the group at entry {index} is still under way; try again when it is committed")]
+    #[error("the membership change at entry {index} is still in progress; try again once it is committed")]
     UnderWay {
         /// Where it stands in the log.
         index: Index,
     },
     /// The leader has committed nothing in its term yet.
-    #[error("the leader has not committed an entry of its term {term} yet; try again in a moment")]
+    #[error("the leader has not committed an entry in term {term} yet; try again shortly")]
     TooEarly {
         /// The leader's term.
         term: Term,
     },
     /// The replica to remove isn't in the group.
-    #[error("replica {id} is not in the group; there is nothing to remove")]
+    #[error("replica {id} is not a member, so it cannot be removed")]
     UnknownMember {
         /// The replica.
         id: PeerId,
     },
     /// Nobody would be left to vote.
-    #[error("no voter would be left; keep or add one")]
+    #[error("the change would leave no voters; keep or add at least one")]
     NoVoters,
     /// The group is like that already.
-    #[error("the group already is as it would be after the change")]
+    #[error("the change would not alter the membership")]
     NothingToChange,
 }
 
@@ -213,7 +215,7 @@ pub enum ChangeError {
 pub enum CompactError {
     /// The state machine can't have been there yet.
     #[error(
-        "snapshot at entry {index}, but entries were handed out only up to {applied}; give the index of the last applied entry"
+        "cannot snapshot at entry {index}, because entries are only applied up to {applied}; use the index of the last applied entry"
     )]
     NotApplied {
         /// The snapshot's index.
@@ -222,7 +224,9 @@ pub enum CompactError {
         applied: Index,
     },
     /// There is a snapshot of that state or a later one.
-    #[error("snapshot at entry {index}, but there is one at {newest} already; take the next one later")]
+    #[error(
+        "cannot snapshot at entry {index}, because there is already a snapshot at entry {newest}; use a later index"
+    )]
     NotNewer {
         /// The snapshot's index.
         index: Index,
@@ -233,7 +237,7 @@ pub enum CompactError {
 
 fn ask(leader: Option<PeerId>) -> String {
     match leader {
-        Some(id) => format!("ask replica {id}"),
+        Some(id) => format!("try replica {id}"),
         None => "no leader is known, try again later".to_owned(),
     }
 }

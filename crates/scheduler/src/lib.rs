@@ -67,7 +67,7 @@ pub use queue::{BoundPod, Discipline, ParamProblem, PlanOn, SlurmOptions, SlurmP
 pub use reason::{LimitOf, PassingBy, Predecessor, Reason, ReservationProblem, Shortage};
 pub use replay::{
     Forecast, Overrun, Progress, ReplayError, ReplayOptions, Run, Snapshot, Span, StepwiseReplay, replay,
-    replay_until,
+    replay_until, replay_with_ledger,
 };
 pub use request::Request;
 pub use scheduler::Scheduler;

@@ -29,7 +29,7 @@ pub struct Policy {
 
 /// Nobody called a policy that.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("there is no policy \"{name}\"; choose one of {}", Policy::all_names().collect::<Vec<_>>().join(", "))]
+#[error("unknown policy \"{name}\"; choose one of {}", Policy::all_names().collect::<Vec<_>>().join(", "))]
 pub struct UnknownPolicy {
     /// What was asked for.
     pub name: String,
@@ -217,7 +217,7 @@ mod tests {
         }
         let said = Policy::named("eazy").unwrap_err().to_string();
         let names = Policy::all_names().collect::<Vec<_>>().join(", ");
-        assert_eq!(said, format!("there is no policy \"eazy\"; choose one of {names}"));
+        assert_eq!(said, format!("unknown policy \"eazy\"; choose one of {names}"));
     }
 
     #[test]

@@ -34,8 +34,8 @@ fn reserved_nodes_serve_others_only_as_long_as_those_end_in_time() {
     cluster.submit(spec(1, 0, 60, gpu_nodes(4, 8)), at(0)).unwrap();
     assert_eq!(started(&plan("easy", &cluster, 40)), [1]);
     let late = plan("easy", &cluster, 41);
-    let sentence = "Needs 4 empty nodes; nodes are kept for others by reservation \"course\".";
-    let evidence = "The reservation is from 00:01:40 to 00:03:20; the other nodes, if they were empty, could hold 2 of them.";
+    let sentence = "Needs 4 nodes; nodes are reserved for other users (\"course\").";
+    let evidence = "The reservation runs from 00:01:40 to 00:03:20. Even when empty, the other nodes could hold only 2 of them.";
     assert_eq!(told(&late, 1), [sentence, evidence, "ReqNodeNotAvail, May be reserved for other job"]);
     // Small jobs avoid the nodes, and may not delay it.
     cluster.submit(spec(2, 0, 900, gpu_nodes(2, 8)), at(41)).unwrap();
@@ -51,7 +51,7 @@ fn reserved_nodes_serve_others_only_as_long_as_those_end_in_time() {
 fn a_reservation_for_nobody_is_maintenance() {
     let mut cluster = site_cluster(4, site(&[]));
     cluster.submit(spec(1, 0, 101, gpu_nodes(3, 8)), at(0)).unwrap();
-    let sentence = "Needs 3 empty nodes; nodes are kept for maintenance by reservation \"course\".";
+    let sentence = "Needs 3 nodes; nodes are reserved for maintenance (\"course\").";
     let plan = plan("easy", &cluster, 0);
     assert_eq!(told(&plan, 1)[0], sentence);
     assert_eq!(told(&plan, 1)[2], "ReqNodeNotAvail, Reserved for maintenance");
@@ -62,17 +62,24 @@ fn a_job_in_a_reservation_uses_only_its_nodes_within_its_time() {
     let mut cluster = site_cluster(4, site(&["ada"]));
     cluster.submit(on(course(), spec(1, 0, 100, gpu_nodes(2, 8))), at(0)).unwrap();
     let early = plan("easy", &cluster, 99);
-    let expected = ["Waits for reservation \"course\" to begin.", "It begins at 00:01:40.", "Reservation"];
+    let expected = [
+        "Waiting for reservation \"course\" to begin.",
+        "The reservation begins at 00:01:40.",
+        "Reservation",
+    ];
     assert_eq!(told(&early, 1), expected);
     assert_eq!(plan("easy", &cluster, 100).starts[0].placement.to_string(), "0-1");
     let expected = [
         "Can never run: reservation \"course\" ends too soon.",
-        "1 min 39 s are left of it, and the job asks for 1 min 40 s.",
+        "The reservation ends in 1 min 39 s, but the job requests 1 min 40 s.",
         "Reservation",
     ];
     assert_eq!(told(&plan("easy", &cluster, 101), 1), expected);
-    let expected =
-        ["Can never run: reservation \"course\" is over.", "It ended at 00:03:20.", "ReservationDeleted"];
+    let expected = [
+        "Can never run: reservation \"course\" has ended.",
+        "The reservation ended at 00:03:20.",
+        "ReservationDeleted",
+    ];
     assert_eq!(told(&plan("easy", &cluster, 200), 1), expected);
 }
 
@@ -84,15 +91,18 @@ fn a_job_that_can_never_run_in_its_reservation_is_told_why() {
         told(&plan("easy", &cluster, 0), 1)
     };
     let denied = alone(&["bob"], course(), 10, 1);
-    assert_eq!(denied[0], "Can never run: reservation \"course\" is for others.");
-    assert_eq!((&*denied[1], &*denied[2]), ("Neither its user nor its account is admitted.", "Reservation"));
+    assert_eq!(denied[0], "Can never run: no access to reservation \"course\".");
+    assert_eq!(
+        (&*denied[1], &*denied[2]),
+        ("Neither its user nor its account is allowed to use the reservation.", "Reservation")
+    );
     let long = alone(&["ada"], course(), 101, 1);
-    assert_eq!(long[1], "It lasts 1 min 40 s, and the job asks for 1 min 41 s.");
+    assert_eq!(long[1], "The reservation lasts 1 min 40 s, but the job requests 1 min 41 s.");
     let wide = alone(&["ada"], course(), 10, 3);
-    assert_eq!(wide[0], "Can never run: needs 3 empty nodes in reservation \"course\".");
+    assert_eq!(wide[0], "Can never run: needs 3 nodes in reservation \"course\".");
     let gone = JobConstraints { reservation: Some("exam".into()), ..JobConstraints::default() };
     let gone = alone(&["ada"], gone, 10, 1);
-    assert_eq!(gone[0], "Can never run: there is no reservation \"exam\".");
+    assert_eq!(gone[0], "Can never run: reservation \"exam\" does not exist.");
     assert_eq!(gone[2], "ReservationDeleted");
 }
 
@@ -155,10 +165,7 @@ fn a_head_keeps_its_place_while_a_reservation_is_ahead() {
     jobs.iter().for_each(|job| cluster.submit(Arc::clone(&job.spec), at(0)).unwrap());
     for policy in ["easy", "easy-machine", "conservative", "conservative-replan", "conservative-machine"] {
         let plan = plan(policy, &cluster, 0);
-        assert_eq!(
-            told(&plan, 2)[0],
-            "Needs 3 empty nodes; nodes are kept for maintenance by reservation \"course\"."
-        );
+        assert_eq!(told(&plan, 2)[0], "Needs 3 nodes; nodes are reserved for maintenance (\"course\").");
         let expected: Vec<_> = plan.waiting.iter().map(|waiting| (waiting.job.0, waiting.expected)).collect();
         assert_eq!(
             expected,

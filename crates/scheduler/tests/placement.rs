@@ -60,10 +60,10 @@ fn scattered_over_domains() {
     cluster.submit(bound(2, 100, gpus(4)), at(0)).unwrap();
     for rule in PlacementRule::ALL {
         let plan = plan("easy", rule, &cluster, 0);
-        let sentence = "Needs 4 GPUs in one NVSwitch domain; 4 are free, but over 2 domains.";
+        let sentence = "Needs 4 GPUs in one NVSwitch domain; 4 are free across 2 domains.";
         assert_eq!(
             told(&plan, 2),
-            [sentence, "The fullest choice that one domain offers is 3 GPUs.", "Resources"],
+            [sentence, "No domain has more than 3 GPUs free.", "Resources"],
             "{rule:?}"
         );
     }
@@ -98,8 +98,8 @@ fn what_no_domain_holds_never_fits() {
     cluster.submit(bound(3, 100, gpus(4)), at(0)).unwrap();
     let plan = plan("fcfs", PlacementRule::FirstFit, &cluster, 0);
     assert_eq!(plan.starts.iter().map(|start| start.job).collect::<Vec<_>>(), [JobId(3)]);
-    let never = "Can never run on this fleet: needs 2 nodes with 1 GPU and 1 CPU each.";
-    assert_eq!(told(&plan, 2)[..2], [never, "The whole fleet, if it were empty, could hold 1."]);
+    let never = "Can never run on this cluster: needs 2 nodes with 1 GPU and 1 CPU each.";
+    assert_eq!(told(&plan, 2)[..2], [never, "Even when empty, the cluster could hold only 1 of them."]);
     assert_eq!(told(&plan, 1)[2], "BadConstraints");
 }
 
@@ -117,7 +117,7 @@ fn a_domain_out_of_service() {
     let plan = plan("fcfs", PlacementRule::Domain, &cluster, 0);
     let expected = [
         "Needs 4 tasks of 1 GPU and 1 CPU each; 1 node is out of service.",
-        "The nodes in service, if they were empty, could hold 2 of them.",
+        "Even when empty, the nodes in service could hold only 2 of them.",
         "ReqNodeNotAvail",
     ];
     assert_eq!(told(&plan, 1), expected);

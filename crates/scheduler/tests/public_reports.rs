@@ -236,8 +236,8 @@ fn capacity_is_counted_per_domain_and_not_per_sum() {
     cluster.submit(on(one_domain(), spec(3, 1, 100, eight)), at(1)).unwrap();
     let plan = plan("easy", &cluster, 1);
     assert!(matches!(plan.waiting[0].reason, Reason::ScatteredDomains { free: 8, domains: 2, most: 6, .. }));
-    let sentence = "Needs 8 GPUs in one NVSwitch domain; 8 are free, but over 2 domains.";
-    let evidence = "The fullest choice that one domain offers is 6 GPUs.";
+    let sentence = "Needs 8 GPUs in one NVSwitch domain; 8 are free across 2 domains.";
+    let evidence = "No domain has more than 6 GPUs free.";
     assert_eq!(told(&plan, 3), [sentence, evidence, "Resources"]);
     assert_eq!(plan.reservations[0].at, at(100));
 
@@ -246,8 +246,8 @@ fn capacity_is_counted_per_domain_and_not_per_sum() {
     rack.submit(on(one_domain(), spec(2, 0, 100, gpu_nodes(19, 4))), at(0)).unwrap();
     let plan = harness::plan("easy", &rack, 0);
     assert_eq!(started(&plan), [1], "18 nodes are one domain");
-    let sentence = "Can never run on this fleet: needs 76 GPUs in one NVSwitch domain.";
-    assert_eq!(told(&plan, 2)[..2], [sentence, "The largest domain that it may use has 72 GPUs."]);
+    let sentence = "Can never run on this cluster: needs 76 GPUs in one NVSwitch domain.";
+    assert_eq!(told(&plan, 2)[..2], [sentence, "The largest domain it can use has 72 GPUs."]);
 }
 
 /// opendc-simulator#4: tasks that went to machines without processing units never ended. Alibaba open-simulator PR#34: a pod that

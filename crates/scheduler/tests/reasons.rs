@@ -16,8 +16,9 @@ fn resources_for_empty_nodes() {
     cluster.submit(spec(2, 1, 100, gpu_nodes(4, 8)), at(1)).unwrap();
     let plan = plan("easy", &cluster, 1);
     assert!(matches!(reason(&plan, 2), Reason::Resources(_)));
-    let expected = ["Needs 4 empty nodes; none is.", "20 GPUs are free, on 4 busy nodes.", "Resources"];
+    let expected = ["Needs 4 nodes; none are free.", "20 GPUs are free, on 4 busy nodes.", "Resources"];
     assert_eq!(told(&plan, 2), expected);
+    assert_eq!(reason(&plan, 2).json_sentence(), "Needs 4 empty nodes; none is.", "as released");
 }
 
 #[test]
@@ -26,11 +27,11 @@ fn resources_for_processors() {
     cluster.submit(spec(1, 0, 100, tasks(12)), at(0)).unwrap();
     cluster.submit(spec(2, 0, 100, tasks(15)), at(0)).unwrap();
     let plan = pass("easy", &mut cluster, 0);
-    let expected = ["Needs 15 CPUs; 8 CPUs are free.", "8 CPUs are free, on 2 nodes.", "Resources"];
+    let expected = ["Needs 15 CPUs; 8 are free.", "8 CPUs are free, on 2 nodes.", "Resources"];
     assert_eq!(told(&plan, 2), expected);
     cluster.submit(spec(3, 0, 10, tasks(8)), at(0)).unwrap();
     let full = pass("easy", &mut cluster, 0);
-    assert_eq!(told(&full, 2)[..2], ["Needs 15 CPUs; none is free.", "No CPU is free."]);
+    assert_eq!(told(&full, 2)[..2], ["Needs 15 CPUs; none are free.", "No CPU is free."]);
 }
 
 /// The three jobs take 5 GPUs of each of three nodes: 9 are free, but 8 of one node are not.
@@ -43,9 +44,9 @@ fn fragmented_resources() {
     cluster.submit(spec(3, 1, 100, gpu_nodes(2, 4)), at(1)).unwrap();
     let plan = plan("easy", &cluster, 1);
     assert!(matches!(reason(&plan, 2), Reason::FragmentedResources(_)));
-    let scattered = "9 GPUs are free on 3 busy nodes: enough in sum, but in pieces that are too small.";
-    assert_eq!(told(&plan, 2), ["Needs 1 empty node; none is.", scattered, "Resources"]);
-    assert_eq!(told(&plan, 3)[0], "Needs 2 nodes with 4 GPUs and 4 CPUs each; there is room for none.");
+    let scattered = "9 GPUs are free on 3 busy nodes. That is enough in total, but too fragmented.";
+    assert_eq!(told(&plan, 2), ["Needs 1 node; none are free.", scattered, "Resources"]);
+    assert_eq!(told(&plan, 3)[0], "Needs 2 nodes with 4 GPUs and 4 CPUs each; no room.");
 }
 
 /// Job 1 takes half the processors until 140, job 2 waits for all of them, job 3 would fit but asks for 500 s.
@@ -58,8 +59,8 @@ fn would_delay_the_reservation() {
     for policy in ["easy", "easy-machine"] {
         let plan = plan(policy, &cluster, 40);
         assert!(matches!(reason(&plan, 3), Reason::WouldDelayReservation { head: JobId(2), .. }), "{policy}");
-        let sentence = "Fits now, but could delay job 2, which is next and starts by 00:02:20.";
-        let evidence = "It asks for 8 min 20 s, and 1 min 40 s are left until then.";
+        let sentence = "Fits, but could delay job 2.";
+        let evidence = "Its time limit is 8 min 20 s, but job 2 is due to start in 1 min 40 s, at 00:02:20.";
         assert_eq!(told(&plan, 3), [sentence, evidence, "Priority"], "{policy}");
     }
 }
@@ -74,8 +75,8 @@ fn behind_the_head() {
     let off = plan("fcfs", &cluster, 0);
     assert!(matches!(reason(&off, 2), Reason::Resources(_)));
     let expected = [
-        "Waits its turn behind job 2.",
-        "It fits now, but backfill is off: jobs start strictly in order.",
+        "Queued behind job 2.",
+        "It fits now, but backfill is off, so jobs start strictly in order.",
         "Priority",
     ];
     assert_eq!(told(&off, 3), expected);
@@ -94,8 +95,8 @@ fn nodes_unavailable() {
         let plan = plan(policy, &cluster, 0);
         assert_eq!(plan.starts.len(), 1, "{policy}");
         assert!(!plan.starts[0].backfilled && plan.reservations.is_empty(), "{policy}");
-        let sentence = "Needs 4 empty nodes; 1 node is out of service.";
-        let evidence = "The nodes in service, if they were empty, could hold 3 of them.";
+        let sentence = "Needs 4 nodes; 1 node is out of service.";
+        let evidence = "Even when empty, the nodes in service could hold only 3 of them.";
         assert_eq!(told(&plan, 1), [sentence, evidence, "ReqNodeNotAvail"], "{policy}");
     }
     cluster.set_available(NodeId(2), true);
@@ -112,10 +113,10 @@ fn never_fits() {
     cluster.submit(spec(3, 0, 100, gpu_nodes(1, 1)), at(0)).unwrap();
     let plan = plan("fcfs", &cluster, 0);
     assert_eq!(plan.starts.len(), 1);
-    let sentence = "Can never run on this fleet: needs 5 nodes with 4 GPUs and 4 CPUs each.";
-    let evidence = "The whole fleet, if it were empty, could hold 4.";
+    let sentence = "Can never run on this cluster: needs 5 nodes with 4 GPUs and 4 CPUs each.";
+    let evidence = "Even when empty, the cluster could hold only 4 of them.";
     assert_eq!(told(&plan, 1), [sentence, evidence, "BadConstraints"]);
-    let sentence = "Can never run on this fleet: needs 1 task of 1 CPU and 64 GiB of memory.";
+    let sentence = "Can never run on this cluster: needs 1 task of 1 CPU and 64 GiB of memory.";
     assert_eq!(told(&plan, 2)[0], sentence);
 }
 
@@ -159,8 +160,9 @@ fn a_reservation_names_no_node_that_has_just_been_given_away() {
 #[test]
 fn behind_the_head_until_a_cycle_comes() {
     let on = Policy::named("slurm").unwrap();
-    let on_evidence = "It fits now, but no backfill cycle has let it pass so far; main passes go in order.";
-    let off_evidence = "It fits now, but backfill is off: jobs start strictly in order.";
+    let on_evidence =
+        "It fits now, but the main scheduler goes in order, and no backfill cycle has started it yet.";
+    let off_evidence = "It fits now, but backfill is off, so jobs start strictly in order.";
     for (policy, evidence) in [(on.clone(), on_evidence), (on.backfill_off(), off_evidence)] {
         let mut cluster = gpu_cluster(2);
         let mut scheduler = Scheduler::new(policy);
@@ -170,7 +172,7 @@ fn behind_the_head_until_a_cycle_comes() {
         cluster.submit(spec(2, 1, 600, gpu_nodes(2, 8)), at(1)).unwrap();
         cluster.submit(spec(3, 1, 60, gpu_nodes(1, 8)), at(1)).unwrap();
         let plan = scheduler.plan(&cluster, at(1));
-        assert_eq!(told(&plan, 3), ["Waits its turn behind job 2.", evidence, "Priority"]);
+        assert_eq!(told(&plan, 3), ["Queued behind job 2.", evidence, "Priority"]);
     }
 }
 
@@ -208,8 +210,8 @@ fn broken_gpus() {
     cluster.submit(spec(1, 0, 100, gpu_nodes(2, 8)), at(0)).unwrap();
     cluster.submit(spec(2, 0, 100, gpu_nodes(2, 7)), at(0)).unwrap();
     let first = plan("easy", &cluster, 0);
-    let evidence = "The nodes in service, if they were empty, could hold 1 of them.";
-    assert_eq!(told(&first, 1), ["Needs 2 empty nodes; 1 GPU is broken.", evidence, "ReqNodeNotAvail"]);
+    let evidence = "Even when empty, the nodes in service could hold only 1 of them.";
+    assert_eq!(told(&first, 1), ["Needs 2 nodes; 1 GPU is broken.", evidence, "ReqNodeNotAvail"]);
     assert_eq!(first.starts.len(), 1);
     cluster.submit(spec(3, 0, 100, gpu_nodes(3, 7)), at(0)).unwrap();
     cluster.set_available(NodeId(0), false);

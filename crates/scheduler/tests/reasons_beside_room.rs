@@ -48,8 +48,8 @@ fn begin_time() {
     cluster.submit(spec(2, 0, 900, gpu_nodes(1, 8)), at(0)).unwrap();
     let early = plan("fcfs", &cluster, 99);
     assert_eq!(started(&early), [2], "it blocks nobody");
-    let sentence = "Asked to start at 00:01:40 or later.";
-    assert_eq!(told(&early, 1), [sentence, "Its begin time has not come yet.", "BeginTime"]);
+    let sentence = "Not eligible to start until 00:01:40.";
+    assert_eq!(told(&early, 1), [sentence, "Its begin time has not been reached.", "BeginTime"]);
     assert_eq!(started(&plan("fcfs", &cluster, 100)), [1]);
 }
 
@@ -59,8 +59,8 @@ fn begin_time_after_a_requeue() {
     cluster.submit(spec(1, 0, 100, gpu_nodes(1, 8)), at(0)).unwrap();
     pass("fcfs", &mut cluster, 0);
     cluster.requeue_anew(JobId(1), at(10), at(131)).unwrap();
-    let sentence = "Was sent back to the queue; may start again at 00:02:11.";
-    let expected = [sentence, "Its requeue delay is not over.", "BeginTime"];
+    let sentence = "Requeued; eligible again at 00:02:11.";
+    let expected = [sentence, "Its requeue delay has not expired.", "BeginTime"];
     assert_eq!(told(&plan("fcfs", &cluster, 130), 1), expected);
     assert_eq!(started(&plan("fcfs", &cluster, 131)), [1]);
 }
@@ -69,11 +69,10 @@ fn begin_time_after_a_requeue() {
 fn dependency() {
     let mut cluster = gpu_cluster(4);
     cluster.submit(on(after(7, DependencyKind::AfterOk), spec(1, 0, 10, gpu_nodes(1, 8))), at(0)).unwrap();
-    let expected =
-        ["Waits until job 7 has ended well.", "Nobody has submitted a job 7 so far.", "Dependency"];
+    let expected = ["Waiting for job 7 to succeed.", "Job 7 has not been submitted yet.", "Dependency"];
     assert_eq!(told(&plan("fcfs", &cluster, 0), 1), expected);
     cluster.submit(spec(7, 0, 10, gpu_nodes(1, 8)), at(0)).unwrap();
-    assert_eq!(told(&plan("fcfs", &cluster, 0), 1)[1], "Job 7 waits itself.");
+    assert_eq!(told(&plan("fcfs", &cluster, 0), 1)[1], "Job 7 is still pending.");
     pass("fcfs", &mut cluster, 0);
     assert_eq!(told(&plan("fcfs", &cluster, 0), 1)[1], "Job 7 runs.");
     cluster.finish(JobId(7), Outcome::Completed).unwrap();
@@ -126,7 +125,7 @@ fn dependency_never_satisfied() {
     cluster.submit(on(after(1, DependencyKind::AfterOk), spec(2, 0, 10, gpu_nodes(1, 8))), at(0)).unwrap();
     cluster.submit(spec(3, 0, 10, gpu_nodes(4, 8)), at(0)).unwrap();
     let later = plan("fcfs", &cluster, 9);
-    let sentence = "Can never run: waits until job 1 has ended well, which can't be.";
+    let sentence = "Can never run: needs job 1 to succeed.";
     assert_eq!(told(&later, 2), [sentence, "Job 1 failed.", "DependencyNeverSatisfied"]);
     assert_eq!(started(&later), [3]);
     // One that can't be met counts more than one that is not met yet.
@@ -152,8 +151,8 @@ fn array_task_limit() {
     cluster.submit(spec(9, 0, 10, gpu_nodes(2, 8)), at(0)).unwrap();
     let plan0 = pass("fcfs", &mut cluster, 0);
     assert_eq!(started(&plan0), [1, 2, 9]);
-    let evidence = "The array runs 2 tasks at once at most.";
-    assert_eq!(told(&plan0, 3), ["2 tasks of array 1 already run.", evidence, "JobArrayTaskLimit"]);
+    let evidence = "The array is limited to 2 tasks at a time.";
+    assert_eq!(told(&plan0, 3), ["Array 1 already has 2 tasks running.", evidence, "JobArrayTaskLimit"]);
     cluster.finish(JobId(2), Outcome::Failed).unwrap();
     assert_eq!(started(&plan("fcfs", &cluster, 1)), [3]);
 }
@@ -161,15 +160,16 @@ fn array_task_limit() {
 #[test]
 fn partition_down() {
     let site = one_partition(Partition { down: true, ..Partition::new("gpu", None) });
-    let expected = ["Partition \"gpu\" is down.", "It starts no jobs; jobs that run go on.", "PartitionDown"];
+    let expected =
+        ["Partition \"gpu\" is down.", "No new jobs start there. Running jobs continue.", "PartitionDown"];
     assert_eq!(alone(site, JobConstraints::default(), 10, gpu_nodes(1, 8)), expected);
 }
 
 #[test]
 fn unknown_partition() {
     let expected = [
-        "Can never run: there is no partition \"fpga\".",
-        "The site has no partition of that name.",
+        "Can never run: partition \"fpga\" does not exist.",
+        "The cluster has no partition with that name.",
         "BadConstraints",
     ];
     let site = one_partition(Partition::new("gpu", None));
@@ -179,8 +179,8 @@ fn unknown_partition() {
 #[test]
 fn partition_time_limit() {
     let short = || Partition { max_time: Some(secs(3600)), ..Partition::new("short", None) };
-    let sentence = "Asks for 2 h, longer than partition \"short\" lets jobs run.";
-    let expected = [sentence, "Its longest time limit is 1 h.", "PartitionTimeLimit"];
+    let sentence = "Requests 2 h, over the time limit of partition \"short\".";
+    let expected = [sentence, "The partition's maximum time limit is 1 h.", "PartitionTimeLimit"];
     assert_eq!(alone(one_partition(short()), JobConstraints::default(), 7200, gpu_nodes(1, 8)), expected);
     let mut cluster = site_cluster(4, one_partition(short()));
     cluster.submit(spec(1, 0, 3600, gpu_nodes(1, 8)), at(0)).unwrap();
@@ -190,8 +190,8 @@ fn partition_time_limit() {
 #[test]
 fn partition_node_limit() {
     let small = || Partition { max_nodes: Some(2), ..Partition::new("small", None) };
-    let sentence = "Needs 3 nodes, more than partition \"small\" gives to a job.";
-    let expected = [sentence, "It gives 2 nodes at most.", "PartitionNodeLimit"];
+    let sentence = "Needs 3 nodes, over the limit of partition \"small\".";
+    let expected = [sentence, "The partition allows at most 2 nodes per job.", "PartitionNodeLimit"];
     assert_eq!(alone(one_partition(small()), JobConstraints::default(), 10, gpu_nodes(3, 8)), expected);
     assert_eq!(alone(one_partition(small()), JobConstraints::default(), 10, tasks(17)), expected);
     // First fit would take three nodes; two will do.
@@ -210,8 +210,8 @@ fn too_spread_for_the_nodes_that_a_job_may_have() {
     cluster.submit(spec(2, 0, 10, gpu_nodes(1, 5)), at(0)).unwrap();
     cluster.submit(spec(3, 0, 10, tasks(8)), at(0)).unwrap();
     let spread = pass("easy", &mut cluster, 0);
-    let evidence = "What is free lies so that it would take 3 nodes.";
-    assert_eq!(told(&spread, 3), ["Needs 8 tasks of 1 CPU each on 2 nodes at most.", evidence, "Resources"]);
+    let evidence = "With the resources that are free now, it would span 3 nodes.";
+    assert_eq!(told(&spread, 3), ["Needs 8 tasks of 1 CPU each on at most 2 nodes.", evidence, "Resources"]);
     assert_eq!(spread.reservations[0].at, at(10));
     cluster.finish(JobId(2), Outcome::Completed).unwrap();
     assert_eq!(started(&plan("easy", &cluster, 5)), [3]);
@@ -224,15 +224,15 @@ fn licences_are_short_or_too_few_for_ever() {
     cluster.submit(on(licences("matlab", 3), spec(1, 0, 10, gpu_nodes(1, 8))), at(0)).unwrap();
     cluster.submit(on(licences("matlab", 3), spec(2, 0, 10, gpu_nodes(1, 8))), at(0)).unwrap();
     let full = pass("easy", &mut cluster, 0);
-    let sentence = "Needs 3 licences of \"matlab\"; 2 are free.";
-    let evidence = "The site has 5 of \"matlab\"; running jobs hold 3.";
+    let sentence = "Needs 3 licenses for \"matlab\"; 2 are free.";
+    let evidence = "Running jobs hold 3 of the 5 \"matlab\" licenses.";
     assert_eq!(told(&full, 2), [sentence, evidence, "Licenses"]);
     assert_eq!((full.reservations[0].at, full.reservations[0].waits_for.clone()), (at(10), vec![JobId(1)]));
     cluster.finish(JobId(1), Outcome::Completed).unwrap();
     assert_eq!(started(&plan("easy", &cluster, 5)), [2]);
     let [sentence, evidence, code] = alone(site(), licences("matlab", 6), 10, gpu_nodes(1, 8));
-    assert_eq!(sentence, "Can never run: needs 6 licences of \"matlab\".");
-    assert_eq!((&*evidence, &*code), ("The site has 5 of \"matlab\"; running jobs hold 0.", "Licenses"));
+    assert_eq!(sentence, "Can never run: needs 6 licenses for \"matlab\".");
+    assert_eq!((&*evidence, &*code), ("Running jobs hold 0 of the 5 \"matlab\" licenses.", "Licenses"));
     assert_eq!(alone(site(), licences("ansys", 1), 10, gpu_nodes(1, 8))[2], "Licenses");
 }
 
@@ -262,17 +262,17 @@ fn bad_constraints() {
     cluster.submit(on(ib(), spec(5, 0, 10, gpu_nodes(2, 8))), at(0)).unwrap();
     let plan = plan("fcfs", &cluster, 0);
     let expected = [
-        "Can never run: needs 3 empty nodes with feature \"ib\".",
-        "2 nodes are so; if empty, they could hold 2.",
+        "Can never run: needs 3 nodes with feature \"ib\".",
+        "2 nodes match its constraints, with room for only 2 of its nodes or tasks.",
     ];
     assert_eq!(told(&plan, 1)[..2], expected);
     assert_eq!(reason(&plan, 1).slurm_code(), "BadConstraints");
-    let sentence = "Can never run: needs 1 node with 8 GPUs and 8 CPUs with features \"ib\" and \"fpga\", with GPUs of model \"a100\".";
-    assert_eq!(told(&plan, 2)[..2], [sentence, "No node is so; if empty, they could hold 0."]);
+    let sentence = "Can never run: needs 1 node with 8 GPUs and 8 CPUs with features \"ib\" and \"fpga\", with GPU model \"a100\".";
+    assert_eq!(told(&plan, 2)[..2], [sentence, "No node matches its constraints."]);
     // Job 3 took the node that job 4 wants; of the nodes for job 5 one is left.
-    let evidence = "No GPU is free on the 1 node that it may use.";
-    assert_eq!(told(&plan, 4)[..2], ["Needs 1 empty node; none is.", evidence]);
-    assert_eq!(told(&plan, 5)[1], "Backfill is off: jobs start strictly in order.");
+    let evidence = "No GPU is free on the 1 node it can use.";
+    assert_eq!(told(&plan, 4)[..2], ["Needs 1 node; none are free.", evidence]);
+    assert_eq!(told(&plan, 5)[1], "Backfill is off, so jobs start strictly in order.");
 }
 
 /// Two boards of 4 GPUs on each node.
@@ -285,10 +285,7 @@ fn one_domain() {
     cluster.submit(on(one_domain(), spec(1, 0, 10, gpu_nodes(1, 6))), at(0)).unwrap();
     cluster.submit(on(one_domain(), spec(2, 0, 10, gpu_nodes(1, 4))), at(0)).unwrap();
     let plan = plan("fcfs", &cluster, 0);
-    let sentence = "Can never run on this fleet: needs 6 GPUs in one NVSwitch domain.";
-    assert_eq!(
-        told(&plan, 1),
-        [sentence, "The largest domain that it may use has 4 GPUs.", "BadConstraints"]
-    );
+    let sentence = "Can never run on this cluster: needs 6 GPUs in one NVSwitch domain.";
+    assert_eq!(told(&plan, 1), [sentence, "The largest domain it can use has 4 GPUs.", "BadConstraints"]);
     assert_eq!(started(&plan), [2]);
 }

@@ -163,12 +163,12 @@ fn a_limit_says_whose_it_is_and_what_is_used() {
         told(&pass("fcfs", &mut cluster, 0), 2)
     };
     let limits = Limits { running_per_user: cap("gpu", 7), ..Limits::default() };
-    let sentence = "Would exceed what QOS \"high\" allows one user's jobs: 7 GPUs.";
-    let evidence = "It asks for 4 GPUs; running jobs hold 4 GPUs.";
+    let sentence = "Would exceed the limit for QOS \"high\": 7 GPUs per user.";
+    let evidence = "It requests 4 GPUs, and running jobs already hold 4 GPUs.";
     assert_eq!(told_of_second(qos_site(limits))[..2], [sentence, evidence]);
     let limits = Limits { jobs: Some(1), ..Limits::default() };
-    let sentence = "Would exceed what account \"research\" allows all its jobs together: 1 running job.";
-    assert_eq!(told_of_second(account_site(limits))[..2], [sentence, "1 running job already."]);
+    let sentence = "Would exceed the limit for account \"research\": 1 running job in total.";
+    assert_eq!(told_of_second(account_site(limits))[..2], [sentence, "Current usage is 1 running job."]);
     let own = Site {
         associations: vec![association(
             "research",
@@ -180,6 +180,6 @@ fn a_limit_says_whose_it_is_and_what_is_used() {
     };
     let mut cluster = cluster(own);
     cluster.submit(job(1, "ada"), at(0)).unwrap();
-    let sentence = "Can never run: account \"research\" for user \"ada\" allows a job 3 GPUs.";
-    assert_eq!(told(&plan("fcfs", &cluster, 0), 1)[..2], [sentence, "It asks for 4 GPUs."]);
+    let sentence = "Can never run: the limit for user \"ada\" in account \"research\" is 3 GPUs per job.";
+    assert_eq!(told(&plan("fcfs", &cluster, 0), 1)[..2], [sentence, "It requests 4 GPUs."]);
 }

@@ -176,8 +176,8 @@ fn exclusive_jobs_share_with_nobody() {
     }
     let plan = plan("easy", &cluster, 0);
     assert_eq!(started(&plan), [1, 2]);
-    let evidence = "It may use 2 nodes; of these, none is idle and could hold some of it.";
-    assert_eq!(told(&plan, 3), ["Needs 1 node for itself; none is idle.", evidence, "Resources"]);
+    let evidence = "It can use 2 nodes, of which none are idle and large enough.";
+    assert_eq!(told(&plan, 3), ["Needs 1 node exclusively; none are idle.", evidence, "Resources"]);
 }
 
 /// The array of tasks 2 and 3 runs one at once. Job 1 has three of four nodes until 50, when task 2 takes two. Job 4 fits beside that

@@ -258,17 +258,17 @@ pub struct Intervention {
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum CommandError {
     /// It is dead already.
-    #[error("Replica {} is down already; restart it first.", .0.letter())]
+    #[error("Replica {} is already down.", .0.letter())]
     ReplicaIsDown(ReplicaId),
     /// It runs already.
-    #[error("Replica {} is running; there is nothing to restart.", .0.letter())]
+    #[error("Replica {} is already running.", .0.letter())]
     ReplicaIsUp(ReplicaId),
     /// Nothing was ever installed there.
-    #[error("The host of replica {} is a spare one; add the replica first.", .0.letter())]
+    #[error("Replica {} is a spare; add it to the control plane first.", .0.letter())]
     IsSpare(ReplicaId),
     /// No such replica.
     #[error(
-        "There is no replica {}; this control plane has A to {}, and `spares` of a scenario gives it more hosts.",
+        "Replica {} does not exist. This control plane has replicas A to {}; set `spares` in the scenario for more.",
         .replica.letter(),
         ReplicaId(*.replicas as u32 - 1).letter()
     )]
@@ -278,20 +278,20 @@ pub enum CommandError {
         replicas: usize,
     },
     /// It is dead already.
-    #[error("Node {0} is down already; restart it first.")]
+    #[error("Node {0} is already down.")]
     NodeIsDown(String),
     /// It runs already.
-    #[error("Node {0} is running; there is nothing to restart.")]
+    #[error("Node {0} is already running.")]
     NodeIsUp(String),
     /// No such node.
-    #[error("There is no node number {}; this fleet has {nodes}.", .node.0)]
+    #[error("Node index {} is out of range; the number of nodes is {nodes}.", .node.0)]
     NoSuchNode {
         node: NodeId,
         /// How many there are.
         nodes: usize,
     },
     /// No such GPU.
-    #[error("Node {node} has no GPU number {gpu}; it has {gpus}, counted from 0.")]
+    #[error("Node {node} has no GPU {gpu}; its {gpus} GPUs are numbered from 0.")]
     NoSuchGpu {
         /// The node's name.
         node: String,
@@ -300,31 +300,31 @@ pub enum CommandError {
         gpus: u32,
     },
     /// A node without power has no GPU that could break or be reset.
-    #[error("Node {0} is down, and its GPUs with it; restart it first.")]
+    #[error("Node {0} is down; restart it first.")]
     GpuHasNoPower(String),
     /// It has a memory error already.
-    #[error("This GPU has a memory error already; reset it first.")]
+    #[error("This GPU already has a memory error.")]
     GpuIsBroken,
     /// Nothing reaches it.
-    #[error("This GPU is off the bus; only a restart of its node brings it back.")]
+    #[error("This GPU has fallen off the bus; restart its node to recover it.")]
     GpuIsOffBus,
     /// Nothing to mend.
-    #[error("This GPU works; there is nothing to reset.")]
+    #[error("This GPU is healthy and does not need a reset.")]
     GpuIsSound,
     /// Everyone would be on one side.
-    #[error("A partition needs someone on both sides.")]
+    #[error("A network partition needs at least one host on each side.")]
     OneSided,
     /// No cut anywhere.
-    #[error("No link is cut; there is nothing to heal.")]
+    #[error("The network is not partitioned, so there is nothing to heal.")]
     NothingToHeal,
     /// The job or the node is not in a state for that.
     #[error(transparent)]
     Order(#[from] OrderError),
     /// Nothing to mend.
-    #[error("The disk of replica {} has no fault that could be mended.", .0.letter())]
+    #[error("The disk of replica {} has no fault that can be repaired.", .0.letter())]
     DiskIsSound(ReplicaId),
     /// A shape that needs more replicas.
-    #[error("This shape takes {needed} replicas; this control plane has {replicas}.")]
+    #[error("This topology needs {needed} replicas, but the control plane has {replicas}.")]
     TooFewReplicas {
         /// How many it takes.
         needed: u32,
@@ -332,75 +332,75 @@ pub enum CommandError {
         replicas: u32,
     },
     /// Shapes are laid around the leader.
-    #[error("Nobody leads now; wait for an election.")]
+    #[error("There is no leader right now; wait for an election.")]
     NobodyLeads,
     /// Only another voter can take over.
-    #[error("Replica {} can't take over; name a running voter that doesn't lead.", .0.letter())]
+    #[error("Cannot transfer leadership to replica {}; choose a running voter other than the leader.", .0.letter())]
     CantLead(ReplicaId),
     /// Link conditions that can't be.
-    #[error("This weather can't be: {0}.")]
+    #[error("Invalid link conditions: {0}.")]
     Weather(&'static str),
     /// No clock is as wrong as that.
-    #[error("A clock can't gain or lose more than half a second in a second (`drift_ppm` up to 500000).")]
+    #[error("Clock drift cannot exceed 50% (a `drift_ppm` of 500000).")]
     Clock,
     /// No message to let go.
-    #[error("No such message is held back; hold some first.")]
+    #[error("No matching message is being held.")]
     NothingHeld,
     /// No such rack.
-    #[error("There is no rack number {}; this fleet has {racks}.", .rack.0)]
+    #[error("Rack index {} is out of range; the number of racks is {racks}.", .rack.0)]
     NoSuchRack {
         rack: RackId,
         /// How many there are.
         racks: u32,
     },
     /// No such power feed.
-    #[error("There is no power feed number {feed}; this fleet has {feeds}.")]
+    #[error("Power feed {feed} does not exist; this cluster has {feeds}.")]
     NoSuchFeed {
         feed: u32,
         /// How many there are.
         feeds: u32,
     },
     /// The switch or feed failed before.
-    #[error("It is out already; restore it first.")]
+    #[error("It is already down.")]
     IsOut,
     /// The switch or feed works.
-    #[error("It works; there is nothing to restore.")]
+    #[error("It is already working.")]
     IsNotOut,
     /// A host without power can't boot.
-    #[error("Power feed {feed} is out; restore it first.")]
+    #[error("Power feed {feed} is down; restore it first.")]
     NoPower {
         /// The feed of that host.
         feed: u32,
     },
     /// No running process of a replica or a node.
-    #[error("No process runs there that could be paused.")]
+    #[error("There is no running process to pause on that host.")]
     NothingToPause,
     /// It is not paused.
-    #[error("It is not paused; there is nothing to resume.")]
+    #[error("That process is not paused.")]
     NothingToResume,
     /// The database stands still already.
-    #[error("The database is frozen already; thaw it first.")]
+    #[error("The database is already frozen.")]
     DatabaseIsFrozen,
     /// The database runs.
-    #[error("The database is running; there is nothing to thaw.")]
+    #[error("The database is not frozen.")]
     DatabaseRuns,
     /// The accounting daemon is dead already.
-    #[error("The accounting daemon is down already; restart it first.")]
+    #[error("The accounting daemon is already down.")]
     AccountingIsDown,
     /// The accounting daemon runs.
-    #[error("The accounting daemon is running; there is nothing to restart.")]
+    #[error("The accounting daemon is already running.")]
     AccountingIsUp,
     /// The storage takes no writes already.
-    #[error("The storage is read-only already; make it writable first.")]
+    #[error("The storage is already read-only.")]
     StorageIsReadOnly,
     /// The storage takes writes.
-    #[error("The storage is writable; there is nothing to mend.")]
+    #[error("The storage is already writable.")]
     StorageIsWritable,
     /// It is broken already.
-    #[error("This rule is broken already; mend it first.")]
+    #[error("This rule is already broken.")]
     RuleIsBroken,
     /// It is not broken.
-    #[error("This rule is kept; there is nothing to mend.")]
+    #[error("This rule is already enforced.")]
     RuleIsKept,
     /// No such policy, or none for a world like this.
     #[error("{}", sentence(.0))]
@@ -409,16 +409,16 @@ pub enum CommandError {
     #[error("{}", sentence(.0))]
     Workload(String),
     /// A note on a node that no listing could show.
-    #[error("A reason is one line of at most 1,000 characters, without control characters.")]
+    #[error("The reason must be a single line of at most 1,000 characters, without control characters.")]
     Reason,
     /// A fault names too much, or too little.
     #[error("The fault {} takes {}.", .0.word(), .0.scope().needs())]
     FaultTarget(FaultKind),
     /// It was injected before.
-    #[error("This fault is there already; repair it first.")]
+    #[error("This fault is already active.")]
     FaultStands,
     /// Nothing to repair.
-    #[error("This fault is not there; there is nothing to repair.")]
+    #[error("This fault is not active, so there is nothing to repair.")]
     NoSuchFault,
 }
 

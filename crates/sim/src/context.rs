@@ -189,7 +189,9 @@ impl SimContext {
     /// Recorder and checker hear of an entry that is applied for the first time.
     pub(crate) fn committed(&mut self, entry: &Entry, broken: Broken) -> Applied {
         let at = self.now.max(self.began);
-        let applied = self.recorder.committed(at, entry, &self.fleet, &self.policies, broken);
+        let applied = self.recorder.committed(at, entry, &self.fleet, &self.policies, &self.truths, broken);
+        let (ended, tally) = (self.recorder.usage_totals().ended(), &mut self.operations.tally);
+        (tally.failed_jobs, tally.lost) = (ended.jobs.failed, (ended.lost().as_micros() / 1_000_000) as u64);
         self.checker.committed(entry, applied, self.recorder.cluster_state(), &self.fleet);
         applied
     }

@@ -62,7 +62,11 @@ impl Expected {
         let leader =
             world.leader().filter(|(replica, _)| replica.controller().is_some_and(LeaderController::acts));
         let leader = leader.map(|(replica, _)| replica.id());
-        let who = || leader.map_or("nobody leads".to_owned(), |leader| format!("{} leads", leader.letter()));
+        let who = || {
+            leader.map_or("there is no leader".to_owned(), |leader| {
+                format!("{} is the leader", leader.letter())
+            })
+        };
         let counts = world.counts();
         let accepted = counts.pending + counts.running + counts.finished;
         let term =
@@ -82,8 +86,8 @@ impl Expected {
                 (counts.finished >= least, format!("{} jobs have ended", counts.finished))
             }
             Expected::TermAtMost(most) => (term <= most, format!("the term is {term}")),
-            Expected::Voters(number) => (voters == number, format!("{voters} do")),
-            Expected::Answered(number) => (answered == number, format!("{answered} were")),
+            Expected::Voters(number) => (voters == number, format!("{voters} replicas are voters")),
+            Expected::Answered(number) => (answered == number, format!("{answered} reads were answered")),
         };
         if holds { Ok(()) } else { Err(seen) }
     }
@@ -92,16 +96,16 @@ impl Expected {
 impl std::fmt::Display for Expected {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
-            Expected::Breaks(invariant) => write!(f, "{} breaks", invariant.word()),
-            Expected::SomebodyLeads => write!(f, "somebody leads"),
-            Expected::NobodyLeads => write!(f, "nobody leads"),
-            Expected::Leads(replica) => write!(f, "{} leads", replica.letter()),
+            Expected::Breaks(invariant) => write!(f, "{} is violated", invariant.word()),
+            Expected::SomebodyLeads => write!(f, "there is a leader"),
+            Expected::NobodyLeads => write!(f, "there is no leader"),
+            Expected::Leads(replica) => write!(f, "{} is the leader", replica.letter()),
             Expected::Accepted(least) => write!(f, "at least {least} jobs are accepted"),
             Expected::AcceptedAtMost(most) => write!(f, "at most {most} jobs are accepted"),
             Expected::Finished(least) => write!(f, "at least {least} jobs have ended"),
             Expected::TermAtMost(most) => write!(f, "the term is at most {most}"),
-            Expected::Voters(number) => write!(f, "{number} replicas have a vote"),
-            Expected::Answered(number) => write!(f, "{number} questions were answered"),
+            Expected::Voters(number) => write!(f, "{number} replicas are voters"),
+            Expected::Answered(number) => write!(f, "{number} reads were answered"),
         }
     }
 }

@@ -34,6 +34,7 @@ mod scenario_text;
 pub mod search;
 mod stranding;
 mod timing;
+mod usage_totals;
 mod wire;
 mod world;
 
@@ -66,6 +67,7 @@ pub use sabotage::{Layer, Sabotage};
 pub use scenario::{HandJob, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError, WorkloadSource};
 pub use scenario_syntax::{End, Link, SpellingError};
 pub use stranding::Stranded;
+pub use switchyard_scheduler::metrics::{CutOff, OutcomeCounts, ResourceTime, UsageLedger};
 pub use timing::Timing;
 pub use wire::MessageKind;
 pub use world::{LateStart, Progress, World};

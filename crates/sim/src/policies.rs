@@ -22,17 +22,17 @@ pub struct Setting {
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum PolicyProblem {
     /// Nobody called one that.
-    #[error("there is no policy \"{name}\"; choose one of {known}")]
+    #[error("unknown policy \"{name}\"; choose one of {known}")]
     Unknown {
         /// What was asked for.
         name: Arc<str>,
         known: String,
     },
     /// Two have one name.
-    #[error("the policy \"{name}\" has the name of another one; give it a name of its own")]
+    #[error("the policy name \"{name}\" is already taken; choose a unique name")]
     Taken { name: Arc<str> },
     /// Its parameters don't go together.
-    #[error("the policy \"{name}\": {problem}")]
+    #[error("policy \"{name}\": {problem}")]
     Parameters {
         name: Arc<str>,
         /// What is wrong with them.
@@ -40,7 +40,7 @@ pub enum PolicyProblem {
     },
     /// Running jobs would have to make room, and no site says for whom.
     #[error(
-        "the policy \"{name}\" lets jobs push others out (preempt), which takes a site's partitions or qualities of service, and this run has none; use replay with a site, or leave preempt out"
+        "policy \"{name}\" uses preemption, which needs partitions or QOS, and this run has neither; use replay with a site, or remove preempt"
     )]
     Preempts { name: Arc<str> },
 }
@@ -188,18 +188,16 @@ mod tests {
         let known = Policy::all_names().collect::<Vec<_>>().join(", ");
         assert_eq!(
             said(&[own("mine")], "yours"),
-            format!("there is no policy \"yours\"; choose one of {known}, mine")
+            format!("unknown policy \"yours\"; choose one of {known}, mine")
         );
-        let taken = "the policy \"easy\" has the name of another one; give it a name of its own";
+        let taken = "the policy name \"easy\" is already taken; choose a unique name";
         assert_eq!(said(&[own("easy")], "easy"), taken);
         let mut dear = Policy { name: "dear".into(), ..Policy::named("seed-lab-off").unwrap() };
         if let Order::Multifactor(rules) = &mut dear.order {
             rules.half_life = switchyard_model::SimDuration::ZERO;
         }
-        assert!(said(&[dear], "easy").starts_with("the policy \"dear\": usage never fades"));
+        assert!(said(&[dear], "easy").starts_with("policy \"dear\": usage never decays"));
         let pushy = Policy { preempt: Some(Preempt::default()), ..own("pushy") };
-        assert!(
-            said(&[pushy], "easy").starts_with("the policy \"pushy\" lets jobs push others out (preempt)")
-        );
+        assert!(said(&[pushy], "easy").starts_with("policy \"pushy\" uses preemption"));
     }
 }

@@ -1,9 +1,10 @@
 //! The recorder: events, sampled metrics, and the cluster state as it was last committed.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use imbl::{OrdMap, Vector};
-use switchyard_model::{Fleet, GpuFaults, JobId, NodeId, Outcome, SimDuration, SimTime};
+use switchyard_model::{Fleet, GpuFaults, JobId, NodeId, Outcome, SimDuration, SimTime, Truth};
 use switchyard_raft::{Membership, PeerId};
 use switchyard_scheduler::metrics::ResourceTime;
 
@@ -15,6 +16,7 @@ use crate::event::{Event, Record};
 use crate::policies::Policies;
 use crate::sabotage::Broken;
 use crate::stranding::Stranded;
+use crate::usage_totals::UsageTotals;
 
 /// The story keeps this many events; older ones are dropped, and their number is told.
 const EVENTS_KEPT: usize = 20_000;
@@ -98,6 +100,7 @@ pub(crate) struct Recorder {
     waits: u64,
     /// Of pods that wait no longer.
     stranded: ResourceTime,
+    usage_totals: UsageTotals,
 }
 
 impl Recorder {
@@ -117,6 +120,7 @@ impl Recorder {
             wait_sum: SimDuration::ZERO,
             waits: 0,
             stranded: ResourceTime::default(),
+            usage_totals: UsageTotals::default(),
         }
     }
 
@@ -141,21 +145,25 @@ impl Recorder {
         entry: &Entry,
         fleet: &Fleet,
         policies: &Policies,
+        truths: &BTreeMap<JobId, Truth>,
         broken: Broken,
     ) -> Applied {
         let gpus = match entry {
             Entry::Gpus { node, .. } => self.cluster_state.gpu_faults(*node),
             _ => GpuFaults::default(),
         };
-        let mut freed = Stranded::default();
+        let (mut freed, mut unbound) = (Stranded::default(), Vec::new());
         if let Entry::Bind { job, pods, at } = entry {
             let before = self.cluster_state.bound_pods(*job);
             let before = if pods.starts_with(before) { &[] } else { before };
+            unbound.extend(before.iter().map(|pod| pod.share.node));
             freed.add(before.iter().filter(|pod| !pods.contains(pod)), fleet, *at);
         }
         let applied = self.cluster_state.apply(entry, fleet, policies, broken);
         if applied == Applied::Done {
             self.stranded += freed.time;
+            self.usage_totals.record(at, entry, &unbound, &self.cluster_state, fleet);
+            self.usage_totals.record_truth(entry, truths, &self.cluster_state, fleet);
         }
         if applied == Applied::Done
             && let Some(event) = self.account_for(entry, gpus)
@@ -324,6 +332,10 @@ impl Recorder {
 
     pub(crate) const fn pending_queue(&self) -> &PendingQueue {
         &self.pending_queue
+    }
+
+    pub(crate) const fn usage_totals(&self) -> &UsageTotals {
+        &self.usage_totals
     }
 
     pub(crate) fn stranded(&self, now: SimTime, fleet: &Fleet) -> Stranded {

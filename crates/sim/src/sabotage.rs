@@ -60,87 +60,87 @@ macro_rules! sabotages {
 
 sabotages! {
     DurableVotes "durable_votes" Layer::Consensus(Rule::DurableVotes), PersistBeforeSend
-        "A vote is on disk before it is given or asked for."
+        "A vote is written to disk before it is granted or requested."
     OneVotePerTerm "one_vote_per_term" Layer::Consensus(Rule::OneVotePerTerm), SingleVote
         "A replica that steps down within a term keeps its vote."
     UpToDateVotes "up_to_date_votes" Layer::Consensus(Rule::UpToDateVotes), LeaderCompleteness
-        "Votes go only to logs that hold at least as much."
+        "A replica only votes for a candidate whose log is at least as up to date as its own."
     ElectionMajority "election_majority" Layer::Consensus(Rule::ElectionMajority), QuorumElects
-        "It takes more than half of the voters to elect a leader."
+        "Electing a leader takes a majority of the voters."
     CurrentVotes "current_votes" Layer::Consensus(Rule::CurrentVotes), QuorumElects
-        "A grant counts only in the term for which it was given."
+        "A vote only counts in the term it was granted for."
     CommitMajority "commit_majority" Layer::Consensus(Rule::CommitMajority), CommitRule
-        "It takes more than half of the voters to commit an entry."
+        "Committing an entry takes a majority of the voters."
     OwnTermCommits "own_term_commits" Layer::Consensus(Rule::OwnTermCommits), CommitRule
-        "Only entries of the leader's own term are committed by counting."
+        "A leader only commits entries from its own term by counting replicas."
     DurableAcks "durable_acks" Layer::Consensus(Rule::DurableAcks), PersistBeforeSend
-        "Entries count only once they are on disk."
+        "An entry only counts toward a quorum once it is on disk."
     CutOnlyConflicts "cut_only_conflicts" Layer::Consensus(Rule::CutOnlyConflicts), CommittedStays
-        "A log is cut only where it really differs."
+        "A log is only truncated where it conflicts with the leader's."
     PreVote "pre_vote" Layer::Consensus(Rule::PreVote), NoDisruption
-        "A replica asks whether it could win before it raises the term."
+        "A replica holds a pre-vote before it increments its term."
     LeaderStickiness "leader_stickiness" Layer::Consensus(Rule::LeaderStickiness), NoDisruption
-        "A replica that hears its leader helps nobody else to power."
+        "A replica that still hears from its leader does not vote for another candidate."
     CheckQuorum "check_quorum" Layer::Consensus(Rule::CheckQuorum), LeaderStepsDown
-        "A leader that hears no quorum steps down."
+        "A leader steps down when it cannot reach a quorum."
     ReadsAwaitTerm "reads_await_term" Layer::Consensus(Rule::ReadsAwaitTerm), FreshReads
-        "A new leader answers questions as of its own first entry."
+        "A new leader only serves reads once its own first entry is committed."
     ReadsAskQuorum "reads_ask_quorum" Layer::Consensus(Rule::ReadsAskQuorum), FreshReads
-        "A leader asks a quorum whether it still leads before it answers a question."
+        "A leader confirms its leadership with a quorum before it serves a read."
     FreshReadRounds "fresh_read_rounds" Layer::Consensus(Rule::FreshReadRounds), FreshReads
-        "Only answers to a round that began after the question vouch for a read."
+        "A read is only confirmed by a round that started after the read arrived."
     LeaseFromSending "lease_from_sending" Layer::Consensus(Rule::LeaseFromSending), LeaseDisjoint
-        "A leader's lease counts from the sending of what was answered, not from the answer."
+        "A leader's lease starts when it sends a message, not when the reply arrives."
     TransferEndsLease "transfer_ends_lease" Layer::Consensus(Rule::TransferEndsLease), LeaseDisjoint
-        "A leader that tells another replica to take over has no lease any more."
+        "A leader gives up its lease when it transfers leadership."
     TimelyTransfers "timely_transfers" Layer::Consensus(Rule::TimelyTransfers), NoDisruption
-        "Nobody takes over by the word of a leader that has gone on since."
+        "A replica ignores a stale request to take over leadership."
     IgnoreOldRejections "ignore_old_rejections" Layer::Consensus(Rule::IgnoreOldRejections), CommittedStays
-        "A rejection that contradicts what was acknowledged since is ignored."
+        "A leader ignores a rejection that a later acknowledgment has superseded."
     WatchDisk "watch_disk" Layer::Consensus(Rule::WatchDisk), LeaderStepsDown
-        "A leader whose disk doesn't finish a write steps down."
+        "A leader steps down when its disk hangs."
     JointChanges "joint_changes" Layer::Consensus(Rule::JointChanges), LeaderCompleteness
-        "While the group changes, both the old and the new voters must agree."
+        "During a membership change, decisions need a majority of both the old and the new voters."
     OneChangeAtATime "one_change_at_a_time" Layer::Consensus(Rule::OneChangeAtATime), LeaderCompleteness
-        "The next change of the group waits for the end of the one before."
+        "A membership change waits until the previous one has finished."
     AcknowledgeAfterFsync "acknowledge_after_fsync" Layer::Disk(DiskRule::AcknowledgeAfterFsync), PersistBeforeSend
         "Nothing is acknowledged before its fsync has succeeded."
     StopAfterFailedFsync "stop_after_failed_fsync" Layer::Disk(DiskRule::StopAfterFailedFsync), PromisesKept
-        "After a failed fsync the process stops; a second one would report success for bytes that are gone."
+        "The process stops after a failed fsync, because a retry would report success for lost data."
     VerifyChecksums "verify_checksums" Layer::Disk(DiskRule::VerifyChecksums), PromisesKept
-        "A record counts only if its checksum is right."
+        "A record is only accepted if its checksum is valid."
     KeepAcknowledged "keep_acknowledged" Layer::Disk(DiskRule::KeepAcknowledged), PromisesKept
-        "Recovery cuts off only what was never acknowledged."
+        "Recovery only truncates data that was never acknowledged."
     NewFileDurableFirst "new_file_durable_first" Layer::Disk(DiskRule::NewFileDurableFirst), PromisesKept
-        "A new file is on disk before it takes the old one's place."
+        "A new file is synced to disk before it replaces the old one."
     RequeueWaitsForTheLease "requeue_waits_for_the_lease" Layer::Cluster, RunsOnce
-        "A job of a silent node is requeued only when the node's lease must have ended."
+        "A job on an unresponsive node is only requeued once the node's lease has expired."
     NewLeadersWait "new_leaders_wait" Layer::Cluster, RunsOnce
-        "A new leader waits for the end of leases that its predecessor may have granted."
+        "A new leader waits out any leases that its predecessor may have granted."
     AgentsFenceThemselves "agents_fence_themselves" Layer::Cluster, RunsOnce
-        "An agent stops its jobs when its lease ends."
+        "A node stops its jobs when its lease expires."
     LeasesCountFromSending "leases_count_from_sending" Layer::Cluster, RunsOnce
-        "An agent counts its lease from the sending of the report, not from the answer."
+        "A node's lease starts when it sends a heartbeat, not when the reply arrives."
     StoppedStaysStopped "stopped_stays_stopped" Layer::Cluster, RunsOnce
-        "What was stopped or has ended on a node never starts there again, however late an order arrives."
+        "An attempt that has stopped on a node never restarts there, however late a launch request arrives."
     LeadersNeedALease "leaders_need_a_lease" Layer::Cluster, LeaseDisjoint
-        "A leader acts only while a quorum has answered it so recently that nobody else can lead."
+        "A leader only acts while it holds a lease from a quorum."
     LeadersCatchUp "leaders_catch_up" Layer::Cluster, AcceptedSurvives
-        "A new leader acts only when it has applied all that was committed before its term."
+        "A new leader only acts once it has applied everything committed before its term."
     AnswersWaitForCommit "answers_wait_for_commit" Layer::Cluster, AcceptedSurvives
-        "A client is answered when its request is committed, not when it is written down."
+        "A client gets its reply when the request is committed, not when it is appended."
     RequestsCountOnce "requests_count_once" Layer::Cluster, ExactlyOnce
-        "A request that is repeated is known by its number, and changes nothing."
+        "A retried request is recognized by its sequence number and has no further effect."
     JobsEndWithAllParts "jobs_end_with_all_parts" Layer::Cluster, EndsOnce
-        "A job has ended when all its parts have, not with the first."
+        "A job only ends when it has ended on all its nodes."
     RequeuedJobsHoldNothing "requeued_jobs_hold_nothing" Layer::Cluster, Conserved
-        "A job that goes back to the queue gives back all that it held."
+        "A requeued job releases all its resources."
     GangsStartWhole "gangs_start_whole" Layer::Cluster, GangWhole
         "A job starts on all its nodes or not at all."
     ReservationsHold "reservations_hold" Layer::Cluster, ReservationKept
-        "A job passes others only if it leaves what is kept for the first of them."
+        "A job is only backfilled if it does not delay the reservation of the first job in the queue."
     LimitsNotRuntimes "limits_not_runtimes" Layer::Cluster, ReservationKept
-        "The scheduler plans with the limits that users asked for, and never sees how long a job will run."
+        "The scheduler plans with requested time limits and never sees true runtimes."
 }
 
 impl Sabotage {

@@ -190,7 +190,7 @@ pub enum ScenarioError {
         problem: String,
     },
     /// Written for another version.
-    #[error("scenario: version is {found}; this program reads version {SCENARIO_VERSION}")]
+    #[error("scenario: version {found} is not supported; expected version {SCENARIO_VERSION}")]
     Version {
         /// What stood there.
         found: u32,
@@ -205,7 +205,7 @@ pub enum ScenarioError {
     #[error("scenario: {0}")]
     Jobs(#[from] TooManyJobs),
     /// It names a trace, and nobody read it.
-    #[error("scenario: workload is the trace \"{file}\", which was not read")]
+    #[error("scenario: the workload trace \"{file}\" was not loaded")]
     NoTrace {
         /// Its path.
         file: Arc<str>,
@@ -214,13 +214,13 @@ pub enum ScenarioError {
     #[error("scenario: {0}")]
     Fleet(#[from] FleetError),
     /// Too few or too many replicas.
-    #[error("scenario: replicas is {found}; a control plane has 1, 3, 5 or 7")]
+    #[error("scenario: replicas is {found}; it must be 1, 3, 5 or 7")]
     Replicas {
         /// What stood there.
         found: u32,
     },
     /// Too many hosts.
-    #[error("scenario: spares is {found}; a control plane has at most {SPARES_MAX}")]
+    #[error("scenario: spares is {found}; it must be at most {SPARES_MAX}")]
     Spares {
         /// What stood there.
         found: u32,
@@ -285,7 +285,7 @@ impl Scenario {
     pub fn yard(seed: u64) -> Scenario {
         Scenario {
             version: SCENARIO_VERSION,
-            name: "The yard".into(),
+            name: "Default cluster".into(),
             about: None,
             seed,
             fleet: Some(FleetSpec::yard()),
@@ -319,7 +319,9 @@ impl Scenario {
         }
         let hosts = self.replicas + self.spares;
         if self.expect.iter().any(|one| matches!(one.that, Expected::Leads(replica) if replica.0 >= hosts)) {
-            return Err(ScenarioError::Timing("a replica is expected to lead that this control plane lacks"));
+            return Err(ScenarioError::Timing(
+                "an expectation names a leader that is not in this control plane",
+            ));
         }
         let policies = if environment.is_plain() { Policies::new } else { Policies::at_site };
         Ok(policies(&self.policies, &self.policy)?)

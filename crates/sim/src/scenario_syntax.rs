@@ -19,19 +19,21 @@ use crate::endpoint::Endpoint;
 pub enum SpellingError {
     /// Nobody has such a name.
     #[error(
-        "\"{0}\" is no endpoint; write \"A\" for a replica, \"n7\" for a node (counted from 0), or \"login\""
+        "invalid endpoint \"{0}\"; use \"A\" for a replica, \"n7\" for a node (numbered from 0), or \"login\""
     )]
     Endpoint(String),
     /// No two ends with a direction.
     #[error(
-        "\"{0}\" is no link; write \"A > B\" for one direction, \"A - B\" for both, and \"*\" for everyone else"
+        "invalid link \"{0}\"; use \"A > B\" for one direction, \"A - B\" for both, and \"*\" for all other hosts"
     )]
     Link(String),
     /// No length of time.
-    #[error("\"{0}\" is no time; write \"2.5 s\", with us, ms, s, min, h or d, or whole microseconds")]
+    #[error(
+        "invalid time \"{0}\"; use a number with us, ms, s, min, h or d, such as \"2.5 s\", or an integer of microseconds"
+    )]
     Time(String),
     /// Not one of a closed list.
-    #[error("\"{word}\" is no {what}; choose one of {all}")]
+    #[error("unknown {what} \"{word}\"; choose one of {all}")]
     Choice {
         /// What it should be.
         what: &'static str,
@@ -261,7 +263,7 @@ impl Visitor<'_> for Micros {
     type Value = u64;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("a time: \"2.5 s\" or whole microseconds")
+        f.write_str("a time: \"2.5 s\" or an integer of microseconds")
     }
 
     fn visit_u64<E: serde::de::Error>(self, micros: u64) -> Result<u64, E> {

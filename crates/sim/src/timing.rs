@@ -182,21 +182,25 @@ impl Timing {
         if durations.into_iter().any(|micros| micros > DAY_MICROS) || self.election_ticks > TICKS_MAX {
             Some("a duration in timing is longer than a day, or election_ticks is above 10000")
         } else if self.tick_micros == 0 {
-            Some("timing.tick_micros is 0; a Raft clock needs at least 1")
+            Some("timing.tick_micros must be at least 1")
         } else if self.heartbeat_ticks == 0 || self.election_ticks <= self.heartbeat_ticks {
-            Some("timing.election_ticks must be larger than timing.heartbeat_ticks, and both at least 1")
+            Some(
+                "timing.election_ticks must be greater than timing.heartbeat_ticks, and both must be at least 1",
+            )
         } else if self.entries_per_message == 0 {
-            Some("timing.entries_per_message is 0; a leader must be able to send something")
+            Some("timing.entries_per_message must be at least 1")
         } else if self.report_micros == 0 || self.report_micros >= self.suspect_micros {
             Some("timing.report_micros must be at least 1 and shorter than timing.suspect_micros")
         } else if self.suspect_micros > self.lease_micros {
             Some("timing.suspect_micros must not be longer than timing.lease_micros")
         } else if self.client_retry_micros == 0 {
-            Some("timing.client_retry_micros is 0; a client needs some patience")
+            Some("timing.client_retry_micros must be at least 1")
         } else if self.snapshot_entries == 0 {
-            Some("timing.snapshot_entries is 0; a snapshot covers at least 1 entry")
+            Some("timing.snapshot_entries must be at least 1")
         } else if self.drift_ppm > DRIFT_PPM_MAX {
-            Some("timing.drift_ppm is above 333333; no lease holds with clocks that are off by a third")
+            Some(
+                "timing.drift_ppm must be at most 333333; leases are unsafe when clocks drift by more than a third",
+            )
         } else {
             self.conditions().problem()
         }

@@ -48,7 +48,7 @@ fn a_flipped_bit_is_found_and_the_replica_stays_down() {
     });
     let told = told.unwrap();
     assert!(
-        told.starts_with("found its log damaged after entry 11; it had acknowledged entries up to"),
+        told.starts_with("found its log corrupted after entry 11, but had acknowledged entries up to"),
         "{told}"
     );
     finish(&mut world);

@@ -58,7 +58,7 @@ fn a_held_job_keeps_its_place_and_others_pass_it() {
     let held = waiting.iter().find(|waiting| waiting.job == JobId(2)).unwrap();
     assert_eq!(
         (held.reason.to_string().as_str(), held.reason.slurm_code()),
-        ("Held by the operator.", "JobHeldAdmin")
+        ("Held by an operator.", "JobHeldAdmin")
     );
     kill_the_leader(&mut world);
     pass(&mut world, 40);
@@ -116,12 +116,12 @@ fn an_order_that_makes_no_sense_is_refused_in_a_sentence() {
         refused(&mut world, Order::Cancel(JobId(9))),
         CommandError::Order(OrderError::NoSuchJob(JobId(9)))
     );
-    assert_eq!(refused(&mut world, Order::Hold(JobId(1))).to_string(), "Job 1 has ended.");
+    assert_eq!(refused(&mut world, Order::Hold(JobId(1))).to_string(), "Job 1 has already ended.");
     assert_eq!(
         refused(&mut world, Order::Hold(JobId(2))).to_string(),
-        "Job 2 runs; cancel or requeue it instead."
+        "Job 2 is running; cancel or requeue it instead."
     );
-    assert_eq!(refused(&mut world, Order::Resume(NodeId(0))).to_string(), "That is so already.");
+    assert_eq!(refused(&mut world, Order::Resume(NodeId(0))).to_string(), "It is already in that state.");
     assert!(matches!(refused(&mut world, Order::Drain(NodeId(7))), CommandError::NoSuchNode { .. }));
 }
 

@@ -100,24 +100,19 @@ fn a_scenario_brings_policies_of_its_own_and_sets_them_by_name() {
 fn policies_that_can_not_be_are_refused_in_a_sentence() {
     let mut running = world(4, 3, 2, Vec::new());
     let said = running.apply(Command::SetPolicy("eazy".into())).unwrap_err().to_string();
-    assert!(
-        said.starts_with("There is no policy \"eazy\"; choose one of fcfs, sjf, ") && said.ends_with('.')
-    );
+    assert!(said.starts_with("Unknown policy \"eazy\"; choose one of fcfs, sjf, ") && said.ends_with('.'));
     let refused = |scenario: &Scenario| start(scenario, Vec::new()).unwrap_err().to_string();
     let mut setup = scenario(4, 3, 2);
     let mut pushy = Policy::named("easy").unwrap();
     (pushy.name, pushy.preempt) = ("pushy".into(), Some(Preempt::default()));
     setup.policies = vec![pushy];
     let said = refused(&setup);
-    assert!(said.starts_with("scenario: the policy \"pushy\" lets jobs push others out (preempt)"), "{said}");
+    assert!(said.starts_with("scenario: policy \"pushy\" uses preemption"), "{said}");
     setup.policies.clear();
     let command = Command::SetPolicy("pushy".into());
     setup.interventions = vec![switchyard_sim::Intervention { at: SimTime::from_secs(5), command }];
     let said = refused(&setup);
-    assert!(
-        said.starts_with("scenario: the intervention at 00:00:05: There is no policy \"pushy\""),
-        "{said}"
-    );
+    assert!(said.starts_with("scenario: the intervention at 00:00:05: Unknown policy \"pushy\""), "{said}");
 }
 
 #[test]

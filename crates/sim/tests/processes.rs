@@ -25,7 +25,7 @@ fn a_leader_that_slept_knows_at_once_that_it_leads_no_more() {
     world.apply(Command::Pause(host)).unwrap();
     assert_eq!(
         world.apply(Command::Pause(host)).unwrap_err().to_string(),
-        "No process runs there that could be paused."
+        "There is no running process to pause on that host."
     );
     pass(&mut world, 40);
     assert!(role_is_leader(&world, old), "it has had no chance to learn of anything");
@@ -151,10 +151,10 @@ fn a_power_feed_takes_replicas_and_nodes_with_it_and_brings_them_back() {
     world.apply(Command::FailFeed(1)).unwrap();
     assert_eq!(up(&world), (2, 16));
     let dark = world.apply(Command::RestartNode(NodeId(8))).unwrap_err();
-    assert_eq!(dark.to_string(), "Power feed 1 is out; restore it first.");
+    assert_eq!(dark.to_string(), "Power feed 1 is down; restore it first.");
     assert_eq!(
         world.apply(Command::FailFeed(3)).unwrap_err().to_string(),
-        "There is no power feed number 3; this fleet has 3."
+        "Power feed 3 does not exist; this cluster has 3."
     );
     pass(&mut world, 60);
     world.apply(Command::RestoreFeed(1)).unwrap();

@@ -156,12 +156,12 @@ fn what_makes_no_sense_is_refused_and_leaves_no_trace() {
     pass(&mut world, 330);
     let digest = world.digest();
     for (command, said) in [
-        (limit(3, 0), "A time limit is between"),
-        (limit(3, u64::MAX), "A time limit is between"),
-        (limit(1, 60), "Job 1 has ended."),
-        (limit(9, 60), "There is no job 9."),
+        (limit(3, 0), "The time limit must be between"),
+        (limit(3, u64::MAX), "The time limit must be between"),
+        (limit(1, 60), "Job 1 has already ended."),
+        (limit(9, 60), "Job 9 does not exist."),
         (Command::SetLimits("perfect".into()), "There is no limit model"),
-        (command(&SUBMIT.replace("1,", "3,")), "A job takes 1 to 2 nodes here, not 3."),
+        (command(&SUBMIT.replace("1,", "3,")), "A job must request 1 to 2 nodes on this cluster, not 3."),
     ] {
         assert!(world.apply(command).unwrap_err().to_string().starts_with(said), "{said}");
     }

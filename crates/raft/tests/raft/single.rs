@@ -63,7 +63,7 @@ fn only_a_leader_takes_proposals() {
     solo.tell(2, 1, heartbeat(0));
     assert_eq!(propose(&mut solo), refused(Some(2)));
     let text = propose(&mut solo).unwrap_err().to_string();
-    assert!(text.contains("ask replica 2"), "{text}");
+    assert!(text.contains("try replica 2"), "{text}");
     solo.win();
     assert_eq!(propose(&mut solo), Ok((2, 2)));
     assert_eq!(solo.node.propose([].as_slice().into()), Err(ProposeError::Empty));

@@ -98,7 +98,7 @@ fn what_is_impossible_is_refused_and_changes_nothing() {
     assert_eq!(cluster.start(job, on(0, 2), at(0)), Err(ClusterError::NotPending { job }));
     assert_eq!(cluster.cancel(job).unwrap_err(), ClusterError::NotPending { job });
     let said = ClusterError::NoRoom { job, node }.to_string();
-    assert_eq!(said, "job 1 can't start on node 0: not enough is free there");
+    assert_eq!(said, "job 1 cannot start on node 0: not enough resources are free");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Amounts of resources without an upper bound, and their integrals over time.
 
 use std::iter::Sum;
-use std::ops::{Add, AddAssign};
+use std::ops::{Add, AddAssign, Sub};
 
 use switchyard_model::{CompactPlacement, NodeShare, Resources, SimDuration};
 
@@ -49,6 +49,14 @@ impl AddAssign for ResourceTime {
     }
 }
 
+/// Stops at zero.
+impl Sub for ResourceTime {
+    type Output = ResourceTime;
+    fn sub(self, rhs: ResourceTime) -> ResourceTime {
+        ResourceTime(self.0.saturating_sub(rhs.0))
+    }
+}
+
 impl Sum for ResourceTime {
     fn sum<I: Iterator<Item = ResourceTime>>(items: I) -> ResourceTime {
         items.fold(ResourceTime::default(), Add::add)
@@ -69,6 +77,11 @@ pub enum Resource {
 impl Resource {
     /// All.
     pub const ALL: [Resource; 3] = [Resource::Cpus, Resource::Gpus, Resource::Memory];
+
+    /// What a cluster of this capacity is measured in: GPUs if it has any, otherwise CPUs.
+    pub const fn main(capacity: &Resources) -> Resource {
+        if capacity.gpus > 0 { Resource::Gpus } else { Resource::Cpus }
+    }
 
     /// What it is called in exports.
     pub const fn name(self) -> &'static str {

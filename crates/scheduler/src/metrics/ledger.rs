@@ -6,6 +6,7 @@ use super::amounts::{Resource, ResourceTime};
 use super::attempts::{delivers, taken_at};
 use super::horizon::Window;
 use super::sweep::{Change, Observer};
+use super::usage_ledger::UsageLedger;
 use crate::Span;
 
 /// What became of the capacity of one resource within a window: delivered + idle + lost + locked = capacity.
@@ -34,16 +35,16 @@ impl Ledger {
         (self.delivered + self.lost + self.locked).share_of(self.capacity)
     }
 
-    /// Adds what came of `span`.
-    fn add(&mut self, span: &Span, amount: u64, window: Window) {
-        let within = |from, to| ResourceTime::of(amount, window.overlap(from, to));
-        if delivers(span) {
-            self.delivered += within(span.start, span.end);
-        } else {
-            let taken = taken_at(span);
-            self.lost += within(span.start, taken);
-            self.locked += within(taken.max(span.start), span.end);
-        }
+    /// The usage ledger in coarser parts, with the grace time of preempted attempts split off.
+    fn of(spans: &[Span], resource: Resource, units: u64, window: Window, idle: ResourceTime) -> Ledger {
+        let usage = UsageLedger::of_spans(spans, resource, units, window);
+        let grace = |span: &Span| {
+            let length = window.overlap(taken_at(span).max(span.start), span.end);
+            ResourceTime::of(resource.held(&span.placement), length)
+        };
+        let locked = spans.iter().filter(|span| !delivers(span)).map(grace).sum();
+        let lost = usage.interrupted + usage.canceled - locked;
+        Ledger { capacity: usage.capacity, delivered: usage.delivered(), idle, lost, locked }
     }
 }
 
@@ -74,12 +75,7 @@ impl Ledgers {
 
     /// `idle` has walked through the same spans and window.
     pub(super) fn new(spans: &[Span], window: Window, idle: &Idle) -> Ledgers {
-        let ledger = |resource: Resource, all: u64, idle: ResourceTime| {
-            let capacity = ResourceTime::of(all, window.length());
-            let mut ledger = Ledger { capacity, idle, ..Ledger::default() };
-            spans.iter().for_each(|span| ledger.add(span, resource.held(&span.placement), window));
-            ledger
-        };
+        let ledger = |resource, units, idle| Ledger::of(spans, resource, units, window, idle);
         let [cpus, gpus, memory] = idle.capacity;
         let [idle_cpus, idle_gpus, idle_memory] = idle.integral;
         let nodes = ResourceTime::of(idle.jobs.len() as u64, window.length());

@@ -5,6 +5,7 @@
 
 mod amounts;
 mod attempts;
+mod cut_off;
 pub mod definition;
 mod fragmentation;
 mod groups;
@@ -21,6 +22,7 @@ mod statistics;
 mod summary;
 mod sweep;
 mod tiers;
+mod usage_ledger;
 mod utilisation;
 
 #[cfg(test)]
@@ -29,6 +31,7 @@ mod properties;
 mod testing;
 
 pub use amounts::{Resource, ResourceTime};
+pub use cut_off::CutOff;
 pub use definition::{Definition, Unit};
 pub use fragmentation::{Counted, Fragmentation, Stranded, Structural};
 pub use groups::{Demand, Group, fairness};
@@ -43,4 +46,5 @@ pub use slowdown::SlowdownRule;
 pub use statistics::{NEAREST_RANK_RULE, P95_RULE, TimeStats};
 pub use summary::{Summary, SummaryOptions};
 pub use tiers::{ASSUMED_PENALTY_TENTHS, Placements};
+pub use usage_ledger::{OutcomeCounts, UsageLedger};
 pub use utilisation::UtilisationOf;

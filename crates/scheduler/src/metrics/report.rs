@@ -139,7 +139,7 @@ impl Metrics {
         let mut observers = (Idle::new(fleet), Fragments::new(fleet, &specs));
         walk(changes(run, &specs), window, &mut observers);
         let accounts = groups(&attempts, jobs, &specs, window, |job| &job.account);
-        let scarce = if fleet.has_gpus() { Resource::Gpus } else { Resource::Cpus };
+        let scarce = Resource::main(&fleet.capacity());
         let size = options.size.unwrap_or_else(|| SizeOf::natural(fleet));
         Metrics {
             options,

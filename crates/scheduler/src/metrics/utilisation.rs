@@ -1,9 +1,8 @@
 //! Utilisation of one resource over the makespan, as the summary shows it.
 
-use switchyard_model::Resources;
-
-use super::attempts::delivers;
+use super::amounts::Resource;
 use super::horizon::Horizon;
+use super::usage_ledger::UsageLedger;
 use crate::Run;
 
 /// Which resource is counted.
@@ -28,25 +27,13 @@ impl UtilisationOf {
         }
     }
 
-    fn amount(self, resources: &Resources) -> u32 {
-        match self {
-            UtilisationOf::Cpus => resources.cpus,
-            UtilisationOf::Gpus => resources.gpus,
-        }
-    }
-
     pub(super) fn share(self, run: &Run) -> f64 {
-        let makespan = Horizon::FirstSubmitToLastEnd.window(&run.spans).length();
-        let used: u128 = run
-            .spans
-            .iter()
-            .filter(|span| delivers(span))
-            .map(|span| {
-                let length = span.end.since(span.start).as_micros();
-                u128::from(self.amount(&span.placement.total())) * u128::from(length)
-            })
-            .sum();
-        let capacity = u128::from(self.amount(&run.capacity)) * u128::from(makespan.as_micros());
-        if capacity == 0 { 0.0 } else { used as f64 / capacity as f64 }
+        let resource = match self {
+            UtilisationOf::Cpus => Resource::Cpus,
+            UtilisationOf::Gpus => Resource::Gpus,
+        };
+        let (units, makespan) =
+            (resource.amount(&run.capacity), Horizon::FirstSubmitToLastEnd.window(&run.spans));
+        UsageLedger::of_spans(&run.spans, resource, units, makespan).utilization()
     }
 }

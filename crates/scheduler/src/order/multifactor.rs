@@ -168,14 +168,11 @@ pub enum Charge {
 pub enum PriorityError {
     /// Usage would only ever grow.
     #[error(
-        "usage never fades (half_life is 0) and is never reset (usage_reset is NONE); set one of the two, for example a \
-         half_life of 7 days"
+        "usage never decays (half_life is 0) and is never reset (usage_reset is NONE); set one of the two, for example a half_life of 7 days"
     )]
     NeverForgets,
     /// The ticks would leave no time for anything else.
-    #[error(
-        "a calc_period of {period} is too short; set 0 for \"whenever something happens\", or at least 1 s"
-    )]
+    #[error("a calc_period of {period} is too short; use at least 1 s, or 0 to recalculate at every event")]
     ShortPeriod {
         /// What was asked for.
         period: SimDuration,
@@ -279,7 +276,7 @@ mod tests {
         let refused = multifactor.check().map_err(|error| error.to_string());
         assert_eq!(
             refused,
-            Err("usage never fades (half_life is 0) and is never reset (usage_reset is NONE); set one of the two, for \
+            Err("usage never decays (half_life is 0) and is never reset (usage_reset is NONE); set one of the two, for \
                  example a half_life of 7 days"
                 .to_owned())
         );

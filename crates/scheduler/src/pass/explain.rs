@@ -180,7 +180,7 @@ impl<'a> Explainer<'a> {
             several => words.push(format!("with features {}", quoted(several, "and"))),
         }
         if !terms.gpu_models.is_empty() {
-            words.push(format!("with GPUs of model {}", quoted(&terms.gpu_models, "or")));
+            words.push(format!("with GPU model {}", quoted(&terms.gpu_models, "or")));
         }
         words.join(", ")
     }

@@ -100,21 +100,21 @@ impl PlacementRule {
         match self {
             PlacementRule::FirstFit => "The lowest-numbered nodes that have room.",
             PlacementRule::BestFit => {
-                "The node that keeps the fewest GPUs free; for jobs without GPUs, the fewest CPUs."
+                "The node that is left with the fewest free GPUs (or CPUs, for jobs without GPUs)."
             }
             PlacementRule::WorstFit => {
-                "The node that keeps the most GPUs free; for jobs without GPUs, the most CPUs."
+                "The node that is left with the most free GPUs (or CPUs, for jobs without GPUs)."
             }
             PlacementRule::Topology => {
-                "One node, else one rack, else one switch: the smallest that has room."
+                "The smallest part of the topology that has room: a node, a rack, or a switch."
             }
             PlacementRule::Domain => {
-                "One NVSwitch domain, the one with the fewest free GPUs that are enough; else as few as can be."
+                "The fullest NVSwitch domain that has room, or else as few domains as possible."
             }
             PlacementRule::LeastFragmentation => {
-                "The node where the fewest free GPUs become useless to the jobs of this queue."
+                "The node that strands the fewest GPUs, given the jobs in the queue."
             }
-            PlacementRule::Consecutive => "The tightest run of consecutive nodes that has room.",
+            PlacementRule::Consecutive => "The smallest range of consecutive nodes that has room.",
         }
     }
 

@@ -33,7 +33,7 @@ pub enum PodPolicy {
 
 /// Nobody called a pod policy that.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("there is no policy \"{name}\" for pods; choose one of {}", PodPolicy::NAMES.join(", "))]
+#[error("unknown pod policy \"{name}\"; choose one of {}", PodPolicy::NAMES.join(", "))]
 pub struct UnknownPodPolicy {
     /// What was asked for.
     pub name: String,

@@ -57,7 +57,7 @@ impl PodReason {
     pub fn evidence(&self) -> String {
         let refusals = self.refusals();
         let parts = [
-            (refusals.model, "has GPUs of another model", "have GPUs of another model"),
+            (refusals.model, "has a different GPU model", "have a different GPU model"),
             (refusals.both, "lacks GPU and CPU", "lack GPU and CPU"),
             (refusals.gpu, "lacks GPU", "lack GPU"),
             (refusals.cpu, "lacks CPU", "lack CPU"),
@@ -72,7 +72,7 @@ impl PodReason {
         if nodes == 0 {
             return "There are no nodes.".to_owned();
         }
-        format!("0 of {nodes} nodes can take it: {}.", said.join(", "))
+        format!("0 of {nodes} nodes are available: {}.", said.join(", "))
     }
 }
 
@@ -81,16 +81,16 @@ impl fmt::Display for PodReason {
         let Refusals { free_gpu_milli, ask_gpu_milli, .. } = *self.refusals();
         let (ask, free) = (gpus(ask_gpu_milli), free(free_gpu_milli));
         match self {
-            PodReason::NeverFits(_) => f.write_str("No node could hold it, even when empty."),
+            PodReason::NeverFits(_) => f.write_str("It does not fit on any node, even an empty one."),
             PodReason::Resources(_) if free_gpu_milli < ask_gpu_milli => {
                 write!(f, "Needs {ask}; {free}.")
             }
-            PodReason::Resources(_) => f.write_str("Less CPU or memory is free than it needs."),
+            PodReason::Resources(_) => f.write_str("Not enough CPU or memory is free."),
             PodReason::Fragmented(_) if ask_gpu_milli > 0 => {
-                write!(f, "Needs {ask} on one node; {free}, but no node has enough of everything.")
+                write!(f, "Needs {ask} on one node; {free}, but no node has all the resources it needs.")
             }
             PodReason::Fragmented(_) => {
-                f.write_str("Enough is free in sum, but no node has enough of everything.")
+                f.write_str("Enough is free in total, but no node has all the resources it needs.")
             }
         }
     }
@@ -104,7 +104,7 @@ fn gpus(milli: u64) -> String {
 /// "none is free", "0.5 is free", "4 are free".
 fn free(milli: u64) -> String {
     match milli {
-        0 => "none is free".to_owned(),
+        0 => "none are free".to_owned(),
         1..=1000 => format!("{} is free", amount(milli)),
         _ => format!("{} are free", amount(milli)),
     }

@@ -12,7 +12,7 @@ use crate::queue::{ParamProblem, lenient, whole};
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum PreemptError {
     /// Nobody may preempt, but a mode is set.
-    #[error("PreemptType=preempt/none goes with PreemptMode=OFF alone; set a type, or take the mode away")]
+    #[error("PreemptType=preempt/none requires PreemptMode=OFF; set another type, or remove the mode")]
     ModeWithoutType,
     /// Someone may preempt, but nothing would happen.
     #[error("{type_name} needs a PreemptMode other than OFF; set REQUEUE or CANCEL")]
@@ -21,13 +21,13 @@ pub enum PreemptError {
         type_name: &'static str,
     },
     /// No such type.
-    #[error("there is no PreemptType \"{text}\"; choose preempt/none, preempt/qos or preempt/partition_prio")]
+    #[error("unknown PreemptType \"{text}\"; choose preempt/none, preempt/qos or preempt/partition_prio")]
     UnknownType {
         /// What was given.
         text: String,
     },
     /// Jobs would preempt each other in turn without end.
-    #[error("the preempt lists of qualities of service form a loop: {}; take one of them out", chain.join(" preempts "))]
+    #[error("the QOS preempt lists form a loop: {}; remove one of the entries", chain.join(" preempts "))]
     Loop {
         /// The loop, from a name back to the same.
         chain: Vec<String>,
@@ -156,7 +156,7 @@ mod tests {
         assert!(rules.priority && !rules.within);
         for mode in ["REQUEUE", "WITHIN", "PRIORITY"] {
             let said = configured("preempt/none", mode).unwrap_err();
-            assert!(said.starts_with("PreemptType=preempt/none goes with PreemptMode=OFF alone"), "{said}");
+            assert!(said.starts_with("PreemptType=preempt/none requires PreemptMode=OFF"), "{said}");
         }
         assert_eq!(
             configured("preempt/qos", "WITHIN").unwrap_err(),
@@ -164,7 +164,7 @@ mod tests {
         );
         assert_eq!(
             configured("fifo", "CANCEL").unwrap_err(),
-            "there is no PreemptType \"fifo\"; choose preempt/none, preempt/qos or preempt/partition_prio"
+            "unknown PreemptType \"fifo\"; choose preempt/none, preempt/qos or preempt/partition_prio"
         );
     }
 
@@ -183,11 +183,11 @@ mod tests {
         assert_eq!(check(&[("a", &["nobody"])]), Ok(()));
         assert_eq!(
             check(&[("a", &["b"]), ("b", &["c", "d"]), ("c", &[]), ("d", &["b"])]).unwrap_err(),
-            "the preempt lists of qualities of service form a loop: b preempts d preempts b; take one of them out"
+            "the QOS preempt lists form a loop: b preempts d preempts b; remove one of the entries"
         );
         assert_eq!(
             check(&[("a", &["a"])]).unwrap_err(),
-            "the preempt lists of qualities of service form a loop: a preempts a; take one of them out"
+            "the QOS preempt lists form a loop: a preempts a; remove one of the entries"
         );
     }
 

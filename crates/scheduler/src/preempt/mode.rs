@@ -40,14 +40,14 @@ pub enum PreemptSettingError {
         flag: &'static str,
     },
     /// Jobs would be suspended, which isn't modelled.
-    #[error("PreemptMode={text} suspends jobs, which is not modelled; use REQUEUE or CANCEL")]
+    #[error("PreemptMode={text} suspends jobs, which is not modeled; use REQUEUE or CANCEL")]
     Suspends {
         /// What was given.
         text: String,
     },
     /// No such word.
     #[error(
-        "PreemptMode={text}: there is no \"{word}\"; use one of OFF, CANCEL and REQUEUE, with WITHIN or PRIORITY"
+        "PreemptMode={text}: unknown mode \"{word}\"; use OFF, CANCEL or REQUEUE, optionally with WITHIN or PRIORITY"
     )]
     Unknown {
         /// What was given.
@@ -151,10 +151,10 @@ mod tests {
             said("GANG,WITHIN"),
             "PreemptMode=GANG,WITHIN combines GANG with WITHIN; keep one of them"
         );
-        assert_eq!(said("on"), "PreemptMode=on suspends jobs, which is not modelled; use REQUEUE or CANCEL");
+        assert_eq!(said("on"), "PreemptMode=on suspends jobs, which is not modeled; use REQUEUE or CANCEL");
         assert_eq!(
             said("kill"),
-            "PreemptMode=kill: there is no \"kill\"; use one of OFF, CANCEL and REQUEUE, with WITHIN or PRIORITY"
+            "PreemptMode=kill: unknown mode \"kill\"; use OFF, CANCEL or REQUEUE, optionally with WITHIN or PRIORITY"
         );
     }
 }

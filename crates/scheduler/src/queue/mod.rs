@@ -93,6 +93,14 @@ impl Discipline {
         matches!(self, Discipline::Kubernetes(_))
     }
 
+    /// Whether every eligible job has a reservation.
+    pub const fn is_conservative(&self) -> bool {
+        matches!(
+            self,
+            Discipline::Conservative | Discipline::ConservativeReplan | Discipline::ConservativeMachine
+        )
+    }
+
     /// Its options; the defaults if it has none.
     pub fn slurm_options(&self) -> SlurmOptions {
         match self {

@@ -48,26 +48,28 @@ impl Discipline {
     /// What it does, in a sentence.
     pub const fn sentence(&self) -> &'static str {
         match self {
-            Discipline::Strict => "Nobody passes the first job that has to wait.",
+            Discipline::Strict => "No backfill: jobs start strictly in queue order.",
             Discipline::EasyCount => {
-                "EASY: the first job that has to wait keeps its shadow time, counted in sums."
+                "EASY backfill: the first blocked job gets a reservation, based on total free resources."
             }
-            Discipline::EasyMachine => "EASY: the first job that has to wait keeps certain nodes.",
-            Discipline::EasyAggregate => "EASY by the aggregate shadow time of the seed lab's first version.",
+            Discipline::EasyMachine => "EASY backfill: the first blocked job reserves specific nodes.",
+            Discipline::EasyAggregate => {
+                "EASY backfill with the aggregate shadow time of slurm-scheduler-lab 0.1."
+            }
             Discipline::Conservative => {
-                "Every job has a reservation, which moves up when something becomes free."
+                "Every job has a reservation, which moves earlier when resources free up."
             }
             Discipline::ConservativeReplan => {
-                "Every job has a reservation; all are made anew at every event."
+                "Every job has a reservation, and all reservations are recomputed at every event."
             }
             Discipline::ConservativeMachine => {
-                "Every job has a reservation of certain nodes, which moves up when something becomes free."
+                "Every job reserves specific nodes, and moves earlier when resources free up."
             }
             Discipline::Slurm(_) | Discipline::SlurmWith { .. } => {
-                "Slurm: a strict main pass at every event, and backfill cycles on a timer that plan everyone."
+                "Slurm: a strict main scheduling pass at every event, plus periodic backfill cycles."
             }
             Discipline::Kubernetes(_) => {
-                "kube-scheduler: each pod of a job is bound by itself as soon as it fits."
+                "kube-scheduler: each pod of a job is bound independently, as soon as it fits."
             }
         }
     }

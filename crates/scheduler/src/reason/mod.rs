@@ -217,6 +217,25 @@ pub enum Reason {
     },
 }
 
+/// Release 0.1.0 fixed what `explain --json` says about a lack of resources, and scripts may match on it.
+impl Reason {
+    /// The [`Display`](std::fmt::Display) sentence for JSON output.
+    pub fn json_sentence(&self) -> String {
+        match self {
+            Reason::Resources(shortage) => shortage.released_sentence(),
+            _ => self.to_string(),
+        }
+    }
+
+    /// The [`remedy`](Self::remedy) for JSON output.
+    pub fn json_remedy(&self) -> String {
+        match self {
+            Reason::Resources(_) => "Running jobs that end and leave it room.".to_owned(),
+            _ => self.remedy(),
+        }
+    }
+}
+
 /// What it takes to pass the first in line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PassingBy {

@@ -7,7 +7,7 @@ use super::{PassingBy, Reason, ReservationProblem};
 use crate::amount::counted;
 
 /// What no clock and no end of a job changes.
-const NEVER: &str = "Nothing that happens here: the job has to ask for less, or the cluster needs more.";
+const NEVER: &str = "Waiting will not help. The job's request or the cluster has to change.";
 
 impl Reason {
     /// What has to happen before the job starts, as a sentence; and what its owner could change, where that helps.
@@ -16,68 +16,77 @@ impl Reason {
             Reason::Resources(_)
             | Reason::FragmentedResources(_)
             | Reason::ScatteredDomains { .. }
-            | Reason::NotIdle { .. } => "Running jobs that end and leave it room.".to_owned(),
-            Reason::PodsPending { message: None, .. } => "The scheduler's next attempt.".to_owned(),
+            | Reason::NotIdle { .. } => "Running jobs have to finish and free up resources.".to_owned(),
+            Reason::PodsPending { message: None, .. } => {
+                "It is waiting for the next scheduling attempt.".to_owned()
+            }
             Reason::PodsPending { .. } => {
-                "Room on one node for each pod, before another pod takes it: nothing is kept for it."
+                "Each pod needs room on a node before another pod takes it. Nothing is reserved for it."
                     .to_owned()
             }
             Reason::TooSpread { .. } => {
-                "Running jobs that end and leave room on fewer nodes, or leave to use more nodes.".to_owned()
+                "Running jobs have to free up resources on fewer nodes. Allowing more nodes would also help."
+                    .to_owned()
             }
             Reason::Licences { asked, total, .. } if asked > total => NEVER.to_owned(),
-            Reason::Licences { name, .. } => format!("Running jobs that end and give back \"{name}\"."),
-            Reason::WouldDelayReservation { head, left, .. } => {
-                format!("The start of job {head}, or a time limit of at most {left}.")
+            Reason::Licences { name, .. } => {
+                format!("Running jobs have to finish and release their \"{name}\" licenses.")
             }
-            Reason::BehindHead { head, passing: PassingBy::Nobody } => format!("The start of job {head}."),
+            Reason::WouldDelayReservation { head, left, .. } => {
+                format!(
+                    "Job {head} has to start first. With a time limit of {left} or less, it could start now."
+                )
+            }
+            Reason::BehindHead { head, passing: PassingBy::Nobody } => {
+                format!("Job {head} has to start first.")
+            }
             Reason::BehindHead { head, passing: PassingBy::Backfill } => {
-                format!("The start of job {head}; with backfill it could go first.")
+                format!("Job {head} has to start first. With backfill, this job could go ahead of it.")
             }
             Reason::BehindHead { head, passing: PassingBy::Cycle } => {
-                format!("The next backfill cycle that gets as far as it, or the start of job {head}.")
+                format!("A backfill cycle has to reach it, or job {head} has to start.")
             }
             Reason::BehindHead { passing: PassingBy::MovingUp, .. }
             | Reason::NotReached { passing: PassingBy::MovingUp } => {
-                "The end of a running job: then reservations move up.".to_owned()
+                "A running job has to finish, so that reservations move earlier.".to_owned()
             }
-            Reason::NotReached { .. } => "The next pass or cycle that gets as far as it.".to_owned(),
+            Reason::NotReached { .. } => "A scheduling pass or backfill cycle has to reach it.".to_owned(),
             Reason::NodesUnavailable { unavailable: 0, .. } => {
-                "GPUs that are reset, or nodes that are restarted.".to_owned()
+                "The broken GPUs have to be reset, or their nodes restarted.".to_owned()
             }
-            Reason::NodesUnavailable { .. } => "Nodes that come back into service.".to_owned(),
+            Reason::NodesUnavailable { .. } => "Nodes have to return to service.".to_owned(),
             Reason::ReservedNodes { reservation, end, .. } => {
                 format!(
-                    "The end of reservation \"{reservation}\" at {end}, or a time limit that ends before it begins."
+                    "Reservation \"{reservation}\" ends at {end}. A time limit that ends before it begins would also help."
                 )
             }
-            Reason::Held => "The operator, who can release it.".to_owned(),
-            Reason::BeginTime { at, .. } => format!("The clock, at {at}."),
+            Reason::Held => "An operator has to release it.".to_owned(),
+            Reason::BeginTime { at, .. } => format!("It becomes eligible at {at}."),
             Reason::Dependency { on, kind, .. } => match kind {
-                DependencyKind::After => format!("The start of job {on}."),
-                DependencyKind::AfterAny => format!("The end of job {on}."),
-                DependencyKind::AfterOk => format!("The end of job {on}, if it ends well."),
-                DependencyKind::AfterNotOk => format!("The end of job {on}, if it fails."),
+                DependencyKind::After => format!("Job {on} has to start."),
+                DependencyKind::AfterAny => format!("Job {on} has to end."),
+                DependencyKind::AfterOk => format!("Job {on} has to succeed."),
+                DependencyKind::AfterNotOk => format!("Job {on} has to fail."),
             },
-            Reason::ArrayTaskLimit { array, .. } => format!("The end of a running task of array {array}."),
+            Reason::ArrayTaskLimit { array, .. } => format!("A running task of array {array} has to finish."),
             Reason::PartitionDown { partition } => {
-                format!("An operator who brings partition \"{partition}\" up, or another partition.")
+                format!("Bring partition \"{partition}\" up, or use another partition.")
             }
             Reason::PartitionTimeLimit { most, .. } => {
-                format!("A time limit of at most {most}, or another partition.")
+                format!("Request at most {most}, or use another partition.")
             }
             Reason::PartitionNodeLimit { most, .. } => {
-                format!("A request for {} at most, or another partition.", counted(*most, "node"))
+                format!("Request at most {}, or use another partition.", counted(*most, "node"))
             }
             Reason::Limit { excess, .. } if excess.asked > excess.most => {
-                format!("A request for {} at most.", amount(excess.limited, excess.most))
+                format!("Request at most {}.", amount(excess.limited, excess.most))
             }
-            Reason::Limit { of, .. } => format!("The end of running jobs that count for {of}."),
+            Reason::Limit { of, .. } => format!("Running jobs that count toward {of} have to finish."),
             Reason::Reservation { name, problem: ReservationProblem::Ahead { start } } => {
-                format!("The begin of reservation \"{name}\" at {start}.")
+                format!("Reservation \"{name}\" begins at {start}.")
             }
-            Reason::Reservation { .. } => "Another reservation, or none.".to_owned(),
-            Reason::UnknownPartition { .. } => "Another partition.".to_owned(),
+            Reason::Reservation { .. } => "Use another reservation, or none.".to_owned(),
+            Reason::UnknownPartition { .. } => "Use another partition.".to_owned(),
             Reason::DependencyNeverSatisfied { .. }
             | Reason::NeverFits { .. }
             | Reason::BadConstraints { .. }

@@ -16,28 +16,28 @@ impl fmt::Display for Reason {
             Reason::FragmentedResources(shortage) => shortage.fmt_pieces(f),
             Reason::ScatteredDomains { ask, free, domains, .. } => write!(
                 f,
-                "Needs {} in one NVSwitch domain; {} free, but over {}.",
+                "Needs {} in one NVSwitch domain; {} free across {}.",
                 Kind::Gpus.count(ask.total.gpus.into()),
                 are(*free),
                 counted(*domains, "domain")
             ),
             Reason::NotIdle { nodes, idle, .. } => {
-                write!(f, "Needs {} for itself; {} idle.", counted(*nodes, "node"), are(*idle))
+                write!(f, "Needs {} exclusively; {} idle.", counted(*nodes, "node"), are(*idle))
             }
             Reason::TooSpread { ask, most, .. } => {
-                write!(f, "Needs {} on {} at most.", pieces(ask), counted(*most, "node"))
+                write!(f, "Needs {} on at most {}.", pieces(ask), counted(*most, "node"))
             }
             Reason::Licences { name, asked, total, .. } if asked > total => {
-                write!(f, "Can never run: needs {} of \"{name}\".", counted(*asked, "licence"))
+                write!(f, "Can never run: needs {} for \"{name}\".", counted(*asked, "license"))
             }
             Reason::Licences { name, asked, free, .. } => {
-                write!(f, "Needs {} of \"{name}\"; {} free.", counted(*asked, "licence"), are(*free))
+                write!(f, "Needs {} for \"{name}\"; {} free.", counted(*asked, "license"), are(*free))
             }
-            Reason::WouldDelayReservation { head, until, .. } => {
-                write!(f, "Fits now, but could delay job {head}, which is next and starts by {until}.")
+            Reason::WouldDelayReservation { head, .. } => {
+                write!(f, "Fits, but could delay job {head}.")
             }
-            Reason::BehindHead { head, .. } => write!(f, "Waits its turn behind job {head}."),
-            Reason::NotReached { .. } => write!(f, "Fits now, but it has not been its turn."),
+            Reason::BehindHead { head, .. } => write!(f, "Queued behind job {head}."),
+            Reason::NotReached { .. } => write!(f, "Fits, but the scheduler has not reached it yet."),
             Reason::NodesUnavailable { ask, unavailable: 0, broken_gpus, .. } => {
                 write!(f, "Needs {}; {} broken.", pieces(ask), gpus_are(*broken_gpus))
             }
@@ -50,24 +50,24 @@ impl fmt::Display for Reason {
                 }
             }
             Reason::ReservedNodes { ask, reservation, maintenance, .. } => {
-                let kept = if *maintenance { "for maintenance" } else { "for others" };
-                write!(f, "Needs {}; nodes are kept {kept} by reservation \"{reservation}\".", pieces(ask))
+                let kept = if *maintenance { "for maintenance" } else { "for other users" };
+                write!(f, "Needs {}; nodes are reserved {kept} (\"{reservation}\").", pieces(ask))
             }
-            Reason::NeverFits { ask } => write!(f, "Can never run on this fleet: needs {}.", pieces(ask)),
+            Reason::NeverFits { ask } => write!(f, "Can never run on this cluster: needs {}.", pieces(ask)),
             Reason::BadConstraints { ask, wants, .. } => {
                 write!(f, "Can never run: needs {} {wants}.", pieces(ask))
             }
             Reason::NoSuchDomain { ask, .. } => write!(
                 f,
-                "Can never run on this fleet: needs {} in one NVSwitch domain.",
+                "Can never run on this cluster: needs {} in one NVSwitch domain.",
                 Kind::Gpus.count(ask.total.gpus.into())
             ),
             Reason::PodsPending { bound: 0, message: None, .. } => {
-                f.write_str("A pod fits now, and waits for its turn.")
+                f.write_str("A pod fits and is queued for scheduling.")
             }
             Reason::PodsPending { pods: 1, .. } => f.write_str("No node has room for its pod."),
             Reason::PodsPending { pods, bound: 0, .. } => {
-                write!(f, "None of its {pods} pods has a node.")
+                write!(f, "None of its {pods} pods are scheduled.")
             }
             Reason::PodsPending { pods, bound, held, .. } => {
                 let held = if held.gpus > 0 {
@@ -75,47 +75,41 @@ impl fmt::Display for Reason {
                 } else {
                     Kind::Cpus.count(held.cpus.into())
                 };
-                write!(
-                    f,
-                    "Half-started: {bound} of {pods} pods {} {held}, waiting for the rest.",
-                    verb(*bound, "hold")
-                )
+                write!(f, "Partially scheduled: {bound} of {pods} pods {} {held}.", verb(*bound, "hold"))
             }
-            Reason::Held => f.write_str("Held by the operator."),
-            Reason::BeginTime { at, requeued: false } => write!(f, "Asked to start at {at} or later."),
+            Reason::Held => f.write_str("Held by an operator."),
+            Reason::BeginTime { at, requeued: false } => write!(f, "Not eligible to start until {at}."),
             Reason::BeginTime { at, requeued: true } => {
-                write!(f, "Was sent back to the queue; may start again at {at}.")
+                write!(f, "Requeued; eligible again at {at}.")
             }
-            Reason::Dependency { on, kind, .. } => write!(f, "Waits until job {on} {}.", has(*kind)),
+            Reason::Dependency { on, kind, .. } => write!(f, "Waiting for job {on} to {}.", required(*kind)),
             Reason::DependencyNeverSatisfied { on, kind, .. } => {
-                write!(f, "Can never run: waits until job {on} {}, which can't be.", has(*kind))
+                write!(f, "Can never run: needs job {on} to {}.", required(*kind))
             }
             Reason::ArrayTaskLimit { array, running, .. } => {
-                write!(f, "{} of array {array} already {}.", counted(*running, "task"), verb(*running, "run"))
+                write!(f, "Array {array} already has {} running.", counted(*running, "task"))
             }
             Reason::PartitionDown { partition } => write!(f, "Partition \"{partition}\" is down."),
             Reason::UnknownPartition { partition } => {
-                write!(f, "Can never run: there is no partition \"{partition}\".")
+                write!(f, "Can never run: partition \"{partition}\" does not exist.")
             }
             Reason::PartitionTimeLimit { partition, limit, .. } => {
-                write!(f, "Asks for {limit}, longer than partition \"{partition}\" lets jobs run.")
+                write!(f, "Requests {limit}, over the time limit of partition \"{partition}\".")
             }
-            Reason::PartitionNodeLimit { partition, nodes, .. } => write!(
-                f,
-                "Needs {}, more than partition \"{partition}\" gives to a job.",
-                counted(*nodes, "node")
-            ),
+            Reason::PartitionNodeLimit { partition, nodes, .. } => {
+                write!(f, "Needs {}, over the limit of partition \"{partition}\".", counted(*nodes, "node"))
+            }
             Reason::Limit { of, scope, excess } => fmt_limit(f, of, *scope, excess),
             Reason::Reservation { name, problem } => match problem {
-                ReservationProblem::Ahead { .. } => write!(f, "Waits for reservation \"{name}\" to begin."),
+                ReservationProblem::Ahead { .. } => write!(f, "Waiting for reservation \"{name}\" to begin."),
                 ReservationProblem::Unknown => {
-                    write!(f, "Can never run: there is no reservation \"{name}\".")
+                    write!(f, "Can never run: reservation \"{name}\" does not exist.")
                 }
                 ReservationProblem::Over { .. } => {
-                    write!(f, "Can never run: reservation \"{name}\" is over.")
+                    write!(f, "Can never run: reservation \"{name}\" has ended.")
                 }
                 ReservationProblem::Denied => {
-                    write!(f, "Can never run: reservation \"{name}\" is for others.")
+                    write!(f, "Can never run: no access to reservation \"{name}\".")
                 }
                 ReservationProblem::TooShort { .. } | ReservationProblem::Closing { .. } => {
                     write!(f, "Can never run: reservation \"{name}\" ends too soon.")
@@ -130,10 +124,10 @@ fn gpus_are(gpus: u32) -> String {
     format!("{} {}", Kind::Gpus.count(gpus.into()), if gpus == 1 { "is" } else { "are" })
 }
 
-/// "none is", "1 is", "3 are".
+/// "none are", "1 is", "3 are".
 pub(super) fn are(n: u32) -> String {
     match n {
-        0 => "none is".to_owned(),
+        0 => "none are".to_owned(),
         1 => "1 is".to_owned(),
         _ => format!("{n} are"),
     }
@@ -145,39 +139,39 @@ fn verb(n: u32, verb: &str) -> String {
 }
 
 /// What has to become of a job.
-const fn has(kind: DependencyKind) -> &'static str {
+const fn required(kind: DependencyKind) -> &'static str {
     match kind {
-        DependencyKind::After => "has started",
-        DependencyKind::AfterAny => "has ended",
-        DependencyKind::AfterOk => "has ended well",
-        DependencyKind::AfterNotOk => "has failed",
+        DependencyKind::After => "start",
+        DependencyKind::AfterAny => "end",
+        DependencyKind::AfterOk => "succeed",
+        DependencyKind::AfterNotOk => "fail",
     }
 }
 
 /// How a job ended.
 pub(super) const fn ended(outcome: Option<Outcome>) -> &'static str {
     match outcome {
-        Some(Outcome::Completed) => "ran to its end",
-        Some(Outcome::TimeLimit) => "was stopped at its time limit",
+        Some(Outcome::Completed) => "completed",
+        Some(Outcome::TimeLimit) => "timed out",
         Some(Outcome::Failed) => "failed",
         Some(Outcome::NodeFail) => "lost a node",
-        Some(Outcome::Preempted) => "had to make room for another job",
-        Some(Outcome::Cancelled) => "was cancelled",
-        None => "was cancelled before it ran",
+        Some(Outcome::Preempted) => "was preempted",
+        Some(Outcome::Cancelled) => "was canceled",
+        None => "was canceled before it ran",
     }
 }
 
 fn fmt_limit(f: &mut fmt::Formatter<'_>, of: &LimitOf, scope: LimitScope, excess: &Excess) -> fmt::Result {
     let most = amount(excess.limited, excess.most);
     let whose = match scope {
-        LimitScope::Job => "a job",
-        LimitScope::User => "one user's jobs",
-        LimitScope::Group => "all its jobs together",
+        LimitScope::Job => "per job",
+        LimitScope::User => "per user",
+        LimitScope::Group => "in total",
     };
     if excess.asked > excess.most {
-        write!(f, "Can never run: {of} allows {whose} {most}.")
+        write!(f, "Can never run: the limit for {of} is {most} {whose}.")
     } else {
-        write!(f, "Would exceed what {of} allows {whose}: {most}.")
+        write!(f, "Would exceed the limit for {of}: {most} {whose}.")
     }
 }
 
@@ -186,7 +180,7 @@ impl fmt::Display for LimitOf {
         match self {
             LimitOf::Qos(name) => write!(f, "QOS \"{name}\""),
             LimitOf::Account(name) => write!(f, "account \"{name}\""),
-            LimitOf::User { user, account } => write!(f, "account \"{account}\" for user \"{user}\""),
+            LimitOf::User { user, account } => write!(f, "user \"{user}\" in account \"{account}\""),
         }
     }
 }

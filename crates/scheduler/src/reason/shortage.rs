@@ -4,6 +4,7 @@ use std::fmt;
 
 use switchyard_model::{Resources, Shape};
 
+use super::sentence::are;
 use crate::Request;
 use crate::amount::{Kind, counted, list};
 
@@ -46,8 +47,8 @@ impl Shortage {
     /// " of the 4 nodes that it may use", where those are not all.
     pub(super) fn of_those(&self) -> String {
         self.among.map_or_else(String::new, |among| match among {
-            1 => " of the 1 node that it may use".to_owned(),
-            _ => format!(" of the {among} nodes that it may use"),
+            1 => " of the 1 node it can use".to_owned(),
+            _ => format!(" of the {among} nodes it can use"),
         })
     }
 
@@ -56,39 +57,56 @@ impl Shortage {
         self.of_those().replacen(" of", " on", 1)
     }
 
-    /// Where any free piece will do, the sum says it best: "Needs 25 CPUs; 12 CPUs are free."
+    /// Where any free piece will do, the total says it best: "Needs 25 CPUs; 12 are free."
     pub(super) fn fmt_sum_or_pieces(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.ask.shape {
-            Shape::Nodes { .. } => self.fmt_pieces(f),
-            Shape::Tasks { .. } => {
-                let need = self.kind().count(self.kind().of(&self.ask.total));
-                match self.kind().of(&self.free) {
-                    0 => write!(f, "Needs {need}; none is free."),
-                    _ => write!(f, "Needs {need}; {}.", self.is_free()),
-                }
-            }
+        match (self.ask.shape, self.kind().of(&self.free)) {
+            (Shape::Nodes { .. }, _) => self.fmt_pieces(f),
+            (_, free) if self.kind() == Kind::Memory => match free {
+                0 => write!(f, "Needs {}; none is free.", self.need()),
+                _ => write!(f, "Needs {}; {}.", self.need(), self.is_free()),
+            },
+            (_, free) => write!(f, "Needs {}; {} free.", self.need(), are(free as u32)),
         }
     }
 
-    /// "Needs 4 empty nodes; none is."
+    /// The total of the resource that is short: "25 CPUs".
+    fn need(&self) -> String {
+        self.kind().count(self.kind().of(&self.ask.total))
+    }
+
+    /// "Needs 4 nodes; 3 are free."
     pub(super) fn fmt_pieces(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let need = pieces(&self.ask);
         match (self.ask.whole_nodes, self.fits) {
-            (true, 0) => write!(f, "Needs {need}; none is."),
-            (true, 1) => write!(f, "Needs {need}; 1 is."),
-            (true, fits) => write!(f, "Needs {need}; {fits} are."),
-            (false, 0) => write!(f, "Needs {need}; there is room for none."),
-            (false, fits) => write!(f, "Needs {need}; there is room for {fits}."),
+            (true, fits) => write!(f, "Needs {need}; {} free.", are(fits)),
+            (false, 0) => write!(f, "Needs {need}; no room."),
+            (false, fits) => write!(f, "Needs {need}; room for only {fits}."),
         }
+    }
+
+    /// The sentence of release 0.1.0 for a lack of resources.
+    pub(super) fn released_sentence(&self) -> String {
+        let (need, free) = match self.ask.shape {
+            Shape::Tasks { .. } if self.kind().of(&self.free) == 0 => {
+                (self.need(), "none is free".to_owned())
+            }
+            Shape::Tasks { .. } => (self.need(), self.is_free()),
+            Shape::Nodes { nodes, .. } if self.ask.whole_nodes => {
+                (counted(nodes, "empty node"), are(self.fits).replace("none are", "none is"))
+            }
+            Shape::Nodes { .. } if self.fits == 0 => (pieces(&self.ask), "there is room for none".to_owned()),
+            Shape::Nodes { .. } => (pieces(&self.ask), format!("there is room for {}", self.fits)),
+        };
+        format!("Needs {need}; {free}.")
     }
 }
 
-/// "4 empty nodes", "2 nodes with 4 GPUs each", "3 tasks of 2 CPUs each".
+/// "4 nodes", "2 nodes with 4 GPUs each", "3 tasks of 2 CPUs each".
 pub(super) fn pieces(ask: &Request) -> String {
     let (parts, amount) = ask.shape.parts();
     let each = if parts == 1 { "" } else { " each" };
     match ask.shape {
-        Shape::Nodes { .. } if ask.whole_nodes => counted(parts, "empty node"),
+        Shape::Nodes { .. } if ask.whole_nodes => counted(parts, "node"),
         Shape::Nodes { .. } => format!("{} with {}{each}", counted(parts, "node"), list(amount)),
         Shape::Tasks { .. } => format!("{} of {}{each}", counted(parts, "task"), list(amount)),
     }

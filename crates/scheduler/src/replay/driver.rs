@@ -9,6 +9,7 @@ use switchyard_model::{
     PreemptMode, SharedSort, SimDuration, SimTime,
 };
 
+use super::ledger::Unused;
 use super::overrun::Planned;
 use super::{ReplayError, ReplayOptions, Run, Span};
 use crate::cluster::HELD;
@@ -50,6 +51,7 @@ pub(super) struct Driver {
     pub(super) stirred: SimTime,
     /// A pass is made then even if nothing happens, and none before.
     pub(super) first_pass: Option<SimTime>,
+    pub(super) unused: Unused,
 }
 
 impl Driver {
@@ -102,6 +104,7 @@ impl Driver {
             now: SimTime::ZERO,
             stirred: SimTime::ZERO,
             first_pass: None,
+            unused: Unused::default(),
         }
     }
 
@@ -117,6 +120,7 @@ impl Driver {
     /// Goes to the next moment up to `until` at which something happens; `false` when there is none.
     pub(super) fn advance(&mut self, until: SimTime) -> Result<bool, ReplayError> {
         let Some(now) = self.next_instant().filter(|now| *now <= until) else { return Ok(false) };
+        self.count_stranded(now);
         (self.now, self.first_pass) = (now, None);
         self.end_jobs()?;
         self.submit_jobs()?;

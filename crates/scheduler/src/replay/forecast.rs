@@ -25,11 +25,8 @@ impl Forecast {
     ///
     /// `lag` is how much longer than its runtime a job keeps its nodes: the time to launch it and to hear of its end.
     pub fn new(scheduler: &Scheduler, cluster: &Cluster, now: SimTime, lag: SimDuration) -> Self {
-        let by_limit = |spec: &Arc<JobSpec>| Planned {
-            spec: Arc::clone(spec),
-            runtime: spec.limit + lag,
-            outcome: Outcome::Completed,
-        };
+        let by_limit =
+            |spec: &Arc<JobSpec>| Planned::whole(Arc::clone(spec), spec.limit + lag, Outcome::Completed);
         let specs = cluster.pending().map(|job| &job.spec).chain(cluster.running().map(|job| &job.spec));
         let jobs: Vec<Planned> = specs.map(by_limit).collect();
         let index = jobs.iter().map(|job| job.spec.id).zip(0..).collect_tree();

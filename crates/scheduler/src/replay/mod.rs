@@ -6,6 +6,7 @@
 mod driver;
 mod forecast;
 mod hand_over;
+mod ledger;
 mod overrun;
 mod resume;
 mod run;
@@ -18,6 +19,7 @@ use std::sync::Arc;
 use switchyard_model::{Fleet, Job, JobId, SimTime, Site};
 use thiserror::Error;
 
+use crate::metrics::UsageLedger;
 use crate::{ClusterError, Policy};
 
 use driver::Driver;
@@ -59,13 +61,13 @@ pub struct Progress {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum ReplayError {
     /// Two jobs have one number.
-    #[error("job {job} appears twice in the workload; give each job its own number")]
+    #[error("job {job} appears twice in the workload; job IDs must be unique")]
     DuplicateJob {
         /// The number.
         job: JobId,
     },
     /// The scheduler chose what the cluster can't do.
-    #[error("the policy \"{policy}\" made an impossible choice: {source}; please report this")]
+    #[error("policy \"{policy}\" made an invalid decision: {source}; please report this as a bug")]
     ImpossiblePlan {
         /// Its name.
         policy: Arc<str>,
@@ -87,6 +89,22 @@ pub fn replay(
     let mut replay = StepwiseReplay::new(fleet, jobs, policy, options)?;
     while replay.advance(SimTime::MAX)? {}
     Ok(replay.finish())
+}
+
+/// Like [`replay`], and also returns where the GPU time went.
+///
+/// # Errors
+/// When two jobs have the same number.
+pub fn replay_with_ledger(
+    fleet: Arc<Fleet>,
+    jobs: &[Job],
+    policy: &Policy,
+    options: ReplayOptions<'_>,
+) -> Result<(Run, UsageLedger), ReplayError> {
+    let mut replay = StepwiseReplay::new(fleet, jobs, policy, options)?;
+    while replay.advance(SimTime::MAX)? {}
+    let ledger = replay.ledger();
+    Ok((replay.finish(), ledger))
 }
 
 /// Runs `jobs` on `fleet` under `policy` until everything that happens up to `at` has happened, and gives a reason for every job

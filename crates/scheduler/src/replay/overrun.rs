@@ -25,9 +25,17 @@ pub(super) struct Planned {
     pub(super) spec: Arc<JobSpec>,
     pub(super) runtime: SimDuration,
     pub(super) outcome: Outcome,
+    /// How long it would run without a time limit, and how much of that the limit cuts off.
+    pub(super) true_runtime: SimDuration,
+    pub(super) beyond_limit: SimDuration,
 }
 
 impl Planned {
+    /// A job that runs to its end.
+    pub(super) const fn whole(spec: Arc<JobSpec>, runtime: SimDuration, outcome: Outcome) -> Planned {
+        Planned { spec, runtime, outcome, true_runtime: runtime, beyond_limit: SimDuration::ZERO }
+    }
+
     /// The job starts over, but keeps a part of what it has done.
     pub(super) fn keep(&mut self, done: SimDuration, part: PerMille) {
         let kept = done.as_secs_f64() * part.as_factor();
@@ -45,15 +53,20 @@ impl Overrun {
         let asked = job.spec.limit;
         let whole = if Oracle::new().fails(&job.truth) { Outcome::Failed } else { Outcome::Completed };
         if truth <= asked {
-            return Planned { spec: Arc::clone(&job.spec), runtime: truth, outcome: whole };
+            return Planned::whole(Arc::clone(&job.spec), truth, whole);
         }
         let longer = || Arc::new(JobSpec { limit: truth, ..JobSpec::clone(&job.spec) });
+        let killed = |spec| Planned {
+            spec,
+            runtime: asked,
+            outcome: Outcome::TimeLimit,
+            true_runtime: truth,
+            beyond_limit: truth - asked,
+        };
         match self {
-            Overrun::Kill => {
-                Planned { spec: Arc::clone(&job.spec), runtime: asked, outcome: Outcome::TimeLimit }
-            }
-            Overrun::Extend => Planned { spec: longer(), runtime: truth, outcome: whole },
-            Overrun::Both => Planned { spec: longer(), runtime: asked, outcome: Outcome::TimeLimit },
+            Overrun::Kill => killed(Arc::clone(&job.spec)),
+            Overrun::Extend => Planned::whole(longer(), truth, whole),
+            Overrun::Both => killed(longer()),
         }
     }
 }

@@ -28,6 +28,7 @@ impl Driver {
                 self.adopt(job, start + planned.runtime, planned.outcome);
             }
         }
+        self.unused.down_from = initial.at;
         for out in &initial.unavailable {
             self.cluster.set_available(out.node, false);
         }

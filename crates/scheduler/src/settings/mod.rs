@@ -26,13 +26,13 @@ pub use parts::PartError;
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum SettingError {
     /// Nobody knows it.
-    #[error("there is no parameter \"{key}\"; check its spelling in slurm.conf(5)")]
+    #[error("unknown parameter \"{key}\"; check its spelling in slurm.conf(5)")]
     Unknown {
         /// What was given.
         key: String,
     },
     /// It belongs to a part that the policy doesn't have.
-    #[error("{key} is a parameter of {part}, which the policy {policy} doesn't have; choose {remedy}")]
+    #[error("{key} is a parameter of {part}, which policy {policy} does not use; choose {remedy}")]
     NoPart {
         /// The parameter.
         key: String,
@@ -44,7 +44,7 @@ pub enum SettingError {
         remedy: &'static str,
     },
     /// Not what it should be.
-    #[error("{key} is {expected}; found \"{found}\"")]
+    #[error("{key} must be {expected}; found \"{found}\"")]
     Value {
         /// The parameter.
         key: &'static str,
@@ -54,7 +54,7 @@ pub enum SettingError {
         found: String,
     },
     /// Not a whole number in its range.
-    #[error("{key} is a whole number from {least} to {most}{}; found \"{found}\"", if *.off { ", or -1 to switch it off" } else { "" })]
+    #[error("{key} must be an integer from {least} to {most}{}; found \"{found}\"", if *.off { ", or -1 to disable it" } else { "" })]
     Number {
         /// The parameter.
         key: &'static str,
@@ -69,7 +69,7 @@ pub enum SettingError {
     },
     /// kube-scheduler would not look at them.
     #[error(
-        "the policy {policy} orders and places pods by itself, and preempts nobody; leave out order, placement and preempt"
+        "policy {policy} does its own ordering and placement, and does not preempt; remove order, placement and preempt"
     )]
     KubernetesParts {
         /// The policy's name.
@@ -112,12 +112,12 @@ impl Policy {
         if let Some((key, says)) = FLAGS.iter().find(|(flag, _)| flag.eq_ignore_ascii_case(key))
             && !says.contains(&value.trim().to_ascii_lowercase().as_str())
         {
-            let expected = "a flag: write it without a value, or leave it out";
+            let expected = "written without a value, because it is a flag";
             return Err(SettingError::Value { key, expected, found: value.to_owned() });
         }
         if priority_options::is_ours(key) {
             let Some(mut rules) = self.order.multifactor().cloned() else {
-                return Err(self.no_part(key, "multifactor priorities", "the order multifactor"));
+                return Err(self.no_part(key, "multifactor priority", "the multifactor order"));
             };
             let mut options = (*self.order.options()).clone();
             let notes = options.set(&mut rules, key, value)?;
@@ -130,7 +130,7 @@ impl Policy {
         if key.eq_ignore_ascii_case(PlanOn::KEY) {
             let (Discipline::Slurm(params) | Discipline::SlurmWith { params, .. }) = &mut self.discipline
             else {
-                return Err(self.no_part(key, "Slurm's schedulers", "the discipline slurm"));
+                return Err(self.no_part(key, "Slurm's schedulers", "the slurm discipline"));
             };
             params.plan_on = plan_on(value)?;
             return Ok(Vec::new());
@@ -139,7 +139,7 @@ impl Policy {
             return Err(SettingError::Unknown { key: key.to_owned() });
         }
         let Some(mut params) = self.discipline.slurm_params() else {
-            return Err(self.no_part(key, "Slurm's schedulers", "the discipline slurm"));
+            return Err(self.no_part(key, "Slurm's schedulers", "the slurm discipline"));
         };
         let mut options = self.discipline.slurm_options();
         exact(value, &SlurmParams::default().set_with(&mut SlurmOptions::default(), key, ""))?;
@@ -150,7 +150,7 @@ impl Policy {
 
     fn set_preempt(&mut self, key: &str, value: &str) -> Result<Vec<SettingNote>, SettingError> {
         if self.discipline.slurm_params().is_none() {
-            return Err(self.no_part(key, "preemption by Slurm's schedulers", "the discipline slurm"));
+            return Err(self.no_part(key, "preemption by Slurm's schedulers", "the slurm discipline"));
         }
         if key.eq_ignore_ascii_case("PreemptType") {
             self.preempt = preempt::of_type(value, self.preempt.take())?;
@@ -166,7 +166,7 @@ impl Policy {
                 exact(value, &Preempt::default().set(key, ""))?;
                 preempt::set(rules, key, value)
             }
-            None => Err(self.no_part(key, "preemption", "a right to preempt, qos or partition")),
+            None => Err(self.no_part(key, "preemption", "preemption by qos or partition")),
         }
     }
 

@@ -32,14 +32,14 @@ impl fmt::Display for SettingNote {
             SettingNote::NotModelled { key, value } if value == "SUSPEND" => {
                 write!(
                     f,
-                    "{key}={value} is not modelled; jobs that Slurm would suspend run on here, and the others wait"
+                    "{key}={value} is not modeled; jobs that Slurm would suspend keep running, and their preemptors stay pending"
                 )
             }
             SettingNote::NotModelled { key, value } => {
-                write!(f, "{key}={value} is not modelled; the real schedule may differ")
+                write!(f, "{key}={value} is not modeled; the real schedule may differ")
             }
             SettingNote::Unknown { key, value } => {
-                write!(f, "there is no {key}={value} in slurm.conf(5) as it is known here; it is not used")
+                write!(f, "{key}={value} is not a known slurm.conf(5) setting, and is ignored")
             }
         }
     }

@@ -8,19 +8,19 @@ use crate::{Discipline, Multifactor, Order, PlacementRule, Policy};
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum PartError {
     /// No such order.
-    #[error("there is no order \"{name}\"; choose one of {}, multifactor", Order::NAMES.join(", "))]
+    #[error("unknown order \"{name}\"; choose one of {}, multifactor", Order::NAMES.join(", "))]
     Order {
         /// What was asked for.
         name: String,
     },
     /// No such discipline.
-    #[error("there is no discipline \"{name}\"; choose one of {}", Discipline::NAMES.join(", "))]
+    #[error("unknown discipline \"{name}\"; choose one of {}", Discipline::NAMES.join(", "))]
     Discipline {
         /// What was asked for.
         name: String,
     },
     /// No such placement.
-    #[error("there is no placement \"{name}\"; choose one of {}", PlacementRule::NAMES.join(", "))]
+    #[error("unknown placement \"{name}\"; choose one of {}", PlacementRule::NAMES.join(", "))]
     Placement {
         /// What was asked for.
         name: String,
@@ -116,11 +116,11 @@ mod tests {
     fn unknown_parts_are_answered_with_all_there_are() {
         let said = |result: Result<Policy, PartError>| result.unwrap_err().to_string();
         let order = said(named("easy").with_order("longest"));
-        assert!(order.starts_with("there is no order \"longest\"; choose one of fifo, shortest,"), "{order}");
+        assert!(order.starts_with("unknown order \"longest\"; choose one of fifo, shortest,"), "{order}");
         assert!(order.ends_with(", multifactor"));
         let discipline = said(named("easy").with_discipline("easy"));
-        assert!(discipline.starts_with("there is no discipline \"easy\"; choose one of strict, easy-count,"));
+        assert!(discipline.starts_with("unknown discipline \"easy\"; choose one of strict, easy-count,"));
         let placement = said(named("easy").with_placement("random"));
-        assert!(placement.starts_with("there is no placement \"random\"; choose one of first-fit,"));
+        assert!(placement.starts_with("unknown placement \"random\"; choose one of first-fit,"));
     }
 }

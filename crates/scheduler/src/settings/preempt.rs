@@ -49,7 +49,7 @@ pub(super) fn set(rules: &mut Preempt, key: &str, value: &str) -> Result<Vec<Set
         "preemptmode" => return set_mode(rules, value),
         "preemptparameters" => return set_all(rules, value),
         "preemptexempttime" => {
-            let expected = "a length of time, as in 0:30 (minutes and seconds), or -1";
+            let expected = "a duration such as 0:30 (minutes and seconds), or -1";
             let time = slurm_time(value).ok_or_else(|| wrong("PreemptExemptTime", expected))?;
             rules.exempt = if time == SimDuration::MAX { SimDuration::ZERO } else { time };
         }

@@ -18,7 +18,7 @@ const FLAGS_NOT_MODELLED: [&str; 9] = [
     "NO_NORMAL_PART",
     "NO_NORMAL_QOS",
 ];
-const A_TIME: &str = "a length of time, as in 7-0 (days) or 300 (minutes)";
+const A_TIME: &str = "a duration such as 7-0 (days) or 300 (minutes)";
 
 impl Multifactor {
     /// The names that [`set`](Self::set) takes, as Slurm spells them.
@@ -44,7 +44,7 @@ impl Multifactor {
     /// When there is no such key, or the value makes no sense for it.
     pub fn set(&mut self, key: &str, value: &str) -> Result<Vec<SettingNote>, SettingError> {
         let wrong = |key, expected| SettingError::Value { key, expected, found: value.to_owned() };
-        let weight = |key| whole(value.trim()).ok_or_else(|| wrong(key, "a whole number up to 4294967295"));
+        let weight = |key| whole(value.trim()).ok_or_else(|| wrong(key, "an integer from 0 to 4294967295"));
         let time = |key| minutes(value).ok_or_else(|| wrong(key, A_TIME));
         let Some(key) = Multifactor::KEYS.into_iter().find(|known| known.eq_ignore_ascii_case(key.trim()))
         else {
@@ -186,12 +186,12 @@ mod tests {
         assert_eq!(
             notes,
             [
-                "PriorityFlags=MAX_TRES is not modelled; the real schedule may differ",
-                "there is no PriorityFlags=BEST in slurm.conf(5) as it is known here; it is not used",
+                "PriorityFlags=MAX_TRES is not modeled; the real schedule may differ",
+                "PriorityFlags=BEST is not a known slurm.conf(5) setting, and is ignored",
             ]
         );
         let notes = said(rules.set("PriorityWeightTRES", "license/ansys=5,CPU=7").unwrap());
-        assert_eq!(notes, ["PriorityWeightTRES=license/ansys is not modelled; the real schedule may differ"]);
+        assert_eq!(notes, ["PriorityWeightTRES=license/ansys is not modeled; the real schedule may differ"]);
         assert_eq!(rules.weights.tres.cpus, 7);
     }
 
@@ -199,22 +199,26 @@ mod tests {
     fn nonsense_is_refused_with_a_sentence() {
         let mut rules = Multifactor::slurm();
         for (key, value, said) in [
-            ("PriorityWeightAge", "-1", "PriorityWeightAge is a whole number up to 4294967295; found \"-1\""),
+            (
+                "PriorityWeightAge",
+                "-1",
+                "PriorityWeightAge must be an integer from 0 to 4294967295; found \"-1\"",
+            ),
             (
                 "PriorityMaxAge",
                 "soon",
-                "PriorityMaxAge is a length of time, as in 7-0 (days) or 300 (minutes); found \"soon\"",
+                "PriorityMaxAge must be a duration such as 7-0 (days) or 300 (minutes); found \"soon\"",
             ),
             (
                 "PriorityUsageResetPeriod",
                 "MONTHLY",
-                "PriorityUsageResetPeriod is NONE, NOW, DAILY or WEEKLY; found \"MONTHLY\"",
+                "PriorityUsageResetPeriod must be NONE, NOW, DAILY or WEEKLY; found \"MONTHLY\"",
             ),
-            ("PriorityFavorSmall", "2", "PriorityFavorSmall is YES or NO; found \"2\""),
+            ("PriorityFavorSmall", "2", "PriorityFavorSmall must be YES or NO; found \"2\""),
             (
                 "PriorityWeightTRES",
                 "CPU",
-                "PriorityWeightTRES is a list such as CPU=1000,Mem=2000,GRES/gpu=3000; found \"CPU\"",
+                "PriorityWeightTRES must be a list such as CPU=1000,Mem=2000,GRES/gpu=3000; found \"CPU\"",
             ),
         ] {
             assert_eq!(rules.set(key, value).unwrap_err().to_string(), said);

@@ -48,7 +48,7 @@ impl PriorityOptions {
             }
             "fairsharedampeningfactor" => {
                 let factor = value.trim().parse().ok().filter(|factor| *factor > 0);
-                let factor = factor.ok_or_else(|| wrong(DAMPENING, "a whole number from 1"))?;
+                let factor = factor.ok_or_else(|| wrong(DAMPENING, "a positive integer"))?;
                 self.dampening = (factor > 1).then_some(factor);
             }
             "priorityusageresetperiod" => {

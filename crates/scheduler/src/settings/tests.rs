@@ -35,12 +35,12 @@ fn a_number_is_a_number_and_what_changes_nothing_is_a_note() {
     let said = |notes: Vec<SettingNote>| notes.iter().map(ToString::to_string).collect::<Vec<_>>();
     for (value, found) in [("abc", "\"abc\""), ("8x", "\"8x\""), ("0", "\"0\""), ("", "\"\"")] {
         let refused = policy.set("bf_window", value).unwrap_err().to_string();
-        assert_eq!(refused, format!("bf_window is a whole number from 1 to 43200; found {found}"));
+        assert_eq!(refused, format!("bf_window must be an integer from 1 to 43200; found {found}"));
     }
     assert_eq!(policy, named("slurm"));
     assert_eq!(policy.set("bf_interval", "-1"), Ok(Vec::new()));
     let refused = policy.set("bf_licenses", "8x").unwrap_err().to_string();
-    assert_eq!(refused, "bf_licenses is a flag: write it without a value, or leave it out; found \"8x\"");
+    assert_eq!(refused, "bf_licenses must be written without a value, because it is a flag; found \"8x\"");
     assert!(policy.set("preempt_youngest_first", "0").is_err(), "it would switch it on");
     policy.set("PreemptType", "preempt/qos").unwrap();
     assert!(policy.set("PreemptParameters", "youngest_first,reorder_count=8x").is_err());
@@ -48,7 +48,7 @@ fn a_number_is_a_number_and_what_changes_nothing_is_a_note() {
     assert!(policy.set("bf_licenses", "").is_ok() && policy.set("BF_licenses", "no").is_ok());
     assert_eq!(
         said(policy.set("defer", "").unwrap()),
-        ["defer is a parameter of Slurm that is not modelled; the real schedule may differ"]
+        ["defer is a Slurm parameter that is not modeled; the real schedule may differ"]
     );
     assert!(matches!(policy.set("bf_wndow", "1"), Err(SettingError::Unknown { .. })));
 }
@@ -58,17 +58,17 @@ fn parameters_without_their_part_are_refused() {
     let said = |name: &str, key| named(name).set(key, "1").unwrap_err().to_string();
     assert_eq!(
         said("easy", "bf_window"),
-        "bf_window is a parameter of Slurm's schedulers, which the policy easy doesn't have; choose the discipline slurm"
+        "bf_window is a parameter of Slurm's schedulers, which policy easy does not use; choose the slurm discipline"
     );
     assert_eq!(
         said("slurm", "PriorityMaxAge"),
-        "PriorityMaxAge is a parameter of multifactor priorities, which the policy slurm doesn't have; choose the order multifactor"
+        "PriorityMaxAge is a parameter of multifactor priority, which policy slurm does not use; choose the multifactor order"
     );
     assert_eq!(
         said("slurm", "GraceTime"),
-        "GraceTime is a parameter of preemption, which the policy slurm doesn't have; choose a right to preempt, qos or partition"
+        "GraceTime is a parameter of preemption, which policy slurm does not use; choose preemption by qos or partition"
     );
-    assert!(said("easy", "PreemptType").contains("choose the discipline slurm"));
+    assert!(said("easy", "PreemptType").contains("choose the slurm discipline"));
     assert!(said("slurm", "requeue_delay").starts_with("requeue_delay is a parameter of preemption,"));
 }
 
@@ -130,8 +130,8 @@ fn a_configuration_makes_a_policy() {
     assert_eq!(
         said,
         [
-            "there is no scheduler parameter \"bf_wndow\"; check its spelling in slurm.conf(5)",
-            "bf_window=0 is out of range, so that its default 1440 applies; give a number from 1 to 43200",
+            "unknown scheduler parameter \"bf_wndow\"; check its spelling in slurm.conf(5)",
+            "bf_window=0 is out of range, so the default of 1440 applies; use a number from 1 to 43200",
         ]
     );
     let Order::Multifactor(rules) = &policy.order else { panic!() };
@@ -161,11 +161,11 @@ fn configurations_that_make_no_sense_are_refused() {
     let said = |settings: &[(&str, &str)]| configured(settings).unwrap_err().to_string();
     assert_eq!(
         said(&[("PriorityType", "priority/fancy")]),
-        "PriorityType is priority/basic or priority/multifactor; found \"priority/fancy\""
+        "PriorityType must be priority/basic or priority/multifactor; found \"priority/fancy\""
     );
     assert!(said(&[("SchedulerType", "sched/wiki")]).contains("sched/backfill or sched/builtin"));
     assert!(said(&[("PreemptType", "preempt/qos")]).contains("needs a PreemptMode other than OFF"));
-    assert!(said(&[("PreemptMode", "CANCEL")]).starts_with("PreemptType=preempt/none goes with"));
-    assert!(said(&[("PriorityDecayHalfLife", "0")]).starts_with("usage never fades"));
-    assert!(said(&[("NodeName", "n1")]).starts_with("there is no parameter \"NodeName\""));
+    assert!(said(&[("PreemptMode", "CANCEL")]).starts_with("PreemptType=preempt/none requires"));
+    assert!(said(&[("PriorityDecayHalfLife", "0")]).starts_with("usage never decays"));
+    assert!(said(&[("NodeName", "n1")]).starts_with("unknown parameter \"NodeName\""));
 }

@@ -159,8 +159,8 @@ fn models() {
         assert_eq!(places(&run)[..3], [Some((1, 0)), None, Some((0, 0))], "{policy}");
         assert!(run.outcomes[3].is_ok());
         let reason = run.outcomes[1].unwrap_err();
-        assert_eq!(reason.to_string(), "Needs 1 GPU; none is free.");
-        let evidence = "0 of 2 nodes can take it: 1 has GPUs of another model, 1 lacks GPU.";
+        assert_eq!(reason.to_string(), "Needs 1 GPU; none are free.");
+        let evidence = "0 of 2 nodes are available: 1 has a different GPU model, 1 lacks GPU.";
         assert_eq!((reason.code(), reason.evidence().as_str()), ("Resources", evidence));
     }
 }
@@ -172,26 +172,26 @@ fn each_reason() {
     let never = reason(&[pod("three", 1, 3, 1000)]);
     assert_eq!(
         (never.code(), never.to_string().as_str()),
-        ("NeverFits", "No node could hold it, even when empty.")
+        ("NeverFits", "It does not fit on any node, even an empty one.")
     );
     let ones: Vec<PodSpec> = (0..4).map(|_| pod("one", 1, 1, 1000)).collect();
     assert_eq!(
         reason(&[&ones[..], &[pod("more", 1, 1, 100)]].concat()).to_string(),
-        "Needs 0.1 GPU; none is free."
+        "Needs 0.1 GPU; none are free."
     );
     // 7 CPUs are gone on each node, one is left on each.
     let cpus = [PodSpec::cpu_only("c", 7_000), PodSpec::cpu_only("d", 7_000)];
     let short = reason(&[&cpus[..], &[pod("gpu", 3, 1, 1000)]].concat());
     assert_eq!(
         (short.code(), short.to_string().as_str()),
-        ("Resources", "Less CPU or memory is free than it needs.")
+        ("Resources", "Not enough CPU or memory is free.")
     );
-    assert_eq!(short.evidence(), "0 of 2 nodes can take it: 2 lack CPU.");
+    assert_eq!(short.evidence(), "0 of 2 nodes are available: 2 lack CPU.");
     let apart = reason(&[&cpus[..], &[PodSpec::cpu_only("e", 2_000)]].concat());
     assert_eq!(apart.code(), "FragmentedResources");
     let heavy = PodSpec { memory_mib: 200_000, ..PodSpec::cpu_only("m", 1_000) };
     let memory = reason(&[heavy.clone(), heavy.clone(), heavy]);
-    assert_eq!(memory.evidence(), "0 of 2 nodes can take it: 2 lack memory.");
+    assert_eq!(memory.evidence(), "0 of 2 nodes are available: 2 lack memory.");
     assert_eq!(
         run(&[], &[pod("p", 1, 1, 1000)], "fgd").outcomes[0].unwrap_err().evidence(),
         "There are no nodes."
@@ -207,6 +207,6 @@ fn names() {
     let error = PodPolicy::named("FGD").unwrap_err().to_string();
     assert_eq!(
         error,
-        "there is no policy \"FGD\" for pods; choose one of random, dotprod, clustering, packing, bestfit, fgd"
+        "unknown pod policy \"FGD\"; choose one of random, dotprod, clustering, packing, bestfit, fgd"
     );
 }

@@ -143,7 +143,7 @@ impl Consensus {
             Err(damage) => {
                 if !destroyed {
                     findings.broken(Invariant::PromisesKept, || {
-                        format!("{letter} {damage}, though nothing had befallen its disk")
+                        format!("{letter} {damage}, although its disk had no fault")
                     });
                 }
                 return false;
@@ -168,7 +168,7 @@ impl Consensus {
             });
         } else if let Some((_, index)) = links.iter().zip(base + 1..).find(other) {
             findings.broken(Invariant::PromisesKept, || {
-                format!("{letter} reads something else in entry {index} than was committed")
+                format!("{letter} reads an entry {index} that differs from the committed one")
             });
         }
         let mut log = Branch::after(base);
@@ -212,7 +212,7 @@ impl Consensus {
                     && base + again.len() as Index >= seen.written.last())
             {
                 findings.broken(Invariant::LeaderAppendOnly, || {
-                    format!("leader {letter} changes its log with a snapshot")
+                    format!("leader {letter} overwrites its log with a snapshot")
                 });
             }
             seen.written = Branch::after(base);
@@ -233,7 +233,7 @@ impl Consensus {
                 if known != *link {
                     findings.broken(Invariant::LogMatching, || {
                         format!(
-                            "the log of {letter} has entry {index} of term {} after others than before",
+                            "the log of {letter} has entry {index} of term {}, but different entries before it",
                             link.term
                         )
                     });
@@ -276,7 +276,7 @@ impl Consensus {
             findings.broken(Invariant::StateOrder, || {
                 let last = log.last_index();
                 format!(
-                    "{} has applied {applied}, committed {commit} (before: {}) of {last} in term {term} (before: {})",
+                    "{} has applied index {applied}, commit index {commit} (previously {}) and last index {last} in term {term} (previously {})",
                     replica.letter(), seen.commit, seen.term
                 )
             });
@@ -292,7 +292,7 @@ impl Consensus {
             {
                 findings.broken(Invariant::CommitKnown, || {
                     format!(
-                        "{} takes its entry {commit} for committed; no leader has committed that",
+                        "{} considers entry {commit} committed, but no leader has committed it",
                         replica.letter()
                     )
                 });
@@ -311,7 +311,7 @@ impl Consensus {
         let letter = leader.letter();
         let Some(link) = self.link(leader, commit) else {
             return findings.broken(Invariant::CommitRule, || {
-                format!("{letter} commits {commit}, which it hasn't written")
+                format!("{letter} commits entry {commit}, which it has not written")
             });
         };
         let holds = |peer: PeerId| {
@@ -332,7 +332,9 @@ impl Consensus {
         let common = commit.min(self.chosen.last());
         if self.link(leader, common) != self.chosen.at(common) {
             return findings.broken(Invariant::CommittedStays, || {
-                format!("leader {letter} commits another entry {common} than was committed before")
+                format!(
+                    "leader {letter} commits an entry {common} that differs from the one already committed"
+                )
             });
         }
         if commit == common {
@@ -364,7 +366,7 @@ impl Consensus {
         if self.link(leader, last) != self.chosen.at(last) {
             findings.broken(Invariant::LeaderCompleteness, || {
                 format!(
-                    "leader {} of term {term} lacks an entry up to {last} that was committed",
+                    "leader {} of term {term} is missing a committed entry at or before index {last}",
                     leader.letter()
                 )
             });
@@ -385,9 +387,9 @@ impl Consensus {
         let (from, to) = (replica_of(message.from), replica_of(message.to));
         let Some(seen) = self.replicas.get(from.index()) else { return };
         let (disk, letter, kind) = (seen.ballot, from.letter(), message.body.kind());
-        let early = |what: String| move || format!("{letter} sends a {kind} that {what}");
+        let early = |what: String| move || format!("{letter} sends a message ({kind}) that {what}");
         if message.term > disk.0 {
-            let what = format!("speaks of term {}; its disk has {}", message.term, disk.0);
+            let what = format!("has term {}, but its disk has term {}", message.term, disk.0);
             findings.broken(Invariant::PersistBeforeSend, early(what));
         }
         match message.body {
@@ -396,7 +398,7 @@ impl Consensus {
                 if disk != (campaign_term, Some(message.to)) {
                     findings.broken(
                         Invariant::PersistBeforeSend,
-                        early("is a vote not yet on its disk".to_owned()),
+                        early("grants a vote that is not on its disk yet".to_owned()),
                     );
                 }
                 self.votes(campaign_term, message.from, message.to, findings);
@@ -405,13 +407,15 @@ impl Consensus {
                 let on_disk = seen.durable.at(index, &self.chosen);
                 let leads = self.leads(to) == Some(message.term);
                 if on_disk.is_none() {
-                    let what =
-                        format!("acknowledges entry {index}; its disk ends at {}", seen.durable.last());
+                    let what = format!(
+                        "acknowledges entry {index}, but its disk ends at entry {}",
+                        seen.durable.last()
+                    );
                     findings.broken(Invariant::PersistBeforeSend, early(what));
                 } else if leads && on_disk != self.link(to, index) {
                     findings.broken(Invariant::MatchSoundness, || {
                         format!(
-                            "{letter} acknowledges entry {index}, but has another than leader {}",
+                            "{letter} acknowledges entry {index}, but its entry differs from that of leader {}",
                             to.letter()
                         )
                     });
@@ -427,7 +431,7 @@ impl Consensus {
         let first = *self.leaders.entry(term).or_insert(leader);
         if first != leader {
             findings.broken(Invariant::ElectionSafety, || {
-                format!("{} and {letter} both lead term {term}", first.letter())
+                format!("{} and {letter} are both leaders in term {term}", first.letter())
             });
         }
         self.votes(term, peer, peer, findings);
@@ -437,7 +441,7 @@ impl Consensus {
             findings.broken(Invariant::QuorumElects, || {
                 let (votes, of) =
                     (group.voters.iter().filter(|peer| voted(**peer)).count(), group.voters.len());
-                format!("{letter} leads term {term} with {votes} of {of} votes")
+                format!("{letter} is the leader of term {term} with only {votes} of {of} votes")
             });
         }
         if let Some(seen) = self.replicas.get_mut(leader.index()) {
@@ -463,7 +467,10 @@ impl Consensus {
         digest.absorb(image);
         if *self.images.entry(index).or_insert(digest) != digest {
             findings.broken(Invariant::StateMachineSafety, || {
-                format!("{} has another state after entry {index} than others had", replica.letter())
+                format!(
+                    "the state of {} after entry {index} differs from that of other replicas",
+                    replica.letter()
+                )
             });
         }
         if let Some(seen) = self.replicas.get_mut(replica.index()).filter(|seen| seen.applied < index) {
@@ -485,7 +492,7 @@ impl Consensus {
         seen.applied_link = seen.applied_link.then(entry);
         if self.chosen.at(index) != Some(seen.applied_link) {
             findings.broken(Invariant::StateMachineSafety, || {
-                format!("{letter} applies another entry {index} than was committed")
+                format!("{letter} applies an entry {index} that differs from the committed one")
             });
         }
     }

@@ -136,7 +136,7 @@ impl Contact {
         if let Some(Heard { term, .. }) = hears {
             findings.broken(Invariant::NoDisruption, || {
                 let (from, to) = (replica_of(message.from).letter(), replica_of(message.to).letter());
-                format!("{from} hears the leader of term {term}, and helps {to} to power")
+                format!("{from} still hears from the leader of term {term}, but votes for {to}")
             });
         }
     }
@@ -169,7 +169,7 @@ impl Contact {
         if group.has_quorum(follows) {
             findings.broken(Invariant::NoDisruption, || {
                 format!(
-                    "{} begins term {term} though a quorum hears the leader of term {before}",
+                    "{} starts term {term} although a quorum still hears from the leader of term {before}",
                     replica.letter()
                 )
             });
@@ -198,7 +198,7 @@ impl Contact {
                 findings.broken(Invariant::LeaderStepsDown, || {
                     let waits = reception.ticks - since;
                     format!(
-                        "{} still leads term {term}, and waits for its disk for {waits} ticks",
+                        "{} is still the leader of term {term} after its disk has hung for {waits} ticks",
                         replica.letter()
                     )
                 });
@@ -210,7 +210,10 @@ impl Contact {
             // It can't know of a group that its log doesn't have.
             if consensus.settled_group().is_some() && !consensus.group_of(replica).has_quorum(hears) {
                 findings.broken(Invariant::LeaderStepsDown, || {
-                    format!("{} still leads term {term}, and hears no quorum", replica.letter())
+                    format!(
+                        "{} is still the leader of term {term} but cannot reach a quorum",
+                        replica.letter()
+                    )
                 });
             }
         } else if findings.now.since(self.quiet_since) > self.patience {
@@ -218,7 +221,7 @@ impl Contact {
             self.quiet_since = findings.now;
             if consensus.settled_group().is_some_and(|group| self.connected_quorum(group, linked)) {
                 findings.broken(Invariant::Progress, || {
-                    "nobody leads, though a connected majority runs".to_owned()
+                    "there is no leader, although a majority is running and connected".to_owned()
                 });
             }
         }

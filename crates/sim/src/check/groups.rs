@@ -66,7 +66,7 @@ impl Consensus {
             findings.broken(Invariant::GroupsOverlap, || {
                 let letter = leader.letter();
                 format!(
-                    "{letter} changes the group in entry {index}, and that of entry {before} may still decide"
+                    "{letter} changes the membership in entry {index} while the membership of entry {before} can still form a quorum"
                 )
             });
         }

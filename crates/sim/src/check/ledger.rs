@@ -67,7 +67,7 @@ impl Ledger {
             let last = self.effective.insert(request.session, request.seq);
             if last.is_some_and(|last| last >= request.seq) {
                 findings.broken(Invariant::ExactlyOnce, || {
-                    format!("request {} is taken for a new one", request.seq)
+                    format!("retried request {} is treated as a new one", request.seq)
                 });
             }
         }
@@ -103,7 +103,7 @@ impl Ledger {
                 {
                     findings.broken(Invariant::GangWhole, || {
                         format!(
-                            "job {job} starts on {} nodes, with less than it asked for",
+                            "job {job} starts on {} nodes, with less than it requested",
                             placement.0.len()
                         )
                     });
@@ -111,7 +111,7 @@ impl Ledger {
                 for share in &placement.0 {
                     if self.broken.get(&share.node).is_some_and(|broken| broken.overlaps(share.gpus)) {
                         findings.broken(Invariant::Conserved, || {
-                            format!("job {job} is given a broken GPU of node {}", share.node.0)
+                            format!("job {job} is allocated a broken GPU on node {}", share.node.0)
                         });
                     }
                     self.must_be_free(None, share, cluster_state, findings);
@@ -125,7 +125,7 @@ impl Ledger {
                 self.moves(*job, Some((Stage::Runs, *attempt)), (next, *attempt), findings);
                 if ends && let Some(node) = machines.runs_on(Part { job: *job, attempt: *attempt }) {
                     findings.broken(Invariant::EndsOnce, || {
-                        format!("job {job} is entered as ended and still runs on node {}", node.0)
+                        format!("job {job} is recorded as ended but is still running on node {}", node.0)
                     });
                 }
                 let Some(record) = cluster_state.job(*job) else { return };
@@ -163,7 +163,7 @@ impl Ledger {
             pods.chain(running).find(|(_, held)| held.node == share.node && held.gpus.overlaps(share.gpus))
         {
             findings.broken(Invariant::Exclusive, || {
-                format!("a GPU of node {} that job {job} holds is given away", share.node.0)
+                format!("a GPU on node {} is reallocated while job {job} holds it", share.node.0)
             });
         }
     }
@@ -197,7 +197,7 @@ impl Ledger {
                 findings.broken(Invariant::Conserved, || {
                     let (taken, held) = (record.taken(), &held);
                     format!(
-                        "of {}, {} CPUs and {} GPUs are taken, and jobs hold {} and {}",
+                        "on {}, {} CPUs and {} GPUs are allocated, but jobs hold {} and {}",
                         machine.name,
                         taken.0.cpus,
                         taken.1.len(),
@@ -290,7 +290,7 @@ pub(super) fn reservation_is_kept(
     later.iter().for_each(|start| free.take(&start.placement));
     if before && !free.has_room(nodes, &per_node) {
         findings.broken(Invariant::ReservationKept, || {
-            format!("what is kept for job {} at {} goes to jobs that came later", kept.job, kept.at)
+            format!("the resources reserved for job {} at {} go to later jobs", kept.job, kept.at)
         });
     }
 }

@@ -60,7 +60,7 @@ impl Machines {
         }
         if self.broken.get(&share.node).is_some_and(|broken| broken.overlaps(share.gpus)) {
             findings.broken(Invariant::Exclusive, || {
-                format!("job {job} starts on a broken GPU of node {}", share.node.0)
+                format!("job {job} starts on a broken GPU on node {}", share.node.0)
             });
         }
         let here = self.running.entry(share.node).or_default();
@@ -73,7 +73,7 @@ impl Machines {
             || memory + share.memory_mib > capacity.memory_mib
         {
             findings.broken(Invariant::Exclusive, || {
-                format!("job {job} takes resources of node {} that are in use", share.node.0)
+                format!("job {job} is allocated resources on node {} that are already in use", share.node.0)
             });
         }
     }

@@ -244,7 +244,9 @@ impl InvariantChecker {
         let last = self.consensus.last_elected();
         if !self.asleep && last > term {
             self.findings.broken(Invariant::LeaseDisjoint, || {
-                format!("the leader of term {term} acts on its lease; that of term {last} is elected")
+                format!(
+                    "the leader of term {term} acts on its lease after a leader was elected in term {last}"
+                )
             });
         }
     }
@@ -294,7 +296,10 @@ impl InvariantChecker {
     pub(crate) fn shows(&mut self, replica: ReplicaId, accepted: usize, promises: usize) {
         if accepted < promises {
             self.findings.broken(Invariant::FreshReads, || {
-                format!("{} knows of {accepted} accepted jobs; there were {promises}", replica.letter())
+                format!(
+                    "{} returns {accepted} accepted jobs, but {promises} had been accepted",
+                    replica.letter()
+                )
             });
         }
     }
@@ -311,7 +316,7 @@ impl InvariantChecker {
         if let Some(job) = self.promised.iter().find(|job| cluster_state.job(**job).is_none()) {
             let letter = replica.letter();
             self.findings.broken(Invariant::AcceptedSurvives, || {
-                format!("leader {letter} does not know the accepted job {job}")
+                format!("leader {letter} is missing accepted job {job}")
             });
         }
     }

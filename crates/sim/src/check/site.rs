@@ -49,7 +49,7 @@ impl SiteLedger {
                     *held += u64::from(ask.count);
                     if site.licences.get(&ask.name).is_some_and(|all| *held > u64::from(*all)) {
                         findings.broken(Invariant::Conserved, || {
-                            format!("job {job} is given licences of {} that are in use", ask.name)
+                            format!("job {job} is allocated {} licenses that are already in use", ask.name)
                         });
                     }
                 }
@@ -59,13 +59,13 @@ impl SiteLedger {
                 require(
                     outcome != Outcome::Preempted || is_cancelled,
                     job,
-                    "ends as preempted without such a decision",
+                    "ends as preempted without a preemption decision",
                 );
             }
             Entry::Requeue { job, cause, at, .. } => {
                 let delay = self.leaves(spec(job)).and_then(|terms| terms.requeue_delay);
                 if cause == Cause::Preempted {
-                    require(delay.is_some(), job, "is requeued as preempted without such a decision");
+                    require(delay.is_some(), job, "is requeued as preempted without a preemption decision");
                     self.delayed.insert(job, at + delay.unwrap_or_default());
                 }
             }

@@ -94,7 +94,7 @@ fn a_broken_gpu_that_is_used_or_given_away_is_seen() {
     let placement = Placement(vec![share(0, 0b10)]);
     let start = Line::Start { job: JobId(1), attempt: 1, placement, at, backfilled: false };
     checker.committed(&start, Applied::Done, &cluster_state, &fleet);
-    let seen = |violation: &Violation| violation.seen == "job 1 is given a broken GPU of node 0";
+    let seen = |violation: &Violation| violation.seen == "job 1 is allocated a broken GPU on node 0";
     assert!(checker.violations().iter().any(seen), "{:?}", checker.violations());
 }
 

@@ -48,28 +48,28 @@ pub enum Order {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum OrderError {
     /// No such job.
-    #[error("There is no job {0}.")]
+    #[error("Job {0} does not exist.")]
     NoSuchJob(JobId),
     /// Too late.
-    #[error("Job {0} has ended.")]
+    #[error("Job {0} has already ended.")]
     HasEnded(JobId),
     /// Only who waits can be held or released.
-    #[error("Job {0} runs; cancel or requeue it instead.")]
+    #[error("Job {0} is running; cancel or requeue it instead.")]
     Runs(JobId),
     /// Only who runs can be requeued.
-    #[error("Job {0} waits already.")]
+    #[error("Job {0} is already pending.")]
     Waits(JobId),
     /// Only who takes part can be replaced.
-    #[error("Replica {} takes no part in the control plane; add it instead.", .0.letter())]
+    #[error("Replica {} is not a member of the control plane; add it instead.", .0.letter())]
     TakesNoPart(ReplicaId),
     /// Nobody could decide without it.
-    #[error("The others can't do without replica {}; add another one first.", .0.letter())]
+    #[error("Too few replicas would be left without replica {}; add another one first.", .0.letter())]
     TooFewOthers(ReplicaId),
     /// It is as it should be.
-    #[error("That is so already.")]
+    #[error("It is already in that state.")]
     IsSo,
     /// Too short or too long.
-    #[error("A time limit is between 1 second and 365 days.")]
+    #[error("The time limit must be between 1 second and 365 days.")]
     LimitOutOfRange,
 }
 

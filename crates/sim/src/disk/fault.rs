@@ -42,13 +42,13 @@ impl fmt::Display for DiskFault {
             DiskFault::Slow(more) => {
                 write!(f, "takes {} ms longer for every write", more.as_micros() as f64 / 1e3)
             }
-            DiskFault::Hung => write!(f, "hangs: no write is ever done"),
+            DiskFault::Hung => write!(f, "hangs, so no write ever completes"),
             DiskFault::Full => write!(f, "is full"),
             DiskFault::ReadOnly => write!(f, "is read-only"),
-            DiskFault::Reorders => write!(f, "writes in any order, as a loss of power will show"),
-            DiskFault::Tears => write!(f, "will tear the last write at a loss of power"),
-            DiskFault::FsyncFails => write!(f, "will fail the next fsync and lose what it was for"),
-            DiskFault::Lies => write!(f, "reports writes as done that are not"),
+            DiskFault::Reorders => write!(f, "reorders writes, which shows after a power loss"),
+            DiskFault::Tears => write!(f, "will tear the last write on power loss"),
+            DiskFault::FsyncFails => write!(f, "will fail the next fsync and lose its data"),
+            DiskFault::Lies => write!(f, "acknowledges writes that it has not persisted"),
             DiskFault::Rots(entry) => write!(f, "has a flipped bit at entry {entry}"),
             DiskFault::Wiped => write!(f, "was wiped"),
         }
@@ -106,8 +106,8 @@ pub enum WriteError {
 /// Why a replica can't trust its disk, as the half of a sentence that follows its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error, Serialize, Deserialize)]
 #[error(
-    "found its log {} after entry {readable}; it had acknowledged entries up to {acknowledged}, and term {term}",
-    if *.cut_off { "cut off" } else { "damaged" }
+    "found its log {} after entry {readable}, but had acknowledged entries up to {acknowledged} in term {term}",
+    if *.cut_off { "truncated" } else { "corrupted" }
 )]
 pub struct Damage {
     /// The last entry that can be read.

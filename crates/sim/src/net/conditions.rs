@@ -86,11 +86,11 @@ impl LinkConditions {
         let share = |parameter| self.get(parameter) > ALL_PPM;
         let long = |parameter| self.get(parameter) > DAY_MICROS;
         if [TailPpm, LossPpm, DuplicatePpm, ReorderPpm, ClogPpm].into_iter().any(share) {
-            Some("a share of messages is above 1000000 millionths")
+            Some("a message rate is above 1000000 ppm")
         } else if [LatencyMicros, JitterMicros, TailMicros, ReplayMicros, ClogMicros].into_iter().any(long) {
-            Some("a time on the network is longer than a day")
+            Some("a network delay is longer than a day")
         } else if self.get(Capacity) > u64::from(u32::MAX) {
-            Some("capacity is larger than any link's; write 0 for a link without bounds")
+            Some("the capacity is too large; use 0 for an unlimited link")
         } else {
             None
         }

@@ -157,7 +157,7 @@ impl Network {
             }
         }
         if changed.len() > usize::from(u16::MAX) {
-            return Err("there are too many kinds of weather; heal the network first");
+            return Err("too many different link conditions are in effect; heal the network first");
         }
         self.all_conditions = changed;
         self.links.each_mut(|from, to, link| {

@@ -86,4 +86,10 @@ pub struct Tally {
     pub healthy_jobs_hurt: BTreeSet<JobId>,
     /// Checks for which a daemon lacked the evidence.
     pub blind_checks: u64,
+    /// Jobs that have failed, whatever the cause. This is a copy from the [ledger](crate::World::ledger).
+    #[serde(default)]
+    pub failed_jobs: u64,
+    /// The time of failed, interrupted and canceled attempts, also from the ledger.
+    #[serde(default)]
+    pub lost: u64,
 }

@@ -71,28 +71,28 @@ macro_rules! kinds {
 }
 
 kinds! {
-    StorageStall "storage_stall" Cluster "The volume under the accounting's database answers no I/O.";
-    DatabaseStall "database_stall" Cluster "The database's process stands still: sacct hangs, and jobs start late.";
+    StorageStall "storage_stall" Cluster "The volume under the accounting database stops responding to I/O.";
+    DatabaseStall "database_stall" Cluster "The database process stalls: sacct hangs, and jobs start late.";
     DatabaseLock "database_lock" Cluster "A session holds a write lock on the job table.";
-    RpcFlood "rpc_flood" Cluster "Loops of squeue and sinfo take all of the controller's threads.";
-    StaleKeys "stale_keys" Cluster "The controller has a new key and the nodes keep the old one: it rejects them.";
-    RandomFailures "random_failures" Cluster "One job in 50 fails, for no cause that leaves a trace.";
-    JobLimit "job_limit" Account "The account may run one job at a time (GrpJobs=1).";
-    DriverHang "driver_hang" Node "The GPU driver answers nobody until the node restarts; its jobs stand still.";
-    PortErrors "port_errors" Node "The fabric port retransmits: jobs across nodes slow down to a fifth.";
-    LogsLost "logs_lost" Node "The node's logs up to now are gone.";
-    GpuEcc "gpu_ecc" Gpu "Uncorrectable memory errors and a failed row remap: every job on the GPU fails.";
-    GpuRemapPending "gpu_remap_pending" Gpu "A row remap waits for the next reset; jobs are not affected.";
-    GpuHot "gpu_hot" Gpu "The GPU runs at 91 C and lowers its clock a little.";
-    GpuSlowdown "gpu_slowdown" Gpu "The hardware halves the GPU's clock, and the speed of its job.";
-    GpuNarrowLink "gpu_narrow_link" Gpu "The PCIe link reads x8 instead of x16; jobs are not affected.";
-    JobIdle "job_idle" Job "The job holds its GPUs and starts nothing on them.";
-    JobHung "job_hung" Job "The job deadlocks with its memory held.";
-    JobStarved "job_starved" Job "The job waits for data most of the time.";
-    TelemetryMissing "telemetry_missing" AnyNodes "The collector delivers no samples.";
+    RpcFlood "rpc_flood" Cluster "Scripts that poll squeue and sinfo tie up all of the controller's threads.";
+    StaleKeys "stale_keys" Cluster "The controller has a new key but the nodes still have the old one, so it rejects them.";
+    RandomFailures "random_failures" Cluster "One job in 50 fails without leaving any evidence.";
+    JobLimit "job_limit" Account "The account can only run one job at a time (GrpJobs=1).";
+    DriverHang "driver_hang" Node "The GPU driver hangs until the node restarts, and the node's jobs stall.";
+    PortErrors "port_errors" Node "The fabric port retransmits packets, so multi-node jobs run at a fifth of their speed.";
+    LogsLost "logs_lost" Node "The node's existing logs are lost.";
+    GpuEcc "gpu_ecc" Gpu "The GPU has uncorrectable memory errors and a failed row remap. Every job on it fails.";
+    GpuRemapPending "gpu_remap_pending" Gpu "A row remap is pending until the next reset. Jobs are not affected.";
+    GpuHot "gpu_hot" Gpu "The GPU runs at 91 C and throttles slightly.";
+    GpuSlowdown "gpu_slowdown" Gpu "Hardware throttling halves the GPU's clock and the speed of its job.";
+    GpuNarrowLink "gpu_narrow_link" Gpu "The PCIe link reports x8 instead of x16. Jobs are not affected.";
+    JobIdle "job_idle" Job "The job holds its GPUs without running anything on them.";
+    JobHung "job_hung" Job "The job deadlocks while holding GPU memory.";
+    JobStarved "job_starved" Job "The job spends most of its time waiting for data.";
+    TelemetryMissing "telemetry_missing" AnyNodes "The collector reports no samples.";
     TelemetryLate "telemetry_late" AnyNodes "The collector's samples are five minutes old.";
-    TelemetryUnreadable "telemetry_unreadable" AnyNodes "The collector delivers [N/A] for every value.";
-    TelemetryWrong "telemetry_wrong" AnyNodes "The collector reads a utilisation of 0, whatever it is.";
+    TelemetryUnreadable "telemetry_unreadable" AnyNodes "The collector reports [N/A] for every value.";
+    TelemetryWrong "telemetry_wrong" AnyNodes "The collector always reports 0% utilization.";
 }
 
 impl From<FaultKind> for &str {

@@ -44,7 +44,7 @@ impl World {
         }
         match &fault.account {
             Some(account) if self.jobs.iter().all(|job| job.spec.account != *account) => {
-                Err(CommandError::Workload(format!("no job here has the account \"{account}\"")))
+                Err(CommandError::Workload(format!("no job uses account \"{account}\"")))
             }
             _ => Ok(()),
         }
@@ -62,7 +62,7 @@ impl World {
         }
         if self.operations().active().len() == FAULTS_MAX {
             return Err(CommandError::Workload(format!(
-                "at most {FAULTS_MAX} faults last at once; repair some first"
+                "at most {FAULTS_MAX} faults can be active at once; repair some first"
             )));
         }
         self.context.operations.begin(fault.clone(), self.context.now);

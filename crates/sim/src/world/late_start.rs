@@ -21,12 +21,12 @@ use crate::wire::Part;
 const BOOT_TIMEOUTS: u64 = 8;
 
 const EARLY_INTERVENTION: ScenarioError = ScenarioError::Timing(
-    "an intervention or expectation comes before the moment at which the run begins; begin earlier",
+    "an intervention or expectation comes before the start of the run; start the run earlier",
 );
 const NO_REPLAY: ScenarioError =
-    ScenarioError::Timing("these jobs can't be replayed up to that moment; begin the run at 0");
+    ScenarioError::Timing("these jobs cannot be replayed up to that time; start the run at 0");
 const NO_SUCH_STATE: ScenarioError = ScenarioError::Timing(
-    "the initial state has a job or node that the run lacks, or a job that can't have started where and when it says; take jobs and nodes from one snapshot",
+    "the initial state refers to an unknown job or node, or to a job with an impossible start time or placement; take jobs and nodes from the same snapshot",
 );
 
 /// [`World::starting_at`] in small steps.

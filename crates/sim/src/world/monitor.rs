@@ -97,11 +97,9 @@ impl World {
         operations.lost.retain(|job, _| !has_ended(*job));
         let is_asking = self.login.unanswered() > 0;
         operations.drained.retain(|node| is_asking || state.node(*node).is_some_and(|node| node.drained));
-        for (node, record) in
-            operations.drained.iter().filter_map(|node| context.fleet.node(*node).zip(state.node(*node)))
-        {
-            let idle = if record.drained { node.capacity.gpus.saturating_sub(record.used().gpus) } else { 0 };
-            operations.tally.drained += u64::from(idle) * ROUND_SECS;
+        let is_drained = |node: &&NodeId| state.node(**node).is_some_and(|node| node.drained);
+        for node in operations.drained.iter().filter(is_drained).filter(|_| context.fleet.has_gpus()) {
+            operations.tally.drained += context.recorder.usage_totals().down_units(*node) * ROUND_SECS;
         }
     }
 

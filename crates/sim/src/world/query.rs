@@ -6,6 +6,7 @@ use std::sync::Arc;
 use imbl::Vector;
 use switchyard_model::{Fleet, Job, JobId, NodeId, RunDigest, SharedSort, SimDuration, SimTime};
 use switchyard_raft::Term;
+use switchyard_scheduler::metrics::{ResourceTime, UsageLedger};
 use switchyard_scheduler::{Plan, Policy};
 
 use super::World;
@@ -205,6 +206,21 @@ impl World {
     /// What half-started jobs hold under Kubernetes, and have held since the run began.
     pub fn stranded(&self) -> Stranded {
         self.context.recorder.stranded(self.now(), self.fleet())
+    }
+
+    /// Where the GPU time (CPU time, on a cluster without GPUs) has gone from time 0 until now, according to the committed log.
+    ///
+    /// It comes from running totals, so it is cheap to call on every frame. A job on a dead node counts as running until it is
+    /// requeued, as it does in `sacct`.
+    pub fn ledger(&self) -> UsageLedger {
+        // The clock of a late start is set back while its control plane boots.
+        let (now, recorder) = (self.now().max(self.began()), &self.context.recorder);
+        recorder.usage_totals().ledger(now, self.units().into(), recorder.stranded(now, self.fleet()).time)
+    }
+
+    /// The share of one job in the [`interrupted`](UsageLedger::interrupted) time of the ledger.
+    pub fn lost_by(&self, job: JobId) -> ResourceTime {
+        self.context.recorder.usage_totals().lost_by(job)
     }
 
     /// The figures of this moment.

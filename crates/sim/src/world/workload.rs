@@ -42,10 +42,14 @@ impl World {
     pub(super) fn check_job(&self, nodes: u32, limit: SimDuration) -> Result<(), CommandError> {
         let most = self.agents.len();
         if !(1..=most).contains(&(nodes as usize)) {
-            return Err(CommandError::Workload(format!("a job takes 1 to {most} nodes here, not {nodes}")));
+            return Err(CommandError::Workload(format!(
+                "a job must request 1 to {most} nodes on this cluster, not {nodes}"
+            )));
         }
         if self.context.truths.contains_key(&self.next_job_id()) {
-            return Err(CommandError::Workload("no job number is left; give the jobs lower ones".to_owned()));
+            return Err(CommandError::Workload(
+                "no job IDs are left; use lower IDs in the workload".to_owned(),
+            ));
         }
         Ok(check_limit(limit)?)
     }

@@ -6,4 +6,5 @@ mod equality;
 #[path = "../harness/mod.rs"]
 mod harness;
 mod initial;
+mod ledger;
 mod preemption;

@@ -17,7 +17,8 @@ use crate::{Cluster, Pending, Reason};
 
 pub use pods::BoundPod;
 
-const SUSPENDED: &str = "It was half-started too often, and is suspended until all its pods fit at once.";
+const SUSPENDED: &str =
+    "It was partially scheduled too many times, so it is suspended until all its pods fit at once.";
 
 /// A waiting job that has pods.
 #[derive(Clone, Debug, Default)]

@@ -8,7 +8,7 @@ use super::{SlurmOptions, SlurmParams};
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum ParamProblem {
     /// No number, or none that is allowed.
-    #[error("{key}={value} is {}, so that its default {default} applies; give a number from {least} to {most}{or_off}", if lenient(.value).is_some() { "out of range" } else { "not a number" }, or_off = if *.off { ", or -1 to switch it off" } else { "" })]
+    #[error("{key}={value} is {}, so the default of {default} applies; use a number from {least} to {most}{or_off}", if lenient(.value).is_some() { "out of range" } else { "not a number" }, or_off = if *.off { ", or -1 to disable it" } else { "" })]
     OutOfRange {
         /// The parameter.
         key: &'static str,
@@ -24,7 +24,7 @@ pub enum ParamProblem {
         default: i64,
     },
     /// Something stands behind the number.
-    #[error("{key}={value} is not a whole number; Slurm reads it as {read}")]
+    #[error("{key}={value} is not an integer; Slurm reads it as {read}")]
     Trailing {
         /// The parameter.
         key: &'static str,
@@ -34,7 +34,7 @@ pub enum ParamProblem {
         read: i64,
     },
     /// It has no value.
-    #[error("{key} has no value, so that its default {default} applies; write {key}=NUMBER")]
+    #[error("{key} has no value, so the default of {default} applies; write {key}=NUMBER")]
     NoValue {
         /// The parameter.
         key: &'static str,
@@ -42,25 +42,25 @@ pub enum ParamProblem {
         default: i64,
     },
     /// Slurm knows it, and it would change the schedule or may do so.
-    #[error("{key} is a parameter of Slurm that is not modelled; the real schedule may differ")]
+    #[error("{key} is a Slurm parameter that is not modeled; the real schedule may differ")]
     NotModelled {
         /// The parameter.
         key: String,
     },
     /// Nobody knows it.
-    #[error("there is no scheduler parameter \"{key}\"; check its spelling in slurm.conf(5)")]
+    #[error("unknown scheduler parameter \"{key}\"; check its spelling in slurm.conf(5)")]
     Unknown {
         /// What was given.
         key: String,
     },
     /// It is there twice.
-    #[error("{key} is given more than once; the first one counts")]
+    #[error("{key} is set more than once; the first value is used")]
     Repeated {
         /// The parameter.
         key: String,
     },
     /// Two that exclude each other.
-    #[error("bf_max_job_user and bf_max_job_assoc are both set; bf_max_job_user is not looked at")]
+    #[error("bf_max_job_user and bf_max_job_assoc are both set; bf_max_job_user is ignored")]
     UserAndAssoc,
 }
 
@@ -363,12 +363,12 @@ mod tests {
         assert_eq!(
             said,
             [
-                "bf_interval=60s is not a whole number; Slurm reads it as 60",
-                "bf_window=2.5 is not a whole number; Slurm reads it as 2",
-                "bf_resolution=0 is out of range, so that its default 60 applies; give a number from 1 to 3600",
-                "defer is a parameter of Slurm that is not modelled; the real schedule may differ",
-                "there is no scheduler parameter \"bf_wndow\"; check its spelling in slurm.conf(5)",
-                "bf_window is given more than once; the first one counts",
+                "bf_interval=60s is not an integer; Slurm reads it as 60",
+                "bf_window=2.5 is not an integer; Slurm reads it as 2",
+                "bf_resolution=0 is out of range, so the default of 60 applies; use a number from 1 to 3600",
+                "defer is a Slurm parameter that is not modeled; the real schedule may differ",
+                "unknown scheduler parameter \"bf_wndow\"; check its spelling in slurm.conf(5)",
+                "bf_window is set more than once; the first value is used",
             ]
         );
     }
@@ -423,7 +423,7 @@ mod tests {
         assert_eq!(
             off.iter().map(ToString::to_string).collect::<Vec<_>>(),
             [
-                "bf_interval=x is not a number, so that its default 30 applies; give a number from 1 to 10800, or -1 to switch it off"
+                "bf_interval=x is not a number, so the default of 30 applies; use a number from 1 to 10800, or -1 to disable it"
             ]
         );
         assert!(SlurmParams::keys().all(|key| !NOT_MODELLED.contains(&key)));

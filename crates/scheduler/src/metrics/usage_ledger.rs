@@ -1,0 +1,152 @@
+//! The ledger of where every GPU-hour went. Replays and the simulated cluster both report through this one type.
+
+use switchyard_model::{Outcome, SimDuration};
+
+use super::amounts::{Resource, ResourceTime};
+use super::cut_off::CutOff;
+use super::horizon::Window;
+use crate::Span;
+
+/// Where the capacity of one resource went. The nine [`parts`](Self::parts) add up to `capacity` exactly.
+///
+/// An attempt counts as `running` until it ends. All of its time then moves to the part for its outcome.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct UsageLedger {
+    /// The size of the cluster times the length of the period.
+    pub capacity: ResourceTime,
+    /// Used by attempts that completed.
+    pub completed: ResourceTime,
+    /// Used so far by attempts that are still running.
+    pub running: ResourceTime,
+    /// Used by attempts that exited with an error.
+    pub failed: ResourceTime,
+    /// Used by attempts that were preempted, lost a node, or were requeued by an operator.
+    pub interrupted: ResourceTime,
+    /// Used by attempts that were canceled.
+    pub canceled: ResourceTime,
+    /// Used by attempts that were killed at their time limit.
+    pub timed_out: ResourceTime,
+    /// Held by the bound pods of partially scheduled jobs.
+    pub stranded: ResourceTime,
+    /// In service and not allocated.
+    pub idle: ResourceTime,
+    /// Not allocated, and either broken or on a node that is unresponsive, down or drained.
+    pub down: ResourceTime,
+    /// How jobs have ended.
+    pub jobs: OutcomeCounts,
+    /// The work that timed-out jobs still had to do. It never ran, so it is not a part of the capacity.
+    pub cut_off: CutOff,
+}
+
+/// Jobs by how they ended.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct OutcomeCounts {
+    /// Jobs that ran to completion.
+    pub completed: u64,
+    /// Jobs that exited with an error, or lost a node and were not requeued.
+    pub failed: u64,
+    /// Jobs that were killed at their time limit.
+    pub timed_out: u64,
+    /// Jobs that were canceled, whether pending or running.
+    pub canceled: u64,
+    /// Jobs that were preempted and not requeued.
+    pub preempted: u64,
+    /// How many times a job went back to the queue. These are attempts, and the job ends in another count later.
+    pub requeued: u64,
+}
+
+impl OutcomeCounts {
+    /// Counts a job that has ended for good.
+    pub const fn add(&mut self, outcome: Outcome) {
+        match outcome {
+            Outcome::Completed => self.completed += 1,
+            Outcome::Failed | Outcome::NodeFail => self.failed += 1,
+            Outcome::TimeLimit => self.timed_out += 1,
+            Outcome::Cancelled => self.canceled += 1,
+            Outcome::Preempted => self.preempted += 1,
+        }
+    }
+
+    /// All jobs that have ended for good.
+    pub const fn ended(&self) -> u64 {
+        self.completed + self.failed + self.timed_out + self.canceled + self.preempted
+    }
+}
+
+impl UsageLedger {
+    /// The parts of the capacity, each with its key in exports.
+    pub const fn parts(&self) -> [(&'static str, ResourceTime); 9] {
+        [
+            ("completed", self.completed),
+            ("running", self.running),
+            ("failed", self.failed),
+            ("interrupted", self.interrupted),
+            ("canceled", self.canceled),
+            ("timed_out", self.timed_out),
+            ("stranded", self.stranded),
+            ("idle", self.idle),
+            ("down", self.down),
+        ]
+    }
+
+    /// Work that was thrown away: failed, interrupted and canceled attempts.
+    pub fn lost(&self) -> ResourceTime {
+        self.failed + self.interrupted + self.canceled
+    }
+
+    /// What the cluster gave to jobs without taking it away again: completed, running, failed and timed-out attempts.
+    pub fn delivered(&self) -> ResourceTime {
+        self.completed + self.running + self.failed + self.timed_out
+    }
+
+    /// The time of all attempts, whatever became of them.
+    pub fn allocated(&self) -> ResourceTime {
+        self.delivered() + self.interrupted + self.canceled
+    }
+
+    /// [`delivered`](Self::delivered) as a fraction of the capacity.
+    pub fn utilization(&self) -> f64 {
+        self.delivered().share_of(self.capacity)
+    }
+
+    /// Records the time of an attempt that has ended.
+    pub fn add_attempt(&mut self, outcome: Outcome, time: ResourceTime) {
+        *match outcome {
+            Outcome::Completed => &mut self.completed,
+            Outcome::Failed => &mut self.failed,
+            Outcome::Preempted | Outcome::NodeFail => &mut self.interrupted,
+            Outcome::Cancelled => &mut self.canceled,
+            Outcome::TimeLimit => &mut self.timed_out,
+        } += time;
+    }
+
+    /// Accounts for the capacity that no attempt used: first `stranded`, then `down`, and the rest is idle.
+    ///
+    /// A decision takes effect a moment after it is made, so the two may overlap an attempt slightly. The attempt takes precedence.
+    #[must_use]
+    pub fn balanced(
+        self,
+        units: u64,
+        period: SimDuration,
+        stranded: ResourceTime,
+        down: ResourceTime,
+    ) -> Self {
+        let capacity = ResourceTime::of(units, period);
+        let unused = capacity - self.allocated();
+        let stranded = stranded.min(unused);
+        let down = down.min(unused - stranded);
+        UsageLedger { capacity, stranded, down, idle: unused - stranded - down, ..self }
+    }
+
+    /// The time of these attempts within `window`, on a cluster with `units` of the resource. Unused capacity counts as idle.
+    pub(crate) fn of_spans(spans: &[Span], resource: Resource, units: u64, window: Window) -> Self {
+        let mut ledger = UsageLedger::default();
+        for span in spans {
+            let time = ResourceTime::of(resource.held(&span.placement), window.overlap(span.start, span.end));
+            ledger.add_attempt(span.outcome, time);
+        }
+        ledger.balanced(units, window.length(), ResourceTime::default(), ResourceTime::default())
+    }
+}

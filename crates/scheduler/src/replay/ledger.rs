@@ -1,0 +1,108 @@
+//! The usage ledger of a replay.
+
+use std::collections::BTreeMap;
+
+use switchyard_model::{CollectTree, JobId, NodeId, Outcome, SimTime};
+
+use super::driver::Driver;
+use super::{Run, StepwiseReplay};
+use crate::metrics::{Resource, ResourceTime, UsageLedger, Window};
+
+/// What the ledger needs that the spans don't show.
+#[derive(Debug, Default)]
+pub(super) struct Unused {
+    /// Held by bound pods up to the last moment at which a job was running.
+    stranded: ResourceTime,
+    /// Held since then. It only counts once another job runs, because the period ends with the last job.
+    stranded_since: ResourceTime,
+    /// When the unavailable nodes of a resumed replay went out of service.
+    pub(super) down_from: SimTime,
+}
+
+impl Driver {
+    /// Counts what bound pods hold from the last instant until `next`.
+    pub(super) fn count_stranded(&mut self, next: SimTime) {
+        let resource = Resource::main(&self.cluster.capacity());
+        let pods = self.scheduler.bound_pods().flat_map(|(_, pods)| pods);
+        let held = pods.map(|pod| resource.amount(&pod.share.resources())).sum();
+        self.unused.stranded_since += ResourceTime::of(held, next.since(self.now));
+        if !self.live.is_empty() {
+            self.unused.stranded += std::mem::take(&mut self.unused.stranded_since);
+        }
+    }
+
+    /// The unallocated time of nodes that are out of service.
+    fn down_time(&self, resource: Resource, window: Window) -> ResourceTime {
+        let window = Window { from: window.from.max(self.unused.down_from), ..window };
+        let nodes = self.cluster.fleet().nodes().iter();
+        let out: BTreeMap<NodeId, u64> = nodes
+            .filter(|node| self.cluster.node(node.id).is_some_and(|state| !state.available))
+            .map(|node| (node.id, resource.amount(&node.capacity)))
+            .collect_tree();
+        let mut down = ResourceTime::of(out.values().sum(), window.length());
+        for span in self.spans.iter().filter(|_| !out.is_empty()) {
+            let there = span.placement.shares().filter(|share| out.contains_key(&share.node));
+            let held = there.map(|share| resource.amount(&share.resources())).sum();
+            down = down - ResourceTime::of(held, window.overlap(span.start, span.end));
+        }
+        down
+    }
+}
+
+impl StepwiseReplay<'_> {
+    /// Where the GPU time went (CPU time, on a cluster without GPUs), from the first submission to the last end. While jobs are
+    /// running, the period ends [`now`](Self::now). The cost is one pass over all jobs.
+    pub fn ledger(&self) -> UsageLedger {
+        let driver = &self.driver;
+        let (capacity, spans) = (driver.cluster.capacity(), &driver.spans);
+        let resource = Resource::main(&capacity);
+        // A snapshot may show a start before the submission.
+        let from = spans.iter().map(|span| span.submit.min(span.start)).min().unwrap_or_default();
+        let to = spans.iter().map(|span| span.end).max().unwrap_or_default().min(driver.now);
+        let window = Window { from, to };
+        let repeated = spans.iter().filter(|span| span.attempt > 1);
+        let last: BTreeMap<JobId, u32> = repeated.map(|span| (span.job, span.attempt)).collect_tree();
+        let mut ledger = UsageLedger::default();
+        for job in driver.jobs.iter().take(driver.submitted) {
+            ledger.cut_off.add_demand(&job.spec, job.true_runtime, resource);
+        }
+        for (place, span) in spans.iter().enumerate() {
+            let held = resource.amount(&span.placement.total());
+            let time = ResourceTime::of(held, window.overlap(span.start, span.end));
+            if driver.live.get(&span.job).is_some_and(|live| live.span == place) {
+                ledger.running += time;
+                continue;
+            }
+            ledger.add_attempt(span.outcome, time);
+            let ran_again = last.get(&span.job).is_some_and(|last| *last > span.attempt);
+            if ran_again || driver.cluster.pending_job(span.job).is_some() {
+                ledger.jobs.requeued += 1;
+                continue;
+            }
+            ledger.jobs.add(span.outcome);
+            if span.outcome == Outcome::TimeLimit
+                && let Some(job) = driver.index.get(&span.job).and_then(|&place| driver.jobs.get(place))
+            {
+                ledger.cut_off.add_timeout(&job.spec, job.beyond_limit, resource);
+            }
+        }
+        let down = driver.down_time(resource, window);
+        ledger.balanced(resource.amount(&capacity), window.length(), driver.unused.stranded, down)
+    }
+}
+
+impl Run {
+    /// The GPU time (CPU time, on a cluster without GPUs) of the interrupted attempts of one job.
+    pub fn lost_by(&self, job: JobId) -> ResourceTime {
+        let resource = Resource::main(&self.capacity);
+        let mut ledger = UsageLedger::default();
+        for span in self.spans.iter().filter(|span| span.job == job) {
+            let length = span.end.since(span.start);
+            ledger.add_attempt(
+                span.outcome,
+                ResourceTime::of(resource.amount(&span.placement.total()), length),
+            );
+        }
+        ledger.interrupted
+    }
+}

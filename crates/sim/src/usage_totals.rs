@@ -1,0 +1,182 @@
+//! Running totals behind the usage ledger. They follow the committed log, so reading the ledger never scans nodes or jobs.
+
+use std::collections::BTreeMap;
+
+use imbl::OrdMap;
+use switchyard_model::{
+    Fleet, JobId, NodeId, NodeShare, Oracle, Outcome, Resources, SimDuration, SimTime, Truth,
+};
+use switchyard_scheduler::metrics::{Resource, ResourceTime, UsageLedger};
+
+use crate::cluster_state::{ClusterState, Entry, JobRecord, JobState, NodeState, Op, Order};
+
+/// An amount that changes in steps, and its integral over time.
+#[derive(Clone, Copy, Debug, Default)]
+struct Integral {
+    level: u64,
+    since: SimTime,
+    before: ResourceTime,
+}
+
+impl Integral {
+    fn until(&self, now: SimTime) -> ResourceTime {
+        self.before + ResourceTime::of(self.level, now.since(self.since))
+    }
+
+    fn set(&mut self, level: u64, now: SimTime) {
+        *self = Integral { level, since: now, before: self.until(now) };
+    }
+}
+
+/// The totals, in GPUs, or in CPUs on a cluster without GPUs.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct UsageTotals {
+    /// The attempts and jobs that have ended.
+    ended: UsageLedger,
+    running_units: u64,
+    /// The sum of units x start time over running attempts. Their time so far is `running_units` x now, minus this.
+    running_starts: ResourceTime,
+    down: Integral,
+    /// Nodes without any units down are left out.
+    down_by_node: OrdMap<NodeId, u64>,
+    lost_by_job: OrdMap<JobId, ResourceTime>,
+}
+
+impl UsageTotals {
+    /// Follows an entry that was just applied to `state`. `unbound` are the nodes of the pods that the entry replaced.
+    pub(crate) fn record(
+        &mut self,
+        now: SimTime,
+        entry: &Entry,
+        unbound: &[NodeId],
+        state: &ClusterState,
+        fleet: &Fleet,
+    ) {
+        let resource = Resource::main(&fleet.capacity());
+        let mut changed = unbound.to_vec();
+        match entry {
+            Entry::Start { placement, at, .. } => {
+                let units = resource.amount(&placement.total());
+                self.running_units += units;
+                self.running_starts += ResourceTime::of(units, at.since(SimTime::ZERO));
+                changed.extend(placement.nodes());
+            }
+            &Entry::Finish { job, outcome, at, .. } => {
+                self.ended.jobs.add(outcome);
+                if let Some(record) = state.job(job) {
+                    self.end_attempt(record, outcome, at, resource);
+                    changed.extend(record.placement.nodes());
+                }
+            }
+            &Entry::Requeue { job, at, .. } => {
+                self.ended.jobs.requeued += 1;
+                if let Some(record) = state.job(job) {
+                    // Whatever the cause of a requeue, the attempt counts as interrupted.
+                    self.end_attempt(record, Outcome::Preempted, at, resource);
+                    changed.extend(record.placement.nodes());
+                }
+            }
+            Entry::Bind { pods, .. } => changed.extend(pods.iter().map(|pod| pod.share.node)),
+            Entry::Node { node, .. } | Entry::Gpus { node, .. } => changed.push(*node),
+            Entry::Request(request) => match request.op {
+                Op::Drain { node, .. }
+                | Op::Order { order: Order::Drain(node) | Order::Resume(node), .. } => {
+                    changed.push(node);
+                }
+                // A running job is counted later, when it has stopped.
+                Op::Order { order: Order::Cancel(job), .. }
+                    if state.job(job).is_some_and(|record| record.state != JobState::Running) =>
+                {
+                    self.ended.jobs.add(Outcome::Cancelled);
+                }
+                _ => {}
+            },
+            Entry::Preempt { .. } => {}
+        }
+        for node in changed {
+            let (before, units) = (self.down_units(node), down_units(node, state, fleet, resource));
+            if units != before {
+                self.down.set(self.down.level - before + units, now);
+                match units {
+                    0 => self.down_by_node.remove(&node),
+                    _ => self.down_by_node.insert(node, units),
+                };
+            }
+        }
+    }
+
+    /// Follows the same entry for the totals that need the true runtime of its job.
+    pub(crate) fn record_truth(
+        &mut self,
+        entry: &Entry,
+        truths: &BTreeMap<JobId, Truth>,
+        state: &ClusterState,
+        fleet: &Fleet,
+    ) {
+        let resource = Resource::main(&fleet.capacity());
+        let runtime = |job| truths.get(&job).map_or(SimDuration::ZERO, |truth| Oracle::new().runtime(truth));
+        if let Entry::Request(request) = entry
+            && let Op::Submit(spec) = &request.op
+        {
+            self.ended.cut_off.add_demand(spec, runtime(spec.id), resource);
+        } else if let &Entry::Finish { job, outcome: Outcome::TimeLimit, .. } = entry
+            && let Some(JobRecord { spec, .. }) = state.job(job)
+        {
+            self.ended.cut_off.add_timeout(spec, runtime(job) - spec.limit, resource);
+        }
+    }
+
+    fn end_attempt(&mut self, record: &JobRecord, outcome: Outcome, at: SimTime, resource: Resource) {
+        let units = resource.amount(&record.placement.total());
+        self.running_units = self.running_units.saturating_sub(units);
+        self.running_starts =
+            self.running_starts - ResourceTime::of(units, record.started_at.since(SimTime::ZERO));
+        let before = self.ended.interrupted;
+        self.ended.add_attempt(outcome, ResourceTime::of(units, at.since(record.started_at)));
+        if self.ended.interrupted > before {
+            *self.lost_by_job.entry(record.spec.id).or_default() += self.ended.interrupted - before;
+        }
+    }
+
+    /// The ledger from time 0 until `now`.
+    pub(crate) fn ledger(&self, now: SimTime, units: u64, stranded: ResourceTime) -> UsageLedger {
+        let (mut ledger, period) = (self.ended, now.since(SimTime::ZERO));
+        ledger.running = ResourceTime::of(self.running_units, period) - self.running_starts;
+        ledger.balanced(units, period, stranded, self.down.until(now))
+    }
+
+    /// The part of the ledger for attempts and jobs that have ended.
+    pub(crate) const fn ended(&self) -> &UsageLedger {
+        &self.ended
+    }
+
+    pub(crate) fn lost_by(&self, job: JobId) -> ResourceTime {
+        self.lost_by_job.get(&job).copied().unwrap_or_default()
+    }
+
+    /// How many units of this node count as down now.
+    pub(crate) fn down_units(&self, node: NodeId) -> u64 {
+        self.down_by_node.get(&node).copied().unwrap_or_default()
+    }
+}
+
+/// The units of a node that are out of service, and that no job or pod holds.
+fn down_units(node: NodeId, state: &ClusterState, fleet: &Fleet, resource: Resource) -> u64 {
+    let (Some(record), Some(hardware)) = (state.node(node), fleet.node(node)) else { return 0 };
+    // A node that is still joining at startup is not down.
+    let is_out = record.drained || matches!(record.state, NodeState::Suspect | NodeState::Down);
+    let broken = state.gpu_faults(node).all();
+    if !is_out && broken.is_empty() {
+        return 0;
+    }
+    let pods = state.half_started().flat_map(|(_, pods)| pods).map(|pod| &pod.share);
+    let held = |(all, gpus): (Resources, _), share: &NodeShare| {
+        (all.plus(&share.resources()), share.gpus.union(gpus))
+    };
+    let (held, held_gpus) =
+        pods.filter(|share| share.node == node).fold((record.used(), record.taken().1), held);
+    match is_out {
+        true => resource.amount(&hardware.capacity).saturating_sub(resource.amount(&held)),
+        false => broken.minus(held_gpus).len().into(),
+    }
+}
