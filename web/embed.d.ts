@@ -1,39 +1,39 @@
 // The types of <switch-yard>, which embed.js defines. Times are simulated seconds.
 
-/** Each is an attribute and a property. */
+/** Each of these is both an attribute and a property. */
 export interface Attributes {
   /** The name of a lab, such as `backfill`. */
   lab?: string | null;
   seed?: number | string | null;
-  /** The moment to open at. It does not follow the run; `current.t` does. */
+  /** The time to start at. It isn't updated as the simulation runs; read `current.t` for that. */
   t?: number | string | null;
   policy?: string | null;
-  /** A link, or its fragment. `lab`, `seed`, `t` and `policy` override it. */
+  /** A Switchyard link or its fragment. `lab`, `seed`, `t`, and `policy` override it. */
   state?: string | null;
   controls?: 'minimal' | 'full' | 'none' | null;
-  /** `auto` follows the page around the element. */
+  /** `auto` matches the surrounding page. */
   theme?: 'auto' | 'dark' | 'light' | null;
   start?: 'click' | 'visible' | null;
   /** Pixels, or a CSS length. */
   width?: number | string | null;
   height?: number | string | null;
-  /** The address of the picture that is shown before the start. */
+  /** The URL of the image to show before the app loads. */
   poster?: string | null;
-  /** The site folder, if embed.js is not loaded from it. */
+  /** The URL of the Switchyard folder. Required if embed.js is bundled or loaded from somewhere else. */
   src?: string | null;
-  /** Sandboxes the frame with `allow-scripts` and the tokens given here. */
+  /** Sandboxes the frame with `allow-scripts` and any tokens listed here. */
   sandbox?: boolean | string | null;
-  /** The title on the poster, and the name for screen readers. */
+  /** The title on the poster, which is also the accessible name. */
   label?: string | null;
 }
 
-/** All but `unload` load the app if need be. They resolve once the request has taken effect, or reject with a `Problem`. */
+/** Every method except `unload` loads the app if necessary. Each resolves once the request has taken effect, or rejects with a `Problem`. */
 export interface Methods {
   readonly status: Status;
   /** The last state that the app reported. */
   readonly current: State | undefined;
   load(): Promise<State>;
-  /** Shows the poster again, and remembers where the run was. */
+  /** Frees the app and shows the poster again. The next load resumes the simulation. */
   unload(): Promise<void>;
   play(): Promise<State>;
   pause(): Promise<State>;
@@ -43,7 +43,7 @@ export interface Methods {
   setPolicy(policy: string): Promise<State>;
   command(command: Command): Promise<State>;
   getState(): Promise<State>;
-  /** Takes a link, or its fragment, such as the `link` of a state. */
+  /** Opens a link or its fragment, such as the `link` of a state. */
   setState(link: string): Promise<State>;
 }
 
@@ -60,9 +60,10 @@ export type Command =
   | { name: 'setTimeLimit'; job: number; limit: number }
   | { name: 'holdJob' | 'releaseJob' | 'cancelJob' | 'selectJob'; job: number }
   | { name: 'openTab'; tab: 'charts' | 'gantt' | 'queue' | 'raft' | 'terminal' | 'events' | 'invariants' | 'compare' | 'now' | 'automation' }
+  | { name: 'colorBy'; by: 'account' | 'job' | 'state' | 'utilization' | 'wait' | 'term' }
   | { name: 'colourBy'; by: 'account' | 'job' | 'state' | 'utilisation' | 'wait' | 'term' };
 
-/** The figures are missing while the run comes from a file of the visitor's. */
+/** The metrics are omitted while the simulation is running a file that the user opened. */
 export type State = Playback & (({ private: false } & Figures) | ({ private: true } & { [Key in keyof Figures]?: undefined }));
 
 export interface Playback {
@@ -84,7 +85,7 @@ export interface Figures {
   backfilled: number;
   nodes: number;
   idleNodes: number;
-  /** 0 to 1. */
+  /** GPU utilization, from 0 to 1. */
   utilisation: number;
   /** The first 20 pending jobs. */
   queue: Job[];
@@ -123,7 +124,7 @@ export interface Events {
   error: CustomEvent<Problem>;
 }
 
-/** The attributes, and listeners as React names them: `onready`, `onstate`. */
+/** The attributes, plus event listeners under their React names: `onready`, `onstate`. */
 export type Props = Attributes & { [Type in keyof Events as `on${Type}`]?: (event: Events[Type]) => void };
 
 export interface SwitchYardElement extends HTMLElement, Attributes, Methods {

@@ -14,17 +14,18 @@
   // A module has no currentScript, and a classic script no import.meta.
   const SCRIPT = Object(document.currentScript).src || new Error().stack?.match(/https?:\S+/)?.[0];
   const STYLE = `
-    :host { display: block; position: relative; max-width: 100%; aspect-ratio: 4/3; border-radius: 8px; outline: 1px solid #8884; --height: 520px }
+    :host { display: block; position: relative; min-width: 0; max-width: 100%; aspect-ratio: 4/3; border-radius: 8px; outline: 1px solid #8884; --height: 520px }
     @media (width < 600px) { :host(:is([lab], [state*="lab="], [state*="incident="], [controls=full])) { --height: 640px } }
     :host([controls=none]) { --height: 440px }
     :host([hidden]), [hidden] { display: none }
     div, iframe, button, img, i { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; border-radius: inherit }
     div, button { overflow: clip; font: 16px/1.3 system-ui, sans-serif; color: light-dark(#1a2230, #e9eef6); background: light-dark(#e9e8e4, #0a0f18) }
     img { object-fit: cover }
-    span, p { position: absolute; inset: auto 0 0; margin: 0; padding: 12px 16px; background: light-dark(#fff, #121a28); text-align: start; overflow-wrap: anywhere }
-    span { display: flex; gap: 16px; align-items: center; justify-content: space-between }
+    img[src*="poster.svg?"] { opacity: .4 }
+    span, p { position: absolute; margin: 0; padding: 12px 16px; background: light-dark(#fff, #121a28); overflow-wrap: anywhere }
+    span { inset: 50% 16px auto; translate: 0 -50%; display: grid; gap: 8px; justify-items: center; width: fit-content; margin: auto; border-radius: 8px; outline: 1px solid #8884 }
     p { inset: 0 0 auto; border-left: 4px solid #e55 }
-    b { flex: none; padding: 12px 24px; border-radius: 8px; color: #1b1503; background: #f4c550 }
+    b { padding: 12px 24px; border-radius: 8px; color: #1b1503; background: #f4c550 }
     button:hover { cursor: pointer; filter: brightness(1.05) }
     :focus-visible b { outline: 2px solid CanvasText; outline-offset: 2px }
     i { pointer-events: none; transition: color 1ms; border-color: color-mix(in srgb, currentcolor, currentcolor) }`;
@@ -53,6 +54,7 @@
     #bar = add('span', this.#button);
     #label = add('strong', this.#bar);
     #action = add('b', this.#bar);
+    #size = add('small', this.#bar, { textContent: 'Downloads about 4 MB' });
     #alert = add('p', this.#box, { role: 'alert', hidden: true });
     // Takes the focus after Esc. Its transition reports each change of the host's text colour.
     #exit = add('i', this.#root, { role: 'group', onblur() { this.tabIndex = -1; }, ontransitionend: () => this.#update() });
@@ -112,7 +114,7 @@
       }
       this.#root.adoptedStyleSheets = [this.#sheet];
       this.#sheet.replaceSync(STYLE);
-      this.#poster.onerror = () => this.#frame || this.#report(problem('poster', `Could not load ${this.#poster.src}. Check src and poster.`));
+      this.#poster.onerror = () => this.#frame || this.#report(problem('poster', `Failed to load ${this.#poster.src}. Check the src and poster attributes.`));
       yards.add(this);
       this.#observer.observe(this);
       addEventListener('message', this.#receive);
@@ -142,10 +144,10 @@
         settings[name] ||= words[0];
         check(name, words.includes(settings[name]), `one of ${words.join(', ')}`);
       }
-      check('seed', /^\d*$/.test(settings.seed), 'a whole number');
+      check('seed', /^\d*$/.test(settings.seed), 'a non-negative integer');
       check('t', +settings.t >= 0, 'a number of seconds');
-      check('state', /^$|=|^https?:/.test(settings.state), 'a link');
-      for (const name of ['step', 'paused', 'speed', 'tab']) if (this.hasAttribute(name)) settings.invalid = `${name} must be a key in state.`;
+      check('state', /^$|=|^https?:/.test(settings.state), 'a Switchyard link or its fragment');
+      for (const name of ['step', 'paused', 'speed', 'tab']) if (this.hasAttribute(name)) settings.invalid = `${name} is not an attribute. Use state="${name}=…" instead.`;
       for (const name of ['width', 'height']) {
         if (+settings[name]) settings[name] += 'px';
         check(name, CSS.supports(name, settings[name] || '0'), 'a CSS length');
@@ -153,7 +155,7 @@
       const site = document.createElement('a');
       site.href = settings.src || SCRIPT?.replace(/[^/]*(\?.*)?$/, '');
       if (!/(\/|\.html)$/.test(site.pathname)) site.pathname += '/';
-      check('src', /^https?:/.test(site.protocol), 'the site folder on a web server');
+      check('src', /^https?:/.test(site.protocol), 'the HTTP or HTTPS URL of the Switchyard folder');
       settings.site = site.origin + site.pathname;
       if (this.hasAttribute('sandbox')) settings.sandbox += ' allow-scripts';
       settings.origin = settings.sandbox || origin === 'null' ? '*' : site.origin;
@@ -179,7 +181,8 @@
         if (invalid) this.#report(problem('attribute', invalid));
       }
       if (invalid) return;
-      const poster = settings.poster || new URL(`poster.svg#${theme}`, site).href;
+      // WebKit doesn't repaint an image when only its fragment changes.
+      const poster = settings.poster || new URL(`poster.svg?${theme}#${theme}`, site).href;
       if (poster !== this.#poster.getAttribute('src')) this.#poster.src = poster;
 
       const old = this.#settings;
@@ -233,7 +236,7 @@
         // Many short waits, so that a busy page is not taken for a missing one.
         for (let wait = 0; wait < 50; wait++) await new Promise((resolve) => setTimeout(resolve, 100));
         if (frame !== this.#frame || this.#button.hidden) return;
-        const error = problem('site', `No answer from ${site}. Check that src is the site folder, and that frames are allowed.`);
+        const error = problem('site', `No response from ${site}. Check that src points to the Switchyard folder and that the server allows framing.`);
         this.#wanted = false;
         this.#stop(error);
         this.#report(error);
@@ -279,7 +282,7 @@
       const id = ++lastId;
       let timer = 0;
       return new Promise((resolve, reject) => {
-        timer = window.setTimeout(reject, 120_000, problem('timeout', 'No answer in two minutes.'));
+        timer = window.setTimeout(reject, 120_000, problem('timeout', 'The request timed out after two minutes.'));
         this.#requests.set(id, { type, payload, resolve, reject });
         if (this.#button.hidden) this.#post({ id, type, payload });
         SwitchYard.#assignFrames();
@@ -337,7 +340,8 @@
     /** @param {Status} status */
     #show(status) {
       this.#status = status;
-      this.#action.textContent = this.#frame ? 'Loading' : this.#current ? 'Continue' : 'Start';
+      this.#action.textContent = this.#frame ? 'Loading…' : this.#current ? 'Continue' : 'Start';
+      this.#size.hidden = Boolean(this.#current);
     }
 
     /** @param {Problem} error */

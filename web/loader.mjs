@@ -6,7 +6,7 @@ export default function loader() {
   return {
     onStart() {
       // Thrown before the first byte is fetched: without WebGL2 nothing of it could run.
-      if (!mayStart()) throw Object.assign(new Error('the app is not started'), { name: 'NotStarted' });
+      if (!mayStart()) throw Object.assign(new Error('The app was not started'), { name: 'NotStarted' });
     },
     onProgress: loading.progress,
     onComplete: loading.starting,

@@ -1,4 +1,4 @@
-# Drafts a release for a tag: the command for each system, the site as an archive, and their checksums.
+# For a tag, drafts a release with the command-line tool, the site, the npm package, and checksums, then publishes the package to npm.
 name: Release
 
 on:
@@ -68,11 +68,15 @@ jobs:
           persist-credentials: false
       - run: rustup toolchain install --no-self-update
       - run: cargo xtask dist
-      - run: mv dist switchyard && zip -qr switchyard-site.zip switchyard
+      - name: Pack
+        run: |
+          mkdir archives
+          cp dist/switchyard-minimal.zip target/npm/switchyard-embed-*.tgz archives
+          mv dist switchyard && zip -qr archives/switchyard-site.zip switchyard
       - uses: actions/upload-artifact@v6
         with:
           name: site
-          path: switchyard-site.zip
+          path: archives
           if-no-files-found: error
 
   # The only job that may write runs no code of the project or its dependencies.
@@ -91,3 +95,23 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
+
+  # Publishing can't be undone, so it comes last. Add required reviewers to the environment to approve it by hand.
+  npm:
+    needs: draft
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    environment: npm
+    permissions: {}
+    steps:
+      - uses: actions/download-artifact@v7
+        with:
+          name: site
+      - name: Publish
+        run: |
+          registry=$(npm config get registry)
+          npm config set "${registry#https:}:_authToken" "$NPM_TOKEN"
+          if [[ "$GITHUB_REF_NAME" == *-* ]]; then tag=next; else tag=latest; fi
+          npm publish "./switchyard-embed-${GITHUB_REF_NAME#v}.tgz" --access public --tag "$tag"
+        env:
+          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}

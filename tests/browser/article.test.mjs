@@ -33,7 +33,7 @@ const SECTIONS = {
     passages: [
       (f) => [`job ${f.selectedJob?.id}, which needs ${needs[7].nodes} nodes for ${needs[7].minutes} minutes`, `${f.nodes} nodes, ${f.idleNodes} are idle`, `number ${f.place(7)}`, `reason ${f.job[7].reason}`],
       (f) => [`Job ${f.queue[0].id} needs ${needs[3].nodes} nodes`, `reason is ${f.queue[0].reason}`, f.idleNodes === 10],
-      (f) => [`At ${clock(f.job[3].started)} job 2 ended and job 3 started`, f.job[2].state === 'completed', f.idleNodes === 0, `number ${f.place(7)}`],
+      (f) => [`At ${clock(f.job[3].started)}, job 2 completed and job 3 started`, f.job[2].state === 'completed', f.idleNodes === 0, `number ${f.place(7)}`],
       (f) => {
         waitWithoutBackfill = waited(f.job[7]);
         return [[1, 3].every((id) => f.job[id].state === 'completed'), `started at ${clock(f.job[7].started)}`, `${waitWithoutBackfill} minutes to do ${needs[7].minutes}`];
@@ -44,20 +44,20 @@ const SECTIONS = {
   limit: {
     jobs: [2, 3, 4, 5, 6, 8, 7],
     passages: [
-      (f) => [`Job ${f.queue[0].id} cannot start before ${clock(Number(f.job[2].started) + f.job[2].limit)}, when job 2`, `${f.idleNodes} nodes are free`, !f.backfill],
-      (f) => [f.backfill, ...[4, 5, 6].flatMap((id) => [`on at ${clock(f.job[id].started)}. Jobs 4, 5 and 6`, f.t + f.job[id].limit < 3600]), `before ${clock(f.job[3].expected)}`, f.idleNodes === 0],
+      (f) => [`Job ${f.queue[0].id} can’t start before ${clock(Number(f.job[2].started) + f.job[2].limit)}, when job 2`, `${f.idleNodes} nodes are free`, !f.backfill],
+      (f) => [f.backfill, ...[4, 5, 6].flatMap((id) => [`on at ${clock(f.job[id].started)}. Jobs 4, 5, and 6`, f.t + f.job[id].limit < 3600]), `before ${clock(f.job[3].expected)}`, f.idleNodes === 0],
       (f) => ['job 8', f.job[8].state === 'running', f.job[8].submitted > f.job[7].submitted, needs[8].nodes > needs[7].nodes, f.job[7].state === 'pending', `${f.job[7].limit / 60} minutes`],
-      (f) => [`At ${clock(Number(f.story.match(/(\d+):\{"order/)?.[1] ?? 0))} you cut your limit to ${f.job[7].limit / 60}`, `started at ${clock(f.job[7].started)}`],
+      (f) => [`At ${clock(Number(f.story.match(/(\d+):\{"order/)?.[1] ?? 0))}, you lowered your time limit to ${f.job[7].limit / 60}`, `started at ${clock(f.job[7].started)}`],
       (f) => [f.job[7].state === 'completed', `job 3 started at ${clock(f.job[3].started)}`, `${waited(f.job[7])} minutes instead of ${waitWithoutBackfill}`],
     ],
-    experiments: [/^Started at 00:30.*Stopped unfinished/, /^Started at 00:30.*Finished/, /^Still waiting at 01:01/],
+    experiments: [/^Started at 00:30.*timed out before finishing/, /^Started at 00:30.*It completed/, /^Still pending at 01:01/],
   },
   share: {
     jobs: [13, 14, 15, 6],
     passages: [
-      (f) => [f.queue.every(({ account }) => account === 'climate'), `${f.pending + f.running} equal jobs, and ${f.running} of them`, f.idleNodes === 0, `job ${f.selectedJob?.id}, number ${f.place(6)}`],
-      (f) => [`sent ${f.queue.filter(({ account }) => account === 'vision').length} jobs`, [13, 14, 15].every((id) => f.place(id) <= 3), `number ${f.place(6)}`, f.job[6].reason === 'Priority'],
-      (f) => [`${[13, 14, 15].filter((id) => f.job[id].state === 'running').length} of the ${f.finished} places`, f.place(6) === 1, `changed to ${f.job[6].reason}`],
+      (f) => [f.queue.every(({ account }) => account === 'climate'), `${f.pending + f.running} identical jobs, and ${f.running} of them`, f.idleNodes === 0, `job ${f.selectedJob?.id}, number ${f.place(6)}`],
+      (f) => [`submitted ${f.queue.filter(({ account }) => account === 'vision').length} jobs`, [13, 14, 15].every((id) => f.place(id) <= 3), `number ${f.place(6)}`, f.job[6].reason === 'Priority'],
+      (f) => [`${[13, 14, 15].filter((id) => f.job[id].state === 'running').length} of the ${f.finished} slots`, f.place(6) === 1, `changed to ${f.job[6].reason}`],
       (f) => [`started at ${clock(f.job[6].started)}`, ...[13, 14, 15].map((id) => `waited ${waited(f.job[id])} minutes`)],
     ],
     experiments: [/^Started at 01:00/, /^Started at 03:00/],
@@ -119,7 +119,7 @@ test('the article', async (t) => {
   await t.test('slider and Play move the text, and the story comes back after an experiment', async () => {
     await page.locator('#share input').fill('1860');
     await untilAt(page, 'share', 1860);
-    assert.match(await page.locator('#share .status').innerText(), /Job 6: number 5 in line/);
+    assert.match(await page.locator('#share .status').innerText(), /Job 6: number 5 in the queue/);
     await page.locator('#share switch-yard').evaluate((/** @type {SwitchYardElement} */ yard) => yard.setSpeed(3000));
     await page.locator('#share .play').click();
     await page.locator('#share .transport', { hasText: /Play\s+02:10/ }).waitFor();

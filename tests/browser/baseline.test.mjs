@@ -91,7 +91,7 @@ test('a phone has the explanation, the switch and the difference', async (t) => 
 test('where no worker starts, the page says so and goes on', async (t) => {
   const visited = await visitReady(t, { prepare: (page) => page.route('**/worker*', (route) => route.abort()) });
   await visited.act('toggle_backfill');
-  const { now_micros } = await visited.until('the reason', (state) => state.notice.includes('could not start a web worker'));
+  const { now_micros } = await visited.until('the reason', (state) => state.notice.includes('couldn’t start a web worker'));
   await visited.until('time passes', (state) => state.now_micros > now_micros);
 });
 

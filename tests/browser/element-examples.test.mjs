@@ -36,7 +36,7 @@ const vue = {
 async function tryExample(host) {
   const { page } = host;
   await page.getByRole('button', { name: 'Start' }).first().press('Enter');
-  await page.getByText(/Leader: [A-E]\. \d+ jobs run/).waitFor();
+  await page.getByText(/Leader: [A-E]\. Running jobs: \d+/).waitFor();
   await page.getByLabel('Seed').fill('8');
   assert.match((await (await yardAt(page)).evaluate((yard) => yard.pause())).link, /seed=8/);
   await page.getByRole('button', { name: 'Kill the leader' }).click();
@@ -81,6 +81,6 @@ test('the snippets of the manual do what it says', async (t) => {
   await page.evaluate('import("/snippet.js")');
   const state = await (await host.embedded()).until('00:15', (state) => state.now_micros === 900e6);
   assert.ok(state.nodes.every((node) => node.up));
-  assert.equal(await page.title(), `${state.pending} jobs wait`);
+  assert.equal(await page.title(), `Pending jobs: ${state.pending}`);
   assertNoErrors(host);
 });

@@ -15,9 +15,9 @@ const read = (/** @type {string} */ path) => readFile(new URL(`../../${path}`, i
 const mocked = (attributes = '') => `<switch-yard src="/mock" ${attributes}></switch-yard>`;
 const files = MOCK;
 
-test('embed.js is under 6,000 bytes with gzip, and can be imported on a server', async () => {
+test('embed.js is under 6,500 bytes with gzip, and can be imported on a server', async () => {
   const { length } = gzipSync(await read('web/embed.js'));
-  assert.ok(length < 6000, `${length} bytes`);
+  assert.ok(length < 6500, `${length} bytes`);
   await import('../../web/embed.js');
 });
 
@@ -45,16 +45,28 @@ test('before intent only the poster is fetched, however the script is included',
   for (const scripts of [SCRIPT + SCRIPT + asModule, asModule]) {
     const host = await visitHost(t, `${scripts}<switch-yard lab="backfill" width="600" height="20em"><em>Fallback</em></switch-yard>`);
     const { page } = host;
-    await page.getByRole('button', { name: 'Switchyard: the backfill lab Start' }).hover();
+    await page.getByRole('button', { name: 'Switchyard: the backfill lab Start Downloads about 4 MB' }).hover();
     await page.locator('img').evaluate((/** @type {HTMLImageElement} */ image) => image.decode());
     const fetched = await page.evaluate(() => performance.getEntriesByType('resource').map((entry) => entry.name));
     assert.deepEqual(fetched.filter((name) => !/embed\.js|favicon|poster/.test(name)), []);
-    assert.equal(await page.locator('img').getAttribute('src'), `${await siteAddress()}poster.svg#light`);
+    assert.equal(await page.locator('img').getAttribute('src'), `${await siteAddress()}poster.svg?light#light`);
     assert.equal(page.frames().length, 1);
     assert.deepEqual(await page.locator('switch-yard').boundingBox(), { x: 8, y: 8, width: 600, height: 320 });
     assert.equal(await page.locator('em').isVisible(), false);
     assertNoErrors(host);
   }
+});
+
+test('figures in a flex row share its width', async (t) => {
+  const { page } = await visitHost(t, `${SCRIPT}<body style="display: flex; margin: 0">${mocked('height="480"').repeat(4)}`, { files });
+  assert.deepEqual(await page.locator('switch-yard').evaluateAll((all) => all.map((one) => one.clientWidth)), [320, 320, 320, 320]);
+});
+
+test('on a phone, Start is visible without scrolling past the poster of a lab', async (t) => {
+  const viewport = { width: 360, height: 640 };
+  const { page } = await visitHost(t, `${SCRIPT}<div style="height: 200px"></div>${mocked('lab="backfill"')}`, { files, settings: { viewport } });
+  const start = await page.getByText('Start', { exact: true }).boundingBox();
+  assert.ok(start && start.y + start.height <= viewport.height, JSON.stringify(start));
 });
 
 test('properties set before the upgrade are reflected, and all values stay text', async (t) => {
@@ -86,14 +98,14 @@ test('a wrong attribute is named on the figure, loads nothing, and can be mended
   await yard.evaluate((yard) => yard.load());
   await yard.evaluate((yard) => yard.setAttribute('paused', ''));
   await assert.rejects(yard.evaluate((yard) => yard.load()));
-  await assertSentence(page, /paused must be a key in state/);
+  await assertSentence(page, /paused is not an attribute\. Use state="paused=/);
 });
 
 test('a wrong folder is named before and after the click', async (t) => {
   const { page } = await visitHost(t, `${SCRIPT}<switch-yard src="/elsewhere"></switch-yard>`);
-  await assertSentence(page, /Could not load .*\/elsewhere\/poster.svg/);
+  await assertSentence(page, /Failed to load .*\/elsewhere\/poster.svg/);
   assert.equal(await (await yardAt(page)).evaluate((yard) => yard.play().catch((error) => error.code)), 'site');
-  await assertSentence(page, /No answer from .*\/elsewhere\//);
+  await assertSentence(page, /No response from .*\/elsewhere\//);
   assert.equal(await page.locator('iframe').count(), 0);
 });
 

@@ -36,7 +36,7 @@ test('without WebGL2 the page says so and starts nothing', async (t) => {
     }),
   });
   const { title } = await failure(visited);
-  assert.match(title, /no WebGL2/);
+  assert.match(title, /needs WebGL2/);
   await visited.page.waitForTimeout(500);
   assert.equal(await visited.page.evaluate(() => typeof window.wasmBindings), 'undefined');
   await visited.shot('failure-no-webgl2');
@@ -50,7 +50,7 @@ test('a panic gives a page with a report that can be copied', async (t) => {
     console.error('panicked at src/scene.rs:7:9:\nno such rack');
   });
   const { title, report } = await failure(visited);
-  assert.match(title, /fault of its own/);
+  assert.match(title, /internal error/);
   for (const part of [/^Switchyard \d+\.\d+\.\d+/, /failure: panic/, /browser: .*Chrome/, /src\/scene\.rs:7:9/, /no such rack/, /seed 5/]) {
     assert.match(report, part);
   }
@@ -75,8 +75,14 @@ test('what follows a panic does not hide it', async (t) => {
   });
   await visited.page.waitForFunction(() => document.getElementById('report')?.textContent.includes('unreachable'));
   const { title, report } = await failure(visited);
-  assert.match(title, /fault of its own/);
+  assert.match(title, /internal error/);
   assert.match(report, /the first/);
+});
+
+test('the report has the message of an error whose stack lacks it, as in Firefox and WebKit', async (t) => {
+  const visited = await visitWithoutApp(t);
+  await visited.page.evaluate(() => window.switchyardShell.fail('start', Object.assign(new Error('app.wasm: 404'), { stack: 'downloadModule@page.js:1:2' })));
+  assert.match((await failure(visited)).report, /Error: app\.wasm: 404\ndownloadModule@/);
 });
 
 test('a lost context gives a page, and its button reloads', async (t) => {
@@ -112,7 +118,7 @@ const BAD_MODULES = [
 for (const [what, answer] of BAD_MODULES) {
   test(`a module ${what} gives a page`, async (t) => {
     const visited = await visit(t, { prepare: (page) => page.route('**/*.wasm*', answer) });
-    assert.match((await failure(visited)).title, /could not be started/);
+    assert.match((await failure(visited)).title, /couldn’t start/);
   });
 }
 

@@ -222,7 +222,7 @@ test('one finger scrolls the host; two zoom, a tap presses, and a long press ope
   for (const at of starts) await scrollsHost(figure, () => swipe([...at, 0, -20]));
   await figure.frame.evaluate(() => Reflect.deleteProperty(performance, 'now'));
   assert.deepEqual([(await figure.state()).digest, await camera(figure), await focusOfHost(figure)], [digest, null, 'before']);
-  assert.equal(await figure.frame.textContent('#hint'), 'Two fingers zoom and move');
+  assert.equal(await figure.frame.textContent('#hint'), 'Use two fingers to zoom and pan');
 
   await swipe([180, 180, 0, -20], [180, 240, 0, 10]);
   await eventually(figure, 'a zoom', () => camera(figure));

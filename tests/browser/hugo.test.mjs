@@ -68,6 +68,6 @@ test('figures share one script and the defaults, keep text as text, and are link
 
 test('a wrong parameter stops the build with its place', WITH_HUGO, async (t) => {
   const said = await publish(t, '---\ntitle: Wrong\n---\n{{< switchyard labb="a" >}}\n{{< switchyard backfill >}}').catch((error) => error.stdout + error.stderr);
-  assert.match(said, /_index\.md:4.*no parameter "labb"\. It has: lab, /);
+  assert.match(said, /_index\.md:4.*no parameter "labb"\. Valid parameters: lab, /);
   assert.match(said, /_index\.md:5.*such as lab="backfill"/);
 });

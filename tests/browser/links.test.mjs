@@ -161,7 +161,7 @@ test('Share copies link, embed and report; of a trace they tell nothing, and its
   await visited.press('Share');
   await page.locator('#share').getByText(/stay private/).waitFor();
   const copied = [];
-  for (const [name, said] of [['Copy link', 'Link'], ['Copy as embed', 'HTML for your page'], ['Copy report', 'Report'], ['Copy for Hugo', 'Shortcode']]) {
+  for (const [name, said] of [['Copy link', 'Link'], ['Copy embed code', 'Embed code'], ['Copy report', 'Report'], ['Copy Hugo shortcode', 'Shortcode']]) {
     await page.getByRole('button', { name }).click();
     await page.getByText(`${said} copied.`).waitFor();
     copied.push(await page.evaluate(() => navigator.clipboard.readText()));
@@ -202,7 +202,7 @@ test('a phone shares by its own sheet; a denied clipboard leaves the text select
   await visited.tap(...(await visited.locate('Share')));
   await page.getByRole('button', { name: 'Send…' }).tap();
   await page.getByRole('button', { name: 'Copy link' }).tap();
-  await page.getByText('copy it yourself').waitFor();
+  await page.getByText('Copy the selected text manually').waitFor();
   const url = `${await siteAddress()}#${link}`;
   assert.deepEqual(await page.evaluate(() => [...window.got, String(getSelection())]), [url, url]);
   assertNoErrors(visited);

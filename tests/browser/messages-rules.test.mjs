@@ -16,8 +16,9 @@ const entry = (type, line = type) => ({ type, payload: {}, line });
 test('the page takes exactly the requests that the schema allows', () => {
   assert.ok(SAMPLES.every(isTaken));
   assert.deepEqual(mutations().filter((message) => isTaken(message) !== fitsSchema(message)), []);
-  for (const [name, key] of [['openTab', 'tab'], ['colourBy', 'by']]) {
-    for (const word of wordsOf(SCHEMA.$defs.command.oneOf, key)) assert.ok(isTaken(request('command', { name, [key]: word })), word);
+  for (const [name, key] of [['openTab', 'tab'], ['colorBy', 'by'], ['colourBy', 'by']]) {
+    const forms = SCHEMA.$defs.command.oneOf.filter((/** @type {Parameters<typeof wordsOf>[0][0]} */ form) => form.properties.name.const === name);
+    for (const word of wordsOf(forms, key)) assert.ok(isTaken(request('command', { name, [key]: word })), word);
   }
 });
 

@@ -89,7 +89,8 @@ test('a conversation with a host', async (t) => {
       ['selectNode', { node: 3 }, ({ link }) => link.includes('sel=node:3')],
       ['clearSelection', {}, ({ link }) => !link.includes('sel=')],
       ['openTab', { tab: 'raft' }, ({ link }) => link.includes('tab=raft')],
-      ['colourBy', { by: 'wait' }, ({ link }) => link.includes('colour=wait')],
+      ['colorBy', { by: 'utilization' }, ({ link }) => /colou?r=utili[sz]ation/.test(link)],
+      ['colourBy', { by: 'wait' }, ({ link }) => /colou?r=wait/.test(link)],
       ['killNode', { node: 31 }, ({ idleNodes }) => idleNodes === 9],
       ['restartNode', { node: 31 }, ({ idleNodes }) => idleNodes === 10],
       ['killRack', { rack: 7 }, ({ idleNodes }) => idleNodes === 6],
@@ -325,6 +326,6 @@ test('a first link that waits for a trace holds up ready', async (t) => {
 test('the example of the manual runs', async (t) => {
   const script = MANUAL.match(/```js\n(.*?)```/s)?.[1].replace('https://example.org/switchyard/', '{{site}}');
   const host = await visitHost(t, `<body><script>${script}</script>`);
-  await host.page.waitForFunction(() => /^\d+ jobs run/.test(document.title));
+  await host.page.waitForFunction(() => /^\d+ jobs are running/.test(document.title));
   assert.deepEqual(host.errors, []);
 });

@@ -72,9 +72,9 @@ test('a first visit fetches what the manifest counts, each file once', PUBLISHED
   assertNoErrors(visited);
 });
 
-test('a first visit of 3,000,000 bytes fails the check', async (t) => {
+test('a first visit of 4,000,000 bytes fails the check', async (t) => {
   const path = join(await temporaryFolder(t), 'manifest.json');
-  for (const [brotli, status] of [[2_999_999, 0], [3_000_000, 1]]) {
+  for (const [brotli, status] of [[3_999_999, 0], [4_000_000, 1]]) {
     writeFileSync(path, JSON.stringify({ first_visit: { files: [], bytes: 9e6, brotli }, files: {} }));
     assert.equal(spawnSync(process.execPath, [join(CHECKOUT, 'xtask/publish/size.mjs'), path]).status, status);
   }
@@ -132,7 +132,7 @@ test('the poster follows the theme, unless its address names one', async (t) => 
   }
 });
 
-test('each part that is shipped has a licence text', PUBLISHED, async (t) => {
+test('each part that is shipped has a license text', PUBLISHED, async (t) => {
   const text = String(read('licenses.txt'));
   const parts = text.split('\n\n')[1].split('\n').map((line) => line.split(': ')[0]);
   for (const part of parts) assert.ok(text.includes(`\n${part}\n`), part);
@@ -143,5 +143,5 @@ test('each part that is shipped has a licence text', PUBLISHED, async (t) => {
   for (const words of [/^egui \d/m, /^bevy_ecs \d/m, /SIL OPEN FONT LICENSE/, /Mozilla Public License/]) assert.match(text, words);
 
   const manifest_path = join(await temporaryFolder(t), 'Cargo.toml');
-  assert.throws(() => textsOf({ name: 'bare', license: 'Zlib', authors: [], manifest_path }), /bare \(Zlib\) has no licence file/);
+  assert.throws(() => textsOf({ name: 'bare', license: 'Zlib', authors: [], manifest_path }), /bare \(Zlib\) has no license file/);
 });

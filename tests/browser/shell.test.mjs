@@ -59,6 +59,9 @@ test('the browser keeps function keys and its shortcuts; the app gets the rest, 
   await visited.page.locator('canvas').blur();
   await visited.page.locator('canvas').focus();
   assert.equal(await press({ key: 'Tab' }), true, 'after coming back');
+  await press({ key: 'Escape' });
+  await visited.page.locator('canvas').click();
+  assert.equal(await press({ key: 'Tab' }), true, 'after a click in the scene');
 });
 
 test('the canvas has the keys as soon as the app runs', async (t) => {
@@ -124,6 +127,6 @@ test('a file that is too large is refused in a sentence', async (t) => {
     document.body.dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer }));
   });
   await visited.page.waitForSelector('#notice', { state: 'visible' });
-  assert.match(await visited.page.innerText('#notice'), /huge\.swf has 257 MB/);
+  assert.match(await visited.page.innerText('#notice'), /huge\.swf is 257 MB/);
   assert.deepEqual(await got(visited), []);
 });

@@ -33,6 +33,7 @@ test('while the module arrives, poster, title and true progress are there', asyn
   const { page } = visited;
   await page.waitForFunction(() => window.switchyardShell !== undefined);
   assert.equal(await page.textContent('#title'), 'Switchyard');
+  assert.equal(await page.innerText('#headline'), 'Break this simulated GPU cluster and watch it recover.');
   assert.ok(await page.isVisible('.poster'));
   assert.equal(await page.getAttribute('#progress', 'value'), '0');
   await page.evaluate(() => document.fonts.ready);

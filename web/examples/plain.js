@@ -1,4 +1,4 @@
-// A property, a method and an event of <switch-yard>, without a framework.
+// Uses a property, a method, and an event of <switch-yard>, without a framework.
 
 const yard = document.querySelector('switch-yard');
 const seed = document.querySelector('input');
@@ -19,6 +19,6 @@ if (yard && seed && button && output && refusal) {
   });
 
   yard.addEventListener('state', ({ detail: state }) => {
-    if (!state.private) output.textContent = `Leader: ${state.leader ?? 'none'}. ${state.running} jobs run, ${state.pending} wait.`;
+    if (!state.private) output.textContent = `Leader: ${state.leader ?? 'none'}. Running jobs: ${state.running}. Pending jobs: ${state.pending}.`;
   });
 }

@@ -1,4 +1,4 @@
-// A property, a method and an event of <switch-yard> in React 19.
+// Uses a property, a method, and an event of <switch-yard> in React 19.
 
 import { useRef, useState } from 'react';
 import '../embed.js';
@@ -28,7 +28,7 @@ export default function Cluster() {
       <switch-yard ref={yard} src="/switchyard/index.html" seed={seed} onstate={({ detail }) => detail.private || setState(detail)} />
       <label>Seed <input type="number" min="0" value={seed} onChange={(event) => setSeed(event.target.value)} /></label>
       <button type="button" onClick={killLeader}>Kill the leader</button>
-      <output aria-live="off">{state ? `Leader: ${state.leader ?? 'none'}. ${state.running} jobs run, ${state.pending} wait.` : 'Not started'}</output>
+      <output aria-live="off">{state ? `Leader: ${state.leader ?? 'none'}. Running jobs: ${state.running}. Pending jobs: ${state.pending}.` : 'Not started'}</output>
       <p role="alert">{refusal}</p>
     </div>
   );

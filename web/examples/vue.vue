@@ -1,4 +1,4 @@
-<!-- A property, a method and an event of <switch-yard> in Vue 3. The compiler needs `isCustomElement: (tag) => tag === 'switch-yard'`. -->
+<!-- Uses a property, a method, and an event of <switch-yard> in Vue 3. The compiler needs `isCustomElement: (tag) => tag === 'switch-yard'`. -->
 
 <script setup lang="ts">
 import { ref } from 'vue';
@@ -25,7 +25,7 @@ function killLeader() {
     <switch-yard ref="yard" src="/switchyard/index.html" :seed="seed" @state="follow" />
     <label>Seed <input v-model="seed" type="number" min="0"></label>
     <button type="button" @click="killLeader">Kill the leader</button>
-    <output aria-live="off">{{ state ? `Leader: ${state.leader ?? 'none'}. ${state.running} jobs run, ${state.pending} wait.` : 'Not started' }}</output>
+    <output aria-live="off">{{ state ? `Leader: ${state.leader ?? 'none'}. Running jobs: ${state.running}. Pending jobs: ${state.pending}.` : 'Not started' }}</output>
     <p role="alert">{{ refusal }}</p>
   </div>
 </template>

@@ -10,10 +10,10 @@ const clock = (t) => [t / 3600, (t / 60) % 60].map((part) => String(Math.floor(p
 
 /** @param {Job} job @param {number} now */
 function outcome({ state, started, submitted }, now) {
-  if (started === null) return `Still waiting at ${clock(now)}.`;
-  const start = `Started at ${clock(started)}, after ${Math.round((started - submitted) / 60)} minutes in line.`;
-  if (state === 'timeout') return `${start} Stopped unfinished at its limit.`;
-  return state === 'completed' ? `${start} Finished.` : start;
+  if (started === null) return `Still pending at ${clock(now)}.`;
+  const start = `Started at ${clock(started)}, after ${Math.round((started - submitted) / 60)} minutes in the queue.`;
+  if (state === 'timeout') return `${start} It timed out before finishing.`;
+  return state === 'completed' ? `${start} It completed.` : start;
 }
 
 /**
@@ -22,10 +22,10 @@ function outcome({ state, started, submitted }, now) {
  * @returns {Record<string, string>}
  */
 function readout({ t, selectedJob: job, queue, pending, idleNodes, nodes }) {
-  const texts = { clock: clock(t), cluster: `${idleNodes} of ${nodes} nodes idle · ${pending} waiting` };
-  if (!job) return { ...texts, why: 'Click a waiting job to see its reason, or a passage to return to yours.' };
+  const texts = { clock: clock(t), cluster: `${idleNodes} of ${nodes} nodes idle · ${pending} pending` };
+  if (!job) return { ...texts, why: 'Click a pending job to see why it’s waiting, or click a step to return to your job.' };
   const place = queue.findIndex(({ id }) => id === job.id) + 1;
-  const status = place > 0 ? `number ${place} in line` : job.state;
+  const status = place > 0 ? `number ${place} in the queue` : job.state;
   return { ...texts, job: `Job ${job.id}: ${status} · limit ${job.limit / 60} min`, reason: job.reason ?? '', why: job.why ?? outcome(job, t) };
 }
 
@@ -104,7 +104,7 @@ function connect(section) {
   function show(state) {
     play.textContent = state.playing ? 'Pause' : 'Play';
     if (openRequests === 0) hasStrayed = state.private || `job:${state.selectedJob?.id}` !== yourJob;
-    if (state.private) return fill({ why: 'The figure runs your file. Click a passage to return to the story.' });
+    if (state.private) return fill({ why: 'This figure is running your file. Click a step to return to the article.' });
     if (state.seeking) return;
     fill(readout(state));
     const current = experiment ?? passages.filter((passage) => Number(passage.dataset.t) <= state.t).at(-1);

@@ -7,7 +7,7 @@
  */
 export function find(selector, type) {
   const found = document.querySelector(selector);
-  if (!(found instanceof type)) throw new Error(`the page has no ${type.name} ${selector}`);
+  if (!(found instanceof type)) throw new Error(`No ${type.name} matches ${selector}`);
   return found;
 }
 

@@ -4,24 +4,27 @@
 import { element, find } from './elements.mjs';
 import { keepRun } from './kept.mjs';
 import { composeReport, copyText } from './report.mjs';
+import { build } from './site.mjs';
 
 /** @type {Record<string, { title: string, advice: string }>} */
 const PAGES = {
   'no-webgl2': {
-    title: 'This browser can’t draw the cluster: it has no WebGL2.',
-    advice: 'A current Firefox, Chrome, Edge or Safari has it; if yours is one, hardware acceleration may be switched off in its settings.',
+    title: 'Switchyard needs WebGL2, which isn’t available in this browser.',
+    advice: 'Use a current version of Chrome, Edge, Firefox, or Safari. If you already do, check that hardware acceleration is turned on in the browser’s settings.',
   },
   'context-lost': {
-    title: 'The graphics card took the picture away.',
-    advice: 'The browser lost its WebGL context, as it may after sleep, a driver’s restart, or with many such pages open. Reload, and the run goes on where it was.',
+    title: 'The browser lost its connection to the graphics card.',
+    advice: 'This can happen after sleep, after a graphics driver restarts, or when many WebGL pages are open. Reload to continue where you left off.',
   },
   panic: {
-    title: 'Switchyard has run into a fault of its own and stopped.',
-    advice: 'Reload, and the run stands still where it was. The report says what happened; it stays with you unless you send it.',
+    title: 'Switchyard stopped because of an internal error.',
+    advice: 'Reload to return to your simulation, paused where it stopped. The error report has the details, and is never sent automatically.',
   },
   start: {
-    title: 'Switchyard could not be started.',
-    advice: 'A file did not arrive whole, or the browser refused it. Reload to try again.',
+    title: 'Switchyard couldn’t start.',
+    advice: location.protocol === 'file:' && !build.version
+      ? 'This copy of Switchyard can’t be opened directly from disk. Serve its folder with a web server, such as python3 -m http.server.'
+      : 'A file failed to download, or the browser blocked it. Check your connection and reload the page.',
   },
 };
 
@@ -83,7 +86,7 @@ function watchPanics() {
 function onError(event) {
   if (event.target instanceof HTMLScriptElement) {
     // site.mjs answers for the scripts that only carry data.
-    if (event.target.className !== 'data') fail('start', `${event.target.src || 'a script of the page'} could not be loaded`);
+    if (event.target.className !== 'data') fail('start', `Failed to load ${event.target.src || 'a script'}`);
   } else if (wasRefused(event.error)) {
     event.preventDefault();
   } else if (event.error instanceof Error) {
@@ -122,7 +125,10 @@ function kindNow() {
 
 /** @param {unknown} detail */
 function describe(detail) {
-  return detail instanceof Error ? (detail.stack ?? String(detail)) : String(detail);
+  const message = String(detail);
+  const stack = (detail instanceof Error && detail.stack) || '';
+  // Only V8 starts the stack with the message.
+  return stack.startsWith(message) ? stack : `${message}\n${stack}`.trimEnd();
 }
 
 async function copyReport() {
@@ -130,5 +136,5 @@ async function copyReport() {
   const copied = await copyText(report.textContent);
   find('#failure details', HTMLDetailsElement).open = !copied;
   if (!copied) getSelection()?.selectAllChildren(report);
-  element('copy-report').textContent = copied ? 'Copied' : 'Selected: copy it with the keyboard';
+  element('copy-report').textContent = copied ? 'Copied' : 'Press Ctrl+C or ⌘C to copy';
 }

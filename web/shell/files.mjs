@@ -110,7 +110,7 @@ async function collect(entry, files) {
     }
     for (const child of children.sort(byName)) if (!child.name.startsWith('.')) await collect(child, files);
   } catch {
-    notify(`${name} is left out: the browser may not open it.`);
+    notify(`Skipped ${name} because the browser isn’t allowed to read it.`);
   }
 }
 
@@ -125,11 +125,11 @@ function open(list) {
  */
 async function deliver(files) {
   const bytes = files.reduce((sum, { file }) => sum + (file.size > MOST_BYTES ? 0 : file.size), 0);
-  if (files.length === 0) return notify('There are no files in that folder.');
-  if (files.length > MOST_FILES || bytes > 2 * MOST_BYTES) return notify(`The page takes ${MOST_FILES} files and 512 MB at a time; choose fewer.`);
+  if (files.length === 0) return notify('That folder is empty.');
+  if (files.length > MOST_FILES || bytes > 2 * MOST_BYTES) return notify(`You can open up to ${MOST_FILES} files and 512 MB at a time. Select fewer files.`);
   const huge = files.find(({ file }) => file.size > MOST_BYTES);
   if (huge) {
-    notify(`${huge.name} has ${Math.ceil(huge.file.size / 2 ** 20)} MB, more than the 256 MB that a page can take; give it to the command line instead.`);
+    notify(`${huge.name} is ${Math.ceil(huge.file.size / 2 ** 20)} MB, which is over the 256 MB limit in the browser. Use the command-line tool instead.`);
     if (files.length === 1) return;
   }
   // Of a file that can't be read here, the worker tells why.

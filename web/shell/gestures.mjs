@@ -88,7 +88,7 @@ function shareTouch(canvas) {
       handOver();
       canvas.focus();
     } else if (isOnScene(start)) {
-      showHint('Two fingers zoom and move');
+      showHint('Use two fingers to zoom and pan');
     }
   }
 

@@ -40,7 +40,7 @@ export function leave() {
 
 export function toggleFullScreen() {
   const change = document.fullscreenElement ? document.exitFullscreen() : root.requestFullscreen();
-  change.catch(() => notify('The browser did not allow full screen.'));
+  change.catch(() => notify('The browser blocked full screen.'));
 }
 
 /** Opens what is shown in a new tab, with all controls. */
@@ -49,7 +49,7 @@ export function openFullPage() {
     const address = new URL(location.href);
     address.search = options.theme === 'auto' ? '' : `theme=${options.theme}`;
     address.hash = window.wasmBindings.switchyard_link();
-    if (!window.open(address)) notify('No new tab may be opened from here. Copy this address:', address.href);
+    if (!window.open(address)) notify('The browser blocked the new tab. Copy this URL instead:', address.href);
   });
 }
 

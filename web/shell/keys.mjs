@@ -26,8 +26,8 @@ export function isBrowserKey(event) {
  */
 export function keepBrowserKeys() {
   let last = '';
-  // Who comes back goes from control to control again.
-  addEventListener('focusin', () => { last = ''; });
+  // Coming back, or clicking in the page, cancels "Escape, then Tab leaves".
+  for (const kind of ['focusin', 'pointerdown']) addEventListener(kind, () => { last = ''; }, true);
   /** @param {KeyboardEvent} event */
   const filter = (event) => {
     // The copies that controls.mjs sends to the canvas have passed here as originals.

@@ -22,7 +22,7 @@ export function progress({ current, total }) {
 /** All is there; what is left can't be measured. */
 export function starting() {
   bar.removeAttribute('value');
-  text.textContent = 'Starting';
+  text.textContent = 'Starting…';
 }
 
 /** @type {Promise<void>} Settles when the app has drawn its first picture. */
@@ -31,7 +31,7 @@ export const whenReady = new Promise((resolve) => {
   const observer = new MutationObserver(() => {
     if (root.dataset.ready !== '1') return;
     observer.disconnect();
-    // The card fades out for a while; screen readers lose it at once.
+    // The poster fades out for a while; screen readers lose it at once.
     element('loading').inert = true;
     resolve();
   });

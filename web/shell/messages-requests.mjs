@@ -22,12 +22,12 @@ const oneOf = (...words) => ({ expected: `one of ${words.join(', ')}`, fits: (va
 const optional = ({ expected, fits }) => ({ expected, fits: (value) => value === undefined || fits(value) });
 /** @type {(rule: Rule) => Rule} The copy makes `every` visit the holes of a sparse array. */
 const list = ({ expected, fits }) => ({
-  expected: `a list of up to ${LONGEST_LIST} entries, each ${expected}`,
+  expected: `an array of up to ${LONGEST_LIST} items, each ${expected}`,
   fits: (value) => Array.isArray(value) && value.length <= LONGEST_LIST && Array.from(value).every(fits),
 });
 
 const LETTERS = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ'];
-const replica = { ...oneOf(...LETTERS), expected: 'a capital letter' };
+const replica = { ...oneOf(...LETTERS), expected: 'an uppercase letter' };
 const index = integer(0, 1_000_000);
 const job = integer(0, Number.MAX_SAFE_INTEGER);
 const duration = number(1, 365 * DAY);
@@ -64,6 +64,7 @@ export const COMMANDS = {
   selectNode: act({ node: index }, ({ node }) => ({ select: { node } })),
   clearSelection: act({}, () => ({ select: null })),
   openTab: act({ tab: oneOf('charts', 'gantt', 'queue', 'raft', 'terminal', 'events', 'invariants', 'compare', 'now', 'automation') }, ({ tab }) => ({ open_tab: tab })),
+  colorBy: act({ by: oneOf('account', 'job', 'state', 'utilization', 'wait', 'term') }, ({ by }) => ({ colour_by: by === 'utilization' ? 'utilisation' : by })),
   colourBy: act({ by: oneOf('account', 'job', 'state', 'utilisation', 'wait', 'term') }, ({ by }) => ({ colour_by: by })),
   setCaptions: { rules: { on: oneOf(true, false) }, line: ({ on }) => `captions ${on}` },
   resetCamera: act({}, () => 'home'),
@@ -102,17 +103,17 @@ const ENVELOPE = {
 export function readRequest(data) {
   if (!isRecord(data) || data.target !== 'switchyard') return undefined;
   const id = /** @type {Id} */ (ENVELOPE.id.fits(data.id) ? data.id : undefined);
-  if (data.version !== VERSION) return { id, problem: { code: 'version', message: `This page takes messages with version: ${VERSION}.` } };
+  if (data.version !== VERSION) return { id, problem: { code: 'version', message: `Unsupported message version. Set "version" to ${VERSION}.` } };
   const invalid = (/** @type {string} */ message) => ({ id, problem: { code: 'invalid', message } });
-  const inEnvelope = mistake('A request', data, ENVELOPE);
+  const inEnvelope = mistake('the request', data, ENVELOPE);
   if (inEnvelope) return invalid(inEnvelope);
 
   const type = String(data.type);
   const payload = isRecord(data.payload) ? data.payload : {};
   const isCommand = type === 'command';
-  if (isCommand && !name.fits(payload.name)) return invalid(`A command needs "name" to be ${name.expected}.`);
+  if (isCommand && !name.fits(payload.name)) return invalid(`In a command, "name" must be ${name.expected}.`);
   const { rules, line } = isCommand ? COMMANDS[String(payload.name)] : FORMS[type];
-  const inPayload = isCommand ? mistake(`The command ${payload.name}`, payload, { name, ...rules }) : mistake(`The payload of ${type}`, payload, rules);
+  const inPayload = isCommand ? mistake(`the ${payload.name} command`, payload, { name, ...rules }) : mistake(`the ${type} payload`, payload, rules);
   return inPayload ? invalid(inPayload) : { id, request: { type, payload, line: line(/** @type {never} */ (payload)) } };
 }
 
@@ -124,9 +125,9 @@ export function readRequest(data) {
 function mistake(what, record, rules) {
   const keys = Object.keys(rules);
   const wrong = keys.find((key) => !rules[key].fits(record[key]));
-  if (wrong) return `${what} needs "${wrong}" to be ${rules[wrong].expected}.`;
+  if (wrong) return `In ${what}, "${wrong}" must be ${rules[wrong].expected}.`;
   const hasOthers = Object.keys(record).some((key) => !keys.includes(key) && record[key] !== undefined);
-  return hasOthers ? `${what} has an unknown key; it takes ${keys.join(', ') || 'none'}.` : undefined;
+  return hasOthers ? `Unknown key in ${what}. Allowed keys: ${keys.join(', ') || 'none'}.` : undefined;
 }
 
 /**

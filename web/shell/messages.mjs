@@ -11,8 +11,8 @@ import { runWhile } from './sight.mjs';
 /** @import { Id, Problem } from './messages-requests.mjs' */
 
 const STATE_EVERY_MS = 100;
-const BUSY = { code: 'busy', message: 'Too many requests; wait for the answers, and send at most 30 a second.' };
-const SHELL_EVENTS = { leave: 'The visitor left the figure.', loading: 'Switchyard is loading.' };
+const BUSY = { code: 'busy', message: 'Too many requests. Wait for responses, and send at most 30 requests per second.' };
+const SHELL_EVENTS = { leave: 'The user moved the focus out of the figure.', loading: 'Switchyard is loading.' };
 
 const root = document.documentElement;
 const queue = new RequestQueue();

@@ -7,14 +7,14 @@ import { options } from './options.mjs';
 
 /** @type {Record<string, { title: string, about?: string, buttons: Record<string, string> }>} */
 const CARDS = {
-  fetch: { title: 'Opening the link', buttons: { cancel: 'Cancel' } },
-  reading: { title: 'Opening the link', about: 'Your files stay in this browser.', buttons: { cancel: 'Cancel' } },
-  replay: { title: 'Opening the link', about: 'Its run begins in the middle of a workload.', buttons: { cancel: 'Cancel' } },
-  progress: { title: 'Opening the link', about: 'The run is played again up to the link’s moment.', buttons: { stop: 'Stop here', cancel: 'Cancel' } },
+  fetch: { title: 'Opening link', buttons: { cancel: 'Cancel' } },
+  reading: { title: 'Opening link', about: 'Your files stay in this browser.', buttons: { cancel: 'Cancel' } },
+  replay: { title: 'Opening link', about: 'This simulation starts partway through a workload.', buttons: { cancel: 'Cancel' } },
+  progress: { title: 'Opening link', about: 'Replaying the simulation up to the time in the link.', buttons: { stop: 'Stop here', cancel: 'Cancel' } },
   trace: {
-    title: 'This Switchyard link is about a private trace',
-    about: 'The trace stayed with the sender: the link has only what was done to it. Your copy stays in this browser, too.',
-    buttons: { pick: 'Choose the file', cancel: 'Cancel' },
+    title: 'This link needs a trace file',
+    about: 'The link contains the sender’s actions, but not their trace. Open your own copy of the trace to continue. It stays in this browser.',
+    buttons: { pick: 'Choose file', cancel: 'Cancel' },
   },
 };
 
@@ -27,7 +27,7 @@ function build(kind) {
   const { title, about = '', buttons } = CARDS[kind];
   // Progress changes too often to be read aloud.
   const status = make('p', { role: kind === 'progress' ? null : 'status' });
-  const bar = make('progress', { hidden: kind === 'fetch' || kind === 'trace', ariaLabel: kind === 'reading' ? 'Read so far' : 'Simulated so far' });
+  const bar = make('progress', { hidden: kind === 'fetch' || kind === 'trace', ariaLabel: kind === 'reading' ? 'File reading progress' : 'Simulation progress' });
   const row = Object.entries(buttons).map(([name, words]) => {
     const onclick = name === 'pick' ? () => pickFile() : () => { pressed = name; };
     return make('button', { onclick, className: name === 'cancel' ? '' : 'first' }, words);

@@ -39,6 +39,6 @@ function fromApp() {
   try {
     return String(window.wasmBindings?.switchyard_report?.() ?? '');
   } catch (error) {
-    return `the app could not report: ${error}`;
+    return `Failed to get the simulation state: ${error}`;
   }
 }

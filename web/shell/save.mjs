@@ -20,7 +20,7 @@ function download(name, blob) {
 
 /** @param {string} name */
 function noPicture(name) {
-  notify(`The browser could not make ${name}. Take a screenshot instead.`);
+  notify(`The browser couldn’t create ${name}. Take a screenshot instead.`);
 }
 
 /** @param {string} name @param {HTMLCanvasElement} canvas */
@@ -63,5 +63,5 @@ export function scene(name, [left, top, width, height]) {
 
 /** @param {string} text */
 export async function copy(text) {
-  notify((await copyText(text)) ? 'Copied.' : 'The browser does not let this page copy. Type the text as it is shown.');
+  notify((await copyText(text)) ? 'Copied.' : 'The browser blocked access to the clipboard, so nothing was copied.');
 }

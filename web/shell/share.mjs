@@ -24,10 +24,10 @@ export function share(fragment, about, report) {
   // Hugo drops HTML from Markdown.
   const shortcode = `{{< switchyard state="${fragment}" >}}`;
   const texts = fragment
-    ? [['Copy link', 'Link', url], ['Copy as embed', 'HTML for your page', embed], ['Copy for Hugo', 'Shortcode', shortcode], ['Copy report', 'Report', `${report}\nLink: ${url}`]]
+    ? [['Copy link', 'Link', url], ['Copy embed code', 'Embed code', embed], ['Copy Hugo shortcode', 'Shortcode', shortcode], ['Copy report', 'Report', `${report}\nLink: ${url}`]]
     : [['Copy report', 'Report', report]];
   const field = make('textarea', { readOnly: true, rows: 5, spellcheck: false, ariaLabel: texts[0][1], value: texts[0][2] });
-  const warning = url.length > SAFE_LENGTH ? `The link has ${url.length.toLocaleString('en')} characters; some chat programs cut it.` : '';
+  const warning = url.length > SAFE_LENGTH ? `This link is ${url.length.toLocaleString('en')} characters long. Some chat apps may truncate it.` : '';
   const status = make('p', { className: 'fine', role: 'status' }, warning);
 
   /** @param {string} name @param {string} text */
@@ -40,7 +40,7 @@ export function share(fragment, about, report) {
       // The older way needs no permission, and works without HTTPS.
       copied = document.execCommand('copy');
     }
-    status.textContent = copied ? `${name} copied.` : 'The browser does not let this page copy. The text is selected: copy it yourself.';
+    status.textContent = copied ? `${name} copied.` : 'The browser blocked access to the clipboard. Copy the selected text manually.';
   }
 
   const buttons = texts.map(([words, name, text]) => make('button', { onclick: () => copy(name, text) }, words));

@@ -38,7 +38,7 @@ async function readScript(src) {
   const script = Object.assign(document.createElement('script'), { src, className: 'data', base64: '' });
   await new Promise((resolve, reject) => {
     script.onload = resolve;
-    script.onerror = () => reject(new Error(`${src} could not be loaded`));
+    script.onerror = () => reject(new Error(`Failed to load ${src}`));
     document.head.append(script);
   }).finally(() => script.remove());
   const text = atob(script.base64);

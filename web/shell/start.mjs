@@ -6,7 +6,7 @@ import { bindings, build } from './site.mjs';
 start().catch((reason) => window.switchyardShell.fail('start', reason));
 
 async function start() {
-  if (!build.module) throw new Error('the script #app lacks data-module');
+  if (!build.module) throw new Error('The #app script has no data-module attribute');
   // The request leaves first, because trying WebGL2 can take a tenth of a second.
   const download = new AbortController();
   const parts = Promise.all([downloadModule(build.module, download.signal), import(bindings)]);

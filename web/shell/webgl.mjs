@@ -1,8 +1,10 @@
 // Whether this browser can draw the app.
 
-/** Tries to make a WebGL2 context and gives it back at once: browsers allow few of them. */
+/** Tries to create a WebGL2 context. */
 export function hasWebGl2() {
   const context = document.createElement('canvas').getContext('webgl2');
-  context?.getExtension('WEBGL_lose_context')?.loseContext();
+  // Most browsers allow only a few contexts, so release this one right away. Firefox allows hundreds, and would log
+  // "WebGL context was lost", which looks like a failure.
+  if (!navigator.userAgent.includes('Firefox/')) context?.getExtension('WEBGL_lose_context')?.loseContext();
   return context !== null;
 }

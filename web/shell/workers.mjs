@@ -40,7 +40,7 @@ function attached(files) {
 export function start(module, service, text, files) {
   /** @type {string[]} */
   const replies = [];
-  const fail = () => replies.push(JSON.stringify({ Err: 'the browser could not start a web worker' }));
+  const fail = () => replies.push(JSON.stringify({ Err: 'the browser couldn’t start a web worker' }));
   /** @type {Uint8Array[]} */
   const chunks = [];
   /** @type {number[]} */

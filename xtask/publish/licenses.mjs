@@ -1,4 +1,4 @@
-// The licence texts of all that is linked into a program, from the crates' own files.
+// The license texts of all that is linked into a program, from the crates' own files.
 // node xtask/publish/licenses.mjs PACKAGE TARGET prints them.
 
 import { execFileSync } from 'node:child_process';
@@ -29,13 +29,13 @@ function linkedCrates(name, target) {
   const known = JSON.parse(cargo('metadata', '--format-version', '1', '--filter-platform', target)).packages;
   return [...new Set(tree.match(/^\S+ v\S+/gm))].sort().map((line) => {
     const crate = known.find(({ name, version }) => line === `${name} v${version}`);
-    if (!crate) throw new Error(`"cargo metadata" does not list ${line}, so its licence can't be found.`);
+    if (!crate) throw new Error(`"cargo metadata" does not list ${line}, so its license can't be found.`);
     return crate;
   });
 }
 
 /**
- * The crate's licence files, and the standard text if it was packaged without its own.
+ * The crate's license files, and the standard text if it was packaged without its own.
  * @param {Pick<Crate, 'name' | 'license' | 'authors' | 'manifest_path'>} crate
  */
 export function textsOf({ name, license, authors, manifest_path }) {
@@ -47,7 +47,7 @@ export function textsOf({ name, license, authors, manifest_path }) {
   if (license?.includes('Apache-2.0')) return [...texts, read(CHECKOUT, 'LICENSE-APACHE')];
   const holders = authors.join(', ') || `The ${name} authors`;
   if (license === 'MIT') return [...texts, read(CHECKOUT, 'LICENSE-MIT').replace(/^Copyright.*/m, () => `Copyright (c) ${holders}`)];
-  throw new Error(`The crate ${name} (${license}) has no licence file; give xtask/publish/licenses.mjs its text.`);
+  throw new Error(`The crate ${name} (${license}) has no license file. Add its text to xtask/publish/licenses.mjs.`);
 }
 
 /**
@@ -79,7 +79,7 @@ export function licenses(name, target) {
   }
   const list = parts.map(({ part, terms }) => `${part}: ${terms}`);
   const texts = [...distinct.values()].map(({ text, covered }) => `\n${RULE}\n${[...covered].join('\n')}\n${RULE}\n\n${text}`);
-  return ['Switchyard contains the following software. The licence texts follow the list.\n', ...list, ...texts, ''].join('\n');
+  return ['Switchyard contains the following software. The license texts follow the list.\n', ...list, ...texts, ''].join('\n');
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) process.stdout.write(licenses(process.argv[2], process.argv[3]));

@@ -6,9 +6,11 @@ import { parseArgs } from 'node:util';
 import { BEST_QUALITY, Compressor } from './compress.mjs';
 import { CHECKOUT, readFolder, sha256, writeFolder } from './files.mjs';
 import { licenses } from './licenses.mjs';
+import { MINIMAL_ZIP, minimalFolder } from './minimal.mjs';
 import { publishedPage } from './page.mjs';
+import { zip } from './zip.mjs';
 
-const USAGE = 'node xtask/publish/main.mjs SITE NEW_FOLDER [--url ADDRESS] [--quality 0..11]';
+const USAGE = 'node xtask/publish/main.mjs SITE NEW_FOLDER [--url URL] [--quality 0..11]';
 const COMPRESSED = /\.(html|css|m?js|json|svg|ttf|txt|wasm)$/;
 /** A compressed copy would hide an owner's change to a lab, and copies of the fallback scripts would be a fifth of the folder. */
 const LEFT_PLAIN = /^(labs|incidents|hugo)\/|\.data\.js$/;
@@ -18,19 +20,22 @@ async function main() {
   const [site, folder] = positionals;
   const quality = Number(values.quality ?? BEST_QUALITY);
   if (positionals.length !== 2 || !(quality >= 0 && quality <= BEST_QUALITY)) throw new Error(`Usage: ${USAGE}`);
-  if (existsSync(folder)) throw new Error(`${folder} exists; remove it, or name a new folder.`);
+  if (existsSync(folder)) throw new Error(`${folder} already exists. Remove it, or choose a new folder.`);
   const address = values.url === undefined ? undefined : new URL(values.url.replace(/\/?$/, '/'));
   const compressor = new Compressor(resolve(CHECKOUT, process.env.CARGO_TARGET_DIR ?? 'target', 'compressed'));
 
   const { files, firstVisit, version } = await publishedPage(site, compressor, address);
   for (const [name, bytes] of readFolder(join(CHECKOUT, 'web/hugo'), 'hugo/')) files.set(name, bytes);
-  files.set('opengraph.png', readFileSync(join(CHECKOUT, 'web/poster/opengraph.png')));
+  files.set('opengraph.png', readFileSync(join(CHECKOUT, 'assets/poster/opengraph.png')));
   const notices = [licenses('switchyard-app', 'wasm32-unknown-unknown'), files.get('manual/notices.txt')];
   files.set('licenses.txt', Buffer.from(notices.join('\n\n')));
+  files.set(MINIMAL_ZIP, zip(minimalFolder(files), 'switchyard'));
+  files.set('examples/index.html', Buffer.from(String(files.get('examples/index.html')).replace('id="download" hidden', 'id="download"')));
 
   /** @type {import('./size.mjs').Manifest['files']} */
   const sizes = {};
   for (const [name, bytes] of [...files].sort(([a], [b]) => (a < b ? -1 : 1))) {
+    if (name.endsWith('.wasm.gz')) continue;
     sizes[name] = { sha256: sha256(bytes), bytes: bytes.length };
     if (!COMPRESSED.test(name) || LEFT_PLAIN.test(name)) continue;
     const [gzip, brotli] = [compressor.gzip(bytes), compressor.brotli(bytes, quality)];

@@ -8,7 +8,7 @@ import { readFolder, sha256 } from './files.mjs';
 /** @import { Compressor } from './compress.mjs' */
 /** @import { Files } from './files.mjs' */
 
-/** The loading card's. The others are fetched only when a dialog needs them; the app has its own inside the module. */
+/** The poster's. The others are fetched only when a dialog needs them; the app has its own inside the module. */
 const FIRST_FONTS = /sans-condensed-[46]00/;
 
 /**
@@ -33,7 +33,8 @@ export async function publishedPage(site, compressor, address) {
   const fetched = [...files].filter(([name]) => /^(labs|incidents|snapshots)\//.test(name));
   for (const [name, bytes] of fetched) files.set(`${name}.data.js`, asScript(bytes));
   files.set(`${worker}.data.js`, asScript(workerCode));
-  files.set(`${module}.gz.data.js`, asScript(compressor.gzip(wasm)));
+  const gzip = compressor.gzip(wasm);
+  files.set(`${module}.gz`, gzip).set(`${module}.gz.data.js`, asScript(gzip));
   const version = sha256([module, ...fetched.sort()].join()).slice(0, 16);
 
   const head = [
@@ -77,7 +78,7 @@ export function openGraph(html, address) {
     image: `${folder}opengraph.png`,
     'image:width': 1200,
     'image:height': 630,
-    'image:alt': 'Racks of GPUs, five controllers and a queue of jobs',
+    'image:alt': 'Racks of GPUs, five Raft replicas, and a queue of jobs',
   };
   // No og:url: a service would put it in place of the link that was sent, and lose the state in the fragment.
   const lines = Object.entries(tags).map(([name, content]) => `<meta property="og:${name}" content="${content}">`);
@@ -103,7 +104,7 @@ function addAsset(files, plainName, content) {
 /** @param {Files} files @param {string} name */
 function take(files, name) {
   const bytes = files.get(name);
-  if (!bytes) throw new Error(`The site lacks ${name}; build it with "cargo xtask build".`);
+  if (!bytes) throw new Error(`The site has no ${name}. Build it with "cargo xtask build".`);
   files.delete(name);
   return bytes;
 }
@@ -111,6 +112,6 @@ function take(files, name) {
 /** @param {string} html @param {RegExp} pattern */
 function find(html, pattern) {
   const found = html.match(pattern)?.[1];
-  if (!found) throw new Error(`index.html has nothing like ${pattern}; it must come from "cargo xtask build".`);
+  if (!found) throw new Error(`index.html doesn't match ${pattern}. Build it with "cargo xtask build".`);
   return found;
 }

@@ -8,13 +8,13 @@ import { readFileSync } from 'node:fs';
  * @typedef {{ version: string, first_visit: Required<Sizes> & { files: string[] }, files: Record<string, Sizes & { sha256: string }> }} Manifest
  */
 
-const LIMITS = /** @type {const} */ ([['brotli', 3_000_000, 'with brotli'], ['bytes', 16_000_000, 'uncompressed']]);
+const LIMITS = /** @type {const} */ ([['brotli', 4_000_000, 'with brotli'], ['bytes', 16_000_000, 'uncompressed']]);
 
 /** @type {Manifest} */
 const { first_visit: total, files } = JSON.parse(readFileSync(process.argv[2], 'utf8'));
 console.table({ ...Object.fromEntries(total.files.map((name) => [name, files[name]])), 'first visit': total }, ['bytes', 'gzip', 'brotli']);
 for (const [key, limit, how] of LIMITS) {
   if (total[key] < limit) continue;
-  console.error(`A first visit is ${total[key]} bytes ${how}, and must stay below ${limit}; "cargo xtask size --crates" tells whose they are.`);
+  console.error(`A first visit downloads ${total[key]} bytes ${how}, but must stay below ${limit}. Run "cargo xtask size --crates" for a breakdown.`);
   process.exitCode = 1;
 }

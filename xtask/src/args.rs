@@ -4,23 +4,30 @@ use crate::problem::{Outcome, Problem};
 
 /// The answer to `cargo xtask help`.
 pub(crate) const HELP: &str = "\
-cargo xtask serve [--port N] [--release]   build the site, serve it on http://127.0.0.1:8080, rebuild on change
-cargo xtask build [--release]              build the site into dist/
-cargo xtask dist [--url ADDRESS]           make dist/ the folder to publish: bundled, compressed, with the manual (needs Node.js)
-cargo xtask docs                           build the manual into dist/manual/, and check its links
-cargo xtask test                           everything: format, lints, tests, tidy, packaging, the site, browser tests
-cargo xtask check-package                  package the crates, install the command into the target directory, run it
-cargo xtask check-trunk [--release]        build the site, and compare it with what Trunk builds
-cargo xtask measure                        scheduler and world in WebAssembly beside native (needs Node.js)
-cargo xtask size [--crates]                what a first visit weighs, and whose the bytes are
-cargo xtask tidy                           the house rules that a machine can watch
-cargo xtask help                           this text
+Build, serve, and test Switchyard
 
---release   the module as it is published: optimised as a whole, a third of the bytes
---port N    serve on another port
---url       where the folder will lie; link previews need the full address of their picture
+Usage: cargo xtask <TASK> [OPTIONS]
 
-The first build compiles Bevy's core and wasm-bindgen, which takes some minutes. CARGO_TARGET_DIR chooses where they are kept.";
+Tasks:
+  serve [--port N] [--release]  Build and serve the site, and rebuild it when files change
+  build [--release]             Build the site into dist/
+  dist [--url URL]              Build the site for publishing, and the npm package (needs Node.js)
+  docs                          Build the manual into dist/manual/ and check its links
+  test                          Run all checks, including the browser tests
+  check-package                 Package the crates, then install and run the command-line tool
+  check-trunk [--release]       Check that Trunk builds the same site
+  measure                       Benchmark WebAssembly against native code (needs Node.js)
+  size [--crates]               Report the download size of a first visit
+  tidy                          Check the repository's conventions
+  help                          Print this help
+
+Options:
+  --release  Optimize the WebAssembly module as for publishing (slower to build, a third of the size)
+  --port N   Port to serve on at 127.0.0.1 [default: 8080]
+  --url URL  URL that the site will be published at, for link previews
+  --crates   Break the size down by crate
+
+The first build takes several minutes. Set CARGO_TARGET_DIR to choose where build artifacts are kept.";
 
 /// The port on which the site is served unless the visitor says otherwise.
 const PORT: u16 = 8080;
@@ -84,7 +91,9 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
             "--url" if task == "dist" => url = Some(parse_url(arguments.next())?),
             "--port" if task == "serve" => port = parse_port(arguments.next())?,
             _ => {
-                return Err(Problem::new(format!("`cargo xtask {task}` doesn't know {argument:?}.")));
+                return Err(Problem::new(format!(
+                    "Unexpected argument {argument:?} for `cargo xtask {task}`."
+                )));
             }
         }
     }
@@ -100,7 +109,7 @@ pub(crate) fn parse(mut arguments: impl Iterator<Item = String>) -> Outcome<Task
         "check-trunk" => Ok(Task::CheckTrunk { release }),
         "tidy" => Ok(Task::Tidy),
         "test" => Ok(Task::Test),
-        _ => Err(Problem::new(format!("There is no task {task:?}."))),
+        _ => Err(Problem::new(format!("Unknown task {task:?}."))),
     }
 }
 
@@ -108,7 +117,9 @@ fn parse_port(value: Option<String>) -> Outcome<u16> {
     let value = value.unwrap_or_default();
     match value.parse() {
         Ok(port) if port > 0 => Ok(port),
-        _ => Err(Problem::new(format!("--port wants a number from 1 to 65535, not {value:?}."))),
+        _ => Err(Problem::new(format!(
+            "Invalid value {value:?} for --port. Expected a number from 1 to 65535."
+        ))),
     }
 }
 
@@ -117,7 +128,7 @@ fn parse_url(value: Option<String>) -> Outcome<String> {
     match value.split_once("://") {
         Some(("http" | "https", rest)) if !rest.is_empty() && !rest.contains(['?', '#', ' ']) => Ok(value),
         _ => Err(Problem::new(format!(
-            "--url wants the address of a folder, such as https://example.org/switchyard/, not {value:?}."
+            "Invalid value {value:?} for --url. Expected a folder URL, such as https://example.org/switchyard/."
         ))),
     }
 }

@@ -14,23 +14,23 @@ pub(crate) fn build(release: bool) -> Outcome<PathBuf> {
     tools::ensure_wasm_target()?;
     // The short step first, so that the count of the long one is all that is left.
     compile_bindgen()?;
-    step("Compiling the page", "the first time some minutes, then about one", || {
+    step("Compiling the app", "several minutes the first time, then about one", || {
         let package = ["build", "--locked", "--package", "switchyard-app"];
         compile(cargo(&package).args(["--target", tools::WASM, "--profile", profile]))
     })?;
     let module = paths::target().join(tools::WASM).join(profile).join("switchyard-app.wasm");
     let app = App { folder: paths::target().join("bindgen").join(profile) };
-    step("Writing the site", "seconds", || {
+    step("Assembling the site", "a few seconds", || {
         run(command(bindgen()).arg(format!("--out-dir={}", app.folder.display())).arg(&module))?;
         page::assemble(&paths::root(), &app, &paths::site())
     })?;
-    println!("The site is in {}.", paths::site().display());
+    println!("Built the site in {}.", paths::site().display());
     Ok(paths::site())
 }
 
 /// Compiles `xtask/bindgen`.
 pub(crate) fn compile_bindgen() -> Outcome {
-    step("Compiling wasm-bindgen", "the first time a minute or two", || {
+    step("Compiling wasm-bindgen", "a minute or two the first time", || {
         compile(&mut cargo(&["build", "--locked", "--package", "switchyard-bindgen", "--profile", "tool"]))
     })
 }

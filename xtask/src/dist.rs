@@ -13,7 +13,10 @@ pub(crate) fn dist(url: Option<&str>) -> Outcome {
     build::build(true)?;
     package(url)?;
     size::size()?;
-    println!("Copy {} to any static host; docs/publishing.md says how.", paths::site().display());
+    step("Packing the npm package", "a few seconds", || {
+        run(command("node").arg("xtask/publish/npm.mjs").arg(paths::site()).arg(paths::target().join("npm")))
+    })?;
+    println!("\nCopy {} to any static host. See docs/publishing.md for details.", paths::site().display());
     Ok(())
 }
 
@@ -26,7 +29,7 @@ pub(crate) fn package(url: Option<&str>) -> Outcome {
 
 /// Replaces `folder` by the published form of the built site.
 pub(crate) fn package_into(folder: &Path, url: Option<&str>) -> Outcome {
-    step("Bundling and compressing", "a minute if the module has changed", || {
+    step("Bundling and compressing", "about a minute if the module changed", || {
         page::replace_folder(folder, |next| {
             let url = url.map(|url| format!("--url={url}"));
             run(command("node").arg("xtask/publish/main.mjs").arg(paths::site()).arg(next).args(url))

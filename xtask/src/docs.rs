@@ -16,15 +16,16 @@ use crate::run::{command, run, step};
 pub(crate) fn docs() -> Outcome {
     let folder = paths::site().join("manual");
     build(&folder)?;
-    println!("The manual begins at {}.", folder.join("index.html").display());
+    println!("Built the manual. Open {} to read it.", folder.join("index.html").display());
     Ok(())
 }
 
 /// Replaces `folder` by the manual. If the page lies in the folder above, the manual links to it.
 pub(crate) fn build(folder: &Path) -> Outcome {
     let mdbook = mdbook::ensure()?;
-    let failed = |error| Problem::new(format!("The manual can't be built in {}: {error}.", folder.display()));
-    step("Writing the manual", "seconds", || {
+    let failed =
+        |error| Problem::new(format!("Failed to build the manual in {}: {error}.", folder.display()));
+    step("Building the manual", "a few seconds", || {
         let source = paths::target().join("manual-source");
         gather(&paths::root(), &source).map_err(failed)?;
         run(command(mdbook).arg("build").arg(&source).arg("--dest-dir").arg(folder))?;
@@ -33,7 +34,7 @@ pub(crate) fn build(folder: &Path) -> Outcome {
         if dead.is_empty() {
             return Ok(());
         }
-        Err(Problem::new(format!("Correct these links in docs/:\n{}", dead.join("\n"))))
+        Err(Problem::new(format!("Found broken links in docs/:\n{}", dead.join("\n"))))
     })
 }
 
@@ -45,7 +46,7 @@ fn gather(root: &Path, source: &Path) -> io::Result<()> {
     copy(&root.join("docs"), &source.join("docs"))?;
     fs::rename(source.join("docs/theme"), source.join("theme"))?;
     copy(&root.join("crates/panels/fonts"), &source.join("theme/fonts"))?;
-    copy(&root.join("web/icon.svg"), &source.join("theme/favicon.svg"))?;
+    copy(&root.join("assets/icons/icon.svg"), &source.join("theme/favicon.svg"))?;
     copy(&root.join("book.toml"), &source.join("book.toml"))
 }
 
@@ -72,6 +73,7 @@ fn finish(folder: &Path) -> io::Result<BTreeMap<String, String>> {
             let page = html::with_captions(&fs::read_to_string(folder.join(&name))?);
             let page = html::without_inline_scripts(&html::without_inline_styles(&page), &mut scripts);
             let page = html::without_repository_links(&page, in_site, in_repository);
+            let page = if in_site("embed.js") { html::with_live_examples(&page) } else { page };
             pages.insert(name, if in_site("index.html") { html::with_link_to_app(&page) } else { page });
         }
     }

@@ -7,8 +7,8 @@
 
 mod apt;
 mod args;
+mod browsers;
 mod build;
-mod chromium;
 mod dist;
 mod docs;
 mod measure;
@@ -35,14 +35,14 @@ fn main() -> ExitCode {
     let task = match args::parse(std::env::args().skip(1)) {
         Ok(task) => task,
         Err(problem) => {
-            eprintln!("{problem}\n\n{}", args::HELP);
+            eprintln!("error: {problem}\n\n{}", args::HELP);
             return ExitCode::from(2);
         }
     };
     match perform(&task) {
         Ok(()) => ExitCode::SUCCESS,
         Err(problem) => {
-            eprintln!("\nxtask: {problem}");
+            eprintln!("\nerror: {problem}");
             ExitCode::FAILURE
         }
     }

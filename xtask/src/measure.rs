@@ -10,7 +10,7 @@ const PACKAGE: &str = "switchyard-sim";
 pub(crate) fn measure() -> Outcome {
     tools::ensure_wasm_target()?;
     node::ensure_node()?;
-    step("Compiling both sides", "a minute", || {
+    step("Compiling the native and WebAssembly benchmarks", "about a minute", || {
         run(&mut cargo(&["build", "--release", "-p", PACKAGE, "--example", "measure"]))?;
         let wasm = ["--example", "measure_wasm", "--target", tools::WASM];
         run(cargo(&["build", "--release", "-p", PACKAGE]).args(wasm))

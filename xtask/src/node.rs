@@ -14,15 +14,15 @@ pub(crate) fn ensure_packages() -> Outcome {
     ensure_node()?;
     let lock = paths::root().join("package-lock.json");
     let wanted = std::fs::read(&lock)
-        .map_err(|error| Problem::new(format!("package-lock.json can't be read: {error}.")))?;
+        .map_err(|error| Problem::new(format!("Failed to read package-lock.json: {error}.")))?;
     if std::fs::read(stamp()).is_ok_and(|installed| installed == wanted) {
         return Ok(());
     }
-    step("Installing the packages of package.json", "about a minute", || {
+    step("Installing npm packages", "about a minute", || {
         run(command("npm").args(["ci", "--no-audit", "--no-fund"]))
     })?;
     std::fs::write(stamp(), wanted)
-        .map_err(|error| Problem::new(format!("node_modules can't be written: {error}.")))
+        .map_err(|error| Problem::new(format!("Failed to write to node_modules: {error}.")))
 }
 
 /// A copy of the lock file as of the last installation.
@@ -42,7 +42,7 @@ pub(crate) fn ensure_node() -> Outcome {
         return Ok(());
     }
     Err(Problem::new(format!(
-        "Node.js {OLDEST} or later with npm is needed here; install it from your system's packages \
+        "Node.js {OLDEST} or later is required, along with npm. Install it with your package manager \
          or from nodejs.org, and try again."
     )))
 }

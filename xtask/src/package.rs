@@ -12,7 +12,7 @@ pub(crate) fn check() -> Outcome<PathBuf> {
     step("Packaging the crates", "under a minute", || {
         run(&mut cargo(&["package", "--workspace", "--locked", "--allow-dirty", "--no-verify", "--quiet"]))
     })?;
-    step("Installing the command", "the first time some minutes", || {
+    step("Installing the command-line tool", "several minutes the first time", || {
         let root = paths::target().join("installed");
         let mut install = cargo(&["install", "--path", "crates/cli", "--locked", "--debug", "--force"]);
         run(install.arg("--root").arg(&root))?;

@@ -71,7 +71,7 @@ fn element(root: &Path, app: &App, site: &Path, link: &Link<'_>) -> Outcome<Stri
             ))
         }
         other => Err(Problem::new(format!(
-            "index.html has <link data-trunk rel=\"{other}\">, which xtask/src/page.rs doesn't know."
+            "index.html has <link data-trunk rel=\"{other}\">, which xtask/src/page.rs doesn't support."
         ))),
     }
 }
@@ -83,9 +83,9 @@ impl<'a> Link<'a> {
     fn attribute(&self, name: &str) -> Outcome<&'a str> {
         let key = format!(" {name}=\"");
         let value = self.0.split_once(&key).and_then(|(_, rest)| rest.split_once('"'));
-        value
-            .map(|(value, _)| value)
-            .ok_or_else(|| Problem::new(format!("index.html: <link{}> has no {name}=\"…\".", self.0)))
+        value.map(|(value, _)| value).ok_or_else(|| {
+            Problem::new(format!("index.html: <link{}> is missing the {name} attribute.", self.0))
+        })
     }
 }
 
@@ -95,7 +95,7 @@ fn replace_links(page: &str, mut element: impl FnMut(&Link<'_>) -> Outcome<Strin
     for part in parts {
         let (link, rest) = part
             .split_once('>')
-            .ok_or_else(|| Problem::new("index.html: a <link data-trunk> has no end."))?;
+            .ok_or_else(|| Problem::new("index.html: a <link data-trunk> tag is not closed."))?;
         built += &element(&Link(link))?;
         built += rest;
     }

@@ -21,7 +21,7 @@ pub(crate) fn step<T>(what: &str, how_long: &str, work: impl FnOnce() -> Outcome
     let result = work();
     let seconds = start.elapsed().as_secs();
     STEPS.with_borrow_mut(|steps| steps.push((what.to_owned(), seconds)));
-    result.inspect(|_| println!("== done in {seconds} s: {what}"))
+    result.inspect(|_| println!("== {what}: done in {seconds} s"))
 }
 
 /// A Markdown table of the steps so far, and of all the time since `start`.
@@ -97,19 +97,19 @@ fn spelled(command: &Command) -> String {
 fn failed(command: &Command, status: ExitStatus) -> Problem {
     let command = spelled(command);
     match status.code() {
-        Some(_) => Problem::new(format!("`{command}` failed; its own words above say why.")),
-        None => Problem::new(format!(
-            "`{command}` was ended from outside ({status}); perhaps memory ran out. Try again."
-        )),
+        Some(_) => Problem::new(format!("`{command}` failed. See its output above.")),
+        None => {
+            Problem::new(format!("`{command}` was killed ({status}). The system may have run out of memory."))
+        }
     }
 }
 
 fn not_run(command: &Command, error: &std::io::Error) -> Problem {
     let program = command.get_program().to_string_lossy();
     if error.kind() == ErrorKind::NotFound {
-        Problem::new(format!("`{program}` isn't on this machine; install it and try again."))
+        Problem::new(format!("`{program}` was not found. Install it and try again."))
     } else {
-        Problem::new(format!("`{program}` can't be started: {error}."))
+        Problem::new(format!("Failed to start `{program}`: {error}."))
     }
 }
 

@@ -10,7 +10,8 @@ use crate::problem::{Outcome, Problem};
 use crate::{build, paths};
 
 /// What the page is made from.
-const SOURCES: [&str; 6] = ["index.html", "Cargo.toml", "Cargo.lock", "src", "crates", "web"];
+const SOURCES: [&str; 8] =
+    ["index.html", "Cargo.toml", "Cargo.lock", "src", "crates", "web", "assets", "traces"];
 /// How often they are looked at.
 const PAUSE: Duration = Duration::from_secs(1);
 
@@ -19,14 +20,12 @@ pub(crate) fn serve(port: u16, release: bool) -> Outcome {
     // Before the long build, not after it.
     let server = Server::http(("127.0.0.1", port)).map_err(|error| {
         Problem::new(format!(
-            "Port {port} can't be used ({error}); choose another with `cargo xtask serve --port N`."
+            "Failed to listen on port {port}: {error}. Choose another port with `cargo xtask serve --port N`."
         ))
     })?;
     let mut built = newest(&paths::root());
     build::build(release)?;
-    println!(
-        "\n== Open http://127.0.0.1:{port}/ (Ctrl-C ends it; the page is built again when a file changes)"
-    );
+    println!("\n== Serving at http://127.0.0.1:{port}/ and watching for changes. Press Ctrl+C to stop.");
     std::thread::spawn(move || answer_all(&server, &paths::site()));
     loop {
         std::thread::sleep(PAUSE);
@@ -34,8 +33,8 @@ pub(crate) fn serve(port: u16, release: bool) -> Outcome {
         if changed != built {
             built = changed;
             match build::build(release) {
-                Ok(_) => println!("\n== Built again: reload http://127.0.0.1:{port}/"),
-                Err(problem) => println!("\nxtask: {problem} The page stays as it was."),
+                Ok(_) => println!("\n== Rebuilt. Reload http://127.0.0.1:{port}/ to see the changes."),
+                Err(problem) => println!("\nerror: {problem} Still serving the previous build."),
             }
         }
     }
@@ -70,7 +69,7 @@ fn answer(request: Request, site: &Path) -> std::io::Result<()> {
             kind.into_iter().chain(fresh).chain(open).for_each(|header| response.add_header(header));
             request.respond(response)
         }
-        None => request.respond(Response::from_string("There is no such file.").with_status_code(404)),
+        None => request.respond(Response::from_string("Not found").with_status_code(404)),
     }
 }
 
@@ -113,12 +112,22 @@ mod tests {
         let root = paths::root();
         let found = |url| file(&root, url).map(|(path, _)| path.strip_prefix(&root).unwrap().to_owned());
         assert_eq!(found("/"), Some("index.html".into()));
-        assert_eq!(found("/web/icon.svg?v=1"), Some("web/icon.svg".into()));
+        assert_eq!(found("/web/page.css?v=1"), Some("web/page.css".into()));
         for refused in
             ["/web", "/nothing", "/../main/index.html", "/web/../index.html", "/%2e%2e/x", "/.gitignore"]
         {
             assert_eq!(found(refused), None, "{refused}");
         }
+    }
+
+    #[test]
+    fn everything_that_the_page_includes_is_watched_here_and_by_trunk() {
+        let read = |name| std::fs::read_to_string(paths::root().join(name)).unwrap();
+        for link in read("index.html").split("<link data-trunk").skip(1) {
+            let path = link.split('>').next().unwrap().split("href=\"").nth(1).unwrap_or("src/");
+            assert!(SOURCES.contains(&path.split('/').next().unwrap()), "{path}");
+        }
+        assert!(read("Trunk.toml").contains(&format!("watch = {SOURCES:?}")));
     }
 
     #[test]

@@ -8,7 +8,7 @@ use crate::{build, dist, node, paths};
 pub(crate) fn size() -> Outcome {
     let mut folder = paths::site();
     if !folder.join("index.html").exists() {
-        return Err(Problem::new("There is no site; build it with `cargo xtask build --release`."));
+        return Err(Problem::new("The site hasn't been built. Run `cargo xtask build --release` first."));
     }
     node::ensure_packages()?;
     if !folder.join("manifest.json").exists() {

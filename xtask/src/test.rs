@@ -1,11 +1,11 @@
-//! `cargo xtask test`: everything that must hold, the quick checks first.
+//! `cargo xtask test`: runs all checks, the quick ones first.
 
 use std::path::Path;
 use std::time::Instant;
 
 use crate::problem::{Outcome, Problem};
 use crate::run::{answer, cargo, command, run, run_reading, step, step_table};
-use crate::{apt, build, chromium, dist, node, package, paths, size, tidy, tools, trunk};
+use crate::{apt, browsers, build, dist, node, package, paths, size, tidy, tools, trunk};
 
 /// Checks everything, stops at the first failure, and prints how long each step took.
 pub(crate) fn test() -> Outcome {
@@ -16,15 +16,16 @@ pub(crate) fn test() -> Outcome {
 }
 
 fn all_steps() -> Outcome {
-    step("Format", "seconds", || run(&mut cargo(&["fmt", "--all", "--check"])))?;
-    step("House rules", "seconds", tidy::tidy)?;
+    step("Formatting", "a few seconds", || run(&mut cargo(&["fmt", "--all", "--check"])))?;
+    step("Repository conventions", "a few seconds", tidy::tidy)?;
     node::ensure_packages()?;
-    step("Lints, JavaScript", "seconds", || run(command("npm").args(["run", "lint"])))?;
-    step("Lints, native", "the first time about two minutes", || lint(&["--workspace", "--all-targets"]))?;
+    step("Linting JavaScript", "a few seconds", || run(command("npm").args(["run", "lint"])))?;
+    step("Linting native code", "about two minutes the first time", || {
+        lint(&["--workspace", "--all-targets"])
+    })?;
     tools::ensure_wasm_target()?;
-    step("Lints, the page", "the first time about two minutes", lint_page)?;
-    let native =
-        step("Tests of the crates", "the first time about ten minutes, then about two", test_crates)?;
+    step("Linting the app", "about two minutes the first time", lint_page)?;
+    let native = step("Rust tests", "about ten minutes the first time, then about two", test_crates)?;
     let switchyard = package::check()?;
     // What is tested is what is published.
     build::build(true)?;
@@ -32,7 +33,7 @@ fn all_steps() -> Outcome {
     dist::package(None)?;
     size::size()?;
     let browser = test_in_browser(&switchyard)?;
-    println!("\nEverything holds: {native} tests of the crates and {browser} browser tests passed.");
+    println!("\nAll checks passed, including {native} Rust tests and {browser} browser tests.");
     Ok(())
 }
 
@@ -54,9 +55,9 @@ fn test_crates() -> Outcome<u32> {
 }
 
 fn test_in_browser(switchyard: &Path) -> Outcome<u32> {
-    let browser = chromium::ensure()?;
+    let browser = browsers::ensure()?;
     install_hugo()?;
-    step("Browser tests", "about eight minutes", || {
+    step("Browser tests", "about ten minutes", || {
         let mut passed = 0;
         let mut command = command("npm");
         command.args(["run", "test:browser"]).env("CHROMIUM", &browser).env("SWITCHYARD", switchyard);
@@ -81,7 +82,7 @@ fn some(passed: u32) -> Outcome<u32> {
     if passed > 0 {
         return Ok(passed);
     }
-    Err(Problem::new("No test ran; see above which tests were looked for."))
+    Err(Problem::new("No tests ran. See the output above."))
 }
 
 /// `test result: ok. 12 passed; 0 failed; ...`

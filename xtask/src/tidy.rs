@@ -40,9 +40,9 @@ pub(crate) fn tidy() -> Outcome {
     }
     match findings.len() {
         0 => {
-            println!("{} files are tidy.", files.len());
+            println!("Checked {} files and found no problems.", files.len());
             Ok(())
         }
-        count => Err(Problem::new(format!("{count} breaches of the house rules, listed above."))),
+        count => Err(Problem::new(format!("Convention violations found: {count}. See the list above."))),
     }
 }

@@ -16,10 +16,10 @@ pub(crate) fn ensure_wasm_target() -> Outcome {
     }
     if answer("rustup", &["--version"]).is_none() {
         return Err(Problem::new(format!(
-            "This compiler has no {WASM}; install Rust by rustup, or add that target to yours."
+            "The {WASM} target isn't installed. Add it to your Rust toolchain, or install Rust with rustup."
         )));
     }
-    step(&format!("Adding the target {WASM}"), "under a minute", || {
+    step(&format!("Adding the {WASM} target"), "under a minute", || {
         run(command("rustup").args(["target", "add", WASM]))
     })
 }

@@ -14,10 +14,10 @@ type Site = BTreeMap<PathBuf, Vec<u8>>;
 /// Compares with the site that was just built in the same profile, so that cargo has nothing to compile for Trunk.
 pub(crate) fn check(release: bool) -> Outcome {
     if answer("trunk", &["--version"]).is_none() {
-        println!("\n== Skipped: the comparison with Trunk, which is not installed.");
+        println!("\n== Skipping the comparison with Trunk, because Trunk isn't installed.");
         return Ok(());
     }
-    step("Comparing with Trunk", "seconds", || {
+    step("Comparing with Trunk", "a few seconds", || {
         let folder = paths::target().join("trunk");
         let problem =
             |error| Problem::new(format!("The comparison in {} failed: {error}.", folder.display()));

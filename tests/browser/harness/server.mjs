@@ -33,6 +33,7 @@ const BASE = '/some/folder/';
  * @property {string} [folder] what is served instead of the site
  * @property {boolean} [cors] false leaves out `Access-Control-Allow-Origin: *`, which GitHub Pages sends
  * @property {boolean} [brotli] sends the `.br` beside a file
+ * @property {string} [script] runs in the app's page before its own scripts
  * @property {(name: string, address: string) => Record<string, string>} [headers] more headers for a file
  */
 
@@ -40,7 +41,7 @@ const BASE = '/some/folder/';
  * Starts on a free port; answers the address, the files asked for so far with their bytes, and how to stop.
  * @param {Serving} [serving]
  */
-export async function serveSite({ folder = SITE, cors = true, brotli = false, headers = () => ({}) } = {}) {
+export async function serveSite({ folder = SITE, cors = true, brotli = false, script, headers = () => ({}) } = {}) {
   if (folder === SITE && !existsSync(join(SITE, 'index.html'))) throw new Error(`${SITE} has no index.html; run "cargo xtask build", or set SITE.`);
   /** @type {{ name: string, bytes?: number }[]} */
   const requests = [];
@@ -48,7 +49,8 @@ export async function serveSite({ folder = SITE, cors = true, brotli = false, he
     const path = new URL(request.url ?? '/', address).pathname.replace(/\/$/, '/index.html');
     const name = path.startsWith(BASE) ? path.slice(BASE.length) : path;
     const isEncoded = brotli && existsSync(join(folder, `${name}.br`));
-    const body = name === path ? undefined : await readFile(join(folder, isEncoded ? `${name}.br` : name)).catch(() => undefined);
+    const file = name === path ? undefined : await readFile(join(folder, isEncoded ? `${name}.br` : name)).catch(() => undefined);
+    const body = file && script && name === 'index.html' ? Buffer.from(String(file).replace(/<meta charset.*?>/, (meta) => `${meta}<script>${script}</script>`)) : file;
     requests.push({ name, bytes: body?.length });
     if (cors) response.setHeader('Access-Control-Allow-Origin', '*');
     if (!body) return response.writeHead(name === '/favicon.ico' ? 204 : 404).end();

@@ -51,16 +51,16 @@ impl Sizes {
 
 impl fmt::Display for Sizes {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(out, "| what | bytes |\n|---|---|")?;
+        writeln!(out, "| part | size |\n|---|---|")?;
         let mut row = |what: &str, bytes: usize| writeln!(out, "| {what} | {:.2} MB |", bytes as f64 / 1e6);
         row("data", self.data)?;
         let least = SMALL * self.code.values().sum::<usize>() as f64;
         let (mut large, small): (Vec<_>, Vec<_>) = self.code.iter().partition(|row| *row.1 as f64 >= least);
         large.sort_by_key(|row| std::cmp::Reverse(row.1));
         for (name, &bytes) in large {
-            row(&format!("code of {name}"), bytes)?;
+            row(&format!("{name} (code)"), bytes)?;
         }
-        row(&format!("code of {} other crates", small.len()), small.iter().map(|row| row.1).sum())
+        row(&format!("{} other crates (code)", small.len()), small.iter().map(|row| row.1).sum())
     }
 }
 
@@ -70,7 +70,7 @@ fn crate_of(symbol: &str) -> String {
     let paths = name.split(|c: char| !c.is_alphanumeric() && c != '_' && c != ':');
     let mut crates = paths.filter_map(|path| Some(path.split_once("::")?.0)).filter(|name| !name.is_empty());
     let other = crates.clone().find(|name| !matches!(*name, "core" | "alloc" | "std"));
-    other.or_else(|| crates.next()).unwrap_or("no name").to_owned()
+    other.or_else(|| crates.next()).unwrap_or("unnamed").to_owned()
 }
 
 #[cfg(test)]
@@ -84,7 +84,7 @@ mod tests {
             ("_ZN4core3fmt5write17h0123456789abcdefE", "core"),
             ("_ZN49_$LT$egui..ui..Ui$u20$as$u20$core..fmt..Debug$GT$3fmtE", "egui"),
             ("_ZN42_$LT$alloc..vec..Vec$LT$glam..Vec3$GT$$GT$4pushE", "glam"),
-            ("", "no name"),
+            ("", "unnamed"),
         ] {
             assert_eq!(crate_of(name), owner, "{name}");
         }

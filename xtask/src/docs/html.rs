@@ -28,6 +28,17 @@ pub(super) fn with_captions(page: &str) -> String {
     })
 }
 
+/// Runs each HTML example that follows the comment `<!-- live -->`, right below its code.
+pub(super) fn with_live_examples(page: &str) -> String {
+    replace(page, "<!-- live -->", "</code></pre>", |block| {
+        let (_, code) = block.rsplit_once('>')?;
+        let entities = [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&amp;", "&")];
+        let markup =
+            entities.iter().fold(code.to_owned(), |text, (entity, plain)| text.replace(entity, plain));
+        Some(format!("{block}</code></pre><script src=\"../embed.js\"></script>{markup}"))
+    })
+}
+
 /// Moves inline scripts into `files`, since a host may send the page's content security policy for the whole folder.
 pub(super) fn without_inline_scripts(page: &str, files: &mut BTreeMap<String, String>) -> String {
     replace(page, "<script>", "</script>", |script| {
@@ -74,7 +85,10 @@ pub(super) fn without_repository_links(
 /// Adds a link to the menu bar.
 pub(super) fn with_link_to_app(page: &str) -> String {
     let place = "<div class=\"right-buttons\">";
-    page.replace(place, &format!("{place}<a class=\"open-app\" href=\"../index.html\">Open the page</a>"))
+    page.replace(
+        place,
+        &format!("{place}<a class=\"open-app\" href=\"../index.html\">Open the simulator</a>"),
+    )
 }
 
 #[cfg(test)]
@@ -92,6 +106,16 @@ mod tests {
         ] {
             assert_eq!(without_repository_links(link, |path| path == "a.html", in_repository), wanted);
         }
+    }
+
+    #[test]
+    fn only_marked_examples_are_live() {
+        let block = "<pre><code>&lt;switch-yard t=&quot;1&quot;&gt;</code></pre>";
+        let live = r#"<script src="../embed.js"></script><switch-yard t="1">"#;
+        assert_eq!(
+            with_live_examples(&format!("{block}<!-- live -->{block}")),
+            format!("{block}{block}{live}")
+        );
     }
 
     #[test]

@@ -13,7 +13,7 @@ pub(super) fn dead(pages: &BTreeMap<String, String>, exists: impl Fn(&str) -> bo
             Some("is not relative")
         } else if let Some(target) = pages.get(path.trim_start_matches("./")) {
             let found = anchor.is_empty() || tags(target).any(|tag| attribute(tag, " id=\"") == Some(anchor));
-            (!found).then_some("names no heading")
+            (!found).then_some("doesn't match any heading")
         } else {
             (!exists(path)).then_some("does not exist")
         }
@@ -58,8 +58,8 @@ mod tests {
     #[test]
     fn each_mistake_is_named() {
         for (page, line) in [
-            (r#"<a href="b.html#text">"#, "b.html#text names no heading"),
-            (r##"<a href="#there">"##, "#there names no heading"),
+            (r#"<a href="b.html#text">"#, "b.html#text doesn't match any heading"),
+            (r##"<a href="#there">"##, "#there doesn't match any heading"),
             (r#"<img src="d.png">"#, "d.png does not exist"),
             (r#"<a href="/b.html">"#, "/b.html is not relative"),
             (r#"<link href="https://example.org/a">"#, "https://example.org/a is loaded from another site"),

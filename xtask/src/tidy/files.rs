@@ -28,7 +28,7 @@ impl File {
 pub(super) fn all() -> Outcome<Vec<File>> {
     let arguments = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
     let names = answer("git", &arguments).ok_or_else(|| {
-        Problem::new("git can't list the files here; install git, and work in a clone of the repository.")
+        Problem::new("Failed to list files with git. Install git, and run this in a clone of the repository.")
     })?;
     let mut files = Vec::new();
     for path in names.split('\0').filter(|name| !name.is_empty()) {

@@ -29,14 +29,14 @@ pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
         return;
     }
     let Some((_, allowed)) = MAY_IMPORT.iter().find(|(name, _)| *name == library) else {
-        let says = "a new crate: write down in xtask/src/tidy/imports.rs whom it may import";
+        let says = "unknown crate; list its allowed dependencies in xtask/src/tidy/imports.rs";
         findings.push(Finding::new(file, 0, says));
         return;
     };
     for (line, dependency) in dependencies(&file.text) {
         let ours = dependency.strip_prefix("switchyard-");
         if ours.is_some_and(|name| !allowed.contains(&name)) {
-            let says = format!("{library} may not import {dependency}");
+            let says = format!("{library} must not depend on {dependency}");
             findings.push(Finding::new(file, line, says));
         }
         let draws = DRAWING.iter().any(|name| dependency.starts_with(name));

@@ -12,12 +12,12 @@ const DETERMINISTIC: [&str; 9] =
 
 /// What they may not name, and why.
 const BANNED: [(&str, &str); 6] = [
-    ("HashMap", "its order differs between runs; use BTreeMap"),
-    ("HashSet", "its order differs between runs; use BTreeSet"),
-    ("std::time", "there is no wall clock below the app; use model::SimTime"),
-    ("std::thread", "there are no threads below the app"),
-    ("std::fs", "there are no files below the app; take bytes or strings"),
-    ("std::env", "there is no environment below the app; take a parameter"),
+    ("HashMap", "its iteration order is nondeterministic; use BTreeMap"),
+    ("HashSet", "its iteration order is nondeterministic; use BTreeSet"),
+    ("std::time", "deterministic crates can't read the wall clock; use model::SimTime"),
+    ("std::thread", "deterministic crates can't use threads"),
+    ("std::fs", "deterministic crates can't access files; take bytes or strings"),
+    ("std::env", "deterministic crates can't read the environment; take a parameter"),
 ];
 
 /// What no crate may name, but the one that draws with it.
@@ -39,12 +39,12 @@ pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
 
 fn check_shape(file: &File, findings: &mut Vec<Finding>) {
     if !file.text.starts_with("//!") {
-        let says = "the file must open with a `//!` sentence that says why it exists";
+        let says = "the file must start with a `//!` comment that explains its purpose";
         findings.push(Finding::new(file, 1, says));
     }
     let lines = file.text.lines().count();
     if lines > MOST_LINES {
-        let says = format!("{lines} lines; split it, {MOST_LINES} is the most");
+        let says = format!("the file has {lines} lines, but the limit is {MOST_LINES}; split it");
         findings.push(Finding::new(file, 0, says));
     }
 }
@@ -53,7 +53,7 @@ fn check_names(file: &File, library: &str, deterministic: bool, findings: &mut V
     for (number, line) in code_lines(&file.text) {
         for (name, drawer) in DRAWING {
             if drawer != library && names(line, name) {
-                let says = format!("`{name}` is named in {library}, which doesn't draw");
+                let says = format!("the {library} crate must not use `{name}`");
                 findings.push(Finding::new(file, number, says));
             }
         }
@@ -72,7 +72,7 @@ fn check_includes(file: &File, findings: &mut Vec<Finding>) {
             findings.push(Finding::new(
                 file,
                 number,
-                "a file outside the crate would be missing in its package",
+                "this includes a file outside the crate, which would be missing from its package",
             ));
         }
     }

@@ -24,11 +24,11 @@ const REGISTRIES: [&str; 5] = [
 pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     for (index, line) in file.text.lines().enumerate() {
         for path in MACHINE_PATHS.into_iter().filter(|path| starts_path(line, path)) {
-            let says = format!("{path:?} is a path of one machine");
+            let says = format!("{path:?} is a machine-specific path");
             findings.push(Finding::new(file, index + 1, says));
         }
         for host in REGISTRIES.into_iter().filter(|host| line.contains(host)) {
-            let says = format!("{host} is a registry; leave the choice to the machine");
+            let says = format!("{host} is a package registry; don't hard-code it");
             findings.push(Finding::new(file, index + 1, says));
         }
     }

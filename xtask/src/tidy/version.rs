@@ -6,7 +6,7 @@ use super::files::File;
 pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     let wanted = format!("<meta name=\"version\" content=\"{}\">", env!("CARGO_PKG_VERSION"));
     if file.path == "index.html" && !file.text.contains(&wanted) {
-        findings.push(Finding::new(file, 0, format!("it must hold {wanted}")));
+        findings.push(Finding::new(file, 0, format!("the file must contain {wanted}")));
     }
 }
 

@@ -1,7 +1,8 @@
-// What stands where on the poster: one moment of a busy yard, in metres.
+// Lays out a scene of scenes.mjs: the racks, the control plane and the queue, in meters.
 
 import { arc, block, bySide, drum, farFirst, line, onRing, place, sheet } from './shapes.mjs';
 
+/** @import { Scene } from './scenes.mjs' */
 /** @import { Group, Place } from './shapes.mjs' */
 
 /** @type {Record<string, string>} */
@@ -9,38 +10,22 @@ const ACCOUNT = {
   c: 'climate', f: 'fluids', g: 'genomics', l: 'language', m: 'materials', r: 'robotics', s: 'seismic', v: 'vision',
 };
 
-/** GPUs of each rack, lowest tray first; a dot is idle. */
-const RACKS = [
-  ['ffffvvvv', 'mmmmmmmm', 'vvvvvv..', 'cccccccc'],
-  ['cccccccc', '..llll..', 'gggggggg', 'cccccccc'],
-  ['s..g....', 'm.......', 'llllllll', 'llrr..cc'],
-  ['llllllll', 'llllllll', 'llllllll', 'cccccccc'],
-  ['cccccccc', 'cccccccc', 'rrrrrrrr', 'llllllll'],
-  ['cccccccc', 'cccccccc', 'gggggggg', 'llllllll'],
-  ['cccccccc', 'cccccccc', 'llllllll', 'llllllll'],
-  ['llllllll', 'llllllll', 'llllllll', 'llllllll'],
-];
+const RACK_COUNT = 8;
 const RACK_RADIUS = 6.6;
 const RACK_STEP = 1.14 / RACK_RADIUS;
 const GPU_PLACES = [[-1, -1], [0, -1], [1, -1], [-1, 0], [1, 0], [-1, 1], [0, 1], [1, 1]];
 
-/** @type {[number, string][]} Replicas from the left: entries in the log, and the material of the head. */
-const REPLICAS = [[9, 'head'], [10, 'head'], [11, 'leader'], [10, 'head'], [8, 'head']];
+const REPLICA_COUNT = 5;
 const REPLICA_STEP = (20.6 * Math.PI) / 180;
 
-/** @type {[string, number, number, number][]} Jobs from the gate outwards: account, nodes, GPUs per node, limit in hours. */
-const QUEUE = [
-  ['s', 4, 8, 8], ['g', 4, 4, 6], ['c', 2, 4, 3], ['l', 3, 6, 4], ['c', 1, 4, 2],
-  ['r', 1, 6, 3], ['g', 5, 8, 4], ['f', 2, 8, 6], ['m', 2, 6, 5], ['l', 3, 4, 6],
-];
-
-export function yard() {
-  return [...floor(), ...spine(), ...farFirst(RACKS.map(rack)), ...controlPlane(), ...queue(), ...signal()];
+/** @param {Scene} scene */
+export function cluster(scene) {
+  return [...floor(), ...spine(), ...farFirst(scene.racks.map(rack)), ...controlPlane(scene), ...queue(scene), ...signal()];
 }
 
 /** @param {number} index */
 function rackAngle(index) {
-  return (index - (RACKS.length - 1) / 2) * RACK_STEP;
+  return (index - (RACK_COUNT - 1) / 2) * RACK_STEP;
 }
 
 function floor() {
@@ -51,13 +36,13 @@ function floor() {
    * @param {number} to
    */
   const band = (inner, outer, from, to) => sheet([...arc(inner, from, to), ...arc(outer, from, to).reverse()], 'platform-t');
-  const tracks = RACKS.flatMap((_, index) =>
+  const tracks = Array(RACK_COUNT).fill(0).flatMap((_, index) =>
     [-0.05, 0.05].flatMap((side) => {
       const angle = rackAngle(index);
       return line([onRing(0.7, angle).at([side, 0, 0]), onRing(6.1, angle).at([side, 0, 0])], 'track');
     }),
   );
-  const end = rackAngle(RACKS.length - 0.4);
+  const end = rackAngle(RACK_COUNT - 0.4);
   return [
     ...band(RACK_RADIUS - 0.62, RACK_RADIUS + 0.62, -end, end),
     ...tracks,
@@ -70,7 +55,7 @@ function floor() {
 
 function spine() {
   const boxes = [-0.16, 0.16].map((angle) => onRing(RACK_RADIUS + 0.45, angle, 2.95));
-  const cables = RACKS.flatMap((_, index) => {
+  const cables = Array(RACK_COUNT).fill(0).flatMap((_, index) => {
     const leaf = onRing(RACK_RADIUS, rackAngle(index), 2.34).at([0, 0, 0]);
     return boxes.flatMap((box) => {
       const top = box.at([0, 0, 0]);
@@ -100,7 +85,7 @@ function rack(trays, index) {
     ...block(where, [0, 0, 0], [1, 0.08, 0.8], 'plinth'),
     ...block(where, [0, 0.08, -0.385], [0.94, 2.15, 0.03], 'back'),
     ...post(-0.485, -0.385), ...post(0.485, -0.385),
-    ...trays.flatMap((gpus, level) => tray(where, 0.18 + level * 0.55, gpus)),
+    ...trays.flatMap((gpus, level) => tray(where, 0.18 + level * 0.55, gpus.padEnd(8, gpus))),
     ...post(-0.485, 0.385), ...post(0.485, 0.385),
     ...block(where, [0, 2.23, 0], [1, 0.11, 0.74], 'box'),
     ...ports.flat(),
@@ -133,7 +118,7 @@ function tray(where, height, gpus) {
 /**
  * An upright rectangle that faces the front, about a point.
  * @param {Place} where
- * @param {number[]} centre
+ * @param {number[]} center
  * @param {number} width
  * @param {number} height
  */
@@ -144,7 +129,7 @@ function square(where, [x, y, z], width, height) {
 
 /**
  * @param {Place} where
- * @param {number[]} centre
+ * @param {number[]} center
  * @param {number} radius
  */
 function circle(where, [x, y, z], radius) {
@@ -154,29 +139,26 @@ function circle(where, [x, y, z], radius) {
   });
 }
 
-function controlPlane() {
-  const committed = 0.06 + 8.5 * 0.076;
-  const centres = REPLICAS.map((_, index) => onRing(2.85, (index - 2) * REPLICA_STEP, committed).at([0, 0, 0.22]));
-  const replicas = farFirst(REPLICAS.map(replica));
+/** @param {Scene} scene */
+function controlPlane({ leader, entries }) {
+  const replicas = farFirst(Array.from({ length: REPLICA_COUNT }, (_, index) => replica(entries, index === leader ? 'leader' : 'head', index)));
   /** @type {Group[]} */
   const drums = [[1.17, 0.62], [1.5, 0.5]].map(([angle, height]) => {
     const where = onRing(2.85, angle);
     return [where.at([0, 0, 0]), drum(where, [0, 0.03, 0], [0.26, 0.26], height, 40, 'service')];
   });
-  return [...farFirst(drums), ...replicas, ...line(centres, 'water')];
+  return [...farFirst(drums), ...replicas];
 }
 
 /**
- * @param {[number, string]} replica
+ * @param {number} entries
+ * @param {string} kind the material of the head
  * @param {number} index
  * @returns {Group}
  */
-function replica([entries, kind], index) {
+function replica(entries, kind, index) {
   const where = onRing(2.85, (index - 2) * REPLICA_STEP);
-  const slabs = Array.from({ length: entries }, (_, entry) => {
-    const term = entry < 1 ? 'term5' : entry < 5 ? 'term6' : 'term7';
-    return block(where, [0, 0.06 + entry * 0.076, 0], [0.44, 0.062, 0.44], term);
-  });
+  const slabs = Array.from({ length: entries }, (_, entry) => block(where, [0, 0.06 + entry * 0.076, 0], [0.44, 0.062, 0.44], 'log'));
   const top = 0.06 + entries * 0.076;
   const ring = Array.from({ length: 49 }, (_, step) => {
     const angle = (step / 48) * 2 * Math.PI;
@@ -203,14 +185,14 @@ function crownPoints(where, height) {
 }
 
 /**
- * The queue's curved track: `along` metres from the gate, `aside` metres toward the yard.
+ * The queue's curved track: `along` meters from the gate, `aside` meters toward the cluster.
  * @param {number} along
  */
 function lanePlace(along) {
   const radius = 8.5;
   const angle = along / radius;
-  const centre = [-0.4, 0, 3.75 - radius];
-  return place([centre[0] - radius * Math.sin(angle), 0, centre[2] + radius * Math.cos(angle)], angle);
+  const center = [-0.4, 0, 3.75 - radius];
+  return place([center[0] - radius * Math.sin(angle), 0, center[2] + radius * Math.cos(angle)], angle);
 }
 
 /**
@@ -222,10 +204,11 @@ function lane(from, to, aside) {
   return Array.from({ length: 31 }, (_, step) => lanePlace(from + ((to - from) * step) / 30 - 0.5).at([0, 0.01, aside]));
 }
 
-function queue() {
+/** @param {Scene} scene */
+function queue(scene) {
   let along = 0;
   /** @type {Group[]} */
-  const jobs = QUEUE.map(([account, nodes, gpus, hours]) => {
+  const jobs = scene.queue.map(([account, nodes, gpus, hours]) => {
     const width = nodes * 0.155;
     const where = lanePlace(along + width / 2);
     along += width + 0.2;

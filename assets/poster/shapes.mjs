@@ -1,7 +1,7 @@
-// Solids of the poster as SVG paths: blocks and drums standing on a place in the yard.
+// Solids of the poster as SVG paths: blocks and drums standing on a place in the cluster.
 
 import { distance, faces, project } from './camera.mjs';
-import { SIDES } from './colours.mjs';
+import { SIDES } from './colors.mjs';
 
 /** @typedef {{ at(point: number[]): number[], turn(direction: number[]): number[] }} Place */
 /** @typedef {{ name: string, path: string, side?: string }} Part */
@@ -21,7 +21,7 @@ export function place(origin, angle = 0) {
 }
 
 /**
- * The place at `radius` from the yard's centre, turned so that its front looks at the centre.
+ * The place at `radius` from the cluster's center, turned so that its front looks at the center.
  * @param {number} radius
  * @param {number} angle
  */
@@ -30,7 +30,7 @@ export function onRing(radius, angle, height = 0) {
 }
 
 /**
- * A block with its base centred on `base`; `size` is width, height, depth.
+ * A block with its base centered on `base`; `size` is width, height, depth.
  * @param {Place} where
  * @param {number[]} base
  * @param {number[]} size
@@ -95,7 +95,7 @@ export function sheet(points, name) {
 }
 
 /**
- * A line through the yard.
+ * A line through the cluster.
  * @param {number[][]} points
  * @param {string} name
  */

@@ -1,9 +1,9 @@
-// Draws the picture of link previews from the poster: `node web/poster/opengraph.mjs` rewrites opengraph.png. Needs Chromium.
+// Draws the picture of link previews from the poster: `node assets/poster/opengraph.mjs` rewrites opengraph.png. Needs Chromium.
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { launch } from '../../tests/browser/harness/browser.mjs';
-import { PAGE } from './colours.mjs';
+import { PAGE } from './colors.mjs';
 
 const read = (/** @type {string} */ path) => readFileSync(new URL(path, import.meta.url));
 const fonts = [400, 600].map((weight) => {
@@ -22,6 +22,6 @@ await page.setContent(`<!doctype html>
   h1 { margin: 0; font-size: 76px; font-weight: 600; }
 </style>
 ${read('poster.svg')}
-<header><h1>Switchyard</h1>A GPU cluster in a browser tab</header>`);
+<header><h1>Switchyard</h1>A GPU cluster simulator</header>`);
 await page.screenshot({ path: fileURLToPath(new URL('opengraph.png', import.meta.url)) });
 await browser.close();

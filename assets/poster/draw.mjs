@@ -1,12 +1,13 @@
-// Draws the still picture that the page shows until the app runs: `node web/poster/draw.mjs` rewrites poster.svg.
+// Draws the posters that are shown until the app is running. `node assets/poster/draw.mjs` rewrites the files named in scenes.mjs.
 
 import { writeFileSync } from 'node:fs';
 import { SIZE } from './camera.mjs';
-import { PAGE, rules, themed } from './colours.mjs';
-import { yard } from './yard.mjs';
+import { cluster } from './cluster.mjs';
+import { PAGE, rules, themed } from './colors.mjs';
+import { SCENES } from './scenes.mjs';
 
 /**
- * Neighbours of one name become one path.
+ * Neighbors of one name become one path.
  * @param {import('./shapes.mjs').Part[]} parts
  */
 function paths(parts) {
@@ -27,20 +28,21 @@ const pools = [
 ].map(([x, y, rx, ry, name]) => `<ellipse class="p-${name}" cx="${x}" cy="${y}" rx="${rx}" ry="${ry}"/>`);
 
 const lines =
-  `.p-track,.p-cable,.p-ring,.p-gold,.p-water{fill:none;stroke:${themed(PAGE.line)};stroke-width:4}.p-ring{stroke-width:5}` +
-  `.p-gold{stroke:${themed(PAGE.accent)};stroke-width:7}.p-water{stroke:${themed(PAGE.ink)};stroke-width:6}` +
+  `.p-track,.p-cable,.p-ring,.p-gold{fill:none;stroke:${themed(PAGE.line)};stroke-width:4}.p-ring{stroke-width:5}` +
+  `.p-gold{stroke:${themed(PAGE.accent)};stroke-width:7}` +
   '.p-pool{fill:url(#p-glow);opacity:.75}.p-pool-wide{fill:url(#p-glow)}' +
   `#p-glow stop{stop-color:${themed(PAGE.pool)}}.p-background{fill:${themed(PAGE.background)}}`;
 
-const svg = `<svg class="poster" xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${SIZE.join(' ')}" preserveAspectRatio="xMidYMid slice" aria-hidden="true">
+/** @param {import('./scenes.mjs').Scene} scene */
+const svg = (scene) => `<svg class="poster" xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${SIZE.join(' ')}" preserveAspectRatio="xMidYMid slice" aria-hidden="true">
 <style>${rules()}${lines}</style>
 <g id="dark"><g id="light">
 <rect class="p-background" width="100%" height="100%"/>
 <radialGradient id="p-glow"><stop stop-opacity=".5"/><stop offset=".55" stop-opacity=".18"/><stop offset="1" stop-opacity="0"/></radialGradient>
 ${pools.join('\n')}
-${paths(yard())}
+${paths(cluster(scene))}
 </g></g>
 </svg>
 `;
 
-writeFileSync(new URL('poster.svg', import.meta.url), svg);
+for (const [path, scene] of Object.entries(SCENES)) writeFileSync(new URL(path, import.meta.url), svg(scene));

@@ -1,4 +1,4 @@
-// The colours of the poster: each material under the light of the dark and of the light theme.
+// The colors of the poster: each material under the light of the dark and of the light theme.
 
 const ACCOUNTS = {
   climate: ['#429CEC', '#4563AE'],
@@ -26,7 +26,7 @@ const THINGS = {
   service: ['#3A465A', '#D9D8D3'],
 };
 
-const TERMS = { term5: ['#E8D3A2', '#DDBF7E'], term6: ['#8397CC', '#6F84BE'], term7: ['#F0B8BE', '#E79AA4'] };
+const LOG = { log: ['#F0B8BE', '#E79AA4'] };
 
 /** What shines by itself, flat in both themes. */
 const FLAT = {
@@ -34,10 +34,9 @@ const FLAT = {
   lamp: ['#F4C550', '#E0A310'],
   port: ['#9FD0FF', '#2E6FD0'],
   status: ['#BFE3D2', '#2F9E6E'],
-  water: ['#FFFFFF', '#141B27'],
 };
 
-/** @type {Record<'key' | 'ambient', [colour: string, strength: number]>[]} */
+/** @type {Record<'key' | 'ambient', [color: string, strength: number]>[]} */
 const LIGHT = [
   { key: ['#FFF6EA', 2.3], ambient: ['#B4C6E6', 2.1] },
   { key: ['#FFF6E6', 1.75], ambient: ['#F2F4FA', 1.75] },
@@ -47,7 +46,7 @@ const TO_LIGHT = [-0.454, 0.768, 0.454];
 /** The sides of a block, and their outward normals. */
 export const SIDES = { t: [0, 1, 0], f: [0, 0, 1], l: [-1, 0, 0], r: [1, 0, 0] };
 
-/** The page's own colours. They are repeated here because the poster is also shown alone. */
+/** The page's own colors. They are repeated here because the poster is also shown alone. */
 export const PAGE = {
   background: ['#0a0f18', '#e9e8e4'],
   line: ['#6c7e9c', '#a29f95'],
@@ -61,7 +60,7 @@ const THEME =
   '.poster{--light:0%}@media(prefers-color-scheme:light){.poster{--light:100%}}' +
   '[data-theme=dark] .poster,#dark:target{--light:0%}[data-theme=light] .poster,#light:target{--light:100%}';
 
-/** @param {string[]} colours dark and light */
+/** @param {string[]} colors dark and light */
 export function themed([dark, light]) {
   return `color-mix(in srgb,${dark},${light} var(--light))`;
 }
@@ -71,10 +70,10 @@ export function rules() {
   const [dark, light] = [0, 1].map((theme) => [
     ...lit(ACCOUNTS, theme, [0.36, 0.58][theme], [0.7, 0.36][theme]),
     ...lit(THINGS, theme, 1, 0),
-    ...lit(TERMS, theme, 1, [0.28, 0.12][theme]),
-    ...Object.entries(FLAT).map(([name, colours]) => [name, colours[theme]]),
+    ...lit(LOG, theme, 1, [0.28, 0.12][theme]),
+    ...Object.entries(FLAT).map(([name, colors]) => [name, colors[theme]]),
   ]);
-  return THEME + dark.map(([name, colour], at) => `.p-${name}{fill:${themed([colour, light[at][1]])}}`).join('');
+  return THEME + dark.map(([name, color], at) => `.p-${name}{fill:${themed([color, light[at][1]])}}`).join('');
 }
 
 /**
@@ -86,13 +85,13 @@ export function rules() {
  */
 function lit(materials, theme, factor, glow) {
   const { key, ambient } = LIGHT[theme];
-  return Object.entries(materials).flatMap(([name, colours]) =>
+  return Object.entries(materials).flatMap(([name, colors]) =>
     Object.entries(SIDES).map(([side, normal]) => {
       const cos = Math.max(0, normal.reduce((sum, value, axis) => sum + value * TO_LIGHT[axis], 0));
-      const base = linear(colours[theme]);
-      const [keyColour, ambientColour] = [linear(key[0]), linear(ambient[0])];
+      const base = linear(colors[theme]);
+      const [keyColor, ambientColor] = [linear(key[0]), linear(ambient[0])];
       const shown = base.map((value, i) => {
-        const arriving = ambientColour[i] * ambient[1] + keyColour[i] * key[1] * cos;
+        const arriving = ambientColor[i] * ambient[1] + keyColor[i] * key[1] * cos;
         return value * ((factor * arriving) / Math.PI + glow);
       });
       return [`${name}-${side}`, hex(shown)];
@@ -100,10 +99,10 @@ function lit(materials, theme, factor, glow) {
   );
 }
 
-/** @param {string} colour */
-function linear(colour) {
+/** @param {string} color */
+function linear(color) {
   return [1, 3, 5].map((at) => {
-    const value = parseInt(colour.slice(at, at + 2), 16) / 255;
+    const value = parseInt(color.slice(at, at + 2), 16) / 255;
     return value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4;
   });
 }

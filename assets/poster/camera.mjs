@@ -1,4 +1,4 @@
-// The long lens through which the poster sees the yard: metres in, picture units out.
+// The long lens through which the poster sees the cluster: meters in, picture units out.
 
 /** Width and height of the picture, in its own units. */
 export const SIZE = [3200, 1800];
@@ -19,7 +19,7 @@ const eye = TARGET.map((value, axis) => value - forward[axis] * DISTANCE);
 const focal = SIZE[1] / 2 / Math.tan(FIELD / 2);
 
 /**
- * Where a point of the yard lies in the picture, rounded to whole units.
+ * Where a point of the cluster lies in the picture, rounded to whole units.
  * @param {number[]} point
  */
 export function project(point) {

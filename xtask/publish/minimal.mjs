@@ -1,0 +1,24 @@
+// The minimal folder: what a site needs to show the app and the element, with one copy of each file.
+
+/** @import { Files } from './files.mjs' */
+
+export const MINIMAL_ZIP = 'switchyard-minimal.zip';
+const LIMIT_BYTES = 12_000_000;
+const LEFT_OUT = /^(manual\/|examples\/|manifest\.json$)|\.(br|zip|wasm|data\.js)$|(?<!\.wasm)\.gz$/;
+
+/**
+ * Keeps only the gzipped module, which the page decompresses itself, so the download is the same on every host.
+ * @param {Files} published the folder of `cargo xtask dist`
+ * @returns {Files}
+ */
+export function minimalFolder(published) {
+  const files = new Map([...published].filter(([name]) => !LEFT_OUT.test(name)));
+  const page = String(files.get('index.html'))
+    .replace(/data-module="(.*?)"/, 'data-module="$1.gz"')
+    // These would point to files that were left out.
+    .replace(/ data-(gzip|version)=".*?"|\s*<link rel="help".*?>/g, '');
+  files.set('index.html', Buffer.from(page));
+  const bytes = [...files.values()].reduce((sum, { length }) => sum + length, 0);
+  if (bytes >= LIMIT_BYTES) throw new Error(`The minimal folder is ${bytes} bytes, but must be smaller than ${LIMIT_BYTES}.`);
+  return files;
+}
