@@ -73,7 +73,7 @@ fn carry_out(
             (&Intent::Export(ExportIntent::Save(file)), Some(export)) => {
                 let name = export.name(file);
                 match (file, export.bytes(file, baseline.view())) {
-                    (_, Err(why)) => drop(notices.write(Notice(format!("{name} can't be made: {why}.")))),
+                    (_, Err(why)) => drop(notices.write(Notice(format!("Can't export {name}: {why}.")))),
                     (File::Scene, _) => dialog.picture = Some(name),
                     (File::ChartsPng, Ok(svg)) => save_as_png(&name, &String::from_utf8_lossy(&svg)),
                     (_, Ok(bytes)) => save(&name, file.format().1, &bytes),

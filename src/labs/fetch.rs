@@ -39,11 +39,11 @@ pub(crate) fn request(path: String) {
     let settled = Closure::once_into_js(move |outcome: JsValue| {
         let bytes = match outcome.as_f64() {
             Some(status) => Err(format!(
-                "the site answered with status {status}. It needs the folder {}/ beside the page",
+                "the server responded with status {status}. The {}/ folder must be published next to the page",
                 path.split('/').next().unwrap_or_default()
             )),
             None if outcome.is_instance_of::<js_sys::ArrayBuffer>() => Ok(Uint8Array::new(&outcome).to_vec()),
-            None => Err("it could not be fetched. Check the connection, and try again".to_owned()),
+            None => Err("the download failed. Check your connection and try again".to_owned()),
         };
         ARRIVED.with_borrow_mut(|arrived| arrived.push((path, bytes)));
     });

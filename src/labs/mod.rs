@@ -93,7 +93,7 @@ impl Labs {
 
     /// A link has put its run on the page, perhaps that of a lab.
     pub(crate) fn take_link(&mut self, lab: Option<(Base, Arc<Lab>)>, session: Option<Session>, run: u64) {
-        let name = if let Some((Base::Lab(name), _)) = &lab { name } else { "of the link" }.to_owned();
+        let name = if let Some((Base::Lab(name), _)) = &lab { name } else { "from the link" }.to_owned();
         self.current = session.map(|session| Current { name, session, run: Some(run) });
         self.investigation = None;
         (self.last, self.shows_list, self.wanted) = (lab.or(self.last.take()), false, None);
@@ -138,7 +138,7 @@ impl Labs {
     /// In the list and not as a notice: an author needs time to find the place.
     fn refuse(&mut self, name: &str, problem: &str) {
         self.show_list();
-        self.problem = Some(format!("The lab {name} can't be played: {}.", problem.trim_end_matches('.')));
+        self.problem = Some(format!("The lab {name} can't be opened: {}.", problem.trim_end_matches('.')));
     }
 
     fn open(&mut self, name: &str) {
@@ -151,7 +151,7 @@ impl Labs {
                 self.wanted = Some(name.to_owned());
                 fetch::request(path);
             }
-            Err(problem) => self.refuse("of that name", &problem),
+            Err(problem) => self.refuse("with that name", &problem),
         }
     }
 
@@ -235,7 +235,7 @@ fn take_input(
         Some((_, Ok(incident))) => open_incident(labs.incidents.drop_file(incident, fresh_number())),
         Some((name, Err(problem))) => {
             labs.show_list();
-            labs.problem = Some(format!("The incident {name} can't be played: {problem}."));
+            labs.problem = Some(format!("The incident {name} can't be opened: {problem}."));
             redraw.wake(time.elapsed_secs_f64());
         }
         None => {}

@@ -17,7 +17,7 @@ use crate::scene::Selected;
 use crate::web::StateExtras;
 
 const FILES_GONE: &str =
-    "This run came from files that others have replaced since; drop them again to get a link.";
+    "The files for this run have since been replaced. Drop them on the page again to get a link.";
 
 thread_local! {
     static SHOWN: RefCell<Option<Link>> = const { RefCell::new(None) };

@@ -27,7 +27,7 @@ const BUDGET_SECS: (f64, f64) = (0.05, 0.25);
 /// A link that takes longer shows its progress; at the start the loading card covers the page for longer.
 const QUIET_SECS: f64 = 0.4;
 const QUIET_AT_START_SECS: f64 = 1.5;
-const NO_TRACE: &str = "That file is no trace. Drop the very file that the sender used.";
+const NO_TRACE: &str = "This file is not a trace. Drop the same file that the sender used.";
 
 thread_local! {
     static ASKED: RefCell<Option<Link>> = const { RefCell::new(None) };
@@ -157,10 +157,10 @@ impl PendingLink {
             && let Some(lab) = labs.take_for_link()
         {
             let lab = lab.map_err(|why| match why.contains("status 404") {
-                true => format!("this site has no lab \"{name}\"; its labs/index.json lists the names"),
+                true => format!("this site has no lab named \"{name}\". See its labs/index.json for the available labs"),
                 // A sandbox hides the status, and some servers answer a missing file with 403 or a page.
                 false => {
-                    format!("no lab \"{name}\" was loaded; is that name in labs/index.json? Cause: {why}")
+                    format!("the lab \"{name}\" failed to load. Check that it is listed in labs/index.json. Cause: {why}")
                 }
             })?;
             (self.lab, self.missing) = (Some((base.clone(), lab)), None);
@@ -223,7 +223,7 @@ impl PendingLink {
                     return Ok(Outcome::Ready);
                 }
                 if memory.is_exceeded() {
-                    return Err(LinkError::Limit("a run that takes more than 1 GB of memory"));
+                    return Err(LinkError::Limit("a run that needs more than 1 GB of memory"));
                 }
             }
         }
@@ -325,7 +325,7 @@ pub(super) fn work(
             }
         }
         Ok(Outcome::Cancelled) => {
-            FAILURE.set(is_opening().then(|| "The visitor cancelled the link.".to_owned()));
+            FAILURE.set(is_opening().then(|| "The visitor canceled opening the link.".to_owned()));
             if shown.simulation.is_placeholder {
                 shell::set_address("");
             } else {

@@ -98,5 +98,6 @@ fn json(value: &impl Serialize) -> String {
 }
 
 fn parse<T: DeserializeOwned>(text: &str) -> Result<T, String> {
-    serde_json::from_str(text).map_err(|error| format!("unreadable message between page and worker: {error}"))
+    serde_json::from_str(text)
+        .map_err(|error| format!("invalid message between the page and a worker: {error}"))
 }

@@ -31,7 +31,7 @@ impl WorkerService {
             BaselineService::NAME => start::<BaselineService>(source),
             CompareService::NAME => start::<CompareService>(source),
             NowService::NAME => start::<NowService>(source),
-            _ => Err(format!("no service is called {name}")),
+            _ => Err(format!("unknown worker service {name}")),
         }
     }
 

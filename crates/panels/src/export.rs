@@ -36,7 +36,7 @@ fn contents_ui(ui: &mut Ui, export: &Export, has_baseline: bool, out: &mut Outbo
         row_ui(ui, title, about, buttons.collect(), out);
     }
     rule(ui);
-    let about = format!("Repeats the saved scenario, to the digest {}.", export.digest);
+    let about = format!("Reproduces this run from the exported scenario (digest {}).", export.digest);
     row_ui(
         ui,
         "Command line",

@@ -1,4 +1,4 @@
-//! Keys and marks, over everything else.
+//! The dialog that lists the keyboard shortcuts and the legend.
 
 use egui::{Grid, Label, Modal, RichText, ScrollArea, Ui};
 use switchyard_view::intent::Intent;
@@ -17,7 +17,7 @@ pub(crate) fn help_ui(ui: &Ui, out: &mut Outbox) {
         let room = ui.ctx().content_rect().size();
         ui.set_width((room.x - 60.0).min(740.0));
         ui.horizontal(|ui| {
-            ui.label(strong("Keys and marks", 16.0)).heading();
+            ui.label(strong("Shortcuts and legend", 16.0)).heading();
             ui.with_layout(egui::Layout::right_to_left(egui::Align::Center), |ui| {
                 if icon_button(ui, Icon::Close, false, "Close (Esc)").clicked() {
                     out.send(Intent::ToggleHelp);
@@ -73,7 +73,8 @@ fn rest(ui: &mut Ui) {
         });
     }
     ui.add_space(10.0);
-    ui.label(RichText::new("Messages, when time is slow or stands still").font(medium_font(13.0))).heading();
+    ui.label(RichText::new("Messages (visible when paused or at low speed)").font(medium_font(13.0)))
+        .heading();
     for (kind, words) in legend::MESSAGES {
         ui.horizontal(|ui| {
             ui.set_min_height(18.0);
@@ -84,6 +85,6 @@ fn rest(ui: &mut Ui) {
     ui.add_space(10.0);
     ui.label(muted(
         ui,
-        "Drop a file anywhere on the page to run it: a scenario, a lab, or a trace (SWF, sacct, a table or JSON, gzipped or not).",
+        "Drop a file anywhere on the page to run it: a scenario, a lab, or a trace (SWF, sacct, CSV or JSON). Gzipped files work too.",
     ));
 }

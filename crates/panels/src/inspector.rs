@@ -23,6 +23,7 @@ pub(crate) fn inspector_ui(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) 
     ScrollArea::vertical().auto_shrink([false, true]).show_with_keys(ui, |ui| {
         ui.spacing_mut().item_spacing.y = 6.0;
         ui.label(strong(&view.headline, 15.5));
+        ui.label(&view.detail);
         if !view.evidence.is_empty() {
             ui.label(muted(ui, &view.evidence));
         }
@@ -75,7 +76,7 @@ fn title(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
 }
 
 /// The width of the left column, in logical pixels.
-const LABELS: f32 = 72.0;
+const LABELS: f32 = 100.0;
 
 fn facts(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
     ui.spacing_mut().item_spacing.y = 4.0;
@@ -135,7 +136,7 @@ fn free_bars(ui: &mut Ui, bars: &FreeBars) {
     response.on_hover_text(&bars.about);
     let (below, _) = ui.allocate_exact_size(vec2(width, 14.0), Sense::hover());
     let words = |at, anchor, words: &str| {
-        ui.painter().text(at, anchor, words, medium_font(11.5), colours.muted);
+        ui.painter().text(at, anchor, words, medium_font(12.0), colours.muted);
     };
     words(below.left_center(), Align2::LEFT_CENTER, &bars.ends.0);
     words(below.center(), Align2::CENTER_CENTER, &bars.about);

@@ -32,7 +32,7 @@ fn count(view: &LegendView) -> usize {
 /// In a scene that is narrower than this the legend is, too, or it would lie on the queue.
 const ROOMY: f32 = 1_000.0;
 /// Marks stand in a row of their own above the colours.
-const MARK: f32 = 84.0;
+const MARK: f32 = 88.0;
 
 const fn marks_in_row(room: f32) -> usize {
     if room < ROOMY { 2 } else { 4 }
@@ -67,7 +67,7 @@ pub(crate) fn paint_legend(
         let (x, y) = ((number % in_row) as f32 * MARK, (number / in_row) as f32 * LINE);
         let at = top + vec2(x, y + LINE / 2.0);
         paint_mark(painter, Rect::from_center_size(at + vec2(5.0, 0.0), Vec2::splat(11.0)), *mark, colours);
-        painter.text(at + vec2(15.0, 0.0), Align2::LEFT_CENTER, name, medium_font(11.5), colours.muted);
+        painter.text(at + vec2(15.0, 0.0), Align2::LEFT_CENTER, name, medium_font(12.0), colours.muted);
     }
     let origin = top + vec2(0.0, view.marks.len().div_ceil(in_row) as f32 * LINE);
     let place = |number: usize| {
@@ -81,11 +81,11 @@ pub(crate) fn paint_legend(
         let clip =
             painter.with_clip_rect(Rect::from_min_size(at - vec2(0.0, LINE), vec2(column - 4.0, 2.0 * LINE)));
         let at = pos2(at.x + 15.0, at.y);
-        clip.text(at, Align2::LEFT_CENTER, &**name, medium_font(11.5), colours.muted);
+        clip.text(at, Align2::LEFT_CENTER, &**name, medium_font(12.0), colours.muted);
     }
     if view.more > 0 {
         let words = format!("and {} more", view.more);
-        painter.text(place(count - 1), Align2::LEFT_CENTER, words, medium_font(11.5), colours.muted);
+        painter.text(place(count - 1), Align2::LEFT_CENTER, words, medium_font(12.0), colours.muted);
     }
 }
 
@@ -100,11 +100,11 @@ pub(crate) fn painted_legend(ctx: &egui::Context) -> Option<Rect> {
 pub(crate) fn colouring_ui(ui: &mut Ui, view: &LegendView, out: &mut Outbox) {
     let by = view.by;
     // The spaces leave room for the arrow.
-    let words = RichText::new(format!("colour: {}     ", by.name())).font(medium_font(12.0));
+    let words = RichText::new(format!("Color by {}     ", by.name())).font(medium_font(12.0));
     // An area keeps its last width, and longer words or a larger style would wrap in it.
     let chip = ui
         .add(Button::new(words).wrap_mode(egui::TextWrapMode::Extend).fill(UiColours::of(ui).panel))
-        .on_hover_text("What the colours of jobs stand for");
+        .on_hover_text("Choose what job colors represent");
     let arrow = Rect::from_center_size(chip.rect.right_center() - vec2(14.0, 0.0), Vec2::splat(9.0));
     paint_icon(ui.painter(), arrow, Icon::Down, UiColours::of(ui).text);
     Popup::menu(&chip).gap(4.0).show(|ui| {

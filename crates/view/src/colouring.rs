@@ -21,6 +21,7 @@ pub enum Colouring {
     /// How it came to where it is.
     State,
     /// How much of its node is busy; of a job that waits, how much of a node it wants.
+    #[serde(alias = "utilization")]
     Utilisation,
     /// How long it has waited, or waited before it started.
     Wait,
@@ -46,9 +47,9 @@ const WAITS: [(u64, &str); 5] =
 const LONGEST: &str = "12 h or more";
 /// Colours of states, far from each other in the family, with their names.
 const STATES: [(u8, &str); 5] =
-    [(0, "started in turn"), (3, "backfilled"), (6, "started again"), (1, "waits"), (4, "held back")];
+    [(0, "started in order"), (3, "backfilled"), (6, "restarted"), (1, "pending"), (4, "on hold")];
 /// Busy shares of a node, in quarters; the last one is all of it.
-const FILLS: [&str; 5] = ["to 25 %", "to 50 %", "to 75 %", "to 99 %", "100 %"];
+const FILLS: [&str; 5] = ["up to 25%", "up to 50%", "up to 75%", "up to 99%", "100%"];
 /// Terms that the legend names.
 const TERMS_NAMED: usize = 6;
 
@@ -69,9 +70,9 @@ impl Colouring {
             Colouring::Account => "team",
             Colouring::Job => "job",
             Colouring::State => "state",
-            Colouring::Utilisation => "utilisation",
-            Colouring::Wait => "wait",
-            Colouring::Term => "term",
+            Colouring::Utilisation => "utilization",
+            Colouring::Wait => "wait time",
+            Colouring::Term => "Raft term",
         }
     }
 

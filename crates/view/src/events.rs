@@ -9,7 +9,7 @@ use crate::commands::{describe_command, describe_order};
 use crate::mark::Mark;
 use crate::policy::policy_title;
 use crate::scene_state::Thing;
-use crate::words::{clock, clock_millis, counted, gpu_name, grouped, node_name, term_name};
+use crate::words::{clock, clock_millis, counted, counted_are, gpu_name, node_name, term_name};
 
 /// Which events are shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,10 +32,10 @@ impl EventFilter {
     /// Its name on the page.
     pub const fn name(self) -> &'static str {
         match self {
-            Self::All => "all",
-            Self::Faults => "faults and nodes",
-            Self::Raft => "elections",
-            Self::Jobs => "jobs",
+            Self::All => "All",
+            Self::Faults => "Faults",
+            Self::Raft => "Elections",
+            Self::Jobs => "Jobs",
         }
     }
 
@@ -115,7 +115,11 @@ impl EventsView {
         EventsView {
             filter,
             lines,
-            earlier: if earlier > 0 { format!("and {} earlier", grouped(earlier)) } else { String::new() },
+            earlier: if earlier > 0 {
+                format!("{} not shown", counted(earlier, "earlier event"))
+            } else {
+                String::new()
+            },
         }
     }
 }
@@ -210,10 +214,10 @@ pub fn sentence(world: &World, event: &Event) -> String {
     match event {
         Event::Intervened(command) => describe_command(fleet, command).sentence,
         Event::LeaderElected { replica, term } => {
-            format!("{} was elected leader of {}.", replica.letter(), term_name(*term))
+            format!("Replica {} was elected leader for {}.", replica.letter(), term_name(*term))
         }
         Event::LeaderStoodDown { replica, term } => {
-            format!("{} no longer leads term {term}.", replica.letter())
+            format!("Replica {} stepped down as leader of term {term}.", replica.letter())
         }
         Event::Regrouped { voters, learners } => {
             let names = |replicas: &[ReplicaId]| {
@@ -222,82 +226,89 @@ pub fn sentence(world: &World, event: &Event) -> String {
             };
             let catching_up = match learners.as_slice() {
                 [] => String::new(),
-                some => format!("; catching up: {}", names(some)),
+                some => format!(" (still catching up: {})", names(some)),
             };
-            format!("The control plane is {} from now on{catching_up}.", names(voters))
+            format!("The voting replicas are now {}{catching_up}.", names(voters))
         }
         Event::Answered { replica, accepted, newest } => {
-            let last = newest.map_or(String::new(), |job| format!("; the last was job {job}"));
+            let last = newest.map_or(String::new(), |job| format!(", most recently job {job}"));
             let jobs = counted((*accepted).into(), "job");
-            format!("Replica {} answered: {jobs} accepted{last}.", replica.letter())
+            format!("Replica {} reported {jobs} accepted{last}.", replica.letter())
         }
         Event::DiskFailed { replica, error } => format!("Replica {} {error} and stopped.", replica.letter()),
         Event::TornTailCut { replica, .. } => {
-            format!("Replica {} cut a torn write off its log; nobody had been told of it.", replica.letter())
+            format!(
+                "Replica {} discarded a torn write from its log. The write had never been acknowledged.",
+                replica.letter()
+            )
         }
         Event::DiskDistrusted { replica, damage } => {
             format!("Replica {} {damage}. It stays down.", replica.letter())
         }
         Event::JobAccepted(job) => format!("Job {job} was accepted."),
         Event::JobPlaced { job, attempt, backfilled } => {
-            let again = if *attempt > 1 { format!(", attempt {attempt}") } else { String::new() };
+            let again = if *attempt > 1 { format!(" (attempt {attempt})") } else { String::new() };
             let how = match world.passed(*job, *attempt) {
                 Some(OvertakenJob { job, due }) => {
-                    format!(" past job {job}, which is due by {}", clock(*due))
+                    format!("was backfilled ahead of job {job}, whose reservation is for {}", clock(*due))
                 }
-                None if *backfilled => " past a job that waits before it".to_owned(),
-                None => String::new(),
+                None if *backfilled => "was backfilled".to_owned(),
+                None => "started".to_owned(),
             };
-            format!("Job {job} was started{how}{again}.")
+            format!("Job {job} {how}{again}.")
         }
         Event::JobFinished { job, outcome: Outcome::Completed } => format!("Job {job} completed."),
         Event::JobFinished { job, outcome: Outcome::TimeLimit } => {
-            format!("Job {job} was stopped at its time limit.")
+            format!("Job {job} timed out.")
         }
         Event::JobFinished { job, outcome: Outcome::Failed } => {
-            format!("Job {job} ended with an error of its own.")
+            format!("Job {job} failed.")
         }
         Event::JobFinished { job, outcome: Outcome::NodeFail } => {
-            format!("Job {job} ended because a node under it was lost.")
+            format!("Job {job} failed because it lost a node.")
         }
         Event::JobFinished { job, outcome: Outcome::Preempted } => {
-            format!("Job {job} was ended to make room for another job.")
+            format!("Job {job} was preempted.")
         }
-        Event::JobFinished { job, outcome: Outcome::Cancelled } => format!("Job {job} was cancelled."),
+        Event::JobFinished { job, outcome: Outcome::Cancelled } => format!("Job {job} was canceled."),
         Event::JobRequeued { job, cause: Cause::Lost { node, evidence }, .. } => {
             let why = lost_because(world, &node_name(fleet, *node), *evidence);
-            format!("Job {job} went back to the queue: {why}.")
+            format!("Job {job} was requeued because {why}.")
         }
         Event::JobRequeued { job, cause: Cause::Ordered, .. } => {
-            format!("Job {job} went back to the queue, as ordered.")
+            format!("Job {job} was requeued on request.")
         }
         Event::JobRequeued { job, cause: Cause::Preempted, .. } => {
-            format!("Job {job} went back to the queue: it was preempted.")
+            format!("Job {job} was preempted and requeued.")
         }
         Event::JobPreempted { job, terms, .. } => preempted(*job, terms),
         Event::PodsBound { job, pods } => {
             format!(
-                "Job {job} is half-started: {} bound, waiting for the rest.",
-                counted((*pods).into(), "pod")
+                "Job {job} is partially scheduled: {} bound and waiting for the rest.",
+                counted_are((*pods).into(), "pod")
             )
         }
         Event::Ordered(order) => describe_order(fleet, *order).committed,
         Event::NodeFencedItself { node, stopped } => format!(
-            "{} got no answer from a leader in time, and stopped {} by itself.",
+            "Node {} lost its lease and fenced itself, stopping {}.",
             node_name(fleet, *node),
             counted((*stopped).into(), "job")
         ),
-        Event::NodeUp(node) => format!("{} reports and takes jobs.", node_name(fleet, *node)),
+        Event::NodeUp(node) => format!("Node {} is up and accepting jobs.", node_name(fleet, *node)),
         Event::NodeSuspect(node) => {
             let name = node_name(fleet, *node);
-            format!("{name} is silent. It may still run its jobs, so they don't start elsewhere yet.")
+            format!(
+                "Node {name} is not responding. Its jobs may still be running, so they are not requeued yet."
+            )
         }
-        Event::NodeDown(node) if began_down(world, *node) => format!("{} is down.", node_name(fleet, *node)),
+        Event::NodeDown(node) if began_down(world, *node) => {
+            format!("Node {} is down.", node_name(fleet, *node))
+        }
         Event::NodeDown(node) if !lease_rules_were_kept(world) => {
-            format!("The leader declared {} down.", node_name(fleet, *node))
+            format!("The leader marked node {} down.", node_name(fleet, *node))
         }
         Event::NodeDown(node) => {
-            format!("{} must have stopped its jobs by now, and counts as down.", node_name(fleet, *node))
+            format!("Node {} was marked down because its lease expired.", node_name(fleet, *node))
         }
         Event::GpusChanged { node, broke, mended } => {
             let broke = broke.iter().map(|(gpu, fault)| (gpu, Some(fault)));
@@ -306,33 +317,35 @@ pub fn sentence(world: &World, event: &Event) -> String {
             said.collect::<Vec<_>>().join(" ")
         }
         Event::AccountingSilent => {
-            "The accounting doesn't answer: starts and ends wait at the controller, and scheduling goes on."
-                .to_owned()
+            "Accounting is not responding. The controller queues its records and keeps scheduling.".to_owned()
         }
         Event::AccountingCaughtUp { records } => {
-            format!("The accounting answers again: {} had waited.", counted((*records).into(), "record"))
+            format!(
+                "Accounting is responding again and has caught up on {}.",
+                counted((*records).into(), "record")
+            )
         }
         Event::SubmissionRefused(job) => {
             let user = world.job(*job).map(|job| job.spec.user.trim()).filter(|user| !user.is_empty());
-            let whose = user.map_or(String::new(), |user| format!(" of {user}"));
+            let whose = user.map_or(String::new(), |user| format!(" from {user}"));
             format!(
-                "A job{whose} was refused: I/O error writing script/environment to file. It got no number."
+                "A job{whose} was rejected: I/O error writing script/environment to file. It was not given a job ID."
             )
         }
         Event::Found(finding) => crate::automation::sentence(world, finding),
-        Event::BackfillSet(true) => "Backfill is on from now on.".to_owned(),
+        Event::BackfillSet(true) => "Backfill is now on.".to_owned(),
         Event::PolicySet(name) if name.trim().is_empty() => "The scheduling policy has changed.".to_owned(),
-        Event::PolicySet(name) => format!("The scheduling policy is {} from now on.", policy_title(name)),
-        Event::BackfillSet(false) => "Backfill is off from now on: jobs start strictly in order.".to_owned(),
+        Event::PolicySet(name) => format!("The scheduling policy is now {}.", policy_title(name)),
+        Event::BackfillSet(false) => "Backfill is now off, so jobs start strictly in order.".to_owned(),
     }
 }
 
 fn preempted(job: JobId, terms: &Preempted) -> String {
     let other = terms.by.map_or("another job".to_owned(), |by| format!("job {by}"));
     let when =
-        if terms.until > terms.at { format!("by {}", clock(terms.until)) } else { "at once".to_owned() };
-    let then = if terms.requeue_delay.is_some() { "goes back to the queue" } else { "does not run again" };
-    format!("Job {job} has to make room for {other} {when}, and {then}.")
+        if terms.until > terms.at { format!("by {}", clock(terms.until)) } else { "immediately".to_owned() };
+    let then = if terms.requeue_delay.is_some() { "will be requeued" } else { "will not run again" };
+    format!("Job {job} is being preempted by {other}. It must stop {when} and {then}.")
 }
 
 fn began_down(world: &World, node: NodeId) -> bool {
@@ -354,20 +367,20 @@ pub(crate) fn lease_rules_were_kept(world: &World) -> bool {
 /// How the loss of a node is known.
 pub(crate) fn lost_because(world: &World, node: &str, evidence: Evidence) -> String {
     match evidence {
-        Evidence::Report => format!("{node} reported that it is not running there"),
-        Evidence::Silence { since } => format!("{node} is silent since {}", clock(since)),
+        Evidence::Report => format!("{node} reported that the job is not running there"),
+        Evidence::Silence { since } => format!("{node} has not responded since {}", clock(since)),
         Evidence::LeaseEnded { at } if !lease_rules_were_kept(world) => {
-            format!("the leader declared {node} down, and puts the end of its lease at {}", clock(at))
+            format!("the leader marked {node} down, assuming that its lease expired at {}", clock(at))
         }
         Evidence::LeaseEnded { at } => {
-            format!("{node} must have stopped by {}, so it can safely start again", clock(at))
+            format!("the lease of {node} expired at {}", clock(at))
         }
-        Evidence::NewIncarnation { .. } => format!("{node} came back without jobs"),
+        Evidence::NewIncarnation { .. } => format!("{node} came back without its jobs"),
         Evidence::DeadGpu { slot, fault: GpuFault::MemoryError } => {
-            format!("its process died of a memory error on GPU {} of {node}", u64::from(slot) + 1)
+            format!("GPU {slot} on {node} had a memory error")
         }
         Evidence::DeadGpu { slot, fault: GpuFault::OffBus } => {
-            format!("its process died when GPU {} of {node} was disconnected", u64::from(slot) + 1)
+            format!("GPU {slot} on {node} fell off the bus")
         }
     }
 }
@@ -376,12 +389,12 @@ pub(crate) fn lost_because(world: &World, node: &str, evidence: Evidence) -> Str
 fn became(gpu: &str, fault: Option<GpuFault>) -> String {
     match fault {
         Some(GpuFault::MemoryError) => {
-            format!("{gpu} has an uncorrectable memory error: no job gets it before it is reset.")
+            format!("{gpu} has an uncorrectable memory error and is unavailable until it is reset.")
         }
         Some(GpuFault::OffBus) => {
-            format!("{gpu} is disconnected: no job gets it before its node restarts.")
+            format!("{gpu} fell off the bus and is unavailable until its node restarts.")
         }
-        None => format!("{gpu} works again and takes jobs."),
+        None => format!("{gpu} is available again."),
     }
 }
 
@@ -421,7 +434,7 @@ mod tests {
     #[test]
     fn the_life_of_a_job_is_told_newest_first() {
         let world = world(2, vec![job(7, "a", 1, 60, 1)], 90);
-        let told = ["Job 7 completed.", "Job 7 was started.", "Job 7 was accepted."];
+        let told = ["Job 7 completed.", "Job 7 started.", "Job 7 was accepted."];
         assert_eq!(words(&world, EventFilter::Jobs), told);
         assert_eq!(words(&world, EventFilter::Raft).len(), 1);
     }
@@ -432,11 +445,11 @@ mod tests {
         let mut terms: Preempted = serde_json::from_str(terms).unwrap();
         assert_eq!(
             preempted(JobId(7), &terms),
-            "Job 7 has to make room for job 9 at once, and does not run again."
+            "Job 7 is being preempted by job 9. It must stop immediately and will not run again."
         );
         let minute = switchyard_model::SimDuration::from_secs(60);
         (terms.until, terms.requeue_delay) = (terms.at + minute, Some(minute));
-        assert!(preempted(JobId(7), &terms).ends_with("by 00:01:00, and goes back to the queue."));
+        assert!(preempted(JobId(7), &terms).ends_with("by 00:01:00 and will be requeued."));
     }
 
     #[test]
@@ -447,10 +460,10 @@ mod tests {
         let told = words(&world, EventFilter::Faults);
         let find = |start: &str| told.iter().position(|line| line.starts_with(start)).unwrap();
         let order = [
-            "Job 7 went back to the queue: n2 must have stopped by",
-            "n2 must have stopped its jobs",
-            "n2 is silent",
-            "You killed n2.",
+            "Job 7 was requeued because the lease of n2 expired at",
+            "Node n2 was marked down",
+            "Node n2 is not responding",
+            "You killed node n2.",
         ];
         let places = order.map(find);
         assert!(places.is_sorted(), "{told:?}");
@@ -468,7 +481,7 @@ mod tests {
         let told = words(&world, EventFilter::Faults);
         let first = told.first().unwrap();
         assert!(
-            first.starts_with("You cut the network: ") && first.contains("rack R1 on one side"),
+            first.starts_with("You partitioned the network, isolating ") && first.ends_with("rack R1."),
             "{first}"
         );
     }

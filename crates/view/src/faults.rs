@@ -28,16 +28,16 @@ pub(crate) const fn name(kind: FaultKind) -> &'static str {
         FaultKind::StorageStall => "stalled volume",
         FaultKind::DatabaseStall => "stalled database",
         FaultKind::DatabaseLock => "table lock",
-        FaultKind::RpcFlood => "flood of requests",
-        FaultKind::StaleKeys => "old key on the nodes",
+        FaultKind::RpcFlood => "RPC flood",
+        FaultKind::StaleKeys => "stale authentication key",
         FaultKind::RandomFailures => "random job failures",
-        FaultKind::JobLimit => "limit of one job",
+        FaultKind::JobLimit => "one-job limit",
         FaultKind::DriverHang => "hung driver",
-        FaultKind::PortErrors => "bad fabric port",
+        FaultKind::PortErrors => "faulty fabric port",
         FaultKind::LogsLost => "lost logs",
         FaultKind::GpuEcc => "unreported ECC errors",
         FaultKind::GpuRemapPending => "pending row remap",
-        FaultKind::GpuHot => "hot GPU",
+        FaultKind::GpuHot => "overheating GPU",
         FaultKind::GpuSlowdown => "hardware slowdown",
         FaultKind::GpuNarrowLink => "narrow PCIe link",
         FaultKind::JobIdle => "idle job",
@@ -46,7 +46,7 @@ pub(crate) const fn name(kind: FaultKind) -> &'static str {
         FaultKind::TelemetryMissing => "missing telemetry",
         FaultKind::TelemetryLate => "late telemetry",
         FaultKind::TelemetryUnreadable => "unreadable telemetry",
-        FaultKind::TelemetryWrong => "wrong telemetry",
+        FaultKind::TelemetryWrong => "incorrect telemetry",
         _ => kind.word(),
     }
 }
@@ -54,10 +54,7 @@ pub(crate) const fn name(kind: FaultKind) -> &'static str {
 /// `hung driver (n03)`.
 pub(crate) fn described(fleet: &Fleet, fault: &Fault) -> String {
     let target = match fault {
-        Fault { node: Some(node), gpu: Some(gpu), .. } => {
-            // The page counts GPUs from 1, and the tools that show these faults from 0.
-            format!("{}, index {gpu}", gpu_name(fleet, *node, *gpu))
-        }
+        Fault { node: Some(node), gpu: Some(gpu), .. } => gpu_name(fleet, *node, *gpu),
         Fault { node: Some(node), .. } => node_name(fleet, *node),
         Fault { job: Some(job), .. } => format!("job {job}"),
         Fault { account: Some(account), .. } => format!("account {account}"),

@@ -8,58 +8,56 @@ use thiserror::Error;
 #[derive(Clone, Debug, PartialEq, Error)]
 pub enum IntentError {
     /// Nobody leads, but someone may soon.
-    #[error("There is no leader to kill; an election is under way.")]
+    #[error("There is no leader to kill because an election is in progress.")]
     NoLeader,
     /// Nobody leads, and nobody can.
     #[error("There is no leader to kill: {0}.")]
     NoQuorum(String),
     /// The intent is about the selection, and there is none.
-    #[error("Nothing is selected; click a node, a rack or a replica first.")]
+    #[error("Nothing is selected. Click a node, a rack or a replica first.")]
     NothingSelected,
     /// Not something with a power switch.
-    #[error(
-        "{thing} has no power switch; a node, a rack, a leaf switch or a replica can be killed and restarted."
-    )]
+    #[error("{thing} can't be killed or restarted. Select a node, a rack, a leaf switch or a replica.")]
     NoPowerSwitch { thing: String },
     /// Not something with a network address.
-    #[error("{thing} can't be cut off; select a node, a rack, a replica or a job that runs.")]
+    #[error("{thing} can't be isolated. Select a node, a rack, a replica or a running job.")]
     NotCuttable { thing: String },
     /// Nothing in the picture stands for it.
-    #[error("{thing} has ended, or has not come yet; there is nothing to look at.")]
+    #[error("{thing} is not in the scene because it has ended or has not been submitted yet.")]
     StandsNowhere { thing: String },
     /// All nodes of the rack are dead already.
-    #[error("All nodes of rack {rack} are down already; restart them first.")]
+    #[error("All nodes in rack {rack} are already down. Restart them first.")]
     RackIsDown {
         /// The rack's name.
         rack: String,
     },
     /// All nodes of the rack run.
-    #[error("All nodes of rack {rack} are running; there is nothing to restart.")]
+    #[error("All nodes in rack {rack} are running, so there is nothing to restart.")]
     RackIsUp {
         /// The rack's name.
         rack: String,
     },
     /// The same hosts are cut off already.
-    #[error("That cut stands already; heal it first (H).")]
+    #[error("That partition already exists. Heal the network first (H).")]
     CutStands,
     /// No trace was read.
-    #[error("There is no trace to run; drop a file on the page first.")]
+    #[error("There is no trace to run. Drop a file on the page first.")]
     NothingImported,
     #[error(
-        "Up to this moment you have done nothing, so there is no other run. Go on in time, or act: switch backfill off, or kill a node."
+        "There is no baseline because you haven't changed anything up to this point. Try killing a node or turning off backfill."
     )]
     NoAct,
-    #[error("This can't be run: {0}.")]
+    #[error("Can't start this run: {0}.")]
     CannotRun(String),
     #[error(
-        "Kubernetes has no backfill: it keeps nothing for the first in line, so any pod that fits may pass. Choose Slurm first."
+        "Kubernetes has no backfill setting: it makes no reservations, so any pod that fits can start. Switch to Slurm first."
     )]
     NoBackfill,
     /// That policy is in force, or will be.
-    #[error("The policy is {name} already, or on its way.")]
+    #[error("The {name} policy is already selected.")]
     PolicyStands { name: Arc<str> },
     /// Not a number that time can pass at.
-    #[error("A speed is a number above 0; {found} is none.")]
+    #[error("The speed must be a number greater than 0, not {found}.")]
     Speed {
         /// What stood there.
         found: f64,
@@ -70,7 +68,7 @@ pub enum IntentError {
         /// What kind of thing.
         kind: &'static str,
     },
-    #[error("Until you have named the cause, you may only look.")]
+    #[error("You can't change the cluster until you have identified the root cause.")]
     OnlyLooking,
     /// The world refuses.
     #[error(transparent)]

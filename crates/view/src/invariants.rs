@@ -54,7 +54,7 @@ impl InvariantsView {
         let mut rows: Vec<InvariantRow> = Invariant::ALL.iter().map(row).collect();
         rows.shared_sort_by_key(|row| row.broke.is_none());
         let summary = format!(
-            "{} Checked after every one of {} events.",
+            "{} They were checked after each of {} events.",
             figure(world).0.about,
             crate::words::grouped(world.steps())
         );
@@ -64,7 +64,8 @@ impl InvariantsView {
     /// Adds what the checks cost, if that was measured: their part of the simulation's time, from 0 to 1.
     pub fn tell_cost(&mut self, share: Option<f32>) {
         if let Some(share) = share {
-            self.summary.push_str(&format!(" That takes {:.0} % of the simulation's time.", share * 100.0));
+            self.summary
+                .push_str(&format!(" Checking takes {:.0}% of the simulation's CPU time.", share * 100.0));
         }
     }
 }
@@ -74,8 +75,8 @@ fn breach(world: &World, invariant: Invariant) -> Option<Breach> {
     let first = broken.next()?;
     let also = match broken.count() {
         0 => String::new(),
-        1 => " And once more.".to_owned(),
-        more => format!(" And {more} more times."),
+        1 => " It happened one more time.".to_owned(),
+        more => format!(" It happened {more} more times."),
     };
     Some(Breach {
         secs: first.at.as_secs_f64(),
@@ -87,8 +88,8 @@ fn breach(world: &World, invariant: Invariant) -> Option<Breach> {
 /// The rules that are broken on purpose, in a few words and in sentences; nothing while all are kept.
 pub fn sabotage(world: &World) -> Option<(String, String)> {
     let rules: Vec<&str> = world.broken_rules().map(Sabotage::rule).collect();
-    let few = format!("{} broken", counted(rules.len() as u64, "rule"));
-    (!rules.is_empty()).then(|| (few, format!("Broken on purpose: {}", rules.join(" "))))
+    let few = format!("{} disabled", counted(rules.len() as u64, "rule"));
+    (!rules.is_empty()).then(|| (few, format!("Disabled safety rules: {}", rules.join(" "))))
 }
 
 /// How many safety rules hold, or how many broke; and whether all hold.
@@ -99,20 +100,14 @@ pub fn figure(world: &World) -> (Figure, bool) {
         .filter(|one| world.violations().iter().any(|seen| seen.invariant == **one))
         .count();
     let (count, label, about) = match broken {
-        0 => (
-            all,
-            "safety rules hold",
-            format!("All {all} safety rules (invariants) held at every moment so far."),
-        ),
-        1 => (
-            1,
-            "safety rule broke",
-            format!("1 of {all} safety rules (invariants) was broken at some moment."),
-        ),
+        0 => (all, "invariants hold", format!("All {all} invariants (safety properties) have held so far.")),
+        1 => {
+            (1, "invariant violated", format!("1 of {all} invariants (safety properties) has been violated."))
+        }
         _ => (
             broken,
-            "safety rules broke",
-            format!("{broken} of {all} safety rules (invariants) were broken at some moment."),
+            "invariants violated",
+            format!("{broken} of {all} invariants (safety properties) have been violated."),
         ),
     };
     (Figure { value: count.to_string(), label, about }, broken == 0)
@@ -130,7 +125,7 @@ mod tests {
         let view = InvariantsView::of(&world(2, vec![], 30));
         assert_eq!(view.rows.len(), Invariant::ALL.len());
         assert!(view.rows.iter().all(|row| row.broke.is_none() && row.statement.ends_with('.')));
-        let held = format!("All {} safety rules (invariants) held", Invariant::ALL.len());
+        let held = format!("All {} invariants (safety properties) have held", Invariant::ALL.len());
         assert!(view.summary.starts_with(&held), "{}", view.summary);
     }
     #[test]
@@ -149,6 +144,6 @@ mod tests {
         let breach = first.broke.as_ref().unwrap();
         assert!((30.0..60.0).contains(&breach.secs) && breach.clock.starts_with("00:00:"), "{breach:?}");
         let (few, all) = sabotage(&world).unwrap();
-        assert_eq!((few.as_str(), all.ends_with(rule.rule())), ("1 rule broken", true));
+        assert_eq!((few.as_str(), all.ends_with(rule.rule())), ("1 rule disabled", true));
     }
 }

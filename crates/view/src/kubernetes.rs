@@ -6,7 +6,7 @@ use switchyard_model::{JobId, NodeId, NodeShare};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Event, World};
 
-use crate::words::{counted, unit};
+use crate::words::{counted, counted_are, unit};
 
 /// kube-scheduler as it is installed, and with bin packing.
 pub(crate) const DEFAULT: &str = Policy::KUBERNETES_NAMES[0];
@@ -49,12 +49,13 @@ pub(crate) fn stranded(world: &World) -> Option<String> {
     let (stranded, unit) = (world.stranded(), unit(world.fleet()));
     let hours = stranded.time.as_hours_f64();
     let now = match stranded.jobs {
-        0 => "No job is half-started".to_owned(),
+        0 => "No jobs are partially scheduled".to_owned(),
         jobs => format!(
             "{} held idle by {}",
-            counted(stranded.units.into(), unit),
-            counted(jobs.into(), "half-started job")
+            counted_are(stranded.units.into(), unit),
+            counted(jobs.into(), "partially scheduled job")
         ),
     };
-    (hours > 0.0 || is_in_force(world)).then(|| format!("{now}; {hours:.1} {unit}-hours stranded so far."))
+    (hours > 0.0 || is_in_force(world))
+        .then(|| format!("{now}. So far, {hours:.1} {unit}-hours have been stranded."))
 }

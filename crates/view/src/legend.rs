@@ -32,44 +32,44 @@ pub fn marks_of(scene: &SceneState) -> Vec<(Mark, &'static str)> {
             Mark::HalfStarted,
             "held idle",
         ),
-        (is(Health::Suspect), Mark::Suspect, "silent"),
-        (is(Health::Fenced), Mark::Fence, "stopped"),
+        (is(Health::Suspect), Mark::Suspect, "no response"),
+        (is(Health::Fenced), Mark::Fence, "fenced"),
         (is(Health::Draining), Mark::Draining, "draining"),
         (is(Health::Drained), Mark::Drained, "drained"),
         (is(Health::Down), Mark::Cross, "down"),
         (has(GpuFault::MemoryError), Mark::MemoryError, "GPU error"),
-        (has(GpuFault::OffBus), Mark::OffBus, "GPU gone"),
-        (scene.is_cut() || !scene.dead_leaves.is_empty(), Mark::Cut, "cut"),
+        (has(GpuFault::OffBus), Mark::OffBus, "GPU lost"),
+        (scene.is_cut() || !scene.dead_leaves.is_empty(), Mark::Cut, "partition"),
     ];
     all.into_iter().filter(|(worn, ..)| *worn).map(|(_, mark, name)| (mark, name)).collect()
 }
 
 /// The messages, each kind in its own shape, for the help page.
 pub const MESSAGES: [(Kind, &str); 7] = [
-    (Kind::Append(3), "log entries, a slab for each"),
-    (Kind::Heartbeat, "a sign of life"),
-    (Kind::Answer, "an answer"),
-    (Kind::Vote, "asks for a vote, or gives one"),
-    (Kind::Snapshot, "a snapshot of the cluster state"),
-    (Kind::Lease, "a lease, or more of it"),
-    (Kind::Start, "the order to start a job"),
+    (Kind::Append(3), "Log entries, one brick each"),
+    (Kind::Heartbeat, "Heartbeat"),
+    (Kind::Answer, "Response"),
+    (Kind::Vote, "Vote request or vote"),
+    (Kind::Snapshot, "Snapshot of the cluster state"),
+    (Kind::Lease, "Lease grant or renewal"),
+    (Kind::Start, "Job launch"),
 ];
 
 /// The marks, for the help page.
 pub const MARKS: [(Mark, &str); 13] = [
-    (Mark::Crown, "leader"),
-    (Mark::Suspect, "silent: its jobs may still run (suspect)"),
-    (Mark::Fence, "stopped its own jobs (fenced)"),
-    (Mark::Draining, "draining: takes no new job, and still runs old ones"),
-    (Mark::Drained, "drained: out of service"),
-    (Mark::Cross, "down: nothing runs there"),
-    (Mark::MemoryError, "GPU with a memory error: to be reset"),
-    (Mark::OffBus, "GPU disconnected: gone until its node restarts"),
-    (Mark::HalfStarted, "GPU held idle: its pod waits for the rest of the job"),
-    (Mark::Cut, "cut in the network"),
-    (Mark::Election, "election"),
-    (Mark::Backfilled, "started past a job that waits before it"),
-    (Mark::Switch, "a switch was thrown"),
+    (Mark::Crown, "Leader"),
+    (Mark::Suspect, "Not responding (suspect): its jobs may still be running"),
+    (Mark::Fence, "Fenced: it lost its lease and stopped its jobs"),
+    (Mark::Draining, "Draining: it finishes its jobs but accepts no new ones"),
+    (Mark::Drained, "Drained: out of service"),
+    (Mark::Cross, "Down"),
+    (Mark::MemoryError, "GPU memory error: it needs a reset"),
+    (Mark::OffBus, "GPU fell off the bus: unavailable until its node restarts"),
+    (Mark::HalfStarted, "GPU held idle: its pod is waiting for the rest of the job"),
+    (Mark::Cut, "Network partition"),
+    (Mark::Election, "Election"),
+    (Mark::Backfilled, "Backfilled: started ahead of an earlier job"),
+    (Mark::Switch, "Setting changed"),
 ];
 
 #[cfg(test)]
@@ -91,6 +91,6 @@ mod tests {
         world.apply(Command::BreakGpu { node: NodeId(1), gpu: 3, fault }).unwrap();
         pass(&mut world, 5);
         let marks = marks_of(&scene_builder.scene(&world, false));
-        assert_eq!(marks, [(Mark::Drained, "drained"), (Mark::OffBus, "GPU gone")]);
+        assert_eq!(marks, [(Mark::Drained, "drained"), (Mark::OffBus, "GPU lost")]);
     }
 }

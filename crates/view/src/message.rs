@@ -97,22 +97,23 @@ fn letter(peer: switchyard_raft::PeerId) -> char {
 fn row(flight: &Flight, message: &Message) -> MessageRow {
     let (shape, brief) = match &message.body {
         Body::Append { prev_index, entries, .. } => (Shape::Slabs, indexes(*prev_index, entries.len())),
-        Body::Snapshot { snapshot, .. } => (Shape::Drum, format!("up to {}", snapshot.index)),
-        Body::Heartbeat { commit, .. } => (Shape::Bead, format!("commit {commit}")),
+        Body::Snapshot { snapshot, .. } => (Shape::Drum, format!("snapshot to {}", snapshot.index)),
+        Body::Heartbeat { commit, .. } => (Shape::Bead, format!("heartbeat, commit {commit}")),
         Body::AppendReply { outcome: AppendOutcome::Accepted { index }, .. } => {
             (Shape::Wedge, format!("match {index}"))
         }
         Body::AppendReply { outcome: AppendOutcome::Rejected { prev_index, .. }, .. } => {
-            (Shape::Wedge, format!("not {prev_index}"))
+            (Shape::Wedge, format!("reject {prev_index}"))
         }
-        Body::HeartbeatReply { .. } | Body::ConfirmReply { .. } => (Shape::Wedge, "heard".to_owned()),
-        Body::PreVote { .. } | Body::Vote { .. } => (Shape::Ballot, "vote?".to_owned()),
+        Body::HeartbeatReply { .. } | Body::ConfirmReply { .. } => (Shape::Wedge, "ack".to_owned()),
+        Body::PreVote { .. } => (Shape::Ballot, "pre-vote request".to_owned()),
+        Body::Vote { .. } => (Shape::Ballot, "vote request".to_owned()),
         Body::PreVoteReply { granted, .. } | Body::VoteReply { granted, .. } => {
-            (Shape::Ballot, if *granted { "yes" } else { "no" }.to_owned())
+            (Shape::Ballot, if *granted { "granted" } else { "denied" }.to_owned())
         }
-        Body::Read { .. } | Body::Confirm { .. } => (Shape::Bead, "read?".to_owned()),
+        Body::Read { .. } | Body::Confirm { .. } => (Shape::Bead, "read request".to_owned()),
         Body::ReadReply { index, .. } => (Shape::Wedge, format!("read {index}")),
-        Body::TimeoutNow { .. } => (Shape::Bead, "take over".to_owned()),
+        Body::TimeoutNow { .. } => (Shape::Bead, "leadership transfer".to_owned()),
     };
     MessageRow {
         number: flight.number,
@@ -123,25 +124,25 @@ fn row(flight: &Flight, message: &Message) -> MessageRow {
     }
 }
 
-/// `480-481`, `480`, or what an empty append looks at.
+/// `entries 480-481`, `entry 480`, or the index that an empty append probes.
 fn indexes(before: Index, count: usize) -> String {
     match count {
-        0 => format!("after {before}?"),
-        1 => (before + 1).to_string(),
-        _ => format!("{}\u{2013}{}", before + 1, before + count as u64),
+        0 => format!("probe after {before}"),
+        1 => format!("entry {}", before + 1),
+        _ => format!("entries {}\u{2013}{}", before + 1, before + count as u64),
     }
 }
 
 fn closely(world: &World, flight: &Flight, message: &Message) -> MessageView {
     let (from, to) = (letter(message.from), letter(message.to));
-    let mut fields = vec![("from, to", format!("{from} to {to}")), ("term", message.term.to_string())];
+    let mut fields = vec![("Route", format!("{from} to {to}")), ("Term", message.term.to_string())];
     let mut fills = None;
     let receiver = world.replicas().get(replica_of(message.to).index()).and_then(Replica::raft);
     let (title, outlook) = match &message.body {
         Body::Append { prev_index, prev_term, entries, commit, .. } => {
-            fields.push(("entry before", place(*prev_index, *prev_term)));
-            fields.push(("entries", named(entries)));
-            fields.push(("leader's commit", commit.to_string()));
+            fields.push(("Previous entry", place(*prev_index, *prev_term)));
+            fields.push(("Entries", named(entries)));
+            fields.push(("Leader's commit index", commit.to_string()));
             let agrees = receiver.is_some_and(|node| node.log().term_at(*prev_index) == Some(*prev_term));
             if agrees && !entries.is_empty() {
                 let last = prev_index + entries.len() as u64;
@@ -149,68 +150,83 @@ fn closely(world: &World, flight: &Flight, message: &Message) -> MessageView {
             }
             let before = place(*prev_index, *prev_term);
             let said = match (agrees, entries.len()) {
-                (true, 0) => format!("{to} holds {before}: it will say that the logs agree up to there."),
-                (true, 1) => format!("{to} holds {before}, so it will take the entry."),
-                (true, count) => format!("{to} holds {before}, so it will take all {count} entries."),
+                (true, 0) => {
+                    format!("{to} has {before}, so it will confirm that the logs match up to there.")
+                }
+                (true, 1) => format!("{to} has {before}, so it will append the new entry."),
+                (true, count) => format!("{to} has {before}, so it will append all {count} entries."),
                 (false, _) => {
-                    format!("{to} does not hold {before}: it will refuse, and {from} will look further back.")
+                    format!(
+                        "{to} does not have {before}, so it will reject this and {from} will retry from an earlier entry."
+                    )
                 }
             };
             ("AppendEntries", said)
         }
         Body::Snapshot { snapshot, .. } => {
-            fields.push(("up to", place(snapshot.index, snapshot.term)));
-            ("InstallSnapshot", format!("It takes the place of entries that {from} no longer has."))
+            fields.push(("Last included", place(snapshot.index, snapshot.term)));
+            ("InstallSnapshot", format!("The snapshot replaces log entries that {from} no longer has."))
         }
         Body::Heartbeat { commit, .. } => {
-            fields.push(("commit", commit.to_string()));
-            let said = format!("{from} still leads: {to} starts its election timer anew.");
+            fields.push(("Commit index", commit.to_string()));
+            let said = format!("{from} is still the leader, so {to} will reset its election timer.");
             ("Heartbeat", said)
         }
         Body::AppendReply { outcome: AppendOutcome::Accepted { index }, .. } => {
-            fields.push(("match", index.to_string()));
-            let said = format!("Up to {index}, the log of {from} is that of {to}, and on its disk.");
-            ("Answer to AppendEntries", said)
+            fields.push(("Match index", index.to_string()));
+            let said = format!("{from}'s log matches {to}'s up to entry {index} and is saved to disk.");
+            ("AppendEntries response", said)
         }
         Body::AppendReply { outcome: AppendOutcome::Rejected { prev_index, hint_index, .. }, .. } => {
-            fields.push(("refused", format!("what follows {prev_index}")));
-            fields.push(("can agree up to", hint_index.to_string()));
-            ("Answer to AppendEntries", format!("{to} will send earlier entries."))
+            fields.push(("Rejected", format!("entries after {prev_index}")));
+            fields.push(("May match up to", hint_index.to_string()));
+            ("AppendEntries response", format!("{to} will send earlier entries."))
         }
         Body::HeartbeatReply { .. } | Body::ConfirmReply { .. } => {
-            ("Answer to a heartbeat", format!("{from} has heard {to}, which keeps its lease for longer."))
+            ("Heartbeat response", format!("{from} acknowledges {to}, which extends the leader's lease."))
         }
         Body::PreVote { last_index, last_term } => {
-            fields.push(("last entry", place(*last_index, *last_term)));
-            let said = format!("{from} asks whether it could win. Nobody's term changes for that.");
+            fields.push(("Last entry", place(*last_index, *last_term)));
+            let said = format!(
+                "{from} is asking whether it could win an election. This does not change any replica's term."
+            );
             ("Pre-vote", said)
         }
         Body::Vote { last_index, last_term, .. } => {
-            fields.push(("last entry", place(*last_index, *last_term)));
-            let said =
-                format!("{to} votes once in a term, and only for a log that holds as much as its own.");
+            fields.push(("Last entry", place(*last_index, *last_term)));
+            let said = format!(
+                "{to} votes at most once per term, and only for a candidate whose log is at least as up to date as its own."
+            );
             ("RequestVote", said)
         }
         Body::PreVoteReply { granted, campaign_term } | Body::VoteReply { granted, campaign_term } => {
-            fields.push(("for term", campaign_term.to_string()));
-            fields.push(("vote", if *granted { "yes" } else { "no" }.to_owned()));
-            let title = if matches!(message.body, Body::VoteReply { .. }) { "Vote" } else { "Pre-vote" };
-            (title, format!("It takes more than half of the voters to elect {to}."))
+            fields.push(("For term", campaign_term.to_string()));
+            fields.push(("Vote", if *granted { "granted" } else { "denied" }.to_owned()));
+            let title = if matches!(message.body, Body::VoteReply { .. }) {
+                "RequestVote response"
+            } else {
+                "Pre-vote response"
+            };
+            (title, format!("{to} needs votes from a majority of the replicas to become leader."))
         }
-        Body::Read { .. } | Body::Confirm { .. } => {
-            ("Question about a read", format!("{from} wants to answer a question, and to be sure of it."))
-        }
+        Body::Read { .. } | Body::Confirm { .. } => (
+            "ReadIndex request",
+            format!("{from} is confirming that its data is current before it serves a read."),
+        ),
         Body::ReadReply { index, .. } => {
-            fields.push(("applied up to", index.to_string()));
-            ("Answer about a read", format!("{to} may answer once it has applied {index}."))
+            fields.push(("Read index", index.to_string()));
+            ("ReadIndex response", format!("{to} can serve the read once it has applied entry {index}."))
         }
         Body::TimeoutNow { last_index } => {
-            fields.push(("last entry", last_index.to_string()));
-            ("TimeoutNow", format!("{from} hands over: {to} stands for election at once."))
+            fields.push(("Last entry", last_index.to_string()));
+            (
+                "TimeoutNow",
+                format!("{from} is transferring leadership, so {to} will start an election immediately."),
+            )
         }
     };
-    fields.push(("sent", clock_millis(flight.sent)));
-    fields.push(("arrives", arrives(world.now(), flight.arrives)));
+    fields.push(("Sent", clock_millis(flight.sent)));
+    fields.push(("Arrives", arrives(world.now(), flight.arrives)));
     let late = late(receiver.map(RawNode::term), message.term, to);
     let fills = fills.filter(|_| late.is_none());
     MessageView { number: flight.number, title, fields, outlook: late.unwrap_or(outlook), fills }
@@ -219,8 +235,10 @@ fn closely(world: &World, flight: &Flight, message: &Message) -> MessageView {
 /// What becomes of a message that finds nobody, or somebody in a later term.
 fn late(receiver: Option<Term>, term: Term, to: char) -> Option<String> {
     match receiver {
-        None => Some(format!("{to} is down: nobody will hear it.")),
-        Some(own) if own > term => Some(format!("{to} is in term {own} already, and will refuse it.")),
+        None => Some(format!("{to} is down, so this message will be lost.")),
+        Some(own) if own > term => {
+            Some(format!("{to} is already in term {own}, so it will reject this message."))
+        }
         Some(_) => None,
     }
 }
@@ -228,12 +246,12 @@ fn late(receiver: Option<Term>, term: Term, to: char) -> Option<String> {
 fn arrives(now: SimTime, at: SimTime) -> String {
     match at > now {
         true => format!("{}, in {}", clock_millis(at), span(at.since(now))),
-        false => "held back".to_owned(),
+        false => "when it is released".to_owned(),
     }
 }
 
 fn place(index: Index, term: Term) -> String {
-    if index == 0 { "the beginning".to_owned() } else { format!("{index} of term {term}") }
+    if index == 0 { "the start of the log".to_owned() } else { format!("entry {index} from term {term}") }
 }
 
 fn named(entries: &[switchyard_raft::Entry]) -> String {
@@ -276,12 +294,12 @@ mod tests {
         let row = rows.iter().find(|row| row.number == number).unwrap();
         assert_eq!(
             (row.ends.0, row.shape, row.brief.as_str()),
-            (letter, Shape::Slabs, last.to_string().as_str())
+            (letter, Shape::Slabs, format!("entry {last}").as_str())
         );
         let read = read.unwrap();
         assert_eq!(read.title, "AppendEntries");
-        assert!(read.fields.contains(&("entries", format!("{last} job"))), "{:?}", read.fields);
-        assert!(read.outlook.ends_with("so it will take the entry."), "{}", read.outlook);
+        assert!(read.fields.contains(&("Entries", format!("{last} job"))), "{:?}", read.fields);
+        assert!(read.outlook.ends_with("so it will append the new entry."), "{}", read.outlook);
         let fill = read.fills.unwrap();
         assert_eq!((fill.replica.letter(), fill.first, fill.last), (row.ends.1, last, last));
         pass(&mut world, 1);
@@ -296,7 +314,7 @@ mod tests {
         let read = messages(&world, Some(number)).1.unwrap();
         assert_eq!(
             (read.fills, read.outlook),
-            (None, format!("{} is down: nobody will hear it.", to.letter()))
+            (None, format!("{} is down, so this message will be lost.", to.letter()))
         );
     }
 

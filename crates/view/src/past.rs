@@ -3,7 +3,7 @@
 use switchyard_model::SimTime;
 
 use crate::timeline::Timeline;
-use crate::words::{counted, grouped, span};
+use crate::words::{counted_are, grouped, span};
 
 /// What the past may take, in MB: what the page offers.
 pub const BOUNDS: [u32; 5] = [32, 64, 128, 256, 512];
@@ -29,26 +29,22 @@ impl PastView {
         let again = history.widest_gap();
         let replayed = match again.is_zero() {
             true => String::new(),
-            false => format!(" Any other moment is played again from there: {} at most.", span(again)),
+            false => format!(" Going back replays at most {} from the nearest one.", span(again)),
         };
         PastView {
             taken: u32::try_from(time.weight().div_ceil(1_000_000)).unwrap_or(u32::MAX),
             bound: time.bound(),
             reach: format!(
-                "You can go back to the start, {} ago. {} of the world {} kept.{replayed}",
+                "You can go back to the start, {} ago. {} stored.{replayed}",
                 span(now.since(SimTime::ZERO)),
-                match history.copies() {
-                    1 => counted(1, "copy"),
-                    copies => format!("{} copies", grouped(copies as u64)),
-                },
-                if history.copies() == 1 { "is" } else { "are" },
+                counted_are(history.copies() as u64, "checkpoint"),
             ),
         }
     }
 
     /// The bound with what is taken of it.
     pub fn headline(&self) -> String {
-        format!("History: {} of at most {} MB", grouped(self.taken.into()), grouped(self.bound.into()))
+        format!("History: {} of {} MB", grouped(self.taken.into()), grouped(self.bound.into()))
     }
 }
 
@@ -63,8 +59,11 @@ mod tests {
         time.run_until(SimTime::from_secs(6 * 3_600), u64::MAX, 60.0);
         let before = PastView::of(&time);
         assert_eq!(before.bound, FIRST_BOUND);
-        assert!(before.reach.starts_with("You can go back to the start, 6 h ago. 361 copies"), "{before:?}");
-        assert!(before.reach.ends_with("played again from there: 1 min at most."), "{before:?}");
+        assert!(
+            before.reach.starts_with("You can go back to the start, 6 h ago. 361 checkpoints"),
+            "{before:?}"
+        );
+        assert!(before.reach.ends_with("at most 1 min from the nearest one."), "{before:?}");
         time.set_bound(8);
         let after = PastView::of(&time);
         assert!(after.taken <= 8 && after.taken < before.taken, "{before:?} {after:?}");

@@ -15,35 +15,35 @@ use crate::words::moment;
 
 /// What is different here from a replay, for policies of which that is so.
 const CHARGED_AT_THE_END: &str =
-    "Here teams are charged as a job ends: as it starts, nobody knows how long it will run.";
+    "On this page, teams are charged when a job ends, because its runtime is unknown when it starts.";
 
 /// What a predicted start is.
-pub const EXPECTED: &str = "When it starts if all jobs run to their time limits and nothing else arrives. Most jobs end before, \
-                            so that most start earlier.";
+pub const EXPECTED: &str = "The start time if every job runs to its time limit and no new jobs arrive. Most jobs finish \
+                            early, so the actual start is usually sooner.";
 
 /// Not "isn't delayed": jobs end before their limits, and without backfill the first might have started earlier.
 pub(crate) const EASY: &str =
-    "Small jobs may go first, as long as the first in line starts at its promised time at the latest.";
+    "Later jobs may start early as long as they don't delay the reservation of the first job in the queue.";
 
 /// What the page calls the published policies, and what they do in plain words.
 #[rustfmt::skip]
 const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNETES_NAMES.len()] = [
-    ("fcfs", "Strict order", None),
-    ("sjf", "Shortest first", None),
-    ("easy", "EASY by totals", Some("Backfill that keeps enough free in total for the first in line, on whichever nodes.")),
+    ("fcfs", "Strict FIFO", None),
+    ("sjf", "Shortest job first", None),
+    ("easy", "EASY by totals", Some("Backfill that reserves a total amount of resources for the first job, rather than specific nodes.")),
     ("easy-machine", "Backfill (EASY)", Some(EASY)),
-    ("easy-aggregate", "EASY, loose", Some("As EASY by totals, but long jobs may also take what is spare now.")),
-    ("conservative", "Conservative", Some("Every job is promised a start time. Others go first only if all promises hold.")),
-    ("conservative-replan", "Conservative, replanned", Some("Every job gets a start time, planned anew whenever something happens.")),
-    ("conservative-machine", "Conservative by nodes", Some("As Conservative, but each promise names its nodes.")),
-    ("slurm", "Slurm's backfill", Some("Strict order when something happens, and backfill on a timer.")),
-    ("seed-lab-v01-off", "Priorities 0.1, strict", Some("Simpler priorities, of slurm-scheduler-lab 0.1; nobody passes.")),
-    ("seed-lab-v01", "Priorities 0.1, EASY", Some("Simpler priorities, of slurm-scheduler-lab 0.1, with backfill.")),
-    ("seed-lab-off", "Priorities, strict", Some("Age, fair share, size and QOS decide the order; nobody passes the first in line.")),
-    ("seed-lab-easy", "Priorities, EASY", Some("Age, fair share, size and QOS decide the order; small jobs may go first.")),
-    ("seed-lab", "Priorities, Slurm", Some("Age, fair share, size and QOS decide the order, with Slurm's backfill.")),
-    ("kubernetes", "Kubernetes", Some("Pod by pod, on the node with the most CPU and memory left; GPUs don't count. Nothing is kept for anybody.")),
-    ("kubernetes-pack", "Kubernetes, packing", Some("Pod by pod, on the fullest node that has room, GPUs first. Nothing is kept for anybody.")),
+    ("easy-aggregate", "EASY, loose", Some("Like EASY by totals, but long jobs may also use resources that are spare right now.")),
+    ("conservative", "Conservative", Some("Every job gets a reservation. A job may start early only if it delays none of them.")),
+    ("conservative-replan", "Conservative, replanned", Some("Every job gets a reservation, and all reservations are recomputed after each event.")),
+    ("conservative-machine", "Conservative by nodes", Some("Like Conservative, but each reservation is for specific nodes.")),
+    ("slurm", "Slurm backfill", Some("Jobs start in strict order after each event, and a backfill cycle runs periodically.")),
+    ("seed-lab-v01-off", "Priorities 0.1, strict", Some("The simpler priority formula of slurm-scheduler-lab 0.1, without backfill.")),
+    ("seed-lab-v01", "Priorities 0.1, EASY", Some("The simpler priority formula of slurm-scheduler-lab 0.1, with backfill.")),
+    ("seed-lab-off", "Priorities, strict", Some("Jobs are ordered by age, fair share, size and QOS, without backfill.")),
+    ("seed-lab-easy", "Priorities, EASY", Some("Jobs are ordered by age, fair share, size and QOS, with EASY backfill.")),
+    ("seed-lab", "Priorities, Slurm", Some("Jobs are ordered by age, fair share, size and QOS, with Slurm's backfill.")),
+    ("kubernetes", "Kubernetes", Some("Each pod goes to the node with the most free CPU and memory. Scoring ignores GPUs, and nothing is reserved.")),
+    ("kubernetes-pack", "Kubernetes, bin packing", Some("Each pod goes to the fullest node that has room, judged mainly by GPUs. Nothing is reserved.")),
 ];
 
 /// What the page calls a policy. The terminal and the command line have its exact name.
@@ -62,9 +62,17 @@ pub struct LimitChoice {
 
 impl LimitChoice {
     pub const ALL: [LimitChoice; 3] = [
-        LimitChoice { model: "as-given", title: "As given", meaning: "What the users asked for." },
-        LimitChoice { model: "exact", title: "Exact", meaning: "The real runtime, rounded up to a minute." },
-        LimitChoice { model: "padded:3", title: "3 × runtime", meaning: "Three times the real runtime." },
+        LimitChoice {
+            model: "as-given",
+            title: "As requested",
+            meaning: "The time limits that users requested.",
+        },
+        LimitChoice {
+            model: "exact",
+            title: "Exact",
+            meaning: "The actual runtime, rounded up to a minute.",
+        },
+        LimitChoice { model: "padded:3", title: "3 × runtime", meaning: "Three times the actual runtime." },
     ];
 
     pub fn intent(&self) -> Intent {
@@ -128,8 +136,12 @@ impl PolicyView {
         };
         PolicyView {
             systems: [
-                system("Slurm", "A job gets all its nodes at once, or none.", false),
-                system("Kubernetes", "The same jobs as pods, which kube-scheduler places one by one.", true),
+                system("Slurm", "A job starts only when all its nodes are available.", false),
+                system(
+                    "Kubernetes",
+                    "The same jobs run as pods, which kube-scheduler places one at a time.",
+                    true,
+                ),
             ],
             meaning: meaning(&policy),
             asked: (asked != policy.name).then(|| (asked, on_its_way(world))),
@@ -143,7 +155,7 @@ impl PolicyView {
     pub fn state(&self) -> String {
         match &self.asked {
             None => policy_title(&self.name).to_owned(),
-            Some((asked, _)) => format!("{}; {} asked", policy_title(&self.name), policy_title(asked)),
+            Some((asked, _)) => format!("{}, switching to {}", policy_title(&self.name), policy_title(asked)),
         }
     }
 
@@ -151,7 +163,7 @@ impl PolicyView {
     pub fn short(&self) -> String {
         match &self.asked {
             None => policy_title(&self.name).to_owned(),
-            Some((asked, _)) => format!("{} asked", policy_title(asked)),
+            Some((asked, _)) => format!("Switching to {}", policy_title(asked)),
         }
     }
 
@@ -159,7 +171,7 @@ impl PolicyView {
     pub fn words(&self) -> String {
         match &self.asked {
             None => format!("{}: {}", self.name, self.meaning),
-            Some((asked, still)) => format!("{asked} is asked for. {still}"),
+            Some((asked, still)) => format!("You requested {asked}. {still}"),
         }
     }
 }
@@ -186,10 +198,10 @@ fn own_meaning(policy: &Policy) -> String {
     let order = policy.order.name();
     match policy.has_backfill() {
         _ if policy.discipline.is_kubernetes() => {
-            "Of this scenario: kube-scheduler with a profile of its own.".to_owned()
+            "Defined by this scenario: kube-scheduler with a custom profile.".to_owned()
         }
-        true => format!("Of this scenario: order {order}; others may pass the first in line."),
-        false => format!("Of this scenario: order {order}; nobody passes the first in line."),
+        true => format!("Defined by this scenario: {order} order, with backfill."),
+        false => format!("Defined by this scenario: {order} order, without backfill."),
     }
 }
 
@@ -214,19 +226,17 @@ impl Expected {
     /// What the leader's plan says of a job that waits.
     pub(crate) fn of(planned: Option<SimTime>, why: &Why) -> Self {
         match (planned, why) {
-            (_, Why::Starting) => Expected::Unknown("It starts now."),
-            (_, Why::Gone) => Expected::Unknown("It was taken back."),
-            (_, Why::NoLeader) => Expected::Unknown("No leader: nobody plans."),
-            (_, Why::LeaderCatchesUp) => Expected::Unknown("The new leader has not planned yet."),
-            (_, Why::NotSeenYet) => {
-                Expected::Unknown("The next scheduling pass plans for it, if the policy does.")
-            }
+            (_, Why::Starting) => Expected::Unknown("It is starting now."),
+            (_, Why::Gone) => Expected::Unknown("It was canceled."),
+            (_, Why::NoLeader) => Expected::Unknown("There is no forecast without a leader."),
+            (_, Why::LeaderCatchesUp) => Expected::Unknown("The new leader has not run the scheduler yet."),
+            (_, Why::NotSeenYet) => Expected::Unknown("The scheduler has not considered it yet."),
             (Some(at), Why::Reason(_)) => Expected::At(at),
             (None, Why::Reason(Reason::NeverFits { .. })) => {
-                Expected::Unknown("It never fits on these machines.")
+                Expected::Unknown("It can never fit on this cluster.")
             }
             (None, Why::Reason(_)) => Expected::Unknown(
-                "Nothing in sight lets it start, or the forecast has not reached it yet. In a pause it reaches all jobs.",
+                "Either it cannot start as things stand, or the forecast has not reached it yet. Pause to forecast all jobs.",
             ),
         }
     }
@@ -243,8 +253,8 @@ impl Expected {
     pub fn long(&self, now: SimTime) -> String {
         match self {
             Expected::At(at) if *at > now => format!("{}, {}", moment(*at, now), relative(now, *at)),
-            Expected::At(_) => "any moment".to_owned(),
-            Expected::Unknown(_) => "-".to_owned(),
+            Expected::At(_) => "any moment now".to_owned(),
+            Expected::Unknown(_) => "unknown".to_owned(),
         }
     }
 
@@ -281,10 +291,13 @@ mod tests {
         let mut world = world(2, vec![], 30);
         world.apply(Command::SetPolicy("easy".into())).unwrap();
         let view = PolicyView::of(&world);
-        assert_eq!((&*view.name, &*view.state()), ("easy-machine", "Backfill (EASY); EASY by totals asked"));
-        assert_eq!(view.short(), "EASY by totals asked");
+        assert_eq!(
+            (&*view.name, &*view.state()),
+            ("easy-machine", "Backfill (EASY), switching to EASY by totals")
+        );
+        assert_eq!(view.short(), "Switching to EASY by totals");
         assert!(
-            view.words().starts_with("easy is asked for. That counts once a majority"),
+            view.words().starts_with("You requested easy. The change takes effect once a majority"),
             "{}",
             view.words()
         );
@@ -293,6 +306,6 @@ mod tests {
         assert_eq!((&*view.state(), view.asked), ("EASY by totals", None));
         world.apply(Command::SetBackfill(false)).unwrap();
         pass(&mut world, 1);
-        assert_eq!(PolicyView::of(&world).state(), "Strict order", "backfill off is a policy with a name");
+        assert_eq!(PolicyView::of(&world).state(), "Strict FIFO", "backfill off is a policy with a name");
     }
 }

@@ -43,10 +43,13 @@ impl Quorum {
     pub(crate) fn obstacle(self) -> Option<String> {
         match self {
             Quorum::Led(_) | Quorum::Electing => None,
-            Quorum::Split => Some("no side of the network has a majority of the replicas".to_owned()),
+            Quorum::Split => Some("no side of the partition has a majority of the replicas".to_owned()),
             Quorum::TooFew { working, voters } => {
-                let work = if working == 1 { "works" } else { "work" };
-                Some(format!("{working} of {voters} replicas {work}, and a majority is {}", voters / 2 + 1))
+                let are = if working == 1 { "is" } else { "are" };
+                Some(format!(
+                    "{working} of {voters} replicas {are} working, but a quorum needs {}",
+                    voters / 2 + 1
+                ))
             }
         }
     }

@@ -138,8 +138,8 @@ impl RaftView {
 fn traffic(world: &World) -> String {
     let flying = crate::words::counted(world.flights().len() as u64, "message");
     match world.losses().len() {
-        0 => format!("{flying} on the way"),
-        lost => format!("{flying} on the way, {lost} lost lately"),
+        0 => format!("{flying} in flight"),
+        lost => format!("{flying} in flight, {lost} recently lost"),
     }
 }
 
@@ -211,7 +211,7 @@ fn row(world: &World, replica: &Replica, leader: Option<&Status>, first: u64, la
 pub const fn role(role: Role) -> (&'static str, Option<Mark>) {
     match role {
         Role::Follower => ("follower", None),
-        Role::PreCandidate => ("asks around", Some(Mark::Election)),
+        Role::PreCandidate => ("pre-vote", Some(Mark::Election)),
         Role::Candidate => ("candidate", Some(Mark::Election)),
         Role::Leader => ("leader", Some(Mark::Crown)),
     }
@@ -289,9 +289,7 @@ mod tests {
         assert_eq!(words.first(), Some(&"no-op"));
         assert_eq!(view.entries.len(), view.columns);
         let said: Vec<&str> = view.entries.iter().flatten().map(|(_, said)| said.as_str()).collect();
-        for sentence in
-            ["Job 7 is accepted.", "Job 7 starts on n1, attempt 1.", "Job 7 has ended: it completed."]
-        {
+        for sentence in ["Job 7 is accepted.", "Job 7 starts on n1 (attempt 1).", "Job 7 completed."] {
             assert!(said.contains(&sentence), "{sentence} in {said:?}");
         }
         for word in ["job", "start", "end", "up"] {

@@ -29,12 +29,12 @@ impl SwitchView {
             let other =
                 Intent::SetPolicy(if wanted { kubernetes::DEFAULT } else { kubernetes::PACKING }.into());
             let meanings = [
-                "Pods spread out by CPU and memory. GPUs don't count in the score.",
-                "Pods fill up nodes, so that whole ones stay free.",
+                "Pods are spread across nodes by CPU and memory. Scoring ignores GPUs.",
+                "Pods are packed onto the fullest nodes, which keeps other nodes completely free.",
             ];
             ("Bin packing", *world.setting().policy == *kubernetes::PACKING, wanted, other, meanings)
         } else {
-            let meanings = ["Jobs start strictly in order, even while machines stand idle.", EASY];
+            let meanings = ["Jobs start strictly in order, even if that leaves nodes idle.", EASY];
             ("Backfill", world.setting().backfill, backfill_wanted(world), Intent::ToggleBackfill, meanings)
         };
         let asked = (wanted != on).then_some(wanted);
@@ -44,12 +44,12 @@ impl SwitchView {
             asked,
             act: match asked {
                 None => format!("Turn {} {}", name.to_lowercase(), word(!on)),
-                Some(wanted) => format!("{name} {}: asked", word(wanted)),
+                Some(wanted) => format!("Turning {} {}…", name.to_lowercase(), word(wanted)),
             },
             intent,
             words: match asked {
                 None => meanings[usize::from(on)].to_owned(),
-                Some(wanted) => format!("It is asked to be {}. {}", word(wanted), on_its_way(world)),
+                Some(wanted) => format!("You asked to turn it {}. {}", word(wanted), on_its_way(world)),
             },
         }
     }
@@ -58,7 +58,7 @@ impl SwitchView {
     pub fn state(&self) -> String {
         match self.asked {
             None => format!("{} {}", self.name, word(self.on)),
-            Some(wanted) => format!("{} {}, {} asked", self.name, word(self.on), word(wanted)),
+            Some(wanted) => format!("{} turning {}", self.name, word(wanted)),
         }
     }
 }
@@ -75,8 +75,8 @@ pub fn backfill_wanted(world: &World) -> bool {
 /// What is still to happen to something that was asked for.
 pub(crate) fn on_its_way(world: &World) -> &'static str {
     match world.leader() {
-        Some(_) => "That counts once a majority of the replicas has written it.",
-        None => "There is no leader to write it down; it is asked again until there is one.",
+        Some(_) => "The change takes effect once a majority of the replicas has stored it.",
+        None => "There is no leader, so the request will be retried until one is elected.",
     }
 }
 
@@ -93,10 +93,10 @@ mod tests {
         let leader = world.leader().unwrap().0.id();
         world.apply(Command::SetBackfill(false)).unwrap();
         let view = SwitchView::of(&world);
-        assert_eq!((view.on, view.asked, &*view.state()), (true, Some(false), "Backfill on, off asked"));
+        assert_eq!((view.on, view.asked, &*view.state()), (true, Some(false), "Backfill turning off"));
         assert_eq!(
             view.words,
-            "It is asked to be off. That counts once a majority of the replicas has written it."
+            "You asked to turn it off. The change takes effect once a majority of the replicas has stored it."
         );
         pass(&mut world, 1);
         let view = SwitchView::of(&world);
@@ -104,7 +104,7 @@ mod tests {
         world.apply(Command::CrashReplica(leader)).unwrap();
         world.apply(Command::SetBackfill(true)).unwrap();
         let view = SwitchView::of(&world);
-        assert_eq!((view.on, &*view.act), (false, "Backfill on: asked"));
+        assert_eq!((view.on, &*view.act), (false, "Turning backfill on…"));
         assert!(view.words.contains("no leader"), "{}", view.words);
         pass(&mut world, 30);
         assert_eq!(SwitchView::of(&world).state(), "Backfill on");

@@ -170,7 +170,8 @@ fn marks(world: &World, share: impl Fn(SimTime) -> f32) -> Vec<TapeMark> {
         Some((record.at, mark, sentence(world, &record.event)))
     });
     let broke = world.violations().iter();
-    let broke = broke.map(|broke| (broke.at, Mark::Broken, format!("{} broke.", broke.invariant.name())));
+    let broke = broke
+        .map(|broke| (broke.at, Mark::Broken, format!("Invariant violated: {}.", broke.invariant.name())));
     let mut all: Vec<_> = happened.chain(broke).collect();
     // What broke comes first where marks lie on each other.
     all.shared_sort_by_key(|(at, mark, _)| (*at, *mark != Mark::Broken));

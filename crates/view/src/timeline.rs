@@ -48,11 +48,11 @@ impl StopCondition {
         match self {
             StopCondition::Event => "event",
             StopCondition::Message => "message",
-            StopCondition::Word => "message between replicas",
+            StopCondition::Word => "Raft message",
             StopCondition::Pass => "scheduling pass",
-            StopCondition::Start => "start of a job",
+            StopCondition::Start => "job start",
             StopCondition::Election => "election",
-            StopCondition::Trouble => "trouble",
+            StopCondition::Trouble => "fault",
         }
     }
 
@@ -92,7 +92,11 @@ impl Timeline {
     /// A run that begins now.
     pub fn new(world: World) -> Self {
         let most = copies_in(FIRST_BOUND, &world);
-        Timeline { history: History::new("first run", world, CLOSEST, most), past: None, bound: FIRST_BOUND }
+        Timeline {
+            history: History::new("original run", world, CLOSEST, most),
+            past: None,
+            bound: FIRST_BOUND,
+        }
     }
 
     /// What the past may take, in MB.

@@ -243,7 +243,7 @@ pub fn thing_name(world: &World, thing: Thing) -> String {
         Thing::Leaf(rack) => format!("Leaf switch of {}", rack_name(rack)),
         Thing::Spine(number) => format!("Spine switch {}", u32::from(number) + 1),
         Thing::Signal => "Scheduler".to_owned(),
-        Thing::Storage => "Shared storage".to_owned(),
+        Thing::Storage => "Storage".to_owned(),
         Thing::Accounting => "Accounting".to_owned(),
     }
 }

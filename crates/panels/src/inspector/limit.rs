@@ -14,7 +14,7 @@ pub(super) fn limit_ui(ui: &mut Ui, view: &LimitView, out: &mut Outbox) {
     let mut text = draft.map_or_else(|| view.text(), |(_, text)| text);
     ui.horizontal(|ui| {
         ui.spacing_mut().item_spacing.x = 4.0;
-        ui.label(muted(ui, "limit"));
+        ui.label(muted(ui, "Time limit"));
         step_ui(ui, view, &mut text, false);
         let field = TextEdit::singleline(&mut text)
             .id(id)
@@ -40,7 +40,8 @@ pub(super) fn limit_ui(ui: &mut Ui, view: &LimitView, out: &mut Outbox) {
 }
 
 fn step_ui(ui: &mut Ui, view: &LimitView, text: &mut String, longer: bool) {
-    let (sign, name) = if longer { ("+", "Longer limit") } else { ("\u{2212}", "Shorter limit") };
+    let (sign, name) =
+        if longer { ("+", "Increase time limit") } else { ("\u{2212}", "Decrease time limit") };
     let next = view.step(text, longer);
     let button = Button::new(sign).min_size(Vec2::splat(ui.spacing().interact_size.y));
     if ui.add_enabled(next.is_some(), button).named(|| name.into()).clicked() {

@@ -2,12 +2,12 @@
 
 use switchyard_sim::World;
 
-use crate::words::{counted, grouped, listed, unit};
+use crate::words::{counted, counted_are, grouped, listed, unit};
 
-/// A sentence or two each for the racks, the control computers and the queue.
+/// A sentence or two each for the racks, the control plane and the queue.
 pub fn describe_scene(world: &World) -> [String; 3] {
     let racks = format!(
-        "{} with {}: jobs run on {} of {}.",
+        "The cluster has {} with {}. Jobs are using {} of {}.",
         counted(world.fleet().racks().len() as u64, "rack"),
         counted(world.agents().len() as u64, "node"),
         grouped(world.busy_units().into()),
@@ -16,20 +16,23 @@ pub fn describe_scene(world: &World) -> [String; 3] {
     let off = world.replicas().iter().filter(|replica| replica.raft().is_none());
     let off: Vec<String> = off.map(|replica| replica.id().letter().to_string()).collect();
     let mut control =
-        format!("In front of them {}. ", counted(world.replicas().len() as u64, "control computer"));
-    control += &world
-        .leader()
-        .map_or("None leads.".to_owned(), |(leader, _)| format!("{} leads.", leader.id().letter()));
+        format!("The control plane has {}. ", counted(world.replicas().len() as u64, "Raft replica"));
+    control += &world.leader().map_or("There is no leader.".to_owned(), |(leader, _)| {
+        format!("Replica {} is the leader.", leader.id().letter())
+    });
     if !off.is_empty() {
-        control += &format!(" Switched off: {}.", listed(&off));
+        control += &format!(" Not running: {}.", listed(&off));
     }
     if !world.network().partitions().is_empty() {
-        control += " The network is cut.";
+        control += " The network is partitioned.";
     }
     let queue = match world.counts().pending {
         0 => "The queue is empty.".to_owned(),
         jobs => {
-            format!("The queue holds {}; the Queue tab says why each waits.", counted(jobs.into(), "job"))
+            format!(
+                "{} pending. For the reasons, open Details and then Jobs.",
+                counted_are(jobs.into(), "job")
+            )
         }
     };
     [racks, control, queue]

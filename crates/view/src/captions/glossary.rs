@@ -10,39 +10,37 @@ use crate::scene_state::{Health, Kind, SceneState, Thing};
 pub const fn about_thing(thing: Thing) -> (&'static str, &'static str) {
     match thing {
         Thing::Job(_) => (
-            "A waiting job",
-            "In the queue a job is one slice wide for each node it needs, and deeper the more it needs on each. The taller, the longer its time limit.",
+            "Job",
+            "In the queue, a job's width shows its nodes, its depth its GPUs per node, and its height its time limit.",
         ),
         Thing::Slot(..) => (
-            "A GPU",
-            "A block stands up in a job's colour while that job runs on it, and lies flat while it is idle. Where there are no GPUs, blocks are CPUs.",
+            "GPU",
+            "A busy GPU stands up in its job's color, and an idle one lies flat. Nodes without GPUs show their CPUs.",
         ),
         Thing::Node(_) => {
-            ("A node", "A shelf is one computer that runs jobs. It reports to the leader every few seconds.")
+            ("Node", "A node is a server that runs jobs. It sends the leader a heartbeat every few seconds.")
         }
-        Thing::Rack(_) => {
-            ("A rack", "A cabinet of computers that share one network switch and one power feed.")
+        Thing::Rack(_) => ("Rack", "The nodes in a rack share a network switch and a power feed."),
+        Thing::Leaf(_) => {
+            ("Leaf switch", "A leaf switch connects one rack to the network. More lights mean more traffic.")
         }
-        Thing::Leaf(_) => (
-            "A rack's switch",
-            "It connects this rack to the network. The more traffic, the more of its lights are on.",
-        ),
-        Thing::Spine(_) => ("A main switch", "It connects the racks with each other."),
+        Thing::Spine(_) => ("Spine switch", "Spine switches connect the racks to each other."),
         Thing::Replica(_) => (
-            "A control computer",
-            "It stands on its copy of the list of decisions: a brick for each of the latest, hollow until it knows that they are agreed. Each election brings a new colour.",
+            "Raft replica",
+            "Each brick is an entry in this replica's log. It is hollow until committed, and its color shows the term.",
         ),
         Thing::Signal => (
-            "The signal",
-            "Yellow, below: the first in line has to wait. Green, above: nobody waits. Dark: no leader decides.",
+            "Scheduler",
+            "The light is yellow when jobs are pending, green when the queue is empty, and off when there is no leader.",
         ),
         Thing::Storage => (
-            "The storage",
-            "A shared disk that holds the script of every job. No new job is accepted unless it can be written.",
+            "Storage",
+            "Storage holds every job's script. A new job is accepted only if its script can be saved.",
         ),
-        Thing::Accounting => {
-            ("The accounting", "A database of who ran what and when. Reports need it; jobs don't.")
-        }
+        Thing::Accounting => (
+            "Accounting",
+            "This database records who ran what and when. Reports depend on it, but jobs run without it.",
+        ),
     }
 }
 
@@ -50,86 +48,88 @@ pub const fn about_thing(thing: Thing) -> (&'static str, &'static str) {
 pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
     match detail {
         Detail::Crown => (
-            "The crown",
-            "Crown and gold ring mark the leader. It decides which job runs where; a decision counts once a majority has written it down.",
+            "Leader",
+            "The crown marks the leader, which schedules jobs. A decision is committed once a majority has stored it.",
         ),
         Detail::Flag => (
-            "A candidate's flag",
-            "This control computer asks the others for their votes. With a majority it leads.",
+            "Candidate",
+            "The flag marks a replica that is requesting votes. It becomes the leader if it wins a majority.",
         ),
         Detail::Timer => (
-            "An election timer",
-            "The ring runs down in silence, and every word from the leader fills it again. When its dot gets to the end, this computer asks for votes.",
+            "Election timer",
+            "Each message from the leader resets this timer. If it runs out, the replica starts an election.",
         ),
         Detail::CommittedLine => (
-            "The line of agreement",
-            "The squares on the towers mark one height. A majority has written down every decision below it, so those are final.",
+            "Commit index",
+            "Every log entry below the squares is stored on a majority of the replicas, so it is committed and final.",
         ),
-        Detail::Message(kind) => ("A message", about_message(kind)),
+        Detail::Message(kind) => ("Message", about_message(kind)),
         Detail::ReplicaLink => (
             "Messages from the leader",
-            "They are too fast to see, so their way glows. Slow down to watch single ones.",
+            "At this speed, messages are too fast to see, so their path glows. Slow down to watch them one by one.",
         ),
         Detail::Reservation => (
-            "A reservation",
-            "What is outlined is kept for the first in line; the dashed line leads there. Others may use it if they end before the promised time.",
+            "Reservation",
+            "The outlined nodes are reserved for the first job in the queue. Other jobs may use them if they end in time.",
         ),
         Detail::NodeMark(health) => about_health(health),
         Detail::Wall => (
-            "A cut in the network",
-            "What stands on the striped floor is cut off from the rest. A spark is a lost message; arrows show a way that is still open.",
+            "Network partition",
+            "The striped area is isolated. Sparks are lost messages, and arrows show a direction that still works.",
         ),
         Detail::Cable => (
-            "A network cable",
-            "It links a rack to a main switch, and glows with traffic. A red one with a gap is cut.",
+            "Network cable",
+            "This cable links a rack to a spine switch. It glows with traffic and turns red when it is cut.",
         ),
-        Detail::Feed => (
-            "A power feed",
-            "The rail with the small lamp powers the racks behind it. If it fails, they all go off together.",
-        ),
+        Detail::Feed => {
+            ("Power feed", "This rail powers the racks behind it. If it fails, they all go down together.")
+        }
         Detail::Pipe => (
-            "A link to a service",
-            "It leads from the control computers to the storage or the accounting. Records pile up in it while the accounting doesn't answer.",
+            "Service connection",
+            "This pipe links the control plane to storage or accounting. Records pile up in it when accounting is down.",
         ),
         Detail::Track => {
-            ("A track", "The way of a job: from the queue, past the control computers, to a rack.")
+            ("Track", "Jobs travel along this track from the queue, past the control plane, to a rack.")
         }
         Detail::Lane => (
-            "The queue",
-            "Jobs wait here, the first in line next to the signal. The numbers are their places in line.",
+            "Queue",
+            "Pending jobs wait here, with the first one next to the signal light. The numbers show their positions.",
         ),
     }
 }
 
 const fn about_message(kind: Kind) -> &'static str {
     match kind {
-        Kind::Append(_) => "Bricks: new decisions from the leader, to be written down.",
-        Kind::Heartbeat => "A bead: a sign of life.",
-        Kind::Answer => "A wedge: an answer, or a short notice.",
-        Kind::Vote => "A square ring: a request for a vote, or the answer to one.",
+        Kind::Append(_) => "Bricks are new log entries that the leader is sending to a follower.",
+        Kind::Heartbeat => "A bead is a heartbeat, which shows that its sender is alive.",
+        Kind::Answer => "A wedge is a response or a short notification.",
+        Kind::Vote => "A square ring is a vote request or a vote.",
         Kind::Snapshot => {
-            "A drum: the whole state of the cluster, for a control computer that is far behind."
+            "A drum is a snapshot of the cluster state, sent to a replica that has fallen far behind."
         }
-        Kind::Lease => "A round ring: the leader's answer to a node, which lets it run jobs a while longer.",
-        Kind::Start => "An arrowhead: a request to the leader, or its order to start a job.",
+        Kind::Lease => "A round ring renews a node's lease, which allows it to keep running jobs.",
+        Kind::Start => "An arrowhead is a request to the leader, or the leader's command to start a job.",
     }
 }
 
 const fn about_health(health: Health) -> (&'static str, &'static str) {
     match health {
-        Health::Up => ("A steady light", "The light: this node reports and takes jobs."),
+        Health::Up => ("Status light", "A steady light means that this node is up and accepting jobs."),
         Health::Suspect => (
-            "A silent node",
-            "The question mark: the leader hears nothing of this node. It may be dead, or only cut off.",
+            "Unresponsive node",
+            "The question mark means that this node's heartbeats have stopped. It may be dead or just unreachable.",
         ),
         Health::Fenced => {
-            ("A fenced node", "The railing: this node was out of touch for too long, and may run no jobs.")
+            ("Fenced node", "The railing means that this node's lease has expired, so it must not run jobs.")
         }
-        Health::Draining => {
-            ("A draining node", "The hollow cone: this node finishes its jobs and takes no new ones.")
+        Health::Draining => (
+            "Draining node",
+            "The hollow cone means that this node is finishing its jobs and accepts no new ones.",
+        ),
+        Health::Drained => ("Drained node", "The cone means that this node was taken out of service."),
+        Health::Down => {
+            ("Dead node", "The cross means that this node is down. Any work in progress on it was lost.")
         }
-        Health::Drained => ("A drained node", "The cone: this node was taken out of service."),
-        Health::Down => ("A dead node", "The cross: this node has no power. What ran on it is lost."),
     }
 }
 

@@ -36,8 +36,8 @@ impl LaneOf {
     /// Its name on the page.
     pub const fn name(self) -> &'static str {
         match self {
-            LaneOf::Node => "by node",
-            LaneOf::Job => "by job",
+            LaneOf::Node => "By node",
+            LaneOf::Job => "By job",
         }
     }
 }

@@ -120,7 +120,7 @@ impl NodeLanes {
             sizes.select_nth_unstable_by(surplus, f64::total_cmp);
             let least = sizes.get(surplus).copied().unwrap_or_default();
             self.bars.retain(|bar| size(bar) >= least);
-            self.left_out = format!("the {surplus} smallest are left out");
+            self.left_out = format!("The {surplus} smallest bars are not shown.");
         }
     }
 

@@ -38,7 +38,7 @@ impl EventCursor {
             told.push(event(
                 "skipped",
                 oldest,
-                format!("Events left out: {skipped}."),
+                format!("Events omitted: {skipped}."),
                 Some(("count", skipped)),
             ));
         }

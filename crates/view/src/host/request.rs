@@ -37,8 +37,8 @@ impl<'a> Request<'a> {
     /// When the driver or the world would refuse it.
     pub fn admit(line: &'a str, world: Option<&World>) -> Result<Self, Refusal> {
         let refusal = |code, message: &str| Refusal { code, message: message.to_owned() };
-        let request = Self::read(line)
-            .ok_or_else(|| refusal("invalid", "The request holds text that can't be read."))?;
+        let request =
+            Self::read(line).ok_or_else(|| refusal("invalid", "The request could not be parsed."))?;
         match (&request, world) {
             (
                 Self::State | Self::Open(_) | Self::Act(Intent::Play | Intent::Pause | Intent::SetSpeed(_)),
@@ -46,9 +46,10 @@ impl<'a> Request<'a> {
             )
             | (Self::Seek(_) | Self::Captions(_), Some(_)) => Ok(request),
             // Even a refusal would tell which jobs and nodes the file has.
-            (_, None) => {
-                Err(refusal("private", "The run comes from a file of the visitor's; setState replaces it."))
-            }
+            (_, None) => Err(refusal(
+                "private",
+                "This run uses the visitor's own files, so it is private. Call setState to replace it.",
+            )),
             (Self::Act(intent), Some(world)) if stands(intent, world) => Ok(Self::State),
             (Self::Act(intent), Some(world)) => match dry_run(intent, world) {
                 Ok(()) => Ok(request),

@@ -1,6 +1,7 @@
 //! Replicas of the control plane and the signal, explained.
 
 use switchyard_model::ReplicaId;
+use switchyard_raft::{Role, Status};
 use switchyard_sim::{Endpoint, World, replica_of};
 
 use super::machine::is_cut;
@@ -10,97 +11,136 @@ use crate::kubernetes;
 use crate::mark::Mark;
 use crate::policy::PolicyView;
 use crate::queue::{Waiter, Waiters};
+use crate::quorum::are_connected;
 use crate::raft;
 use crate::scene_state::Thing;
 use crate::switch::SwitchView;
-use crate::words::{counted, span};
+use crate::words::{counted, counted_are, grouped, span};
+
+/// Slurm does not use Raft, and the page must not suggest that it does.
+const UNDER_SLURM: &str =
+    "These are Raft replicas. Real Slurm uses a backup controller instead of elections.";
+const UNDER_KUBERNETES: &str =
+    "These are Raft replicas, like the etcd members that store a Kubernetes cluster's state.";
 
 pub(super) fn replica(world: &World, id: ReplicaId) -> Option<InspectorView> {
     let replica = world.replicas().get(id.index())?;
     let mut view = InspectorView::new(world, Thing::Replica(id));
-    let cut = is_cut(world, Endpoint::Replica(id));
+    let host = Endpoint::Replica(id);
+    let reachable = world.voters().filter(|other| are_connected(world, host, Endpoint::Replica(other.id())));
+    let is_isolated = reachable.count() * 2 <= world.voters().count();
+    let cut = is_isolated || is_cut(world, host);
+    let durable = replica.disk().durable_index();
+    let log = |then: &str| match replica.disk().was_destroyed() {
+        true => "Its disk is faulty, so part of its log may be lost.".to_owned(),
+        false => format!("Its log is safe on disk, up to entry {}. {then}", grouped(durable)),
+    };
     match replica.raft() {
         None if replica.is_spare() => {
             view.chip("spare", Tone::Plain, None);
-            view.headline = "Nothing runs on this host.".to_owned();
-            view.evidence = "The operator can add a replica here.".to_owned();
+            view.say("is a spare");
+            view.detail = "Nothing runs on this host until you add it to the Raft group.".to_owned();
         }
         None => {
-            let durable = replica.disk().durable_index();
             view.chip("down", Tone::Bad, Some(Mark::Cross));
-            view.headline = format!("Its process is dead; its disk holds the log up to index {durable}.");
-            view.evidence = "When it restarts it reads that, and gets the rest from the leader.".to_owned();
-            view.fact("on disk", format!("{durable} of {} entries", world.highest_applied().max(durable)));
+            view.say("is down");
+            view.detail = log("It will catch up from the leader after a restart.");
+            view.fact("On disk", format!("{durable} of {} entries", world.highest_applied().max(durable)));
         }
-        Some(core) => running(world, &core.status(), replica.applied(), &mut view),
+        Some(core) => {
+            running(world, &core.status(), replica.applied(), &mut view);
+            if world.is_paused(host) {
+                view.say("is paused");
+                view.detail = log("It will catch up when it is resumed.");
+            } else if cut {
+                view.say(if is_isolated {
+                    "is isolated from the majority"
+                } else {
+                    "has lost a network link"
+                });
+                view.detail = log("It will catch up when the network heals.");
+            }
+        }
+    }
+    let note = if kubernetes::is_in_force(world) { UNDER_KUBERNETES } else { UNDER_SLURM };
+    if view.detail.is_empty() {
+        note.clone_into(&mut view.detail);
+    } else {
+        note.clone_into(&mut view.evidence);
     }
     if cut {
-        view.chip("cut off", Tone::Bad, Some(Mark::Cut));
+        view.chip("isolated", Tone::Bad, Some(Mark::Cut));
     }
     view.acts_of_hosts(world, cut);
     Some(view)
 }
 
-fn running(world: &World, status: &switchyard_raft::Status, applied: u64, view: &mut InspectorView) {
+fn running(world: &World, status: &Status, applied: u64, view: &mut InspectorView) {
     let letter = |peer| replica_of(peer).letter();
     let (word, mark) = raft::role(status.role);
     let tone = match status.role {
-        switchyard_raft::Role::Leader => Tone::Leader,
-        switchyard_raft::Role::Follower => Tone::Plain,
+        Role::Leader => Tone::Leader,
+        Role::Follower => Tone::Plain,
         _ => Tone::Warn,
     };
     view.chip(word, tone, mark);
     let timeout = span(world.timing().election_timeout_max());
-    let (headline, evidence) = match (status.role, status.leader) {
-        (switchyard_raft::Role::Leader, _) => (
-            "It leads: it takes requests, runs the scheduler, and starts jobs.".to_owned(),
-            "A decision is real when a majority of replicas has written it.".to_owned(),
+    let (predicate, evidence) = match (status.role, status.leader) {
+        (Role::Leader, _) => (
+            "is the leader and runs the scheduler".to_owned(),
+            "A decision is committed once a majority of the replicas has written it to disk.".to_owned(),
         ),
-        (switchyard_raft::Role::Follower, Some(leader)) => (
-            format!("It follows {} and writes what that one sends.", letter(leader)),
-            format!("If it hears nothing until its timer runs out, within {timeout}, it asks for votes."),
+        (Role::Follower, Some(leader)) => (
+            format!("is a follower, and {} is its leader", letter(leader)),
+            format!(
+                "It copies the leader's log. If heartbeats stop, it starts an election within {timeout}."
+            ),
         ),
-        (switchyard_raft::Role::Follower, None) => (
-            "It knows no leader and waits for its timer.".to_owned(),
-            "Timers are random, so that rarely two ask at once.".to_owned(),
-        ),
-        (switchyard_raft::Role::PreCandidate, _) => (
-            "It asks whether it could win an election.".to_owned(),
-            "It does so without raising its term, so that a replica that was cut off disturbs nobody."
+        (Role::Follower, None) => (
+            "is a follower without a leader".to_owned(),
+            "It starts an election when its timer expires. Timers are randomized to make split votes rare."
                 .to_owned(),
         ),
-        (switchyard_raft::Role::Candidate, _) => (
-            format!("It asks for votes in term {}.", status.term),
-            format!("{} of {} so far.", counted(status.granted.len() as u64, "vote"), world.voters().count()),
+        (Role::PreCandidate, _) => (
+            "is checking whether it could win an election".to_owned(),
+            "This pre-vote does not raise the term, so an isolated replica cannot disrupt the others."
+                .to_owned(),
+        ),
+        (Role::Candidate, _) => (
+            format!("is a candidate in term {}", status.term),
+            format!("It has {} of {} votes so far.", status.granted.len(), world.voters().count()),
         ),
     };
-    view.headline = headline;
+    view.say(predicate);
     view.evidence = evidence;
     if kubernetes::is_in_force(world) {
-        let scheduler = if status.role == switchyard_raft::Role::Leader { ", kube-scheduler" } else { "" };
-        view.fact("runs", format!("API server, etcd{scheduler}"));
-        view.about("The API server keeps nodes and pods in etcd, the replicated store. Here the scheduler runs where etcd leads.");
+        let scheduler = if status.role == Role::Leader { ", kube-scheduler" } else { "" };
+        view.fact("Components", format!("API server, etcd{scheduler}"));
+        view.about("The API server stores nodes and pods in etcd. In this simulation, the scheduler runs on the etcd leader.");
     }
-    view.fact("term", status.term.to_string());
-    view.about("The number of the election: each one begins a new term.");
-    view.fact("log", format!("{} written, {} on disk", status.last_index, status.durable_index));
-    view.fact("agreed", format!("{}, {applied} applied", counted(status.commit, "decision")));
-    view.about("The commit index: log entries that a majority has written.");
+    view.fact("Term", status.term.to_string());
+    view.about("Each election starts a new term, and a term has at most one leader.");
+    view.fact(
+        "Log",
+        format!("{}, {} on disk", counted(status.last_index, "entry"), grouped(status.durable_index)),
+    );
+    view.fact("Committed", format!("{}, {} applied", counted(status.commit, "entry"), grouped(applied)));
+    view.about(
+        "The commit index: the log entries that are known to be stored on a majority of the replicas.",
+    );
     if let Some(vote) = status.vote {
-        view.fact("voted for", letter(vote).to_string());
+        view.fact("Voted for", letter(vote).to_string());
     }
     let timer = raft::timer_words(world, status);
     if !timer.is_empty() {
-        view.fact("timer", format!("{timer} left"));
+        view.fact("Election timer", format!("{timer} left"));
     }
     for peer in &status.peers {
-        let words = format!("{} agrees up to {}", letter(peer.id), peer.match_index);
-        let id = ReplicaId(u32::try_from(peer.id).unwrap_or(u32::MAX));
-        view.link("follower", words, Thing::Replica(id));
+        let words = format!("{}, replicated up to entry {}", letter(peer.id), grouped(peer.match_index));
+        view.link("Followers", words, Thing::Replica(replica_of(peer.id)));
     }
     if let Some(leader) = status.leader.filter(|leader| *leader != status.id) {
-        let id = ReplicaId(u32::try_from(leader).unwrap_or(u32::MAX));
-        view.link("leader", letter(leader).to_string(), Thing::Replica(id));
+        view.link("Leader", letter(leader).to_string(), Thing::Replica(replica_of(leader)));
     }
 }
 
@@ -109,32 +149,35 @@ pub(super) fn signal(world: &World) -> InspectorView {
     let queue = Waiters::of(world);
     match queue.get(0) {
         None => {
-            view.chip("nobody waits", Tone::Plain, None);
-            view.headline = "No job waits.".to_owned();
+            view.chip("queue empty", Tone::Plain, None);
+            view.headline = "No jobs are pending.".to_owned();
+            view.detail = "New jobs wait here until the scheduler finds room for them.".to_owned();
         }
         Some(Waiter { job, why, .. }) => {
-            view.chip(if world.plan().is_some() { "wait" } else { "dark" }, Tone::Plain, None);
-            view.headline = format!("Job {job} is first in line. {}", why.sentence());
+            view.chip(if world.plan().is_some() { "waiting" } else { "not scheduling" }, Tone::Plain, None);
+            view.headline =
+                format!("{} pending, and job {job} is first.", counted_are(queue.len() as u64, "job"));
+            view.detail = super::job::reason(&why);
             view.evidence = why.evidence();
-            view.link("first", format!("job {job}"), Thing::Job(job));
+            view.link("First in queue", format!("job {job}"), Thing::Job(job));
         }
     }
-    view.fact("queue", counted(queue.len() as u64, "job"));
+    view.fact("Pending", counted(queue.len() as u64, "job"));
     let (policy, backfill) = (PolicyView::of(world), SwitchView::of(world));
     let is_kubernetes = kubernetes::is_wanted(world);
-    view.fact("policy", policy.state());
+    view.fact("Policy", policy.state());
     view.about(policy.words());
     view.fact(
-        if is_kubernetes { "packing" } else { "backfill" },
+        if is_kubernetes { "Bin packing" } else { "Backfill" },
         match (backfill.asked, backfill.on) {
             _ if is_kubernetes => backfill.state(),
             (Some(_), _) => backfill.state(),
-            (None, true) => "on: jobs may pass the first if it still starts by its promised time".to_owned(),
-            (None, false) => "off: strictly in order".to_owned(),
+            (None, true) => "on".to_owned(),
+            (None, false) => "off".to_owned(),
         },
     );
     view.about(backfill.words);
-    view.acts.push(act(Intent::ShowPolicies(true), "Another policy"));
+    view.acts.push(act(Intent::ShowPolicies(true), "Change policy"));
     view.acts.push(act(backfill.intent, &backfill.act));
     view
 }

@@ -1,18 +1,22 @@
 //! A job, explained.
 
-use switchyard_model::{JobId, JobSpec, NodeId, Outcome, SimTime};
+use switchyard_model::{JobId, JobSpec, NodeId, Outcome, SimDuration, SimTime};
+use switchyard_scheduler::Reason;
 use switchyard_sim::{Command, JobRecord, JobState, Order, Reply, World};
 
+use super::caption::{DETAIL_CHARS, HEADLINE_CHARS, fits};
 use super::{FreeBars, InspectorView, Tone, act, command_act};
 use crate::accounts::Accounts;
 use crate::intent::Intent;
 use crate::kubernetes;
 use crate::mark::Mark;
-use crate::policy::{EXPECTED, Expected};
+use crate::policy::Expected;
 use crate::queue::{Waiter, Waiters, Why};
 use crate::scene_state::Thing;
 use crate::topbar::relative;
-use crate::words::{listed, moment, node_name, node_names, ordinal, shape, span, unit};
+use crate::words::{
+    counted, grouped, listed, minute, moment, node_name, node_names, ordinal, shape, span, unit, units_of,
+};
 
 pub(super) fn view(world: &World, accounts: &Accounts, job: JobId) -> Option<InspectorView> {
     let mut view = InspectorView::new(world, Thing::Job(job));
@@ -21,28 +25,54 @@ pub(super) fn view(world: &World, accounts: &Accounts, job: JobId) -> Option<Ins
     };
     view.account = Some(accounts.number(&record.spec.account));
     match record.state {
-        JobState::Pending => waits(world, record, job, &mut view),
-        JobState::Running => runs(world, record, &mut view),
-        JobState::Finished(outcome) => has_ended(world, record, outcome, &mut view),
+        JobState::Pending => pending(world, record, job, &mut view),
+        JobState::Running => running(world, record, &mut view),
+        JobState::Finished(outcome) => finished(world, record, outcome, &mut view),
     }
+    lost_work(world, job, &mut view);
     about(&record.spec, world.now(), &mut view);
     if record.attempt > 1 || (record.attempt == 1 && record.state == JobState::Pending) {
-        view.fact("attempts", format!("{} so far", record.attempt));
+        view.fact("Attempts", record.attempt.to_string());
     }
     Some(view)
 }
 
-fn about(spec: &JobSpec, now: SimTime, view: &mut InspectorView) {
-    view.fact("asks", format!("{}, {}", shape(&spec.shape), span(spec.limit)));
-    let owners: Vec<&str> =
-        [&*spec.account, &*spec.user].into_iter().filter(|name| !name.is_empty()).collect();
-    if !owners.is_empty() {
-        view.fact("team", owners.join(" · "));
+/// What interrupted attempts have cost. The caption always has room for this, even if the rest has to move to the evidence.
+fn lost_work(world: &World, job: JobId, view: &mut InspectorView) {
+    let lost = world.lost_by(job);
+    if lost.as_micros() == 0 {
+        return;
     }
-    view.fact("submitted", moment(spec.submit, now));
+    let tenths = (lost.as_hours_f64() * 10.0).round() as u64;
+    let hours = match tenths {
+        0 => "less than 0.1".to_owned(),
+        1..1_000 => format!("{}.{}", tenths / 10, tenths % 10),
+        _ => grouped((tenths + 5) / 10),
+    };
+    let amount = format!("{hours} {}-hours", unit(world.fleet()));
+    let sentence = format!("It lost {amount} of work when it was interrupted.");
+    let both = format!("{} {sentence}", view.detail);
+    if fits(&both, DETAIL_CHARS) {
+        view.detail = both;
+    } else {
+        view.evidence = format!("{} {}", view.detail, view.evidence).trim_end().to_owned();
+        view.detail = sentence;
+    }
+    view.fact("Lost work", amount);
+    view.about("The time used by attempts that were requeued or preempted before they finished.");
 }
 
-/// The workload has it, the cluster state has not.
+fn about(spec: &JobSpec, now: SimTime, view: &mut InspectorView) {
+    view.fact("Request", format!("{} for {}", shape(&spec.shape), span(spec.limit)));
+    for (label, name) in [("Team", &spec.account), ("User", &spec.user)] {
+        if !name.is_empty() {
+            view.fact(label, &**name);
+        }
+    }
+    view.fact("Submitted", moment(spec.submit, now));
+}
+
+/// The job is in the workload, but not in the cluster state.
 fn not_accepted_yet(
     world: &World,
     accounts: &Accounts,
@@ -51,83 +81,144 @@ fn not_accepted_yet(
 ) -> Option<InspectorView> {
     let spec = &world.job(job)?.spec;
     view.account = Some(accounts.number(&spec.account));
-    let reply = world.login().reply_to(job).map(|(reply, _)| reply);
-    match reply {
-        None => view.chip("not accepted yet", Tone::Plain, None),
-        Some(Reply::Accepted) => view.chip("not recorded", Tone::Bad, None),
-        Some(_) => view.chip("refused", Tone::Bad, None),
+    match world.login().reply_to(job).map(|(reply, _)| reply) {
+        Some(Reply::Accepted) => {
+            view.chip("not recorded", Tone::Bad, None);
+            view.say("is missing from the log");
+            view.detail =
+                "The user was told that it was accepted, but no committed log entry contains it.".into();
+        }
+        Some(_) => {
+            view.chip("rejected", Tone::Bad, None);
+            view.say("was rejected");
+            view.detail = "The submission failed because the job's script could not be saved.".into();
+        }
+        None if spec.submit > world.now() => {
+            view.chip("not submitted yet", Tone::Plain, None);
+            view.say(format!("will be submitted at {}", moment(spec.submit, world.now())));
+            view.detail = format!("It will request {} for up to {}.", shape(&spec.shape), span(spec.limit));
+        }
+        None => {
+            view.chip("not accepted yet", Tone::Plain, None);
+            view.say("was submitted but is not accepted yet");
+            view.detail = "The login host keeps retrying until a leader accepts it.".into();
+        }
     }
-    view.headline = if reply == Some(Reply::Accepted) {
-        "Its user was told that it is accepted, but no agreed decision has it.".to_owned()
-    } else if reply.is_some() {
-        "Its user got an error: the job's script could not be saved.".to_owned()
-    } else if spec.submit > world.now() {
-        format!("Will be submitted at {}.", moment(spec.submit, world.now()))
-    } else {
-        "Submitted; the login host asks until a leader accepts it.".to_owned()
-    };
     about(spec, world.now(), &mut view);
     Some(view)
 }
 
-fn waits(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorView) {
+fn pending(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorView) {
+    let now = world.now();
     let queue = Waiters::of(world);
     let place = queue.place_of(job);
     let waiter = place.and_then(|place| queue.get(place));
     let code = waiter.as_ref().map_or("None", |waiter| waiter.code);
+    let is_guaranteed = waiter.as_ref().is_some_and(|waiter| waiter.is_bound);
     let (why, planned) = waiter.map_or((Why::NotSeenYet, None), |Waiter { why, planned, .. }| (why, planned));
-    let place = place.map_or(String::new(), |place| format!(", {}", ordinal(place as u64 + 1)));
-    view.chip(format!("pending{place}"), Tone::Plain, None);
+    let position = place.map(|place| ordinal(place as u64 + 1));
+    view.chip(
+        position.map_or("pending".into(), |nth| format!("pending, {nth} in the queue")),
+        Tone::Plain,
+        None,
+    );
     let bound: Vec<NodeId> = world.cluster_state().bound_pods(job).iter().map(|pod| pod.share.node).collect();
     if !bound.is_empty() {
-        view.chip("half-started", Tone::Warn, Some(Mark::HalfStarted));
-        view.fact("pods on", node_names(world.fleet(), &bound));
+        view.chip("partially scheduled", Tone::Warn, Some(Mark::HalfStarted));
+        view.fact("Pods on", node_names(world.fleet(), &bound));
         view.about(
-            "If the other pods haven't come within the job's time limit, all are deleted and made again.",
+            "If the other pods are not scheduled within the job's time limit, all its pods are deleted and recreated.",
         );
     }
-    view.headline = why.sentence();
+    view.detail = reason(&why);
     view.evidence = why.evidence();
     view.bars = free_bars(world, record);
-    let promised =
-        world.plan().and_then(|plan| plan.head_reservation()).is_some_and(|first| first.job == job);
-    if !promised {
-        let expected = Expected::of(planned, &why);
-        view.fact("expected", format!("start {}", expected.long(world.now())));
-        view.about(expected.about());
+
+    let reservation = world.plan().and_then(|plan| plan.head_reservation()).filter(|first| first.job == job);
+    let expected = Expected::of(planned.or(reservation.map(|reservation| reservation.at)), &why);
+    match expected {
+        _ if why == Why::Starting => view.say("is starting"),
+        _ if record.held => view.say("is on hold"),
+        _ if !bound.is_empty() => view.say("is only partially scheduled"),
+        Expected::At(at) if at > now => say_start(view, place, &rounded_up(at, now), is_guaranteed),
+        Expected::At(_) => view.say("is about to start"),
+        Expected::Unknown(_) => view.say(format!("is {}", in_queue(place))),
     }
-    if let Some(reservation) = world.plan().and_then(|plan| plan.head_reservation())
-        && reservation.job == job
-    {
-        let at = planned.unwrap_or(reservation.at);
-        view.fact("starts by", format!("{}, {}", moment(at, world.now()), relative(world.now(), at)));
-        view.about(EXPECTED);
-        view.fact("kept free", node_names(world.fleet(), &reservation.nodes));
+    view.fact(if is_guaranteed { "Starts by" } else { "Expected start" }, expected.long(now));
+    view.about(expected.about());
+    if let Some(reservation) = reservation {
+        view.fact("Reserved nodes", node_names(world.fleet(), &reservation.nodes));
         match reservation.waits_for.as_slice() {
             [] => {}
-            [one] => {
-                let words = format!("job {one}, which ends by then at the latest");
-                view.link("waits for", words, Thing::Job(*one));
-            }
+            [one] => view.link("Waiting for", format!("job {one}"), Thing::Job(*one)),
             several => {
                 let names: Vec<String> = several.iter().map(ToString::to_string).collect();
-                view.fact("waits for", format!("jobs {}", listed(&names)));
+                view.fact("Waiting for", format!("jobs {}", listed(&names)));
             }
         }
     }
-    view.fact("waits", span(world.now().since(record.spec.submit)));
+    view.fact("Pending for", span(now.since(record.spec.submit)));
     if !kubernetes::is_in_force(world) {
-        view.fact("Slurm says", code);
+        view.fact("Slurm reason", code);
     }
     let held = if record.held { Order::Release(job) } else { Order::Hold(job) };
     view.acts.push(command_act(world, Command::Order(held)));
     view.acts.push(command_act(world, Command::Order(Order::Cancel(job))));
 }
 
+fn in_queue(place: Option<usize>) -> String {
+    match place {
+        None => "pending".to_owned(),
+        Some(0) => "first in the queue".to_owned(),
+        Some(place) => format!("{} in the queue", ordinal(place as u64 + 1)),
+    }
+}
+
+/// Says "will" only if the policy guarantees the start time. Otherwise it is a forecast.
+fn say_start(view: &mut InspectorView, place: Option<usize>, at: &str, is_guaranteed: bool) {
+    let (long, short) = match is_guaranteed {
+        true => (format!("is {} and will start by {at}", in_queue(place)), format!("will start by {at}")),
+        false => {
+            (format!("is pending and expected to start at {at}"), format!("is expected to start at {at}"))
+        }
+    };
+    let has_room = fits(&format!("{} {long}.", view.title), HEADLINE_CHARS);
+    view.say(if has_room { long } else { short });
+}
+
+/// Rounds up to the minute, so that "by" stays true.
+fn rounded_up(at: SimTime, now: SimTime) -> String {
+    minute(at + SimDuration::from_micros(59_999_999), now)
+}
+
+/// Why a job is pending, as a sentence that can follow a headline about the job.
+pub(super) fn reason(why: &Why) -> String {
+    match why {
+        Why::Reason(Reason::Resources(short) | Reason::FragmentedResources(short))
+            if short.ask.whole_nodes =>
+        {
+            let free = match short.fits {
+                0 => "none are".to_owned(),
+                1 => "1 is".to_owned(),
+                free => format!("{} are", grouped(free.into())),
+            };
+            let nodes = counted(short.ask.shape.parts().0.into(), "node");
+            let among = if short.among.is_some() { " among those it may use" } else { "" };
+            format!("It needs {nodes}, and {free} free{among}.")
+        }
+        _ => {
+            let sentence = why.sentence();
+            sentence
+                .strip_prefix("Needs ")
+                .map_or_else(|| sentence.clone(), |rest| format!("It needs {rest}"))
+        }
+    }
+}
+
 fn free_bars(world: &World, record: &JobRecord) -> Option<FreeBars> {
     let cluster = world.leader()?.0.controller()?.cluster()?;
     let fleet = world.fleet();
-    let units = |resources: &switchyard_model::Resources| crate::words::units_of(fleet, resources);
+    let units = |resources: &switchyard_model::Resources| units_of(fleet, resources);
     let free = |state: &switchyard_scheduler::NodeState| if state.available { units(&state.free) } else { 0 };
     let mut free: Vec<u32> = cluster.nodes().iter().map(free).collect();
     for pod in world.cluster_state().half_started().flat_map(|(_, pods)| pods) {
@@ -137,59 +228,85 @@ fn free_bars(world: &World, record: &JobRecord) -> Option<FreeBars> {
     let need = units(record.spec.shape.parts().1);
     let last = NodeId(u32::try_from(free.len().checked_sub(1)?).ok()?);
     Some(FreeBars {
-        about: format!("free {}s per node; line = {need} needed", unit(fleet)),
+        about: format!("Free {}s per node (needs {need})", unit(fleet)),
         need,
         ends: (node_name(fleet, NodeId(0)), node_name(fleet, last)),
         free,
     })
 }
 
-fn runs(world: &World, record: &JobRecord, view: &mut InspectorView) {
-    let fleet = world.fleet();
+fn running(world: &World, record: &JobRecord, view: &mut InspectorView) {
+    let (fleet, now) = (world.fleet(), world.now());
     view.chip("running", Tone::Plain, None);
     if record.backfilled {
         view.chip("backfilled", Tone::Plain, Some(Mark::Backfilled));
     }
     let end = record.started_at + record.spec.limit;
-    view.headline = format!("Ends by {}, {}.", moment(end, world.now()), relative(world.now(), end));
-    view.evidence = "It may end before its limit; nobody knows when.".to_owned();
-    if let Some(passed) = world.passed(record.spec.id, record.attempt) {
-        let due = moment(passed.due, world.now());
-        let why =
-            if end <= passed.due { "must have ended by then" } else { "leaves free what that one needs" };
-        view.evidence = format!("It passed job {}, which is due by {due}, and {why}.", passed.job);
-        view.link("passed", format!("job {}", passed.job), Thing::Job(passed.job));
-    }
     let nodes: Vec<NodeId> = record.placement.nodes().collect();
-    match nodes.as_slice() {
-        [one] => view.link("runs on", node_name(fleet, *one), Thing::Node(*one)),
-        several => view.fact("runs on", node_names(fleet, several)),
+    let units = counted(units_of(fleet, &record.placement.total()).into(), unit(fleet));
+    let is_dead = |node: &&NodeId| world.agents().get(node.index()).is_some_and(|agent| !agent.is_up());
+    if let Some(dead) = nodes.iter().find(is_dead) {
+        view.say(format!("has lost node {}", node_name(fleet, *dead)));
+        view.detail =
+            "The scheduler still lists it as running until it is sure that the node has stopped.".into();
+    } else {
+        view.say(format!("is running and will end by {}", rounded_up(end, now)));
+        view.detail = format!(
+            "It has been using {units} on {} since {}.",
+            counted(nodes.len() as u64, "node"),
+            minute(record.started_at, now)
+        );
+        view.evidence = "It may finish earlier. The scheduler only knows its time limit.".to_owned();
     }
-    let total = record.placement.total();
-    let units = u64::from(crate::words::units_of(fleet, &total));
-    view.fact("holds", crate::words::counted(units, unit(fleet)));
-    view.fact(
-        "runs since",
-        format!("{}, {}", moment(record.started_at, world.now()), relative(world.now(), record.started_at)),
-    );
-    view.fact("waited", span(record.started_at.since(record.spec.submit)));
-    view.acts.push(act(Intent::CutSelected, "Cut off its nodes"));
+    if let Some(passed) = world.passed(record.spec.id, record.attempt) {
+        let due = moment(passed.due, now);
+        let why = if end <= passed.due { "will end before then" } else { "uses nothing that job needs" };
+        view.evidence = format!(
+            "It was backfilled ahead of job {}, whose reservation was for {due}, because it {why}.",
+            passed.job
+        );
+        view.link("Ahead of", format!("job {}", passed.job), Thing::Job(passed.job));
+    }
+    match nodes.as_slice() {
+        [one] => view.link("Node", node_name(fleet, *one), Thing::Node(*one)),
+        several => view.fact("Nodes", node_names(fleet, several)),
+    }
+    view.fact("Allocated", units);
+    view.fact("Started", format!("{}, {}", moment(record.started_at, now), relative(now, record.started_at)));
+    view.fact("Ends by", format!("{}, {}", moment(end, now), relative(now, end)));
+    view.fact("Wait time", span(record.started_at.since(record.spec.submit)));
+    view.acts.push(act(Intent::CutSelected, "Isolate its nodes"));
     view.acts.push(command_act(world, Command::Order(Order::Requeue(record.spec.id))));
     view.acts.push(command_act(world, Command::Order(Order::Cancel(record.spec.id))));
 }
 
-fn has_ended(world: &World, record: &JobRecord, outcome: Outcome, view: &mut InspectorView) {
-    let (chip, headline) = match outcome {
-        Outcome::Completed => ("completed", "It ran to its end."),
-        Outcome::TimeLimit => ("timed out", "It was stopped at its time limit, unfinished."),
-        Outcome::Failed => ("failed", "It ended with an error of its own."),
-        Outcome::NodeFail => ("node failure", "A node under it was lost."),
-        Outcome::Preempted => ("preempted", "It had to make room for another job."),
-        Outcome::Cancelled => ("cancelled", "It was taken back."),
+fn finished(world: &World, record: &JobRecord, outcome: Outcome, view: &mut InspectorView) {
+    let ran = span(record.ended_at.since(record.started_at));
+    let (chip, verb, detail) = match outcome {
+        Outcome::Completed => ("completed", "completed", format!("It ran for {ran}.")),
+        Outcome::TimeLimit => {
+            ("timed out", "timed out", format!("It was stopped after {ran}, before it could finish."))
+        }
+        Outcome::Failed => ("failed", "failed", format!("It exited with an error after {ran}.")),
+        Outcome::NodeFail => {
+            ("node failure", "failed", format!("It lost one of its nodes and was ended after {ran}."))
+        }
+        Outcome::Preempted => (
+            "preempted",
+            "was preempted",
+            format!("It was stopped after {ran} to make room for another job."),
+        ),
+        Outcome::Cancelled if record.attempt == 0 => {
+            ("canceled", "was canceled", "It never started.".to_owned())
+        }
+        Outcome::Cancelled => ("canceled", "was canceled", "It had started but did not finish.".to_owned()),
     };
     view.chip(chip, if outcome == Outcome::TimeLimit { Tone::Warn } else { Tone::Plain }, None);
-    view.headline = headline.to_owned();
-    view.fact("ended", moment(record.ended_at, world.now()));
-    view.fact("ran", span(record.ended_at.since(record.started_at)));
-    view.fact("waited", span(record.started_at.since(record.spec.submit)));
+    view.say(format!("{verb} at {}", minute(record.ended_at, world.now())));
+    view.detail = detail;
+    view.fact("Ended", moment(record.ended_at, world.now()));
+    if record.attempt > 0 {
+        view.fact("Run time", ran);
+        view.fact("Wait time", span(record.started_at.since(record.spec.submit)));
+    }
 }

@@ -67,10 +67,11 @@ impl LimitView {
     pub fn note(&self, text: &str) -> Option<&'static str> {
         match parse(text) {
             _ if text == self.text() => {
-                (!self.is_committed).then_some("Asked for. It counts once time runs and a leader has it.")
+                (!self.is_committed).then_some("Requested. It takes effect once the leader commits it.")
             }
-            None => Some("Write minutes, as 30, or a time, as 1:30:00."),
-            Some(limit) => (limit <= self.elapsed).then_some("It has run for longer: this stops it at once."),
+            None => Some("Enter minutes (30) or a duration (1:30:00)."),
+            Some(limit) => (limit <= self.elapsed)
+                .then_some("The job has already run this long, so this limit stops it immediately."),
         }
     }
 }
@@ -102,7 +103,7 @@ mod tests {
         assert!(view.note("3").unwrap().contains("stops it"));
         let Some(Intent::Order(order)) = view.intent(" 3 min") else { unreachable!() };
         world.apply(Command::Order(order)).unwrap();
-        assert!(of(&world).unwrap().note("3").unwrap().starts_with("Asked for."));
+        assert!(of(&world).unwrap().note("3").unwrap().starts_with("Requested."));
         pass(&mut world, 1);
         assert_eq!(of(&world), None);
     }

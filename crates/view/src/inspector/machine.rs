@@ -21,33 +21,33 @@ pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<Ins
     let agent = world.agents().get(id.index())?;
     let mut view = InspectorView::new(world, Thing::Node(id));
     state(world, id, agent, &mut view);
-    let busy: u32 = agent.running().map(|part| units_on(world.fleet(), id, &part.share.resources())).sum();
-    let all = units_on(world.fleet(), id, &node.capacity);
-    view.fact("busy", format!("{busy} of {}", counted(all.into(), unit_on(world.fleet(), id))));
+    let (busy, all) = usage(world, id);
+    view.fact("In use", format!("{busy} of {}", counted(all.into(), unit_on(world.fleet(), id))));
     for part in agent.running() {
         let units = units_on(world.fleet(), id, &part.share.resources());
         let words = format!("job {}, {}", part.job, counted(units.into(), unit_on(world.fleet(), id)));
-        view.link("runs", words, Thing::Job(part.job));
+        view.link("Running", words, Thing::Job(part.job));
     }
     for (job, share) in kubernetes::held_on(world, id) {
         let units =
             counted(units_on(world.fleet(), id, &share.resources()).into(), unit_on(world.fleet(), id));
-        view.link("held idle", format!("job {job}, {units}"), Thing::Job(job));
+        view.link("Held idle", format!("job {job}, {units}"), Thing::Job(job));
     }
     for (gpu, fault) in agent.gpus().iter() {
-        let known = if knows(world, id, gpu) { "" } else { ", which the control plane doesn't know yet" };
-        let words = format!("GPU {}: {}{known}", gpu + 1, fault_name(fault));
-        view.link("broken", words, Thing::Slot(id, slot_of(all, gpu)));
+        let known = if knows(world, id, gpu) { "" } else { " (not detected yet)" };
+        let words = format!("GPU {gpu}: {}{known}", fault_name(fault));
+        view.link("Failed", words, Thing::Slot(id, slot_of(all, gpu)));
     }
     if let [only] = agent.running().collect::<Vec<_>>().as_slice() {
         view.account =
             world.cluster_state().job(only.job).map(|record| accounts.number(&record.spec.account));
     }
     let lease = |until| format!("until {}, {}", moment(until, world.now()), relative(world.now(), until));
-    view.fact("lease", agent.lease_until().map_or_else(|| "none: it may run no job".to_owned(), lease));
+    view.fact("Lease", agent.lease_until().map_or_else(|| "none, so it must not run jobs".to_owned(), lease));
     let life = world.cluster_state().node(id).map_or(0, |record| record.incarnation);
-    view.fact("life", format!("{life}, counted up at each boot and self-fencing"));
-    view.link("rack", rack_name(node.rack), Thing::Rack(node.rack));
+    view.fact("Incarnation", life.to_string());
+    view.about("Increases each time the node boots or fences itself.");
+    view.link("Rack", rack_name(node.rack), Thing::Rack(node.rack));
     view.acts_of_hosts(world, is_cut(world, Endpoint::Node(id)));
     let drained = world.cluster_state().node(id).is_some_and(|record| record.drained);
     let order = if drained { Order::Resume(id) } else { Order::Drain(id) };
@@ -72,53 +72,111 @@ fn state(world: &World, id: NodeId, agent: &Agent, view: &mut InspectorView) {
         view.chip(word, Tone::Warn, Some(mark));
     }
     if agent.is_fenced() {
-        view.chip("stopped its own jobs", Tone::Bad, Some(Mark::Fence));
+        view.chip("fenced", Tone::Bad, Some(Mark::Fence));
     }
     if let Some((_, fault)) = agent.gpus().iter().next() {
-        let broken = counted(agent.gpus().all().len().into(), "broken GPU");
+        let broken = counted(agent.gpus().all().len().into(), "failed GPU");
         view.chip(broken, Tone::Bad, Some(Mark::of_fault(fault)));
     }
     if is_cut(world, Endpoint::Node(id)) {
-        view.chip("cut off", Tone::Bad, Some(Mark::Cut));
+        view.chip("isolated", Tone::Bad, Some(Mark::Cut));
     }
+    explain_state(world, id, agent, known, view);
+}
+
+fn explain_state(world: &World, id: NodeId, agent: &Agent, known: NodeState, view: &mut InspectorView) {
     let lease = span(world.timing().lease());
-    let (headline, evidence) = match (known, agent.is_up(), agent.is_fenced()) {
-        (NodeState::Down, false, _) => {
-            ("It has no power.", "Its lease has ended, so its jobs went back to the queue.".to_owned())
-        }
-        (_, false, _) => (
-            "It has no power, and the control plane does not know yet.",
-            format!("Silence is not death: its jobs are requeued when its lease of {lease} must have ended."),
-        ),
-        (_, true, true) => (
-            "No leader answered before its lease ended, so it stopped its own jobs (it is fenced).",
-            "So its jobs can safely start elsewhere. It takes jobs again once a leader hears it.".to_owned(),
-        ),
-        (NodeState::Suspect, true, false) => (
-            "Nothing was heard of it for a while: unknown, not dead.",
-            format!("It gets no new jobs. Those it has are safe until its lease of {lease} ends."),
-        ),
-        (NodeState::Down, true, false) if agent.running().next().is_some() => (
-            "The leader declared it down, but its jobs still run.",
-            "A job that is started elsewhere now runs twice.".to_owned(),
-        ),
-        (NodeState::Down, true, false) => {
-            ("It runs, and is to be welcomed back.", "Its next report begins a new life.".to_owned())
-        }
-        (NodeState::Joining, true, false) => {
-            ("It has not reported yet.", "It gets jobs after its first report.".to_owned())
-        }
-        (NodeState::Up, true, false) => (
-            if kubernetes::is_in_force(world) {
-                "Its kubelet reports and takes pods."
-            } else {
-                "It reports and takes jobs."
-            },
-            format!("Each report that is answered renews its lease of {lease}."),
-        ),
+    let jobs = match agent.running().collect::<Vec<_>>().as_slice() {
+        [] => None,
+        [only] => Some(format!("job {}", only.job)),
+        several => Some(counted(several.len() as u64, "job")),
     };
-    view.headline = headline.to_owned();
-    view.evidence = evidence;
+    let record = world.cluster_state().node(id);
+    let has_jobs = record.is_some_and(|record| !record.is_idle());
+    let (predicate, detail) = match known {
+        NodeState::Down if !agent.is_up() => {
+            ("is down".to_owned(), "It runs no jobs and gets no new ones until it restarts.".to_owned())
+        }
+        _ if !agent.is_up() => {
+            view.evidence = "A dead node looks the same as an unreachable one that is still running its jobs. Waiting for the lease to expire ensures that no job runs twice.".to_owned();
+            let then = if has_jobs { "requeues its jobs" } else { "marks it down" };
+            (
+                "is dead, but not yet marked down".to_owned(),
+                format!(
+                    "It might only be unreachable, so the leader {then} after its {lease} lease expires."
+                ),
+            )
+        }
+        _ if world.is_paused(Endpoint::Node(id)) => {
+            ("is paused".to_owned(), "It sends no heartbeats until its process is resumed.".to_owned())
+        }
+        _ if agent.is_fenced() => {
+            view.evidence =
+                "This is called fencing. It lets the jobs restart elsewhere without running twice."
+                    .to_owned();
+            (
+                "lost its lease and fenced itself".to_owned(),
+                "No leader answered in time, so it must not run jobs until it reaches a leader again."
+                    .to_owned(),
+            )
+        }
+        NodeState::Down if jobs.is_some() => (
+            "is marked down but still running jobs".to_owned(),
+            "If one of those jobs restarts elsewhere, it will be running twice.".to_owned(),
+        ),
+        NodeState::Down => (
+            "is up but still marked down".to_owned(),
+            "It rejoins when its next heartbeat reaches the leader.".to_owned(),
+        ),
+        NodeState::Suspect => (
+            "is not responding".to_owned(),
+            format!(
+                "It gets no new jobs, but may keep running its current ones until its {lease} lease expires."
+            ),
+        ),
+        NodeState::Joining => {
+            ("is joining the cluster".to_owned(), "It can accept jobs after its first heartbeat.".to_owned())
+        }
+        NodeState::Up if is_cut(world, Endpoint::Node(id)) => (
+            "cannot reach the leader".to_owned(),
+            format!("It may keep running its jobs until its {lease} lease expires."),
+        ),
+        NodeState::Up if record.is_some_and(|record| record.drained) => match has_jobs {
+            true => {
+                ("is draining".to_owned(), "It finishes its current jobs but accepts no new ones.".to_owned())
+            }
+            false => ("is drained".to_owned(), "It accepts no jobs until it is resumed.".to_owned()),
+        },
+        NodeState::Up => {
+            let sender = if kubernetes::is_in_force(world) { "Its kubelet" } else { "It" };
+            view.evidence =
+                format!("{sender} sends heartbeats to the leader, and each reply renews its {lease} lease.");
+            let failed = agent.gpus().all().len();
+            // During an incident, finding out whether a node is healthy is the visitor's task.
+            let health = if world.has_hidden_faults() { "up" } else { "healthy" };
+            let predicate = match jobs {
+                _ if failed > 0 => format!("has {}", counted(failed.into(), "failed GPU")),
+                Some(jobs) => format!("is {health} and running {jobs}"),
+                None if kubernetes::held_on(world, id).next().is_some() => {
+                    "is held by a partially scheduled job".to_owned()
+                }
+                None => format!("is {health} and idle"),
+            };
+            let (busy, all) = usage(world, id);
+            let unit = unit_on(world.fleet(), id);
+            (predicate, format!("Running jobs are using {busy} of its {}.", counted(all.into(), unit)))
+        }
+    };
+    view.say(predicate);
+    view.detail = detail;
+}
+
+/// How many of a node's GPUs (or CPUs) are in use, and how many it has.
+fn usage(world: &World, id: NodeId) -> (u32, u32) {
+    let fleet = world.fleet();
+    let parts = world.agents().get(id.index()).into_iter().flat_map(Agent::running);
+    let busy = parts.map(|part| units_on(fleet, id, &part.share.resources())).sum();
+    (busy, fleet.node(id).map_or(0, |node| units_on(fleet, id, &node.capacity)))
 }
 
 /// Whether the control plane has heard what is wrong with a GPU.
@@ -145,61 +203,61 @@ pub(super) fn slot(world: &World, accounts: &Accounts, id: NodeId, slot: u8) -> 
     let mut view = InspectorView::new(world, Thing::Slot(id, slot));
     let units = units_on(fleet, id, &node.capacity);
     let range = units_of_slot(units, slot);
+    let (mut is, mut has) = ("is", "has");
     if range.len() > 1 {
-        view.title = format!("{}s {} to {} of {}", unit_on(fleet, id), range.start + 1, range.end, node.name);
+        view.title = format!("{}s {} to {} on {}", unit_on(fleet, id), range.start, range.end - 1, node.name);
+        (is, has) = ("are", "have");
     }
-    let broken = agent.gpus().iter().find(|(gpu, _)| range.contains(gpu));
-    if let Some((gpu, fault)) = broken {
-        let (headline, mend) = match fault {
-            GpuFault::MemoryError => (
-                "An uncorrectable memory error. It has to be reset.",
-                Some(command_act(world, Command::ResetGpu { node: id, gpu })),
-            ),
-            GpuFault::OffBus => {
-                ("It is disconnected (off the bus). It comes back when its node restarts.", None)
-            }
-        };
+    let part = part_on(shows_gpus(fleet, id), agent, &range);
+    if let Some(part) = &part {
+        view.chip("busy", Tone::Plain, None);
+        view.link("Job", format!("job {}", part.job), Thing::Job(part.job));
+        view.account =
+            world.cluster_state().job(part.job).map(|record| accounts.number(&record.spec.account));
+    }
+    let held =
+        kubernetes::held_on(world, id).find(|(_, share)| range.clone().any(|gpu| share.gpus.contains(gpu)));
+    let reservation =
+        world.plan().and_then(|plan| plan.head_reservation()).filter(|first| first.nodes.contains(&id));
+    if let Some((gpu, fault)) = agent.gpus().iter().find(|(gpu, _)| range.contains(gpu)) {
         view.chip(fault_name(fault), Tone::Bad, Some(Mark::of_fault(fault)));
-        view.headline = headline.to_owned();
-        view.evidence = match knows(world, id, gpu) {
-            true => "What ran on it died. No job gets it until then; the rest of the node works.".to_owned(),
-            false => "What ran on it died. The control plane doesn't know yet.".to_owned(),
-        };
-        view.acts.extend(mend);
-    }
-    match part_on(shows_gpus(world.fleet(), id), agent, &range) {
-        None if broken.is_some() => {}
-        None if let Some((job, _)) = kubernetes::held_on(world, id)
-            .find(|(_, share)| range.clone().any(|gpu| share.gpus.contains(gpu))) =>
-        {
-            view.chip("held idle", Tone::Warn, Some(Mark::HalfStarted));
-            view.headline = format!("A pod of job {job} holds it, and waits for the job's other pods.");
-            view.link("held by", format!("job {job}"), Thing::Job(job));
-        }
-        Some(part) => {
-            view.chip("busy", Tone::Plain, None);
-            view.headline = format!("Job {} runs here since {}.", part.job, moment(part.since, world.now()));
-            view.link("runs", format!("job {}", part.job), Thing::Job(part.job));
-            view.account =
-                world.cluster_state().job(part.job).map(|record| accounts.number(&record.spec.account));
-        }
-        None => {
-            view.chip("idle", Tone::Plain, None);
-            let kept = world.plan().and_then(|plan| plan.head_reservation());
-            match kept.filter(|kept| kept.nodes.contains(&id)) {
-                Some(kept) => {
-                    view.headline = format!(
-                        "Kept free for job {}, whose reservation is for {}.",
-                        kept.job,
-                        moment(kept.at, world.now())
-                    );
-                    view.link("kept for", format!("job {}", kept.job), Thing::Job(kept.job));
-                }
-                None => view.headline = "No job runs here.".to_owned(),
+        let (predicate, until) = match fault {
+            GpuFault::MemoryError => {
+                view.acts.push(command_act(world, Command::ResetGpu { node: id, gpu }));
+                ("an uncorrectable memory error", "it is reset")
             }
+            GpuFault::OffBus => ("fallen off the bus", "its node restarts"),
+        };
+        view.say(format!("{has} {predicate}"));
+        view.detail =
+            format!("GPU {gpu} cannot run jobs until {until}. The node's other GPUs are not affected.");
+        if !knows(world, id, gpu) {
+            view.evidence = "The control plane has not detected the failure yet.".to_owned();
         }
+    } else if let Some(part) = part {
+        view.say(format!("{is} running job {}", part.job));
+        view.detail = format!("The job has been running here since {}.", moment(part.since, world.now()));
+    } else if !agent.is_up() {
+        view.chip("offline", Tone::Bad, Some(Mark::Cross));
+        view.say(format!("{is} offline"));
+        view.detail = "The node is dead and runs nothing until it restarts.".to_owned();
+    } else if let Some((job, _)) = held {
+        view.chip("allocated but idle", Tone::Warn, Some(Mark::HalfStarted));
+        view.say(format!("{is} allocated but idle"));
+        view.detail = format!("A pod of job {job} is bound here and is waiting for the job's other pods.");
+        view.link("Held by", format!("job {job}"), Thing::Job(job));
+    } else if let Some(reservation) = reservation {
+        let (job, at) = (reservation.job, moment(reservation.at, world.now()));
+        view.chip("idle", Tone::Plain, None);
+        view.say(format!("{is} reserved for job {job}"));
+        view.detail = format!("The reservation begins at {at}.");
+        view.link("Reserved for", format!("job {job}"), Thing::Job(job));
+    } else {
+        view.chip("idle", Tone::Plain, None);
+        view.say(format!("{is} idle"));
+        view.detail = "No job is running here.".to_owned();
     }
-    view.link("node", node.name.to_string(), Thing::Node(id));
+    view.link("Node", node.name.to_string(), Thing::Node(id));
     view.acts_of_hosts(world, is_cut(world, Endpoint::Node(id)));
     Some(view)
 }
@@ -261,9 +319,11 @@ pub(super) fn rack(world: &World, id: RackId) -> Option<InspectorView> {
         .filter_map(|node| world.fleet().node(*node))
         .map(|node| units_of(world.fleet(), &node.capacity))
         .sum();
-    view.headline = format!("{} of {} have power.", up, counted(rack.nodes.len() as u64, "node"));
-    view.evidence = "They share a power feed and a leaf switch.".to_owned();
-    view.fact("busy", format!("{busy} of {}", counted(all.into(), unit(world.fleet()))));
+    view.say(format!("has {up} of {} powered on", counted(rack.nodes.len() as u64, "node")));
+    view.detail =
+        format!("Running jobs are using {busy} of its {}.", counted(all.into(), unit(world.fleet())));
+    view.evidence = "Its nodes share a power feed and a leaf switch.".to_owned();
+    view.fact("In use", format!("{busy} of {}", counted(all.into(), unit(world.fleet()))));
     for node in &rack.nodes {
         let word = match world.node_state(*node) {
             Some(NodeState::Up) => "up",
@@ -271,12 +331,13 @@ pub(super) fn rack(world: &World, id: RackId) -> Option<InspectorView> {
             Some(NodeState::Down) => "down",
             Some(NodeState::Joining) | None => "joining",
         };
-        view.link("node", format!("{}, {word}", node_name(world.fleet(), *node)), Thing::Node(*node));
+        view.link("Nodes", format!("{}, {word}", node_name(world.fleet(), *node)), Thing::Node(*node));
     }
-    view.link("switch", "leaf switch", Thing::Leaf(id));
+    view.link("Network", "leaf switch", Thing::Leaf(id));
     let cut = rack.nodes.iter().any(|node| is_cut(world, Endpoint::Node(*node)));
     if cut {
-        view.chip("cut off", Tone::Bad, Some(Mark::Cut));
+        view.detail = "A network partition separates some or all of its nodes from the leader.".to_owned();
+        view.chip("isolated", Tone::Bad, Some(Mark::Cut));
     }
     view.acts_of_hosts(world, cut);
     Some(view)
@@ -287,31 +348,36 @@ pub(super) fn leaf(world: &World, id: RackId) -> Option<InspectorView> {
     let mut view = InspectorView::new(world, Thing::Leaf(id));
     let carried: u64 = rack.nodes.iter().filter_map(|node| world.traffic().get(node.index())).sum();
     let works = has_power(world, Thing::Leaf(id));
-    (view.headline, view.evidence) = if works {
-        let words = format!("Joins the nodes of {} to the spine.", rack_name(id));
-        (words, "Its cable glows with the messages that it carries.".to_owned())
+    if works {
+        view.say("is up");
+        view.detail = format!("It connects the nodes in rack {} to the spine switches.", rack_name(id));
+        view.evidence = "Its cable glows when it carries traffic.".to_owned();
     } else {
-        view.chip("broken", Tone::Bad, Some(Mark::Cross));
-        let words = format!("Broken: whoever stands in {} reaches nobody outside.", rack_name(id));
-        (words, "What runs there runs on until the leases end.".to_owned())
-    };
-    view.fact("carried", counted(carried, "message"));
-    view.fact("joins", counted(rack.nodes.len() as u64, "node"));
-    view.link("rack", rack_name(id), Thing::Rack(id));
-    view.acts.push(act(Intent::KillOrRestartSelected, if works { "Break it" } else { "Mend it" }));
-    view.acts.push(act(Intent::CutSelected, "Cut off the rack"));
+        view.chip("failed", Tone::Bad, Some(Mark::Cross));
+        view.say("has failed");
+        view.detail =
+            "The rack is isolated. Its nodes keep running their jobs until their leases expire.".to_owned();
+    }
+    view.fact("Traffic", counted(carried, "message"));
+    view.fact("Connects", counted(rack.nodes.len() as u64, "node"));
+    view.link("Rack", rack_name(id), Thing::Rack(id));
+    view.acts.push(act(Intent::KillOrRestartSelected, if works { "Fail switch" } else { "Restore switch" }));
+    view.acts.push(act(Intent::CutSelected, "Isolate rack"));
     Some(view)
 }
 
 pub(super) fn spine(world: &World, number: u8) -> InspectorView {
     let mut view = InspectorView::new(world, Thing::Spine(number));
     let carried: u64 = world.traffic().iter().sum();
-    view.headline = "Joins all leaf switches, the control plane and the login host.".to_owned();
-    view.evidence =
-        format!("A message takes {} µs or a little more.", grouped(world.timing().latency_micros));
-    view.fact("carried", format!("{} to and from nodes, over all spines", counted(carried, "message")));
-    view.fact("on the way", counted(world.flights().len() as u64, "message"));
-    view.fact("cuts", counted(world.network().partitions().len() as u64, "partition"));
+    view.say("connects the racks to each other");
+    view.detail = "It links every leaf switch with the control plane and the login host.".to_owned();
+    view.evidence = format!("Network latency is at least {} µs.", grouped(world.timing().latency_micros));
+    view.fact(
+        "Traffic",
+        format!("{} to and from nodes, across all spine switches", counted(carried, "message")),
+    );
+    view.fact("In flight", counted(world.flights().len() as u64, "message"));
+    view.fact("Partitions", world.network().partitions().len().to_string());
     view
 }
 

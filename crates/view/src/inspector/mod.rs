@@ -1,13 +1,17 @@
-//! What is selected, explained: what it is, how it stands, what it touches, and what can be done to it.
+//! Describes the selected object: its state, its details, and the actions that apply to it.
 
+mod caption;
 mod control;
 mod job;
 pub mod limit;
 mod machine;
 mod service;
+#[cfg(test)]
+mod tests;
 
 use switchyard_sim::{Command, World};
 
+pub use self::caption::{DETAIL_CHARS, HEADLINE_CHARS};
 pub(crate) use self::machine::{gpus_of_slot, job_on};
 
 use crate::accounts::Accounts;
@@ -88,9 +92,11 @@ pub struct InspectorView {
     pub with: Option<String>,
     /// How it stands.
     pub chips: Vec<Chip>,
-    /// The one sentence that matters most.
+    /// The caption's headline: one sentence of at most [`HEADLINE_CHARS`] characters that names the thing.
     pub headline: String,
-    /// What that rests on.
+    /// The caption's supporting line, of at most [`DETAIL_CHARS`] characters.
+    pub detail: String,
+    /// Further explanation for the full inspector; may be empty.
     pub evidence: String,
     /// Free units by node, for a job that waits.
     pub bars: Option<FreeBars>,
@@ -117,10 +123,19 @@ impl InspectorView {
             Thing::Accounting => Some(service::accounting(world)),
         }?;
         let own = if let Thing::Slot(node, _) = thing { Thing::Node(node) } else { thing };
+        // A silent fault takes over the caption, unless there is something more urgent to report.
+        let has_ended = matches!(thing, Thing::Job(_)) && view.limit.is_none();
+        let looks_normal = !has_ended && view.chips.iter().all(|chip| chip.tone == Tone::Plain);
         for fault in faults::shown(world).filter(|fault| faults::thing_of(fault) == own) {
             view.chips.retain(|chip| chip.words != "up");
             view.chip(faults::name(fault.kind), Tone::Bad, Some(Mark::Cross));
-            view.evidence = fault.kind.about().to_owned();
+            if looks_normal && own == thing {
+                view.say(format!("has a silent fault: {}", faults::name(fault.kind)));
+                view.detail = fault.kind.about().to_owned();
+                view.evidence.clear();
+            } else {
+                view.evidence = fault.kind.about().to_owned();
+            }
             view.acts.push(command_act(world, Command::Repair(fault.clone())));
         }
         if world.has_hidden_faults() {
@@ -129,6 +144,7 @@ impl InspectorView {
             let tools = incident::tools::of_thing(world, thing).into_iter();
             (view.acts, view.limit) = (tools.map(|(words, intent)| act(intent, words)).collect(), None);
         }
+        view.fit_caption();
         Some(view)
     }
 
@@ -138,7 +154,8 @@ impl InspectorView {
         let mut view = Self::of(world, accounts, *last)?;
         if !others.is_empty() {
             let others: Vec<String> = others.iter().map(|thing| thing_name(world, *thing)).collect();
-            view.with = Some(format!("Also selected: {}. X and P act on all of them.", listed(&others)));
+            view.with =
+                Some(format!("Also selected: {}. Kill (X) and Isolate (P) apply to all.", listed(&others)));
         }
         Some(view)
     }
@@ -151,6 +168,7 @@ impl InspectorView {
             with: None,
             chips: Vec::new(),
             headline: String::new(),
+            detail: String::new(),
             evidence: String::new(),
             bars: None,
             limit: limit::LimitView::of(world, thing),
@@ -178,11 +196,11 @@ impl InspectorView {
         self.facts.push(Fact { label, value: value.into(), link: Some(thing), about: None });
     }
 
-    /// Kill or restart, and cut off or heal.
+    /// Kill or restart, and isolate or heal.
     fn acts_of_hosts(&mut self, world: &World, is_cut: bool) {
         let power = if has_power(world, self.thing) { "Kill" } else { "Restart" };
         self.acts.push(act(Intent::KillOrRestartSelected, power));
-        self.acts.push(act(Intent::CutSelected, "Cut off"));
+        self.acts.push(act(Intent::CutSelected, "Isolate"));
         if is_cut {
             self.acts.push(act(Intent::Heal, "Heal"));
         }
@@ -197,141 +215,4 @@ pub(crate) fn command_act(world: &World, command: Command) -> Act {
 
 pub(crate) fn act(intent: Intent, words: &str) -> Act {
     Act { key: key_for(&intent), intent, words: words.to_owned() }
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-    use super::*;
-    use crate::testing::{job, pass, world};
-    use switchyard_model::{JobId, NodeId, RackId, ReplicaId};
-    use switchyard_sim::Command;
-
-    fn view(world: &World, thing: Thing) -> InspectorView {
-        InspectorView::of(world, &Accounts::of(world.jobs()), thing).unwrap()
-    }
-
-    fn fact<'a>(view: &'a InspectorView, label: &str) -> &'a str {
-        &view.facts.iter().find(|fact| fact.label == label).unwrap().value
-    }
-
-    #[test]
-    fn a_backfilled_job_says_whom_it_passed_and_why_it_may() {
-        let evidence = |limit| {
-            let jobs = vec![job(1, "a", 1, 600, 2), job(2, "a", 2, 600, 3), job(3, "a", 3, limit, 1)];
-            let view = view(&world(4, jobs, 60), Thing::Job(JobId(3)));
-            assert_eq!(fact(&view, "passed"), "job 2");
-            view.evidence
-        };
-        let passed = "It passed job 2, which is due by 00:10:03, and ";
-        assert_eq!(evidence(300), format!("{passed}must have ended by then."));
-        assert_eq!(evidence(900), format!("{passed}leaves free what that one needs."));
-    }
-
-    #[test]
-    fn every_thing_of_a_world_is_explained_and_nothing_else() {
-        let world = world(4, vec![job(7, "a", 1, 600, 2), job(8, "a", 2, 600, 4)], 60);
-        let things = [
-            Thing::Job(JobId(7)),
-            Thing::Job(JobId(8)),
-            Thing::Node(NodeId(0)),
-            Thing::Slot(NodeId(3), 7),
-            Thing::Rack(RackId(1)),
-            Thing::Leaf(RackId(1)),
-            Thing::Spine(0),
-            Thing::Replica(ReplicaId(4)),
-            Thing::Signal,
-            Thing::Storage,
-            Thing::Accounting,
-        ];
-        for thing in things {
-            let view = view(&world, thing);
-            assert!(
-                !view.title.is_empty() && !view.facts.is_empty() && !view.headline.is_empty(),
-                "{view:?}"
-            );
-        }
-        let accounts = Accounts::default();
-        for thing in [
-            Thing::Job(JobId(99)),
-            Thing::Node(NodeId(4)),
-            Thing::Replica(ReplicaId(5)),
-            Thing::Rack(RackId(2)),
-        ] {
-            assert_eq!(InspectorView::of(&world, &accounts, thing), None);
-        }
-    }
-
-    #[test]
-    fn a_waiting_job_shows_its_reason_the_free_units_and_when_it_starts() {
-        let world = world(4, vec![job(7, "a", 1, 600, 3), job(8, "b", 2, 600, 4)], 60);
-        let view = view(&world, Thing::Job(JobId(8)));
-        assert_eq!(view.headline, "Needs 4 empty nodes; 1 is.");
-        let bars = view.bars.as_ref().unwrap();
-        assert_eq!((bars.free.as_slice(), bars.need), ([0, 0, 0, 8].as_slice(), 8));
-        assert_eq!(fact(&view, "asks"), "4 nodes × 8 GPUs, 10 min");
-        assert!(fact(&view, "starts by").starts_with("00:10:0"), "{}", fact(&view, "starts by"));
-        assert_eq!(fact(&view, "waits for"), "job 7, which ends by then at the latest");
-        assert_eq!(view.chips[0].words, "pending, 1st");
-    }
-
-    #[test]
-    fn a_running_job_names_its_nodes_and_its_latest_end() {
-        let world = world(4, vec![job(7, "a", 1, 600, 3)], 60);
-        let view = view(&world, Thing::Job(JobId(7)));
-        assert_eq!(view.chips[0].words, "running");
-        assert_eq!(fact(&view, "runs on"), "n1 to n3");
-        assert!(view.headline.starts_with("Ends by 00:10:0"), "{}", view.headline);
-    }
-
-    #[test]
-    fn a_silent_node_is_unknown_before_it_is_down() {
-        let mut world = world(4, vec![job(7, "a", 1, 600, 1)], 60);
-        world.apply(Command::CrashNode(NodeId(0))).unwrap();
-        let now = view(&world, Thing::Node(NodeId(0)));
-        assert_eq!(now.headline, "It has no power, and the control plane does not know yet.");
-        pass(&mut world, 15);
-        let later = view(&world, Thing::Node(NodeId(0)));
-        assert_eq!((later.chips[0].words.as_str(), later.chips[0].mark), ("suspect", Some(Mark::Suspect)));
-        pass(&mut world, 60);
-        let last = view(&world, Thing::Node(NodeId(0)));
-        assert_eq!(last.chips[0].words, "down");
-        assert!(last.acts.iter().any(|act| act.words == "Restart" && act.key.as_deref() == Some("X")));
-    }
-
-    #[test]
-    fn the_last_of_several_is_explained_and_the_others_are_named() {
-        let world = world(4, vec![], 30);
-        let accounts = Accounts::default();
-        let nodes = [0, 2, 3].map(|id| Thing::Node(NodeId(id)));
-        let several = InspectorView::of_selection(&world, &accounts, &nodes).unwrap();
-        assert_eq!(several.thing, nodes[2]);
-        assert_eq!(several.with.unwrap(), "Also selected: Node n1 and Node n3. X and P act on all of them.");
-        assert_eq!(InspectorView::of_selection(&world, &accounts, &nodes[..1]).unwrap().with, None);
-        assert_eq!(InspectorView::of_selection(&world, &accounts, &[]), None);
-    }
-
-    #[test]
-    fn a_frozen_database_has_a_queue_and_can_be_thawed() {
-        let mut world = world(4, vec![job(7, "a", 40, 600, 1)], 30);
-        assert_eq!(view(&world, Thing::Accounting).chips[0].words, "up");
-        world.apply(Command::FreezeDatabase).unwrap();
-        pass(&mut world, 30);
-        let frozen = view(&world, Thing::Accounting);
-        assert_eq!((frozen.chips[0].words.as_str(), fact(&frozen, "queue")), ("frozen", "1 record"));
-        assert!(frozen.acts.iter().any(|act| act.intent == Intent::Do(Command::ThawDatabase)));
-    }
-
-    #[test]
-    fn the_leader_wears_its_mark_and_knows_its_followers() {
-        let mut world = world(4, vec![], 60);
-        let leader = world.leader().unwrap().0.id();
-        let shown = view(&world, Thing::Replica(leader));
-        assert_eq!((shown.chips[0].words.as_str(), shown.chips[0].tone), ("leader", Tone::Leader));
-        assert!(shown.facts.iter().filter(|fact| fact.label.starts_with("follower")).count() == 4);
-        world.apply(Command::CrashReplica(leader)).unwrap();
-        let dead = view(&world, Thing::Replica(leader));
-        assert_eq!(dead.chips[0].words, "down");
-        assert!(dead.headline.contains("disk"), "{}", dead.headline);
-    }
 }

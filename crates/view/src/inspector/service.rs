@@ -6,36 +6,39 @@ use super::{InspectorView, Tone, act, command_act};
 use crate::intent::Intent;
 use crate::mark::Mark;
 use crate::scene_state::Thing;
-use crate::words::counted;
+use crate::words::{counted, counted_are};
 
 pub(super) fn accounting(world: &World) -> InspectorView {
     let mut view = InspectorView::new(world, Thing::Accounting);
     let accounting = world.accounting();
     let queue = world.accounting_queue() as u64;
     if world.has_hidden_faults() {
-        view.headline =
-            "It writes to its database which job ran when. Whether it works, only its tools can tell."
-                .to_owned();
+        view.say("records when each job ran");
+        view.detail = "Use its tools to find out whether it is working.".to_owned();
         return view;
     } else if accounting.is_down() {
         view.chip("down", Tone::Bad, Some(Mark::Cross));
-        view.headline = "Its daemon is dead. Jobs start and end all the same.".to_owned();
+        view.headline = "The accounting daemon is down.".to_owned();
     } else if accounting.is_frozen() {
         view.chip("frozen", Tone::Bad, Some(Mark::Cross));
-        view.headline = "Its database answers nobody. Jobs start and end all the same.".to_owned();
+        view.headline = "The accounting database is not responding.".to_owned();
     } else {
         view.chip("up", Tone::Plain, None);
-        view.headline = "It writes to its database which job ran when, and how it ended.".to_owned();
+        view.say("records when each job ran and how it ended");
     }
-    view.evidence = match queue {
-        0 => "The leader sends it every start and end that is committed.".to_owned(),
-        _ => "What it lacks waits at the controller, and none of it is lost.".to_owned(),
+    view.detail = match queue {
+        0 if accounting.is_down() || accounting.is_frozen() => {
+            "Jobs still start and end normally.".to_owned()
+        }
+        0 => "The leader sends it a record whenever a job starts or ends.".to_owned(),
+        _ => format!(
+            "Jobs still start and end normally. {} queued at the controller.",
+            counted_are(queue, "record")
+        ),
     };
-    view.fact("queue", counted(queue, "record"));
-    view.about(
-        "Starts and ends that are committed and not in the database: what sdiag calls the DBD agent's queue.",
-    );
-    view.fact("database", counted(accounting.records().len() as u64, "record"));
+    view.fact("Queued", counted(queue, "record"));
+    view.about("Committed job starts and ends that are not in the database yet. sdiag calls this the DBD Agent queue.");
+    view.fact("Stored", counted(accounting.records().len() as u64, "record"));
     view.acts.push(act(Intent::KillOrRestartSelected, if accounting.is_down() { "Restart" } else { "Kill" }));
     view.acts.push(match accounting.is_frozen() {
         true => command_act(world, Command::ThawDatabase),
@@ -47,26 +50,27 @@ pub(super) fn accounting(world: &World) -> InspectorView {
 pub(super) fn storage(world: &World) -> InspectorView {
     let mut view = InspectorView::new(world, Thing::Storage);
     if world.has_hidden_faults() {
-        view.headline =
-            "It holds the controller's state and the database. Whether it works, only its tools can tell."
-                .to_owned();
+        view.say("holds controller state and the database");
+        view.detail = "Use its tools to find out whether it is working.".to_owned();
         return view;
     } else if world.storage_is_read_only() {
         view.chip("read-only", Tone::Bad, Some(Mark::Cross));
-        view.headline = "No script can be saved: new jobs are refused with an I/O error.".to_owned();
-        view.evidence = "This does not affect jobs that were accepted before.".to_owned();
+        view.headline = "The controller's state directory is read-only.".to_owned();
+        view.detail =
+            "New jobs are rejected because their scripts cannot be saved. Accepted jobs are not affected."
+                .to_owned();
         view.acts.push(command_act(world, Command::MakeStorageWritable));
     } else {
         view.chip("up", Tone::Plain, None);
-        view.headline = "The controller saves the script of each new job here.".to_owned();
-        view.evidence = "Its decisions stand in the log, on the replicas' own disks.".to_owned();
+        view.say("holds the script of every job");
+        view.detail =
+            "Scheduling decisions are stored separately, in the Raft log on each replica's own disk."
+                .to_owned();
         view.acts.push(command_act(world, Command::MakeStorageReadOnly));
     }
     let refused = |event: &Event| matches!(event, Event::SubmissionRefused(_));
     let refused = world.events().iter().filter(|record| refused(&record.event)).count();
-    view.fact("refused", counted(refused as u64, "job"));
-    view.about(
-        "Jobs that were refused because their script could not be saved, as far back as the events reach.",
-    );
+    view.fact("Rejected", counted(refused as u64, "job"));
+    view.about("Jobs in the event history that were rejected because their script could not be saved.");
     view
 }

@@ -8,15 +8,17 @@ const CAUSE_CHARS: usize = 300;
 
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum LinkError {
-    #[error("This link was made by a newer Switchyard (format {0}); open it on the site that it came from.")]
+    #[error(
+        "This link was created by a newer version of Switchyard (format {0}). Open it on the site it came from."
+    )]
     Newer(u64),
-    #[error("This link names no run; one that does looks like #v=1&lab=backfill.")]
+    #[error("This link doesn't describe a run. A valid link looks like #v=1&lab=backfill.")]
     NoKeys,
-    #[error("This link was cut short or changed on its way; ask for it again, and copy all of it.")]
+    #[error("This link is incomplete or damaged. Ask the sender for it again, and copy the whole link.")]
     Damaged,
-    #[error("This link is mistyped or cut short: {key} is \"{found}\", and should be {expected}.")]
+    #[error("This link is mistyped or incomplete: {key} is \"{found}\", but should be {expected}.")]
     Value { key: String, found: String, expected: &'static str },
-    #[error("A link can't have {0}; send the run as a file instead (Export, Scenario).")]
+    #[error("Links don't support {0}. Export the run as a scenario file and send that instead.")]
     Limit(&'static str),
     #[error("This link can't be opened: {0}.")]
     Run(String),

@@ -35,7 +35,7 @@ pub(super) fn check(link: &Link) -> Result<(), LinkError> {
     commands.extend(
         link.path.iter().filter_map(|one| if let Move::Act(act) = one { Some(&act.command) } else { None }),
     );
-    require(link.path.len() <= 1_000, "more than 1,000 moves through a lab")?;
+    require(link.path.len() <= 1_000, "more than 1,000 moves in a lab")?;
     let nodes = match &link.origin.base {
         Base::Yard(nodes) => u64::from(*nodes),
         Base::Lab(_) | Base::Incident(_) => 256,
@@ -53,20 +53,20 @@ fn check_commands(commands: &[&Command], nodes: u64) -> Result<(), LinkError> {
         match command {
             Command::CutLink(on) => {
                 let is_all = (on.from, on.to) == (End::Everyone, End::Everyone);
-                require(!is_all || nodes <= 256, "a cut of all links of more than 256 nodes")?;
+                require(!is_all || nodes <= 256, "cutting every link in a cluster of more than 256 nodes")?;
                 cuts += 1;
             }
             Command::Partition(_) | Command::Mute(_) => cuts += 1,
             Command::SetLimits(_) => models += 1,
             // Answers to answers would never let the clock move.
             Command::Weather { set, .. } => {
-                require(set.get(&LinkParameter::LatencyMicros) != Some(&0), "a network without latency")?;
+                require(set.get(&LinkParameter::LatencyMicros) != Some(&0), "a network with zero latency")?;
             }
             _ => {}
         }
     }
-    require(cuts * nodes <= 32 * MOST_NODES && cuts <= 200, "so many cuts of the network")?;
-    require(models <= 100, "more than 100 changes of the limit model")
+    require(cuts * nodes <= 32 * MOST_NODES && cuts <= 200, "this many network partitions")?;
+    require(models <= 100, "more than 100 changes to the time limit model")
 }
 
 /// The size of a generator's own fleet, which does not depend on its jobs.
@@ -86,28 +86,25 @@ fn check_scenario<'a>(scenario: &'a Scenario, commands: &mut Vec<&'a Command>) -
         WorkloadSource::Jobs(jobs) => (jobs.len(), jobs.iter().map(|job| job.nodes).max().unwrap_or(0)),
         WorkloadSource::Trace { .. } => (0, 0),
     };
-    require(jobs <= 5_000, "a scenario of more than 5,000 jobs")?;
+    require(jobs <= 5_000, "a scenario with more than 5,000 jobs")?;
     let classes = || scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
     let nodes = classes().map(|class| u64::from(class.count)).sum::<u64>().max(widest.into());
     require(nodes <= MOST_NODES, "more than 2,048 nodes")?;
     // Each node has a copy.
-    require(
-        classes().all(|class| class.name.len() <= 64),
-        "a class of nodes with a name of more than 64 bytes",
-    )?;
+    require(classes().all(|class| class.name.len() <= 64), "node class names longer than 64 bytes")?;
     let timing = &scenario.timing;
-    require(timing.latency_micros > 0, "a network without latency")?;
+    require(timing.latency_micros > 0, "a network with zero latency")?;
     let timers = [timing.tick_micros, timing.client_retry_micros, timing.accounting_retry_micros];
     require(timers.iter().all(|micros| *micros >= 10_000), "ticks or retries less than 10 ms apart")?;
-    require(timing.report_micros >= nodes.max(10) * 1_000, "more than 1,000 reports of nodes in a second")?;
+    require(timing.report_micros >= nodes.max(10) * 1_000, "more than 1,000 node heartbeats per second")?;
     Ok(nodes)
 }
 
 fn check_lab<'a>(lab: &'a Lab, commands: &mut Vec<&'a Command>) -> Result<u64, LinkError> {
     let is_small = lab.step_ids().len() <= 200 && lab.intents().count() <= 500 && lab.job_lines() <= 2_001;
-    require(is_small, "a lab of more than 200 steps, 500 intents or 2,000 jobs")?;
+    require(is_small, "a lab with more than 200 steps, 500 intents or 2,000 jobs")?;
     let jumps = lab.intents().filter(|intent| matches!(intent, Intent::RunTo(_)));
-    require(jumps.count() <= 10, "a lab with more than 10 run_to")?;
+    require(jumps.count() <= 10, "a lab with more than 10 run_to intents")?;
     commands.extend(
         lab.intents()
             .filter_map(|intent| if let Intent::Do(command) = intent { Some(command) } else { None }),

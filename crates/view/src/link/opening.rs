@@ -18,7 +18,7 @@ use crate::scene_state::Thing;
 use crate::timeline::Timeline;
 use crate::words::span;
 
-const FLOODED: LinkError = LinkError::Limit("more than 50,000 messages under way");
+const FLOODED: LinkError = LinkError::Limit("more than 50,000 messages in flight");
 
 #[derive(Debug)]
 enum Task {
@@ -137,7 +137,8 @@ impl Opening {
                 }
                 if is_due {
                     let refused = |why| {
-                        format!("its act at {} s is refused ({why})", moment_text(act.at)).replace(".)", ")")
+                        format!("its action at {} s was rejected ({why})", moment_text(act.at))
+                            .replace(".)", ")")
                     };
                     self.time.apply(act.command.clone(), "").map_err(refused)?;
                 }
@@ -185,7 +186,7 @@ impl Opening {
             return (start.progress(), "Scheduling the earlier jobs…".to_owned());
         }
         if self.retrace.is_some() {
-            return (0.0, "Going through the lab's steps…".to_owned());
+            return (0.0, "Replaying the lab's steps…".to_owned());
         }
         let world = self.time.history().world();
         let (done, all) = (world.now().since(world.began()), self.farthest.since(world.began()));

@@ -139,14 +139,14 @@ fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunS
     let file =
         files.traces.iter().rfind(|file| file.checksums.contains(trace)).cloned().ok_or(match files.traces {
             [] => "Drop the same trace here, or choose it, to see the same run.",
-            _ => "That trace is another one. Drop the very file that the sender used.",
+            _ => "This is a different trace. Drop the same file that the sender used.",
         });
     Ok(with_defaults(match machines {
         Machines::Derived => RunSource::imported(file?, FleetChoice::Derived, None, SEED),
         Machines::Yard => RunSource::imported(file?, FleetChoice::Yard, None, SEED),
         Machines::SlurmConf(wanted) => {
             let site = lone_site(files.site, wanted)
-                .ok_or("That is the trace. Now drop the slurm.conf that the sender used.");
+                .ok_or("The trace matches. Now drop the slurm.conf that the sender used.");
             let mut source = RunSource::imported(file?, FleetChoice::Described, Some(&site?), SEED);
             source.site.clear();
             source.scenario.policies.iter_mut().for_each(|policy| policy.preempt = None);
@@ -155,23 +155,23 @@ fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunS
         Machines::Site(wanted) => {
             let all = SiteImport::read(files.site).ok().filter(|site| joint_checksum(&site.files) == wanted);
             let site = all.or_else(|| lone_site(files.site, wanted));
-            let site = site.ok_or("That is the trace. Now drop the slurm.conf that the sender used, with the same files beside it.");
+            let site = site.ok_or("The trace matches. Now drop the slurm.conf that the sender used, along with its related files.");
             RunSource::imported(file?, FleetChoice::Described, Some(&site?), SEED)
         }
         Machines::Scenario(wanted) => {
             let (file, scenario) =
                 (file?, files.scenario.filter(|(file, _)| file.checksums.contains(wanted)));
             let (_, scenario) =
-                scenario.ok_or("That is the trace. Now drop the scenario file that the sender used.")?;
+                scenario.ok_or("The trace matches. Now drop the scenario file that the sender used.")?;
             return Ok(RunSource::new(scenario.clone(), JobSource::File(file)));
         }
         Machines::Snapshot => {
             let source = files
                 .snapshot
-                .ok_or("Drop the same snapshot here, with the files that the sender had beside it.")?;
+                .ok_or("Drop the same snapshot here, along with any other files that the sender used.")?;
             if snapshot_checksum(source) != Some(trace) {
                 return Err(
-                    "That snapshot is another one, or the sender had other files beside it, such as a slurm.conf or a history.",
+                    "This is a different snapshot, or the sender used additional files, such as a slurm.conf or a job history.",
                 );
             }
             RunSource { scenario: Scenario { seed: SEED, ..source.scenario.clone() }, ..source.clone() }
@@ -210,8 +210,8 @@ impl Origin {
             &Base::Yard(nodes) => {
                 with_defaults(RunSource::yard((nodes != NODES).then_some(nodes), self.seed.unwrap_or(SEED)))
             }
-            Base::Lab(_) | Base::LabFile(_) => self.lab(files).ok_or("Fetching the lab…")?.source(),
-            Base::Incident(_) => return Err("Fetching the incidents…"),
+            Base::Lab(_) | Base::LabFile(_) => self.lab(files).ok_or("Loading the lab…")?.source(),
+            Base::Incident(_) => return Err("Loading the incidents…"),
             Base::Scenario(scenario) => RunSource::new(Scenario::clone(scenario), JobSource::Scenario),
             &Base::Trace(trace, machines) => {
                 RunSource { instant: self.instant, ..trace_source(trace, machines, files)? }

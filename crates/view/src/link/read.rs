@@ -27,7 +27,8 @@ struct Keys {
 
 impl Keys {
     fn text(&self, key: &str) -> Option<&str> {
-        let (_, value) = self.pairs.iter().rfind(|(other, _)| other == key)?;
+        let is_key = |other: &str| other == key || (key, other) == ("colour", "color");
+        let (_, value) = self.pairs.iter().rfind(|(other, _)| is_key(other))?;
         self.is_known.set(true);
         Some(value)
     }
@@ -48,7 +49,7 @@ impl Keys {
         read: fn(&str) -> Option<T>,
     ) -> Result<Option<Vec<T>>, LinkError> {
         let one =
-            |text| read(text).ok_or_else(|| LinkError::value(&format!("a part of {key}"), text, expected));
+            |text| read(text).ok_or_else(|| LinkError::value(&format!("an item in {key}"), text, expected));
         self.text(key).map(|text| items(text).into_iter().map(one).collect()).transpose()
     }
 
@@ -98,7 +99,7 @@ impl Keys {
             Policy::named(name).map_err(|error| error.to_string())?;
         }
         Ok(Origin {
-            clock: self.get("trace_clock", "a Unix time and the seconds east of UTC", |text| {
+            clock: self.get("trace_clock", "a Unix time and a UTC offset in seconds", |text| {
                 let (time, offset) = text.split_once(',')?;
                 Some((time.parse::<u32>().ok()?.into(), offset.parse::<i32>().ok()?.clamp(-86_399, 86_399)))
             })?,
@@ -157,7 +158,7 @@ impl Link {
             keys.pairs = [pairs(&inflate(packed)?), keys.pairs].concat();
         }
         let ticket = keys
-            .get("incident", "an incident's number, such as 4711 or 4711-9f3a1c", |text| text.parse().ok())?;
+            .get("incident", "an incident number, such as 4711 or 4711-9f3a1c", |text| text.parse().ok())?;
         if let Some(ticket) = ticket {
             // Nothing else about the run can be chosen: it is the same puzzle for everyone.
             let origin = Origin { base: Base::Incident(ticket), ..Origin::default() };
@@ -168,7 +169,7 @@ impl Link {
                 ..Link::default()
             });
         }
-        let mut acts = keys.list("i", "an act, such as 600:crash_node:n3", act)?;
+        let mut acts = keys.list("i", "an action, such as 600:crash_node:n3", act)?;
         acts.iter_mut().for_each(|acts| acts.shared_sort_by_key(|act| act.at));
         let has = |some: &[&str]| some.iter().any(|key| keys.text(key).is_some());
         let origin = keys.origin()?;

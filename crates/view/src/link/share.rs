@@ -14,25 +14,26 @@ impl Origin {
     pub const fn about(&self) -> &'static str {
         match self.base {
             Base::Yard(_) => {
-                "The link opens this run as it was when you pressed Share, with all that you did."
+                "The link opens this run as it was when you pressed Share, including all your changes."
             }
-            Base::Lab(_) => "The link opens this lab where you are now, with all that you chose and did.",
+            Base::Lab(_) => {
+                "The link opens this lab at your current step, including your answers and changes."
+            }
             Base::Incident(_) => {
-                "Can they find it? The link opens this incident at its report, without the answer and without yours."
+                "The link opens this incident from the start. It reveals neither the solution nor your answer."
             }
             Base::LabFile(_) => {
-                "The link contains your whole lab file, with its jobs, and all that you chose and did."
+                "The link contains your entire lab file, including its jobs, and your answers and changes."
             }
-            Base::Scenario(_) => "The link contains your whole scenario file, and all that you did.",
+            Base::Scenario(_) => "The link contains your entire scenario file and all your changes.",
             Base::Trace(_, Machines::Derived | Machines::Yard) => {
-                "Your trace stays private. The link has only its checksum and what you did, with any reason that you typed for a drain: \
-                 no file name, users or accounts. \
-                 Whoever opens it needs the same file."
+                "Your trace stays private. The link contains only its checksum and your changes, including any drain \
+                 reasons you typed. It has no file names, users or accounts. The recipient needs the same file."
             }
             Base::Trace(..) => {
-                "The files with your jobs and machines stay private. The link has only their checksums and what \
-                 you did, with any reason that you typed for a drain: no file names, users or accounts. \
-                 Whoever opens it needs the same files."
+                "Your job and cluster files stay private. The link contains only their checksums and your changes, \
+                 including any drain reasons you typed. It has no file names, users or accounts. The recipient needs \
+                 the same files."
             }
         }
     }
@@ -41,7 +42,7 @@ impl Origin {
 /// The run at the moment that is shown, as text for a mail or a bug report.
 pub fn report(origin: Option<&Origin>, world: &World) -> String {
     let name = match origin.map(|origin| &origin.base) {
-        Some(Base::Yard(_)) => "the yard".to_owned(),
+        Some(Base::Yard(_)) => "built-in cluster".to_owned(),
         Some(Base::Lab(name)) => format!("lab {name}"),
         Some(Base::Incident(ticket)) => format!("incident {ticket}"),
         Some(Base::LabFile(lab)) => format!("lab {}", lab.title),
@@ -57,16 +58,16 @@ pub fn report(origin: Option<&Origin>, world: &World) -> String {
             counted(world.fleet().nodes().len() as u64, "node"),
             world.seed()
         ),
-        format!("Moment: {}", when(world.now())),
+        format!("Time: {}", when(world.now())),
         format!("Policy: {}", world.policy().name),
-        format!("Jobs: {} waiting, {} running, {} ended", counts.pending, counts.running, counts.finished),
+        format!("Jobs: {} pending, {} running, {} finished", counts.pending, counts.running, counts.finished),
         format!(
-            "Busy: {} of {}",
+            "Utilization: {} of {}",
             percent(world.busy_units().into(), world.units().into()),
             counted(world.units().into(), unit(world.fleet()))
         ),
         format!("Mean wait: {}", world.mean_wait().map_or("none yet".to_owned(), span)),
-        format!("Violations of invariants: {}", world.violations().len()),
+        format!("Invariant violations: {}", world.violations().len()),
         format!("Interventions: {}", done.len()),
     ];
     lines.extend(

@@ -179,6 +179,20 @@ fn common_links_are_readable_and_long_ones_compressed() {
 }
 
 #[test]
+fn both_spellings_of_color_are_one_key() {
+    let read = |text| Link::read(text).unwrap().display.colours;
+    let utilization = Some(crate::colouring::Colouring::Utilisation);
+    for text in [
+        "color=utilization",
+        "colour=utilisation",
+        "colour=wait&color=utilisation",
+        "color=wait&colour=utilization",
+    ] {
+        assert_eq!(read(text), utilization, "{text}");
+    }
+}
+
+#[test]
 fn links_survive_mail_and_chat() {
     let plain = "v=1&seed=5&i=10:crash_node:n3,20:set_backfill:false&t=30.5";
     let encoded = |text: &str| form_urlencoded::byte_serialize(text.as_bytes()).collect::<String>();
