@@ -83,7 +83,7 @@ fn paths_in(index: &[u8]) -> Result<Vec<String>, String> {
     match (1..=MOST_FILES).contains(&names.len()) && names.iter().all(is_plain) {
         true => Ok(names.iter().map(|name| format!("{FOLDER}{name}")).collect()),
         false => Err(format!(
-            "{INDEX}: write a JSON list of 1 to {MOST_FILES} file names, of letters, digits, - and _"
+            "{INDEX}: expected a JSON list of 1 to {MOST_FILES} file names made of letters, digits, hyphens and underscores"
         )),
     }
 }

@@ -29,7 +29,8 @@ enum Step {
     Choose,
     Verdict,
     Hop(usize),
-    Distractors,
+    /// With the red herring that the visitor is looking at.
+    Distractors(Option<usize>),
     Lesson,
 }
 
@@ -88,8 +89,15 @@ impl Investigation {
             }
             (Step::Verdict, LabIntent::Next) => Step::Hop(0),
             (Step::Hop(hop), LabIntent::Next) if hop + 1 < incident.chain.len() => Step::Hop(hop + 1),
-            (Step::Hop(_), LabIntent::Next) if !incident.distractors.is_empty() => Step::Distractors,
-            (Step::Hop(_) | Step::Distractors, LabIntent::Next) => Step::Lesson,
+            (Step::Hop(_), LabIntent::Next) if !incident.distractors.is_empty() => Step::Distractors(None),
+            (Step::Distractors(_), &LabIntent::Answer(number)) => {
+                let Some(distractor) = incident.distractors.get(number) else { return };
+                let check = Intent::Enter(distractor.check.run.as_str().into());
+                self.effects.extend([Intent::OpenTab(Tab::Terminal), check].map(Effect::Send));
+                self.step = Step::Distractors(Some(number));
+                return;
+            }
+            (Step::Hop(_) | Step::Distractors(_), LabIntent::Next) => Step::Lesson,
             _ => return,
         };
         self.replay = if self.moment().is_some() { Replay::Wanted } else { Replay::There };
@@ -99,7 +107,7 @@ impl Investigation {
     fn moment(&self) -> Option<SimTime> {
         match self.step {
             Step::Hop(hop) => Some(self.case.seen_at(&self.case.incident.chain[hop])),
-            Step::Distractors => Some(self.case.reported_at()),
+            Step::Distractors(_) => Some(self.case.reported_at()),
             _ => None,
         }
     }
@@ -126,7 +134,7 @@ impl Investigation {
         if page.now() < from {
             return vec![Effect::Hurry(from)];
         }
-        if page.now() < until && self.step == Step::Distractors {
+        if page.now() < until && matches!(self.step, Step::Distractors(_)) {
             return vec![Effect::Hurry(until)];
         }
         if page.now() < until {

@@ -193,15 +193,44 @@ fn an_answer_is_scored_and_the_chain_plays_from_cause_to_symptom() {
         press(intent);
     }
     let (verdict, ..) = press(LabIntent::Next);
-    assert!(verdict.text.starts_with("No: it was the database.") && verdict.reply.unwrap().0 == "slurmdbd");
+    assert!(verdict.text.starts_with("No, it was the database.") && verdict.reply.unwrap().0 == "slurmdbd");
     assert_eq!(verdict.rows.iter().map(|row| &*row[1]).collect::<Vec<_>>(), ["0.20", "0.21", "0.25"]);
     assert_eq!(press(LabIntent::Back).0.step, "verdict");
-    for (secs, line, pointers) in [(1, "ssh dbd ps", 1), (6, "sacct", 1), (841, "sdiag | head -n 7", 2)] {
+    for (secs, line, pointers) in [(1, "ssh dbd ps", 1), (6, "sacct", 1), (841, "sdiag | head -n 9", 2)] {
         let (view, entered, at) = press(LabIntent::Next);
         assert_eq!((at, &**entered.last().unwrap(), view.pointers.len()), (secs, line, pointers));
     }
-    assert_eq!(press(LabIntent::Next).0.answers.len(), 4);
-    assert_eq!(press(LabIntent::Next).0.rows, [["Mean credit, 1 incident", "0.20"]]);
+    let (red_herrings, ..) = press(LabIntent::Next);
+    assert_eq!(red_herrings.answers.len(), 4);
+    assert_eq!(press(LabIntent::Answer(4)).0, red_herrings);
+    let (checked, entered, _) = press(LabIntent::Answer(3));
+    assert_eq!((checked.caption().0, &*entered[0]), ("Why not the control network?", "ping dbd"));
+    assert_eq!(checked.news(Some(&red_herrings)).as_ref(), Some(&checked.text));
+    assert_eq!(press(LabIntent::Next).0.rows, [["Your average score over 1 incident", "0.20"]]);
+}
+
+#[test]
+fn every_step_of_every_incident_fits_the_page() {
+    let library = library();
+    for incident in library.catalogue.all() {
+        let case = Arc::new(Case::new(incident, 7).unwrap());
+        let (world, mut game) = (case.healthy_world().unwrap(), Investigation::new(case));
+        let hops = (0..incident.chain.len()).map(Step::Hop);
+        let distractors = (0..incident.distractors.len()).map(Some).chain([None]).map(Step::Distractors);
+        for step in
+            [Step::Look, Step::Choose, Step::Verdict, Step::Lesson].into_iter().chain(hops).chain(distractors)
+        {
+            for cause in Component::all() {
+                (game.step, game.cause) = (step, Some(cause));
+                let view = game.view(&world, &library);
+                crate::lab::tests::wording::assert_fits(&view);
+                if step == Step::Verdict {
+                    let verdict = if cause == incident.cause() { "Yes, " } else { "No, " };
+                    assert!(view.text.starts_with(verdict), "{}", view.text);
+                }
+            }
+        }
+    }
 }
 
 #[test]
@@ -224,7 +253,7 @@ fn a_folder_that_can_t_be_fetched_is_named_and_tried_again() {
             .case(Ticket::any(1))
             .unwrap()
             .unwrap_err()
-            .starts_with("incidents/index.json: write a JSON list")
+            .starts_with("incidents/index.json: expected a JSON list")
     );
     assert_eq!(library.want(), Some(index));
 }

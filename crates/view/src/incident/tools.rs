@@ -11,43 +11,46 @@ use crate::words::node_name;
 /// A button's words and its line, in which `{}` is a node or a job.
 type Tools = &'static [(&'static str, &'static str)];
 
-const SLURM: Tools =
-    &[("nodes", "sinfo"), ("drains", "sinfo -R -o '%H %N %E'"), ("queue", "squeue -t pending")];
+const SLURM: Tools = &[
+    ("Node states", "sinfo"),
+    ("Drain reasons", "sinfo -R -o '%H %N %E'"),
+    ("Pending jobs", "squeue -t pending"),
+];
 const RECORDS: Tools = &[
-    ("sacct", "sacct -S now-1minutes | tail -n 5"),
-    ("failed", "sacct -s failed -S 00:00 -E now -o jobid,user,nodelist,end,exitcode"),
-    ("limits", "sacctmgr show assoc"),
+    ("Recent jobs", "sacct -S now-1minutes | tail -n 5"),
+    ("Failed jobs", "sacct -s failed -S 00:00 -E now -o jobid,user,nodelist,end,exitcode"),
+    ("Account limits", "sacctmgr show assoc"),
 ];
 const CONTROLLER: Tools = &[
-    ("load", "sdiag | grep -E 'count|queue size'"),
-    ("errors", "ssh ctl journalctl -p err -n 10"),
-    ("state", "ssh ctl ls -ld /var/spool/slurmctld"),
-    ("key", "ssh ctl sha256sum /etc/slurm/slurm.key"),
+    ("Threads and queues", "sdiag | grep -E 'Server thread|DBD'"),
+    ("Error log", "ssh ctl journalctl -p err -n 10"),
+    ("State directory", "ssh ctl ls -ld /var/spool/slurmctld"),
+    ("Key hash", "ssh ctl sha256sum /etc/slurm/slurm.key"),
 ];
 const DATABASE: Tools = &[
-    ("queries", "ssh dbd mysqladmin processlist"),
-    ("ps", "ssh dbd ps"),
-    ("disk", "ssh dbd df -h"),
-    ("log", "ssh dbd journalctl -n 10"),
+    ("Sessions", "ssh dbd mysqladmin processlist"),
+    ("Processes", "ssh dbd ps"),
+    ("Disks", "ssh dbd df -h"),
+    ("System log", "ssh dbd journalctl -n 10"),
 ];
 const ALL_NODES: Tools = &[
-    ("kernel", "pdsh -a dmesg"),
-    ("ports", "pdsh -a perfquery | grep Symbol | sort -k 2 | tail -n 4"),
-    ("test", "srun hostname"),
-    ("keys", "pdsh -a sha256sum /etc/slurm/slurm.key | awk '{print $2}' | uniq -c"),
+    ("Kernel logs", "pdsh -a dmesg"),
+    ("Port errors", "pdsh -a perfquery | grep Symbol | sort -k 2 | tail -n 4"),
+    ("Test launch", "srun hostname"),
+    ("Key hashes", "pdsh -a sha256sum /etc/slurm/slurm.key | awk '{print $2}' | uniq -c"),
 ];
 const NODE: Tools = &[
     (
-        "GPUs",
+        "GPU status",
         "ssh {} nvidia-smi --query-gpu=index,utilization.gpu,clocks.sm,ecc.errors.uncorrected.volatile.total --format=csv",
     ),
-    ("log", "ssh {} journalctl -n 10"),
-    ("uptime", "ssh {} uptime"),
-    ("port", "ssh {} perfquery"),
-    ("ping", "ping {}"),
-    ("key", "ssh {} sha256sum /etc/slurm/slurm.key"),
+    ("System log", "ssh {} journalctl -n 10"),
+    ("Uptime", "ssh {} uptime"),
+    ("Port counters", "ssh {} perfquery"),
+    ("Ping", "ping {}"),
+    ("Key hash", "ssh {} sha256sum /etc/slurm/slurm.key"),
 ];
-const JOB: Tools = &[("output", "tail -n 8 slurm-{}.out"), ("where", "squeue -j {}")];
+const JOB: Tools = &[("Job output", "tail -n 8 slurm-{}.out"), ("Job status", "squeue -j {}")];
 /// A row of the card has room for so many.
 const IN_A_ROW: usize = 4;
 
@@ -72,7 +75,7 @@ pub(super) fn rows(case: &Case) -> Vec<(String, Vec<Control>)> {
     let all = [
         ("Slurm", SLURM),
         ("Controller", CONTROLLER),
-        ("Records", RECORDS),
+        ("Accounting", RECORDS),
         ("Database", DATABASE),
         ("All nodes", ALL_NODES),
     ];

@@ -8,8 +8,8 @@ use switchyard_sim::scenario_syntax;
 
 use super::figure::{Facts, Figure, Unit};
 
-/// What a visitor reads at a glance.
-const MOST_WORDS: usize = 25;
+/// About what fits in a caption: a headline and a supporting line.
+const MOST_WORDS: usize = 50;
 const MOST_CHARACTERS: usize = 300;
 
 /// Comparisons joined by `and`, and those by `or`: `replicas_off >= 3 and leaders == 0`.
@@ -54,8 +54,8 @@ fn comparison(text: &str) -> Result<Comparison, String> {
         (">", &[Greater]),
     ];
     let split = SIGNS.iter().find_map(|(sign, allowed)| Some((text.split_once(sign)?, *allowed)));
-    let ((figure, value), allowed) =
-        split.ok_or_else(|| format!("\"{text}\" compares nothing; write it like \"waiting == 0\""))?;
+    let ((figure, value), allowed) = split
+        .ok_or_else(|| format!("\"{text}\" is not a comparison; expected something like \"waiting == 0\""))?;
     let (figure, value) = (Figure::parse(figure)?, value.trim());
     let word = StrDeserializer::<Error>::new(value);
     let (number, example) = match figure.unit {
@@ -66,8 +66,9 @@ fn comparison(text: &str) -> Result<Comparison, String> {
             "10 min",
         ),
     };
-    let value = number
-        .ok_or_else(|| format!("\"{value}\" doesn't fit in \"{text}\"; write a value like {example}"))?;
+    let value = number.ok_or_else(|| {
+        format!("invalid value \"{value}\" in \"{text}\"; expected something like {example}")
+    })?;
     Ok(Comparison { figure, allowed, value })
 }
 
@@ -98,16 +99,16 @@ impl TryFrom<String> for Text {
         check_length(&text)?;
         let (mut parts, mut rest, mut plain) = (Vec::new(), text.as_str(), String::new());
         while let Some((before, after)) = rest.split_once('{') {
-            let (figure, after) = after.split_once('}').ok_or("a { is not closed; end the figure with }")?;
+            let (figure, after) = after.split_once('}').ok_or("unclosed {; end the metric name with }")?;
             parts.push((before.to_owned(), Figure::parse(figure)?));
             plain = plain + before + "0";
             rest = after;
         }
         match (plain + rest).split_whitespace().count() {
-            0 => Err("the text is empty; write a few words".to_owned()),
+            0 => Err("the text must not be empty".to_owned()),
             1..=MOST_WORDS => Ok(Text { parts, end: rest.to_owned() }),
             words => Err(format!(
-                "the text has {words} words; shorten it to {MOST_WORDS}, or make two steps of it"
+                "the text has {words} words; shorten it to {MOST_WORDS}, or split it into two steps"
             )),
         }
     }

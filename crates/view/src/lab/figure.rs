@@ -54,9 +54,9 @@ static FIGURES: [(&str, Argument, Unit, Read); 42] = [
     ("waiting", Argument::None, Unit::Count, |f, _| Some(f.world.counts().pending.into())),
     ("running", Argument::None, Unit::Count, |f, _| distinct(f.world.agents().iter().flat_map(Agent::running).map(|part| part.job.0))),
     ("starting", Argument::None, Unit::Count, |f, _| count(records(f).filter(|job| is_starting(f, job)))),
-    ("finished", Argument::None, Unit::Count, |f, _| Some(f.world.counts().finished.into())),
+    ("finished", Argument::None, Unit::Count, |f, _| Some(f.world.ledger().jobs.ended())),
     ("backfilled", Argument::None, Unit::Count, |f, _| count(records(f).filter(|job| job.backfilled))),
-    ("cut_short", Argument::None, Unit::Count, |f, _| count(records(f).filter(|job| is_cut_short(job)))),
+    ("cut_short", Argument::None, Unit::Count, cut_short),
     ("idle_nodes", Argument::None, Unit::Count, |f, _| count(f.world.agents().iter().filter(|node| node.is_up() && node.running().next().is_none()))),
     ("mean_wait", Argument::Account, Unit::Duration, mean_wait),
     ("mean_wait_secs", Argument::Account, Unit::Count, |f, account| Some(mean_wait(f, account)? / 1_000_000)),
@@ -80,12 +80,12 @@ static FIGURES: [(&str, Argument, Unit, Read); 42] = [
     ("faults", Argument::None, Unit::Count, faults),
     ("acts", Argument::Command, Unit::Count, |f, word| count(f.world.interventions().iter().filter(|act| begins_with(&act.command, word)))),
     ("stranded", Argument::None, Unit::Count, |f, _| Some(f.world.stranded().units.into())),
-    ("stranded_hours", Argument::None, Unit::Count, |f, _| Some(f.world.stranded().time.as_hours_f64().round() as u64)),
+    ("stranded_hours", Argument::None, Unit::Count, |f, _| Some(f.world.ledger().stranded.as_hours_f64().round() as u64)),
     ("free", Argument::None, Unit::Count, |f, _| Some(free_gpus(f).map(|(free, _)| u64::from(free)).sum())),
     ("fragmentation_a", Argument::None, Unit::Count, |f, _| too_few(f, pod_gpus(f, |job| job.state == JobState::Pending).min())),
     ("fragmentation_b", Argument::None, Unit::Count, |f, _| too_few(f, pod_gpus(f, |_| true).max())),
     ("fragmentation_c", Argument::None, Unit::Count, |f, _| share_of_free(f, &|free, all| free < all)),
-    ("failed", Argument::None, Unit::Count, |f, _| count(records(f).filter(|job| job.state == JobState::Finished(Outcome::Failed)))),
+    ("failed", Argument::None, Unit::Count, |f, _| Some(f.world.ledger().jobs.failed)),
     ("wasted_hours", Argument::None, Unit::Count, |f, _| Some((f.world.operations().tally().wasted + 1_800) / 3_600)),
     ("drained_nodes", Argument::None, Unit::Count, |f, _| count(f.world.cluster_state().nodes().iter().filter(|node| node.drained))),
     ("healthy_hurt", Argument::None, Unit::Count, |f, _| count(f.world.operations().tally().healthy_jobs_hurt.iter())),
@@ -106,15 +106,15 @@ impl Figure {
     pub fn parse(text: &str) -> Result<Self, String> {
         let (name, argument) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
         let Some(&(_, takes, unit, read)) = FIGURES.iter().find(|row| row.0 == name) else {
-            return Err(format!("there is no figure \"{name}\"; choose one of {}", Self::names().join(", ")));
+            return Err(format!("unknown metric \"{name}\"; choose one of {}", Self::names().join(", ")));
         };
         let argument = argument.trim().to_owned();
         match takes {
             Argument::None if !argument.is_empty() => {
-                Err(format!("{name} takes nothing; remove \"{argument}\""))
+                Err(format!("{name} takes no argument; remove \"{argument}\""))
             }
             Argument::Job if job_id(&argument).is_none() => {
-                Err(format!("{name} needs a job's number, as in \"{name} 3\""))
+                Err(format!("{name} needs a job ID, as in \"{name} 3\""))
             }
             Argument::Invariant if !argument.is_empty() => match argument.parse::<Invariant>() {
                 Ok(_) => Ok(Figure { unit, read, argument }),
@@ -183,8 +183,9 @@ fn record<'a>(facts: Facts<'a>, job: &str) -> Option<&'a JobRecord> {
     facts.world.cluster_state().job(job_id(job)?)
 }
 
-fn is_cut_short(job: &JobRecord) -> bool {
-    matches!(job.state, JobState::Finished(Outcome::Cancelled | Outcome::TimeLimit))
+fn cut_short(facts: Facts<'_>, _: &str) -> Option<u64> {
+    let jobs = facts.world.ledger().jobs;
+    Some(jobs.canceled + jobs.timed_out)
 }
 
 /// Whether the job counts as running while some of its nodes don't run it.

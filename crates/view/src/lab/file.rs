@@ -139,7 +139,7 @@ fn known_version<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<()
     match u32::deserialize(deserializer)? {
         VERSION => Ok(()),
         found => Err(serde::de::Error::custom(format!(
-            "the lab's version is {found}; this program reads version {VERSION}"
+            "unsupported lab version {found}; this program reads version {VERSION}"
         ))),
     }
 }
@@ -159,7 +159,10 @@ impl Lab {
     /// With the place of the first mistake, and its remedy.
     pub fn read(bytes: &[u8]) -> Result<Lab, String> {
         if bytes.len() > MOST_BYTES {
-            return Err(format!("a lab has at most {} KiB; use fewer jobs or steps", MOST_BYTES / 1024));
+            return Err(format!(
+                "a lab file can be at most {} KiB; use fewer jobs or steps",
+                MOST_BYTES / 1024
+            ));
         }
         let text = decode(bytes);
         let lab: Lab = serde_json::from_str(&text).map_err(|error| {
@@ -169,7 +172,7 @@ impl Lab {
         })?;
         lab.check_scenario()?;
         if lab.steps.is_empty() {
-            return Err("steps: there are none; write at least one".to_owned());
+            return Err("steps: a lab needs at least one step".to_owned());
         }
         for (index, step) in lab.steps.iter().enumerate() {
             lab.check_step(index, step).map_err(|problem| step.error(&problem))?;
@@ -218,7 +221,7 @@ impl Lab {
         }
         let classes = self.scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
         if !(1..=MOST_NODES).contains(&classes.map(|class| u64::from(class.count)).sum()) {
-            return Err(format!("scenario: give it a fleet of 1 to {MOST_NODES} nodes"));
+            return Err(format!("scenario: \"fleet\" must have 1 to {MOST_NODES} nodes"));
         }
         match (&self.scenario.workload, self.source().jobs) {
             // Strictly: the page would skip a damaged row.
@@ -226,10 +229,11 @@ impl Lab {
                 .map(drop)
                 .map_err(|error| error.to_string()),
             (WorkloadSource::Trace { .. }, _) => {
-                Err("scenario: a lab is one file; put the lines of the trace into \"jobs\"".to_owned())
+                Err("scenario: a lab can't refer to a trace file; put the lines of the trace in \"jobs\""
+                    .to_owned())
             }
             (WorkloadSource::Generate { jobs, .. }, _) if *jobs > MOST_JOBS => {
-                Err(format!("scenario: generate at most {MOST_JOBS} jobs"))
+                Err(format!("scenario: a lab can generate at most {MOST_JOBS} jobs"))
             }
             _ => Ok(()),
         }
@@ -244,21 +248,21 @@ impl Lab {
             return Err(format!("there is no step \"{id}\"; choose one of {}", self.step_ids().join(", ")));
         }
         if step.run.as_ref().is_some_and(|run| !(SLOWEST..=FASTEST).contains(&run.speed)) {
-            return Err(format!("give it a speed from {SLOWEST} to {FASTEST}"));
+            return Err(format!("\"speed\" must be between {SLOWEST} and {FASTEST}"));
         }
         let mut intents = buttons().flat_map(|button| &button.intents).chain(&step.intents);
         let problem = if self.index_of(&step.id) != Some(index) {
-            "another step has this id; give each its own"
+            "another step has the same id; step ids must be unique"
         } else if !intents.all(is_allowed) {
-            "\"do\" has an intent that a lab can't send; docs/labs.md lists those that it can"
+            "\"do\" contains an intent that a lab can't send; see docs/labs.md for the allowed intents"
         } else if step.answers.iter().any(|answer| answer.reply.is_none() && answer.then.is_none()) {
-            "an answer has no reply; give it \"reply\", or \"then\" with a step that replies"
+            "an answer has no reply; add \"reply\", or use \"then\" to name a step that responds to it"
         } else if index + 1 == self.steps.len() && (step.run.is_some() || buttons().next().is_some()) {
-            "the last step ends the lab and can't run or ask; add one after it"
+            "the last step can't have \"run\", answers or buttons; add a closing step after it"
         } else if step.start_at.is_some() && step.resume.is_some() {
-            "it has both \"start_at\" and \"resume\"; keep one"
+            "\"start_at\" and \"resume\" can't be used together; remove one"
         } else if step.columns.is_some() && step.run.is_some() {
-            "\"columns\" compare at one moment; move them to a step without \"run\""
+            "\"columns\" and \"run\" can't be used together; move the comparison to its own step"
         } else {
             return step.tuning.as_ref().map_or(Ok(()), Tuning::check);
         };

@@ -38,14 +38,14 @@ impl LabList {
         {
             return Ok(format!("labs/{name}.json"));
         }
-        Err("A lab's name has up to 64 letters, digits, - and _. Choose one from the list.".to_owned())
+        Err("A lab name can contain up to 64 letters, digits, hyphens and underscores. Choose a lab from the list.".to_owned())
     }
 
-    /// Gives the card of the lab of this name its number, and at its end the way to the next.
+    /// Adds the lab's position in the list to its view and, on the last step, the buttons that lead to other labs.
     pub fn place(&mut self, name: &str, is_loading: bool, view: &mut LabView) {
         let index = self.0.iter().position(|entry| entry.name == name);
         if let Some(index) = index {
-            view.title = format!("Lab {} of {}: {}", index + 1, self.0.len(), view.title);
+            view.position = Some((index + 1, self.0.len()));
             self.0[index].is_done |= view.is_last;
         }
         if view.is_last {
@@ -56,7 +56,7 @@ impl LabList {
                 ..Control::new(words, LabIntent::Open(next.name.clone()))
             }));
             view.buttons
-                .extend(view.needs_terminal.then(|| Control::new("What broke?", LabIntent::Incident)));
+                .extend(view.needs_terminal.then(|| Control::new("Try an incident", LabIntent::Incident)));
             view.buttons.push(Control::new("All labs", LabIntent::ShowList));
         }
     }

@@ -7,8 +7,7 @@ use switchyard_sim::{Progress, World};
 const MOST_EVENTS: u64 = 600_000;
 /// Events of one slice: a few milliseconds.
 pub(super) const SLICE: u64 = 3_000;
-const TOO_LONG: &str =
-    "it takes too many events to get there; shorten it, or give the scenario a calmer \"timing\"";
+const TOO_LONG: &str = "this step needs too many simulation events; shorten it, or use longer intervals in the scenario's \"timing\"";
 
 #[derive(Clone, Debug)]
 pub(super) struct Lookahead {

@@ -11,7 +11,7 @@ mod player;
 mod retrace;
 mod session;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 mod tuning;
 mod view;
 

@@ -217,7 +217,7 @@ impl Player {
         if let Some(index) = step.resume.as_ref().and_then(|id| self.lab.index_of(id)) {
             let kept = self.kept[index]
                 .as_deref()
-                .ok_or("it resumes a step that has not come; name one that comes before it")?;
+                .ok_or("\"resume\" names a step that hasn't been reached yet; name an earlier step")?;
             self.world = kept.clone();
         }
         let now = self.world.now();
@@ -225,9 +225,14 @@ impl Player {
         self.carry_out(&step.intents)?;
         if step.assert.as_ref().is_some_and(|claim| !claim.holds(self.facts(&self.world))) {
             if self.source.scenario != self.lab.source().scenario {
-                return Err("it does not hold with this seed or policy; open the lab without them".to_owned());
+                return Err(
+                    "this step doesn't work with the chosen seed or policy; open the lab without them"
+                        .to_owned(),
+                );
             }
-            return Err("its \"assert\" doesn't hold; correct it, or the steps before".to_owned());
+            return Err(
+                "the \"assert\" condition is false; fix the condition or the steps before it".to_owned()
+            );
         }
         if self.lab.steps.iter().any(|other| other.resume.as_ref() == Some(&step.id)) {
             self.kept[self.index] = Some(Arc::new(self.world.clone()));

@@ -104,7 +104,7 @@ impl Retrace {
     pub(crate) fn advance(&mut self) -> Result<bool, String> {
         let player = &mut self.session.player;
         if is_flooded(&player.world) {
-            return Err("its way through the lab floods the network".to_owned());
+            return Err("replaying its steps would flood the simulated network".to_owned());
         }
         if !player.prepare()? {
             return Ok(false);
@@ -139,7 +139,7 @@ impl Retrace {
         if self.goal.as_ref().is_none_or(|id| *id == step.id) {
             return Ok(true);
         }
-        let lost = "it does not lead to its step (it is incomplete, or the lab has changed); play the lab up to there, and use Share";
+        let lost = "its step can't be reached (the link is incomplete, or the lab has changed); play the lab to that step and use Share";
         self.presses = self.presses.checked_sub(1).ok_or(lost)?;
         let turn = player.visits[player.index] as usize - 1;
         let button = (0..step.buttons.len()).filter(|number| !step.buttons[*number].stay).cycle().nth(turn);

@@ -229,9 +229,9 @@ impl Session {
         } else if self.has_left(page) {
             view.pointers.clear();
             let back = Control::new("Return to the lab", LabIntent::Return);
-            view.note = Some(("The scene has left the lab's run. Look around as you like.", back));
+            view.note = Some(("You have left the lab's scenario. Feel free to explore.", back));
         } else if is_live && (!playing || self.player.step().is_free()) {
-            let (text, intent) = if playing { ("Pause", Intent::Pause) } else { ("Go on", Intent::Play) };
+            let (text, intent) = if playing { ("Pause", Intent::Pause) } else { ("Play", Intent::Play) };
             let play = Control { text: text.to_owned(), intent, key: None, is_main: false, leads_on: false };
             view.buttons.push(play);
         }

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 mod links;
+pub(crate) mod wording;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -168,13 +169,15 @@ fn every_step_is_reached_and_every_answer_gets_its_reply() {
         let answers = lab.steps.iter().flat_map(|step| &step.answers).filter(|answer| answer.reply.is_some());
         assert_eq!(replies.len(), answers.count(), "{name}");
         assert!(replies.iter().all(|(_, reply)| !reply.to_lowercase().contains("wrong")));
+        // Exploring is slow, so the wording is checked on the same pass.
+        views.iter().for_each(wording::assert_fits);
     }
 }
 
 #[test]
 fn a_step_ends_at_the_same_moment_at_any_frame_rate_and_when_skipped() {
     let mut page = Page::open("leader-lost");
-    page.press("Next").press("They stop.").press("Switch the leader off");
+    page.press("Next").press("They stop").press("Kill the leader");
     let skipped = page.clone().press("Skip ahead").press("Skip ahead").is_at("see").time.world().digest();
     for frame in [0.004, 0.017, 3.0] {
         assert_eq!(page.clone().watch(frame).is_at("see").time.world().digest(), skipped);
@@ -198,8 +201,8 @@ fn an_act_by_key_counts_even_early_and_a_limit_by_terminal_is_judged() {
 #[test]
 fn what_else_a_visitor_does_is_taken_back() {
     let mut page = Page::open("leader-lost");
-    page.press("Next").press("They pause.");
-    let usual = page.clone().press("Switch the leader off").watch(1.0).time.world().digest();
+    page.press("Next").press("They pause");
+    let usual = page.clone().press("Kill the leader").watch(1.0).time.world().digest();
     let oddities: [fn(&mut Page); 4] = [
         |page| _ = page.act(r#"{"crash_node":"n0"}"#),
         |page| page.time.seek(SimTime::from_secs(20)),
@@ -214,7 +217,7 @@ fn what_else_a_visitor_does_is_taken_back() {
         odd(&mut page);
         assert!(page.view().note.is_some());
         page.clone().send(&LabIntent::Return).is_at("act");
-        odd(page.press("Switch the leader off"));
+        odd(page.press("Kill the leader"));
         assert_eq!(page.press("Skip ahead").watch(1.0).is_at("see").time.world().digest(), usual);
         assert!(page.send(&LabIntent::Back).is_at("act").time.world().replicas()[2].is_up());
     }
@@ -232,7 +235,7 @@ fn the_run_without_the_labs_act_is_not_the_labs() {
 #[test]
 fn any_three_replicas_may_be_the_dead_ones() {
     let mut page = Page::open("leader-lost");
-    page.act(r#"{"crash_replica":"C"}"#).watch(9.0).press("Next").press("Two.");
+    page.act(r#"{"crash_replica":"C"}"#).watch(9.0).press("Next").press("Two");
     let others = ['A', 'B', 'D', 'E'];
     for (second, third) in others.into_iter().flat_map(|a| others.map(|b| (a, b))).filter(|(a, b)| a != b) {
         let mut page = page.clone();
@@ -246,39 +249,39 @@ fn any_three_replicas_may_be_the_dead_ones() {
 #[test]
 fn the_plug_may_be_pulled_at_any_moment() {
     let mut page = Page::open("durable");
-    page.press("Submit my job");
+    page.press("Submit a job");
     while page.playing.is_some() {
         let now = page.time.world().now();
         let mut pulled = page.clone();
-        assert_eq!(pulled.press("Pull the plug").time.world().now(), now);
-        pulled.press("Power on").watch(9.0).is_at("asked-again");
+        assert_eq!(pulled.press("Cut the power").time.world().now(), now);
+        pulled.press("Restore power").watch(9.0).is_at("asked-again");
         page.frame(if now < SimTime::from_micros(61_990_000) { 0.95 } else { 0.01 });
     }
     page.is_at("accepted");
 }
 
 #[test]
-fn the_dares_are_judged() {
+fn the_challenges_are_judged() {
     let mut page = Page::open("sandbox");
-    page.press("Twenty faults in an hour");
+    page.press("Survive 20 faults");
     for node in 0..19 {
         page.act(&format!(r#"{{"crash_node":"n{node}"}}"#)).act(&format!(r#"{{"restart_node":"n{node}"}}"#));
     }
     page.frame(59.0).clone().watch(1.0).is_at("faults-open");
     page.act(r#""freeze_database""#).watch(1.0).is_at("faults-met");
 
-    page.press("Other dares").press("Short waits without backfill").frame(5.0);
+    page.press("Other challenges").press("Cut waits without backfill").frame(5.0);
     page.clone().watch(60.0).is_at("waits-open");
     page.press("Smallest first").watch(60.0).is_at("waits-met");
 
-    page.press("Other dares").press("Lose an accepted job");
+    page.press("Other challenges").press("Lose an accepted job");
     let wipe = |replica| format!(r#"{{"break_disk":{{"replica":"{replica}","fault":"wiped"}}}}"#);
     page.act(&wipe('A')).act(&wipe('B')).frame(1.0);
-    page.clone().act(&wipe('C')).press("Check").is_at("unfair");
+    page.clone().act(&wipe('C')).press("Check the result").is_at("unfair");
     for _ in 1..10 {
-        page.press("Check").is_at("survived").press("Try again");
+        page.press("Check the result").is_at("survived").press("Try again");
     }
-    page.press("Check").is_at("impossible").press("Other dares").press("Finish").is_at("why");
+    page.press("Check the result").is_at("impossible").press("Other challenges").press("Finish").is_at("why");
 }
 
 fn documented_lab() -> String {
@@ -307,17 +310,17 @@ fn a_mistake_is_told_with_its_place_and_remedy() {
     for (old, new, place, remedy) in [
         ("\"lab\": 1", "\"lab\": 2", "line 1,", "reads version 1"),
         ("{since_act}", "{since}", "line 13,", "choose one of time, since_act"),
-        ("{since_act}", "{since_act", "line 13,", "end the figure with }"),
-        ("{since_act}", &"word ".repeat(25), "line 13,", "shorten it to 25"),
-        ("start 1 > 30 s", "start > 30 s", "line 12,", "needs a job's number"),
+        ("{since_act}", "{since_act", "line 13,", "end the metric name with }"),
+        ("{since_act}", &"word ".repeat(50), "line 13,", "shorten it to 50"),
+        ("start 1 > 30 s", "start > 30 s", "line 12,", "needs a job ID"),
         ("start 1 > 30 s", "start 1 > soon", "line 12,", "like 10 min"),
-        ("\"speed\": 5", "\"speed\": 0", "step \"watch\"", "a speed from"),
+        ("\"speed\": 5", "\"speed\": 0", "step \"watch\"", "must be between"),
         ("\"id\": \"act\"", "\"id\": \"act\", \"then\": \"x\"", "step \"act\"", "choose one of guess, act"),
         ("\"id\": \"act\"", "\"id\": \"act\", \"do\": [\"open_file_picker\"]", "step \"act\"", "can't send"),
-        ("\"id\": \"act\"", "\"id\": \"guess\"", "step \"guess\"", "its own"),
-        ("\"n0\"", "\"n9\"", "step \"act\"", "this fleet has 4"),
+        ("\"id\": \"act\"", "\"id\": \"guess\"", "step \"guess\"", "must be unique"),
+        ("\"n0\"", "\"n9\"", "step \"act\"", "the number of nodes is 4"),
         ("{\"job\": 1}", "{\"node\": 4}", "step \"guess\"", "no node 4; choose one from 0 to 3"),
-        ("violations == 0", "violations == 1", "step \"why\"", "correct it"),
+        ("violations == 0", "violations == 1", "step \"why\"", "fix the condition"),
         ("\"start_at\": \"30 s\"", "\"start_at\": \"900 d\"", "step \"guess\"", "shorten it"),
         ("\"count\": 4", "\"count\": 4000000", "scenario", "256 nodes"),
     ] {
@@ -335,10 +338,10 @@ fn a_button_that_the_visitor_made_impossible_leaves_a_free_step_as_it_is() {
     let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
     assert!(Lab::is_lab(&utf16));
     let mut page = Page::of(Arc::new(Lab::read(&utf16).unwrap()));
-    page.press("At once.").act(r#"{"crash_node":"n0"}"#);
+    page.press("Immediately").act(r#"{"crash_node":"n0"}"#);
     page.session.press(&LabIntent::Press(0), page.time.world()).unwrap();
     let effects = page.session.update(page.time.world()).unwrap();
-    assert!(matches!(&effects[..], [Effect::Notice(why)] if why.contains("down already")), "{effects:?}");
+    assert!(matches!(&effects[..], [Effect::Notice(why)] if why.contains("already down")), "{effects:?}");
     page.is_at("act").send(&LabIntent::Next).settle();
     page.is_at("watch");
 }

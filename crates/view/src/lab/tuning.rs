@@ -39,7 +39,7 @@ pub(super) struct Trial {
 impl Tuning {
     pub(super) fn check(&self) -> Result<(), String> {
         if !(1..=MOST_JOBS).contains(&self.jobs) {
-            return Err(format!("give the tuning 1 to {MOST_JOBS} jobs"));
+            return Err(format!("tuning.jobs must be between 1 and {MOST_JOBS}"));
         }
         let mut options = self.settings.iter().flat_map(|(_, options)| options);
         options.try_for_each(|(_, parameters)| self.policy_with(parameters).map(drop))
@@ -48,8 +48,9 @@ impl Tuning {
     fn policy_with(&self, parameters: &str) -> Result<Policy, String> {
         let mut policy = Policy::named(&self.policy).map_err(|error| error.to_string())?;
         for parameter in parameters.split_whitespace() {
-            let (key, value) =
-                parameter.split_once('=').ok_or_else(|| format!("write \"{parameter}\" as KEY=VALUE"))?;
+            let (key, value) = parameter
+                .split_once('=')
+                .ok_or_else(|| format!("invalid parameter \"{parameter}\"; expected KEY=VALUE"))?;
             policy.set(key, value).map_err(|error| error.to_string())?;
         }
         policy.check().map_err(|error| error.to_string())?;
@@ -94,8 +95,11 @@ impl Tuning {
 
     /// The waits by size, now and at first.
     pub(super) fn table(&self, now: &Trial, first: &Trial) -> Vec<Vec<String>> {
-        let labels =
-            ["All jobs".to_owned(), "Small jobs".to_owned(), format!("{}+ machines", self.large_from_nodes)];
+        let labels = [
+            "All jobs".to_owned(),
+            "Small jobs".to_owned(),
+            format!("Large jobs ({}+ nodes)", self.large_from_nodes),
+        ];
         let words =
             |wait: Option<u64>| wait.map_or_else(|| "none".to_owned(), |wait| Unit::Duration.words(wait));
         let waits = now.waits.into_iter().zip(first.waits);

@@ -37,6 +37,8 @@ impl Control {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LabView {
     pub title: String,
+    /// The lab's number, starting at 1, and how many labs the site lists. Incidents and unlisted labs have none.
+    pub position: Option<(usize, usize)>,
     /// The step's id.
     pub step: String,
     pub text: String,
@@ -66,18 +68,31 @@ pub struct LabView {
 }
 
 impl LabView {
-    /// What a screen reader is told of this card after `before`: a new step, a goal that is met, or the note.
+    /// The text as a caption: its first sentence is the headline, and the rest is the supporting line.
+    pub fn caption(&self) -> (&str, &str) {
+        let ends_sentence = |at: &usize| self.text[..*at].ends_with(['.', '?', '!']);
+        let end = self.text.match_indices(' ').map(|(at, _)| at).find(ends_sentence);
+        end.map_or((&self.text, ""), |at| (&self.text[..at], self.text[at..].trim_start()))
+    }
+
+    /// What a screen reader announces after `before`: a new step or text, a goal that was met, or the note.
     pub fn news(&self, before: Option<&LabView>) -> Option<String> {
-        let Some(before) = before.filter(|before| before.step == self.step && before.title == self.title)
-        else {
+        // While time passes, the numbers in the text change too often to be announced.
+        let is_same = |before: &&LabView| {
+            (&before.step, &before.title) == (&self.step, &self.title)
+                && (before.text == self.text || self.progress.is_some())
+        };
+        let Some(before) = before.filter(is_same) else {
             return Some(self.reply.as_ref().map_or_else(
                 || self.text.clone(),
-                |(answer, reply)| format!("{} You said: {answer} {reply}", self.text),
+                |(answer, reply)| {
+                    format!("{} You answered: {}. {reply}", self.text, answer.trim_end_matches('.'))
+                },
             ));
         };
         let met = self.goals.iter().zip(&before.goals).find(|(now, then)| now.1 && !then.1);
         let note = self.note.as_ref().filter(|_| before.note.is_none());
-        met.map(|((goal, _), _)| format!("Met: {goal}.")).or(note.map(|(words, _)| (*words).to_owned()))
+        met.map(|((goal, _), _)| format!("Goal met: {goal}.")).or(note.map(|(words, _)| (*words).to_owned()))
     }
 }
 
@@ -124,10 +139,31 @@ impl Player {
             progress: step.run.as_ref().map(|_| 0.0),
             ..LabView::default()
         };
+        for (control, answer) in view.answers.iter_mut().zip(&step.answers) {
+            if self.was_tried(answer) {
+                control.text += " (tried)";
+            }
+        }
         self.add_second_column(&mut view);
         self.add_tuning(&mut view);
         self.add_way_on(&mut view);
         view
+    }
+
+    /// The index of the step that a button names with `then`.
+    fn target_of(&self, button: &Button) -> Option<usize> {
+        self.lab.index_of(button.then.as_ref()?)
+    }
+
+    /// Whether an answer has a branch of its own, and the visitor has been there.
+    fn was_tried(&self, answer: &Button) -> bool {
+        answer.reply.is_none() && self.target_of(answer).is_some_and(|index| self.visits[index] > 0)
+    }
+
+    /// Whether a button returns to a question that has no untried answer left.
+    fn is_exhausted(&self, button: &Button) -> bool {
+        let answers = self.target_of(button).map_or(&[][..], |index| &self.lab.steps[index].answers);
+        !answers.is_empty() && answers.iter().all(|answer| self.was_tried(answer))
     }
 
     fn add_second_column(&self, view: &mut LabView) {
@@ -148,7 +184,7 @@ impl Player {
             });
             view.settings.push((label.clone(), controls.collect()));
         }
-        view.columns = vec!["now".to_owned(), "at first".to_owned()];
+        view.columns = vec!["Your settings".to_owned(), "Defaults".to_owned()];
         view.rows = tuning.table(now, first);
         view.goals.push(tuning.goal(now));
     }
@@ -158,15 +194,16 @@ impl Player {
         let step = self.step();
         let ways = step.buttons.iter().filter(|button| !button.stay).count();
         // Among three or more, a gold one would give the choice away.
-        if let Some(first) = view.buttons.iter_mut().find(|button| button.leads_on) {
-            first.is_main = (1..=2).contains(&ways) && !step.is_free();
+        if let Some(first) = step.buttons.iter().position(|button| !button.stay && !self.is_exhausted(button))
+        {
+            view.buttons[first].is_main = (1..=2).contains(&ways) && !step.is_free();
         }
         let (text, is_main) = match &step.run {
             _ if ways > 0 || view.is_last => return,
             Some(_) => ("Skip ahead", false),
-            None if !step.answers.is_empty() => ("Just show me", false),
+            None if !step.answers.is_empty() => ("Skip the question", false),
             None if step.tuning.is_some() && view.goals.iter().any(|(_, is_met)| !is_met) => {
-                ("Just tell me", false)
+                ("Skip the challenge", false)
             }
             None => ("Next", true),
         };
