@@ -4,7 +4,7 @@ use super::context::Context;
 use super::options::Options;
 use super::{
     Printed, faults, filters, help, job_output, kubectl, metrics, refuse, remote, sacct, sacctmgr, scontrol,
-    sdiag, sinfo, sprio, squeue, sshare, submit,
+    sdiag, sinfo, sprio, squeue, sreport, sshare, submit,
 };
 
 #[derive(Clone, Copy)]
@@ -63,6 +63,7 @@ pub(super) static PROGRAMS: &[Program] = &[
     program("squeue", squeue::OPTIONS, Source(squeue::squeue)).with_fields(squeue::FIELDS.0),
     program("sinfo", sinfo::OPTIONS, Source(sinfo::sinfo)).with_fields(sinfo::FIELDS.0),
     program("sacct", sacct::OPTIONS, Source(sacct::sacct)).with_fields(sacct::FIELDS),
+    program("sreport", sreport::OPTIONS, Source(sreport::sreport)).with_operands(),
     program("sprio", sprio::OPTIONS, Source(sprio::sprio)).with_fields(sprio::FIELDS.0),
     program("sshare", sshare::OPTIONS, Source(sshare::sshare)).with_fields(sshare::FIELDS),
     program("sdiag", "", Source(sdiag::sdiag)),
@@ -102,7 +103,7 @@ pub(super) fn run(context: &Context<'_>, words: &[&str], piped: Option<&str>) ->
     if let (["xargs", rest @ ..], Some(piped)) = (&*words, piped) {
         let command = rest.strip_prefix(&["-r"]).unwrap_or(rest);
         if !matches!(command, ["scancel" | "scontrol", ..]) {
-            return refuse!("xargs: only xargs [-r] scancel and xargs [-r] scontrol are supported here");
+            return refuse!("xargs: this terminal only supports xargs [-r] scancel and xargs [-r] scontrol");
         }
         if command.len() < rest.len() && piped.trim().is_empty() {
             return Ok(String::new());
@@ -113,12 +114,15 @@ pub(super) fn run(context: &Context<'_>, words: &[&str], piped: Option<&str>) ->
     let Some(program) = Program::named(name) else {
         let hint = match context.world.fleet().nodes().iter().find(|node| node.capacity.gpus > 0) {
             Some(node) if name == "nvidia-smi" => {
-                format!("The login host has no GPU; try: ssh {} nvidia-smi", node.name)
+                format!("The login host has no GPUs. Try: ssh {} nvidia-smi", node.name)
             }
             _ if remote::COMMANDS.iter().any(|command| command.0 == name) => {
-                format!("Other hosts have it: ssh HOST {name}, with a node, ctl or dbd.")
+                format!(
+                    "It is available on other hosts. Run \"ssh HOST {name}\", where HOST is a node, ctl or dbd."
+                )
             }
-            _ => remote::instead(name).unwrap_or_else(|| "help lists what is.".to_owned()),
+            _ => remote::instead(name)
+                .unwrap_or_else(|| "Run \"help\" to list the available commands.".to_owned()),
         };
         return refuse!("bash: {name}: command not found\n{hint}");
     };
@@ -129,7 +133,7 @@ pub(super) fn run(context: &Context<'_>, words: &[&str], piped: Option<&str>) ->
         let options = Options::parse(name, program.options, words)?;
         match options.operands.first().filter(|_| !program.takes_operands) {
             Some(word) => refuse!(
-                "{name}: error: Unrecognized option: {word}\n\"{name} --help\" lists the options known here."
+                "{name}: error: Unrecognized option: {word}\nRun \"{name} --help\" to list the supported options."
             ),
             None => Ok(options),
         }
@@ -144,7 +148,7 @@ pub(super) fn run(context: &Context<'_>, words: &[&str], piped: Option<&str>) ->
         (Filter(body), _, Some(piped)) => body(&options(rest)?, &piped.lines().collect::<Vec<_>>()),
         (Filter(_), None, None) => {
             refuse!(
-                "{name}: there are no files here but slurm-JOB.out; put it behind a pipe: squeue | {name}"
+                "{name}: the only files in this terminal are job outputs (slurm-JOB.out). To filter a command, use a pipe: squeue | {name}"
             )
         }
     }
@@ -155,7 +159,9 @@ fn su(context: &Context<'_>, options: &Options<'_>) -> Printed {
         return refuse!("usage: su NAME");
     };
     if !context.has_user(name) {
-        return refuse!("su: user {name} does not exist\nTo see who has jobs: squeue -h -o %u | sort -u");
+        return refuse!(
+            "su: user {name} does not exist\nTo list the users that have jobs, run: squeue -h -o %u | sort -u"
+        );
     }
     context.user.replace(Some(name.into()));
     Ok(String::new())

@@ -65,12 +65,15 @@ fn expected(words: &[&str], options: &'static str) -> &'static str {
     let value = words.last().and_then(|last| entry(options, last)?.split_once('=')).map(|(_, value)| value);
     let key = |word| scontrol::keyword("jobid nodename state reason timelimit", word);
     match (words, value) {
+        (["sreport", ..], Some("UNIT")) => "hourper hours minper minutes percent seconds secper",
         (["sinfo", ..], Some("STATES")) => "allocated down drain idle mixed reserved",
         (_, Some("STATES")) => "all cancelled completed failed pending preempted running timeout",
         (_, Some(kind @ ("NODES" | "PARTITIONS" | "QOS" | "USERS" | "ACCOUNTS" | "JOBS" | "wide"))) => kind,
         (_, Some(_)) => "",
         ([] | ["help" | "man"], _) => "COMMANDS",
         (["su"], _) => "USERS",
+        (["sreport"], _) => "cluster",
+        (["sreport", "cluster"], _) => "utilization",
         (["kubectl"], _) => "cordon delete describe drain get top uncordon",
         (["kubectl", "get"], _) => "events nodes pods",
         (["kubectl", "top"], _) => "nodes pods",

@@ -128,7 +128,7 @@ impl<'a> Context<'a> {
         let choose = || {
             let waiting = self.world.pending_queue().iter().next().and_then(|job| self.world.job(job));
             let name = waiting.or(self.world.jobs().first()).map_or("root", |job| user_name(&job.spec.user));
-            self.warn(&format!("(You are {name} here; \"su NAME\" changes that.)"));
+            self.warn(&format!("(You are logged in as {name}. Run \"su NAME\" to switch users.)"));
             name.into()
         };
         user.get_or_insert_with(choose).to_string()
@@ -190,7 +190,7 @@ impl<'a> Context<'a> {
     /// Says that the priority settings of a snapshot's run are not quite the site's.
     pub(super) fn note_reported_priorities(&self) {
         if self.live.is_some_and(|live| live.policy.order == self.world.policy().order) {
-            self.warn("(This run keeps the snapshot's order: fair share is fixed within SITE of sprio, and its weight reads 0.)");
+            self.warn("(This run keeps the snapshot's queue order. Fair share is included in sprio's SITE column as a fixed value, so its weight shows as 0.)");
         }
     }
 

@@ -87,7 +87,7 @@ pub(super) fn repair(context: &Context<'_>, options: &Options<'_>) -> Printed {
             named.iter().flatten().fold(format!("repair {}", kind.word()), |line, word| line + " " + word)
         );
     }
-    Ok(if out.is_empty() { "No injected fault lasts.\n".to_owned() } else { out })
+    Ok(if out.is_empty() { "There are no active injected faults.\n".to_owned() } else { out })
 }
 
 pub(super) fn daemon(context: &Context<'_>, options: &Options<'_>) -> Printed {

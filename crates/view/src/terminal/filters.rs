@@ -23,7 +23,11 @@ pub(super) fn grep(options: &Options<'_>, lines: &[&str]) -> Printed {
     let patterns = match (options.values("-e"), options.operands.len()) {
         (given, 0) if !given.is_empty() => given,
         (given, 1) if given.is_empty() => options.operands.clone(),
-        _ => return refuse!("grep: give one pattern, in quotes if it has spaces; there are no files here"),
+        _ => {
+            return refuse!(
+                "grep: expected one pattern and no file names. Quote the pattern if it contains spaces."
+            );
+        }
     };
     let syntax = match (options.has("-F"), options.has("-E") || options.tool == "egrep") {
         (true, _) => Syntax::Fixed,
@@ -149,7 +153,8 @@ pub(super) fn cut(options: &Options<'_>, lines: &[&str]) -> Printed {
 /// Only the program that picks columns.
 pub(super) fn awk(options: &Options<'_>, lines: &[&str]) -> Printed {
     let program = options.operands.join(" ").replace(' ', "");
-    let unsupported = || Complaint("awk: only programs like '{print $1, $NF}' are supported here".to_owned());
+    let unsupported =
+        || Complaint("awk: this terminal only supports programs like '{print $1, $NF}'".to_owned());
     let list =
         program.strip_prefix("{print$").and_then(|rest| rest.strip_suffix('}')).ok_or_else(unsupported)?;
     let mut columns = Vec::new();
@@ -215,7 +220,9 @@ pub(super) fn sort(options: &Options<'_>, lines: &[&str]) -> Printed {
     for key in if options.has("-k") { options.values("-k") } else { vec!["1"] } {
         let field = |text: &str| {
             let number = text.trim_end_matches(is_flag).parse::<usize>().ok().filter(|number| *number > 0);
-            number.ok_or_else(|| options.invalid("key (FIELD[,FIELD] with b, h, n or r is supported)", key))
+            number.ok_or_else(|| {
+                options.invalid("key (expected FIELD[,FIELD], optionally followed by b, h, n or r)", key)
+            })
         };
         let (first, last) = match key.split_once(',') {
             Some((first, last)) => (field(first)?, field(last)?),

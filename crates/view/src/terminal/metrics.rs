@@ -25,7 +25,7 @@ pub(super) fn curl(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let address = if let [address] = *options.operands { address.strip_suffix("/metrics") } else { None };
     let name = address.and_then(|address| address.trim_start_matches("http://").split(':').next());
     let Some(host @ Host::Node(node)) = name.and_then(|name| Host::named(context, name)) else {
-        return refuse!("curl: only this is simulated: curl NODE/metrics");
+        return refuse!("curl: this terminal only supports: curl NODE/metrics");
     };
     let Some(read) = context.world.telemetry(node.id).filter(|_| host.is_reachable(context)) else {
         return refuse!("curl: (7) Failed to connect to {} port 9400: Connection refused", node.name);

@@ -31,6 +31,7 @@ mod show_config;
 mod sinfo;
 mod sprio;
 mod squeue;
+mod sreport;
 mod sshare;
 mod submit;
 mod table;
@@ -48,7 +49,8 @@ pub use session::{PROMPT, Session, TerminalView};
 /// Each order is an entry of the log and a part of the run's link.
 const ORDERS_MAX: usize = 5_000;
 
-const READ_ONLY: &str = "Access/permission denied\n(Until you have named the cause, you may only look.)";
+const READ_ONLY: &str =
+    "Access/permission denied\n(You can't change the cluster until you name the root cause.)";
 
 /// What a command says instead of an answer. Nothing of its line is carried out.
 #[derive(Debug)]
@@ -87,10 +89,12 @@ fn respond(context: &Context<'_>, line: &str) -> Answer {
         context.warn(&format!("(Not simulated: {}.)", unknown.join(", ")));
     }
     if scontrol::has_open_orders(context.world) && context.controller("").is_ok() {
-        context.warn("(An earlier order is still on its way; it takes effect when time goes on.)");
+        context.warn(
+            "(An earlier change hasn't been committed yet. It takes effect when the simulation advances.)",
+        );
     }
     if context.was_slow.get() {
-        context.warn("(The controller took 9 s to answer.)");
+        context.warn("(The controller took 9 s to respond.)");
     }
     let aside = context.aside.take();
     match printed {
@@ -115,7 +119,7 @@ fn run(context: &Context<'_>, line: &str) -> Printed {
     if orders > ORDERS_MAX {
         context.aside.take();
         return refuse!(
-            "Nothing was done: that makes {orders} orders, and a line may give {ORDERS_MAX}. Name fewer jobs or nodes."
+            "Nothing was changed: this command would make {orders} changes, and the limit is {ORDERS_MAX}. Select fewer jobs or nodes."
         );
     }
     Ok(piped.unwrap_or_default())

@@ -53,15 +53,23 @@ impl<'a> NodeRow<'a> {
     /// All nodes, by number.
     pub(super) fn all(world: &'a World) -> Vec<Self> {
         let state = world.cluster_state();
+        // The pods of a partly scheduled job aren't running yet, but no other job can have what they hold.
+        let mut held: Vec<Option<(Resources, GpuSet)>> = vec![None; state.nodes().len()];
+        for pod in state.half_started().flat_map(|(_, pods)| pods) {
+            let Some(on_node) = held.get_mut(pod.share.node.index()) else { continue };
+            let (resources, gpus) = on_node.unwrap_or_default();
+            *on_node = Some((resources.plus(&pod.share.resources()), gpus.union(pod.share.gpus)));
+        }
         let mut rows = Vec::new();
-        for (node, record) in world.fleet().nodes().iter().zip(state.nodes()) {
-            let (used, noted) = (record.used(), state.node_reason(node.id));
+        for ((node, record), held) in world.fleet().nodes().iter().zip(state.nodes()).zip(held) {
+            let (held_resources, held_gpus) = held.unwrap_or_default();
+            let (used, noted) = (record.used().plus(&held_resources), state.node_reason(node.id));
             let set_down = noted.is_some_and(|noted| noted.down);
             let base = match record.state {
                 _ if set_down => Base::Down,
                 NodeState::Down => Base::Down,
                 NodeState::Joining => Base::Unknown,
-                _ if record.is_idle() => Base::Idle,
+                _ if record.is_idle() && held.is_none() => Base::Idle,
                 // Only processors count, even if all GPUs are taken.
                 _ if used.cpus < node.capacity.cpus => Base::Mixed,
                 _ => Base::Allocated,
@@ -85,7 +93,7 @@ impl<'a> NodeRow<'a> {
                 drained,
                 reserved: false,
                 maintenance: false,
-                gpus: GpuSet(0),
+                gpus: held_gpus,
                 reason,
                 since,
             });

@@ -29,7 +29,7 @@ impl<'a> Options<'a> {
         let find = |name: &str| match entry(known, name) {
             Some(entry) => Ok((names(entry).next().unwrap_or_default(), entry.contains('='))),
             None => refuse!(
-                "{tool}: option '{name}' is not supported here\n\"{tool} --help\" lists those that are."
+                "{tool}: option '{name}' is not supported in this terminal\nRun \"{tool} --help\" to list the supported options."
             ),
         };
         let required = |name: &str, value: Option<&'a str>| match value {

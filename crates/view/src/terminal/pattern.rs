@@ -128,7 +128,7 @@ impl Parser<'_> {
             '.' => class("", true),
             '^' if extended || is_first => LINE_START,
             '$' if extended || is_last => LINE_END,
-            '[' => self.bracket().ok_or("Unmatched [, or an invalid range or class in it")?,
+            '[' => self.bracket().ok_or("Unmatched [, or invalid range or character class")?,
             '\\' => match self.letter().ok_or("Trailing backslash")? {
                 kind @ ('s' | 'S') => class("  \t\r", kind == 'S'),
                 kind @ ('w' | 'W') => class("azAZ09__", kind == 'W'),
@@ -136,7 +136,7 @@ impl Parser<'_> {
                 '<' => Step::Between(|before, after| !in_word(before) && in_word(after)),
                 '>' => Step::Between(|before, after| in_word(before) && !in_word(after)),
                 other if other.is_alphanumeric() => {
-                    return Err("only \\s \\S \\w \\W \\b \\< \\> are supported here");
+                    return Err("the only supported escapes are \\s \\S \\w \\W \\b \\< \\>");
                 }
                 other => literal(other),
             },

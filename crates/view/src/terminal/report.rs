@@ -25,7 +25,7 @@ pub(super) fn print(
         let Some((field, usual)) = fields.split(", ").find(begins).and_then(|entry| entry.split_once('%'))
         else {
             return refuse!(
-                "{tool}: error: Invalid field requested: \"{name}\"\n\"{tool} --help\" lists the fields known here."
+                "{tool}: error: Invalid field requested: \"{name}\"\nRun \"{tool} --help\" to list the supported fields."
             );
         };
         let width: i16 = if width.is_empty() { usual } else { width }

@@ -51,9 +51,9 @@ fn window(context: &Context<'_>, options: &Options<'_>) -> Result<(i64, i64), Co
             let date = if calendar.0.is_some() {
                 "YYYY-MM-DD[THH:MM[:SS]]"
             } else {
-                "day2[THH:MM]: this run has no dates"
+                "day2[THH:MM] (this run has no calendar dates)"
             };
-            refuse!("Invalid time specification: {text}\nWrite HH:MM[:SS], today, now-2hours or {date}.")
+            refuse!("Invalid time specification: {text}\nUse HH:MM[:SS], today, now-2hours or {date}.")
         }
     };
     let usual = if options.has("-s") { now } else { calendar.midnight(now) };
@@ -148,7 +148,7 @@ pub(super) fn sacct(context: &Context<'_>, options: &Options<'_>) -> Printed {
     filter(context, options, &FILTERS, &mut rows)?;
     if rows.is_empty() && states.is_some() && from == to {
         context.warn(
-            "(As in Slurm, -s looks at one moment unless both -S and -E are given: try -S today -E now.)",
+            "(As in Slurm, -s matches a single point in time unless you give both -S and -E. Try -S today -E now.)",
         );
     }
     if !options.has("-D") {
@@ -164,7 +164,7 @@ pub(super) fn sacct(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let default = match (options.has("-b"), options.has("-l")) {
         (true, _) => "JobID,State,ExitCode",
         (_, true) => {
-            context.not_simulated("the columns of measured use");
+            context.not_simulated("the columns for measured resource usage");
             "JobID,JobIDRaw,JobName,Partition,AllocCPUS,Elapsed,State,ExitCode,ReqMem,ReqTRES,AllocTRES"
         }
         _ => "JobID,JobName,Partition,Account,AllocCPUS,State,ExitCode",

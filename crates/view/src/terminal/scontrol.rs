@@ -16,8 +16,7 @@ pub(super) const KEYWORDS: &str = "hold ping release requeue show update";
 pub(super) const CANCEL_OPTIONS: &str = "-A --account=ACCOUNTS, --me, -n --name --jobname=NAMES, -p --partition=PARTITIONS, -Q --quiet, \
     -q --qos=QOS, -R --reservation=NAME, -t --state --states=STATES, -u --user=USERS, -v --verbose, -w --nodelist=NODES";
 
-const TIME_FORMATS: &str =
-    "Write MIN, MIN:SEC, H:MIN:SEC or DAYS-H[:MIN[:SEC]]; with + or - it is added or taken off.";
+const TIME_FORMATS: &str = "Use MIN, MIN:SEC, H:MIN:SEC or DAYS-H[:MIN[:SEC]]. Prefix the value with + or - to adjust the current limit.";
 
 /// The first of these words that begins with what was typed, in any case.
 pub(super) fn keyword(known: &'static str, typed: &str) -> Option<&'static str> {
@@ -64,7 +63,7 @@ pub(super) fn scancel(context: &Context<'_>, options: &Options<'_>) -> Printed {
 
 pub(super) fn scontrol(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let Some((word, rest)) = options.operands.split_first() else {
-        return refuse!("scontrol: say what: {KEYWORDS}");
+        return refuse!("scontrol: missing command. Supported commands: {KEYWORDS}");
     };
     let order: fn(JobId) -> Order = match keyword(KEYWORDS, word).filter(|_| !word.eq_ignore_ascii_case("re"))
     {
@@ -75,7 +74,7 @@ pub(super) fn scontrol(context: &Context<'_>, options: &Options<'_>) -> Printed 
         Some("hold") => Order::Hold,
         Some("release") => Order::Release,
         Some("requeue") => Order::Requeue,
-        _ => return refuse!("invalid keyword: {word}\nKnown here: {KEYWORDS}"),
+        _ => return refuse!("invalid keyword: {word}\nSupported commands: {KEYWORDS}"),
     };
     if rest.is_empty() {
         return refuse!("too few arguments for keyword:{word}");
@@ -96,7 +95,7 @@ fn order_jobs(
         let failed = |why: &str| context.warn(&format!("{why} for job {}", row.text(context, "JobArrayID")));
         match context.world.cluster_state().order_error(order(row)) {
             None => context.send(Intent::Order(order(row))),
-            Some(OrderError::IsSo) if has_open_orders(context.world) => failed("Nothing to change yet"),
+            Some(OrderError::IsSo) if has_open_orders(context.world) => failed("No change yet"),
             Some(OrderError::IsSo) => {}
             Some(OrderError::HasEnded(_)) => failed("Job has already finished"),
             Some(OrderError::Runs(_)) => failed("Job is no longer pending execution"),
@@ -122,7 +121,7 @@ fn update(context: &Context<'_>, options: &Options<'_>, settings: &[&str]) -> Pr
         // `scontrol update job 7 ...` is common, too.
         let apart = || Some((keyword("jobid nodename", setting)?, *words.next()?));
         let Some((key, value)) = setting.split_once('=').or_else(apart) else {
-            return refuse!("Invalid input: {setting}\nRequest aborted; a value with spaces needs quotes");
+            return refuse!("Invalid input: {setting}\nRequest aborted\nQuote values that contain spaces.");
         };
         let name = key.trim_end_matches(['+', '-']);
         match keyword("jobid nodename state reason timelimit", name) {
@@ -148,7 +147,7 @@ fn update(context: &Context<'_>, options: &Options<'_>, settings: &[&str]) -> Pr
             update_nodes(context, nodes, state, reason.filter(|reason| !reason.is_empty()))
         }
         _ => refuse!(
-            "No changes specified; say JobId=JOBS TimeLimit=TIME, or NodeName=NODES State=STATE Reason=TEXT"
+            "No changes specified\nUse JobId=JOBS TimeLimit=TIME, or NodeName=NODES State=STATE Reason=TEXT"
         ),
     }
 }
@@ -157,7 +156,7 @@ fn update_nodes(context: &Context<'_>, list: &str, state: Option<&str>, reason: 
     let known = |typed| match keyword("drain down resume undrain idle", typed) {
         Some(state) => Ok(state),
         None => refuse!(
-            "Invalid input: state={typed}\nRequest aborted\nValid states here are: DRAIN DOWN RESUME UNDRAIN IDLE"
+            "Invalid input: state={typed}\nRequest aborted\nValid states are: DRAIN DOWN RESUME UNDRAIN IDLE"
         ),
     };
     let state = state.map(known).transpose()?;
@@ -189,7 +188,7 @@ fn update_nodes(context: &Context<'_>, list: &str, state: Option<&str>, reason: 
     }
     if !refused.is_empty() {
         context.warn(&format!(
-            "slurm_update error: Invalid node state specified\nNot drained or set down: {}",
+            "slurm_update error: Invalid node state specified\nThese nodes are not drained or down: {}",
             context.hostlist(&refused)
         ));
     }

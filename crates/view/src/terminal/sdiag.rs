@@ -1,7 +1,5 @@
 //! `sdiag`: what the scheduler has done.
 
-use switchyard_model::Outcome;
-use switchyard_sim::JobState;
 use switchyard_sim::operations::FaultKind;
 
 use super::Printed;
@@ -16,30 +14,30 @@ pub(super) fn sdiag(context: &Context<'_>, _: &Options<'_>) -> Printed {
     context.controller("slurm_get_statistics")?;
     let world = context.world;
     let counts = world.counts();
-    let ended = |wanted: &[Outcome]| {
-        let states = world.cluster_state().jobs().values().map(|record| record.state);
-        states
-            .filter(|state| matches!(state, JobState::Finished(outcome) if wanted.contains(outcome)))
-            .count()
-    };
+    let ended = world.ledger().jobs;
+    // A run without calendar dates counts its epoch from time 0.
+    let epoch =
+        world.environment().unix_start.and_then(|start| u32::try_from(start).ok()).map_or(0, i64::from);
+    let stamp = |at: i64| format!("{} ({})", context.calendar.in_words(at), epoch + at);
     let flood = context.lasted(FaultKind::RpcFlood, None);
     let (threads, calls) = (if flood.is_some() { 256 } else { 3 }, calls(context));
+    let now = stamp(context.now);
     let stars = "*".repeat(55);
     let started: u32 = world.cluster_state().jobs().values().map(|record| record.attempt).sum();
     Ok(format!(
-        "{stars}\nsdiag output at {}\nData since      {}\n{stars}\n\
-         Server thread count:  {threads}\nDBD Agent queue size: {}\n\n\
+        "{stars}\nsdiag output at {now}\nData since      {}\n{stars}\n\
+         Server thread count:  {threads}\nAgent queue size:     0\nAgent count:          0\nAgent thread count:   0\n\
+         DBD Agent queue size: {}\n\n\
          Jobs submitted: {}\nJobs started:   {started}\nJobs completed: {}\nJobs canceled:  {}\nJobs failed:    {}\n\n\
-         Jobs pending:   {}\nJobs running:   {}\n\n\
+         Job states ts:  {now}\nJobs pending:   {}\nJobs running:   {}\n\n\
          Main schedule statistics:\n\tTotal cycles: {}\n\tLast queue length: {}\n\n\
          Backfilling stats\n\tTotal backfilled jobs (since last slurm start): {}\n\n{calls}",
-        context.calendar.in_words(context.now),
-        context.calendar.in_words(second(world.began())),
+        stamp(second(world.began())),
         world.accounting_queue(),
         world.cluster_state().jobs().len(),
-        ended(&[Outcome::Completed, Outcome::TimeLimit]),
-        ended(&[Outcome::Cancelled]),
-        ended(&[Outcome::Failed, Outcome::NodeFail]),
+        ended.completed + ended.timed_out,
+        ended.canceled,
+        ended.failed,
         counts.pending,
         counts.running,
         world.passes(),

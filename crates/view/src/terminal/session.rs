@@ -27,17 +27,24 @@ const COMPLETIONS_SHOWN: usize = 100;
 const TERMS: [(&str, &str); 6] = [
     (
         " STAT ",
-        "(STAT, first letter: S sleeps, as is usual.\n T is stopped.\n D waits for a disk or a driver.)",
+        "(STAT is the process state:\n S is sleeping, which is normal.\n T is stopped.\n D is waiting for a disk or a driver.)",
     ),
     (
         ": Xid ",
-        "(Xid: the GPU driver's report.\n 48, 63, 64: errors in a GPU's memory.\n 119: the driver is stuck.)",
+        "(An Xid is a GPU driver error code.\n 48, 63 and 64 are GPU memory errors.\n 119 is a driver timeout.)",
     ),
-    ("mariadbd", "(mariadbd: the database's process.)"),
-    (" nfs: ", "(nfs: a disk reached over the network.)"),
-    (" nhc: ", "(nhc: the node's health check, every minute.)"),
-    ("DBD Agent queue", "(DBD Agent queue: records that slurmdbd\n has not taken yet. Usually 0.)"),
+    ("mariadbd", "(mariadbd is the database process.)"),
+    (" nfs: ", "(NFS is a network file system.)"),
+    (" nhc: ", "(nhc is the node health check,\n which runs once a minute.)"),
+    (
+        "DBD Agent queue",
+        "(The DBD Agent queue holds records that\n slurmdbd hasn't accepted yet.\n It is normally empty.)",
+    ),
 ];
+
+const SLURM_SUGGESTIONS: &[&str] = &["sinfo", "squeue", "help", "sacct", "sdiag"];
+const KUBERNETES_SUGGESTIONS: &[&str] =
+    &["kubectl get pods", "help", "kubectl get nodes", "kubectl get events"];
 
 /// More entered lines than this are forgotten.
 const ENTERED_KEPT: usize = 100;
@@ -59,6 +66,8 @@ pub struct Session {
     /// Who `--me` is.
     user: Option<Arc<str>>,
     live: Option<Arc<LiveCluster>>,
+    /// Whether Kubernetes was scheduling the cluster at the last call of [`Session::wait`].
+    is_kubernetes: bool,
 }
 
 /// What the tab shows.
@@ -72,6 +81,8 @@ pub struct TerminalView {
     pub completed: (u32, Arc<str>),
     /// Whether the last line still waits for its answer, so that there is no prompt.
     pub is_waiting: bool,
+    /// Commands to offer as buttons for the current scheduler, the most useful first.
+    pub suggestions: &'static [&'static str],
 }
 
 impl Session {
@@ -114,7 +125,7 @@ impl Session {
                 self.print(line);
             } else if place == hidden.start {
                 self.print(&format!(
-                    "({} lines are not shown; a pipe into grep, tail or wc gets them all.)",
+                    "({} lines are not shown. Pipe the output to grep, tail or wc to process all of it.)",
                     hidden.len()
                 ));
             }
@@ -126,14 +137,19 @@ impl Session {
         answer.intents
     }
 
-    /// Prints the answer of a line that hung, as soon as there is one. Another line gives up on it.
+    /// Follows the world, once per frame: notices a change of scheduler, and prints the output of a hung command as soon as it
+    /// finishes.
     pub fn wait(&mut self, world: &World) {
+        if self.is_kubernetes != crate::kubernetes::is_in_force(world) {
+            self.is_kubernetes = !self.is_kubernetes;
+            self.changes += 1;
+        }
         let state = (second(world.now()), world.interventions().len());
         let is_due = std::mem::replace(&mut self.tried, state) != state;
         if let Some(line) = self.hanging.take_if(|_| is_due)
             && !self.answer(world, &line).is_empty()
         {
-            self.print("(The answer came late, so no order was given. Enter the line again.)");
+            self.print("(The command was delayed, so its changes were not applied. Run it again.)");
         }
     }
 
@@ -168,12 +184,13 @@ impl Session {
             entered: self.entered.clone(),
             completed: self.completed.clone(),
             is_waiting: self.hanging.is_some(),
+            suggestions: if self.is_kubernetes { KUBERNETES_SUGGESTIONS } else { SLURM_SUGGESTIONS },
         }
     }
 
     fn print(&mut self, line: &str) {
         let line = match line.char_indices().nth(LETTERS_SHOWN) {
-            Some((end, _)) => format!("{} (cut here)", &line[..end]),
+            Some((end, _)) => format!("{} (truncated)", &line[..end]),
             None => line.to_owned(),
         };
         self.bytes += line.len();
@@ -218,6 +235,26 @@ mod tests {
         assert_eq!(said.matches("RUNNING").count(), 1, "{said}");
         session.wait(&world);
         assert_eq!(session.view().transcript, said, "it is answered once");
+    }
+
+    #[test]
+    fn suggestions_and_help_follow_the_scheduler() {
+        let mut world = world(2, vec![job(7, "a", 1, 600, 1)], 30);
+        let mut session = Session::default();
+        for (policy, first) in [("kubernetes", "kubectl get "), ("easy-machine", "sinfo")] {
+            world.apply(Command::SetPolicy(policy.into())).unwrap();
+            crate::testing::pass(&mut world, 5);
+            let changes = session.changes();
+            session.wait(&world);
+            assert!(session.changes() > changes, "the tab must be redrawn");
+            let said = |line| crate::terminal::answer(&world, line).text;
+            assert!(session.view().suggestions[0].starts_with(first) && said("help").starts_with(first));
+            assert_eq!(said("help").lines().count(), crate::terminal::TOOLS.len());
+            for line in session.view().suggestions.iter().filter(|line| **line != "help") {
+                assert_eq!(line.starts_with("kubectl"), policy == "kubernetes");
+                assert!(said(line).lines().count() > 1 && !said(line).contains("support"), "{line}");
+            }
+        }
     }
 
     #[test]

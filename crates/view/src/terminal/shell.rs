@@ -8,7 +8,7 @@ const COMMANDS_MAX: usize = 16;
 /// The commands of a pipeline, each with at least one word.
 pub(super) fn pipeline(line: &str, user: &dyn Fn() -> String) -> Result<Vec<Vec<String>>, Complaint> {
     if line.len() > LINE_BYTES_MAX {
-        return refuse!("bash: a line may have {LINE_BYTES_MAX} bytes here");
+        return refuse!("bash: this terminal limits a line to {LINE_BYTES_MAX} bytes");
     }
     let (mut commands, mut words) = (Vec::new(), Vec::new());
     let (mut word, mut quote) = (None::<String>, None);
@@ -38,7 +38,7 @@ pub(super) fn pipeline(line: &str, user: &dyn Fn() -> String) -> Result<Vec<Vec<
                     || ["{USER}", "(whoami)", "whoami`"].iter().find_map(|name| rest.strip_prefix(name));
                 let Some(after) = after.or_else(others) else {
                     return refuse!(
-                        "bash: only $USER is expanded here; single quotes keep a {letter} as it is"
+                        "bash: only $USER is expanded in this terminal. Use single quotes for a literal {letter}"
                     );
                 };
                 word.get_or_insert_default().push_str(&user());
@@ -47,7 +47,7 @@ pub(super) fn pipeline(line: &str, user: &dyn Fn() -> String) -> Result<Vec<Vec<
             (None, '#') if word.is_none() => break,
             (None, ';' | '&' | '<' | '>') => {
                 return refuse!(
-                    "bash: '{letter}' is not supported here: a line is one command, with pipes behind it"
+                    "bash: '{letter}' is not supported in this terminal. Enter one command or pipeline at a time."
                 );
             }
             (None, '|') => {
@@ -69,7 +69,7 @@ pub(super) fn pipeline(line: &str, user: &dyn Fn() -> String) -> Result<Vec<Vec<
         return refuse!("bash: syntax error near unexpected token `|'");
     }
     if commands.len() > COMMANDS_MAX {
-        return refuse!("bash: a line may have {COMMANDS_MAX} commands here");
+        return refuse!("bash: this terminal limits a pipeline to {COMMANDS_MAX} commands");
     }
     Ok(commands)
 }

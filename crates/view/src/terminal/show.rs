@@ -56,14 +56,14 @@ fn line_break(options: &Options<'_>) -> &'static str {
 
 pub(super) fn show(context: &Context<'_>, options: &Options<'_>, words: &[&str]) -> Printed {
     let (entity, name) = match *words {
-        [] => return refuse!("too few arguments for keyword:show\nKnown here: {ENTITIES}"),
+        [] => return refuse!("too few arguments for keyword:show\nSupported entities: {ENTITIES}"),
         [word] => word.split_once('=').map_or((word, None), |(entity, name)| (entity, Some(name))),
         [entity, name] => (entity, Some(name)),
         _ => return refuse!("too many arguments for keyword:show"),
     };
     let known = "config hostnames hostlist jobs jobid licenses nodes nodename partitions partitionname reservations reservationname";
     let Some(entity) = keyword(known, entity) else {
-        return refuse!("invalid entity:{entity} for keyword:show\nKnown here: {ENTITIES}");
+        return refuse!("invalid entity:{entity} for keyword:show\nSupported entities: {ENTITIES}");
     };
     match entity {
         "config" => config(context, name),

@@ -82,7 +82,7 @@ pub(super) fn config(context: &Context<'_>, name: Option<&str>) -> Printed {
     context.controller("slurm_load_ctl_conf error")?;
     context.note_reported_priorities();
     let (world, policy) = (context.world, context.world.policy());
-    let foreign = format!("(that of the policy {}, which Slurm does not have)", policy.name);
+    let foreign = format!("(set by the {} policy, which has no Slurm equivalent)", policy.name);
     let licences: Vec<String> =
         world.site().licences.iter().map(|(name, count)| format!("{name}:{count}")).collect();
     let preempt = policy.preempt.as_ref();

@@ -14,7 +14,7 @@ pub(super) fn sshare(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let controller = context.controller("Couldn't get shares from controller")?;
     multifactor(context)?;
     if context.live.is_some() {
-        context.warn("(A snapshot has no fair-share usage; this is only what the simulation has counted.)");
+        context.warn("(Snapshots don't include fair-share usage, so this shows only the usage since the simulation started.)");
     }
     let mut rows = controller.scheduler().shares();
     let total = rows.first().map_or(0.0, |root| root.raw_usage).max(f64::MIN_POSITIVE);

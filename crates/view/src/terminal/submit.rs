@@ -18,7 +18,7 @@ pub(super) const SRUN_OPTIONS: &str = "-N --nodes=1, -w --nodelist=NODES";
 pub(super) fn sbatch(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let Some(command) = options.value("--wrap") else {
         return refuse!(
-            "sbatch: there are no scripts here; write sbatch --wrap hostname, or --wrap 'sleep 600'"
+            "sbatch: this terminal has no job scripts. Use sbatch --wrap hostname or sbatch --wrap 'sleep 600'."
         );
     };
     let (world, failed) = (context.world, "sbatch: error: Batch job submission failed");
@@ -41,7 +41,7 @@ pub(super) fn sbatch(context: &Context<'_>, options: &Options<'_>) -> Printed {
     }
     context.send(Intent::Do(Command::Submit { nodes: nodes as u32, runs, limit }));
     if world.jobs().last().is_some_and(|job| job.spec.submit > world.now()) {
-        context.warn("(The numbers below this one are kept for the run's own jobs.)");
+        context.warn("(Lower job IDs are reserved for the simulated workload.)");
     }
     Ok(format!("Submitted batch job {}\n", world.next_job_id()))
 }
@@ -49,7 +49,7 @@ pub(super) fn sbatch(context: &Context<'_>, options: &Options<'_>) -> Printed {
 /// It takes no time and leaves no job.
 pub(super) fn srun(context: &Context<'_>, options: &Options<'_>) -> Printed {
     if options.operands != ["hostname"] || options.value("-N").is_some_and(|count| count != "1") {
-        return refuse!("srun: only this is simulated: srun [-w NODE] hostname");
+        return refuse!("srun: this terminal only supports: srun [-w NODE] hostname");
     }
     let failed = "srun: error: Unable to allocate resources";
     context.controller(failed)?;

@@ -71,7 +71,7 @@ impl Fields {
         let find = |name: &str| match self.find(name) {
             Some(column) => Ok(column),
             None => refuse!(
-                "{tool}: error: Invalid {kind} format specification: {name}\n\"{tool} --help\" lists the fields known here."
+                "{tool}: error: Invalid {kind} format specification: {name}\nRun \"{tool} --help\" to list the supported fields."
             ),
         };
         let size = |text: &'a str| {
@@ -153,7 +153,7 @@ pub(super) fn push_line(out: &mut String, line: &str) {
 pub(super) fn check_size(out: &str) -> Result<(), Complaint> {
     if out.len() > OUTPUT_MB_MAX * 1_000_000 {
         return refuse!(
-            "The answer has more than {OUTPUT_MB_MAX} MB; ask for fewer rows or narrower columns."
+            "The output is larger than {OUTPUT_MB_MAX} MB. Request fewer rows or narrower columns."
         );
     }
     Ok(())

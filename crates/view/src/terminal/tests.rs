@@ -108,6 +108,20 @@ fn sacct_shows_what_the_database_holds_and_sdiag_what_it_lacks() {
 }
 
 #[test]
+fn sdiag_and_nvidia_smi_have_the_headings_of_the_real_tools() {
+    let world = busy();
+    assert_eq!(
+        said(&world, "sdiag | head -n 9 | grep -vF '***'"),
+        "sdiag output at 00:01:03 (63)\nData since      00:00:00 (0)\nServer thread count:  3\n\
+         Agent queue size:     0\nAgent count:          0\nAgent thread count:   0\nDBD Agent queue size: 0\n"
+    );
+    for field in ["clocks.sm", "clocks.current.sm"] {
+        let text = said(&world, &format!("ssh n1 nvidia-smi --query-gpu=index,{field} --format=csv"));
+        assert!(text.starts_with("index, clocks.current.sm [MHz]\n0, "), "{text}");
+    }
+}
+
+#[test]
 fn orders_are_intents_that_the_page_carries_out() {
     let world = busy();
     let intent = |line| answer(&world, line).intents.pop();

@@ -40,7 +40,7 @@ fn every_fault_is_injected_and_repaired_by_the_line_that_is_listed() {
         assert_eq!(world.operations().active(), []);
     }
     assert_eq!(enter(&mut busy(), "inject gpu_hot n2"), "usage: inject gpu_hot NODE GPU\n");
-    assert!(enter(&mut busy(), "inject job_idle 9").starts_with("There is no job 9."));
+    assert!(enter(&mut busy(), "inject job_idle 9").starts_with("Job 9 does not exist."));
 }
 
 #[test]
@@ -127,7 +127,7 @@ fn only_the_stalled_volume_hangs_and_a_missing_tool_names_another() {
     assert_eq!(hangs, [true, true, false]);
     assert!(enter(&mut world, "ping storage").contains(" 0% packet loss"));
     assert!(enter(&mut world, "ssh dbd mysql -e 'show full processlist;'").contains("| slurm_acct_db |"));
-    assert!(enter(&mut world, "ssh dbd iostat").contains("Use ssh HOST df -h"));
+    assert!(enter(&mut world, "ssh dbd iostat").contains("Try ssh HOST df -h"));
     let limits =
         |user| enter(&mut busy(), &format!("sacctmgr -nP show assoc user={user} format=account,grpjobs"));
     assert_eq!([limits("kaya"), limits("ada")], ["vision|\n", ""]);

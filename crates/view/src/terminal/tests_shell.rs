@@ -88,7 +88,7 @@ fn what_is_not_supported_is_said_and_nothing_is_done() {
         ("squeue |", "syntax error"),
         ("squeue -u $ME", "only $USER"),
         ("sacct -o jobid,maxrss | wc -l", "5\n(Not simulated: MaxRSS.)"),
-        ("sacct -S 2026-01-05", "this run has no dates"),
+        ("sacct -S 2026-01-05", "this run has no calendar dates"),
         ("sinfo -t busy", "Invalid node state"),
         ("sdiag -r", "not supported"),
         ("squeue | grep -E '(a{99}){99}'", "too big"),
@@ -113,7 +113,7 @@ fn what_is_not_supported_is_said_and_nothing_is_done() {
 fn a_pipe_gets_the_rows_that_the_screen_leaves_out() {
     let (world, mut session) = (busy(), Session::default());
     session.enter(&world, "scontrol show hostnames n[1-3000]");
-    assert!(session.view().transcript.contains("\nn980\n(2000 lines are not shown;"));
+    assert!(session.view().transcript.contains("\nn980\n(2000 lines are not shown."));
     session.enter(&world, "clear");
     session.enter(&world, "scontrol show hostnames n[1-3000] | wc -l");
     assert_eq!(session.view().transcript.lines().nth(1), Some("3000"));

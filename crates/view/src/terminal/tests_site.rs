@@ -198,7 +198,10 @@ fn the_visitor_is_told_who_they_are_and_can_choose() {
     }
     let transcript = session.view().transcript;
     let printed: Vec<&str> = transcript.lines().filter(|line| !line.starts_with(super::PROMPT)).collect();
-    assert_eq!(printed, ["10_1", "(You are kaya here; \"su NAME\" changes that.)", "kaya", "20"]);
+    assert_eq!(
+        printed,
+        ["10_1", "(You are logged in as kaya. Run \"su NAME\" to switch users.)", "kaya", "20"]
+    );
 }
 
 fn snapshot(text: &str) -> (World, Session) {

@@ -16,8 +16,13 @@ pub(super) const OPTIONS: &str = "-A --all-namespaces, --delete-emptydir-data, -
 /// What the API server's absence looks like.
 const REFUSED: &str =
     "The connection to the server login:6443 was refused - did you specify the right host or port?\n";
-const USAGE: &str = "kubectl: here it knows get nodes|pods|events [-o wide] [--no-headers], describe node|pod NAME, top nodes|pods, \
-    cordon|uncordon|drain NODE and delete pod|job NAME\n";
+const USAGE: &str = "kubectl: this terminal supports the following commands:
+  kubectl get nodes|pods|events [-A] [-o wide] [--no-headers]
+  kubectl describe node|pod NAME
+  kubectl top nodes|pods
+  kubectl cordon|uncordon|drain NODE
+  kubectl delete pod|job NAME
+";
 
 pub(super) fn kubectl(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let usage = || Complaint(USAGE.to_owned());
@@ -39,14 +44,18 @@ pub(super) fn kubectl(context: &Context<'_>, options: &Options<'_>) -> Printed {
     match (*verb, kind, names.is_empty()) {
         ("get" | "top", "node", _) => {
             each(&|name| node(name).map(|_| String::new()))?;
-            listed(if *verb == "get" { nodes::get(world, &names) } else { nodes::top(world, &names) })
+            listed(if *verb == "get" {
+                nodes::get(world, options.has("-o"), &names)
+            } else {
+                nodes::top(world, &names)
+            })
         }
         ("get", "pod", _) => {
             each(&|name| pod(name).map(|_| String::new()))?;
-            listed(pods::get(context, options.has("-o"), &names))
+            listed(pods::get(context, options, &names))
         }
-        ("get", "event", true) => listed(pods::events(context)),
-        ("top", "pod", true) => listed(pods::top(context)),
+        ("get", "event", true) => listed(pods::events(context, options)),
+        ("top", "pod", true) => listed(pods::top(context, options)),
         ("describe", "node", false) => {
             each(&|name| node(name).map(|(node, record)| nodes::describe(context, node, record)))
         }
@@ -180,6 +189,38 @@ mod tests {
         assert!(
             words("kubectl describe node/n4").ends_with("nvidia.com/gpu: 8 Non-terminated Pods: job-8-0")
         );
+    }
+
+    #[test]
+    fn slurm_s_tools_count_what_a_partly_scheduled_job_holds_as_allocated() {
+        let world = torn();
+        let said = |line: &str| answer(&world, line).text;
+        assert_eq!(said("sinfo -h -o '%t %N %C'"), "alloc n[1-4] 32/0/0/32\n");
+        assert_eq!(said("sinfo -h -n n4 -O GresUsed").trim_end(), "gpu:8(IDX:0-7)");
+        assert!(said("scontrol show node n4").contains("AllocTRES=cpu=8,gres/gpu=8\n"));
+    }
+
+    #[test]
+    fn columns_are_those_of_kubectl() {
+        let (world, empty) = (torn(), world(1, vec![], 30));
+        let top = |line: &str| {
+            let text = answer(&world, line).text;
+            text.lines().take(2).flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ")
+        };
+        assert_eq!(top("kubectl get nodes"), "NAME STATUS ROLES AGE VERSION n1 Ready <none> 90s v1.34.3");
+        assert_eq!(
+            top("kubectl get node n2 -o wide"),
+            "NAME STATUS ROLES AGE VERSION INTERNAL-IP EXTERNAL-IP OS-IMAGE KERNEL-VERSION CONTAINER-RUNTIME \
+             n2 Ready <none> 90s v1.34.3 10.0.0.2 <none> Ubuntu 24.04 LTS 6.8.0 containerd://2.1.4"
+        );
+        assert_eq!(
+            top("kubectl get pods -A"),
+            "NAMESPACE NAME READY STATUS RESTARTS AGE default job-7-0 1/1 Running 0 89s"
+        );
+        assert!(top("kubectl get events").starts_with("LAST SEEN TYPE REASON OBJECT MESSAGE "));
+        assert!(top("kubectl get events -A").starts_with("NAMESPACE LAST SEEN TYPE "));
+        assert!(top("kubectl top pods --all-namespaces").starts_with("NAMESPACE NAME CPU(cores) "));
+        assert_eq!(answer(&empty, "kubectl get pods -A").text, "No resources found\n");
     }
 
     #[test]

@@ -7,6 +7,12 @@ use super::super::context::Context;
 use super::super::node::sound;
 use super::{age, amounts, pods, table};
 
+/// The release of kube-scheduler that the model was validated against.
+const KUBELET_VERSION: &str = "v1.34.3";
+const HEADS: &str = "NAME,STATUS,ROLES,AGE,VERSION";
+const WIDE_HEADS: &str =
+    "NAME,STATUS,ROLES,AGE,VERSION,INTERNAL-IP,EXTERNAL-IP,OS-IMAGE,KERNEL-VERSION,CONTAINER-RUNTIME";
+
 /// A row for each of these nodes, or for all.
 fn list(
     world: &World,
@@ -19,17 +25,23 @@ fn list(
     table(heads, &nodes.map(|(node, record)| row(node, record)).collect::<Vec<_>>())
 }
 
-pub(super) fn get(world: &World, names: &[&str]) -> String {
-    list(world, names, "NAME,STATUS,ROLES,AGE,VERSION", &|node, record| {
+/// The simulation has no addresses or operating systems, so the wide columns are plausible placeholders.
+pub(super) fn get(world: &World, wide: bool, names: &[&str]) -> String {
+    list(world, names, if wide { WIDE_HEADS } else { HEADS }, &|node, record| {
         let ready = if record.state == NodeState::Up { "Ready" } else { "NotReady" };
         let status = if record.drained { format!("{ready},SchedulingDisabled") } else { ready.to_owned() };
-        let version = concat!("v", env!("CARGO_PKG_VERSION")).to_owned();
+        let [_, high, middle, low] = node.id.0.wrapping_add(1).to_be_bytes();
         vec![
             node.name.to_string(),
             status,
             "<none>".to_owned(),
             age(world.now().since(SimTime::ZERO)),
-            version,
+            KUBELET_VERSION.to_owned(),
+            format!("10.{high}.{middle}.{low}"),
+            "<none>".to_owned(),
+            "Ubuntu 24.04 LTS".to_owned(),
+            "6.8.0".to_owned(),
+            "containerd://2.1.4".to_owned(),
         ]
     })
 }

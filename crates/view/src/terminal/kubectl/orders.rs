@@ -36,12 +36,12 @@ pub(super) fn delete_pod(context: &Context<'_>, name: &str) -> Printed {
         JobState::Running => order_once(context, Order::Requeue(job)),
         JobState::Pending => {
             return refuse!(
-                "Its job would make this pod again at once. To take the job back: kubectl delete job job-{job}"
+                "The job would recreate this pod immediately. To cancel the job, run: kubectl delete job job-{job}"
             );
         }
         JobState::Finished(_) => return Err(missing("pods", name)),
     }
-    context.warn(&format!("(Job {job} goes back to the queue with all its pods.)"));
+    context.warn(&format!("(Job {job} will be requeued along with all of its pods.)"));
     Ok(format!("pod \"{name}\" deleted\n"))
 }
 

@@ -5,11 +5,10 @@ use switchyard_scheduler::Reason;
 use switchyard_sim::{JobRecord, JobState};
 
 use super::super::context::Context;
+use super::super::options::Options;
 use super::{age, amounts, table};
 use crate::queue::{Waiters, Why};
 use crate::words::node_name;
-
-const NONE: &str = "No resources found in default namespace.\n";
 
 pub(super) struct Pod<'a> {
     pub(super) record: &'a JobRecord,
@@ -87,6 +86,10 @@ pub(super) fn named<'a>(context: &Context<'a>, name: &str) -> Option<Pod<'a>> {
 }
 
 impl Pod<'_> {
+    fn namespace_and_name(&self) -> (&str, &str) {
+        self.name.split_once('/').unwrap_or(("default", &self.name))
+    }
+
     fn node_name(&self, context: &Context<'_>) -> String {
         self.node.map_or_else(|| "<none>".to_owned(), |(node, _)| node_name(context.world.fleet(), node))
     }
@@ -111,11 +114,11 @@ impl Pod<'_> {
     }
 
     pub(super) fn describe(&self, context: &Context<'_>) -> String {
-        let (namespace, name) = self.name.split_once('/').unwrap_or(("default", &self.name));
+        let (namespace, name) = self.namespace_and_name();
         let spec = &self.record.spec;
         let state = match self.record.state {
             JobState::Pending if self.node.is_some() => {
-                "Pending (bound, and waits for the other pods of its job)"
+                "Pending (bound to a node, waiting for the job's other pods)"
             }
             JobState::Pending => "Pending",
             JobState::Running => "Running",
@@ -136,15 +139,36 @@ impl Pod<'_> {
     }
 }
 
-/// A row for each pod that `row` gives one.
-fn list(context: &Context<'_>, heads: &str, row: &dyn Fn(&Pod<'_>) -> Option<Vec<String>>) -> String {
-    let rows: Vec<Vec<String>> = all(context).iter().filter_map(row).collect();
-    if rows.is_empty() { NONE.to_owned() } else { table(heads, &rows) }
+/// A row for each pod that `row` returns one for. `row` also gets the name to print.
+///
+/// With `-A` the namespace has a column of its own. Otherwise it stays part of the name, unless it is the default one.
+fn list(
+    context: &Context<'_>,
+    options: &Options<'_>,
+    heads: &str,
+    row: &dyn Fn(&Pod<'_>, &str) -> Option<Vec<String>>,
+) -> String {
+    let all_namespaces = options.has("-A");
+    let cells = |pod: &Pod<'_>| {
+        if !all_namespaces {
+            return row(pod, &pod.name);
+        }
+        let (namespace, name) = pod.namespace_and_name();
+        Some([vec![namespace.to_owned()], row(pod, name)?].concat())
+    };
+    let rows: Vec<Vec<String>> = all(context).iter().filter_map(cells).collect();
+    match (rows.is_empty(), all_namespaces) {
+        (true, true) => "No resources found\n".to_owned(),
+        (true, false) => "No resources found in default namespace.\n".to_owned(),
+        (false, true) => table(&format!("NAMESPACE,{heads}"), &rows),
+        (false, false) => table(heads, &rows),
+    }
 }
 
-pub(super) fn get(context: &Context<'_>, wide: bool, names: &[&str]) -> String {
+pub(super) fn get(context: &Context<'_>, options: &Options<'_>, names: &[&str]) -> String {
+    let wide = options.has("-o");
     let heads = if wide { "NAME,READY,STATUS,RESTARTS,AGE,NODE" } else { "NAME,READY,STATUS,RESTARTS,AGE" };
-    list(context, heads, &|pod| {
+    list(context, options, heads, &|pod, name| {
         let (ready, status) = match (pod.record.state, pod.node) {
             (JobState::Running, _) => ("1/1", "Running"),
             // As with an init container that waits for the job's other pods.
@@ -154,7 +178,7 @@ pub(super) fn get(context: &Context<'_>, wide: bool, names: &[&str]) -> String {
         let (restarts, old) =
             (pod.record.attempt.saturating_sub(1), age(context.world.now().since(pod.record.spec.submit)));
         let row = vec![
-            pod.name.clone(),
+            name.to_owned(),
             ready.to_owned(),
             status.to_owned(),
             restarts.to_string(),
@@ -165,27 +189,27 @@ pub(super) fn get(context: &Context<'_>, wide: bool, names: &[&str]) -> String {
     })
 }
 
-pub(super) fn events(context: &Context<'_>) -> String {
-    list(context, "AGE,TYPE,REASON,OBJECT,MESSAGE", &|pod| {
+pub(super) fn events(context: &Context<'_>, options: &Options<'_>) -> String {
+    list(context, options, "LAST SEEN,TYPE,REASON,OBJECT,MESSAGE", &|pod, name| {
         let (kind, why, said) = pod.event(context);
         Some(vec![
             age(context.world.now().since(pod.since)),
             kind.to_owned(),
             why.to_owned(),
-            format!("pod/{}", pod.name),
+            format!("pod/{name}"),
             said,
         ])
     })
 }
 
 /// A job that runs uses all that it has asked for; a pod that waits for the others uses nothing.
-pub(super) fn top(context: &Context<'_>) -> String {
-    list(context, "NAME,CPU(cores),MEMORY(bytes),GPUS(used/held)", &|pod| {
+pub(super) fn top(context: &Context<'_>, options: &Options<'_>) -> String {
+    list(context, options, "NAME,CPU(cores),MEMORY(bytes),GPUS(used/held)", &|pod, name| {
         let (_, holds) = pod.node?;
         let uses = if pod.record.state == JobState::Running { holds } else { Resources::default() };
         let gpus = format!("{}/{}", uses.gpus, holds.gpus);
         Some(vec![
-            pod.name.clone(),
+            name.to_owned(),
             format!("{}m", u64::from(uses.cpus) * 1000),
             format!("{}Mi", uses.memory_mib),
             gpus,

@@ -22,14 +22,14 @@ pub(super) fn mysqladmin(context: &Context<'_>, host: Host<'_>, options: &Option
 pub(super) fn mysql(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
     let statement = options.operands.last().copied().or(options.value("-e")).unwrap_or_default();
     if !statement.trim_end_matches(';').to_ascii_lowercase().ends_with("processlist") {
-        return refuse!("mysql: only this is simulated: mysql -e 'show processlist'");
+        return refuse!("mysql: this terminal only supports: mysql -e 'show processlist'");
     }
     ask(context, host, options.tool, &["processlist"])
 }
 
 fn ask(context: &Context<'_>, host: Host<'_>, tool: &str, words: &[&str]) -> Printed {
     if !matches!(host, Host::Database) {
-        return refuse!("bash: {tool}: command not found\nThe database is on dbd.");
+        return refuse!("bash: {tool}: command not found\nThe database runs on the host dbd.");
     }
     match *words {
         ["ping" | "processlist"] if is_stopped(context) => context.hang(),

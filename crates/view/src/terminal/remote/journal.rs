@@ -29,7 +29,9 @@ struct Journal<'a> {
 pub(super) fn journalctl(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
     if let Some(level) = options.value("-p").filter(|level| !matches!(*level, "err" | "3" | "warning" | "4"))
     {
-        return refuse!("journalctl: the priority {level} is not supported here; use err or warning");
+        return refuse!(
+            "journalctl: priority {level} is not supported in this terminal. Use err or warning."
+        );
     }
     let (start, rest) = match (options.value("-S"), &*options.operands) {
         // The shell of `ssh` splits "10 min ago".
@@ -37,7 +39,10 @@ pub(super) fn journalctl(context: &Context<'_>, host: Host<'_>, options: &Option
         (start, rest) => (start.map(str::to_owned), rest),
     };
     if !matches!(rest, [] | ["0"]) {
-        return refuse!("journalctl: {} is not supported here; known are {OPTIONS}", rest[0]);
+        return refuse!(
+            "journalctl: {} is not supported in this terminal\nSupported options: {OPTIONS}",
+            rest[0]
+        );
     }
     let boot = booted(context, host);
     let is_kept =

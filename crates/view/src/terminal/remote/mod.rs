@@ -52,21 +52,21 @@ pub(super) const COMMANDS: [(&str, &str, Run); 16] = [
 
 /// Commands that are not simulated, and what tells the same here.
 const INSTEAD: [(&str, &str); 9] = [
-    ("top htop free vmstat pgrep", "ssh HOST ps, and ssh HOST uptime"),
-    ("iostat mount findmnt nfsstat", "ssh HOST df -h, and ssh HOST dmesg"),
+    ("top htop free vmstat pgrep", "ssh HOST ps or ssh HOST uptime"),
+    ("iostat mount findmnt nfsstat", "ssh HOST df -h or ssh HOST dmesg"),
     ("md5sum sha1sum cksum", "ssh HOST sha256sum /etc/slurm/slurm.key"),
     ("dcgmi", "ssh NODE nvidia-smi -q"),
     ("ibstatus iblinkinfo", "pdsh -a ibstat"),
     ("ibqueryerrors ibdiagnet", "pdsh -a perfquery | grep Error"),
-    ("ipmitool", "ssh NODE last reboot; these nodes have no management controller"),
+    ("ipmitool", "ssh NODE last reboot (these nodes have no BMC)"),
     ("dshbak", "sort"),
-    ("time timeout", "the command alone; if it hangs, the next line ends it"),
+    ("time timeout", "the command by itself (if it hangs, press Enter to interrupt it)"),
 ];
 
 /// What to type in place of a command that there is not.
 pub(super) fn instead(name: &str) -> Option<String> {
     let (_, line) = INSTEAD.iter().find(|(names, _)| names.split(' ').any(|other| other == name))?;
-    Some(format!("It is not simulated. Use {line}."))
+    Some(format!("This command is not simulated. Try {line}."))
 }
 
 impl<'a> Host<'a> {
@@ -118,19 +118,19 @@ impl<'a> Host<'a> {
         if let Host::Node(node) = self {
             Ok(node)
         } else {
-            refuse!("bash: {command}: command not found\nOnly compute nodes have it.")
+            refuse!("bash: {command}: command not found\nIt is only installed on compute nodes.")
         }
     }
 }
 
 pub(super) fn ssh(context: &Context<'_>, words: &[&str]) -> Printed {
     let [name, command @ ..] = words else {
-        return refuse!("usage: ssh HOST COMMAND; \"help ssh\" lists the commands");
+        return refuse!("usage: ssh HOST COMMAND\nRun \"help ssh\" to list the supported commands.");
     };
     let name = name.strip_prefix("root@").unwrap_or(name);
     let Some(host) = Host::named(context, name) else {
         return refuse!(
-            "ssh: Could not resolve hostname {name}: Name or service not known\nYou may log in to the nodes, ctl (the primary controller) and dbd."
+            "ssh: Could not resolve hostname {name}: Name or service not known\nThe available hosts are the nodes, ctl (the primary controller) and dbd (the accounting database)."
         );
     };
     run_on(context, host, command).inspect(|out| note_silence(context, out))
@@ -139,7 +139,7 @@ pub(super) fn ssh(context: &Context<'_>, words: &[&str]) -> Printed {
 /// Else a newcomer can't tell a quiet host from a command that did nothing.
 fn note_silence(context: &Context<'_>, out: &str) {
     if out.is_empty() {
-        context.warn("(It ran, and printed nothing.)");
+        context.warn("(The command produced no output.)");
     }
 }
 
@@ -159,8 +159,14 @@ fn run_on(context: &Context<'_>, host: Host<'_>, words: &[&str]) -> Printed {
             (None, piped @ Some(_)) if is_filter => commands::run(context, &words, piped)?,
             _ => {
                 let hint = instead(name).unwrap_or_else(|| match Program::named(name) {
-                    Some(_) if !is_filter => "Only the login host has it; leave out ssh.".to_owned(),
-                    _ => format!("Known on {}: {}. Logs are in journalctl.", host.name(), known()),
+                    Some(_) if !is_filter => {
+                        "It is only installed on the login host. Run it without ssh.".to_owned()
+                    }
+                    _ => format!(
+                        "Commands available on {}: {}. Use journalctl to read logs.",
+                        host.name(),
+                        known()
+                    ),
                 });
                 return refuse!("bash: {name}: command not found\n{hint}");
             }
@@ -169,7 +175,7 @@ fn run_on(context: &Context<'_>, host: Host<'_>, words: &[&str]) -> Printed {
     printed.map_or_else(
         || {
             refuse!(
-                "There is no shell to stay in; write ssh {} COMMAND, with one of {}.",
+                "Interactive sessions are not supported. Run \"ssh {} COMMAND\" with one of these commands: {}.",
                 host.name(),
                 known()
             )

@@ -34,7 +34,7 @@ fn model(node: &Node) -> &str {
 pub(super) fn nvidia_smi(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
     let node = host.node("nvidia-smi")?;
     if let Some(word) = options.operands.first() {
-        return refuse!("ERROR: Option {word} is not recognized. Known here: {OPTIONS}");
+        return refuse!("ERROR: Option {word} is not recognized.\nSupported options: {OPTIONS}");
     }
     let only = options.value("-i").map(|slot| options.number(slot)).transpose()?;
     let (mut gpus, mut out) = (Vec::new(), String::new());
@@ -57,7 +57,7 @@ pub(super) fn nvidia_smi(context: &Context<'_>, host: Host<'_>, options: &Option
     }
     out += &match options.list("--query-gpu") {
         _ if options.has("-r") && only.is_none() => {
-            return refuse!("Say which one here: nvidia-smi --gpu-reset -i GPU");
+            return refuse!("Specify which GPU to reset: nvidia-smi --gpu-reset -i GPU");
         }
         _ if options.has("-r") => reset(context, node, gpus[0].0),
         _ if options.has("-L") => {
@@ -116,7 +116,7 @@ fn csv(node: &Node, gpus: &Gpus, fields: &[&str], format: &[&str]) -> Printed {
                 "memory.total" => (&GPU_MEMORY_MIB, "MiB"),
                 "power.draw" => (&format!("{}.00", gpu.watts), "W"),
                 "temperature.gpu" => (&gpu.celsius, ""),
-                "clocks.sm" => (&gpu.clock_mhz, "MHz"),
+                "clocks.sm" | "clocks.current.sm" => (&gpu.clock_mhz, "MHz"),
                 "ecc.errors.corrected.volatile.total" => (&gpu.corrected, ""),
                 "ecc.errors.uncorrected.volatile.total" => {
                     (&(gpu.uncorrectable_sram + gpu.uncorrectable_dram), "")
@@ -124,10 +124,14 @@ fn csv(node: &Node, gpus: &Gpus, fields: &[&str], format: &[&str]) -> Printed {
                 "clocks_event_reasons.hw_slowdown" => (&active(gpu.hardware_slowdown), ""),
                 "pcie.link.width.current" => (if gpu.narrow_link { &8 } else { &16 }, ""),
                 _ => {
-                    return refuse!("Field \"{field}\" is not a valid field to query.\nKnown here: {FIELDS}");
+                    return refuse!(
+                        "Field \"{field}\" is not a valid field to query.\nSupported fields: {FIELDS}"
+                    );
                 }
             };
-            head.push(if unit.is_empty() { (*field).to_owned() } else { format!("{field} [{unit}]") });
+            // The header spells out a field that was requested by its short name.
+            let name = if *field == "clocks.sm" { "clocks.current.sm" } else { field };
+            head.push(if unit.is_empty() { name.to_owned() } else { format!("{name} [{unit}]") });
             row.push(if unit.is_empty() || format.contains(&"nounits") {
                 value.to_string()
             } else {
@@ -182,7 +186,10 @@ fn details(context: &Context<'_>, node: &Node, gpus: &Gpus, sections: &[&str]) -
         let _ = writeln!(out, "GPU {}", address(*slot));
         for name in sections {
             let Some(lines) = section(name, gpu) else {
-                return refuse!("Failed to parse --display/-d flags\nKnown here: {}", SECTIONS.join(","));
+                return refuse!(
+                    "Failed to parse --display/-d flags\nSupported sections: {}",
+                    SECTIONS.join(",")
+                );
             };
             for line in lines.lines() {
                 let indented = "    ".repeat(line.len() - line.trim_start().len()) + line.trim_start();

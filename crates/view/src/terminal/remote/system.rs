@@ -81,13 +81,13 @@ pub(super) fn ls(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -
             let write = if context.world.storage_is_read_only() { '-' } else { 'w' };
             Ok(format!("dr{write}xr-xr-x 12 slurm slurm 4096 {STATE_DIRECTORY}\n"))
         }
-        _ => refuse!("ls: only this is simulated: ssh ctl ls -ld {STATE_DIRECTORY}"),
+        _ => refuse!("ls: this terminal only supports: ssh ctl ls -ld {STATE_DIRECTORY}"),
     }
 }
 
 pub(super) fn sha256sum(context: &Context<'_>, host: Host<'_>, options: &Options<'_>) -> Printed {
     if options.operands != [KEY] {
-        return refuse!("sha256sum: only this is simulated: sha256sum {KEY}");
+        return refuse!("sha256sum: this terminal only supports: sha256sum {KEY}");
     }
     // The first digits are those that slinky-gitops saw after its rotation.
     let is_new = context.lasted(FaultKind::StaleKeys, None).is_some() && !matches!(host, Host::Node(_));
