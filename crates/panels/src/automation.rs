@@ -13,7 +13,7 @@ use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, small, strong, toggle};
 
-const RULE: &str = "Never act on absent evidence";
+const RULE: &str = "Never act on missing data";
 
 pub(crate) fn automation_ui(ui: &mut Ui, view: &AutomationView, out: &mut Outbox) {
     ui.spacing_mut().item_spacing = vec2(8.0, 4.0);
@@ -51,7 +51,7 @@ fn switches(ui: &mut Ui, view: &AutomationView, out: &mut Outbox) {
     });
     ui.horizontal(|ui| {
         let (is_kept, colours) = (!view.acts_on_absent_evidence, UiColours::of(ui));
-        let hint = "Switched off, the daemons take a missing reading for a bad one.";
+        let hint = "When this is off, the daemons treat a missing reading as a bad one.";
         if toggle(ui, is_kept, RULE, colours.ok).on_hover_text(hint).clicked() {
             out.send(Intent::Do(Command::ActOnAbsentEvidence(is_kept)));
         }
@@ -61,7 +61,7 @@ fn switches(ui: &mut Ui, view: &AutomationView, out: &mut Outbox) {
 
 fn trials(ui: &mut Ui, view: &AutomationView, out: &mut Outbox) {
     if !view.trials.is_empty() {
-        ui.label(small(ui, "Trouble to try them on. The reaper needs hours: speed up."));
+        ui.label(small(ui, "Inject a test fault. The reaper takes hours to act, so increase the speed."));
     }
     ui.horizontal_wrapped(|ui| {
         for (words, commands) in &view.trials {
@@ -85,7 +85,7 @@ fn figures(ui: &mut Ui, view: &AutomationView, _: &mut Outbox) {
         return;
     }
     Grid::new("tally").spacing(vec2(16.0, 2.0)).min_row_height(18.0).show(ui, |ui| {
-        for head in ["", "so far", view.other.as_deref().unwrap_or_default()] {
+        for head in ["", "This run", view.other.as_deref().unwrap_or_default()] {
             ui.label(small(ui, head));
         }
         for row in &view.figures {

@@ -38,42 +38,66 @@ pub(crate) const fn daemon_name(daemon: Daemon) -> &'static str {
 const fn about(daemon: Daemon) -> &'static str {
     match daemon {
         Daemon::Reaper => {
-            "Finds jobs that hold GPUs and do no work. It alerts from 32 min, drains after 1 h, and cancels an idle job after 4 h."
+            "Finds jobs that hold GPUs without using them. It alerts after 32 min, drains their nodes after 1 h, and cancels idle jobs after 4 h."
         }
-        Daemon::Validator => "Checks a job's GPUs when it ends, and drains the node if one is unfit.",
+        Daemon::Validator => {
+            "Checks a job's GPUs when the job ends, and drains the node if one is unhealthy."
+        }
         Daemon::Ports => {
-            "Counts a fabric port's errors for the job that has it alone. Enforcing, it drains the node of a bad port."
+            "Attributes a fabric port's errors to the only job using it. In enforce mode, it drains nodes with a bad port."
         }
     }
 }
 
+fn row(
+    name: &str,
+    about: &'static str,
+    value: fn(&Tally) -> u64,
+    shown: &Tally,
+    other: Option<&Tally>,
+) -> Row {
+    let other = other.map(|other| grouped(value(other))).unwrap_or_default();
+    Row { name: name.to_owned(), about, shown: grouped(value(shown)), other }
+}
+
+/// Failures come first: a broken GPU that kills every job also empties the queue, which makes wait times look good.
+fn figures(shown: &Tally, other: Option<&Tally>) -> Vec<Row> {
+    let row = |name, about, value| row(name, about, value, shown, other);
+    let failed = row(
+        "Failed jobs",
+        "Jobs that exited with an error, or lost a node and were not requeued.",
+        |tally| tally.failed_jobs,
+    );
+    let lost = row(
+        "GPU-hours lost",
+        "GPU time of attempts that failed, were interrupted or were canceled.",
+        |tally| (tally.lost + 1_800) / 3_600,
+    );
+    [failed, lost].into_iter().chain(tally_rows(shown, other)).collect()
+}
+
 /// The rows of a tally, beside those of another course.
 pub(crate) fn tally_rows(shown: &Tally, other: Option<&Tally>) -> Vec<Row> {
-    let row = |name: &str, about, value: fn(&Tally) -> u64| Row {
-        name: name.to_owned(),
-        about,
-        shown: grouped(value(shown)),
-        other: other.map(|other| grouped(value(other))).unwrap_or_default(),
-    };
+    let row = |name, about, value| row(name, about, value, shown, other);
     vec![
         row(
             "GPU-hours wasted",
-            "Held by jobs that stood still or were slowed down, or spent on jobs that a GPU or a daemon then ended.",
+            "GPU time of jobs that stalled or slowed down, or that a bad GPU or a daemon then killed.",
             |tally| (tally.wasted + 1_800) / 3_600,
         ),
         row(
             "GPU-hours drained",
-            "Without a job, on nodes that a daemon has drained. No daemon resumes a node.",
+            "Unused GPU time on nodes that a daemon has drained. Daemons never resume a node.",
             |tally| (tally.drained + 1_800) / 3_600,
         ),
         row(
-            "healthy jobs hurt",
-            "Jobs without a fault that the reaper cancelled, or whose nodes it drained.",
+            "Healthy jobs affected",
+            "Healthy jobs that the reaper canceled, or whose nodes it drained.",
             |tally| tally.healthy_jobs_hurt.len() as u64,
         ),
         row(
-            "checks without data",
-            "How often a daemon looked, and the reading was missing, old or unreadable.",
+            "Checks without data",
+            "Checks where a daemon's reading was missing, stale or unreadable.",
             |tally| tally.blind_checks,
         ),
     ]
@@ -93,7 +117,7 @@ impl AutomationView {
                 .map(|daemon| (daemon, daemon_name(daemon), about(daemon), operations.mode(daemon))),
             acts_on_absent_evidence: operations.acts_on_absent_evidence(),
             trials: if is_open { trials(world) } else { Vec::new() },
-            figures: if is_open { tally_rows(operations.tally(), other) } else { Vec::new() },
+            figures: if is_open { figures(operations.tally(), other) } else { Vec::new() },
             other: baseline.map(|baseline| baseline.label.clone()),
             findings: found.take(FINDINGS_SHOWN).collect(),
         }
@@ -121,7 +145,7 @@ fn trials(world: &World) -> Vec<(String, Vec<Command>)> {
         // Most time limits end before the reaper's last stage.
         let longer = Order::SetLimit { job, limit: IDLE_LIMIT };
         Some(match kind == FaultKind::JobIdle && world.cluster_state().job(job)?.spec.limit < IDLE_LIMIT {
-            true => (format!("{name}, limit 12 h"), vec![Command::Order(longer), inject]),
+            true => (format!("{name} (12 h limit)"), vec![Command::Order(longer), inject]),
             false => (name, vec![inject]),
         })
     };
@@ -136,12 +160,12 @@ pub(crate) fn sentence(world: &World, finding: &Finding) -> String {
     match *finding {
         Finding::Waste { job, signature, verdict, enforced } => {
             let action = match verdict {
-                Verdict::Cancel => format!(", and {} it", does(enforced, "cancel")),
-                Verdict::Drain => format!(", and {} its nodes", does(enforced, "drain")),
+                Verdict::Cancel => format!(" and {} it", does(enforced, "cancel")),
+                Verdict::Drain => format!(" and {} its nodes", does(enforced, "drain")),
                 _ => String::new(),
             };
             format!(
-                "The reaper takes job {job} for {}{action}.",
+                "The reaper flags job {job} as {}{action}.",
                 signature.word().replace("unknown", "wasteful")
             )
         }
@@ -149,16 +173,41 @@ pub(crate) fn sentence(world: &World, finding: &Finding) -> String {
             format!("After job {job}, the validator {} {} ({reason}).", does(enforced, "drain"), name(node))
         }
         Finding::PortErrors { node, job, per_second, enforced } => {
-            let whose = job.map_or("for no single job".to_owned(), |job| format!("for job {job}"));
+            let whose =
+                job.map_or("not attributed to a job".to_owned(), |job| format!("attributed to job {job}"));
             format!(
-                "The exporter counts {per_second} errors a second on the port of {}, {whose}, and {} the node.",
+                "The exporter sees {per_second} errors per second on the port of {} ({whose}) and {} the node.",
                 name(node),
                 does(enforced, "drain")
             )
         }
         Finding::HealthCheckFailed { node } => {
-            format!("The health check of {} timed out, and drains it.", name(node))
+            format!("The health check on {} timed out, so the node is drained.", name(node))
         }
         _ => String::new(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use switchyard_model::NodeId;
+
+    use super::*;
+    use crate::testing::{job, pass, world};
+
+    #[test]
+    fn the_validator_shows_fewer_failed_jobs_than_a_broken_gpu_left_in_service() {
+        let tally_with = |mode| {
+            let mut world = world(2, (1..=8).map(|id| job(id, "a", id, 600, 1)).collect(), 60);
+            world.apply(Command::SetDaemon { daemon: Daemon::Validator, mode }).unwrap();
+            world.apply(Command::Inject(Fault::on(FaultKind::GpuEcc, NodeId(0), 0, JobId(1), ""))).unwrap();
+            pass(&mut world, 6_000);
+            let shown = &AutomationView::of(&world, None).figures[0];
+            assert_eq!(shown.shown, world.ledger().jobs.failed.to_string());
+            world.operations().tally().clone()
+        };
+        let rows = figures(&tally_with(Mode::Enforce), Some(&tally_with(Mode::Off)));
+        assert_eq!([&*rows[0].name, &rows[0].shown, &rows[0].other], ["Failed jobs", "1", "7"]);
     }
 }

@@ -35,8 +35,7 @@ pub(super) fn sheet(title: &str, view: &ChartsView) -> String {
         y += HEIGHT;
     }
     let notes = (1..).zip(marks).map(|(number, mark)| format!("{number}: {}", mark.words));
-    let more =
-        (!left_out.is_empty()).then(|| format!("Earlier events that are not marked: {}.", left_out.len()));
+    let more = (!left_out.is_empty()).then(|| format!("Earlier events not shown: {}", left_out.len()));
     for note in notes.chain(more) {
         y += ROW;
         svg += &text((LEFT, y), "start", 14, INK.0, &one_line(&note, LETTERS));

@@ -83,20 +83,17 @@ impl Export {
 
     pub fn rows(&self, has_baseline: bool) -> Vec<Row> {
         let row = |title, about, files| Row { title, about, files };
-        let charts = if has_baseline {
-            "With and without your last act."
-        } else {
-            "Utilisation, jobs and waits over time."
-        };
+        let charts =
+            if has_baseline { "This run and its baseline." } else { "Utilization, jobs and wait times." };
         let scenario = match self.source.from {
-            Some(_) => "With all that you did. The moment at which this run began is only in the command.",
-            None => "With all that you did. Drop it on this page to play it.",
+            Some(_) => "Includes all your changes. The start time of this run is only in the command.",
+            None => "Includes all your changes. Drop it on this page to replay it.",
         };
         let mut rows = vec![
-            row("Starts", "When and where each job ran.", &[File::Starts][..]),
-            row("Metrics", "Waits, slowdown and utilisation so far.", &[File::Metrics]),
+            row("Schedule", "When and where each job ran.", &[File::Starts][..]),
+            row("Metrics", "Wait times, slowdown, utilization and GPU-hours so far.", &[File::Metrics]),
             row("Charts", charts, &[File::ChartsSvg, File::ChartsPng]),
-            row("Scene", "As you see it now.", &[File::Scene]),
+            row("Scene", "A picture of the current view.", &[File::Scene]),
             row("Scenario", scenario, &[File::Scenario]),
         ];
         if self.world.has_hidden_faults() {
@@ -105,7 +102,7 @@ impl Export {
         }
         rows.extend(
             self.has_jobs_file()
-                .then(|| row("Jobs", "The scenario needs this file beside it.", &[File::Jobs])),
+                .then(|| row("Jobs", "Keep this file in the same folder as the scenario.", &[File::Jobs])),
         );
         rows
     }
@@ -161,7 +158,7 @@ impl Export {
             }
             File::Scene => Vec::new(),
             File::Scenario if world.has_hidden_faults() => {
-                return Err("the scenario has the answer; name the cause first".to_owned());
+                return Err("the scenario would reveal the answer; name the cause first".to_owned());
             }
             File::Scenario => self.scenario()?.to_json().into(),
             File::Jobs => jobs_file(&self.source)?.into(),
@@ -201,7 +198,7 @@ pub(crate) fn jobs_file(source: &RunSource) -> Result<String, String> {
                 ..read.workload(&source.scenario.name)
             }
         }
-        None => source.trace()?.ok_or("the scenario has its jobs in it")?,
+        None => source.trace()?.ok_or("the scenario already contains its jobs")?,
     };
     // Generated jobs begin a little after 0, and a reader would move them there.
     if trace.jobs.first().is_some_and(|job| job.spec.submit > SimTime::ZERO) {

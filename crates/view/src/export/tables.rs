@@ -4,7 +4,8 @@ use switchyard_experiment::csv;
 use switchyard_experiment::figure::usual_slowdown;
 use switchyard_experiment::trial::Trial;
 use switchyard_model::{Outcome, SimTime};
-use switchyard_scheduler::{Run, Span};
+use switchyard_scheduler::metrics::{Horizon, Resource, ResourceTime, TimeStats, UsageLedger};
+use switchyard_scheduler::{Run, Span, Summary, SummaryOptions};
 use switchyard_sim::{JobState, WorkloadSource, World};
 use switchyard_workload::Recipe;
 
@@ -15,7 +16,7 @@ pub(super) fn starts(world: &World, origin: SimTime) -> std::io::Result<Vec<u8>>
     Ok(table)
 }
 
-/// One row with the figures of `replay --json`. Running jobs count up to now, and waiting ones as never started.
+/// One row with the metrics of `replay --json`, followed by the ledger. Running jobs count up to now, and pending ones as never started.
 pub(super) fn metrics(world: &World, workload: &WorkloadSource) -> String {
     let recipe = match workload {
         WorkloadSource::Generate { name, jobs, seed } => {
@@ -27,8 +28,59 @@ pub(super) fn metrics(world: &World, workload: &WorkloadSource) -> String {
     let mut trial = Trial::of(&run, usual_slowdown(recipe.as_ref()));
     trial.summary.never_started =
         world.cluster_state().jobs().values().filter(|job| job.attempt == 0).count();
-    csv::METRICS_HEADER.to_owned()
-        + &csv::metrics_row(&run.policy, recipe.map(|recipe| recipe.seed), "", &trial)
+    // Like the chart and `switchyard run`, these count every start of a requeued job.
+    let waits = TimeStats::of(run.spans.iter().map(|span| span.start.since(span.submit)));
+    let summary = &mut trial.summary;
+    summary.mean_wait_secs = world.mean_wait().unwrap_or_default().as_secs_f64();
+    (summary.median_wait_secs, summary.p95_wait_secs) = (waits.median_secs, waits.p95_secs);
+    summary.max_wait_secs = waits.max_secs;
+    let ledger = world.ledger();
+    let period = Horizon::FirstSubmitToLastEnd.window(&run.spans).length();
+    let utilization = ledger.delivered().share_of(ResourceTime::of(world.units().into(), period));
+    match &mut trial.gpu_utilisation {
+        Some(of_gpus) => (*of_gpus, summary.utilisation) = (utilization, cpu_utilization(world, run.clone())),
+        None => summary.utilisation = utilization,
+    }
+    let mut header = csv::METRICS_HEADER.trim_end().to_owned();
+    let mut row =
+        csv::metrics_row(&run.policy, recipe.map(|recipe| recipe.seed), "", &trial).trim_end().to_owned();
+    for (name, value) in ledger_columns(world, &ledger) {
+        header = header + "," + &name;
+        row = row + "," + &value;
+    }
+    format!("{header}\n{row}\n")
+}
+
+/// The ledger of a GPU cluster has no CPUs, so they come from the schedule, with running attempts counted as delivered.
+fn cpu_utilization(world: &World, mut run: Run) -> f64 {
+    for (place, span) in run.spans.iter_mut().enumerate() {
+        if world.attempts().get(place).is_some_and(|attempt| attempt.until.is_none()) {
+            span.outcome = Outcome::Completed;
+        }
+    }
+    Summary::of(&run, SummaryOptions::default()).utilisation
+}
+
+fn ledger_columns(world: &World, ledger: &UsageLedger) -> Vec<(String, String)> {
+    let mut columns =
+        vec![("ledger_resource".to_owned(), Resource::main(&world.fleet().capacity()).name().to_owned())];
+    let times = [("capacity", ledger.capacity)]
+        .into_iter()
+        .chain(ledger.parts())
+        .chain([("cut_off", ledger.cut_off.time)]);
+    columns.extend(times.map(|(key, time)| (format!("{key}_h"), time.as_hours_f64().to_string())));
+    columns.push(("cut_off_share".to_owned(), ledger.cut_off.share().to_string()));
+    let jobs = ledger.jobs;
+    let counts = [
+        ("jobs_completed", jobs.completed),
+        ("jobs_failed", jobs.failed),
+        ("jobs_timed_out", jobs.timed_out),
+        ("jobs_canceled", jobs.canceled),
+        ("jobs_preempted", jobs.preempted),
+        ("requeues", jobs.requeued),
+    ];
+    columns.extend(counts.map(|(key, count)| (key.to_owned(), count.to_string())));
+    columns
 }
 
 /// All attempts so far; those that run end at `open_end`.

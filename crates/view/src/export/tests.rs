@@ -65,3 +65,45 @@ fn tables_have_the_clock_of_the_trace_and_names_stay_text() {
     let svg = text(&export, File::ChartsSvg);
     assert!(svg.contains("&lt;b&gt;") && !svg.contains(['\u{1}']) && !svg.contains("NaN"));
 }
+
+/// The cells of the exported metrics, by column.
+fn metrics_of(source: &RunSource, world: &World) -> impl Fn(&str) -> String + use<> {
+    let table = text(&Export::of(source, world), File::Metrics);
+    move |column| {
+        let (header, row) = table.trim_end().split_once('\n').unwrap();
+        assert_eq!(header.split(',').count(), row.split(',').count());
+        header.split(',').zip(row.split(',')).find(|(name, _)| *name == column).unwrap().1.to_owned()
+    }
+}
+
+#[test]
+fn exported_utilization_includes_running_jobs_and_the_ledger_adds_up() {
+    let source = RunSource::yard(None, 1);
+    let mut world = source.world().unwrap();
+    world.run_until(SimTime::from_secs(7_200), u64::MAX);
+    let cell = metrics_of(&source, &world);
+    let number = |column: &str| cell(column).parse::<f64>().unwrap();
+    let charted = world.samples().iter().map(|sample| f64::from(sample.busy)).sum::<f64>()
+        / (world.samples().len() as f64 * 256.0);
+    assert!(number("running_h") > 100.0);
+    for column in ["gpu_utilisation", "utilisation"] {
+        assert!((number(column) - charted).abs() < 0.005, "{column} {}, charted {charted}", number(column));
+    }
+    let parts: f64 = world.ledger().parts().iter().map(|(key, _)| number(&format!("{key}_h"))).sum();
+    assert_eq!([cell("ledger_resource"), cell("capacity_h")], ["gpus", "512"]);
+    assert!((parts - 512.0).abs() < 1e-9);
+}
+
+#[test]
+fn after_a_requeue_the_export_has_the_mean_wait_of_the_chart_and_the_policy_in_force() {
+    let source = RunSource::yard(None, 1);
+    let mut world = source.world().unwrap();
+    pass(&mut world, 600);
+    world.apply(Command::CrashNode(NodeId(0))).unwrap();
+    world.apply(Command::SetPolicy("fcfs".into())).unwrap();
+    pass(&mut world, 3_600);
+    assert!(world.cluster_state().jobs().values().any(|job| job.attempt == 2));
+    let cell = metrics_of(&source, &world);
+    assert_eq!(cell("mean_wait_s"), world.figures().mean_wait.as_secs_f64().to_string());
+    assert_eq!([cell("policy"), cell("requeues")], ["fcfs".to_owned(), world.counts().requeued.to_string()]);
+}

@@ -68,16 +68,16 @@ impl Cause {
     /// The kind in a few words.
     pub const fn name(self) -> &'static str {
         match self {
-            Cause::Busy => "Not enough is free",
-            Cause::Scattered => "Enough is free, but in the wrong places",
-            Cause::Priority => "Others come first",
-            Cause::Limit => "A limit is reached",
-            Cause::Dependency => "Another job must end first",
-            Cause::Held => "Its time has not come, or it is held",
-            Cause::NodesAway => "Nodes are out of service or reserved",
-            Cause::Never => "Can never start as it is",
-            Cause::HalfStarted => "Half-started: its pods wait for the rest",
-            Cause::Undecided => "Not decided yet",
+            Cause::Busy => "Resources",
+            Cause::Scattered => "Resources (fragmented)",
+            Cause::Priority => "Priority",
+            Cause::Limit => "Limit reached",
+            Cause::Dependency => "Dependency",
+            Cause::Held => "Held or not yet eligible",
+            Cause::NodesAway => "Nodes down or reserved",
+            Cause::Never => "Can never run",
+            Cause::HalfStarted => "Partially scheduled",
+            Cause::Undecided => "Not yet considered",
         }
     }
 }

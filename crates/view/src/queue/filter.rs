@@ -33,9 +33,9 @@ impl QueueFilter {
     /// Its name on the page, for one of the [`WAYS`](Self::WAYS).
     pub const fn name(self) -> &'static str {
         match self {
-            Self::All => "all",
-            Self::ByAccount | Self::Account(_) => "by team",
-            Self::ByReason | Self::Cause(_) => "by reason",
+            Self::All => "All",
+            Self::ByAccount | Self::Account(_) => "By team",
+            Self::ByReason | Self::Cause(_) => "By reason",
         }
     }
 

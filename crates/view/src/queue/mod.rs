@@ -18,7 +18,7 @@ use switchyard_sim::World;
 
 use crate::accounts::Accounts;
 use crate::policy::Expected;
-use crate::words::{counted, grouped, span, unit};
+use crate::words::{counted, span, unit};
 
 use listing::Listing;
 
@@ -50,6 +50,8 @@ pub struct QueueRow {
     pub code: &'static str,
     /// When it is expected to start.
     pub expected: Expected,
+    /// Whether that time is a reservation ("starts by") rather than an estimate ("expected").
+    pub is_bound: bool,
     /// Its priority, if the policy has priorities and has seen it.
     pub priority: Option<f64>,
 }
@@ -128,6 +130,11 @@ impl QueueView {
         self.listing.priorities.is_some()
     }
 
+    /// The heading of the column of start times: "Start by" only if they are all upper bounds.
+    pub const fn start_heading(&self) -> &'static str {
+        if self.waiters.starts_are_bounds() { "Start by" } else { "Expected start" }
+    }
+
     /// Whether nobody waits.
     pub fn is_empty(&self) -> bool {
         self.waiters.is_empty()
@@ -139,7 +146,7 @@ impl QueueView {
             Some(order) => *order.get(row)? as usize,
             None => row,
         };
-        let Waiter { job, why, code, planned } = self.waiters.get(place)?;
+        let Waiter { job, why, code, planned, is_bound } = self.waiters.get(place)?;
         let record = self.waiters.record(job)?;
         Some(QueueRow {
             place: place + 1,
@@ -147,6 +154,7 @@ impl QueueView {
             account: self.accounts.number(&record.spec.account),
             attempts: record.attempt,
             expected: Expected::of(planned, &why),
+            is_bound,
             why,
             code,
             priority: self
@@ -194,15 +202,13 @@ fn summary(world: &World, accounts: &Accounts, filter: QueueFilter, part: Option
     };
     let of = of.unwrap_or_default();
     let Some(oldest) = tally.oldest else {
-        return format!("{of}{}", if of.is_empty() { "No job waits." } else { "no job waits" });
+        return format!("{of}{}", if of.is_empty() { "No pending jobs." } else { "no pending jobs" });
     };
     let units = if world.fleet().has_gpus() { tally.gpus } else { tally.cpus };
     format!(
-        "{of}{} {} for {} {}s; longest {}",
-        counted(tally.jobs as u64, "job"),
-        if tally.jobs == 1 { "waits" } else { "wait" },
-        grouped(units),
-        unit(world.fleet()),
+        "{of}{} requesting {}; longest wait {}",
+        counted(tally.jobs as u64, "pending job"),
+        counted(units, unit(world.fleet())),
         span(world.now().since(oldest))
     )
 }
@@ -234,11 +240,11 @@ mod tests {
         let jobs = vec![job(1, "a", 1, 600, 3), job(2, "b", 2, 600, 4), job(3, "a", 3, 900, 1)];
         let world = world(4, jobs, 60);
         let view = view(&world);
-        assert_eq!(view.summary, "2 jobs wait for 40 GPUs; longest 58 s");
+        assert_eq!(view.summary, "2 pending jobs requesting 40 GPUs; longest wait 58 s");
         let rows: Vec<_> = view.rows(0..view.len()).collect();
         let [first, second] = rows.as_slice() else { panic!("{rows:?}") };
         assert_eq!((first.spec.id.0, first.account, first.place), (2, 5, 1));
-        assert_eq!(first.why.sentence(), "Needs 4 empty nodes; 1 is.");
+        assert_eq!(first.why.sentence(), "Needs 4 nodes; 1 is free.");
         assert_eq!(first.expected.short(view.now), "00:10:03", "when job 1 must have ended");
         assert_eq!(second.expected.short(view.now), "00:20:03", "when job 2 must have ended");
         assert_eq!((first.why.slurm(), first.waits(view.now).as_str()), ("Resources", "58 s"));
@@ -252,16 +258,16 @@ mod tests {
         let mut world = world(4, jobs, 60);
         let leader = world.leader().map(|(leader, _)| leader.id()).unwrap();
         world.apply(Command::CrashReplica(leader)).unwrap();
-        let no = || "No leader: nobody can decide.".to_owned();
+        let no = || "No leader to schedule it.".to_owned();
         assert_eq!(said(&world), [(3, no()), (2, no())], "by submission");
         pass(&mut world, 30);
-        assert_eq!(said(&world).first().unwrap().1, "Needs 4 empty nodes; 1 is.");
+        assert_eq!(said(&world).first().unwrap().1, "Needs 4 nodes; 1 is free.");
     }
 
     #[test]
     fn an_empty_queue_says_so() {
         let view = view(&world(2, vec![], 30));
-        assert_eq!((view.len(), view.summary.as_str()), (0, "No job waits."));
+        assert_eq!((view.len(), view.summary.as_str()), (0, "No pending jobs."));
     }
 
     #[test]
@@ -306,7 +312,7 @@ mod tests {
             [5, 2, 4],
             "sorted, too"
         );
-        assert_eq!(of_b.summary, "b: 3 jobs wait for 72 GPUs; longest 58 s");
+        assert_eq!(of_b.summary, "b: 3 pending jobs requesting 72 GPUs; longest wait 58 s");
         let by_reason = shown(&world, Sort::default(), QueueFilter::ByReason);
         for group in by_reason.groups() {
             let its = shown(&world, Sort::default(), group.filter);

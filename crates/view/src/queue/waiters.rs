@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{JobId, SharedSort, SimTime};
-use switchyard_scheduler::Plan;
+use switchyard_scheduler::{Discipline, Plan};
 use switchyard_sim::{Event, JobRecord, JobState, Jobs, World};
 
 use super::Why;
+use crate::policy::reservations_may_move;
 
 /// All pending jobs: in queue order where a leader has decided, else by submission. Making this costs next to nothing, however
 /// many wait; it stays as it is while the world goes on.
@@ -24,6 +25,10 @@ pub struct Waiters {
     /// Why these wait.
     unseen: Why,
     behind: Vec<usize>,
+    /// Every eligible job has a reservation, as under conservative backfill.
+    all_reserved: bool,
+    /// No later job can delay a reservation.
+    reservations_hold: bool,
 }
 
 /// What the order of the queue comes from: as long as it is equal, so is the order.
@@ -55,8 +60,10 @@ pub struct Waiter {
     pub why: Why,
     /// The reason that `squeue` shows.
     pub code: &'static str,
-    /// When it starts by the leader's policy played forward, if that is known yet.
+    /// Its reservation under conservative backfill. Otherwise its forecast start, if that is known yet.
     pub planned: Option<SimTime>,
+    /// Whether `planned` is a reservation that later jobs cannot delay. If not, it is only an estimate.
+    pub is_bound: bool,
 }
 
 impl Waiters {
@@ -78,6 +85,7 @@ impl Waiters {
             (None, Some(_)) => Why::LeaderCatchesUp,
             (None, None) => Why::NoLeader,
         };
+        let discipline = world.policy().discipline;
         Waiters {
             jobs,
             plan,
@@ -86,7 +94,14 @@ impl Waiters {
             others,
             unseen,
             behind: behind_a_blocked_job(world),
+            all_reserved: discipline.is_conservative(),
+            reservations_hold: discipline != Discipline::ConservativeReplan && !reservations_may_move(world),
         }
+    }
+
+    /// Whether the start times of all eligible jobs are upper bounds.
+    pub const fn starts_are_bounds(&self) -> bool {
+        self.all_reserved && self.reservations_hold
     }
 
     fn planned(&self) -> &[switchyard_scheduler::Waiting] {
@@ -106,12 +121,24 @@ impl Waiters {
     /// The one at this place; the first in line is at 0.
     pub fn get(&self, place: usize) -> Option<Waiter> {
         if let Some(job) = self.starting.get(place) {
-            return Some(Waiter { job: *job, why: Why::Starting, code: "None", planned: None });
+            return Some(Waiter {
+                job: *job,
+                why: Why::Starting,
+                code: "None",
+                planned: None,
+                is_bound: false,
+            });
         }
         let place = place - self.starting.len();
         let Some(waiting) = self.planned().get(place) else {
             let job = *self.others.get(place - self.planned().len())?;
-            return Some(Waiter { job, why: self.unseen.clone(), code: "None", planned: None });
+            return Some(Waiter {
+                job,
+                why: self.unseen.clone(),
+                code: "None",
+                planned: None,
+                is_bound: false,
+            });
         };
         let why = match is_pending(&self.jobs, waiting.job) {
             true => Why::Reason(waiting.reason.clone()),
@@ -119,7 +146,18 @@ impl Waiters {
         };
         let is_behind = self.behind.binary_search(&place).is_ok() && why != Why::Gone;
         let code = if is_behind { "Priority" } else { why.slurm() };
-        Some(Waiter { job: waiting.job, why, code, planned: self.forecast.get(&waiting.job).copied() })
+        // The forecast has every job overrun its limit by the launch latency, which would cost the next job its reservation.
+        let reserved = waiting.expected.filter(|_| self.all_reserved);
+        let planned = reserved.or_else(|| self.forecast.get(&waiting.job).copied());
+        let head = self.plan.as_ref().and_then(|plan| plan.head_reservation());
+        let has_reservation = reserved.is_some() || head.is_some_and(|head| head.job == waiting.job);
+        Some(Waiter {
+            job: waiting.job,
+            why,
+            code,
+            planned,
+            is_bound: has_reservation && self.reservations_hold,
+        })
     }
 
     /// What the order comes from.
@@ -217,6 +255,48 @@ mod tests {
     use switchyard_sim::{Command, Order, Scenario};
 
     use super::*;
+
+    fn yard_under(policy: &str) -> World {
+        let scenario =
+            Scenario { policy: policy.into(), ..crate::run_source::RunSource::yard(None, 1).scenario };
+        let (mut world, _) = World::from_scenario(&scenario, None).unwrap();
+        world.run_until(SimTime::from_secs(10_800), u64::MAX);
+        world
+    }
+
+    #[test]
+    fn under_conservative_backfill_a_job_shows_its_reservation_and_starts_by_then() {
+        for policy in ["conservative", "conservative-machine"] {
+            let mut world = yard_under(policy);
+            let (waiters, plan) = (Waiters::of(&world), Arc::clone(world.plan().unwrap()));
+            assert!(waiters.starts_are_bounds() && plan.reservations.len() > 10);
+            let shown: Vec<_> = waiters.all().map(|one| (one.job, one.planned, one.is_bound)).collect();
+            let reserved: Vec<_> =
+                plan.reservations.iter().map(|one| (one.job, Some(one.at), true)).collect();
+            assert_eq!(shown, reserved, "{policy}");
+            world.run_until(plan.reservations.iter().map(|one| one.at).max().unwrap(), u64::MAX);
+            for one in &plan.reservations {
+                let record = world.cluster_state().job(one.job).unwrap();
+                let is_on_time = record.started_at <= one.at + SimDuration::from_secs(1);
+                assert!(
+                    record.attempt == 1 && is_on_time,
+                    "{policy}: job {} at {}, not {}",
+                    one.job,
+                    record.started_at,
+                    one.at
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn a_start_time_is_only_a_bound_where_it_is_reserved() {
+        for (policy, bounds) in [("kubernetes", 0), ("easy-machine", 1), ("conservative-replan", 0)] {
+            let waiters = Waiters::of(&yard_under(policy));
+            assert!(!waiters.starts_are_bounds() && waiters.len() > 1, "{policy}");
+            assert_eq!(waiters.all().filter(|waiter| waiter.is_bound).count(), bounds, "{policy}");
+        }
+    }
 
     #[test]
     fn nobody_is_missing_and_nobody_stands_there_twice() {

@@ -24,10 +24,10 @@ impl Why {
     pub fn sentence(&self) -> String {
         match self {
             Why::Reason(reason) => reason.to_string(),
-            Why::Starting => "Starts now.".to_owned(),
-            Why::NotSeenYet => "The next scheduling pass decides.".to_owned(),
-            Why::Gone => "It was taken back.".to_owned(),
-            Why::NoLeader => "No leader: nobody can decide.".to_owned(),
+            Why::Starting => "Starting.".to_owned(),
+            Why::NotSeenYet => "Waiting for the next scheduling pass.".to_owned(),
+            Why::Gone => "Canceled.".to_owned(),
+            Why::NoLeader => "No leader to schedule it.".to_owned(),
             Why::LeaderCatchesUp => "The new leader is not ready yet.".to_owned(),
         }
     }
@@ -36,11 +36,16 @@ impl Why {
     pub fn evidence(&self) -> String {
         match self {
             Why::Reason(reason) => reason.evidence(),
-            Why::Starting => "The start is proposed; a majority of replicas must write it first.".to_owned(),
-            Why::NotSeenYet => "It came after the last pass, or changed since.".to_owned(),
-            Why::Gone => "The next scheduling pass leaves it out.".to_owned(),
-            Why::NoLeader => "Nothing starts until a leader is elected.".to_owned(),
-            Why::LeaderCatchesUp => "It first applies what earlier leaders left in the log.".to_owned(),
+            Why::Starting => {
+                "Its start has been proposed, and takes effect once a majority of replicas has stored it."
+                    .to_owned()
+            }
+            Why::NotSeenYet => "It was submitted or changed after the last scheduling pass.".to_owned(),
+            Why::Gone => "The next scheduling pass removes it from the queue.".to_owned(),
+            Why::NoLeader => "No jobs start until a leader is elected.".to_owned(),
+            Why::LeaderCatchesUp => {
+                "The leader first has to apply the log entries from earlier terms.".to_owned()
+            }
         }
     }
 
