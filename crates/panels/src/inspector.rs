@@ -23,6 +23,7 @@ pub(crate) fn inspector_ui(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) 
     ScrollArea::vertical().auto_shrink([false, true]).show_with_keys(ui, |ui| {
         ui.spacing_mut().item_spacing.y = 6.0;
         ui.label(strong(&view.headline, 15.5));
+        ui.label(&view.detail);
         if !view.evidence.is_empty() {
             ui.label(muted(ui, &view.evidence));
         }
@@ -75,7 +76,7 @@ fn title(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
 }
 
 /// The width of the left column, in logical pixels.
-const LABELS: f32 = 72.0;
+const LABELS: f32 = 100.0;
 
 fn facts(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
     ui.spacing_mut().item_spacing.y = 4.0;
