@@ -195,8 +195,7 @@ fn consequences(simulation: &Simulation, baseline: &Baseline) -> Option<Caption>
 
 /// While a step plays, the whole scene is worth watching, so nothing is dimmed.
 fn lab_step(lab: &LabView, playing: bool) -> Caption {
-    let (title, body) = lab.caption();
-    Caption { focus: Focus::of_pointers(&lab.pointers, !playing), ..Caption::new(Topic::LabStep, title, body) }
+    Caption { focus: Focus::of_pointers(&lab.pointers, !playing), ..Caption::of_lab(lab) }
 }
 
 /// Tells the scene and the camera what the caption points at.

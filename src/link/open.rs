@@ -289,7 +289,7 @@ impl Shown<'_> {
             Intent::FilterEvents(display.events.unwrap_or(Display::EVENTS)),
             Intent::TakePen(None),
         ] {
-            self.page.0.apply(&intent, default());
+            self.page.0.apply(&intent);
         }
         self.look.write(LookAt::Linked(display.camera.unwrap_or(Camera::Home)));
     }

@@ -95,7 +95,7 @@ fn paint_arrow(painter: &Painter, from: Rect, to: Rect, color: Color32) -> Cubic
     let (tip, way) = (points[3], (points[3] - points[2]).normalized());
     let shaft = [points[0], points[1], points[2], tip - 8.0 * way];
     let curve = CubicBezierShape::from_points_stroke(shaft, false, Color32::TRANSPARENT, Stroke::new(2.4, color));
-    painter.add(curve);
+    painter.add(curve.clone());
     let head = vec![tip, tip - 12.0 * way + 6.0 * way.rot90(), tip - 12.0 * way - 6.0 * way.rot90()];
     painter.add(Shape::convex_polygon(head, color, Stroke::NONE));
     curve

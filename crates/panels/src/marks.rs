@@ -17,8 +17,6 @@ pub(crate) enum Icon {
     Close,
     /// Fold down.
     Down,
-    /// Fold up.
-    Up,
     Crown,
     Partition,
     /// A panel at the side.
@@ -157,7 +155,6 @@ pub(crate) fn paint_icon(painter: &Painter, rect: Rect, icon: Icon, colour: Colo
             pen.line(&[(0.85, 0.15), (0.15, 0.85)]);
         }
         Icon::Down => pen.line(&[(0.15, 0.35), (0.5, 0.7), (0.85, 0.35)]),
-        Icon::Up => pen.line(&[(0.15, 0.65), (0.5, 0.3), (0.85, 0.65)]),
         Icon::Crown => {
             pen.closed(&[(0.04, 0.22), (0.3, 0.46), (0.5, 0.14), (0.7, 0.46), (0.96, 0.22), (0.85, 0.82), (0.15, 0.82)]);
         }

@@ -21,7 +21,8 @@ use switchyard_view::scene_state::Thing;
 use switchyard_view::sizes::yard_of;
 use switchyard_view::tape::TapeView;
 use switchyard_view::timeline::Timeline;
-use switchyard_view::topbar::TopbarView;
+use switchyard_view::action_bar::ActionBarView;
+use switchyard_view::metrics::MetricsView;
 
 /// Rows on screen.
 const ROWS: usize = 20;
@@ -65,7 +66,8 @@ fn measure(world: World) {
         drop(black_box(first.and_then(|job| InspectorView::of(&world, &accounts, Thing::Job(job)))));
     });
     let pace = switchyard_view::pace::Pace { playing: true, speed: 60.0, reached: 60.0 };
-    time("top bar, each frame", || drop(black_box(TopbarView::of(&world, pace))));
+    time("action bar", || drop(black_box(ActionBarView::of(&world, pace))));
+    time("metrics", || drop(black_box(MetricsView::of(&world, None))));
     let mut scene_builder = SceneBuilder::new(world.jobs());
     time("stage, each frame", || drop(black_box(scene_builder.scene(&world, false))));
     let timeline = Timeline::new(world);

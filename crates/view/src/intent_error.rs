@@ -13,6 +13,10 @@ pub enum IntentError {
     /// Nobody leads, and nobody can.
     #[error("There is no leader to kill: {0}.")]
     NoQuorum(String),
+    #[error("There is no node left to kill. Restart one first.")]
+    NoNodeIsUp,
+    #[error("There is nothing to undo.")]
+    NothingToUndo,
     /// The intent is about the selection, and there is none.
     #[error("Nothing is selected. Click a node, a rack or a replica first.")]
     NothingSelected,

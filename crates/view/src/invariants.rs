@@ -3,7 +3,6 @@
 use switchyard_model::SharedSort;
 use switchyard_sim::{Invariant, Sabotage, World};
 
-use crate::topbar::Figure;
 use crate::words::{capitalised, clock_millis, counted};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -53,11 +52,15 @@ impl InvariantsView {
         };
         let mut rows: Vec<InvariantRow> = Invariant::ALL.iter().map(row).collect();
         rows.shared_sort_by_key(|row| row.broke.is_none());
-        let summary = format!(
-            "{} They were checked after each of {} events.",
-            figure(world).0.about,
-            crate::words::grouped(world.steps())
-        );
+        let verdict = match holding(world) {
+            (held, all) if held == all => format!("All {all} invariants (safety properties) have held so far."),
+            (held, all) => {
+                let has = if all - held == 1 { "has" } else { "have" };
+                format!("{} of {all} invariants (safety properties) {has} been violated.", all - held)
+            }
+        };
+        let events = crate::words::grouped(world.steps());
+        let summary = format!("{verdict} They were checked after each of {events} events.");
         InvariantsView { rows, summary }
     }
 
@@ -92,25 +95,10 @@ pub fn sabotage(world: &World) -> Option<(String, String)> {
     (!rules.is_empty()).then(|| (few, format!("Disabled safety rules: {}", rules.join(" "))))
 }
 
-/// How many safety rules hold, or how many broke; and whether all hold.
-pub fn figure(world: &World) -> (Figure, bool) {
-    let all = Invariant::ALL.len();
-    let broken = Invariant::ALL
-        .iter()
-        .filter(|one| world.violations().iter().any(|seen| seen.invariant == **one))
-        .count();
-    let (count, label, about) = match broken {
-        0 => (all, "invariants hold", format!("All {all} invariants (safety properties) have held so far.")),
-        1 => {
-            (1, "invariant violated", format!("1 of {all} invariants (safety properties) has been violated."))
-        }
-        _ => (
-            broken,
-            "invariants violated",
-            format!("{broken} of {all} invariants (safety properties) have been violated."),
-        ),
-    };
-    (Figure { value: count.to_string(), label, about }, broken == 0)
+/// How many invariants have held so far, and how many there are.
+pub fn holding(world: &World) -> (usize, usize) {
+    let holds = |one: &&Invariant| world.violations().iter().all(|seen| seen.invariant != **one);
+    (Invariant::ALL.iter().filter(holds).count(), Invariant::ALL.len())
 }
 
 #[cfg(test)]

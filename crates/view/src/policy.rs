@@ -10,7 +10,7 @@ use crate::intent::Intent;
 use crate::kubernetes;
 use crate::queue::Why;
 use crate::switch::on_its_way;
-use crate::topbar::relative;
+use crate::words::relative;
 use crate::words::moment;
 
 /// What is different here from a replay, for policies of which that is so.

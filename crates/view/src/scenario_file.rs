@@ -1,4 +1,4 @@
-//! A scenario file that is dropped on the page: how it is told from a trace, how fast it plays, and what the card says of it.
+//! A scenario file that is dropped on the page: how it is told from a trace, how fast it plays, and what the caption says of it.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use switchyard_sim::{Scenario, WorkloadSource, World};
 use switchyard_workload::{plain_json, text_of};
 
 use crate::baseline::visitor_acts;
-use crate::card::CardView;
+use crate::captions::{Caption, Topic};
 use crate::input_file::InputFile;
 use crate::run_source::{JobSource, RunSource};
 use crate::words::{clock, grouped};
@@ -109,30 +109,22 @@ pub fn attribute(words: &mut String, scenario: &Scenario, secs: f64) {
     }
 }
 
-/// Has the card speak of the scenario, until the visitor acts.
-pub fn tell(card: &mut CardView, scenario: &Scenario, world: &World) {
+/// The scenario's own caption: what it is about before its first intervention, and at its end whether it met its expectations.
+/// There is none in between, or once the visitor has acted.
+pub fn caption(scenario: &Scenario, world: &World) -> Option<Caption> {
     if !visitor_acts(world, scenario).is_empty() {
-        return;
+        return None;
     }
     let is_over = end(scenario, world)
         .map_or(world.is_done() && world.now() >= scenario.last_moment(), |end| world.now() >= end);
-    card.touched = true;
-    card.headline = scenario.name.to_string();
-    if let Some(about) = &scenario.about {
-        card.hint = about.to_string();
-    }
-    card.summary.take_if(|_| !is_over || !scenario.expect.is_empty());
     if is_over && !scenario.expect.is_empty() {
-        card.headline += &match world.unmet().first() {
-            None => ": all came as the file expects.".to_owned(),
-            Some(unmet) => {
-                format!(": at {} the file expects that {}; {}.", clock(unmet.at), unmet.expected, unmet.seen)
-            }
-        };
-    } else if card.headline.ends_with(char::is_alphanumeric) {
-        // On a low page the next sentence follows in the same line.
-        card.headline.push('.');
+        let verdict = world.unmet().first().map_or("All expectations were met.".to_owned(), |unmet| {
+            format!("At {}, the scenario expects that {}; {}.", clock(unmet.at), unmet.expected, unmet.seen)
+        });
+        return Some(Caption::new(Topic::Finished, &*scenario.name, verdict));
     }
+    let is_ahead = !is_over && world.interventions().is_empty() && world.violations().is_empty();
+    is_ahead.then(|| Caption::new(Topic::Headline, &*scenario.name, scenario.about.as_deref().unwrap_or_default()))
 }
 
 #[cfg(test)]

@@ -121,6 +121,11 @@ pub fn span(duration: SimDuration) -> String {
     SimDuration::from_micros(whole).to_string()
 }
 
+/// How long ago something was, or how long it is until then: `in 55 min`, `3 s ago`.
+pub fn relative(now: SimTime, at: SimTime) -> String {
+    if at > now { format!("in {}", span(at.since(now))) } else { format!("{} ago", span(now.since(at))) }
+}
+
 /// A node's host name.
 pub fn node_name(fleet: &Fleet, node: NodeId) -> String {
     fleet.node(node).map_or_else(|| format!("node {node}"), |node| node.name.to_string())

@@ -5,6 +5,7 @@ use switchyard_model::{RackId, ReplicaId};
 
 use crate::inspector::InspectorView;
 use crate::intent::{Intent, Tab};
+use crate::lab::LabView;
 use crate::scene_state::Thing;
 
 /// How long the scene stays dimmed for something that has already happened, in seconds of play.
@@ -159,10 +160,19 @@ impl Caption {
     pub fn of_text(topic: Topic, text: &str) -> Self {
         let ends = [". ", "? ", "! "].into_iter().filter_map(|stop| text.find(stop));
         let (title, body) = text.split_at(ends.min().map_or(text.len(), |stop| stop + 1));
+        Self::of_parts(topic, title, body.trim_start())
+    }
+
+    pub fn of_lab(lab: &LabView) -> Self {
+        let (title, body) = lab.caption();
+        Self::of_parts(Topic::LabStep, title, body)
+    }
+
+    fn of_parts(topic: Topic, title: &str, body: &str) -> Self {
         if title.chars().count() > LONGEST_TITLE {
-            return Self::new(topic, "", text);
+            return Self::new(topic, "", format!("{title} {body}").trim_end());
         }
-        Self::new(topic, title, body.trim_start())
+        Self::new(topic, title, body)
     }
 
     pub fn of_selection(view: &InspectorView) -> Self {

@@ -2,7 +2,7 @@
 
 use glam::Vec3;
 
-use super::caption::{Anchor, Caption, Topic};
+use super::caption::{Anchor, Caption};
 use crate::layout::details::{Detail, outlines};
 use crate::scene_state::{Health, Kind, SceneState, Thing};
 
@@ -134,7 +134,7 @@ const fn about_health(health: Health) -> (&'static str, &'static str) {
 }
 
 fn explanation((name, what): (&str, &str), anchor: Anchor) -> Caption {
-    Caption { anchor, ..Caption::new(Topic::Explanation, Thing::Signal, &format!("{name}."), what) }
+    Caption::explanation(name, what, anchor)
 }
 
 /// Explains a detail at a point of it.

@@ -13,7 +13,7 @@ use crate::mark::Mark;
 use crate::policy::Expected;
 use crate::queue::{Waiter, Waiters, Why};
 use crate::scene_state::Thing;
-use crate::topbar::relative;
+use crate::words::relative;
 use crate::words::{
     counted, grouped, listed, minute, moment, node_name, node_names, ordinal, shape, span, unit, units_of,
 };

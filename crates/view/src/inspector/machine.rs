@@ -10,7 +10,7 @@ use crate::kubernetes;
 use crate::mark::Mark;
 use crate::resolve::has_power;
 use crate::scene_state::{SLOTS_PER_NODE, Thing};
-use crate::topbar::relative;
+use crate::words::relative;
 use crate::words::{
     counted, fault_name, grouped, moment, node_name, rack_name, shows_gpus, span, unit, unit_on, units_of,
     units_on,
