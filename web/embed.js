@@ -20,12 +20,12 @@
     :host([hidden]), [hidden] { display: none }
     div, iframe, button, img, i { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; border-radius: inherit }
     div, button { overflow: clip; font: 16px/1.3 system-ui, sans-serif; color: light-dark(#1a2230, #e9eef6); background: light-dark(#e9e8e4, #0a0f18) }
-    img { object-fit: cover }
-    img[src*="poster.svg?"] { opacity: .4 }
-    span, p { position: absolute; margin: 0; padding: 12px 16px; background: light-dark(#fff, #121a28); overflow-wrap: anywhere }
-    span { inset: 50% 16px auto; translate: 0 -50%; display: grid; gap: 8px; justify-items: center; width: fit-content; margin: auto; border-radius: 8px; outline: 1px solid #8884 }
-    p { inset: 0 0 auto; border-left: 4px solid #e55 }
-    b { padding: 12px 24px; border-radius: 8px; color: #1b1503; background: #f4c550 }
+    img { top: 68px; height: calc(100% - 68px); object-fit: cover }
+    img[src*="poster.svg?"] { opacity: .5 }
+    span, p { position: absolute; inset: 0 0 auto; margin: 0; padding: 12px 16px; background: light-dark(#fff, #121a28); text-align: start; overflow-wrap: anywhere }
+    span { display: grid; grid-template-columns: 1fr auto; gap: 0 16px; align-items: center }
+    p { inset: auto 0 0; border-left: 4px solid #e55 }
+    b { grid-row: span 2; padding: 12px 24px; border-radius: 8px; color: #1b1503; background: #f4c550 }
     button:hover { cursor: pointer; filter: brightness(1.05) }
     :focus-visible b { outline: 2px solid CanvasText; outline-offset: 2px }
     i { pointer-events: none; transition: color 1ms; border-color: color-mix(in srgb, currentcolor, currentcolor) }`;

@@ -195,7 +195,7 @@ async function embed(t, session, site) {
     await session.poll(`the poster under ${color} text`, async () => {
       const loaded = await engine.evaluate(() => Boolean(document.querySelector('switch-yard')?.shadowRoot?.querySelector('img')?.complete));
       const { data, width } = PNG.sync.read(await engine.screenshot());
-      return loaded && holds(data[4 * (20 * width + 20)]);
+      return loaded && holds(data[4 * (100 * width + 20)]);
     }, Boolean);
   }
   await untilPoster('black', (brightness) => brightness > 200);
