@@ -207,7 +207,7 @@ mod tests {
             assert_eq!(shown.shown, world.ledger().jobs.failed.to_string());
             world.operations().tally().clone()
         };
-        let rows = figures(&tally_with(Mode::Enforce), Some(&tally_with(Mode::Off)));
+        let rows = figures(&tally_with(Mode::Enforce), Some(&tally_with(Mode::Observe)));
         assert_eq!([&*rows[0].name, &rows[0].shown, &rows[0].other], ["Failed jobs", "1", "7"]);
     }
 }
