@@ -7,6 +7,7 @@ use switchyard_sim::ResourceTime;
 use super::context::Context;
 use super::options::Options;
 use super::scontrol::keyword;
+use super::times::second;
 use super::{Printed, refuse, sacct};
 
 pub(super) const OPTIONS: &str = "-n --noheader, -P --parsable2, -p --parsable, -T --tres=TRES, -t=UNIT";
@@ -83,6 +84,15 @@ pub(super) fn sreport(context: &Context<'_>, options: &Options<'_>) -> Printed {
         return refuse!("sreport: only {tres} usage is tracked on this cluster. Use -T {tres}.");
     }
     sacct::connect(context, "sreport")?;
+
+    if let Some(at) =
+        world.environment().initial.as_ref().map(|initial| second(initial.at)).filter(|at| *at > 0)
+    {
+        context.warn(&format!(
+            "(Jobs that ended before the snapshot at {} are unknown, so their time counts as idle.)",
+            context.calendar.moment(at)
+        ));
+    }
 
     let ledger = world.ledger();
     let names_tres = world.fleet().has_gpus() || options.has("-T");
@@ -194,6 +204,12 @@ mod tests {
         pass(&mut world, 570);
         // Job 7 has used 24 GPUs for nine minutes, and job 8 has held 8 for eight.
         assert_eq!(said(&world, "sreport -nP cluster utilization"), "test|gres/gpu|280|0|0|40|0|320\n");
+    }
+
+    #[test]
+    fn a_snapshot_s_report_warns_that_its_past_is_incomplete() {
+        let text = said(&crate::testing::snapshot_world(600), "sreport -nP cluster utilization");
+        assert!(text.contains("before the snapshot at 00:10:00 are unknown"), "{text}");
     }
 
     #[test]
