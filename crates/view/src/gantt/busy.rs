@@ -51,7 +51,7 @@ mod tests {
     fn the_strip_begins_with_what_held_then_and_ends_now() {
         let world = world(4, vec![job(1, "a", 1, 600, 3)], 95);
         let whole = Busy::of(&world, SimTime::ZERO);
-        assert_eq!((whole.now.as_str(), whole.points.first()), ("75.0 %", Some(&(0.0, 0.0))));
+        assert_eq!((whole.now.as_str(), whole.points.first()), ("75.0%", Some(&(0.0, 0.0))));
         let late = Busy::of(&world, SimTime::from_secs(94));
         let ends = [late.points.first(), late.points.last()].map(Option::<&_>::copied);
         assert_eq!(ends, [Some((94.0 / 3_600.0, 0.75)), Some((95.0 / 3_600.0, 0.75))]);

@@ -170,7 +170,7 @@ mod tests {
             "it starts when the leader hears that job 7 has ended"
         );
         assert!((kept.1 - kept.0 - 1.0 / 6.0).abs() < 1e-9 && next.0 >= kept.1 - 1e-9);
-        assert_eq!(lanes[2].why, "Needs 4 empty nodes; 1 is.");
+        assert_eq!(lanes[2].why, "Needs 4 nodes; 1 is free.");
     }
 
     #[test]
@@ -188,9 +188,6 @@ mod tests {
         let leader = world.leader().unwrap().0.id();
         world.apply(Command::CrashReplica(leader)).unwrap();
         let last = lanes(&world).pop().unwrap();
-        assert_eq!(
-            (last.job, last.stretches, &*last.why),
-            (JobId(8), vec![], "No leader: nobody can decide.")
-        );
+        assert_eq!((last.job, last.stretches, &*last.why), (JobId(8), vec![], "No leader to schedule it."));
     }
 }

@@ -52,12 +52,8 @@ pub(super) fn replica(world: &World, id: ReplicaId) -> Option<InspectorView> {
             if world.is_paused(host) {
                 view.say("is paused");
                 view.detail = log("It will catch up when it is resumed.");
-            } else if cut {
-                view.say(if is_isolated {
-                    "is isolated from the majority"
-                } else {
-                    "has lost a network link"
-                });
+            } else if is_isolated {
+                view.say("is isolated from the majority");
                 view.detail = log("It will catch up when the network heals.");
             }
         }
@@ -68,8 +64,10 @@ pub(super) fn replica(world: &World, id: ReplicaId) -> Option<InspectorView> {
     } else {
         note.clone_into(&mut view.evidence);
     }
-    if cut {
+    if is_isolated {
         view.chip("isolated", Tone::Bad, Some(Mark::Cut));
+    } else if cut {
+        view.chip("partly reachable", Tone::Warn, Some(Mark::Cut));
     }
     view.acts_of_hosts(world, cut);
     Some(view)

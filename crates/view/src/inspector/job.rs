@@ -15,7 +15,8 @@ use crate::queue::{Waiter, Waiters, Why};
 use crate::scene_state::Thing;
 use crate::topbar::relative;
 use crate::words::{
-    counted, grouped, listed, minute, moment, node_name, node_names, ordinal, shape, span, unit, units_of,
+    counted, counted_are, grouped, listed, minute, moment, node_name, node_names, ordinal, shape, span, unit,
+    units_of,
 };
 
 pub(super) fn view(world: &World, accounts: &Accounts, job: JobId) -> Option<InspectorView> {
@@ -139,7 +140,11 @@ fn pending(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorVi
     match expected {
         _ if why == Why::Starting => view.say("is starting"),
         _ if record.held => view.say("is on hold"),
-        _ if !bound.is_empty() => view.say("is only partially scheduled"),
+        _ if !bound.is_empty() => {
+            view.say("is only partially scheduled");
+            let pods = counted_are(bound.len() as u64, "pod");
+            view.detail = format!("{pods} bound and idle, waiting for the rest.");
+        }
         Expected::At(at) if at > now => say_start(view, place, &rounded_up(at, now), is_guaranteed),
         Expected::At(_) => view.say("is about to start"),
         Expected::Unknown(_) => view.say(format!("is {}", in_queue(place))),
@@ -206,11 +211,20 @@ pub(super) fn reason(why: &Why) -> String {
             let among = if short.among.is_some() { " among those it may use" } else { "" };
             format!("It needs {nodes}, and {free} free{among}.")
         }
+        Why::Starting => "It starts as soon as the decision is committed.".to_owned(),
+        Why::NoLeader => "There is no leader to schedule it.".to_owned(),
+        Why::Reason(Reason::Held) => "It will not start until an operator releases it.".to_owned(),
         _ => {
+            // The queue's table leaves the subject out.
             let sentence = why.sentence();
-            sentence
-                .strip_prefix("Needs ")
-                .map_or_else(|| sentence.clone(), |rest| format!("It needs {rest}"))
+            let (first, rest) = sentence.split_once(' ').unwrap_or_default();
+            match first {
+                "Needs" | "Fits," | "Can" | "Requests" | "Would" => {
+                    format!("It {} {rest}", first.to_lowercase())
+                }
+                "Queued" | "Waiting" => format!("It is {} {rest}", first.to_lowercase()),
+                _ => sentence,
+            }
         }
     }
 }

@@ -79,7 +79,7 @@ fn state(world: &World, id: NodeId, agent: &Agent, view: &mut InspectorView) {
         view.chip(broken, Tone::Bad, Some(Mark::of_fault(fault)));
     }
     if is_cut(world, Endpoint::Node(id)) {
-        view.chip("isolated", Tone::Bad, Some(Mark::Cut));
+        view.chip("partitioned", Tone::Bad, Some(Mark::Cut));
     }
     explain_state(world, id, agent, known, view);
 }
@@ -164,11 +164,19 @@ fn explain_state(world: &World, id: NodeId, agent: &Agent, known: NodeState, vie
             };
             let (busy, all) = usage(world, id);
             let unit = unit_on(world.fleet(), id);
-            (predicate, format!("Running jobs are using {busy} of its {}.", counted(all.into(), unit)))
+            (predicate, in_use(busy, all, unit))
         }
     };
     view.say(predicate);
     view.detail = detail;
+}
+
+fn in_use(busy: u32, all: u32, unit: &str) -> String {
+    let all = counted(all.into(), unit);
+    match busy {
+        0 => format!("It has {all}, and no jobs are running."),
+        _ => format!("It has {all}, with {} in use.", grouped(busy.into())),
+    }
 }
 
 /// How many of a node's GPUs (or CPUs) are in use, and how many it has.
@@ -320,8 +328,7 @@ pub(super) fn rack(world: &World, id: RackId) -> Option<InspectorView> {
         .map(|node| units_of(world.fleet(), &node.capacity))
         .sum();
     view.say(format!("has {up} of {} powered on", counted(rack.nodes.len() as u64, "node")));
-    view.detail =
-        format!("Running jobs are using {busy} of its {}.", counted(all.into(), unit(world.fleet())));
+    view.detail = in_use(busy, all, unit(world.fleet()));
     view.evidence = "Its nodes share a power feed and a leaf switch.".to_owned();
     view.fact("In use", format!("{busy} of {}", counted(all.into(), unit(world.fleet()))));
     for node in &rack.nodes {
@@ -337,7 +344,7 @@ pub(super) fn rack(world: &World, id: RackId) -> Option<InspectorView> {
     let cut = rack.nodes.iter().any(|node| is_cut(world, Endpoint::Node(*node)));
     if cut {
         view.detail = "A network partition separates some or all of its nodes from the leader.".to_owned();
-        view.chip("isolated", Tone::Bad, Some(Mark::Cut));
+        view.chip("partitioned", Tone::Bad, Some(Mark::Cut));
     }
     view.acts_of_hosts(world, cut);
     Some(view)

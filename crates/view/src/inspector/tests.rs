@@ -146,6 +146,8 @@ fn an_isolated_replica_keeps_its_log_unless_its_disk_is_faulty() {
     let isolated = view(&world, Thing::Replica(leader));
     assert_eq!(isolated.headline, format!("Replica {} is isolated from the majority.", leader.letter()));
     assert!(isolated.detail.starts_with("Its log is safe on disk"), "{}", isolated.detail);
+    let other = view(&world, Thing::Replica(ReplicaId((leader.0 + 1) % 5)));
+    assert!(other.headline.contains("is a follower"), "the majority is not isolated: {}", other.headline);
     world.apply(Command::BreakDisk { replica: leader, fault: DiskFault::Wiped }).unwrap();
     assert!(view(&world, Thing::Replica(leader)).detail.contains("may be lost"));
 }
@@ -241,7 +243,6 @@ fn every_caption_of_a_run_with_faults_fits_without_being_cut() {
     for kind in FaultKind::ALL {
         assert!(kind.about().chars().count() <= DETAIL_CHARS, "{}", kind.about());
     }
-    println!("{headlines:#?}");
 }
 
 #[test]

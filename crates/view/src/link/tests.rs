@@ -181,7 +181,7 @@ fn common_links_are_readable_and_long_ones_compressed() {
 #[test]
 fn both_spellings_of_color_are_one_key() {
     let read = |text| Link::read(text).unwrap().display.colours;
-    let utilization = Some(crate::colouring::Colouring::Utilisation);
+    let utilization = Some(Colouring::Utilisation);
     for text in [
         "color=utilization",
         "colour=utilisation",
@@ -224,33 +224,33 @@ fn numbers_are_clamped() {
 fn a_refusal_names_its_cause() {
     let scenario = |rest: &str| format!(r#"scenario={{"version":1,"name":"a",{rest}}}"#);
     for (text, cause) in [
-        ("v=2&z=other".to_owned(), "newer Switchyard (format 2)"),
-        ("top".to_owned(), "names no run"),
+        ("v=2&z=other".to_owned(), "newer version of Switchyard (format 2)"),
+        ("top".to_owned(), "doesn't describe a run"),
         ("t=NaN".to_owned(), "t is \"NaN\""),
-        ("i=1:heal,2:crash_no".to_owned(), "cut short: a part of i is \"2:crash_no\""),
-        ("i=1:crash_node:n32".to_owned(), "act at 1 s is refused (There is no node number 32"),
-        (r#"i=1:{"set_clock":{"of":"A","drift_ppm":-2147483648}}"#.to_owned(), "half a second"),
+        ("i=1:heal,2:crash_no".to_owned(), "incomplete: an item in i is \"2:crash_no\""),
+        ("i=1:crash_node:n32".to_owned(), "action at 1 s was rejected (Node index 32 is out of range"),
+        (r#"i=1:{"set_clock":{"of":"A","drift_ppm":-2147483648}}"#.to_owned(), "cannot exceed 50%"),
         ("lab=../index".to_owned(), "a name of letters"),
         ("lab=backfill&step=none".to_owned(), "choose one of look, guess"),
         ("lab=backfill&step=act&path=n".to_owned(), "the lab has changed"),
-        ("policy=best".to_owned(), "no policy \"best\""),
-        ("compare=best".to_owned(), "no policy \"best\""),
-        ("trace=00000000".to_owned(), "another one"),
+        ("policy=best".to_owned(), "unknown policy \"best\""),
+        ("compare=best".to_owned(), "unknown policy \"best\""),
+        ("trace=00000000".to_owned(), "a different trace"),
         ("t=1&".repeat(8_001), "32,000 characters"),
         (format!("z={}", packing::deflate(&"0".repeat(5_000_000))), "256 KiB"),
         (format!("i={}", "1:heal,".repeat(2_001)), "2,000 interventions"),
-        (format!("nodes=2048&i={}", "1:mute:A,".repeat(33)), "so many cuts"),
-        ("nodes=257&i=1:cut_link:*-*&t=2".to_owned(), "all links"),
-        (r#"i=1:{"weather":{"on":"*-*","set":{"latency_micros":0}}}"#.to_owned(), "without latency"),
+        (format!("nodes=2048&i={}", "1:mute:A,".repeat(33)), "this many network partitions"),
+        ("nodes=257&i=1:cut_link:*-*&t=2".to_owned(), "every link"),
+        (r#"i=1:{"weather":{"on":"*-*","set":{"latency_micros":0}}}"#.to_owned(), "zero latency"),
         (r#"t=1e6&i=9:{"hold":{"on":"*-*"}}"#.to_owned(), "50,000 messages"),
         (scenario(r#""workload":{"generate":{"name":"yard","jobs":5001,"seed":1}}"#), "5,000 jobs"),
         (scenario(r#""workload":{"jobs":[{"at":0,"nodes":2049,"runs":1,"limit":1}]}"#), "2,048 nodes"),
-        (scenario(r#""workload":{"trace":{"file":"a.swf"}}"#), "was not read"),
+        (scenario(r#""workload":{"trace":{"file":"a.swf"}}"#), "was not loaded"),
         (
             scenario(
                 r#""fleet":null,"workload":{"generate":{"name":"yard","jobs":1,"seed":1}},"timing":{"report_micros":31000}"#,
             ),
-            "1,000 reports",
+            "1,000 node heartbeats",
         ),
         (scenario(r#""timing":{"tick_micros":1}"#), "10 ms"),
     ] {
