@@ -1,7 +1,9 @@
 //! What happened, newest first.
 
-use egui::{Link, RichText, ScrollArea, TextWrapMode, Ui};
-use switchyard_view::events::{EventFilter, EventsView};
+use std::sync::Arc;
+
+use egui::{Align, Galley, Layout, Link, Rect, ScrollArea, TextStyle, Ui, UiBuilder, vec2};
+use switchyard_view::events::{EventFilter, EventLine, EventsView};
 use switchyard_view::intent::Intent;
 
 use crate::access::Accessible;
@@ -11,49 +13,64 @@ use crate::outbox::Outbox;
 use crate::overflow::note_overflow;
 use crate::widgets::muted;
 
+/// The height of a row with one line of text.
 const ROW: f32 = 22.0;
+/// Room for the mark between the time and the sentence, with its gaps.
+const MARK: f32 = 30.0;
+/// Room for the floating scroll bar.
+const SCROLL_BAR: f32 = 8.0;
 
-/// The lines.
+/// The events. Sentences wrap, so rows differ in height; only those near the viewport get widgets.
 pub(crate) fn events_ui(ui: &mut Ui, view: &EventsView, out: &mut Outbox) {
-    let rows = view.lines.len() + usize::from(!view.earlier.is_empty());
-    if rows == 0 {
-        ui.label(muted(ui, "Nothing of that kind has happened yet."));
+    if view.lines.is_empty() && view.earlier.is_empty() {
+        ui.label(muted(ui, "No matching events yet."));
         return;
     }
     ui.spacing_mut().item_spacing.y = 0.0;
-    let list = ScrollArea::vertical().auto_shrink(false).show_rows(ui, ROW, rows, |ui, range| {
-        for place in range {
-            ui.horizontal(|ui| {
-                ui.set_height(ROW);
-                ui.style_mut().wrap_mode = Some(TextWrapMode::Truncate);
-                let Some(line) = view.lines.get(place) else {
-                    ui.label(muted(ui, &view.earlier));
-                    return;
-                };
-                let time = Link::new(muted(ui, &line.at).monospace());
-                if scroll_to_if_focused(ui.add(time)).explained("Go to that moment").clicked() {
-                    out.send(Intent::Pause);
-                    out.send(Intent::Seek { secs: line.secs });
-                }
-                mark_ui(ui, line.mark);
-                match line.thing {
-                    Some(thing) => {
-                        let words = RichText::new(&line.words).color(ui.visuals().text_color());
-                        if scroll_to_if_focused(ui.add(Link::new(words)))
-                            .explained("Select what it is about")
-                            .clicked()
-                        {
-                            out.send(Intent::Select(Some(thing)));
-                        }
-                    }
-                    None => {
-                        ui.label(&line.words);
-                    }
-                }
-            });
+    let (font, colour) = (TextStyle::Body.resolve(ui.style()), ui.visuals().text_color());
+    let time_font = TextStyle::Monospace.resolve(ui.style());
+    let indent = ui.painter().layout_no_wrap("00:00:00.000".to_owned(), time_font, colour).size().x + MARK;
+    let list = ScrollArea::vertical().auto_shrink(false).show_viewport(ui, |ui, viewport| {
+        let (origin, width) = (ui.cursor().min, ui.available_width());
+        // A row beyond each edge gives the Tab key somewhere to go.
+        let near = viewport.y_range().expand(ROW);
+        let mut top = 0.0;
+        for (place, line) in view.lines.iter().enumerate() {
+            let wrap = (width - indent - SCROLL_BAR).max(60.0);
+            let words = ui.painter().layout(line.words.clone(), font.clone(), colour, wrap);
+            let height = (words.size().y + 6.0).max(ROW);
+            if top + height >= near.min && top <= near.max {
+                let rect = Rect::from_min_size(origin + vec2(0.0, top + 3.0), vec2(width, height - 3.0));
+                let row =
+                    UiBuilder::new().id_salt(place).max_rect(rect).layout(Layout::left_to_right(Align::Min));
+                line_ui(&mut ui.new_child(row), line, words, out);
+            } else {
+                ui.skip_ahead_auto_ids(1);
+            }
+            top += height;
+        }
+        ui.allocate_space(vec2(width, top));
+        if !view.earlier.is_empty() {
+            ui.label(muted(ui, &view.earlier));
         }
     });
     note_overflow(ui, &list);
+}
+
+fn line_ui(ui: &mut Ui, line: &EventLine, words: Arc<Galley>, out: &mut Outbox) {
+    let time = Link::new(muted(ui, &line.at).monospace());
+    if scroll_to_if_focused(ui.add(time)).explained("Jump to this time").clicked() {
+        out.send(Intent::Pause);
+        out.send(Intent::Seek { secs: line.secs });
+    }
+    mark_ui(ui, line.mark);
+    let Some(thing) = line.thing else {
+        ui.label(words);
+        return;
+    };
+    if scroll_to_if_focused(ui.add(Link::new(words))).explained("Select the affected object").clicked() {
+        out.send(Intent::Select(Some(thing)));
+    }
 }
 
 /// Which events are shown; from the right.

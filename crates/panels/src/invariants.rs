@@ -12,7 +12,7 @@ use crate::focus::KeyboardScroll;
 use crate::marks::mark_ui;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, muted, rule, small, toggle};
+use crate::widgets::{medium_font, muted, rule, toggle};
 
 /// The share of the width that the invariants have beside their rules.
 const INVARIANTS: f32 = 0.5;
@@ -23,9 +23,9 @@ pub(crate) fn invariants_ui(ui: &mut Ui, view: &InvariantsView, out: &mut Outbox
     ui.spacing_mut().item_spacing.y = 4.0;
     if wide {
         ui.horizontal_top(|ui| {
-            column(ui, INVARIANTS, |ui| drop(ui.label(small(ui, "What must always hold"))));
-            let words = "Sabotage: break a rule that protects it, and see what comes of it";
-            column(ui, 1.0 - INVARIANTS, |ui| drop(ui.label(small(ui, words))));
+            column(ui, INVARIANTS, |ui| drop(ui.label(muted(ui, "Invariant"))));
+            let words = "Sabotage: disable a rule that protects it and see what happens";
+            column(ui, 1.0 - INVARIANTS, |ui| drop(ui.label(muted(ui, words))));
         });
         rule(ui);
     }
@@ -39,7 +39,7 @@ pub(crate) fn invariants_ui(ui: &mut Ui, view: &InvariantsView, out: &mut Outbox
             } else {
                 invariant(ui, row, out);
                 if !row.rules.is_empty() {
-                    ui.label(small(ui, "Sabotage: break a rule that protects it"));
+                    ui.label(muted(ui, "Sabotage: disable a rule that protects it"));
                 }
                 rules(ui, row, out);
             }
@@ -59,17 +59,17 @@ fn column(ui: &mut Ui, share: f32, add: impl FnOnce(&mut Ui)) {
 }
 
 fn invariant(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
-    ui.horizontal_wrapped(|ui| {
+    ui.horizontal(|ui| {
         mark_ui(ui, if row.broke.is_none() { Mark::Check } else { Mark::Cross })
-            .reads(|| if row.broke.is_none() { "Holds:" } else { "Broke:" }.to_owned());
-        ui.label(RichText::new(row.name).font(medium_font(13.0)));
-        ui.label(muted(ui, row.statement));
+            .reads(|| if row.broke.is_none() { "Holds:" } else { "Violated:" }.to_owned());
+        ui.add(Label::new(RichText::new(row.name).font(medium_font(14.0))).wrap());
     });
+    ui.label(row.statement);
     if let Some(broke) = &row.broke {
         let bad = UiColours::of(ui).bad;
-        ui.horizontal_wrapped(|ui| {
-            let words = RichText::new(format!("Broke at {}", broke.clock)).color(bad);
-            if ui.button(words).on_hover_text("Go to that moment").clicked() {
+        ui.vertical(|ui| {
+            let words = RichText::new(format!("Violated at {}", broke.clock)).color(bad);
+            if ui.button(words).on_hover_text("Jump to this time").clicked() {
                 out.send(Intent::Pause);
                 out.send(Intent::Seek { secs: broke.secs });
             }
@@ -82,12 +82,12 @@ fn rules(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
     for &(rule, broken) in &row.rules {
         let response = ui.horizontal(|ui| {
             let switch = toggle(ui, broken, rule.word(), UiColours::of(ui).bad)
-                .with_node(|node| node.set_description(format!("Breaks this rule: {}", rule.rule())));
+                .with_node(|node| node.set_description(format!("Disables this rule: {}", rule.rule())));
             switch.union(sentence(ui, rule, broken))
         });
         let (hint, intent) = match broken {
-            true => ("Keep this rule again; what came of it stays", Intent::MendRule(rule)),
-            false => ("Break this rule on purpose, from now on", Intent::BreakRule(rule)),
+            true => ("Re-enable this rule. Any damage already done remains.", Intent::MendRule(rule)),
+            false => ("Disable this rule from now on", Intent::BreakRule(rule)),
         };
         if response.inner.on_hover_text(hint).clicked() {
             out.send(intent);
@@ -97,7 +97,7 @@ fn rules(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
 
 fn sentence(ui: &mut Ui, rule: Sabotage, broken: bool) -> egui::Response {
     let words = match broken {
-        true => RichText::new(format!("Broken: {}", rule.rule())).color(UiColours::of(ui).bad),
+        true => RichText::new(format!("Disabled: {}", rule.rule())).color(UiColours::of(ui).bad),
         false => muted(ui, rule.rule()),
     };
     ui.add(Label::new(words).wrap().sense(Sense::CLICK))

@@ -5,11 +5,12 @@ use switchyard_view::intent::Intent;
 use switchyard_view::message::{MessageRow, MessageView, Shape};
 use switchyard_view::raft::RaftView;
 use switchyard_view::timeline::StopCondition;
+use switchyard_view::words::counted;
 
 use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, muted, small, strong, strong_font};
+use crate::widgets::{medium_font, muted, strong, strong_font};
 
 /// Height of a row; more where fingers are expected.
 const ROW: f32 = 22.0;
@@ -17,11 +18,11 @@ const ROW: f32 = 22.0;
 /// The messages under way. A click stops time at the moment that is shown, and reads the message.
 pub(crate) fn messages_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
     if view.messages.is_empty() {
-        ui.add(Label::new(muted(ui, "No replica has a message for another on its way now.")).wrap());
+        ui.add(Label::new(muted(ui, "No Raft messages are in flight.")).wrap());
         next_ui(ui, out);
         return;
     }
-    ui.label(small(ui, format!("On their way: {}", view.messages.len())));
+    ui.label(muted(ui, format!("{} in flight", counted(view.messages.len() as u64, "Raft message"))));
     ui.spacing_mut().item_spacing.y = 0.0;
     let height = ROW.max(ui.spacing().interact_size.y - 4.0);
     let reading = view.message.as_ref().map(|message| message.number);
@@ -36,7 +37,7 @@ pub(crate) fn messages_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
 
 /// Goes on until replicas say something to each other.
 pub(crate) fn next_ui(ui: &mut Ui, out: &mut Outbox) {
-    let hint = "Go on until a replica sends entries, an answer or a vote, and stop there";
+    let hint = "Run until the next Raft message other than a heartbeat, then pause";
     if ui.button("Next message").on_hover_text(hint).clicked() {
         out.send(Intent::RunTo(StopCondition::Word));
     }
@@ -82,7 +83,7 @@ pub(crate) fn message_ui(ui: &mut Ui, message: &MessageView, out: &mut Outbox) {
     ui.horizontal(|ui| {
         ui.label(strong(message.title, 14.0));
         ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
-            if ui.button("Done").on_hover_text("Put the message away").clicked() {
+            if ui.button("Done").on_hover_text("Close this message").clicked() {
                 out.send(Intent::ReadMessage(None));
             }
         });
@@ -91,7 +92,7 @@ pub(crate) fn message_ui(ui: &mut Ui, message: &MessageView, out: &mut Outbox) {
     ui.add_space(2.0);
     Grid::new("fields").num_columns(2).spacing(vec2(12.0, 1.0)).min_row_height(15.0).show(ui, |ui| {
         for (name, value) in &message.fields {
-            ui.label(small(ui, *name));
+            ui.label(muted(ui, *name));
             ui.add(Label::new(egui::RichText::new(value).font(medium_font(12.0))).wrap());
             ui.end_row();
         }

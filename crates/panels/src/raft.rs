@@ -1,15 +1,16 @@
 //! The logs of all replicas side by side, painted as cells, with the messages between them.
 
+use std::sync::Arc;
+
 use egui::{
-    Align, Align2, CornerRadius, Layout, Rect, ScrollArea, Sense, Shape, Stroke, StrokeKind, Ui, Vec2, pos2,
-    vec2,
+    Align, Align2, CornerRadius, Galley, Layout, Pos2, Rect, ScrollArea, Sense, Shape, Stroke, StrokeKind,
+    Ui, Vec2, pos2, vec2,
 };
 use switchyard_view::intent::Intent;
 use switchyard_view::mark::Mark;
-use switchyard_view::panel_layout::MIDDLE;
 use switchyard_view::raft::{Cell, RaftRow, RaftView, Safety};
 use switchyard_view::scene_state::Thing;
-use switchyard_view::words::counted;
+use switchyard_view::words::{counted, grouped};
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
@@ -17,31 +18,38 @@ use crate::marks::paint_mark;
 use crate::message::{aside_ui, message_ui, messages_ui};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, strong_font};
+use crate::widgets::{medium_font, rule, strong_font};
 
 /// Width of a cell with its gap.
-const CELL: f32 = 41.0;
-/// Width of the names on the left.
-const NAMES: f32 = 138.0;
-/// Height of bands and indexes on top.
-const HEAD: f32 = 32.0;
-/// Height of the legend below.
-const FOOT: f32 = 18.0;
+const CELL: f32 = 50.0;
+/// Width of the replica names on the left, with and without the time left on their election timers.
+const NAMES: f32 = 146.0;
+const SHORT_NAMES: f32 = 110.0;
+/// Below this width, the names give up room to the log.
+const NARROW: f32 = 440.0;
+/// Height of the term bands and indexes on top.
+const HEAD: f32 = 36.0;
+/// Height of a line of text below the logs.
+const LINE: f32 = 18.0;
 
 /// Width of the list of messages beside the logs.
-const MESSAGES: f32 = 176.0;
-/// Width of a message that is read closely.
+const MESSAGES: f32 = 230.0;
+/// Width of the selected message.
 const MESSAGE: f32 = 290.0;
+/// From this width on, the messages fit beside the logs.
+const WIDE: f32 = 900.0;
 
-/// The logs, and the messages between them: beside them, or below where there is no room.
+/// The logs, with the messages below them or, in a wide panel, beside them.
 pub(crate) fn raft_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
     let height = ui.available_height();
-    if ui.available_width() < MIDDLE {
+    if ui.available_width() < WIDE {
         ScrollArea::vertical().auto_shrink(false).show_with_keys(ui, |ui| {
             if let Some(message) = &view.message {
-                message_ui(ui, message, out);
+                ui.scope(|ui| message_ui(ui, message, out));
+                rule(ui);
             }
-            logs(ui, view, height.min(6.0 * 30.0), out);
+            logs(ui, view, height, out);
+            rule(ui);
             messages_ui(ui, view, out);
         });
         return;
@@ -58,26 +66,58 @@ pub(crate) fn raft_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
 }
 
 pub(crate) fn logs(ui: &mut Ui, view: &RaftView, height: f32, out: &mut Outbox) {
-    let row = ((height - HEAD - FOOT) / view.rows.len().max(1) as f32).clamp(19.0, 30.0);
-    let height = HEAD + FOOT + row * view.rows.len() as f32;
-    let (rect, response) = ui.allocate_exact_size(vec2(ui.available_width(), height), Sense::hover());
+    let (width, colours) = (ui.available_width(), UiColours::of(ui));
+    let legend = legend_items(ui, width);
+    let legend_height = legend.last().map_or(0.0, |item| item.offset.y + LINE);
+    let around = HEAD + LINE + legend_height;
+    let row = ((height - around) / view.rows.len().max(1) as f32).clamp(20.0, 30.0);
+    let (rect, response) =
+        ui.allocate_exact_size(vec2(width, around + row * view.rows.len() as f32), Sense::hover());
     response.picture(|| {
-        format!("The logs of the control computers: {} agreed", counted(view.committed, "decision"))
+        format!("The logs of the Raft replicas, with {} committed", counted(view.committed, "entry"))
     });
-    let fit = ((rect.width() - NAMES) / CELL).floor().max(1.0) as usize;
-    let sheet = Sheet { rect, row, skip: view.columns.saturating_sub(fit), colours: UiColours::of(ui) };
+    let names = if width < NARROW { SHORT_NAMES } else { NAMES };
+    let fit = ((width - names) / CELL).floor().max(1.0) as usize;
+    let sheet = Sheet { rect, row, names, skip: view.columns.saturating_sub(fit), colours };
     sheet.bands(ui, view);
     for (number, replica) in view.rows.iter().enumerate() {
         sheet.replica(ui, view, number, replica, out);
     }
     sheet.on_its_way(ui, view);
-    let taken = sheet.committed(ui, view);
-    sheet.legend(ui, view, taken.unwrap_or(Rect::NOTHING));
+    sheet.committed(ui, view);
+    sheet.legend(ui, view, legend);
+}
+
+struct LegendItem {
+    /// The kind of cell that it explains, or none for the match index marker.
+    safety: Option<Safety>,
+    words: Arc<Galley>,
+    offset: Vec2,
+}
+
+/// Lays the legend out in as many lines as `width` requires.
+fn legend_items(ui: &Ui, width: f32) -> [LegendItem; 4] {
+    let mut next = Vec2::ZERO;
+    [
+        (Some(Safety::Committed), "Committed"),
+        (Some(Safety::Durable), "On disk"),
+        (Some(Safety::Volatile), "In memory only"),
+        (None, "Matches the leader up to here"),
+    ]
+    .map(|(safety, words)| {
+        let words = ui.painter().layout_no_wrap(words.to_owned(), medium_font(12.0), UiColours::of(ui).muted);
+        let needed = 21.0 + words.size().x;
+        let offset = if next.x + needed > width { vec2(0.0, next.y + LINE) } else { next };
+        next = offset + vec2(needed + 14.0, 0.0);
+        LegendItem { safety, words, offset }
+    })
 }
 
 struct Sheet {
     rect: Rect,
     row: f32,
+    /// Width of the replica names.
+    names: f32,
     /// Columns on the left that there is no room for.
     skip: usize,
     colours: &'static UiColours,
@@ -85,7 +125,7 @@ struct Sheet {
 
 impl Sheet {
     fn x(&self, column: usize) -> f32 {
-        self.rect.left() + NAMES + column.saturating_sub(self.skip) as f32 * CELL
+        self.rect.left() + self.names + column.saturating_sub(self.skip) as f32 * CELL
     }
 
     fn y(&self, number: usize) -> f32 {
@@ -104,27 +144,27 @@ impl Sheet {
             for column in columns {
                 for (place, term) in band.terms.iter().enumerate() {
                     let corner = pos2(self.x(column) + place as f32 * width, self.rect.top());
-                    let rect = Rect::from_min_size(corner, vec2(width, 14.0));
+                    let rect = Rect::from_min_size(corner, vec2(width, 16.0));
                     ui.painter().rect_filled(rect, CornerRadius::same(2), self.colours.term(*term));
-                    let (at, align, words) = match is_shared {
+                    let (at, align, words) = match is_shared || (width < CELL && *term > 9) {
                         true => (rect.center(), Align2::CENTER_CENTER, term.to_string()),
                         false => {
                             (rect.left_center() + vec2(5.0, 0.0), Align2::LEFT_CENTER, format!("term {term}"))
                         }
                     };
                     let clip = ui.painter().with_clip_rect(rect);
-                    clip.text(at, align, words, medium_font(11.0), self.colours.on_term);
+                    clip.text(at, align, words, medium_font(12.0), self.colours.on_term);
                 }
             }
         }
         for column in self.skip..view.columns {
-            let at = pos2(self.x(column) + CELL / 2.0 - 1.0, self.rect.top() + 24.0);
+            let at = pos2(self.x(column) + CELL / 2.0 - 1.0, self.rect.top() + 27.0);
             let index = view.first + column as u64;
             ui.painter().text(
                 at,
                 Align2::CENTER_CENTER,
                 index.to_string(),
-                medium_font(11.0),
+                medium_font(12.0),
                 self.colours.muted,
             );
         }
@@ -132,20 +172,33 @@ impl Sheet {
 
     fn replica(&self, ui: &mut Ui, view: &RaftView, number: usize, row: &RaftRow, out: &mut Outbox) {
         let y = self.y(number);
-        let names = Rect::from_min_size(pos2(self.rect.left(), y), vec2(NAMES - 6.0, self.row - 3.0));
+        let names = Rect::from_min_size(pos2(self.rect.left(), y), vec2(self.names - 6.0, self.row - 3.0));
         let response = ui.interact(names, ui.id().with(("replica", number)), Sense::click());
-        let name = format!("Replica {}, {}", row.letter, row.role);
+        let name = format!("Replica {} ({})", row.letter, row.role);
         response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::Button, true, &name));
         if response.hovered() || response.has_focus() {
             ui.painter().rect_filled(names, CornerRadius::same(4), self.colours.panel_alt);
         }
         self.name(ui, names, row);
-        let about = format!(
-            "{}: term {}, committed {}, applied {}, on disk {}",
-            row.letter, row.term, row.commit, row.applied, row.durable
-        );
+        let on_disk = format!("{} on disk", counted(row.durable, "entry"));
+        let about = match row.mark {
+            Some(Mark::Cross) => format!("Replica {} is down, with {on_disk}.", row.letter),
+            _ => format!(
+                "Replica {} is in term {}, with {on_disk}, {} committed and {} applied.",
+                row.letter,
+                row.term,
+                grouped(row.commit),
+                grouped(row.applied)
+            ),
+        };
         if response.explained(&about).clicked() {
             out.send(Intent::Select(Some(Thing::Replica(row.id))));
+        }
+        // A replica that has fallen behind the visible columns must not look as if it had lost its log.
+        if row.durable > 0 && row.cells.iter().skip(self.skip).all(|cell| *cell == Cell::Empty) {
+            let (at, words) = (pos2(self.x(0), names.center().y), format!("Behind, with {on_disk}"));
+            ui.painter().text(at, Align2::LEFT_CENTER, words, medium_font(12.0), self.colours.muted);
+            return;
         }
         for column in self.skip..view.columns {
             let at = pos2(self.x(column), y);
@@ -157,9 +210,7 @@ impl Sheet {
         }
         if let Some(matched) = row.matched.filter(|matched| *matched >= view.first + self.skip as u64) {
             let column = (matched - view.first) as usize;
-            let tip = pos2(self.x(column) + CELL - 1.5, y + self.row - 7.0);
-            let wedge = vec![tip, tip + vec2(-4.0, 6.0), tip + vec2(4.0, 6.0)];
-            ui.painter().add(Shape::convex_polygon(wedge, self.colours.text, Stroke::NONE));
+            self.match_marker(ui, pos2(self.x(column) + CELL - 1.5, y + self.row - 7.0));
         }
     }
 
@@ -175,9 +226,9 @@ impl Sheet {
             self.colours.text,
         );
         painter.text(
-            pos2(rect.left() + 20.0, middle),
+            pos2(rect.left() + 17.0, middle),
             Align2::LEFT_CENTER,
-            row.role,
+            format!("({})", row.role),
             medium_font(12.0),
             self.colours.muted,
         );
@@ -189,8 +240,10 @@ impl Sheet {
             (Some(left), _) => ring(ui, at, left, self.colours),
             (None, _) => {}
         }
-        let at = pos2(rect.left() + 104.0, middle);
-        painter.text(at, Align2::LEFT_CENTER, &row.timer_words, medium_font(11.0), self.colours.muted);
+        if self.names >= NAMES {
+            let at = pos2(rect.left() + 104.0, middle);
+            painter.text(at, Align2::LEFT_CENTER, &row.timer_words, medium_font(12.0), self.colours.muted);
+        }
     }
 
     fn cell(&self, ui: &Ui, rect: Rect, cell: Cell) {
@@ -204,7 +257,7 @@ impl Sheet {
             }
             Cell::InSnapshot => {
                 painter.rect_filled(rect, round, self.colours.panel_alt);
-                let font = medium_font(11.0);
+                let font = medium_font(12.0);
                 painter.text(rect.center(), Align2::CENTER_CENTER, "snap", font, self.colours.muted);
             }
             Cell::Entry { term, word, safety } => {
@@ -216,7 +269,7 @@ impl Sheet {
                 };
                 painter.rect(rect, round, fill, Stroke::new(1.8, edge), StrokeKind::Inside);
                 let clip = painter.with_clip_rect(rect);
-                clip.text(rect.center(), Align2::CENTER_CENTER, word, medium_font(11.0), words);
+                clip.text(rect.center(), Align2::CENTER_CENTER, word, medium_font(12.0), words);
             }
         }
     }
@@ -236,92 +289,74 @@ impl Sheet {
         let corners =
             [rect.left_top(), rect.right_top(), rect.right_bottom(), rect.left_bottom(), rect.left_top()];
         ui.painter().extend(Shape::dashed_line(&corners, Stroke::new(1.8, self.colours.accent), 4.0, 3.0));
-        let words = if rect.width() > 60.0 { "on its way" } else { "comes" };
         ui.painter().text(
             rect.center(),
             Align2::CENTER_CENTER,
-            words,
-            medium_font(11.0),
+            "in flight",
+            medium_font(12.0),
             self.colours.accent,
         );
     }
 
     /// One line through all logs: what is left of it is safe.
-    fn committed(&self, ui: &Ui, view: &RaftView) -> Option<Rect> {
-        let column = (view.committed + 1).checked_sub(view.first)? as usize;
+    fn committed(&self, ui: &Ui, view: &RaftView) {
+        let Some(column) = (view.committed + 1).checked_sub(view.first) else { return };
+        let column = column as usize;
         if column < self.skip || view.rows.is_empty() {
-            return None;
+            return;
         }
         let x = self.x(column) - 1.5;
         let bottom = self.y(view.rows.len());
-        ui.painter().vline(x, self.rect.top() + 16.0..=bottom, Stroke::new(2.0, self.colours.text));
-        let words = format!("{} agreed", counted(view.committed, "decision"));
-        // Near the edge the words end at the line instead of standing under it.
-        let (at, anchor) = match self.rect.right() - x < 66.0 {
-            true => (pos2(x + 2.0, bottom + 1.0), Align2::RIGHT_TOP),
-            false => (pos2(x, bottom + 1.0), Align2::CENTER_TOP),
-        };
-        Some(ui.painter().text(at, anchor, words, strong_font(11.5), self.colours.text))
+        ui.painter().vline(x, self.rect.top() + 18.0..=bottom, Stroke::new(2.0, self.colours.text));
+        let words = format!("{} committed", counted(view.committed, "entry"));
+        let words = ui.painter().layout_no_wrap(words, strong_font(12.0), self.colours.text);
+        let left = (x - words.size().x / 2.0).min(self.rect.right() - words.size().x);
+        ui.painter().galley(pos2(left, bottom + 1.0), words, self.colours.text);
     }
 
-    /// As many entries as have room beside the words that have `taken` theirs.
-    fn legend(&self, ui: &Ui, view: &RaftView, taken: Rect) {
+    fn legend(&self, ui: &Ui, view: &RaftView, items: [LegendItem; 4]) {
         let term = view.bands.last().and_then(|band| band.terms.last().copied()).unwrap_or(1);
-        let y = self.rect.bottom() - FOOT / 2.0;
-        let mut x = self.rect.left() + 4.0;
-        let words = [
-            (Some(Safety::Committed), "known there as agreed"),
-            (Some(Safety::Durable), "only on disk"),
-            (Some(Safety::Volatile), "not on disk yet"),
-            (None, "the same up to here, as the leader knows"),
-        ];
-        for (safety, words) in words {
-            let words = ui.painter().layout_no_wrap(words.to_owned(), medium_font(11.0), self.colours.muted);
-            let width = 21.0 + words.size().x;
-            if x < taken.right() + 14.0 && x + width + 8.0 > taken.left() {
-                x = taken.right() + 14.0;
-            }
-            if x + width > self.rect.right() {
-                return;
-            }
+        let origin = pos2(self.rect.left(), self.y(view.rows.len()) + 1.5 * LINE);
+        for LegendItem { safety, words, offset } in items {
+            let at = origin + offset;
             match safety {
                 Some(safety) => {
-                    let rect = Rect::from_center_size(pos2(x + 8.0, y), vec2(16.0, 10.0));
+                    let rect = Rect::from_center_size(at + vec2(8.0, 0.0), vec2(16.0, 10.0));
                     self.cell(ui, rect, Cell::Entry { term, word: "", safety });
                 }
-                None => {
-                    let tip = pos2(x + 8.0, y - 3.0);
-                    let wedge = vec![tip, tip + vec2(-4.0, 6.0), tip + vec2(4.0, 6.0)];
-                    ui.painter().add(Shape::convex_polygon(wedge, self.colours.text, Stroke::NONE));
-                }
+                None => self.match_marker(ui, at + vec2(8.0, -3.0)),
             }
-            ui.painter().galley(pos2(x + 21.0, y - words.size().y / 2.0), words, self.colours.muted);
-            x += width + 14.0;
+            ui.painter().galley(at + vec2(21.0, -words.size().y / 2.0), words, self.colours.muted);
         }
+    }
+
+    fn match_marker(&self, ui: &Ui, tip: Pos2) {
+        let wedge = vec![tip, tip + vec2(-4.0, 6.0), tip + vec2(4.0, 6.0)];
+        ui.painter().add(Shape::convex_polygon(wedge, self.colours.text, Stroke::NONE));
     }
 }
 
 fn cell_in_words(view: &RaftView, column: usize, cell: Cell) -> String {
     let index = view.first + column as u64;
     let (term, safety) = match cell {
-        Cell::Empty => return format!("Entry {index} is not there yet."),
-        Cell::InSnapshot => return format!("Entry {index} is part of a snapshot on the disk."),
+        Cell::Empty => return format!("This replica does not have entry {index} yet."),
+        Cell::InSnapshot => return format!("Entry {index} has been compacted into a snapshot."),
         Cell::Entry { term, safety, .. } => (term, safety),
     };
     let safety = match safety {
-        Safety::Committed => "known as committed here",
-        Safety::Durable => "on this disk",
-        Safety::Volatile => "not on this disk yet",
+        Safety::Committed => "committed",
+        Safety::Durable => "on disk",
+        Safety::Volatile => "in memory only",
     };
     let said = match view.entries.get(column).and_then(Option::as_ref) {
         Some((written, said)) if *written == term => said.as_str(),
-        _ => "Another leader wrote something else in this place; one of the two will go.",
+        _ => "Another leader wrote a different entry at this index. One of the two will be overwritten.",
     };
     format!("Entry {index}, term {term}, {safety}\n{said}")
 }
 
 /// An election timer: a ring that empties.
-fn ring(ui: &Ui, at: egui::Pos2, left: f32, colours: &UiColours) {
+fn ring(ui: &Ui, at: Pos2, left: f32, colours: &UiColours) {
     ui.painter().circle_stroke(at, 7.0, Stroke::new(1.4, colours.line_strong));
     let steps = (24.0 * left).ceil().max(1.0) as usize;
     let point = |step: usize| {
@@ -330,3 +365,7 @@ fn ring(ui: &Ui, at: egui::Pos2, left: f32, colours: &UiColours) {
     };
     ui.painter().add(Shape::line((0..=steps).map(point).collect(), Stroke::new(2.4, colours.text)));
 }
+
+#[cfg(test)]
+#[path = "side_panel_tests.rs"]
+mod side_panel_tests;

@@ -1,7 +1,10 @@
 //! The terminal: what was printed, and the line that is typed.
 
+use egui::style::ScrollStyle;
 use egui::text::{CCursor, CCursorRange};
-use egui::{Button, EventFilter, FontId, Id, Key, Label, RichText, ScrollArea, TextEdit, Ui, vec2};
+use egui::{
+    Button, Color32, EventFilter, FontId, Id, Key, Label, RichText, ScrollArea, TextEdit, TextStyle, Ui, vec2,
+};
 use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::keymap::key_for;
 use switchyard_view::terminal::{PROMPT, TerminalView};
@@ -11,11 +14,8 @@ use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 use crate::widgets::muted;
 
-/// Lines that a click enters; the first two only where there is room.
-const SHORTCUTS: [&str; 5] = ["sdiag", "sacct", "help", "squeue", "sinfo"];
-
 /// Stands in place of the prompt while a command hangs.
-const WAITING: &str = "(no answer yet; Enter gives up) ";
+const WAITING: &str = "(waiting; press Enter to cancel) ";
 
 /// The line that is being typed.
 #[derive(Clone, Default)]
@@ -30,8 +30,10 @@ struct Typed {
 }
 
 pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, out: &mut Outbox) {
-    let font = FontId::monospace(12.5);
-    let row = 22.0;
+    let font = FontId::monospace(12.0);
+    let row = ui.spacing().interact_size.y;
+    // Tables keep their columns instead of wrapping, so a scroll bar has to show that there is more to the right.
+    ui.spacing_mut().scroll = ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
     ui.spacing_mut().item_spacing.y = 0.0;
     let height = (ui.available_height() - row).max(row);
     let whole = ui.available_rect_before_wrap();
@@ -39,7 +41,7 @@ pub(crate) fn terminal_ui(ui: &mut Ui, view: &TerminalView, out: &mut Outbox) {
         if view.transcript.is_empty() {
             ui.label(muted(
                 ui,
-                "The operator's tools, answered from this cluster. Tab completes, help lists them; Esc gives the keys back to the page.",
+                "Run commands such as squeue and sinfo against this cluster. Type help for a list. Press Tab to complete a command, or Esc to leave the terminal.",
             ));
         } else {
             ui.add(
@@ -122,11 +124,20 @@ fn cursor_to_end(ui: &Ui, field: Id, line: &str) {
 /// What a click enters, and a way to take all of it along; from the right.
 pub(crate) fn shortcuts_ui(ui: &mut Ui, view: &TerminalView, roomy: bool, out: &mut Outbox) {
     let copy = Button::new("Copy");
-    let copied = ui.add_enabled(!view.transcript.is_empty(), copy).on_hover_text("Copy all that was printed");
+    let copied = ui.add_enabled(!view.transcript.is_empty(), copy).on_hover_text("Copy the terminal output");
     if copied.clicked() {
         ui.copy_text(view.transcript.clone());
     }
-    for line in SHORTCUTS.into_iter().skip(if roomy { 0 } else { 2 }) {
+    // The most useful commands come first, so they are the ones that stay when there is little room.
+    let (font, mut room) = (TextStyle::Monospace.resolve(ui.style()), ui.available_width());
+    let padding = 2.0 * ui.spacing().button_padding.x + ui.spacing().item_spacing.x;
+    let fits = |line: &&&str| {
+        room -=
+            ui.painter().layout_no_wrap((**line).to_owned(), font.clone(), Color32::WHITE).size().x + padding;
+        room >= 0.0
+    };
+    let shown = view.suggestions.iter().take(if roomy { 5 } else { 3 }).take_while(fits).count();
+    for &line in view.suggestions[..shown].iter().rev() {
         if ui.button(RichText::new(line).monospace()).clicked() {
             out.send(Intent::Enter(line.into()));
         }

@@ -11,7 +11,7 @@ use crate::widgets::medium_font;
 pub(super) fn busy_ui(ui: &Ui, view: &Busy, scale: &Scale, strip: Rect) {
     let colours = UiColours::of(ui);
     let name = pos2(strip.left() - 6.0, strip.center().y);
-    ui.painter().text(name, Align2::RIGHT_CENTER, "busy", medium_font(11.0), colours.muted);
+    ui.painter().text(name, Align2::RIGHT_CENTER, "In use", medium_font(12.0), colours.muted);
     let painter = ui.painter_at(strip);
     painter.rect_filled(strip, CornerRadius::ZERO, colours.panel_alt);
     // The top of the strip is left to the line when all is busy.
@@ -29,7 +29,7 @@ pub(super) fn busy_ui(ui: &Ui, view: &Busy, scale: &Scale, strip: Rect) {
     painter.add(Shape::line(line, Stroke::new(1.5, colours.info)));
     time_marks(ui, &view.marks, strip, 1, |hours| scale.x(hours));
     if let Some(&(now, _)) = view.points.last() {
-        let words = ui.painter().layout_no_wrap(view.now.clone(), medium_font(11.0), colours.text);
+        let words = ui.painter().layout_no_wrap(view.now.clone(), medium_font(12.0), colours.text);
         // Right after the start there is no room before the line.
         let before = scale.x(now) - words.size().x - 6.0;
         let x = if before > strip.left() { before } else { scale.x(now) + 6.0 };

@@ -1,8 +1,9 @@
 //! Lanes of jobs. There may be thousands; those on screen are looked up and painted.
 
+use egui::text::{LayoutJob, TextWrapping};
 use egui::{
-    Align2, Button, CornerRadius, Id, Painter, Rect, Response, ScrollArea, Sense, Stroke, StrokeKind, Ui,
-    UiBuilder, WidgetInfo, WidgetType, pos2, vec2,
+    Align2, Button, CornerRadius, Id, Painter, Rect, Response, ScrollArea, Sense, Stroke, StrokeKind,
+    TextWrapMode, Ui, UiBuilder, WidgetInfo, WidgetType, pos2, vec2,
 };
 use switchyard_view::gantt::{JobLane, JobLanes, Kind};
 use switchyard_view::intent::Intent;
@@ -17,9 +18,9 @@ use crate::ui_colours::UiColours;
 use crate::widgets::{has_keys, medium_font};
 
 /// Room for the numbers of jobs.
-pub(super) const NAMES: f32 = 54.0;
+pub(super) const NAMES: f32 = 58.0;
 /// Height of a lane, and where fingers are expected.
-const LANE: f32 = 14.0;
+const LANE: f32 = 16.0;
 const TALL_LANE: f32 = 24.0;
 /// Of the visible lanes, so many belong to jobs that were started, as long as the visitor doesn't scroll.
 const STARTED: f32 = 0.6;
@@ -35,7 +36,7 @@ pub(super) fn lanes_ui(
     let height = if has_keys(ui) { LANE } else { TALL_LANE };
     // Lanes move a little closer if then all are in sight.
     let fitted = whole.height() / view.len().max(1) as f32;
-    let height = if (0.85 * height..height).contains(&fitted) { fitted.floor() } else { height };
+    let height = if (0.875 * height..height).contains(&fitted) { fitted.floor() } else { height };
     let started = (view.len() - view.waiting()) as f32 * height;
     let most = (view.len() as f32 * height - whole.height()).max(0.0);
     let at_now = (started - whole.height() * STARTED).clamp(0.0, most);
@@ -67,8 +68,8 @@ pub(super) fn lanes_ui(
         }
     });
     if held {
-        let button = Rect::from_min_size(scale.lanes.right_bottom() - vec2(92.0, 26.0), vec2(78.0, 20.0));
-        if ui.put(button, Button::new("Back to now").small()).clicked() {
+        let button = Rect::from_min_size(scale.lanes.right_bottom() - vec2(114.0, 42.0), vec2(100.0, 36.0));
+        if ui.put(button, Button::new("Back to now").wrap_mode(TextWrapMode::Extend)).clicked() {
             ui.data_mut(|data| data.insert_temp(id, false));
         }
     }
@@ -83,7 +84,7 @@ fn lane_ui(ui: &Ui, lane: &JobLane, (rect, response): (Rect, &Response), scale: 
     }
     let colour = if lane.attempt == 0 { colours.muted } else { colours.text };
     let name = pos2(scale.lanes.left() - 6.0, rect.center().y);
-    all.text(name, Align2::RIGHT_CENTER, lane.job.to_string(), medium_font(11.0), colour);
+    all.text(name, Align2::RIGHT_CENTER, lane.job.to_string(), medium_font(12.0), colour);
     let painter = all.with_clip_rect(all.clip_rect().intersect(scale.lanes));
     for stretch in &lane.stretches {
         let (left, right) = (scale.x(stretch.hours.0), scale.x(stretch.hours.1));
@@ -105,24 +106,37 @@ fn lane_ui(ui: &Ui, lane: &JobLane, (rect, response): (Rect, &Response), scale: 
 /// What the bars of a lane don't tell by themselves.
 fn words(painter: &Painter, lane: &JobLane, rect: Rect, scale: &Scale, colours: &UiColours) {
     let middle = rect.center().y;
-    let write = |x, align, words: &str, colour| {
-        painter.text(pos2(x, middle), align, words, medium_font(11.0), colour);
+    // Text that doesn't fit ends in an ellipsis; the tooltip has all of it.
+    let write = |x: f32, align: Align2, words: &str, colour| {
+        let room =
+            if align == Align2::LEFT_CENTER { scale.lanes.right() - x } else { x - scale.lanes.left() };
+        let mut job = LayoutJob::simple_singleline(words.to_owned(), medium_font(12.0), colour);
+        job.wrap = TextWrapping::truncate_at_width(room);
+        let words = painter.layout_job(job);
+        if room >= 24.0 {
+            painter.galley(align.anchor_size(pos2(x, middle), words.size()).min, words, colour);
+        }
     };
     match lane.stretches.as_slice() {
         // Nobody can tell when it starts: at least why.
         [] => write(scale.lanes.left() + 6.0, Align2::LEFT_CENTER, &lane.why, colours.muted),
         [first, ..] if first.hours.0 > scale.window.1 => {
             let at = time_of(first.hours.0, &(0.0..=1.0));
+            // The text ends before the reservation's dashed line if that would cross it.
+            let edge = scale.lanes.right() - 16.0;
+            let line = scale.shadow.map(|at| scale.x(at)).filter(|x| (edge - 100.0..edge + 4.0).contains(x));
             write(
-                scale.lanes.right() - 16.0,
+                line.map_or(edge, |x| x - 6.0),
                 Align2::RIGHT_CENTER,
-                &format!("starts by {at}"),
+                &format!("expected at {at}"),
                 colours.muted,
             );
         }
         [first, ..] if first.kind == Kind::Reserved => {
             let bar = scale.x(first.hours.0).max(scale.lanes.left());
-            write(bar + 6.0, Align2::LEFT_CENTER, "reserved", colours.text);
+            if scale.lanes.right() - bar > 56.0 {
+                write(bar + 6.0, Align2::LEFT_CENTER, "reserved", colours.text);
+            }
         }
         [first, ..] if lane.attempt > 1 => {
             let left = scale.x(first.hours.0).max(scale.lanes.left());
@@ -140,10 +154,10 @@ fn words(painter: &Painter, lane: &JobLane, rect: Rect, scale: &Scale, colours: 
 fn about(lane: &JobLane) -> String {
     let mut lines = vec![format!("Job {}", lane.job)];
     if lane.attempt > 1 {
-        lines.push(format!("attempt {}", lane.attempt));
+        lines.push(format!("Attempt {}", lane.attempt));
     }
     for stretch in &lane.stretches {
-        lines.push(format!("{}, {}", told(stretch.kind, lane.backfilled), span_of(stretch.hours)));
+        lines.push(format!("{} from {}", told(stretch.kind, lane.backfilled), span_of(stretch.hours)));
     }
     if !lane.why.is_empty() {
         lines.push(lane.why.clone());

@@ -4,10 +4,14 @@ mod busy;
 mod jobs;
 mod nodes;
 
-use egui::{Align2, Color32, CornerRadius, Painter, Rect, Sense, Shape, Stroke, StrokeKind, Ui, pos2, vec2};
+use egui::{
+    Color32, CornerRadius, Painter, Rangef, Rect, Sense, Shape, Stroke, StrokeKind, Ui, WidgetInfo,
+    WidgetType, pos2, vec2,
+};
 use switchyard_view::gantt::{GanttView, Kind, LaneOf, Lanes};
 use switchyard_view::intent::Intent;
 use switchyard_view::mark::Mark;
+use switchyard_view::panel_layout::MIDDLE;
 use switchyard_view::scene_state::Thing;
 
 use crate::charts::{time_of, time_step};
@@ -15,10 +19,10 @@ use crate::marks::paint_mark;
 use crate::outbox::Outbox;
 use crate::style::mix;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, small};
+use crate::widgets::{medium_font, muted};
 
 /// Room for the times below the lanes.
-const AXIS: f32 = 16.0;
+const AXIS: f32 = 19.0;
 /// Height of the strip above the lanes, with the gap to them.
 const STRIP: f32 = 26.0;
 const GAP: f32 = 4.0;
@@ -29,6 +33,8 @@ const ROOM_FOR_STRIP: f32 = 110.0;
 struct Scale {
     lanes: Rect,
     window: (f64, f64),
+    /// When the first job's reservation begins.
+    shadow: Option<f64>,
 }
 
 impl Scale {
@@ -51,6 +57,10 @@ pub(crate) fn gantt_ui(
     with_strip: bool,
     out: &mut Outbox,
 ) {
+    // A narrow panel's toolbar has no room for the legend.
+    if with_strip && ui.available_width() < MIDDLE {
+        wrapped_legend(ui, view);
+    }
     let size = vec2(ui.available_width(), ui.available_height().max(80.0));
     let (rect, _) = ui.allocate_exact_size(size, Sense::hover());
     let colours = UiColours::of(ui);
@@ -60,7 +70,7 @@ pub(crate) fn gantt_ui(
     };
     let strip = if !with_strip || rect.height() < ROOM_FOR_STRIP { 0.0 } else { STRIP };
     let lanes = Rect::from_min_max(rect.min + vec2(names, strip), rect.max - vec2(4.0, AXIS));
-    let scale = Scale { lanes, window: view.window };
+    let scale = Scale { lanes, window: view.window, shadow: view.shadow.map(|(at, _)| at) };
     let painter = ui.painter_at(rect);
     painter.rect_filled(lanes, CornerRadius::ZERO, colours.panel_alt);
     axis(&painter, &scale, view, colours);
@@ -85,8 +95,8 @@ pub(crate) fn gantt_ui(
 pub(crate) fn lanes_switch(ui: &mut Ui, view: &GanttView, out: &mut Outbox) {
     for lane in LaneOf::ALL.into_iter().rev() {
         let about = match lane {
-            LaneOf::Node => "A lane for each node: what is busy, and with what",
-            LaneOf::Job => "A lane for each job, by start; then those that wait, in queue order",
+            LaneOf::Node => "One row per node, showing the jobs that run on it",
+            LaneOf::Job => "One row per job: started jobs by start time, then pending jobs in queue order",
         };
         if ui.selectable_label(view.lane() == lane, lane.name()).on_hover_text(about).clicked() {
             out.send(Intent::GanttBy(lane));
@@ -94,61 +104,75 @@ pub(crate) fn lanes_switch(ui: &mut Ui, view: &GanttView, out: &mut Outbox) {
     }
 }
 
-/// What the colours and outlines mean; from the right.
-pub(crate) fn gantt_legend(ui: &mut Ui, view: &GanttView) {
+const BACKFILLED: &str = "Started ahead of an earlier job without delaying that job's reservation";
+
+/// The kinds of bars in this chart, each with its label and tooltip.
+fn legend_entries(
+    view: &GanttView,
+) -> impl DoubleEndedIterator<Item = (Option<Kind>, &'static str, &'static str)> {
+    let has_plan = view.has_plan();
+    [
+        (Some(Kind::Ran), "Finished", "The job has ended"),
+        (Some(Kind::Runs), "Running", "The job is running now"),
+        (Some(Kind::UntilLimit), "Time limit", "The job may run until then, but most jobs finish earlier"),
+        (Some(Kind::Planned), "Expected", "When the job would run if every job used its full time limit and no new jobs arrived"),
+        (Some(Kind::Reserved), "Reserved", "Reserved for the first job in the queue. The dashed line marks the start of its reservation (the shadow time)"),
+        (None, "Backfilled", BACKFILLED),
+    ]
+    .into_iter()
+    .filter(move |(kind, ..)| has_plan || *kind != Some(Kind::Planned))
+}
+
+/// One entry is one widget, so that a line never breaks between a sample and its label.
+fn legend_entry(ui: &mut Ui, (kind, words, about): (Option<Kind>, &str, &str)) {
     let colours = UiColours::of(ui);
-    let (rect, response) = mark_of(ui);
-    paint_mark(ui.painter(), rect, Mark::Backfilled, colours);
-    response.on_hover_text(
-        "Backfilled: it started past a job that waits before it, which still starts by its promised time",
-    );
-    let entries = [
-        (
-            "kept",
-            Kind::Reserved,
-            "Kept for the first in line; the dashed line is its shadow time, when its reservation begins",
-        ),
-        (
-            "plan",
-            Kind::Planned,
-            "When it starts if all jobs run to their time limits and nothing else arrives",
-        ),
-        ("until its limit", Kind::UntilLimit, "It may run on until then; most jobs end before"),
-        ("runs", Kind::Runs, "Runs now"),
-        ("ran", Kind::Ran, "Has ended"),
-    ];
-    for (words, kind, about) in entries {
-        if kind == Kind::Planned && !view.has_plan() {
-            continue;
-        }
-        ui.label(small(ui, words)).on_hover_text(about);
-        let (rect, _) = ui.allocate_exact_size(vec2(16.0, 9.0), Sense::hover());
-        block(ui.painter(), rect, kind, colours.account(0), colours);
+    let label = ui.painter().layout_no_wrap(words.to_owned(), medium_font(12.0), colours.muted);
+    let (rect, response) = ui.allocate_exact_size(label.size() + vec2(22.0, 0.0), Sense::hover());
+    let sample = |width| Rect::from_center_size(rect.left_center() + vec2(8.0, 0.0), vec2(width, 9.0));
+    match kind {
+        Some(kind) => block(ui.painter(), sample(16.0), kind, colours.account(0), colours),
+        None => paint_mark(ui.painter(), sample(10.0), Mark::Backfilled, colours),
     }
+    ui.painter().galley(rect.min + vec2(20.0, 0.0), label, colours.muted);
+    response.widget_info(|| WidgetInfo::labeled(WidgetType::Label, true, words));
+    response.on_hover_text(about);
+}
+
+fn left_out_ui(ui: &mut Ui, view: &GanttView) {
     if let Lanes::Nodes(lanes) = &view.lanes
         && !lanes.left_out.is_empty()
     {
-        ui.label(small(ui, &lanes.left_out));
+        ui.label(muted(ui, &lanes.left_out));
     }
 }
 
-fn mark_of(ui: &mut Ui) -> (Rect, egui::Response) {
-    let words = small(ui, "backfilled");
-    let label = ui.label(words);
-    let (rect, mark) = ui.allocate_exact_size(vec2(10.0, 9.0), Sense::hover());
-    (rect, label.union(mark))
+/// The legend in one line, for a wide toolbar that is laid out from the right.
+pub(crate) fn gantt_legend(ui: &mut Ui, view: &GanttView) {
+    legend_entries(view).rev().for_each(|entry| legend_entry(ui, entry));
+    left_out_ui(ui, view);
+}
+
+/// The legend in as many lines as a narrow panel requires.
+fn wrapped_legend(ui: &mut Ui, view: &GanttView) {
+    ui.scope(|ui| {
+        (ui.spacing_mut().interact_size.y, ui.spacing_mut().item_spacing.y) = (16.0, 2.0);
+        ui.horizontal_wrapped(|ui| {
+            legend_entries(view).for_each(|entry| legend_entry(ui, entry));
+            left_out_ui(ui, view);
+        });
+    });
 }
 
 /// What a bar stands for, in words.
 const fn told(kind: Kind, backfilled: bool) -> &'static str {
     match kind {
-        Kind::Ran if backfilled => "ran, backfilled",
-        Kind::Ran => "ran",
-        Kind::Runs if backfilled => "runs, backfilled",
-        Kind::Runs => "runs",
-        Kind::UntilLimit => "may run until its limit",
-        Kind::Planned => "planned for it",
-        Kind::Reserved => "kept for it",
+        Kind::Ran if backfilled => "Ran (backfilled)",
+        Kind::Ran => "Ran",
+        Kind::Runs if backfilled => "Running (backfilled)",
+        Kind::Runs => "Running",
+        Kind::UntilLimit => "May keep running",
+        Kind::Planned => "Expected to run",
+        Kind::Reserved => "Reserved",
     }
 }
 
@@ -200,25 +224,30 @@ fn axis(painter: &Painter, scale: &Scale, view: &GanttView, colours: &UiColours)
     let now = scale.x(view.now);
     let shadow = view.shadow.map(|(at, _)| (scale.x(at), at)).filter(|(x, _)| *x < lanes.right());
     let below = lanes.bottom() + 3.0;
-    let write = |x: f32, words: String, colour| {
-        painter.text(pos2(x, below), Align2::CENTER_TOP, words, medium_font(11.0), colour).x_range()
+    // Labels stay inside the chart, and one that would touch an earlier one is left out.
+    let mut taken: Vec<Rangef> = Vec::new();
+    let mut write = |x: f32, words: String, colour, may_shift: bool| {
+        let words = painter.layout_no_wrap(words, medium_font(12.0), colour);
+        let (width, centered) = (words.size().x, x - words.size().x / 2.0);
+        let left = centered.min(lanes.right() - width).max(painter.clip_rect().left());
+        let room = Rangef::new(left, left + width);
+        let is_free = taken.iter().all(|other| !other.expand(8.0).intersects(room));
+        if is_free && (may_shift || (left - centered).abs() < 0.5) {
+            painter.galley(pos2(left, below), words, colour);
+            taken.push(room);
+        }
     };
     let range = 0.0..=(to - from);
-    let mut taken =
-        vec![write(now, format!("now {}", time_of(view.now, &(view.now..=view.now))), colours.accent)];
-    if let Some((x, at)) = shadow.filter(|(x, _)| (x - now).abs() > 100.0) {
-        // Near the edge the words stand beside the line instead of under it.
-        let x = x.min(lanes.right() - 42.0);
-        taken.push(write(x, format!("promised by {}", time_of(at, &range)), colours.text));
+    write(now, format!("now {}", time_of(view.now, &(view.now..=view.now))), colours.accent, true);
+    if let Some((x, at)) = shadow {
+        write(x, format!("reservation {}", time_of(at, &range)), colours.text, true);
     }
     let step = time_step(to - from, f64::from((lanes.width() / 90.0).max(2.0)));
     let mut at = (from / step).ceil() * step;
     while at < to {
         let x = scale.x(at);
         painter.vline(x, lanes.y_range(), Stroke::new(1.0, colours.line));
-        if x < lanes.right() - 12.0 && !taken.iter().any(|other| other.expand(24.0).contains(x)) {
-            write(x, time_of(at, &range), colours.muted);
-        }
+        write(x, time_of(at, &range), colours.muted, false);
         at += step;
     }
 }

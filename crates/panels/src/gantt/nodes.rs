@@ -12,9 +12,9 @@ use crate::ui_colours::UiColours;
 use crate::widgets::medium_font;
 
 /// Room for the names of racks.
-pub(super) const NAMES: f32 = 34.0;
+pub(super) const NAMES: f32 = 40.0;
 /// A name needs this much height.
-const NAME: f32 = 11.0;
+const NAME: f32 = 13.0;
 
 struct Places<'a> {
     scale: &'a Scale,
@@ -43,7 +43,8 @@ pub(super) fn lanes_ui(
     let (place, colours) = (Places { scale, view }, UiColours::of(ui));
     names(ui.painter(), &place, colours);
     let response = ui.interact(scale.lanes, ui.id().with("lanes"), Sense::CLICK).picture(|| {
-        "Which job has which nodes over time. The lanes by job have the same in words.".to_owned()
+        "A chart of the jobs on each node over time. Choose By job for the same information as text."
+            .to_owned()
     });
     let painter = ui.painter_at(scale.lanes);
     for bar in &view.bars {
@@ -54,7 +55,8 @@ pub(super) fn lanes_ui(
         if response.clicked() {
             out.send(Intent::Select(Some(Thing::Job(bar.job))));
         }
-        let words = format!("Job {}: {}\n{}", bar.job, told(bar.kind, bar.backfilled), span_of(bar.hours));
+        let words =
+            format!("Job {}\n{} from {}", bar.job, told(bar.kind, bar.backfilled), span_of(bar.hours));
         response.on_hover_text_at_pointer(words);
     }
 }
@@ -74,14 +76,15 @@ fn paint(painter: &Painter, place: &Places<'_>, bar: &Bar, selected: bool, colou
     if matches!(bar.kind, Kind::Ran | Kind::Runs) && bar.backfilled && begins {
         backfilled_mark(painter, rect, colours);
     }
-    let (words, room) = match bar.kind {
-        Kind::Reserved => (format!("kept for {}", bar.job), 90.0),
-        _ => (bar.job.to_string(), 34.0),
-    };
-    if bar.kind != Kind::UntilLimit && seen.height() >= 11.0 && seen.width() > room {
+    if bar.kind != Kind::UntilLimit && seen.height() >= NAME && seen.width() > 34.0 {
         let text = if bar.kind == Kind::Runs { words_on(colour) } else { colours.text };
-        let at = seen.left_center() + vec2(5.0, 0.0);
-        painter.text(at, Align2::LEFT_CENTER, words, medium_font(11.0), text);
+        let indent = if bar.backfilled && begins { 14.0 } else { 5.0 };
+        let reserved = (bar.kind == Kind::Reserved).then(|| format!("reserved for {}", bar.job));
+        let labels = reserved.into_iter().chain([bar.job.to_string()]);
+        let mut labels = labels.map(|words| painter.layout_no_wrap(words, medium_font(12.0), text));
+        if let Some(label) = labels.find(|label| indent + label.size().x + 2.0 <= seen.width()) {
+            painter.galley(seen.left_center() + vec2(indent, -label.size().y / 2.0), label, text);
+        }
     }
 }
 
@@ -91,7 +94,7 @@ fn names(painter: &Painter, place: &Places<'_>, colours: &UiColours) {
         let middle = place.y((group.lanes.0 + group.lanes.1) / 2.0);
         if middle - NAME / 2.0 >= free {
             let at = pos2(place.scale.lanes.left() - 6.0, middle);
-            painter.text(at, Align2::RIGHT_CENTER, &group.name, medium_font(11.0), colours.muted);
+            painter.text(at, Align2::RIGHT_CENTER, &group.name, medium_font(12.0), colours.muted);
             free = middle + NAME / 2.0;
         }
     }

@@ -1,0 +1,111 @@
+//! Checks that the views fit the Details panel on a desktop and on a phone.
+#![allow(clippy::unwrap_used)]
+
+use egui::{Context, Pos2, RawInput, Rect, Shape, Ui, UiBuilder, pos2, vec2};
+use switchyard_model::{NodeId, SimDuration};
+use switchyard_sim::{Command, Sabotage, Scenario, World};
+use switchyard_view::accounts::Accounts;
+use switchyard_view::events::{EventFilter, EventsView};
+use switchyard_view::gantt::{GanttView, LaneOf};
+use switchyard_view::invariants::InvariantsView;
+use switchyard_view::raft::RaftView;
+use switchyard_view::terminal::Session;
+
+use crate::outbox::Outbox;
+use crate::theme::Theme;
+use crate::{events, fonts, gantt, invariants, raft, style, terminal};
+
+fn pass(world: &mut World, secs: u64) {
+    world.run_until(world.now() + SimDuration::from_secs(secs), u64::MAX);
+}
+
+/// A busy cluster that has lost a node and its first leader, and has a disabled rule.
+fn troubled_world() -> World {
+    let mut world = World::from_scenario(&Scenario::yard(5), None).unwrap().0;
+    pass(&mut world, 900);
+    world.apply(Command::CrashReplica(world.leader().unwrap().0.id())).unwrap();
+    world.apply(Command::CrashNode(NodeId(3))).unwrap();
+    world.apply(Command::BreakRule(Sabotage::DurableAcks)).unwrap();
+    pass(&mut world, 600);
+    world
+}
+
+/// Draws a view at both widths, checks all visible text, and returns that text for the narrower one.
+fn check(name: &str, draw: impl Fn(&mut Ui, &mut Outbox)) -> Vec<String> {
+    let mut seen: Vec<(Rect, String)> = Vec::new();
+    for (width, is_phone) in [(548.0, false), (328.0, true)] {
+        let panel = Rect::from_min_size(pos2(16.0, 16.0), vec2(width, 400.0));
+        let ctx = Context::default();
+        ctx.set_fonts(fonts::definitions());
+        ctx.set_style_of(egui::Theme::Dark, style::style(Theme::Dark, is_phone, true));
+        let screen_rect = Some(Rect::from_min_max(Pos2::ZERO, panel.max + vec2(16.0, 16.0)));
+        let mut shapes = Vec::new();
+        for _ in 0..4 {
+            let mut output = ctx.run_ui(RawInput { screen_rect, ..RawInput::default() }, |ui| {
+                let mut ui = ui.new_child(UiBuilder::new().max_rect(panel));
+                draw(&mut ui, &mut Outbox::default());
+                assert!(
+                    panel.expand(1.0).contains_rect(ui.min_rect()),
+                    "{name} at {width}: {:?}",
+                    ui.min_rect()
+                );
+            });
+            output.textures_delta.clear();
+            shapes = output.shapes;
+        }
+        seen.clear();
+        for clipped in &shapes {
+            let Shape::Text(text) = &clipped.shape else { continue };
+            let words = text.galley.text();
+            let context = format!("{name} at {width}: {words}");
+            assert!(
+                text.galley.job.sections.iter().all(|part| part.format.font_id.size >= 12.0),
+                "{context}"
+            );
+            let room = clipped.clip_rect.x_range().intersection(panel.x_range()).expand(1.0);
+            for row in text.galley.rows.iter().filter(|row| !row.glyphs.is_empty()) {
+                let ink = row.visuals.mesh_bounds.translate(text.pos.to_vec2() + row.pos.to_vec2());
+                if !ink.is_positive() || !clipped.clip_rect.y_range().intersects(ink.y_range()) {
+                    continue;
+                }
+                assert!(room.contains(ink.left()) && room.contains(ink.right()), "clipped: {context}");
+                let other = seen.iter().find(|(other, _)| other.intersects(ink.shrink(1.0)));
+                assert!(other.is_none(), "{context} overlaps {other:?}");
+                seen.push((ink, words.to_owned()));
+            }
+        }
+    }
+    seen.into_iter().map(|(_, words)| words).collect()
+}
+
+#[test]
+fn the_views_fit_the_side_panel() {
+    let mut world = troubled_world();
+    let has = |seen: &[String], part: &str| {
+        assert!(seen.iter().any(|words| words.contains(part)), "{part}: {seen:?}")
+    };
+
+    let view = RaftView::of(&world, None);
+    let seen = check("raft", |ui, out| raft::raft_ui(ui, &view, out));
+    for part in ["(leader)", "(down)", "Behind, with", "Matches the leader"] {
+        has(&seen, part);
+    }
+    let view = InvariantsView::of(&world);
+    has(&check("invariants", |ui, out| invariants::invariants_ui(ui, &view, out)), "Violated at");
+    let view = EventsView::of(&world, EventFilter::Faults);
+    has(&check("events", |ui, out| events::events_ui(ui, &view, out)), "is not responding");
+    for lanes in LaneOf::ALL {
+        let view = GanttView::of(&world, &Accounts::of(world.jobs()), lanes);
+        has(&check(lanes.name(), |ui, out| gantt::gantt_ui(ui, &view, None, true, out)), "Backfilled");
+    }
+    let mut view = Session::default().view();
+    has(&check("terminal", |ui, out| terminal::terminal_ui(ui, &view, out)), "squeue");
+    (view.transcript, view.is_waiting) = ("one line of output\n".repeat(100), true);
+    has(&check("busy terminal", |ui, out| terminal::terminal_ui(ui, &view, out)), "waiting");
+
+    while world.raft_flights().is_empty() {
+        world.step();
+    }
+    let view = RaftView::of(&world, Some(world.raft_flights()[0].0.number));
+    has(&check("message", |ui, out| raft::raft_ui(ui, &view, out)), "Arrives");
+}
