@@ -151,7 +151,7 @@ impl<'a> Comparison<'a> {
     pub fn reading(&self, first: &str) -> String {
         let n = self.design.replicates.len();
         if n < 2 {
-            return format!("The change is the difference to {first}, on the same jobs.");
+            return format!("The change is the difference from {first} on the same jobs.");
         }
         format!(
             "sd is the standard deviation over the {n} workloads. The change is the mean of the {n} differences to {first} on the same jobs, \
@@ -169,8 +169,8 @@ impl<'a> Comparison<'a> {
     pub fn caution(&self) -> Option<String> {
         if !self.any_waited() {
             return Some(
-                "No job waited under any policy: these machines are too large for the jobs to tell policies apart. Add --load 90% for as many jobs \
-                 as keep them busy, or describe smaller machines."
+                "No job had to wait under any policy, so this cluster is too large to show a difference. Add \
+                 --load 90% to keep it busy, or use a smaller cluster."
                     .to_owned(),
             );
         }
@@ -181,10 +181,11 @@ impl<'a> Comparison<'a> {
         };
         match (n, self.design.replicates.first()) {
             (1, Some(Replicate::Seed(_))) => Some(format!(
-                "One seed is an anecdote: the next workload of the same kind may turn every difference around; add {more}."
+                "This is only one seed, and another seed could reverse every difference. Add {more}."
             )),
             (1, _) => Some(format!(
-                "One trace is an anecdote: another week of the same cluster may turn every difference around; add {more}."
+                "This is only one trace, and another week on the same cluster could reverse every \
+                 difference. Add {more}."
             )),
             (2..=4, _) => Some(format!(
                 "With {n} workloads the intervals are too narrow to rely on, and even {n} equal signs come by chance; take 5 or more, for example {more}."

@@ -183,6 +183,29 @@ pub fn metrics(rows: &[Row]) -> Vec<Figure> {
 }
 
 impl Figure {
+    /// The name for the page and the HTML report. Text tables keep the released [`Figure::name`].
+    pub fn title(&self) -> &str {
+        match (&self.value, &*self.key) {
+            (Value::Usual(_), "utilisation") => "CPU utilization",
+            (Value::Usual(_), "gpu_utilisation") => "GPU utilization",
+            _ => &self.name,
+        }
+    }
+
+    /// The definition for the page and the HTML report. JSON keeps the released [`Figure::definition`].
+    pub fn explanation(&self) -> &str {
+        match (&self.value, &*self.key) {
+            (Value::Usual(_), "mean_wait_s") => {
+                "the mean time from a job's submission to its last start, over the jobs that started"
+            }
+            (Value::Usual(_), "p95_wait_s") => "95% of the jobs that started waited this long or less",
+            (Value::Usual(_), "mean_bounded_slowdown") => {
+                self.definition.trim_start_matches("mean over finished jobs of ")
+            }
+            _ => &self.definition,
+        }
+    }
+
     /// Of this run; none where there is nothing to tell.
     pub fn of(&self, trial: &Trial) -> Option<f64> {
         match self.value {

@@ -30,28 +30,41 @@ impl Form {
     ) -> Result<(Workload, Vec<String>), TransformError> {
         let mut notes = Vec::new();
         if let Some(load) = &self.load {
-            load.apply(&mut workload, fleet.capacity().cpus)?;
+            load.apply_on(&mut workload, fleet.capacity().cpus, fleet.capacity().gpus)?;
         }
         if let Some(shake) = &self.shake {
             shake.apply(&mut workload);
         }
         if self.scale {
             let (scaled, report) = scale_to(&workload, fleet);
-            notes.push(format!("Fitted to {}: {report}", described(fleet)));
+            notes.push(format!("Scaled to {}: {report}", described(fleet)));
             workload = scaled;
         }
+        notes.extend(self.load.and_then(|load| gpu_load_note(load, &workload, fleet)));
         let mut unknown = Report::default();
         fit_terms(&mut workload, fleet, site, &mut unknown);
         notes.extend(unknown.changes());
         match limit_by_partition(&mut workload, site) {
             0 => {}
-            1 => notes.push("1 job without a limit gets that of its partition.".to_owned()),
-            jobs => notes.push(format!("{jobs} jobs without a limit get that of their partition.")),
+            1 => notes.push("1 job has no time limit, so it gets its partition's limit.".to_owned()),
+            jobs => {
+                notes.push(format!("{jobs} jobs have no time limit, so they get their partition's limit."))
+            }
         }
         notes.extend(memory_note(&workload, fleet));
         self.limits.apply(&mut workload);
         Ok((workload, notes))
     }
+}
+
+/// A CPU load can overload the GPUs several times over, so the GPU load is stated too.
+fn gpu_load_note(load: LoadScale, workload: &Workload, fleet: &Fleet) -> Option<String> {
+    let LoadScale::Percent(_) = load else { return None };
+    let percent = LoadScale::gpu_load(workload, fleet.capacity().gpus).filter(|share| *share > 0.0)? * 100.0;
+    Some(format!(
+        "--load {load} counts CPUs. These jobs now request {percent:.0}% of the GPUs; use --load {load}gpu to \
+         scale by GPUs instead."
+    ))
 }
 
 /// What to say where jobs ask for memory that the machines are not described with.
@@ -60,7 +73,39 @@ fn memory_note(workload: &Workload, fleet: &Fleet) -> Option<String> {
     let jobs = workload.jobs.iter().filter(asks).count();
     let any_amount = fleet.nodes().iter().all(|node| node.capacity.memory_mib >= AMPLE_MEMORY_MIB);
     (jobs > 0 && any_amount).then(|| {
-        let ask = if jobs == 1 { "1 job asks".to_owned() } else { format!("{jobs} jobs ask") };
-        format!("{ask} for memory, which limits nothing here: the machines are described without it; a --fleet file can say how much they have.")
+        let ask = if jobs == 1 { "1 job requests".to_owned() } else { format!("{jobs} jobs request") };
+        format!(
+            "{ask} memory, but the nodes have no memory size, so memory is not a constraint; use a \
+             --fleet file to set it."
+        )
     })
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use switchyard_model::{FleetSpec, Resources};
+    use switchyard_workload::{ReadOptions, read};
+
+    use super::*;
+
+    /// The last submission in seconds and the notes, for two jobs that each use 2 of 8 CPUs and 2 GPUs for 100 s.
+    fn at_load(load: &str, gpus: u32) -> Result<(f64, Vec<String>), TransformError> {
+        let text = b"submit,runtime,nodes,cpus,gpus\n0,100,1,2,2\n50,100,1,2,2\n";
+        let (workload, _) = read("jobs.csv", text, &ReadOptions::default()).unwrap();
+        let fleet = FleetSpec::uniform("one", 1, Resources { gpus, ..Resources::cpus(8) }).build().unwrap();
+        let form = Form { load: Some(load.parse()?), ..Form::default() };
+        let (workload, notes) = form.give(workload, &fleet, &Site::default())?;
+        Ok((workload.jobs[1].spec.submit.as_secs_f64(), notes))
+    }
+
+    #[test]
+    fn a_load_counts_cpus_or_gpus_and_a_cpu_load_states_the_gpu_load() {
+        assert_eq!(at_load("50%gpu", 2).unwrap(), (400.0, Vec::new()));
+        let (last, notes) = at_load("50%", 2).unwrap();
+        assert_eq!((last, notes.len()), (100.0, 1));
+        assert!(notes[0].contains("request 200% of the GPUs; use --load 50%gpu"), "{notes:?}");
+        assert_eq!(at_load("50%", 0).unwrap(), (100.0, Vec::new()));
+        assert!(matches!(at_load("50%gpu", 0), Err(TransformError::NoGpus { load }) if load == "50%gpu"));
+    }
 }

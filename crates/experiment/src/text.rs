@@ -1,6 +1,7 @@
 //! Small things as tables, reports and command lines write them.
 
 use switchyard_model::{Fleet, SimTime};
+use switchyard_scheduler::metrics::CutOff;
 
 /// In seconds, without needless digits.
 pub fn seconds(at: SimTime) -> String {
@@ -34,6 +35,16 @@ pub fn grouped(n: u64) -> String {
         out.push(digit);
     }
     out
+}
+
+/// `39% of the GPU-hours`: the share of the requested work that time limits cut off.
+pub fn cut_off_share(cut_off: &CutOff, fleet: &Fleet) -> String {
+    let share = match cut_off.share() * 100.0 {
+        ..0.1 => "less than 0.1%".to_owned(),
+        percent @ 9.95..99.5 => format!("{percent:.0}%"),
+        percent => format!("{percent:.1}%"),
+    };
+    format!("{share} of the {}-hours", if fleet.has_gpus() { "GPU" } else { "CPU" })
 }
 
 /// For a shell.

@@ -1,10 +1,12 @@
-//! Mean waits by account or by user, over all workloads of a comparison.
+//! Mean waits by account, user or job size, over all workloads of a comparison.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::fmt;
 
 use switchyard_model::{Job, JobSpec, SharedSort};
 use switchyard_scheduler::Run;
+
+use crate::text::{counted, grouped};
 
 /// The jobs of one group under one policy.
 #[derive(Clone, Copy, Debug, Default)]
@@ -21,15 +23,39 @@ impl Tally {
     }
 }
 
-/// For each group, a tally for each policy.
-pub struct GroupWaits {
-    group_of: fn(&JobSpec) -> &Arc<str>,
-    policies: usize,
-    groups: BTreeMap<Arc<str>, Vec<Tally>>,
+/// A class of job sizes that ends at a power of two. Jobs without GPUs are classed by CPUs, and come first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct JobSize {
+    has_gpus: bool,
+    most: u64,
 }
 
-impl GroupWaits {
-    pub const fn new(policies: usize, group_of: fn(&JobSpec) -> &Arc<str>) -> Self {
+impl JobSize {
+    pub fn of(job: &JobSpec) -> JobSize {
+        let total = job.shape.total();
+        let amount = if total.gpus > 0 { total.gpus } else { total.cpus };
+        JobSize { has_gpus: total.gpus > 0, most: u64::from(amount).next_power_of_two() }
+    }
+}
+
+impl fmt::Display for JobSize {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.most > 2 {
+            write!(f, "{}–", grouped(self.most / 2 + 1))?;
+        }
+        f.write_str(&counted(grouped(self.most), if self.has_gpus { "GPU" } else { "CPU" }))
+    }
+}
+
+/// For each group, a tally for each policy.
+pub struct GroupWaits<K> {
+    group_of: fn(&JobSpec) -> K,
+    policies: usize,
+    groups: BTreeMap<K, Vec<Tally>>,
+}
+
+impl<K: Ord> GroupWaits<K> {
+    pub const fn new(policies: usize, group_of: fn(&JobSpec) -> K) -> Self {
         GroupWaits { group_of, policies, groups: BTreeMap::new() }
     }
 
@@ -38,7 +64,7 @@ impl GroupWaits {
         let mut waits = BTreeMap::new();
         waits.extend(run.spans.iter().map(|span| (span.job, span.start.since(span.submit))));
         for job in jobs {
-            let group = self.groups.entry(Arc::clone((self.group_of)(&job.spec)));
+            let group = self.groups.entry((self.group_of)(&job.spec));
             let tallies = group.or_insert_with(|| vec![Tally::default(); self.policies]);
             let Some(tally) = tallies.get_mut(policy) else { continue };
             tally.jobs += 1;
@@ -49,12 +75,15 @@ impl GroupWaits {
         }
     }
 
-    /// The groups, those with most jobs first.
-    pub fn by_size(&self) -> Vec<(&str, &[Tally])> {
-        let mut groups: Vec<_> = self.groups.iter().map(|(name, tallies)| (&**name, &tallies[..])).collect();
-        groups.shared_sort_by_key(|(name, tallies)| {
-            (std::cmp::Reverse(tallies.first().map(|tally| tally.jobs)), *name)
-        });
+    /// The groups in their own order.
+    pub fn in_order(&self) -> Vec<(&K, &[Tally])> {
+        self.groups.iter().map(|(group, tallies)| (group, &tallies[..])).collect()
+    }
+
+    /// The groups with the most jobs first.
+    pub fn by_job_count(&self) -> Vec<(&K, &[Tally])> {
+        let mut groups = self.in_order();
+        groups.shared_sort_by_key(|(_, tallies)| std::cmp::Reverse(tallies.first().map(|tally| tally.jobs)));
         groups
     }
 }

@@ -98,7 +98,7 @@ fn by_first_line(file: &str, head: &str) -> Result<Format, ReadError> {
                 file,
                 (
                     "a table without a header",
-                    "add a line with the names of its columns, as submit,runtime,procs",
+                    "add a header line with the column names, such as submit,runtime,procs",
                 ),
             ));
         }

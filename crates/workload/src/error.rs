@@ -10,14 +10,14 @@ const SHOWN_CHARS: usize = 60;
 pub enum ReadError {
     /// Nothing in it.
     #[error(
-        "{file} is empty; expected jobs in the Standard Workload Format, from sacct --parsable2, in a table, or in JSON"
+        "{file} is empty; expected jobs in the Standard Workload Format, sacct --parsable2 output, a CSV table or JSON"
     )]
     Empty {
         /// The file's name.
         file: String,
     },
     /// Packed.
-    #[error("{file} is compressed ({tool}); unpack it first")]
+    #[error("{file} is compressed ({tool}); decompress it first")]
     Compressed {
         /// The file's name.
         file: String,
@@ -25,7 +25,9 @@ pub enum ReadError {
         tool: &'static str,
     },
     /// Packed, but damaged.
-    #[error("{file} can't be unpacked ({tool}): {problem}; pack it again, or give the unpacked file")]
+    #[error(
+        "{file} can't be decompressed ({tool}): {problem}; compress it again, or use the uncompressed file"
+    )]
     Unpack {
         /// The file's name.
         file: String,
@@ -36,7 +38,8 @@ pub enum ReadError {
     },
     /// Packed so tightly that it must be meant to fill the memory.
     #[error(
-        "{file} unpacks to more than {ratio} times its size ({mebibytes} MiB and more); no trace does that; if this one does, unpack it first"
+        "{file} expands to more than {ratio} times its size (at least {mebibytes} MiB), which is unusual for \
+         a trace; if that is expected, decompress it first"
     )]
     UnpacksTooFar {
         /// The file's name.
@@ -47,7 +50,7 @@ pub enum ReadError {
         mebibytes: u64,
     },
     /// The file ends in an error of the machine.
-    #[error("{file} can't be read to its end: {problem}")]
+    #[error("{file} could not be read completely: {problem}")]
     Unreadable {
         /// The file's name.
         file: String,
@@ -55,7 +58,7 @@ pub enum ReadError {
         problem: String,
     },
     /// A line that no trace has.
-    #[error("{file}, line {line}: the line is longer than {mebibytes} MiB; expected one job in each line")]
+    #[error("{file}, line {line}: the line is longer than {mebibytes} MiB; expected one job per line")]
     LongLine {
         /// The file's name.
         file: String,
@@ -65,7 +68,7 @@ pub enum ReadError {
         mebibytes: u64,
     },
     /// A document that is read as a whole and larger than can be.
-    #[error("{file} is larger than {mebibytes} MiB; a file of this kind is read as a whole, so split it")]
+    #[error("{file} is larger than {mebibytes} MiB, the limit for this format; split it into smaller files")]
     TooLarge {
         /// The file's name.
         file: String,
@@ -84,7 +87,8 @@ pub enum ReadError {
     },
     /// Not text.
     #[error(
-        "{file} is no text: it has a zero byte at offset {offset}; expected jobs in the Standard Workload Format, from sacct --parsable2, in a table, or in JSON"
+        "{file} is not a text file (it has a null byte at offset {offset}); expected jobs in the Standard \
+         Workload Format, sacct --parsable2 output, a CSV table or JSON"
     )]
     Binary {
         /// The file's name.
@@ -94,7 +98,8 @@ pub enum ReadError {
     },
     /// A web page, as one gets it instead of a file behind a login.
     #[error(
-        "{file}, line {line}: this is a web page, perhaps an error or a login in place of the file; download it again; found \"{found}\""
+        "{file}, line {line}: this is a web page, possibly an error or login page; download the file again; \
+         found \"{found}\""
     )]
     WebPage {
         /// The file's name.
@@ -106,7 +111,9 @@ pub enum ReadError {
     },
     /// No format that is known.
     #[error(
-        "{file}, line {line}: this is neither the Standard Workload Format (18 numbers separated by blanks) nor sacct --parsable2 (columns separated by \"|\") nor a table with a header nor JSON; found \"{found}\""
+        "{file}, line {line}: unrecognized format; expected the Standard Workload Format (18 numbers \
+         separated by spaces), sacct --parsable2 output (columns separated by \"|\"), a table with a \
+         header or JSON; found \"{found}\""
     )]
     UnknownFormat {
         /// The file's name.
@@ -118,7 +125,8 @@ pub enum ReadError {
     },
     /// A table whose columns say nothing here.
     #[error(
-        "{file}, line {line}: this is a table, but which of its columns mean what is not known; name them, as in --columns submit=COLUMN,runtime=COLUMN,procs=COLUMN; found \"{found}\""
+        "{file}, line {line}: the columns of this table are not recognized; map them with --columns \
+         submit=COLUMN,runtime=COLUMN,procs=COLUMN; found \"{found}\""
     )]
     UnknownTable {
         /// The file's name.
@@ -130,7 +138,8 @@ pub enum ReadError {
     },
     /// A table that doesn't say something that every job needs.
     #[error(
-        "{file}, line {line}: no column is known to be {meaning}; name it, as in --columns {meaning}=COLUMN,...; found \"{found}\""
+        "{file}, line {line}: no column was recognized as {meaning}; specify it with --columns \
+         {meaning}=COLUMN,...; found \"{found}\""
     )]
     NoMeaning {
         /// The file's name.
@@ -143,7 +152,7 @@ pub enum ReadError {
         found: String,
     },
     /// Two columns of one name, and only one can count.
-    #[error("{file}, line {line}: there are two columns \"{column}\"; leave one out, or rename it")]
+    #[error("{file}, line {line}: duplicate column \"{column}\"; remove or rename one of them")]
     RepeatedColumn {
         /// The file's name.
         file: String,
@@ -153,7 +162,7 @@ pub enum ReadError {
         column: String,
     },
     /// A meaning that no column of a table can have, or a column that the table doesn't have.
-    #[error("{file}: \"{found}\" names no column: {problem}")]
+    #[error("{file}: invalid column setting \"{found}\": {problem}")]
     ColumnMeaning {
         /// The file's name.
         file: String,
@@ -164,7 +173,8 @@ pub enum ReadError {
     },
     /// Nearly the Standard Workload Format, but with semicolons.
     #[error(
-        "{file}, line {line}: this is not the Standard Workload Format although its rows look like it: its fields are separated by \";\", which begins a comment there, instead of by blanks; found \"{found}\""
+        "{file}, line {line}: this looks like the Standard Workload Format, but the fields are separated by \
+         \";\" (which starts a comment in that format) instead of spaces; found \"{found}\""
     )]
     SemicolonFields {
         /// The file's name.
@@ -176,7 +186,8 @@ pub enum ReadError {
     },
     /// sacct's columns, but not separated by `|`.
     #[error(
-        "{file}, line 1: these are columns of sacct, but separated by \"{separator}\" instead of \"|\"; write the file with sacct --parsable2, or name it with --delimiter"
+        "{file}, line 1: these sacct columns are separated by \"{separator}\" instead of \"|\"; export the \
+         file with sacct --parsable2, or set the separator with --delimiter"
     )]
     OtherSeparator {
         /// The file's name.
@@ -238,7 +249,8 @@ pub enum ReadError {
     },
     /// A dump without a header whose columns aren't known.
     #[error(
-        "{file}, line 1: there is no header, and {found} columns in an order that is not known; name the columns in their order (JobID,Submit,...), or write the file with sacct --parsable2 and without --noheader"
+        "{file}, line 1: there is no header, and the order of the {found} columns is unknown; list the \
+         columns in order (JobID,Submit,...), or export the file with sacct --parsable2 and without --noheader"
     )]
     NoHeader {
         /// The file's name.
@@ -248,7 +260,8 @@ pub enum ReadError {
     },
     /// Columns without which a job can't be told.
     #[error(
-        "{file}: no column {missing}; write the file with sacct --parsable2 --format=JobID,User,Account,Submit,Start,Elapsed,Timelimit,State,NNodes,NCPUS,AllocTRES,NodeList"
+        "{file}: missing column {missing}; export the file with sacct --parsable2 \
+         --format=JobID,User,Account,Submit,Start,Elapsed,Timelimit,State,NNodes,NCPUS,AllocTRES,NodeList"
     )]
     MissingColumn {
         /// The file's name.
@@ -257,7 +270,7 @@ pub enum ReadError {
         missing: &'static str,
     },
     /// An array range so long that it must be a mistake.
-    #[error("{file}, line {line}: the array range stands for more than {limit} tasks")]
+    #[error("{file}, line {line}: the array range has more than {limit} tasks")]
     TooManyTasks {
         /// The file's name.
         file: String,
@@ -267,7 +280,7 @@ pub enum ReadError {
         limit: u64,
     },
     /// A table without a column that it needs.
-    #[error("{file}, line {line}: there is no column {missing}; expected a header with {columns}")]
+    #[error("{file}, line {line}: missing column {missing}; expected a header with {columns}")]
     NoColumn {
         /// The file's name.
         file: String,
@@ -289,9 +302,7 @@ pub enum ReadError {
         columns: String,
     },
     /// All rows were skipped, or there are none.
-    #[error(
-        "{file} has no job that could run{why}; expected at least one row of a job that started and ended"
-    )]
+    #[error("{file} has no usable jobs{why}; expected at least one job that started and ended")]
     NoJobs {
         /// The file's name.
         file: String,

@@ -8,11 +8,10 @@ use crate::sheet::heading::is_among;
 pub(crate) type Foreign = (&'static str, &'static str);
 
 const SAVE: &str = "save the sheet with the jobs as CSV";
-const UNPACK: &str = "unpack it, and give the file with the jobs";
-const ORIGINAL: &str = "give the jobs as text: a table in CSV, or what sacct --parsable2 prints";
-const SACCT: &str = "write the jobs with sacct --allusers --parsable2 --format=ALL";
-const TABLE: &str =
-    "make a table in CSV of it, with the columns submit, runtime (or start and end) and procs";
+const UNPACK: &str = "extract it and use the file that contains the jobs";
+const ORIGINAL: &str = "provide the jobs as text, either a CSV table or the output of sacct --parsable2";
+const SACCT: &str = "export the jobs with sacct --allusers --parsable2 --format=ALL";
+const TABLE: &str = "convert it to CSV with the columns submit, runtime (or start and end) and procs";
 
 /// By the bytes that they begin with.
 const BINARY: [(&[u8], Foreign); 14] = [
@@ -20,70 +19,80 @@ const BINARY: [(&[u8], Foreign); 14] = [
     (b"7z\xbc\xaf", ("a 7z archive", UNPACK)),
     (b"Rar!\x1a", ("a RAR archive", UNPACK)),
     (b"\xd0\xcf\x11\xe0", ("an Excel workbook (xls) or another Office document", SAVE)),
-    (b"PAR1", ("a Parquet file", "write it as CSV, as with pandas.read_parquet(FILE).to_csv('jobs.csv')")),
+    (
+        b"PAR1",
+        (
+            "a Parquet file",
+            "convert it to CSV, for example with pandas.read_parquet(FILE).to_csv('jobs.csv')",
+        ),
+    ),
     (
         b"ARROW1",
-        ("an Arrow (Feather) file", "write it as CSV, as with pandas.read_feather(FILE).to_csv('jobs.csv')"),
+        (
+            "an Arrow (Feather) file",
+            "convert it to CSV, for example with pandas.read_feather(FILE).to_csv('jobs.csv')",
+        ),
     ),
     (
         b"SQLite format 3",
         (
             "an SQLite database",
-            "write its jobs as CSV, as with sqlite3 -header -csv FILE 'select * from TABLE'",
+            "export its jobs as CSV, for example with sqlite3 -header -csv FILE 'select * from TABLE'",
         ),
     ),
     (b"\x89HDF", ("an HDF5 file", TABLE)),
     (b"%PDF-", ("a PDF document", ORIGINAL)),
-    (b"{\\rtf", ("a document in rich text (RTF)", "save it as plain text")),
-    (b"\x89PNG", ("a picture (PNG)", ORIGINAL)),
-    (b"\xff\xd8\xff", ("a picture (JPEG)", ORIGINAL)),
-    (b"\xff\xfe\0\0", ("text in UTF-32", "save it as UTF-8")),
-    (b"version https://git-lfs", ("a pointer of Git LFS", "fetch the file itself with git lfs pull")),
+    (b"{\\rtf", ("a rich text document (RTF)", "save it as plain text")),
+    (b"\x89PNG", ("a PNG image", ORIGINAL)),
+    (b"\xff\xd8\xff", ("a JPEG image", ORIGINAL)),
+    (b"\xff\xfe\0\0", ("UTF-32 text", "save it as UTF-8")),
+    (b"version https://git-lfs", ("a Git LFS pointer", "download the actual file with git lfs pull")),
 ];
 
 /// By the name of a member.
 const ZIPPED: [(&str, Foreign); 4] = [
     ("opendocument.spreadsheet", ("an OpenDocument spreadsheet (ods)", SAVE)),
     ("xl/work", ("an Excel workbook (xlsx)", SAVE)),
-    ("Index/Document.iwa", ("a document of Numbers", SAVE)),
+    ("Index/Document.iwa", ("an Apple Numbers document", SAVE)),
     ("word/document", ("a Word document", ORIGINAL)),
 ];
 
 const PBS: Foreign = (
-    "an accounting log of PBS or Torque",
-    "make a table in CSV of its E records, with the columns qtime, start, end and ncpus",
+    "a PBS or Torque accounting log",
+    "convert its E records to CSV with the columns qtime, start, end and ncpus",
 );
 const GRID_ENGINE: Foreign = (
-    "accounting of Grid Engine (SGE)",
-    "make a table in CSV of it, with the columns submission_time, start_time, end_time and slots",
+    "a Grid Engine (SGE) accounting file",
+    "convert it to CSV with the columns submission_time, start_time, end_time and slots",
 );
-const SITE: Foreign = ("a site file", "give it beside a file of jobs, on the command line with --site");
-const SCENARIO: Foreign = ("a scenario", "play it with switchyard run");
+const SITE: Foreign = ("a site file", "pass it with --site, together with a job trace");
+const SCENARIO: Foreign = ("a scenario", "run it with switchyard run");
 
 /// By texts that all stand in them.
 const JSON: [(&[&str], Foreign); 15] = [
-    (&["\"steps\"", "\"scenario\""], ("a lab", "play it with switchyard lab")),
+    (&["\"steps\"", "\"scenario\""], ("a lab", "run it with switchyard lab")),
     (&["\"version\"", "\"interventions\""], SCENARIO),
     (&["\"version\"", "\"workload\""], SCENARIO),
     (&["\"version\"", "\"replicas\""], SCENARIO),
     (
         &["\"subtime\"", "\"req_ops\""],
         (
-            "a workload of IRMaSim: it lacks Batsim's members profiles, res and profile, and has operations in place of runtimes",
-            "give the log that it was made from, or a table with the columns submit, runtime and procs",
+            "an IRMaSim workload, which has operation counts instead of runtimes and lacks Batsim's \
+             profiles, res and profile keys",
+            "use the log it was created from, or a table with the columns submit, runtime and procs",
         ),
     ),
-    (&["\"pbs_version\""], ("the output of PBS's qstat in JSON", TABLE)),
-    (&["\"COMMAND\"", "\"RECORDS\""], ("the output of LSF's bjobs in JSON", TABLE)),
+    (&["\"pbs_version\""], ("JSON output from PBS qstat", TABLE)),
+    (&["\"COMMAND\"", "\"RECORDS\""], ("JSON output from LSF bjobs", TABLE)),
     (
         &["\"apiVersion\""],
         (
-            "an object of Kubernetes",
-            "give the output of kubectl get nodes,pods -A -o json to switchyard now or switchyard lab",
+            "a Kubernetes object",
+            "pass the output of kubectl get nodes,pods -A -o json to switchyard now or switchyard lab",
         ),
     ),
     (&["\"cell_type\""], ("a Jupyter notebook", ORIGINAL)),
-    (&["\"traceEvents\""], ("a trace for Perfetto", ORIGINAL)),
+    (&["\"traceEvents\""], ("a Perfetto trace", ORIGINAL)),
     (&["\"partitions\"", "\"name\""], SITE),
     (&["\"associations\""], SITE),
     (&["\"reservations\""], SITE),
@@ -94,19 +103,19 @@ const TEXT: [(&[&str], Foreign); 16] = [
     (&[";E;", "qtime="], PBS),
     (&[";S;", "qtime="], PBS),
     (&[";Q;", ";queue="], PBS),
-    (&["Job Id: ", "job_state = "], ("the output of PBS's qstat -f", TABLE)),
-    (&["Time Use", "Queue"], ("the output of PBS's qstat", TABLE)),
-    (&["\"JOB_FINISH"], ("an accounting log of LSF (lsb.acct)", TABLE)),
-    (&["\"JOB_NEW\""], ("an event log of LSF (lsb.events)", TABLE)),
-    (&["Job <", "User <"], ("the output of LSF's bacct or bhist", TABLE)),
-    (&["FROM_HOST", "EXEC_HOST"], ("the output of LSF's bjobs", TABLE)),
+    (&["Job Id: ", "job_state = "], ("output from PBS qstat -f", TABLE)),
+    (&["Time Use", "Queue"], ("output from PBS qstat", TABLE)),
+    (&["\"JOB_FINISH"], ("an LSF accounting log (lsb.acct)", TABLE)),
+    (&["\"JOB_NEW\""], ("an LSF event log (lsb.events)", TABLE)),
+    (&["Job <", "User <"], ("output from LSF bacct or bhist", TABLE)),
+    (&["FROM_HOST", "EXEC_HOST"], ("output from LSF bjobs", TABLE)),
     (&["\nqname ", "\njobnumber "], GRID_ENGINE),
-    (&["ClusterId = ", "QDate = "], ("a history of HTCondor", TABLE)),
-    (&["JobId=", "JobState=", "ProcCnt="], ("Slurm's log of completed jobs (jobcomp)", SACCT)),
-    (&["] ", "_slurm_rpc_"], ("a log of slurmctld", SACCT)),
+    (&["ClusterId = ", "QDate = "], ("an HTCondor history file", TABLE)),
+    (&["JobId=", "JobState=", "ProcCnt="], ("a Slurm job completion log (jobcomp)", SACCT)),
+    (&["] ", "_slurm_rpc_"], ("a slurmctld log", SACCT)),
     (&["#SBATCH"], ("a batch script", SACCT)),
     (&["INSERT INTO "], ("an SQL dump", TABLE)),
-    (&["<?xml", "spreadsheet"], ("a spreadsheet in XML", SAVE)),
+    (&["<?xml", "spreadsheet"], ("an XML spreadsheet", SAVE)),
 ];
 
 pub(crate) fn refusal(file: &str, (kind, remedy): Foreign) -> ReadError {
@@ -118,7 +127,7 @@ pub(crate) fn binary(head: &[u8]) -> Option<Foreign> {
         head.starts_with(b"PK\x03\x04") && head.windows(name.len()).any(|part| part == name.as_bytes())
     };
     match head {
-        [0x80, 4 | 5, 0x95, ..] => Some(("a pickle of Python", TABLE)),
+        [0x80, 4 | 5, 0x95, ..] => Some(("a Python pickle", TABLE)),
         _ if head.get(257..262) == Some(b"ustar") && head.contains(&0) => Some(("a tar archive", UNPACK)),
         _ => ZIPPED
             .iter()
@@ -142,15 +151,15 @@ pub(crate) fn json(head: &str) -> Option<Foreign> {
     if head.lines().take(2).filter(is_object).count() == 2 {
         return Some((
             "JSON Lines",
-            "write it as CSV, as with pandas.read_json(FILE, lines=True).to_csv('jobs.csv')",
+            "convert it to CSV, for example with pandas.read_json(FILE, lines=True).to_csv('jobs.csv')",
         ));
     }
-    by_marks(head, &JSON).or(head.starts_with('[').then_some(("a list in JSON", TABLE)))
+    by_marks(head, &JSON).or(head.starts_with('[').then_some(("a JSON array", TABLE)))
 }
 
 /// JSON that is nothing else.
 pub(crate) const OTHER_JSON: Foreign = (
-    "JSON, but neither from sacct --json, nor jobs that switchyard wrote, nor a workload with Batsim's members jobs and profiles",
+    "JSON, but not sacct --json output, a Switchyard job file, or a Batsim workload with jobs and profiles",
     TABLE,
 );
 
@@ -167,7 +176,10 @@ pub(crate) fn text(head: &str) -> Option<Foreign> {
     by_marks(head, &TEXT).or(if first.contains('|') {
         None
     } else if words().any(is_job_id) && words().any(is_state) {
-        Some(("the output of sacct without --parsable2 and without a header", "write it with sacct --parsable2, or add a line with the names of its columns, as JobID Submit Start End NCPUS"))
+        Some((
+            "sacct output without --parsable2 and without a header",
+            "export it with sacct --parsable2, or add a header line such as JobID Submit Start End NCPUS",
+        ))
     } else if first.matches(':').count() >= 42 {
         Some(GRID_ENGINE)
     } else if first.starts_with("<?xml") && !head.contains("<html") {

@@ -9,17 +9,17 @@ use thiserror::Error;
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum InflateError {
     /// None of the pods asks for a GPU, so that no number of them asks for enough.
-    #[error("none of the {pods} pods asks for a GPU; their GPU demand can't be raised")]
+    #[error("none of the {pods} pods requests a GPU, so GPU demand can't be increased")]
     NoGpuPods {
         /// How many there are.
         pods: u64,
     },
     /// There is nothing that a demand could be a multiple of.
-    #[error("the nodes have no GPUs; a GPU demand makes no sense for them")]
+    #[error("the nodes have no GPUs, so a GPU demand can't be set")]
     NoGpus,
     /// The demand is no usable number, or so large that the pods would not fit into memory.
     #[error(
-        "a demand of {demand} times the GPUs of the cluster makes no sense; choose more than 0, at most {DEMAND_MAX}"
+        "a demand of {demand} times the cluster's GPUs is out of range; use a value above 0 and at most {DEMAND_MAX}"
     )]
     Demand {
         /// What was asked for.

@@ -33,9 +33,10 @@ pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workl
     });
     let mut workload = assemble(&file, rows, report);
     if document.environment.is_some() {
-        report
-            .notes
-            .push("Its \"environment\" counts only for the scenario that was exported with it.".to_owned());
+        report.notes.push(
+            "The \"environment\" key only applies to the scenario that was exported with this file."
+                .to_owned(),
+        );
     }
     if document.from_zero {
         let lead = std::mem::take(&mut workload.origin).since(SimTime::ZERO);
@@ -82,8 +83,8 @@ fn row(
         _ => return Err(wrong(file, &format!("{at}.nodes"), "either nodes or tasks", "both or neither")),
     };
     let status = if job.status.is_empty() { Some(Status::Unknown) } else { Status::named(&job.status) };
-    let status =
-        status.ok_or_else(|| wrong(file, &format!("{at}.status"), "a status like completed", &job.status))?;
+    let status = status
+        .ok_or_else(|| wrong(file, &format!("{at}.status"), "a status such as completed", &job.status))?;
     let terms = job.terms.into_owned();
     let spec = JobSpec {
         user: names.get(&job.user),

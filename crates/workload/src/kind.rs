@@ -54,15 +54,18 @@ pub(crate) fn misplaced(head: &str) -> Option<Foreign> {
     let slurm_conf = || crate::slurm_conf::begins(head).then_some(FileKind::SlurmConf);
     Some(match beside_slurm_conf(head).or_else(|| other_than_jobs(head)).or_else(slurm_conf)? {
         FileKind::Jobs(_) => return None,
-        FileKind::SlurmConf => ("a cluster's slurm.conf", "give it to --slurm-conf, and a file of jobs here"),
-        FileKind::TopologyConf => ("the topology of a Slurm cluster", "give it to --topology-conf"),
-        FileKind::GresConf => ("a cluster's gres.conf", "give it to --gres-conf"),
+        FileKind::SlurmConf => {
+            ("a slurm.conf file", "pass it with --slurm-conf, and provide a job trace here")
+        }
+        FileKind::TopologyConf => ("a Slurm topology file", "pass it with --topology-conf"),
+        FileKind::GresConf => ("a gres.conf file", "pass it with --gres-conf"),
         FileKind::FleetYaml | FileKind::FleetJson => {
-            ("a fleet", "give it to --fleet, and a file of jobs here")
+            ("a fleet file", "pass it with --fleet, and provide a job trace here")
         }
-        FileKind::Pods | FileKind::PodNodes => {
-            ("about pods with parts of GPUs", "switchyard pods places these; switchyard inspect tells more")
-        }
+        FileKind::Pods | FileKind::PodNodes => (
+            "a pod or node list for GPU sharing",
+            "use switchyard pods to place the pods, or switchyard inspect for details",
+        ),
     })
 }
 
@@ -150,7 +153,7 @@ mod tests {
         );
         assert!(kind_of("f", b"hello\n").is_err());
         let page = kind_of("f", b"<!DOCTYPE html>\n<html lang=\"en\">\n").unwrap_err().to_string();
-        assert!(page.starts_with("f, line 1: this is a web page, perhaps an error or a login"), "{page}");
+        assert!(page.starts_with("f, line 1: this is a web page, possibly an error or login"), "{page}");
     }
 
     #[test]

@@ -108,7 +108,7 @@ pub enum Format {
 
 /// Nobody calls a format that.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("there is no format \"{name}\"; choose one of {}", Format::ALL.map(Format::name).join(", "))]
+#[error("unknown format \"{name}\"; choose one of {}", Format::ALL.map(Format::name).join(", "))]
 pub struct UnknownFormat {
     /// What was asked for.
     pub name: String,
@@ -219,7 +219,7 @@ fn why_none(report: &Report) -> String {
     let reasons: Vec<_> = report
         .skipped
         .iter()
-        .map(|(reason, entry)| format!("{} {}", report::rows(entry.count), reason.sentence()))
+        .map(|(reason, entry)| format!("skipped {} ({})", report::rows(entry.count), reason.sentence()))
         .collect();
     if reasons.is_empty() { String::new() } else { format!(": {}", reasons.join("; ")) }
 }

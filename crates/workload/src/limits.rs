@@ -54,27 +54,28 @@ pub enum LimitModel {
 pub enum LimitModelError {
     /// No such model.
     #[error(
-        "there is no limit model \"{found}\"; choose one of exact, padded:F, synthetic:SEED, f:F:SEED, as-given"
+        "unknown time limit model \"{found}\"; choose one of exact, padded:F, synthetic:SEED, f:F:SEED, as-given"
     )]
     Unknown {
         /// What stood there.
         found: String,
     },
     /// Not a factor.
-    #[error("padded:F multiplies runtimes by a number F from 1, as in padded:3; found \"{found}\"")]
+    #[error("padded:F multiplies runtimes by F, which must be at least 1, as in padded:3; found \"{found}\"")]
     Factor {
         /// What stood there.
         found: String,
     },
     /// Not a seed.
-    #[error("synthetic:SEED draws factors with a SEED, a whole number, as in synthetic:5; found \"{found}\"")]
+    #[error("synthetic:SEED requires a whole number as SEED, as in synthetic:5; found \"{found}\"")]
     Synthetic {
         /// What stood there.
         found: String,
     },
     /// Not the two numbers of the f-model.
     #[error(
-        "f:F:SEED draws limits from r to (F + 1) r, F a number from 0 and SEED a whole number, as in f:3:1; found \"{found}\""
+        "f:F:SEED samples limits from 1 to F + 1 times the runtime, where F is at least 0 and SEED is a \
+         whole number, as in f:3:1; found \"{found}\""
     )]
     F {
         /// What stood there.
@@ -283,19 +284,19 @@ mod tests {
         let said = |text: &str| text.parse::<LimitModel>().unwrap_err().to_string();
         assert_eq!(
             said("perfect"),
-            "there is no limit model \"perfect\"; choose one of exact, padded:F, synthetic:SEED, f:F:SEED, as-given"
+            "unknown time limit model \"perfect\"; choose one of exact, padded:F, synthetic:SEED, f:F:SEED, as-given"
         );
         for text in ["padded", "padded:0.9", "padded:nan", "padded:inf", "padded:1:2", "padded:"] {
             assert!(said(text).starts_with("padded:F multiplies"), "{text}");
         }
         for text in ["synthetic", "synthetic:x", "synthetic:-1", "synthetic:1:2"] {
-            assert!(said(text).starts_with("synthetic:SEED draws"), "{text}");
+            assert!(said(text).starts_with("synthetic:SEED requires"), "{text}");
         }
         for text in ["f", "f:3", "f:-1:3", "f:3:x", "f:3:-1", "f:1:2:3"] {
-            assert!(said(text).starts_with("f:F:SEED draws"), "{text}");
+            assert!(said(text).starts_with("f:F:SEED samples"), "{text}");
         }
         for text in ["", "exact:1", "as-given:2", "Exact"] {
-            assert!(said(text).starts_with("there is no limit model"), "{text}");
+            assert!(said(text).starts_with("unknown time limit model"), "{text}");
         }
     }
 

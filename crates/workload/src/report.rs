@@ -52,22 +52,22 @@ impl SkipReason {
     /// The reason as the end of a sentence that begins "Skipped 3 rows:".
     pub const fn sentence(self) -> &'static str {
         match self {
-            SkipReason::CancelledBeforeStart => "ended in the queue, without a start",
-            SkipReason::NotEnded => "not ended when the trace was written",
-            SkipReason::UnknownState => "in a state that Slurm doesn't have",
-            SkipReason::Revoked => "revoked: they ran at another cluster of the federation",
-            SkipReason::Step => "steps of jobs that have a row of their own",
-            SkipReason::StepWithoutJob => "steps whose job has no row; that job is missing",
-            SkipReason::EarlierAttempt => "attempts that were requeued; the last attempt counts",
-            SkipReason::RepeatedRow => "the same job once more",
-            SkipReason::Burst => "bursts of checkpointed jobs; the summary row of the job counts",
-            SkipReason::NoProcessors => "without processors",
-            SkipReason::NoRuntime => "without a runtime",
-            SkipReason::NegativeRuntime => "with a negative runtime",
-            SkipReason::NoSubmitTime => "without a submit time",
-            SkipReason::NegativeSubmitTime => "with a negative submit time",
+            SkipReason::CancelledBeforeStart => "ended while pending and never started",
+            SkipReason::NotEnded => "not finished when the trace was exported",
+            SkipReason::UnknownState => "unknown Slurm job state",
+            SkipReason::Revoked => "revoked and run on another cluster in the federation",
+            SkipReason::Step => "steps of jobs that have their own row",
+            SkipReason::StepWithoutJob => "job steps whose job is missing from the file",
+            SkipReason::EarlierAttempt => "requeued attempts; only the last attempt is used",
+            SkipReason::RepeatedRow => "duplicate job",
+            SkipReason::Burst => "partial runs of a checkpointed job; its summary row is used",
+            SkipReason::NoProcessors => "no processors",
+            SkipReason::NoRuntime => "no runtime",
+            SkipReason::NegativeRuntime => "negative runtime",
+            SkipReason::NoSubmitTime => "no submit time",
+            SkipReason::NegativeSubmitTime => "negative submit time",
             SkipReason::Damaged => "damaged",
-            SkipReason::NeedsPlatform => "of profiles whose runtime only a simulated platform tells",
+            SkipReason::NeedsPlatform => "the profile's runtime depends on a simulated platform",
         }
     }
 }
@@ -144,54 +144,65 @@ impl ChangeKind {
     /// The remark as the end of a sentence that begins "3 jobs:".
     pub const fn sentence(self) -> &'static str {
         match self {
-            ChangeKind::OverLimit => "ran longer than the limit; both are kept, the overrun rule decides",
+            ChangeKind::OverLimit => {
+                "ran past the time limit; both values are kept, and the overrun rule applies"
+            }
             ChangeKind::ZeroRuntime => "ran for 0 s (less than half a second); kept",
-            ChangeKind::NoLimit => "no limit given; the runtime, at least 1 s, stands in",
-            ChangeKind::NoLimitMinutes => "no limit given; the runtime, up to a whole minute, stands in",
+            ChangeKind::NoLimit => {
+                "no time limit in the trace; the runtime (at least 1 s) is used unless \
+                 the partition sets a limit"
+            }
+            ChangeKind::NoLimitMinutes => {
+                "no time limit in the trace; the runtime (rounded up to a minute) \
+                 is used unless the partition sets a limit"
+            }
             ChangeKind::RunsToLimit => {
-                "runtime -1: runs until it is stopped at its limit; the limit stands in"
+                "runtime is -1 (runs until its time limit); the limit is used as the runtime"
             }
-            ChangeKind::Unlimited => "limit UNLIMITED; a year stands in, as Slurm's backfill plans it",
-            ChangeKind::ProcessorsUnknown => "no number of processors given; 1 stands in",
-            ChangeKind::AllocationDiffers => {
-                "given another number of processors than requested; the request counts"
+            ChangeKind::Unlimited => {
+                "time limit is UNLIMITED; one year is used, as in Slurm's backfill scheduler"
             }
-            ChangeKind::NodesUnknown => "no number of nodes given; 1 stands in",
+            ChangeKind::ProcessorsUnknown => "no processor count; 1 is assumed",
+            ChangeKind::AllocationDiffers => "allocated and requested processors differ; the request is used",
+            ChangeKind::NodesUnknown => "no node count; 1 is assumed",
             ChangeKind::UnevenNodes => {
-                "CPUs or GPUs don't divide by the nodes; each node gives the rounded up share"
+                "CPUs or GPUs don't divide evenly among the nodes; rounded up on each node"
             }
-            ChangeKind::LeakedMemoryFlag => "memory carried the flag \"per CPU\" as 2^31 MB; taken out",
+            ChangeKind::LeakedMemoryFlag => {
+                "memory included the \"per CPU\" flag (2^31 MB); the flag was removed"
+            }
             ChangeKind::MemoryOfJob => {
-                "memory neither \"per CPU\" (c) nor \"per node\" (n); taken for the whole job, as Slurm since 21.08 writes it"
+                "memory is marked neither per CPU (c) nor per node (n); read as the job's total, as in Slurm \
+                 21.08 and later"
             }
             ChangeKind::StillRunning => {
-                "running when the trace was written; the runtime so far stands in (censored)"
+                "still running when the trace was exported; the runtime so far is used (censored)"
             }
             ChangeKind::HeldBack => {
-                "held back after the submission (begin time, dependency, hold); not to start before that was over"
+                "not eligible at submission (begin time, dependency or hold); can't start before the eligible time"
             }
             ChangeKind::GpuModelGiven => {
-                "model of GPU taken from what was allocated; whether it was asked for is not on record"
+                "GPU model taken from the allocation; the trace doesn't record whether it was requested"
             }
             ChangeKind::Constraint => {
-                "constraint with counts, brackets, or | beside &; not modelled, the job goes to any node"
+                "constraint uses counts, brackets, or both | and &; this is not modeled, so any node is allowed"
             }
-            ChangeKind::ArrayRange => "from a row for several array tasks; one job for each task",
-            ChangeKind::HetComponent => "component of a heterogeneous job; taken as a job of its own",
+            ChangeKind::ArrayRange => "one row covers several array tasks; expanded to one job per task",
+            ChangeKind::HetComponent => "component of a heterogeneous job; treated as a separate job",
             ChangeKind::Repaired => "separators or line breaks inside a text column; repaired",
-            ChangeKind::ExtraFields => "more fields than the format has; the rest is ignored",
-            ChangeKind::IdNotANumber => "name instead of a number; a number given",
-            ChangeKind::IdRepeated => "number was taken; a new one given",
-            ChangeKind::OutOfOrder => "stood after a job that was submitted later; sorted",
-            ChangeKind::NotUtf8 => "bytes that are no UTF-8; read as Windows-1252",
-            ChangeKind::Resized => "resized by the ratio of the two clusters",
-            ChangeKind::CpusToGpus => "processors became GPUs",
-            ChangeKind::RaisedToOne => "would have become less than one unit; keeps one",
-            ChangeKind::CutToFleet => "larger than the fleet; cut to it",
-            ChangeKind::NoSuchGpuModel => "wants a model of GPU that these machines don't have; any will do",
-            ChangeKind::NoSuchFeature => "wants a feature that these machines don't have; does without",
+            ChangeKind::ExtraFields => "too many fields; the extra fields are ignored",
+            ChangeKind::IdNotANumber => "job ID is not a number; a number was assigned",
+            ChangeKind::IdRepeated => "job ID is already in use; a new one was assigned",
+            ChangeKind::OutOfOrder => "listed out of order; sorted by submit time",
+            ChangeKind::NotUtf8 => "invalid UTF-8; read as Windows-1252",
+            ChangeKind::Resized => "scaled by the ratio of the two cluster sizes",
+            ChangeKind::CpusToGpus => "processors converted to GPUs",
+            ChangeKind::RaisedToOne => "would scale to less than one unit; rounded up to one",
+            ChangeKind::CutToFleet => "larger than the cluster; reduced to fit",
+            ChangeKind::NoSuchGpuModel => "requested GPU model is not in this cluster; any model is allowed",
+            ChangeKind::NoSuchFeature => "requested feature is not in this cluster; ignored",
             ChangeKind::NoSuchReservation => {
-                "ran in an advance reservation that the site doesn't have; runs outside"
+                "ran in an advance reservation that the site doesn't define; scheduled without it"
             }
         }
     }
@@ -224,14 +235,14 @@ impl Quirk {
     /// The quirk as the end of a sentence that begins "3 rows:".
     pub const fn sentence(self) -> &'static str {
         match self {
-            Quirk::CancelledBy => "cancelled by a user id that the state names",
+            Quirk::CancelledBy => "canceled, with the user ID in the state field",
             Quirk::NoNodesAssigned => "node list \"None assigned\"",
-            Quirk::LeakedMemoryFlag => "memory carries the flag \"per CPU\" as 2^31 MB",
+            Quirk::LeakedMemoryFlag => "memory includes the \"per CPU\" flag (2^31 MB)",
             Quirk::PartitionLimit => "time limit \"Partition_Limit\"",
             Quirk::UnlimitedTime => "time limit \"UNLIMITED\"",
             Quirk::NoPartition => "without a partition",
             Quirk::Gpus => "with GPUs",
-            Quirk::Array => "tasks, or ranges of tasks, of job arrays",
+            Quirk::Array => "job array tasks or task ranges",
             Quirk::HetComponent => "components of heterogeneous jobs",
         }
     }
@@ -369,10 +380,10 @@ impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.format {
             Some(format) => write!(f, "Read {} from {} ({format}).", jobs(self.jobs), rows(self.rows))?,
-            None => write!(f, "{} in all.", jobs(self.jobs))?,
+            None => write!(f, "{} in total.", jobs(self.jobs))?,
         }
         if let Some(promised) = self.promised_rows {
-            write!(f, "\nThe header promises {}; there are {}.", rows(promised), self.rows)?;
+            write!(f, "\nThe header declares {}, but the file has {}.", rows(promised), self.rows)?;
         }
         for (reason, entry) in self.skipped.iter() {
             write!(f, "\nSkipped {}: {} ({}", rows(entry.count), reason.sentence(), First(entry))?;

@@ -227,13 +227,13 @@ mod tests {
     fn what_is_packed_too_tightly_or_damaged_is_refused() {
         let bomb = packed(&vec![b'\n'; 100 << 20]);
         let said = lines(&bomb).unwrap_err().to_string();
-        assert!(said.starts_with("f unpacks to more than 200 times its size ("), "{said}");
+        assert!(said.starts_with("f expands to more than 200 times its size ("), "{said}");
         let mut torn = packed("12 34\n".repeat(100_000).as_bytes());
         torn.truncate(torn.len() / 2);
         let said = lines(&torn).unwrap_err().to_string();
-        assert!(said.starts_with("f can't be unpacked (gzip): "), "{said}");
+        assert!(said.starts_with("f can't be decompressed (gzip): "), "{said}");
         let said = lines(b"\x1f\x8b\x08rest").unwrap_err().to_string();
-        assert!(said.starts_with("f can't be unpacked (gzip): "), "{said}");
+        assert!(said.starts_with("f can't be decompressed (gzip): "), "{said}");
         assert!(lines(b"BZh9").unwrap_err().to_string().contains("compressed (bzip2)"));
     }
 
@@ -247,6 +247,6 @@ mod tests {
     #[test]
     fn a_line_without_end_is_refused() {
         let said = lines(&vec![b'x'; (17 << 20) + 1]).unwrap_err().to_string();
-        assert_eq!(said, "f, line 1: the line is longer than 16 MiB; expected one job in each line");
+        assert_eq!(said, "f, line 1: the line is longer than 16 MiB; expected one job per line");
     }
 }

@@ -55,7 +55,7 @@ impl Node {
                 Event::Alias(anchor) => (anchors.get(anchor).cloned().unwrap_or(here), 0),
                 Event::SequenceStart(_, anchor, _) | Event::MappingStart(_, anchor, _) => {
                     if open.len() == DEPTH_MAX {
-                        return Err(here.fault(&format!("nested deeper than {DEPTH_MAX}")));
+                        return Err(here.fault(&format!("nested more than {DEPTH_MAX} levels deep")));
                     }
                     let kind = if matches!(event, Event::SequenceStart(..)) { Kind::List } else { Kind::Map };
                     open.push((Node { kind, ..here }, anchor, Vec::new()));
@@ -77,7 +77,9 @@ impl Node {
             match open.last_mut() {
                 Some((_, _, children)) => children.push(node),
                 None if node.kind == Kind::Null => {}
-                None if root.is_some() => return Err(node.fault("a second document; keep one")),
+                None if root.is_some() => {
+                    return Err(node.fault("found a second YAML document; only one is allowed"));
+                }
                 None => root = Some(node),
             }
         }
@@ -94,7 +96,7 @@ impl Node {
 
     /// Empty if there is none.
     pub(crate) fn text(&self) -> Result<&str, Fault> {
-        Ok(&self.of_kind(Kind::Text, "expected a text")?.text)
+        Ok(&self.of_kind(Kind::Text, "expected a string")?.text)
     }
 
     pub(crate) fn name(&self) -> Result<&str, Fault> {
@@ -125,13 +127,13 @@ impl Node {
     }
 
     fn fill(&self, keys: &[&str], values: &mut [Node], merges: usize) -> Result<(), Fault> {
-        let pairs = self.of_kind(Kind::Map, "expected keys with values")?.children.as_chunks::<2>().0;
+        let pairs = self.of_kind(Kind::Map, "expected a mapping")?.children.as_chunks::<2>().0;
         let is_merge = |[key, _]: &&[Node; 2]| &*key.text == "<<" && merges < DEPTH_MAX;
         for [key, value] in pairs.iter().filter(|pair| !is_merge(pair)) {
             match keys.iter().zip(&mut *values).find(|(name, _)| **name == &*key.text) {
                 Some((_, slot)) if slot.kind == Kind::Null => *slot = value.clone(),
                 Some(_) if merges > 0 => {}
-                Some(_) => return Err(key.fault(&format!("{} stands twice", key.text))),
+                Some(_) => return Err(key.fault(&format!("duplicate key {}", key.text))),
                 None => {
                     return Err(key.fault(&format!(
                         "unknown field {}, expected {}",

@@ -65,7 +65,7 @@ fn what_only_a_platform_tells_is_skipped_with_its_type() {
         assert_eq!((reason, entry.first), (SkipReason::NeedsPlatform, Place::Entry(1)));
         assert_eq!(entry.example.as_deref(), Some(kind));
         assert!(
-            report.to_string().ends_with(&format!("only a simulated platform tells (jobs[1], \"{kind}\")."))
+            report.to_string().ends_with(&format!("depends on a simulated platform (jobs[1], \"{kind}\")."))
         );
     }
 }
@@ -97,7 +97,7 @@ fn names_become_numbers_above_all_others_and_repeated_numbers_new_ones() {
     assert_eq!(numbers, [10, 4, 9, 11, 13, 12]);
     assert_eq!(report.changed.count(ChangeKind::IdNotANumber), 3);
     assert_eq!(report.changed.count(ChangeKind::IdRepeated), 1);
-    assert!(report.to_string().contains("a number given (first: jobs[0], \"b\")"), "{report}");
+    assert!(report.to_string().contains("a number was assigned (first: jobs[0], \"b\")"), "{report}");
 }
 
 #[test]
@@ -136,9 +136,9 @@ fn mistakes_get_place_expectation_and_finding() {
         ),
         (
             r#""subtime": 1, "res": 1, "profile": "eleven""#,
-            "profile: expected the name of a profile, found \"eleven\"",
+            "profile: expected a profile name, found \"eleven\"",
         ),
-        (r#""subtime": 1, "res": 1, "profile": 3"#, "profile: expected the name of a profile, found \"3\""),
+        (r#""subtime": 1, "res": 1, "profile": 3"#, "profile: expected a profile name, found \"3\""),
         (
             r#""subtime": 1, "res": 1, "profile": "ten", "walltime": []"#,
             "walltime: expected a number of seconds from 0 to 9.2e12, found \"a list\"",
@@ -154,28 +154,28 @@ fn mistakes_get_place_expectation_and_finding() {
         of("broken"),
         "test, profiles.broken.delay: expected a number of seconds from 0 to 9.2e12, found \"soon\""
     );
-    assert_eq!(of("untyped"), "test, profiles.untyped.type: expected the name of a type, found \"nothing\"");
+    assert_eq!(of("untyped"), "test, profiles.untyped.type: expected a type name, found \"nothing\"");
 }
 
 #[test]
 fn json_that_is_no_workload_gets_a_sentence() {
-    assert_eq!(error_of("{\"jobs\": [}"), "test, line 1, column 11: this is no JSON: expected value");
-    assert_eq!(error_of(r#"{"nb_res": 1}"#), "test, jobs: expected Batsim's list of jobs, found \"nothing\"");
+    assert_eq!(error_of("{\"jobs\": [}"), "test, line 1, column 11: invalid JSON: expected value");
+    assert_eq!(error_of(r#"{"nb_res": 1}"#), "test, jobs: expected a Batsim job list, found \"nothing\"");
     assert_eq!(
         error_of(r#"{"jobs": [], "profiles": 3}"#),
-        "test, profiles: expected Batsim's table of profiles, found \"3\""
+        "test, profiles: expected a Batsim profile table, found \"3\""
     );
-    assert!(error_of(&with(&[])).starts_with("test has no job that could run;"));
+    assert!(error_of(&with(&[])).starts_with("test has no usable jobs;"));
     let none = error_of(&with(&[r#"{"id": 2, "subtime": 6, "res": 1, "profile": "work"}"#]));
     assert!(
         none.contains(
-            "no job that could run: 1 row of profiles whose runtime only a simulated platform tells"
+            "no usable jobs: skipped 1 row (the profile's runtime depends on a simulated platform)"
         ),
         "{none}"
     );
     let nodes = with(&[GOOD]).replacen(": 8", ": \"many\"", 1);
     assert_eq!(error_of(&nodes), "test, nb_res: expected a number of resources, found \"many\"");
-    assert!(error_of("[1, 2]").contains("line 1: this is neither"));
+    assert!(error_of("[1, 2]").contains("line 1: unrecognized format"));
 }
 
 /// Sequences of sequences: a chain longer than any in use, and one of them doubled at each step, are told in no time or
@@ -194,7 +194,7 @@ fn chains_of_profiles_end() {
     };
     assert_eq!(runtime_secs(&read_text(&chain(20, "N, N")).unwrap().0.jobs[0]), 1 << 20);
     assert_eq!(runtime_secs(&read_text(&chain(90, "N")).unwrap().0.jobs[0]), 1);
-    assert!(error_of(&chain(5_000, "N, N")).contains("only a simulated platform tells"));
+    assert!(error_of(&chain(5_000, "N, N")).contains("depends on a simulated platform"));
 }
 
 /// The schedules that Batsim wrote are of this file: 801 jobs for 32 hosts. The reference starts take its runtimes.
@@ -279,7 +279,7 @@ fn the_whole_collection_is_read_or_refused_with_a_sentence() {
                 assert_eq!(told, 0, "{name}: {error}");
                 let expected = match rows {
                     0 => "subtime: expected a number of seconds from 0 to 9.2e12, found".to_owned(),
-                    _ => format!("{name} has no job that could run: {rows} row"),
+                    _ => format!("{name} has no usable jobs: skipped {rows} row"),
                 };
                 assert!(error.to_string().contains(&expected), "{error}");
             }

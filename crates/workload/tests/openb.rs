@@ -97,7 +97,7 @@ fn what_is_odd_is_told() {
         report.to_string(),
         "Read 3 pods from 3 rows.\n\
         1 row: never scheduled in the trace (no scheduled_time); kept (line 4).\n\
-        1 row: a part of each of several GPUs; different GPUs are given (line 2).\n\
+        1 row: a fraction of each of several GPUs; placed on separate GPUs (line 2).\n\
         1 row: gpu_milli without a GPU; ignored (line 3).\n\
         1 row: gpu_spec without a GPU; ignored (line 3)."
     );
@@ -108,34 +108,38 @@ fn what_is_odd_is_told() {
 #[test]
 fn errors_say_where() {
     for (from, to, expected) in [
-        ("q,2000", "p,2000", "line 3, field 1 (name): expected a name that no other row has, found \"p\""),
+        ("q,2000", "p,2000", "line 3, field 1 (name): expected a unique name, found \"p\""),
         ("q,2000", ",2000", "line 3, field 1 (name): expected a name, found \"\""),
         (
             "p,1000",
             "p,1.5",
-            "line 2, field 2 (cpu_milli): expected CPU in thousandths of a core, a whole number, found \"1.5\"",
+            "line 2, field 2 (cpu_milli): expected a whole number of millicores, found \"1.5\"",
         ),
         (
             "512,1,500",
             "-1,1,500",
-            "line 2, field 3 (memory_mib): expected memory in MiB, a whole number, found \"-1\"",
+            "line 2, field 3 (memory_mib): expected a whole number of MiB, found \"-1\"",
         ),
-        ("1,500", "65,500", "line 2, field 4 (num_gpu): expected a number of GPUs, 0 to 64, found \"65\""),
+        (
+            "1,500",
+            "65,500",
+            "line 2, field 4 (num_gpu): expected a number of GPUs from 0 to 64, found \"65\"",
+        ),
         (
             "1,500",
             "1,1001",
-            "line 2, field 5 (gpu_milli): expected thousandths of a GPU, 1 to 1000 (0 only without GPUs), found \"1001\"",
+            "line 2, field 5 (gpu_milli): expected thousandths of a GPU, from 1 to 1000 (or 0 for a pod without GPUs), found \"1001\"",
         ),
         (
             "1,500",
             "1,0",
-            "line 2, field 5 (gpu_milli): expected thousandths of a GPU, 1 to 1000 (0 only without GPUs), found \"0\"",
+            "line 2, field 5 (gpu_milli): expected thousandths of a GPU, from 1 to 1000 (or 0 for a pod without GPUs), found \"0\"",
         ),
         ("1,500", "1", "line 2: expected 5 fields, found 4"),
         (
             "num_gpu",
             "gpus",
-            "line 1: there is no column num_gpu; expected a header with name,cpu_milli,memory_mib,num_gpu,gpu_milli",
+            "line 1: missing column num_gpu; expected a header with name,cpu_milli,memory_mib,num_gpu,gpu_milli",
         ),
     ] {
         assert_eq!(said(&PODS.replacen(from, to, 1), "pods"), format!("t.csv, {expected}"));
@@ -146,10 +150,10 @@ fn errors_say_where() {
     }
     assert_eq!(
         said("\u{1f}\u{0}", "nodes").split(';').next(),
-        Some("t.csv is no text: it has a zero byte at offset 1")
+        Some("t.csv is not a text file (it has a null byte at offset 1)")
     );
     let swapped =
-        "t.csv, line 1: there is no column sn; expected a header with sn,cpu_milli,memory_mib,gpu,model";
+        "t.csv, line 1: missing column sn; expected a header with sn,cpu_milli,memory_mib,gpu,model";
     assert_eq!(said(PODS, "nodes"), swapped);
 }
 
@@ -200,6 +204,6 @@ fn demands_that_can_not_be_reached() {
     assert_eq!(inflate(&some_pods(), 0, 1.3, 1), Err(InflateError::NoGpus));
     for demand in [0.0, -1.0, f64::NAN, f64::INFINITY, 101.0] {
         let error = inflate(&some_pods(), 1000, demand, 1).unwrap_err();
-        assert!(error.to_string().contains("choose more than 0, at most 100"), "{error}");
+        assert!(error.to_string().contains("use a value above 0 and at most 100"), "{error}");
     }
 }

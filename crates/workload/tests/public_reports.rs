@@ -104,7 +104,7 @@ fn jobs_over_the_edges_of_a_window_are_kept_and_marked() {
     let (workload, report) = read("dump", text.as_bytes(), &options).unwrap();
     assert_eq!(workload.jobs.iter().map(runtime_secs).collect::<Vec<_>>(), [1200, 1800]);
     assert_eq!((report.changed.count(ChangeKind::StillRunning), report.skipped.total()), (1, 1));
-    assert!(report.to_string().contains("the runtime so far stands in (censored)"), "{report}");
+    assert!(report.to_string().contains("the runtime so far is used (censored)"), "{report}");
 }
 
 /// troycomi/reportseff#25: of a requeued job only the last attempt was shown. The attempts are counted, and what they took.
@@ -119,7 +119,7 @@ fn requeued_attempts_are_told() {
     assert_eq!((workload.jobs.len(), report.skipped.count(SkipReason::EarlierAttempt)), (1, 2));
     assert_eq!(workload.recorded(0).wait, Some(SimDuration::from_secs(600)));
     // 90 min on 4 CPUs.
-    assert!(report.to_string().contains("Earlier attempts took 6.0 CPU-h, which were lost;"), "{report}");
+    assert!(report.to_string().contains("Earlier attempts used 6.0 CPU-hours that were lost."), "{report}");
 }
 
 /// MFlowCode/MFC PR#1311, snakemake-executor-plugin-slurm#109: a job that was preempted or lost its node and then ran to its end
@@ -136,7 +136,7 @@ fn the_last_state_of_a_requeued_job_counts() {
             let (workload, report) = read_text(&[HEADER, &rows.concat()].concat()).unwrap();
             assert_eq!((workload.jobs.len(), workload.recorded(0).status), (1, Status::Completed), "{state}");
             assert_eq!(runtime_secs(&workload.jobs[0]), 900);
-            assert!(report.to_string().contains("Earlier attempts took 2.0 CPU-h"), "{report}");
+            assert!(report.to_string().contains("Earlier attempts used 2.0 CPU-h"), "{report}");
         }
         let alone =
             read_text(&[HEADER, &row("5", "00:00:00", "00:10:00", "00:30:00", "02:00:00", state)].concat());
@@ -202,11 +202,11 @@ fn xdmods_expected_parses() {
     let (jobs, _) = read_text(&text("xdmod_accounting-logs-with-job-arrays.txt")).unwrap();
     assert_eq!(jobs.jobs.len(), tasks);
     for (file, kind) in [
-        ("xdmod_non-ended-job-state", "not ended when the trace was written"),
-        ("xdmod_unknown-job-state", "in a state that Slurm doesn't have"),
+        ("xdmod_non-ended-job-state", "not finished when the trace was exported"),
+        ("xdmod_unknown-job-state", "unknown Slurm job state"),
     ] {
         let rows = expected(&format!("{file}.expected.json")).as_array().unwrap().len();
         let said = error_of(&text(&format!("{file}.txt")));
-        assert!(said.contains(&format!("{rows} rows {kind}")), "{said}");
+        assert!(said.contains(&format!("skipped {rows} rows ({kind}")), "{said}");
     }
 }

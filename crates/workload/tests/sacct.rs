@@ -80,9 +80,7 @@ fn rows_that_are_no_jobs_are_skipped_with_their_reason() {
 #[test]
 fn an_unknown_state_is_shown() {
     let (_, report) = read_text(&dump(&[("State", "FOO")])).unwrap();
-    assert!(
-        report.to_string().contains("Skipped 1 row: in a state that Slurm doesn't have (line 3, \"FOO\").")
-    );
+    assert!(report.to_string().contains("Skipped 1 row: unknown Slurm job state (line 3, \"FOO\")."));
 }
 
 #[test]
@@ -181,8 +179,8 @@ fn without_a_header_the_columns_are_named() {
     let bare = [GOOD, &row(&[])].concat();
     assert_eq!(
         error_of(&bare),
-        "test, line 1: there is no header, and 16 columns in an order that is not known; name the columns in their \
-         order (JobID,Submit,...), or write the file with sacct --parsable2 and without --noheader"
+        "test, line 1: there is no header, and the order of the 16 columns is unknown; list the columns in \
+         order (JobID,Submit,...), or export the file with sacct --parsable2 and without --noheader"
     );
     let named = columns(&HEADER.trim().replace('|', ",").replace("JobName", "jobname%40"));
     let (workload, report) = read("test", bare.as_bytes(), &named).unwrap();
@@ -216,14 +214,16 @@ fn a_bad_line_gets_line_field_expectation_and_finding() {
     }
     assert_eq!(error_of(&[HEADER, "1|2|3\n"].concat()), "test, line 2: expected 16 fields, found 3");
     let endless = error_of(&dump(&[("JobID", "200_[1-4000000]")]));
-    assert_eq!(endless, "test, line 3: the array range stands for more than 1000000 tasks");
+    assert_eq!(endless, "test, line 3: the array range has more than 1000000 tasks");
 }
 
 #[test]
 fn missing_columns_are_named_with_what_to_type() {
     let said = error_of("JobID|State|Elapsed|NCPUS\n1|FAILED|00:10|1\n");
     assert!(
-        said.starts_with("test: no column Submit; write the file with sacct --parsable2 --format=JobID,"),
+        said.starts_with(
+            "test: missing column Submit; export the file with sacct --parsable2 --format=JobID,"
+        ),
         "{said}"
     );
 }

@@ -85,9 +85,9 @@ fn a_job_does_without_what_the_machines_do_not_have() {
     assert_eq!(
         said,
         [
-            "1 job: wants a model of GPU that these machines don't have; any will do (job 7, \"A100\").",
-            "1 job: wants a feature that these machines don't have; does without (job 7, \"ib|opa\").",
-            "1 job: ran in an advance reservation that the site doesn't have; runs outside (job 7, \"course\").",
+            "1 job: requested GPU model is not in this cluster; any model is allowed (job 7, \"A100\").",
+            "1 job: requested feature is not in this cluster; ignored (job 7, \"ib|opa\").",
+            "1 job: ran in an advance reservation that the site doesn't define; scheduled without it (job 7, \"course\").",
         ]
     );
 

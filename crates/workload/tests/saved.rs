@@ -122,8 +122,8 @@ fn headers_have_words_units_and_two_rows() {
     ] {
         assert_same(&changed(TABLE, changes), TABLE);
     }
-    assert_has(&error_of(&changed(TABLE, "runtime>runtime (weeks)")), "no column is known to be runtime");
-    assert_has(&error_of(&changed(TABLE, "procs>cpu_hours")), "no column is known to be procs");
+    assert_has(&error_of(&changed(TABLE, "runtime>runtime (weeks)")), "no column was recognized as runtime");
+    assert_has(&error_of(&changed(TABLE, "procs>cpu_hours")), "no column was recognized as procs");
 }
 
 #[test]
@@ -142,7 +142,10 @@ fn what_has_two_readings_is_refused_with_a_remedy_that_works() {
             assert_eq!(jobs(&format!("{line};;\n{text}")).jobs[1].spec.submit.as_micros(), gap * 1_000_000);
         }
     }
-    assert_has(&error_of("submit,runtime,procs\n13/1/26,9,1\n1/14/26,9,1\n"), "some have the day first");
+    assert_has(
+        &error_of("submit,runtime,procs\n13/1/26,9,1\n1/14/26,9,1\n"),
+        "mixes day-first and month-first",
+    );
 }
 
 #[test]
@@ -315,9 +318,9 @@ fn columns_of_fixed_width_are_read_unless_a_value_is_cut_off() {
     assert_same(&fixed(&changed(DUMP, "COMPLETED>COMPLETE+&7.0>7.bat+")), DUMP);
     assert_has(
         &error_of(&fixed(&changed(DUMP, "mem=8G,node=8>billing=1+"))),
-        "line 5, column AllocTRES: \"billing=1+\" was cut off",
+        "line 5, column AllocTRES: \"billing=1+\" was truncated",
     );
-    assert_has(&report(&fixed(&changed(DUMP, "max>maxim+"))), "a name that sacct has cut off");
+    assert_has(&report(&fixed(&changed(DUMP, "max>maxim+"))), "name truncated by sacct");
 }
 
 #[test]
@@ -338,7 +341,7 @@ fn a_log_may_have_been_in_a_spreadsheet() {
     assert_has(&error_of(&changed(LOG, "90.5>9x")), "line 2, field 4");
     assert_has(
         &error_of(&changed(LOG, "; MaxProcs: 2048>a b c d e f g h i j k l m n o p q r& >,")),
-        "this is a table",
+        "the columns of this table are not recognized",
     );
 }
 
@@ -359,16 +362,16 @@ fn other_kinds_of_file_are_named() {
         ("PAR1\x15\0", "a Parquet file"),
         ("SQLite format 3\0", "an SQLite database"),
         ("%PDF-1.7\n", "a PDF"),
-        ("01/05/2026 08:00:00;E;7.head;user=ann qtime=1 start=2 end=3\n", "an accounting log of PBS"),
-        ("\"JOB_FINISH\" \"10.1\" 1767600000 7\n", "an accounting log of LSF"),
-        (&format!("# Version: 8\nall.q:n1{}\n", ":0".repeat(43)), "accounting of Grid Engine"),
+        ("01/05/2026 08:00:00;E;7.head;user=ann qtime=1 start=2 end=3\n", "a PBS or Torque accounting log"),
+        ("\"JOB_FINISH\" \"10.1\" 1767600000 7\n", "an LSF accounting log"),
+        (&format!("# Version: 8\nall.q:n1{}\n", ":0".repeat(43)), "a Grid Engine (SGE) accounting file"),
         ("{\"a\": 1}\n{\"a\": 2}\n", "JSON Lines"),
-        ("[{\"a\": 1}]", "a list in JSON"),
-        ("{\"jobs\": [{\"a\": 1}]}", "JSON, but neither"),
-        ("{\"jobs\": [{\"subtime\": 0, \"req_ops\": 5}]}", "a workload of IRMaSim"),
+        ("[{\"a\": 1}]", "a JSON array"),
+        ("{\"jobs\": [{\"a\": 1}]}", "JSON, but not sacct"),
+        ("{\"jobs\": [{\"subtime\": 0, \"req_ops\": 5}]}", "an IRMaSim workload"),
         ("{\"partitions\": [{\"name\": \"a\"}]}", "a site file"),
-        ("ClusterName=a\nNodeName=n[1-2] CPUs=4\n", "a cluster's slurm.conf"),
-        ("   7  COMPLETED 2026-01-05T08:00:00 00:10:00 4\n", "the output of sacct without --parsable2"),
+        ("ClusterName=a\nNodeName=n[1-2] CPUs=4\n", "a slurm.conf file"),
+        ("   7  COMPLETED 2026-01-05T08:00:00 00:10:00 4\n", "sacct output without --parsable2"),
     ] {
         assert_has(&error_of(text), &format!("test is {kind}"));
     }

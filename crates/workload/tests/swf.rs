@@ -133,20 +133,22 @@ fn a_bad_line_gets_line_field_expectation_and_finding() {
 fn files_that_are_no_trace_get_a_sentence() {
     assert!(error_of("").starts_with("test is empty; expected jobs"));
     assert!(error_of(" \n\t\n").starts_with("test is empty"));
-    assert!(error_of("AB\u{3}\u{4}\0\0").starts_with("test is no text: it has a zero byte at offset 4"));
+    assert!(
+        error_of("AB\u{3}\u{4}\0\0").starts_with("test is not a text file (it has a null byte at offset 4")
+    );
     let gzip = read("kth.gz", b"\x1f\x8b\x08rest", &ReadOptions::default()).unwrap_err();
-    assert!(gzip.to_string().starts_with("kth.gz can't be unpacked (gzip): "), "{gzip}");
+    assert!(gzip.to_string().starts_with("kth.gz can't be decompressed (gzip): "), "{gzip}");
     let bzip2 = read("kth.bz2", b"BZh9rest", &ReadOptions::default()).unwrap_err();
-    assert_eq!(bzip2.to_string(), "kth.bz2 is compressed (bzip2); unpack it first");
-    assert!(error_of("; Version: 2.2\n;\n").starts_with("test has no job that could run;"));
-    assert!(error_of("Dear reader\nhello").contains("line 1: this is neither"));
+    assert_eq!(bzip2.to_string(), "kth.bz2 is compressed (bzip2); decompress it first");
+    assert!(error_of("; Version: 2.2\n;\n").starts_with("test has no usable jobs;"));
+    assert!(error_of("Dear reader\nhello").contains("line 1: unrecognized format"));
     assert!(
         error_of("; MaxProcs: 4\nhello 12\n")
             .contains("line 2, field 1 (job number): expected a whole number")
     );
     assert!(
         error_of("1;0;-1;15;12;-1;-1;-1;420;-1;-1;user5;a;-1;n;n;;-1;")
-            .contains("this is not the Standard Workload Format")
+            .contains("this looks like the Standard Workload Format")
     );
 }
 
@@ -156,7 +158,7 @@ fn bytes_that_are_no_text_of_unicode_are_replaced_and_reported() {
     bytes.extend_from_slice(GOOD.as_bytes());
     let (_, report) = read("test", &bytes, &ReadOptions::default()).unwrap();
     assert_eq!(report.changed.count(ChangeKind::NotUtf8), 1);
-    assert!(report.to_string().contains("1 line: bytes that are no UTF-8; read as Windows-1252 (line 1)."));
+    assert!(report.to_string().contains("1 line: invalid UTF-8; read as Windows-1252 (line 1)."));
 }
 
 #[test]
@@ -166,7 +168,7 @@ fn a_report_reads_as_sentences() {
     assert_eq!(
         report.to_string(),
         "Read 1 job from 2 rows (Standard Workload Format).\n\
-         Skipped 1 row: ended in the queue, without a start (line 2).\n\
-         1 job: given another number of processors than requested; the request counts (line 1)."
+         Skipped 1 row: ended while pending and never started (line 2).\n\
+         1 job: allocated and requested processors differ; the request is used (line 1)."
     );
 }

@@ -60,14 +60,14 @@ fn negative_times_are_named_and_jobs_need_something_to_run_on() {
     let (workload, report) = read_text(text).unwrap();
     assert_eq!((workload.jobs.len(), report.skipped.count(SkipReason::NoProcessors)), (2, 1));
     let said = report.to_string();
-    assert!(said.contains("Skipped 1 row: with a negative submit time (line 3, \"-0.6\")."), "{said}");
-    assert!(said.contains("Skipped 1 row: with a negative runtime (line 4, \"-100\")."), "{said}");
+    assert!(said.contains("Skipped 1 row: negative submit time (line 3, \"-0.6\")."), "{said}");
+    assert!(said.contains("Skipped 1 row: negative runtime (line 4, \"-100\")."), "{said}");
 }
 
 #[test]
 fn of_two_columns_with_one_name_none_is_chosen() {
     let said = error_of("submit,runtime,procs,note,note,Submit\n0,10,1,,,5\n");
-    assert_eq!(said, "test, line 1: there are two columns \"submit\"; leave one out, or rename it");
+    assert_eq!(said, "test, line 1: duplicate column \"submit\"; remove or rename one of them");
     assert!(read_text("submit,runtime,procs,note,note\n0,10,1,,\n").is_ok());
 }
 
@@ -79,7 +79,7 @@ fn other_names_separators_quotes_and_stamps() {
     let seen: Vec<_> = workload.jobs.iter().map(|job| (&*job.spec.user, runtime_secs(job))).collect();
     assert_eq!(seen, [("bob", 86_400), ("ann \"A\"", 100)]);
     assert_eq!((workload.origin, workload.unix_start), (SimTime::from_secs(1_704_067_200), Some(0)));
-    assert!(report.notes.iter().any(|note| note.contains("taken for UTC")));
+    assert!(report.notes.iter().any(|note| note.contains("read as UTC")));
     assert_eq!(report.unmodelled[0].field, "Note");
 }
 
@@ -155,10 +155,12 @@ fn errors_say_where() {
     assert!(said("1,1,5000000000,1").contains("field 3 (procs)"));
     let no_size = read("t", b"submit,runtime\n1,2\n", &columns("submit=submit,runtime=runtime")).unwrap_err();
     assert!(
-        no_size.to_string().contains("no column is known to be procs; name it, as in --columns procs=COLUMN"),
+        no_size
+            .to_string()
+            .contains("no column was recognized as procs; specify it with --columns procs=COLUMN"),
         "{no_size}"
     );
-    assert!(error_of("when,long,size\n1,2,3\n").contains("name them, as in --columns submit=COLUMN"));
+    assert!(error_of("when,long,size\n1,2,3\n").contains("map them with --columns submit=COLUMN"));
     let unclosed = format!("{header}0,1,1,1\n\"0,1,1,1\n1,1,1,1\n");
     assert!(
         error_of(&unclosed).contains("line 3, field 1 (submit): expected a closing quote"),

@@ -120,12 +120,12 @@ fn xdmods_small_files() {
     let refused = |name| try_open(name).unwrap().unwrap_err().to_string();
     assert_eq!(
         refused("sacct_small/xdmod_non-ended-job-state.txt"),
-        "sacct_small/xdmod_non-ended-job-state.txt has no job that could run: 2 rows not ended when the trace was \
-         written; expected at least one row of a job that started and ended"
+        "sacct_small/xdmod_non-ended-job-state.txt has no usable jobs: skipped 2 rows (not finished when the \
+         trace was exported); expected at least one job that started and ended"
     );
     assert!(
         refused("sacct_small/xdmod_unknown-job-state.txt")
-            .contains("2 rows in a state that Slurm doesn't have")
+            .contains("skipped 2 rows (unknown Slurm job state)")
     );
     assert_eq!(open("sacct_small/xdmod_utf8-multibyte-chars.txt").unwrap().1.jobs, 1);
 }
@@ -186,9 +186,9 @@ fn what_is_something_else_is_refused_with_a_sentence() {
     let Some(folder) = traces() else { return };
     let said = |name| try_open(name).unwrap().map(|(_, report)| report).unwrap_err().to_string();
     let semicolons = said("sacct_small/sst_jobs500.swf");
-    assert!(semicolons.contains("line 1: this is not the Standard Workload Format"), "{semicolons}");
+    assert!(semicolons.contains("line 1: this looks like the Standard Workload Format"), "{semicolons}");
     assert!(semicolons.contains("separated by \";\""), "{semicolons}");
-    assert!(said("sacct_small/slurm2sql_test-data3.txt").contains("no column Submit"));
+    assert!(said("sacct_small/slurm2sql_test-data3.txt").contains("missing column Submit"));
     assert!(folder.is_dir());
 }
 

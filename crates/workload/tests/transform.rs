@@ -41,12 +41,12 @@ fn slices_by_place_and_by_time() {
     assert_eq!(sliced("60m..1d"), [(3, 3700.0), (4, 3700.0)]);
     assert_eq!(sliced("100s.."), [(2, 200.0), (3, 3700.0), (4, 3700.0), (5, 90_000.0)]);
     for text in ["", "1", "2..1", "1..1", "1..2d", "a..b", "1x..2x", "-1..3"] {
-        assert!(text.parse::<Slice>().unwrap_err().to_string().starts_with("a slice is FROM..TO"), "{text}");
+        assert!(text.parse::<Slice>().unwrap_err().to_string().starts_with("expected FROM..TO"), "{text}");
     }
     let none = "10d..20d".parse::<Slice>().unwrap().apply(&mut jobs(&[0, 86_400])).unwrap_err();
     assert_eq!(
         none.to_string(),
-        "test has no job in the slice 864000s..1728000s: its 2 jobs are submitted within 1 d"
+        "test has no jobs in the slice 864000s..1728000s: its 2 jobs were submitted within 1 d"
     );
 }
 
@@ -78,12 +78,12 @@ fn loads_by_factor_and_by_part() {
     assert_eq!(load("0.5"), [(1, 100.0), (2, 160.0), (3, 220.0)]);
     for text in ["", "0", "-1", "nan", "inf", "1001", "0%", "x%", "100001%"] {
         assert!(
-            text.parse::<LoadScale>().unwrap_err().to_string().starts_with("a load is a factor"),
+            text.parse::<LoadScale>().unwrap_err().to_string().starts_with("the load must be a factor"),
             "{text}"
         );
     }
     let at_once = "90%".parse::<LoadScale>().unwrap().apply(&mut jobs(&[5, 5]), 4).unwrap_err();
-    assert!(at_once.to_string().starts_with("test has no load that could be brought to 90%"));
+    assert!(at_once.to_string().starts_with("test can't be scaled to a load of 90%"));
 }
 
 proptest! {

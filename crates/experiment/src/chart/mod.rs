@@ -26,13 +26,13 @@ pub struct Chart<'a> {
 impl Chart<'_> {
     /// The title, and what the means are taken over.
     pub fn caption(&self) -> String {
-        let means = self.stretch.map(|stretch| format!(", means of {stretch}"));
+        let means = self.stretch.map(|stretch| format!(", averaged over {stretch}"));
         format!("{}{}", self.title, means.unwrap_or_default())
     }
 
     /// What stands behind a value.
     pub const fn unit(&self) -> &'static str {
-        if self.whole.is_some() { " %" } else { "" }
+        if self.whole.is_some() { "%" } else { "" }
     }
 
     /// The upper end of the axis of values.
@@ -74,7 +74,7 @@ pub fn overlaid<'a>(comparison: &Comparison<'a>) -> Vec<Chart<'a>> {
     };
     let all = comparison.design.fleet.capacity();
     let mut charts = vec![
-        chart("Jobs that wait", None, |curves| &curves.pending),
+        chart("Pending jobs", None, |curves| &curves.pending),
         chart("CPUs in use", Some(all.cpus.max(1)), |curves| &curves.cpus),
     ];
     if all.gpus > 0 {

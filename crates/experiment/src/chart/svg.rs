@@ -67,7 +67,7 @@ pub fn sheet(charts: &[Chart<'_>], names: &[&str], width: u32) -> String {
         svg += &chart.drawn(width, y + ROW, y + HEIGHT);
         y += HEIGHT;
     }
-    document("Curves over time", width, y, &svg)
+    document("Metrics over time", width, y, &svg)
 }
 
 pub fn document(title: &str, width: u32, height: f64, body: &str) -> String {
@@ -110,7 +110,7 @@ mod tests {
         let lines = |index| svg.matches(&format!("stroke=\"{}\" stroke-width=\"2\"", curve(index).0)).count();
         assert_eq!((lines(0), lines(1), lines(2)), (1, 1, 0));
         assert!(svg.contains("60,12 460,12 460,115 860,115 860,218"), "{svg}");
-        assert!(svg.contains("hours after the first submission") && svg.contains("100 %"), "{svg}");
+        assert!(svg.contains("hours after the first submission") && svg.contains(">100%<"), "{svg}");
         assert!(!sheet(&[chart], &["<b>"], 876).contains("<b>"));
     }
 }

@@ -12,15 +12,18 @@ use super::{kube, slurm};
 
 /// Each name with what it stands for.
 pub const NAMES: [(&str, &str); 8] = [
-    ("K0", "kube-scheduler 1.34 as it is installed"),
+    ("K0", "kube-scheduler 1.34 with its default configuration"),
     ("K0-pack", "kube-scheduler with bin packing: MostAllocated, GPUs 5 : CPU 1 : memory 1"),
-    (OWN, "kube-scheduler with the profile of --scheduler-config"),
-    ("S0", "Slurm with priorities and backfill; a job gets all its nodes at once"),
-    ("D-fifo", "A baseline: the oldest pod first, on the first node with room"),
-    ("D-random", "A baseline: pods and nodes in random order"),
-    ("D-largest", "A baseline: the pod with the most GPUs first"),
-    ("D-preempt", "A baseline: the highest priority first, evicting jobs of lower priority"),
+    (OWN, "kube-scheduler with the profile from --scheduler-config"),
+    ("S0", "Slurm with priorities and backfill; each job gets all of its nodes at once"),
+    ("D-fifo", "Baseline: oldest pod first, on the first node that fits"),
+    ("D-random", "Baseline: pods and nodes in random order"),
+    ("D-largest", "Baseline: the pod with the most GPUs first"),
+    ("D-preempt", "Baseline: highest priority first, preempting lower-priority jobs"),
 ];
+/// Descriptive names, each with the name in [`NAMES`] that it stands for.
+pub const ALIASES: [(&str, &str); 3] =
+    [("kubernetes", "K0"), ("kubernetes-pack", "K0-pack"), ("slurm", "S0")];
 /// The configuration of a given profile.
 pub const OWN: &str = "K0-own";
 /// What is compared unless others are named.
@@ -40,6 +43,14 @@ pub struct Configuration {
     model: Model,
 }
 
+fn names<'a>() -> impl Iterator<Item = &'a str> {
+    ALIASES.into_iter().chain(NAMES).map(|(name, _)| name)
+}
+
+fn resolved(name: &str) -> &str {
+    ALIASES.iter().find(|(alias, _)| *alias == name).map_or(name, |(_, name)| name)
+}
+
 impl Configuration {
     /// `own` is the profile of [`OWN`].
     ///
@@ -48,17 +59,15 @@ impl Configuration {
     pub fn parse(text: &str, own: Option<Profile>) -> Result<Configuration, String> {
         let mut parts = text.split('+').map(str::trim);
         let given = parts.next().unwrap_or_default();
-        let name = NAMES
-            .iter()
-            .map(|(name, _)| *name)
-            .find(|name| name.eq_ignore_ascii_case(given))
-            .unwrap_or(given);
+        let name = names().find(|name| name.eq_ignore_ascii_case(given)).unwrap_or(given);
         let kube = |profile| Model::Kube { profile, gangs_wait: false };
         let reference = |baseline| Model::Reference { baseline, has_queue: true };
-        let mut model = match name {
+        let mut model = match resolved(name) {
             "K0" => kube(Profile::default()),
             "K0-pack" => kube(Profile::bin_packing()),
-            OWN => kube(own.ok_or(format!("{OWN} needs --scheduler-config, a KubeSchedulerConfiguration"))?),
+            OWN => kube(own.ok_or(format!(
+                "{OWN} requires --scheduler-config with a KubeSchedulerConfiguration file"
+            ))?),
             "S0" => Model::Slurm {
                 policy: Policy::named("seed-lab").map_err(|error| error.to_string())?,
                 limits: LimitModel::AsGiven,
@@ -68,15 +77,17 @@ impl Configuration {
             "D-largest" => reference(Baseline::Largest),
             "D-preempt" => reference(Baseline::Preempt),
             _ => {
-                let names = NAMES.map(|(name, _)| name).join(", ");
+                let names = names().collect::<Vec<_>>().join(", ");
                 return Err(format!(
-                    "there is no configuration \"{name}\"; choose among {names}. Kueue, Volcano and KAI are not modelled"
+                    "unknown configuration \"{name}\"; choose one of {names}. Kueue, Volcano and KAI are not modeled"
                 ));
             }
         };
         let mut name = name.to_owned();
         for change in parts {
-            model.change(change).map_err(|known| format!("{name} has no change \"{change}\"; {known}"))?;
+            model
+                .change(change)
+                .map_err(|known| format!("unknown option \"{change}\" for {name}; {known}"))?;
             name = format!("{name}+{change}");
         }
         Ok(Configuration { name, model })
@@ -87,13 +98,13 @@ impl Configuration {
         let mut parts = name.split('+');
         let base = parts
             .next()
-            .and_then(|base| NAMES.iter().find(|(name, _)| *name == base))
+            .and_then(|base| NAMES.iter().find(|(name, _)| *name == resolved(base)))
             .map_or("", |(_, about)| about);
         let change = |change: &str| match change.split_once('=').unwrap_or((change, "")) {
-            ("gangs", "wait") => "; pods wait for the rest of their job, and none is preempted".to_owned(),
+            ("gangs", "wait") => "; pods wait for the rest of their job and are never preempted".to_owned(),
             ("speed", times) => format!("; replayed at {times} times the speed"),
             ("attempt", millis) => format!("; a failed attempt takes {millis} ms"),
-            ("queue", "1.32") => "; with the queue of 1.32, which waits out each backoff".to_owned(),
+            ("queue", "1.32") => "; with the 1.32 queue, which waits for every backoff to expire".to_owned(),
             ("queue", "none") => "; every pod is tried in every pass".to_owned(),
             (key, value) => format!("; {key} {value}"),
         };
@@ -139,7 +150,9 @@ impl Model {
                 profile.attempt_micros = (millis * 1000.0) as u32;
             }
             (Model::Kube { .. }, _) => {
-                return Err("choose among gangs=wait, queue=1.32, preempt=never, speed=1 to 1000 and attempt=0.1 to 1000".to_owned());
+                return Err("choose from gangs=wait, queue=1.32, preempt=never, speed=N (1 to 1000) and \
+                     attempt=MS (0.1 to 1000)"
+                    .to_owned());
             }
             (Model::Slurm { limits, .. }, ("limits", value)) => {
                 *limits = value.parse::<LimitModel>().map_err(|error| error.to_string())?;
@@ -149,7 +162,7 @@ impl Model {
             }
             (Model::Slurm { .. }, _) => {
                 return Err(format!(
-                    "choose limits=MODEL, as in limits=padded:3, or policy= one of {}",
+                    "use limits=MODEL (for example, limits=padded:3) or policy=NAME, where NAME is one of {}",
                     Policy::NAMES.join(", ")
                 ));
             }
@@ -161,7 +174,7 @@ impl Model {
                 *baseline = Baseline::Random { draws_when_idle: true };
             }
             (Model::Reference { .. }, _) => {
-                return Err("choose queue=none; D-random also has draws=every-tick".to_owned());
+                return Err("use queue=none; D-random also accepts draws=every-tick".to_owned());
             }
         }
         Ok(())
@@ -175,4 +188,23 @@ fn seed_of(seed: u64, repeat: u32) -> u64 {
     }
     let digest = Sha256::digest(format!("k8slab-harness|{seed}|{repeat}"));
     digest.iter().take(4).fold(0, |number, byte| number << 8 | u64::from(*byte))
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_alias_is_the_same_configuration_under_its_own_name() {
+        let parsed = |text: &str| Configuration::parse(text, None).unwrap();
+        for (alias, name) in ALIASES {
+            assert_eq!(
+                parsed(&alias.to_uppercase()),
+                Configuration { name: alias.to_owned(), ..parsed(name) }
+            );
+            assert_eq!(Configuration::about(alias), Configuration::about(name));
+        }
+        assert_eq!(parsed("kubernetes+gangs=wait").model, parsed("K0+gangs=wait").model);
+    }
 }

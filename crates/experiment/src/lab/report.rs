@@ -12,7 +12,7 @@ const AT_A_GLANCE: [&str; 4] = ["utilisation", "mean_wait_s", "p95_wait_s", "str
 
 /// `command` gives the same again.
 pub fn page(results: &Results, command: &str) -> String {
-    let title = "Schedulers on identical jobs";
+    let title = "Scheduler comparison on the same jobs";
     let base = results.runs.first().map_or("", |(name, _)| name);
     let each = |describe: &dyn Fn(usize, &str) -> String, skipped: usize| {
         let entry = |(place, (name, _)): (usize, &(String, _))| {
@@ -31,7 +31,7 @@ pub fn page(results: &Results, command: &str) -> String {
     let body = [
         Tag("h1").with(title),
         format!("<p class=\"sub\">Simulated: {}</p>", escaped(&subtitle)),
-        format!("<h2>In short</h2>\n{}", glance(results)),
+        format!("<h2>Summary</h2>\n{}", glance(results)),
         results
             .cautions()
             .iter()
@@ -40,22 +40,26 @@ pub fn page(results: &Results, command: &str) -> String {
         match results.runs.len() {
             0 | 1 => String::new(),
             _ => {
-                format!("<h2>Against {}</h2>\n{}", escaped(base), each(&|place, _| results.summary(place), 1))
+                format!(
+                    "<h2>Compared with {}</h2>\n{}",
+                    escaped(base),
+                    each(&|place, _| results.summary(place), 1)
+                )
             }
         },
         format!("<p class=\"small\">{}</p>", escaped(RULES)),
         format!("<h2>Configurations</h2>\n{}", each(&|_, name| Configuration::about(name), 0)),
         format!(
-            "<h2>All figures</h2>\n{}",
+            "<h2>All metrics</h2>\n{}",
             (0..FIGURES.len()).map(|figure| table(results, figure)).collect::<String>()
         ),
         format!("<h2>Definitions</h2>\n<dl>{}</dl>", FIGURES.iter().map(definition).collect::<String>()),
         format!(
-            "<h2>The same again</h2>\n{}",
+            "<h2>Reproduce these results</h2>\n{}",
             results.notes.iter().map(|note| Tag("p").with(note)).collect::<String>()
         ),
         format!(
-            "<p>With switchyard {}, this gives the same figures.</p>\n{}",
+            "<p>With switchyard {}, this command gives the same results.</p>\n{}",
             env!("CARGO_PKG_VERSION"),
             Tag("pre").with(command)
         ),
@@ -79,7 +83,7 @@ fn judgement(cell: &Cell, figure: &Figure) -> String {
         (Some(difference), None) if difference.is_apart => {
             format!("{} in all repeats", if difference.mean < 0.0 { "lower" } else { "higher" })
         }
-        (_, None) => "no verdict: repeats vary".to_owned(),
+        (_, None) => "inconclusive: repeats vary".to_owned(),
     }
 }
 
@@ -149,7 +153,7 @@ fn table(results: &Results, place: usize) -> String {
     if rows.is_empty() {
         return rows;
     }
-    let heads: String = ["Configuration", "Mean ± SD", "Repeats", "Difference", "95 % interval", "Verdict"]
+    let heads: String = ["Configuration", "Mean ± SD", "Repeats", "Difference", "95% interval", "Verdict"]
         .map(|name| Tag("th").with(name))
         .concat();
     format!(

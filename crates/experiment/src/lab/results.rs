@@ -20,11 +20,13 @@ const HEADLINES: [&str; 6] = [
     "never_started",
 ];
 
-pub const RULES: &str = "A verdict needs at least 5 repeats, a standard deviation within 5 % of the mean (or too small to matter) on both sides, and a 95 % bootstrap \
-    interval of the difference that excludes 0. Repeats vary the scheduler's random choices, not the jobs: another trace may rank \
-    close configurations the other way.";
-const GANGS: &str = "Without gangs=wait, the K and D configurations count a pod as working from its own binding, even if the rest of \
-    its job is not there yet. That flatters them beside S0 for jobs that can only work together.";
+pub const RULES: &str = "A result is conclusive if there are at least 5 repeats, both standard deviations \
+     are within 5% of the mean (or negligible), and the 95% bootstrap interval of the difference \
+     excludes 0. Repeats vary the scheduler's random choices, not the jobs, so another trace may rank \
+     similar configurations differently.";
+const GANGS: &str = "Without gangs=wait, the Kubernetes (K) and baseline (D) configurations count a pod as working as soon as it is \
+     bound, even if the rest of its job is still pending. This favors them over Slurm (S0) for jobs whose pods \
+     must all run together.";
 
 /// How far the repeats of one figure agree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -129,7 +131,7 @@ impl Results {
     /// What the repeats allow to be said of a configuration beside the first, in a sentence or two.
     pub fn summary(&self, configuration: usize) -> String {
         if self.repeats() < REPEATS_MIN {
-            return format!("No verdict with fewer than {REPEATS_MIN} repeats.");
+            return format!("Inconclusive with fewer than {REPEATS_MIN} repeats.");
         }
         let judged = HEADLINES.iter().filter_map(|key| {
             let place = Figure::place(key)?;
@@ -160,8 +162,8 @@ impl Results {
         let kinds = [
             (Some(Verdict::Better), false, "Better"),
             (Some(Verdict::Worse), false, "Worse"),
-            (None, true, "No verdict, yet the same way in all repeats"),
-            (None, false, "Repeats vary too much for a verdict"),
+            (None, true, "Inconclusive, but in the same direction in all repeats"),
+            (None, false, "Inconclusive, because the repeats vary too much"),
         ];
         let mut clauses: Vec<String> = kinds.into_iter().filter_map(clause).collect();
         clauses.extend(self.starves(configuration).then(|| "It starves large jobs.".to_owned()));
@@ -195,13 +197,14 @@ impl Results {
             (
                 !evicting.is_empty() && evicting.len() < self.runs.len(),
                 format!(
-                    "Pods are preempted under {}, and run again from their beginning; S0 and gangs=wait never preempt. To compare like with like, add +preempt=never.",
+                    "Under {}, preempted pods restart from the beginning, while Slurm (S0) and gangs=wait never \
+                     preempt. For a like-for-like comparison, add +preempt=never.",
                     evicting.join(", ")
                 ),
             ),
             (
                 !incomplete.is_empty(),
-                format!("Some jobs never start under {incomplete}, and the waits leave them out."),
+                format!("Some jobs never start under {incomplete} and are excluded from the wait times."),
             ),
             (having("stranded_gang_gpu_h").iter().any(|name| !name.contains("gangs=wait")), GANGS.to_owned()),
         ];

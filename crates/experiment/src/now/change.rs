@@ -77,7 +77,7 @@ impl fmt::Display for Change {
             ChangeKind::Drain => write!(f, "{text} drained"),
             ChangeKind::Resume if text == "all" => f.write_str("all nodes back in service"),
             ChangeKind::Resume => write!(f, "{text} back in service"),
-            ChangeKind::Cancel => write!(f, "{text} cancelled"),
+            ChangeKind::Cancel => write!(f, "{text} canceled"),
             ChangeKind::Hold => write!(f, "{text} held"),
             ChangeKind::Release => write!(f, "{text} released"),
             ChangeKind::Top => write!(f, "top priority for {text}"),
@@ -169,7 +169,7 @@ impl Case {
                 let read = text.split_once('=').and_then(|(ids, time)| Some((ids, slurm_time(time)?)));
                 let Some((ids, limit)) = read.filter(|(_, limit)| allowed.contains(limit)) else {
                     return Err(format!(
-                        "expected a job and a time of at most a year, as in 4711=2:00:00; found \"{text}\""
+                        "expected a job and a time limit of at most one year, such as 4711=2:00:00; found \"{text}\""
                     ));
                 };
                 self.edit(&jobs(live, ids)?, &|spec| spec.limit = limit);
@@ -179,7 +179,7 @@ impl Case {
                 let Some((ids, name)) = text.split_once('=').filter(|(_, name)| names.contains(&name.trim()))
                 else {
                     return Err(format!(
-                        "expected JOB=PARTITION with a partition of this cluster ({}); found \"{text}\"",
+                        "expected JOB=PARTITION with one of this cluster's partitions ({}); found \"{text}\"",
                         names.join(", ")
                     ));
                 };
@@ -216,11 +216,12 @@ impl Case {
                 Some(("placement", name)) => policy.with_placement(name).map_err(NowError::of)?,
                 Some((key, _)) if key.eq_ignore_ascii_case("PriorityWeightFairshare") => {
                     return Err(NowError::of(
-                        "a snapshot doesn't tell how much of a priority is fair share; compare such weights on a sacct dump",
+                        "a snapshot doesn't record how much of a priority comes from fair share; use a sacct \
+                         dump to compare these weights",
                     ));
                 }
                 Some((key, value)) => match policy.set(key, value).map_err(NowError::of)?.first() {
-                    Some(note) => return Err(NowError(format!("{note}; leave it out"))),
+                    Some(note) => return Err(NowError(format!("{note}; remove this setting"))),
                     None => policy,
                 },
             };
@@ -232,10 +233,11 @@ impl Case {
 fn nodes(live: &LiveCluster, list: &str) -> Result<BTreeSet<NodeId>, String> {
     let all = live.fleet.nodes();
     let names = expand_hosts(&list.replace(", ", ",").replace(' ', ",")).filter(|names| !names.is_empty());
-    let names = names.ok_or_else(|| format!("expected a host list, as in n[01-04,07]; found \"{list}\""))?;
+    let names =
+        names.ok_or_else(|| format!("expected a host list, such as n[01-04,07]; found \"{list}\""))?;
     let known: BTreeMap<&str, NodeId> = all.iter().map(|node| (&*node.name, node.id)).collect_tree();
     let [first, last] = [all.first(), all.last()].map(|node| node.map_or("", |node| &node.name));
-    let unknown = |name| format!("there is no node \"{name}\"; the nodes are {first} to {last}");
+    let unknown = |name| format!("unknown node \"{name}\"; the nodes are {first} to {last}");
     names.iter().map(|name| known.get(name.as_str()).copied().ok_or_else(|| unknown(name))).collect()
 }
 
@@ -249,7 +251,7 @@ fn jobs(live: &LiveCluster, ids: &str) -> Result<BTreeSet<JobId>, String> {
         }
     }
     match unseen.first().copied().or(jobs.is_empty().then_some(ids)) {
-        Some(id) => Err(format!("there is no job \"{id}\" in the snapshot; give ids as squeue shows them")),
+        Some(id) => Err(format!("job \"{id}\" is not in the snapshot; use the job IDs that squeue shows")),
         None => Ok(jobs),
     }
 }
@@ -257,5 +259,9 @@ fn jobs(live: &LiveCluster, ids: &str) -> Result<BTreeSet<JobId>, String> {
 fn waiting(live: &LiveCluster, ids: &str) -> Result<BTreeSet<JobId>, String> {
     let mut jobs = jobs(live, ids)?;
     jobs.retain(|job| live.started(*job).is_none());
-    if jobs.is_empty() { Err(format!("job {ids} runs already; choose one that waits")) } else { Ok(jobs) }
+    if jobs.is_empty() {
+        Err(format!("job {ids} is already running; choose a pending job"))
+    } else {
+        Ok(jobs)
+    }
 }

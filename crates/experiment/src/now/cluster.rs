@@ -88,7 +88,7 @@ impl LiveCluster {
             out => format!(" ({} out of service)", grouped(out)),
         };
         format!(
-            "{}: {}{out}, {} running, {} waiting",
+            "{}: {}{out}, {} running, {} pending",
             self.clock.long(self.initial.at),
             counted(self.fleet.nodes().len(), "node"),
             counted(self.initial.running.len(), "job"),

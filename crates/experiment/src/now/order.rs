@@ -34,11 +34,12 @@ pub(super) fn keep_reported(
     let mut rules =
         live.policy.order.multifactor().filter(|_| !by_rows).cloned().unwrap_or_else(Multifactor::slurm);
     live.assume(match (rules.weights.age, std::mem::take(&mut rules.weights.fairshare)) {
-        _ if by_rows => "The snapshot has no priorities, so waiting jobs keep the order of their rows, which squeue sorts by partition and priority.",
-(0, 0) => "Waiting jobs keep the priorities that were reported.",
-        (0, _) => "Waiting jobs keep the priorities that were reported: fair share stays as it stands.",
-        (_, 0) => "Waiting jobs begin with the priorities that were reported, and gain by age.",
-        _ => "Waiting jobs begin with the priorities that were reported, and gain by age. Fair share stays as it stands.",
+        _ if by_rows => "The snapshot has no priorities, so pending jobs stay in the order listed (squeue \
+             sorts by partition and priority).",
+(0, 0) => "Pending jobs keep their reported priorities.",
+        (0, _) => "Pending jobs keep their reported priorities, and fair share does not change.",
+        (_, 0) => "Pending jobs start from their reported priorities and gain priority with age.",
+        _ => "Pending jobs start from their reported priorities and gain priority with age. Fair share does not change.",
     });
     let fitted = fitted(&levels, rules.weights.age);
     live.policy.order = Order::Multifactor(rules);

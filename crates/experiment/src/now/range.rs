@@ -35,7 +35,7 @@ impl Start {
         match self {
             Start::At(at) => live.time(at),
             Start::After(at) => format!("after {}", live.time(at)),
-            Start::Never => "no start".to_owned(),
+            Start::Never => "never".to_owned(),
         }
     }
 }
@@ -67,12 +67,16 @@ impl Range {
     pub fn sentence(&self, live: &LiveCluster) -> String {
         let about = self.about.words(live);
         match (self.about, self.latest) {
-            (Start::Never, _) => "does not start as things stand".to_owned(),
-            (Start::After(_), _) => format!("starts {about}, beyond this forecast"),
-            (_, Start::At(at)) if at <= live.initial.at + AT_ONCE => "starts at once".to_owned(),
-            (_, Start::At(_)) => format!("starts about {about}, at the latest {}", self.latest_words(live)),
-            (_, Start::After(_)) => format!("starts about {about}; its latest start is beyond this forecast"),
-            (_, Start::Never) => format!("starts about {about}, but in some runs not at all"),
+            (Start::Never, _) => "will not start unless something changes".to_owned(),
+            (Start::After(_), _) => format!("should start {about}, beyond the end of this forecast"),
+            (_, Start::At(at)) if at <= live.initial.at + AT_ONCE => "should start immediately".to_owned(),
+            (_, Start::At(_)) => {
+                format!("should start around {about} (by {} at the latest)", self.latest_words(live))
+            }
+            (_, Start::After(_)) => {
+                format!("should start around {about}, but could start after the end of this forecast")
+            }
+            (_, Start::Never) => format!("should start around {about}, but never starts in some runs"),
         }
     }
 

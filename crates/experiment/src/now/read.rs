@@ -47,7 +47,8 @@ impl LiveCluster {
         let names: Vec<String> = files.iter().map(|file| file.0.to_owned()).collect();
         let Some((name, _)) = parts.first() else {
             return Err(NowError(format!(
-                "no snapshot in {}; give what the snapshot script wrote, or the output of `squeue --json` and `scontrol show node`",
+                "no snapshot found in {}; provide the output of the snapshot script, or of `squeue --json` \
+                 and `scontrol show node`",
                 names.join(", ")
             )));
         };
@@ -62,11 +63,12 @@ impl LiveCluster {
         }
         if let Some((name, text)) = &snapshot.history {
             if !history.ended.is_empty() {
-                history
-                    .notes
-                    .push("The snapshot's own history is not used, since another was given.".to_owned());
+                history.notes.push(
+                    "The job history in the snapshot is ignored because a separate history was provided."
+                        .to_owned(),
+                );
             } else if let Err(error) = history.add(name, text.as_bytes()) {
-                history.notes.push(format!("The snapshot's history is not used: {error}."));
+                history.notes.push(format!("The job history in the snapshot is ignored: {error}."));
             }
         }
         Ok(LiveCluster { files: names, ..Self::of(name, snapshot, conf, history)? })
@@ -83,7 +85,7 @@ impl LiveCluster {
         let site = snapshot.site_over(&site);
         let limit_use = LimitUse::of(&history.ended);
         let mut assumptions =
-            vec!["No other job arrives, and no job or node fails.".to_owned(), limit_use.assumption()];
+            vec!["No new jobs are submitted, and no jobs or nodes fail.".to_owned(), limit_use.assumption()];
         let policy = conf.policy.map_or_else(|| usual_policy(snapshot.kubernetes, &mut assumptions), Ok)?;
         let reported = reported(&snapshot);
         let workload =
@@ -126,7 +128,7 @@ fn borrowed(files: &[(String, String)]) -> Vec<(&str, &str)> {
 fn over(mut first: SiteFiles, mut second: SiteFiles) -> SiteFiles {
     match (&first.conf, &second.conf) {
         (Some(used), Some(other)) => {
-            second.notes = vec![format!("{} is not used, since {} is.", other.name, used.name)];
+            second.notes = vec![format!("{} is ignored because {} is used instead.", other.name, used.name)];
         }
         (None, _) => (first.conf, first.fleet, first.policy) = (second.conf, second.fleet, second.policy),
         _ => {}
@@ -143,9 +145,10 @@ fn usual_policy(kubernetes: bool, assumptions: &mut Vec<String>) -> Result<Polic
         Discipline::Slurm(params) if kubernetes => {
             params.bf_min_prio_reserve = u32::MAX;
             policy.name = KUBERNETES.into();
-            "kube-scheduler is not modelled in this forecast: pods start by priority wherever they fit, none is preempted, and no room is kept for any."
+            "This forecast does not model kube-scheduler: pods start in priority order wherever they fit, \
+             with no preemption and no reservations."
         }
-        _ => "There is no slurm.conf, so the scheduler has Slurm's default settings.",
+        _ => "There is no slurm.conf, so the scheduler uses Slurm's default settings.",
     };
     assumptions.push(said.to_owned());
     Ok(policy)
@@ -190,7 +193,7 @@ impl History {
             |why| matches!(why, SkipReason::Step | SkipReason::NotEnded | SkipReason::CancelledBeforeStart);
         for (why, entry) in report.skipped.iter().filter(|(why, _)| !is_no_ended_job(*why)) {
             let rows = counted(entry.count as usize, "row");
-            self.notes.push(format!("{name}: {rows} left out: {} (first: {}).", why.sentence(), entry.first));
+            self.notes.push(format!("{name}: skipped {rows}: {} (first: {}).", why.sentence(), entry.first));
         }
         self.notes.extend(report.notes.iter().map(|note| format!("{name}: {note}")));
         let mut left_out = 0;
@@ -206,7 +209,7 @@ impl History {
         if left_out > 0 {
             let jobs = counted(left_out, "job");
             self.notes.push(format!(
-                "{name}: {jobs} left out for having no time limit, being preempted or losing a node."
+                "{name}: skipped {jobs} that had no time limit, got preempted or lost a node."
             ));
         }
         Ok(())

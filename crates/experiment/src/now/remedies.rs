@@ -17,8 +17,8 @@ use crate::text::capital;
 const WORTHWHILE: i64 = 120;
 /// So many other partitions are tried.
 const PARTITIONS: usize = 2;
-const BY_OPERATOR: &str = "An operator can do this.";
-const BY_CONF: &str = "A setting of SchedulerParameters.";
+const BY_OPERATOR: &str = "This requires an operator.";
+const BY_CONF: &str = "Set this in SchedulerParameters.";
 
 pub(super) struct Candidate {
     pub(super) change: Change,
@@ -73,7 +73,7 @@ pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
         all.push(candidate(
             ChangeKind::Policy,
             "order=shortest".to_owned(),
-            "The shortest time limit goes first, whatever its priority.",
+            "The job with the shortest time limit goes first, regardless of priority.",
         ));
     }
     if &*live.policy.name == KUBERNETES {
@@ -86,7 +86,7 @@ pub(super) fn candidates(findings: &Findings<'_>) -> Vec<Candidate> {
 fn for_job(findings: &Findings<'_>, Queued { spec, reason }: &Queued) -> Vec<Candidate> {
     let (site, id) = (&findings.live.site, findings.live.label(spec.id));
     if *reason == Some(Reason::Held) {
-        let how = format!("Whoever holds it can do this: scontrol release {id}");
+        let how = format!("The user or operator who held the job can run: scontrol release {id}");
         return vec![candidate(ChangeKind::Release, id, &how)];
     }
     let asked = minutes(spec.limit);
@@ -106,7 +106,7 @@ fn for_job(findings: &Findings<'_>, Queued { spec, reason }: &Queued) -> Vec<Can
     let mut all = Vec::new();
     for limit in limits.into_iter().filter(|limit| (5..asked).contains(limit)) {
         let time = SimTime::from_secs(limit * 60);
-        let how = format!("If that is long enough: scontrol update job={id} TimeLimit={time}");
+        let how = format!("If that is enough time, run: scontrol update job={id} TimeLimit={time}");
         all.push(candidate(ChangeKind::Limit, format!("{id}={time}"), &how));
     }
     let (own, (_, each)) = (site.destination(&spec.terms), spec.shape.parts());
@@ -120,7 +120,10 @@ fn for_job(findings: &Findings<'_>, Queued { spec, reason }: &Queued) -> Vec<Can
             && other.nodes.as_ref().is_none_or(|nodes| nodes.iter().any(suits))
     });
     for (_, other) in others.take(PARTITIONS) {
-        let how = format!("If you may use it: scontrol update job={id} Partition={}", other.name);
+        let how = format!(
+            "If you have access to that partition, run: scontrol update job={id} Partition={}",
+            other.name
+        );
         all.push(candidate(ChangeKind::Move, format!("{id}={}", other.name), &how));
     }
     all.push(candidate(ChangeKind::Top, id, BY_OPERATOR));
@@ -145,8 +148,11 @@ pub(super) fn judged(findings: &Findings<'_>, tried: &[(&Candidate, &[Played])])
     }
     if !useless.is_empty() {
         let is_cut = tried.iter().flat_map(|(_, runs)| *runs).any(|run| run.stopped.is_some());
-        let words =
-            if is_cut { "Tried, with no gain as far as the forecast goes:" } else { "Tried, with no gain:" };
+        let words = if is_cut {
+            "These changes did not help within the forecast period:"
+        } else {
+            "These changes did not help:"
+        };
         lines.push(Line { words: words.to_owned(), detail: useless.join("; ") + ".", ..Line::default() });
     }
     lines

@@ -75,26 +75,29 @@ impl LimitUse {
     pub(super) fn source(&self) -> String {
         match self.all.get(self.all.len() / 2) {
             Some(median) => format!(
-                "how much of their limits jobs have used here (median {} % over {})",
+                "how much of their time limits past jobs used on this cluster (median {}% over {})",
                 (median + 5_000) / 10_000,
                 counted(self.jobs, "job")
             ),
-            None => "an assumption, for want of a sacct history: a job may end at any moment up to its limit"
-                .to_owned(),
+            None => {
+                "assuming that a job can end at any time up to its limit, because there is no sacct history"
+                    .to_owned()
+            }
         }
     }
 
     pub(super) fn assumption(&self) -> String {
         if !self.has_history() {
             return format!(
-                "There is no history of at least {ENOUGH} ended jobs with time limits, so every end between now and a \
-                 job's limit is taken as equally likely. Add a sacct dump for better times."
+                "The history has fewer than {ENOUGH} finished jobs with time limits, so each job is equally \
+                 likely to end at any time between now and its limit. Add a sacct dump for better estimates."
             );
         }
         format!(
-            "Runtimes are drawn from the share of their limits that {} used; from the user's own for {} with at least \
-             {ENOUGH}. A running job draws among those that got further than it has.",
-            counted(self.jobs, "ended job"),
+            "Runtimes are sampled from the fraction of the time limit used by {}. Per-user history is used \
+             for {} with at least {ENOUGH} finished jobs. A running job is sampled only from jobs that \
+             got further than it has.",
+            counted(self.jobs, "finished job"),
             counted(self.by_user.values().filter(|shares| shares.len() >= ENOUGH).count(), "user")
         )
     }

@@ -22,7 +22,7 @@ pub(super) fn headline(findings: &Findings<'_>) -> String {
         return match (question.job, findings.found.len()) {
             (Some(_), _) => format!("Job {id} {starts}."),
             (None, 1) => format!("Your job {id} {starts}."),
-            (None, found) => format!("Your job {id}, the first of {}, {starts}.", grouped(found)),
+            (None, found) => format!("Your job {id} (the first of {}) {starts}.", grouped(found)),
         };
     }
     if let Some(words) = question.job.or(live.find(text).first().copied()).and_then(|job| runs(findings, job))
@@ -30,22 +30,24 @@ pub(super) fn headline(findings: &Findings<'_>) -> String {
         return words;
     }
     if !text.is_empty() {
-        return format!("No waiting job matches \"{text}\".");
+        return format!("No pending job matches \"{text}\".");
     }
     let abouts: Vec<Start> = queue.iter().map(|one| findings.range(one.spec.id).about).collect();
     let mut known: Vec<u64> = abouts.iter().filter_map(|about| Some(about.at()?.as_micros())).collect();
     known.shared_sort();
     let time = |micros: &u64| live.time(SimTime::from_micros(*micros));
-    let jobs = counted(queue.len(), "waiting job");
+    let jobs = counted(queue.len(), "pending job");
     match (known.get(queue.len().saturating_sub(1) / 2), known.last()) {
-        _ if queue.is_empty() => "No job waits.".to_owned(),
-        (_, None) => format!("Of {jobs}, none starts in this forecast."),
-        (_, Some(last)) if known.len() == 1 => format!("Of {jobs}, one starts, about {}.", time(last)),
+        _ if queue.is_empty() => "No jobs are pending.".to_owned(),
+        (_, None) => format!("Of {jobs}, none will start within this forecast."),
+        (_, Some(last)) if known.len() == 1 => format!("Of {jobs}, one should start, around {}.", time(last)),
         (Some(half), Some(last)) if half < last => {
             let all = if known.len() == queue.len() { "all".to_owned() } else { grouped(known.len()) };
-            format!("Of {jobs}, half start by about {} and {all} by {}.", time(half), time(last))
+            format!("Of {jobs}, half should start by about {} and {all} by {}.", time(half), time(last))
         }
-        (_, Some(last)) => format!("Of {jobs}, {} start by about {}.", grouped(known.len()), time(last)),
+        (_, Some(last)) => {
+            format!("Of {jobs}, {} should start by about {}.", grouped(known.len()), time(last))
+        }
     }
 }
 
@@ -54,7 +56,7 @@ fn runs(Findings { live, question, runs, .. }: &Findings<'_>, job: JobId) -> Opt
     let (start, spec) = (live.started(job)?, &live.jobs.iter().find(|one| one.spec.id == job)?.spec);
     if spec.limit >= UNLIMITED {
         return Some(format!(
-            "Job {} has run since {}, without a time limit.",
+            "Job {} has been running since {} and has no time limit.",
             live.label(job),
             live.time(start)
         ));
@@ -64,7 +66,7 @@ fn runs(Findings { live, question, runs, .. }: &Findings<'_>, job: JobId) -> Opt
     let end = Range::of(&ends);
     let (about, latest) = (end.about.words(live), end.latest_words(live));
     Some(format!(
-        "Job {} has run since {}. It ends about {about}, at the latest {latest}.",
+        "Job {} has been running since {}. It should end around {about} (by {latest} at the latest).",
         live.label(job),
         live.time(start)
     ))
@@ -76,7 +78,7 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
     let ahead = findings.queue.iter().take_while(|one| one.spec.id != spec.id);
     let ahead = ahead.filter(|one| one.spec.terms.partition == spec.terms.partition).count();
     let mut text = format!(
-        "{} It has waited {} and is number {} in {}.",
+        "{} It has been pending for {} and is number {} in {}.",
         why(live, spec.id, reason.as_ref(), true),
         span(live.initial.at.since(spec.submit)),
         grouped(ahead + 1),
@@ -86,7 +88,8 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
             .map_or_else(|| "the queue".to_owned(), |name| format!("partition {name}"))
     );
     if let Some(said) = live.reported(spec.id).filter(|said| !text.contains(&*said.reason)) {
-        let expected = said.expected_start.map(|at| format!(", start {}", live.time(at))).unwrap_or_default();
+        let expected =
+            said.expected_start.map(|at| format!(", expected start {}", live.time(at))).unwrap_or_default();
         text += &format!(" The cluster reported: {}{expected}.", said.reason.trim_end_matches('.'));
     }
     text
@@ -95,13 +98,13 @@ pub(super) fn reason(findings: &Findings<'_>) -> String {
 pub(super) fn spread(findings: &Findings<'_>) -> String {
     let source = match findings.runs.len() {
         _ if findings.queue.is_empty() => return String::new(),
-        0 | 1 => "Every job is taken to run to its limit".to_owned(),
+        0 | 1 => "Every job is assumed to run until its time limit".to_owned(),
         runs => format!(
-            "The spread comes from {}. The latest is the worst of {runs} runs",
+            "The range comes from {}. The latest start is the worst of {runs} runs",
             findings.live.limit_use.source()
         ),
     };
-    format!("{source}; jobs submitted later are not counted, and may go first.")
+    format!("{source}. Jobs submitted later are not included and could start first.")
 }
 
 pub(super) fn cautions(findings: &Findings<'_>, reached: Option<SimTime>) -> Vec<String> {
@@ -113,12 +116,14 @@ pub(super) fn cautions(findings: &Findings<'_>, reached: Option<SimTime>) -> Vec
     let at_odds: Vec<&Queued> = findings.queue.iter().filter(is_at_odds).collect();
     let at_odds = at_odds.first().map(|first| {
         format!(
-            "The cluster has kept {} waiting that could start at once here, such as {}. The snapshot may lack a reservation or limit.",
+            "The real cluster has {} pending that could start immediately in the simulation, such as {}. The \
+             snapshot may be missing a reservation or a limit.",
             counted(at_odds.len(), "job"),
             live.label(first.spec.id)
         )
     });
-    let stopped = reached.map(|at| format!("To bound the work, some runs stop at {}.", live.time(at)));
+    let stopped =
+        reached.map(|at| format!("To limit computation time, some runs stop at {}.", live.time(at)));
     let of_files = live.assumptions.iter().filter(|said| is_caution(said)).cloned();
     at_odds.into_iter().chain(of_files).chain(stopped).collect()
 }
@@ -162,7 +167,7 @@ impl Effect {
 
     pub(super) fn average(&self, live: &LiveCluster) -> String {
         let average = match mean(&self.shifts) {
-            _ if self.shifts.is_empty() => "no start can be compared".to_owned(),
+            _ if self.shifts.is_empty() => "no start times can be compared".to_owned(),
             -59..60 => "the mean wait stays the same".to_owned(),
             // Those that a change pushes beyond the forecast are missing from the mean.
             secs if self.beyond > 0 => {
@@ -177,7 +182,7 @@ impl Effect {
             if lost.is_empty() { average } else { format!("{}; otherwise {average}", lost.join(" and ")) };
         match self.freed {
             0 => text,
-            freed => format!("{text}, and {} can start after all", counted(freed, "job")),
+            freed => format!("{text}, and {} can now start", counted(freed, "job")),
         }
     }
 
@@ -188,7 +193,7 @@ impl Effect {
             text += &format!(", {} beyond this forecast and not compared", grouped(self.beyond));
         }
         if let Some((secs @ 60.., job)) = self.worst {
-            text += &format!("; worst off is {}, {}", live.label(job), shift(secs));
+            text += &format!("; the most affected is job {}, which starts {}", live.label(job), shift(secs));
         }
         text + "."
     }
@@ -202,7 +207,7 @@ pub(super) fn paired(shifts: &[i64]) -> String {
     }
     let alike = shifts.iter().filter(|one| **one * secs.signum() >= 60).count();
     let way = if secs < 0 { "earlier" } else { "later" };
-    format!("{} on average ({way} in {alike} of {} draws)", shift(secs), shifts.len())
+    format!("{} on average ({way} in {alike} of {} runs)", shift(secs), shifts.len())
 }
 
 pub(super) fn what_if(findings: &Findings<'_>, changes: &[Change], runs: &[Played]) -> Line {
@@ -214,7 +219,7 @@ pub(super) fn what_if(findings: &Findings<'_>, changes: &[Change], runs: &[Playe
                 findings.shifts(runs, job).map(|shifts| format!(": {}", paired(&shifts))).unwrap_or_default();
             (
                 format!("With {with}, it {}{moved}.", findings.beside(runs, job).0.sentence(live)),
-                format!("In the whole queue {}: {}", effect.average(live), effect.detail(live)),
+                format!("Across the whole queue, {}: {}", effect.average(live), effect.detail(live)),
             )
         }
         None => (format!("With {with}, {}.", effect.average(live)), effect.detail(live)),
@@ -277,10 +282,10 @@ fn emptied(Findings { live, question, runs, .. }: &Findings<'_>, changes: &[Chan
     };
     let end = Range::of(&(0..runs.len()).map(last_end).collect::<Option<Vec<_>>>()?);
     if end.about.bound() > live.initial.at + HORIZON {
-        return Some(" Jobs stay on the drained nodes beyond this forecast.".to_owned());
+        return Some(" Jobs are still running on the drained nodes at the end of this forecast.".to_owned());
     }
     Some(format!(
-        " The drained nodes are empty about {}, at the latest {}.",
+        " The drained nodes should be idle around {} (by {} at the latest).",
         end.about.words(live),
         end.latest_words(live)
     ))

@@ -51,15 +51,19 @@ pub(super) fn lines(findings: &Findings<'_>) -> Vec<Line> {
         let secs = (!is_own_wish).then_some(waited.as_secs_f64() as i64);
         let since = secs
             .filter(|secs| *secs >= 60)
-            .map(|_| format!(" It has waited {}.", span(waited)))
+            .map(|_| format!(" It has been pending for {}.", span(waited)))
             .unwrap_or_default();
         let more = if places.len() > 1 {
-            format!(" and {} more like it", grouped(places.len() - 1))
+            format!(" and {} more for the same reason", grouped(places.len() - 1))
         } else {
             String::new()
         };
         let line = Line {
-            words: format!("No start for job {} of {}{more}.{since}", live.label(spec.id), spec.user),
+            words: format!(
+                "Not expected to start: job {} (user {}){more}.{since}",
+                live.label(spec.id),
+                spec.user
+            ),
             detail: why(live, spec.id, reason.as_ref(), false),
             job: Some(spec.id),
             secs,
@@ -87,18 +91,18 @@ fn user_line(findings: &Findings<'_>, worst: (&Queued, Start), abouts: &[(&Queue
     let (held, unit) = if spec.shape.total().gpus > 0 { (held.gpus, "GPU") } else { (held.cpus, "CPU") };
     let passed = match abouts.iter().filter(passes).count() {
         0 => String::new(),
-        jobs => format!(" and is passed by {} of others", counted(jobs, "younger job")),
+        jobs => format!(" and is overtaken by {} from other users", counted(jobs, "newer job")),
     };
     let how = if about.at().is_some() { "about" } else { "more than" };
     Line {
         words: format!(
-            "{}: job {} waits {how} {} in all.",
+            "{}: job {} will have waited {how} {} in total.",
             spec.user,
             live.label(spec.id),
             span(wait(&worst))
         ),
         detail: format!(
-            "It asks for {}{passed}. The user has {} waiting and {} in use.",
+            "It requests {}{passed}. The user has {} pending and {} in use.",
             size(&spec.shape),
             counted(abouts.iter().filter(|(other, _)| other.spec.user == spec.user).count(), "job"),
             counted(held as usize, unit)

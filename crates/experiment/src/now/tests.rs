@@ -82,17 +82,17 @@ fn blocked(used: Option<u32>) -> Arc<LiveCluster> {
 #[test]
 fn the_history_gives_the_likely_start_and_the_limits_the_latest() {
     let told = answer(&blocked(Some(75)), "bob", &[]);
-    assert_eq!(told.headline, "Your job 2 starts about 16:00, at the latest 18:00.");
-    assert!(told.spread.contains("have used here (median 75 % over 30 jobs)"), "{}", told.spread);
+    assert_eq!(told.headline, "Your job 2 should start around 16:00 (by 18:00 at the latest).");
     assert!(
-        told.why.starts_with("Fits now, but could delay job 3, which is next and starts by 14:00. "),
+        told.spread.contains("past jobs used on this cluster (median 75% over 30 jobs)"),
         "{}",
-        told.why
+        told.spread
     );
-    assert!(answer(&blocked(None), "2", &[]).spread.contains("an assumption"));
+    assert!(told.why.contains("could delay job 3") && told.why.contains(" 14:00. "), "{}", told.why);
+    assert!(answer(&blocked(None), "2", &[]).spread.contains("because there is no sacct history"));
     assert_eq!(
         answer(&blocked(Some(75)), "1", &[]).headline,
-        "Job 1 has run since 10:00. It ends about 13:00, at the latest 14:00."
+        "Job 1 has been running since 10:00. It should end around 13:00 (by 14:00 at the latest)."
     );
 }
 
@@ -109,17 +109,17 @@ fn the_reported_order_counts_and_not_size_age_or_usage() {
 #[test]
 fn each_change_moves_the_starts() {
     let live = blocked(Some(100));
-    assert_eq!(starts(&live, &[(Drain, "n[2]")]), "3 no start, 2 14:00");
-    assert_eq!(starts(&live, &[(Drain, "n[1-2]"), (Resume, "n2")]), "3 no start, 2 12:00");
+    assert_eq!(starts(&live, &[(Drain, "n[2]")]), "3 never, 2 14:00");
+    assert_eq!(starts(&live, &[(Drain, "n[1-2]"), (Resume, "n2")]), "3 never, 2 12:00");
     assert_eq!(starts(&live, &[(Cancel, "1")]), "3 12:00, 2 16:00");
-    assert_eq!(starts(&live, &[(Hold, "3")]), "3 no start, 2 12:00");
+    assert_eq!(starts(&live, &[(Hold, "3")]), "3 never, 2 12:00");
     assert_eq!(starts(&live, &[(Limit, "1=4:30:00")]), "3 14:30, 2 18:30");
     let line = &answer(&blocked(Some(75)), "", &[(Drain, "n1")]).what_ifs[0];
     assert_eq!(
         line.words,
         "With n1 drained, job 3 can no longer start; otherwise jobs start 4 h earlier on average."
     );
-    assert!(line.detail.ends_with("The drained nodes are empty about 13:00, at the latest 14:00."));
+    assert!(line.detail.ends_with("The drained nodes should be idle around 13:00 (by 14:00 at the latest)."));
 }
 
 #[test]
@@ -143,9 +143,9 @@ fn a_cancelled_or_timed_out_job_has_ended_but_not_well() {
         job(id, "bob", 1, 1, &format!("Priority=5 Reason=Dependency Dependency={kind}:1(unfulfilled)"))
     };
     let live = cluster(&[after(2, "afterok"), after(3, "afterany")], Some(100));
-    assert_eq!(starts(&live, &[(Cancel, "1")]), "2 no start, 3 12:00");
-    assert_eq!(starts(&live, &[(Limit, "1=3:00:00")]), "2 no start, 3 13:00");
-    assert_eq!(starts(&live, &[(Limit, "1=10")]), "2 no start, 3 12:00");
+    assert_eq!(starts(&live, &[(Cancel, "1")]), "2 never, 3 12:00");
+    assert_eq!(starts(&live, &[(Limit, "1=3:00:00")]), "2 never, 3 13:00");
+    assert_eq!(starts(&live, &[(Limit, "1=10")]), "2 never, 3 12:00");
     assert!(answer(&live, "2", &[(Limit, "1=10")]).what_ifs[0].detail.contains("job 1 time out in 4 of 4"));
 }
 
@@ -158,8 +158,8 @@ fn a_remedy_gains_what_the_same_what_if_gains() {
     assert_eq!(shorter.secs, answer(&live, "2", &[(Limit, "2=01:55:00")]).rows[0].beside[0].1);
     assert!(shorter.secs.unwrap() < -5 * 3_600);
     assert!(answer(&live, "3", &[]).remedies.iter().all(|line| line.change.is_none()));
-    assert_eq!(told.starved[0].words, "bob: job 2 waits about 8 h 58 min in all.");
-    assert!(told.starved[0].detail.contains("passed by 1 younger job "));
+    assert_eq!(told.starved[0].words, "bob: job 2 will have waited about 8 h 58 min in total.");
+    assert!(told.starved[0].detail.contains("overtaken by 1 newer job "));
 }
 
 #[test]
@@ -178,23 +178,26 @@ fn a_limit_that_only_the_reason_tells_of_still_holds() {
     }
     for (user, reason) in [("bob", "QOSMaxCpuPerUserLimit"), ("ann", "AssocGrpCPUMinutesLimit")] {
         let live = with(user, reason);
-        assert_eq!(starts(&live, &[]), "2 no start");
+        assert_eq!(starts(&live, &[]), "2 never");
         assert!(live.assumptions.iter().any(|said| said.contains(reason)));
     }
-    assert!(answer(&with("bob", "Resources"), "", &[]).cautions[0].contains("could start at once here"));
+    assert!(
+        answer(&with("bob", "Resources"), "", &[]).cautions[0]
+            .contains("could start immediately in the simulation")
+    );
 }
 
 #[test]
 fn a_change_that_cannot_be_made_says_why() {
     let live = blocked(None);
     for (kind, text, said) in [
-        (Drain, "n[2-3]", "no node \"n3\"; the nodes are n1 to n2"),
+        (Drain, "n[2-3]", "unknown node \"n3\"; the nodes are n1 to n2"),
         (Drain, "n[1-", "expected a host list"),
-        (Cancel, "2,9", "no job \"9\""),
-        (Hold, "1", "runs already"),
-        (Limit, "2=0", "as in 4711=2:00:00"),
+        (Cancel, "2,9", "job \"9\" is not in"),
+        (Hold, "1", "is already running"),
+        (Limit, "2=0", "such as 4711=2:00:00"),
         (Move, "2=gpu", "(all)"),
-        (Policy, "best", "no policy"),
+        (Policy, "best", "policy \"best\""),
         (Policy, "PriorityWeightFairshare=1", "how much of a priority"),
     ] {
         assert!(Change(kind, text.into()).check(&live).unwrap_err().0.contains(said), "{text}");
@@ -225,7 +228,7 @@ fn a_damaged_row_of_the_history_is_told() {
     let queue = job(2, "bob", 1, 1, "Priority=5");
     let files = [("slurm.conf", CONF.as_bytes()), ("q", queue.as_bytes()), ("h", history.as_bytes())];
     let told = LiveCluster::read(&files).unwrap().assumptions.concat();
-    assert!(told.contains("h: 1 row left out") && told.contains("line 3"), "{told}");
+    assert!(told.contains("h: skipped 1 row") && told.contains("line 3"), "{told}");
 }
 
 #[test]
@@ -236,8 +239,11 @@ fn a_barred_job_is_starved_and_only_a_held_one_is_released() {
     assert_eq!(answer(&live, "2", &[]).remedies[0].change, Some(Change(ChangeKind::Release, "2".into())));
     let told = answer(&live, "3", &[]);
     assert!(told.remedies.is_empty() && told.why.contains("limit is not in the files"));
-    assert_eq!(told.starved[0].words, "No start for job 3 of bob. It has waited 2 h 57 min.");
-    assert_eq!(told.starved.last().unwrap().words, "No start for job 2 of bob.");
+    assert_eq!(
+        told.starved[0].words,
+        "Not expected to start: job 3 (user bob). It has been pending for 2 h 57 min."
+    );
+    assert_eq!(told.starved.last().unwrap().words, "Not expected to start: job 2 (user bob).");
 }
 
 #[test]
@@ -252,12 +258,12 @@ fn thin_cut_or_mismatched_files_give_a_caution() {
     };
     let told = cautions(&runs(2));
     assert!(
-        told.contains("no list of nodes") && !told.contains("apart") && !told.contains("middle"),
+        told.contains("no list of nodes") && !told.contains("apart") && !told.contains("truncated"),
         "{told}"
     );
-    assert!(cautions(&runs(2).replace("01-05", "01-06")).contains("what runs (a, b)"));
+    assert!(cautions(&runs(2).replace("01-05", "01-06")).contains("are running (a, b)"));
     let told = cautions(&(runs(2) + "JobId=3 JobState=PENDING Partition=all"));
-    for said in ["copy it again (b)", "Submit times", "CPUs or GPUs", "time limit"] {
+    for said in ["Copy the file again (b)", "Submit times", "CPUs or GPUs", "time limit"] {
         assert!(told.contains(said), "{said}: {told}");
     }
 }

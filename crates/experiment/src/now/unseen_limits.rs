@@ -127,7 +127,8 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
             let limits = if used.is_empty() { None } else { kind.limits(&mut site, holder) };
             notes.extend(limits.and_then(|limits| kind.set(limits, most)).map(|amount| {
                 format!(
-                    "Jobs wait for {reason}, which the files don't give. Going by its jobs, {} \"{holder}\" allows {amount}{}.",
+                    "Jobs are pending with reason {reason}, but that limit is not in the files. Judging by \
+                     its jobs, {} \"{holder}\" allows {amount}{}.",
                     if kind.of_qos { "QOS" } else { "account" },
                     if kind.per_user { " per user" } else { "" }
                 )
@@ -178,7 +179,7 @@ fn hold(live: &mut LiveCluster, mut barred: BTreeSet<JobId>) -> Result<(), NowEr
     }
     if let Some(&first) = barred.first() {
         live.assume(&format!(
-            "No start is forecast for {} that Slurm stops by a rule that the files don't give, such as {} ({}).",
+            "No start time is forecast for {} blocked by a Slurm rule that is not in the files, such as {} ({}).",
             counted(barred.len(), "job"),
             live.label(first),
             live.reported_reason(first)

@@ -44,17 +44,20 @@ pub(super) fn size(shape: &Shape) -> String {
 
 /// Why a job waits, with local times and Slurm's own job ids.
 pub(super) fn why(live: &LiveCluster, job: JobId, reason: Option<&Reason>, with_evidence: bool) -> String {
-    let Some(reason) = reason else { return "Fits now: the next scheduling pass starts it.".to_owned() };
+    let Some(reason) = reason else {
+        return "It fits now and will start in the next scheduling pass.".to_owned();
+    };
     if *reason == Reason::Held {
         return match live.reported_reason(job) {
             "" => "Held.".to_owned(),
             said @ ("PartitionTimeLimit" | "PartitionNodeLimit") => format!(
-                "Held back: {said}. The partition's limit is not in the files, so no other request can be tried against it; add the slurm.conf or scontrol show partition."
+                "Blocked: {said}. The partition's limit is not in the files, so changes to the request can't \
+                 be tested. Add slurm.conf or the output of scontrol show partition."
             ),
             said if ["QOS", "Assoc", "Max"].iter().any(|word| said.starts_with(word)) => {
-                format!("Held back: {said}. That limit is not in the files, or is not modelled.")
+                format!("Blocked: {said}. That limit is either missing from the files or not modeled.")
             }
-            said => format!("Held back: {said}."),
+            said => format!("Blocked: {said}."),
         };
     }
     let mut text = if with_evidence { format!("{reason} {}", reason.evidence()) } else { reason.to_string() };

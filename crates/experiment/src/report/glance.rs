@@ -21,15 +21,15 @@ pub(super) fn panel(comparison: &Comparison<'_>) -> String {
     };
     let rows: String = comparison.names().enumerate().map(row).collect();
     format!(
-        "<h2>In short</h2>\n<div class=\"panel\"><table class=\"glance\"><thead><tr><th></th>{heads}</tr></thead><tbody>{rows}</tbody></table></div>\n\
-         <p class=\"small\">Below each mean: the change against the baseline, {}, on the same jobs.</p>",
+        "<h2>Summary</h2>\n<div class=\"panel\"><table \
+         class=\"glance\"><thead><tr><th></th>{heads}</tr></thead><tbody>{rows}</tbody></table></div>\n<p class=\"small\">Below each mean is the change from the baseline ({}) on the same jobs.</p>",
         escaped(&first.name)
     )
 }
 
 fn head(compared: &Compared) -> String {
     let better = compared.figure.better.map_or("", Better::name);
-    format!("<th>{}<small>{better} is better</small></th>", escaped(&capital(&compared.figure.name)))
+    format!("<th>{}<small>{better} is better</small></th>", escaped(&capital(compared.figure.title())))
 }
 
 /// The colour of a policy.
@@ -44,7 +44,7 @@ fn cell(comparison: &Comparison<'_>, compared: &Compared, index: usize) -> Strin
     let whole = if compared.unit == FigureUnit::Share { 1.0 } else { means.fold(0.0, f64::max) };
     let part = if whole > 0.0 { (row.sample.mean / whole * 100.0).clamp(0.0, 100.0) } else { 0.0 };
     let unit = match compared.unit {
-        FigureUnit::Share => " %",
+        FigureUnit::Share => "%",
         FigureUnit::Ratio => "",
         unit => &format!(" {}", unit.name()),
     };
@@ -64,17 +64,17 @@ fn change(comparison: &Comparison<'_>, compared: &Compared, index: usize) -> Str
     };
     let n = comparison.design.replicates.len();
     if paired.equal as usize == n {
-        return "the same".to_owned();
+        return "no change".to_owned();
     }
     let (better, worse) = (paired.better, paired.worse);
     if n > 1 && (n < ENOUGH || !row.is_clear()) {
-        return format!("no clear difference: {better} of {n} better, {worse} worse");
+        return format!("no clear difference: better in {better} of {n}, worse in {worse}");
     }
     let way = if paired.difference.mean < 0.0 { "lower" } else { "higher" };
     let size = match compared.unit {
         FigureUnit::Share => format!("{:.1} points", paired.difference.mean.abs() * 100.0),
         _ if base.sample.mean.abs() > 0.0 => {
-            format!("{:.0} %", (paired.difference.mean / base.sample.mean).abs() * 100.0)
+            format!("{:.0}%", (paired.difference.mean / base.sample.mean).abs() * 100.0)
         }
         unit => unit.shown(paired.difference.mean.abs()),
     };

@@ -70,12 +70,12 @@ fn reading(comparison: &Comparison<'_>) -> String {
     let base = comparison.names().next().unwrap_or_default();
     let base = escaped(base);
     if n < 2 {
-        return format!("<p>Differences are to {base}, on the same jobs.</p>");
+        return format!("<p>Differences are relative to {base}, on the same jobs.</p>");
     }
     format!(
-        "<p>Each policy ran the same {n} workloads. The difference is the mean of the {n} differences to {base}, workload by \
-         workload, with its 95&nbsp;% interval; an interval that contains 0 shows no difference. The signs count the workloads in which \
-         the policy did better, worse or equally well.</p>"
+        "<p>Each policy ran the same {n} workloads. The difference is the mean of the {n} per-workload \
+         differences from {base}, with its 95% confidence interval. An interval that contains 0 means \
+         there is no clear difference. Better/worse/equal counts the workloads with each outcome.</p>"
     )
 }
 
@@ -95,11 +95,11 @@ fn table(comparison: &Comparison<'_>, compared: &Compared) -> String {
         .collect();
     let better = compared.figure.better.map(|better| format!("{} is better", better.name()));
     let columns: String =
-        ["Policy", "Mean", "SD", "Difference", "95 % interval", "", "Better/worse/equal", "p"]
+        ["Policy", "Mean", "SD", "Difference", "95% interval", "", "Better/worse/equal", "p"]
             .iter()
             .map(|name| Tag("th").with(name))
             .collect();
-    let name = format!("{}{}", compared.figure.name, compared.unit.head());
+    let name = format!("{}{}", compared.figure.title(), compared.unit.head());
     format!(
         "<div class=\"panel\"><table><caption>{} <span>{}</span></caption><thead><tr>{columns}</tr></thead>\
          <tbody>{rows}</tbody></table></div>\n",
@@ -132,20 +132,21 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     };
     let line = |compared: &Compared| {
         let cells: String = compared.rows.iter().map(|row| cell(compared, row)).collect();
-        let name = format!("{}{}", compared.figure.name, compared.unit.head());
+        let name = format!("{}{}", compared.figure.title(), compared.unit.head());
         format!(
             "<tr><td>{}<small>{}</small></td>{cells}</tr>",
             escaped(&name),
-            escaped(&compared.figure.definition)
+            escaped(compared.figure.explanation())
         )
     };
     let (shown, same): (Vec<&Compared>, Vec<&Compared>) =
         comparison.metrics.iter().partition(|compared| compared.differs());
     let rows: String = shown.into_iter().map(line).collect();
     format!(
-        "<details class=\"panel\"><summary>All figures: means and differences, with definitions</summary>\
-         <table class=\"all\"><thead><tr><th>Figure</th>{heads}</tr></thead><tbody>{rows}</tbody></table>\
-         <p class=\"small\">Coloured differences have a 95&nbsp;% interval without 0. {} more figures are the same under all policies.</p></details>\n",
+        "<details class=\"panel\"><summary>All metrics: means, differences and definitions</summary><table \
+         class=\"all\"><thead><tr><th>Metric</th>{heads}</tr></thead><tbody>{rows}</tbody></table><p \
+         class=\"small\">A difference is colored if its 95% interval excludes 0. Another {} metrics are \
+         the same under all policies.</p></details>\n",
         same.len()
     )
 }
@@ -181,7 +182,7 @@ fn curves(comparison: &Comparison<'_>) -> String {
     };
     let charts: Vec<String> = chart::overlaid(comparison).iter().map(figure).collect();
     format!(
-        "<h2>Over time</h2>\n<p>The course of one workload, {}, under each policy.</p>\n<div class=\"legend\">{legend}</div>\n{}",
+        "<h2>Over time</h2>\n<p>One workload ({}) under each policy.</p>\n<div class=\"legend\">{legend}</div>\n{}",
         escaped(&first.to_string()),
         charts.concat()
     )
@@ -189,12 +190,12 @@ fn curves(comparison: &Comparison<'_>) -> String {
 
 fn definitions(comparison: &Comparison<'_>) -> String {
     let figures = comparison.figures.iter().map(|compared| {
-        let name = capital(&compared.figure.name);
-        format!("<dt>{}</dt><dd>{}</dd>", escaped(&name), escaped(&compared.figure.definition))
+        let name = capital(compared.figure.title());
+        format!("<dt>{}</dt><dd>{}</dd>", escaped(&name), escaped(compared.figure.explanation()))
     });
     let rest = [
-        ("SD", "standard deviation over the workloads, with n - 1"),
-        ("95 % interval", INTERVAL_RULE),
+        ("SD", "sample standard deviation across the workloads (n - 1)"),
+        ("95% interval", INTERVAL_RULE),
         ("p", SIGN_TEST_RULE),
     ];
     let rest = rest.iter().map(|(name, text)| format!("<dt>{name}</dt><dd>{}</dd>", escaped(text)));
@@ -206,7 +207,7 @@ fn identity(comparison: &Comparison<'_>, command: &str) -> String {
     let design = comparison.design;
     let replicates: Vec<String> = design.replicates.iter().map(ToString::to_string).collect();
     let jobs = design.trace.as_ref().map_or_else(
-        || "made by the generator from the recipe and its seed".to_owned(),
+        || "generated from the recipe and its seed".to_owned(),
         |trace| {
             format!("{}, digest {}", crate::text::counted(trace.jobs.len(), "job"), digest::of_jobs(trace))
         },
@@ -216,7 +217,7 @@ fn identity(comparison: &Comparison<'_>, command: &str) -> String {
         ("Workload", comparison.workloads()),
         ("Workloads", replicates.join(", ")),
         ("Jobs", jobs),
-        ("Fleet", described(&design.fleet)),
+        ("Cluster", described(&design.fleet)),
         ("Time limits", design.limits.to_string()),
         ("Overrun", design.overrun.to_owned()),
     ];
@@ -237,8 +238,9 @@ fn identity(comparison: &Comparison<'_>, command: &str) -> String {
         })
         .collect();
     format!(
-        "<h2>The experiment</h2>\n<dl>{rows}</dl>\n<h2>The policies: order / discipline / placement</h2>\n<dl>{policies}</dl>\n\
-         <h2>The same again</h2>\n<p>The simulation is deterministic: the same command gives the same figures.</p>\n<pre>{}</pre>",
+        "<h2>Setup</h2>\n<dl>{rows}</dl>\n<h2>Policies (order / discipline / \
+         placement)</h2>\n<dl>{policies}</dl>\n<h2>Reproduce these results</h2>\n<p>The simulation is \
+         deterministic, so the same command always gives the same results.</p>\n<pre>{}</pre>",
         escaped(command)
     )
 }

@@ -31,27 +31,27 @@ impl fmt::Display for Place {
 
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 enum Fault {
-    #[error("it has no name; give it one")]
+    #[error("the name is missing; add one")]
     NoName,
-    #[error("entry {first} has the same name; give each its own")]
+    #[error("entry {first} has the same name; names must be unique")]
     Duplicate { first: usize },
-    #[error("entry {first} is the default, too; jobs without a partition can go to one only")]
+    #[error("entry {first} is also the default; only one partition can be the default")]
     TwoDefaults { first: usize },
-    #[error("there is no node {node}; the fleet has nodes 0 to {last}")]
+    #[error("node {node} does not exist; the cluster has nodes 0 to {last}")]
     NoSuchNode { node: NodeId, last: usize },
-    #[error("it has no nodes; name some, or leave \"nodes\" out of a partition of all")]
+    #[error("the node list is empty; list some nodes, or omit \"nodes\" to give a partition all nodes")]
     NoNodes,
-    #[error("its default_time is longer than its max_time; jobs without a limit could never run")]
+    #[error("default_time is longer than max_time, so jobs without a time limit could never run")]
     DefaultTime,
-    #[error("it ends at {end_s} s and begins at {start_s} s; \"end\" has to be after \"start\"")]
+    #[error("it ends at {end_s} s but starts at {start_s} s; \"end\" must be after \"start\"")]
     Backwards { start_s: String, end_s: String },
-    #[error("it preempts \"{name}\", which is not among qos; add that, or leave it out")]
+    #[error("it preempts \"{name}\", which is not listed under qos; add that QOS or remove the reference")]
     UnknownQos { name: Arc<str> },
-    #[error("its parent \"{name}\" is not among associations; add the account, or leave the parent out")]
+    #[error("its parent \"{name}\" is not listed under associations; add that account or remove the parent")]
     UnknownParent { name: Arc<str> },
-    #[error("it is above itself; correct its parent or that of an account above it")]
+    #[error("the account is its own ancestor; correct its parent or the parent of an account above it")]
     Circle,
-    #[error("only accounts have a parent; give it to the account")]
+    #[error("only accounts can have a parent; set it on the account instead")]
     ParentOfUser,
 }
 

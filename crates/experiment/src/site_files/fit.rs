@@ -31,10 +31,17 @@ pub fn fit(
     notes.extend(qos_note(site, &workload.jobs, &policy));
     let without_memory = workload.jobs.iter().filter(|job| job.spec.shape.total().memory_mib == 0).count();
     if without_memory > 0 && conf.is_some_and(SlurmConf::gives_default_memory) {
-        notes.push(format!("Jobs that name no memory ({without_memory}) take none here; Slurm gives them its default, or else all of their nodes' memory."));
+        notes.push(format!(
+            "Jobs that request no memory ({without_memory}) use none in the simulation. Slurm \
+             would give them its default, or all the memory on their nodes."
+        ));
     }
     if policy.follows_calendar() && workload.unix_start.is_none() {
-        notes.push("PriorityUsageResetPeriod: the jobs have no dates, so the first is taken to come at 00:00 on a Sunday, 1 January.".to_owned());
+        notes.push(
+            "PriorityUsageResetPeriod: the jobs have no dates, so the first job is assumed to arrive \
+             at 00:00 on Sunday, January 1."
+                .to_owned(),
+        );
     }
     Ok(Fitted { policy: dated(policy, &workload), workload, notes })
 }
@@ -67,9 +74,9 @@ pub fn give_rights(site: &mut Site, jobs: &[Job], policy: &Policy) -> Option<Str
     };
     site.qos = ladder.iter().map(rung).collect();
     Some(match site.qos.len() {
-        0 | 1 => "No job may preempt another: they don't have different qualities of service.".to_owned(),
+        0 | 1 => "No job can preempt another, because they all have the same QOS.".to_owned(),
         count => {
-            format!("The jobs have {count} qualities of service; each may preempt those of lower priority.")
+            format!("The jobs use {count} QOS levels, and each can preempt those with lower priority.")
         }
     })
 }
@@ -84,7 +91,8 @@ pub fn qos_note(site: &Site, jobs: &[Job], policy: &Policy) -> Option<String> {
     let unknown: Vec<&str> = named.iter().filter(is_unknown).map(|name| &***name).collect();
     (named.len() > 1 && !unknown.is_empty()).then(|| {
         format!(
-            "PriorityWeightQOS: the priorities of these qualities of service are unknown and count as 0: {}; give them with --site.",
+            "PriorityWeightQOS: the priority of each of these QOS levels is unknown and treated as 0: {}; \
+             set them with --site.",
             unknown.join(", ")
         )
     })

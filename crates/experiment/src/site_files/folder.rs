@@ -66,12 +66,12 @@ fn open(folder: &mut dyn Folder, path: &str) -> Result<String, SiteError> {
 fn topology_beside(folder: &mut dyn Folder, conf: &mut SlurmConf) -> Option<String> {
     let (yaml, other) = (folder.beside("topology.yaml"), folder.beside("topology.conf"));
     let why = match &yaml {
-        Some(_) => "Slurm reads the topology.yaml instead.",
+        Some(_) => "Slurm reads topology.yaml instead.",
         None if conf.wants_topology() => return other,
-        None => "Slurm reads it with TopologyPlugin=topology/tree or topology/block.",
+        None => "Slurm only reads it with TopologyPlugin=topology/tree or topology/block.",
     };
     if let Some(other) = other {
-        conf.remark(format!("the {other} beside it is not used: {why}"));
+        conf.remark(format!("the {other} in the same folder is not used: {why}"));
     }
     yaml
 }

@@ -26,11 +26,11 @@ impl Role {
     /// The words for it beside the file's name.
     pub const fn words(self) -> &'static str {
         match self {
-            Role::Main => "the slurm.conf",
+            Role::Main => "main configuration",
             Role::Included => "included",
-            Role::Gres => "the GPUs of the nodes",
-            Role::Topology => "the switches",
-            Role::Site => "the site",
+            Role::Gres => "GPU configuration",
+            Role::Topology => "network topology",
+            Role::Site => "site file",
             Role::Unused => "not used",
         }
     }
@@ -145,9 +145,9 @@ impl<'a> Picked<'a> {
         let holder = |role| self.files.iter().find(|other| other.role == role).map(|other| other.path);
         let why = match (file.can_be, holder(file.can_be), holder(Role::Main)) {
             _ if file.role != Role::Unused => return None,
-            (Role::Unused, ..) => "this file of Slurm's is not read here".to_owned(),
+            (Role::Unused, ..) => "Switchyard does not read this Slurm file".to_owned(),
             (Role::Main | Role::Included, _, Some(main)) => format!("{main} does not include it"),
-            (_, Some(other), _) => format!("{other} is read in its place"),
+            (_, Some(other), _) => format!("{other} is used instead"),
             (_, None, None) => "add the slurm.conf that it belongs to".to_owned(),
             // The notes of the slurm.conf say why it reads no topology.
             (_, None, Some(_)) => return None,
@@ -165,7 +165,7 @@ impl Folder for Picked<'_> {
         let found =
             self.files.iter_mut().filter(fits).max_by_key(|file| (file.path == whole, file.likeness(&whole)));
         let Some(file) = found else {
-            let missing = self.missing.as_mut().ok_or("it is not among the files; add it")?;
+            let missing = self.missing.as_mut().ok_or("it is not among the files provided; add it")?;
             missing.push(path.to_owned());
             return Ok(String::new());
         };
@@ -211,7 +211,7 @@ pub(super) fn read(files: &[(&str, &str)]) -> Result<SiteFiles, SiteError> {
         drop(again.read());
         error.missing = again.missing.unwrap_or_default();
         if let Some(more) = error.missing.get(1..).filter(|more| !more.is_empty()) {
-            error.message = format!("{}, and also {}", error.message, more.join(", "));
+            error.message = format!("{}, as well as {}", error.message, more.join(", "));
         }
         error
     })

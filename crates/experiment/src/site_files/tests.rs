@@ -55,7 +55,7 @@ fn all_missing_includes_are_named() {
     assert_eq!(error.missing, ["b/cpu.conf", "c/*.part"]);
     assert_eq!(
         error.to_string(),
-        "slurm.conf, line 2: can't include b/cpu.conf: it is not among the files; add it, and also c/*.part"
+        "slurm.conf, line 2: can't include b/cpu.conf: it is not among the files provided; add it, as well as c/*.part"
     );
 }
 

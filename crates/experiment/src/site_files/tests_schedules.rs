@@ -127,7 +127,7 @@ fn jobs_that_would_be_suspended_run_on_and_others_are_still_preempted() {
     let conf = "PreemptType=preempt/partition_prio\nPreemptMode=SUSPEND,GANG\nPartitionName=high Nodes=n0 PriorityTier=2\nPartitionName=low Nodes=n0";
     assert_eq!(starts(conf, jobs, None), ["1", "2"]);
     assert_eq!(starts(&format!("{conf} PreemptMode=REQUEUE"), jobs, None), ["1", "2", "1"]);
-    assert!(SiteFiles::read(&[("slurm.conf", conf)]).unwrap().notes[0].contains("SUSPEND is not modelled"));
+    assert!(SiteFiles::read(&[("slurm.conf", conf)]).unwrap().notes[0].contains("SUSPEND is not modeled"));
 }
 
 #[test]

@@ -31,10 +31,10 @@ pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workl
         return Err(foreign::refusal(file, foreign::OTHER_JSON));
     }
     let jobs = document.get("jobs").and_then(Value::as_array);
-    let jobs = jobs.ok_or_else(|| wrong(file, "jobs", "Batsim's list of jobs", document.get("jobs")))?;
+    let jobs = jobs.ok_or_else(|| wrong(file, "jobs", "a Batsim job list", document.get("jobs")))?;
     let profiles = document.get("profiles").and_then(Value::as_object);
     let profiles = profiles
-        .ok_or_else(|| wrong(file, "profiles", "Batsim's table of profiles", document.get("profiles")))?;
+        .ok_or_else(|| wrong(file, "profiles", "a Batsim profile table", document.get("profiles")))?;
     let mut reader = Reader {
         file,
         profiles: Profiles::new(file, profiles),
@@ -89,7 +89,7 @@ impl Reader<'_> {
         let submit = job.get("subtime").and_then(seconds).ok_or_else(|| refuse("subtime", SECONDS))?;
         let procs = job.get("res").and_then(count).ok_or_else(|| refuse("res", "a number of resources"))?;
         let profile = job.get("profile").and_then(Value::as_str).filter(|name| self.profiles.has(name));
-        let profile = profile.ok_or_else(|| refuse("profile", "the name of a profile"))?;
+        let profile = profile.ok_or_else(|| refuse("profile", "a profile name"))?;
         let id = job.get("id").ok_or_else(|| refuse("id", "a number or a name"))?;
         let limit = match job.get("walltime") {
             // Batsim writes no limit as -1.
@@ -181,7 +181,7 @@ pub(crate) fn json_error(file: &str, error: &serde_json::Error) -> ReadError {
     let problem = said.split(" at line ").next().unwrap_or(&said);
     let problem = match error.is_data() {
         true => problem.to_owned(),
-        false => format!("this is no JSON: {problem}"),
+        false => format!("invalid JSON: {problem}"),
     };
     let (line, column) = (error.line() as u64, error.column() as u64);
     ReadError::Json { file: file.to_owned(), line, column, problem }

@@ -51,7 +51,7 @@ impl<'a> Profiles<'a> {
             Some("delay" | "DelayProfile") => Some(self.delay(name, profile)?),
             Some("composed" | "SequentialCompositionProfile") => self.sequence(name, profile, depth)?,
             Some(_) => None,
-            None => return Err(self.refuse(name, "type", "the name of a type", profile)),
+            None => return Err(self.refuse(name, "type", "a type name", profile)),
         };
         self.told.insert(name, told);
         Ok(told)
@@ -76,7 +76,7 @@ impl<'a> Profiles<'a> {
         let mut once = SimDuration::ZERO;
         for part in parts {
             let known = part.as_str().filter(|part| self.has(part));
-            let part = known.ok_or_else(|| self.refuse(name, "seq", "names of profiles", profile))?;
+            let part = known.ok_or_else(|| self.refuse(name, "seq", "profile names", profile))?;
             match self.runtime_at(part, depth + 1)? {
                 Some(runtime) => once += runtime,
                 None => return Ok(None),

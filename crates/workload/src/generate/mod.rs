@@ -56,7 +56,7 @@ pub const JOBS_MAX: u32 = 5_000_000;
 
 /// More jobs than [`JOBS_MAX`].
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("{jobs} jobs are too many; up to {JOBS_MAX} can be generated")]
+#[error("can't generate {jobs} jobs; the maximum is {JOBS_MAX}")]
 pub struct TooManyJobs {
     /// What was asked for.
     pub jobs: u32,
@@ -64,7 +64,7 @@ pub struct TooManyJobs {
 
 /// Nobody called a generator that.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("there is no generator \"{name}\"; choose one of {}", Generator::ALL.map(Generator::name).join(", "))]
+#[error("unknown generator \"{name}\"; choose one of {}", Generator::ALL.map(Generator::name).join(", "))]
 pub struct UnknownGenerator {
     /// What was asked for.
     pub name: String,

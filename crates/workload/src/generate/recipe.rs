@@ -54,7 +54,8 @@ impl Pace {
 pub enum RecipeError {
     /// Not three or four parts.
     #[error(
-        "write NAME:JOBS:SEED, for example seed-lab-v01:300:5, or NAME:JOBS:SEED:GAP with the mean gap between submissions in seconds; found \"{found}\""
+        "expected NAME:JOBS:SEED (for example, seed-lab-v01:300:5) or NAME:JOBS:SEED:GAP, where GAP is the \
+         mean time between submissions in seconds; found \"{found}\""
     )]
     Parts {
         /// What stood there.
@@ -64,30 +65,33 @@ pub enum RecipeError {
     #[error(transparent)]
     Generator(#[from] UnknownGenerator),
     /// Not a number of jobs.
-    #[error("JOBS is a whole number from 1 to 4294967295, as in seed-lab-v01:300:5; found \"{found}\"")]
+    #[error("JOBS must be a whole number from 1 to 4294967295, as in seed-lab-v01:300:5; found \"{found}\"")]
     Jobs {
         /// What stood there.
         found: String,
     },
     /// Not a seed.
-    #[error("SEED is a whole number, as in seed-lab-v01:300:5; found \"{found}\"")]
+    #[error("SEED must be a whole number, as in seed-lab-v01:300:5; found \"{found}\"")]
     Seed {
         /// What stood there.
         found: String,
     },
     /// Neither a length of time nor a share.
     #[error(
-        "GAP is the mean gap between submissions in seconds, as in seed-lab:4000:0:11.25, or for poisson the load in per cent, as in poisson:4000:0:95%; found \"{found}\""
+        "GAP must be the mean time between submissions in seconds, as in seed-lab:4000:0:11.25, or for \
+         poisson a load in percent, as in poisson:4000:0:95%; found \"{found}\""
     )]
     Pace {
         /// What stood there.
         found: String,
     },
     /// A generator that has no single gap.
-    #[error("{generator} has gaps of its own; leave GAP out")]
+    #[error("{generator} sets its own submission times; omit GAP")]
     NoGap { generator: Generator },
     /// A generator that knows no machine.
-    #[error("{generator} has no load; give the mean gap between submissions in seconds, or choose poisson")]
+    #[error(
+        "{generator} does not accept a load; specify the mean time between submissions in seconds, or use poisson"
+    )]
     NoLoad { generator: Generator },
 }
 
@@ -221,21 +225,21 @@ mod tests {
 
     #[test]
     fn what_is_no_recipe_gets_a_sentence() {
-        assert!(said("seed-lab").starts_with("write NAME:JOBS:SEED, for example seed-lab-v01:300:5, or"));
+        assert!(said("seed-lab").starts_with("expected NAME:JOBS:SEED (for example, seed-lab-v01:300:5) or"));
         assert!(said("a:b:c:d:e").ends_with("found \"a:b:c:d:e\""));
         assert_eq!(
             said("lubin:1:1"),
-            "there is no generator \"lubin\"; choose one of seed-lab, seed-lab-v01, k8s-lab, k8s-lab-light, poisson, lublin, \
+            "unknown generator \"lubin\"; choose one of seed-lab, seed-lab-v01, k8s-lab, k8s-lab-light, poisson, lublin, \
              lublin-batch, lublin-interactive, lublin-typeless, yard"
         );
-        assert!(said("yard:0:1").starts_with("JOBS is a whole number from 1"));
+        assert!(said("yard:0:1").starts_with("JOBS must be a whole number from 1"));
         assert!(said("yard:1:-1").ends_with("found \"-1\""));
         for gap in ["-1", "nan", "inf", "1e300", "", "3s", "%", "0%", "-3%"] {
-            assert!(said(&format!("seed-lab:1:1:{gap}")).starts_with("GAP is the mean gap"), "{gap}");
+            assert!(said(&format!("seed-lab:1:1:{gap}")).starts_with("GAP must be the mean time"), "{gap}");
         }
-        assert_eq!(said("lublin:1:1:90"), "lublin has gaps of its own; leave GAP out");
-        assert_eq!(said("yard:1:1:90"), "yard has gaps of its own; leave GAP out");
-        assert!(said("seed-lab:1:1:90%").starts_with("seed-lab has no load;"));
+        assert_eq!(said("lublin:1:1:90"), "lublin sets its own submission times; omit GAP");
+        assert_eq!(said("yard:1:1:90"), "yard sets its own submission times; omit GAP");
+        assert!(said("seed-lab:1:1:90%").starts_with("seed-lab does not accept a load;"));
     }
 
     #[test]

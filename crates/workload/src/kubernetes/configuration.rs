@@ -40,7 +40,7 @@ pub fn read_scheduler_configuration(
     }
     if document["kind"] != KIND {
         return Err(KubernetesError(format!(
-            "{file}: expected \"kind: {KIND}\"; give the file of kube-scheduler's --config"
+            "{file}: expected \"kind: {KIND}\"; use the file that you pass to kube-scheduler --config"
         )));
     }
     let mut reader = Reader { profile: Profile::default(), notes: Vec::new() };
@@ -55,7 +55,7 @@ struct Reader {
 
 impl Reader {
     fn not_modelled(&mut self, what: &str) {
-        self.notes.push(format!("{} is not modelled, and has no effect here.", shown(what)));
+        self.notes.push(format!("{} is not modeled and has no effect.", shown(what)));
     }
 
     fn document(&mut self, document: &Value, scheduler: &str) -> Result<(), String> {
@@ -68,7 +68,8 @@ impl Reader {
         let chosen = profiles.iter().find(is_named).or(profiles.first()).unwrap_or(&Value::Null);
         if profiles.len() > 1 {
             let name = shown(&scheduler_name(chosen));
-            self.notes.push(format!("of {} profiles, \"{name}\" schedules all pods here.", profiles.len()));
+            self.notes
+                .push(format!("there are {} profiles, and \"{name}\" is used for all pods.", profiles.len()));
         }
         let percentage = number(document, "percentageOfNodesToScore", 0, 100, 0)?;
         let profile = &mut self.profile;
@@ -76,7 +77,7 @@ impl Reader {
         profile.initial_backoff_secs = number(document, "podInitialBackoffSeconds", 1, 86_400, 1)?;
         profile.max_backoff_secs = number(document, "podMaxBackoffSeconds", 1, 86_400, 10)?;
         if profile.max_backoff_secs < profile.initial_backoff_secs {
-            return Err("podMaxBackoffSeconds is less than podInitialBackoffSeconds; raise it".to_owned());
+            return Err("podMaxBackoffSeconds is less than podInitialBackoffSeconds; increase it".to_owned());
         }
         // What is said of a single extension point counts before `multiPoint`.
         let points =
@@ -110,7 +111,9 @@ impl Reader {
                     !matches!(plugin, Plugin::NodeResourcesBalancedAllocation | Plugin::ImageLocality)
                 };
                 if point == "multiPoint" && !is_on && (name == "*" || plugin.is_some_and(filters)) {
-                    self.notes.push(format!("the score of {name} is off, but its filter stays on here."));
+                    self.notes.push(format!(
+                        "scoring is disabled for {name}, but its filter stays enabled in the simulation."
+                    ));
                 }
             }
         }
@@ -148,7 +151,7 @@ impl Reader {
             }
             other => {
                 return Err(format!(
-                    "there is no scoring strategy \"{}\"; choose LeastAllocated, MostAllocated or RequestedToCapacityRatio",
+                    "unknown scoring strategy \"{}\"; choose LeastAllocated, MostAllocated or RequestedToCapacityRatio",
                     shown(other)
                 ));
             }
@@ -182,7 +185,7 @@ fn shape(points: &[Value]) -> Result<[(u8, u8); SHAPE_POINTS_MAX], String> {
         .last()
         .filter(|_| points.len() <= SHAPE_POINTS_MAX && points.is_sorted_by(|one, next| one.0 < next.0));
     let last = last.ok_or(format!(
-        "give requestedToCapacityRatio.shape 1 to {SHAPE_POINTS_MAX} points with rising utilization"
+        "requestedToCapacityRatio.shape must have 1 to {SHAPE_POINTS_MAX} points with increasing utilization"
     ))?;
     Ok(std::array::from_fn(|place| *points.get(place).unwrap_or(last)))
 }
@@ -191,7 +194,7 @@ fn number(holder: &Value, name: &str, least: u32, most: u32, usual: u32) -> Resu
     match text(holder, name).as_str() {
         "" => Ok(usual),
         found => found.parse().ok().filter(|number| (least..=most).contains(number)).ok_or_else(|| {
-            format!("{name} is a whole number from {least} to {most}; found \"{}\"", shown(found))
+            format!("{name} must be a whole number from {least} to {most}; found \"{}\"", shown(found))
         }),
     }
 }

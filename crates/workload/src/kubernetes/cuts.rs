@@ -18,7 +18,7 @@ impl PodTrace {
             let submit = SimTime::ZERO + job.job.spec.submit.since(first);
             job.job.spec = Arc::new(JobSpec { submit, ..(*job.job.spec).clone() });
         }
-        self.notes.push(format!("Jobs from before the last {length} are left out ({older})."));
+        self.notes.push(format!("Only the last {length} are replayed, so older jobs are skipped ({older})."));
     }
 
     /// Leaves out jobs with a pod that fits no node even when all are empty. It would count as pending for ever, and so decide
@@ -41,9 +41,9 @@ impl PodTrace {
                 .why_not(&pod)
                 .unwrap_or_default();
         let namespace =
-            pod.labels.get(NAMESPACE).map(|name| format!(", in the namespace {name}")).unwrap_or_default();
+            pod.labels.get(NAMESPACE).map(|name| format!(", in namespace {name}")).unwrap_or_default();
         self.notes.push(format!(
-            "Jobs with a pod that fits no empty node are left out ({} of {all}). The first{namespace}: {}.",
+            "Jobs with a pod that doesn't fit on any idle node are skipped ({} of {all}). First example{namespace}: {}.",
             all - self.jobs.len(),
             message.split(". ").next().unwrap_or_default().trim_end_matches('.')
         ));

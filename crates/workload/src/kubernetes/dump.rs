@@ -153,14 +153,25 @@ impl Dump {
         known.sort_unstable();
         let median = *known.get(known.len() / 2).ok_or_else(|| {
             KubernetesError(format!(
-                "{name}: no pod of a job has started, so there is nothing to replay; give kubectl get nodes,pods -A -o json with finished pods"
+                "{name}: no job has a pod that started, so there is nothing to replay; provide the output of \
+                 kubectl get nodes,pods -A -o json, including finished pods"
             ))
         })?;
         let count = |is: fn(&Pod) -> bool| pods.iter().filter(|(pod, _)| is(pod)).count();
         let notes = [
-            (self.services().len(), "pods that run for ever (Deployments, DaemonSets and the like) keep their share of their nodes".to_owned()),
-            (count(|pod| pod.started.is_some() && pod.ended.is_none()), "pods that were last seen running count with their time until then".to_owned()),
-            (count(|pod| pod.started.is_none()), format!("pods that never started run as long as the median pod, {median}")),
+            (
+                self.services().len(),
+                "long-running pods (such as Deployments and DaemonSets) keep their share of their nodes"
+                    .to_owned(),
+            ),
+            (
+                count(|pod| pod.started.is_some() && pod.ended.is_none()),
+                "pods that were still running are replayed with their runtime so far".to_owned(),
+            ),
+            (
+                count(|pod| pod.started.is_none()),
+                format!("pods that never started are given the median runtime of {median}"),
+            ),
         ];
         let selectors: BTreeMap<_, _> = self.files.iter().flat_map(|file| &file.selectors).collect();
         let spec = |(pod, _): &(&Pod, _)| {
@@ -216,7 +227,7 @@ impl Dump {
         {
             let other = crate::error::shown(other);
             trace.notes.push(format!(
-                "{name}: pods that name the scheduler \"{other}\" are scheduled like all others ({count})."
+                "{name}: pods that specify the scheduler \"{other}\" are scheduled like all other pods ({count})."
             ));
         }
         let budgets: BTreeMap<_, _> = self.files.iter().flat_map(|file| &file.budgets).collect();
@@ -273,7 +284,7 @@ impl File {
         let created = stamp(&text(pod, "metadata.creationTimestamp")).ok_or_else(|| {
             let name = crate::error::shown(&format!("{namespace}/{name}"));
             KubernetesError(format!(
-                "the pod {name} has no creationTimestamp; give what kubectl get prints, not a manifest"
+                "pod {name} has no creationTimestamp; use the output of kubectl get, not a manifest"
             ))
         })?;
         let started = stamp(&text(pod, "status.startTime"));
@@ -305,7 +316,8 @@ fn recorded(gangs: &[Vec<(&Pod, Option<SimDuration>)>]) -> Option<String> {
     let hours = created(gangs.last()?)?.since(created(gangs.first()?)?).as_secs_f64() / 3600.0;
     let minutes = waits.iter().sum::<f64>() / waits.len().max(1) as f64 / 60.0;
     Some(format!(
-        "the jobs came within {hours:.1} h, and those that started really waited {minutes:.1} min on average."
+        "the jobs were submitted over {hours:.1} h, and on the real cluster those that started waited \
+         {minutes:.1} min on average."
     ))
 }
 

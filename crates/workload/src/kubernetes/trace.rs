@@ -97,7 +97,8 @@ impl PodTrace {
             }));
         }
         let note = format!(
-            "Partitions, features, dependencies and the like are left out for all configurations; {with_terms} jobs have some."
+            "Partitions, features, dependencies and similar constraints are ignored in all configurations \
+             (jobs affected: {with_terms})."
         );
         Ok(PodTrace {
             name: Arc::clone(&workload.name),
@@ -163,7 +164,10 @@ impl PodTrace {
         };
         let groups: Option<Vec<Group>> = (0..).zip(pods).map(group).collect();
         let groups = groups.ok_or_else(|| {
-            KubernetesError(format!("{name}: every pod needs a creation_time and a deletion_time here; switchyard pods places pods without"))
+            KubernetesError(format!(
+                "{name}: every pod needs a creation_time and a deletion_time; use \
+                 switchyard pods to place pods without them"
+            ))
         })?;
         Self::of_groups(name, groups, nodes)
     }
@@ -256,7 +260,7 @@ impl PodTrace {
 
 fn check_count(name: &str, pods: usize) -> Result<(), KubernetesError> {
     match pods > PODS_MAX {
-        true => Err(KubernetesError(format!("{name} has more than {PODS_MAX} pods; give a part of it"))),
+        true => Err(KubernetesError(format!("{name} has more than {PODS_MAX} pods; use a subset"))),
         false => Ok(()),
     }
 }

@@ -19,7 +19,7 @@ const AMOUNT_MAX: u64 = 1 << 40;
 const SECONDS_MAX: u64 = 1_000_000_000_000;
 
 pub(super) fn node(row: &Row<'_>, report: &mut TableReport) -> Result<PodNode, ReadError> {
-    let gpus = row.number("gpu", PodNode::GPUS_MAX.into(), "a number of GPUs, 0 to 64")?;
+    let gpus = row.number("gpu", PodNode::GPUS_MAX.into(), "a number of GPUs from 0 to 64")?;
     let model = row.text("model");
     if gpus > 0 && model.is_empty() {
         report.remarks.add(Remark::NoModel, Place::Line(row.line));
@@ -35,7 +35,7 @@ pub(super) fn node(row: &Row<'_>, report: &mut TableReport) -> Result<PodNode, R
 
 pub(super) fn pod(row: &Row<'_>, report: &mut TableReport) -> Result<PodSpec, ReadError> {
     let mut remark = |remark| report.remarks.add(remark, Place::Line(row.line));
-    let gpus = row.number("num_gpu", PodNode::GPUS_MAX.into(), "a number of GPUs, 0 to 64")? as u32;
+    let gpus = row.number("num_gpu", PodNode::GPUS_MAX.into(), "a number of GPUs from 0 to 64")? as u32;
     let gpu_milli = share(row, gpus)?;
     let models = models(row.text("gpu_spec"));
     if gpus == 0 && !matches!(row.text("gpu_milli"), "" | "0") {
@@ -65,11 +65,11 @@ pub(super) fn pod(row: &Row<'_>, report: &mut TableReport) -> Result<PodSpec, Re
 }
 
 fn cpu(row: &Row<'_>) -> Result<u64, ReadError> {
-    row.number("cpu_milli", AMOUNT_MAX, "CPU in thousandths of a core, a whole number")
+    row.number("cpu_milli", AMOUNT_MAX, "a whole number of millicores")
 }
 
 fn memory(row: &Row<'_>) -> Result<u64, ReadError> {
-    row.number("memory_mib", AMOUNT_MAX, "memory in MiB, a whole number")
+    row.number("memory_mib", AMOUNT_MAX, "a whole number of MiB")
 }
 
 /// How much of each GPU; for a pod without GPUs nothing, whatever the field says.
@@ -77,7 +77,7 @@ fn share(row: &Row<'_>, gpus: u32) -> Result<u32, ReadError> {
     if gpus == 0 && row.text("gpu_milli").is_empty() {
         return Ok(0);
     }
-    let expected = "thousandths of a GPU, 1 to 1000 (0 only without GPUs)";
+    let expected = "thousandths of a GPU, from 1 to 1000 (or 0 for a pod without GPUs)";
     let share = row.number("gpu_milli", WHOLE_GPU.into(), expected)? as u32;
     match (gpus, share) {
         (0, _) => Ok(0),
@@ -94,6 +94,7 @@ fn moment(row: &Row<'_>, column: &str) -> Result<Option<SimTime>, ReadError> {
     if row.text(column).is_empty() {
         return Ok(None);
     }
-    let secs = row.number(column, SECONDS_MAX, "whole seconds since the start of the trace, or nothing")?;
+    let secs =
+        row.number(column, SECONDS_MAX, "whole seconds since the start of the trace, or an empty cell")?;
     Ok(Some(SimTime::ZERO + SimDuration::from_secs(secs)))
 }

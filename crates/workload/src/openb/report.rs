@@ -26,11 +26,11 @@ impl Remark {
     pub const fn sentence(self) -> &'static str {
         match self {
             Remark::NeverScheduled => "never scheduled in the trace (no scheduled_time); kept",
-            Remark::PartsOfSeveralGpus => "a part of each of several GPUs; different GPUs are given",
+            Remark::PartsOfSeveralGpus => "a fraction of each of several GPUs; placed on separate GPUs",
             Remark::ShareWithoutGpu => "gpu_milli without a GPU; ignored",
             Remark::ModelWithoutGpu => "gpu_spec without a GPU; ignored",
-            Remark::NoModel => "GPUs without a model; no pod that asks for a model can use them",
-            Remark::NotUtf8 => "bytes that are no UTF-8; read as Windows-1252",
+            Remark::NoModel => "GPUs without a model; pods that request a model can't use them",
+            Remark::NotUtf8 => "invalid UTF-8; read as Windows-1252",
         }
     }
 }

@@ -120,7 +120,7 @@ impl Row<'_> {
             return Err(self.wrong(column, "a name"));
         }
         if !self.table.names.borrow_mut().insert(name.to_owned()) {
-            return Err(self.wrong(column, "a name that no other row has"));
+            return Err(self.wrong(column, "a unique name"));
         }
         Ok(name)
     }

@@ -271,9 +271,9 @@ impl Columns {
             (&[Column::Submit], "Submit"),
             (
                 &[Column::Elapsed, Column::ElapsedRaw, Column::Start],
-                "Elapsed or ElapsedRaw, nor Start and End",
+                "Elapsed or ElapsedRaw (or both Start and End)",
             ),
-            (&[Column::Elapsed, Column::ElapsedRaw, Column::End], "Elapsed or ElapsedRaw, nor End"),
+            (&[Column::Elapsed, Column::ElapsedRaw, Column::End], "Elapsed, ElapsedRaw or End"),
             (
                 &[Column::NCpus, Column::AllocCpus, Column::ReqCpus, Column::AllocTres, Column::ReqTres],
                 "NCPUS, AllocCPUS, ReqCPUS, AllocTRES or ReqTRES",

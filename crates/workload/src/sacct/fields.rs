@@ -199,7 +199,7 @@ impl<'r> Fields<'_, 'r> {
         let raw = self.text(Column::JobIdRaw).filter(|raw| values::is_job_id(raw)).unwrap_or(id);
         let end = raw.find(|c: char| !c.is_ascii_digit()).unwrap_or(raw.len());
         let number = raw.get(..end).and_then(|digits| digits.parse().ok());
-        number.ok_or_else(|| self.fault(self.columns.id_index(), "a job id below 2^64", raw))
+        number.ok_or_else(|| self.fault(self.columns.id_index(), "a job ID below 2^64", raw))
     }
 
     pub(super) fn tasks(&self, id: &str) -> Result<u64, Fault> {

@@ -85,7 +85,7 @@ fn finish(mut dump: Dump<'_>, report: &mut Report) -> Workload {
     let columns = dump.columns;
     if columns.index(Column::State).is_none() {
         report.notes.push(
-            "It has no column State: how jobs ended is not known, and each attempt counts as a job."
+            "There is no State column, so job outcomes are unknown and each attempt counts as a separate job."
                 .to_owned(),
         );
     }
@@ -333,7 +333,7 @@ fn rows_of(mut found: Vec<Found>, report: &mut Report) -> Vec<Row> {
             Fate::Counts | Fate::AfterResize => {
                 if one.attempt == Attempt::Resized {
                     notes.add(
-                        "the part of a job before it was resized; each part counts as a job",
+                        "part of a job from before it was resized; each part counts as a separate job",
                         line,
                         "RESIZING",
                     );
@@ -367,7 +367,8 @@ fn rows_of(mut found: Vec<Found>, report: &mut Report) -> Vec<Row> {
     if report.skipped.count(SkipReason::EarlierAttempt) > 0 {
         let hours = lost_cpu_secs / 3600.0;
         report.notes.push(format!(
-            "Earlier attempts took {hours:.1} CPU-h, which were lost; a job waits from its last submission."
+            "Earlier attempts used {hours:.1} CPU-hours that were lost. Wait times are measured from each \
+             job's last submission."
         ));
     }
     rows

@@ -146,7 +146,7 @@ pub(super) fn interpret<'r>(fields: &[&'r str], columns: &Columns) -> Result<Mea
     let row = Fields { fields, columns };
     let id = row.text(Column::JobId).or_else(|| row.text(Column::JobIdRaw)).unwrap_or("");
     if !values::is_job_id(id) {
-        return Err(row.fault(columns.id_index(), "a job id like 123, 123_4 or 123.batch", id));
+        return Err(row.fault(columns.id_index(), "a job ID like 123, 123_4 or 123.batch", id));
     }
     if id.contains('.') {
         return Ok(Meaning::Skip(SkipReason::Step, None));

@@ -9,7 +9,8 @@ use crate::sheet::heading::{self, Unit};
 use crate::sheet::{Cells, Dialect, Layout, Role, Sheet, Split, date, duration, number, unwrapped};
 use crate::source::Source;
 
-const CUT_OFF: &str = "was cut off by sacct; write the file with sacct --parsable2, or widen the column, as in --format=JobID%30,AllocTRES%100";
+const CUT_OFF: &str = "was truncated by sacct; export the file with sacct --parsable2, or widen the column, \
+     as in --format=JobID%30,AllocTRES%100";
 
 /// Where the rows are, if there is a header or the order of the columns is known.
 pub(crate) fn layout(head: &str, options: &ReadOptions) -> Option<Layout> {
@@ -120,7 +121,7 @@ fn check_widths(
             .any(is)
         {
             sheet.notes.add(
-                "a name that sacct has cut off; names that begin alike count as one",
+                "name truncated by sacct; names with the same prefix are treated as one",
                 row.line,
                 cell,
             );

@@ -113,7 +113,7 @@ impl<'s, 'a> Sheet<'s, 'a> {
                 line,
                 number: found,
                 name: shown(self.layout.name(last)),
-                expected: "a closing quote (the one that opens here is never closed)",
+                expected: "a closing quote for the quote that opens here",
                 found: shown(row.get(last)),
             });
         }

@@ -116,7 +116,7 @@ impl<'s, 'a> Rows<'s, 'a> {
                 .any(|cell| !cell.is_empty() || self.roles.contains(&Role::List))
             && let Some(joined) = rejoin::rejoined(row, self.roles, char::from(separator))
         {
-            notes.add("separators inside a list or text without quotes; repaired", line, &self.text);
+            notes.add("separators inside an unquoted list or text; repaired", line, &self.text);
             *row = joined;
         }
         // One longer row among others that fit may have a separator inside a value.
@@ -193,7 +193,7 @@ fn is_filler(text: &str, header: &str, line: u64, notes: &mut Notes) -> bool {
     }
     let is_header = text.trim_start_matches('\u{feff}') == header;
     if is_header {
-        notes.add("the header once more, not a job", line, text);
+        notes.add("a repeated header, not a job", line, text);
     }
     is_header
 }

@@ -10,7 +10,7 @@ use super::Spot;
 #[allow(missing_docs, reason = "some fields need no more than their names")]
 pub enum SlurmConfError {
     /// Not text.
-    #[error("{at}: a zero byte; this is no text, or it is damaged or written as UTF-16")]
+    #[error("{at}: found a null byte; the file is binary, corrupted or encoded as UTF-16")]
     ZeroByte { at: Spot },
     /// Not pairs.
     #[error("{at}: expected Key=value, found \"{found}\"")]
@@ -20,7 +20,7 @@ pub enum SlurmConfError {
         found: String,
     },
     /// A value that isn't what it should be.
-    #[error("{at}: {key} is {expected}; found \"{found}\"")]
+    #[error("{at}: {key} must be {expected}; found \"{found}\"")]
     Value {
         at: Spot,
         key: String,
@@ -37,7 +37,7 @@ pub enum SlurmConfError {
         source: FleetError,
     },
     /// More hosts than a fleet may have.
-    #[error("{at}: \"{found}\" stands for more than {most} nodes")]
+    #[error("{at}: \"{found}\" expands to more than {most} nodes")]
     TooManyHosts {
         at: Spot,
         /// What stood there.
@@ -46,14 +46,14 @@ pub enum SlurmConfError {
         most: usize,
     },
     /// Two machines of one name.
-    #[error("{at}: there is a node {node} already; give each node its own name")]
+    #[error("{at}: node {node} is already defined; node names must be unique")]
     NodeTwice {
         at: Spot,
         /// Its name.
         node: String,
     },
     /// Two partitions of one name.
-    #[error("{at}: there is a partition {partition} already; give each partition its own name")]
+    #[error("{at}: partition {partition} is already defined; partition names must be unique")]
     PartitionTwice {
         at: Spot,
         /// Its name.
@@ -69,7 +69,7 @@ pub enum SlurmConfError {
     },
     /// Files that include each other.
     #[error(
-        "{at}: {file} is included from a file that is included from a file, and so on {depth} times; files may not include each other"
+        "{at}: includes are nested {depth} levels deep at {file}; check for files that include each other"
     )]
     TooDeep {
         at: Spot,
@@ -81,7 +81,7 @@ pub enum SlurmConfError {
     #[error("{at}: expected Name=gpu, as in NodeName=n[1-4] Name=gpu Type=a100 File=/dev/nvidia[0-7]")]
     NoGresName { at: Spot },
     /// Two numbers for the same devices.
-    #[error("{at}: Count={count}, but File names {files} devices; leave Count out, or correct it")]
+    #[error("{at}: Count={count}, but File lists {files} devices; correct or remove Count")]
     GresCount {
         at: Spot,
         count: u32,
@@ -89,7 +89,7 @@ pub enum SlurmConfError {
         files: u32,
     },
     /// Two switches of one name.
-    #[error("{at}: there is a switch {switch} already ({first}); give each switch its own name")]
+    #[error("{at}: switch {switch} is already defined ({first}); switch names must be unique")]
     SwitchTwice {
         at: Spot,
         /// Its name.
@@ -98,21 +98,21 @@ pub enum SlurmConfError {
         first: Spot,
     },
     /// Switches above one that isn't there.
-    #[error("{at}: there is no switch {switch}; add it, or correct the name")]
+    #[error("{at}: switch {switch} is not defined; add it or correct the name")]
     NoSuchSwitch {
         at: Spot,
         /// The name.
         switch: String,
     },
     /// A switch that is below itself.
-    #[error("{at}: {switch} is below itself; switches have to make a tree")]
+    #[error("{at}: {switch} is its own ancestor; switches must form a tree")]
     SwitchCircle {
         at: Spot,
         /// Its name.
         switch: String,
     },
     /// A leaf that is none.
-    #[error("{at}: {switch} has both Nodes and Switches; give the nodes a leaf switch of their own")]
+    #[error("{at}: {switch} has both Nodes and Switches; move the nodes to their own leaf switch")]
     NodesAndSwitches {
         at: Spot,
         /// Its name.
@@ -130,7 +130,7 @@ pub enum SlurmConfError {
         problem: String,
     },
     /// Lines of two plugins.
-    #[error("{at}: a block among switches ({first}); a topology has either switches or blocks")]
+    #[error("{at}: blocks and switches are mixed ({first}); a topology must use one or the other")]
     SwitchesAndBlocks {
         at: Spot,
         /// Where the first switch stands.

@@ -100,7 +100,7 @@ impl GresConf {
             let missing: Vec<&String> =
                 line.nodes.iter().flatten().filter(|name| !known.contains(name.as_str())).collect();
             if !missing.is_empty() {
-                notes.add(&line.at, format!("names nodes that slurm.conf doesn't have: {}.", some(&missing)));
+                notes.add(&line.at, format!("these nodes are not in slurm.conf: {}.", some(&missing)));
             }
         }
     }
@@ -116,23 +116,29 @@ fn complete(line: &mut NodeLine, found: &[&GpuLine], notes: &mut Notes) {
     let gpus = if count == 1 { "GPU" } else { "GPUs" };
     if said.gpus == 0 {
         let text = format!(
-            "{nodes}: {count} {gpus}, but no Gres=gpu in {there}; Slurm gives out none, and so it is here."
+            "{nodes}: {count} {gpus}, but no Gres=gpu in {there}. As in Slurm, no GPUs are allocated."
         );
         notes.add(&at, text);
         return;
     }
     if said.uncounted {
-        notes.add(&at, format!("{nodes}: {count} {gpus}, whose number {there} leaves open."));
+        notes.add(&at, format!("{nodes}: using {count} {gpus}, because {there} gives no count."));
         said.gpus = count;
         said.uncounted = false;
     } else if said.gpus != count {
-        let drained = if count < said.gpus { "; Slurm drains such nodes" } else { "" };
-        let text = format!("{nodes}: {count} {gpus}, but {} in {there}, which count{drained}.", said.gpus);
+        let drained = if count < said.gpus { " (Slurm would drain these nodes)" } else { "" };
+        let text = format!(
+            "{nodes}: {count} {gpus}, but {} in {there}, which takes precedence{drained}.",
+            said.gpus
+        );
         notes.add(&at, text);
     }
     match (&said.model, &model) {
         (Some(known), Some(model)) if known != model => {
-            notes.add(&at, format!("{nodes}: GPUs of model {model}, but {known} in {there}, which counts."));
+            notes.add(
+                &at,
+                format!("{nodes}: the GPU model is {model}, but {known} in {there}, which takes precedence."),
+            );
         }
         (None, _) if !said.mixed => {
             if mixed {
@@ -140,7 +146,8 @@ fn complete(line: &mut NodeLine, found: &[&GpuLine], notes: &mut Notes) {
                 notes.add(
                     &at,
                     format!(
-                        "{nodes}: GPUs of several models ({models}): they count as equal, and no job gets them by their model."
+                        "{nodes}: mixed GPU models ({models}) are treated as identical, and jobs can't \
+                         request them by model."
                     ),
                 );
             }
@@ -199,9 +206,8 @@ impl LineReader<'_> {
 
     fn detected(&mut self, value: &str) {
         if !value.eq_ignore_ascii_case("off") {
-            let said = format!(
-                "AutoDetect={value}: only the machines know what it finds; what stands in the files counts."
-            );
+            let said =
+                format!("AutoDetect={value} needs the real hardware, so the values in the files are used.");
             self.notes.add(self.at, said);
         }
     }
@@ -214,7 +220,7 @@ impl LineReader<'_> {
     fn files(&self, value: &str) -> Result<u32, SlurmConfError> {
         let files = hosts(value).ok().filter(|files| !files.is_empty());
         let files =
-            files.ok_or_else(|| self.wrong("File", "a list of devices, as in /dev/nvidia[0-7]", value))?;
+            files.ok_or_else(|| self.wrong("File", "a list of devices, such as /dev/nvidia[0-7]", value))?;
         Ok(u32::try_from(files.len()).unwrap_or(u32::MAX))
     }
 

@@ -15,7 +15,7 @@ impl NodeReader<'_> {
             let read = |text| {
                 whole::<u32>(text)
                     .filter(|n| *n > 0)
-                    .ok_or_else(|| self.value(key, "a whole number from 1", text))
+                    .ok_or_else(|| self.value(key, "a positive whole number", text))
             };
             text.map(read).transpose()
         };
@@ -32,7 +32,7 @@ impl NodeReader<'_> {
         let cpus = given.unwrap_or(all);
         if ![sockets, cores, all].contains(&cpus) {
             let said = format!(
-                "CPUs={cpus} counts here, but sockets, cores and threads make {all}, which Slurm would take."
+                "CPUs={cpus} is used, but Slurm would use {all}, based on the sockets, cores and threads."
             );
             self.notes.add(self.at, said);
         }
@@ -41,7 +41,8 @@ impl NodeReader<'_> {
         if kept >= cpus {
             self.notes.add(
                 self.at,
-                "the cores for the system would leave jobs none; at most one is kept.".to_owned(),
+                "the cores reserved for the system would leave none for jobs, so at most one is reserved."
+                    .to_owned(),
             );
             return Ok((cpus.saturating_sub(per_core).max(1), per_core));
         }
@@ -63,7 +64,9 @@ impl NodeReader<'_> {
             }
             self.notes.add(
                 self.at,
-                format!("CpuSpecList={list} is no list of CPUs below {cpus}; as in Slurm, it is not used."),
+                format!(
+                    "CpuSpecList={list} is not a list of CPU IDs below {cpus}. As in Slurm, it is ignored."
+                ),
             );
         }
         let count = last(pairs, &["CoreSpecCount"]).unwrap_or("0");
@@ -84,7 +87,7 @@ impl NodeReader<'_> {
         if kept > 0 && all.is_none_or(|all| kept >= all) {
             self.notes.add(
                 self.at,
-                format!("MemSpecLimit={kept} is not below RealMemory; as in Slurm, it is not used."),
+                format!("MemSpecLimit={kept} is not less than RealMemory. As in Slurm, it is ignored."),
             );
             return Ok(all);
         }

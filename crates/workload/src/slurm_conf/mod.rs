@@ -226,7 +226,7 @@ impl SlurmConf {
             (Some((at, plugin)), None) if self.wants_topology() => {
                 notes.add(
                     at,
-                    format!("TopologyPlugin={plugin} without a topology.conf: racks have four nodes."),
+                    format!("TopologyPlugin={plugin} is set but there is no topology.conf, so each rack has four nodes."),
                 );
             }
             (Some((at, plugin)), None) if !self.has_topology_plugin(&["", "none", "default", "flat"]) => {

@@ -57,7 +57,7 @@ impl NodeReader<'_> {
         pairs: &[(String, String)],
     ) -> Result<Option<NodeLine>, SlurmConfError> {
         if list.trim().is_empty() {
-            self.notes.add(self.at, "NodeName names no node; the line is not used.".to_owned());
+            self.notes.add(self.at, "NodeName is empty, so the line is ignored.".to_owned());
             return Ok(None);
         }
         let names = expand(self.at, "NodeName", list)?.into_iter().map(Into::into).collect();
@@ -93,14 +93,14 @@ impl NodeReader<'_> {
             "FUTURE" => {
                 self.notes.add(
                     self.at,
-                    format!("{list} are left out: State=FUTURE means that they don't exist yet."),
+                    format!("skipping {list}, because State=FUTURE marks nodes that don't exist yet."),
                 );
                 return false;
             }
             "UNKNOWN" | "IDLE" | "CLOUD" => {}
             _ => self
                 .notes
-                .add(self.at, format!("State={state} of {list} is not looked at; all nodes are in service.")),
+                .add(self.at, format!("State={state} is ignored for {list}; all nodes start in service.")),
         }
         true
     }
@@ -108,7 +108,8 @@ impl NodeReader<'_> {
     fn add_gpus(&mut self, spec: &mut NodeSpec, text: &str) -> Result<(), SlurmConfError> {
         let mut read = gres(text).ok_or_else(|| self.value("Gres", "a list of name[:type]:count", text))?;
         if read.mixed {
-            let said = "a node with GPUs of several models: they count as equal, and no job gets them by their model.";
+            let said =
+                "mixed GPU models on a node are treated as identical, and jobs can't request them by model.";
             self.notes.add(self.at, said.to_owned());
         }
         for other in read.others.drain(..) {
@@ -131,7 +132,7 @@ pub(super) fn expand(at: &Spot, key: &str, list: &str) -> Result<Vec<String>, Sl
     hosts(&words.join(",")).map_err(|problem| match problem {
         NoHosts::TooMany => SlurmConfError::TooManyHosts { at: at.clone(), found, most: HOSTS_MAX },
         NoHosts::Malformed => {
-            let expected = "a list of names, as in n[01-16],login";
+            let expected = "a list of names, such as n[01-16],login";
             SlurmConfError::Value { at: at.clone(), key: key.to_owned(), expected, found }
         }
     })

@@ -80,12 +80,12 @@ impl Notes {
 
     /// A key of Slurm's that would change the schedule.
     pub(super) fn not_modelled(&mut self, at: &Spot, key: &str) {
-        self.add(at, format!("{key} is not modelled; the real schedule may differ."));
+        self.add(at, format!("{key} is not modeled, so the real schedule may differ."));
     }
 
     /// A key that nobody knows.
     pub(super) fn unknown(&mut self, at: &Spot, key: &str) {
-        self.add(at, format!("there is no {key} in {} as it is known here; it is not used.", self.page));
+        self.add(at, format!("{key} is not a recognized {} parameter and is ignored.", self.page));
     }
 
     /// A key that is about something else.
@@ -97,8 +97,8 @@ impl Notes {
         let say = |(mut note, lines): (Note, u32)| {
             match lines {
                 0 | 1 => {}
-                2 => note.said.push_str(" So in 1 more line."),
-                more => note.said.push_str(&format!(" So in {} more lines.", more - 1)),
+                2 => note.said.push_str(" This also applies to 1 more line."),
+                more => note.said.push_str(&format!(" This also applies to {} more lines.", more - 1)),
             }
             note
         };

@@ -112,7 +112,7 @@ impl PartitionReader<'_> {
         if upper != "UP" && upper != "DOWN" {
             self.notes.add(
                 self.at,
-                format!("State={upper} takes no new jobs; here they come and wait, as with DOWN."),
+                format!("State={upper} rejects new jobs in Slurm. In the simulation they stay pending, as with DOWN."),
             );
         }
         upper != "UP"
@@ -127,10 +127,10 @@ impl PartitionReader<'_> {
                 "REQUEUE" => mode = Some(PreemptMode::Requeue),
                 "SUSPEND" | "ON" => {
                     mode = Some(PreemptMode::Off);
-                    let said = "PreemptMode=SUSPEND of a partition is not modelled; its jobs run on here, and the others wait.";
+                    let said = "PreemptMode=SUSPEND is not modeled for partitions. Its jobs keep running, and other jobs wait.";
                     self.notes.add(self.at, said.to_owned());
                 }
-                _ => self.notes.not_modelled(self.at, &format!("PreemptMode={word} of a partition")),
+                _ => self.notes.not_modelled(self.at, &format!("PreemptMode={word} on a partition")),
             }
         }
         mode
@@ -145,7 +145,7 @@ impl PartitionReader<'_> {
     }
 
     fn time(&self, key: &str, value: &str) -> Result<Option<SimDuration>, SlurmConfError> {
-        let expected = "a length of time, as in 7-00:00:00 or INFINITE";
+        let expected = "a duration, such as 7-00:00:00 or INFINITE";
         let time = slurm_time(value).ok_or_else(|| self.wrong(key, expected, value))?;
         // Slurm keeps whole minutes, rounded up.
         Ok((time < SimDuration::MAX)
@@ -218,14 +218,14 @@ fn with_feature<'a>(fleet: &'a Fleet, feature: Option<&'a Arc<str>>) -> impl Ite
 
 fn say_missing(line: &PartitionLine, missing: &[&str], left: usize, notes: &mut Notes) {
     let name = &line.partition.name;
-    let none = if left == 0 { "; it has none, and its jobs never start" } else { "" };
+    let none = if left == 0 { "; it has no nodes left, so its jobs never start" } else { "" };
     let missing_shown = some(missing);
     if !missing.is_empty() {
         notes.add(
             &line.at,
-            format!("partition {name} names nodes that the fleet doesn't have: {missing_shown}{none}."),
+            format!("partition {name} lists nodes that are not in the cluster: {missing_shown}{none}."),
         );
     } else if left == 0 {
-        notes.add(&line.at, format!("partition {name} has no nodes; its jobs never start."));
+        notes.add(&line.at, format!("partition {name} has no nodes, so its jobs never start."));
     }
 }

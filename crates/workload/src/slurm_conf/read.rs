@@ -124,7 +124,10 @@ impl Reader {
         if let Some((at, name)) = self.unused_defaults.take().filter(|(_, name)| name != "DEFAULT") {
             self.conf.notes.add(
                 &at,
-                format!("PartitionName={name} is no partition: it only sets defaults for the lines below."),
+                format!(
+                    "PartitionName={name} does not define a partition. It only sets defaults for the \
+                     lines that follow."
+                ),
             );
         }
         if !self.partition_names.insert(name.to_owned()) {
@@ -138,7 +141,8 @@ impl Reader {
             old.partition.default = false;
             self.conf.notes.add(
                 at,
-                "an earlier partition has Default=YES as well; as in Slurm, the last counts.".to_owned(),
+                "an earlier partition also has Default=YES. As in Slurm, the last one takes precedence."
+                    .to_owned(),
             );
         }
         self.conf.partitions.push(line);
@@ -165,7 +169,7 @@ impl Reader {
             match self.conf.settings.iter_mut().find(|known| known.key == key) {
                 None => self.conf.settings.push(setting),
                 Some(known) => {
-                    let said = format!("{key} stands in {} as well; this one counts.", known.at);
+                    let said = format!("{key} is also set in {}; this value takes precedence.", known.at);
                     self.conf.notes.add(at, said);
                     *known = setting;
                 }
@@ -186,7 +190,8 @@ impl Reader {
                 Concern::Elsewhere => self.conf.notes.elsewhere(at, key),
                 Concern::Unknown if keys::is_known(key) => {
                     let said = format!(
-                        "{key} belongs on another kind of line, and is not used; to continue a line, end it with \\."
+                        "{key} is not valid on this kind of line and is ignored; to continue the previous \
+                         line, end it with \\."
                     );
                     self.conf.notes.add(at, said);
                 }
@@ -198,9 +203,10 @@ impl Reader {
 
     fn licences(&mut self, at: &Spot, value: &str) -> Result<(), SlurmConfError> {
         if !std::mem::take(&mut self.conf.licences).is_empty() {
-            self.conf
-                .notes
-                .add(at, "Licenses stands above as well; as in Slurm, only this one counts.".to_owned());
+            self.conf.notes.add(
+                at,
+                "Licenses is also set on an earlier line. As in Slurm, only this one is used.".to_owned(),
+            );
         }
         for item in value.split([',', ';']).map(str::trim).filter(|item| !item.is_empty()) {
             let (name, count) = item.split_once([':', '*', '=']).unwrap_or((item, "1"));
@@ -230,7 +236,7 @@ impl Reader {
         self.conf.gives_default_memory = self.conf.counts_memory;
         if !self.conf.counts_memory {
             let said = format!(
-                "SelectTypeParameters={value} doesn't count memory: jobs get as much as they ask for."
+                "SelectTypeParameters={value} doesn't track memory, so jobs get as much as they request."
             );
             self.conf.notes.add(at, said);
         }
@@ -263,13 +269,14 @@ impl Reader {
         }
         if !has("selecttype") && !self.conf.nodes.is_empty() {
             self.conf.remark(
-                "it has no SelectType: jobs share nodes here; Slurm 22.05 would take select/linear."
+                "SelectType is not set, so jobs share nodes. Slurm 22.05 would default to select/linear."
                     .to_owned(),
             );
         }
         if !has("prioritytype") && self.keys.iter().any(|key| key.starts_with("priorityweight")) {
             self.conf.remark(
-                "it has no PriorityType: its weights count here; Slurm 22.05 would take priority/basic."
+                "PriorityType is not set, but the priority weights are applied. Slurm 22.05 would default to \
+                 priority/basic."
                     .to_owned(),
             );
         }
@@ -281,20 +288,34 @@ impl Reader {
         if let Some((at, name)) = &self.unused_defaults {
             let result = match conf.partitions.is_empty() {
                 true => {
-                    "so there is no partition and Slurm would not start; here jobs may use all nodes without limits"
+                    "so no partition is defined and Slurm would not start. In the simulation, jobs can use \
+                     all nodes without limits"
                 }
-                false => "and none follows",
+                false => "but there are none",
             };
-            conf.notes.add(at, format!("PartitionName={name} only sets defaults for partitions below it, {result}. If it is meant as a partition, give it another name."));
+            conf.notes.add(
+                at,
+                format!(
+                    "PartitionName={name} only sets defaults for the partitions that \
+                 follow it, {result}. To define a partition, use another name."
+                ),
+            );
         }
         if conf.whole_nodes && conf.partitions.is_empty() {
             conf.remark(
-                "select/linear needs a PartitionName; without one, jobs share nodes here.".to_owned(),
+                "select/linear requires a PartitionName. Without one, jobs share nodes in the simulation."
+                    .to_owned(),
             );
         }
         if let Some(line) = conf.nodes.iter().find(|line| self.whole_cores && line.cpus_per_core > 1) {
             let cpus = line.cpus_per_core;
-            conf.notes.add(&line.at, format!("with CR_Core Slurm gives out whole cores of {cpus} CPUs; here jobs get just the CPUs that they ask for."));
+            conf.notes.add(
+                &line.at,
+                format!(
+                    "with CR_Core, Slurm allocates whole cores of {cpus} CPUs. In \
+                 the simulation, jobs get only the CPUs they request."
+                ),
+            );
         }
     }
 }

@@ -87,7 +87,7 @@ fn partitions_find_their_nodes() {
     assert_eq!(site.licences, [("ansys".into(), 1), ("fluent".into(), 30)].into());
     assert_eq!(
         said(&notes),
-        ["slurm.conf, line 21: partition gpu names nodes that the fleet doesn't have: gpu3."]
+        ["slurm.conf, line 21: partition gpu lists nodes that are not in the cluster: gpu3."]
     );
 }
 
@@ -99,8 +99,8 @@ fn another_fleet_is_reported_where_the_partitions_do_not_fit() {
     assert_eq!(
         said(&notes),
         [
-            "slurm.conf, line 20: partition cpu has no nodes; its jobs never start.",
-            "slurm.conf, line 21: partition gpu names nodes that the fleet doesn't have: gpu1, gpu2, gpu3; it has none, and its jobs never start.",
+            "slurm.conf, line 20: partition cpu has no nodes, so its jobs never start.",
+            "slurm.conf, line 21: partition gpu lists nodes that are not in the cluster: gpu1, gpu2, gpu3; it has no nodes left, so its jobs never start.",
         ]
     );
 }
@@ -117,12 +117,12 @@ fn what_is_not_used_is_reported_with_its_line() {
     assert_eq!(
         said(&alpha().0.notes()),
         [
-            "slurm.conf, line 13: OverTimeLimit is not modelled; the real schedule may differ.",
-            "slurm.conf, line 14: there is no Bogus in slurm.conf(5) as it is known here; it is not used.",
-            "slurm.conf, line 16: Weight of NodeName is not modelled; the real schedule may differ.",
-            "slurm.conf, line 17: Gres=nvme is not modelled; the real schedule may differ.",
-            "slurm.conf, line 22: AllowQos of partition all is not modelled; the real schedule may differ.",
-            "slurm.conf, line 16: with CR_Core Slurm gives out whole cores of 2 CPUs; here jobs get just the CPUs that they ask for.",
+            "slurm.conf, line 13: OverTimeLimit is not modeled, so the real schedule may differ.",
+            "slurm.conf, line 14: Bogus is not a recognized slurm.conf(5) parameter and is ignored.",
+            "slurm.conf, line 16: Weight of NodeName is not modeled, so the real schedule may differ.",
+            "slurm.conf, line 17: Gres=nvme is not modeled, so the real schedule may differ.",
+            "slurm.conf, line 22: AllowQos of partition all is not modeled, so the real schedule may differ.",
+            "slurm.conf, line 16: with CR_Core, Slurm allocates whole cores of 2 CPUs. In the simulation, jobs get only the CPUs they request.",
             "slurm.conf, line 3: of no concern to a schedule, with their lines: SlurmctldHost (3), SlurmUser (4), NodeAddr of NodeName (17).",
         ]
     );
@@ -138,7 +138,7 @@ fn whole_nodes_and_memory_that_is_not_counted() {
     assert_eq!(
         said(&conf.notes()),
         [
-            "slurm.conf, line 2: SelectTypeParameters=CR_CPU doesn't count memory: jobs get as much as they ask for."
+            "slurm.conf, line 2: SelectTypeParameters=CR_CPU doesn't track memory, so jobs get as much as they request."
         ]
     );
 }
@@ -155,14 +155,14 @@ fn files_can_be_included_but_not_without_end() {
     assert_eq!(conf.setting("killwait").unwrap().value, "40");
     assert_eq!(
         said(&conf.notes()),
-        ["nodes.conf, line 2: KillWait stands in slurm.conf, line 1 as well; this one counts."]
+        ["nodes.conf, line 2: KillWait is also set in slurm.conf, line 1; this value takes precedence."]
     );
     let mut said = |text| SlurmConf::read("slurm.conf", text, &mut include).unwrap_err().to_string();
     assert_eq!(
         said("\ninclude gone.conf"),
         "slurm.conf, line 2: can't include gone.conf: there is no such file"
     );
-    assert!(said("include loop.conf").ends_with("files may not include each other"));
+    assert!(said("include loop.conf").ends_with("check for files that include each other"));
 }
 
 #[test]
@@ -170,31 +170,34 @@ fn mistakes_are_answered_with_place_and_remedy() {
     let refused = |text: &str| read(text).unwrap_err();
     assert_eq!(refused("A=1\njust words"), "slurm.conf, line 2: expected Key=value, found \"just words\"");
     for (text, expected) in [
-        ("NodeName=n[1- CPUs=1", "NodeName is a list of names, as in n[01-16],login; found \"n[1-\""),
-        ("NodeName=n1 CPUs=many", "CPUs is a whole number from 1; found \"many\""),
-        ("NodeName=n1 CPUs=0", "CPUs is a whole number from 1; found \"0\""),
-        ("NodeName=n1 Gres=gpu:a:b:c", "Gres is a list of name[:type]:count; found \"gpu:a:b:c\""),
+        ("NodeName=n[1- CPUs=1", "NodeName must be a list of names, such as n[01-16],login; found \"n[1-\""),
+        ("NodeName=n1 CPUs=many", "CPUs must be a positive whole number; found \"many\""),
+        ("NodeName=n1 CPUs=0", "CPUs must be a positive whole number; found \"0\""),
+        ("NodeName=n1 Gres=gpu:a:b:c", "Gres must be a list of name[:type]:count; found \"gpu:a:b:c\""),
         (
             "NodeName=n1 Gres=gpu:99999999999",
-            "Gres is a list of name[:type]:count; found \"gpu:99999999999\"",
+            "Gres must be a list of name[:type]:count; found \"gpu:99999999999\"",
         ),
         ("NodeName=n1 Gres=gpu:65", "class \"n1\" has 65 GPUs per node; up to 64 are supported"),
         ("NodeName=n1 CPUs=70000", "class \"n1\" has 70000 CPUs per node; up to 65536 are supported"),
-        ("A=\0", "a zero byte; this is no text, or it is damaged or written as UTF-16"),
-        ("NodeName=n1 RealMemory=-1", "RealMemory is a number of megabytes; found \"-1\""),
-        ("NodeName=n[0-9999999]", "\"n[0-9999999]\" stands for more than 1048576 nodes"),
-        ("NodeName=n[1-3],n2", "there is a node n2 already; give each node its own name"),
+        ("A=\0", "found a null byte; the file is binary, corrupted or encoded as UTF-16"),
+        ("NodeName=n1 RealMemory=-1", "RealMemory must be a number of megabytes; found \"-1\""),
+        ("NodeName=n[0-9999999]", "\"n[0-9999999]\" expands to more than 1048576 nodes"),
+        ("NodeName=n[1-3],n2", "node n2 is already defined; node names must be unique"),
         (
             "PartitionName=p MaxTime=soon",
-            "MaxTime is a length of time, as in 7-00:00:00 or INFINITE; found \"soon\"",
+            "MaxTime must be a duration, such as 7-00:00:00 or INFINITE; found \"soon\"",
         ),
-        ("PartitionName=p PriorityTier=70000", "PriorityTier is a whole number up to 65535; found \"70000\""),
-        ("PartitionName=p Default=maybe", "Default is YES or NO; found \"maybe\""),
-        ("Licenses=a:b", "Licenses is a list of name:count; found \"a:b\""),
+        (
+            "PartitionName=p PriorityTier=70000",
+            "PriorityTier must be a whole number up to 65535; found \"70000\"",
+        ),
+        ("PartitionName=p Default=maybe", "Default must be YES or NO; found \"maybe\""),
+        ("Licenses=a:b", "Licenses must be a list of name:count; found \"a:b\""),
     ] {
         assert_eq!(refused(text), format!("slurm.conf, line 1: {expected}"));
     }
-    assert!(refused("PartitionName=p\nPartitionName=p").contains("there is a partition p already"));
+    assert!(refused("PartitionName=p\nPartitionName=p").contains("partition p is already defined"));
 }
 
 /// The configuration of a cluster that real schedules were recorded on.

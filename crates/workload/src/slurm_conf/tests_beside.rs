@@ -82,11 +82,14 @@ fn two_spines_are_one_switch_and_blocks_are_racks() {
         "{leaves}SwitchName=spine0 Switches=s[0-1]\nSwitchName=spine1 Switches=s[0-1]\n"
     ));
     assert_eq!(fleet.switches(), 1);
-    assert_eq!(said, ["topology.conf, line 4: s0, s1 are below another switch already, which counts."]);
+    assert_eq!(
+        said,
+        ["topology.conf, line 4: s0, s1: already connected to another switch, which takes precedence."]
+    );
     let (fleet, said) =
         with_topology("BlockName=b0 Nodes=c[1-4]\nBlockName=b1 Nodes=g[1-4],login\nBlockSizes=4,8\n");
     assert_eq!((fleet.racks().len(), fleet.switches()), (2, 1));
-    assert_eq!(said, ["topology.conf, line 3: BlockSizes is not modelled; the real schedule may differ."]);
+    assert_eq!(said, ["topology.conf, line 3: BlockSizes is not modeled, so the real schedule may differ."]);
 }
 
 #[test]
@@ -97,16 +100,18 @@ fn what_does_not_fit_the_machines_is_said() {
     assert_eq!(
         said,
         [
-            "topology.conf, line 1: s0 names nodes that slurm.conf doesn't have: c5, c6.",
-            "topology.conf, line 2: c4: at switch s0 already, which counts.",
-            "topology.conf, line 1: the switches make 2 trees without a connection: Slurm keeps each job in one of them, here it may span them.",
-            "topology.conf, line 1: no switch has g4, login; they stand in a rack of their own.",
+            "topology.conf, line 1: s0 lists nodes that are not in slurm.conf: c5, c6.",
+            "topology.conf, line 2: c4: already connected to switch s0, which takes precedence.",
+            "topology.conf, line 1: the switches form 2 disconnected trees. Slurm keeps each job within one tree, but simulated jobs can span them.",
+            "topology.conf, line 1: no switch lists g4, login; these nodes are placed in a separate rack.",
         ]
     );
     let (_, said) = built(&conf(NODES));
     assert_eq!(
         said,
-        ["slurm.conf, line 2: TopologyPlugin=topology/tree without a topology.conf: racks have four nodes."]
+        [
+            "slurm.conf, line 2: TopologyPlugin=topology/tree is set but there is no topology.conf, so each rack has four nodes."
+        ]
     );
     let deep = "SwitchName=a Nodes=c[1-4],g[1-4],login\nSwitchName=b Switches=a\nSwitchName=c Switches=b\nSwitchName=d Switches=c\n";
     assert!(with_topology(deep).1[0].contains("the switches have 4 levels"));
@@ -143,29 +148,36 @@ fn of_the_topologies_in_yaml_the_default_one_counts() {
         racks(&fleet),
         [(vec!["c1", "c2", "c3", "c4"], 0), (vec!["g1", "g2", "g3", "g4", "login"], 0)]
     );
-    assert_eq!(said, ["topology.conf, line 2: trees counts, for all partitions; not blocks, none."]);
+    assert_eq!(
+        said,
+        ["topology.conf, line 2: topology trees is used for all partitions. Ignored: blocks, none."]
+    );
     let (fleet, said) = with_topology(&YAML.replace("default: false", "default: true"));
     assert_eq!((fleet.racks().len(), fleet.switches()), (2, 2));
     assert_eq!(
         said,
         [
-            "topology.conf, line 17: no switch has login; they stand in a rack of their own.",
-            "topology.conf, line 11: blocks counts, for all partitions; not trees, none.",
-            "topology.conf, line 15: block_sizes is not modelled; the real schedule may differ.",
+            "topology.conf, line 17: no switch lists login; these nodes are placed in a separate rack.",
+            "topology.conf, line 11: topology blocks is used for all partitions. Ignored: trees, none.",
+            "topology.conf, line 15: block_sizes is not modeled, so the real schedule may differ.",
         ]
     );
     let (fleet, said) = with_topology("- {topology: t, flat: true, tree: {}, ring: {}}");
     assert_eq!(
         (fleet.racks().len(), &*said[0]),
-        (3, "topology.conf, line 1: no switches or blocks: racks have four nodes.")
+        (3, "topology.conf, line 1: no switches or blocks are defined, so each rack has four nodes.")
     );
 }
 
 #[test]
 fn mistakes_in_yaml_are_told_with_their_place() {
     for (old, new, expected) in [
-        ("s[1-2]", "s[1-3]", "line 5: there is no switch s3; add it, or correct the name"),
-        ("c[1-4]\n", "c[1-\n", "line 7: nodes is a list of names, as in n[01-16],login; found \"c[1-\""),
+        ("s[1-2]", "s[1-3]", "line 5: switch s3 is not defined; add it or correct the name"),
+        (
+            "c[1-4]\n",
+            "c[1-\n",
+            "line 7: nodes must be a list of names, such as n[01-16],login; found \"c[1-\"",
+        ),
         ("children: s[1-2]", "nodes: x\n        children: s1", "line 5: top has both Nodes and Switches"),
         ("switch: s1", "swich: s1", "line 7, column 9: unknown field"),
         ("  flat: true", " flat: true", "line 20, column"),
@@ -178,25 +190,28 @@ fn mistakes_in_yaml_are_told_with_their_place() {
 #[test]
 fn switches_that_make_no_tree_are_refused() {
     for (text, expected) in [
-        ("SwitchName=a Switches=b", "1: there is no switch b; add it, or correct the name"),
+        ("SwitchName=a Switches=b", "1: switch b is not defined; add it or correct the name"),
         (
             "SwitchName=a Switches=b\nSwitchName=b Switches=a",
-            "1: a is below itself; switches have to make a tree",
+            "1: a is its own ancestor; switches must form a tree",
         ),
-        ("SwitchName=a Switches=a", "1: a is below itself; switches have to make a tree"),
+        ("SwitchName=a Switches=a", "1: a is its own ancestor; switches must form a tree"),
         (
             "SwitchName=a Nodes=n1\nSwitchName=a Nodes=n2",
-            "2: there is a switch a already (topology.conf, line 1); give each switch its own name",
+            "2: switch a is already defined (topology.conf, line 1); switch names must be unique",
         ),
         (
             "SwitchName=a Nodes=n1\nSwitchName=b Nodes=n1 Switches=a",
-            "2: b has both Nodes and Switches; give the nodes a leaf switch of their own",
+            "2: b has both Nodes and Switches; move the nodes to their own leaf switch",
         ),
         (
             "SwitchName=a Nodes=n1\nBlockName=b Nodes=n1",
-            "2: a block among switches (topology.conf, line 1); a topology has either switches or blocks",
+            "2: blocks and switches are mixed (topology.conf, line 1); a topology must use one or the other",
         ),
-        ("SwitchName=a Nodes=n[1-", "1: Nodes is a list of names, as in n[01-16],login; found \"n[1-\""),
+        (
+            "SwitchName=a Nodes=n[1-",
+            "1: Nodes must be a list of names, such as n[01-16],login; found \"n[1-\"",
+        ),
     ] {
         assert_eq!(topology(text).unwrap_err(), format!("topology.conf, line {expected}"));
     }
@@ -215,10 +230,10 @@ fn gpus_that_slurm_conf_leaves_open_are_filled_in() {
     assert_eq!(
         said,
         [
-            "gres.conf, line 4: g1, g2, g3, g4: 8 GPUs, whose number slurm.conf, line 4 leaves open.",
-            "gres.conf, line 2: Cores is not modelled; the real schedule may differ. So in 1 more line.",
-            "gres.conf, line 5: Name=mps is not modelled; the real schedule may differ.",
-            "slurm.conf, line 2: TopologyPlugin=topology/tree without a topology.conf: racks have four nodes.",
+            "gres.conf, line 4: g1, g2, g3, g4: using 8 GPUs, because slurm.conf, line 4 gives no count.",
+            "gres.conf, line 2: Cores is not modeled, so the real schedule may differ. This also applies to 1 more line.",
+            "gres.conf, line 5: Name=mps is not modeled, so the real schedule may differ.",
+            "slurm.conf, line 2: TopologyPlugin=topology/tree is set but there is no topology.conf, so each rack has four nodes.",
         ]
     );
 }
@@ -233,7 +248,7 @@ fn a_line_without_nodes_is_about_all_that_have_gpus() {
 #[test]
 fn nodes_that_only_the_gres_conf_names_are_said() {
     let (_, said) = with_gres("NodeName=a CPUs=1 Gres=gpu:1", "NodeName=a,b,x[1-2] Name=gpu Count=1");
-    assert_eq!(said, ["gres.conf, line 1: names nodes that slurm.conf doesn't have: b, x1, x2."]);
+    assert_eq!(said, ["gres.conf, line 1: these nodes are not in slurm.conf: b, x1, x2."]);
 }
 
 #[test]
@@ -247,10 +262,10 @@ fn contradictions_are_said_with_both_lines() {
     assert_eq!(
         said,
         [
-            "gres.conf, line 1: a: 2 GPUs, but 4 in slurm.conf, line 1, which count; Slurm drains such nodes.",
-            "gres.conf, line 1: a: GPUs of model a100, but v100 in slurm.conf, line 1, which counts.",
-            "gres.conf, line 2: b: 1 GPU, but no Gres=gpu in slurm.conf, line 2; Slurm gives out none, and so it is here.",
-            "gres.conf, line 3: c: GPUs of several models (x, y): they count as equal, and no job gets them by their model.",
+            "gres.conf, line 1: a: 2 GPUs, but 4 in slurm.conf, line 1, which takes precedence (Slurm would drain these nodes).",
+            "gres.conf, line 1: a: the GPU model is a100, but v100 in slurm.conf, line 1, which takes precedence.",
+            "gres.conf, line 2: b: 1 GPU, but no Gres=gpu in slurm.conf, line 2. As in Slurm, no GPUs are allocated.",
+            "gres.conf, line 3: c: mixed GPU models (x, y) are treated as identical, and jobs can't request them by model.",
         ]
     );
 }
@@ -264,10 +279,10 @@ fn lines_of_a_gres_conf_that_make_no_sense_are_refused() {
         ),
         (
             "Name=gpu File=/dev/nvidia[0-7] Count=4",
-            "Count=4, but File names 8 devices; leave Count out, or correct it",
+            "Count=4, but File lists 8 devices; correct or remove Count",
         ),
-        ("Name=gpu Count=four", "Count is a whole number; found \"four\""),
-        ("Name=gpu File=", "File is a list of devices, as in /dev/nvidia[0-7]; found \"\""),
+        ("Name=gpu Count=four", "Count must be a whole number; found \"four\""),
+        ("Name=gpu File=", "File must be a list of devices, such as /dev/nvidia[0-7]; found \"\""),
         ("words", "expected Key=value, found \"words\""),
     ] {
         assert_eq!(gres(text).unwrap_err(), format!("gres.conf, line 1: {expected}"));

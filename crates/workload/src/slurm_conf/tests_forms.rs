@@ -47,17 +47,17 @@ fn partitions_follow_slurms_parser() {
 #[test]
 fn what_may_change_a_schedule_is_told_and_what_the_model_does_anyway_is_not() {
     for (text, part) in [
-        ("PartitionName=default Nodes=ALL", "there is no partition"),
+        ("PartitionName=default Nodes=ALL", "no partition is defined"),
         ("PartitionName=p\nPartitionName=Default Nodes=ALL", "only sets defaults"),
         ("SelectType=linear\nNodeName=n", "jobs share nodes"),
-        ("SlurmctldHost=h\nNodeName=n", "no SelectType"),
-        ("SlurmctldHost=h PriorityWeightAge=1", "no PriorityType"),
+        ("SlurmctldHost=h\nNodeName=n", "SelectType is not set"),
+        ("SlurmctldHost=h PriorityWeightAge=1", "PriorityType is not set"),
         ("SelectTypeParameters=CR_Core_Memory\nNodeName=n ThreadsPerCore=2", "whole cores"),
-        ("NodeName= CPUs=4", "names no node"),
-        ("Epilog=/bin/true", "Epilog is not modelled"),
-        ("TopologyPlugin=topology/ring", "not modelled"),
-        ("NodeName=n\n  CPUs=4", "CPUs belongs on"),
-        ("NodeName=n CPUs=6 Sockets=4", "make 4"),
+        ("NodeName= CPUs=4", "NodeName is empty"),
+        ("Epilog=/bin/true", "Epilog is not modeled"),
+        ("TopologyPlugin=topology/ring", "not modeled"),
+        ("NodeName=n\n  CPUs=4", "CPUs is not valid on"),
+        ("NodeName=n CPUs=6 Sockets=4", "Slurm would use 4"),
     ] {
         assert!(said(text).contains(part), "{text}: {}", said(text));
     }

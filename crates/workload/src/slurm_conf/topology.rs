@@ -98,7 +98,7 @@ impl TopologyConf {
     pub(super) fn racks(&self, names: &[Arc<str>], notes: &mut Notes) -> Vec<RackSpec> {
         if self.switches.is_empty() {
             let at = Spot { file: Arc::clone(&self.name), line: 1 };
-            notes.add(&at, "no switches or blocks: racks have four nodes.".to_owned());
+            notes.add(&at, "no switches or blocks are defined, so each rack has four nodes.".to_owned());
             return Vec::new();
         }
         let by_name: BTreeMap<&str, NodeId> =
@@ -124,10 +124,13 @@ impl TopologyConf {
             }
             if !missing.is_empty() {
                 let (switch, missing) = (&leaf.name, some(&missing));
-                notes.add(&leaf.at, format!("{switch} names nodes that slurm.conf doesn't have: {missing}."));
+                notes.add(&leaf.at, format!("{switch} lists nodes that are not in slurm.conf: {missing}."));
             }
             for (first, names) in twice {
-                notes.add(&leaf.at, format!("{}: at switch {first} already, which counts.", some(&names)));
+                notes.add(
+                    &leaf.at,
+                    format!("{}: already connected to switch {first}, which takes precedence.", some(&names)),
+                );
             }
             if nodes.is_empty() {
                 continue;
@@ -155,14 +158,16 @@ impl TopologyConf {
         let Some(first) = self.switches.first() else { return };
         if roots > 1 {
             let said = format!(
-                "the switches make {roots} trees without a connection: Slurm keeps each job in one of them, here it may span them."
+                "the switches form {roots} disconnected trees. Slurm keeps each job within one tree, but \
+                 simulated jobs can span them."
             );
             notes.add(&first.at, said);
         }
         let levels = self.tops.iter().map(|top| top.levels).max().unwrap_or(0);
         if levels > LEVELS_MAX {
             let said = format!(
-                "the switches have {levels} levels; those above the second count as one, so that all that is further apart is equally far."
+                "the switches have {levels} levels. Levels above the second are merged, so all nodes beyond \
+                 that are treated as equally distant."
             );
             notes.add(&first.at, said);
         }
@@ -183,7 +188,8 @@ impl TopologyConf {
         }
         let named: Vec<&Arc<str>> = alone.iter().filter_map(|id| names.get(id.index())).collect();
         if let Some(first) = self.switches.first() {
-            let said = format!("no switch has {}; they stand in a rack of their own.", some(&named));
+            let said =
+                format!("no switch lists {}; these nodes are placed in a separate rack.", some(&named));
             notes.add(&first.at, said);
         }
         racks.push(RackSpec { nodes: alone, switch: u32::try_from(switch).unwrap_or(u32::MAX) });

@@ -109,7 +109,7 @@ pub(super) fn read(name: &str, text: &str, notes: &mut Notes) -> Result<(Vec<Swi
     if !others.is_empty() {
         notes.add(
             &spot(chosen.line),
-            format!("{} counts, for all partitions; not {}.", chosen.name, some(&others)),
+            format!("topology {} is used for all partitions. Ignored: {}.", chosen.name, some(&others)),
         );
     }
     for &(line, key) in &chosen.not_modelled {

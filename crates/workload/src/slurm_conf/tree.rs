@@ -44,7 +44,8 @@ pub(super) fn tops(switches: &[Switch], notes: &mut Notes) -> Result<Tops, Slurm
             }
         }
         if !taken.is_empty() {
-            let said = format!("{} are below another switch already, which counts.", some(&taken));
+            let said =
+                format!("{}: already connected to another switch, which takes precedence.", some(&taken));
             notes.add(&switch.at, said);
         }
     }

@@ -73,12 +73,15 @@ impl Walk<'_> {
             |file: &str, problem| SlurmConfError::Include { at: at.clone(), file: file.to_owned(), problem };
         self.includes += 1;
         if self.includes > INCLUDES_MAX {
-            return Err(refused(written, format!("at most {INCLUDES_MAX} files are included; join some")));
+            return Err(refused(
+                written,
+                format!("at most {INCLUDES_MAX} files can be included; merge some of them"),
+            ));
         }
         if self.cluster.is_none() && written.contains("%c") {
             return Err(refused(
                 written,
-                "%c is the cluster's name; put ClusterName above this line".to_owned(),
+                "%c expands to the cluster name; set ClusterName before this line".to_owned(),
             ));
         }
         let name = written.replace("%c", self.cluster.as_deref().unwrap_or_default());

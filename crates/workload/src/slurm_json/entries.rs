@@ -30,13 +30,13 @@ pub(crate) fn each(file: &str, input: &mut dyn BufRead, take: &mut Take<'_>) -> 
         }
         input.consume(length);
         if cutter.text.len() - cutter.entry.map_or(0, |(from, _)| from) > ENTRY_MAX_MIB << 20 {
-            let problem = format!("more than {ENTRY_MAX_MIB} MiB for one entry; expected a job or a node");
+            let problem = format!("one entry is larger than {ENTRY_MAX_MIB} MiB; expected a job or a node");
             return Err(cutter.error(cutter.at, problem));
         }
     }
     match cutter.depth {
         0 => Ok(()),
-        _ => Err(cutter.error(cutter.at, "the file ends in the middle; write or copy it again".to_owned())),
+        _ => Err(cutter.error(cutter.at, "the file is truncated; export or copy it again".to_owned())),
     }
 }
 
@@ -153,7 +153,7 @@ impl Cutter<'_> {
                 .fold(line, |line, &(first, last)| if first < line { line + last - first } else { line });
             let said = error.to_string();
             let problem = said.split(" at line ").next().unwrap_or_default();
-            self.error((line, column), format!("{problem}; write or copy the file again"))
+            self.error((line, column), format!("{problem}; export or copy the file again"))
         })
     }
 

@@ -72,9 +72,9 @@ pub(crate) fn read(
             None => queue.finish(&file, options, report),
         };
     }
-    report.notes.push("Of sacct's JSON, the steps and what jobs consumed are not read.".to_owned());
+    report.notes.push("Job steps and resource usage in the sacct JSON are ignored.".to_owned());
     if queue.len() > 0 {
-        report.notes.push(format!("Entries that are no jobs of sacct are left out: {}.", queue.len()));
+        report.notes.push(format!("Entries that are not sacct jobs are skipped: {}.", queue.len()));
     }
     let options = ReadOptions {
         columns: Some(COLUMNS.split(' ').map(str::to_owned).collect()),

@@ -48,7 +48,7 @@ pub(super) fn snapshot(
     if let Some(row) = started.iter().find(|row| !row.record.has("NodeList")) {
         return Err(row
             .record
-            .error("the nodes of this running job aren't listed; add %N or %R to squeue's format"));
+            .error("the nodes of this running job aren't listed; add %N or %R to the squeue format"));
     }
     let records: Vec<_> = started.iter().map(|row| row.record).collect();
     let mut nodes = Nodes::read(&input, built.as_ref(), &records, assumptions)?;
@@ -57,11 +57,11 @@ pub(super) fn snapshot(
     }
     if nodes.all.is_empty() || !input.has_queue && input.all(Kind::Node).is_empty() {
         return Err(refuse(
-            &"there are neither jobs nor nodes; add what squeue --json and scontrol show node print",
+            &"no jobs or nodes were found; add the output of squeue --json and scontrol show node",
         ));
     }
     if !input.has_queue {
-        assumptions.say("There is no list of jobs, so nothing waits");
+        assumptions.say("There is no list of jobs, so the queue is empty");
     }
     let allocations = allocations(&queue, &started, &mut nodes, &clock, assumptions)?;
 
@@ -82,7 +82,7 @@ pub(super) fn snapshot(
     limits::add(&input, name, &mut seen, assumptions)?;
     let racked = input.all(Kind::Switch).first().and_then(|_| configuration::racked(&input, &nodes.all));
     if racked.is_none() && !input.all(Kind::Switch).is_empty() {
-        assumptions.say("The topology can't be used, and is left out");
+        assumptions.say("The topology can't be used and is ignored");
     }
     let configuration = configuration::files(&input, &nodes.all, &partitions, racked.is_some());
 
@@ -137,7 +137,11 @@ fn assume_nodes(queue: &Queue<'_>, nodes: &mut Nodes, assumptions: &mut Assumpti
             let load = if full { Load::Full } else { Load::Idle };
             let mut node = Node { name, load, size: [None, None, Some(AMPLE_MIB)], ..Node::default() };
             node.join(partition);
-            assumptions.about("Nodes are added until each waiting job fits its partition; they are full if jobs wait for room", &node.name);
+            assumptions.about(
+                "Nodes are added until every pending job fits its partition, and are assumed \
+                 to be full if jobs are waiting for resources",
+                &node.name,
+            );
             nodes.add(node, row.record)?;
         }
     }
@@ -253,7 +257,7 @@ fn admit(jobs: &mut [Planned], site: &Site, seen: &mut Site, assumptions: &mut A
             let Some(free) = free.get_mut(&ask.name) else { continue };
             if ask.count > *free {
                 assumptions.about(
-                    "Where running jobs hold more licences than there are, they get what is left",
+                    "If running jobs hold more licenses than exist, they get only what is left",
                     &ask.name,
                 );
                 ask.count = *free;
@@ -265,7 +269,7 @@ fn admit(jobs: &mut [Planned], site: &Site, seen: &mut Site, assumptions: &mut A
 
 fn unavailable(nodes: &[Node], assumptions: &mut Assumptions) -> Vec<UnavailableNode> {
     let entry = |(place, node): (u32, &Node)| {
-        assumptions.about("Nodes that are down or drained stay so", &node.name);
+        assumptions.about("Nodes that are down or drained stay that way", &node.name);
         UnavailableNode {
             node: NodeId(place),
             down: node.service == Service::Down,

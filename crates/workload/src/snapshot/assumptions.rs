@@ -7,12 +7,12 @@ const EXAMPLES: usize = 3;
 const CAUTIONS: [&str; 9] = [
     "There is no list of",
     "Submit times aren't listed",
-    "Waiting jobs whose CPUs or GPUs aren't listed",
+    "Pending jobs whose CPUs or GPUs aren't listed",
     "Jobs whose time limit isn't listed",
     "Running jobs whose start isn't listed",
-    "Lists of array tasks are cut off",
+    "Lists of array tasks are truncated",
     "The files were written more than",
-    "A list ends in the middle",
+    "A list is truncated",
     "Slurm reported an error",
 ];
 

@@ -16,7 +16,8 @@ const UNDATED: u64 = 946_684_800;
 /// Commands that are run one after the other differ by less.
 const SAME_MOMENT: u64 = 300;
 const OFFSET_MAX: u64 = 15 * 3600;
-const APART: &str = "The files were written more than five minutes apart, and may disagree about what runs";
+const APART: &str =
+    "The files were written more than five minutes apart and may disagree about which jobs are running";
 
 /// All moments are Unix seconds.
 #[derive(Clone, Copy, Debug)]
@@ -142,15 +143,14 @@ impl Clock {
             (Some(exact), ..) => (exact.max(of_jobs.unwrap_or(0)), None),
             (_, latest, Some(written)) if of_jobs.is_none() => (
                 written.max(latest.unwrap_or(0)),
-                Some("The files have no date; the time when they were saved or opened stands in"),
+                Some("The files have no timestamp, so the time when they were saved or opened is used"),
             ),
-            (_, Some(latest), _) => (
-                latest,
-                Some("The files don't say when they were written; the latest event in them stands in"),
-            ),
+            (_, Some(latest), _) => {
+                (latest, Some("The files have no timestamp, so the time of their latest event is used"))
+            }
             _ => (
                 clock.unix(UNDATED),
-                Some("The files have no date; the clock begins at midnight of 1 January 2000"),
+                Some("The files have no timestamp, so the clock starts at midnight on January 1, 2000"),
             ),
         };
         clock.now = options.at.map_or(taken, |at| at.min(1000 * YEAR).max(of_jobs.unwrap_or(0)));
@@ -158,7 +158,9 @@ impl Clock {
         match (options.at, sentence) {
             (None, Some(sentence)) => assumptions.say(sentence),
             (Some(at), _) if at < clock.now => {
-                assumptions.say("The queue has events after the given time; the latest stands in");
+                assumptions.say(
+                    "The queue has events after the specified time, so the time of the latest event is used",
+                );
             }
             _ => {}
         }
@@ -168,8 +170,10 @@ impl Clock {
         }
         if told.is_none() && local == Some(false) {
             assumptions.say(match clock.offset {
-                Some(_) => "The files don't name the cluster's time zone; times are in yours",
-                None => "The files don't name the cluster's time zone; times are UTC",
+                Some(_) => {
+                    "The files don't specify the cluster's time zone, so times are in your local time zone"
+                }
+                None => "The files don't specify the cluster's time zone, so times are in UTC",
             });
         }
         let mut earliest = clock.now;

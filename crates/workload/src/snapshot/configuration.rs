@@ -42,7 +42,7 @@ pub(super) fn tell_not_modelled(input: &Input, partitions: &[SeenPartition], ass
     for SeenPartition { record, .. } in partitions {
         for key in not_modelled(record) {
             assumptions.about(
-                "Some settings of partitions are not modelled",
+                "Some partition settings are not modeled",
                 &format!("{key} of {}", record.get("PartitionName")),
             );
         }

@@ -72,7 +72,7 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
                 "afterany" | "afterburstbuffer" | "singleton" => DependencyKind::AfterAny,
                 _ => {
                     assumptions.about_job(
-                        "Dependencies that are cut off or of an unknown kind count as met",
+                        "Truncated or unrecognized dependencies are treated as satisfied",
                         &entry.label,
                     );
                     continue;
@@ -91,7 +91,7 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
                 let hidden = is_absent && status.starts_with("unfulfilled") && listed.get(target).is_none();
                 if is_absent && !hidden {
                     assumptions.about_job(
-                        "Dependencies on jobs that have left the queue count as met",
+                        "Dependencies on jobs that have left the queue are treated as satisfied",
                         &entry.label,
                     );
                 }
@@ -101,7 +101,7 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
         }
         if text.contains('?') {
             assumptions.about_job(
-                "Of dependencies any of which will do, the one that seems to be met first counts",
+                "When any one of several dependencies is enough, only the one likely to be satisfied first is used",
                 &entry.label,
             );
             conditions = conditions.into_iter().min_by_key(|one| met(one, jobs)).into_iter().collect();
@@ -118,14 +118,12 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
         }
         for mut condition in conditions {
             if condition.hidden {
-                assumptions.about_job(
-                    "Jobs that still wait for a job that isn't listed count as held",
-                    &entry.label,
-                );
+                assumptions
+                    .about_job("Jobs that depend on an unlisted job are treated as held", &entry.label);
             }
             if count > DEPENDENCIES_MAX && condition.jobs.len() > 1 {
                 assumptions.about_job(
-                    "Beyond two million dependencies, jobs wait only for the last task of an array",
+                    "After the first two million dependencies, jobs wait only for the last task of an array",
                     &entry.label,
                 );
                 condition.jobs = &condition.jobs[condition.jobs.len() - 1..];
@@ -134,11 +132,11 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
             if count > 2 * DEPENDENCIES_MAX {
                 return Err(row
                     .record
-                    .error("more than four million dependencies; take one partition at a time"));
+                    .error("more than four million dependencies; export one partition at a time"));
             }
             if !apply(&condition, place, jobs) {
                 assumptions
-                    .about_job("A delay after the start of a job that still waits is left out", &entry.label);
+                    .about_job("A dependency's delay is ignored if it counts from the start of a job that is still pending", &entry.label);
             }
         }
     }

@@ -50,28 +50,33 @@ impl Planner<'_> {
         let mut spec = row.spec(self.assumptions);
         spec.submit = self.clock.simulated(self.clock.submit_and_start(row)?.0);
         if !row.record.has("SubmitTime") && !self.input.kubernetes {
-            self.assumptions.say("Submit times aren't listed: waiting jobs count as submitted now, running ones at their start");
+            self.assumptions.say(
+                "Submit times aren't listed, so pending jobs are treated as submitted now \
+                 and running jobs as submitted when they started",
+            );
         }
         if !row.record.has("Partition") && self.site.partitions.len() > 1 {
-            self.assumptions.say("The jobs' partitions aren't listed, so any will do");
+            self.assumptions.say("Job partitions aren't listed, so jobs can run in any partition");
         }
         if row.request.others {
-            self.assumptions.about_job("Generic resources other than whole GPUs are not counted", &row.label);
+            self.assumptions.about_job("Generic resources other than whole GPUs are ignored", &row.label);
         }
         if row.record.has("MinMemory") && !row.record.has("TRES") {
-            self.assumptions.say("MIN_MEMORY counts per node; squeue prints memory per CPU in the same way");
+            self.assumptions.say(
+                "MIN_MEMORY is read as memory per node, although squeue prints memory per CPU the same way",
+            );
         }
         self.offers.fit(&mut spec, &row.label, &self.nodes.all, self.assumptions);
         let (site, terms) = (self.site, &mut spec.terms);
         if let Some(name) =
             terms.reservation.take_if(|name| site.reservations.iter().all(|one| one.name != *name))
         {
-            self.assumptions.about("Jobs of reservations that aren't known run like any other", &name);
+            self.assumptions.about("Jobs in unknown reservations are scheduled like any other job", &name);
         }
         terms.licences.retain(|ask| {
             let known = site.licences.contains_key(&ask.name);
             if !known {
-                self.assumptions.about("Licences whose number isn't known never run out", &ask.name);
+                self.assumptions.about("Licenses with an unknown count are treated as unlimited", &ask.name);
             }
             known
         });
@@ -86,7 +91,8 @@ impl Planner<'_> {
     fn limit(&mut self, row: &Row<'_>, own: Option<u64>, elapsed: u64, partition: Option<&Partition>) -> u64 {
         match own {
             Some(UNLIMITED) => {
-                self.assumptions.about_job("Jobs without a time limit run for another year", &row.label);
+                self.assumptions
+                    .about_job("Jobs without a time limit are assumed to run for another year", &row.label);
                 elapsed + YEAR
             }
             Some(limit) => limit,
@@ -94,8 +100,8 @@ impl Planner<'_> {
                 let of_partition = partition.into_iter().flat_map(|one| [one.default_time, one.max_time]);
                 let limit = of_partition.filter_map(secs).find(|&limit| limit > elapsed);
                 let sentence = match limit {
-                    Some(_) => "Jobs whose time limit isn't listed have their partition's",
-                    None => "Jobs whose time limit isn't listed have a day, or twice what they have run",
+                    Some(_) => "Jobs whose time limit isn't listed get their partition's limit",
+                    None => "Jobs whose time limit isn't listed get one day, or twice their runtime so far",
                 };
                 self.assumptions.about_job(sentence, &row.label);
                 limit.unwrap_or(DAY.max(2 * elapsed))
@@ -116,7 +122,7 @@ impl Planner<'_> {
         let mut limit = self.limit(row, own, elapsed, partition);
         if limit <= elapsed {
             self.assumptions.about_job(
-                "Jobs past their limit end in a minute, or when OverTimeLimit is over",
+                "Jobs that are past their time limit end in one minute, or when OverTimeLimit expires",
                 &row.label,
             );
             limit = (elapsed + OVERDUE)
@@ -124,7 +130,7 @@ impl Planner<'_> {
         }
         if row.elapsed.is_none() && !row.record.has("StartTime") && !self.input.kubernetes {
             self.assumptions
-                .about_job("Running jobs whose start isn't listed count as started now", &row.label);
+                .about_job("Running jobs whose start isn't listed are treated as starting now", &row.label);
         }
         spec.limit = SimDuration::from_secs(limit);
         spec.terms.array = entry.array;
@@ -138,7 +144,7 @@ impl Planner<'_> {
         let left_out = placement.0.is_empty();
         if left_out {
             self.assumptions
-                .about_job("Running jobs for which their nodes have no CPU left are left out", &row.label);
+                .about_job("Running jobs are skipped if their nodes have no CPUs left for them", &row.label);
         } else {
             self.pools.add_running(pool, &spec, SimDuration::from_secs(limit - elapsed));
         }
@@ -171,12 +177,16 @@ impl Planner<'_> {
         spec.terms.partition = partition.map(|one| Arc::clone(&one.name));
         for node in placement.nodes() {
             self.assumptions.about(
-                "Nodes are in use by jobs that the queue doesn't show; these run for their partition's longest time from now, or a day",
+                "Some nodes are running jobs that are not in the queue listing. These jobs are assumed to \
+                 run for their partition's maximum time from now, or for one day",
                 &self.nodes.all[node.index()].name,
             );
         }
         if self.input.has_queue {
-            self.assumptions.say("If PrivateData or a filter hides running jobs, it hides waiting ones too, and starts will be later");
+            self.assumptions.say(
+                "If PrivateData or a filter hides running jobs, it also hides pending jobs, \
+                 so real start times will be later",
+            );
         }
         Planned { spec, start: Some(now), held: false, limit_given: false, left_out: false }
     }
@@ -208,27 +218,29 @@ impl Planner<'_> {
         for (applies, sentence) in [
             (
                 choices.len() > 1,
-                "A job with several partitions waits in one: where Slurm has planned it, or else where there is least work",
+                "A job submitted to several partitions waits in only one: the one Slurm planned it in, or \
+                 otherwise the least busy",
             ),
             (
                 asked[CPUS].is_none() || asked[GPUS].is_none() && total[GPUS] > 0,
-                "Waiting jobs whose CPUs or GPUs aren't listed take as much of a node as their partition's running jobs usually do, or all its CPUs",
+                "Pending jobs whose CPUs or GPUs aren't listed get the typical per-node share of their \
+                 partition's running jobs, or all of a node's CPUs",
             ),
             (
                 asked[GPUS].is_some_and(|gpus| gpus < total[GPUS]),
-                "GPUs that don't divide by a job's nodes are rounded up",
+                "GPU counts that don't divide evenly among a job's nodes are rounded up",
             ),
             (
                 matches!(spec.shape, Shape::Tasks { .. }) && row.request.per_node[MEMORY].is_some(),
-                "Memory per node is divided among the tasks of jobs that may run on any number of nodes",
+                "For jobs that can run on any number of nodes, memory per node is divided among the tasks",
             ),
             (
                 row.label.contains('+'),
-                "The parts of a heterogeneous job start each by itself, none before the first",
+                "The components of a heterogeneous job start independently, but not before the first component",
             ),
             (
                 record.says("OverSubscribe", "USER") || record.says("OverSubscribe", "MCS"),
-                "Jobs with --exclusive=user or mcs share nodes with anybody",
+                "Jobs with --exclusive=user or --exclusive=mcs can share nodes with any job",
             ),
         ] {
             if applies {
@@ -237,7 +249,7 @@ impl Planner<'_> {
         }
         if asked[GPUS].is_none() && record.has("TellsSomeGpus") {
             self.assumptions
-                .say("GPUs that waiting jobs ask for in another way than the columns show are not counted");
+                .say("GPU requests of pending jobs are ignored if they don't appear in the listed columns");
         }
         Ok(jobs)
     }
@@ -252,13 +264,15 @@ impl Planner<'_> {
             // Suspending by hand sets the priority to 0; preemption doesn't.
             () if row.state == State::Suspended && row.priority > Some(0) => {
                 self.assumptions.about_job(
-                    "Jobs that preemption has suspended wait for any nodes, with the rest of their limit",
+                    "Jobs suspended by preemption can resume on any nodes, with their remaining time limit",
                     &row.label,
                 );
                 return false;
             }
-            () if row.state == State::Suspended => "Suspended jobs hold nothing and stay suspended",
-            () if reason.starts_with("dependencyn") => "Jobs whose dependency can never be met stay held",
+            () if row.state == State::Suspended => "Suspended jobs hold no resources and stay suspended",
+            () if reason.starts_with("dependencyn") => {
+                "Jobs whose dependency can never be satisfied stay held"
+            }
             () if by_priority
                 || reason.contains("held")
                 || reason.starts_with("jobhold")
@@ -270,9 +284,11 @@ impl Planner<'_> {
             () if reason == "dependency" && !row.record.has("Dependency")
                 || reason == "begintime" && !has_begin =>
             {
-                "Jobs whose dependency or begin time isn't listed count as held"
+                "Jobs whose dependency or begin time isn't listed are treated as held"
             }
-            () if self.offers.refuses_all(spec) => "Jobs that accept none of the nodes count as held",
+            () if self.offers.refuses_all(spec) => {
+                "Jobs that can't run on any of the nodes are treated as held"
+            }
             () => return false,
         };
         self.assumptions.about_job(sentence, &row.label);
@@ -295,7 +311,7 @@ impl Planner<'_> {
             let most = secs(partition.and_then(|one| one.max_time)).unwrap_or(UNLIMITED).max(1);
             if limit > most && !several && matches!(record.get("Reason"), "Priority" | "Resources") {
                 self.assumptions.about_job(
-                    "Jobs that Slurm lets exceed their partition's time limit are cut to it",
+                    "Jobs that Slurm allows to exceed their partition's time limit are capped at that limit",
                     &row.label,
                 );
                 limit = most;

@@ -11,7 +11,7 @@ use super::record::Record;
 use super::site::{length, preempt_mode};
 use super::values::{Index, narrow};
 
-const NOT_MODELLED: &str = "These limits of sacctmgr are not modelled";
+const NOT_MODELLED: &str = "These sacctmgr limits are not modeled";
 
 pub(super) fn add(
     input: &Input,
@@ -41,12 +41,14 @@ pub(super) fn add(
     for record in records {
         let (account, user) = (record.get("Account"), record.get("User"));
         if record.get("Cluster") != cluster {
-            assumptions.about("Only the associations of one cluster count", cluster);
+            assumptions.about("Only one cluster's associations are used", cluster);
             continue;
         }
         if !names.add(&format!("{account}|{user}")).1 {
-            assumptions
-                .about("Of a user's associations with several partitions, the first counts for all", user);
+            assumptions.about(
+                "If a user has associations for several partitions, the first one applies to all of them",
+                user,
+            );
             continue;
         }
         let mut limits = limits(record, enforced, assumptions)?;
@@ -59,12 +61,13 @@ pub(super) fn add(
             above.push(account.into());
             if parent.is_none() && account != "root" {
                 assumptions.say(
-                    "All accounts count as children of root; sacctmgr -P show assoc tree tells their parents",
+                    "All accounts are treated as children of root. Add the output of sacctmgr -P show assoc \
+                     tree to get the hierarchy",
                 );
             }
         }
         if record.get("Share") == "parent" {
-            assumptions.about("Fairshare=parent counts as one share", account);
+            assumptions.about("Fairshare=parent is treated as one share", account);
         }
         if account == "root" && limits == Limits::default() {
             continue;
@@ -96,7 +99,7 @@ fn limits(record: &Record, enforced: bool, assumptions: &mut Assumptions) -> Res
     let mut cap = |key| -> Result<Option<ResourceCap>> {
         let tres = record.tres(key)?;
         if !tres.models.is_empty() || tres.others || record.get(key).contains("billing") {
-            assumptions.about(NOT_MODELLED, "those on billing or on one kind of GPU or GRES");
+            assumptions.about(NOT_MODELLED, "limits on billing or on a specific GPU or GRES type");
         }
         let gpus = tres.gpus.filter(|_| record.get(key).contains("gpu=")).map(narrow);
         let cap = ResourceCap {
@@ -117,7 +120,7 @@ fn limits(record: &Record, enforced: bool, assumptions: &mut Assumptions) -> Res
     };
     if !enforced && limits != Limits::default() {
         assumptions
-            .say("The limits of sacctmgr don't count, since AccountingStorageEnforce lacks \"limits\"");
+            .say("The sacctmgr limits are not enforced, because AccountingStorageEnforce doesn't include \"limits\"");
         return Ok(Limits::default());
     }
     Ok(limits)

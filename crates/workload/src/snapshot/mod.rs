@@ -66,14 +66,14 @@ impl Part {
     /// What it is, to follow "this is".
     pub const fn describe(self) -> &'static str {
         match self {
-            Part::Bundle => "a snapshot of a cluster",
-            Part::Queue => "a queue",
+            Part::Bundle => "a cluster snapshot",
+            Part::Queue => "a job queue",
             Part::Nodes => "a list of nodes",
             Part::Partitions => "a list of partitions",
             Part::Reservations => "a list of reservations",
             Part::Configuration => "a running cluster's configuration",
             Part::Limits => "a list of limits",
-            Part::Licences => "a list of licences",
+            Part::Licences => "a list of licenses",
             Part::Kubernetes => "a list of Kubernetes nodes or pods",
         }
     }
@@ -91,10 +91,10 @@ pub(crate) fn misplaced(head: &str) -> Option<(&'static str, &'static str)> {
         Part::Partitions if !crate::slurm_json::is_json(head) => None,
         part @ Part::Kubernetes => Some((
             part.describe(),
-            "give it to switchyard now for a forecast, or to switchyard lab to compare schedulers",
+            "pass it to switchyard now for a forecast, or to switchyard lab to compare schedulers",
         )),
-        part if part.stands_alone() => Some((part.describe(), "give it to switchyard now")),
-        part => Some((part.describe(), "give it to switchyard now, with the queue and the nodes")),
+        part if part.stands_alone() => Some((part.describe(), "pass it to switchyard now")),
+        part => Some((part.describe(), "pass it to switchyard now, together with the queue and the nodes")),
     }
 }
 

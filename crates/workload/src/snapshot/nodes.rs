@@ -120,10 +120,12 @@ impl Node {
             () => Service::Up,
         };
         if reserved {
-            assumptions
-                .about("Without scontrol show reservation, reserved nodes count as drained", &self.name);
+            assumptions.about(
+                "Without the output of scontrol show reservation, reserved nodes are treated as drained",
+                &self.name,
+            );
         } else if asleep && self.service == Service::Up {
-            assumptions.about("Nodes that are powered down take jobs without delay", &self.name);
+            assumptions.about("Powered-down nodes accept jobs with no boot delay", &self.name);
         }
         if self.reason.is_empty() && self.service != Service::Up {
             self.reason = state.trim_matches(',').into();
@@ -176,7 +178,7 @@ impl Nodes {
             let described = Node::read(record, names.len() as u64)?;
             if record.get("CPUTot").ends_with('+') || record.get("RealMemory").ends_with('+') {
                 assumptions.about(
-                    "Unequal nodes in one row of sinfo count as the smallest; sinfo -N lists each",
+                    "Different nodes in one sinfo row are all treated as the smallest. Use sinfo -N to list each node",
                     list,
                 );
             }
@@ -206,7 +208,10 @@ impl Nodes {
             }
         }
         if no_list {
-            assumptions.say("There is no list of nodes, so idle nodes and those out of service are not known; add scontrol show node");
+            assumptions.say(
+                "There is no list of nodes, so idle and out-of-service nodes are unknown. Add \
+                 the output of scontrol show node",
+            );
         }
         // Slurm orders nodes by name, with numbers by their value.
         let mut by_name = Index::default();
@@ -217,7 +222,7 @@ impl Nodes {
             let node = std::mem::take(&mut seen.all[place]);
             if nodes.index.add(&node.name).1 {
                 if configured.is_some() {
-                    assumptions.about("Nodes that the configuration lacks are added", &node.name);
+                    assumptions.about("Nodes that are missing from the configuration are added", &node.name);
                 }
                 nodes.all.push(node);
             }
@@ -230,7 +235,7 @@ impl Nodes {
         match self.index.add(&node.name) {
             (NODES_MAX.., _) => {
                 return Err(
-                    record.error(&format!("more than {NODES_MAX} nodes; take one partition at a time"))
+                    record.error(&format!("more than {NODES_MAX} nodes; export one partition at a time"))
                 );
             }
             (_, true) => self.all.push(node),
@@ -249,7 +254,8 @@ impl Nodes {
             ..Node::default()
         };
         let Some(place) = self.index.get(&node.name) else {
-            assumptions.about("Configured nodes whose state is not listed count as in service", &node.name);
+            assumptions
+                .about("Configured nodes whose state isn't listed are assumed to be in service", &node.name);
             return configured;
         };
         let mut seen = self.all[place].clone();
@@ -258,7 +264,10 @@ impl Nodes {
             seen.size[MEMORY] = Some(AMPLE_MIB);
         }
         if seen.size != configured.size {
-            assumptions.about("Nodes differ in size from the configuration; the snapshot counts", &node.name);
+            assumptions.about(
+                "Some node sizes differ from the configuration, and the snapshot takes precedence",
+                &node.name,
+            );
         }
         seen
     }
@@ -303,15 +312,16 @@ impl Nodes {
         for (node, in_use) in self.all.iter_mut().zip(in_use) {
             let most = largest[families.add(node.family()).0];
             if node.size[CPUS].is_none() && !counted {
-                assumptions.say("No file tells CPUs: each job counts as one CPU on each of its nodes");
+                assumptions
+                    .say("The files have no CPU counts, so each job uses one CPU on each of its nodes");
             } else if node.size[CPUS].is_none() || node.size[GPUS].is_none() && most[GPUS] > 0 {
                 assumptions.about(
-                    "Nodes of unknown size have as many CPUs and GPUs as jobs need of similar ones",
+                    "Nodes of unknown size get as many CPUs and GPUs as jobs need on similar nodes",
                     &node.name,
                 );
             }
             if node.size[GPUS].unwrap_or(most[GPUS]) > 64 {
-                assumptions.about("At most 64 GPUs of a node count", &node.name);
+                assumptions.about("At most 64 GPUs per node are used", &node.name);
             }
             let cpus = match node.load {
                 Load::Mixed => most[CPUS].max(in_use[CPUS].max(1) + 1),

@@ -103,14 +103,15 @@ impl<'a> Row<'a> {
             (_, Some((leader, offset)), _) => format!("{leader}+{offset}"),
             (.., Some(number)) => number.to_string(),
             _ if record.has("Label") => record.get("Label").to_owned(),
-            _ => return Err(record.wrong("JobId", "a job's number")),
+            _ => return Err(record.wrong("JobId", "a job ID")),
         };
         let tasks = match tasks.split_once("...") {
             _ if array.is_none() => Some(vec![(0, 0, 1)]),
             None => values::ranges(tasks),
             Some((legible, _)) => {
                 assumptions.about_job(
-                    "Lists of array tasks are cut off, and only the legible part counts; squeue -r lists all",
+                    "Lists of array tasks are truncated, so only the visible tasks are included. Use squeue \
+                     -r to list them all",
                     &label,
                 );
                 values::ranges(legible)
@@ -150,7 +151,8 @@ impl<'a> Row<'a> {
             LicenceAsk { name: name.into(), count: narrow(values::count(count).unwrap_or(1)) }
         };
         let licences = record.get("Licenses").split_once('|').map_or(record.get("Licenses"), |(first, _)| {
-            assumptions.about_job("Of licences any of which will do, the first is taken", &self.label);
+            assumptions
+                .about_job("When a job accepts any of several licenses, the first one is used", &self.label);
             first
         });
         let terms = JobConstraints {
@@ -182,8 +184,10 @@ impl<'a> Row<'a> {
         if let Some(features) = crate::sacct::constraints::features(text) {
             return features.into_iter().map(Arc::from).collect();
         }
-        assumptions
-            .about_job("For a constraint with counts or brackets, any of its features will do", &self.label);
+        assumptions.about_job(
+            "A constraint with counts or brackets is satisfied by any of its features",
+            &self.label,
+        );
         let names = text.split(['[', ']', '(', ')', '&', '|', ',']).filter_map(|name| name.split('*').next());
         vec![names.filter(|name| !name.is_empty()).collect::<Vec<_>>().join("|").into()]
     }
@@ -202,11 +206,11 @@ impl<'a> Queue<'a> {
             count += values::size_of_ranges(&row.tasks);
             if count > JOBS_MAX {
                 return Err(row.record.error(&format!(
-                    "more than {JOBS_MAX} jobs and array tasks; take one partition at a time (squeue -p)"
+                    "more than {JOBS_MAX} jobs and array tasks; export one partition at a time (squeue -p)"
                 )));
             }
             if row.state == State::Running && values::size_of_ranges(&row.tasks) > 1 {
-                return Err(row.record.wrong("ArrayTaskId", "one task of a running job"));
+                return Err(row.record.wrong("ArrayTaskId", "a single task for a running job"));
             }
             last = last.max(row.number.max(row.array).unwrap_or(0));
             // In squeue's text only the waiting tasks tell the throttle.
@@ -229,9 +233,9 @@ impl<'a> Queue<'a> {
             {
                 let label = row.array.map_or_else(|| row.label.clone(), |array| format!("{array}_{index}"));
                 if !labels.add(&label).1 || number_taken {
-                    assumptions.about_job("Jobs that are listed more than once count once", &label);
+                    assumptions.about_job("Jobs that are listed more than once are counted once", &label);
                 } else if row.state == State::Ended && !keep_ended {
-                    assumptions.about_job("Jobs that have ended or are completing are left out", &label);
+                    assumptions.about_job("Jobs that have ended or are completing are skipped", &label);
                 } else {
                     let array = row.array.map(|array| ArrayTask {
                         array: JobId(array),

@@ -102,7 +102,7 @@ impl Record {
     pub(super) fn seconds(&self, key: &str) -> Result<Option<u64>> {
         match self.get(key) {
             "INVALID" | "Partition_Limit" => Ok(None),
-            _ => self.read(key, "a length of time like 1-02:03:04", values::seconds),
+            _ => self.read(key, "a duration like 1-02:03:04", values::seconds),
         }
     }
 
@@ -116,7 +116,7 @@ impl Record {
     }
 
     pub(super) fn wrong(&self, key: &str, expected: &str) -> SnapshotError {
-        self.error(&format!("expected {expected} as {key}, found \"{}\"", shown(self.get(key))))
+        self.error(&format!("expected {expected} for {key}, found \"{}\"", shown(self.get(key))))
     }
 
     pub(super) fn error(&self, problem: &str) -> SnapshotError {

@@ -162,8 +162,10 @@ pub(super) fn settle(
         let has_jobs = asked[place][CPUS] > 0;
         if has_jobs && node.service == Service::Down {
             node.service = Service::Drained;
-            assumptions
-                .about("Nodes that are down or silent but have running jobs count as drained", &node.name);
+            assumptions.about(
+                "Nodes that are down or not responding but have running jobs are treated as drained",
+                &node.name,
+            );
         }
         let by_state = (!has_jobs && node.load == Load::Mixed).then(|| usual_use(node));
         let cpus = balances[CPUS][place].unexplained.or(by_state).unwrap_or(0);
@@ -179,8 +181,10 @@ pub(super) fn settle(
         };
         let amounts = [cpus, rest(GPUS, gpus_with(cpus, node)), rest(MEMORY, 0)];
         if by_state.is_some() && node.used[CPUS].or(node.mean_use).is_none() {
-            assumptions
-                .about("Nodes that are partly in use by jobs of unknown size count as half full", &node.name);
+            assumptions.about(
+                "Nodes that are partly used by jobs of unknown size are treated as half full",
+                &node.name,
+            );
         }
         let shares = vec![Share { node: place, amounts, slots: GpuSet(0) }];
         allocations.push(Allocation { row: None, shares, detail: [Detail::PerNode; 3] });
@@ -228,7 +232,7 @@ fn give_out(
             Detail::PerNode => shares.map(|share| share.amounts[kind]).collect(),
             Detail::Total => {
                 assumptions.about_job(
-                    "What each node gives to a job is estimated; scontrol -d show job tells it",
+                    "Each job's per-node allocation is estimated. Use scontrol -d show job for exact values",
                     if kind == CPUS { allocation.label() } else { "" },
                 );
                 let parts = spread(
@@ -253,7 +257,10 @@ fn give_out(
                 };
                 let parts: Vec<u64> = shares.map(part).collect();
                 if parts.iter().any(|&part| part > least) {
-                    assumptions.say("Running jobs whose CPUs, GPUs or memory aren't listed share what their nodes seem to have in use");
+                    assumptions.say(
+                        "Running jobs whose CPUs, GPUs or memory aren't listed share the \
+                         resources that appear to be in use on their nodes",
+                    );
                 }
                 parts
             }
@@ -268,7 +275,7 @@ fn give_out(
         allocation.shares.retain(|share| share.amounts[CPUS] > 0);
         if cut {
             assumptions.about_job(
-                "Where running jobs hold more than their node has, they get what is left",
+                "If running jobs hold more than their node has, they get only what is left",
                 allocation.label(),
             );
         }

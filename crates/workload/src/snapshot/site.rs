@@ -96,7 +96,9 @@ pub(super) fn partitions(
     let mut seen: Vec<SeenPartition> = Vec::new();
     let add = |seen: &mut Vec<SeenPartition>, name: &str, place: &Record| {
         if seen.len() == PARTITIONS_MAX {
-            return Err(place.error(&format!("more than {PARTITIONS_MAX} partitions; take some at a time")));
+            return Err(
+                place.error(&format!("more than {PARTITIONS_MAX} partitions; export a few at a time"))
+            );
         }
         let mut record = Record::new(&place.file, place.line);
         record.add("PartitionName", name);
@@ -127,7 +129,7 @@ pub(super) fn partitions(
     for row in queue.rows.iter().filter(|row| row.state != State::Ended) {
         let names = values::items(row.record.get("Partition"));
         if let Some(name) = names.first().filter(|_| names.iter().all(|name| find(&known, name).is_none())) {
-            assumptions.about("Partitions whose nodes no file names have all nodes", name);
+            assumptions.about("Partitions whose nodes aren't listed in any file include all nodes", name);
             add(&mut seen, name, row.record)?;
             known.push(Partition::new(name, None));
         }
@@ -183,14 +185,18 @@ pub(super) fn reservations(
         let name = record.get("ReservationName");
         let members = ids(&nodes.named(record.get("Nodes"), record)?);
         if members.is_empty() || record.has("CoreIDs") {
-            assumptions.about("Reservations of cores, of licences or of unknown nodes are left out", name);
+            assumptions.about("Reservations of cores, licenses or unknown nodes are ignored", name);
             continue;
         }
         let start = clock.moment(record, "StartTime")?.unwrap_or(clock.now);
         let end = clock.moment(record, "EndTime")?.unwrap_or(start + YEAR);
         let flag = |word| record.says("Flags", word);
         if ["FLEX", "MAGNETIC", "TIME_FLOAT", "REPLACE", "HOURLY"].into_iter().any(flag) {
-            assumptions.about("Reservations keep their nodes and times, and hold only jobs that name them, whatever their flags", name);
+            assumptions.about(
+                "Reservation flags are ignored: each reservation keeps its nodes and times, \
+                 and only runs jobs that request it",
+                name,
+            );
         }
         let admitted = |key| {
             let mut names = record.names(key);
@@ -208,7 +214,11 @@ pub(super) fn reservations(
                 continue;
             }
             if days > 0 {
-                assumptions.about("Recurring reservations keep other jobs out for two weeks; their own jobs run in the next one", name);
+                assumptions.about(
+                    "Recurring reservations block other jobs for the next two weeks, and their \
+                     own jobs run in the next occurrence",
+                    name,
+                );
             }
             all.push(AdvanceReservation {
                 name: if days == 0 { name.into() } else { format!("{name}+{days}d").into() },

@@ -4,11 +4,11 @@
 
 usage() {
   echo "usage: sh switchyard-snapshot.sh [-a] [-d DAYS] FILE
-  -a       replace the names of users, accounts, jobs, reservations and QOS; drop the reasons of nodes;
-           the names of the cluster, partitions, nodes, features and licences stay
+  -a       anonymize user, account, job, reservation and QOS names, and remove node reasons;
+           cluster, partition, node, feature and license names are kept
   -d DAYS  days of sacct history (default 7; 0 for none)
-  FILE     replaced only by a complete snapshot, with its permissions; only you can read a new one;
-           - for standard output" >&2
+  FILE     output file, or - for standard output; an existing file keeps its permissions and is only
+           replaced by a complete snapshot, and a new file is readable only by you" >&2
   exit "$1"
 }
 
@@ -31,12 +31,12 @@ shift $((OPTIND - 1))
 case $days in '' | *[!0-9]*) usage 2 ;; esac
 case $1 in - | /*) file=$1 ;; *) file=./$1 ;; esac
 [ "$file" = - ] || [ -f "$file" ] || [ ! -e "$file" ] || fail "$file is not a regular file"
-command -v scontrol >/dev/null || fail "scontrol is not on the PATH, which is short under cron"
+command -v scontrol >/dev/null || fail "scontrol is not on the PATH (cron uses a minimal PATH)"
 
 export LC_ALL=C SLURM_TIME_FORMAT=%s SLURM_BITSTR_LEN=0
 unset SLURM_JSON SLURM_YAML
 umask 077
-work=$(mktemp -d) || fail "there is no temporary directory"
+work=$(mktemp -d) || fail "a temporary directory can't be created"
 aside=$file.$$.tmp
 [ "$file" != - ] || aside=$work/out
 trap 'rm -rf "$work" "$aside"' EXIT

@@ -46,7 +46,10 @@ impl QueueTrace {
 
     fn rows(&self, options: &ReadOptions, report: &mut Report) -> super::Result<Vec<workload::Row>> {
         let assumptions = &mut Assumptions::default();
-        assumptions.say("This is a queue, replayed from each job's submission; switchyard now plays it forward as it stands");
+        assumptions.say(
+            "This file is a queue listing, replayed from each job's submit time. Use switchyard \
+             now to forecast from its current state",
+        );
         let mut rows = Vec::new();
         for record in self.0.all(Kind::Job) {
             report.rows += 1;
@@ -80,7 +83,7 @@ impl QueueTrace {
                 _ if so_far => clock.now - start,
                 _ => {
                     assumptions.about_job(
-                        "Jobs that haven't ended run to their limits, and none is held",
+                        "Unfinished jobs run until their time limits, and holds are ignored",
                         &entry.label,
                     );
                     limit.unwrap_or(0)
@@ -93,10 +96,11 @@ impl QueueTrace {
             let begin = clock.moment(row.record, "EligibleTime")?.filter(|&begin| begin > submit);
             spec.terms.begin = SimTime::from_secs(begin.unwrap_or(0));
             if !std::mem::take(&mut spec.terms.licences).is_empty() {
-                assumptions.about_job("Licences are left out", &entry.label);
+                assumptions.about_job("Licenses are ignored", &entry.label);
             }
             if row.record.get("Partition").contains(',') {
-                assumptions.about_job("Of several partitions the first counts", &entry.label);
+                assumptions
+                    .about_job("If a job lists several partitions, the first one is used", &entry.label);
             }
             let grown = |kind: usize| {
                 row.request.total[kind].is_some_and(|asked| asked < amounts(&spec.shape.total())[kind])

@@ -157,14 +157,15 @@ impl Hosts {
         let malformed = || {
             let found = crate::error::shown(list);
             record.error(&format!(
-                "expected a list of nodes like n[01-04], found \"{found}\"; if it is cut off, widen its column"
+                "expected a list of nodes like n[01-04], found \"{found}\"; if it is truncated, widen its column"
             ))
         };
         let size = size_of_list(list).ok_or_else(malformed)?;
         self.names = self.names.saturating_add(size);
         if size > NODES_MAX as u64 || self.names > NAMES_MAX {
             return Err(record.error(&format!(
-                "more than {NODES_MAX} nodes in a list, or {NAMES_MAX} in all lists; take one partition at a time"
+                "more than {NODES_MAX} nodes in one list, or {NAMES_MAX} across all lists; export one \
+                 partition at a time"
             )));
         }
         crate::slurm_conf::hosts::hosts(list).map_err(|_| malformed())

@@ -174,8 +174,10 @@ impl Offers {
         };
         terms.gpu_models = terms.gpu_models.iter().filter_map(known).collect();
         if terms.features.len() + terms.gpu_models.len() < asked {
-            assumptions
-                .about_job("Features and GPU models that no node is known to have are not asked for", label);
+            assumptions.about_job(
+                "Requests for features and GPU models that no node is known to have are ignored",
+                label,
+            );
         }
     }
 
@@ -206,7 +208,7 @@ impl Offers {
         if !mixed.is_empty() {
             spec.terms.gpu_models.clear();
             assumptions.about_job(
-                "On a node with several GPU models, a job that asks for one may get any",
+                "On a node with several GPU models, a job that requests one model may get any of them",
                 &row.label,
             );
         }
@@ -243,7 +245,7 @@ impl Offers {
                 || kind == "only" && (count as u64) < row.request.nodes
             {
                 assumptions.about_job(
-                    "Lists of wanted or excluded nodes that can't be followed are left out",
+                    "Lists of required or excluded nodes that can't be honored are ignored",
                     &row.label,
                 );
             } else if count < nodes.all.len() {

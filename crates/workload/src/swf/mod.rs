@@ -161,11 +161,13 @@ impl Reader {
             report
                 .unmodelled
                 .push(Unmodelled { field: "node list and request".to_owned(), rows: self.with_queue });
-            report.notes.push("It has MetaCentrum's columns: the queue is read as the partition.".to_owned());
+            report.notes.push(
+                "The file has MetaCentrum's columns, so the queue is read as the partition.".to_owned(),
+            );
             if header.procs.or(header.nodes).is_none() {
                 header.procs = peak_procs(&self.rows);
                 report.notes.push(
-                    "It names no machine; the most processors that were in use at once stand in.".to_owned(),
+                    "The file doesn't specify a cluster size, so the peak number of processors in use is assumed.".to_owned(),
                 );
             }
         }

@@ -85,7 +85,7 @@ impl<'l> Columns<'l> {
         let ((name, column), names) = (pair(item), &self.layout.names);
         let Some(meaning) = Meaning::all().find(|meaning| meaning.name().eq_ignore_ascii_case(name)) else {
             let all: Vec<_> = Meaning::all().map(Meaning::name).collect();
-            return Err(format!("a column can mean one of {}", all.join(", ")));
+            return Err(format!("the field must be one of {}", all.join(", ")));
         };
         let exact = names.iter().position(|name| name == column);
         match exact.or_else(|| names.iter().position(|name| is_called(name, column))) {
@@ -275,11 +275,14 @@ impl<'l> Columns<'l> {
         let pair = |meaning: Meaning| format!("{}={}", meaning.name(), shown(self.column_name(meaning)));
         let pairs: Vec<String> = Meaning::all().filter(is_found).map(pair).collect();
         if !pairs.is_empty() {
-            notes.push(format!("Columns by their names: {}; --columns takes others.", pairs.join(",")));
+            notes.push(format!(
+                "Columns matched by name: {}; use --columns to choose others.",
+                pairs.join(",")
+            ));
         }
         if !self.passed_over.is_empty() {
             notes.push(format!(
-                "More columns count if you rename them, or with --columns {}.",
+                "To use more columns, rename them or pass --columns {}.",
                 self.passed_over.join(",")
             ));
         }
@@ -298,7 +301,7 @@ impl<'l> Columns<'l> {
                     (meaning.name(), "")
                 };
                 notes.push(format!(
-                    "The column {name} counts {of}; if it shouldn't, call it {amount}{other}{unit}."
+                    "The column {name} is read as an amount {of}; to change that, rename it to {amount}{other}{unit}."
                 ));
             }
         }

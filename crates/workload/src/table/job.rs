@@ -155,7 +155,7 @@ impl JobReader {
         };
         if start.is_some_and(|start| start < submit) {
             self.notes.add(
-                "a start before the submission; the recorded wait is 0",
+                "start time is before the submit time; the recorded wait is set to 0",
                 row.line,
                 row.text(Meaning::Start),
             );
@@ -210,7 +210,7 @@ impl JobReader {
             values::numbered_state(text).filter(|_| row.columns.is_slurm_database).unwrap_or(text),
         );
         if status == Status::Unknown && !number::is_missing(text) {
-            self.notes.add("a status that isn't known; the job counts without one", row.line, text);
+            self.notes.add("unknown status; the job is kept without one", row.line, text);
         }
         status
     }

@@ -42,7 +42,7 @@ pub(crate) fn read(
     let has_offset =
         |text: &str| text.split_once(':').is_some_and(|(_, time)| time.contains(['+', '-', 'Z']));
     if has_dates && !submitted.all(has_offset) {
-        report.notes.push("Its times have no zone; they are taken for UTC.".to_owned());
+        report.notes.push("The times have no time zone and are read as UTC.".to_owned());
     }
     sheet.finish(report);
     Ok(table.finish(&file, &columns, has_dates, report))
@@ -52,7 +52,7 @@ pub(crate) fn read(
 fn layout(file: &str, head: &str, options: &ReadOptions) -> Result<Layout, ReadError> {
     let separator = match options.delimiter.as_deref() {
         Some(text) if text.len() != 1 => {
-            let problem = "a table is separated by one character".to_owned();
+            let problem = "the delimiter must be a single character".to_owned();
             return Err(ReadError::ColumnMeaning { file: file.to_owned(), found: shown(text), problem });
         }
         text => text.and_then(|text| text.bytes().next()),
@@ -117,7 +117,7 @@ impl Table {
         let unused = unused.filter(|&(_, rows)| rows > 0);
         report.unmodelled = unused
             .map(|(field, rows)| Unmodelled {
-                field: if field.is_empty() { "a column without a name" } else { field }.to_owned(),
+                field: if field.is_empty() { "an unnamed column" } else { field }.to_owned(),
                 rows,
             })
             .collect();
@@ -127,7 +127,11 @@ impl Table {
         };
         if columns.has(Meaning::Limit) && 4 * self.rows.iter().filter(fits_minutes).count() > self.rows.len()
         {
-            report.notes.push("Many jobs ran far beyond their limits; if those are minutes, call their column limit_minutes.".to_owned());
+            report.notes.push(
+                "Many jobs ran far past their time limits. If the limits are in minutes, \
+                 rename the column to limit_minutes."
+                    .to_owned(),
+            );
         }
         let made_for = self.reader.fleet(&self.rows, file);
         let unix_start = has_dates.then_some(0);

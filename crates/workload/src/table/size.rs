@@ -34,7 +34,7 @@ pub(super) fn shape(
     let cpus = total(count(Meaning::Cpus)?, of_cpus);
     if cpus.is_some() && (procs.is_some() && procs != cpus || nodes.is_some() && tasks > cpus) {
         notes.add(
-            "two columns disagree about the processors; the larger number counts",
+            "two columns give different processor counts; the larger one is used",
             row.line,
             row.text(Meaning::Cpus),
         );
@@ -44,8 +44,7 @@ pub(super) fn shape(
         count(Meaning::Gpus).or_else(|error| gres_gpus(row.text(Meaning::Gpus)).map(Some).ok_or(error))?;
     let gpus = tres.gpus.or(total(gpus, of_gpus)).unwrap_or(0);
     if gpus == 0 && values::has_site_resources(row.text(Meaning::Tres)) {
-        let sentence =
-            "resources by a number of the site's own; not read as GPUs unless you replace it by gres/gpu";
+        let sentence = "site-specific numeric resource ID; replace it with gres/gpu to read it as GPUs";
         notes.add(sentence, row.line, row.text(Meaning::Tres));
     }
     let memory = row.read(Meaning::MemoryMib, "memory in MiB, or with a unit like 16G", values::count)?;

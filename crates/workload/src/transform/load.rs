@@ -3,18 +3,20 @@
 use std::fmt;
 use std::str::FromStr;
 
-use switchyard_model::{Oracle, SimDuration, SimTime};
+use switchyard_model::{Oracle, Resources, SimDuration, SimTime};
 
 use super::{LOAD_MAX, TransformError, resubmit};
 use crate::workload::Workload;
 
-/// How fast jobs come. Written and read as a factor, `1.2`, or as the part of the machine that is asked for, `90%`.
+/// How fast jobs come. Written as a factor (`1.2`), or as the requested share of the CPUs (`90%`) or GPUs (`90%gpu`).
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum LoadScale {
     /// So many times the load: gaps between submissions are divided by it.
     Times(f64),
     /// So that this part of the processors is asked for between the first submission and the last, in per cent.
     Percent(f64),
+    /// The same for the GPUs.
+    GpuPercent(f64),
 }
 
 impl LoadScale {
@@ -23,13 +25,27 @@ impl LoadScale {
     /// # Errors
     /// When it has no load that could be scaled.
     pub fn apply(&self, workload: &mut Workload, procs: u32) -> Result<(), TransformError> {
+        self.apply_on(workload, procs, 0)
+    }
+
+    /// Brings the workload to this load, on a cluster with this many CPUs and GPUs.
+    ///
+    /// # Errors
+    /// When it has no load that could be scaled, or when a GPU load is asked for without GPUs.
+    pub fn apply_on(&self, workload: &mut Workload, cpus: u32, gpus: u32) -> Result<(), TransformError> {
+        let towards = |percent: f64, now: Option<f64>| {
+            let none =
+                || TransformError::NoLoad { workload: workload.name.to_string(), load: self.to_string() };
+            Ok(percent / 100.0 / now.filter(|&now| now > 0.0).ok_or_else(none)?)
+        };
         let factor = match *self {
             LoadScale::Times(factor) => factor,
-            LoadScale::Percent(percent) => {
-                let now = load(workload, procs);
-                let none =
-                    || TransformError::NoLoad { workload: workload.name.to_string(), load: self.to_string() };
-                percent / 100.0 / now.filter(|&now| now > 0.0).ok_or_else(none)?
+            LoadScale::Percent(percent) => towards(percent, load(workload, cpus, |request| request.cpus))?,
+            LoadScale::GpuPercent(percent) => {
+                if gpus == 0 || workload.jobs.iter().all(|job| job.spec.shape.total().gpus == 0) {
+                    return Err(TransformError::NoGpus { load: self.to_string() });
+                }
+                towards(percent, Self::gpu_load(workload, gpus))?
             }
         };
         resubmit(workload, |job| {
@@ -38,17 +54,22 @@ impl LoadScale {
         });
         Ok(())
     }
+
+    /// The share of `gpus` GPUs that the jobs request between the first submission and the last.
+    pub fn gpu_load(workload: &Workload, gpus: u32) -> Option<f64> {
+        load(workload, gpus, |request| request.gpus)
+    }
 }
 
-/// The sum of processor time over processors times the span of submissions.
-fn load(workload: &Workload, procs: u32) -> Option<f64> {
+/// The requested time of one resource, divided by its capacity times the span of submissions.
+fn load(workload: &Workload, capacity: u32, amount: fn(Resources) -> u32) -> Option<f64> {
     let oracle = Oracle::new();
     let asked: f64 = workload
         .jobs
         .iter()
-        .map(|job| f64::from(job.spec.shape.total().cpus) * oracle.runtime(&job.truth).as_secs_f64())
+        .map(|job| f64::from(amount(job.spec.shape.total())) * oracle.runtime(&job.truth).as_secs_f64())
         .sum();
-    let span = workload.jobs.last()?.spec.submit.as_secs_f64() * f64::from(procs);
+    let span = workload.jobs.last()?.spec.submit.as_secs_f64() * f64::from(capacity);
     (span > 0.0).then(|| asked / span)
 }
 
@@ -60,6 +81,9 @@ impl FromStr for LoadScale {
         let number = |text: &str, most: f64| {
             text.parse().ok().filter(|&number: &f64| number > 0.0 && number <= most).ok_or_else(wrong)
         };
+        if let Some(percent) = text.strip_suffix("%gpu") {
+            return number(percent, f64::from(LOAD_MAX) * 100.0).map(LoadScale::GpuPercent);
+        }
         match text.strip_suffix('%') {
             Some(percent) => number(percent, f64::from(LOAD_MAX) * 100.0).map(LoadScale::Percent),
             None => number(text, f64::from(LOAD_MAX)).map(LoadScale::Times),
@@ -72,6 +96,7 @@ impl fmt::Display for LoadScale {
         match self {
             LoadScale::Times(factor) => write!(f, "{factor}"),
             LoadScale::Percent(percent) => write!(f, "{percent}%"),
+            LoadScale::GpuPercent(percent) => write!(f, "{percent}%gpu"),
         }
     }
 }

@@ -23,14 +23,15 @@ pub use slice::Slice;
 pub enum TransformError {
     /// Not a part.
     #[error(
-        "a slice is FROM..TO, either jobs by their place (1000..2000) or times after the first submission (7d..14d, 0h..36h, 90m.., ..3600s); found \"{found}\""
+        "expected FROM..TO, either as job positions (1000..2000) or as times after the first submission \
+         (7d..14d, 0h..36h, 90m.., ..3600s); found \"{found}\""
     )]
     Slice {
         /// What stood there.
         found: String,
     },
     /// A part without jobs.
-    #[error("{workload} has no job in the slice {slice}: its {jobs} jobs are submitted within {span}")]
+    #[error("{workload} has no jobs in the slice {slice}: its {jobs} jobs were submitted within {span}")]
     EmptySlice {
         /// The workload's name.
         workload: String,
@@ -42,7 +43,8 @@ pub enum TransformError {
     },
     /// Not a load.
     #[error(
-        "a load is a factor (1.2 for a fifth more) or a part of the machine in per cent (90%), above 0 and at most {LOAD_MAX} or {LOAD_MAX}00%; found \"{found}\""
+        "the load must be a factor (1.2 for 20% more) or a percentage of the CPUs (90%) or GPUs (90%gpu), \
+         above 0 and at most {LOAD_MAX} or {LOAD_MAX}00%; found \"{found}\""
     )]
     Load {
         /// What stood there.
@@ -50,7 +52,8 @@ pub enum TransformError {
     },
     /// Nothing to scale.
     #[error(
-        "{workload} has no load that could be brought to {load}: all jobs are submitted at once, or need no time; give a factor"
+        "{workload} can't be scaled to a load of {load}, because its jobs are all submitted at once or have \
+         no runtime; use a factor instead"
     )]
     NoLoad {
         /// The workload's name.
@@ -58,14 +61,22 @@ pub enum TransformError {
         /// What was asked for.
         load: String,
     },
+    /// A GPU load without GPUs.
+    #[error(
+        "a load of {load} needs GPUs in both the cluster and the jobs; use a percentage of the CPUs, such as 90%"
+    )]
+    NoGpus {
+        /// What was asked for.
+        load: String,
+    },
     /// Not a move from one partition to another.
-    #[error("write OLD=NEW, as in old=batch, or *=batch for all others; found \"{found}\"")]
+    #[error("expected OLD=NEW, such as old=batch, or *=batch for all other partitions; found \"{found}\"")]
     Partitions {
         /// What stood there.
         found: String,
     },
     /// A partition without jobs.
-    #[error("no job is in partition \"{found}\"; the jobs' partitions are {known}")]
+    #[error("no job is in partition \"{found}\"; the jobs use these partitions: {known}")]
     NoPartition {
         /// What was asked for.
         found: String,
@@ -73,7 +84,7 @@ pub enum TransformError {
         known: String,
     },
     /// Not a shake.
-    #[error("a shake is SECONDS or SECONDS:SEED, as in 300:7; found \"{found}\"")]
+    #[error("expected SECONDS or SECONDS:SEED, such as 300:7; found \"{found}\"")]
     Shake {
         /// What stood there.
         found: String,

@@ -93,7 +93,7 @@ mod tests {
     fn a_misspelt_partition_is_an_error() {
         assert_eq!(
             moved(&["d=a"]).unwrap_err(),
-            "no job is in partition \"d\"; the jobs' partitions are a, b, c"
+            "no job is in partition \"d\"; the jobs use these partitions: a, b, c"
         );
         assert!("a".parse::<PartitionMove>().is_err() && "=a".parse::<PartitionMove>().is_err());
     }

@@ -36,7 +36,7 @@ pub enum WriteFormat {
 
 /// Nobody calls a format that.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("jobs can't be written as \"{name}\"; choose one of swf, csv, json")]
+#[error("unknown output format \"{name}\"; choose one of swf, csv, json")]
 pub struct UnknownWriteFormat {
     /// What was asked for.
     pub name: String,

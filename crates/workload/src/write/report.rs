@@ -22,15 +22,12 @@ impl Lost {
     /// The loss as the end of a sentence that begins "3 jobs:".
     pub const fn sentence(self) -> &'static str {
         match self {
-            Lost::Gpus => "their GPUs are not written, the format has no place for them",
-            Lost::Nodes => {
-                "how their processors are spread over nodes is not written, the format has no place for it"
-            }
-            Lost::QosFactor => {
-                "the factor of their quality of service is not written, the format has no place for it"
-            }
+            Lost::Gpus => "GPUs were omitted because the format doesn't support them",
+            Lost::Nodes => "the per-node layout was omitted because the format doesn't support it",
+            Lost::QosFactor => "the QOS factor was omitted because the format doesn't support it",
             Lost::OtherTerms => {
-                "other terms (dependencies, arrays, licences, features and the like) are not written, the format has no place for them"
+                "other constraints (such as dependencies, arrays, licenses and features) were omitted \
+                 because the format doesn't support them"
             }
         }
     }
@@ -86,7 +83,7 @@ impl fmt::Display for WriteReport {
         match &self.machine {
             Some(options) => write!(
                 f,
-                "\nTheir machine is not written, the format has no place for it: read the file with {options}, or write JSON."
+                "\nThe format can't store the cluster description. Read the file with {options}, or write JSON instead."
             ),
             None => Ok(()),
         }

@@ -85,7 +85,7 @@ fn no_node_gives_more_than_it_has() {
     let all = "NodeList=n1 NumCPUs=8 Nodes=n1 CPU_IDs=0-7 Mem=6000 GRES=gpu:3(IDX:0-2)";
     let snapshot = of(&[job(1, all), job(2, all), node("n1", "State=DOWN*")]);
     assert_eq!([size(&snapshot, "1"), size(&snapshot, "2")], ["n1 7/[0, 1, 2]/6000", "n1 1/[3]/2000"]);
-    assumes(&snapshot, "get what is left (jobs 1, 2)");
+    assumes(&snapshot, "get only what is left (jobs 1, 2)");
 }
 
 #[test]
@@ -115,7 +115,7 @@ fn dependencies_may_be_gone_or_failed() {
         [waits_for(&snapshot, "2"), waits_for(&snapshot, "4"), held(&snapshot)],
         [["1"], ["1"], ["3"]]
     );
-    assumes(&snapshot, "count as met (job 2)");
+    assumes(&snapshot, "are treated as satisfied (job 2)");
 }
 
 #[test]
@@ -128,8 +128,8 @@ fn a_job_that_waits_for_a_hidden_one_is_held() {
         job(5, "Dependency=afterok:4(unfulfilled)"),
     ]);
     assert_eq!([held(&snapshot), waits_for(&snapshot, "3")], [["2"], ["1"]]);
-    assumes(&snapshot, "count as held (job 2)");
-    assumes(&snapshot, "count as met (job 5)");
+    assumes(&snapshot, "are treated as held (job 2)");
+    assumes(&snapshot, "are treated as satisfied (job 5)");
 }
 
 #[test]
@@ -215,7 +215,7 @@ fn texts_in_tables_stay_in_their_columns() {
         &node("n1", "Partitions=batch,interactive"),
     ]);
     assert_eq!((cut.jobs.len(), spec(&cut, "5").terms.partition.as_deref()), (5, Some("interactive")));
-    assumes(&cut, "cut off");
+    assumes(&cut, "truncated");
 }
 
 #[test]
@@ -247,7 +247,7 @@ fn refusals_name_place_and_remedy() {
     for (text, expected) in [
         (
             &*(job(1, "") + &job(2, "NumCPUs=many")),
-            "f, line 2: expected a whole number as NumCPUs, found \"many\"",
+            "f, line 2: expected a whole number for NumCPUs, found \"many\"",
         ),
         (&job(1, "ArrayJobId=1 ArrayTaskId=0-3999999999"), "f, line 1: more than 500000 jobs"),
         (&job(1, "NodeList=a[0-999]b[0-999]"), "f, line 1: more than 100000 nodes"),
@@ -256,10 +256,10 @@ fn refusals_name_place_and_remedy() {
         ("JOBID ST\n1 R\n", "add %N"),
         ("JOBID ST TRES_ALLOC\n1 PD cpu=8,mem=4000M,node\n", "wider columns"),
         ("Name Priority GraceTime\n", "sacctmgr -P"),
-        ("# switchyard-snapshot 1\n[jobs]\n", "lacks its last line"),
-        ("# switchyard-snapshot 2\n", "later version"),
+        ("# switchyard-snapshot 1\n[jobs]\n", "is missing its last line"),
+        ("# switchyard-snapshot 2\n", "newer version"),
         (r#"{"jobs":[],"last_backfill":0,"errors":[{"error":"No controller"}]}"#, "\"No controller\"; run"),
-        (&file("qos.txt"), "neither jobs nor nodes"),
+        (&file("qos.txt"), "no jobs or nodes"),
     ] {
         let said = ClusterSnapshot::read(&[("f", text)], None).unwrap_err().to_string();
         assert!(said.contains(expected), "{said}");

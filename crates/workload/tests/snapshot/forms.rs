@@ -76,7 +76,7 @@ fn simulated_time_is_the_local_time_of_day() {
     assert_eq!((both.utc_offset, both.unix_start), (Some(3600), 1_798_153_200));
     // The nodes' local stamps must not move the queue an hour ahead.
     assert_eq!(read_files("squeue.json nodes.txt").initial.at.to_string(), "09:44:20");
-    assumes(&read_files("squeue.txt"), "no date");
+    assumes(&read_files("squeue.txt"), "no timestamp");
 }
 
 #[test]
@@ -190,7 +190,7 @@ fn sacct_in_json_equals_sacct_in_text() {
     }
     let said = trace(&json.replace("\"elapsed\":1,", "\"elapsed\":\"x\",")).unwrap_err();
     assert!(said.starts_with("f, line 6, ElapsedRaw of jobs[4]: expected"), "{said}");
-    assert!(trace(&json[..5000]).unwrap_err().contains("ends in the middle"));
+    assert!(trace(&json[..5000]).unwrap_err().contains("is truncated"));
     assert!(trace(&json.replace("\"elapsed\":1,", "1,")).unwrap_err().starts_with("f, line 6, column "));
 }
 

@@ -103,5 +103,5 @@ fn settings_of_partitions_that_are_not_modelled_are_told() {
     let conf = &snapshot.configuration[0].1;
     assert!(conf.contains("ExclusiveUser=YES MaxCPUsPerNode=4 OverTimeLimit=5 Default"), "{conf}");
     let partitions = file("partitions.txt").replacen("LLN=NO", "LLN=YES", 1);
-    assumes(&read(&[&partitions, &file("nodes.txt")]), "not modelled (LLN of cpu)");
+    assumes(&read(&[&partitions, &file("nodes.txt")]), "not modeled (LLN of cpu)");
 }

@@ -9,7 +9,8 @@ use super::heading::{self, Unit};
 use super::{Cells, Layout, Split, number};
 use crate::error::shown;
 
-const MAY_BE_DATES: &str = "The submit times look like dates; they are read as seconds, unless the file begins with the line dates=yyyymmdd.";
+const MAY_BE_DATES: &str = "The submit times look like dates but are read as seconds. To read them as dates, \
+     add the line dates=yyyymmdd at the top of the file.";
 
 /// What a column holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -284,7 +285,7 @@ impl Notation {
             let name = layout.name(column.place);
             let is_inferred = heading::parse(name).1 == Unit::None;
             let remedy =
-                if is_inferred { " For another unit, add (s), (min) or (h) to its name." } else { "" };
+                if is_inferred { " To use another unit, add (s), (min) or (h) to its name." } else { "" };
             Some(format!("The column {} is read as {unit}.{remedy}", shown(name)))
         };
         let compact = (self.looks_compact && !self.is_compact).then(|| MAY_BE_DATES.to_owned());

@@ -8,14 +8,17 @@ use crate::sheet::evidence::{SERIAL_1970, Seen};
 use crate::sheet::heading::Unit;
 use crate::sheet::{Cells, Notes, Split, number};
 
-const WHICH_MARK: &str = "may have a decimal mark or a thousands separator, and the other numbers don't tell; add the line decimal=point or decimal=comma at the top of the file";
-const WHICH_ORDER: &str = "may have the day or the month first, and the other dates don't tell; add the line dates=day-first or dates=month-first at the top of the file, or write dates as 2026-01-31";
+const WHICH_MARK: &str = "could contain either a decimal separator or a thousands separator; add the line \
+     decimal=point or decimal=comma at the top of the file";
+const WHICH_ORDER: &str = "could have either the day or the month first; add the line dates=day-first or \
+     dates=month-first at the top of the file, or write dates as 2026-01-31";
 const BOTH_ORDERS: &str =
-    "is among dates of which some have the day first and some the month; write them as 2026-01-31";
-const WHICH_NUMBER: &str = "may be seconds, or a date as a spreadsheet's serial number; add the line dates=seconds or dates=serial at the top of the file";
-const POINT_IS_DECIMAL: &str =
-    "a point before three digits; read as a decimal mark, unless the file begins with the line decimal=comma";
-const AMONG_DATES: &str = "has no day, but stands among dates; write it as 2026-01-31 08:00:00";
+    "is in a column that mixes day-first and month-first dates; write them as 2026-01-31";
+const WHICH_NUMBER: &str = "could be either seconds or a spreadsheet serial date; add the line dates=seconds \
+     or dates=serial at the top of the file";
+const POINT_IS_DECIMAL: &str = "a period before three digits; read as a decimal point unless the file starts with the line decimal=comma";
+const AMONG_DATES: &str =
+    "has no date, unlike the other values in its column; write it as 2026-01-31 08:00:00";
 
 /// What a cell is worth, if it is understood; or why that can't be told.
 type Value = Result<Option<f64>, &'static str>;
@@ -75,7 +78,7 @@ impl Notation {
         }
         if number::is_missing(text) {
             if !column.role.is_moment() {
-                tell("a word for no value; read as an empty cell");
+                tell("placeholder for a missing value; read as an empty cell");
             }
             return Ok(Some(String::new()));
         }
@@ -117,12 +120,14 @@ impl Notation {
                     || self.columns.iter().any(|column| column.thousands.are_suggested()) =>
             {
                 tell(
-                    "a mark before three digits among whole numbers; read as a thousands separator, unless the file begins with the line decimal=point or decimal=comma",
+                    "a separator before three digits in a column of whole numbers; read as a thousands \
+                     separator unless the file starts with the line decimal=point or decimal=comma",
                 );
                 return Ok(readings[usize::from(has_point)]);
             }
             (Split::At(b','), false) => tell(
-                "a comma before three digits; read as a thousands separator, unless the file begins with the line decimal=comma",
+                "a comma before three digits; read as a thousands separator unless the file starts with the \
+                 line decimal=comma",
             ),
             (Split::At(b';'), _) | (_, false) => return Err(WHICH_MARK),
             _ => tell(POINT_IS_DECIMAL),
@@ -138,7 +143,7 @@ impl Notation {
                 Unit::Seconds(secs) => Some(number * secs),
                 // Slurm counts limits in minutes, and other programs make seconds of them.
                 _ if self.dialect == Dialect::Slurm && column.role != Role::Runtime && number > 0.0 => {
-                    return Err("has no unit; add (min) or (s) to the name of the column");
+                    return Err("has no unit; add (min) or (s) to the column name");
                 }
                 _ => Some(number),
             });
@@ -148,9 +153,7 @@ impl Notation {
             if [Unit::HoursMinutes, Unit::Seconds(3600.0)].contains(&column.unit) {
                 secs = secs.map(|secs| secs * 60.0);
             } else if column.unit == Unit::None {
-                tell(
-                    "a duration of two parts; read as minutes:seconds, unless the name of its column ends in (hh:mm)",
-                );
+                tell("a two-part duration; read as minutes:seconds unless the column name ends in (hh:mm)");
             }
         }
         Ok(secs)
@@ -159,13 +162,14 @@ impl Notation {
     pub(super) fn moment(&self, text: &str, column: &Column, tell: Tell<'_>) -> Value {
         if self.is_compact && text.len() >= 8 {
             tell(
-                "digits like a date; read as year, month and day, unless the file begins with the line dates=seconds",
+                "digits that look like a date; read as year, month and day unless the file starts with the \
+                 line dates=seconds",
             );
             return date::compact(text).map(Some).ok_or(AMONG_DATES);
         }
         if let Some(number) = self.number(text, column, tell)? {
             if number > 1e8 && text.find(['e', 'E']).is_some_and(|digits| digits < 9) {
-                tell("a time with an exponent and few digits; a spreadsheet may have rounded it");
+                tell("a time in scientific notation with few digits; a spreadsheet may have rounded it");
             }
             return self.numbered_moment(number, column, tell);
         }
@@ -176,7 +180,8 @@ impl Notation {
             return self.date(date, tell);
         }
         let time = date::time_of_day(text).filter(|_| !self.has_dates());
-        Ok(time.inspect(|_| tell("a time of day without a date; all are read as of one day")))
+        Ok(time
+            .inspect(|_| tell("a time of day without a date; all times are assumed to be on the same day")))
     }
 
     fn numbered_moment(&self, number: f64, column: &Column, tell: Tell<'_>) -> Value {
@@ -189,9 +194,10 @@ impl Notation {
         }
         if self.has_dates() && (SERIAL_1970..100_000.0).contains(&number) && self.is_serial != Some(false) {
             tell(if self.dialect == Dialect::Standard && !column.has_dates {
-                "dates as a spreadsheet's serial numbers; read as days since 1899-12-30, unless the file begins with the line dates=seconds"
+                "spreadsheet serial dates; read as days since 1899-12-30 unless the file starts with the \
+                 line dates=seconds"
             } else {
-                "dates as a spreadsheet's serial numbers; read as days since 1899-12-30"
+                "spreadsheet serial dates; read as days since 1899-12-30"
             });
             return Ok(Some(libm::round((number - SERIAL_1970) * DAY)));
         }
@@ -211,14 +217,15 @@ impl Notation {
                 return Err(WHICH_NUMBER);
             }
             tell(
-                "times that could be a spreadsheet's dates; read as seconds, unless the file begins with the line dates=serial",
+                "times that could be spreadsheet serial dates; read as seconds unless the file starts with \
+                 the line dates=serial",
             );
         }
         let Some(parts) = [1e3, 1e6, 1e9].into_iter().find(|parts| (1e9..2.5e9).contains(&(number / parts)))
         else {
             return Ok(Some(number));
         };
-        tell("times of 13, 16 or 19 digits; read as milli-, micro- or nanoseconds since 1970");
+        tell("times with 13, 16 or 19 digits; read as milliseconds, microseconds or nanoseconds since 1970");
         Ok(Some(number / parts))
     }
 
@@ -227,12 +234,12 @@ impl Notation {
             return Err(BOTH_ORDERS);
         }
         if !date.has_seconds {
-            tell("dates without seconds, or without a time; what is missing is read as 0");
+            tell("dates without seconds or without a time; the missing parts are read as 0");
         }
         match self.orders.choose(date.readings) {
             None if date.has_dots && self.has_seen_all => {
                 tell(
-                    "dates with dots; read as day.month.year, unless the file begins with the line dates=month-first",
+                    "dates with periods; read as day.month.year unless the file starts with the line dates=month-first",
                 );
                 Ok(date.readings[0])
             }

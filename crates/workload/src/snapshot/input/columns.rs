@@ -116,7 +116,9 @@ impl Header {
 
     pub(super) fn check(&self, place: &Record) -> Result<()> {
         if self.separator == ' ' && matches!(self.kind, Kind::Qos | Kind::Association) {
-            return Err(place.error("sacctmgr cuts values off in this form; write the file with sacctmgr -P"));
+            return Err(
+                place.error("sacctmgr truncates values in this format; export the file with sacctmgr -P")
+            );
         }
         Ok(())
     }
@@ -125,7 +127,8 @@ impl Header {
         let Some(fields) = self.fields(line) else {
             let found = crate::error::shown(line.trim());
             return Err(record.error(&format!(
-                "this row doesn't fit the columns of its header; write the file again with wider columns, \"|\" between them, or --json; found \"{found}\""
+                "this row doesn't line up with the header; export the file again with wider columns, \"|\" \
+                 separators or --json; found \"{found}\""
             )));
         };
         for (column, value) in self.columns.iter().zip(&fields) {

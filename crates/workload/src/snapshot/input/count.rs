@@ -17,9 +17,9 @@ pub(super) fn check(files: &[(&str, &str)]) -> Result<()> {
             jobs += u64::from(kind == Kind::Job);
             nodes += usize::from(kind == Kind::Node);
             let problem = if jobs > JOBS_MAX {
-                format!("{JOBS_MAX} jobs; take one partition at a time (squeue -p)")
+                format!("{JOBS_MAX} jobs; export one partition at a time (squeue -p)")
             } else if nodes > NODE_ROWS_MAX {
-                format!("{NODE_ROWS_MAX} rows of nodes; take one partition at a time (sinfo -p)")
+                format!("{NODE_ROWS_MAX} node rows; export one partition at a time (sinfo -p)")
             } else {
                 return Ok(());
             };

@@ -50,7 +50,7 @@ impl Objects {
             _ if entry.get("items").is_some() => Ok(()),
             "Pod" | "" if at(entry, "spec.containers").is_array() => self.pod(entry, record, assumptions),
             "Node" | "" => self.node(entry, record),
-            kind => return assumptions.about("Objects other than nodes and pods are left out", kind),
+            kind => return assumptions.about("Objects other than nodes and pods are ignored", kind),
         };
         self.error = self.error.take().or(added.err());
     }
@@ -91,13 +91,14 @@ impl Objects {
             }
             self.small.1[place].1 = sum(self.small.1[place].1, asked);
             assumptions.about(
-                "Services with less than one CPU count as one job on each node, or none below half a CPU",
+                "Services that request less than one CPU are merged into one job per node, or ignored if \
+                 they total less than half a CPU",
                 &label,
             );
             return Ok(());
         }
         if !ended && (asked[0] - nearest(asked[0]).max(1) as f64).abs() > 1e-6 {
-            assumptions.about("Requests are rounded to whole CPUs, at least one", &label);
+            assumptions.about("Requests are rounded to whole CPUs, with a minimum of one", &label);
         }
         add_size(asked, &mut record);
         record.add("Label", &label);
@@ -128,8 +129,10 @@ impl Objects {
                 ["podAffinity", "podAntiAffinity"].iter().any(|&kind| affinity[kind][REQUIRED].is_array());
             if among_pods || spec["topologySpreadConstraints"].is_array() || spec["resourceClaims"].is_array()
             {
-                assumptions
-                    .about("Affinity between pods, spreading and resource claims are not modelled", &label);
+                assumptions.about(
+                    "Pod affinity, topology spread constraints and resource claims are not modeled",
+                    &label,
+                );
             }
         }
         self.pods.push((record, spec["priority"].as_i64().unwrap_or(0)));
@@ -142,10 +145,10 @@ impl Objects {
             return Ok(());
         }
         if let Some(other) = input.all(Kind::Job).first().or(input.all(Kind::Node).first()) {
-            return Err(other.error("this is from Slurm, and another file from Kubernetes; give one cluster"));
+            return Err(other.error("this file is from Slurm, but another is from Kubernetes; provide files from a single cluster"));
         }
         assumptions.say(
-            "Each pod is scheduled by itself; quotas, volumes, pod groups and autoscaling are not modelled",
+            "Each pod is scheduled independently. Quotas, volumes, pod groups and autoscaling are not modeled",
         );
         for spec in self.selectors.1.iter().filter(|_| !self.nodes.is_empty()) {
             let accepted = self.nodes.iter().filter(|(_, node)| spec.accepts(0, node));
@@ -155,8 +158,10 @@ impl Objects {
         if self.small.1.is_empty()
             && namespaces.next().is_some_and(|first| namespaces.all(|other| other == first))
         {
-            assumptions
-                .say("All pods are of one namespace; what others use counts as free, unless you add -A");
+            assumptions.say(
+                "All pods are in one namespace, so resources used by other namespaces appear free. Add \
+                     -A to include them",
+            );
         }
         let lowest = self.pods.iter().map(|&(_, priority)| priority).min().unwrap_or(0).min(0);
         if lowest < 0 {

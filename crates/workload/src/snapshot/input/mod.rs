@@ -75,7 +75,8 @@ impl Input {
             }
             let Some(part) = part_of(text) else {
                 return refuse(
-                    "is not what squeue, sinfo, scontrol show, sacctmgr show or kubectl get -o json print; tables need their header",
+                    "is not output from squeue, sinfo, scontrol show, sacctmgr show or kubectl get -o json; \
+                     tables must include their header",
                 );
             };
             input.has_queue |= matches!(part, Part::Queue | Part::Bundle);
@@ -96,10 +97,12 @@ impl Input {
             read.map_err(|error| SnapshotError(error.to_string()))?;
             match failure.map(|failure| crate::error::shown(&failure)) {
                 Some(failure) if count == 1 => {
-                    return refuse(&format!("has only Slurm's error \"{failure}\"; run the command again"));
+                    return refuse(&format!(
+                        "contains only the Slurm error \"{failure}\"; run the command again"
+                    ));
                 }
                 Some(failure) => {
-                    assumptions.about("Slurm reported an error, so something may be missing", &failure);
+                    assumptions.about("Slurm reported an error, so some data may be missing", &failure);
                 }
                 None => {}
             }

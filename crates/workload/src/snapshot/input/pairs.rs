@@ -92,7 +92,7 @@ pub(super) fn add(kind: Kind, line: &str, record: &mut Record) -> Result<()> {
                 record.add("TellsGpus", "1");
             }
             _ if record.len() > KEYS_MAX && !matches!(kind, Kind::Job | Kind::Reservation) => {
-                return Err(record.error("this entry has no end; expected what scontrol show prints"));
+                return Err(record.error("this entry is incomplete; expected the output of scontrol show"));
             }
             _ => record.add(key, value),
         }

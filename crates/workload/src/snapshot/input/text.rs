@@ -58,12 +58,14 @@ pub(super) fn read(
         let line = whole.trim();
         let mut record = Record::new(file, number);
         let next = if let Some(rest) = line.strip_prefix(BUNDLE) {
-            unfinished = Some(record.error("this snapshot lacks its last line, [end]; copy it again"));
+            unfinished = Some(record.error("this snapshot is missing its last line, [end]; copy it again"));
             begin_bundle(rest, record, input)?;
             Open::Nothing
         } else if let Some(command) = line.strip_prefix("# failed: ") {
-            assumptions
-                .about("Commands failed when the snapshot was written, so their parts are missing", command);
+            assumptions.about(
+                "Some commands failed when the snapshot was taken, so their output is missing",
+                command,
+            );
             continue;
         } else if line.is_empty() || line.starts_with('#') {
             continue;
@@ -95,7 +97,7 @@ pub(super) fn read(
             continue;
         } else if line.starts_with("CLUSTER: ") {
             if *cluster.get_or_insert(line) != line {
-                return Err(record.error("a second cluster begins here; name one with --clusters"));
+                return Err(record.error("a second cluster starts here; select one with --clusters"));
             }
             continue;
         } else {
@@ -105,7 +107,7 @@ pub(super) fn read(
                 Open::Table(header) => header.add_row(whole, record, input)?,
                 Open::Settings => add_setting(line, record, &mut input.settings),
                 _ => assumptions
-                    .about("Lines that belong to no list are left out", &format!("{file}:{number}")),
+                    .about("Lines that are not part of any list are ignored", &format!("{file}:{number}")),
             }
             continue;
         };
@@ -115,10 +117,8 @@ pub(super) fn read(
     }
     if let Open::Pairs(kind, record) = open {
         if pairs::is_cut_off(kind, text) {
-            assumptions.about(
-                "A list ends in the middle of an entry, so jobs or nodes may be missing; copy it again",
-                file,
-            );
+            assumptions
+                .about("A list is truncated, so jobs or nodes may be missing. Copy the file again", file);
         }
         input.add(kind, record);
     }
@@ -128,10 +128,12 @@ pub(super) fn read(
 
 fn begin_bundle(rest: &str, mut record: Record, input: &mut Input) -> Result<()> {
     if rest.split(' ').next() != Some("1") {
-        return Err(record.error("this snapshot is of a later version; write it with this version's script"));
+        return Err(record.error(
+            "this snapshot is from a newer version of Switchyard; take it again with this version's script",
+        ));
     }
     if let Some(other) = input.bundle.replace(Arc::clone(&record.file)) {
-        return Err(record.error(&format!("{other} is a whole snapshot too; give only one of them")));
+        return Err(record.error(&format!("{other} is also a complete snapshot; provide only one")));
     }
     pairs::add(Kind::Moment, rest, &mut record)?;
     input.add(Kind::Moment, record);
