@@ -18,7 +18,7 @@ use crate::widgets::{card, gold_button, icon_button, intent_button, medium_font,
 const LINES: usize = 40;
 const BUTTON_WIDTH: f32 = 52.0;
 /// So that the buttons of several offers stand in columns.
-const OFFER_WIDTH: f32 = 176.0;
+const OFFER_WIDTH: f32 = 190.0;
 const MARK_WIDTH: f32 = 16.0;
 
 pub(crate) fn import_ui(ui: &Ui, dialog: &Dialog, out: &mut Outbox) {
@@ -91,7 +91,7 @@ fn progress_ui(ui: &mut Ui, dialog: &Dialog, out: &mut Outbox) {
     let Some((share, words)) = &dialog.progress else { return };
     ui.label(words);
     ui.add(ProgressBar::new(*share).fill(UiColours::of(ui).info).desired_height(6.0))
-        .named(|| "Read so far".to_owned());
+        .named(|| "Reading progress".to_owned());
     intent_button(ui, "Cancel", Intent::Import(ImportIntent::Cancel), out);
 }
 
@@ -114,7 +114,7 @@ fn row_ui(ui: &mut Ui, row: &FileRow, out: &mut Outbox) {
             ui.spacing_mut().item_spacing.y = 0.0;
             ui.add(Label::new(RichText::new(&*row.name).font(medium_font(13.5))).truncate());
             ui.label(if row.standing == Standing::Refused {
-                RichText::new(format!("Left out: {}", row.role))
+                RichText::new(format!("Skipped: {}", row.role))
             } else {
                 muted(ui, &row.role)
             });
@@ -147,7 +147,8 @@ fn section_ui(ui: &mut Ui, section: &Section) {
     for line in section.lines.iter().take(shown) {
         ui.label(line);
     }
-    if section.lines.len() > shown && ui.button(format!("Show more of the {}", section.lines.len())).clicked()
+    if section.lines.len() > shown
+        && ui.button(format!("Show more ({} in total)", section.lines.len())).clicked()
     {
         ui.data_mut(|data| data.insert_temp(id, shown * 2));
     }
@@ -164,9 +165,9 @@ fn offer_ui(ui: &mut Ui, offer: &FleetOffer, is_first: bool, out: &mut Outbox) {
             ui.add_space((OFFER_WIDTH - run.rect.width()).max(0.0));
         }
         if offer.choice != FleetChoice::Now {
-            intent_button(ui, "To the end", Intent::Import(ImportIntent::ToEnd(offer.choice)), out)
+            intent_button(ui, "Run all jobs", Intent::Import(ImportIntent::ToEnd(offer.choice)), out)
                 .explained(TO_END)
-                .named(|| format!("To the end: {}", offer.title));
+                .named(|| format!("Run all jobs: {}", offer.title));
         }
         if !is_narrow {
             ui.add(Label::new(about.clone()).truncate());
@@ -174,5 +175,8 @@ fn offer_ui(ui: &mut Ui, offer: &FleetOffer, is_first: bool, out: &mut Outbox) {
     });
     if is_narrow {
         ui.label(about);
+    }
+    if let Some(warning) = &offer.warning {
+        ui.label(RichText::new(warning).color(UiColours::of(ui).warn));
     }
 }

@@ -56,7 +56,8 @@ fn within_limits(scenario: Scenario) -> Result<Scenario, String> {
     if too_large || scenario.interventions.len() > MOST_INTERVENTIONS {
         let (jobs, nodes) = (grouped(MOST_JOBS.into()), grouped(MOST_NODES));
         return Err(format!(
-            "the page plays at most {jobs} generated jobs, {nodes} nodes and {MOST_INTERVENTIONS} interventions. Use `switchyard run`."
+            "the page supports at most {jobs} generated jobs, {nodes} nodes and {MOST_INTERVENTIONS} \
+             interventions. Use `switchyard run` instead."
         ));
     }
     Ok(scenario)
@@ -73,7 +74,7 @@ pub fn source(scenario: &Scenario, trace: Option<&InputFile>) -> Result<RunSourc
     let name = file.rsplit(['/', '\\']).next().unwrap_or(file);
     let trace = trace.filter(|trace| *trace.name == *name);
     let trace =
-        trace.ok_or_else(|| format!("The scenario takes its jobs from {name}: drop that file too."))?;
+        trace.ok_or_else(|| format!("This scenario reads its jobs from {name}. Add that file too."))?;
     Ok(RunSource::new(scenario.clone(), JobSource::File(trace.clone())))
 }
 
@@ -124,9 +125,14 @@ pub fn tell(card: &mut CardView, scenario: &Scenario, world: &World) {
     card.summary.take_if(|_| !is_over || !scenario.expect.is_empty());
     if is_over && !scenario.expect.is_empty() {
         card.headline += &match world.unmet().first() {
-            None => ": all came as the file expects.".to_owned(),
+            None => ": all expectations were met.".to_owned(),
             Some(unmet) => {
-                format!(": at {} the file expects that {}; {}.", clock(unmet.at), unmet.expected, unmet.seen)
+                format!(
+                    ": at {}, the scenario expects that {}; {}.",
+                    clock(unmet.at),
+                    unmet.expected,
+                    unmet.seen
+                )
             }
         };
     } else if card.headline.ends_with(char::is_alphanumeric) {
@@ -177,7 +183,7 @@ mod tests {
     fn a_mistake_is_named_with_its_place_and_a_limit_with_its_remedy() {
         assert!(with(r#""replicas": 3 4"#).unwrap_err().starts_with("a.json: scenario, line 1, column"));
         let huge = with(r#""workload": {"generate": {"name": "yard", "jobs": 100001, "seed": 1}}"#);
-        assert!(huge.unwrap_err().ends_with("Use `switchyard run`."));
+        assert!(huge.unwrap_err().ends_with("Use `switchyard run` instead."));
     }
 
     #[test]
@@ -185,6 +191,6 @@ mod tests {
         let scenario = with(r#""workload": {"trace": {"file": "../logs/may.swf"}}"#).unwrap();
         let dropped = |name: &str| source(&scenario, Some(&InputFile::new(name, b"")));
         assert!(dropped("may.swf").is_ok());
-        assert!(dropped("june.swf").unwrap_err().contains("may.swf: drop that file too"));
+        assert!(dropped("june.swf").unwrap_err().contains("may.swf. Add that file too"));
     }
 }

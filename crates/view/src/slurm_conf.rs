@@ -37,7 +37,7 @@ impl SiteImport {
         let read = SiteFiles::read(&texts).map_err(|error| error.to_string())?;
         let fleet = fleet_file.as_ref().map(fleet_of).transpose()?.or_else(|| read.fleet.clone());
         let built = fleet.as_ref().and_then(|fleet| fleet.build().ok());
-        let machines = built.as_ref().map_or_else(|| "no nodes of its own".to_owned(), about);
+        let machines = built.as_ref().map_or_else(|| "no nodes defined".to_owned(), about);
         let mut site = SiteImport { files: Vec::new(), fleet, machines, fleet_file, read };
         let is_used =
             |file: &&InputFile| site.fleet_file.as_ref() == Some(file) || site.role(file) != Role::Unused;

@@ -76,14 +76,23 @@ pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
 /// What else it takes to run the line, and where it can't give the same.
 pub(super) fn remarks(subject: &Subject, plan: &Plan) -> Vec<String> {
     if subject.source().is_snapshot() {
-        return vec!["These figures are of one draw of runtimes, without new jobs. The command and the Now tab predict each start instead.".to_owned()];
+        return vec![
+            "These results use one sample of runtimes and no new jobs. The command and the Forecast \
+             view predict each job's start time instead."
+                .to_owned(),
+        ];
     }
     let needs_files = subject.is_listed() || fleet(subject) == Some(FLEET_FILE);
-    let files = needs_files.then(|| "\"Save results\" has the JSON files that the command reads.".to_owned());
+    let files = needs_files
+        .then(|| "Use \"Save results\" to download the JSON files that the command reads.".to_owned());
     let is_unknown = |name: &&String| Policy::named(name).is_err() && subject.source().site.is_empty();
     let own = plan.policies.iter().filter(is_unknown).map(|name| match name.as_str() {
-        OF_CONF => "This run is from a link or a scenario, and may not have all that the command takes from the slurm.conf.".to_owned(),
-        _ => format!("Only the scenario knows the policy {name}: in the command, write it as NAME+KEY=VALUE."),
+        OF_CONF => "This run came from a link or a scenario, so it may lack some settings that the command \
+             reads from slurm.conf."
+            .to_owned(),
+        _ => format!(
+            "The policy {name} is defined only in the scenario. In the command, write it as NAME+KEY=VALUE."
+        ),
     });
     files.into_iter().chain(own).collect()
 }

@@ -26,9 +26,9 @@ pub use runner::{Reply, Request, Runner};
 pub use state::{CompareState, Effect};
 pub use subject::Subject;
 
-/// What "To the end" does.
-pub const TO_END: &str = "Schedules all jobs at once with the scene's policy, without network, consensus or faults. \
-                          The scene can then be opened at any moment.";
+/// What "Run all jobs" does.
+pub const TO_END: &str = "Replay the whole workload with the current policy, without simulating the network, \
+     Raft or faults. You can then open the scene at any point in time.";
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

@@ -98,22 +98,23 @@ impl Plan {
         self.policies.iter().try_for_each(|name| subject.policy(name).map(drop))?;
         let is_offered = |name: &String| LimitChoice::ALL.iter().any(|choice| choice.model == name);
         if !self.limits.iter().all(is_offered) {
-            return Err("The page has the limit models as-given, exact and padded:3.".to_owned());
+            return Err("The page supports the time limit models as-given, exact and padded:3.".to_owned());
         }
         if !(1..=MOST_WORKLOADS).contains(&self.workloads) {
-            return Err(format!("Choose 1 to {MOST_WORKLOADS} seeds or parts; the command line takes more."));
+            return Err(format!(
+                "Choose 1 to {MOST_WORKLOADS} seeds or parts. The command line supports more."
+            ));
         }
         if subject.source().is_snapshot() && (self.workloads > 1 || self.limits != ["as-given"]) {
             return Err(
-                "A snapshot is compared as it stands: in one part, with the time limits that its jobs have."
-                    .to_owned(),
+                "A snapshot can only be compared as a whole, with its jobs' own time limits.".to_owned()
             );
         }
         match self.policies.len() * self.limits.len() {
-            0 => Err("One has to stay: choose another first.".to_owned()),
+            0 => Err("At least one must be selected. Select another one first.".to_owned()),
             1..=MOST_VARIANTS => Ok(()),
             _ => Err(format!(
-                "At most {MOST_VARIANTS} combinations of policy and time limits: take one out first."
+                "You can compare at most {MOST_VARIANTS} combinations of policy and time limits. Deselect one first."
             )),
         }
     }

@@ -1,17 +1,19 @@
 //! A finished comparison as the tab shows it: sentences, tables of text, and curves of a fixed number of points.
 
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
 use switchyard_experiment::chart::{self, Chart};
 use switchyard_experiment::comparison::{Compared, Comparison, ENOUGH, NOTHING, Row};
 use switchyard_experiment::figure::FigureUnit;
 use switchyard_experiment::text::capital;
-use switchyard_experiment::waits::{GroupWaits, Tally};
+use switchyard_experiment::waits::{GroupWaits, JobSize, Tally};
 use switchyard_model::{JobId, SimTime};
 use switchyard_scheduler::metrics::{Series, Verdict};
 
 use super::runner::Work;
 use super::sentences::{self, duration};
-use crate::words::{counted, grouped};
+use crate::words::grouped;
 
 /// Rows of the tables of accounts and users.
 const MOST_GROUPS: usize = 50;
@@ -80,7 +82,8 @@ impl Results {
             1 => vec![overview(comparison, titles)],
             _ => comparison.figures.iter().map(|compared| figure(comparison, titles, compared)).collect(),
         };
-        tables.extend(groups(titles, "team", &work.accounts));
+        tables.push(sizes(titles, &work.sizes));
+        tables.extend(groups(titles, "account", &work.accounts));
         tables.extend(groups(titles, "user", &work.users));
         let mut charts = chart::overlaid(comparison);
         if let Some(next_part) = work.next_part {
@@ -94,7 +97,11 @@ impl Results {
         Results {
             headline: sentences::headline(comparison, titles),
             scope: sentences::scope(comparison),
-            cautions: sentences::cautions(comparison, titles),
+            cautions: [
+                sentences::time_limits(comparison, titles, &work.cut_offs),
+                sentences::cautions(comparison, titles),
+            ]
+            .concat(),
             tables,
             workload: sentences::first_workload(comparison),
             plots: charts.iter().map(|chart| plot_from(chart, from)).collect(),
@@ -204,19 +211,21 @@ fn figure(
     Compared { figure, unit, rows }: &Compared,
 ) -> Table {
     let n = comparison.design.replicates.len();
-    let heads = comparison.columns().iter().map(|head| head.replace("b/w/e", "better/worse/equal")).collect();
-    let mut lines = vec![row(&format!("{}{}", figure.name, unit.head()), heads)];
+    let head =
+        |head: &&str| head.replace("b/w/e", "better / worse / equal").replace(" %", "%").replace("sd", "SD");
+    let heads = comparison.columns().iter().map(head).collect();
+    let mut lines = vec![row(&format!("{}{}", figure.title(), unit.head()), heads)];
     lines.extend(titles.iter().zip(rows).map(|(name, of)| row(name, of.cells(*unit, n > 1))));
     let better = |row: &Row| {
         let verdict = figure.better?.judge(row.paired?.difference.mean);
         (n >= ENOUGH && row.is_clear()).then_some(verdict == Verdict::Better)
     };
     Table {
-        title: capital(&figure.name),
+        title: capital(figure.title()),
         about: format!(
             "{}. {}",
-            capital(&figure.definition),
-            comparison.reading(titles.first().map_or("", String::as_str)).replace("b/w/e", "The next column")
+            capital(figure.explanation()),
+            sentences::reading(comparison, titles.first().map_or("", String::as_str))
         ),
         rows: lines,
         better: rows.iter().map(better).collect(),
@@ -225,45 +234,59 @@ fn figure(
 
 /// The figures of a single replay.
 fn overview(comparison: &Comparison<'_>, titles: &[String]) -> Table {
-    let mut rows = vec![row("figure", titles.to_vec())];
+    let mut rows = vec![row("metric", titles.to_vec())];
     let mut about = String::new();
     for Compared { figure, unit, rows: values } in &comparison.figures {
         let cells = values.iter().map(|value| unit.shown(value.sample.mean)).collect();
-        rows.push(row(&format!("{}{}", figure.name, unit.head()), cells));
-        about += &format!("{}: {}. ", capital(&figure.name), figure.definition);
+        rows.push(row(&format!("{}{}", figure.title(), unit.head()), cells));
+        about += &format!("{}: {}. ", capital(figure.title()), figure.explanation());
     }
     for summary in comparison.trials.iter().flatten().map(|trial| &trial.summary) {
         rows.push(row("median wait", vec![duration(summary.median_wait_secs)]));
         rows.push(row("longest wait", vec![duration(summary.max_wait_secs)]));
         rows.push(row("jobs backfilled", vec![grouped(summary.backfilled as u64)]));
     }
-    Table { title: "Figures".to_owned(), about, rows, ..Table::default() }
+    Table { title: "Summary".to_owned(), about, rows, ..Table::default() }
 }
 
 /// None where the jobs name no such groups.
-fn groups(titles: &[String], noun: &str, waits: &GroupWaits) -> Option<Table> {
-    let mut groups = waits.by_size();
-    groups.iter().find(|(name, _)| !name.is_empty())?;
-    let all = groups.len();
-    groups.truncate(MOST_GROUPS);
-    let means = groups.iter().flat_map(|(_, tallies)| *tallies).filter_map(Tally::mean_wait_secs);
-    let unit = FigureUnit::Seconds.for_people(means.fold(0.0, f64::max));
-    let heads = row("jobs", titles.to_vec());
-    let mut rows = vec![row(&format!("mean wait{}", unit.head()), heads)];
-    for (name, tallies) in groups {
-        let mean = |tally: &Tally| {
-            tally.mean_wait_secs().map_or_else(|| NOTHING.to_owned(), |secs| unit.shown(secs))
-        };
-        let cells = row(&grouped(tallies.first()?.jobs), tallies.iter().map(mean).collect());
-        rows.push(row(if name.is_empty() { "(none)" } else { name }, cells));
-    }
-    if all > MOST_GROUPS {
-        rows.push(vec![format!("and {}", counted((all - MOST_GROUPS) as u64, &format!("smaller {noun}")))]);
+fn groups(titles: &[String], noun: &str, waits: &GroupWaits<Arc<str>>) -> Option<Table> {
+    let all = waits.by_job_count();
+    all.iter().find(|(name, _)| !name.is_empty())?;
+    let shown = all.iter().take(MOST_GROUPS);
+    let shown =
+        shown.map(|(name, tallies)| (if name.is_empty() { "(none)" } else { name }.to_owned(), *tallies));
+    let mut rows = wait_rows(titles, &shown.collect::<Vec<_>>());
+    if all.len() > MOST_GROUPS {
+        rows.push(vec![format!("and {} more", grouped((all.len() - MOST_GROUPS) as u64))]);
     }
     let about = format!(
-        "Mean wait of each {noun}'s jobs that started, over all workloads. Those with most jobs come first."
+        "The mean wait of each {noun}'s jobs that started, across all workloads. Rows are sorted by number of jobs."
     );
     Some(Table { title: format!("Wait by {noun}"), about, rows, ..Table::default() })
+}
+
+fn sizes(titles: &[String], waits: &GroupWaits<JobSize>) -> Table {
+    let sizes: Vec<_> =
+        waits.in_order().into_iter().map(|(size, tallies)| (size.to_string(), tallies)).collect();
+    let about = "The mean wait of the jobs that started, across all workloads. Jobs are grouped by their total \
+                 GPUs, or by CPUs if they use no GPUs.";
+    let rows = wait_rows(titles, &sizes);
+    Table { title: "Wait by job size".to_owned(), about: about.to_owned(), rows, ..Table::default() }
+}
+
+/// A header, then each group's number of jobs and its mean wait under each variant.
+fn wait_rows(titles: &[String], groups: &[(String, &[Tally])]) -> Vec<Vec<String>> {
+    let means = groups.iter().flat_map(|(_, tallies)| *tallies).filter_map(Tally::mean_wait_secs);
+    let unit = FigureUnit::Seconds.for_people(means.fold(0.0, f64::max));
+    let mean =
+        |tally: &Tally| tally.mean_wait_secs().map_or_else(|| NOTHING.to_owned(), |secs| unit.shown(secs));
+    let mut rows = vec![row(&format!("mean wait{}", unit.head()), row("jobs", titles.to_vec()))];
+    for (name, tallies) in groups {
+        let jobs = tallies.first().map_or(0, |tally| tally.jobs);
+        rows.push(row(name, row(&grouped(jobs), tallies.iter().map(mean).collect())));
+    }
+    rows
 }
 
 #[cfg(test)]

@@ -10,11 +10,11 @@ use switchyard_experiment::form::Form;
 use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::site_files::{Fitted, fit};
 use switchyard_experiment::trial::Trial;
-use switchyard_experiment::waits::GroupWaits;
+use switchyard_experiment::waits::{GroupWaits, JobSize};
 use switchyard_experiment::{chart, csv, report};
 use switchyard_model::{FleetSpec, SimTime};
-use switchyard_scheduler::metrics::{Curves, Series};
-use switchyard_scheduler::{Overrun, ReplayOptions, Run, StepwiseReplay, replay};
+use switchyard_scheduler::metrics::{Curves, CutOff, Series};
+use switchyard_scheduler::{Overrun, ReplayOptions, Run, StepwiseReplay, replay_with_ledger};
 use switchyard_sim::Environment;
 use switchyard_workload::{Recipe, SlurmConf, Workload, WriteFormat, write};
 
@@ -85,8 +85,11 @@ pub(super) struct Work {
     pub(super) titles: Vec<String>,
     pub(super) design: Design,
     pub(super) trials: Vec<Vec<Trial>>,
-    pub(super) accounts: GroupWaits,
-    pub(super) users: GroupWaits,
+    pub(super) accounts: GroupWaits<Arc<str>>,
+    pub(super) users: GroupWaits<Arc<str>>,
+    pub(super) sizes: GroupWaits<JobSize>,
+    /// For each variant, summed over its workloads.
+    pub(super) cut_offs: Vec<CutOff>,
     pub(super) decisions: Vec<Decision>,
     /// From then on the scene, which has the whole trace, has more jobs than the first part of it.
     pub(super) next_part: Option<SimTime>,
@@ -104,7 +107,11 @@ impl Work {
         let each = recipe.map_or(jobs.len() / plan.workloads.max(1) as usize, |recipe| recipe.jobs as usize);
         if each.saturating_mul(count) > MOST_JOBS {
             let [each, most] = [each, MOST_JOBS].map(|jobs| grouped(jobs as u64));
-            return Err(format!("{count} times {each} jobs are more than the {most} that the page keeps; choose fewer policies, or use the command line").into());
+            return Err(format!(
+                "{count} runs of {each} jobs exceed the page's limit of {most} jobs; choose \
+                 fewer policies, or use the command line"
+            )
+            .into());
         }
         let replicates = replicates(recipe, jobs.len(), plan.workloads)?;
         let next_part = replicates.get(1).and_then(|_| jobs.get(each)).map(|job| job.spec.submit);
@@ -116,7 +123,7 @@ impl Work {
         }
         .unwrap_or_default();
         if environment.initial.is_some() && plan.workloads > 1 {
-            return Err("a cluster that is at work can't be cut into parts; choose one".into());
+            return Err("a snapshot of a running cluster can't be split into parts; choose 1 part".into());
         }
         let form = |&(_, limits): &_| Form { limits, scale: subject.is_scaled(), ..Form::default() };
         Ok(Work {
@@ -138,17 +145,19 @@ impl Work {
                 slowdown: usual_slowdown(recipe.as_ref()),
             },
             trials: variants.iter().map(|_| Vec::new()).collect(),
-            accounts: GroupWaits::new(count, |job| &job.account),
-            users: GroupWaits::new(count, |job| &job.user),
+            accounts: GroupWaits::new(count, |job| Arc::clone(&job.account)),
+            users: GroupWaits::new(count, |job| Arc::clone(&job.user)),
+            sizes: GroupWaits::new(count, JobSize::of),
+            cut_offs: vec![CutOff::default(); count],
             decisions: Vec::new(),
             next_part,
         })
     }
 
-    fn replay(&self, variant: usize, workload: usize) -> Outcome<(Workload, Run)> {
+    fn replay(&self, variant: usize, workload: usize) -> Outcome<(Workload, Run, CutOff)> {
         let Design { policies, fleet, trace, replicates, .. } = &self.design;
         let (policy, form) =
-            policies.get(variant).zip(self.forms.get(variant)).ok_or("no such policy was run")?;
+            policies.get(variant).zip(self.forms.get(variant)).ok_or("that policy was not run")?;
         let jobs = match (replicates.get(workload), trace) {
             (Some(Replicate::Seed(recipe)), _) => recipe.generate(self.processors)?,
             (Some(part), Some(trace)) => part.cut_from(trace)?,
@@ -165,29 +174,36 @@ impl Work {
             site: Arc::clone(site),
             ..ReplayOptions::default()
         };
-        let run = match initial {
+        let (run, ledger) = match initial {
             Some(initial) => {
                 let mut replay =
                     StepwiseReplay::resume(Arc::clone(fleet), &jobs.jobs, &policy, options, initial)?;
                 while replay.advance(SimTime::MAX)? {}
-                replay.finish()
+                let ledger = replay.ledger();
+                (replay.finish(), ledger)
             }
-            None => replay(Arc::clone(fleet), &jobs.jobs, &policy, options)?,
+            None => replay_with_ledger(Arc::clone(fleet), &jobs.jobs, &policy, options)?,
         };
         // Sentences take its name from there.
         let policy = self.titles.get(variant).map_or("", String::as_str).into();
-        Ok((jobs, Run { policy, ..run }))
+        Ok((jobs, Run { policy, ..run }, ledger.cut_off))
     }
 
     /// Workload by workload, each under all variants.
     fn next(&mut self) -> Outcome<Reply> {
         let (done, variants) = (self.trials.iter().map(Vec::len).sum::<usize>(), self.trials.len().max(1));
         let (variant, workload) = (done % variants, done / variants);
-        let (Workload { jobs, .. }, run) = self.replay(variant, workload)?;
+        let (Workload { jobs, .. }, run, cut_off) = self.replay(variant, workload)?;
         let mut trial = Trial::of(&run, self.design.slowdown);
         trial.never = run.never_started.first().map(|(job, reason)| format!("job {job}: {reason}"));
         self.accounts.add(variant, &run, &jobs);
         self.users.add(variant, &run, &jobs);
+        self.sizes.add(variant, &run, &jobs);
+        if let Some(all) = self.cut_offs.get_mut(variant) {
+            all.jobs += cut_off.jobs;
+            all.time += cut_off.time;
+            all.demanded += cut_off.demanded;
+        }
         if workload == 0 {
             trial.curves = Some(Curves {
                 memory: Series::default(),
@@ -225,13 +241,13 @@ impl Work {
             Download::Metrics => csv::metrics(&comparison),
             Download::Fleet => serde_json::to_string(&self.fleet_spec)?,
             Download::Starts(variant) => {
-                let (jobs, run) = self.replay(variant, 0)?;
+                let (jobs, run, _) = self.replay(variant, 0)?;
                 csv::starts(&mut bytes, jobs.origin, &run)?;
                 String::from_utf8(bytes)?
             }
             Download::Jobs => {
                 write(
-                    self.design.trace.as_ref().ok_or("a generator makes these jobs")?,
+                    self.design.trace.as_ref().ok_or("these jobs come from a generator")?,
                     WriteFormat::Json,
                     &mut bytes,
                 )?;
@@ -247,12 +263,17 @@ fn replicates(recipe: Option<Recipe>, jobs: usize, count: u32) -> Result<Vec<Rep
             let nth =
                 |index| Some(Replicate::Seed(Recipe { seed: recipe.seed.checked_add(index)?, ..recipe }));
             let all: Option<_> = (0..u64::from(count)).map(nth).collect();
-            all.ok_or_else(|| format!("there are not {count} seeds from {} on; choose fewer", recipe.seed))
+            all.ok_or_else(|| {
+                format!(
+                    "not enough seeds are left for {count} workloads starting at {}; choose fewer",
+                    recipe.seed
+                )
+            })
         }
-        None if jobs == 0 => Err("this run has no jobs; choose others under Jobs".to_owned()),
+        None if jobs == 0 => Err("this run has no jobs; choose another workload under Jobs".to_owned()),
         None if count == 1 => Ok(vec![Replicate::Whole]),
         None if count as usize > jobs => {
-            Err(format!("{} can't be cut into {count} parts; choose fewer", counted(jobs as u64, "job")))
+            Err(format!("{} can't be split into {count} parts; choose fewer", counted(jobs as u64, "job")))
         }
         None => Ok((1..=count).map(|index| Replicate::nth_slice(index, count, jobs)).collect()),
     }

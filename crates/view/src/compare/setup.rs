@@ -74,7 +74,7 @@ impl Setup {
             .enumerate()
             .map(|(place, one)| MenuItem::new(one.name(), "", one.is(subject), CompareIntent::Jobs(place)));
         let policies = subject.policy_names().map(|name| {
-            let about = Policy::sentence(name).unwrap_or("As the dropped file describes it.");
+            let about = Policy::sentence(name).unwrap_or("As defined in the file you opened.");
             let chosen = plan.policies.iter().any(|other| other == name);
             MenuItem::new(
                 policy_title(name),
@@ -101,14 +101,27 @@ impl Setup {
             MenuItem::new(&count.to_string(), "", count == plan.workloads, CompareIntent::Workloads(count))
         });
         let (workloads, about) = match subject.recipe() {
-            Some(_) => ("Seeds", "Each seed makes other jobs of the same kind; the first is the scene's."),
-            None => ("Parts", "The jobs are cut into parts; each begins on empty machines."),
+            Some(_) => (
+                "Seeds",
+                "Each seed generates a different workload of the same kind. The first is the one in the scene.",
+            ),
+            None => ("Parts", "The trace is split into parts, and each part starts on an idle cluster."),
         };
         vec![
-            menu("Jobs", "Drop a trace on the page to compare on your own jobs.", false, jobs.collect()),
-            menu("Policies", "Each schedules the same jobs.", true, policies.collect()),
-            menu("Against", "The others are compared with this one.", false, against.collect()),
-            menu("Time limits", "Each policy runs once with each of these.", true, limits.collect()),
+            menu(
+                "Jobs",
+                "Drop a trace on the page to compare policies on your own jobs.",
+                false,
+                jobs.collect(),
+            ),
+            menu("Policies", "Each policy schedules the same jobs.", true, policies.collect()),
+            menu("Baseline", "The other policies are compared with this baseline.", false, against.collect()),
+            menu(
+                "Time limits",
+                "Each policy runs once with each selected time limit model.",
+                true,
+                limits.collect(),
+            ),
             menu(workloads, about, false, counts.collect()),
         ]
     }

@@ -128,21 +128,25 @@ impl CompareState {
                 Some(self.start(if limited.check(subject).is_ok() { limited } else { plain }))
             }
             (CompareIntent::Cancel, Phase::Running { plan, done }) => {
-                Some(self.stop(format!("Cancelled after {done} of {}.", counted(plan.runs() as u64, "run"))))
+                Some(self.stop(format!("Canceled after {done} of {}.", counted(plan.runs() as u64, "run"))))
             }
             (CompareIntent::Save(download), Phase::Done { plan, .. }) => {
                 let offered = downloads(subject, plan, "").iter().any(|item| item.intent == *intent);
-                Some(offered.then_some(Effect::Fetch(*download)).ok_or("These results have no such file.")?)
+                Some(
+                    offered
+                        .then_some(Effect::Fetch(*download))
+                        .ok_or("That file is not available for these results.")?,
+                )
             }
             (&CompareIntent::Open { variant, micros, job }, Phase::Done { plan, results }) => {
                 let found = plan.variants().into_iter().zip(plan.titles()).nth(variant);
-                let ((policy, limits), name) = found.ok_or("No such policy was compared.")?;
+                let ((policy, limits), name) = found.ok_or("That policy was not part of the comparison.")?;
                 let at = SimTime::from_micros(micros.min(results.until_micros));
                 let notice = sentences::opened(&name, &subject.policy(policy)?, at);
                 Some(Effect::Open { source: subject.opened_at(policy, limits, at), at, job, notice })
             }
             (CompareIntent::Save(_) | CompareIntent::Open { .. }, _) => {
-                return Err("There are no results yet: compare first.".to_owned());
+                return Err("There are no results yet. Run a comparison first.".to_owned());
             }
             _ => self.change(|setup| setup.choose(intent)).map(|()| None)?,
         })
@@ -185,7 +189,7 @@ impl CompareState {
         let subject = &self.setup.subject;
         let stage = match &self.phase {
             Phase::Idle => {
-                Stage::Idle { headline: "Which policy serves these jobs better?".to_owned(), about: about() }
+                Stage::Idle { headline: "Which policy works best for these jobs?".to_owned(), about: about() }
             }
             Phase::Stopped(why) => Stage::Idle { headline: why.clone(), about: about() },
             Phase::Running { plan, done } => {
@@ -201,7 +205,7 @@ impl CompareState {
                 save: Menu {
                     name: "Save",
                     label: "Save results".to_owned(),
-                    about: "Made in this browser; nothing is sent anywhere.",
+                    about: "The files are created in your browser. Nothing is uploaded.",
                     multiple: false,
                     items: downloads(subject, plan, &results.workload),
                 },
@@ -215,9 +219,10 @@ impl CompareState {
 
 fn about() -> String {
     format!(
-        "Each policy schedules the same jobs from the first to the last, in the background. You get the waits side by side, and the \
-         first decision in which the policies differ.\n\nThe page takes up to {MOST_VARIANTS} combinations of policy and time limits, \
-         {MOST_WORKLOADS} seeds or parts, and {} jobs of a workload over all combinations. The command line takes more.",
+        "Each policy schedules the same jobs in the background. You'll see their wait times side by side, \
+         and the first decision where they differ.\n\nThe page supports up to {MOST_VARIANTS} \
+         combinations of policy and time limits, {MOST_WORKLOADS} seeds or parts, and {} jobs per \
+         workload across all combinations. Use the command line for more.",
         grouped(MOST_JOBS as u64)
     )
 }
@@ -227,13 +232,13 @@ fn downloads(subject: &Subject, plan: &Plan, workload: &str) -> Vec<MenuItem> {
     let mut items = Vec::new();
     items.extend((plan.runs() > 1).then(|| item("Report (HTML)", Download::Report)));
     items.push(item("Charts (SVG)", Download::Charts));
-    items.push(item("Metrics of each run (CSV)", Download::Metrics));
+    items.push(item("Metrics for each run (CSV)", Download::Metrics));
     for (variant, name) in plan.titles().iter().enumerate() {
-        items.push(item(&format!("Starts with {name}, {workload} (CSV)"), Download::Starts(variant)));
+        items.push(item(&format!("Start times with {name}, {workload} (CSV)"), Download::Starts(variant)));
     }
     items.extend(subject.is_listed().then(|| item("Jobs for the command line (JSON)", Download::Jobs)));
     let own_fleet = command::fleet(subject) == Some(FLEET_FILE);
-    items.extend(own_fleet.then(|| item("Machines for the command line (JSON)", Download::Fleet)));
+    items.extend(own_fleet.then(|| item("Cluster for the command line (JSON)", Download::Fleet)));
     items
 }
 

@@ -68,7 +68,7 @@ impl FilesView {
         let refused = self.rows.iter().filter(|row| row.standing == Standing::Refused).count();
         let notes: usize = self.sections.iter().map(|section| section.lines.len()).sum();
         let parts = [
-            (refused > 0).then(|| format!("{refused} of {} left out", self.rows.len())),
+            (refused > 0).then(|| format!("{refused} of {} skipped", self.rows.len())),
             (notes > 0).then(|| counted(notes as u64, "note")),
         ];
         parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
@@ -96,15 +96,11 @@ impl Import {
         let plain = self.trace().into_iter().flat_map(|trace| &trace.fleets);
         let offers: Vec<FleetOffer> = combined().flatten().chain(plain).cloned().collect();
         let hint = match &self.site {
-            Some(Err(_)) => {
-                "Add what is missing, or the corrected file; or remove the one that can't be read."
-            }
-            _ if self.site().is_some() => {
-                "Add a job dump, or a snapshot of the queue, to run it on this cluster."
-            }
+            Some(Err(_)) => "Add the missing or corrected file, or remove the one that can't be read.",
+            _ if self.site().is_some() => "Add a job trace or a queue snapshot to run on this cluster.",
             _ => {
-                "Add a trace (sacct, SWF, a table or JSON), a slurm.conf with its folder, a snapshot of the queue, a scenario \
-                  or a lab. Nothing leaves this browser."
+                "Add a trace (sacct, SWF, CSV or JSON), a slurm.conf with its folder, a queue snapshot, a \
+                 scenario or a lab. Your files never leave the browser."
             }
         };
         FilesView { problems, rows, sections: self.sections(&offers), offers, hint }
@@ -121,23 +117,23 @@ impl Import {
             Some(Kind::Trace(trace)) if !self.is_combined => unused(&trace.headline, None),
             _ if !self.is_combined => unused("Read.", None),
             Some(Kind::Trace(trace)) if self.traces.last() == Some(file) => {
-                let role = if in_snapshot { "The snapshot's history" } else { "The jobs" };
+                let role = if in_snapshot { "Job history for the snapshot" } else { "Job trace" };
                 (Standing::Used, format!("{role}. {}", trace.headline), None)
             }
             Some(Kind::Trace(trace)) => unused(&format!("Another trace. {}", trace.headline), Some("Use")),
             Some(Kind::Snapshot(scope, holds)) => {
                 let what = if *scope == Scope::Whole {
-                    "A snapshot of a cluster".to_owned()
+                    "A cluster snapshot".to_owned()
                 } else {
                     format!("Part of a snapshot: {holds}")
                 };
                 match scope {
                     _ if in_snapshot => (Standing::Used, format!("{what}."), None),
                     _ if matches!(self.site, Some(Err(_))) => {
-                        unused(&format!("{what}. It waits for the configuration."), None)
+                        unused(&format!("{what}. It can't be used until the configuration is fixed."), None)
                     }
                     Scope::Detail => unused(&format!("{what}. Add the queue and the nodes."), None),
-                    _ => unused(&format!("{what}. Another is read in its place."), Some("Use")),
+                    _ => unused(&format!("{what}. Another file is used instead."), Some("Use")),
                 }
             }
             Some(Kind::Scenario) => match self
@@ -171,15 +167,15 @@ impl Import {
             _ => return set_aside(file, None),
         };
         let words = match site.role(file) {
-            _ if site.fleet_file.as_ref() == Some(file) => format!("The machines: {}.", site.machines),
+            _ if site.fleet_file.as_ref() == Some(file) => format!("Cluster: {}.", site.machines),
             Role::Main if site.fleet_file.is_some() => {
-                "The slurm.conf: its partitions and its scheduler.".to_owned()
+                "Slurm configuration: partitions and scheduler settings.".to_owned()
             }
-            Role::Main => format!("The slurm.conf: {}, and its scheduler.", site.machines),
-            Role::Included => "Included by the slurm.conf.".to_owned(),
-            Role::Gres => "The GPUs of the nodes.".to_owned(),
-            Role::Topology => "The switches.".to_owned(),
-            Role::Site => "The site: qualities of service, limits, reservations.".to_owned(),
+            Role::Main => format!("Slurm configuration: {}, and scheduler settings.", site.machines),
+            Role::Included => "Included by slurm.conf.".to_owned(),
+            Role::Gres => "GPU configuration.".to_owned(),
+            Role::Topology => "Network topology.".to_owned(),
+            Role::Site => "Site file: QOS, limits and reservations.".to_owned(),
             Role::Unused => {
                 return set_aside(file, site.read.notes.iter().find_map(|note| why_unused(note, file)));
             }
@@ -217,16 +213,16 @@ impl Import {
             let in_no_row =
                 |note: &&String| self.site_files.iter().all(|file| why_unused(note, file).is_none());
             add(
-                "Notes on the slurm.conf".to_owned(),
+                "Notes on slurm.conf".to_owned(),
                 site.read.notes.iter().filter(in_no_row).cloned().collect(),
             );
         }
         for offer in offers {
             let title = match offer.choice {
-                FleetChoice::Now => "Assumed for the snapshot",
+                FleetChoice::Now => "Assumptions about the snapshot",
                 FleetChoice::Described => "On this cluster",
-                FleetChoice::Derived => "If run on the trace's machine",
-                FleetChoice::Yard => "If run on the yard",
+                FleetChoice::Derived => "On the trace's cluster",
+                FleetChoice::Yard => "On the default cluster",
             };
             add(title.to_owned(), [told(&offer.changed, "", "job"), offer.notes.clone()].concat());
         }
@@ -246,7 +242,7 @@ impl Import {
         let mut said: Vec<String> = self.view.problems.iter().cloned().chain(said).collect();
         if said.len() > MOST_TOLD {
             said.truncate(MOST_TOLD - 1);
-            said.push("The list of your files has the rest.".to_owned());
+            said.push("See \"Your files\" for the rest.".to_owned());
         }
         said.join(" ")
     }
@@ -265,13 +261,14 @@ impl Import {
 
 fn why_unused<'a>(note: &'a str, file: &InputFile) -> Option<&'a str> {
     let (named, why) = note.split_once(" is not used: ")?;
-    let beside = named.strip_suffix(" beside it").is_some_and(|named| named.ends_with(file.base_name()));
+    let beside =
+        named.strip_suffix(" in the same folder").is_some_and(|named| named.ends_with(file.base_name()));
     (*named == *file.name || beside).then_some(why)
 }
 
 fn set_aside(file: &InputFile, why: Option<&str>) -> Said {
     let text = file.text().unwrap_or_default().to_ascii_lowercase();
     let can_be_chosen = is_whole(file, &text) || text.trim_start().starts_with('{');
-    let why = why.filter(|_| !can_be_chosen).unwrap_or("another is read in its place.");
+    let why = why.filter(|_| !can_be_chosen).unwrap_or("another file is used instead.");
     (Standing::Unused, format!("Not used: {why}"), can_be_chosen.then_some("Use"))
 }

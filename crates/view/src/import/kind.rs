@@ -74,19 +74,19 @@ pub(super) fn other_than_trace(file: &InputFile) -> Result<Option<Kind>, String>
         (Ok(FileKind::FleetJson), _) => fleet_of(file).map(|_| Kind::Fleet)?,
         (Ok(FileKind::FleetYaml), _) => {
             return Err(format!(
-                "{name} is a fleet in YAML, which only the command line reads; write it in JSON for the page"
+                "{name} is a YAML fleet file, which only the command line can read; convert it to JSON to use it here"
             ));
         }
         (Ok(FileKind::Pods | FileKind::PodNodes), _) => {
             return Err(format!(
-                "{name} is about pods with parts of GPUs; on the command line, switchyard pods places these"
+                "{name} is a pod or node list for GPU sharing; use switchyard pods on the command line"
             ));
         }
         _ => return Ok(None),
     };
     if bytes.len() > MOST_IN_PAGE || file.text()?.len() > MOST_IN_PAGE {
         return Err(format!(
-            "{name} describes a cluster in more than the 8 MB that the page takes; use the command line"
+            "{name} is larger than the page's 8 MB limit for cluster descriptions; use the command line"
         ));
     }
     Ok(Some(kind))

@@ -5,6 +5,7 @@
 mod choice;
 mod dialog;
 mod kind;
+mod moments;
 mod reader;
 mod remedy;
 mod report;
@@ -19,6 +20,7 @@ use switchyard_sim::{Scenario, WorkloadSource};
 
 pub use dialog::{Dialog, FileRow, FilesView, Section, Standing};
 use kind::Kind;
+pub use moments::Moments;
 pub use reader::{Answer, Output, Reader, Reply, Request, Task};
 pub use remedy::for_page;
 pub use report::{FleetOffer, ImportView, ReportLine, TraceReport};
@@ -123,7 +125,7 @@ impl Import {
             self.entries.retain(|entry| entry.file.name != file.name);
             let kind = (file.size > MOST_BYTES as u64).then(|| {
                 let (name, size) = (&file.name, file.size.div_ceil(1 << 20));
-                Kind::Refused(format!("{name} has {size} MB, more than the 256 MB that a page can take; give it to the command line instead"))
+                Kind::Refused(format!("{name} is {size} MB, which exceeds the page's limit of 256 MB; use the command line instead"))
             });
             self.entries.push(Entry { file, kind, batch: self.batch });
         }
@@ -135,7 +137,9 @@ impl Import {
                 self.entries.iter().position(|entry| !matches!(entry.kind, Some(Kind::Site | Kind::Fleet)));
             let oldest = oldest.filter(|place| self.entries[*place].batch < self.batch);
             let name = self.entries.remove(oldest.unwrap_or(0)).file.name;
-            self.problems.push(format!("{name} was removed: the page keeps {MOST_FILES} files and 512 MB."));
+            self.problems.push(format!(
+                "{name} was removed, because the page keeps at most {MOST_FILES} files and 512 MB."
+            ));
         }
         self.is_open = true;
         self.changed();
@@ -172,7 +176,10 @@ impl Import {
         }
         for entry in &mut self.entries {
             entry.kind.get_or_insert_with(|| {
-                Kind::Refused(format!("{}: reading was cancelled; add it again to read it", entry.file.name))
+                Kind::Refused(format!(
+                    "{}: reading was canceled; add the file again to read it",
+                    entry.file.name
+                ))
             });
         }
         self.combine();
@@ -180,7 +187,7 @@ impl Import {
             self.described.iter_mut().chain(&mut self.snapshot).filter(|one| one.source.is_large())
         {
             combined.offer.get_or_insert_with(|| {
-                Err("Reading was cancelled; open \"Your files\" in the menu to go on".to_owned())
+                Err("Reading was canceled; open \"Your files\" in the menu to continue".to_owned())
             });
         }
     }
@@ -225,7 +232,7 @@ impl Import {
                 other => {
                     let (name, why) = (&entry.file.name, other.err().unwrap_or_default());
                     entry.kind = Some(Kind::Refused(format!(
-                        "{name} could not be read in this browser ({why}); add it again, or give it to the command line"
+                        "{name} could not be read in this browser ({why}); add it again, or use the command line"
                     )));
                 }
             }

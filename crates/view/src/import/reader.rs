@@ -42,11 +42,11 @@ impl Request {
     pub fn words(&self) -> String {
         let name = self.source.files().next().map_or("", |file| &file.name);
         match self.task {
-            Task::Export => "Writing the jobs…".to_owned(),
+            Task::Export => "Exporting jobs…".to_owned(),
             _ if self.source.is_snapshot() => "Reading the snapshot…".to_owned(),
             Task::Examine => format!("Reading {name}…"),
             Task::Describe => format!("Fitting {name} to the cluster…"),
-            Task::Prepare => format!("Loading the jobs of {name}…"),
+            Task::Prepare => format!("Loading jobs from {name}…"),
         }
     }
 }
@@ -154,7 +154,7 @@ impl Reader {
         if report.jobs > MOST_JOBS {
             let (name, jobs, most) = (&file.name, grouped(report.jobs), grouped(MOST_JOBS));
             return Err(format!(
-                "{name} has {jobs} jobs, more than the {most} that the page takes; give it to the command line instead"
+                "{name} has {jobs} jobs, which exceeds the page's limit of {most}; use the command line instead"
             ));
         }
         Ok((&self.last.insert((file.checksums, trace)).1, report))

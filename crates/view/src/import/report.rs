@@ -1,7 +1,9 @@
 //! What was read of a trace, what was skipped or changed and why, and on which machines it can run.
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::SimTime;
+use switchyard_experiment::text::cut_off_share;
+use switchyard_model::{Fleet, SimTime, Site};
+use switchyard_scheduler::metrics::{CutOff, Resource};
 use switchyard_workload::{Entry, Format, Report, SkipReason, Workload};
 
 use crate::intent::FleetChoice;
@@ -27,6 +29,8 @@ pub struct FleetOffer {
     pub title: String,
     /// What it is made of.
     pub about: String,
+    /// How much work time limits will cut off, if any job hits its limit.
+    pub warning: Option<String>,
     /// What of the jobs is changed for it.
     pub changed: Vec<ReportLine>,
     pub notes: Vec<String>,
@@ -67,7 +71,7 @@ impl TraceReport {
         let damaged = report.skipped.iter().find(|(reason, _)| *reason == SkipReason::Damaged);
         let damaged = damaged.and_then(|(_, entry)| {
             Some(format!(
-                " {} left out as damaged: {}.",
+                " Skipped {} with errors: {}.",
                 counted(entry.count, "row"),
                 entry.example.as_ref()?
             ))
@@ -76,13 +80,13 @@ impl TraceReport {
         TraceReport {
             file: file.to_owned(),
             headline: headline(workload, report),
-            news: format!("{file}: {} read.{}", counted(report.jobs, "job"), damaged.unwrap_or_default()),
+            news: format!("{file}: read {}.{}", counted(report.jobs, "job"), damaged.unwrap_or_default()),
             skipped: report.skipped.iter().map(|(reason, entry)| line(entry, reason.sentence())).collect(),
             changed: changes(report),
             unused: if unused.is_empty() {
                 String::new()
             } else {
-                format!("Fields that are not used: {}.", listed(&unused))
+                format!("Unused fields: {}.", listed(&unused))
             },
             notes: report.notes.clone(),
             fleets,
@@ -95,36 +99,52 @@ impl FleetOffer {
     pub(super) fn of(choice: FleetChoice, prepared: &Prepared) -> Self {
         let (button, title) = match choice {
             FleetChoice::Described if prepared.policy.is_none() => {
-                ("Run as the files say", "The machines and the site of the files")
+                ("Run on this cluster", "The cluster and site defined in your files")
             }
             FleetChoice::Described => {
-                ("Run as the slurm.conf says", "The machines and the scheduler of the slurm.conf")
+                ("Run with slurm.conf", "The cluster and scheduler defined in slurm.conf")
             }
-            FleetChoice::Derived => ("Run on the trace's machine", "The machine of the trace"),
-            FleetChoice::Yard => ("Run on the yard", "The yard, with the requests scaled to it"),
-            FleetChoice::Now => ("Show the cluster as it stands now", "The cluster as it stands now"),
+            FleetChoice::Derived => ("Run on the trace's cluster", "The cluster that the trace came from"),
+            FleetChoice::Yard => {
+                ("Run on the default cluster", "The default cluster, with job sizes scaled to fit")
+            }
+            FleetChoice::Now => ("Open the snapshot", "The cluster at the time of the snapshot"),
         };
-        let (about, mut notes) = match &prepared.live {
-            Some(live) => (live.summary(), live.assumptions.clone()),
-            None => (
-                prepared.fleet.build().map(|fleet| about(&fleet)).unwrap_or_default(),
-                prepared.report.notes.clone(),
-            ),
+        let (about, warning, mut notes) = match &prepared.live {
+            Some(live) => (live.summary(), None, live.assumptions.clone()),
+            None => {
+                let fleet = prepared.fleet.build().ok();
+                let warning = fleet.as_ref().and_then(|fleet| time_limit_warning(prepared, fleet));
+                (fleet.as_ref().map(about).unwrap_or_default(), warning, prepared.report.notes.clone())
+            }
         };
         if choice == FleetChoice::Derived
             && prepared.jobs.iter().any(|job| job.spec.terms.partition.is_some())
         {
-            notes.push("Any job may run on any node: partitions count only under a slurm.conf.".to_owned());
+            notes.push(
+                "Any job can run on any node, because partitions only apply with a slurm.conf.".to_owned(),
+            );
         }
         FleetOffer {
             choice,
             button: button.to_owned(),
             title: title.to_owned(),
             about,
+            warning,
             changed: changes(&prepared.report),
             notes,
         }
     }
+}
+
+fn time_limit_warning(prepared: &Prepared, fleet: &Fleet) -> Option<String> {
+    let no_site = Site::default();
+    let site = prepared.environment.as_ref().map_or(&no_site, |environment| &environment.site);
+    let cut_off = CutOff::of(&prepared.jobs, site, Resource::main(&fleet.capacity()));
+    let (jobs, their) = (counted(cut_off.jobs, "job"), if cut_off.jobs == 1 { "its" } else { "their" });
+    (cut_off.jobs > 0).then(|| {
+        format!("{jobs} will hit {their} time limit; {} will be cut off.", cut_off_share(&cut_off, fleet))
+    })
 }
 
 fn headline(workload: &Workload, report: &Report) -> String {
@@ -132,7 +152,7 @@ fn headline(workload: &Workload, report: &Report) -> String {
     let last = workload.jobs.last().map_or(SimTime::ZERO, |job| job.spec.submit);
     let promised = report
         .promised_rows
-        .map_or(String::new(), |rows| format!(" The header promises {}.", counted(rows, "row")));
+        .map_or(String::new(), |rows| format!(" The header declares {}.", counted(rows, "row")));
     format!(
         "Read {} from {}{format}, submitted over {}.{promised}",
         counted(report.jobs, "job"),

@@ -64,7 +64,7 @@ fn a_trace_is_reported_by_reason_and_offered_two_fleets() {
     };
     assert_eq!(headline, "Read 2 jobs from 3 rows (Standard Workload Format), submitted over 1 min.");
     assert_eq!((skipped.len(), &*skipped[0].count, &*skipped[0].first), (1, "1", "first: line 3"));
-    assert!(changed.iter().any(|line| line.words.starts_with("ran longer than the limit")));
+    assert!(changed.iter().any(|line| line.words.starts_with("ran past the time limit")));
     assert_eq!(
         [&fleets[0].about, &fleets[1].about],
         ["1 rack, 2 nodes, 16 CPUs", "8 racks, 32 nodes, 256 GPUs"]
@@ -72,7 +72,7 @@ fn a_trace_is_reported_by_reason_and_offered_two_fleets() {
     assert!(fleets[0].changed.is_empty() && !fleets[1].changed.is_empty());
     let (news, _) = add(&mut Import::default(), &[("t.swf", &SWF.replace("5 -1 8", "5 x 8"))]);
     assert!(
-        news.starts_with("t.swf: 2 jobs read. 1 row left out as damaged: t.swf, line 3, field 4"),
+        news.starts_with("t.swf: read 2 jobs. Skipped 1 row with errors: t.swf, line 3, field 4"),
         "{news}"
     );
 }
@@ -131,7 +131,7 @@ fn of_several_traces_or_clusters_the_last_counts_until_another_is_chosen() {
 #[test]
 fn after_a_refusal_the_visitor_is_offered_the_earlier_trace_and_a_script_is_not() {
     let mut import = of(&[JOBS, NOTES]);
-    assert!(import.is_on_offer() && import.view.tally().starts_with("1 of 2 left out · "));
+    assert!(import.is_on_offer() && import.view.tally().starts_with("1 of 2 skipped · "));
     let (news, _) = add(&mut import, &[("b.csv", "foo,bar,baz\n1,2,3\n")]);
     assert!(
         news.contains("rename the columns") && news.contains("foo,bar,baz") && !news.contains("--"),
@@ -178,7 +178,7 @@ fn too_large_is_refused_unread_and_cancelling_keeps_what_was_read() {
     assert_eq!((&*request.words(), request.source.is_large()), ("Reading large…", true));
     import.cancel();
     assert!(import.request().is_none());
-    assert!(import.finish().unwrap().0.starts_with("huge has 257 MB"));
+    assert!(import.finish().unwrap().0.starts_with("huge is 257 MB"));
     assert_eq!(standings(&import), [Used, Refused, Refused]);
 }
 
@@ -186,7 +186,10 @@ fn too_large_is_refused_unread_and_cancelling_keeps_what_was_read() {
 fn the_oldest_traces_make_room() {
     let mut import = of(&[GRES, JOBS]);
     import.add((1..MOST_FILES).map(|number| InputFile::new(&number.to_string(), b"")).collect());
-    assert_eq!(import.problems, ["jobs.csv was removed: the page keeps 200 files and 512 MB."]);
+    assert_eq!(
+        import.problems,
+        ["jobs.csv was removed, because the page keeps at most 200 files and 512 MB."]
+    );
 }
 
 #[test]
@@ -222,7 +225,7 @@ fn a_snapshot_is_offered_first_and_begins_at_its_moment() {
         (standings(&import), import.view.offers[0].choice),
         (vec![Unused, Used, Used], FleetChoice::Now)
     );
-    assert!(import.rows()[1].role.starts_with("The snapshot's history"));
+    assert!(import.rows()[1].role.starts_with("Job history for the snapshot"));
     let source = import.source(FleetChoice::Now, 1).unwrap();
     let (world, initial) = (source.world().unwrap(), &source.live().unwrap().initial);
     assert_eq!((world.now(), world.counts().running as usize), (initial.at, initial.running.len()));
@@ -263,5 +266,20 @@ fn a_queue_may_come_in_several_files() {
             &UNDATED.1.replace("7 all a ann R 5:00 1 g1", "8 all a ann PD 0:00 4 (Resources)"),
         )],
     );
-    assert!(import.view.offers[0].about.ends_with("1 job running, 1 waiting"), "{:?}", import.view);
+    assert!(import.view.offers[0].about.ends_with("1 job running, 1 pending"), "{:?}", import.view);
+}
+
+#[test]
+fn the_offer_warns_of_work_that_the_partitions_time_limit_cuts_off() {
+    let jobs = ("long.csv", "id,submit,runtime,gpus\n1,0,259200,4\n2,10,600,4\n");
+    let conf =
+        "GresTypes=gpu\nNodeName=g1 CPUs=8 Gres=gpu:8\nPartitionName=all Nodes=ALL Default=YES MaxTime=1-0\n";
+    let view = of(&[jobs, ("slurm.conf", conf)]).view;
+    let warnings: Vec<_> = view.offers.iter().map(|offer| offer.warning.as_deref()).collect();
+    let warning = "1 job will hit its time limit; 67% of the GPU-hours will be cut off.";
+    assert_eq!(warnings, [Some(warning), None, None]);
+    let notes = view.sections.iter().flat_map(|section| &section.lines);
+    let on_limits: Vec<_> = notes.filter(|line| line.contains("no time limit")).collect();
+    assert!(on_limits[0].contains("unless the partition sets a limit"), "{on_limits:?}");
+    assert_eq!(on_limits[1], "2 jobs have no time limit, so they get their partition's limit.");
 }

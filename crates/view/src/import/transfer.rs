@@ -74,7 +74,7 @@ impl Receiver {
     /// When jobs were lost on the way.
     pub fn finish(self, reply: Reply) -> Result<Answer, String> {
         if self.jobs.len() != self.promised {
-            return Err("not all jobs came back from the web worker".to_owned());
+            return Err("the web worker did not return all jobs".to_owned());
         }
         let prepared = match reply {
             Reply::Examined(checksums, kind) => return Ok(Answer::Examined(checksums, kind)),

@@ -23,12 +23,12 @@ pub const EXAMPLE: &str = "snapshots/example.txt";
 
 /// The changes that can be typed: each kind, what it is called after "What if I", and what to type.
 pub const CHANGES: [(ChangeKind, &str, &str); 9] = [
-    (ChangeKind::Drain, "drain", "nodes, as in n[01-04]"),
+    (ChangeKind::Drain, "drain", "nodes, e.g. n[01-04]"),
     (ChangeKind::Resume, "resume", "nodes, or all"),
-    (ChangeKind::Cancel, "cancel", "job ids"),
-    (ChangeKind::Hold, "hold", "job ids"),
-    (ChangeKind::Release, "release", "job ids"),
-    (ChangeKind::Top, "put first", "job ids"),
+    (ChangeKind::Cancel, "cancel", "job IDs"),
+    (ChangeKind::Hold, "hold", "job IDs"),
+    (ChangeKind::Release, "release", "job IDs"),
+    (ChangeKind::Top, "prioritize", "job IDs"),
     (ChangeKind::Limit, "set a time limit", "job=2:00:00"),
     (ChangeKind::Move, "move", "job=partition"),
     (ChangeKind::Policy, "schedule with", "bf_window=2880"),
@@ -39,10 +39,10 @@ pub const POLICIES: [(&str, &str); 7] = [
     ("Same order, no backfill", "backfill=off"),
     ("Same order, EASY backfill", "discipline=easy-machine"),
     ("Same order, conservative backfill", "discipline=conservative"),
-    ("By arrival", "order=fifo"),
+    ("Oldest first", "order=fifo"),
     ("Shortest limit first", "order=shortest"),
     ("Largest first", "order=largest"),
-    ("By arrival, no backfill", "fcfs"),
+    ("Oldest first, no backfill", "fcfs"),
 ];
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -92,9 +92,10 @@ impl NowView {
 
 /// A row as a screen reader says it.
 pub fn spoken(live: &LiveCluster, row: &Row) -> String {
-    let beside = row.beside.first().map(|(range, _)| format!(" In the what-if it {}.", range.sentence(live)));
+    let beside =
+        row.beside.first().map(|(range, _)| format!(" With your changes, it {}.", range.sentence(live)));
     format!(
-        "Of {}, {}: {}. {}{}",
+        "User {}, {}: {}. {}{}",
         row.user,
         row.asks,
         row.start.sentence(live),
@@ -107,5 +108,5 @@ pub fn spoken(live: &LiveCluster, row: &Row) -> String {
 pub fn host_list_example(first: &str) -> Option<String> {
     let (stem, digits) = first.split_at(first.trim_end_matches(|letter: char| letter.is_ascii_digit()).len());
     let last = u64::from(digits.parse::<u32>().ok()?) + 3;
-    Some(format!("as in {stem}[{digits}-{last:0width$}]", width = digits.len().min(10)))
+    Some(format!("e.g. {stem}[{digits}-{last:0width$}]", width = digits.len().min(10)))
 }

@@ -68,16 +68,17 @@ impl NowState {
         let (changes, left_out) = acts::changes(live, acts);
         self.view.scene_note = match (changes.is_empty(), left_out) {
             (false, false) => {
-                "Your orders in the scene and terminal count as a what-if, as if given at the snapshot."
+                "Your actions in the scene and terminal are included as a what-if, applied at the time of the snapshot."
             }
             (false, true) => {
-                "Your orders in the scene and terminal count as if given at the snapshot; faults, requeues and added jobs don't count."
+                "Your actions in the scene and terminal are applied at the time of the snapshot. Faults, \
+                 requeues and added jobs are not included."
             }
             (true, true) => {
-                "These times are for the snapshot: the scene's faults, requeues and added jobs don't count."
+                "These times are based on the snapshot. Faults, requeues and jobs added in the scene are not included."
             }
             (true, false) if has_moved => {
-                "These times are as seen from the snapshot. The scene plays one of the draws."
+                "These times are based on the snapshot. The scene shows one of the sampled runs."
             }
             (true, false) => "",
         };

@@ -35,7 +35,7 @@ fn a_question_that_changes_on_the_way_is_asked_again() {
     assert!(state.request().is_none());
     state.receive(Ok(reply));
     assert!(state.view().is_stale);
-    assert_eq!(settle(&mut state, &mut worker).headline, "Your job 7 starts at once.");
+    assert_eq!(settle(&mut state, &mut worker).headline, "Your job 7 should start immediately.");
 }
 
 #[test]
@@ -47,7 +47,7 @@ fn orders_in_the_scene_count_and_faults_are_said_not_to() {
     state.follow_scene(&acts, false);
     state.select(Some(JobId(7)));
     assert_eq!(settle(&mut state, &mut worker).rows[0].beside[0].0.about, Start::Never);
-    assert!(state.view().scene_note.contains("don't count"));
+    assert!(state.view().scene_note.contains("are not included"));
     assert_eq!(state.view().command, "switchyard now slurm.conf q.txt --job 7 --drain n1,n3");
 }
 
@@ -63,5 +63,5 @@ fn every_offered_policy_is_taken_in_place_of_the_last_and_a_wrong_change_is_refu
 
 #[test]
 fn the_example_of_a_host_list_has_the_clusters_names() {
-    assert_eq!(["r1n008", "login"].map(host_list_example), [Some("as in r1n[008-011]".into()), None]);
+    assert_eq!(["r1n008", "login"].map(host_list_example), [Some("e.g. r1n[008-011]".into()), None]);
 }
