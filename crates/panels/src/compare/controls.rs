@@ -1,8 +1,8 @@
 //! The row of choices and buttons above the results.
 
 use egui::{
-    Button, Id, Popup, PopupCloseBehavior, Rect, ScrollArea, TextWrapMode, Ui, Vec2, WidgetInfo, WidgetType,
-    vec2,
+    Atom, AtomExt, Button, Id, Popup, PopupCloseBehavior, Rect, ScrollArea, TextWrapMode, Ui, Vec2,
+    WidgetInfo, WidgetType, vec2,
 };
 use switchyard_view::compare::{CompareIntent, CompareView, Menu, Stage, TO_END};
 use switchyard_view::intent::Intent;
@@ -25,7 +25,7 @@ pub(super) fn controls_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
             return;
         }
         gold_button(ui, "Run comparison", Intent::Compare(CompareIntent::Run), out);
-        intent_button(ui, "To the end", Intent::Compare(CompareIntent::ToEnd), out).explained(TO_END);
+        intent_button(ui, "Run all jobs", Intent::Compare(CompareIntent::ToEnd), out).explained(TO_END);
         if let Some(Stage::Done(finished)) = &view.stage {
             menu_ui(ui, &finished.save, out);
         }
@@ -59,8 +59,8 @@ pub(crate) fn choice(ui: &mut Ui, chosen: bool, words: &str) -> bool {
 
 /// A button with an arrow, and the menu that it opens.
 pub(crate) fn dropdown(ui: &mut Ui, id: &str, label: &str, items: &mut dyn FnMut(&mut Ui)) {
-    // The spaces leave room for the arrow.
-    let button = ui.add(Button::new(format!("{label}     ")).wrap_mode(TextWrapMode::Extend));
+    let room_for_arrow = Atom::default().atom_size(vec2(12.0, 0.0));
+    let button = ui.add(Button::new((label, room_for_arrow)).wrap_mode(TextWrapMode::Truncate));
     button.widget_info(|| WidgetInfo::labeled(WidgetType::ComboBox, true, label));
     let arrow = Rect::from_center_size(button.rect.right_center() - vec2(14.0, 0.0), Vec2::splat(9.0));
     paint_icon(ui.painter(), arrow, Icon::Down, UiColours::of(ui).text);

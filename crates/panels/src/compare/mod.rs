@@ -1,8 +1,10 @@
-//! The Compare tab: choices on top, then one sentence, a table beside the curves, and the command line.
+//! The Compare tab: choices on top, then one sentence, a table, the curves and the command line.
 
 pub(crate) mod controls;
 mod plot;
 mod table;
+#[cfg(test)]
+pub(crate) mod tests;
 
 use egui::{Color32, Id, Label, ProgressBar, RichText, ScrollArea, Ui};
 use switchyard_view::compare::{CompareIntent, CompareView, Finished, Stage, curve_colours};
@@ -51,7 +53,8 @@ pub fn compare_ui(ui: &mut Ui, view: &CompareView, out: &mut Outbox) {
             Some(Stage::Running { share, words }) => {
                 ui.label(strong(words, 16.0));
                 let bar = ProgressBar::new(*share).fill(UiColours::of(ui).info).desired_height(6.0);
-                ui.add(bar.desired_width(ui.available_width().min(640.0))).named(|| "Runs done".to_owned());
+                ui.add(bar.desired_width(ui.available_width().min(640.0)))
+                    .named(|| "Runs completed".to_owned());
             }
             Some(Stage::Done(finished)) => finished_ui(ui, finished, bottom, out),
         }
@@ -105,7 +108,7 @@ fn figures_ui(ui: &mut Ui, finished: &Finished, shown: &mut Shown, out: &mut Out
                 }
             }
         });
-        dropdown(ui, "about", "How to read it", &mut |ui| {
+        dropdown(ui, "about", "How to read this", &mut |ui| {
             ui.vertical(|ui| ui.add(Label::new(&table.about).wrap()));
         });
     });
@@ -121,20 +124,16 @@ fn decisions_ui(
 ) {
     if !results.decisions.is_empty() {
         ui.add_space(4.0);
-        ui.label(strong(format!("The first decision that differs ({})", results.workload), 13.0)).heading();
+        ui.label(strong(format!("First decision that differs ({})", results.workload), 13.0)).heading();
     }
     for (other, decision) in (1..).zip(&results.decisions) {
-        let (Some((micros, job)), Some(name)) = (decision.place, names.get(other)) else {
-            ui.label(&decision.words);
-            continue;
-        };
-        let beside = ui.available_width() >= WIDE / 2.0;
-        if !beside {
-            ui.label(&decision.words);
-        }
-        ui.horizontal(|ui| {
+        ui.label(&decision.words);
+        let (Some((micros, job)), Some(name)) = (decision.place, names.get(other)) else { continue };
+        ui.horizontal_wrapped(|ui| {
             let first = names.first().unwrap_or(name);
-            for (variant, words, name) in [(other, "Show", name), (0, "Show the other", first)] {
+            for (variant, words, name) in
+                [(other, "Show this job", name), (0, "Show it in the baseline", first)]
+            {
                 let about = format!("Show job {job} with {name}");
                 if ui.add(variant_button(ui, variant, words)).on_hover_text(&about).named(|| about).clicked()
                 {
@@ -146,27 +145,22 @@ fn decisions_ui(
                     out.send(Intent::Compare(CompareIntent::Open { variant, micros, job: Some(job) }));
                 }
             }
-            if beside {
-                ui.add(Label::new(&decision.words).wrap());
-            }
         });
     }
 }
 
 fn command_ui(ui: &mut Ui, finished: &Finished) {
-    ui.horizontal_wrapped(|ui| {
-        let (id, now) = (Id::new("command copied"), ui.input(|input| input.time));
-        let copied = ui.data(|data| data.get_temp(id)).is_some_and(|at: f64| now - at < 1.5);
-        let button = ui.button(if copied { "Copied" } else { "Copy command" });
-        if button.explained("The same figures from a shell").clicked() {
-            ui.copy_text(finished.command.clone());
-            ui.data_mut(|data| data.insert_temp(id, now));
-        }
-        ui.add(
-            Label::new(RichText::new(&finished.command).monospace().color(UiColours::of(ui).muted))
-                .selectable(true),
-        );
-    });
+    rule(ui);
+    let (id, now) = (Id::new("command copied"), ui.input(|input| input.time));
+    let copied = ui.data(|data| data.get_temp(id)).is_some_and(|at: f64| now - at < 1.5);
+    let button = ui.button(if copied { "Copied" } else { "Copy command" });
+    if button.explained("Copy a command that gives the same results in a shell").clicked() {
+        ui.copy_text(finished.command.clone());
+        ui.data_mut(|data| data.insert_temp(id, now));
+    }
+    // Beside the button, egui wraps a long command so that part of it lands outside the panel.
+    let command = RichText::new(&finished.command).monospace().color(UiColours::of(ui).muted);
+    ui.add(Label::new(command).selectable(true).wrap());
     for remark in &finished.remarks {
         ui.label(small(ui, remark));
     }

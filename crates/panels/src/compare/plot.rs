@@ -27,8 +27,9 @@ pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut
         for (place, plot) in results.plots.iter().enumerate() {
             ui.selectable_value(&mut shown.plot, place, &plot.title);
         }
-        ui.label(small(ui, format!("{}; a click opens that moment", results.workload)));
     });
+    let hint = format!("Showing {}. Click the chart to open the scene at that time.", results.workload);
+    ui.label(small(ui, hint));
     let Some(plot) = results.plots.get(shown.plot) else { return };
     let (rect, response) = ui.allocate_exact_size(vec2(ui.available_width(), height), Sense::click());
     let frame = Rect::from_min_max(rect.min + vec2(38.0, 6.0), rect.max - vec2(8.0, 17.0));
@@ -46,7 +47,7 @@ pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut
             .map(|(variant, name)| format!("{between}{name}: {}", plot.reading(variant, share)));
         moment(time(share), SimTime::ZERO) + &each.collect::<String>()
     };
-    response.widget_info(|| WidgetInfo::slider(true, 0.0, format!("Moment in: {}", plot.title)));
+    response.widget_info(|| WidgetInfo::slider(true, 0.0, format!("Time in chart: {}", plot.title)));
     let step = (shown.share * STEPS).floor();
     let set = access::slider(&response, step, 0.0..=STEPS, || readings(shown.share, "; "));
     let keyed =
@@ -94,7 +95,7 @@ pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut
 /// A button in the colour of a variant's curve.
 pub(super) fn variant_button(ui: &Ui, variant: usize, words: &str) -> egui::Button<'static> {
     egui::Button::new(RichText::new(words).color(variant_colour(ui, variant)))
-        .wrap_mode(egui::TextWrapMode::Extend)
+        .wrap_mode(egui::TextWrapMode::Truncate)
 }
 
 /// Left and right move by one step, up and down by twenty.

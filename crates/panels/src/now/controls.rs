@@ -60,7 +60,7 @@ pub(super) fn what_if_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
         data.insert_temp(id, chosen);
         data.insert_temp(id, text);
     });
-    dropdown(ui, "now policy", "Another policy", &mut |ui| {
+    dropdown(ui, "now policy", "Try another policy", &mut |ui| {
         for (name, text) in POLICIES {
             let change = Change(ChangeKind::Policy, text.to_owned());
             if choice(ui, view.changes.contains(&change), name) {
@@ -72,8 +72,8 @@ pub(super) fn what_if_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
     for (place, change) in view.changes.iter().enumerate() {
         let chip =
             Button::new(RichText::new(format!("{change}  ×")).color(info)).stroke(Stroke::new(1.0, info));
-        let chip = ui.add(chip.corner_radius(14).wrap_mode(TextWrapMode::Extend));
-        if chip.named(|| format!("Take back {change}")).clicked() {
+        let chip = ui.add(chip.corner_radius(14).wrap_mode(TextWrapMode::Wrap));
+        if chip.named(|| format!("Undo {change}")).clicked() {
             out.send(Intent::Now(NowIntent::Undo(place)));
         }
     }

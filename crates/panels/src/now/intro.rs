@@ -12,28 +12,38 @@ use crate::widgets::{gold_button, intent_button, muted, small, strong};
 pub(super) fn intro_ui(ui: &mut Ui, out: &mut Outbox) {
     ui.set_max_width(ui.available_width().min(760.0));
     ui.add_space(2.0);
-    ui.label(strong("When does my job start, and what if I drain these nodes?", 16.0)).heading();
-    ui.label(muted(ui, "Open a snapshot of your own cluster, and its queue plays forward under its own configuration. Nothing leaves the browser."));
+    ui.label(strong("When will my job start? What if I drain these nodes?", 16.0)).heading();
+    ui.label(muted(
+        ui,
+        "Open a snapshot of your cluster to forecast its queue under its own configuration. \
+         Your data never leaves the browser.",
+    ));
     gold_button(ui, "Open the example", Intent::Now(NowIntent::OpenExample), out);
     ui.add_space(8.0);
     steps_ui(ui, out);
 }
 
 pub(super) fn steps_ui(ui: &mut Ui, out: &mut Outbox) {
-    ui.label(strong("Make a snapshot", 13.5)).heading();
+    ui.label(strong("Take a snapshot", 13.5)).heading();
     ui.horizontal(|ui| {
         intent_button(ui, "Save the script", Intent::Now(NowIntent::SaveScript), out);
         ui.add(
-            Label::new("Run it on a login node. It only reads; -a replaces the names of users and jobs.")
-                .wrap(),
+            Label::new(
+                "Run it on a login node. The script is read-only, and -a anonymizes user and job names.",
+            )
+            .wrap(),
         );
     });
-    command_ui(ui, "Copy the line", ONE_LINE);
-    ui.horizontal(|ui| {
+    command_ui(ui, "Copy command", ONE_LINE);
+    ui.horizontal_wrapped(|ui| {
         intent_button(ui, "Open a snapshot", Intent::OpenFilePicker, out);
         ui.label("or drop it on the page.");
     });
-    ui.label(small(ui, "The outputs of squeue --json and scontrol show node work too, best with a slurm.conf and a sacct dump. So does kubectl get nodes,pods -A -o json."));
+    ui.label(small(
+        ui,
+        "You can also use the output of squeue --json and scontrol show node, ideally with \
+         slurm.conf and a sacct dump. For Kubernetes, use kubectl get nodes,pods -A -o json.",
+    ));
 }
 
 pub(super) fn command_ui(ui: &mut Ui, words: &str, command: &str) {

@@ -30,16 +30,18 @@ enum Column {
 /// Each with its rank (the highest are left out first), least width, name and meaning.
 #[rustfmt::skip]
 const COLUMNS: [(Column, u8, f32, &str, &str); 10] = [
-    (Column::Place, 7, 38.0, "#", "Place in the queue"),
-    (Column::Job, 0, 62.0, "job", "The job's id"),
-    (Column::User, 1, 66.0, "user", "Who submitted it"),
-    (Column::Asks, 3, 112.0, "asks for", "Nodes × what it needs on each, and its time limit"),
-    (Column::Why, 5, 176.0, "why it waits", "The reason that matters most at the snapshot"),
-    (Column::About, 0, 72.0, "starts about", "The median over the draws of runtimes"),
-    (Column::Latest, 0, 72.0, "at the latest", "The latest start in any draw, or with all jobs running to their limits. Later submissions are not counted"),
-    (Column::WhatIf, 0, 72.0, "what if", "The median start with your changes"),
-    (Column::Shift, 4, 112.0, "on average", "The mean difference between runs with the same runtimes"),
-    (Column::Bar, 2, 76.0, "now", "From the earliest start to the latest, with a dot at the median. The what-if has a ring"),
+    (Column::Place, 7, 38.0, "#", "Position in the queue"),
+    (Column::Job, 0, 62.0, "job", "Job ID"),
+    (Column::User, 2, 66.0, "user", "The user who submitted the job"),
+    (Column::Asks, 4, 112.0, "request", "Nodes × resources per node, and the time limit"),
+    (Column::Why, 5, 176.0, "reason", "The main reason the job was pending when the snapshot was taken"),
+    (Column::About, 0, 72.0, "est. start", "The median start time across runs with sampled runtimes"),
+    (Column::Latest, 1, 72.0, "latest start", "The latest start in any run, including one where all jobs \
+         run to their time limits. Jobs submitted later are not included."),
+    (Column::WhatIf, 0, 72.0, "what if", "The median start time with your changes"),
+    (Column::Shift, 2, 112.0, "mean change", "The mean change in start time between runs with the same runtimes"),
+    (Column::Bar, 3, 76.0, "now", "The range from the earliest to the latest start. A dot marks the median, \
+         and a ring marks the median with your changes."),
 ];
 
 pub(super) struct List<'a> {
@@ -138,7 +140,10 @@ impl<'a> List<'a> {
             }
         }
         if let more @ 1.. = self.answer.found - rows.len() {
-            ui.label(small(ui, format!("and {} more: find them by id or user", grouped(more as u64))));
+            ui.label(small(
+                ui,
+                format!("{} more not shown. Search by job ID or user.", grouped(more as u64)),
+            ));
         }
     }
 

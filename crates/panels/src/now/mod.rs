@@ -1,8 +1,10 @@
-//! The Now tab: the question on top, the answer beside the waiting jobs.
+//! The Forecast view: the question on top, then the answer and the pending jobs.
 
 mod controls;
 mod intro;
 mod list;
+#[cfg(test)]
+mod tests;
 
 use egui::{Align, Button, Id, Label, Layout, Rect, RichText, Stroke, Ui, UiBuilder, vec2};
 use switchyard_view::intent::Intent;
@@ -30,11 +32,11 @@ enum Section {
 
 /// With their names, in full and short. A wide page shows the first two all the time.
 const SECTIONS: [(Section, &str, &str); 5] = [
-    (Section::Jobs, "Waiting jobs", "Jobs"),
+    (Section::Jobs, "Pending jobs", "Jobs"),
     (Section::WhatIf, "What if", "What if"),
-    (Section::Remedies, "What would help", "Remedies"),
-    (Section::Starved, "Who is starved", "Starved"),
-    (Section::Assumed, "Assumptions", "Assumed"),
+    (Section::Remedies, "What would help", "Fixes"),
+    (Section::Starved, "Longest waits", "Waits"),
+    (Section::Assumed, "Assumptions", "Notes"),
 ];
 
 pub(crate) fn now_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
@@ -43,11 +45,12 @@ pub(crate) fn now_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
     if let Some(share) = view.progress {
         let all = ui.max_rect();
         let stroke = Stroke::new(2.0, UiColours::of(ui).info);
-        ui.painter().hline(all.left()..=all.left() + share * all.width(), all.top() - 5.0, stroke);
+        ui.painter().hline(all.left()..=all.left() + share * all.width(), all.top() + 1.0, stroke);
     }
+    ui.add_space(4.0);
     if ui.available_width() < WIDE {
         return scrolling(ui, &mut |ui| {
-            ui.horizontal(|ui| controls::find_ui(ui, view, out));
+            ui.horizontal_wrapped(|ui| controls::find_ui(ui, view, out));
             answer_ui(ui, view, live, false, out);
         });
     }
@@ -76,7 +79,7 @@ fn answer_ui(ui: &mut Ui, view: &NowView, live: &LiveCluster, wide: bool, out: &
     }
     let Some(answer) = &view.answer else {
         if view.progress.is_some() {
-            ui.label(strong("Playing the snapshot forward", 16.0));
+            ui.label(strong("Computing the forecast…", 16.0));
         } else if !wide {
             ui.horizontal_wrapped(|ui| controls::what_if_ui(ui, view, out));
         }
@@ -99,8 +102,8 @@ fn answer_ui(ui: &mut Ui, view: &NowView, live: &LiveCluster, wide: bool, out: &
         ui.label(small(ui, caution).color(colours.warn));
     }
     if answer.reached.is_some() {
-        intent_button(ui, "Look further", Intent::Now(NowIntent::LookFurther), out)
-            .explained("Takes four times as long");
+        intent_button(ui, "Extend the forecast", Intent::Now(NowIntent::LookFurther), out)
+            .explained("This takes about four times as long");
     }
     if wide {
         effect_ui(ui, view, answer);
@@ -118,13 +121,13 @@ fn answer_ui(ui: &mut Ui, view: &NowView, live: &LiveCluster, wide: bool, out: &
         }
         Section::Remedies => {
             let none = if view.progress.is_some() {
-                "Trying remedies."
+                "Looking for changes that would help…"
             } else {
-                "Choose a waiting job to see what would help it."
+                "Select a pending job to see what would help it start sooner."
             };
             lines_ui(ui, &answer.remedies, none, out);
         }
-        Section::Starved => lines_ui(ui, &answer.starved, "Nobody waits for resources.", out),
+        Section::Starved => lines_ui(ui, &answer.starved, "No jobs are waiting for resources.", out),
         Section::Assumed => {
             ui.label(format!("{}, {}.", live.name, live.summary()));
             live.assumptions.iter().for_each(|sentence| drop(ui.label(sentence)));
