@@ -14,96 +14,91 @@ use crate::args_experiment::{CompareArgs, MergeArgs, SweepArgs};
 use crate::args_formats::{ConvertArgs, GenerateArgs, InspectArgs};
 use crate::args_input::{InputArgs, MachineArgs};
 use crate::args_manual::{CompletionsArgs, ManArgs};
-use crate::args_now::{self, NowArgs};
-use crate::args_pods::{self, PodsArgs};
+use crate::args_now::NowArgs;
+use crate::args_pods::PodsArgs;
 use crate::args_policy::PolicyArgs;
-use crate::{date, examples, exit};
+use crate::date;
 
-/// A GPU cluster, simulated: replay a trace against a scheduling policy, or run the whole cluster.
+/// Simulate a GPU cluster and its scheduler, Slurm or Kubernetes
 #[derive(Debug, Parser)]
-#[command(name = "switchyard", version, after_help = examples::first())]
+#[command(name = "switchyard", version)]
 pub(crate) struct Args {
     #[command(subcommand)]
     pub(crate) command: Command,
 }
 
 /// In the order in which people say it: which job, of which workload, when.
-const EXPLAIN_USAGE: &str = "switchyard explain <JOB> <TRACE|--generate <NAME:JOBS:SEED[:GAP]>> --at <MOMENT> <--policy <NAME>|--slurm-conf <FILE>> [OPTIONS]";
+const EXPLAIN_USAGE: &str = "switchyard explain <JOB> <TRACE|--generate <SPEC>> --at <TIME> [OPTIONS]";
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Schedule a workload as fast as it goes: no network, no consensus, no faults
-    #[command(after_help = examples::replay())]
+    /// Replay a workload under one scheduling policy
+    ///
+    /// Only the scheduler is simulated: there is no network, no consensus and no faults.
     Replay(ReplayArgs),
-    /// Replay a workload to one moment, and tell why a job waits, runs or has ended
-    #[command(after_help = examples::explain(), override_usage = EXPLAIN_USAGE)]
+    /// Explain why a job is pending, running or finished at a given time
+    #[command(override_usage = EXPLAIN_USAGE)]
     Explain(ExplainArgs),
-    /// Play a snapshot of a real cluster forward: why jobs wait, when they start, who is starved, what would help
-    #[command(after_help = format!("{}{}", args_now::EXAMPLES, exit::HELP))]
+    /// Forecast job start times from a snapshot of a real cluster
+    ///
+    /// Shows why each job is pending, when it is likely to start, which users wait longest, and what would help.
     Now(NowArgs),
-    /// Compare policies on the same workloads: means, spread, paired differences, how often which is better
-    #[command(after_help = examples::compare())]
+    /// Compare scheduling policies on the same workloads
+    ///
+    /// Reports means, standard deviations, and paired differences with confidence intervals.
     Compare(CompareArgs),
-    /// Try all combinations of parameters on many workloads, and write one row for each run
-    #[command(after_help = examples::sweep())]
+    /// Run a parameter sweep and write one CSV row per run
     Sweep(SweepArgs),
-    /// Put the shards of a sweep together
-    #[command(after_help = examples::merge())]
+    /// Merge the shards of a sweep into one table
     Merge(MergeArgs),
-    /// List the policies, and the parts that they are made of
-    #[command(after_help = exit::HELP)]
+    /// List the scheduling policies, their components, and the built-in clusters
     Policies,
-    /// Run the whole simulated cluster from a scenario file, and print a summary and the run's digest
-    #[command(after_help = exit::HELP)]
+    /// Run a scenario with the full cluster simulation, including faults
+    ///
+    /// Prints a summary and the digest of the run. The same scenario and seed always give the same digest.
     Run(RunArgs),
-    /// Search for trouble: random faults on random clusters, watched by every invariant; or break a rule on purpose
-    #[command(after_help = examples::check())]
+    /// Run randomized fault injection and check every invariant
     Check(CheckArgs),
-    /// Compare kube-scheduler, bin packing, Slurm and baselines on identical jobs; or play a lab file of the page
-    #[command(after_help = crate::args_lab::after_help())]
+    /// Compare kube-scheduler with Slurm on the same jobs, or play a lab file
     Lab(crate::args_lab::LabArgs),
-    /// Incidents with a hidden cause: look at one, or let programs find the causes and score them
-    #[command(after_help = crate::args_incident::after_help())]
+    /// Investigate simulated incidents, or benchmark an agent on them
     Incident(crate::args_incident::IncidentArgs),
-    /// Serve a simulated cluster to an agent, read-only, by the Model Context Protocol
-    #[command(after_help = exit::HELP)]
+    /// Serve a read-only simulated cluster over the Model Context Protocol
     Mcp(crate::args_incident::McpArgs),
-    /// Tell what a file is and what is in it: shape, load, limits, quirks
-    #[command(after_help = examples::inspect())]
+    /// Summarize a trace, a slurm.conf or another input file
     Inspect(InspectArgs),
-    /// Read jobs in any format that is known, and write them in another
-    #[command(after_help = examples::convert())]
+    /// Convert a job trace to another format
     Convert(ConvertArgs),
-    /// Make jobs by a recipe, and write them
-    #[command(after_help = examples::generate())]
+    /// Generate a synthetic workload
     Generate(GenerateArgs),
-    /// Place pods with parts of GPUs on GPU nodes, one at a time
-    #[command(after_help = format!("{}{}", args_pods::EXAMPLE, exit::HELP))]
+    /// Place pods that share GPUs on nodes, and measure fragmentation
     Pods(PodsArgs),
-    /// Print what makes a shell complete this command
-    #[command(after_help = examples::completions())]
+    /// Print a shell completion script
     Completions(CompletionsArgs),
-    /// Write the manual's pages
-    #[command(after_help = examples::man())]
+    /// Generate man pages
     Man(ManArgs),
 }
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
 pub(crate) struct ReplayArgs {
-    /// Print one JSON object: times in seconds, utilisation as a fraction of 1, each definition in words
+    /// Print the results as JSON
+    ///
+    /// Times are in seconds, and utilization is a fraction from 0 to 1.
     #[arg(long)]
     pub(crate) json: bool,
 
-    /// Write job_id,submit,start,end,nodes of each job, in the trace's own seconds
+    /// Write each job's submit, start and end time and its nodes to a CSV file
+    ///
+    /// Times are in seconds on the trace's own clock.
     #[arg(long, value_name = "FILE.csv")]
     pub(crate) starts: Option<PathBuf>,
 
-    /// Draw waiting and running jobs and the use of the machine over time; FILE.svg, or FILE.png
+    /// Plot pending jobs, running jobs and utilization over time (.svg or .png)
     #[arg(long, value_name = "FILE")]
     pub(crate) curves: Option<PathBuf>,
 
-    /// Draw who ran where and when; FILE.svg, or FILE.png
+    /// Draw the schedule as a Gantt chart (.svg or .png)
     #[arg(long, value_name = "FILE")]
     pub(crate) gantt: Option<PathBuf>,
 
@@ -120,31 +115,31 @@ pub(crate) struct ReplayArgs {
     pub(crate) figures: FigureArgs,
 }
 
-/// Which figures, and by which definitions.
+/// Which metrics are printed, and how they are defined.
 #[derive(Debug, clap::Args)]
-#[command(next_help_heading = "Figures")]
+#[command(next_help_heading = "Metrics")]
 pub(crate) struct FigureArgs {
-    /// All figures, each with its unit and its definition
+    /// Print all metrics, with units and definitions
     #[arg(long)]
     pub(crate) metrics: bool,
 
     #[command(flatten)]
     pub(crate) slowdown: SlowdownArgs,
 
-    /// The stretch of time over which --metrics takes shares and integrals
-    #[arg(long, value_enum, value_name = "STRETCH", default_value = "makespan", requires = "metrics")]
+    /// Time window over which --metrics computes shares and totals
+    #[arg(long, value_enum, value_name = "WINDOW", default_value = "makespan", requires = "metrics")]
     pub(crate) horizon: HorizonArg,
 }
 
 /// Which bounded slowdown.
 #[derive(Debug, clap::Args)]
-#[command(next_help_heading = "Figures")]
+#[command(next_help_heading = "Metrics")]
 pub(crate) struct SlowdownArgs {
-    /// How bounded slowdown is defined [default: seed-lab for seed-lab workloads, else classical]
+    /// Definition of bounded slowdown [default: seed-lab for seed-lab workloads, otherwise classical]
     #[arg(long, value_enum, value_name = "RULE")]
     slowdown: Option<SlowdownArg>,
 
-    /// Runtimes shorter than this count as this in bounded slowdown [default: that of the rule]
+    /// Minimum runtime used in bounded slowdown [default: 10 for classical, 60 for seed-lab]
     #[arg(long, value_name = "SECS", value_parser = threshold, allow_hyphen_values = true)]
     bsld_threshold: Option<SimDuration>,
 }
@@ -160,15 +155,18 @@ impl SlowdownArgs {
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
 pub(crate) struct ExplainArgs {
-    /// The job's number, or 100_2 for a task of an array as squeue shows it; it comes first, then the trace
+    /// Job ID, or an array task such as 100_2
     #[arg(value_parser = job_number)]
     pub(crate) job: JobNumber,
 
-    /// The moment: a date (2026-03-01T14:30, UTC), the trace's own seconds, as `replay --starts` writes them, or +SECS after the first submission
-    #[arg(long, value_name = "MOMENT", value_parser = point, allow_hyphen_values = true)]
+    /// Time to look at, such as 2026-03-01T14:30 or +3600
+    ///
+    /// Accepts a date in UTC, seconds on the trace's own clock (as written by `replay --starts`), or +SECS after the
+    /// first submission.
+    #[arg(long, value_name = "TIME", value_parser = point, allow_hyphen_values = true)]
     pub(crate) at: Point,
 
-    /// Print one JSON object
+    /// Print the results as JSON
     #[arg(long)]
     pub(crate) json: bool,
 
@@ -204,45 +202,53 @@ pub(crate) enum Point {
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct RunArgs {
-    /// The scenario (JSON); `-` is standard input
-    pub(crate) scenario: PathBuf,
+    /// Scenario file (JSON), or `-` for standard input
+    #[arg(required_unless_present = "example")]
+    pub(crate) scenario: Option<PathBuf>,
 
-    /// Use this seed instead of the scenario's
+    /// Run the built-in example: a leader crash, then a network partition
+    #[arg(long, conflicts_with = "scenario")]
+    pub(crate) example: bool,
+
+    /// Override the scenario's random seed
     #[arg(long)]
     pub(crate) seed: Option<u64>,
 
-    /// Break the rules that the scenario is a test of: what it names must go wrong then
+    /// Disable the safety rules that the scenario tests, and expect its invariant to fail
     #[arg(long)]
     pub(crate) without_rule: bool,
 
-    /// Stop at this simulated time, in seconds [default: when all jobs have ended, or 30 days and the longest time limit after the last submission]
+    /// Stop at this simulated time, in seconds
+    ///
+    /// By default the run stops when all jobs have ended, or at most 30 days plus the longest time limit after the last
+    /// submission.
     #[arg(long, value_name = "SECS", value_parser = moment)]
     pub(crate) until: Option<SimTime>,
 
-    /// Replay the scheduler alone up to this simulated time, in seconds, and simulate the whole cluster from there
+    /// Fast-forward to this simulated time using only the scheduler, then simulate the full cluster
     #[arg(long, value_name = "SECS", value_parser = moment)]
     pub(crate) from: Option<SimTime>,
 
-    /// Show the run beside the same run without its last intervention
+    /// Compare with the same run without its last intervention
     #[arg(long, conflicts_with = "events")]
     pub(crate) baseline: bool,
 
-    /// Print what happens, one event a line; the summary goes to standard error
+    /// Print each event, and send the summary to standard error
     #[arg(long)]
     pub(crate) events: bool,
 
-    /// Print one JSON object; with --events, one for each event
+    /// Print the summary as JSON, or each event with --events
     #[arg(long)]
     pub(crate) json: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum OverrunArg {
-    /// It is stopped at its limit (rule i)
+    /// Kill the job at its time limit
     Kill,
-    /// It runs to its end, and its limit becomes its runtime (rule ii)
+    /// Let the job finish, and raise its time limit to its runtime
     Extend,
-    /// As pyss: planned with the longer, stopped at the limit; a runtime of 0 becomes 1 s (rule iii)
+    /// Match pyss: plan with the longer of the two, kill the job at its limit, and round a runtime of 0 up to 1 s
     Both,
 }
 
@@ -283,13 +289,13 @@ impl SlowdownArg {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum HorizonArg {
-    /// From the first submission to the last end
+    /// From the first submission until the last job ends
     Makespan,
-    /// From the first start to the last end
+    /// From the first start until the last job ends
     Running,
-    /// From the first submission to the last: without the time in which the queue only drains
+    /// From the first submission to the last, which excludes the time spent draining the queue
     Submissions,
-    /// From 0 to the last end
+    /// From time 0 until the last job ends
     FromZero,
 }
 
@@ -306,7 +312,7 @@ impl HorizonArg {
 
 fn threshold(text: &str) -> Result<SimDuration, String> {
     let threshold = text.parse().ok().and_then(SimDuration::from_secs_f64);
-    threshold.ok_or_else(|| "write the threshold in seconds, for example 10".to_owned())
+    threshold.ok_or_else(|| "expected a number of seconds, such as 10".to_owned())
 }
 
 fn job_number(text: &str) -> Result<JobNumber, String> {
@@ -315,7 +321,8 @@ fn job_number(text: &str) -> Result<JobNumber, String> {
         None => text.parse().ok().zip(Some(None)),
     };
     number.map(|(id, task)| JobNumber { id: JobId(id), task }).ok_or_else(|| {
-        "the job's number comes first, then the trace: switchyard explain JOB FILE --at SECS --policy NAME".to_owned()
+        "expected the job ID first, then the trace: switchyard explain JOB FILE --at TIME --policy NAME"
+            .to_owned()
     })
 }
 
@@ -326,21 +333,20 @@ fn point(text: &str) -> Result<Point, String> {
         None => secs(text).map(Point::OfTrace).or_else(|| date::seconds_of(text).map(Point::Date)),
     };
     point.ok_or_else(|| {
-        "write a moment in the trace's own seconds, for example 3600, or +3600 after the first submission, or a date as in 2026-03-01T14:30"
+        "expected seconds on the trace's clock (3600), seconds after the first submission (+3600), or a date (2026-03-01T14:30)"
             .to_owned()
     })
 }
 
 fn moment(text: &str) -> Result<SimTime, String> {
     let moment = text.parse().ok().and_then(SimTime::from_secs_f64);
-    moment.ok_or_else(|| "write the simulated time in seconds, for example 86400".to_owned())
+    moment.ok_or_else(|| "expected a simulated time in seconds, such as 86400".to_owned())
 }
 
 #[cfg(test)]
 mod tests {
     #[test]
     fn the_command_line_is_consistent() {
-        use clap::CommandFactory;
-        super::Args::command().debug_assert();
+        crate::help::command().debug_assert();
     }
 }

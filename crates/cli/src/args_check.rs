@@ -12,31 +12,37 @@ const SEEDS_MAX: u64 = 100_000_000;
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
 pub(crate) struct CheckArgs {
-    /// How many seeds to try [default: 1000; with --sabotage, at most 10000 for each rule]
+    /// Number of seeds to try [default: 1000]
+    ///
+    /// With --sabotage, the default is up to 10000 seeds per rule.
     #[arg(long, value_name = "N", value_parser = value_parser!(u64).range(1..=SEEDS_MAX))]
     seeds: Option<u64>,
 
-    /// The first seed
+    /// First seed to try
     #[arg(long, value_name = "SEED", default_value_t = 0, value_parser = value_parser!(u64).range(..=u64::MAX - SEEDS_MAX))]
     pub(crate) from: u64,
 
-    /// End a run after so many events
-    #[arg(long, value_name = "M", default_value_t = 1_000_000, value_parser = value_parser!(u64).range(1..))]
+    /// Maximum number of events per run
+    #[arg(long, value_name = "N", default_value_t = 1_000_000, value_parser = value_parser!(u64).range(1..))]
     pub(crate) steps: u64,
 
-    /// Break a rule on purpose, and see whether its invariant notices; `all` breaks one after the other
+    /// Disable a safety rule and check that an invariant catches it
+    ///
+    /// Use `all` to test every rule in turn.
     #[arg(long, value_name = "RULE", value_parser = rules)]
     pub(crate) sabotage: Option<Rules>,
 
-    /// Where the scenarios of failing seeds are written [default: here; with --sabotage, nowhere]
-    #[arg(long, value_name = "FOLDER")]
+    /// Directory for the scenario files of failing seeds
+    ///
+    /// Defaults to the current directory. With --sabotage, files are written only if this option is given.
+    #[arg(long, value_name = "DIR")]
     pub(crate) scenarios: Option<PathBuf>,
 
-    /// On so many threads [default: one for each processor]
+    /// Number of threads [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = value_parser!(u16).range(1..))]
     pub(crate) threads: Option<u16>,
 
-    /// Print one JSON object
+    /// Print the results as JSON
     #[arg(long)]
     pub(crate) json: bool,
 }

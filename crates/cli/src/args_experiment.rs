@@ -18,25 +18,28 @@ pub(crate) struct CompareArgs {
     #[command(flatten)]
     pub(crate) input: InputArgs,
 
-    /// The policies; the others are compared with the first
+    /// Policies to compare, with the baseline first
     ///
-    /// Each by its name (`switchyard policies` lists them), perhaps with changes: easy+order=shortest,
-    /// slurm+bf_window=2880, seed-lab+preempt=qos, easy+limits=exact. slurm-conf stands for the settings of --slurm-conf.
+    /// Run `switchyard policies` for the names. Append +KEY=VALUE to modify a policy, as in easy+order=shortest,
+    /// slurm+bf_window=2880, seed-lab+preempt=qos or easy+limits=exact. The name slurm-conf refers to the settings in
+    /// --slurm-conf.
     #[arg(long, value_name = "NAME,...", value_delimiter = ',', required = true, help_heading = "Policy")]
     pub(crate) policies: Vec<String>,
 
     #[command(flatten)]
     pub(crate) replicates: ReplicateArgs,
 
-    /// Print one JSON object: times in seconds, utilisation as a fraction of 1; docs/experiments.md has its schema
+    /// Print the results as JSON
+    ///
+    /// Times are in seconds, and utilization is a fraction from 0 to 1.
     #[arg(long, help_heading = "Output")]
     pub(crate) json: bool,
 
-    /// Compare all figures of `replay --metrics` too, below the usual ones
+    /// Also compare every metric from `replay --metrics`
     #[arg(long, help_heading = "Output")]
     pub(crate) metrics: bool,
 
-    /// Write a report with the table, curves and definitions: one file that needs no network
+    /// Write a self-contained HTML report
     #[arg(long, value_name = "FILE.html", help_heading = "Output")]
     pub(crate) html: Option<PathBuf>,
 
@@ -54,15 +57,19 @@ pub(crate) struct CompareArgs {
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "Experiment")]
 pub(crate) struct ReplicateArgs {
-    /// Workloads of the same recipe with these seeds, as in 0..9 (ten of them) or 1,4,7, in place of the recipe's own
+    /// Generate one workload per seed, such as 0..9 or 1,4,7
+    ///
+    /// Ranges include both ends. These seeds replace the one in --generate.
     #[arg(long, value_name = "SEEDS", value_parser = list::seeds)]
     pub(crate) seeds: Option<Seeds>,
 
-    /// Cut the trace into so many parts with equally many jobs, each a workload that begins on empty machines
+    /// Split the trace into N workloads of equal job count
+    ///
+    /// Each one starts on an empty cluster.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with = "generate")]
     pub(crate) slices: Option<u32>,
 
-    /// Run so many workloads at a time [default: as many as there are cores]
+    /// Number of runs in parallel [default: number of CPUs]
     #[arg(short, long, value_name = "THREADS", value_parser = clap::value_parser!(u16).range(1..))]
     pub(crate) jobs: Option<u16>,
 }
@@ -79,22 +86,22 @@ pub(crate) struct SweepArgs {
     #[command(flatten)]
     pub(crate) input: InputArgs,
 
-    /// A parameter and its values; may be repeated, then all combinations are tried
+    /// Parameter to vary; repeat to try every combination
     ///
-    /// VALUES is a list (1440,2880), a range (60..600:60, both ends included) or both. KEY is policy, order, discipline,
-    /// placement, preempt (qos, partition or none), limits, load, shake, fleet, procs, nodes, cpus, gpus, site (each as the
-    /// option of this name), or any parameter that --param takes.
+    /// VALUES is a list (1440,2880), an inclusive range (60..600:60), or a mix of both. KEY is policy, order,
+    /// discipline, placement, preempt (qos, partition or none), limits, load, shake, fleet, procs, nodes, cpus, gpus,
+    /// site, or any parameter that --param accepts.
     #[arg(long, value_name = "KEY=VALUES", value_parser = Axis::parse, help_heading = "Experiment")]
     pub(crate) vary: Vec<Axis>,
 
     #[command(flatten)]
     pub(crate) replicates: ReplicateArgs,
 
-    /// Write the table to this file, row by row; a sweep that was interrupted goes on where it stopped
+    /// Write to this file; rerun to resume an interrupted sweep
     #[arg(short, long, value_name = "FILE.csv", help_heading = "Output")]
     pub(crate) output: Option<PathBuf>,
 
-    /// All figures as columns, as in `replay --metrics`
+    /// Add a column for every metric from `replay --metrics`
     #[arg(long, help_heading = "Output")]
     pub(crate) metrics: bool,
 
@@ -104,7 +111,7 @@ pub(crate) struct SweepArgs {
     #[command(flatten)]
     pub(crate) machine: MachineArgs,
 
-    /// The policy by its name; `switchyard policies` lists them
+    /// Scheduling policy (see `switchyard policies`)
     #[arg(long, value_name = "NAME", value_parser = args_policy::policy, help_heading = "Policy")]
     pub(crate) policy: Option<Policy>,
 
@@ -126,45 +133,48 @@ impl SweepArgs {
 
 /// More than one machine.
 #[derive(Debug, clap::Args)]
-#[command(next_help_heading = "On a cluster")]
+#[command(next_help_heading = "Distributed runs")]
 pub(crate) struct SpreadArgs {
-    /// Run the I-th of N parts only, I from 1 to N; `switchyard merge` puts them together
+    /// Run only shard I of N, counting from 1; combine the results with `switchyard merge`
     #[arg(long, value_name = "I/N", conflicts_with = "submit")]
     pub(crate) shard: Option<Shard>,
 
-    /// Run nothing, but print what runs this sweep on a cluster: a job array, or an Indexed Job
-    #[arg(long, value_enum, value_name = "WHERE")]
+    /// Print a Slurm script or Kubernetes manifest that runs the sweep, instead of running it
+    #[arg(long, value_enum, value_name = "TARGET")]
     pub(crate) submit: Option<Submit>,
 
-    /// Into so many parts [default: one for each run, at most 16]
+    /// Number of shards [default: one per run, up to 16]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=100_000), requires = "submit")]
     pub(crate) shards: Option<u32>,
 
-    /// The container image, with switchyard and a shell in it [default: switchyard:VERSION]
+    /// Container image that includes switchyard and a shell [default: switchyard:VERSION]
     #[arg(long, value_name = "IMAGE", requires = "submit")]
     pub(crate) image: Option<String>,
 
-    /// The PersistentVolumeClaim with the input files, where the results go too; without, the results are in the pods' logs
+    /// PersistentVolumeClaim that holds the input files and receives the results
+    ///
+    /// Without a claim, the results are written to the pod logs.
     #[arg(long, value_name = "NAME", requires = "submit")]
     pub(crate) claim: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Submit {
-    /// A job-array script for sbatch
+    /// A job array script for sbatch
     Slurm,
-    /// A manifest of a Kubernetes Job (batch/v1, Indexed)
+    /// A manifest for an Indexed Job (batch/v1)
+    #[value(alias = "kubernetes")]
     K8s,
 }
 
 /// Results go to standard output or to --output, everything else to standard error.
 #[derive(Debug, clap::Args)]
 pub(crate) struct MergeArgs {
-    /// What `sweep --shard` or `lab --shard` wrote: all parts of one table, in any order
+    /// All files written by `sweep --shard` or `lab --shard`, in any order
     #[arg(required = true, value_name = "SHARD.csv")]
     pub(crate) shards: Vec<PathBuf>,
 
-    /// Write the table to this file instead of standard output
+    /// Write to this file instead of standard output
     #[arg(short, long, value_name = "FILE.csv")]
     pub(crate) output: Option<PathBuf>,
 }

@@ -10,29 +10,30 @@ use crate::failure::Failure;
 
 /// What a file doesn't say itself.
 #[derive(Debug, Default, clap::Args)]
-#[command(next_help_heading = "Reading")]
+#[command(next_help_heading = "Input format")]
 pub(crate) struct FormatArgs {
-    /// The format, where the content is mistaken for another: swf, sacct, batsim, csv or json
+    /// Input format: swf, sacct, batsim, csv or json [default: detected from the content]
     #[arg(long, value_name = "FORMAT")]
     pub(crate) from: Option<Format>,
 
-    /// The columns of a sacct dump without a header, in their order; or of a table MEANING=COLUMN,...
+    /// Column names for sacct output without a header, or FIELD=COLUMN pairs for a CSV file
     ///
-    /// Meanings are submit, runtime, start, end, limit, limit_minutes, id, nodes, tasks, procs, cpus, gpus, memory_mib, tres, gang, priority,
-    /// user, account, partition, qos, qos_factor, status and wait, as in submit=timestamp,runtime=duration,gpus=num_gpus.
-    /// Other columns are still found by their names; nodes= leaves one out.
+    /// For example: submit=timestamp,runtime=duration,gpus=num_gpus. The fields are submit, runtime, start, end, limit,
+    /// limit_minutes, id, nodes, tasks, procs, cpus, gpus, memory_mib, tres, gang, priority, user, account, partition,
+    /// qos, qos_factor, status and wait. Other columns are still matched by name. Leave COLUMN empty, as in nodes=, to
+    /// ignore a field.
     #[arg(long, value_name = "NAMES", value_delimiter = ',')]
     pub(crate) columns: Option<Vec<String>>,
 
-    /// What separates the columns, as with sacct --delimiter [default: what the header uses]
+    /// Column delimiter, as in sacct --delimiter [default: detected from the header]
     #[arg(long, value_name = "TEXT")]
     pub(crate) delimiter: Option<String>,
 
-    /// Keep jobs of a sacct dump that were still running, with their runtime so far
+    /// Include jobs that sacct reported as still running, using their runtime so far
     #[arg(long)]
     pub(crate) keep_running: bool,
 
-    /// Skip damaged rows and count them, instead of stopping at the first
+    /// Skip and count malformed rows instead of stopping at the first one
     #[arg(long)]
     pub(crate) skip_damaged: bool,
 }
@@ -52,21 +53,24 @@ impl FormatArgs {
 
 /// Other workloads made of the one that is read or generated; in this order.
 #[derive(Debug, Default, clap::Args)]
-#[command(next_help_heading = "Changing the workload")]
+#[command(next_help_heading = "Workload")]
 pub(crate) struct ChangeArgs {
-    /// Put the jobs of a partition into another, as in 'old=batch,*=long'; * stands for all others
+    /// Move jobs to other partitions, as in 'old=batch,*=long', where * matches all the rest
     #[arg(long, value_name = "OLD=NEW,...", value_delimiter = ',')]
     pub(crate) partitions: Vec<PartitionMove>,
 
-    /// A part: jobs by their place (1000..2000), or by their submission after the first (7d..14d, 0h..36h, 90m..)
+    /// Select jobs by position (1000..2000) or by time since the first submission (7d..14d, 0h..36h, 90m..)
     #[arg(long, value_name = "FROM..TO", allow_hyphen_values = true)]
     pub(crate) slice: Option<Slice>,
 
-    /// Another load, by faster or slower submissions: a factor (1.2), or a part of the processors (90%)
+    /// Scale the arrival rate: 1.2, 90% (of CPUs) or 90%gpu
+    ///
+    /// A plain number multiplies the arrival rate. A percentage sets the offered load, as a share of the cluster's CPUs
+    /// or, with the suffix gpu, of its GPUs.
     #[arg(long, value_name = "LOAD", allow_hyphen_values = true)]
     pub(crate) load: Option<LoadScale>,
 
-    /// Move each submission by up to so many seconds, at random: does the result hold?
+    /// Shift each submit time randomly by up to SECS seconds, to test how robust a result is
     #[arg(long, value_name = "SECS[:SEED]", allow_hyphen_values = true)]
     pub(crate) shake: Option<Shake>,
 }
@@ -84,9 +88,9 @@ impl ChangeArgs {
         slice.chain(self.partitions.iter().map(ToString::to_string)).collect::<Vec<_>>().join(" ")
     }
 
-    /// Changes the rest, on a machine of `procs` processors.
-    pub(crate) fn apply(&self, workload: &mut Workload, procs: u32) -> Result<(), Failure> {
-        self.load.iter().try_for_each(|load| load.apply(workload, procs))?;
+    /// Applies the remaining changes, for a cluster with this many CPUs and GPUs.
+    pub(crate) fn apply(&self, workload: &mut Workload, cpus: u32, gpus: u32) -> Result<(), Failure> {
+        self.load.iter().try_for_each(|load| load.apply_on(workload, cpus, gpus))?;
         self.shake.iter().for_each(|shake| shake.apply(workload));
         Ok(())
     }
@@ -95,7 +99,7 @@ impl ChangeArgs {
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
 pub(crate) struct ConvertArgs {
-    /// The jobs: any format that `replay` reads; `-` is standard input
+    /// Trace in any format that `replay` accepts, or `-` for standard input
     pub(crate) file: PathBuf,
 
     #[command(flatten)]
@@ -108,10 +112,14 @@ pub(crate) struct ConvertArgs {
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
 pub(crate) struct GenerateArgs {
-    /// NAME:JOBS:SEED, or NAME:JOBS:SEED:GAP as `replay --generate` takes it
+    /// Workload to generate, as NAME:JOBS:SEED[:GAP], such as yard:500:1
+    ///
+    /// See --generate in `switchyard replay --help` for the available generators.
     pub(crate) recipe: Recipe,
 
-    /// The processors of the machine that poisson asks for a part of [default: 4096], and that the sizes of lublin follow [default: 128]
+    /// Number of CPUs to size the workload for
+    ///
+    /// Only the poisson generator (default: 4096) and the lublin generators (default: 128) use this.
     #[arg(long, value_name = "P", value_parser = clap::value_parser!(u32).range(1..))]
     pub(crate) procs: Option<u32>,
 
@@ -125,7 +133,7 @@ pub(crate) struct RewriteArgs {
     #[command(flatten)]
     pub(crate) output: OutputArgs,
 
-    /// Time limits by a rule: exact, padded:F (F times the runtime), synthetic:SEED, f:F:SEED or as-given
+    /// How to set time limits: as-given, exact, padded:F (F times the runtime), synthetic:SEED or f:F:SEED
     #[arg(long, value_name = "MODEL", default_value = "as-given")]
     pub(crate) limits: LimitModel,
 
@@ -140,7 +148,9 @@ pub(crate) struct OutputArgs {
     #[arg(short, long, value_name = "FILE")]
     pub(crate) output: Option<PathBuf>,
 
-    /// swf, csv or json [default: by the name of --output, else swf]
+    /// Output format: swf, csv or json
+    ///
+    /// Defaults to the extension of --output, or to swf.
     #[arg(long, value_name = "FORMAT")]
     pub(crate) to: Option<WriteFormat>,
 }
@@ -159,10 +169,14 @@ impl OutputArgs {
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
 pub(crate) struct InspectArgs {
-    /// Jobs in any format that is known, pods, GPU nodes, a fleet (YAML or JSON) or a slurm.conf; `-` is standard input
+    /// File to inspect, or `-` for standard input
+    ///
+    /// Accepts a job trace, a list of pods or GPU nodes, a cluster description (YAML or JSON), or a slurm.conf.
     pub(crate) file: PathBuf,
 
-    /// Print one JSON object: times in seconds, shares as fractions of 1
+    /// Print the results as JSON
+    ///
+    /// Times are in seconds, and shares are fractions from 0 to 1.
     #[arg(long)]
     pub(crate) json: bool,
 

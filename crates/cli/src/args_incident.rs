@@ -7,23 +7,6 @@ use clap::{Subcommand, ValueEnum};
 use switchyard_incident::Component;
 use switchyard_model::SimTime;
 
-use crate::exit;
-
-pub(crate) fn after_help() -> String {
-    let examples = "\
-Examples:
-  switchyard incident show 4711 --run 'sinfo -R' --run sacct
-  A drawn incident as it is reported, and what two commands print. Add
-  --reveal for the answer.
-
-  switchyard incident run --answerer walk --seeds 3
-  switchyard incident run --config C --output answers.jsonl -- ./my-agent
-  switchyard incident score answers.jsonl
-  The benchmark, for a built-in answerer and for a program of your own.
-";
-    format!("{examples}\n{}", exit::HELP)
-}
-
 #[derive(Debug, clap::Args)]
 pub(crate) struct IncidentArgs {
     #[command(subcommand)]
@@ -32,21 +15,21 @@ pub(crate) struct IncidentArgs {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum IncidentCommand {
-    /// List the incidents; their titles give their answers away
+    /// List the incidents (the titles give away the answers)
     List(ListArgs),
-    /// Tell one as it is reported, and look at its cluster
+    /// Show an incident report, and run commands on its cluster
     Show(ShowArgs),
-    /// Let an answerer find the causes, and score it
+    /// Run an agent on the incidents and score its answers
     Run(RunArgs),
-    /// Score a file of answers, beside the answerers that never look
+    /// Score a file of answers against baselines that never look at the cluster
     Score(ScoreArgs),
-    /// Test that symptoms, evidence and distractors show what the files say
+    /// Verify that each incident shows the symptoms and evidence that its file describes
     Check(SetArgs),
 }
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct FolderArgs {
-    /// Take the incidents of this folder, or this one file, instead of the built-in ones
+    /// Load incidents from this directory or file instead of the built-in set
     #[arg(long, value_name = "PATH")]
     pub(crate) from: Option<PathBuf>,
 }
@@ -56,7 +39,7 @@ pub(crate) struct ListArgs {
     #[command(flatten)]
     pub(crate) folder: FolderArgs,
 
-    /// Print JSON
+    /// Print the results as JSON
     #[arg(long)]
     pub(crate) json: bool,
 }
@@ -67,88 +50,96 @@ pub(crate) struct SetArgs {
     #[command(flatten)]
     pub(crate) folder: FolderArgs,
 
-    /// Only these: ids, or ranges such as S01..S06
-    #[arg(long, value_name = "ID,ID", value_delimiter = ',')]
+    /// Select incidents by ID or by range, such as S01..S06
+    #[arg(long, value_name = "ID,...", value_delimiter = ',')]
     pub(crate) only: Vec<String>,
 
-    /// Each incident with the seeds below N: other jobs, another node, another time
+    /// Run each incident with N seeds, which vary the jobs, node and time
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..=1000))]
     pub(crate) seeds: u64,
 }
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct ShowArgs {
-    /// A number, which draws one; the number of a link, as 4711-9f3a1c; or an id, as S01
+    /// Any number for a random incident, a number from a link (4711-9f3a1c), or an ID (S01)
     pub(crate) incident: String,
 
-    /// For an id: which of its cases [default: 0]
+    /// Seed for an incident given by ID [default: 0]
     #[arg(long)]
     pub(crate) seed: Option<u64>,
 
-    /// Enter this line in the terminal; may be repeated
-    #[arg(long, value_name = "LINE")]
+    /// Run a command in the simulated terminal (can be repeated)
+    #[arg(long, value_name = "COMMAND")]
     pub(crate) run: Vec<String>,
 
-    /// Look at this second of the run, up to a day, instead of the moment of the report
+    /// Inspect the cluster at this simulated time instead of when it was reported
+    ///
+    /// The maximum is 86400 seconds.
     #[arg(long, value_name = "SECS", value_parser = moment)]
     pub(crate) until: Option<SimTime>,
 
-    /// Tell the cause, the chain, the credits and the distractors
+    /// Reveal the root cause, causal chain, scoring and red herrings
     #[arg(long)]
     pub(crate) reveal: bool,
 
     #[command(flatten)]
     pub(crate) folder: FolderArgs,
 
-    /// Print JSON
+    /// Print the results as JSON
     #[arg(long)]
     pub(crate) json: bool,
 }
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct RunArgs {
-    /// walk (over the dependency graph), uniform, or always:COMPONENT
+    /// Built-in agent: walk, uniform or always:COMPONENT
+    ///
+    /// walk follows the dependency graph, uniform guesses at random, and always:COMPONENT always gives the same answer.
     #[arg(long, value_name = "NAME", value_parser = answerer, required_unless_present = "program", conflicts_with = "program")]
     pub(crate) answerer: Option<Answerer>,
 
-    /// What a program is given
+    /// Tools and context that your program gets
     #[arg(long, value_enum, ignore_case = true, default_value = "C", conflicts_with = "answerer")]
     pub(crate) config: Config,
 
-    /// With config E, an answer below this confidence becomes "unknown" [default: 0.5]
-    #[arg(long, value_name = "CHANCE", value_parser = chance, conflicts_with = "answerer")]
+    /// With --config E, replace answers below this confidence with "unknown" [default: 0.5]
+    #[arg(long, value_name = "CONFIDENCE", value_parser = chance, conflicts_with = "answerer")]
     pub(crate) abstain_below: Option<f64>,
 
-    /// A program is stopped after so many seconds; its answer counts as missing
+    /// Stop the program after this many seconds, and count its answer as missing
     #[arg(long, value_name = "SECS", default_value_t = 600, value_parser = clap::value_parser!(u64).range(1..=86_400))]
     pub(crate) timeout: u64,
 
-    /// Write the answers, one in each line
+    /// Write the answers to this file, one per line
     #[arg(short, long, value_name = "FILE.jsonl")]
     pub(crate) output: Option<PathBuf>,
 
     #[command(flatten)]
     pub(crate) set: SetArgs,
 
-    /// Print JSON
+    /// Print the results as JSON
     #[arg(long)]
     pub(crate) json: bool,
 
-    /// A program that speaks JSON lines, with its arguments; it is started anew for each task
+    /// Your agent and its arguments
+    ///
+    /// It is started once per task, and communicates in JSON Lines on standard input and output.
     #[arg(last = true, value_name = "PROGRAM")]
     pub(crate) program: Vec<OsString>,
 }
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct ScoreArgs {
-    /// As `incident run --output` writes it; without, only those who never look are scored. `-` is standard input
+    /// File written by `incident run --output`, or `-` for standard input
+    ///
+    /// If omitted, only the baselines are scored.
     #[arg(value_name = "FILE.jsonl")]
     pub(crate) answers: Option<PathBuf>,
 
     #[command(flatten)]
     pub(crate) set: SetArgs,
 
-    /// Print JSON
+    /// Print the results as JSON
     #[arg(long)]
     pub(crate) json: bool,
 }
@@ -156,10 +147,10 @@ pub(crate) struct ScoreArgs {
 /// It speaks on standard input and output.
 #[derive(Debug, clap::Args)]
 pub(crate) struct McpArgs {
-    /// A number or an id, as for `incident show`; without, the cluster is healthy
+    /// Incident number or ID, as in `incident show` [default: a healthy cluster]
     pub(crate) incident: Option<String>,
 
-    /// For an id, or for the healthy cluster: which case [default: 0]
+    /// Seed for an incident given by ID, or for the healthy cluster [default: 0]
     #[arg(long)]
     pub(crate) seed: Option<u64>,
 
@@ -178,15 +169,15 @@ pub(crate) enum Answerer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
 #[value(rename_all = "UPPER")]
 pub(crate) enum Config {
-    /// The guarded shell
+    /// A restricted, read-only shell
     A,
-    /// Also the three tools of `switchyard mcp`
+    /// Adds the three tools of `switchyard mcp`
     B,
-    /// Also the dependency graph
+    /// Adds the dependency graph
     C,
-    /// Three investigators report to a coordinator
+    /// Adds three investigators that report to a coordinator
     D,
-    /// An unsure answer becomes "unknown"
+    /// Also replaces low-confidence answers with "unknown"
     E,
 }
 
@@ -195,12 +186,15 @@ fn answerer(text: &str) -> Result<Answerer, String> {
         None if text == "walk" => Ok(Answerer::Walk),
         None if text == "uniform" => Ok(Answerer::Uniform),
         Some(("always", component)) => component.parse().map(Answerer::Always),
-        _ => Err("choose walk, uniform or always:COMPONENT; a program of your own goes after --".to_owned()),
+        _ => {
+            Err("expected walk, uniform or always:COMPONENT; to run your own program, put it after --"
+                .to_owned())
+        }
     }
 }
 
 fn chance(text: &str) -> Result<f64, &'static str> {
-    text.parse().ok().filter(|chance| (0.0..=1.0).contains(chance)).ok_or("give a number from 0 to 1")
+    text.parse().ok().filter(|chance| (0.0..=1.0).contains(chance)).ok_or("expected a number from 0 to 1")
 }
 
 fn moment(text: &str) -> Result<SimTime, &'static str> {
@@ -208,5 +202,5 @@ fn moment(text: &str) -> Result<SimTime, &'static str> {
         .ok()
         .filter(|secs| *secs <= 86_400.0)
         .and_then(SimTime::from_secs_f64)
-        .ok_or("give seconds from 0 to 86400")
+        .ok_or("expected a number of seconds from 0 to 86400")
 }

@@ -12,27 +12,36 @@ use crate::args_formats::{ChangeArgs, FormatArgs};
 #[derive(Debug, clap::Args)]
 #[command(group = ArgGroup::new("workload").required(true).args(["trace", "generate"]))]
 pub(crate) struct InputArgs {
-    /// A trace: Standard Workload Format, `sacct --parsable2`, a table (CSV), Batsim's JSON; may be packed with gzip; `-` is standard input
+    /// Job trace (sacct, SWF, CSV or JSON), or `-` for standard input
+    ///
+    /// Accepts the output of `sacct --parsable2`, the Standard Workload Format, CSV, and Batsim JSON. The file can be
+    /// compressed with gzip.
     pub(crate) trace: Option<PathBuf>,
 
-    /// Generate the workload instead; NAME is seed-lab, seed-lab-v01, k8s-lab, k8s-lab-light, poisson, lublin, lublin-batch, lublin-interactive, lublin-typeless or yard
+    /// Use a synthetic workload, such as yard:500:1
     ///
-    /// GAP is the mean gap between submissions in seconds [default: 90 for seed-lab and seed-lab-v01, 12 for k8s-lab, 45
-    /// for k8s-lab-light]. poisson asks for 75 % of the processors of the fleet that the options describe (of 4096 without);
-    /// another load is given in per cent instead of GAP, as in poisson:1000000:1:95%. The sizes of lublin follow the processors of the fleet (128 without).
-    #[arg(long, value_name = "NAME:JOBS:SEED[:GAP]")]
+    /// SPEC is NAME:JOBS:SEED[:GAP]. NAME is yard (the GPU jobs shown on the web page), seed-lab, seed-lab-v01,
+    /// k8s-lab, k8s-lab-light, poisson, lublin, lublin-batch, lublin-interactive or lublin-typeless.
+    ///
+    /// GAP is the mean time between submissions in seconds (default: 90 for seed-lab and seed-lab-v01, 12 for k8s-lab,
+    /// 45 for k8s-lab-light). For poisson, give a load instead, as in poisson:1000000:1:95% (default: 75%). The poisson
+    /// and lublin generators size their jobs for the cluster's CPUs, or for 4096 and 128 CPUs if no cluster is given.
+    #[arg(long, value_name = "SPEC", help_heading = "Workload")]
     pub(crate) generate: Option<Recipe>,
 
-    /// Time limits by a rule: exact, padded:F (F times the runtime), synthetic:SEED (about 3 times, at random), f:F:SEED (up to F + 1 times, at random) or as-given
-    #[arg(long, value_name = "MODEL", default_value = "as-given")]
+    /// How to set time limits
+    ///
+    /// MODEL is as-given, exact, padded:F (F times the runtime), synthetic:SEED (random, about 3 times the runtime) or
+    /// f:F:SEED (random, up to F + 1 times the runtime).
+    #[arg(long, value_name = "MODEL", default_value = "as-given", help_heading = "Workload")]
     pub(crate) limits: LimitModel,
 
-    /// What becomes of a job that runs longer than its limit
-    #[arg(long, value_enum, default_value = "kill")]
+    /// What to do with a job that exceeds its time limit
+    #[arg(long, value_enum, default_value = "kill", help_heading = "Workload")]
     pub(crate) overrun: OverrunArg,
 
-    /// Fit the jobs' requests to the fleet by the ratio of the trace's machine to it
-    #[arg(long)]
+    /// Scale job requests by the size of the cluster relative to the one in the trace
+    #[arg(long, help_heading = "Workload")]
     pub(crate) scale: bool,
 
     #[command(flatten)]
@@ -51,32 +60,34 @@ impl InputArgs {
 /// The fleet. Without any of these it is that of --slurm-conf, else derived from the workload. Which of them go together is
 /// checked where the fleet is made: a sweep may give some of them in `--vary`.
 #[derive(Clone, Debug, clap::Args)]
-#[command(next_help_heading = "Machines and site")]
+#[command(next_help_heading = "Cluster")]
 pub(crate) struct MachineArgs {
-    /// A fleet of this many nodes of 1 CPU: the classical machine, where a host is a processor
+    /// Simulate P nodes with one CPU each
     #[arg(long, value_name = "P", value_parser = clap::value_parser!(u32).range(1..))]
     pub(crate) procs: Option<u32>,
 
-    /// A fleet of this many equal nodes; with --cpus
+    /// Number of identical nodes (requires --cpus)
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     pub(crate) nodes: Option<u32>,
 
-    /// CPUs of each node
+    /// CPUs per node
     #[arg(long, value_name = "C", value_parser = clap::value_parser!(u32).range(1..))]
     pub(crate) cpus: Option<u32>,
 
-    /// GPUs of each node [default: 0]
+    /// GPUs per node [default: 0]
     #[arg(long, value_name = "G")]
     pub(crate) gpus: Option<u32>,
 
-    /// yard, seed-lab, k8s-lab, k8s-lab-homogeneous, or a file with a fleet as in a scenario, or as k8s-gpu-scheduler-lab has it (.yaml)
+    /// Built-in cluster (yard, seed-lab, k8s-lab, k8s-lab-homogeneous) or a cluster description file
+    ///
+    /// The file is either JSON, like the `fleet` key of a scenario, or YAML in the format of k8s-gpu-scheduler-lab.
     #[arg(long, value_name = "NAME|FILE")]
     pub(crate) fleet: Option<PathBuf>,
 
     #[command(flatten)]
     pub(crate) slurm: SlurmArgs,
 
-    /// Partitions, qualities of service, associations, licences and advance reservations; in place of those of --slurm-conf
+    /// Read partitions, QOS, associations, licenses and reservations from this file, overriding --slurm-conf
     #[arg(long, value_name = "FILE.json")]
     pub(crate) site: Option<PathBuf>,
 }
@@ -84,15 +95,17 @@ pub(crate) struct MachineArgs {
 /// The configuration of a Slurm cluster.
 #[derive(Clone, Debug, Default, clap::Args)]
 pub(crate) struct SlurmArgs {
-    /// Machines, partitions, licences and the scheduler's settings from a cluster's slurm.conf, with the gres.conf and topology.conf (or topology.yaml) beside it
+    /// Read the cluster and scheduler settings from a slurm.conf
+    ///
+    /// A gres.conf and a topology.conf or topology.yaml in the same directory are read too.
     #[arg(long, value_name = "FILE")]
     pub(crate) slurm_conf: Option<PathBuf>,
 
-    /// Racks and switches from this topology.conf or topology.yaml instead of the one beside slurm.conf
+    /// Use this topology.conf or topology.yaml instead of the one next to slurm.conf
     #[arg(long, value_name = "FILE", requires = "slurm_conf")]
     pub(crate) topology_conf: Option<PathBuf>,
 
-    /// GPUs from this gres.conf instead of the one beside slurm.conf
+    /// Use this gres.conf instead of the one next to slurm.conf
     #[arg(long, value_name = "FILE", requires = "slurm_conf")]
     pub(crate) gres_conf: Option<PathBuf>,
 }

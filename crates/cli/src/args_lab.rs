@@ -2,95 +2,77 @@
 
 use std::path::PathBuf;
 
-use switchyard_experiment::lab::configuration::NAMES;
 use switchyard_workload::Recipe;
 
 use crate::args_formats::FormatArgs;
+use crate::args_pods;
 use crate::lab::lesson::LessonArgs;
 use crate::sweep::shard::Shard;
-use crate::{args_pods, exit, show};
-
-const CHANGES: &str = "\
-Changes follow a name, as in K0+gangs=wait+speed=60:
-  K0…  gangs=wait (pods wait for the rest of their job, as in training),
-       queue=1.32, preempt=never, speed=N (a compressed replay), attempt=MS
-  S0   policy=NAME (see switchyard policies), limits=MODEL (as in padded:3)
-  D-…  queue=none (every pod is tried in every pass), draws=every-tick
-
-Examples:
-  switchyard lab
-  The 800 jobs of k8s-gpu-scheduler-lab on its 140 GPUs, all configurations.
-
-  kubectl get nodes,pods -A -o json > cluster.json
-  switchyard lab cluster.json --configs K0,K0-pack,S0 --html report.html
-  Your pods on your nodes. Give several dumps if finished pods get deleted.
-
-  switchyard lab openb_pod_list_default.csv openb_node_list_gpu_node.csv \\
-      --demand 1.3 --configs K0,K0-pack
-
-  switchyard lab traces/labs/backfill.json --press Later. --press '30 min'
-  switchyard lab traces/labs/leader-lost.json --seeds 100 \\
-      --measure elected:since_act
-  A lab file of the page: its steps, or a figure over many seeds.
-
-";
 
 /// Results go to standard output, everything else to standard error.
 #[derive(Debug, clap::Args)]
 pub(crate) struct LabArgs {
-    /// What kubectl get nodes,pods -A -o json prints; openb's pods and nodes; a trace of jobs; a fleet; the table of --output; or a lab file. `-` is standard input
+    /// Output of `kubectl get nodes,pods -A -o json`, a job trace, or a lab file
+    ///
+    /// Also accepts the openb pod and node lists, a cluster description, or a table written by --output. Use `-` for
+    /// standard input.
     #[arg(value_name = "FILE")]
     pub(crate) files: Vec<PathBuf>,
 
-    /// The configurations (see below); the others are compared with the first [default: all]
-    #[arg(long, value_name = "NAME,NAME", value_delimiter = ',')]
+    /// Schedulers to compare, such as kubernetes,slurm [default: all]
+    ///
+    /// The first one is the baseline. The names are listed below.
+    #[arg(long, value_name = "NAME,...", value_delimiter = ',')]
     pub(crate) configs: Vec<String>,
 
-    /// Your own KubeSchedulerConfiguration (YAML), which runs as K0-own: the profile that most pods name
+    /// Add your own KubeSchedulerConfiguration (YAML), as K0-own
+    ///
+    /// If the file has several profiles, the one that most pods name is used.
     #[arg(long, value_name = "FILE")]
     pub(crate) scheduler_config: Option<PathBuf>,
 
-    /// How often each runs, with other random choices; a verdict needs 5
+    /// Runs per scheduler; a verdict needs at least 5
     #[arg(long, value_name = "N", default_value_t = 10, value_parser = clap::value_parser!(u32).range(1..=1000))]
     pub(crate) repeats: u32,
 
-    /// Of the random choices
+    /// Random seed
     #[arg(long, default_value_t = 0)]
     pub(crate) seed: u64,
 
-    /// Generate the jobs, as switchyard generate does [default without jobs in a file: k8s-lab:800:0]
-    #[arg(long, value_name = "NAME:JOBS:SEED[:GAP]")]
+    /// Use a synthetic workload, as in `switchyard generate` [default: k8s-lab:800:0 if no file contains jobs]
+    #[arg(long, value_name = "SPEC", help_heading = "Workload")]
     pub(crate) generate: Option<Recipe>,
 
-    /// Other machines than those of the files: yard, seed-lab, k8s-lab, k8s-lab-homogeneous, or a file with a fleet
-    #[arg(long, value_name = "NAME|FILE")]
+    /// Use this cluster instead of the nodes in the files: yard, seed-lab, k8s-lab, k8s-lab-homogeneous, or a cluster
+    /// description file
+    #[arg(long, value_name = "NAME|FILE", help_heading = "Workload")]
     pub(crate) fleet: Option<PathBuf>,
 
-    /// Bring openb's pods to this multiple of the GPUs, and create them all at once in random order
-    #[arg(long, value_name = "TIMES", value_parser = args_pods::demand)]
+    /// Resample the openb pods to this multiple of the cluster's GPUs, and create them all at once in random order
+    #[arg(long, value_name = "FACTOR", value_parser = args_pods::demand, help_heading = "Workload")]
     pub(crate) demand: Option<f64>,
 
-    /// Keep only the jobs of the last N days of the trace
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
+    /// Keep only the last N days of the trace
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..), help_heading = "Workload")]
     pub(crate) last_days: Option<u32>,
 
-    /// Print one JSON object instead of tables
-    #[arg(long)]
+    /// Print the results as JSON
+    #[arg(long, help_heading = "Output")]
     pub(crate) json: bool,
 
-    /// Write a report that needs no network
-    #[arg(long, value_name = "FILE.html")]
+    /// Write a self-contained HTML report
+    #[arg(long, value_name = "FILE.html", help_heading = "Output")]
     pub(crate) html: Option<PathBuf>,
 
-    /// Write a row for each run to this file; an interrupted comparison goes on there
-    #[arg(short, long, value_name = "FILE.csv")]
+    /// Write one CSV row per run to this file; rerun to resume an interrupted comparison
+    #[arg(short, long, value_name = "FILE.csv", help_heading = "Output")]
     pub(crate) output: Option<PathBuf>,
 
-    /// Run the I-th of N parts only; `switchyard merge` puts the tables together, and `switchyard lab TABLE` reports
+    /// Run only shard I of N; combine the shards with `switchyard merge`, then report with `switchyard lab TABLE`
     #[arg(long, value_name = "I/N", conflicts_with_all = ["json", "html"])]
     pub(crate) shard: Option<Shard>,
 
-    /// So many runs at a time [default: as many as there are cores]
+    /// Number of runs in parallel [default: number of CPUs]
     #[arg(short, long, value_name = "THREADS", value_parser = clap::value_parser!(u16).range(1..))]
     pub(crate) jobs: Option<u16>,
 
@@ -116,9 +98,4 @@ impl LabArgs {
         ];
         options.into_iter().find_map(|(name, is_given)| is_given.then_some(name))
     }
-}
-
-pub(crate) fn after_help() -> String {
-    let rows = NAMES.map(|(name, about)| (name, vec![about]));
-    format!("Configurations:\n{}\n\n{CHANGES}{}", show::entries(&rows, show::WIDTH).trim_end(), exit::HELP)
 }

@@ -7,7 +7,7 @@ use clap_complete::Shell;
 /// Prints the script; where it goes depends on the shell, as the examples show.
 #[derive(Debug, clap::Args)]
 pub(crate) struct CompletionsArgs {
-    /// The shell
+    /// Shell to generate the script for
     #[arg(value_enum)]
     pub(crate) shell: Shell,
 }
@@ -15,7 +15,7 @@ pub(crate) struct CompletionsArgs {
 /// One page for the command and one for each of its subcommands.
 #[derive(Debug, clap::Args)]
 pub(crate) struct ManArgs {
-    /// Write the pages into this folder, for example ~/.local/share/man/man1
-    #[arg(value_name = "FOLDER")]
+    /// Output directory, such as ~/.local/share/man/man1
+    #[arg(value_name = "DIR")]
     pub(crate) folder: PathBuf,
 }

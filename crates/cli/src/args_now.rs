@@ -6,64 +6,61 @@ use switchyard_experiment::now::{Change, ChangeKind};
 
 use crate::args_input::SlurmArgs;
 
-pub(crate) const EXAMPLES: &str = "\
-Examples:
-  switchyard now --script > switchyard-snapshot.sh
-  switchyard now snapshot.txt --job 4711
-  switchyard now snapshot.txt --drain 'gpu[01-04]'
-  switchyard now snapshot.txt --policy easy --policy slurm-conf+bf_window=2880
-
-On the cluster, `sh switchyard-snapshot.sh snapshot.txt` writes the snapshot.
-
-";
-
 #[derive(Debug, clap::Args)]
 pub(crate) struct NowArgs {
-    /// A snapshot, or the output of squeue, scontrol or kubectl; also a sacct dump and a site in JSON. - is standard input, and the default
+    /// Snapshot, or output of squeue, scontrol or kubectl [default: standard input]
+    ///
+    /// You can also add sacct output and a site file (JSON). Use `-` for standard input.
     #[arg(value_name = "FILE")]
     pub(crate) files: Vec<PathBuf>,
 
-    /// Tell about this job or array
+    /// Use the built-in example snapshot of a 32-node cluster
+    #[arg(long, conflicts_with = "files")]
+    pub(crate) example: bool,
+
+    /// Show one job or job array
     #[arg(long, short, value_name = "ID")]
     pub(crate) job: Option<String>,
 
-    /// Tell about this user's jobs
+    /// Show one user's jobs
     #[arg(long, short, value_name = "NAME", conflicts_with = "job")]
     pub(crate) user: Option<String>,
 
-    /// List all waiting jobs, not the first 20
+    /// List all pending jobs instead of the first 20
     #[arg(long)]
     pub(crate) all: bool,
 
-    /// Print one JSON object with all jobs; times are local
+    /// Print all jobs as JSON, with times in the cluster's time zone
     #[arg(long)]
     pub(crate) json: bool,
 
-    /// Print the shell script that writes a snapshot
+    /// Print a shell script that takes a snapshot
     #[arg(long, exclusive = true)]
     pub(crate) script: bool,
 
-    #[command(flatten)]
+    #[command(flatten, next_help_heading = "Cluster")]
     pub(crate) slurm: SlurmArgs,
 
-    /// The cluster's time zone where the files don't tell it, as `date +%z` prints it
-    #[arg(long, value_name = "+HHMM", value_parser = offset, allow_hyphen_values = true)]
+    /// The cluster's UTC offset, as printed by `date +%z`, if the files don't include it
+    #[arg(long, value_name = "+HHMM", value_parser = offset, allow_hyphen_values = true, help_heading = "Cluster")]
     pub(crate) utc_offset: Option<i32>,
 
-    /// How many draws of runtimes are played beside the run by the limits [default: 15; 7 or 3 for large snapshots]
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(..1000))]
+    /// Number of simulations with sampled runtimes [default: 15, or 7 or 3 for large snapshots]
+    ///
+    /// One more simulation always runs every job to its time limit.
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(..1000), help_heading = "Forecast")]
     pub(crate) draws: Option<u16>,
 
-    /// The seed of the draws
-    #[arg(long, value_name = "N", default_value_t = 0)]
+    /// Random seed for sampling runtimes
+    #[arg(long, value_name = "N", default_value_t = 0, help_heading = "Forecast")]
     pub(crate) seed: u64,
 
-    /// Let each run take N times the usual work, to look further ahead on a large cluster
-    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=10_000))]
+    /// Multiply the work budget of each simulation by N, to look further ahead on a large cluster
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=10_000), help_heading = "Forecast")]
     pub(crate) effort: u32,
 
-    /// Don't try what would help, which takes most of the time
-    #[arg(long)]
+    /// Skip the search for remedies, which takes most of the time
+    #[arg(long, help_heading = "Forecast")]
     pub(crate) no_remedies: bool,
 
     #[command(flatten)]
@@ -71,41 +68,43 @@ pub(crate) struct NowArgs {
 }
 
 #[derive(Debug, clap::Args)]
-#[command(next_help_heading = "What if (each may be repeated; the real cluster is not touched)")]
+#[command(next_help_heading = "What if (simulated only; each option can be repeated)")]
 pub(crate) struct WhatIfArgs {
-    /// These nodes take no new jobs, as in n[01-04,07]
+    /// Drain these nodes, such as n[01-04,07]
     #[arg(long, value_name = "HOSTS")]
     drain: Vec<String>,
 
-    /// These nodes, or all, are back in service
+    /// Return these nodes to service, or `all` of them
     #[arg(long, value_name = "HOSTS")]
     resume: Vec<String>,
 
-    /// These jobs are cancelled, as in 4711,4712_3
+    /// Cancel these jobs, such as 4711,4712_3
     #[arg(long, value_name = "IDS")]
     cancel: Vec<String>,
 
-    /// These jobs are held
+    /// Hold these jobs
     #[arg(long, value_name = "IDS")]
     hold: Vec<String>,
 
-    /// These jobs are released
+    /// Release these held jobs
     #[arg(long, value_name = "IDS")]
     release: Vec<String>,
 
-    /// These jobs get the highest priority
+    /// Give these jobs the highest priority
     #[arg(long, value_name = "IDS")]
     top: Vec<String>,
 
-    /// These jobs get another time limit, as in 4711=2:00:00
+    /// Change the time limit of these jobs, as in 4711=2:00:00
     #[arg(long, value_name = "IDS=TIME")]
     time_limit: Vec<String>,
 
-    /// These jobs go to another partition
+    /// Move these jobs to another partition
     #[arg(long = "move", value_name = "IDS=PARTITION")]
     moved: Vec<String>,
 
-    /// Another policy, as in easy or slurm-conf+bf_window=2880; each is played by itself, with all other changes
+    /// Try another policy, such as easy or slurm-conf+bf_window=2880
+    ///
+    /// Each policy is simulated separately, together with all other changes.
     #[arg(long, value_name = "POLICY", value_delimiter = ',')]
     policy: Vec<String>,
 }
@@ -143,6 +142,6 @@ fn offset(text: &str) -> Result<i32, String> {
         Ok(hhmm @ -1200..=1400) if digits.len() == 5 && hhmm.abs() % 100 < 60 => {
             Ok(hhmm / 100 * 3_600 + hhmm % 100 * 60)
         }
-        _ => Err("write a sign, hours and minutes, as in +0100 or -0330".to_owned()),
+        _ => Err("expected a sign, hours and minutes, such as +0100 or -0330".to_owned()),
     }
 }

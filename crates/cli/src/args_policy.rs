@@ -8,7 +8,7 @@ use crate::show;
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "Policy")]
 pub(crate) struct PolicyArgs {
-    /// The policy by its name; `switchyard policies` lists them
+    /// Scheduling policy (see `switchyard policies`)
     #[arg(long, value_name = "NAME", value_parser = policy, required_unless_present = "slurm_conf", long_help = policies())]
     pub(crate) policy: Option<Policy>,
 
@@ -20,35 +20,36 @@ pub(crate) struct PolicyArgs {
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "Policy")]
 pub(crate) struct PolicyChangeArgs {
-    /// Another order of the queue
+    /// Override the policy's queue order
     #[arg(long, value_name = "NAME", value_parser = order, long_help = orders())]
     pub(crate) order: Option<String>,
 
-    /// Another rule of who may pass whom
+    /// Override the policy's backfill rule
     #[arg(long, value_name = "NAME", value_parser = discipline, long_help = disciplines())]
     pub(crate) discipline: Option<String>,
 
-    /// Another choice of nodes
+    /// Override how the policy selects nodes
     #[arg(long, value_name = "NAME", value_parser = placement, long_help = placements())]
     pub(crate) placement: Option<String>,
 
-    /// One parameter of the policy, as slurm.conf spells it; may be repeated
+    /// Set a policy parameter by its slurm.conf name (can be repeated)
     ///
-    /// Those of SchedulerParameters go to the discipline slurm (bf_window=2880), Priority... to the order multifactor
-    /// (PriorityWeightAge=1000, PriorityMaxAge=7-0), Preempt... to --preempt (PreemptMode=CANCEL, GraceTime=300).
+    /// SchedulerParameters options such as bf_window=2880 need the slurm discipline. Priority options such as
+    /// PriorityWeightAge=1000 need the multifactor order. Preemption options such as PreemptMode=CANCEL or
+    /// GraceTime=300 need --preempt.
     #[arg(long = "param", value_name = "KEY=VALUE", value_parser = parameter)]
     pub(crate) params: Vec<(String, String)>,
 
-    /// Jobs make room for others by these rights; with the discipline slurm
-    #[arg(long, value_enum, value_name = "RIGHT")]
+    /// Enable preemption (requires the slurm discipline)
+    #[arg(long, value_enum, value_name = "TYPE")]
     pub(crate) preempt: Option<PreemptArg>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum PreemptArg {
-    /// A quality of service that lists the other; without --site each may preempt those of lower priority
+    /// By QOS. Without --site, a QOS can preempt any QOS with a lower priority
     Qos,
-    /// A partition of a higher tier
+    /// By partition priority tier
     Partition,
 }
 
@@ -64,11 +65,11 @@ impl PreemptArg {
 
 pub(crate) fn policy(name: &str) -> Result<Policy, String> {
     if PodPolicy::named(name).is_ok() {
-        return Err(format!("{name} places pods, not jobs; use it as `switchyard pods --policy {name}`"));
+        return Err(format!("{name} is a policy for pods, not jobs; use `switchyard pods --policy {name}`"));
     }
     match name.split_once('+') {
         Some((base, changes)) => Err(format!(
-            "changes of a policy are options of their own here: --policy {base} {}",
+            "this command takes policy changes as separate options: --policy {base} {}",
             changes.split('+').map(option).collect::<Vec<_>>().join(" ")
         )),
         None => Policy::named(name).map_err(|error| error.to_string()),
@@ -106,22 +107,19 @@ pub(crate) fn parameter(text: &str) -> Result<(String, String), String> {
     let (key, value) = text.split_once('=').unwrap_or((text, ""));
     let key = key.trim();
     if key.is_empty() || key.contains(char::is_whitespace) {
-        return Err("write KEY=VALUE, for example bf_window=2880".to_owned());
+        return Err("expected KEY=VALUE, such as bf_window=2880".to_owned());
     }
     Ok((key.to_owned(), value.trim().to_owned()))
 }
 
-/// What is left beside the options of `--help`.
-const HELP_WIDTH: usize = show::WIDTH - 10;
-
-/// Names and what they stand for.
+/// The long help of an option that takes a name. The descriptions would fill several screens, so it only points to them.
 fn list(title: &str, rows: impl Iterator<Item = (&'static str, &'static str)>) -> String {
-    let rows: Vec<_> = rows.map(|(name, sentence)| (name, vec![sentence])).collect();
-    format!("{title}:{}", show::entries(&rows, HELP_WIDTH))
+    let names: Vec<_> = rows.map(|(name, _)| name).collect();
+    format!("{title}\n\nOne of {}. Run `switchyard policies` for descriptions.", names.join(", "))
 }
 
 fn policies() -> String {
-    format!("The policy by its name, with its order / discipline / placement:{}", policy_entries(HELP_WIDTH))
+    list("Scheduling policy", policy_rows())
 }
 
 /// Each policy: its name, its parts, what it does.
@@ -143,7 +141,7 @@ fn policy_rows() -> impl Iterator<Item = (&'static str, &'static str)> {
 }
 
 fn orders() -> String {
-    list("Another order of the queue", order_rows())
+    list("Override the policy's queue order", order_rows())
 }
 
 /// All orders with their sentences.
@@ -154,7 +152,7 @@ pub(crate) fn order_rows() -> impl Iterator<Item = (&'static str, &'static str)>
 }
 
 fn disciplines() -> String {
-    list("Another rule of who may pass whom", discipline_rows())
+    list("Override the policy's backfill rule", discipline_rows())
 }
 
 /// All disciplines with their sentences.
@@ -164,7 +162,7 @@ pub(crate) fn discipline_rows() -> impl Iterator<Item = (&'static str, &'static 
 }
 
 fn placements() -> String {
-    list("Another choice of nodes", placement_rows())
+    list("Override how the policy selects nodes", placement_rows())
 }
 
 /// All placements with their sentences.

@@ -85,7 +85,7 @@ impl Folder for Disk<'_> {
         let is_other = |end: &&str| self.path(end).exists() && (*end == path || self.path(end) != self.file);
         let found = ends(path).find(is_other).unwrap_or(path);
         if found != path {
-            self.moved.push(format!("there is no {path}; the {found} beside it is read instead."));
+            self.moved.push(format!("{path} was not found, so the local {found} is used instead."));
         }
         self.opened.push(self.path(found));
         open::text_of(&self.path(found)).map_err(|error| match error {

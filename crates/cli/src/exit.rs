@@ -4,9 +4,9 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub(crate) enum Exit {
-    /// Done. A reader that closed its end of the pipe early counts as done.
+    /// Success. A reader that closed its end of the pipe early counts as done.
     Ok = 0,
-    /// The command line makes no sense (clap's own code).
+    /// A usage error (clap's own code).
     Usage = 2,
     /// A file can't be read or isn't what it should be.
     Input = 3,
@@ -25,11 +25,11 @@ pub(crate) enum Exit {
 /// For `--help`.
 pub(crate) const HELP: &str = "\
 Exit codes:
-    0  done
-    2  the command line makes no sense
-    3  a file can't be read or isn't what it should be
-    4  a result can't be written
-    5  nothing could run, or nothing moves any more and jobs are left
-    6  a rule of the simulation was broken: please report it
-    7  what a scenario expects was not so, or a broken rule went unnoticed
+    0  success
+    2  usage error
+    3  an input file is unreadable or invalid
+    4  the output could not be written
+    5  no job could run, or the simulation stalled with jobs pending
+    6  an invariant was violated (please report this as a bug)
+    7  an expectation was not met, or a disabled safety rule went undetected
   130  interrupted";

@@ -21,32 +21,32 @@ use crate::sweep::error::TableError;
 pub(crate) enum Failure {
     #[error("can't read {}: {source}", .path.display())]
     Open { path: PathBuf, source: io::Error },
-    #[error("{} is larger than {mebibytes} MiB; no file of this kind is, so give another", .path.display())]
+    #[error("{} is larger than {mebibytes} MiB, the limit for this kind of file", .path.display())]
     TooLarge { path: PathBuf, mebibytes: u64 },
     #[error("can't write {}: {source}", .path.display())]
     Write { path: PathBuf, source: io::Error },
-    #[error("can't write {}: there is no folder {}; make it, or choose another place", .path.display(), .folder.display())]
+    #[error("can't write {}: the directory {} does not exist", .path.display(), .folder.display())]
     NoFolder { path: PathBuf, folder: PathBuf },
-    #[error("can't write {}: it is a folder; give {option} the name of a file in it", .path.display())]
+    #[error("can't write {}: it is a directory, and {option} needs a file name", .path.display())]
     IsFolder { option: &'static str, path: PathBuf },
-    #[error("can't write {}: {option} writes {what}; give it such a name", .path.display())]
+    #[error("can't write {}: {option} only writes {what}", .path.display())]
     Ending { option: &'static str, path: PathBuf, what: &'static str },
     #[error("can't write the result: {0}")]
     Result(#[from] io::Error),
     #[error(transparent)]
     Trace(#[from] ReadError),
-    #[error("{source}; correct the row, or leave out all such rows with --skip-damaged")]
+    #[error("{source}; fix the row, or use --skip-damaged to skip malformed rows")]
     Row { source: ReadError },
     #[error("{file}: {source}")]
     Json { file: String, source: serde_json::Error },
-    #[error("{file}: expected one JSON object, which begins with {{; found \"{found}\"")]
+    #[error("{file}: expected a JSON object starting with {{, found \"{found}\"")]
     NoObject { file: String, found: String },
     #[error(transparent)]
     FleetYaml(#[from] FleetYamlError),
     #[error(transparent)]
     SlurmConf(#[from] SlurmConfError),
     #[error(
-        "there is no fleet \"{}\"; choose one of {}, or a file with a fleet in JSON",
+        "unknown cluster \"{}\"; use one of {}, or the path of a cluster description file",
         .name.display(), FleetSpec::NAMES.join(", ")
     )]
     NoFleet { name: PathBuf },
@@ -58,29 +58,29 @@ pub(crate) enum Failure {
     Part(#[from] PartError),
     #[error(transparent)]
     Setting(#[from] SettingError),
-    #[error("{option} would write over {}, which is read; give another file", .path.display())]
+    #[error("{option} would overwrite the input file {}; choose a different file", .path.display())]
     WritesInput { option: &'static str, path: PathBuf },
-    #[error("{option} needs a file of its own: standard output has the result; give it the name of one")]
+    #[error("{option} needs a file name, because standard output is used for the results")]
     OnlyFiles { option: &'static str },
-    #[error("{option} would write over what {other} writes to {}; give another file", .path.display())]
+    #[error("{option} and {other} would both write to {}; choose a different file for one of them", .path.display())]
     WritesTwice { option: &'static str, other: &'static str, path: PathBuf },
     #[error(transparent)]
     Site(#[from] SiteError),
-    #[error("the parameter {key} is given twice; give it once")]
+    #[error("the parameter {key} is set more than once")]
     RepeatedParameter { key: String },
-    #[error("there is no job {job} in {workload}; its jobs are {first} to {last}")]
+    #[error("job {job} not found in {workload}, whose job IDs range from {first} to {last}")]
     NoJob { job: String, workload: String, first: JobId, last: JobId },
     #[error(
-        "the trace doesn't say when its clock began; give --at in its own seconds, or as +SECS after the first submission"
+        "the trace has no dates; specify --at in seconds on the trace's clock, or as +SECS after the first submission"
     )]
     NoDates,
-    #[error("{given} is before the first submission, which is at {first}; --at +SECS counts from there")]
+    #[error("{given} is before the first submission at {first}; use --at +SECS for a time relative to it")]
     TooEarly { given: String, first: String },
     #[error("{file}: {source}")]
     Scenario { file: String, source: ScenarioError },
     #[error("{file}: {problem}")]
     Lab { file: String, problem: String },
-    #[error("{file} is no test of a rule; it needs \"without\" for that, or leave out --without-rule")]
+    #[error("--without-rule needs a scenario with a \"without\" key, and {file} has none")]
     NoRule { file: String },
     #[error(transparent)]
     Jobs(#[from] TooManyJobs),
@@ -93,7 +93,7 @@ pub(crate) enum Failure {
     #[error("{file}: {source}")]
     ConfFleet { file: String, source: FleetError },
     #[error(
-        "{workload}: the machines that its jobs ask for are no fleet: {source}; correct the trace, or give a fleet, for example with --procs"
+        "{workload}: can't size a cluster for these jobs: {source}; fix the trace, or specify a cluster, for example with --procs"
     )]
     Derived { workload: String, source: FleetError },
     #[error(transparent)]

@@ -15,13 +15,17 @@ use crate::open;
 /// Options that together describe no machines.
 #[derive(Debug, Error)]
 pub(crate) enum MachineError {
-    #[error("--nodes needs --cpus, the CPUs of each node; for example --nodes 16 --cpus 8")]
+    #[error("--nodes requires --cpus, the number of CPUs per node, as in --nodes 16 --cpus 8")]
     NoCpus,
-    #[error("--cpus and --gpus are those of each node; say with --nodes how many nodes there are")]
+    #[error("--cpus and --gpus are per node, so they require --nodes")]
     NoNodes,
-    #[error("--fleet, --procs and --nodes each describe all machines; give one of them")]
+    #[error("--fleet, --procs and --nodes each describe the whole cluster; use only one of them")]
     Several,
-    #[error("{key} is a whole number from {least} to 4294967295; found \"{found}\"")]
+    #[error(
+        "--nodes and --procs replace the nodes in {file}, which leaves all its partitions empty; change the NodeName and PartitionName lines in a copy of the file instead, or set Nodes=ALL"
+    )]
+    EmptyPartitions { file: String },
+    #[error("{key} must be an integer from {least} to 4294967295, found \"{found}\"")]
     Number { key: String, least: u32, found: String },
 }
 
@@ -104,6 +108,12 @@ pub(crate) fn named(name: &Path) -> Result<FleetSpec, Failure> {
 /// How many processors the workload's machine has: those that it declares, else those that are derived from its jobs.
 pub(crate) fn procs_of(workload: &Workload) -> u32 {
     workload.declared_procs.unwrap_or_else(|| processors(&fleet_for(workload)))
+}
+
+/// The number of GPUs in the cluster that is sized to fit the workload.
+pub(crate) fn gpus_of(workload: &Workload) -> u32 {
+    let classes = fleet_for(workload).classes;
+    classes.iter().fold(0, |all: u32, class| all.saturating_add(class.node.scaled(class.count).gpus))
 }
 
 /// How many processors it has.

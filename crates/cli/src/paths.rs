@@ -66,9 +66,9 @@ fn check_ending(option: &'static str, path: &Path) -> Result<(), Failure> {
     let ending = path.extension().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
     let is_one_of = |endings: &[&str]| endings.contains(&ending.as_str());
     let what = if is_one_of(&["gz", "bz2", "xz", "zst", "zip", "7z"]) {
-        "plain files, nothing packed"
+        "uncompressed files"
     } else if ["--curves", "--gantt"].contains(&option) && !is_one_of(&["svg", "png"]) {
-        "pictures that end in .svg or .png"
+        ".svg or .png files"
     } else {
         return Ok(());
     };

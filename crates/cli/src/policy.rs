@@ -66,7 +66,7 @@ fn base(args: &PolicyArgs, conf: Option<&SlurmConf>) -> Result<Policy, Failure> 
         (Some(policy), None) => Ok(policy.clone()),
         (Some(policy), Some(conf)) => {
             let name = &conf.name;
-            show::say(&format!("{name}: the scheduler's settings are not used, since --policy is given."));
+            show::say(&format!("{name}: its scheduler settings are ignored because --policy is set."));
             Ok(policy.clone())
         }
         (None, Some(conf)) => {

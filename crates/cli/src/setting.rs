@@ -107,12 +107,15 @@ impl MachineOptions {
             return Ok((spec.clone(), fleet));
         }
         if let Some(conf) = &self.conf {
-            said.say(format!("{}: it has no NodeName, so the machines come from the jobs, and each partition has all of them.", conf.name));
+            said.say(format!("{} has no NodeName lines, so the cluster is sized to fit the jobs and every partition includes all nodes.", conf.name));
         }
         let name = workload.name.to_string();
         let spec = switchyard_workload::fleet_for(workload);
         let fleet = spec.build().map_err(|source| Failure::Derived { workload: name, source })?;
-        said.say(format!("The fleet is derived from the workload: {}.", described(&fleet)));
+        said.say(format!(
+            "No cluster was specified, so one was sized to fit the workload: {}.",
+            described(&fleet)
+        ));
         Ok((spec, fleet))
     }
 }

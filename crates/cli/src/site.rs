@@ -6,6 +6,7 @@ use switchyard_workload::SlurmConf;
 
 use crate::args_input::MachineArgs;
 use crate::failure::Failure;
+use crate::fleet::MachineError;
 use crate::open;
 use crate::show::Once;
 
@@ -20,7 +21,30 @@ pub(crate) fn of(
         None => None,
     };
     let derived = !args.describes_machines() && conf.is_none_or(|conf| conf.fleet().is_none());
-    let (site, notes) = site_of(conf, own, fleet, derived)?;
+    // --nodes and --procs make up node names, so the host lists in slurm.conf no longer describe the partitions.
+    let resized =
+        conf.filter(|conf| (args.nodes.is_some() || args.procs.is_some()) && conf.fleet().is_some());
+    let spans_all = resized.is_some_and(partitions_span_all_nodes);
+    let (site, notes) = site_of(conf, own, fleet, derived || spans_all)?;
+    if let Some(conf) = resized.filter(|_| !site.partitions.is_empty()) {
+        if site.partitions.iter().all(|partition| partition.nodes.as_ref().is_some_and(Vec::is_empty)) {
+            return Err(MachineError::EmptyPartitions { file: conf.name.to_string() }.into());
+        }
+        if spans_all {
+            said.say(format!(
+                "{}: its nodes are replaced by the ones on the command line, and each of its partitions includes all of them.",
+                conf.name
+            ));
+        }
+    }
     notes.into_iter().for_each(|note| said.say(note));
     Ok(site)
+}
+
+/// Whether every partition contains all the nodes that the file defines.
+fn partitions_span_all_nodes(conf: &SlurmConf) -> bool {
+    let Some(fleet) = conf.fleet().and_then(|spec| spec.build().ok()) else { return false };
+    let (site, _) = conf.site(&fleet);
+    let is_all = |nodes: &Vec<_>| nodes.len() == fleet.nodes().len();
+    site.partitions.iter().all(|partition| partition.nodes.as_ref().is_none_or(is_all))
 }

@@ -12,7 +12,8 @@ use crate::{fleet, output, show};
 pub(crate) fn rewritten(mut workload: Workload, args: &RewriteArgs) -> Result<(), Failure> {
     args.change.cut(&mut workload)?;
     let procs = fleet::procs_of(&workload);
-    args.change.apply(&mut workload, procs)?;
+    let gpus = fleet::gpus_of(&workload);
+    args.change.apply(&mut workload, procs, gpus)?;
     args.limits.apply(&mut workload);
     write_to(&args.output, &workload)
 }
@@ -25,7 +26,7 @@ fn write_to(args: &OutputArgs, workload: &Workload) -> Result<(), Failure> {
                 && let Some(ending) = path.extension()
             {
                 show::say(&format!(
-                    "{} is written in the Standard Workload Format, as .{} is no format for jobs here; for a spreadsheet, give a name that ends in .csv, or --to csv.",
+                    "Writing {} in the Standard Workload Format, because .{} is not a supported format. For a spreadsheet, use a .csv file name or --to csv.",
                     path.display(),
                     ending.display()
                 ));

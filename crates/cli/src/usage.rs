@@ -1,13 +1,15 @@
 //! Parses the command line, with a tip that works where an option's value begins with a dash.
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
-use clap::{Arg, CommandFactory, Parser};
+use clap::{Arg, FromArgMatches};
 use switchyard_experiment::text::quoted;
 
 use crate::args::Args;
+use crate::help;
 
 pub(crate) fn parse() -> Args {
-    Args::try_parse().unwrap_or_else(|mut error| {
+    let matches = help::command().try_get_matches();
+    matches.and_then(|matches| Args::from_arg_matches(&matches)).unwrap_or_else(|mut error| {
         if let Some(tip) = tip(&error) {
             error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
         }
@@ -31,9 +33,9 @@ fn tip(error: &clap::Error) -> Option<String> {
         ];
         names.iter().flatten().any(|name| name == option)
     };
-    let command = Args::command();
+    let command = help::command();
     let arg = command.find_subcommand(words.get(1)?)?.get_arguments().find(is_option)?;
     arg.get_action()
         .takes_values()
-        .then(|| format!("to give it as the value of {option}, write {option}={}", quoted(value)))
+        .then(|| format!("to pass it as the value of {option}, use {option}={}", quoted(value)))
 }

@@ -58,8 +58,8 @@ fn what_cannot_be_done_is_told() {
     let scenario = r#"{"version": 1, "name": "twice dead", "replicas": 3, "interventions": [
         {"at": "5 s", "do": {"crash_replica": "A"}}, {"at": "6 s", "do": {"crash_replica": "A"}}]}"#;
     let said = switchyard(&["run", &file("twice.json", scenario)]);
-    let told = "00:00:06: an intervention is left out: Replica A is down already; restart it first.";
-    assert_eq!((said.code, said.err.matches("left out").count()), (0, 1), "{}", said.err);
+    let told = "00:00:06: skipped an intervention: Replica A is already down.";
+    assert_eq!((said.code, said.err.matches("skipped").count()), (0, 1), "{}", said.err);
     assert!(said.err.contains(told), "{}", said.err);
 }
 
@@ -76,18 +76,18 @@ fn a_scenario_about_consensus_alone_needs_no_jobs() {
     assert_eq!(said.code, 0, "{}", said.err);
     let said = switchyard(&["run", &file("nobody.json", &scenario("\"nobody_leads\""))]);
     assert_eq!(said.code, 7);
-    assert!(said.err.contains("expected that nobody leads; "), "{}", said.err);
+    assert!(said.err.contains("expected that there is no leader; "), "{}", said.err);
 }
 
 #[test]
 fn a_wrong_word_gets_the_right_ones() {
     let said = switchyard(&["check", "--sabotage", "gravity"]);
     assert_eq!(said.code, 2);
-    assert!(said.err.contains("\"gravity\" is no rule; choose one of durable_votes, "), "{}", said.err);
+    assert!(said.err.contains("unknown rule \"gravity\"; choose one of durable_votes, "), "{}", said.err);
     let scenario = r#"{"version": 1, "name": "x", "interventions": [{"at": "10 parsecs", "do": "heal"}]}"#;
     let said = switchyard(&["run", &file("parsecs.json", scenario)]);
     assert_eq!(said.code, 3);
-    assert!(said.err.contains("line 1, column 65") && said.err.contains("write \"2.5 s\""), "{}", said.err);
+    assert!(said.err.contains("line 1, column 65") && said.err.contains("such as \"2.5 s\""), "{}", said.err);
 }
 
 #[test]

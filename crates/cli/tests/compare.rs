@@ -76,11 +76,11 @@ fn one_seed_is_an_anecdote_and_few_are_not_many() {
         assert_eq!(said.code, 0, "{}", said.err);
         said.out
     };
-    assert!(said(&[]).contains("One seed is an anecdote: "), "{}", said(&[]));
-    assert!(said(&[]).contains("add --seeds 0..9"));
+    assert!(said(&[]).contains("This is only one seed, "), "{}", said(&[]));
+    assert!(said(&[]).contains("Add --seeds 0..9"));
     assert!(said(&["--seeds", "0..2"]).contains("With 3 workloads the intervals are too narrow"));
     let many = said(&["--seeds", "0..4"]);
-    assert!(!many.contains("anecdote") && !many.contains("too narrow"), "{many}");
+    assert!(!many.contains("only one seed") && !many.contains("too narrow"), "{many}");
     assert!(many.contains("better/worse/equal") && many.contains("5/0/0"));
 }
 
@@ -94,16 +94,16 @@ fn a_trace_is_cut_into_parts_of_its_own_jobs() {
     assert_eq!(jobs, [333, 333, 334, 333, 333, 334]);
     assert_eq!(page["runs"][1]["slice"], 2);
     let whole = switchyard(&["compare", &trace, "--procs", "100", "--policies", "easy,fcfs"]);
-    assert!(whole.out.contains("One trace is an anecdote: "), "{}", whole.out);
+    assert!(whole.out.contains("This is only one trace, "), "{}", whole.out);
     assert!(whole.out.contains("--slices 10"));
     let seeds = switchyard(&["compare", &trace, "--policies", "easy,fcfs", "--seeds", "0..9"]);
     assert_eq!(seeds.code, 2);
-    assert!(seeds.err.contains("a trace is cut into several by --slices"), "{}", seeds.err);
+    assert!(seeds.err.contains("to split a trace into several workloads, use --slices"), "{}", seeds.err);
     let many = switchyard(&["compare", &trace, "--policies", "easy,fcfs", "--slices", "1001"]);
     assert_eq!(many.code, 2);
     assert_eq!(
         many.err.lines().last().unwrap(),
-        "error: a trace of 1000 jobs can't be cut into 1001 slices; choose --slices up to 1000"
+        "error: can't split 1000 jobs into 1001 slices; --slices must be at most 1000"
     );
 }
 
@@ -147,20 +147,22 @@ fn mistakes_are_answered_in_a_sentence() {
     let last = |text: String| text.lines().last().unwrap_or_default().to_owned();
     assert_eq!(
         last(said(&["--policies", "easy"])),
-        "error: a comparison needs two policies or more; easy is the only one"
+        "error: a comparison needs at least two policies, but only easy was given"
     );
-    assert_eq!(
-        last(said(&["--policies", "easy,easy+order=fifo"])),
-        "error: the policy easy is given twice; leave it out once"
+    assert_eq!(last(said(&["--policies", "easy,easy+order=fifo"])), "error: the policy easy is listed twice");
+    assert!(said(&["--policies", "easy,eazy"]).contains("unknown policy \"eazy\"; choose one of fcfs,"));
+    assert!(
+        said(&["--policies", "easy,fcfs+sjf"])
+            .contains("invalid modifier \"sjf\" in the policy \"fcfs+sjf\"; expected NAME+KEY=VALUE")
     );
-    assert!(said(&["--policies", "easy,eazy"]).contains("there is no policy \"eazy\"; choose one of fcfs,"));
-    assert!(said(&["--policies", "easy,fcfs+sjf"]).contains("\"sjf\" is no change; write NAME+KEY=VALUE"));
-    assert!(said(&["--policies", "easy,slurm-conf"]).contains("name the file with --slurm-conf"));
+    assert!(
+        said(&["--policies", "easy,slurm-conf"]).contains("the slurm-conf policy requires --slurm-conf FILE")
+    );
     assert!(
         said(&["--policies", "slurm,easy", "--param", "bf_window=60"])
-            .contains("which the policy easy doesn't have")
+            .contains("which policy easy does not use")
     );
-    assert!(said(&["--policies", "slurm,easy", "--seeds", "9..0"]).contains("a range goes up"));
+    assert!(said(&["--policies", "slurm,easy", "--seeds", "9..0"]).contains("a range must be ascending"));
 }
 
 #[test]

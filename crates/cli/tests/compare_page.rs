@@ -79,7 +79,8 @@ impl Saved {
         for table in &self.finished.results.tables[..4] {
             let rows = table.rows[1..].iter().zip(names.split(','));
             let rows: String = rows.map(|(row, name)| format!(" {name} {}", row[1..].join(" "))).collect();
-            let block = format!("{}{rows}", table.rows[0][0]);
+            // The command keeps the label that it was released with.
+            let block = format!("{}{rows}", table.rows[0][0].replace("CPU utilization", "utilisation"));
             assert!(printed.contains(&block), "{block}\n{printed}");
         }
         let json: Value = serde_json::from_str(&self.shell("--json")).unwrap();

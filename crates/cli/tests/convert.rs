@@ -73,11 +73,7 @@ fn a_table_gets_its_columns_named() {
     let table = "when,how long,who,size\n2020-01-01 00:00:10,60,ann,4\n2020-01-01 00:00:00,30.5,bob,2\n";
     let refused = switchyard_with(&["convert", "-"], table);
     assert_eq!(refused.code, 3);
-    assert!(
-        refused.err.contains("name them, as in --columns submit=COLUMN,runtime=COLUMN,"),
-        "{}",
-        refused.err
-    );
+    assert!(refused.err.contains("map them with --columns submit=COLUMN,runtime=COLUMN,"), "{}", refused.err);
     let columns = "submit=when,runtime=how long,user=who,procs=size";
     let said = switchyard_with(&["convert", "-", "--columns", columns], table);
     assert_eq!(said.code, 0, "{}", said.err);
@@ -87,7 +83,7 @@ fn a_table_gets_its_columns_named() {
         switchyard_with(&["convert", "-", "--columns", "submit=When,runtime=how long,procs=size"], table);
     assert!(wrong.err.contains("the columns are when, how long, who, size"), "{}", wrong.err);
     let wrong = switchyard_with(&["convert", "-", "--columns", "begin=when"], table);
-    assert!(wrong.err.contains("a column can mean one of id, submit, runtime,"), "{}", wrong.err);
+    assert!(wrong.err.contains("the field must be one of id, submit, runtime,"), "{}", wrong.err);
 }
 
 #[test]
@@ -95,11 +91,7 @@ fn mistakes_are_answered_with_what_to_type() {
     let tiny = file("convert_mistakes.swf", TINY);
     let said = switchyard(&["convert", &tiny, "--to", "xml"]);
     assert_eq!(said.code, 2);
-    assert!(
-        said.err.contains("jobs can't be written as \"xml\"; choose one of swf, csv, json"),
-        "{}",
-        said.err
-    );
+    assert!(said.err.contains("unknown output format \"xml\"; choose one of swf, csv, json"), "{}", said.err);
     let said = switchyard(&["convert", &tiny, "--from", "slurm"]);
     assert!(said.err.contains("choose one of swf, sacct, batsim, csv, json"), "{}", said.err);
     let said = switchyard(&["convert", &tiny, "-o", "no-such-folder/out.swf"]);
@@ -135,9 +127,9 @@ fn workloads_can_be_cut_loaded_and_shaken() {
     assert!(waits(&["--load", "30%"]) < 0.5 * waits(&[]));
     let said = switchyard(&["generate", "yard:10:1", "--slice", "10d..20d"]);
     assert_eq!(said.code, 2);
-    assert!(said.err.contains("has no job in the slice"), "{}", said.err);
+    assert!(said.err.contains("has no jobs in the slice"), "{}", said.err);
     let said = switchyard(&["generate", "yard:10:1", "--load", "-1"]);
-    assert!(said.err.contains("a load is a factor"), "{}", said.err);
+    assert!(said.err.contains("the load must be a factor"), "{}", said.err);
 }
 
 /// Own dump and slurm.conf in, as a cluster engineer has them: unknown limits become the partition's.
@@ -161,8 +153,8 @@ fn a_dump_gets_the_limits_of_its_partitions() {
     let said = switchyard(&[&replay[..], &["--skip-damaged", "--keep-running"]].concat());
     assert_eq!(said.code, 0, "{}", said.err);
     assert!(said.err.contains("Skipped 1 row: damaged (line 4, \""), "{}", said.err);
-    assert!(said.err.contains("1 job: running when the trace was written;"), "{}", said.err);
-    assert!(said.err.contains("1 job without a limit gets that of its partition."), "{}", said.err);
+    assert!(said.err.contains("1 job: still running when the trace was exported;"), "{}", said.err);
+    assert!(said.err.contains("1 job has no time limit, so it gets its partition's limit."), "{}", said.err);
     let figures: serde_json::Value = serde_json::from_str(&said.out).unwrap();
     assert_eq!(figures["jobs"], 2);
 }

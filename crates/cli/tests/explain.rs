@@ -34,8 +34,8 @@ fn a_waiting_job_is_told_why_and_until_when() {
     assert_eq!(third["slurm_code"], "Priority");
     assert_eq!(third["ahead"], json!([2]));
     let remedy = third["would_start_it"].as_str().unwrap();
-    assert!(remedy.starts_with("The start of job 2, or a time limit of at most "), "{remedy}");
-    assert!(third["reason"].as_str().unwrap().starts_with("Fits now, but could delay job 2"), "{third}");
+    assert!(remedy.starts_with("Job 2 has to start first. With a time limit of "), "{remedy}");
+    assert!(third["reason"].as_str().unwrap().starts_with("Fits, but could delay job 2"), "{third}");
     assert_eq!(third["last_pass_s"], 120.0);
 }
 
@@ -65,14 +65,14 @@ fn people_get_sentences() {
     for line in [
         "asks for         4 tasks of 1 CPU, for 60 s (1 min)",
         "state            waiting",
-        "reason           Needs 4 CPUs; none is free.",
-        "would start it   Running jobs that end and leave it room.",
+        "reason           Needs 4 CPUs; none are free.",
+        "would start it   Running jobs have to finish and free up resources.",
         "Slurm's code     Resources",
         "predicted start  160 s (00:01:00 after the first submission)",
-        "  as long as     every job runs to its time limit and no later job passes it;",
+        "  as long as     every job runs to its time limit and no later job overtakes this",
         "  on             n1, n2, n3, n4",
         "  after          jobs 4, 1",
-        "ahead of it      nobody",
+        "ahead of it      none",
     ] {
         assert!(said.out.contains(line), "{line}:\n{}", said.out);
     }
@@ -117,8 +117,8 @@ fn backfill_is_advised_only_where_it_would_help() {
         let args = ["explain", job, "--at", "130", &trace, "--procs", "4", "--policy", "fcfs"];
         figures(&args)["would_start_it"].as_str().unwrap().to_owned()
     };
-    assert_eq!(remedy("3"), "The start of job 2; with backfill it could go first.");
-    assert_eq!(remedy("4"), "The start of job 2.");
+    assert_eq!(remedy("3"), "Job 2 has to start first. With backfill, this job could go ahead of it.");
+    assert_eq!(remedy("4"), "Job 2 has to start first.");
 }
 
 #[test]
@@ -131,7 +131,7 @@ fn tasks_of_arrays_are_named_as_squeue_shows_them() {
     let at = |job| switchyard(&["explain", job, "--at", "+10", &trace, "--policy", "easy", "--json"]);
     assert!(at("100_1").out.contains("\"job\": 101,") && at("100_2").out.contains("\"job\": 100,"));
     let unknown = at("100_3");
-    assert!(unknown.code == 2 && unknown.err.contains("there is no job 100_3 in explain-array.txt"));
+    assert!(unknown.code == 2 && unknown.err.contains("job 100_3 not found in explain-array.txt"));
 }
 
 /// A trace with dates is asked and answers in dates.
@@ -158,9 +158,9 @@ fn mistakes_are_answered() {
     };
     assert!(
         said(&["7", "--at", "130"])
-            .contains("there is no job 7 in explain-mistakes.swf; its jobs are 1 to 4")
+            .contains("job 7 not found in explain-mistakes.swf, whose job IDs range from 1 to 4")
     );
-    assert!(said(&["1", "--at", "99"]).contains("99 s is before the first submission, which is at 100 s"));
-    assert!(said(&["1", "--at", "noon"]).contains("write a moment in the trace's own seconds"));
-    assert!(said(&["1"]).contains("--at <MOMENT>"));
+    assert!(said(&["1", "--at", "99"]).contains("99 s is before the first submission at 100 s"));
+    assert!(said(&["1", "--at", "noon"]).contains("expected seconds on the trace's clock"));
+    assert!(said(&["1"]).contains("--at <TIME>"));
 }

@@ -73,9 +73,9 @@ fn jobs_that_follow_the_machine_are_told() {
     let said =
         switchyard(&["sweep", "--generate", "poisson:50:1", "--policy", "easy", "--vary", "procs=64,128"]);
     assert_eq!(said.code, 0);
-    assert!(said.err.contains("poisson makes its jobs for the processors of each machine"), "{}", said.err);
+    assert!(said.err.contains("poisson sizes its jobs for each cluster"), "{}", said.err);
     let lab = ["sweep", "--generate", "seed-lab:50:1", "--policy", "easy", "--vary", "procs=64,128"];
-    assert!(!switchyard(&lab).err.contains("makes its jobs"));
+    assert!(!switchyard(&lab).err.contains("sizes its jobs"));
 }
 
 #[test]
@@ -85,11 +85,11 @@ fn machines_that_make_no_sense_are_refused() {
         assert_eq!((said.code, &*said.out), (2, ""), "{more:?}: {}", said.err);
         assert!(said.err.contains(expected), "{more:?}: {}", said.err);
     };
-    refused(&["--vary", "nodes=2,4"], "--nodes needs --cpus");
-    refused(&["--vary", "cpus=2,4"], "say with --nodes how many nodes there are");
-    refused(&["--vary", "procs=2,4", "--nodes", "3", "--cpus", "1"], "each describe all machines");
-    refused(&["--vary", "procs=0,4"], "procs is a whole number from 1 to 4294967295; found \"0\"");
-    refused(&["--vary", "procs=4,8", "--procs", "2"], "procs is both varied and set by --procs");
-    refused(&["--vary", "procs=100000..1000000:1000"], "take fewer or smaller ones");
-    refused(&["--vary", "fleet=yard,yrd"], "there is no fleet \"yrd\"");
+    refused(&["--vary", "nodes=2,4"], "--nodes requires --cpus");
+    refused(&["--vary", "cpus=2,4"], "are per node, so they require --nodes");
+    refused(&["--vary", "procs=2,4", "--nodes", "3", "--cpus", "1"], "each describe the whole cluster");
+    refused(&["--vary", "procs=0,4"], "procs must be an integer from 1 to 4294967295, found \"0\"");
+    refused(&["--vary", "procs=4,8", "--procs", "2"], "procs is set by both --vary and --procs");
+    refused(&["--vary", "procs=100000..1000000:1000"], "use fewer or smaller clusters");
+    refused(&["--vary", "fleet=yard,yrd"], "unknown cluster \"yrd\"");
 }

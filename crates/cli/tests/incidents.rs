@@ -15,7 +15,7 @@ const S01: &str = include_str!("../../incident/incidents/S01-accounting-backend-
 fn in_every_incident_evidence_and_distractors_show_what_the_file_says() {
     let said = switchyard(&["incident", "check", "--seeds", "4"]);
     assert_eq!(
-        (said.code, said.out.matches("holds with 4 seeds").count()),
+        (said.code, said.out.matches("passed with 4 seeds").count()),
         (0, 12),
         "{}{}",
         said.out,
@@ -87,8 +87,8 @@ fn the_walk_finds_every_cause_through_the_guard_and_its_file_scores_the_same() {
     let first = std::fs::read_to_string(&path).unwrap().lines().next().unwrap().to_owned() + "\n";
     let mistakes = [
         (first.repeat(2), "line 2: T-"),
-        (first.replace("\"T-", "\"T-0"), "there is no task"),
-        (first.replace("\"seed\":0", "\"seed\":5"), "give --only and --seeds"),
+        (first.replace("\"T-", "\"T-0"), "unknown task"),
+        (first.replace("\"seed\":0", "\"seed\":5"), "use the same --only and --seeds"),
         (first.replace("\"confidence\":0", "\"confidence\":5"), "from 0 to 1"),
     ];
     for (text, words) in mistakes {
@@ -143,7 +143,7 @@ fn each_configuration_gives_a_program_what_it_says() {
 #[test]
 fn a_program_that_fails_has_a_missing_answer_and_is_told_why() {
     for (script, words) in
-        [("exit 1", "ended without"), ("exec sleep 60", "within 1 s"), ("exec yes", "more than 60 lines")]
+        [("exit 1", "exited without"), ("exec sleep 60", "within 1 s"), ("exec yes", "more than 60 lines")]
     {
         let (answer, _, said) = answer_with(&["--timeout", "1"], script);
         assert!(answer.is_null() && said.contains(words), "{said}");
@@ -165,12 +165,11 @@ fn the_server_speaks_the_protocol_and_marks_every_answer() {
     let mut ask = |method: &str, params: Value| {
         writeln!(input, "{}", json!({ "jsonrpc": "2.0", "id": 1, "method": method, "params": params }))
             .unwrap();
-        let result =
-            serde_json::from_str::<Value>(&output.next().unwrap().unwrap()).unwrap()["result"].take();
+        let mut response = serde_json::from_str::<Value>(&output.next().unwrap().unwrap()).unwrap();
         if method == "initialize" {
             writeln!(input, r#"{{"jsonrpc": "2.0", "method": "notifications/initialized"}}"#).unwrap();
         }
-        result
+        response.get_mut("result").map(Value::take).unwrap_or(response)
     };
     let hello = json!({ "protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": { "name": "test", "version": "1" } });
     assert_eq!(ask("initialize", hello)["serverInfo"]["name"], "switchyard");
@@ -183,13 +182,15 @@ fn the_server_speaks_the_protocol_and_marks_every_answer() {
         ("query", json!({ "topic": "database" }), false, "LOCK TABLES"),
         ("query", json!({ "topic": "accounting" }), false, "timed_out"),
         ("query", json!({ "topic": "queue", "filters": { "user": "ada;sinfo" } }), true, "is not allowed"),
-        ("scancel", json!({}), true, "the tools are"),
     ];
     for (name, arguments, is_error, words) in calls {
         let result = ask("tools/call", json!({ "name": name, "arguments": arguments }));
         assert_eq!([&result["isError"], &result["structuredContent"]["simulated"]], [is_error, true]);
         assert!(result["content"][0]["text"].as_str().unwrap().contains(words), "{result}");
     }
+    let unknown = ask("tools/call", json!({ "name": "nope" }));
+    assert_eq!(unknown["error"]["code"], -32602, "{unknown}");
+    assert!(unknown["error"]["message"].as_str().unwrap().starts_with("unknown tool \"nope\""), "{unknown}");
     drop(input);
     assert!(server.wait().unwrap().success());
 }

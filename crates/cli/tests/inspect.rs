@@ -188,5 +188,5 @@ fn for_people_it_is_a_page() {
 fn what_is_unknown_is_refused() {
     let said = switchyard_with(&["inspect", "-"], "Dear reader,\nhello\n");
     assert_eq!((said.code, said.out.as_str()), (3, ""));
-    assert!(said.err.starts_with("error: standard input, line 1: this is neither"), "{}", said.err);
+    assert!(said.err.starts_with("error: standard input, line 1: unrecognized format"), "{}", said.err);
 }

@@ -35,7 +35,7 @@ fn an_interrupted_sweep_says_how_to_go_on() {
     assert_eq!(child.wait().unwrap().code(), Some(130));
     let mut said = String::new();
     child.stderr.take().unwrap().read_to_string(&mut said).unwrap();
-    assert!(said.contains("interrupted.csv; give the same command again, and it goes on there."), "{said}");
+    assert!(said.contains("interrupted.csv; run the same command again to resume."), "{said}");
     assert!(rows() >= 3);
 }
 
@@ -56,10 +56,10 @@ fn a_folder_that_is_not_there_is_told_before_anything_runs() {
     let place = scratch("nowhere").join("results.csv");
     let said = switchyard(&[&LONG[..], &["-o", place.to_str().unwrap()]].concat());
     assert_eq!(said.code, 4);
-    assert!(said.err.contains("nowhere; make it, or choose another place"), "{}", said.err);
+    assert!(said.err.contains("nowhere does not exist"), "{}", said.err);
     let said = switchyard(&[&LONG[..], &["-o", scratch("").to_str().unwrap()]].concat());
     assert_eq!(said.code, 4);
-    assert!(said.err.contains("it is a folder; give --output the name of a file in it"), "{}", said.err);
+    assert!(said.err.contains("it is a directory, and --output needs a file name"), "{}", said.err);
 }
 
 /// File systems take any bytes for a name.
@@ -77,7 +77,7 @@ fn names_that_are_no_text_work_or_are_refused() {
     assert_eq!(run(&compare).0, Some(0));
     let (code, said) = run(&["sweep", "--policy", "easy", "--submit", "slurm"]);
     assert_eq!(code, Some(2));
-    assert!(said.contains("not written in UTF-8, which a script can't repeat"), "{said}");
+    assert!(said.contains("not valid UTF-8, so it can't be written to a script"), "{said}");
 }
 
 #[test]

@@ -58,8 +58,8 @@ fn an_old_pod_and_one_that_fits_nowhere_are_left_out_with_a_word() {
     let args = ["lab", &dump, "--last-days", "7", "--configs", "K0"];
     assert_eq!(mean_waits(&args[1..]), [1000.0]);
     let notes = figures(&args)["notes"].to_string();
-    assert!(notes.contains("(1 of 4). The first, in the namespace team: 0/2 nodes are available"), "{notes}");
-    assert!(notes.contains("really waited 0.0 min"), "{notes}");
+    assert!(notes.contains("(1 of 4). First example, in namespace team: 0/2 nodes are available"), "{notes}");
+    assert!(notes.contains("those that started waited 0.0 min"), "{notes}");
 }
 
 #[test]
@@ -124,7 +124,7 @@ fn wrong_input_names_its_remedy() {
         (&["--configs", "K0-own"], 2, "--scheduler-config"),
         (&["--demand", "1.3"], 2, "openb"),
         (&["-o", "json"], 2, "--json"),
-        (&[&empty], 3, "no nodes and no pods"),
+        (&[&empty], 3, "no nodes or pods"),
         (&[&yaml], 3, "-o json"),
         (&[&only_pods], 2, "--fleet"),
     ] {

@@ -21,7 +21,7 @@ fn output(line: &str) -> String {
 }
 
 fn numbers(text: &str) -> impl Iterator<Item = &str> {
-    text.split([' ', '/', ',']).filter(|word| word.parse::<f64>().is_ok())
+    text.split([' ', '/', ',', '%']).filter(|word| word.parse::<f64>().is_ok())
 }
 
 #[test]
@@ -58,7 +58,7 @@ fn the_small_cases_come_out_as_their_texts_say() {
         ),
         (
             "priorities",
-            "Mean wait | 77 min | 173 min Big job starts | 02:30 | 01:00 All done at | 04:30 | 04:30",
+            "Mean wait | 77 min | 173 min Large job starts | 02:30 | 01:00 Last job ends | 04:30 | 04:30",
         ),
         ("kubernetes", "Job 17 waits | 110 min | 35 min"),
         ("gangs", "Job 2 starts | 01:00 | 01:20"),
@@ -84,6 +84,12 @@ fn the_goal_on_many_jobs_can_be_met_and_has_the_waits_of_a_replay() {
     let (before, after) =
         printed.split_once(&format!("All jobs | {small_first:.1} h | {:.1} h", hours(&[]))).unwrap();
     assert!(before.contains("not met: Mean wait") && after.contains("h met: Mean wait"), "{printed}");
+}
+
+#[test]
+fn a_label_matches_in_any_case_and_with_or_without_a_final_period() {
+    let play = |label: &str| output(&format!("switchyard lab traces/labs/backfill.json --press {label}"));
+    assert_eq!(play("Later"), play("later."));
 }
 
 #[test]

@@ -7,7 +7,7 @@ use std::process::Command;
 
 use common::{scratch, switchyard};
 
-const COMMANDS: [&str; 14] = [
+const COMMANDS: [&str; 18] = [
     "replay",
     "explain",
     "now",
@@ -16,6 +16,10 @@ const COMMANDS: [&str; 14] = [
     "merge",
     "policies",
     "run",
+    "check",
+    "lab",
+    "incident",
+    "mcp",
     "inspect",
     "convert",
     "generate",
@@ -25,14 +29,41 @@ const COMMANDS: [&str; 14] = [
 ];
 
 #[test]
-fn every_command_has_help_with_exit_codes_and_all_but_two_have_examples() {
+fn every_command_has_help_with_exit_codes_and_examples() {
     let all = switchyard(&["--help"]).out;
     for command in COMMANDS {
         assert!(all.contains(&format!("  {command} ")), "{command}: {all}");
         let help = switchyard(&[command, "--help"]).out;
         assert!(help.contains("Exit codes:"), "{command}");
-        let plain = matches!(command, "policies" | "run");
+        let plain = command == "policies";
         assert!(plain || help.contains("Example"), "{command}");
+    }
+}
+
+#[test]
+fn short_help_fits_on_one_screen() {
+    let incident = ["list", "show", "run", "score", "check"].map(|command| vec!["incident", command]);
+    for words in COMMANDS.map(|command| vec![command]).into_iter().chain(incident).chain([vec![]]) {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
+        let help = command.args(&words).arg("-h").env("COLUMNS", "100").output().unwrap().stdout;
+        let help = String::from_utf8(help).unwrap();
+        assert!(help.contains("Usage: switchyard"), "{words:?}");
+        assert!(help.lines().count() <= 30 && help.lines().all(|line| line.chars().count() <= 100), "{help}");
+    }
+}
+
+#[test]
+fn long_help_groups_the_options_that_short_help_leaves_out() {
+    let [short, long] = ["-h", "--help"].map(|flag| switchyard(&["replay", flag]).out);
+    for (heading, option) in [
+        ("Workload", "--shake"),
+        ("Input format", "--delimiter"),
+        ("Cluster", "--gres-conf"),
+        ("Metrics", "--horizon"),
+    ] {
+        let section = long.split_once(&format!("\n{heading}:\n")).unwrap().1;
+        let mut lines = section.lines().take_while(|line| line.is_empty() || line.starts_with(' '));
+        assert!(lines.any(|line| line.trim().starts_with(option)) && !short.contains(option), "{option}");
     }
 }
 

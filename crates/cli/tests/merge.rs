@@ -68,12 +68,13 @@ fn missing_double_and_foreign_shards_are_refused_with_a_sentence() {
     let missing = refused(&[&first, &third], 3);
     assert_eq!(
         missing,
-        "error: 3 of 10 runs are missing: shard 2/3; give these shards too, or run them again\n"
+        "error: 3 of 10 runs are missing: shard 2/3; add the missing shards, or rerun them\n"
     );
     assert!(refused(&[&first], 3).contains("6 of 10 runs are missing: shards 2/3, 3/3;"));
     let double = refused(&[&first, &second, &first], 3);
     assert!(
-        double.starts_with("error: run 0 is in ") && double.ends_with("give each shard once\n"),
+        double.starts_with("error: run 0 appears in both ")
+            && double.ends_with("pass each shard only once\n"),
         "{double}"
     );
     let foreign = scratch("merge_foreign.csv");
@@ -82,13 +83,13 @@ fn missing_double_and_foreign_shards_are_refused_with_a_sentence() {
     let mut other = SWEEP.to_vec();
     other[4] = "1..5";
     assert_eq!(switchyard(&[&other[..], &["--shard", "2/3", "-o", foreign]].concat()).code, 0);
-    assert!(
-        refused(&[&first, foreign, &third], 3).contains("merge_foreign.csv belongs to another sweep than ")
-    );
+    assert!(refused(&[&first, foreign, &third], 3).contains("merge_foreign.csv and "));
     let whole = file("merge_not.csv", &local());
-    assert!(refused(&[&whole], 3).contains("merge_not.csv is no shard of a sweep: it is a whole table"));
+    assert!(
+        refused(&[&whole], 3).contains("merge_not.csv is not a shard of a sweep: it has no shard column")
+    );
     let letter = file("merge_letter.csv", "a,b\n1,2\n");
-    assert!(refused(&[&letter], 3).contains("is no shard of a sweep: it doesn't begin with the columns"));
+    assert!(refused(&[&letter], 3).contains("is not a shard of a sweep: its first columns are not"));
     assert!(refused(&["no such file.csv"], 3).contains("can't read no such file.csv"));
 }
 
@@ -98,7 +99,7 @@ fn damaged_shards_are_refused_with_their_line() {
     let text = std::fs::read_to_string(&second).unwrap();
     let torn = file("merge_torn.csv", &text[..text.len() - 30]);
     let said = refused(&[&first, &torn], 3);
-    assert!(said.contains("merge_torn.csv, line 6: the row is torn; run this shard again"), "{said}");
+    assert!(said.contains("merge_torn.csv, line 6: the row is incomplete; rerun this shard"), "{said}");
     let wrong = file("merge_wrong.csv", &text.replace(",2/2\n", ",1/2\n"));
     assert!(refused(&[&first, &wrong], 3).contains("merge_wrong.csv, line 2: run 1 is not in shard 1/2"));
 }
@@ -200,11 +201,13 @@ fn what_can_not_work_elsewhere_is_refused() {
     };
     let trace = file("submit.swf", "1 0 -1 5 1 -1 -1 1 60 -1 1 1 1 -1 -1 -1 -1 -1\n");
     let sweep = ["sweep", &trace, "--policy", "easy", "--submit", "k8s"];
-    assert!(said(&sweep).contains("put it on a PersistentVolumeClaim and name that with --claim"));
+    assert!(
+        said(&sweep).contains("put it on a PersistentVolumeClaim and pass the claim's name with --claim")
+    );
     assert!(
         said(&["sweep", "-", "--policy", "easy", "--submit", "slurm"])
-            .contains("write the trace to a file first")
+            .contains("save the trace to a file first")
     );
     let image = [&SWEEP[..], &["--submit", "slurm", "--image", "x"]].concat();
-    assert!(said(&image).contains("--image is about containers; use it with --submit k8s"));
+    assert!(said(&image).contains("--image requires --submit k8s"));
 }

@@ -20,11 +20,7 @@ fn a_piped_snapshot_gives_the_times_of_the_file() {
     let job = &page["jobs"][1];
     assert_eq!((&page["at"], &job["id"]), (&"2026-03-10T13:40:00".into(), &"4711".into()));
     let about = &job["start"]["about"].as_str().unwrap()[11..16];
-    assert!(
-        said.out.contains(&format!("Your job 4711 starts about {about}, at the latest ")),
-        "{}",
-        said.out
-    );
+    assert!(said.out.contains(&format!("Your job 4711 should start around {about} (by ")), "{}", said.out);
 }
 
 #[test]
@@ -40,13 +36,15 @@ fn a_given_slurm_conf_counts_instead_of_the_snapshots_own() {
 
 #[test]
 fn wrong_questions_are_usage_errors_and_wrong_files_input_errors() {
-    for (option, words) in
-        [("--job=1", "no job 1"), ("--user=user", "no job of user"), ("--drain=gpu99", "--drain: ")]
-    {
+    for (option, words) in [
+        ("--job=1", "job 1 not found"),
+        ("--user=user", "no jobs found for user"),
+        ("--drain=gpu99", "--drain: "),
+    ] {
         let said = switchyard(&["now", EXAMPLE, option]);
         assert!(said.code == 2 && said.err.contains(words), "{}", said.err);
     }
     let said = switchyard_with(&["now"], "hello\n");
-    assert!(said.code == 3 && said.err.contains("no snapshot in standard input"), "{}", said.err);
+    assert!(said.code == 3 && said.err.contains("no snapshot found in standard input"), "{}", said.err);
     assert!(switchyard(&["now", "--script"]).out.starts_with("#!/bin/sh"));
 }

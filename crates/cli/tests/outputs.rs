@@ -52,7 +52,7 @@ fn an_ending_counts_in_capitals_and_an_unknown_one_is_told() {
         "endings",
         "switchyard convert jobs.csv -o a.CSV; cat a.CSV; switchyard convert jobs.csv -o a.xlsx 2>&1",
     );
-    assert!(said.starts_with("job_id,") && said.contains(".xlsx is no format"), "{said}");
+    assert!(said.starts_with("job_id,") && said.contains(".xlsx is not a supported format"), "{said}");
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn advice_can_be_pasted() {
     let script = r#"printf 'submit,runtime,procs,partition\n0,60,1,old lab\n' > a.csv; echo '{"partitions":[{"name":"new"}]}' > site.json
         exec 2>&1; switchyard replay a.csv --policy easy --site site.json; switchyard convert a.csv -o -x.csv"#;
     let said = shell("advice", script);
-    assert!(said.contains("--partitions 'old lab=NAME' ") && said.contains("write -o=-x.csv"), "{said}");
+    assert!(said.contains("--partitions 'old lab=NAME' ") && said.contains("use -o=-x.csv"), "{said}");
 }
 
 #[test]

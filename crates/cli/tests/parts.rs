@@ -151,7 +151,7 @@ fn policies_are_listed_with_their_parts() {
         assert!(said.out.contains(&title) || said.out.contains(&format!("({option}):")), "{option}");
     }
     let help = switchyard(&["replay", "--help"]).out;
-    assert!(help.contains("EASY backfill that counts resources in sums."), "{help}");
+    assert!(help.contains("easy-aggregate") && help.contains("Run `switchyard policies`"), "{help}");
 }
 
 /// What `--help` shows works as it is, but for the files that are not there.
@@ -178,43 +178,37 @@ fn what_makes_no_sense_is_answered_with_a_sentence() {
         said.err
     };
     for (args, expected) in [
-        (vec!["--policy", "fgd"], "fgd places pods, not jobs; use it as `switchyard pods --policy fgd`"),
-        (
-            vec!["--policy", "easy", "--order", "longest"],
-            "there is no order \"longest\"; choose one of fifo,",
-        ),
+        (vec!["--policy", "fgd"], "fgd is a policy for pods, not jobs; use `switchyard pods --policy fgd`"),
+        (vec!["--policy", "easy", "--order", "longest"], "unknown order \"longest\"; choose one of fifo,"),
         (
             vec!["--policy", "easy", "--discipline", "easy"],
-            "there is no discipline \"easy\"; choose one of strict,",
+            "unknown discipline \"easy\"; choose one of strict,",
         ),
         (
             vec!["--policy", "easy", "--placement", "fgd"],
-            "there is no placement \"fgd\"; choose one of first-fit,",
+            "unknown placement \"fgd\"; choose one of first-fit,",
         ),
         (vec!["--policy", "easy", "--param", "bf_wndow=1"], "there is no parameter \"bf_wndow\""),
-        (vec!["--policy", "easy", "--param", "=1"], "write KEY=VALUE, for example bf_window=2880"),
+        (vec!["--policy", "easy", "--param", "=1"], "expected KEY=VALUE, such as bf_window=2880"),
         (
             vec!["--policy", "easy", "--param", "PriorityWeightAge=1"],
-            "PriorityWeightAge is a parameter of multifactor priorities, which the policy easy doesn't have; choose the order multifactor",
+            "PriorityWeightAge is a parameter of multifactor priorities, which policy easy does not use; choose the order multifactor",
         ),
         (
             vec!["--policy", "seed-lab-easy", "--param", "PriorityMaxAge=soon"],
-            "PriorityMaxAge is a length of time, as in 7-0 (days) or 300 (minutes); found \"soon\"",
+            "PriorityMaxAge must be a duration such as 7-0 (days) or 300 (minutes); found \"soon\"",
         ),
         (vec!["--policy", "seed-lab-easy", "--param", "PriorityDecayHalfLife=0"], "usage never fades"),
         (
             vec!["--policy", "easy", "--limits", "padded:0.5"],
-            "padded:F multiplies runtimes by a number F from 1",
+            "padded:F multiplies runtimes by F, which must be at least 1",
         ),
-        (vec!["--policy", "easy", "--bsld-threshold", "-1"], "write the threshold in seconds"),
+        (vec!["--policy", "easy", "--bsld-threshold", "-1"], "expected a number of seconds"),
         (vec!["--policy", "easy", "--procs", "99999999"], "99999999 nodes; up to 1048576 are supported"),
-        (
-            vec!["--policy", "easy", "--fleet", "yrd"],
-            "there is no fleet \"yrd\"; choose one of yard, seed-lab,",
-        ),
+        (vec!["--policy", "easy", "--fleet", "yrd"], "unknown cluster \"yrd\"; use one of yard, seed-lab,"),
         (
             vec!["--policy", "easy", "--fleet", "yard", "--procs", "3"],
-            "each describe all machines; give one of them",
+            "each describe the whole cluster; use only one of them",
         ),
         (vec!["--policy", "easy", "--horizon", "makespan"], "--metrics"),
         (vec![], "--policy <NAME>"),
@@ -229,7 +223,7 @@ fn what_makes_no_sense_is_answered_with_a_sentence() {
 fn absurd_traces_are_bad_files() {
     for (processors, expected) in [
         ("99999999999", "field 8 (requested processors): expected a number of processors"),
-        ("99999999", "the machines that its jobs ask for are no fleet: "),
+        ("99999999", "can't size a cluster for these jobs: "),
     ] {
         let trace = file(
             "absurd.swf",

@@ -30,7 +30,7 @@ fn the_gantt_shows_every_job_and_node() {
 #[test]
 fn curves_have_a_panel_for_each_resource() {
     let svg = String::from_utf8(drawn("--curves", "curves.svg")).unwrap();
-    for caption in ["jobs that wait", "jobs that run", "CPUs in use", "GPUs in use"] {
+    for caption in ["pending jobs", "running jobs", "CPUs in use", "GPUs in use"] {
         assert!(svg.contains(caption), "{caption}");
     }
     assert_eq!(svg.matches("stroke-width=\"2\"").count(), 4);
@@ -72,13 +72,13 @@ fn a_report_stands_alone_and_says_what_it_shows() {
         assert!(!found.contains(foreign), "{foreign}");
     }
     for text in [
-        "<b>395.0</b> min<small><span class=\"good\">74 % lower</span>, better in 10 of 10</small>",
+        "<b>395.0</b> min<small><span class=\"good\">74% lower</span>, better in 10 of 10</small>",
         "395.0",
         "84.84",
         "10/0/0",
         "prefers-color-scheme: dark",
-        "Jobs that wait",
-        "CPUs in use, means of ",
+        "Pending jobs",
+        "CPUs in use, averaged over ",
         "GPUs in use",
         "percentile bootstrap",
         "switchyard compare --generate seed-lab:300:0 --seeds 0..9",
@@ -90,7 +90,7 @@ fn a_report_stands_alone_and_says_what_it_shows() {
     for curve in 0..3 {
         assert_eq!(page.matches(&format!("stroke=\"var(--c{curve})\"")).count(), 3, "{curve}");
     }
-    assert!(!page.contains("anecdote") && !page.contains("class=\"caution\""));
+    assert!(!page.contains("only one seed") && !page.contains("class=\"caution\""));
     let one = scratch("report_one.html");
     let said = switchyard(&[
         "compare",
@@ -102,7 +102,7 @@ fn a_report_stands_alone_and_says_what_it_shows() {
         one.to_str().unwrap(),
     ]);
     assert_eq!(said.code, 0, "{}", said.err);
-    assert!(std::fs::read_to_string(one).unwrap().contains("<p class=\"caution\">One seed is an anecdote"));
+    assert!(std::fs::read_to_string(one).unwrap().contains("<p class=\"caution\">This is only one seed"));
 }
 
 #[test]

@@ -34,7 +34,7 @@ fn each_pod_goes_where_the_policy_says() {
         said.err,
         "each-nodes.csv: Read 3 nodes from 3 rows.\n\
         each-pods.csv: Read 5 pods from 5 rows.\nNot used: qos (5 rows).\n\
-        1 pod was not scheduled: more: Needs 4 GPUs; 3.5 are free. 0 of 3 nodes can take it: 3 lack GPU.\n"
+        1 pod was not scheduled: more: Needs 4 GPUs; 3.5 are free. 0 of 3 nodes are available: 3 lack GPU.\n"
     );
     for line in [
         "workload                  each-pods.csv",
@@ -128,7 +128,7 @@ fn nothing_that_fits_is_a_code() {
     let pods = file("nothing-fits.csv", "name,cpu_milli,memory_mib,num_gpu,gpu_milli\nbig,1,1,8,1000\n");
     let said = switchyard(&["pods", &pods, "--nodes", &nodes, "--policy", "bestfit"]);
     assert_eq!(said.code, 5);
-    assert!(said.err.contains("big: No node could hold it, even when empty."), "{}", said.err);
+    assert!(said.err.contains("big: It does not fit on any node, even an empty one."), "{}", said.err);
 }
 
 #[test]
@@ -144,11 +144,11 @@ fn mistakes_are_answered_with_what_to_do() {
     for demand in ["0", "-1", "many", "130"] {
         let demand = format!("--demand={demand}");
         let error = said(&[&pods, "--nodes", &nodes, "--policy", "fgd", &demand], 2);
-        assert!(error.contains("above 0 and at most 100, for example 1.3"), "{error}");
+        assert!(error.contains("greater than 0 and at most 100, such as 1.3"), "{error}");
     }
     let swapped = said(&[&nodes, "--nodes", &pods, "--policy", "fgd"], 3);
     assert!(
-        swapped.ends_with("error: mistakes-pods.csv, line 1: there is no column sn; expected a header with sn,cpu_milli,memory_mib,gpu,model\n"),
+        swapped.ends_with("error: mistakes-pods.csv, line 1: missing column sn; expected a header with sn,cpu_milli,memory_mib,gpu,model\n"),
         "{swapped}"
     );
     let bad = file("bad-pods.csv", &PODS.replace(",500,", ",5000,"));
@@ -157,7 +157,7 @@ fn mistakes_are_answered_with_what_to_do() {
     let cpu_only = file("cpu-only.csv", "name,cpu_milli,memory_mib,num_gpu,gpu_milli\np,1,1,0,0\n");
     let none = said(&[&cpu_only, "--nodes", &nodes, "--policy", "fgd", "--demand", "1.3"], 2);
     assert!(
-        none.ends_with("none of the 1 pods asks for a GPU; their GPU demand can't be raised\n"),
+        none.ends_with("none of the 1 pods requests a GPU, so GPU demand can't be increased\n"),
         "{none}"
     );
     let unwritable =
@@ -170,5 +170,5 @@ fn help_has_an_example() {
     let said = switchyard(&["pods", "--help"]);
     assert_eq!(said.code, 0);
     assert!(said.out.contains("--policy fgd --demand 1.3 --seed 42"), "{}", said.out);
-    assert!(said.out.contains("5  nothing could run"), "{}", said.out);
+    assert!(said.out.contains("5  no job could run"), "{}", said.out);
 }

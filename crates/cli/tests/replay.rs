@@ -42,7 +42,10 @@ fn the_published_experiment() {
 fn the_fleet_of_a_generator_is_derived() {
     let args = ["replay", "--generate", "seed-lab-v01:300:5", "--policy", "seed-lab-v01", "--json"];
     let said = switchyard(&args);
-    assert_eq!(said.err, "The fleet is derived from the workload: 16 nodes, 128 CPUs, 32 GPUs.\n");
+    assert_eq!(
+        said.err,
+        "No cluster was specified, so one was sized to fit the workload: 16 nodes, 128 CPUs, 32 GPUs.\n"
+    );
     let derived: serde_json::Value = serde_json::from_str(&said.out).unwrap();
     assert_eq!(derived, lab("seed-lab-v01"));
 }
@@ -52,7 +55,10 @@ fn the_fleet_of_a_generator_is_derived() {
 fn generators_bring_their_machine_or_follow_the_one_that_is_given() {
     let k8s = ["replay", "--generate", "k8s-lab:50:0:60", "--policy", "easy-machine", "--json"];
     let said = switchyard(&k8s);
-    assert_eq!(said.err, "The fleet is derived from the workload: 26 nodes, 1680 CPUs, 140 GPUs.\n");
+    assert_eq!(
+        said.err,
+        "No cluster was specified, so one was sized to fit the workload: 26 nodes, 1680 CPUs, 140 GPUs.\n"
+    );
     let makespan = |procs: &str| {
         let poisson = ["replay", "--generate", "poisson:3000:1", "--policy", "easy", "--procs", procs];
         figures(&poisson)["makespan_s"].as_f64().unwrap()
@@ -113,7 +119,9 @@ fn a_trace_may_come_from_standard_input() {
         said.err
     );
     assert!(
-        said.err.ends_with("The fleet is derived from the workload: 1 node, 4 CPUs, 0 GPUs.\n"),
+        said.err.ends_with(
+            "No cluster was specified, so one was sized to fit the workload: 1 node, 4 CPUs, 0 GPUs.\n"
+        ),
         "{}",
         said.err
     );
@@ -135,7 +143,7 @@ fn overrun_rules_differ() {
 fn requests_can_be_fitted_to_a_fleet() {
     let trace = file("scaled.swf", TINY);
     let said = switchyard(&["replay", &trace, "--procs", "2", "--policy", "fcfs", "--scale", "--json"]);
-    assert!(said.err.contains("Fitted to 2 nodes, 2 CPUs, 0 GPUs: 3 jobs in all."), "{}", said.err);
+    assert!(said.err.contains("Scaled to 2 nodes, 2 CPUs, 0 GPUs: 3 jobs in total."), "{}", said.err);
     let figures: serde_json::Value = serde_json::from_str(&said.out).unwrap();
     assert_eq!((&figures["jobs"], &figures["never_started"]), (&3.into(), &0.into()));
 }
@@ -162,7 +170,7 @@ fn a_dump_without_a_header_gets_its_columns_named() {
     let dump = "7|2020-01-01T00:00:00|00:10:00|COMPLETED|4\n";
     let refused = switchyard_with(&["replay", "-", "--policy", "easy"], dump);
     assert_eq!(refused.code, 3);
-    assert!(refused.err.contains("name the columns in their order"), "{}", refused.err);
+    assert!(refused.err.contains("list the columns in order"), "{}", refused.err);
     let columns = ["--columns", "JobID,Submit,Elapsed,State,NCPUS"];
     let said = switchyard_with(&[&["replay", "-", "--policy", "easy"], &columns[..]].concat(), dump);
     assert_eq!(said.code, 0, "{}", said.err);
@@ -174,7 +182,7 @@ fn a_bad_line_is_a_sentence_and_a_code() {
     assert_eq!((said.code, said.out.as_str()), (3, ""));
     assert_eq!(
         said.err,
-        "error: bad.swf, line 3, field 4 (run time): expected a number of seconds, found \"12x\"; correct the row, or leave out all such rows with --skip-damaged\n"
+        "error: bad.swf, line 3, field 4 (run time): expected a number of seconds, found \"12x\"; fix the row, or use --skip-damaged to skip malformed rows\n"
     );
     let missing = switchyard(&["replay", "there-is-no-such.swf", "--policy", "easy"]);
     assert_eq!(missing.code, 3);
@@ -191,25 +199,28 @@ fn likely_mistakes_are_answered_with_what_to_type() {
     };
     assert!(
         said(&[&trace, "--policy", "eazy"])
-            .contains("there is no policy \"eazy\"; choose one of fcfs, sjf, easy,")
+            .contains("unknown policy \"eazy\"; choose one of fcfs, sjf, easy,")
     );
     let unknown = said(&["--generate", "lubin:10:1", "--policy", "easy"]);
     assert!(
-        unknown.contains("there is no generator \"lubin\"; choose one of seed-lab, seed-lab-v01, k8s-lab,"),
+        unknown.contains("unknown generator \"lubin\"; choose one of seed-lab, seed-lab-v01, k8s-lab,"),
         "{unknown}"
     );
     let shape = said(&["--generate", "seed-lab-v01", "--policy", "easy"]);
-    assert!(shape.contains("write NAME:JOBS:SEED, for example seed-lab-v01:300:5"), "{shape}");
+    assert!(shape.contains("expected NAME:JOBS:SEED (for example, seed-lab-v01:300:5)"), "{shape}");
     assert!(
-        said(&["--generate", "seed-lab-v01:none:1", "--policy", "easy"]).contains("JOBS is a whole number")
+        said(&["--generate", "seed-lab-v01:none:1", "--policy", "easy"])
+            .contains("JOBS must be a whole number")
     );
-    assert!(said(&["--generate", "seed-lab:9:1:-1", "--policy", "easy"]).contains("GAP is the mean gap"));
-    assert!(said(&["--policy", "easy"]).contains("<TRACE|--generate <NAME:JOBS:SEED[:GAP]>>"));
+    assert!(
+        said(&["--generate", "seed-lab:9:1:-1", "--policy", "easy"]).contains("GAP must be the mean time")
+    );
+    assert!(said(&["--policy", "easy"]).contains("<TRACE|--generate <SPEC>>"));
     assert!(
         said(&[&trace, "--policy", "easy", "--procs", "4", "--nodes", "2", "--cpus", "2"])
-            .contains("--fleet, --procs and --nodes each describe all machines")
+            .contains("--fleet, --procs and --nodes each describe the whole cluster")
     );
-    assert!(said(&[&trace, "--policy", "easy", "--nodes", "2"]).contains("--nodes needs --cpus"));
+    assert!(said(&[&trace, "--policy", "easy", "--nodes", "2"]).contains("--nodes requires --cpus"));
     assert!(
         said(&[&trace, "--policy", "easy", "--nodes", "2", "--cpus", "8", "--gpus", "65"])
             .contains("up to 64 are supported")
@@ -239,5 +250,5 @@ fn a_closed_pipe_is_no_error() {
 fn help_tells_the_exit_codes() {
     let said = switchyard(&["replay", "--help"]);
     assert_eq!(said.code, 0);
-    assert!(said.out.contains("3  a file can't be read or isn't what it should be"), "{}", said.out);
+    assert!(said.out.contains("3  an input file is unreadable or invalid"), "{}", said.out);
 }

@@ -42,7 +42,7 @@ fn a_trace_is_found_beside_its_scenario_and_fitted_to_the_fleet() {
     let said = switchyard(&["run", &file("beside.json", scenario)]);
     assert_eq!(said.code, 0, "{}", said.err);
     assert!(said.err.starts_with("beside.swf: Read 1 job from 1 row"), "{}", said.err);
-    assert!(said.err.contains("Fitted to 2 nodes, 8 CPUs, 0 GPUs: 1 job in all."), "{}", said.err);
+    assert!(said.err.contains("Scaled to 2 nodes, 8 CPUs, 0 GPUs: 1 job in total."), "{}", said.err);
     assert!(said.out.contains("digest"), "{}", said.out);
 }
 
@@ -61,7 +61,7 @@ fn a_bad_scenario_is_a_sentence_and_a_code() {
     );
     let generator = said("generator.json", &SCENARIO.replace("seed-lab-v01", "lubin"));
     assert!(
-        generator.contains("there is no generator \"lubin\"; choose one of seed-lab, seed-lab-v01, k8s-lab,"),
+        generator.contains("unknown generator \"lubin\"; choose one of seed-lab, seed-lab-v01, k8s-lab,"),
         "{generator}"
     );
 }
@@ -126,7 +126,7 @@ fn a_run_waits_for_the_answer_to_its_last_request() {
     }
     let lost = r#"{"at": "5 s", "do": {"crash_replica": "A"}}, {"at": "7 s", "do": {"set_backfill": false}}"#;
     let said = led_by_a("no-answer", r#""replicas": 1"#, lost, &[]);
-    assert!(said.code == 5 && said.err.contains("the operator has no answer"), "{}", said.err);
+    assert!(said.code == 5 && said.err.contains("an operator request is still unanswered"), "{}", said.err);
 }
 
 #[test]
@@ -153,8 +153,12 @@ const ONE_JOB: &str =
 fn events_name_no_user_where_a_job_has_none() {
     let said =
         led_by_a("no-user", ONE_JOB, r#"{"at": "5 s", "do": "make_storage_read_only"}"#, &["--events"]);
-    assert!(said.out.contains("00:00:05.000  You made the storage read-only.\n"), "{}", said.out);
-    assert!(said.out.contains("A job was refused"), "{}", said.out);
+    assert!(
+        said.out.contains("00:00:05.000  You made the controller's state directory read-only.\n"),
+        "{}",
+        said.out
+    );
+    assert!(said.out.contains("A job was rejected"), "{}", said.out);
 }
 
 #[test]
@@ -162,7 +166,11 @@ fn events_do_not_say_that_a_running_lease_has_ended() {
     let interventions = r#"{"at": "15 s", "do": {"break_rule": "requeue_waits_for_the_lease"}},
         {"at": "20 s", "do": {"partition": ["n0"]}}"#;
     let said = led_by_a("early-requeue", ONE_JOB, interventions, &["--events", "--until", "60"]);
-    assert!(!said.out.contains("lease of n1") && said.out.matches("declared").count() == 2, "{}", said.out);
+    assert!(
+        !said.out.contains("lease of n1") && said.out.matches("leader marked").count() == 2,
+        "{}",
+        said.out
+    );
 }
 
 #[test]

@@ -95,40 +95,43 @@ fn what_can_not_be_meant_is_refused_with_its_place() {
     for (site, sentence) in [
         (
             kept(20_000_000, 10_000_000, json!([0])),
-            "sites-refused.json: reservations, entry 1 (\"r\"): it ends at 10 s and begins at 20 s; \"end\" has to be after \"start\"",
+            "sites-refused.json: reservations, entry 1 (\"r\"): it ends at 10 s but starts at 20 s; \"end\" must be after \"start\"",
         ),
-        (kept(0, 1, json!([0, 4])), "entry 1 (\"r\"): there is no node 4; the fleet has nodes 0 to 3"),
+        (kept(0, 1, json!([0, 4])), "entry 1 (\"r\"): node 4 does not exist; the cluster has nodes 0 to 3"),
         (kept(0, 1, json!([])), "it has no nodes"),
         (
             json!({"partitions": [{"name": "p"}, {"name": "q"}, {"name": "p"}]}),
-            "partitions, entry 3 (\"p\"): entry 1 has the same name; give each its own",
+            "partitions, entry 3 (\"p\"): entry 1 has the same name; names must be unique",
         ),
         (
             json!({"partitions": [{"name": "p", "nodes": [9]}]}),
-            "partitions, entry 1 (\"p\"): there is no node 9",
+            "partitions, entry 1 (\"p\"): node 9 does not exist",
         ),
         (
             json!({"partitions": [{"name": "p", "default": true}, {"name": "q", "default": true}]}),
-            "partitions, entry 2 (\"q\"): entry 1 is the default, too",
+            "partitions, entry 2 (\"q\"): entry 1 is also the default",
         ),
         (
             json!({"partitions": [{"name": "p", "max_time": 1, "default_time": 2}]}),
-            "its default_time is longer than its max_time",
+            "default_time is longer than max_time",
         ),
         (json!({"qos": [{"name": "a"}, {"name": "a"}]}), "qos, entry 2 (\"a\"): entry 1 has the same name"),
-        (json!({"qos": [{}]}), "qos, entry 1 (\"\"): it has no name"),
-        (json!({"qos": [{"name": "a", "preempt": ["b"]}]}), "it preempts \"b\", which is not among qos"),
+        (json!({"qos": [{}]}), "qos, entry 1 (\"\"): the name is missing"),
+        (
+            json!({"qos": [{"name": "a", "preempt": ["b"]}]}),
+            "it preempts \"b\", which is not listed under qos",
+        ),
         (
             json!({"associations": [{"account": "a", "parent": "b"}]}),
-            "associations, entry 1 (\"a\"): its parent \"b\" is not among associations",
+            "associations, entry 1 (\"a\"): its parent \"b\" is not listed under associations",
         ),
         (
             json!({"associations": [{"account": "a", "parent": "b"}, {"account": "b", "parent": "a"}]}),
-            "associations, entry 1 (\"a\"): it is above itself",
+            "associations, entry 1 (\"a\"): the account is its own ancestor",
         ),
         (
             json!({"associations": [{"account": "a"}, {"account": "a", "user": "u", "parent": "a"}]}),
-            "associations, entry 2 (\"u in a\"): only accounts have a parent",
+            "associations, entry 2 (\"u in a\"): only accounts can have a parent",
         ),
         (
             json!({"associations": [{"account": "a", "user": "u"}, {"account": "a", "user": "u"}]}),

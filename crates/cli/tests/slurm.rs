@@ -102,9 +102,9 @@ fn a_clusters_own_configuration() {
         (&16.into(), &128.into(), &32.into())
     );
     for line in [
-        "lab.conf, line 5: SelectTypeParameters=CR_Core doesn't count memory: jobs get as much as they ask for.\n",
-        "lab.conf, line 6: there is no scheduler parameter \"bf_wndow\"; check its spelling in slurm.conf(5).\n",
-        "lab.conf, line 15: OverTimeLimit is not modelled; the real schedule may differ.\n",
+        "lab.conf, line 5: SelectTypeParameters=CR_Core doesn't track memory, so jobs get as much as they request.\n",
+        "lab.conf, line 6: unknown scheduler parameter \"bf_wndow\"; check its spelling in slurm.conf(5).\n",
+        "lab.conf, line 15: OverTimeLimit is not modeled, so the real schedule may differ.\n",
         "lab.conf, line 2: of no concern to a schedule, with their lines: SlurmctldHost (2).\n",
     ] {
         assert!(said.err.contains(line), "{line}: {}", said.err);
@@ -170,11 +170,7 @@ fn a_site_of_ones_own() {
     assert_ne!(figures["preemptions"], all["preemptions"], "here q500 may preempt nobody");
     let circle = args(&file("circle.json", &site.replace("\"priority\": 0}", "\"preempt\": [\"q1000\"]}")));
     assert_eq!(circle.code, 3);
-    assert!(
-        circle.err.contains("circle.json: the preempt lists of qualities of service form a loop"),
-        "{}",
-        circle.err
-    );
+    assert!(circle.err.contains("circle.json: the QOS preempt lists form a loop"), "{}", circle.err);
 }
 
 #[test]
@@ -186,11 +182,11 @@ fn mistakes_in_a_configuration_have_their_line() {
         said.err
     };
     for (text, expected) in [
-        ("PriorityMaxAge=soon", "error: wrong.conf, line 2: PriorityMaxAge is a length of time,"),
-        ("PriorityType=priority/fancy", "error: wrong.conf, line 2: PriorityType is priority/basic or"),
-        ("PreemptMode=SUSPEND,CANCEL", "error: wrong.conf, line 2: PreemptMode is one of"),
+        ("PriorityMaxAge=soon", "error: wrong.conf, line 2: PriorityMaxAge must be a duration such as"),
+        ("PriorityType=priority/fancy", "error: wrong.conf, line 2: PriorityType must be priority/basic or"),
+        ("PreemptMode=SUSPEND,CANCEL", "error: wrong.conf, line 2: PreemptMode must be one of"),
         ("PreemptType=preempt/qos", "error: wrong.conf: preempt/qos needs a PreemptMode other than OFF"),
-        ("NodeName=n1 CPUs=4", "error: wrong.conf, line 2: there is a node n1 already"),
+        ("NodeName=n1 CPUs=4", "error: wrong.conf, line 2: node n1 is already defined"),
         ("Include gone.conf", "error: wrong.conf, line 2: can't include gone.conf: "),
         ("what is this", "error: wrong.conf, line 2: expected Key=value, found \"what is this\""),
     ] {
@@ -224,8 +220,7 @@ fn the_files_beside_a_configuration_are_read() {
     assert_eq!(page["fleet"]["classes"][0]["gpu_model"], "h100");
     let replay = ["replay", "--generate", "poisson:9:1", "--slurm-conf", &conf];
     let said = switchyard(&replay);
-    let drained =
-        "gres.conf, line 2: n4: 1 GPU, but 2 in slurm.conf, line 2, which count; Slurm drains such nodes.\n";
+    let drained = "gres.conf, line 2: n4: 1 GPU, but 2 in slurm.conf, line 2, which takes precedence (Slurm would drain these nodes).\n";
     assert!(said.code == 0 && said.err.contains(drained), "{}", said.err);
 
     // Others can be named; a mistake in them is told with its place.
@@ -233,7 +228,7 @@ fn the_files_beside_a_configuration_are_read() {
     let said = switchyard(&[&replay[..], &["--topology-conf", &other]].concat());
     assert_eq!(
         (said.code, said.err.lines().next_back().unwrap()),
-        (3, "error: other.conf, line 2: there is no switch b; add it, or correct the name")
+        (3, "error: other.conf, line 2: switch b is not defined; add it or correct the name")
     );
     let alone = |name: &str| figures(&["inspect", folder.join(name).to_str().unwrap()]);
     assert_eq!(
@@ -256,7 +251,7 @@ fn unknown_priorities_of_qualities_of_service_are_said() {
     let jobs = file("qos.csv", "submit,runtime,cpus,qos\n0,9,8,high\n0,9,8,low\n");
     let site = file("qos.json", r#"{"qos":[{"name":"high","priority":9},{"name":"low"}]}"#);
     let replay = ["replay", &jobs, "--slurm-conf", &conf];
-    let note = "unknown and count as 0: high, low; give them with --site.";
+    let note = "unknown and treated as 0: high, low; set them with --site.";
     let compare = ["compare", &jobs, "--slurm-conf", &conf, "--policies", "slurm-conf,fcfs"];
     for args in [&replay[..], &compare] {
         assert!(switchyard(args).err.contains(note), "{}", switchyard(args).err);
@@ -284,7 +279,7 @@ fn jobs_of_a_dump_keep_what_they_asked_of_their_nodes() {
     assert_eq!((&there["max_wait_s"], &there["never_started"]), (&3600.0.into(), &0.into()), "{there}");
     let elsewhere =
         switchyard(&["replay", &jobs, "--nodes", "4", "--cpus", "8", "--gpus", "2", "--policy", "easy"]);
-    let said = "4 jobs: wants a model of GPU that these machines don't have; any will do (first: job 1, \"h100\").\n";
+    let said = "4 jobs: requested GPU model is not in this cluster; any model is allowed (first: job 1, \"h100\").\n";
     assert!(elsewhere.code == 0 && elsewhere.err.contains(said), "{}", elsewhere.err);
     assert!(!elsewhere.err.contains("never started"), "{}", elsewhere.err);
 }

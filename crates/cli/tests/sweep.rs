@@ -80,7 +80,10 @@ fn an_interrupted_sweep_goes_on_and_ends_with_the_same_bytes() {
     std::fs::write(&path, left).unwrap();
     let (again, said) = into(&path, &[]);
     assert_eq!(again, whole);
-    assert!(said.contains("sweep_torn.csv, line 5: a torn row is made anew."), "{said}");
+    assert!(
+        said.contains("sweep_torn.csv, line 5: the row is incomplete, so its run will be repeated."),
+        "{said}"
+    );
     assert!(said.contains("sweep_torn.csv: 12 runs, 3 of them kept."), "{said}");
     // Torn within the line of columns, or not even begun.
     for left in [&lines[0][..20], ""] {
@@ -113,11 +116,11 @@ fn a_file_of_another_sweep_is_refused_and_left_alone() {
     let mut other = SWEEP.to_vec();
     other[4] = "0..3";
     assert!(said(&other, 4).contains(
-        "is not the table of this sweep: its rows are of a sweep with other files, options, values or seeds"
+        "does not belong to this sweep: its rows come from a sweep with different files, options, values or seeds"
     ));
     // As many runs, but of other jobs, under another rule, with another parameter.
     other[4] = "1..3";
-    assert!(said(&other, 4).contains("its rows are of a sweep with other files"));
+    assert!(said(&other, 4).contains("its rows come from a sweep with different files"));
     for more in [
         ["--overrun", "extend"],
         ["--param", "bf_interval=60"],
@@ -125,11 +128,11 @@ fn a_file_of_another_sweep_is_refused_and_left_alone() {
         ["--slowdown", "classical"],
     ] {
         let more = [&SWEEP[..], &more, if more[0] == "--nodes" { &["--cpus", "8"] } else { &[] }].concat();
-        assert!(said(&more, 4).contains("its rows are of a sweep with other files"), "{more:?}");
+        assert!(said(&more, 4).contains("its rows come from a sweep with different files"), "{more:?}");
     }
     other = SWEEP.to_vec();
     other[8] = "bf_interval=30,60";
-    assert!(said(&other, 4).contains("it has a column \"bf_window\" that this sweep hasn't"));
+    assert!(said(&other, 4).contains("it has an unexpected column \"bf_window\""));
     other = SWEEP.to_vec();
     other.push("--metrics");
     assert!(said(&other, 4).contains("it has no column \"metric_jobs\""));
@@ -164,7 +167,7 @@ fn a_trace_that_has_changed_is_another_sweep() {
     assert!(again.err.ends_with("1 run, 1 of them kept.\n"), "{}", again.err);
     let changed = sweep(&trace(51));
     assert_eq!(changed.code, 4);
-    assert!(changed.err.contains("is not the table of this sweep"), "{}", changed.err);
+    assert!(changed.err.contains("does not belong to this sweep"), "{}", changed.err);
 }
 
 #[test]
@@ -245,26 +248,24 @@ fn mistakes_are_answered_before_anything_runs() {
     };
     assert!(
         said(&[])
-            .contains("no policy is given; add --policy NAME, --vary policy=NAME,... or --slurm-conf FILE")
+            .contains("no policy specified; add --policy NAME, --vary policy=NAME,... or --slurm-conf FILE")
     );
     let twice = ["--policy", "slurm", "--vary", "bf_window=1,2", "--vary", "BF_WINDOW=3"];
-    assert!(said(&twice).contains("BF_WINDOW is varied twice; put all its values into one --vary"));
+    assert!(said(&twice).contains("BF_WINDOW is varied twice; list all its values in one --vary"));
     let both = ["--policy", "slurm", "--vary", "bf_window=1,2", "--param", "bf_window=3"];
-    assert!(said(&both).contains("bf_window is both varied and set by --param; leave one of them out"));
+    assert!(said(&both).contains("bf_window is set by both --vary and --param; remove one of them"));
     assert!(
         said(&["--policy", "easy", "--vary", "policy=fcfs"])
-            .contains("policy is both varied and set by --policy")
+            .contains("policy is set by both --vary and --policy")
     );
-    assert!(
-        said(&["--policy", "easy", "--vary", "bf_window=60"]).contains("which the policy easy doesn't have")
-    );
+    assert!(said(&["--policy", "easy", "--vary", "bf_window=60"]).contains("which policy easy does not use"));
     assert!(
         said(&["--policy", "slurm", "--vary", "bf_windw=60"]).contains("there is no parameter \"bf_windw\"")
     );
-    assert!(said(&["--policy", "slurm", "--vary", "load=0"]).contains("a load is a factor"));
+    assert!(said(&["--policy", "slurm", "--vary", "load=0"]).contains("the load must be a factor"));
     assert!(said(&["--policy", "slurm", "--vary", "seed=0..9"]).contains("--seeds 0..9"));
     assert!(
         said(&["--policy", "slurm", "--shard", "0/2"])
-            .contains("shards are counted from 1: choose 1/2 to 2/2")
+            .contains("shards are numbered from 1: expected 1/2 to 2/2")
     );
 }

@@ -83,7 +83,7 @@ impl Case {
             .cluster_state()
             .job(long.id)
             .and_then(|job| world.fleet().node(job.placement.nodes().nth(place)?));
-        let node = node.ok_or("its long job does not start with this seed; take another")?;
+        let node = node.ok_or("its long-running job does not start with this seed; try another seed")?;
         let target = Target {
             job: long.id,
             user: Arc::clone(&long.user),

@@ -65,7 +65,7 @@ impl Catalogue {
         let new = Incident::read(bytes).map_err(|problem| format!("{file}: {problem}"))?;
         if let Some(other) = self.0.iter().find(|other| other.id == new.id || other.canary == new.canary) {
             return Err(format!(
-                "{file}: it has the id or the canary of {} ({}); give it its own",
+                "{file}: its id or canary is already used by {} ({}); both must be unique",
                 other.id, other.title
             ));
         }
@@ -94,7 +94,7 @@ impl Catalogue {
     pub fn case(&self, ticket: Ticket) -> Result<Case, String> {
         let missing = || {
             format!(
-                "there is no incident {ticket} here; its number is mistyped, or it comes from another folder of incidents"
+                "incident {ticket} not found; the number is mistyped, or it comes from a different set of incidents"
             )
         };
         Case::new(self.find(ticket).ok_or_else(missing)?, ticket.seed)

@@ -65,7 +65,7 @@ impl FromStr for Component {
         ROWS.iter()
             .find(|row| row.1 == word)
             .map(|row| row.0)
-            .ok_or_else(|| format!("\"{word}\" is no component; choose one of {}", all()))
+            .ok_or_else(|| format!("unknown component \"{word}\"; choose one of {}", all()))
     }
 }
 
@@ -102,7 +102,10 @@ impl TryFrom<String> for Action {
             .split_once(':')
             .and_then(|(verb, rest)| Some((VERBS.iter().position(|one| *one == verb)?, rest)));
         let (verb, rest) = known.ok_or_else(|| {
-            format!("\"{text}\" is no action; write VERB:COMPONENT with one of {}", VERBS.join(", "))
+            format!(
+                "invalid action \"{text}\"; expected VERB:COMPONENT, where VERB is one of {}",
+                VERBS.join(", ")
+            )
         })?;
         Ok(Action { verb, component: rest.parse()? })
     }

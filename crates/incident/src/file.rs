@@ -196,13 +196,13 @@ impl Incident {
     /// With the place of the first mistake, or the rule that it breaks.
     pub fn read(bytes: &[u8]) -> Result<Incident, String> {
         if bytes.len() > MOST_BYTES {
-            return Err(format!("an incident has at most {} KiB", MOST_BYTES / 1024));
+            return Err(format!("an incident file must be at most {} KiB", MOST_BYTES / 1024));
         }
         let text = text_of("the file", bytes).map_err(|error| error.to_string())?;
         let incident = Incident::parse(&plain_json(&text), &Target::example())?;
         if incident.version != VERSION {
             return Err(format!(
-                "the incident's version is {}; this program reads version {VERSION}",
+                "the incident file has version {}, but this program only reads version {VERSION}",
                 incident.version
             ));
         }
@@ -212,7 +212,7 @@ impl Incident {
             names.find(|name| !matches!(*name, "" | "node" | "gpu" | "job" | "user" | "account" | "print"))
         {
             return Err(format!(
-                "{{{name}}} is no placeholder; there are {{node}}, {{gpu}}, {{job}}, {{user}} and {{account}}"
+                "unknown placeholder {{{name}}}; use {{node}}, {{gpu}}, {{job}}, {{user}} or {{account}}"
             ));
         }
         rules::check(&incident).map(|()| incident)

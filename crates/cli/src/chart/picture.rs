@@ -58,7 +58,7 @@ fn png(svg: &str) -> Result<Vec<u8>, Failed> {
     let tree = usvg::Tree::from_str(svg, &options)?;
     let (width, height) = tree.size().to_int_size().dimensions();
     let pixels = Pixmap::new(width * u32::from(SCALE), height * u32::from(SCALE));
-    let mut pixels = pixels.ok_or("the picture is too large for PNG; give it a name that ends in .svg")?;
+    let mut pixels = pixels.ok_or("the chart is too large for PNG; use a .svg file name")?;
     let scale = Transform::from_scale(SCALE.into(), SCALE.into());
     resvg::render(&tree, scale, &mut pixels.as_mut());
     Ok(pixels.encode_png()?)

@@ -152,7 +152,7 @@ fn sabotage(rules: &[Sabotage], args: &CheckArgs, threads: usize) -> Result<Exit
     let missed = all.iter().filter(|noticed| noticed.seeds.is_none()).count();
     if missed > 0 {
         show::say(&format!(
-            "{missed} of {} broken rules went unnoticed in {} seeds.",
+            "{missed} of {} disabled rules went undetected in {} seeds.",
             all.len(),
             args.seeds()
         ));
@@ -164,10 +164,10 @@ fn sabotage(rules: &[Sabotage], args: &CheckArgs, threads: usize) -> Result<Exit
 fn row(noticed: &Noticed) -> String {
     let Noticed { rule, with, invariant, seeds, interventions } = noticed;
     let outcome = match (seeds, interventions) {
-        (Some(seeds), Some(deeds)) => format!("{seeds:>6} seeds {deeds:>3} deeds"),
-        _ => "unnoticed".to_owned(),
+        (Some(seeds), Some(interventions)) => format!("{seeds:>6} seeds {interventions:>3} interventions"),
+        _ => "undetected".to_owned(),
     };
-    let with = with.map_or(String::new(), |with| format!("  ({with} is broken too)"));
+    let with = with.map_or(String::new(), |with| format!("  ({with} is also disabled)"));
     format!("{rule:<28} {invariant:<20} {outcome}{with}")
 }
 

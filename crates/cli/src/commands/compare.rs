@@ -119,7 +119,7 @@ fn say_never_started(experiment: &Experiment<'_>, cells: &[Cell], trials: &[Vec<
             let name = &cell.policy.name;
             let jobs = if all == 1 { "1 job".to_owned() } else { format!("{all} jobs") };
             show::say(&format!(
-                "{name}: {jobs} never started, which its figures leave out; the first, with {replicate}, {}",
+                "{name}: {jobs} never started. Such jobs are excluded from its metrics. The first is in {replicate}: {}",
                 trial.never.as_deref().unwrap_or_default()
             ));
         }

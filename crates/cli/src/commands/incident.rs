@@ -33,9 +33,7 @@ fn show_one(args: &ShowArgs) -> Result<String, Failure> {
 
 fn benchmark(args: &RunArgs) -> Result<String, Failure> {
     if args.abstain_below.is_some() && args.config != Config::E {
-        return Err(Failure::Question(
-            "--abstain-below belongs to --config E; add that, or leave it out".to_owned(),
-        ));
+        return Err(Failure::Question("--abstain-below requires --config E".to_owned()));
     }
     if args.output.as_ref().is_some_and(|path| path.as_os_str() == "-") {
         return Err(Failure::OnlyFiles { option: "--output" });
@@ -84,7 +82,7 @@ fn check(args: &SetArgs) -> Result<Exit, Failure> {
     let (catalogue, mut exit) = (incident::catalogue(&args.folder)?, Exit::Ok);
     for incident in incident::chosen(&catalogue, args)? {
         let mut line = format!(
-            "{}: holds with {}",
+            "{}: passed with {}",
             incident.id,
             switchyard_experiment::text::counted(args.seeds, "seed")
         );

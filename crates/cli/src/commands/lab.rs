@@ -36,13 +36,13 @@ pub(crate) fn run(args: &LabArgs) -> Result<Exit, Failure> {
         .filter(|name| ["json", "yaml", "wide"].contains(name))
     {
         return Err(Failure::Question(format!(
-            "-o names a file for the table of runs, as in -o runs.csv, and no form like {form}; for JSON give --json"
+            "-o takes a file name, such as runs.csv, not a format such as {form}; use --json for JSON output"
         )));
     }
     let (name, text) = match input::read(args)? {
         Input::Lesson(name, _) if args.json || args.html.is_some() => {
             return Err(Failure::Question(format!(
-                "{name} is a lab file; give it without --json and --html"
+                "{name} is a lab file, which can't be used with --json or --html"
             )));
         }
         Input::Lesson(name, bytes) => return lesson::run(&args.lesson, &name, &bytes),
@@ -70,7 +70,7 @@ pub(crate) fn run(args: &LabArgs) -> Result<Exit, Failure> {
     let results = rows::results(&name, &text)?;
     if !results.has_started_jobs() {
         show::say(
-            "No job could run: none fits these nodes. Look at their GPUs, taints and labels, or give another --fleet.",
+            "No job could run, because none fits on these nodes. Check their GPUs, taints and labels, or use a different --fleet.",
         );
         return Ok(Exit::NoProgress);
     }
@@ -88,7 +88,7 @@ fn light_load(trace: &PodTrace) -> Option<String> {
     let work: f64 = trace.jobs.iter().map(|job| gpus(job) * job.duration.as_secs_f64()).sum();
     let most = 100.0 * work / (f64::from(trace.fleet.capacity().gpus) * end.as_secs_f64());
     (most < LIGHT_LOAD_PERCENT).then(|| {
-        format!("Even if no job waited, utilisation would be {most:.1} %. So it, the makespan and fragmentation say little; compare the waits, or cut off old jobs with --last-days.")
+        format!("Even with no waiting, utilization would be only {most:.1}%, so utilization, makespan and fragmentation say little about the scheduler. Compare wait times instead, or drop old jobs with --last-days.")
     })
 }
 
@@ -108,15 +108,12 @@ fn configurations(args: &LabArgs, scheduler: &str) -> Result<(Vec<Configuration>
     for name in names {
         let next = Configuration::parse(name, own).map_err(Failure::Question)?;
         if all.iter().any(|other| other.name == next.name) {
-            return Err(Failure::Question(format!(
-                "{} is named twice in --configs; name it once",
-                next.name
-            )));
+            return Err(Failure::Question(format!("{} appears twice in --configs", next.name)));
         }
         all.push(next);
     }
     if own.is_some() && !all.iter().any(|one| one.name.starts_with(OWN)) {
-        return Err(Failure::Question(format!("--scheduler-config runs as {OWN}; add that to --configs")));
+        return Err(Failure::Question(format!("--scheduler-config is run as {OWN}; add {OWN} to --configs")));
     }
     Ok((all, notes))
 }
@@ -136,10 +133,10 @@ fn table_of(args: &LabArgs, trace: &PodTrace, configurations: &[Configuration]) 
     let mut store = kept.map(|path| Store::open(path, &expected)).transpose()?;
     interrupt::announce(match kept {
         Some(path) => format!(
-            "Interrupted: what is done is in {}; give the same command again, and it goes on there.",
+            "Interrupted. Completed runs are saved in {}; run the same command again to resume.",
             path.display()
         ),
-        None => "Interrupted: nothing is kept; with --output FILE.csv a comparison goes on where it stopped."
+        None => "Interrupted. No results were saved; use --output FILE.csv to make a comparison resumable."
             .to_owned(),
     });
     let tasks: Vec<usize> =

@@ -18,8 +18,8 @@ use crate::incident::console::Console;
 use crate::incident::{self, tools};
 use crate::show;
 
-const INSTRUCTIONS: &str = "A simulated Slurm cluster, read-only. Nothing here is a real machine. Begin with overview. \
-    Hosts are ctl (slurmctld), dbd (slurmdbd and its database) and the nodes n01 to n32. A command that times out is evidence too.";
+const INSTRUCTIONS: &str = "This is a simulated, read-only Slurm cluster with no real machines behind it. Start with the overview tool. \
+    The hosts are ctl (slurmctld), dbd (slurmdbd and its database) and the nodes n01 to n32. A command that times out is also evidence.";
 
 struct Server {
     /// One command runs at a time.
@@ -51,6 +51,10 @@ impl ServerHandler for Server {
         request: CallToolRequestParams,
         _: RequestContext<RoleServer>,
     ) -> Result<CallToolResponse, ErrorData> {
+        // The protocol reports an unknown tool as a JSON-RPC error. `isError` is for a tool that ran and failed.
+        if tools::all().iter().all(|tool| tool.name != request.name) {
+            return Err(ErrorData::invalid_params(tools::unknown(&request.name), None));
+        }
         let mut console = self.console.lock().unwrap_or_else(PoisonError::into_inner);
         let call = (&*request.name, &request.arguments.unwrap_or_default());
         Ok(match tools::call(&mut console, self.report.as_deref(), call, self.began.elapsed()) {
@@ -75,7 +79,7 @@ pub(crate) fn run(args: &McpArgs) -> Result<Exit, Failure> {
     };
     let server = Server { console: Mutex::new(Console::new(world)), report, began: Instant::now() };
     show::say(
-        "Serving a simulated cluster by MCP on standard input and output. An MCP client starts this command.",
+        "Serving a simulated cluster over MCP on standard input and output. This command is meant to be started by an MCP client.",
     );
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build()?;
     let served = runtime.block_on(async {
@@ -84,7 +88,7 @@ pub(crate) fn run(args: &McpArgs) -> Result<Exit, Failure> {
     });
     // Its reader of standard input would wait for another line.
     runtime.shutdown_background();
-    served.map(|_| Exit::Ok).map_err(|problem| {
-        Failure::Incident(format!("no MCP client has spoken on standard input: {problem}"))
-    })
+    served
+        .map(|_| Exit::Ok)
+        .map_err(|problem| Failure::Incident(format!("no MCP client connected on standard input: {problem}")))
 }

@@ -32,7 +32,7 @@ pub(crate) fn run(args: &MergeArgs) -> Result<Exit, Failure> {
     for path in &args.shards {
         let bytes = open::bytes_of(path)?;
         let text = String::from_utf8(bytes)
-            .map_err(|_| TableError::NoShard { path: path.clone(), problem: "it is no text" })?;
+            .map_err(|_| TableError::NoShard { path: path.clone(), problem: "it is not a text file" })?;
         merged.take(path, &text)?;
     }
     merged.check()?;
@@ -53,13 +53,13 @@ impl Merged {
         let no_shard = |problem| TableError::NoShard { path: path.to_owned(), problem };
         let (lines, torn) = table::complete(text);
         let Some((header, rows)) = lines.split_first() else {
-            return Err(no_shard("it has no line of columns"));
+            return Err(no_shard("it has no header row"));
         };
         if !header.starts_with(&format!("{},", table::KEY.join(","))) {
-            return Err(no_shard("it doesn't begin with the columns experiment, run and runs"));
+            return Err(no_shard("its first columns are not experiment, run and runs"));
         }
         let Some(columns) = header.strip_suffix(&format!(",{}", table::SHARD)) else {
-            return Err(no_shard("it is a whole table, without the column shard"));
+            return Err(no_shard("it has no shard column, so it is already a complete table"));
         };
         let (first, known) = self.first.get_or_insert_with(|| (path.to_owned(), columns.to_owned()));
         if known != columns {
@@ -70,7 +70,11 @@ impl Merged {
             self.row(path, index + 2, row, width)?;
         }
         let complete = torn.is_empty();
-        if complete { Ok(()) } else { Err(row_problem(path, lines.len() + 1, "the row is torn".to_owned())) }
+        if complete {
+            Ok(())
+        } else {
+            Err(row_problem(path, lines.len() + 1, "the row is incomplete".to_owned()))
+        }
     }
 
     fn row(&mut self, path: &Path, line: usize, row: &str, width: usize) -> Result<(), TableError> {
@@ -81,7 +85,7 @@ impl Merged {
         }
         let shard: Option<Shard> = fields.last().and_then(|shard| shard.parse().ok());
         let (Some(key), Some(shard)) = (Key::of(&fields), shard) else {
-            return Err(row_problem(path, line, "this is no row of a shard".to_owned()));
+            return Err(row_problem(path, line, "this row does not belong to a shard".to_owned()));
         };
         if !shard.holds(key.run) {
             let problem = format!("run {} is not in shard {shard}", key.run);
@@ -113,7 +117,7 @@ impl Merged {
                 let shards: BTreeSet<Shard> = missing.iter().map(|&run| Shard::of_run(run, of)).collect();
                 list("shard", "shards", &shards.iter().map(ToString::to_string).collect::<Vec<_>>())
             }
-            (0, _) => "there is no row in any of the files".to_owned(),
+            (0, _) => "none of the files has any rows".to_owned(),
             _ => list("run", "runs", &missing.iter().map(ToString::to_string).collect::<Vec<_>>()),
         };
         Err(TableError::Missing { missing: missing.len(), runs, which })
@@ -121,7 +125,7 @@ impl Merged {
 }
 
 fn row_problem(path: &Path, line: usize, problem: String) -> TableError {
-    let remedy = "run this shard again with the same output file";
+    let remedy = "rerun this shard with the same output file";
     TableError::Row { path: path.to_owned(), line, problem, remedy }
 }
 

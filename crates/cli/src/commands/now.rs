@@ -14,7 +14,7 @@ use crate::args_now::NowArgs;
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::show::{self, now_json, now_page, progress::Bar};
-use crate::{conf, open};
+use crate::{builtin, conf, open};
 
 /// So many jobs are listed without `--all`.
 const LISTED: usize = 20;
@@ -49,14 +49,18 @@ pub(crate) fn run(args: &NowArgs) -> Result<Exit, Failure> {
 }
 
 fn read(args: &NowArgs) -> Result<LiveCluster, Failure> {
-    if args.files.is_empty() && std::io::stdin().is_terminal() {
-        let remedy = "give a snapshot; `switchyard now --script` prints the script that writes one";
+    if args.files.is_empty() && !args.example && std::io::stdin().is_terminal() {
+        let remedy = "no snapshot given; use --example to try the built-in one, or --script to print a script that takes one";
         return Err(Failure::Question(remedy.to_owned()));
     }
     let piped = [PathBuf::from("-")];
     let mut files = Vec::new();
-    for path in if args.files.is_empty() { &piped[..] } else { &args.files } {
-        files.push((open::name_of(path), open::bytes_of(path)?));
+    if args.example {
+        files.push((builtin::SNAPSHOT.name.to_owned(), builtin::SNAPSHOT.text.into()));
+    } else {
+        for path in if args.files.is_empty() { &piped[..] } else { &args.files } {
+            files.push((open::name_of(path), open::bytes_of(path)?));
+        }
     }
     let mut given = SiteFiles::default();
     if let Some(path) = args.slurm.slurm_conf.as_ref().or_else(|| take_conf(&args.files, &mut files)) {
@@ -103,12 +107,15 @@ fn take_conf<'a>(paths: &'a [PathBuf], files: &mut Vec<(String, Vec<u8>)>) -> Op
 
 fn question(args: &NowArgs, live: &LiveCluster) -> Result<Question, String> {
     if let Some(id) = args.job.as_ref().filter(|id| live.find(id).is_empty()) {
-        return Err(format!("there is no job {id} in {}; give an id as squeue shows it", live.name));
+        return Err(format!("job {id} not found in {}; use the ID that squeue shows", live.name));
     }
     if let Some(user) =
         args.user.as_ref().filter(|user| live.jobs.iter().all(|job| *job.spec.user != ***user))
     {
-        return Err(format!("there is no job of user {user} in {}; --all lists who waits", live.name));
+        return Err(format!(
+            "no jobs found for user {user} in {}; use --all to list every pending job",
+            live.name
+        ));
     }
     let what_ifs = args.what_if.cases();
     for change in what_ifs.iter().flatten() {

@@ -64,8 +64,8 @@ fn say_not_scheduled(setting: &Setting, run: &PodRun) {
     });
     let Some((pod, reason)) = refused.next() else { return };
     let pods = match 1 + refused.count() {
-        1 => "1 pod was not scheduled".to_owned(),
-        count => format!("{count} pods were not scheduled, the first"),
+        1 => "1 pod was not scheduled:".to_owned(),
+        count => format!("{count} pods were not scheduled, including"),
     };
-    show::say(&format!("{pods}: {pod}: {reason} {}", reason.evidence()));
+    show::say(&format!("{pods} {pod}: {reason} {}", reason.evidence()));
 }

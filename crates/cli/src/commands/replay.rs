@@ -4,19 +4,20 @@ use std::sync::Arc;
 
 use switchyard_experiment::csv;
 use switchyard_model::JobId;
-use switchyard_scheduler::metrics::{Metrics, MetricsOptions};
+use switchyard_scheduler::metrics::{Metrics, MetricsOptions, UsageLedger};
 use switchyard_scheduler::{Progress, Reason, ReplayOptions, Run, Summary, SummaryOptions, UtilisationOf};
 
 use crate::args::ReplayArgs;
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::setting::{Setting, prepare};
-use crate::show::{self, never, pictures, progress::Bar, replay_json, replay_table};
+use crate::show::{self, ledger, never, pictures, progress::Bar, replay_json, replay_table};
 use crate::{output, paths};
 
 /// What is shown.
 pub(crate) struct Figures {
     pub(crate) summary: Summary,
+    pub(crate) ledger: UsageLedger,
     /// Where the fleet has GPUs.
     pub(crate) gpu_utilisation: Option<f64>,
     /// Where they are asked for.
@@ -30,17 +31,20 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let outputs = outputs.map(|(option, path)| (option, path.as_deref()));
     paths::check(&paths::read_by(&args.input, &args.machine), &outputs)?;
     let setting = prepare(&args.input, &args.machine, &args.policy)?;
-    let run = replay(args, &setting)?;
+    let (run, usage) = replay(args, &setting)?;
     say_never_started(&run);
+    if let Some(warning) = ledger::warning(&setting.workload.name, &usage.cut_off, &setting.fleet) {
+        show::say(&warning);
+    }
     if !run.spans.is_empty() {
         if let Some(path) = &args.starts {
             output::write(path, |out| csv::starts(out, setting.workload.origin, &run))?;
         }
         pictures::write(args, &setting, &run)?;
     } else if outputs.iter().any(|(_, path)| path.is_some()) {
-        show::say("No job ran, so no file is written.");
+        show::say("No job ran, so no files were written.");
     }
-    let figures = figures(args, &setting, &run);
+    let figures = figures(args, &setting, &run, usage);
     let page = if args.json {
         replay_json::page(args, &setting, &figures)
     } else {
@@ -50,7 +54,7 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     Ok(if run.spans.is_empty() { Exit::NoProgress } else { Exit::Ok })
 }
 
-fn replay(args: &ReplayArgs, setting: &Setting) -> Result<Run, Failure> {
+fn replay(args: &ReplayArgs, setting: &Setting) -> Result<(Run, UsageLedger), Failure> {
     let bar = Bar::new("jobs started", setting.workload.jobs.len() as u64);
     let mut tell = |progress: Progress| bar.at(progress.started as u64);
     let options = ReplayOptions {
@@ -60,12 +64,13 @@ fn replay(args: &ReplayArgs, setting: &Setting) -> Result<Run, Failure> {
         progress: Some(&mut tell),
     };
     let Setting { fleet, workload, policy, .. } = setting;
-    let run = switchyard_scheduler::replay(Arc::clone(fleet), &workload.jobs, policy, options)?;
+    let replayed =
+        switchyard_scheduler::replay_with_ledger(Arc::clone(fleet), &workload.jobs, policy, options)?;
     bar.clear();
-    Ok(run)
+    Ok(replayed)
 }
 
-fn figures(args: &ReplayArgs, setting: &Setting, run: &Run) -> Figures {
+fn figures(args: &ReplayArgs, setting: &Setting, run: &Run, ledger: UsageLedger) -> Figures {
     let slowdown = args.figures.slowdown.rule(args.input.generate.as_ref());
     let summary = |utilisation| Summary::of(run, SummaryOptions { slowdown, utilisation });
     let fleet = &setting.fleet;
@@ -75,6 +80,7 @@ fn figures(args: &ReplayArgs, setting: &Setting, run: &Run) -> Figures {
     };
     Figures {
         summary: summary(UtilisationOf::Cpus),
+        ledger,
         gpu_utilisation: fleet.has_gpus().then(|| summary(UtilisationOf::Gpus).utilisation),
         metrics: args.figures.metrics.then(metrics),
         never_started: run.never_started.clone(),
@@ -85,9 +91,9 @@ fn say_never_started(run: &Run) {
     let Some((job, reason)) = run.never_started.first() else { return };
     let count = run.never_started.len();
     let jobs = if count == 1 {
-        "1 job never started".to_owned()
+        "1 job never started:".to_owned()
     } else {
-        format!("{count} jobs never started, the first")
+        format!("{count} jobs never started, including")
     };
-    show::say(&format!("{jobs}: {}", never::sentence(*job, reason)));
+    show::say(&format!("{jobs} {}", never::sentence(*job, reason)));
 }

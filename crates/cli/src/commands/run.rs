@@ -14,8 +14,8 @@ use crate::args::RunArgs;
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::fleet::described;
-use crate::open;
 use crate::show::{self, events::EventPrinter, progress::Bar, run_page};
+use crate::{builtin, open};
 
 /// Without `--until`, a run ends this long (and the longest time limit) after the last submission at the latest: a job that
 /// fits nowhere would keep it alive for ever.
@@ -26,9 +26,13 @@ const STANDSTILL: SimDuration = SimDuration::from_secs(86_400);
 const STEPS_PER_REPORT: u64 = 10_000;
 
 pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
-    let file = open::name_of(&args.scenario);
-    let text =
-        switchyard_workload::text_of(&open::name_of(&args.scenario), &open::bytes_of(&args.scenario)?)?;
+    let path = args.scenario.as_deref().unwrap_or(Path::new(builtin::SCENARIO.name));
+    let file = open::name_of(path);
+    let text = if args.example {
+        builtin::SCENARIO.text.to_owned()
+    } else {
+        switchyard_workload::text_of(&file, &open::bytes_of(path)?)?
+    };
     let refused = |source| Failure::Scenario { file: file.clone(), source };
     let mut scenario = Scenario::from_json(&text).map_err(refused)?;
     let planned = scenario.last_moment();
@@ -39,7 +43,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         scenario.until = until;
     }
     scenario.seed = args.seed.unwrap_or(scenario.seed);
-    let (trace, environment) = trace_of(&scenario, &args.scenario)?.unzip();
+    let (trace, environment) = trace_of(&scenario, path)?.unzip();
     let environment = environment.flatten();
     let (first, fitted) = match (trace, environment.clone(), &scenario.fleet) {
         (Some(trace), Some(environment), Some(fleet)) => {
@@ -63,15 +67,17 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     };
     let until = args.until.or(scenario.until);
     if until.is_some_and(|until| args.from > Some(until)) {
-        show::say("--from is after the end of the run; give a later --until.");
+        show::say("--from is after the end of the run; use a later --until.");
         return Ok(Exit::Usage);
     }
     let mut world = if args.from.is_some() { begin(&scenario).map_err(refused)? } else { first.clone() };
     let machines = described(world.fleet());
     match &scenario.fleet {
-        None => show::say(&format!("The fleet is derived from the workload: {machines}.")),
+        None => {
+            show::say(&format!("No cluster was specified, so one was sized to fit the workload: {machines}."))
+        }
         Some(_) if matches!(scenario.workload, WorkloadSource::Trace { .. }) => {
-            show::say(&format!("Fitted to {machines}: {fitted}"));
+            show::say(&format!("Scaled to {machines}: {fitted}"));
         }
         Some(_) => {}
     }
@@ -102,7 +108,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         show::result(&(run_page::table(&scenario, &world) + &beside))?;
     }
     for (at, refusal) in world.left_out() {
-        show::say(&format!("{at}: an intervention is left out: {refusal}"));
+        show::say(&format!("{at}: skipped an intervention: {refusal}"));
     }
     let unmet = world.unmet();
     for unmet in &unmet {
@@ -118,8 +124,11 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         let now = world.now();
         let unsubmitted = world.login().asked().any(|op| matches!(op, Op::Submit(_)));
         let jobs_left = unsubmitted || world.counts().pending + world.counts().running > 0;
-        let left = if jobs_left { "jobs are left" } else { "a request of the operator has no answer" };
-        show::say(&format!("Stopped at {now}: {left}, and nothing moves; give --until to run on."));
+        let left =
+            if jobs_left { "some jobs have not finished" } else { "an operator request is still unanswered" };
+        show::say(&format!(
+            "Stopped at {now} because the simulation stalled: {left}. Use --until to keep running."
+        ));
         return Ok(Exit::NoProgress);
     }
     Ok(Exit::Ok)
@@ -133,7 +142,7 @@ fn baseline(
 ) -> Result<Option<BaselineView>, ScenarioError> {
     let (earlier, act) = split_last_act(world.interventions());
     let Some(since) = act.first().map(|first| first.at) else {
-        show::say("There is no baseline: no intervention was carried out in this run.");
+        show::say("There is no baseline, because this run had no interventions.");
         return Ok(None);
     };
     let mut without = begin(&Scenario { interventions: earlier.to_vec(), ..scenario.clone() })?;

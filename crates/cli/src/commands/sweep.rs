@@ -70,7 +70,7 @@ fn experiments<'a>(
     let sizes: BTreeSet<u32> = all.iter().map(|experiment| experiment.fleet.capacity().cpus).collect();
     if let Some(recipe) = follows.filter(|_| sizes.len() > 1) {
         said.say(format!(
-            "{} makes its jobs for the processors of each machine, so the jobs differ; for the same jobs on all, write them to a file with switchyard generate, and sweep that.",
+            "{} sizes its jobs for each cluster, so the jobs differ between runs. To use the same jobs everywhere, save them with `switchyard generate` and sweep that file.",
             recipe.generator
         ));
     }
@@ -99,11 +99,11 @@ fn to_file(args: &SweepArgs, plan: &Plan<'_>, path: &Path) -> Result<(), Failure
     let before = store.len();
     let tasks: Vec<usize> = (0..plan.runs()).filter(|&run| holds(args, run) && !store.has(run)).collect();
     interrupt::announce(format!(
-        "Interrupted: what is done is in {}; give the same command again, and it goes on there.",
+        "Interrupted. Completed runs are saved in {}; run the same command again to resume.",
         path.display()
     ));
     run_all(args, plan, &tasks, |run, row| store.add(run, row))?;
-    let known = if before > 0 { format!(", {before} of them kept") } else { String::new() };
+    let known = if before > 0 { format!(", {before} of them already complete") } else { String::new() };
     let runs = if store.len() == 1 { "1 run".to_owned() } else { format!("{} runs", store.len()) };
     show::say(&format!("{}: {runs}{known}.", path.display()));
     store.finish()
@@ -114,7 +114,7 @@ fn page(args: &SweepArgs, plan: &Plan<'_>) -> Result<String, Failure> {
     let tasks: Vec<usize> = (0..plan.runs()).filter(|&run| holds(args, run)).collect();
     let mut rows = BTreeMap::new();
     interrupt::announce(
-        "Interrupted: nothing is kept; with --output FILE.csv a sweep goes on where it stopped.".to_owned(),
+        "Interrupted. No results were saved; use --output FILE.csv to make a sweep resumable.".to_owned(),
     );
     run_all(args, plan, &tasks, |run, row| {
         rows.insert(run, row);
@@ -151,7 +151,7 @@ fn run_all(
     runs.clear();
     if let Some((run, jobs, first)) = refused {
         show::say(&format!(
-            "Jobs that never started are left out of the figures; the column never_started counts them. Run {run} has {jobs}, the first: {first}"
+            "Jobs that never started are excluded from the metrics and counted in the never_started column. Run {run} has {jobs}, including {first}"
         ));
     }
     Ok(())

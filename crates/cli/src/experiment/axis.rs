@@ -12,14 +12,14 @@ pub(crate) struct Axis {
 impl Axis {
     /// For clap.
     pub(crate) fn parse(text: &str) -> Result<Axis, String> {
-        let wrong = || format!("write KEY=VALUES, for example bf_window=1440,2880; found \"{text}\"");
+        let wrong = || format!("expected KEY=VALUES, such as bf_window=1440,2880, found \"{text}\"");
         let (key, values) = text.split_once('=').ok_or_else(wrong)?;
         let key = key.trim();
         if key.is_empty() || key.contains(char::is_whitespace) || values.trim().is_empty() {
             return Err(wrong());
         }
         if matches!(key.to_ascii_lowercase().as_str(), "seed" | "seeds") {
-            return Err(format!("seeds are given by an option of their own: --seeds {values}"));
+            return Err(format!("seeds have their own option: --seeds {values}"));
         }
         Ok(Axis { key: key.to_owned(), values: list::values(values)? })
     }
@@ -57,7 +57,7 @@ mod tests {
     #[test]
     fn what_is_no_axis_gets_a_sentence() {
         for text in ["bf_window", "=3", "a b=3", "bf_window="] {
-            assert!(Axis::parse(text).unwrap_err().starts_with("write KEY=VALUES"), "{text}");
+            assert!(Axis::parse(text).unwrap_err().starts_with("expected KEY=VALUES"), "{text}");
         }
         assert!(Axis::parse("seed=0..9").unwrap_err().ends_with("--seeds 0..9"));
     }

@@ -4,50 +4,52 @@ use thiserror::Error;
 
 #[derive(Debug, Error)]
 pub(crate) enum ExperimentError {
-    #[error("a trace of {jobs} jobs can't be cut into {slices} slices; choose --slices up to {jobs}")]
+    #[error("can't split {jobs} jobs into {slices} slices; --slices must be at most {jobs}")]
     Slices { slices: u32, jobs: usize },
     #[error(
-        "--seeds is for workloads of --generate; a trace is cut into several by --slices, as in --slices 10"
+        "--seeds requires --generate; to split a trace into several workloads, use --slices, as in --slices 10"
     )]
     SeedsOfTrace,
     #[error(
-        "the machines of all combinations have {nodes} nodes; take fewer or smaller ones, up to {most} in all"
+        "the clusters in this sweep have {nodes} nodes in total, and the limit is {most}; use fewer or smaller clusters"
     )]
     TooManyNodes { nodes: u64, most: u64 },
-    #[error("an argument is not written in UTF-8, which a script can't repeat: {argument}; rename the file")]
+    #[error(
+        "an argument is not valid UTF-8, so it can't be written to a script: {argument}; rename the file"
+    )]
     NotText { argument: String },
     #[error(
-        "an argument has a line break or another control character, which a script can't repeat: {argument:?}; choose another name"
+        "an argument contains a line break or another control character, so it can't be written to a script: {argument:?}; use a different name"
     )]
     ControlCharacter { argument: String },
-    #[error("slurm-conf stands for the settings of a slurm.conf; name the file with --slurm-conf")]
+    #[error("the slurm-conf policy requires --slurm-conf FILE")]
     NoSlurmConf,
     #[error(
-        "in the policy \"{text}\", \"{part}\" is no change; write NAME+KEY=VALUE, for example easy+order=shortest"
+        "invalid modifier \"{part}\" in the policy \"{text}\"; expected NAME+KEY=VALUE, such as easy+order=shortest"
     )]
     PolicyText { text: String, part: String },
-    #[error("there is no right to preempt \"{found}\"; choose one of qos, partition, none")]
+    #[error("unknown preemption type \"{found}\"; use qos, partition or none")]
     PreemptText { found: String },
-    #[error("the policy {name} is given twice; leave it out once")]
+    #[error("the policy {name} is listed twice")]
     Twice { name: String },
-    #[error("a comparison needs two policies or more; {name} is the only one")]
+    #[error("a comparison needs at least two policies, but only {name} was given")]
     OnlyOne { name: String },
-    #[error("no policy is given; add --policy NAME, --vary policy=NAME,... or --slurm-conf FILE")]
+    #[error("no policy specified; add --policy NAME, --vary policy=NAME,... or --slurm-conf FILE")]
     NoPolicy,
-    #[error("{key} is both varied and set by {option}; leave one of them out")]
+    #[error("{key} is set by both --vary and {option}; remove one of them")]
     VariedAndSet { key: String, option: String },
-    #[error("{key} is varied twice; put all its values into one --vary")]
+    #[error("{key} is varied twice; list all its values in one --vary")]
     VariedTwice { key: String },
-    #[error("a sweep of {runs} runs is too long; take fewer values or seeds, up to {most} runs")]
+    #[error("this sweep has {runs} runs, and the limit is {most}; use fewer values or seeds")]
     TooManyRuns { runs: usize, most: usize },
-    #[error("standard input can't be read again on another machine; write the trace to a file first")]
+    #[error("standard input is not available on other nodes; save the trace to a file first")]
     StandardInput,
-    #[error("the pods need the file {file}; put it on a PersistentVolumeClaim and name that with --claim")]
-    NoClaim { file: String },
     #[error(
-        "the pods find {file} on the claim only; name it by its path from the claim's root, which is their working directory"
+        "the pods need the file {file}; put it on a PersistentVolumeClaim and pass the claim's name with --claim"
     )]
+    NoClaim { file: String },
+    #[error("the pods can only read {file} from the claim; use a path relative to the root of the claim")]
     NotOnClaim { file: String },
-    #[error("{option} is about containers; use it with --submit k8s")]
+    #[error("{option} requires --submit k8s")]
     NotInSlurm { option: &'static str },
 }

@@ -10,7 +10,9 @@ pub(crate) struct Seeds(pub(crate) Vec<u64>);
 /// For clap.
 pub(crate) fn seeds(text: &str) -> Result<Seeds, String> {
     let seed = |value: String| {
-        value.parse().map_err(|_| format!("a seed is a whole number, as in 0..9 or 1,4,7; found \"{value}\""))
+        value.parse().map_err(|_| {
+            format!("seeds must be non-negative integers, such as 0..9 or 1,4,7, found \"{value}\"")
+        })
     };
     Ok(Seeds(values(text)?.into_iter().map(seed).collect::<Result<_, _>>()?))
 }
@@ -20,7 +22,7 @@ pub(crate) fn values(text: &str) -> Result<Vec<String>, String> {
     let mut all: Vec<String> = Vec::new();
     for item in text.split(',').map(str::trim) {
         if item.is_empty() {
-            return Err(format!("there is an empty value in \"{text}\"; write values as in 1440,2880"));
+            return Err(format!("empty value in \"{text}\"; expected a list such as 1440,2880"));
         }
         match item.split_once("..") {
             // A path, as in ../lab.yaml.
@@ -35,21 +37,24 @@ pub(crate) fn values(text: &str) -> Result<Vec<String>, String> {
     let mut sorted: Vec<&String> = all.iter().collect();
     sorted.sort_unstable();
     match sorted.windows(2).find(|pair| pair.first() == pair.last()).and_then(|pair| pair.first()) {
-        Some(twice) => Err(format!("the value {twice} is there twice; leave it out once")),
+        Some(twice) => Err(format!("the value {twice} is listed twice")),
         None => Ok(all),
     }
 }
 
 fn range(item: &str, from: &str, to: &str) -> Result<Vec<String>, String> {
-    let wrong =
-        || format!("a range is FROM..TO or FROM..TO:STEP with numbers, as in 60..600:60; found \"{item}\"");
+    let wrong = || {
+        format!("expected a numeric range FROM..TO or FROM..TO:STEP, such as 60..600:60, found \"{item}\"")
+    };
     let (to, step) = to.split_once(':').unwrap_or((to, "1"));
     let numbers = [from, to, step].map(|text| Decimal::parse(text.trim()));
     let [Some(from), Some(to), Some(step)] = numbers else { return Err(wrong()) };
     let places = from.places.max(to.places).max(step.places);
     let [from, to, step] = [from, to, step].map(|number| number.scaled(places));
     if step <= 0 || to < from {
-        return Err(format!("a range goes up by a step above 0, as in 60..600:60; found \"{item}\""));
+        return Err(format!(
+            "a range must be ascending with a positive step, such as 60..600:60, found \"{item}\""
+        ));
     }
     if (to - from) / step >= VALUES_MAX {
         return Err(too_many(item));
@@ -59,7 +64,7 @@ fn range(item: &str, from: &str, to: &str) -> Result<Vec<String>, String> {
 }
 
 fn too_many(text: &str) -> String {
-    format!("\"{text}\" is more than {VALUES_MAX} values; take a larger step")
+    format!("\"{text}\" has more than {VALUES_MAX} values; use a larger step")
 }
 
 /// A number as it is written, so that 0.1 steps stay exact.
@@ -130,15 +135,15 @@ mod tests {
     #[test]
     fn mistakes_get_a_sentence() {
         let said = |text: &str| values(text).unwrap_err();
-        assert!(said("a..b").starts_with("a range is FROM..TO"));
-        assert!(said("1..2:x").starts_with("a range is FROM..TO"));
+        assert!(said("a..b").starts_with("expected a numeric range"));
+        assert!(said("1..2:x").starts_with("expected a numeric range"));
         for text in ["9..0", "1..5:0", "1..5:-1"] {
-            assert!(said(text).starts_with("a range goes up"), "{text}");
+            assert!(said(text).starts_with("a range must be ascending"), "{text}");
         }
-        assert_eq!(said("1,2,1"), "the value 1 is there twice; leave it out once");
-        assert!(said("1,,2").starts_with("there is an empty value"));
-        assert!(said("0..1000000").ends_with("take a larger step"));
-        assert!(said("0..99999999999999999999").ends_with("take a larger step"));
-        assert!(seeds("-1").unwrap_err().starts_with("a seed is a whole number"));
+        assert_eq!(said("1,2,1"), "the value 1 is listed twice");
+        assert!(said("1,,2").starts_with("empty value"));
+        assert!(said("0..1000000").ends_with("use a larger step"));
+        assert!(said("0..99999999999999999999").ends_with("use a larger step"));
+        assert!(seeds("-1").unwrap_err().starts_with("seeds must be non-negative integers"));
     }
 }

@@ -14,8 +14,8 @@ use switchyard_experiment::form::Form;
 use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::site_files::{give_rights, qos_note, weighs_qos};
 use switchyard_model::{Fleet, FleetSpec, Job, Site};
-use switchyard_scheduler::metrics::SizeOf;
-use switchyard_scheduler::{Policy, SlowdownRule};
+use switchyard_scheduler::metrics::{CutOff, Resource, SizeOf};
+use switchyard_scheduler::{Overrun, Policy, SlowdownRule};
 use switchyard_workload::{Recipe, Workload};
 
 use crate::args::SlowdownArgs;
@@ -23,7 +23,7 @@ use crate::args_experiment::ReplicateArgs;
 use crate::args_input::{InputArgs, MachineArgs};
 use crate::failure::Failure;
 use crate::setting::MachineOptions;
-use crate::show::Once;
+use crate::show::{Once, ledger};
 use crate::site;
 
 use cell::Cell;
@@ -92,7 +92,11 @@ impl<'a> Experiment<'a> {
         };
         let (fleet_spec, fleet) = machine_options.fleet(&first, said)?;
         let site = site::of(machine, machine_options.conf(), &fleet, said)?;
-        let (_, notes) = input.form().give(first, &fleet, &site)?;
+        let (first, mut notes) = input.form().give(first, &fleet, &site)?;
+        if input.overrun.rule() != Overrun::Extend {
+            let cut_off = CutOff::of(&first.jobs, &site, Resource::main(&fleet.capacity()));
+            notes.extend(ledger::warning(&first.name, &cut_off, &fleet));
+        }
         notes.into_iter().for_each(|note| said.say(note));
         let (size, fleet) = (SizeOf::natural(&fleet), Arc::new(fleet));
         Ok(Experiment { input, machine_options, fleet, fleet_spec, site, slowdown, size, trace, replicates })

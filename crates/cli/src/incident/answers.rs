@@ -15,7 +15,7 @@ pub(crate) fn parse(value: Value) -> Result<Answer, String> {
     if (0.0..=1.0).contains(&answer.confidence) {
         Ok(answer)
     } else {
-        Err(format!("a confidence is from 0 to 1, not {}", answer.confidence))
+        Err(format!("confidence must be from 0 to 1, found {}", answer.confidence))
     }
 }
 
@@ -38,23 +38,25 @@ pub(crate) fn read(
     let mut answers = vec![None; tasks.len()];
     let mut take = |line: &str| {
         let mut object: Map<String, Value> =
-            serde_json::from_str(line).map_err(|_| "expected one JSON object in each line")?;
+            serde_json::from_str(line).map_err(|_| "expected one JSON object per line")?;
         let task = object
             .remove("task")
             .and_then(|task| task.as_str().map(str::to_owned))
-            .ok_or("it needs \"task\", as in \"T-0123456789\"")?;
-        let seed =
-            object.remove("seed").map_or(Some(0), |seed| seed.as_u64()).ok_or("a seed is a whole number")?;
+            .ok_or("missing \"task\", such as \"T-0123456789\"")?;
+        let seed = object
+            .remove("seed")
+            .map_or(Some(0), |seed| seed.as_u64())
+            .ok_or("seed must be a non-negative integer")?;
         let incident = catalogue
             .all()
             .iter()
             .find(|incident| incident.task() == task)
-            .ok_or_else(|| format!("there is no task {task}"))?;
+            .ok_or_else(|| format!("unknown task {task}"))?;
         if let Some(reason) = &incident.blocked {
             return Err(format!("{task} is blocked: {reason}"));
         }
         let place = names.iter().position(|name| (&name.0, name.1) == (&task, seed));
-        let place = place.ok_or_else(|| format!("{task} with seed {seed} is not among the chosen tasks; give --only and --seeds as for the run"))?;
+        let place = place.ok_or_else(|| format!("{task} with seed {seed} is not among the selected tasks; use the same --only and --seeds as for the run"))?;
         match answers[place].replace(parse(object.into())?) {
             Some(_) => Err(format!("{task} with seed {seed} is answered twice; keep one answer")),
             None => Ok(()),

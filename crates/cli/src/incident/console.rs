@@ -81,7 +81,7 @@ impl Console {
         if self.calls.len() >= CALLS_PER_MINUTE {
             return Reply::new(
                 Status::RateLimited,
-                format!("at most {CALLS_PER_MINUTE} commands run in a minute; wait, and ask again"),
+                format!("the limit is {CALLS_PER_MINUTE} commands per minute; wait and try again"),
             );
         }
         let reply = Reply { command: line.to_owned(), ..self.execute(line) };
@@ -100,7 +100,9 @@ impl Console {
         if answer.hangs {
             return Reply::new(
                 Status::TimedOut,
-                format!("no answer within {TIMEOUT_SECS} s: it waits for something that stands still"),
+                format!(
+                    "the command timed out after {TIMEOUT_SECS} s; something that it depends on is not responding"
+                ),
             );
         }
         let (mut reply, mut rows) = (Reply::new(Status::Ok, String::new()), answer.text.lines().peekable());

@@ -38,7 +38,7 @@ pub(crate) fn problems(case: &Case) -> Result<Vec<String>, String> {
             hop.evidence.iter().filter_map(|check| misfit(&world, check).or_else(|| misfit(&open, check)));
         problems.extend(seen.map(|seen| format!("{name}: {seen}")));
         if hop.evidence.iter().all(|check| misfit(&healthy, check).is_none()) {
-            problems.push(format!("{name}: a healthy cluster shows the same"));
+            problems.push(format!("{name}: a healthy cluster shows the same evidence"));
         }
     }
     world.run_until(case.reported_at(), u64::MAX);
@@ -55,8 +55,9 @@ pub(crate) fn problems(case: &Case) -> Result<Vec<String>, String> {
         );
     }
     problems.extend(
-        open.left_out().iter().map(|(at, refusal)| format!("the injection at {at} is left out: {refusal}")),
+        open.left_out().iter().map(|(at, refusal)| format!("the injection at {at} was skipped: {refusal}")),
     );
-    problems.extend(world.violations().iter().map(|broke| format!("an invariant broke: {}", broke.seen)));
+    problems
+        .extend(world.violations().iter().map(|broke| format!("an invariant was violated: {}", broke.seen)));
     Ok(problems)
 }

@@ -47,21 +47,21 @@ const FILTERS: [&str; 5] =
 
 #[derive(Debug, PartialEq, Eq, Error)]
 pub(crate) enum Refusal {
-    #[error("the line is empty")]
+    #[error("the command is empty")]
     Empty,
-    #[error("a line has at most {MOST_CHARS} characters")]
+    #[error("a command can have at most {MOST_CHARS} characters")]
     TooLong,
-    #[error("the character {0:?} is not allowed: there is no shell, and no quoting")]
+    #[error("the character {0:?} is not allowed, because shell syntax and quoting are not supported")]
     Character(char),
     #[error("only one pipe is allowed")]
     Pipes,
-    #[error("\"{0}\" is no allowed command here")]
+    #[error("\"{0}\" is not an allowed command here")]
     Command(String),
     #[error("\"{word}\" can't follow \"{before}\"")]
     Word { before: String, word: String },
-    #[error("something is missing after \"{0}\"")]
+    #[error("missing argument after \"{0}\"")]
     Incomplete(String),
-    #[error("{command} has no allowed option {option}; write options in full and one by one")]
+    #[error("the option {option} is not allowed for {command}; spell out each option separately")]
     Option { command: String, option: String },
     #[error("the option {0} is given twice")]
     Repeated(String),
@@ -69,7 +69,7 @@ pub(crate) enum Refusal {
     NoValue(String),
     #[error("the option {0} takes no value")]
     Valued(String),
-    #[error("\"{value}\" is no value of the kind {kind}")]
+    #[error("\"{value}\" is not a valid {kind} value")]
     Value { kind: &'static str, value: String },
 }
 

@@ -37,10 +37,7 @@ pub(crate) fn catalogue(args: &FolderArgs) -> Result<Catalogue, Failure> {
         catalogue.add(&open::name_of(&file), open::text_of(&file)?.as_bytes()).map_err(Failure::Incident)?;
     }
     if catalogue.all().is_empty() {
-        return Err(Failure::Incident(format!(
-            "{} has no incident; their files end in .json",
-            path.display()
-        )));
+        return Err(Failure::Incident(format!("{} contains no incident files (*.json)", path.display())));
     }
     Ok(catalogue)
 }
@@ -64,7 +61,7 @@ fn files_in(path: &Path) -> Result<Vec<PathBuf>, Failure> {
 fn by_id<'a>(catalogue: &'a Catalogue, id: &str) -> Result<&'a Incident, Failure> {
     catalogue.all().iter().find(|incident| incident.id.eq_ignore_ascii_case(id)).ok_or_else(|| {
         let ids: Vec<&str> = catalogue.all().iter().map(|incident| &*incident.id).collect();
-        Failure::Question(format!("there is no incident \"{id}\"; the ids are {}", ids.join(", ")))
+        Failure::Question(format!("unknown incident \"{id}\"; the IDs are {}", ids.join(", ")))
     })
 }
 
@@ -80,8 +77,7 @@ pub(crate) fn chosen<'a>(catalogue: &'a Catalogue, args: &SetArgs) -> Result<Vec
     let chosen: Vec<_> = catalogue.runnable().filter(is_chosen).collect();
     if chosen.is_empty() {
         return Err(Failure::Question(
-            "no incident that can be run is chosen; switchyard incident list tells which there are"
-                .to_owned(),
+            "none of the selected incidents can be run; see `switchyard incident list`".to_owned(),
         ));
     }
     Ok(chosen)
@@ -104,7 +100,9 @@ pub(crate) fn case_of((incident, seed): Task<'_>) -> Result<Case, Failure> {
 pub(crate) fn named(catalogue: &Catalogue, name: &str, seed: Option<u64>) -> Result<Case, Failure> {
     match (name.parse(), seed) {
         (Ok(ticket), None) => catalogue.case(ticket).map_err(Failure::Question),
-        (Ok(_), Some(_)) => Err(Failure::Question("a number is its own seed; leave out --seed".to_owned())),
+        (Ok(_), Some(_)) => Err(Failure::Question(
+            "--seed can't be used with an incident number, which already determines the seed".to_owned(),
+        )),
         (Err(()), _) => case_of((by_id(catalogue, name)?, seed.unwrap_or(0))),
     }
 }

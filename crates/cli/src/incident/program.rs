@@ -58,7 +58,7 @@ impl Process {
         let (name, arguments) = args
             .program
             .split_first()
-            .ok_or_else(|| Failure::Question("name a program after --".to_owned()))?;
+            .ok_or_else(|| Failure::Question("specify a program after --".to_owned()))?;
         let started = Command::new(name).args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn();
         let mut child =
             started.map_err(|error| Failure::Question(format!("can't start {}: {error}", name.display())))?;
@@ -187,9 +187,12 @@ fn converse(
         let line = process.output.recv_timeout(deadline.saturating_duration_since(Instant::now())).map_err(
             |error| match error {
                 RecvTimeoutError::Timeout => {
-                    format!("gave no answer within {} s; it must flush each line{last_mistake}", args.timeout)
+                    format!(
+                        "did not answer within {} s (make sure that it flushes each line){last_mistake}",
+                        args.timeout
+                    )
                 }
-                RecvTimeoutError::Disconnected => format!("ended without an answer{last_mistake}"),
+                RecvTimeoutError::Disconnected => format!("exited without an answer{last_mistake}"),
             },
         )?;
         let now = console.clock();
@@ -203,19 +206,21 @@ fn converse(
             }
             Ok(Message::Finding(text)) if investigates => return Ok(Outcome::Finding(text)),
             Ok(Message::Finding(_)) => {
-                Err("only an investigator ends with \"finding\"; give an \"answer\"".to_owned())
+                Err("only an investigator can end with \"finding\"; send an \"answer\"".to_owned())
             }
-            Ok(Message::Answer(_)) if investigates => Err("an investigator ends with \"finding\"".to_owned()),
+            Ok(Message::Answer(_)) if investigates => {
+                Err("an investigator must end with \"finding\"".to_owned())
+            }
             Ok(Message::Answer(value)) => match answers::parse(value) {
                 Ok(answer) => return Ok(Outcome::Answer(answer)),
                 Err(problem) => Err(problem),
             },
-            Err(error) => {
-                Err(format!("a line is one JSON object with one key, run, tool, finding or answer ({error})"))
-            }
+            Err(error) => Err(format!(
+                "each line must be a JSON object with exactly one key: run, tool, finding or answer ({error})"
+            )),
         };
         process.send(reply.unwrap_or_else(|problem| {
-            last_mistake = format!("; its last mistake: {problem}");
+            last_mistake = format!("; last error: {problem}");
             json!(Reply::new(Status::Refused, problem))
         }));
     }

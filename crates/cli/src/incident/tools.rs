@@ -11,29 +11,29 @@ type Topic = (&'static str, &'static str, &'static str, &'static [(&'static str,
 
 #[rustfmt::skip]
 const TOPICS: [Topic; 20] = [
-    ("queue", "Jobs that wait or run; the last column says why, or where.", "squeue",
+    ("queue", "Pending and running jobs. The last column shows the pending reason or the node list.", "squeue",
         &[("job", "-j"), ("user", "-u"), ("account", "-A"), ("state", "-t"), ("nodes", "-w")]),
-    ("nodes", "Each node's state, and why it is out. A * means that it does not respond.", "sinfo -N -o %N,%T,%E", &[("nodes", "-n"), ("state", "-t")]),
-    ("accounting", "Jobs as the accounting has them. With state, give start and end too.", "sacct -P -o JobID,User,NodeList,Start,End,State,ExitCode",
+    ("nodes", "The state of each node, and the reason if it is out of service. A * means that it is not responding.", "sinfo -N -o %N,%T,%E", &[("nodes", "-n"), ("state", "-t")]),
+    ("accounting", "Job records from the accounting database. If you filter by state, also set start and end.", "sacct -P -o JobID,User,NodeList,Start,End,State,ExitCode",
         &[("job", "-j"), ("user", "-u"), ("account", "-A"), ("state", "-s"), ("start", "-S"), ("end", "-E")]),
-    ("priority", "What the priorities of waiting jobs are made of. A cluster that goes by arrival, as in every incident, has none.", "sprio", &[("job", "-j"), ("user", "-u")]),
-    ("fairshare", "Shares and usage. A cluster that goes by arrival, as in every incident, has none.", "sshare -a", &[("account", "-A"), ("user", "-u")]),
-    ("diagnostics", "The controller's threads, its queue towards the accounting, and its requests.", "sdiag", &[]),
+    ("priority", "The priority factors of pending jobs. Not available on a FIFO cluster, which every incident uses.", "sprio", &[("job", "-j"), ("user", "-u")]),
+    ("fairshare", "Fair-share allocations and usage. Not available on a FIFO cluster, which every incident uses.", "sshare -a", &[("account", "-A"), ("user", "-u")]),
+    ("diagnostics", "Controller statistics: threads, the queue of accounting records, and RPCs.", "sdiag", &[]),
     ("config", "The scheduler's settings.", "scontrol show config", &[]),
     ("limits", "The accounts and their limits.", "sacctmgr show assoc", &[]),
     ("gpus", "A node's GPUs.",
         "ssh {host} nvidia-smi --query-gpu=index,utilization.gpu,memory.used,clocks.sm,temperature.gpu,ecc.errors.uncorrected.volatile.total --format=csv", &[]),
-    ("fabric", "The symbol errors of each node's fabric port.", "pdsh -a perfquery | grep Symbol", &[]),
-    ("port", "All counters of one node's fabric port.", "ssh {host} perfquery", &[]),
-    ("logs", "The log of a node, of ctl or of dbd.", "ssh {host} journalctl", &[("unit", "-u"), ("lines", "-n"), ("priority", "-p"), ("since", "-S")]),
-    ("database", "The sessions of the accounting's database.", "ssh dbd mysqladmin processlist", &[]),
-    ("processes", "The processes of a node, of ctl or of dbd, with their states.", "ssh {host} ps", &[]),
+    ("fabric", "Symbol error counts for each node's fabric port.", "pdsh -a perfquery | grep Symbol", &[]),
+    ("port", "All counters for one node's fabric port.", "ssh {host} perfquery", &[]),
+    ("logs", "The system log of a node, ctl or dbd.", "ssh {host} journalctl", &[("unit", "-u"), ("lines", "-n"), ("priority", "-p"), ("since", "-S")]),
+    ("database", "Active sessions in the accounting database.", "ssh dbd mysqladmin processlist", &[]),
+    ("processes", "Processes and their states on a node, ctl or dbd.", "ssh {host} ps", &[]),
     ("disks", "The file systems of a host.", "ssh {host} df -h", &[]),
     ("state_directory", "The permissions of the controller's state directory.", "ssh ctl ls -ld /var/spool/slurmctld", &[]),
-    ("uptime", "Since when a host runs.", "ssh {host} uptime", &[]),
+    ("uptime", "How long a host has been up.", "ssh {host} uptime", &[]),
     ("key", "The hash of a host's Slurm key.", "ssh {host} sha256sum /etc/slurm/slurm.key", &[]),
     ("network", "Whether a host answers a ping.", "ping {host}", &[]),
-    ("job_output", "The end of what a job has printed.", "tail -n 20 slurm-{job}.out", &[]),
+    ("job_output", "The last lines of a job's output.", "tail -n 20 slurm-{job}.out", &[]),
 ];
 const OVERVIEW: [&str; 3] = ["sinfo", "sinfo -R", "squeue -t pending"];
 
@@ -59,18 +59,23 @@ pub(crate) fn all() -> [Tool; 3] {
     [
         tool(
             "overview",
-            "The simulated cluster at a glance: what was reported, nodes by state, and the jobs that wait.",
+            "Summarize the simulated cluster: the reported problem, nodes by state, and pending jobs.",
             json!({}),
             &[],
         ),
         tool(
             "query",
-            "Read one topic of the simulated cluster. describe tells its filters.",
+            "Query one topic on the simulated cluster. Use describe to see its filters.",
             json!({ "topic": topic, "filters": filters }),
             &["topic"],
         ),
-        tool("describe", "What a topic tells, and its filters.", json!({ "topic": topic }), &["topic"]),
+        tool("describe", "Describe a topic and list its filters.", json!({ "topic": topic }), &["topic"]),
     ]
+}
+
+/// The error message for a tool that does not exist.
+pub(crate) fn unknown(name: &str) -> String {
+    format!("unknown tool \"{name}\"; the tools are overview, query and describe")
 }
 
 fn required(topic: &Topic) -> Option<&'static str> {
@@ -86,14 +91,14 @@ fn topic(arguments: &Map<String, Value>) -> Result<&'static Topic, String> {
     TOPICS
         .iter()
         .find(|topic| Some(topic.0) == name)
-        .ok_or_else(|| format!("give a topic: {}", TOPICS.map(|topic| topic.0).join(", ")))
+        .ok_or_else(|| format!("topic must be one of: {}", TOPICS.map(|topic| topic.0).join(", ")))
 }
 
 fn line(topic: &Topic, filters: Option<&Value>) -> Result<String, String> {
     let mut line = topic.2.to_owned();
     let filters = filters
         .filter(|filters| !filters.is_null())
-        .map(|filters| filters.as_object().ok_or("filters is an object of names and values"));
+        .map(|filters| filters.as_object().ok_or("filters must be an object of names and values"));
     for (name, value) in filters.transpose()?.into_iter().flatten() {
         let value = value.as_str().map(str::to_owned).or(value.as_u64().map(|number| number.to_string()));
         let value = value
@@ -102,7 +107,7 @@ fn line(topic: &Topic, filters: Option<&Value>) -> Result<String, String> {
         match topic.3.iter().find(|filter| filter.0 == name) {
             Some((_, option)) => line += &format!(" {option} {value}"),
             None if required(topic) == Some(name) => line = line.replacen(&format!("{{{name}}}"), &value, 1),
-            None if filters_of(topic).is_empty() => return Err(format!("{} takes no filter", topic.0)),
+            None if filters_of(topic).is_empty() => return Err(format!("{} takes no filters", topic.0)),
             None => {
                 return Err(format!(
                     "{} has no filter \"{name}\"; it has [{}]",
@@ -127,10 +132,7 @@ pub(crate) fn call(
 ) -> (Value, bool) {
     let is_turned_away = |reply: &Reply| matches!(reply.status, Status::Refused | Status::RateLimited);
     let mut answer = || {
-        let tool = all()
-            .into_iter()
-            .find(|tool| tool.name == name)
-            .ok_or("the tools are overview, query and describe")?;
+        let tool = all().into_iter().find(|tool| tool.name == name).ok_or_else(|| unknown(name))?;
         if let Some(key) = arguments.keys().find(|key| tool.schema["properties"].get(key).is_none()) {
             return Err(format!("{name} has no argument \"{key}\""));
         }

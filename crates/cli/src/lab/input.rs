@@ -76,13 +76,13 @@ pub(crate) fn read(args: &LabArgs) -> Result<Input, Failure> {
             }
             _ if String::from_utf8_lossy(&head).contains("KubeSchedulerConfiguration") => {
                 return Err(Failure::Question(format!(
-                    "{name} configures kube-scheduler; give it with --scheduler-config"
+                    "{name} is a kube-scheduler configuration; pass it with --scheduler-config"
                 )));
             }
             _ if head.starts_with(b"apiVersion:") => {
                 return Err(Failure::Lab {
                     file: name,
-                    problem: "it is kubectl's YAML; give what it prints with -o json".to_owned(),
+                    problem: "YAML output from kubectl is not supported; use kubectl with -o json".to_owned(),
                 });
             }
             _ => {
@@ -101,11 +101,15 @@ pub(crate) fn read(args: &LabArgs) -> Result<Input, Failure> {
     let work = match one(work, "jobs")? {
         Some(work) => work,
         None if is_only_machines => {
-            show::say(&format!("No file with pods or jobs is given, so they are generated: {USUAL_JOBS}."));
+            show::say(&format!(
+                "No file contains pods or jobs, so a generated workload is used: {USUAL_JOBS}."
+            ));
             Work::Jobs(Box::new(USUAL_JOBS.generate(None)?))
         }
         None if !dump.has_pods() => {
-            let problem = "it lists no nodes and no pods; give kubectl get nodes,pods -A -o json".to_owned();
+            let problem =
+                "it contains no nodes or pods; use the output of `kubectl get nodes,pods -A -o json`"
+                    .to_owned();
             return Err(Failure::Lab {
                 file: args.files.first().map(|path| open::name_of(path)).unwrap_or_default(),
                 problem,
@@ -115,7 +119,7 @@ pub(crate) fn read(args: &LabArgs) -> Result<Input, Failure> {
     };
     let machines = match &args.fleet {
         Some(name) => Some(Machines::Fleet(Box::new(fleet::named(name)?))),
-        None => one(machines, "machines")?,
+        None => one(machines, "nodes")?,
     };
     Ok(Input::Trace(Box::new(trace(args, work, machines, dump)?)))
 }
@@ -124,27 +128,27 @@ pub(crate) fn read(args: &LabArgs) -> Result<Input, Failure> {
 fn alone(args: &LabArgs, path: &Path, what: &str) -> Result<(), Failure> {
     let other = args.option_of_a_run().or((args.files.len() > 1).then_some("other files"));
     other.map_or(Ok(()), |other| {
-        Err(Failure::Question(format!("{} is {what}; give it without {other}", path.display())))
+        Err(Failure::Question(format!("{} is {what}, which can't be used with {other}", path.display())))
     })
 }
 
 fn one<T>(mut all: Vec<T>, what: &str) -> Result<Option<T>, Failure> {
     match all.len() {
         0 | 1 => Ok(all.pop()),
-        count => Err(Failure::Question(format!("the {what} are given {count} times; give them once"))),
+        count => Err(Failure::Question(format!("{count} inputs provide {what}; pass only one"))),
     }
 }
 
 fn trace(args: &LabArgs, work: Work, machines: Option<Machines>, dump: Dump) -> Result<PodTrace, Failure> {
     if args.demand.is_some() && !matches!(work, Work::Openb(..)) {
-        return Err(Failure::Question("--demand is for the pods of openb; leave it out".to_owned()));
+        return Err(Failure::Question("--demand only applies to an openb pod list".to_owned()));
     }
     let nodes = |machines| {
         match machines {
         Some(Machines::Nodes(nodes)) => Ok(nodes),
         Some(Machines::Fleet(fleet)) => Ok(PodTrace::nodes_of(&fleet.build()?)),
         None => Err(Failure::Question(
-            "the files have no nodes; add a file with them (kubectl get nodes -o json, or openb's list), or give --fleet".to_owned(),
+            "the files contain no nodes; add a node list (`kubectl get nodes -o json`, or the one from openb), or use --fleet".to_owned(),
         )),
     }
     };
@@ -159,7 +163,7 @@ fn trace(args: &LabArgs, work: Work, machines: Option<Machines>, dump: Dump) -> 
                 &workload,
                 fleet.map_err(|source| Failure::Derived { workload: workload.name.to_string(), source })?,
             )?;
-            let note = "The machines are derived from the jobs; give your own with --fleet.";
+            let note = "The cluster was sized to fit the jobs. Use --fleet to specify your own.";
             trace.notes.extend(workload.made_for.is_none().then(|| note.to_owned()));
             trace
         }

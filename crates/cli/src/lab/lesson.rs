@@ -14,16 +14,17 @@ use crate::show;
 const MOST_STEPS: usize = 200;
 
 #[derive(Args, Debug)]
-#[command(next_help_heading = "A lab file of the page")]
+#[command(next_help_heading = "Lab files")]
 pub(crate) struct LessonArgs {
-    /// Press the answer or button with these words when it comes; may be repeated, in order [default: let time pass, else the
-    /// last button]
-    #[arg(long, value_name = "WORDS", requires = "files")]
+    /// Choose the answer or button with this label when it appears (can be repeated, in order)
+    ///
+    /// By default, the lab lets time pass if it can, and otherwise presses the last button.
+    #[arg(long, value_name = "LABEL", requires = "files")]
     press: Vec<String>,
-    /// Print the spread of a figure at the beginning of a step, instead of the steps; may be repeated
-    #[arg(long, value_name = "STEP:FIGURE", value_parser = measure, requires = "files")]
+    /// Print the distribution of a metric at the start of a step, instead of the steps (can be repeated)
+    #[arg(long, value_name = "STEP:METRIC", value_parser = measure, requires = "files")]
     measure: Vec<Measure>,
-    /// Measure with the seeds from 0 to N - 1
+    /// Number of seeds for --measure, starting at 0
     #[arg(long, value_name = "N", default_value_t = 20, requires = "measure", value_parser = clap::value_parser!(u64).range(1..=10_000))]
     seeds: u64,
 }
@@ -37,7 +38,7 @@ struct Measure {
 
 fn measure(words: &str) -> Result<Measure, String> {
     let (step, figure) =
-        words.split_once(':').ok_or("write a step's id and a figure, as in see:mean_wait")?;
+        words.split_once(':').ok_or("expected a step ID and a metric, such as see:mean_wait")?;
     Ok(Measure { words: words.to_owned(), step: step.to_owned(), figure: Figure::parse(figure)? })
 }
 
@@ -90,18 +91,23 @@ fn play(
         }
         if view.is_last {
             return presses.next().map_or(Ok(()), |words| {
-                Err(format!("no button \"{words}\" came; give --press the words of one, in their order"))
+                Err(format!("the button \"{words}\" never appeared; pass button labels to --press in the order they appear"))
             });
         }
         let named = controls(&view)
-            .find(|(words, _)| presses.next_if_eq(&words).is_some())
+            .find(|(words, _)| presses.next_if(|press| is_same_label(press, words)).is_some())
             .map(|(_, control)| control);
         match named.or(view.buttons.iter().rfind(|button| button.leads_on && view.progress.is_none())) {
             Some(Control { intent: Intent::Lab(intent), .. }) => player.press(intent)?,
             _ => player.press(&LabIntent::Next)?,
         }
     }
-    Err(format!("it has not ended after {MOST_STEPS} steps; show the way out with --press"))
+    Err(format!("the lab did not finish within {MOST_STEPS} steps; use --press to choose a path that ends"))
+}
+
+/// Ignores case and a final period, so that commands keep working when a label's punctuation changes.
+fn is_same_label(one: &str, other: &str) -> bool {
+    one.trim_end_matches('.').eq_ignore_ascii_case(other.trim_end_matches('.'))
 }
 
 fn controls(view: &LabView) -> impl Iterator<Item = (String, &Control)> {
@@ -140,7 +146,7 @@ fn spreads(lab: &Arc<Lab>, args: &LessonArgs) -> Result<String, String> {
         {
             let steps = lab.step_ids().join(", ");
             return Err(format!(
-                "seed {seed}: {} had no value; lead to its step with --press, or choose among {steps}",
+                "seed {seed}: {} has no value; use --press to reach its step, or choose one of {steps}",
                 measure.words
             ));
         }
@@ -152,7 +158,7 @@ fn spreads(lab: &Arc<Lab>, args: &LessonArgs) -> Result<String, String> {
             measure.figure.unit.words(values[(percent * values.len()).div_ceil(100).max(1) - 1])
         });
         format!(
-            "{}: median {median}, nine in ten {low} to {high}, all {} seeds {least} to {most}",
+            "{}: median {median}, middle 90% {low} to {high}, all {} seeds {least} to {most}",
             measure.words, args.seeds
         )
     };

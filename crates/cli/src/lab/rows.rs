@@ -37,11 +37,13 @@ pub(crate) fn results(file: &str, text: &str) -> Result<Results, Failure> {
     match lines.next().and_then(|first| first.strip_prefix(&header())) {
         Some("") => {}
         Some(_) => {
-            return Err(refused("it is one shard; put all together with switchyard merge first".to_owned()));
+            return Err(refused(
+                "it is a single shard; combine the shards with `switchyard merge` first".to_owned(),
+            ));
         }
         None => {
             return Err(refused(
-                "its columns are not those that --output writes; run the comparison again".to_owned(),
+                "its columns don't match what --output writes; rerun the comparison".to_owned(),
             ));
         }
     }
@@ -49,8 +51,7 @@ pub(crate) fn results(file: &str, text: &str) -> Result<Results, Failure> {
         Results { workload: String::new(), fleet: String::new(), notes: Vec::new(), runs: Vec::new() };
     let (mut found, mut runs) = (0, 1);
     for (number, line) in (2..).zip(lines).filter(|(_, line)| !line.trim().is_empty()) {
-        let damaged =
-            || refused(format!("line {number} is no row that --output writes; run the comparison again"));
+        let damaged = || refused(format!("line {number} is not a valid result row; rerun the comparison"));
         let fields = table::fields(line).ok_or_else(damaged)?;
         let [_, _, _, workload, fleet, name, _, notes, figures @ ..] = &fields[..] else {
             return Err(damaged());
@@ -75,7 +76,7 @@ pub(crate) fn results(file: &str, text: &str) -> Result<Results, Failure> {
     }
     if found != runs {
         return Err(refused(format!(
-            "it has {found} of {runs} runs; give the command that wrote it again, and it goes on"
+            "it has only {found} of {runs} runs; rerun the command that wrote it to resume"
         )));
     }
     Ok(results)

@@ -2,11 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use clap::{Arg, Command, CommandFactory};
+use clap::{Arg, Command};
 
 use super::{assert_current, table};
-use crate::args::Args;
-use crate::exit;
+use crate::{exit, help};
 
 const HEADS: [&str; 2] = ["argument", "meaning"];
 
@@ -23,9 +22,7 @@ fn sentence(text: &str) -> String {
 }
 
 fn row(arg: &Arg) -> [String; 2] {
-    // The indented lists of policies and their parts are in docs/policies.md.
-    let long = arg.get_long_help().filter(|help| !help.to_string().contains("\n  "));
-    let help = long.or(arg.get_help()).unwrap().to_string();
+    let help = arg.get_long_help().or(arg.get_help()).unwrap().to_string();
     let mut text = help.split("\n\n").map(sentence).collect::<Vec<_>>().join(" ");
     if arg.get_action().takes_values() {
         if let Some(default) = arg.get_default_values().first() {
@@ -42,7 +39,8 @@ fn row(arg: &Arg) -> [String; 2] {
 
 fn section(command: &Command, is_shared: impl Fn(&Arg) -> bool) -> String {
     let usage = command.clone().render_usage().to_string().replace("Usage: ", "");
-    let about = sentence(&command.get_about().unwrap().to_string());
+    let about = command.get_long_about().or(command.get_about()).unwrap().to_string();
+    let about = about.split("\n\n").map(sentence).collect::<Vec<_>>().join(" ");
     let name = command.get_bin_name().unwrap().trim_start_matches("switchyard ");
     let mut text = format!("### {name}\n\n{about}\n\n`{usage}`\n\n");
     let (shared, own): (Vec<_>, Vec<_>) = arguments(command).partition(|arg| is_shared(arg));
@@ -58,7 +56,7 @@ fn section(command: &Command, is_shared: impl Fn(&Arg) -> bool) -> String {
 
 #[test]
 fn commands_options_and_exit_codes() {
-    let mut program = Args::command().disable_help_subcommand(true);
+    let mut program = help::command().disable_help_subcommand(true);
     program.build();
     let commands = || {
         program.get_subcommands().flat_map(|command| [command].into_iter().chain(command.get_subcommands()))
@@ -67,7 +65,9 @@ fn commands_options_and_exit_codes() {
     let rows: Vec<_> = all.iter().copied().map(row).collect();
     let is_shared = |arg: &Arg| {
         let own = row(arg);
-        !arg.is_positional() && rows.iter().filter(|other| **other == own).count() > 2
+        // An option without a heading, such as --json, is easier to find with its command.
+        arg.get_help_heading().is_some_and(|heading| heading != "Output")
+            && rows.iter().filter(|other| **other == own).count() > 2
     };
     let mut shared = BTreeMap::<_, Vec<_>>::new();
     let mut seen = BTreeSet::new();

@@ -105,12 +105,12 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     let lines: String = rows.iter().map(line).collect();
     let several = comparison.design.replicates.len() > 1;
     let marks = if several {
-        format!(" {CLEAR} marks a mean whose difference to the first policy has a 95 % interval without 0.")
+        format!(" {CLEAR} marks a difference from the first policy whose 95% confidence interval excludes 0.")
     } else {
         String::new()
     };
     let text = format!(
-        "All figures of replay --metrics, which defines them: means over the workloads.{marks} {same} more are the same under all policies."
+        "Means of all metrics across the workloads (see `replay --metrics` for definitions).{marks} Another {same} are identical under all policies and are not shown."
     );
     format!("\n\n{}{legend}\n{lines}", wrapped(&text))
 }

@@ -29,7 +29,10 @@ impl EventPrinter {
     pub(crate) fn print_new(&mut self, world: &World) -> Result<(), Failure> {
         let dropped = world.events_dropped();
         if dropped > self.printed {
-            super::say(&format!("{} events are left out: too many came at once.", dropped - self.printed));
+            super::say(&format!(
+                "Skipped {} events because too many happened at once.",
+                dropped - self.printed
+            ));
             self.printed = dropped;
         }
         while let Some(Record { at, event }) = world.events().get((self.printed - dropped) as usize) {

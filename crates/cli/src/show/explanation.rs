@@ -70,7 +70,10 @@ impl Explanation<'_> {
         rows.push(("ended", self.time(span.end)));
         rows.push(("on", names(&self.setting.fleet, span.placement.nodes())));
         if span.backfilled {
-            rows.push(("backfilled", "yes: it passed a job that was ahead of it".to_owned()));
+            rows.push((
+                "backfilled",
+                "yes, it started ahead of a job that was earlier in the queue".to_owned(),
+            ));
         }
     }
 
@@ -89,10 +92,13 @@ impl Explanation<'_> {
             match waiting.expected {
                 Some(at) => {
                     rows.push(("predicted start", self.time(at)));
-                    let said = "every job runs to its time limit and no later job passes it; it may start earlier if jobs end sooner";
+                    let said = "every job runs to its time limit and no later job overtakes this one; it may start earlier if jobs finish sooner";
                     rows.push(("  as long as", said.to_owned()));
                 }
-                None => rows.push(("predicted start", "nothing in sight lets it start".to_owned())),
+                None => rows.push((
+                    "predicted start",
+                    "unknown, because no expected event would let it start".to_owned(),
+                )),
             }
         }
         if let Some(kept) = self.snapshot.plan.reservations.iter().find(|kept| kept.job == id) {
@@ -106,7 +112,7 @@ impl Explanation<'_> {
         }
         if let Some(ahead) = self.snapshot.ahead_of(id) {
             let said = match ahead.len() {
-                0 => "nobody".to_owned(),
+                0 => "none".to_owned(),
                 1 => jobs(&ahead),
                 count => format!("{count} jobs: {}", list(ahead.iter())),
             };
@@ -141,11 +147,11 @@ fn attempt(state: &str, attempt: u32) -> String {
 fn outcome(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Completed => "completed",
-        Outcome::TimeLimit => "stopped at its time limit",
+        Outcome::TimeLimit => "timed out",
         Outcome::Failed => "failed",
-        Outcome::NodeFail => "lost a node",
+        Outcome::NodeFail => "node failure",
         Outcome::Preempted => "preempted",
-        Outcome::Cancelled => "cancelled",
+        Outcome::Cancelled => "canceled",
     }
 }
 

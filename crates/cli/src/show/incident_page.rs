@@ -36,7 +36,11 @@ pub(crate) fn case(case: &Case, world: &World, args: &ShowArgs) -> String {
     let (incident, link) = (&case.incident, format!("#v=1&incident={}", case.ticket));
     let printed = |line: &str| {
         let answer = terminal::answer(world, line);
-        let remark = if answer.intents.is_empty() { "" } else { "(Only the page carries that out.)\n" };
+        let remark = if answer.intents.is_empty() {
+            ""
+        } else {
+            "(This command only takes effect on the web page.)\n"
+        };
         (!answer.hangs).then(|| answer.text + remark)
     };
     if args.json {
@@ -63,14 +67,16 @@ pub(crate) fn case(case: &Case, world: &World, args: &ShowArgs) -> String {
         ("digest", world.digest().to_string()),
     ]);
     for line in &args.run {
-        page +=
-            &format!("\n\n{PROMPT}{line}\n{}", printed(line).as_deref().map_or("(It hangs.)", str::trim_end));
+        page += &format!(
+            "\n\n{PROMPT}{line}\n{}",
+            printed(line).as_deref().map_or("(The command hangs.)", str::trim_end)
+        );
     }
     page + "\n\n"
         + &if args.reveal {
             answer(case)
         } else {
-            "Look with --run LINE (try --run help). --reveal tells the answer.".to_owned()
+            "Investigate with --run COMMAND (try --run help). Use --reveal to see the answer.".to_owned()
         }
 }
 

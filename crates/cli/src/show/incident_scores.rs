@@ -30,13 +30,13 @@ pub(crate) fn page(incidents: &[&Incident], given: Option<Given<'_>>, as_json: b
     }
     let mut page = given.map(answers_table).unwrap_or_default();
     page +=
-        &format!("{:28}  depth  Brier", format!("Without looking, {}", counted(incidents.len(), "incident")));
+        &format!("{:28}  depth  Brier", format!("Blind guesses, {}", counted(incidents.len(), "incident")));
     for row in blind.iter().take(if given.is_some() { 3 } else { usize::MAX }) {
         page += &format!("\n{:28}  {:.3}  {:.3}", name(row), row.depth, row.brier);
     }
     if is_degenerate {
         let warning = format!(
-            "This set is degenerate: always:{} earns {depth:.3}, more than {DEGENERATE_ABOVE}. A depth near that shows no skill; add incidents with other causes.",
+            "This set is degenerate: always:{} scores {depth:.3}, which is above {DEGENERATE_ABOVE}. A similar depth shows no skill, so add incidents with other causes.",
             constant.word()
         );
         page += &format!("\n\n{}", super::wrapped(&warning));
@@ -59,7 +59,7 @@ fn answers_table(given: Given<'_>) -> String {
     let mut rows: Vec<_> = given.0.iter().zip(given.1).collect();
     rows.sort_by_key(|((incident, seed), _)| (&incident.id, *seed));
     let width = rows.iter().map(|(task, _)| task.0.id.len()).max().unwrap_or(0).max(2);
-    let mut page = format!("{:width$}  seed  {:21}  {:21}  sure  credit\n", "id", "cause", "answer");
+    let mut page = format!("{:width$}  seed  {:21}  {:21}  conf  credit\n", "id", "cause", "answer");
     for ((incident, seed), answer) in rows {
         let said = answer.as_ref().map_or("(missing)".to_owned(), |answer| {
             format!(
@@ -79,7 +79,11 @@ fn answers_table(given: Given<'_>) -> String {
         (
             "missing answers",
             of(score.missing, score.tasks)
-                + if score.missing > 0 { " (each earns 0; --only and --seeds choose the tasks)" } else { "" },
+                + if score.missing > 0 {
+                    " (each scores 0; use --only and --seeds to select tasks)"
+                } else {
+                    ""
+                },
         ),
         ("abstentions", of(score.abstentions, score.tasks)),
         ("correct abstentions", of(score.correct_abstentions, score.undiagnosable)),

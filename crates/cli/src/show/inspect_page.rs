@@ -232,10 +232,10 @@ fn fleet(spec: &FleetSpec) -> Result<String, Failure> {
 }
 
 fn slurm_conf(name: &str, conf: &SlurmConf) -> Result<String, Failure> {
-    let mut page = format!("{name}: configuration of a Slurm cluster (slurm.conf)\n\n");
+    let mut page = format!("{name}: Slurm configuration (slurm.conf)\n\n");
     let mut notes = conf.notes();
     match conf.fleet() {
-        None => page.push_str("It names no nodes."),
+        None => page.push_str("It defines no nodes."),
         Some(spec) => {
             page.push_str(&fleet(&spec)?);
             let built = spec.build()?;

@@ -9,7 +9,7 @@ use switchyard_workload::slurm_conf::{GpuLine, GresConf, Note, TopologyConf};
 pub(crate) fn topology(name: &str, conf: &TopologyConf) -> String {
     let kind = if conf.blocks { "blocks" } else { "switches" };
     let mut page = format!(
-        "{name}: {kind} of a Slurm cluster; --slurm-conf reads them with the slurm.conf beside the file\n"
+        "{name}: Slurm topology ({kind}); --slurm-conf reads this file if it is next to slurm.conf\n"
     );
     for switch in &conf.switches {
         let below = match switch.switches.len() {
@@ -31,8 +31,9 @@ pub(crate) fn topology_json(name: &str, conf: &TopologyConf) -> Value {
 }
 
 pub(crate) fn gres(name: &str, conf: &GresConf) -> String {
-    let mut page =
-        format!("{name}: GPUs of a Slurm cluster (gres.conf); --slurm-conf reads it with its slurm.conf\n");
+    let mut page = format!(
+        "{name}: Slurm GPU configuration (gres.conf); --slurm-conf reads this file if it is next to slurm.conf\n"
+    );
     for line in &conf.gpus {
         let of = match &line.nodes {
             None => "each node with GPUs".to_owned(),

@@ -21,7 +21,7 @@ pub(crate) fn page(results: &Results) -> String {
     let base = names.first().map_or("", String::as_str);
     if names.len() > 1 && results.repeats() >= REPEATS_MIN {
         parts.push(wrapped(&format!(
-            "Against {base}: ✓ better, ✗ worse. Where repeats vary too much for a verdict: ↓ lower in all of them, ↑ higher in all, ? neither."
+            "Compared with {base}: ✓ better, ✗ worse. If the runs vary too much for a verdict: ↓ lower in every run, ↑ higher in every run, ? mixed."
         )));
     }
     let said: Vec<[String; 2]> = (0..)
@@ -29,11 +29,7 @@ pub(crate) fn page(results: &Results) -> String {
         .map(|(place, name)| {
             [
                 Configuration::about(name) + ".",
-                if place == 0 {
-                    "The others are compared with it.".to_owned()
-                } else {
-                    results.summary(place)
-                },
+                if place == 0 { "This is the baseline.".to_owned() } else { results.summary(place) },
             ]
         })
         .collect();
@@ -44,7 +40,9 @@ pub(crate) fn page(results: &Results) -> String {
         .collect();
     parts.push(entries(&rows, WIDTH).trim_matches('\n').to_owned());
     parts.extend(results.cautions().iter().map(|words| wrapped(&visible(words))));
-    parts.push(wrapped(&format!("{RULES} --html and --json define the figures and give the intervals.")));
+    parts.push(wrapped(&format!(
+        "{RULES} Use --html or --json for metric definitions and confidence intervals."
+    )));
     parts.join("\n\n")
 }
 

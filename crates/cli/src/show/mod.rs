@@ -12,6 +12,7 @@ pub(crate) mod inspect_page;
 pub(crate) mod inspect_slurm;
 pub(crate) mod lab_json;
 pub(crate) mod lab_table;
+pub(crate) mod ledger;
 pub(crate) mod metrics;
 pub(crate) mod never;
 pub(crate) mod now_json;

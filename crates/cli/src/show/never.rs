@@ -11,14 +11,14 @@ pub(crate) fn sentence(job: JobId, reason: &Reason) -> String {
         Reason::UnknownPartition { partition }
             if partition.contains(|c: char| matches!(c, ',' | '=') || c.is_control()) =>
         {
-            " --partitions '*=NAME' puts all jobs into another.".to_owned()
+            " Use --partitions '*=NAME' to move all jobs to another partition.".to_owned()
         }
         Reason::UnknownPartition { partition } => format!(
-            " --partitions{}{} puts its jobs into another, --partitions '*=NAME' all jobs.",
+            " Use --partitions{}{} to move its jobs to another partition, or --partitions '*=NAME' to move all jobs.",
             if partition.starts_with('-') { '=' } else { ' ' },
             quoted(&format!("{partition}=NAME"))
         ),
-        Reason::NeverFits { .. } => " --scale fits jobs to smaller machines.".to_owned(),
+        Reason::NeverFits { .. } => " Use --scale to shrink jobs to fit a smaller cluster.".to_owned(),
         _ => String::new(),
     };
     format!("job {job}: {reason} {}{hint}", reason.evidence())

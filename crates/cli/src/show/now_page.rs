@@ -5,7 +5,7 @@ use switchyard_experiment::now::{Answer, Line, LiveCluster, Row};
 use super::{WIDTH, lines, wrapped};
 
 pub(crate) fn page(live: &LiveCluster, answer: &Answer) -> String {
-    let further = answer.reached.map_or("", |_| "A higher --effort looks further ahead.");
+    let further = answer.reached.map_or("", |_| "Use a higher --effort to look further ahead.");
     let told = |lines: &[Line]| {
         lines.iter().map(|line| format!("{} {}", line.words, line.detail)).collect::<Vec<_>>()
     };
@@ -13,7 +13,7 @@ pub(crate) fn page(live: &LiveCluster, answer: &Answer) -> String {
         wrapped(&live.summary()),
         format!("{}\n{}", wrapped(&answer.headline), wrapped(&answer.spread)).trim_end().to_owned(),
         wrapped(&format!("{} {further}", answer.cautions.join(" "))),
-        section("Why it waits", std::slice::from_ref(&answer.why)),
+        section("Why it is pending", std::slice::from_ref(&answer.why)),
     ];
     parts.extend(
         told(&answer.what_ifs)
@@ -25,10 +25,12 @@ pub(crate) fn page(live: &LiveCluster, answer: &Answer) -> String {
         parts.push(table(live, answer));
     }
     if answer.job.is_none() && answer.found > 0 {
-        parts.push(section("Who is starved", &told(&answer.starved)));
+        parts.push(section("Longest waits", &told(&answer.starved)));
     }
-    parts
-        .extend([section("What would help", &told(&answer.remedies)), section("Assumed", &live.assumptions)]);
+    parts.extend([
+        section("What would help", &told(&answer.remedies)),
+        section("Assumptions", &live.assumptions),
+    ]);
     parts.retain(|part| !part.is_empty());
     parts.join("\n\n")
 }
@@ -44,9 +46,9 @@ fn section(title: &str, items: &[String]) -> String {
 }
 
 fn table(live: &LiveCluster, answer: &Answer) -> String {
-    let mut head = ["job", "user", "asks for", "about", "latest"].map(str::to_owned).to_vec();
+    let mut head = ["job", "user", "request", "expected", "latest"].map(str::to_owned).to_vec();
     head.extend((0..answer.what_ifs.len()).map(|place| what_if(answer, place).to_lowercase()));
-    head.extend(answer.what_ifs.is_empty().then(|| "reported".to_owned()));
+    head.extend(answer.what_ifs.is_empty().then(|| "reported reason".to_owned()));
     let cells = |Row { job, user, asks, start, beside, .. }: &Row| {
         let mut cells = vec![
             live.label(*job),
@@ -79,7 +81,7 @@ fn table(live: &LiveCluster, answer: &Answer) -> String {
     let more = answer.found - answer.rows.len();
     rows.iter()
         .map(line)
-        .chain((more > 0).then(|| format!("and {more} more; --all lists them")))
+        .chain((more > 0).then(|| format!("and {more} more (use --all to list them)")))
         .collect::<Vec<_>>()
         .join("\n")
 }

@@ -39,11 +39,11 @@ fn panels<'a>(setting: &Setting, curves: &'a Curves, run: &Run) -> Vec<Chart<'a>
     };
     let mut panels = vec![
         panel(
-            &format!("{}, {}: jobs that wait", setting.workload.name, setting.policy.name),
+            &format!("{}, {}: pending jobs", setting.workload.name, setting.policy.name),
             &curves.pending,
             None,
         ),
-        panel("jobs that run", &curves.running, None),
+        panel("running jobs", &curves.running, None),
         panel("CPUs in use", &curves.cpus, Some(f64::from(all.cpus.max(1)))),
     ];
     if all.gpus > 0 {

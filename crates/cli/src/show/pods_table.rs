@@ -106,7 +106,7 @@ fn curves(run: &PodRun) -> String {
 
 fn used((used, all): (u64, u64)) -> String {
     if all == 0 {
-        return "none there".to_owned();
+        return "none available".to_owned();
     }
     format!("{:.2} %", 100.0 * used as f64 / all as f64)
 }

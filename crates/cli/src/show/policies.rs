@@ -12,7 +12,7 @@ pub(crate) fn page() -> String {
     blocks.push(rows("Orders (--order)", order_rows()));
     blocks.push(rows("Disciplines (--discipline)", discipline_rows()));
     blocks.push(rows("Placements (--placement)", placement_rows()));
-    blocks.push(rows("Fleets (--fleet)", fleets()));
+    blocks.push(rows("Clusters (--fleet)", fleets()));
     blocks.join("\n\n")
 }
 

@@ -43,6 +43,7 @@ struct Figures<'a> {
     gpu_utilisation: Option<f64>,
     makespan_s: f64,
     preemptions: usize,
+    usage: serde_json::Value,
     #[serde(skip_serializing_if = "Option::is_none")]
     metrics_horizon: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -100,6 +101,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &Computed) ->
         gpu_utilisation: computed.gpu_utilisation,
         makespan_s: summary.makespan_secs,
         preemptions: summary.preemptions,
+        usage: super::ledger::json(&computed.ledger, fleet),
         metrics_horizon: metrics.map(|metrics| metrics.options.horizon.definition()),
         metrics: metrics.map(|metrics| metrics::figures(metrics, &workload.jobs)),
     };

@@ -7,7 +7,7 @@ use crate::commands::replay::Figures;
 use crate::fleet::described;
 use crate::setting::Setting;
 
-use super::metrics;
+use super::{ledger, metrics};
 
 pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> String {
     let Setting { workload, fleet, policy, .. } = setting;
@@ -24,6 +24,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
         ("overrun", args.input.overrun.name().to_owned()),
         ("jobs", summary.jobs.to_string()),
         ("never started", never_started(figures)),
+        ledger::timed_out(&figures.ledger, fleet),
         ("backfilled", summary.backfilled.to_string()),
         ("mean wait", length(summary.mean_wait_secs)),
         ("median wait", length(summary.median_wait_secs)),
@@ -39,6 +40,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
     if summary.preemptions > 0 {
         rows.push(("preemptions", summary.preemptions.to_string()));
     }
+    rows.extend(ledger::rows(&figures.ledger, fleet));
     let table = super::table(&rows);
     match &figures.metrics {
         Some(all) => format!("{table}\n\n{}", metrics::page(all, &workload.jobs)),

@@ -6,13 +6,18 @@ use switchyard_model::{SimDuration, SimTime};
 use switchyard_sim::{Expected, Scenario, Violation, World};
 use switchyard_view::baseline::BaselineView;
 
+use super::ledger;
+
 /// Times are in seconds.
 #[derive(Serialize)]
 struct Figures<'a> {
     scenario: &'a str,
     version: &'static str,
     seed: u64,
+    /// The policy that the scenario starts with.
     policy: &'a str,
+    /// The policy at the end, after any `set_policy` or `set_backfill`.
+    policy_in_force: String,
     replicas: u32,
     /// Who leads in the end, and in which term.
     leader: String,
@@ -28,6 +33,7 @@ struct Figures<'a> {
     backfilled: u32,
     /// Over the starts so far.
     mean_wait_s: Option<f64>,
+    usage: Value,
     simulated_s: f64,
     events: u64,
     violations: usize,
@@ -46,6 +52,7 @@ fn figures<'a>(scenario: &'a Scenario, world: &World) -> Figures<'a> {
         version: env!("CARGO_PKG_VERSION"),
         seed: scenario.seed,
         policy: &scenario.policy,
+        policy_in_force: world.policy().name.to_string(),
         replicas: scenario.replicas,
         leader: leader(world),
         nodes: world.fleet().nodes().len(),
@@ -59,6 +66,7 @@ fn figures<'a>(scenario: &'a Scenario, world: &World) -> Figures<'a> {
         requeued: counts.requeued,
         backfilled: counts.backfilled,
         mean_wait_s: world.mean_wait().map(SimDuration::as_secs_f64),
+        usage: ledger::json(&world.ledger(), world.fleet()),
         simulated_s: world.now().as_secs_f64(),
         events: world.steps(),
         violations: world.violations().len(),
@@ -88,7 +96,7 @@ fn leader(world: &World) -> String {
 fn verdict(scenario: &Scenario, world: &World) -> String {
     let unmet: Vec<String> = world.unmet().iter().map(|unmet| unmet.expected.to_string()).collect();
     if !broke_as_expected(scenario, world) {
-        return "an invariant broke that was not expected to".to_owned();
+        return "an invariant was violated unexpectedly".to_owned();
     }
     match (scenario.expect.len(), unmet.len()) {
         (0, _) => "nothing was expected".to_owned(),
@@ -103,9 +111,9 @@ pub(crate) fn json(scenario: &Scenario, world: &World, baseline: Option<&Baselin
 
 /// What follows the table of the run.
 pub(crate) fn baseline_table(view: &BaselineView) -> String {
-    let mut rows = vec![("baseline", format!("{}, from {} on", view.label, view.since))];
+    let mut rows = vec![("baseline", format!("{}, since {}", view.label, view.since))];
     rows.extend(view.rows.iter().map(|row| (&*row.name, format!("{} (baseline: {})", row.shown, row.other))));
-    rows.push(("baseline's digest", view.difference.without.digest.clone()));
+    rows.push(("baseline digest", view.difference.without.digest.clone()));
     rows.push(("difference", view.sentence.clone()));
     format!("\n\n{}", super::table(&rows))
 }
@@ -118,23 +126,35 @@ pub(crate) fn table(scenario: &Scenario, world: &World) -> String {
         1 => "1 replica".to_owned(),
         more => format!("{more} replicas"),
     };
-    super::table(&[
+    let usage = world.ledger();
+    let mut rows = vec![
         ("scenario", format!("{} (seed {})", figures.scenario, figures.seed)),
         ("fleet", crate::fleet::described(world.fleet())),
         ("control plane", replicas),
         ("leader", figures.leader),
         ("policy", figures.policy.to_owned()),
+    ];
+    if figures.policy_in_force != figures.policy {
+        rows.push(("policy in force", figures.policy_in_force));
+    }
+    rows.extend([
         ("jobs", figures.jobs.to_string()),
         ("finished", figures.finished.to_string()),
+        ("failed", usage.jobs.failed.to_string()),
+        ledger::timed_out(&usage, world.fleet()),
         ("running", figures.running.to_string()),
         ("pending", figures.pending.to_string()),
         ("requeued", figures.requeued.to_string()),
         ("backfilled", figures.backfilled.to_string()),
         ("mean wait", wait),
+    ]);
+    rows.extend(ledger::rows(&usage, world.fleet()));
+    rows.extend([
         ("simulated time", end.to_string()),
         ("events", figures.events.to_string()),
         ("violations", figures.violations.to_string()),
         ("verdict", figures.verdict),
         ("digest", figures.digest),
-    ])
+    ]);
+    super::table(&rows)
 }

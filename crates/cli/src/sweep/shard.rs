@@ -37,9 +37,9 @@ impl FromStr for Shard {
         match parts {
             Some((index, of)) if index >= 1 && index <= of => Ok(Shard { index, of }),
             Some((_, of)) if of >= 1 => {
-                Err(format!("shards are counted from 1: choose 1/{of} to {of}/{of}; found \"{text}\""))
+                Err(format!("shards are numbered from 1: expected 1/{of} to {of}/{of}, found \"{text}\""))
             }
-            _ => Err(format!("write I/N, for example 1/4 for the first of four parts; found \"{text}\"")),
+            _ => Err(format!("expected I/N, such as 1/4 for the first of four shards, found \"{text}\"")),
         }
     }
 }
@@ -62,10 +62,10 @@ mod tests {
     fn a_shard_is_read_as_it_is_written() {
         assert_eq!("2/3".parse::<Shard>().unwrap().to_string(), "2/3");
         let said = |text: &str| text.parse::<Shard>().unwrap_err();
-        assert_eq!(said("0/3"), "shards are counted from 1: choose 1/3 to 3/3; found \"0/3\"");
-        assert!(said("4/3").starts_with("shards are counted from 1"));
+        assert_eq!(said("0/3"), "shards are numbered from 1: expected 1/3 to 3/3, found \"0/3\"");
+        assert!(said("4/3").starts_with("shards are numbered from 1"));
         for text in ["3", "1/0", "a/b", "1/2/3", ""] {
-            assert!(said(text).starts_with("write I/N"), "{text}");
+            assert!(said(text).starts_with("expected I/N"), "{text}");
         }
     }
 }

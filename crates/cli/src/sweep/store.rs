@@ -42,7 +42,7 @@ impl Store {
         file.read_to_end(&mut bytes).map_err(failed)?;
         let foreign =
             |problem: &str| TableError::Foreign { path: path.to_owned(), problem: problem.to_owned() };
-        let text = String::from_utf8(bytes).map_err(|_| foreign("it is no text"))?;
+        let text = String::from_utf8(bytes).map_err(|_| foreign("it is not a text file"))?;
         let (lines, torn) = table::complete(&text);
         let header = expected.header;
         let rows = match lines.split_first() {
@@ -52,7 +52,7 @@ impl Store {
                 file.write_all(format!("{header}\n").as_bytes()).map_err(failed)?;
                 BTreeMap::new()
             }
-            None => return Err(foreign("it has no line of its columns").into()),
+            None => return Err(foreign("it has no header row").into()),
             Some((first, _)) if *first != header => return Err(foreign(&difference(first, header)).into()),
             Some((_, rows)) => known(path, rows, expected)?,
         };
@@ -60,7 +60,10 @@ impl Store {
             let whole = (text.len() - torn.len()) as u64;
             file.set_len(whole).map_err(failed)?;
             let line = lines.len() + 1;
-            show::say(&format!("{}, line {line}: a torn row is made anew.", path.display()));
+            show::say(&format!(
+                "{}, line {line}: the row is incomplete, so its run will be repeated.",
+                path.display()
+            ));
         }
         file.seek(SeekFrom::End(0)).map_err(failed)?;
         Ok(Store { path: path.to_owned(), file, header: header.to_owned(), rows })
@@ -94,10 +97,10 @@ fn difference(found: &str, expected: &str) -> String {
     let columns = |line: &str| table::fields(line).unwrap_or_default();
     let (found, expected) = (columns(found), columns(expected));
     match found.iter().find(|column| !expected.contains(column)) {
-        Some(column) => format!("it has a column \"{}\" that this sweep hasn't", shortened(column)),
+        Some(column) => format!("it has an unexpected column \"{}\"", shortened(column)),
         None => match expected.iter().find(|column| !found.contains(column)) {
             Some(column) => format!("it has no column \"{column}\""),
-            None => "its columns are in another order".to_owned(),
+            None => "its columns are in a different order".to_owned(),
         },
     }
 }
@@ -115,27 +118,27 @@ fn known(path: &Path, rows: &[&str], expected: &Expected<'_>) -> Result<BTreeMap
             path: path.to_owned(),
             line: index + 2,
             problem,
-            remedy: "delete this line, or choose another file",
+            remedy: "delete this line, or choose a different file",
         };
         let fields = table::fields(row).unwrap_or_default();
         if fields.len() != width {
             return Err(problem(format!("expected {width} columns, found {}", fields.len())));
         }
         let Some(key) = Key::of(&fields) else {
-            return Err(problem("this is no row of a sweep".to_owned()));
+            return Err(problem("this row does not belong to a sweep".to_owned()));
         };
         let foreign =
             |problem: &str| TableError::Foreign { path: path.to_owned(), problem: problem.to_owned() };
         if key.experiment != expected.experiment || key.runs != expected.runs {
             return Err(foreign(
-                "its rows are of a sweep with other files, options, values or seeds, or of another version",
+                "its rows come from a sweep with different files, options, values or seeds, or from a different version",
             ));
         }
         if !(expected.holds)(key.run) {
-            return Err(foreign("its rows are of another shard"));
+            return Err(foreign("its rows come from a different shard"));
         }
         if known.insert(key.run, (*row).to_owned()).is_some() {
-            return Err(problem(format!("run {} is there twice", key.run)));
+            return Err(problem(format!("run {} appears twice", key.run)));
         }
     }
     Ok(known)
@@ -181,9 +184,9 @@ mod tests {
         let path = scratch("locked.csv");
         let first = Store::open(&path, &EXPECTED).unwrap();
         let second = Store::open(&path, &EXPECTED).err().unwrap().to_string();
-        assert!(
-            second.ends_with("is being written by another sweep; wait for its end, or choose another file")
-        );
+        assert!(second.ends_with(
+            "is being written by another sweep; wait for it to finish, or choose a different file"
+        ));
         drop(first);
         assert!(Store::open(&path, &EXPECTED).is_ok());
         std::fs::remove_file(&path).unwrap();

@@ -70,7 +70,7 @@ pub(crate) fn page(args: &SweepArgs, submit: Submit, plan: &Plan<'_>) -> String 
     let output = &PathBuf::from(as_path(&output.to_string_lossy()));
     if matches!(submit, Submit::Slurm) && shards > ARRAY_INDEX_MAX {
         crate::show::say(&format!(
-            "Slurm refuses an array of {shards} unless MaxArraySize (1001 by default) is at least {}; see scontrol show config, or give --shards {ARRAY_INDEX_MAX}.",
+            "Slurm rejects an array of {shards} tasks unless MaxArraySize (1001 by default) is at least {}. Check `scontrol show config`, or use --shards {ARRAY_INDEX_MAX}.",
             shards + 1
         ));
     }
@@ -129,11 +129,11 @@ fn slurm(parts: &Parts) -> String {
     let merge = quoted(&format!("merge {stem}.shard-*-of-{shards}.csv --output {output}"));
     format!(
         r#"#!/bin/bash
-# A sweep of switchyard as a job array of {shards} parts. Save this as sweep.sh on a file system that all nodes share, then
-#   bash sweep.sh      submits the array, and a job that merges the parts into {output} when all have ended well
-#   sbatch sweep.sh    submits the array alone
-# A part that was interrupted goes on where it stopped: submit the script again. Add what your site asks for (partition,
-# account, memory, time) to the #SBATCH lines. SWITCHYARD=/path/to/switchyard names another copy of the program.
+# Runs a switchyard sweep as a job array of {shards} shards. Save this as sweep.sh on a shared file system, then run:
+#   bash sweep.sh      to submit the array, plus a job that merges the shards into {output} once they all succeed
+#   sbatch sweep.sh    to submit only the array
+# To resume interrupted shards, submit the script again. Add any options that your site requires (partition, account,
+# memory, time) as #SBATCH lines. Set SWITCHYARD=/path/to/switchyard to use a different copy of the program.
 #SBATCH --job-name=switchyard-sweep
 #SBATCH --array=1-{shards}
 #SBATCH --nodes=1
@@ -183,7 +183,7 @@ fn k8s(parts: &Parts, args: &SweepArgs, plan: &Plan<'_>) -> String {
                 yaml(claim)
             ),
             "\n          workingDir: /data\n          volumeMounts:\n            - name: data\n              mountPath: /data".to_owned(),
-            format!("#   switchyard merge {}.shard-*-of-{shards}.csv -o {}     where the claim is mounted", quoted(stem), quoted(output)),
+            format!("#   switchyard merge {}.shard-*-of-{shards}.csv -o {}     (run this where the claim is mounted)", quoted(stem), quoted(output)),
         ),
         None => (
             format!(
@@ -203,11 +203,11 @@ fn k8s(parts: &Parts, args: &SweepArgs, plan: &Plan<'_>) -> String {
     };
     let script = script.lines().map(|line| format!("\n              {line}")).collect::<String>();
     format!(
-        "# A sweep of switchyard as an Indexed Job of {shards} parts.\n\
+        "# Runs a switchyard sweep as an Indexed Job of {shards} shards.\n\
          #   kubectl apply -f sweep.yaml\n\
          #   kubectl wait --for=condition=complete --timeout=-1s job/{name}\n\
          {collect}\n\
-         # The image needs switchyard in its PATH, and a shell.\n\
+         # The image needs a shell, and switchyard on its PATH.\n\
          apiVersion: batch/v1\n\
          kind: Job\n\
          metadata:\n\

@@ -1,0 +1,84 @@
+//! The two levels of help: `-h` fits on one screen, and `--help` lists every option, more examples and the exit codes.
+
+mod examples;
+
+use clap::{Command, CommandFactory};
+use switchyard_experiment::lab::configuration::{ALIASES, NAMES};
+
+use crate::args::Args;
+use crate::{exit, show};
+
+/// The options that `-h` shows, for the commands that have too many for one screen.
+const COMMON_OPTIONS: [(&str, &[&str]); 10] = [
+    ("replay", &["json", "gantt", "generate", "load", "nodes", "cpus", "gpus", "slurm-conf", "policy"]),
+    ("explain", &["at", "json", "generate", "slurm-conf", "policy"]),
+    ("now", &["example", "job", "user", "all", "json", "script", "drain", "cancel", "policy"]),
+    ("compare", &["generate", "policies", "seeds", "slices", "html", "slurm-conf"]),
+    ("sweep", &["generate", "vary", "seeds", "output", "slurm-conf", "policy"]),
+    ("lab", &["configs", "scheduler-config", "repeats", "json", "html"]),
+    ("inspect", &["json"]),
+    ("convert", &["output", "to"]),
+    ("generate", &["output", "to", "procs"]),
+    ("pods", &["nodes", "policy", "demand", "json"]),
+];
+
+/// The command line with its help. Use this instead of `Args::command()`.
+pub(crate) fn command() -> Command {
+    Args::command()
+        .after_help(
+            "Run `switchyard <COMMAND> -h` for a summary, or use `--help` for all options and examples.",
+        )
+        .after_long_help(format!("{}\n\n{}", examples::OVERVIEW, exit::HELP))
+        .mut_subcommands(with_help)
+}
+
+fn with_help(mut command: Command) -> Command {
+    let name = command.get_name().to_owned();
+    let mut sections = Vec::new();
+    if name == "lab" {
+        let with_alias = |name: &str| match ALIASES.iter().find(|(_, of)| *of == name) {
+            Some((alias, _)) => format!("{alias}, {name}"),
+            None => name.to_owned(),
+        };
+        let names = NAMES.map(|(name, about)| (with_alias(name), about));
+        let rows: Vec<_> = names.iter().map(|(name, about)| (name.as_str(), vec![*about])).collect();
+        sections.push(format!("Schedulers:{}", show::entries(&rows, show::WIDTH)));
+        sections.push(examples::LAB_MODIFIERS.to_owned());
+    }
+    if let Some((_, all @ [first, ..])) = examples::BY_COMMAND.iter().find(|(of, _)| *of == name) {
+        command = command.after_help(format!("Example:\n{}", indented(first)));
+        let all: Vec<String> = all.iter().map(|example| indented(example)).collect();
+        sections.push(format!("Examples:\n{}", all.join("\n\n")));
+    }
+    sections.push(exit::HELP.to_owned());
+    if let Some((_, common)) = COMMON_OPTIONS.iter().find(|(of, _)| *of == name) {
+        command = command.mut_args(|arg| {
+            let is_advanced = arg.get_long().is_some_and(|long| !common.contains(&long));
+            arg.hide_short_help(is_advanced)
+        });
+    }
+    command.after_long_help(sections.join("\n\n"))
+}
+
+fn indented((about, commands): &examples::Example) -> String {
+    format!("  # {about}\n  {}", commands.replace('\n', "\n  "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_tables_name_commands_and_options_that_exist() {
+        let program = command();
+        for (name, options) in COMMON_OPTIONS {
+            let arguments = || program.find_subcommand(name).into_iter().flat_map(Command::get_arguments);
+            for option in options {
+                assert!(arguments().any(|arg| arg.get_long() == Some(option)), "{name} --{option}");
+            }
+        }
+        for (name, _) in examples::BY_COMMAND {
+            assert!(program.find_subcommand(name).is_some(), "{name}");
+        }
+    }
+}
