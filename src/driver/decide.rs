@@ -9,6 +9,7 @@ use switchyard_view::intent_error::IntentError;
 use switchyard_view::resolve::{Action, Situation, resolve};
 use switchyard_view::selection;
 
+use super::new_run::Start;
 use super::playback::run_to;
 use super::{IntentMessage, Notice, Simulation, new_run};
 use crate::camera::LookAt;
@@ -80,9 +81,13 @@ fn carry_out(
             return Err(IntentError::NothingImported);
         }
         Intent::RunImported { fleet } | Intent::Import(ImportIntent::Run(fleet)) => {
-            new_run::imported(simulation, *fleet, false, selected)?;
+            let start = Start::Files { to_end: false, skips_ahead: matches!(intent, Intent::Import(_)) };
+            new_run::imported(simulation, *fleet, start, selected)?;
         }
-        Intent::Import(ImportIntent::ToEnd(fleet)) => new_run::imported(simulation, *fleet, true, selected)?,
+        Intent::Import(ImportIntent::ToEnd(fleet)) => {
+            new_run::imported(simulation, *fleet, Start::Files { to_end: true, skips_ahead: false }, selected)?;
+        }
+        Intent::GoToBusiest => simulation.go_to_busiest(),
         Intent::Import(intent) => simulation.intake.apply(intent),
         _ => {
             let (playing, speed) = (simulation.playback.playing, simulation.playback.speed);

@@ -220,7 +220,7 @@ pub(crate) fn take_files(
     if let Some(file) = SNAPSHOT.take() {
         intake.request(
             RunSource::snapshot(vec![file], FIRST_SEED),
-            Purpose::Run(Start::Files { to_end: false }),
+            Purpose::Run(Start::Files { to_end: false, skips_ahead: false }),
         );
     }
     if std::mem::take(&mut intake.was_interrupted) {
@@ -298,11 +298,10 @@ fn announce(intake: &mut Intake, out: &mut Outputs) {
 fn show(simulation: &mut Simulation, source: RunSource, world: SimWorld, start: Start, out: &mut Outputs) {
     let then = match start {
         Start::Scenario => {
-            out.tell(format!("Playing the scenario \"{}\".", source.scenario.name));
             let speed = scenario_file::speed(&source.scenario).map(Intent::SetSpeed);
             speed.into_iter().chain([Intent::OpenTab(Tab::Events)]).collect()
         }
-        Start::Files { to_end: true } => {
+        Start::Files { to_end: true, .. } => {
             vec![Intent::OpenTab(Tab::Compare), Intent::Compare(CompareIntent::ToEnd)]
         }
         Start::Files { .. } | Start::At { .. } => Vec::new(),

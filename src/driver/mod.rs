@@ -70,6 +70,8 @@ pub(crate) struct Simulation {
     is_linked: bool,
     /// The moment at which it was first shown.
     opened_at: SimTime,
+    /// The run is about to be replaced by the same one, begun at this time.
+    late_start: Option<SimTime>,
     /// The courses that changed places last.
     swap: Option<Swap>,
     /// What came out of the run that this one repeats.
@@ -98,6 +100,7 @@ impl Simulation {
             intake: default(),
             run: 0,
             is_scenario_file: false,
+            late_start: None,
             swap: None,
             source,
             previous: None,

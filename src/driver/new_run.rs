@@ -5,6 +5,8 @@ use std::sync::Arc;
 use bevy::prelude::*;
 use switchyard_model::SimTime;
 use switchyard_sim::{Command, World as SimWorld};
+use switchyard_view::import::Moments;
+use switchyard_view::words::moment;
 use switchyard_view::intent::{FleetChoice, Intent};
 use switchyard_view::intent_error::IntentError;
 use switchyard_view::kept_run::KeptRun;
@@ -37,6 +39,8 @@ pub(crate) enum Start {
     /// From the dialog of files; the Compare tab may be asked for its end at once.
     Files {
         to_end: bool,
+        /// Whether it skips a quiet beginning. A script gets the run from its start.
+        skips_ahead: bool,
     },
     Scenario,
     /// As [`StartRun`] says.
@@ -50,7 +54,11 @@ impl Simulation {
     pub(super) fn started(source: RunSource, world: SimWorld, start: Start) -> Self {
         let mut next = Simulation::of(source, Timeline::new(world));
         match start {
-            Start::Files { .. } => next.playback.playing = !next.source.is_snapshot(),
+            Start::Files { skips_ahead, .. } => {
+                next.playback.playing = !next.source.is_snapshot();
+                let opening = (skips_ahead && next.playback.playing).then(|| next.moments().opening);
+                next.late_start = opening.filter(|at| *at > SimTime::ZERO);
+            }
             Start::Scenario => {
                 next.is_scenario_file = true;
                 next.playback.end = scenario_file::end(&next.source.scenario, next.world());
@@ -58,6 +66,21 @@ impl Simulation {
             Start::At { at, paused } => return next.opening_at(at, paused),
         }
         next
+    }
+
+    fn moments(&self) -> Moments {
+        Moments::of(self.world().jobs(), self.world().fleet().capacity())
+    }
+
+    /// Simulating every heartbeat up to the middle of a long trace would take minutes, so an untouched trace is replayed by the
+    /// scheduler alone up to there.
+    pub(super) fn go_to_busiest(&mut self) {
+        let busiest = self.moments().busiest;
+        if matches!(self.source.jobs, JobSource::File(_)) && self.time.history().world().interventions().is_empty() {
+            self.late_start = Some(busiest);
+        } else {
+            self.go_to(busiest);
+        }
     }
 
     pub(crate) fn become_first_screen(&mut self) {
@@ -95,7 +118,14 @@ pub(super) fn start(
     mut selected: ResMut<Selected>,
     mut notices: MessageWriter<Notice>,
 ) {
-    let Some(StartRun { source, at, paused }) = requests.read().last() else { return };
+    let late = simulation.late_start.take().map(|at| {
+        let time = moment(at, SimTime::ZERO);
+        notices.write(Notice(format!("Skipping ahead to {time}, when the cluster is busy.")));
+        let mut source = simulation.source.clone();
+        source.from = Some(at);
+        StartRun { source, at, paused: !simulation.playback.playing }
+    });
+    let Some(StartRun { source, at, paused }) = requests.read().last().or(late.as_ref()) else { return };
     if source.from.is_some() && source.files().next().is_some() {
         return simulation
             .intake
@@ -173,13 +203,12 @@ fn kept(run: &KeptRun) -> Result<Simulation, IntentError> {
 pub(super) fn imported(
     current: &mut Simulation,
     fleet: FleetChoice,
-    to_end: bool,
+    start: Start,
     selected: &mut Selected,
 ) -> Result<(), IntentError> {
     let source =
         current.intake.import.source(fleet, current.world().seed()).ok_or(IntentError::NothingImported)?;
-    let start = Start::Files { to_end };
-    if to_end || !source.is_at_hand() {
+    if matches!(start, Start::Files { to_end: true, .. }) || !source.is_at_hand() {
         current.intake.request(source, Purpose::Run(start));
         return Ok(());
     }

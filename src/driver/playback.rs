@@ -114,7 +114,7 @@ impl Playback {
 
     /// Has time pass slowly until somebody leads. Tells whether it does.
     pub(crate) fn slow_down(&mut self, world: &World) -> bool {
-        self.slow = if self.playing && self.speed > 1.0 { SlowMotion::begin(world) } else { None };
+        self.slow = if self.speed > 1.0 { SlowMotion::begin(world) } else { None };
         self.slow.is_some()
     }
 

@@ -83,9 +83,10 @@ fn place(size: Vec2, subject: Rect, free: Rect, obstacles: &[Rect], labels: &[(S
 /// An arrow between neighbors arches over them. One that leads down to the queue swings out to the left, around the replicas.
 fn paint_arrow(painter: &Painter, from: Rect, to: Rect, color: Color32) -> CubicBezierShape {
     let points: [Pos2; 4] = if to.top() > from.bottom() {
-        let (start, end) = (from.center_bottom() + vec2(0.0, 3.0), to.left_center() - vec2(6.0, 0.0));
-        let left = start.x.min(end.x) - 0.9 * (end.y - start.y);
-        [start, pos2(left, start.y + 0.35 * (end.y - start.y)), pos2(left, end.y + 12.0), end]
+        let (start, end) = (from.center_bottom() + vec2(0.0, 3.0), to.left_top() + vec2(-4.0, 0.25 * to.height()));
+        let drop = end.y - start.y;
+        let left = start.x.min(end.x - 1.5 * drop);
+        [start, pos2(left, start.y + 0.3 * drop), pos2(left, end.y + 0.1 * drop), end]
     } else {
         let side = (from.center().x - to.center().x).signum();
         let (start, end) = (from.center_top() + vec2(0.0, 0.15 * from.height()), to.center_top() + vec2(0.35 * side * to.width(), 0.2 * to.height()));

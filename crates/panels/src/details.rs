@@ -6,6 +6,7 @@ use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::keymap::key_for;
 use switchyard_view::mark::Mark;
 use switchyard_view::metrics::MetricsView;
+use switchyard_view::panel_layout::MIDDLE;
 use switchyard_view::raft::RaftView;
 
 use crate::access::{Accessible, group};
@@ -85,7 +86,8 @@ fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out
             });
         }
         TabView::Gantt(gantt) => {
-            if ui.available_height() >= 260.0 {
+            // In a narrower panel, the chart draws its own legend.
+            if ui.available_width() >= MIDDLE {
                 ui.horizontal_wrapped(|ui| gantt_legend(ui, gantt));
             }
             gantt_ui(ui, gantt, page.selected, controls == Controls::Full, out);

@@ -117,7 +117,7 @@ impl PageUi {
             details_width: self.details_width,
         };
         let layout = places(plain(ctx.content_rect()), contents);
-        let (free, band) = (rect(layout.free), layout.caption.map(rect));
+        let (mut free, band) = (rect(layout.free), layout.caption.map(rect));
         // The parts are drawn in the order in which Tab goes through them.
         if let Some(band) = band {
             paint_fade(ctx, free, colors.backdrop);
@@ -148,7 +148,7 @@ impl PageUi {
                 }
             });
             if layout.form == Form::Desktop && view.lab.is_none() {
-                scene_tools_ui(ctx, view, free, out);
+                free = scene_tools_ui(ctx, view, free, out);
             }
         }
         if view.state.policies() && !bar.has_cluster_menu {
@@ -219,7 +219,6 @@ fn bar_area(ctx: &Context, view: &PageView, place: Rect, (layout, around): (&Pan
     panel(ctx, "actions", place, Margin::ZERO, |ui| bar = action_bar_ui(ui, view, layout, around, out));
     let edge = Rect::from_x_y_ranges(place.x_range(), place.top() - 8.0..=place.top() + 8.0);
     timeline_ui(ctx, &view.tape, bar.timeline.unwrap_or(edge), layout.form == Form::Desktop, out);
-    ctx.set_sublayer(layer("actions"), layer("timeline"));
     bar
 }
 
@@ -293,7 +292,7 @@ fn plain(of: Rect) -> panel_layout::Rect {
     panel_layout::Rect { left: of.left(), top: of.top(), right: of.right(), bottom: of.bottom() }
 }
 
-pub(crate) fn layer(name: &str) -> LayerId {
+fn layer(name: &str) -> LayerId {
     LayerId::new(Order::Middle, Id::new(name))
 }
 
@@ -310,7 +309,9 @@ fn panel(ctx: &Context, name: &str, rect: Rect, margin: Margin, add: impl FnOnce
 
 /// An area that fills its rectangle, and takes no more room whatever is put into it.
 pub(crate) fn area(ctx: &Context, name: &str, rect: Rect, frame: Frame, add: impl FnOnce(&mut Ui)) {
-    let area = Area::new(Id::new(name)).order(Order::Middle).fixed_pos(rect.min).movable(false).constrain(false);
+    // The timeline straddles the edge of the action bar, so it lies above its neighbors.
+    let order = if name == "timeline" { Order::Foreground } else { Order::Middle };
+    let area = Area::new(Id::new(name)).order(order).fixed_pos(rect.min).movable(false).constrain(false);
     area.fade_in(false).show(ctx, |ui| {
         ui.set_clip_rect(rect);
         ui.set_min_size(rect.size());

@@ -13,7 +13,8 @@ use crate::page::{PageView, area};
 
 const HEIGHT: f32 = 30.0;
 
-pub(crate) fn scene_tools_ui(ctx: &Context, view: &PageView, free: Rect, out: &mut Outbox) {
+/// Returns what they leave of `free`.
+pub(crate) fn scene_tools_ui(ctx: &Context, view: &PageView, free: Rect, out: &mut Outbox) -> Rect {
     let inner = free.shrink2(vec2(12.0, 10.0));
     let quiet = |name| Control::new(name, Look::Quiet).size(14.0);
     area(ctx, "scene top", inner.with_max_y(inner.top() + HEIGHT), Frame::NONE, |ui| {
@@ -41,11 +42,14 @@ pub(crate) fn scene_tools_ui(ctx: &Context, view: &PageView, free: Rect, out: &m
         let jump = quiet("Jump to").with_menu().show(ui, ui.id().with("jump"), row);
         menu(&jump.explained("Run to the next event of some kind, and pause there"), |ui| jump_items(ui, out));
     });
+    free.with_min_y(inner.top() + HEIGHT).with_max_y(inner.bottom() - HEIGHT / 2.0)
 }
 
 pub(crate) fn jump_items(ui: &mut Ui, out: &mut Outbox) -> Vec<Response> {
     let item = |moment: StopCondition| menu_item(ui, &format!("Next {}", moment.words()), Intent::RunTo(moment), out);
-    StopCondition::ALL.into_iter().map(item).collect()
+    let mut items: Vec<Response> = StopCondition::ALL.into_iter().map(item).collect();
+    items.push(menu_item(ui, "Busiest moment", Intent::GoToBusiest, out));
+    items
 }
 
 pub(crate) fn baseline_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> Vec<Response> {

@@ -35,6 +35,8 @@ pub enum Intent {
         /// In seconds since the start.
         secs: f64,
     },
+    /// Go to the time at which the jobs ask for the most.
+    GoToBusiest,
     /// Show the newest moment.
     GoLive,
     /// Show another course of events; they are counted from 0 in the order in which they began.

@@ -43,19 +43,3 @@ pub(crate) fn held_on(world: &World, node: NodeId) -> impl Iterator<Item = (JobI
         .flat_map(|(job, pods)| pods.iter().map(move |pod| (job, pod.share)));
     pods.filter(move |(_, share)| share.node == node)
 }
-
-/// What half-started jobs hold and have cost; nothing where Kubernetes has not run.
-pub(crate) fn stranded(world: &World) -> Option<String> {
-    let (stranded, unit) = (world.stranded(), unit(world.fleet()));
-    let hours = stranded.time.as_hours_f64();
-    let now = match stranded.jobs {
-        0 => "No jobs are partially scheduled".to_owned(),
-        jobs => format!(
-            "{} held idle by {}",
-            counted_are(stranded.units.into(), unit),
-            counted(jobs.into(), "partially scheduled job")
-        ),
-    };
-    (hours > 0.0 || is_in_force(world))
-        .then(|| format!("{now}. So far, {hours:.1} {unit}-hours have been stranded."))
-}

@@ -18,17 +18,7 @@ pub(crate) enum Quorum {
 
 impl Quorum {
     pub(crate) fn of(world: &World) -> Self {
-        Self::among(world, &working_replicas(world))
-    }
-
-    /// What it would be if `dead` were killed.
-    pub(crate) fn without(world: &World, dead: ReplicaId) -> Self {
-        let mut working = working_replicas(world);
-        working.retain(|replica| replica.id() != dead);
-        Self::among(world, &working)
-    }
-
-    fn among(world: &World, working: &[&Replica]) -> Self {
+        let working = &working_replicas(world);
         let connected = with_majority(world, working);
         let leader = world.leader().map(|(leader, _)| leader.id());
         match leader.filter(|leader| connected.contains(leader)) {

@@ -101,6 +101,11 @@ pub fn minute(at: SimTime, now: SimTime) -> String {
     words
 }
 
+/// The same, rounded up, for a time by which something will have happened.
+pub fn deadline(at: SimTime, now: SimTime) -> String {
+    minute(at + SimDuration::from_micros(59_999_999), now)
+}
+
 /// The time of day with milliseconds, `HH:MM:SS.mmm`.
 pub fn clock_millis(at: SimTime) -> String {
     format!("{}.{:03}", clock(at), at.as_micros() / 1_000 % 1_000)

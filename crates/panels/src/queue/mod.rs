@@ -80,7 +80,7 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
         (TEAM, exact(if has_requests { 126.0 } else { 76.0 }), true),
         (SIZE, exact(if has_requests { 94.0 } else { 46.0 }), true),
         (LIMIT, exact(62.0), has_requests),
-        (PENDING, exact(54.0), true),
+        (PENDING, exact(66.0), true),
         (PRIORITY, exact(62.0), has_requests && view.has_priorities()),
         (REASON, Column::remainder().at_least(120.0).clip(true), true),
         (EVIDENCE, exact(244.0), wide),

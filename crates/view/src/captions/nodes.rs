@@ -48,6 +48,10 @@ fn agents(world: &World) -> impl Iterator<Item = (NodeId, &Agent)> {
     world.fleet().nodes().iter().map(|node| node.id).zip(world.agents())
 }
 
+fn is_busy(world: &World, node: NodeId) -> bool {
+    world.agents().get(node.index()).is_some_and(|agent| agent.running().next().is_some())
+}
+
 fn is_broken(world: &World, rule: Sabotage) -> bool {
     world.broken_rules().any(|broken| broken == rule)
 }
@@ -131,8 +135,7 @@ pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> O
         );
         return Some(caption.pointing(Focus::briefly(lit, vec![note])));
     }
-    let is_busy = |node: &NodeId| world.agents().get(node.index()).is_some_and(|agent| agent.running().next().is_some());
-    if nodes.iter().any(is_busy) || victims.iter().all(|victim| victim.requeued.is_none()) {
+    if nodes.iter().any(|node| is_busy(world, *node)) || victims.iter().all(|victim| victim.requeued.is_none()) {
         let body = if is_broken(world, Sabotage::AgentsFenceThemselves) {
             "The rule that makes a node stop its jobs when its lease expires is turned off.".to_owned()
         } else {
@@ -162,7 +165,11 @@ fn aftermath(world: &World, title: String, victims: &[Victim], (nodes, fault): (
         let when = pending.requeued.map(|at| minute(at, world.now())).unwrap_or_default();
         let from = nodes.iter().find(|node| pending.nodes.contains(node)).copied().map(Thing::Node);
         lit.extend(victims.iter().filter(|victim| victim.is_pending(world)).map(|victim| Thing::Job(victim.job)));
-        let notes = vec![fault, Note::at(job, Tone::Plain, format!("Job {} requeued {when}", pending.job))];
+        let mut notes = vec![fault, Note::at(job, Tone::Plain, format!("Job {} requeued {when}", pending.job))];
+        let is_idle = |node: &&NodeId| !nodes.contains(node) && !is_busy(world, **node);
+        let idle: Vec<Thing> = pending.nodes.iter().filter(is_idle).copied().map(Thing::Node).collect();
+        notes.extend(idle.last().map(|node| Note::at(*node, Tone::Plain, format!("{} idle", counted(idle.len() as u64, "node")))));
+        lit.extend(idle);
         let arrows = from.map(|from| (from, job, Tone::Bad)).into_iter().collect();
         Caption::new(Topic::Requeued, title, body).pointing(Focus {
             arrows,

@@ -13,9 +13,10 @@ use crate::mark::Mark;
 use crate::policy::Expected;
 use crate::queue::{Waiter, Waiters, Why};
 use crate::scene_state::Thing;
-use crate::words::relative;
+use crate::words::{deadline, relative};
 use crate::words::{
-    counted, grouped, listed, minute, moment, node_name, node_names, ordinal, shape, span, unit, units_of,
+    counted, counted_are, grouped, listed, minute, moment, node_name, node_names, ordinal, shape, span, unit,
+    units_of,
 };
 
 pub(super) fn view(world: &World, accounts: &Accounts, job: JobId) -> Option<InspectorView> {
@@ -139,8 +140,12 @@ fn pending(world: &World, record: &JobRecord, job: JobId, view: &mut InspectorVi
     match expected {
         _ if why == Why::Starting => view.say("is starting"),
         _ if record.held => view.say("is on hold"),
-        _ if !bound.is_empty() => view.say("is only partially scheduled"),
-        Expected::At(at) if at > now => say_start(view, place, &rounded_up(at, now), is_guaranteed),
+        _ if !bound.is_empty() => {
+            view.say("is only partially scheduled");
+            let pods = counted_are(bound.len() as u64, "pod");
+            view.detail = format!("{pods} bound and idle, waiting for the rest.");
+        }
+        Expected::At(at) if at > now => say_start(view, place, &deadline(at, now), is_guaranteed),
         Expected::At(_) => view.say("is about to start"),
         Expected::Unknown(_) => view.say(format!("is {}", in_queue(place))),
     }
@@ -186,11 +191,6 @@ fn say_start(view: &mut InspectorView, place: Option<usize>, at: &str, is_guaran
     view.say(if has_room { long } else { short });
 }
 
-/// Rounds up to the minute, so that "by" stays true.
-fn rounded_up(at: SimTime, now: SimTime) -> String {
-    minute(at + SimDuration::from_micros(59_999_999), now)
-}
-
 /// Why a job is pending, as a sentence that can follow a headline about the job.
 pub(super) fn reason(why: &Why) -> String {
     match why {
@@ -206,11 +206,20 @@ pub(super) fn reason(why: &Why) -> String {
             let among = if short.among.is_some() { " among those it may use" } else { "" };
             format!("It needs {nodes}, and {free} free{among}.")
         }
+        Why::Starting => "It starts as soon as the decision is committed.".to_owned(),
+        Why::NoLeader => "There is no leader to schedule it.".to_owned(),
+        Why::Reason(Reason::Held) => "It will not start until an operator releases it.".to_owned(),
         _ => {
+            // The queue's table leaves the subject out.
             let sentence = why.sentence();
-            sentence
-                .strip_prefix("Needs ")
-                .map_or_else(|| sentence.clone(), |rest| format!("It needs {rest}"))
+            let (first, rest) = sentence.split_once(' ').unwrap_or_default();
+            match first {
+                "Needs" | "Fits," | "Can" | "Requests" | "Would" => {
+                    format!("It {} {rest}", first.to_lowercase())
+                }
+                "Queued" | "Waiting" => format!("It is {} {rest}", first.to_lowercase()),
+                _ => sentence,
+            }
         }
     }
 }
@@ -250,7 +259,7 @@ fn running(world: &World, record: &JobRecord, view: &mut InspectorView) {
         view.detail =
             "The scheduler still lists it as running until it is sure that the node has stopped.".into();
     } else {
-        view.say(format!("is running and will end by {}", rounded_up(end, now)));
+        view.say(format!("is running and will end by {}", deadline(end, now)));
         view.detail = format!(
             "It has been using {units} on {} since {}.",
             counted(nodes.len() as u64, "node"),

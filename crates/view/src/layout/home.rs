@@ -82,7 +82,7 @@ pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     let rows = rack_places(scene.racks.len()).last().map_or(1, |place| place.row + 1);
     let narrow = ((1.5 - free.x / free.y.max(1.0)) / 1.1).clamp(0.0, 1.0);
     let pitch = HOME_PITCH_DEG + 9.0 * narrow + (rows - 1).min(3) as f32 * 4.4;
-    let inner = free * Vec2::new(0.955 + 0.04 * narrow, 0.92);
+    let inner = free * Vec2::new(0.955 + 0.04 * narrow, 0.96);
     fit(&yard_points(scene), HOME_YAW_DEG, pitch, inner, canvas_height)
 }
 

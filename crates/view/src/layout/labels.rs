@@ -88,7 +88,7 @@ pub fn overview_labels(scene: &SceneState, names_replicas: bool) -> Vec<Label> {
         out.iter_mut().for_each(|leader| "Leader".clone_into(&mut leader.text));
     }
     if let Some(first) = rack_places(scene.racks.len()).first() {
-        let beside = first.pose.world(Vec3::new(-RACK.x * 0.75, RACK.y * 0.4, RACK.z / 2.0));
+        let beside = first.pose.world(Vec3::new(-RACK.x * 1.25, RACK.y * 0.45, RACK.z / 2.0));
         out.push(Label { kind: LabelKind::Row, ..part(beside, if scene.has_gpus { "GPU nodes" } else { "Nodes" }) });
     }
     if !scene.replicas.is_empty() {
@@ -203,7 +203,7 @@ fn service_names(scene: &SceneState) -> Option<Label> {
         match service.state {
             ServiceState::Up => name.to_owned(),
             ServiceState::Frozen => format!("{name} frozen"),
-            ServiceState::ReadOnly => format!("{name} read-only"),
+            ServiceState::ReadOnly => "state directory read-only".to_owned(),
             ServiceState::Down => format!("{name} down"),
         }
     };
@@ -313,7 +313,7 @@ mod tests {
         let (up, frozen) = (ServiceState::Up, ServiceState::Frozen);
         assert_eq!(text(up, up), named("storage, accounting", Thing::Accounting));
         assert_eq!(text(up, frozen), named("storage, accounting frozen", Thing::Accounting));
-        assert_eq!(text(ServiceState::ReadOnly, up), named("storage read-only, accounting", Thing::Storage));
+        assert_eq!(text(ServiceState::ReadOnly, up), named("state directory read-only, accounting", Thing::Storage));
         assert_eq!(service_names(&SceneState::default()), None);
     }
 }

@@ -63,9 +63,10 @@ impl QueueRow {
         Some(at.since(now).as_secs_f64() as f32 / axis.as_secs_f64() as f32)
     }
 
-    /// How long it waits already.
+    /// How long it has been pending, to the minute.
     pub fn waits(&self, now: SimTime) -> String {
-        span(now.since(self.spec.submit))
+        let secs = now.since(self.spec.submit).as_micros() / 1_000_000;
+        span(SimDuration::from_secs(if secs < 60 { secs } else { secs - secs % 60 }))
     }
 }
 

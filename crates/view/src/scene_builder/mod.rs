@@ -21,7 +21,7 @@ use crate::scene_state::{
     SLABS_SHOWN, SLOTS_PER_NODE, SceneState, Signal, Slab, Slot, Tint, Waiting,
 };
 use crate::services::services;
-use crate::words::{minute, rack_name};
+use crate::words::{deadline, rack_name};
 use footprint::{footprint, slots_of};
 use parted::{are_parted, passes, reference};
 
@@ -90,7 +90,7 @@ impl SceneBuilder {
             queue: self.queue(world),
             kept: reservation.map(|kept| HeadReservation {
                 job: kept.job,
-                from: minute(kept.at, world.now()),
+                from: deadline(kept.at, world.now()),
                 may_move: crate::policy::reservations_may_move(world),
             }),
             pending: world.counts().pending as usize,
