@@ -63,8 +63,10 @@ fn draw(
         &overview
     };
     // While the caption points at something, only what it might name keeps its label.
-    let is_relevant = |label: &&Label| focus.lit.is_empty() || is_detailed || is_election && label.thing.is_some();
-    let labels: Vec<ScreenLabel> = labels.iter().filter(is_relevant).filter_map(|label| screen_label(label, &sight)).collect();
+    let is_relevant =
+        |label: &&Label| focus.lit.is_empty() || is_detailed || is_election && label.thing.is_some();
+    let labels: Vec<ScreenLabel> =
+        labels.iter().filter(is_relevant).filter_map(|label| screen_label(label, &sight)).collect();
     let notes: Vec<egui::Rect> = drawn.notes.iter().map(|(_, rect)| *rect).collect();
     drawn.labels = paint_labels(&painter, free, &labels, &notes, UiColours::of_context(ctx));
     if let Some(tag) = &explanation.hover {

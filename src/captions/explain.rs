@@ -4,8 +4,8 @@ use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
 use switchyard_panels::HoverTag;
 use switchyard_view::announce::Topic;
-use switchyard_view::captions::{Caption, Offer};
 use switchyard_view::captions::glossary::{Tour, about_detail, about_thing, explain};
+use switchyard_view::captions::{Caption, Offer};
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::intent::Intent;
 use switchyard_view::layout::details::pick_detail;
@@ -53,7 +53,10 @@ pub(super) fn answer(
                 *clicked = None;
                 tour.advance(&scene.0);
                 let text = tour.current(&scene.0).map(|stop| stop.text());
-                spoken.write(Announce(Topic::Answer, text.unwrap_or_else(|| "That is the end of the tour.".to_owned())));
+                spoken.write(Announce(
+                    Topic::Answer,
+                    text.unwrap_or_else(|| "That is the end of the tour.".to_owned()),
+                ));
             }
             // These come with the question itself, or help to look at the answer.
             Intent::Select(_)

@@ -100,9 +100,11 @@ fn notice_interruptions(
     let (mut asked, mut seeks, mut selects, mut dismisses) = (false, jumping.0, false, false);
     for IntentMessage(intent) in intents.read() {
         asked = true;
-        seeks |= matches!(intent, Intent::Seek { .. } | Intent::GoLive | Intent::RunTo(_) | Intent::SwapBaseline);
+        seeks |=
+            matches!(intent, Intent::Seek { .. } | Intent::GoLive | Intent::RunTo(_) | Intent::SwapBaseline);
         selects |= matches!(intent, Intent::Select(_) | Intent::SelectAlso(_));
-        dismisses |= matches!(intent, Intent::Dismiss | Intent::Lab(_) | Intent::ExplainNext | Intent::ToggleCaptions);
+        dismisses |=
+            matches!(intent, Intent::Dismiss | Intent::Lab(_) | Intent::ExplainNext | Intent::ToggleCaptions);
     }
     let now = Position {
         course: (simulation.run, simulation.time.history().current()),
@@ -112,7 +114,8 @@ fn notice_interruptions(
     };
     let before = before.replace(now).unwrap_or(now);
     let hurries = playback.seek.is_some() && now.now != before.now;
-    let jumped = seeks || before.is_placeholder || hurries || now.course != before.course || now.now < before.now;
+    let jumped =
+        seeks || before.is_placeholder || hurries || now.course != before.course || now.now < before.now;
     let acted = asked && now.interventions != before.interventions;
     if selects || now.course.0 != before.course.0 {
         captions.is_selection_newer = !selected.0.is_empty();
@@ -170,10 +173,15 @@ fn narrate(
 
     let before = captions.shown().clone();
     // Only the consequences of an action wait their turn. What the visitor asked for comes and goes at once.
-    let is_asked = |topic| matches!(topic, Topic::Notice | Topic::Explanation | Topic::LabStep | Topic::Selection);
+    let is_asked =
+        |topic| matches!(topic, Topic::Notice | Topic::Explanation | Topic::LabStep | Topic::Selection);
     let changes_hands = before.topic != wanted.topic && (is_asked(before.topic) || is_asked(wanted.topic));
     let interrupts = std::mem::take(&mut captions.is_interrupted) || changes_hands;
-    let is_new = captions.narrator.update(wanted, Reader { playing, hovering: captions.is_hovered, interrupts }, wall_secs);
+    let is_new = captions.narrator.update(
+        wanted,
+        Reader { playing, hovering: captions.is_hovered, interrupts },
+        wall_secs,
+    );
     let caption = captions.shown();
     // Screen readers are told the others where they arise.
     let is_story = !is_asked(caption.topic) && caption.topic != Topic::Headline;
@@ -199,7 +207,12 @@ fn lab_step(lab: &LabView, playing: bool) -> Caption {
 }
 
 /// Tells the scene and the camera what the caption points at.
-fn point(captions: Res<Captions>, reduced: Res<ReducedMotion>, mut lit: ResMut<Lit>, mut subject: ResMut<Subject>) {
+fn point(
+    captions: Res<Captions>,
+    reduced: Res<ReducedMotion>,
+    mut lit: ResMut<Lit>,
+    mut subject: ResMut<Subject>,
+) {
     let focus = &captions.shown().focus;
     if lit.0 != focus.lit {
         lit.0.clone_from(&focus.lit);

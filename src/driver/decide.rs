@@ -34,9 +34,7 @@ pub(super) fn decide(
                 continue;
             }
         }
-        if let Err(error) =
-            carry_out(intent, &mut simulation, &mut selected, &mut look, &mut notices)
-        {
+        if let Err(error) = carry_out(intent, &mut simulation, &mut selected, &mut look, &mut notices) {
             notices.write(Notice(error.to_string()));
         }
     }
@@ -85,7 +83,12 @@ fn carry_out(
             new_run::imported(simulation, *fleet, start, selected)?;
         }
         Intent::Import(ImportIntent::ToEnd(fleet)) => {
-            new_run::imported(simulation, *fleet, Start::Files { to_end: true, skips_ahead: false }, selected)?;
+            new_run::imported(
+                simulation,
+                *fleet,
+                Start::Files { to_end: true, skips_ahead: false },
+                selected,
+            )?;
         }
         Intent::GoToBusiest => simulation.go_to_busiest(),
         Intent::Import(intent) => simulation.intake.apply(intent),

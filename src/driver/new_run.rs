@@ -6,7 +6,6 @@ use bevy::prelude::*;
 use switchyard_model::SimTime;
 use switchyard_sim::{Command, World as SimWorld};
 use switchyard_view::import::Moments;
-use switchyard_view::words::moment;
 use switchyard_view::intent::{FleetChoice, Intent};
 use switchyard_view::intent_error::IntentError;
 use switchyard_view::kept_run::KeptRun;
@@ -18,6 +17,7 @@ use switchyard_view::scenario_file;
 use switchyard_view::sizes::{FIRST_MOMENT, FIRST_SEED, same_jobs_on};
 use switchyard_view::summary::RunSummary;
 use switchyard_view::timeline::Timeline;
+use switchyard_view::words::moment;
 
 use super::{Notice, Purpose, Simulation, StartRun};
 use crate::scene::Selected;
@@ -76,7 +76,9 @@ impl Simulation {
     /// scheduler alone up to there.
     pub(super) fn go_to_busiest(&mut self) {
         let busiest = self.moments().busiest;
-        if matches!(self.source.jobs, JobSource::File(_)) && self.time.history().world().interventions().is_empty() {
+        if matches!(self.source.jobs, JobSource::File(_))
+            && self.time.history().world().interventions().is_empty()
+        {
             self.late_start = Some(busiest);
         } else {
             self.go_to(busiest);

@@ -3,21 +3,21 @@
 use bevy::prelude::*;
 use switchyard_model::SimTime;
 use switchyard_panels::{PageView, TabView};
+use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::automation::AutomationView;
 use switchyard_view::charts::ChartsView;
 use switchyard_view::colouring::Colouring;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::intent::Tab;
+use switchyard_view::ledger::LedgerView;
 use switchyard_view::legend::{LegendView, marks_of};
 use switchyard_view::menu::MenuView;
+use switchyard_view::metrics::MetricsView;
 use switchyard_view::pace::Pace;
 use switchyard_view::page::PageState;
 use switchyard_view::scenario_file;
 use switchyard_view::scene_state::Thing;
 use switchyard_view::tape::TapeView;
-use switchyard_view::action_bar::ActionBarView;
-use switchyard_view::ledger::LedgerView;
-use switchyard_view::metrics::MetricsView;
 
 use super::forecast::ForecastSteps;
 use super::{Page, Terminal};
@@ -111,7 +111,8 @@ pub(super) fn refresh(
                 metrics: MetricsView::of(world, baseline.view()),
                 baseline: baseline.view().cloned(),
                 baseline_progress: None,
-                ledger: (open == Some(Tab::Charts) && !world.has_hidden_faults()).then(|| LedgerView::of(world)),
+                ledger: (open == Some(Tab::Charts) && !world.has_hidden_faults())
+                    .then(|| LedgerView::of(world)),
                 has_manual: crate::link::has_manual(),
                 tape: TapeView::of(&simulation.time),
                 lab: None,
@@ -156,7 +157,11 @@ pub(super) fn refresh(
     let Some(view) = view else { return };
     if let Some(live) = simulation.live() {
         // The forecast names days, and the other views count them.
-        view.bar.day = Some(format!("{}, day {}", live.clock.weekday(world.now()), switchyard_view::words::day(world.now())));
+        view.bar.day = Some(format!(
+            "{}, day {}",
+            live.clock.weekday(world.now()),
+            switchyard_view::words::day(world.now())
+        ));
     }
     view.baseline_progress = baseline.progress();
     if view.metrics.cost.as_ref() != captions.cost() {

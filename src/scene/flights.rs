@@ -115,8 +115,8 @@ fn words(scene: &SceneState, job: JobId, slots: &[(NodeId, u8)]) -> String {
     let nodes: BTreeSet<NodeId> = slots.iter().map(|slot| slot.0).collect_tree();
     let first = nodes.first().map_or_else(String::new, |node| scene.node_name(*node));
     match nodes.len() {
-        0 | 1 => format!("Job {job} starts on {first}"),
-        several => format!("Job {job} starts on {first} and {} more", several - 1),
+        0 | 1 => format!("Job {job} started on {first}"),
+        several => format!("Job {job} started on {first} and {} more", several - 1),
     }
 }
 

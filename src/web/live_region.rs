@@ -51,7 +51,11 @@ fn tell(
     for IntentMessage(intent) in intents.read() {
         *jumping |= matches!(
             intent,
-            Intent::Seek { .. } | Intent::GoLive | Intent::SwitchBranch(_) | Intent::SwapBaseline | Intent::Undo
+            Intent::Seek { .. }
+                | Intent::GoLive
+                | Intent::SwitchBranch(_)
+                | Intent::SwapBaseline
+                | Intent::Undo
         );
         if let Some(answer) = answer(intent, &simulation, &page) {
             announcer.offer(Topic::Answer, &answer, now);

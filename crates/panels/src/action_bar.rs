@@ -43,7 +43,13 @@ pub(crate) struct BarOutput {
     pub(crate) has_cluster_menu: bool,
 }
 
-pub(crate) fn action_bar_ui(ui: &mut Ui, view: &PageView, layout: &PanelLayout, around: Surroundings, out: &mut Outbox) -> BarOutput {
+pub(crate) fn action_bar_ui(
+    ui: &mut Ui,
+    view: &PageView,
+    layout: &PanelLayout,
+    around: Surroundings,
+    out: &mut Outbox,
+) -> BarOutput {
     let (bar, is_desktop) = (ui.max_rect(), layout.form == Form::Desktop);
     let margin = if is_desktop { 24.0 } else { 12.0 };
     let inner = bar.shrink2(vec2(margin, 0.0));
@@ -58,12 +64,15 @@ pub(crate) fn action_bar_ui(ui: &mut Ui, view: &PageView, layout: &PanelLayout, 
     let has_speed = is_desktop || layout.form == Form::Phone && view.lab.is_none() && bar.width() >= 360.0;
     // The places come first, so that Tab can reach the actions before the playback controls.
     let playback = take_left(&mut row, 2.0 * height + 70.0 + if has_speed { 66.0 } else { 0.0 });
-    let end = take_right(&mut row, match (is_desktop, is_embed) {
-        (true, _) => playback.width(),
-        (false, true) => 36.0 * if around.full_screen.is_some() { 2.0 } else { 1.0 },
-        (false, false) if view.lab.is_some() => 72.0,
-        (false, false) => 0.0,
-    });
+    let end = take_right(
+        &mut row,
+        match (is_desktop, is_embed) {
+            (true, _) => playback.width(),
+            (false, true) => 36.0 * if around.full_screen.is_some() { 2.0 } else { 1.0 },
+            (false, false) if view.lab.is_some() => 72.0,
+            (false, false) => 0.0,
+        },
+    );
     let center = match layout.stacked_actions {
         Some(height) => Rect::from_min_size(inner.min + vec2(0.0, 8.0), vec2(inner.width(), height)),
         None => row.shrink2(vec2(GAP, 0.0)),
@@ -73,15 +82,24 @@ pub(crate) fn action_bar_ui(ui: &mut Ui, view: &PageView, layout: &PanelLayout, 
         None => actions_ui(ui, &view.bar, center, out),
     }
     playback_ui(ui, &view.bar, playback, has_speed, out);
-    let mut output = BarOutput { timeline: layout.stacked_actions.map(|_| row.shrink2(vec2(GAP, 0.0))), ..BarOutput::default() };
+    let mut output = BarOutput {
+        timeline: layout.stacked_actions.map(|_| row.shrink2(vec2(GAP, 0.0))),
+        ..BarOutput::default()
+    };
     match &view.lab {
         _ if is_embed => output.enlarge = enlarge_ui(ui, end, around.full_screen),
         Some(lab) => exit_ui(ui, lab, end, out),
         None if is_desktop => {
             let control = Control::new("Cluster", Look::Quiet).label(&view.bar.cluster).with_menu();
-            let rect = end.with_min_x(end.right() - control.width(ui).min(end.width())).translate(vec2(8.0, 0.0));
-            let button = control.show(ui, ui.id().with("cluster"), rect).named(|| format!("Cluster: {}", view.bar.cluster));
-            let about = tooltip("Change the scheduler or its policy, or start a new cluster", &Intent::ShowPolicies(true));
+            let rect =
+                end.with_min_x(end.right() - control.width(ui).min(end.width())).translate(vec2(8.0, 0.0));
+            let button = control
+                .show(ui, ui.id().with("cluster"), rect)
+                .named(|| format!("Cluster: {}", view.bar.cluster));
+            let about = tooltip(
+                "Change the scheduler or its policy, or start a new cluster",
+                &Intent::ShowPolicies(true),
+            );
             cluster_menu(ui, &button.explained(&about), &view.bar.policy, view.state.policies(), out);
             output.has_cluster_menu = true;
         }
@@ -93,9 +111,21 @@ pub(crate) fn action_bar_ui(ui: &mut Ui, view: &PageView, layout: &PanelLayout, 
 fn playback_ui(ui: &mut Ui, view: &ActionBarView, mut row: Rect, has_speed: bool, out: &mut Outbox) {
     let side = row.height();
     let (name, icon) = if view.pace.playing { ("Pause", Icon::Pause) } else { ("Play", Icon::Play) };
-    Control::icon_only(name, icon, Look::Raised).sends(ui, take_left(&mut row, side), Intent::PlayPause, name, out);
+    Control::icon_only(name, icon, Look::Raised).sends(
+        ui,
+        take_left(&mut row, side),
+        Intent::PlayPause,
+        name,
+        out,
+    );
     let about = "Restart with the same jobs, without your changes";
-    Control::icon_only("Restart", Icon::Again, Look::Quiet).sends(ui, take_left(&mut row, side), Intent::SameStartAgain, about, out);
+    Control::icon_only("Restart", Icon::Again, Look::Quiet).sends(
+        ui,
+        take_left(&mut row, side),
+        Intent::SameStartAgain,
+        about,
+        out,
+    );
     if has_speed {
         let speed = pace::words(view.pace.speed);
         let about = match &view.actual_speed {
@@ -103,7 +133,9 @@ fn playback_ui(ui: &mut Ui, view: &ActionBarView, mut row: Rect, has_speed: bool
             None => "Simulated seconds per second".to_owned(),
         };
         let button = Control::new("Speed", Look::Quiet).label(&speed).with_menu();
-        let button = button.show(ui, ui.id().with("speed"), take_left(&mut row, 66.0)).named(|| format!("Speed: {speed}"));
+        let button = button
+            .show(ui, ui.id().with("speed"), take_left(&mut row, 66.0))
+            .named(|| format!("Speed: {speed}"));
         menu(&button.explained(&about), |ui| vec![speed_ui(ui, view, out)]);
     }
     let colors = UiColours::of(ui);
@@ -111,11 +143,16 @@ fn playback_ui(ui: &mut Ui, view: &ActionBarView, mut row: Rect, has_speed: bool
     let at = row.left_center() + vec2(4.0, if view.day.is_some() { -7.0 } else { 0.0 });
     ui.painter().text(at, Align2::LEFT_CENTER, &view.clock, font, colors.muted);
     if let Some(day) = &view.day {
-        let day = wrapped(ui, day, FontId::proportional(12.0), colors.muted, vec2(row.width(), 16.0), Align::Min);
+        let day =
+            wrapped(ui, day, FontId::proportional(12.0), colors.muted, vec2(row.width(), 16.0), Align::Min);
         ui.painter().galley(at + vec2(0.0, 8.0), day, colors.muted);
     }
-    let time = || format!("Time {}{}", view.clock, view.day.as_ref().map(|day| format!(", {day}")).unwrap_or_default());
-    ui.interact(row, ui.id().with("clock"), Sense::hover()).reads(time).explained("Simulated time since the start of the run");
+    let time = || {
+        format!("Time {}{}", view.clock, view.day.as_ref().map(|day| format!(", {day}")).unwrap_or_default())
+    };
+    ui.interact(row, ui.id().with("clock"), Sense::hover())
+        .reads(time)
+        .explained("Simulated time since the start of the run");
 }
 
 /// In one row, or in two if `room` is high enough.
@@ -136,8 +173,20 @@ fn actions_ui(ui: &Ui, view: &ActionBarView, room: Rect, out: &mut Outbox) {
         grid(room, 4, if is_grid { 2 } else { 4 })
     };
     let actions = [
-        ("Kill a node", "Kill node", Icon::Close, Intent::KillNode, "Crash a node that is running a large job"),
-        ("Kill the leader", "Kill leader", Icon::Crown, Intent::KillLeader, "Crash the Raft leader and watch the others elect a new one"),
+        (
+            "Kill a node",
+            "Kill node",
+            Icon::Close,
+            Intent::KillNode,
+            "Crash a node that is running a large job",
+        ),
+        (
+            "Kill the leader",
+            "Kill leader",
+            Icon::Crown,
+            Intent::KillLeader,
+            "Crash the Raft leader and watch the others elect a new one",
+        ),
         (
             "Partition the network",
             "Partition",
@@ -150,7 +199,9 @@ fn actions_ui(ui: &Ui, view: &ActionBarView, room: Rect, out: &mut Outbox) {
     for ((name, short, icon, intent, about), cell) in actions.into_iter().zip(&cells) {
         let look = if view.is_untouched && intent == Intent::KillNode { Look::Gold } else { Look::Raised };
         let control = Control::new(name, look).label(if has_full_labels { name } else { short }).size(size);
-        control.icon((!is_grid && room.width() >= WITH_ICONS).then_some(icon)).sends(ui, *cell, intent, about, out);
+        control
+            .icon((!is_grid && room.width() >= WITH_ICONS).then_some(icon))
+            .sends(ui, *cell, intent, about, out);
     }
     if let Some(cell) = cells.last() {
         switch_ui(ui, &view.switch, *cell, out);
@@ -178,18 +229,38 @@ fn switch_ui(ui: &Ui, view: &SwitchView, rect: Rect, out: &mut Outbox) {
     let is_small = rect.width() < 112.0;
     let (track, gap) = if is_small { (vec2(22.0, 14.0), 3.0) } else { (vec2(34.0, 20.0), 8.0) };
     let room = vec2(rect.width() - track.x - gap - 4.0, rect.height());
-    let size = if is_small { 12.0 } else if view.name.len() > 8 { 13.0 } else { 15.0 };
+    let size = if is_small {
+        12.0
+    } else if view.name.len() > 8 {
+        13.0
+    } else {
+        15.0
+    };
     let label = wrapped(ui, view.name, medium_font(size), colors.text, room, Align::Min);
     let left = rect.center().x - (label.size().x + gap + track.x) / 2.0;
-    let track = Rect::from_min_size(pos2(left + label.size().x + gap, rect.center().y - track.y / 2.0), track);
+    let track =
+        Rect::from_min_size(pos2(left + label.size().x + gap, rect.center().y - track.y / 2.0), track);
     ui.painter().galley(pos2(left, rect.center().y - label.size().y / 2.0).round(), label, colors.text);
-    let fill = if on { colors.info.gamma_multiply(if view.asked.is_some() { 0.5 } else { 1.0 }) } else { colors.panel };
+    let fill = if on {
+        colors.info.gamma_multiply(if view.asked.is_some() { 0.5 } else { 1.0 })
+    } else {
+        colors.panel
+    };
     let edge = Stroke::new(1.0, if on { fill } else { colors.faint });
     ui.painter().rect(track, track.height() / 2.0, fill, edge, StrokeKind::Inside);
     let radius = track.height() / 2.0;
-    let x = egui::lerp(track.left() + radius..=track.right() - radius, ui.ctx().animate_bool(response.id, on));
-    ui.painter().circle_filled(pos2(x, track.center().y), radius - 3.0, if on { colors.panel } else { colors.muted });
-    if response.shortcut(key_for(&view.intent).as_deref()).explained(&tooltip(&view.words, &view.intent)).clicked() {
+    let x =
+        egui::lerp(track.left() + radius..=track.right() - radius, ui.ctx().animate_bool(response.id, on));
+    ui.painter().circle_filled(
+        pos2(x, track.center().y),
+        radius - 3.0,
+        if on { colors.panel } else { colors.muted },
+    );
+    if response
+        .shortcut(key_for(&view.intent).as_deref())
+        .explained(&tooltip(&view.words, &view.intent))
+        .clicked()
+    {
         out.send(view.intent.clone());
     }
 }
@@ -197,12 +268,19 @@ fn switch_ui(ui: &Ui, view: &SwitchView, rect: Rect, out: &mut Outbox) {
 /// `full_screen` is nothing if the host doesn't allow it.
 fn enlarge_ui(ui: &Ui, mut row: Rect, full_screen: Option<bool>) -> Option<Enlarge> {
     let screen = full_screen.map(|is_full| {
-        let (name, icon) = if is_full { ("Exit full screen", Icon::Close) } else { ("Full screen", Icon::Expand) };
+        let (name, icon) =
+            if is_full { ("Exit full screen", Icon::Close) } else { ("Full screen", Icon::Expand) };
         (name, icon, Enlarge::ToggleFullScreen)
     });
     let mut pressed = None;
-    for (name, icon, how) in screen.into_iter().chain([("Open in the full page", Icon::NewTab, Enlarge::OpenFullPage)]) {
-        let button = Control::icon_only(name, icon, Look::Quiet).show(ui, ui.id().with(how as u8), take_left(&mut row, 36.0));
+    for (name, icon, how) in
+        screen.into_iter().chain([("Open in the full page", Icon::NewTab, Enlarge::OpenFullPage)])
+    {
+        let button = Control::icon_only(name, icon, Look::Quiet).show(
+            ui,
+            ui.id().with(how as u8),
+            take_left(&mut row, 36.0),
+        );
         if button.on_hover_text(name).clicked() {
             pressed = Some(how);
         }

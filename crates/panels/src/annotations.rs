@@ -36,7 +36,10 @@ pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) 
     let mut obstacles = view.subjects.clone();
     for (from, to, tone) in &view.arrows {
         let curve = paint_arrow(&painter, *from, *to, color(*tone, colors));
-        obstacles.extend((0..=12_u8).map(|step| Rect::from_center_size(curve.sample(f32::from(step) / 12.0), Vec2::splat(8.0))));
+        obstacles.extend(
+            (0..=12_u8)
+                .map(|step| Rect::from_center_size(curve.sample(f32::from(step) / 12.0), Vec2::splat(8.0))),
+        );
     }
     let mut placed: Vec<(String, Rect)> = Vec::new();
     for (note, subject) in view.notes.iter().filter(|(_, subject)| free.intersects(*subject)) {
@@ -44,7 +47,9 @@ pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) 
         let size = if free.width() < 500.0 { 12.0 } else { 14.0 };
         let text = painter.layout(note.text.clone(), strong_font(size), ink, (free.width() / 2.0).min(240.0));
         let ballots = note.votes.map_or(0.0, |(_, needed)| needed as f32 * BALLOT + 3.0);
-        let Some(rect) = place(text.size() + 2.0 * PADDING + vec2(ballots, 0.0), *subject, free, &obstacles, &placed) else {
+        let Some(rect) =
+            place(text.size() + 2.0 * PADDING + vec2(ballots, 0.0), *subject, free, &obstacles, &placed)
+        else {
             continue;
         };
         let (from, to) = (rect.clamp(subject.center()), subject.clamp(rect.center()));
@@ -54,7 +59,13 @@ pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) 
             for vote in 0..needed {
                 let middle = rect.left_center() + vec2(PADDING.x + 6.0 + vote as f32 * BALLOT, 0.0);
                 let fill = if vote < votes { ink } else { Color32::TRANSPARENT };
-                painter.rect(Rect::from_center_size(middle, Vec2::splat(12.0)), 2.0, fill, Stroke::new(1.5, ink), StrokeKind::Inside);
+                painter.rect(
+                    Rect::from_center_size(middle, Vec2::splat(12.0)),
+                    2.0,
+                    fill,
+                    Stroke::new(1.5, ink),
+                    StrokeKind::Inside,
+                );
             }
         }
         painter.galley((rect.min + PADDING + vec2(ballots, 0.0)).round(), text, ink);
@@ -64,7 +75,13 @@ pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) 
 }
 
 /// The nearest place around `subject` that covers nothing, or else the one that covers the least. Never on another label.
-fn place(size: Vec2, subject: Rect, free: Rect, obstacles: &[Rect], labels: &[(String, Rect)]) -> Option<Rect> {
+fn place(
+    size: Vec2,
+    subject: Rect,
+    free: Rect,
+    obstacles: &[Rect],
+    labels: &[(String, Rect)],
+) -> Option<Rect> {
     let within = free.shrink(4.0);
     let candidates = [0.0, 22.0, 48.0, 80.0].into_iter().flat_map(|away| {
         let reach = (subject.size() + size) / 2.0 + Vec2::splat(GAP + away);
@@ -83,19 +100,24 @@ fn place(size: Vec2, subject: Rect, free: Rect, obstacles: &[Rect], labels: &[(S
 /// An arrow between neighbors arches over them. One that leads down to the queue swings out to the left, around the replicas.
 fn paint_arrow(painter: &Painter, from: Rect, to: Rect, color: Color32) -> CubicBezierShape {
     let points: [Pos2; 4] = if to.top() > from.bottom() {
-        let (start, end) = (from.center_bottom() + vec2(0.0, 3.0), to.left_top() + vec2(-4.0, 0.25 * to.height()));
+        let (start, end) =
+            (from.center_bottom() + vec2(0.0, 3.0), to.left_top() + vec2(-4.0, 0.25 * to.height()));
         let drop = end.y - start.y;
         let left = start.x.min(end.x - 1.5 * drop);
         [start, pos2(left, start.y + 0.3 * drop), pos2(left, end.y + 0.1 * drop), end]
     } else {
         let side = (from.center().x - to.center().x).signum();
-        let (start, end) = (from.center_top() + vec2(0.0, 0.15 * from.height()), to.center_top() + vec2(0.35 * side * to.width(), 0.2 * to.height()));
+        let (start, end) = (
+            from.center_top() + vec2(0.0, 0.15 * from.height()),
+            to.center_top() + vec2(0.35 * side * to.width(), 0.2 * to.height()),
+        );
         let lift = vec2(0.0, -0.25 * (end.x - start.x).abs());
         [start, start.lerp(end, 0.25) + lift, start.lerp(end, 0.75) + lift, end]
     };
     let (tip, way) = (points[3], (points[3] - points[2]).normalized());
     let shaft = [points[0], points[1], points[2], tip - 8.0 * way];
-    let curve = CubicBezierShape::from_points_stroke(shaft, false, Color32::TRANSPARENT, Stroke::new(2.4, color));
+    let curve =
+        CubicBezierShape::from_points_stroke(shaft, false, Color32::TRANSPARENT, Stroke::new(2.4, color));
     painter.add(curve.clone());
     let head = vec![tip, tip - 12.0 * way + 6.0 * way.rot90(), tip - 12.0 * way - 6.0 * way.rot90()];
     painter.add(Shape::convex_polygon(head, color, Stroke::NONE));

@@ -21,9 +21,21 @@ pub(crate) fn table_ui(ui: &mut Ui, view: &BaselineView) {
             let (rect, response) = ui.allocate_exact_size(vec2(width, ROW), Sense::hover());
             let painter = ui.painter();
             painter.hline(rect.x_range(), rect.bottom(), Stroke::new(1.0, colors.line));
-            painter.text(rect.left_center(), Align2::LEFT_CENTER, name, FontId::proportional(13.0), colors.text);
+            painter.text(
+                rect.left_center(),
+                Align2::LEFT_CENTER,
+                name,
+                FontId::proportional(13.0),
+                colors.text,
+            );
             for (value, inset, color) in [(shown, COLUMN, colors.text), (other, 0.0, colors.info)] {
-                painter.text(rect.right_center() - vec2(inset, 0.0), Align2::RIGHT_CENTER, value, medium_font(13.0), color);
+                painter.text(
+                    rect.right_center() - vec2(inset, 0.0),
+                    Align2::RIGHT_CENTER,
+                    value,
+                    medium_font(13.0),
+                    color,
+                );
             }
             response
         };

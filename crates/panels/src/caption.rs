@@ -12,8 +12,17 @@ use crate::ui_colours::UiColours;
 use crate::widgets::strong_font;
 
 /// Sizes of the title and the supporting line. The first pair that fits is used.
-const SIZES: [(f32, f32); 9] =
-    [(26.0, 16.0), (26.0, 15.0), (26.0, 14.0), (22.0, 15.0), (22.0, 14.0), (20.0, 14.0), (18.0, 13.0), (17.0, 12.0), (15.0, 12.0)];
+const SIZES: [(f32, f32); 9] = [
+    (26.0, 16.0),
+    (26.0, 15.0),
+    (26.0, 14.0),
+    (22.0, 15.0),
+    (22.0, 14.0),
+    (20.0, 14.0),
+    (18.0, 13.0),
+    (17.0, 12.0),
+    (15.0, 12.0),
+];
 const GAP: f32 = 8.0;
 
 /// Where the parts of a caption may go.
@@ -40,7 +49,9 @@ pub(crate) fn caption_ui(ui: &mut Ui, caption: &Caption, room: CaptionRoom, out:
     let buttons: Vec<(Control<'_>, f32)> = caption
         .offers
         .iter()
-        .map(|offer| Control::new(&offer.label, if offer.is_main { Look::Gold } else { Look::Raised }).size(14.0))
+        .map(|offer| {
+            Control::new(&offer.label, if offer.is_main { Look::Gold } else { Look::Raised }).size(14.0)
+        })
         .map(|control| (control, control.width(ui)))
         .collect();
     let wanted: f32 = buttons.iter().map(|(_, width)| width + GAP).sum();
@@ -50,10 +61,13 @@ pub(crate) fn caption_ui(ui: &mut Ui, caption: &Caption, room: CaptionRoom, out:
         (false, true) => (0.0, room.button_height + 4.0),
         (false, false) => (buttons_width + GAP, 0.0),
     };
-    let Text { title, body, body_top } = fit(ui, caption, room, room.rect.width() - beside, room.rect.bottom() - below);
+    let Text { title, body, body_top } =
+        fit(ui, caption, room, room.rect.width() - beside, room.rect.bottom() - below);
     // In steps, so that the buttons stand still while a number in the text changes.
     let body_width = (body.size().x / 24.0).ceil() * 24.0;
-    let centered = |width: f32, range: Rangef| (room.rect.center().x - width / 2.0).min(range.max - width).max(range.min);
+    let centered = |width: f32, range: Rangef| {
+        (room.rect.center().x - width / 2.0).min(range.max - width).max(range.min)
+    };
     let (title_left, body_left) = if room.is_stacked {
         (room.title.min, room.rect.left())
     } else {
@@ -65,7 +79,10 @@ pub(crate) fn caption_ui(ui: &mut Ui, caption: &Caption, room: CaptionRoom, out:
         put_text(ui, pos2(title_left, room.rect.top()), title).heading();
     }
     let slack = if room.is_stacked { 0.0 } else { (body_width - body.size().x) / 2.0 };
-    let at = pos2(body_left + slack, body_top + ((row - body.size().y) / 2.0).min(room.rect.bottom() - body_top - body.size().y));
+    let at = pos2(
+        body_left + slack,
+        body_top + ((row - body.size().y) / 2.0).min(room.rect.bottom() - body_top - body.size().y),
+    );
     let said = put_text(ui, at, body);
     if is_cut {
         said.on_hover_text(caption.text());
@@ -73,7 +90,10 @@ pub(crate) fn caption_ui(ui: &mut Ui, caption: &Caption, room: CaptionRoom, out:
     let corner = if room.is_stacked {
         pos2(room.rect.left(), room.rect.bottom() - room.button_height)
     } else {
-        pos2(body_left + body_width + GAP, (body_top + (row - room.button_height) / 2.0).min(room.rect.bottom() - room.button_height))
+        pos2(
+            body_left + body_width + GAP,
+            (body_top + (row - room.button_height) / 2.0).min(room.rect.bottom() - room.button_height),
+        )
     };
     let mut rest = Rect::from_min_size(corner.round(), vec2(buttons_width, room.button_height));
     for ((control, width), offer) in buttons.into_iter().zip(&caption.offers) {
@@ -99,9 +119,14 @@ fn fit(ui: &Ui, caption: &Caption, room: CaptionRoom, body_width: f32, bottom: f
             (room.rect.top(), body_width.min(room.title.span()), colors.text)
         };
         let body_room = vec2(width - 24.0 * f32::from(!room.is_stacked), bottom - body_top);
-        Text { title, body: wrapped(ui, &caption.body, FontId::proportional(body_size), color, body_room, align), body_top }
+        Text {
+            title,
+            body: wrapped(ui, &caption.body, FontId::proportional(body_size), color, body_room, align),
+            body_top,
+        }
     };
-    let fits = |text: &Text| !text.title.elided && !text.body.elided && text.body_top + text.body.size().y <= bottom;
+    let fits =
+        |text: &Text| !text.title.elided && !text.body.elided && text.body_top + text.body.size().y <= bottom;
     let sizes = SIZES.into_iter().filter(|(title, _)| *title <= room.largest_title);
     sizes.map(lay_out).find(fits).unwrap_or_else(|| lay_out(SIZES[SIZES.len() - 1]))
 }

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use egui::text::LayoutJob;
 use egui::{
-    Align, Color32, FontId, Galley, Id, Label, Layout, Popup, PopupCloseBehavior, Rect, Response, ScrollArea, Sense,
-    Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2, vec2,
+    Align, Color32, FontId, Galley, Id, Label, Layout, Popup, PopupCloseBehavior, Rect, Response, ScrollArea,
+    Sense, Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2, vec2,
 };
 use switchyard_view::intent::Intent;
 use switchyard_view::keymap::key_for;
@@ -101,8 +101,10 @@ impl<'a> Control<'a> {
         };
         paint_frame(ui, &response, self.look);
         let room = rect.size() - vec2(self.decoration() + 8.0, 2.0);
-        let sizes = [self.size, self.size - 1.0, self.size - 2.0, SMALLEST_TEXT].map(|size| size.max(SMALLEST_TEXT));
-        let on_one_line = sizes.into_iter().take(3).find(|size| text_width(ui, self.label, self.font(*size)) <= room.x);
+        let sizes =
+            [self.size, self.size - 1.0, self.size - 2.0, SMALLEST_TEXT].map(|size| size.max(SMALLEST_TEXT));
+        let on_one_line =
+            sizes.into_iter().take(3).find(|size| text_width(ui, self.label, self.font(*size)) <= room.x);
         let size = on_one_line.unwrap_or(if room.y >= 36.0 { sizes[2] } else { SMALLEST_TEXT });
         let text = wrapped(ui, self.label, self.font(size), ink, room, Align::Center);
         let mut left = rect.center().x - (text.size().x + self.decoration()) / 2.0;
@@ -112,7 +114,10 @@ impl<'a> Control<'a> {
             left += ICON + ICON_GAP;
         }
         if self.has_menu {
-            let arrow = Rect::from_center_size(pos2(left + text.size().x + 11.0, rect.center().y + 1.0), Vec2::splat(10.0));
+            let arrow = Rect::from_center_size(
+                pos2(left + text.size().x + 11.0, rect.center().y + 1.0),
+                Vec2::splat(10.0),
+            );
             paint_icon(ui.painter(), arrow, Icon::Down, ink);
         }
         let at = pos2(left + text.size().x / 2.0, rect.center().y - text.size().y / 2.0);
@@ -121,9 +126,17 @@ impl<'a> Control<'a> {
     }
 
     /// Shows it, and sends `intent` when it is pressed. `about` is its tooltip, and may be empty.
-    pub(crate) fn sends(self, ui: &Ui, rect: Rect, intent: Intent, about: &str, out: &mut Outbox) -> Response {
+    pub(crate) fn sends(
+        self,
+        ui: &Ui,
+        rect: Rect,
+        intent: Intent,
+        about: &str,
+        out: &mut Outbox,
+    ) -> Response {
         // The id follows the intent and not the words, so that Play keeps the focus when it becomes Pause.
-        let response = self.show(ui, ui.id().with(format!("{intent:?}")), rect).shortcut(key_for(&intent).as_deref());
+        let response =
+            self.show(ui, ui.id().with(format!("{intent:?}")), rect).shortcut(key_for(&intent).as_deref());
         let response = if about.is_empty() { response } else { response.explained(&tooltip(about, &intent)) };
         if response.clicked() {
             out.send(intent);
@@ -152,7 +165,14 @@ pub(crate) fn text_width(ui: &Ui, text: &str, font: FontId) -> f32 {
 }
 
 /// Text that wraps at the width of `room`, and ends in an ellipsis if it would be higher.
-pub(crate) fn wrapped(ui: &Ui, text: &str, font: FontId, color: Color32, room: Vec2, align: Align) -> Arc<Galley> {
+pub(crate) fn wrapped(
+    ui: &Ui,
+    text: &str,
+    font: FontId,
+    color: Color32,
+    room: Vec2,
+    align: Align,
+) -> Arc<Galley> {
     let line = ui.fonts_mut(|fonts| fonts.row_height(&font));
     let mut job = LayoutJob::simple(text.to_owned(), font, color, room.x.max(1.0));
     (job.halign, job.wrap.max_rows) = (align, ((room.y / line) as usize).max(1));
@@ -166,7 +186,11 @@ pub(crate) fn put_text(ui: &mut Ui, at: egui::Pos2, text: Arc<Galley>) -> Respon
 
 /// A child of `ui` that lays its widgets out in a row within `rect`.
 pub(crate) fn row_in(ui: &mut Ui, name: &str, rect: Rect, from: Align) -> Ui {
-    let layout = if from == Align::Max { Layout::right_to_left(Align::Center) } else { Layout::left_to_right(Align::Center) };
+    let layout = if from == Align::Max {
+        Layout::right_to_left(Align::Center)
+    } else {
+        Layout::left_to_right(Align::Center)
+    };
     ui.new_child(UiBuilder::new().id_salt(name).max_rect(rect).layout(layout))
 }
 

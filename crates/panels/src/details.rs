@@ -1,6 +1,9 @@
 //! The Details panel: a row of numbers, five tabs, and the view that is open.
 
-use egui::{Align, Align2, FontId, Label, Layout, Rect, RichText, Sense, Stroke, Ui, UiBuilder, WidgetInfo, WidgetType, pos2, vec2};
+use egui::{
+    Align, Align2, FontId, Label, Layout, Rect, RichText, Sense, Stroke, Ui, UiBuilder, WidgetInfo,
+    WidgetType, pos2, vec2,
+};
 use switchyard_view::embed::Controls;
 use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::keymap::key_for;
@@ -101,7 +104,9 @@ fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out
         TabView::Compare(view) => crate::compare::compare_ui(ui, view, out),
         TabView::Now(view) => crate::now::now_ui(ui, view, out),
         TabView::Selected(Some(view)) => inspector_ui(ui, view, out),
-        TabView::Selected(None) => drop(ui.label(muted(ui, "Select a rack, node, replica or job in the scene."))),
+        TabView::Selected(None) => {
+            drop(ui.label(muted(ui, "Select a rack, node, replica or job in the scene.")))
+        }
     }
 }
 
@@ -109,7 +114,9 @@ fn numbers_ui(ui: &Ui, view: &MetricsView, mut row: Rect) {
     let (colors, painter, width) = (UiColours::of(ui), ui.painter(), row.width());
     let (holding, all) = view.invariants;
     let (mark, about_invariants) = match &view.sabotage {
-        _ if holding < all => (Mark::Cross, "An invariant was violated. The Invariants view has the details."),
+        _ if holding < all => {
+            (Mark::Cross, "An invariant was violated. The Invariants view has the details.")
+        }
         Some(rules) => (Mark::Broken, rules.as_str()),
         None => (Mark::Check, "Safety properties that are checked throughout the run. All of them hold."),
     };
@@ -117,7 +124,14 @@ fn numbers_ui(ui: &Ui, view: &MetricsView, mut row: Rect) {
     let [pending, utilization] = [&view.pending, &view.utilization];
     let numbers = [
         (0.24, &*pending.label, &pending.value, pending.baseline.as_ref(), &*pending.about, None),
-        (0.29, &*utilization.label, &utilization.value, utilization.baseline.as_ref(), &*utilization.about, None),
+        (
+            0.29,
+            &*utilization.label,
+            &utilization.value,
+            utilization.baseline.as_ref(),
+            &*utilization.about,
+            None,
+        ),
         (0.15, "Running", &view.running, None, "Jobs that have started and not yet ended.", None),
         (0.14, "Failed", &failed, None, "Jobs that failed or reached their time limit.", None),
         (0.18, "Invariants", &invariants, None, about_invariants, Some(mark)),
@@ -130,12 +144,26 @@ fn numbers_ui(ui: &Ui, view: &MetricsView, mut row: Rect) {
             paint_mark(painter, Rect::from_center_size(at + vec2(7.0, 0.0), vec2(14.0, 14.0)), mark, colors);
             at.x += 21.0;
         }
-        let shown = painter.text(at, Align2::LEFT_CENTER, value, medium_font(if value.len() > 5 { 18.0 } else { 24.0 }), colors.text);
+        let shown = painter.text(
+            at,
+            Align2::LEFT_CENTER,
+            value,
+            medium_font(if value.len() > 5 { 18.0 } else { 24.0 }),
+            colors.text,
+        );
         let baseline = baseline.map(|baseline| format!("{} {baseline}", view.other)).unwrap_or_default();
         if shown.right() + 8.0 + text_width(ui, &baseline, FontId::proportional(13.0)) <= cell.right() {
-            painter.text(pos2(shown.right() + 6.0, at.y + 4.0), Align2::LEFT_CENTER, &baseline, FontId::proportional(13.0), colors.info);
+            painter.text(
+                pos2(shown.right() + 6.0, at.y + 4.0),
+                Align2::LEFT_CENTER,
+                &baseline,
+                FontId::proportional(13.0),
+                colors.info,
+            );
         }
-        ui.interact(cell, ui.id().with(label), Sense::hover()).reads(|| format!("{label}: {value} {baseline}")).explained(about);
+        ui.interact(cell, ui.id().with(label), Sense::hover())
+            .reads(|| format!("{label}: {value} {baseline}"))
+            .explained(about);
     }
 }
 
@@ -168,14 +196,20 @@ fn views_ui(ui: &Ui, rest: &mut Rect, open: Tab, height: f32, out: &mut Outbox) 
     let (_, views) = Tab::GROUPS.into_iter().find(|(_, views)| views.len() > 1 && views.contains(&open))?;
     let (colors, mut row) = (UiColours::of(ui), take_top(rest, height));
     rest.min.y += 2.0;
-    let control = |view: &Tab| Control::new(view.name(), if *view == open { Look::Raised } else { Look::Quiet }).size(14.0);
+    let control = |view: &Tab| {
+        Control::new(view.name(), if *view == open { Look::Raised } else { Look::Quiet }).size(14.0)
+    };
     let whole = row.with_max_x(row.left() + views.iter().map(|view| control(view).width(ui)).sum::<f32>());
     ui.painter().rect_filled(whole, 6.0, colors.backdrop);
     for view in views {
         let (intent, cell) = (Intent::OpenTab(*view), take_left(&mut row, control(view).width(ui)));
         let response = control(view).show(ui, ui.id().with(("view", view.name())), cell);
         response.widget_info(|| WidgetInfo::selected(WidgetType::Button, true, *view == open, view.name()));
-        if response.shortcut(key_for(&intent).as_deref()).on_hover_text(tooltip(view.name(), &intent)).clicked() {
+        if response
+            .shortcut(key_for(&intent).as_deref())
+            .on_hover_text(tooltip(view.name(), &intent))
+            .clicked()
+        {
             out.send(intent);
         }
     }
@@ -184,7 +218,13 @@ fn views_ui(ui: &Ui, rest: &mut Rect, open: Tab, height: f32, out: &mut Outbox) 
 
 fn title_ui(ui: &mut Ui, mut row: Rect, tab: Tab, can_close: bool, out: &mut Outbox) {
     if can_close {
-        Control::icon_only("Close", Icon::Close, Look::Quiet).sends(ui, take_right(&mut row, 32.0), Intent::ToggleDock, "", out);
+        Control::icon_only("Close", Icon::Close, Look::Quiet).sends(
+            ui,
+            take_right(&mut row, 32.0),
+            Intent::ToggleDock,
+            "",
+            out,
+        );
     }
     let name = if tab == Tab::Raft { "Raft log" } else { tab.name() };
     let title = muted(ui, name).font(medium_font(13.0));

@@ -36,9 +36,17 @@ pub(crate) fn navigation_width(form: Form, page_width: f32) -> f32 {
 /// Paints the logo and `name` into `rect`.
 pub(crate) fn paint_brand(ui: &Ui, rect: Rect, name: &str) {
     let colors = UiColours::of(ui);
-    paint_logo(ui.painter(), Rect::from_center_size(rect.left_center() + vec2(12.0, 0.0), vec2(24.0, 16.0)), colors);
+    paint_logo(
+        ui.painter(),
+        Rect::from_center_size(rect.left_center() + vec2(12.0, 0.0), vec2(24.0, 16.0)),
+        colors,
+    );
     let name = wrapped(ui, name, strong_font(16.0), colors.text, vec2(rect.width() - 34.0, 22.0), Align::Min);
-    ui.painter().galley(pos2(rect.left() + 34.0, rect.center().y - name.size().y / 2.0).round(), name, colors.text);
+    ui.painter().galley(
+        pos2(rect.left() + 34.0, rect.center().y - name.size().y / 2.0).round(),
+        name,
+        colors.text,
+    );
 }
 
 pub(crate) fn navigation_ui(ui: &mut Ui, view: &PageView, form: Form, out: &mut Outbox) {
@@ -46,7 +54,13 @@ pub(crate) fn navigation_ui(ui: &mut Ui, view: &PageView, form: Form, out: &mut 
     let details_width = details_width(form, ui.ctx().content_rect().width());
     if let Some(width) = details_width {
         let about = "Short guided labs, and incidents to diagnose";
-        Control::new("Learn", Look::Plain).sends(ui, take_left(&mut row, LEARN), Intent::Lab(LabIntent::ShowList), about, out);
+        Control::new("Learn", Look::Plain).sends(
+            ui,
+            take_left(&mut row, LEARN),
+            Intent::Lab(LabIntent::ShowList),
+            about,
+            out,
+        );
         let is_open = view.tab.is_some();
         let details = Control::new("Details", if is_open { Look::Raised } else { Look::Plain });
         let about = "Jobs, metrics, the Raft log, events and a terminal";
@@ -75,10 +89,12 @@ pub(crate) fn navigation_ui(ui: &mut Ui, view: &PageView, form: Form, out: &mut 
 fn file_items(ui: &mut Ui, out: &mut Outbox) -> [Response; 4] {
     [
         menu_item(ui, "Share", Intent::Share, out).explained("Get a link to this run, or HTML to embed it"),
-        menu_item(ui, "Export", Intent::Export(ExportIntent::Open), out).explained("Save metrics, charts or the scenario"),
+        menu_item(ui, "Export", Intent::Export(ExportIntent::Open), out)
+            .explained("Save metrics, charts or the scenario"),
         menu_item(ui, "Open a file", Intent::OpenFilePicker, out)
             .explained("A job trace, slurm.conf, snapshot, scenario, lab or incident"),
-        menu_item(ui, "Your files", Intent::Import(ImportIntent::Show), out).explained("The files that you have opened"),
+        menu_item(ui, "Your files", Intent::Import(ImportIntent::Show), out)
+            .explained("The files that you have opened"),
     ]
 }
 
@@ -90,7 +106,8 @@ fn preference_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> Vec<Respo
     };
     let mut items = vec![
         switch(ui, "Captions", view.state.captions(), Intent::ToggleCaptions),
-        switch(ui, "Present", view.state.projector(), Intent::ToggleProjector).explained("Enlarge everything for a projector"),
+        switch(ui, "Present", view.state.projector(), Intent::ToggleProjector)
+            .explained("Enlarge everything for a projector"),
         menu_item(ui, "Switch theme", Intent::ToggleTheme, out),
         menu_item(ui, "Shortcuts and legend", Intent::ToggleHelp, out),
     ];
@@ -101,14 +118,22 @@ fn preference_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> Vec<Respo
 /// What a desktop has in the action bar, on the timeline and in the corners of the scene.
 fn run_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> Vec<Response> {
     let mut items = vec![
-        menu_item(ui, &view.bar.cluster, Intent::ShowPolicies(true), out).named(|| format!("Cluster: {}", view.bar.cluster)),
+        menu_item(ui, &view.bar.cluster, Intent::ShowPolicies(true), out)
+            .named(|| format!("Cluster: {}", view.bar.cluster)),
         speed_ui(ui, &view.bar, out),
         menu_item(ui, "Draw a partition", Intent::TakePen(Some(CutDirection::Both)), out),
     ];
     items.extend(baseline_items(ui, view, out));
     items.extend((!view.tape.live).then(|| menu_item(ui, "Return to the present", Intent::GoLive, out)));
-    for (branch, name) in view.tape.branches.iter().enumerate().filter(|(branch, _)| *branch != view.tape.branch) {
-        items.push(menu_item(ui, &format!("Timeline {}: {name}", branch + 1), Intent::SwitchBranch(branch), out));
+    for (branch, name) in
+        view.tape.branches.iter().enumerate().filter(|(branch, _)| *branch != view.tape.branch)
+    {
+        items.push(menu_item(
+            ui,
+            &format!("Timeline {}: {name}", branch + 1),
+            Intent::SwitchBranch(branch),
+            out,
+        ));
     }
     ui.separator();
     items.extend(jump_items(ui, out));

@@ -55,7 +55,9 @@ pub fn paint_labels(
         painted.push(label.words.clone());
         match label.kind {
             LabelKind::Leader => words(painter, label, strong_font(13.0), colours.leader_text, colours),
-            LabelKind::Replica | LabelKind::Head => words(painter, label, strong_font(13.0), colours.text, colours),
+            LabelKind::Replica | LabelKind::Head => {
+                words(painter, label, strong_font(13.0), colours.text, colours)
+            }
             LabelKind::Part => words(painter, label, medium_font(14.0), colours.muted, colours),
             LabelKind::Rack | LabelKind::Position | LabelKind::More => {
                 words(painter, label, medium_font(12.0), colours.muted, colours);
@@ -80,7 +82,8 @@ fn room_of(label: &ScreenLabel) -> Rect {
         _ => (Align2::CENTER_CENTER, 6.0, 2.0),
     };
     let longest = label.words.lines().map(str::len).max().unwrap_or(0);
-    align.anchor_size(label.at, vec2(letter * longest as f32 + gap, 12.0 * label.words.lines().count() as f32))
+    align
+        .anchor_size(label.at, vec2(letter * longest as f32 + gap, 12.0 * label.words.lines().count() as f32))
 }
 
 /// The label as it is painted. The leader keeps only its letter where the word would hide a neighbour's.

@@ -31,10 +31,32 @@ pub(crate) fn ledger_ui(ui: &mut Ui, view: &LedgerView) {
     for part in &view.parts {
         let (row, response) = ui.allocate_exact_size(vec2(width, 22.0), Sense::hover());
         let painter = ui.painter();
-        painter.rect_filled(Rect::from_center_size(row.left_center() + vec2(5.0, 0.0), Vec2::splat(10.0)), 2.0, color(part.fate, colors));
-        painter.text(row.left_center() + vec2(18.0, 0.0), Align2::LEFT_CENTER, part.name, FontId::proportional(13.0), colors.text);
-        painter.text(row.right_center() - vec2(60.0, 0.0), Align2::RIGHT_CENTER, &part.hours, medium_font(13.0), colors.text);
-        painter.text(row.right_center(), Align2::RIGHT_CENTER, &part.percent, FontId::proportional(13.0), colors.muted);
+        painter.rect_filled(
+            Rect::from_center_size(row.left_center() + vec2(5.0, 0.0), Vec2::splat(10.0)),
+            2.0,
+            color(part.fate, colors),
+        );
+        painter.text(
+            row.left_center() + vec2(18.0, 0.0),
+            Align2::LEFT_CENTER,
+            part.name,
+            FontId::proportional(13.0),
+            colors.text,
+        );
+        painter.text(
+            row.right_center() - vec2(60.0, 0.0),
+            Align2::RIGHT_CENTER,
+            &part.hours,
+            medium_font(13.0),
+            colors.text,
+        );
+        painter.text(
+            row.right_center(),
+            Align2::RIGHT_CENTER,
+            &part.percent,
+            FontId::proportional(13.0),
+            colors.muted,
+        );
         response.reads(|| format!("{}: {} hours, {}", part.name, part.hours, part.percent));
     }
 }

@@ -25,9 +25,16 @@ pub(crate) fn color_items(ui: &mut Ui, view: &LegendView, out: &mut Outbox) -> V
     ui.columns(2, |columns| {
         for (place, (color, name)) in view.colours.iter().enumerate() {
             columns[place % 2].horizontal(|ui| {
-                let (colors, swatch) = (UiColours::of(ui), ui.allocate_exact_size(Vec2::splat(10.0), Sense::hover()).0);
+                let (colors, swatch) =
+                    (UiColours::of(ui), ui.allocate_exact_size(Vec2::splat(10.0), Sense::hover()).0);
                 let edge = Stroke::new(1.0, colors.swatch_edge);
-                ui.painter().rect(swatch, 2.0, colors.job(view.by.palette(), *color), edge, StrokeKind::Inside);
+                ui.painter().rect(
+                    swatch,
+                    2.0,
+                    colors.job(view.by.palette(), *color),
+                    edge,
+                    StrokeKind::Inside,
+                );
                 ui.add(Label::new(muted(ui, &**name)).truncate());
             });
         }

@@ -45,7 +45,14 @@ pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView) {
     }
     if let Some(legend) = view.legend.as_ref().filter(|_| is_large) {
         let colors = UiColours::of(ui);
-        let text = wrapped(ui, legend, FontId::proportional(13.0), colors.info, vec2(rest.width() - 24.0, 36.0), Align::Min);
+        let text = wrapped(
+            ui,
+            legend,
+            FontId::proportional(13.0),
+            colors.info,
+            vec2(rest.width() - 24.0, 36.0),
+            Align::Min,
+        );
         let at = pos2(rest.left() + 24.0, rest.top() + cost_height - 34.0);
         paint_dashes(ui.painter(), at + vec2(-6.0, 9.0), colors.info);
         ui.painter().galley(at, text, colors.info);
@@ -60,8 +67,20 @@ fn paint_dashes(painter: &Painter, right: Pos2, color: Color32) {
 /// Paints a label with a large value below it, and returns where the value is.
 fn paint_number(ui: &Ui, rect: Rect, label: &str, value: &str, size: f32, color: Color32) -> Rect {
     let label_size = if size >= 26.0 { 14.0 } else { 12.0 };
-    let label = ui.painter().text(rect.min, Align2::LEFT_TOP, label, medium_font(label_size), UiColours::of(ui).muted);
-    ui.painter().text(pos2(rect.left(), label.bottom() - 0.1 * size), Align2::LEFT_TOP, value, medium_font(size), color)
+    let label = ui.painter().text(
+        rect.min,
+        Align2::LEFT_TOP,
+        label,
+        medium_font(label_size),
+        UiColours::of(ui).muted,
+    );
+    ui.painter().text(
+        pos2(rect.left(), label.bottom() - 0.1 * size),
+        Align2::LEFT_TOP,
+        value,
+        medium_font(size),
+        color,
+    )
 }
 
 fn metric_ui(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) {
@@ -70,7 +89,13 @@ fn metric_ui(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) {
     let baseline = metric.baseline.as_ref().map(|baseline| format!("{other} {baseline}"));
     if let Some(baseline) = &baseline {
         let at = pos2(rect.right(), value.bottom() - 0.19 * size);
-        let text = painter.text(at, Align2::RIGHT_BOTTOM, baseline, medium_font(if size >= 40.0 { 14.0 } else { 12.0 }), colors.info);
+        let text = painter.text(
+            at,
+            Align2::RIGHT_BOTTOM,
+            baseline,
+            medium_font(if size >= 40.0 { 14.0 } else { 12.0 }),
+            colors.info,
+        );
         if text.left() - 30.0 > value.right() {
             paint_dashes(painter, text.left_center() - vec2(6.0, 0.0), colors.info);
         }
@@ -83,7 +108,14 @@ fn metric_ui(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) {
     if plot.height() >= 16.0 {
         paint_sparkline(painter, plot, &metric.sparkline, has_time_axis, colors);
     }
-    let spoken = || format!("{}: {}{}", metric.label, metric.value, baseline.map(|text| format!(", {text}")).unwrap_or_default());
+    let spoken = || {
+        format!(
+            "{}: {}{}",
+            metric.label,
+            metric.value,
+            baseline.map(|text| format!(", {text}")).unwrap_or_default()
+        )
+    };
     ui.interact(rect, ui.id().with(&metric.label), Sense::hover()).reads(spoken).explained(&metric.about);
 }
 
@@ -96,10 +128,17 @@ fn cost_ui(ui: &Ui, cost: &Cost, rect: Rect, size: f32) {
     };
     let value = paint_number(ui, rect, cost.label, &cost.value, size, color);
     let at = value.right_bottom() + vec2(8.0, -0.17 * size);
-    ui.painter().text(at, Align2::LEFT_BOTTOM, &cost.unit, medium_font(if size >= 40.0 { 16.0 } else { 13.0 }), color);
+    ui.painter().text(
+        at,
+        Align2::LEFT_BOTTOM,
+        &cost.unit,
+        medium_font(if size >= 40.0 { 16.0 } else { 13.0 }),
+        color,
+    );
     if value.bottom() + 15.0 <= rect.bottom() {
         let font = FontId::proportional(if size >= 40.0 { 13.0 } else { 12.0 });
-        let detail = wrapped(ui, &cost.detail, font, colors.muted, vec2(rect.width() + 8.0, 18.0), Align::Min);
+        let detail =
+            wrapped(ui, &cost.detail, font, colors.muted, vec2(rect.width() + 8.0, 18.0), Align::Min);
         ui.painter().galley(value.left_bottom() - vec2(0.0, 2.0), detail, colors.muted);
     }
     let spoken = || format!("{}: {} {}. {}", cost.label, cost.value, cost.unit, cost.detail);
@@ -109,7 +148,8 @@ fn cost_ui(ui: &Ui, cost: &Cost, rect: Rect, size: f32) {
 fn paint_sparkline(painter: &Painter, plot: Rect, line: &Sparkline, has_time_axis: bool, colors: &UiColours) {
     let at = |[x, y]: [f32; 2]| plot.lerp_inside(vec2(x, 1.0 - y));
     let steps = |curve: &[[f32; 2]]| {
-        let mut points: Vec<Pos2> = curve.array_windows().flat_map(|[from, to]| [at(*from), at([to[0], from[1]])]).collect();
+        let mut points: Vec<Pos2> =
+            curve.array_windows().flat_map(|[from, to]| [at(*from), at([to[0], from[1]])]).collect();
         points.extend(curve.last().copied().map(at));
         // A point on a straight stretch would be drawn as a joint, and would restart the dashes.
         points.dedup_by(|next, last| next.distance(*last) < 0.5);
@@ -118,7 +158,9 @@ fn paint_sparkline(painter: &Painter, plot: Rect, line: &Sparkline, has_time_axi
     let mut fill = Mesh::default();
     for (place, [from, to]) in line.shown.array_windows().enumerate() {
         let (other, color) = match line.baseline.get(place) {
-            Some([_, other]) if (from[1] > *other) == line.higher_is_worse => (*other, colors.bad.gamma_multiply(0.32)),
+            Some([_, other]) if (from[1] > *other) == line.higher_is_worse => {
+                (*other, colors.bad.gamma_multiply(0.32))
+            }
             Some([_, other]) => (*other, colors.info.gamma_multiply(0.18)),
             None => (0.0, colors.text.gamma_multiply(0.06)),
         };
@@ -132,7 +174,8 @@ fn paint_sparkline(painter: &Painter, plot: Rect, line: &Sparkline, has_time_axi
         painter.circle_filled(at(*now), 3.4, colors.text);
     }
     let Some([low, high, begin]) = &line.labels else { return };
-    let label = |at: Pos2, align, text: &str| painter.text(at, align, text, FontId::proportional(12.0), colors.muted);
+    let label =
+        |at: Pos2, align, text: &str| painter.text(at, align, text, FontId::proportional(12.0), colors.muted);
     label(plot.right_top() + vec2(9.0, 2.0), Align2::LEFT_CENTER, high);
     label(plot.right_bottom() + vec2(9.0, -1.0), Align2::LEFT_CENTER, low);
     if has_time_axis {

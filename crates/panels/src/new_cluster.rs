@@ -39,7 +39,10 @@ impl ClusterForm {
                 ui.selectable_value(&mut self.nodes, size, grouped(size.into()));
             }
         });
-        ui.label(muted(ui, format!("Each node has 8 GPUs, for {} in total.", grouped(u64::from(self.nodes) * 8))));
+        ui.label(muted(
+            ui,
+            format!("Each node has 8 GPUs, for {} in total.", grouped(u64::from(self.nodes) * 8)),
+        ));
         ui.radio_value(&mut self.keeps_jobs, false, "Scale the workload with the cluster");
         ui.radio_value(&mut self.keeps_jobs, true, format!("Keep the jobs of the {USUAL}-node cluster"));
         let effect = if self.keeps_jobs {
@@ -53,7 +56,11 @@ impl ClusterForm {
             ui.add(DragValue::new(&mut self.seed)).labelled_by(label.id);
         });
         let ClusterForm { nodes, seed, keeps_jobs } = *self;
-        let start = if keeps_jobs { Intent::SameJobsOn { seed, nodes } } else { Intent::NewRun { seed, nodes: Some(nodes) } };
+        let start = if keeps_jobs {
+            Intent::SameJobsOn { seed, nodes }
+        } else {
+            Intent::NewRun { seed, nodes: Some(nodes) }
+        };
         if gold_button(ui, "Start", start, out).clicked() {
             out.send(Intent::ShowNewCluster(false));
         }

@@ -4,8 +4,8 @@
 
 use egui::style::ScrollStyle;
 use egui::{
-    Area, Color32, Context, CursorIcon, Frame, Id, LayerId, Margin, Mesh, Order, Pos2, Rangef, Rect, ScrollArea, Sense,
-    Stroke, Ui, pos2, vec2,
+    Area, Color32, Context, CursorIcon, Frame, Id, LayerId, Margin, Mesh, Order, Pos2, Rangef, Rect,
+    ScrollArea, Sense, Stroke, Ui, pos2, vec2,
 };
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::baseline::BaselineView;
@@ -105,7 +105,14 @@ impl Default for PageUi {
 }
 
 impl PageUi {
-    pub fn ui(&mut self, ctx: &Context, view: &PageView, caption: &Caption, stage: Stage, out: &mut Outbox) -> Drawn {
+    pub fn ui(
+        &mut self,
+        ctx: &Context,
+        view: &PageView,
+        caption: &Caption,
+        stage: Stage,
+        out: &mut Outbox,
+    ) -> Drawn {
         let (colors, controls) = (UiColours::of_context(ctx), stage.around.controls);
         let worksheet = view.lab.as_ref().filter(|lab| has_worksheet(lab));
         let contents = Contents {
@@ -129,7 +136,11 @@ impl PageUi {
         if let Some((lab, place)) = worksheet.zip(layout.worksheet.map(rect)) {
             self.worksheet_area(ctx, lab, place, out);
         }
-        let bar = layout.bar.map(rect).map(|place| bar_area(ctx, view, place, (&layout, stage.around), out)).unwrap_or_default();
+        let bar = layout
+            .bar
+            .map(rect)
+            .map(|place| bar_area(ctx, view, place, (&layout, stage.around), out))
+            .unwrap_or_default();
         if let Some(header) = layout.header.map(rect) {
             let place = navigation_rect(header, layout.form);
             area(ctx, "navigation", place, Frame::NONE, |ui| navigation_ui(ui, view, layout.form, out));
@@ -137,7 +148,8 @@ impl PageUi {
         }
         if let Some(place) = layout.metrics.map(rect) {
             let is_opaque = stage.is_zoomed || place.top() >= free.bottom();
-            let fill = colors.backdrop.gamma_multiply(ctx.animate_bool(Id::new("metrics are opaque"), is_opaque));
+            let fill =
+                colors.backdrop.gamma_multiply(ctx.animate_bool(Id::new("metrics are opaque"), is_opaque));
             area(ctx, "metrics", place, Frame::new().fill(fill), |ui| metrics_ui(ui, &view.metrics));
         }
         if let Some((tab, place)) = view.tab.as_ref().zip(layout.details.map(rect)) {
@@ -159,7 +171,8 @@ impl PageUi {
             });
         }
         self.dialogs(ctx, view, out);
-        let is_caption_hovered = ctx.pointer_hover_pos().is_some_and(|at| band.is_some_and(|band| band.contains(at)));
+        let is_caption_hovered =
+            ctx.pointer_hover_pos().is_some_and(|at| band.is_some_and(|band| band.contains(at)));
         Drawn { free, caption: band, is_caption_hovered, enlarge: bar.enlarge }
     }
 
@@ -193,7 +206,8 @@ impl PageUi {
 
     /// What lies over all panels.
     fn dialogs(&mut self, ctx: &Context, view: &PageView, out: &mut Outbox) {
-        let dialogs = Area::new(Id::new("dialogs")).order(Order::Background).fixed_pos(Pos2::ZERO).interactable(false);
+        let dialogs =
+            Area::new(Id::new("dialogs")).order(Order::Background).fixed_pos(Pos2::ZERO).interactable(false);
         dialogs.show(ctx, |ui| {
             if view.state.help() {
                 help_ui(ui, out);
@@ -214,7 +228,13 @@ impl PageUi {
     }
 }
 
-fn bar_area(ctx: &Context, view: &PageView, place: Rect, (layout, around): (&PanelLayout, Surroundings), out: &mut Outbox) -> BarOutput {
+fn bar_area(
+    ctx: &Context,
+    view: &PageView,
+    place: Rect,
+    (layout, around): (&PanelLayout, Surroundings),
+    out: &mut Outbox,
+) -> BarOutput {
     let mut bar = BarOutput::default();
     panel(ctx, "actions", place, Margin::ZERO, |ui| bar = action_bar_ui(ui, view, layout, around, out));
     let edge = Rect::from_x_y_ranges(place.x_range(), place.top() - 8.0..=place.top() + 8.0);
@@ -229,14 +249,19 @@ fn navigation_rect(header: Rect, form: Form) -> Rect {
         Form::Tablet | Form::Phone => (4.0, 44.0),
     };
     let width = navigation_width(form, header.width());
-    Rect::from_center_size(pos2(header.right() - margin - width / 2.0, header.center().y), vec2(width, height))
+    Rect::from_center_size(
+        pos2(header.right() - margin - width / 2.0, header.center().y),
+        vec2(width, height),
+    )
 }
 
 /// A low page has no room for the logo. On a phone or a tablet, a lab's title takes the place of the name.
 fn brand_ui(ui: &Ui, view: &PageView, layout: &PanelLayout) {
     let Some(header) = layout.header.map(rect).filter(|_| layout.form != Form::Compact) else { return };
     let is_desktop = layout.form == Form::Desktop;
-    let room = header.with_min_x(if is_desktop { 24.0 } else { 16.0 }).with_max_x(navigation_rect(header, layout.form).left());
+    let room = header
+        .with_min_x(if is_desktop { 24.0 } else { 16.0 })
+        .with_max_x(navigation_rect(header, layout.form).left());
     let lab = view.lab.as_ref().filter(|_| !is_desktop);
     paint_brand(ui, room, lab.map_or("Switchyard", |lab| &lab.title));
 }
@@ -256,7 +281,9 @@ fn caption_room(band: Rect, layout: &PanelLayout) -> CaptionRoom {
     CaptionRoom {
         rect,
         title: Rangef::new(left, navigation.map_or(rect.right(), |navigation| navigation.left() - 4.0)),
-        body_top: navigation.map_or(0.0, |navigation| navigation.bottom() + if layout.form == Form::Desktop { 7.0 } else { 1.0 }),
+        body_top: navigation.map_or(0.0, |navigation| {
+            navigation.bottom() + if layout.form == Form::Desktop { 7.0 } else { 1.0 }
+        }),
         largest_title,
         button_height,
         is_stacked,
@@ -268,7 +295,12 @@ fn paint_fade(ctx: &Context, free: Rect, color: Color32) {
     let fade = Rect::from_x_y_ranges(ctx.content_rect().x_range(), free.top()..=free.top() + 22.0);
     let mut mesh = Mesh::default();
     let clear = Color32::TRANSPARENT;
-    for (corner, color) in [(fade.left_top(), color), (fade.right_top(), color), (fade.left_bottom(), clear), (fade.right_bottom(), clear)] {
+    for (corner, color) in [
+        (fade.left_top(), color),
+        (fade.right_top(), color),
+        (fade.left_bottom(), clear),
+        (fade.right_bottom(), clear),
+    ] {
         mesh.colored_vertex(corner, color);
     }
     mesh.add_triangle(0, 1, 2);

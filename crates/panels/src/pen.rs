@@ -134,7 +134,7 @@ fn hint(
                 mark_ui(ui, Mark::Cut);
                 ui.label(match &side {
                     Some(side) if !side.is_empty() => words(&(view.name)(side), direction),
-                    _ => "Drag a line between hosts, or a ring round some.".to_owned(),
+                    _ => "Draw a line between hosts, or a loop around some.".to_owned(),
                 });
             };
             if free.width() >= ONE_LINE {
@@ -155,15 +155,17 @@ fn switch(ui: &mut Ui, (chosen, now): (CutDirection, CutDirection), out: &mut Ou
     if toggle(ui, now == CutDirection::Out, "One way", UiColours::of(ui).info).clicked() {
         out.send(Intent::TakePen(Some(other(chosen))));
     }
-    ui.label("One way").on_hover_text("They hear the others, and nobody hears them. Shift does the same.");
-    if icon_button(ui, Icon::Close, false, "Put the pen away (Esc)").clicked() {
+    ui.label("One way").on_hover_text(
+        "The isolated hosts can receive messages but can't send any. You can also hold Shift.",
+    );
+    if icon_button(ui, Icon::Close, false, "Cancel (Esc)").clicked() {
         out.send(Intent::TakePen(None));
     }
 }
 
 fn words(side: &str, direction: CutDirection) -> String {
     match direction {
-        CutDirection::Both => format!("Cuts off {side}."),
-        CutDirection::Out => format!("Nobody will hear {side}."),
+        CutDirection::Both => format!("This isolates {side}."),
+        CutDirection::Out => format!("This drops all messages from {side}."),
     }
 }

@@ -5,8 +5,7 @@
 use egui::style::ScrollStyle;
 use egui::text::{LayoutJob, TextWrapping};
 use egui::{
-    Align, Button, Key, Layout, Popup, PopupKind, Response, RichText, ScrollArea, TextFormat, Ui,
-    Vec2, vec2,
+    Align, Button, Key, Layout, Popup, PopupKind, Response, RichText, ScrollArea, TextFormat, Ui, Vec2, vec2,
 };
 use switchyard_view::intent::Intent;
 use switchyard_view::policy::{LimitChoice, PolicyChoice, PolicyView, policy_title};

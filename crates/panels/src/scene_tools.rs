@@ -21,12 +21,18 @@ pub(crate) fn scene_tools_ui(ctx: &Context, view: &PageView, free: Rect, out: &m
         let mut row = ui.max_rect();
         let label = format!("Color by {}", view.legend.by.name());
         let colors = Control::new(&label, Look::Quiet).size(14.0).with_menu();
-        let colors = colors.show(ui, ui.id().with("colors"), take_left(&mut row, colors.width(ui).min(inner.width() / 3.0)));
+        let colors = colors.show(
+            ui,
+            ui.id().with("colors"),
+            take_left(&mut row, colors.width(ui).min(inner.width() / 3.0)),
+        );
         menu(&colors, |ui| color_items(ui, &view.legend, out));
         let pen = quiet("Draw a partition");
         let pen_rect = take_right(&mut row, pen.width(ui).min(inner.width() / 3.0));
         if view.baseline.is_some() || view.baseline_progress.is_some() {
-            let label = view.baseline_progress.map_or("Baseline".to_owned(), |percent| format!("Baseline {percent}%"));
+            let label = view
+                .baseline_progress
+                .map_or("Baseline".to_owned(), |percent| format!("Baseline {percent}%"));
             let baseline = Control::new(&label, Look::Quiet).size(14.0).with_menu();
             let rect = row.with_min_x((row.right() - baseline.width(ui)).max(row.left()));
             menu(&baseline.show(ui, ui.id().with("baseline"), rect), |ui| baseline_items(ui, view, out));
@@ -38,15 +44,25 @@ pub(crate) fn scene_tools_ui(ctx: &Context, view: &PageView, free: Rect, out: &m
     area(ctx, "scene bottom", bottom, Frame::NONE, |ui| {
         let mut row = ui.max_rect();
         let step = quiet("Step").icon(Some(Icon::Step));
-        step.sends(ui, take_left(&mut row, 78.0), Intent::RunTo(StopCondition::Event), "Step to the next event", out);
+        step.sends(
+            ui,
+            take_left(&mut row, 78.0),
+            Intent::RunTo(StopCondition::Event),
+            "Step to the next event",
+            out,
+        );
         let jump = quiet("Jump to").with_menu().show(ui, ui.id().with("jump"), row);
-        menu(&jump.explained("Run to the next event of some kind, and pause there"), |ui| jump_items(ui, out));
+        menu(&jump.explained("Run to the next event of some kind, and pause there"), |ui| {
+            jump_items(ui, out)
+        });
     });
     free.with_min_y(inner.top() + HEIGHT).with_max_y(inner.bottom() - HEIGHT / 2.0)
 }
 
 pub(crate) fn jump_items(ui: &mut Ui, out: &mut Outbox) -> Vec<Response> {
-    let item = |moment: StopCondition| menu_item(ui, &format!("Next {}", moment.words()), Intent::RunTo(moment), out);
+    let item = |moment: StopCondition| {
+        menu_item(ui, &format!("Next {}", moment.words()), Intent::RunTo(moment), out)
+    };
     let mut items: Vec<Response> = StopCondition::ALL.into_iter().map(item).collect();
     items.push(menu_item(ui, "Busiest moment", Intent::GoToBusiest, out));
     items
@@ -56,7 +72,10 @@ pub(crate) fn baseline_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> 
     let mut items = Vec::new();
     if let Some(baseline) = &view.baseline {
         let label = if baseline.swapped { "Show your run" } else { "Show baseline" };
-        items.push(menu_item(ui, label, Intent::SwapBaseline, out).explained(&format!("The same jobs {}", baseline.label)));
+        items.push(
+            menu_item(ui, label, Intent::SwapBaseline, out)
+                .explained(&format!("The same jobs {}", baseline.label)),
+        );
     }
     if view.baseline.is_some() || view.baseline_progress.is_some() {
         items.push(menu_item(ui, "Stop comparing", Intent::CloseBaseline, out));

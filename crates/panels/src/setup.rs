@@ -16,7 +16,8 @@ impl SetUp {
     /// Fonts and styles. Tells whether words can be drawn: fonts count from the next pass on.
     pub fn follow(&mut self, ctx: &Context, theme: Theme, around: Surroundings) -> bool {
         // An embed is often narrow without being on a phone.
-        let roomy = ctx.content_rect().width() < if around.controls == Controls::Full { MIDDLE } else { 560.0 };
+        let roomy =
+            ctx.content_rect().width() < if around.controls == Controls::Full { MIDDLE } else { 560.0 };
         let now = SetUp(Some((theme, roomy, around.reduced_motion)));
         let first = self.0.is_none();
         if first {

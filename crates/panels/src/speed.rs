@@ -12,11 +12,24 @@ use crate::widgets::medium_font;
 
 /// For a menu: the slider, below the requested and the actual speed. Returns the slider.
 pub(crate) fn speed_ui(ui: &mut Ui, view: &ActionBarView, out: &mut Outbox) -> Response {
-    let rect = ui.allocate_exact_size(vec2(ui.available_width(), 54.0), Sense::hover()).0.shrink2(vec2(8.0, 4.0));
+    let rect =
+        ui.allocate_exact_size(vec2(ui.available_width(), 54.0), Sense::hover()).0.shrink2(vec2(8.0, 4.0));
     let (colors, painter) = (UiColours::of(ui), ui.painter());
-    painter.text(rect.min, Align2::LEFT_TOP, format!("Speed: {}", pace::words(view.pace.speed)), medium_font(13.0), colors.text);
+    painter.text(
+        rect.min,
+        Align2::LEFT_TOP,
+        format!("Speed: {}", pace::words(view.pace.speed)),
+        medium_font(13.0),
+        colors.text,
+    );
     if let Some(actual) = &view.actual_speed {
-        painter.text(rect.right_top(), Align2::RIGHT_TOP, format!("Actual speed: {actual}"), FontId::proportional(13.0), colors.muted);
+        painter.text(
+            rect.right_top(),
+            Align2::RIGHT_TOP,
+            format!("Actual speed: {actual}"),
+            FontId::proportional(13.0),
+            colors.muted,
+        );
     }
     slider(ui, rect.with_min_y(rect.top() + 18.0), view.pace.speed, out)
 }

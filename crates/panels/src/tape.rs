@@ -1,8 +1,8 @@
 //! The timeline along the action bar: a line with marks for what happened. Dragging it goes back in time.
 
 use egui::{
-    Align2, Color32, Context, CornerRadius, EventFilter, Frame, Id, Key, Painter, Rect, Response, Sense, Stroke, Ui, pos2,
-    vec2,
+    Align2, Color32, Context, CornerRadius, EventFilter, Frame, Id, Key, Painter, Rect, Response, Sense,
+    Stroke, Ui, pos2, vec2,
 };
 use switchyard_view::intent::Intent;
 use switchyard_view::tape::TapeView;
@@ -48,7 +48,9 @@ pub(crate) fn timeline_ui(ctx: &Context, view: &TapeView, line: Rect, expands: b
         let mut has_focus = slider.has_focus();
         if is_expanded {
             let buttons = buttons_ui(ui, whole.with_max_y(whole.top() + BUTTONS), view, out);
-            has_focus |= buttons.iter().any(|button| button.has_focus() || egui::Popup::is_id_open(ctx, button.id.with("popup")));
+            has_focus |= buttons
+                .iter()
+                .any(|button| button.has_focus() || egui::Popup::is_id_open(ctx, button.id.with("popup")));
         }
         // Not when the pointer merely crosses the line on its way to a button.
         let rests = is_expanded || ui.input(|input| input.pointer.time_since_last_movement() > 0.2);
@@ -238,5 +240,7 @@ fn branches_ui(ui: &Ui, rect: Rect, view: &TapeView, out: &mut Outbox) -> Respon
             }
         }
     });
-    response.on_hover_text("Acting in the past, or undoing an action, starts a new timeline. The old ones are kept.")
+    response.on_hover_text(
+        "Acting in the past, or undoing an action, starts a new timeline. The old ones are kept.",
+    )
 }

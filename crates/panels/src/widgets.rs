@@ -192,4 +192,3 @@ pub(crate) fn toggle(ui: &mut Ui, on: bool, words: &str, colour: Color32) -> Res
     ui.painter().circle_filled(pos2(x, rect.center().y), 6.5, knob);
     response
 }
-

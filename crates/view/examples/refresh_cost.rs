@@ -10,10 +10,12 @@ use std::time::Instant;
 use switchyard_model::{JobSpec, SimTime};
 use switchyard_sim::World;
 use switchyard_view::accounts::Accounts;
+use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::charts::ChartsView;
 use switchyard_view::events::{EventFilter, EventsView};
 use switchyard_view::gantt::{GanttView, LaneOf, Lanes};
 use switchyard_view::inspector::InspectorView;
+use switchyard_view::metrics::MetricsView;
 use switchyard_view::queue::{Column, QueueFilter, QueueView, Sort};
 use switchyard_view::raft::RaftView;
 use switchyard_view::scene_builder::SceneBuilder;
@@ -21,8 +23,6 @@ use switchyard_view::scene_state::Thing;
 use switchyard_view::sizes::yard_of;
 use switchyard_view::tape::TapeView;
 use switchyard_view::timeline::Timeline;
-use switchyard_view::action_bar::ActionBarView;
-use switchyard_view::metrics::MetricsView;
 
 /// Rows on screen.
 const ROWS: usize = 20;

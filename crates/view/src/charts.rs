@@ -164,7 +164,10 @@ impl ChartsView {
                 unit,
                 bottom: (least - 0.15 * (most - least)).min(most - 1.0).floor().max(0.0),
                 top: None,
-                curves: vec![curve("this run", Shows::Shown, shown), curve(&baseline.label, Shows::Other, other)],
+                curves: vec![
+                    curve("this run", Shows::Shown, shown),
+                    curve(&baseline.label, Shows::Other, other),
+                ],
             }
         };
         // The figure of one moment swings with every large job.
@@ -172,16 +175,28 @@ impl ChartsView {
             baseline.courses().map(|course| world.units().saturating_sub(course.idle).to_string());
         let busy = if world.fleet().has_gpus() { "Busy GPUs" } else { "Busy CPUs" };
         let charts = vec![
-            chart("Pending jobs", "Jobs that have been submitted and are not running.", "", 0, &|point| point.waiting.into()),
-            chart("Total wait time", "Time spent pending since your last change, summed over all jobs.", " h", 1, &|point| {
-                point.waited.as_secs_f64() / 3_600.0
+            chart("Pending jobs", "Jobs that have been submitted and are not running.", "", 0, &|point| {
+                point.waiting.into()
             }),
-            chart("Running jobs", "Jobs that have started and not yet ended.", "", 0, &|point| point.running.into()),
+            chart(
+                "Total wait time",
+                "Time spent pending since your last change, summed over all jobs.",
+                " h",
+                1,
+                &|point| point.waited.as_secs_f64() / 3_600.0,
+            ),
+            chart("Running jobs", "Jobs that have started and not yet ended.", "", 0, &|point| {
+                point.running.into()
+            }),
             Chart {
                 now: format!("mean {}", instead(&mean_here, &mean_there)),
-                ..chart(busy, "Allocated to a job. The mean covers the time since your last change.", "", 0, &|point| {
-                    point.busy.into()
-                })
+                ..chart(
+                    busy,
+                    "Allocated to a job. The mean covers the time since your last change.",
+                    "",
+                    0,
+                    &|point| point.busy.into(),
+                )
             },
         ];
         let end = hours(baseline.difference.at);

@@ -53,7 +53,9 @@ impl InvariantsView {
         let mut rows: Vec<InvariantRow> = Invariant::ALL.iter().map(row).collect();
         rows.shared_sort_by_key(|row| row.broke.is_none());
         let verdict = match holding(world) {
-            (held, all) if held == all => format!("All {all} invariants (safety properties) have held so far."),
+            (held, all) if held == all => {
+                format!("All {all} invariants (safety properties) have held so far.")
+            }
             (held, all) => {
                 let has = if all - held == 1 { "has" } else { "have" };
                 format!("{} of {all} invariants (safety properties) {has} been violated.", all - held)

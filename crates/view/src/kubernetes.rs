@@ -6,8 +6,6 @@ use switchyard_model::{JobId, NodeId, NodeShare};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Event, World};
 
-use crate::words::{counted, counted_are, unit};
-
 /// kube-scheduler as it is installed, and with bin packing.
 pub(crate) const DEFAULT: &str = Policy::KUBERNETES_NAMES[0];
 pub(crate) const PACKING: &str = Policy::KUBERNETES_NAMES[1];

@@ -34,7 +34,9 @@ pub struct LedgerView {
 impl LedgerView {
     pub fn of(world: &World) -> Self {
         let ledger = world.ledger();
-        let jobs = |name: &str, count: u64| if count > 0 { format!(", {} {name}", grouped(count)) } else { String::new() };
+        let jobs = |name: &str, count: u64| {
+            if count > 0 { format!(", {} {name}", grouped(count)) } else { String::new() }
+        };
         let entries = [
             ("Completed jobs", Fate::Completed, ledger.completed),
             ("Running jobs", Fate::Running, ledger.running),
@@ -47,10 +49,17 @@ impl LedgerView {
             ("Down", Fate::Unused, ledger.down),
         ];
         let capacity = ledger.capacity.as_hours_f64();
-        let parts = entries.into_iter().filter(|(_, _, time)| time.as_micros() > 0).map(|(name, fate, time)| {
-            let (hours, share) = (time.as_hours_f64(), time.as_hours_f64() / capacity);
-            Part { name, fate, hours: format!("{hours:.1}"), percent: format!("{:.1}%", 100.0 * share), share: share as f32 }
-        });
+        let parts =
+            entries.into_iter().filter(|(_, _, time)| time.as_micros() > 0).map(|(name, fate, time)| {
+                let (hours, share) = (time.as_hours_f64(), time.as_hours_f64() / capacity);
+                Part {
+                    name,
+                    fate,
+                    hours: format!("{hours:.1}"),
+                    percent: format!("{:.1}%", 100.0 * share),
+                    share: share as f32,
+                }
+            });
         let ended = ledger.jobs;
         LedgerView {
             title: format!(

@@ -60,7 +60,7 @@ impl MenuView {
                 job.into_iter().chain([gpus, of_node(world, node)]).collect()
             }
             Some(Thing::Node(node)) => {
-                let gpus = format!("GPUs of {}", node_name(world.fleet(), node));
+                let gpus = format!("GPUs on {}", node_name(world.fleet(), node));
                 vec![of_node(world, node), of_gpus(world, node, gpus, 0..u32::MAX)]
             }
             Some(Thing::Job(job)) => vec![of_job(world, job)],
@@ -179,7 +179,7 @@ fn disk(world: &World, id: ReplicaId) -> MenuGroup {
     let new = kinds.into_iter().filter(|fault| replica.is_some() && !faults.contains(fault));
     let breaks = new.map(|fault| Command::BreakDisk { replica: id, fault });
     let repairs = [Command::MendDisk(id), Command::Order(Order::ReplaceReplica(id))];
-    command_group(world, format!("Disk of {}", id.letter()), breaks.chain(repairs))
+    command_group(world, format!("Disk on {}", id.letter()), breaks.chain(repairs))
 }
 
 fn of_job(world: &World, job: JobId) -> MenuGroup {

@@ -62,15 +62,22 @@ type Series = Vec<(SimTime, [f64; 2])>;
 impl MetricsView {
     pub fn of(world: &World, baseline: Option<&BaselineView>) -> Self {
         let (unit, all) = (unit(world.fleet()), world.units());
-        let values = |pending: u32, busy: u32| [f64::from(pending), 100.0 * f64::from(busy) / f64::from(all.max(1))];
+        let values =
+            |pending: u32, busy: u32| [f64::from(pending), 100.0 * f64::from(busy) / f64::from(all.max(1))];
         let (shown, other): (Series, Series) = if let Some(view) = baseline {
-            let series = |curve: &[Point]| recent(curve).iter().map(|point| (point.at, values(point.waiting, point.busy))).collect();
+            let series = |curve: &[Point]| {
+                recent(curve).iter().map(|point| (point.at, values(point.waiting, point.busy))).collect()
+            };
             let [shown, other] = view.courses();
             (series(&shown.curve), series(&other.curve))
         } else {
             let (begin, now) = (axis_begin(world.environment()), world.figures());
             let samples = world.samples().iter().rev().take(MOST_POINTS).filter(|sample| sample.at >= begin);
-            let mut series: Series = [&now].into_iter().chain(samples).map(|sample| (sample.at, values(sample.pending, sample.busy))).collect();
+            let mut series: Series = [&now]
+                .into_iter()
+                .chain(samples)
+                .map(|sample| (sample.at, values(sample.pending, sample.busy)))
+                .collect();
             series.reverse();
             (series, Vec::new())
         };
@@ -87,15 +94,25 @@ impl MetricsView {
         let outcomes = world.ledger().jobs;
         let swapped = baseline.is_some_and(|view| view.swapped);
         MetricsView {
-            pending: metric(0, "Pending jobs".to_owned(), "Jobs that have been submitted and are waiting to start.".to_owned(), |jobs| grouped(jobs as u64)),
+            pending: metric(
+                0,
+                "Pending jobs".to_owned(),
+                "Jobs that have been submitted and are waiting to start.".to_owned(),
+                |jobs| grouped(jobs as u64),
+            ),
             utilization: metric(
                 1,
                 format!("{unit} utilization"),
-                format!("The share of all {} {unit}s that are allocated to a job right now. Nodes that are down count as idle.", grouped(all.into())),
+                format!(
+                    "The share of all {} {unit}s that are allocated to a job right now. Nodes that are down count as idle.",
+                    grouped(all.into())
+                ),
                 whole_percent,
             ),
             cost: None,
-            legend: baseline.map(|view| format!("{}: same jobs, {}", if swapped { "Your run" } else { "Baseline" }, view.label)),
+            legend: baseline.map(|view| {
+                format!("{}: same jobs, {}", if swapped { "Your run" } else { "Baseline" }, view.label)
+            }),
             other: if swapped { "your run" } else { "baseline" },
             running: grouped(world.counts().running.into()),
             failed: outcomes.failed + outcomes.timed_out,
@@ -119,7 +136,9 @@ fn recent(curve: &[Point]) -> &[Point] {
 
 /// A comparison fits its axis to both runs, so that a small difference is visible. A single run starts at zero.
 fn sparkline(shown: &Series, other: &Series, which: usize, format: fn(f64) -> String) -> Sparkline {
-    let (Some((begin, _)), Some((end, _))) = (shown.first(), shown.last()) else { return Sparkline::default() };
+    let (Some((begin, _)), Some((end, _))) = (shown.first(), shown.last()) else {
+        return Sparkline::default();
+    };
     let values = || shown.iter().chain(other).map(|(_, values)| values[which]);
     let (least, most) = (values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max));
     let (low, high) = match (other.is_empty(), which) {
@@ -134,7 +153,10 @@ fn sparkline(shown: &Series, other: &Series, which: usize, format: fn(f64) -> St
     let length = end.since(*begin);
     let curve = |series: &Series| {
         let x = |at: SimTime| at.since(*begin).as_secs_f64() / length.as_secs_f64().max(1e-6);
-        series.iter().map(|(at, values)| [x(*at).min(1.0) as f32, ((values[which] - low) / (high - low)) as f32]).collect()
+        series
+            .iter()
+            .map(|(at, values)| [x(*at).min(1.0) as f32, ((values[which] - low) / (high - low)) as f32])
+            .collect()
     };
     let minutes = SimDuration::from_secs((length.as_secs_f64() / 60.0).round().max(1.0) as u64 * 60);
     Sparkline {
@@ -165,7 +187,10 @@ mod tests {
         pass(&mut with, 120);
         pass(&mut without, 120);
         let difference = Difference::of(&with, &without, since).into();
-        let view = MetricsView::of(&with, Some(&BaselineView::of(with.fleet(), with.interventions(), difference, false)));
+        let view = MetricsView::of(
+            &with,
+            Some(&BaselineView::of(with.fleet(), with.interventions(), difference, false)),
+        );
         assert_eq!((&*view.utilization.value, view.utilization.baseline.as_deref()), ("90%", Some("100%")));
         assert_eq!((&*view.pending.value, view.pending.baseline.as_deref()), ("1", Some("0")));
         let line = &view.utilization.sparkline;

@@ -152,8 +152,19 @@ pub fn places(page: Rect, contents: Contents) -> PanelLayout {
         let one_row = if form == Form::Compact { 54.0 } else { 72.0 };
         rest.take_bottom(stacked_actions.map_or(one_row, |actions| actions + 58.0))
     });
-    let mut layout = PanelLayout { form, header, caption, metrics: None, worksheet: None, details: None, bar, stacked_actions, free: rest };
-    let is_beside = form == Form::Desktop || form == Form::Compact && !is_narrow && rest.width() > 1.2 * rest.height();
+    let mut layout = PanelLayout {
+        form,
+        header,
+        caption,
+        metrics: None,
+        worksheet: None,
+        details: None,
+        bar,
+        stacked_actions,
+        free: rest,
+    };
+    let is_beside =
+        form == Form::Desktop || form == Form::Compact && !is_narrow && rest.width() > 1.2 * rest.height();
     if contents.details || contents.worksheet.is_some() {
         place_panels(&mut layout, contents, is_beside);
     } else if contents.controls != Controls::None {

@@ -10,8 +10,8 @@ use crate::intent::Intent;
 use crate::kubernetes;
 use crate::queue::Why;
 use crate::switch::on_its_way;
-use crate::words::relative;
 use crate::words::moment;
+use crate::words::relative;
 
 /// What is different here from a replay, for policies of which that is so.
 const CHARGED_AT_THE_END: &str =

@@ -125,7 +125,9 @@ pub fn caption(scenario: &Scenario, world: &World) -> Option<Caption> {
         return Some(Caption::new(Topic::Finished, &*scenario.name, verdict));
     }
     let is_ahead = !is_over && world.interventions().is_empty() && world.violations().is_empty();
-    is_ahead.then(|| Caption::new(Topic::Headline, &*scenario.name, scenario.about.as_deref().unwrap_or_default()))
+    is_ahead.then(|| {
+        Caption::new(Topic::Headline, &*scenario.name, scenario.about.as_deref().unwrap_or_default())
+    })
 }
 
 #[cfg(test)]

@@ -17,7 +17,10 @@ pub(crate) fn status(world: &World) -> String {
     let mut sentences = vec![starts(world, quorum, &nodes)];
     sentences.extend(running_jobs(world, &nodes));
     if nodes.fenced > 0 {
-        sentences.push(format!("The lease has expired on {}, so no jobs can run there.", counted(nodes.fenced, "node")));
+        sentences.push(format!(
+            "The lease has expired on {}, so no jobs can run there.",
+            counted(nodes.fenced, "node")
+        ));
     }
     if matches!(quorum, Quorum::Led(_)) && !reaches(world, Endpoint::Login, &leaders) {
         sentences.push("The login node is cut off, so no jobs can be submitted.".to_owned());
@@ -113,7 +116,9 @@ fn running_jobs(world: &World, nodes: &Nodes) -> Option<String> {
     Some(match nodes.last_lease.filter(|_| fences) {
         // By a clock that is slow.
         Some(end) if end < world.now() => format!("Jobs on {expiring} will stop when their leases expire."),
-        Some(end) => format!("Jobs on {expiring} will stop by {}, when their leases expire.", moment(end, world.now())),
+        Some(end) => {
+            format!("Jobs on {expiring} will stop by {}, when their leases expire.", moment(end, world.now()))
+        }
         None => format!("Jobs on {expiring} keep running, even without a lease."),
     })
 }

@@ -71,11 +71,16 @@ impl RunSummary {
         let RunSummary { mean_wait, unit, utilisation, .. } = self;
         let before = previous.map(|run| {
             // With what was done to it, or an outage would pass for the effect of backfill.
-            format!("The previous run had {} and {}. {}", run.mean_wait, run.utilisation, run.interventions)
+            format!(
+                "In the previous run, they were {} and {}. {}",
+                run.mean_wait, run.utilisation, run.interventions
+            )
         });
         let numbers = format!("Mean wait was {mean_wait}, and {unit} utilization was {utilisation}.");
-        let sentences = [&self.headline, &numbers, &self.caveats, &self.interventions, &before.unwrap_or_default()];
-        let text: Vec<&str> = sentences.into_iter().map(|text| text.trim()).filter(|text| !text.is_empty()).collect();
+        let sentences =
+            [&self.headline, &numbers, &self.caveats, &self.interventions, &before.unwrap_or_default()];
+        let text: Vec<&str> =
+            sentences.into_iter().map(|text| text.trim()).filter(|text| !text.is_empty()).collect();
         let [(first, again), (second, other_seed)] = self.next.clone();
         let offers = vec![Offer::main(first, again), Offer::new(second, other_seed)];
         Caption { offers, ..Caption::of_text(Topic::Finished, &text.join(" ")) }
@@ -105,7 +110,11 @@ fn caveats(world: &World) -> String {
 fn headline(world: &World, took: &str) -> String {
     let (ended, left) = (u64::from(world.counts().finished), world.never_starting().len() as u64);
     let refused = (world.jobs().len() as u64).saturating_sub(ended + left);
-    let refused = if refused > 0 { format!(" {} rejected.", counted(refused, "more job") + if refused == 1 { " was" } else { " were" }) } else { String::new() };
+    let refused = if refused > 0 {
+        format!(" {} rejected.", counted(refused, "more job") + if refused == 1 { " was" } else { " were" })
+    } else {
+        String::new()
+    };
     let left = if left > 0 {
         format!(" {} can never start; the Queue view explains why.", counted(left, "job"))
     } else {
@@ -128,7 +137,10 @@ fn interventions(world: &World, end: SimTime) -> String {
     let mut sentences: Vec<_> =
         shown.map(|done| sentence(world, &Event::Intervened(done.command.clone()))).collect();
     if all.len() > INTERVENTIONS_SHOWN {
-        sentences.push(format!("The timeline shows {} more.", all.len() - INTERVENTIONS_SHOWN));
+        sentences.push(format!(
+            "The timeline shows {}.",
+            counted((all.len() - INTERVENTIONS_SHOWN) as u64, "more action")
+        ));
     }
     sentences.join(" ")
 }
@@ -180,7 +192,10 @@ mod tests {
         let mut world = world(1, vec![job(1, "a", 10, 10, 1), job(2, "a", 40, 10, 1)], 30);
         world.apply(Command::MakeStorageReadOnly).unwrap();
         pass(&mut world, 60);
-        assert_eq!(RunSummary::of(&world).unwrap().headline, "The run finished: 1 job in 20 s. 1 more job was rejected.");
+        assert_eq!(
+            RunSummary::of(&world).unwrap().headline,
+            "The run finished: 1 job in 20 s. 1 more job was rejected."
+        );
         assert_eq!(RunSummary::of(&world).unwrap().interventions, "You made the storage read-only.");
     }
 }

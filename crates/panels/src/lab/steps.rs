@@ -16,7 +16,8 @@ const LONGEST_ANSWER: usize = 44;
 const MOST_ANSWERS: usize = 4;
 
 pub(super) fn answers_fit_in_bar(view: &LabView) -> bool {
-    view.answers.len() <= MOST_ANSWERS && view.answers.iter().all(|answer| answer.text.chars().count() <= LONGEST_ANSWER)
+    view.answers.len() <= MOST_ANSWERS
+        && view.answers.iter().all(|answer| answer.text.chars().count() <= LONGEST_ANSWER)
 }
 
 pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
@@ -30,14 +31,21 @@ pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
     let mut controls: Vec<(Control<'_>, &Intent, Option<&str>)> = Vec::new();
     controls.extend(view.can_go_back.then_some((Control::new("Back", Look::Quiet), &back, None)));
     controls.extend(answers.map(|answer| (Control::new(&answer.text, Look::Raised), &answer.intent, None)));
-    controls.extend(view.buttons.iter().map(|button| (Control::new(&button.text, look(button)), &button.intent, button.key.as_deref())));
+    controls.extend(
+        view.buttons
+            .iter()
+            .map(|button| (Control::new(&button.text, look(button)), &button.intent, button.key.as_deref())),
+    );
     let widths: Vec<f32> = controls.iter().map(|(control, ..)| control.width(ui) + 8.0).collect();
 
     // The buttons of the last step are gone, so the keyboard's focus would be lost with them.
     let (memory, step) = (Id::new("lab step"), Id::new((&view.title, &view.step)));
-    let takes_focus = ui.data(|data| data.get_temp::<(Id, bool)>(memory)).is_some_and(|(last, had_focus)| had_focus && last != step);
+    let takes_focus = ui
+        .data(|data| data.get_temp::<(Id, bool)>(memory))
+        .is_some_and(|(last, had_focus)| had_focus && last != step);
     let mut has_focus = false;
-    for (place, ((control, intent, key), cell)) in controls.into_iter().zip(cells(room, &widths)).enumerate() {
+    for (place, ((control, intent, key), cell)) in controls.into_iter().zip(cells(room, &widths)).enumerate()
+    {
         let response = control.show(ui, step.with(place), cell).shortcut(key);
         if takes_focus && place == usize::from(view.can_go_back) {
             response.request_focus();
@@ -49,11 +57,13 @@ pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
     }
     ui.data_mut(|data| data.insert_temp(memory, (step, has_focus)));
     if let Some(progress) = view.progress {
-        let line = Rect::from_center_size(room.center_bottom() + vec2(0.0, 4.0), vec2(room.width().min(200.0), 3.0));
+        let line =
+            Rect::from_center_size(room.center_bottom() + vec2(0.0, 4.0), vec2(room.width().min(200.0), 3.0));
         let colors = UiColours::of(ui);
         ui.painter().rect_filled(line, 1.5, colors.line);
         ui.painter().rect_filled(line.with_max_x(line.left() + progress * line.width()), 1.5, colors.info);
-        ui.interact(line, ui.id().with("progress"), Sense::hover()).reads(|| format!("This step is {:.0}% done", 100.0 * progress));
+        ui.interact(line, ui.id().with("progress"), Sense::hover())
+            .reads(|| format!("This step is {:.0}% done", 100.0 * progress));
     }
 }
 
@@ -80,13 +90,26 @@ fn cells(room: Rect, widths: &[f32]) -> Vec<Rect> {
 
 /// The way out of a lab, and its title if there is room.
 pub(crate) fn exit_ui(ui: &mut Ui, view: &LabView, mut row: Rect, out: &mut Outbox) {
-    Control::new("Exit lab", Look::Quiet).sends(ui, take_right(&mut row, 72.0), Intent::Lab(LabIntent::Leave), "", out);
+    Control::new("Exit lab", Look::Quiet).sends(
+        ui,
+        take_right(&mut row, 72.0),
+        Intent::Lab(LabIntent::Leave),
+        "",
+        out,
+    );
     if row.width() >= 100.0 {
         let title = match view.position {
             Some((number, all)) => format!("Lab {number} of {all}: {}", view.title),
             None => view.title.clone(),
         };
-        let title = wrapped(ui, &title, FontId::proportional(13.0), UiColours::of(ui).muted, row.size() - vec2(4.0, 0.0), Align::Min);
+        let title = wrapped(
+            ui,
+            &title,
+            FontId::proportional(13.0),
+            UiColours::of(ui).muted,
+            row.size() - vec2(4.0, 0.0),
+            Align::Min,
+        );
         put_text(ui, pos2(row.right() - title.size().x - 4.0, row.center().y - title.size().y / 2.0), title);
     }
 }

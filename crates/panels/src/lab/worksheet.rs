@@ -22,7 +22,10 @@ pub(crate) fn has_worksheet(view: &LabView) -> bool {
         || view.reply.is_some()
         || view.measured.is_some()
         || !answers_fit_in_bar(view)
-        || !(view.hint.is_empty() && view.settings.is_empty() && view.rows.is_empty() && view.goals.is_empty())
+        || !(view.hint.is_empty()
+            && view.settings.is_empty()
+            && view.rows.is_empty()
+            && view.goals.is_empty())
 }
 
 pub(crate) fn worksheet_ui(ui: &mut Ui, view: &LabView, out: &mut Outbox) {
@@ -75,7 +78,9 @@ fn settings(ui: &mut Ui, view: &LabView, out: &mut Outbox) {
     }
     let count = if ui.available_width() >= TWO_COLUMNS { 2 } else { 1 };
     ui.columns(count, |columns| {
-        for (ui, settings) in columns.iter_mut().zip(view.settings.chunks(view.settings.len().div_ceil(count))) {
+        for (ui, settings) in
+            columns.iter_mut().zip(view.settings.chunks(view.settings.len().div_ceil(count)))
+        {
             ui.spacing_mut().item_spacing.y = 4.0;
             setting_rows(ui, settings, out);
         }

@@ -33,14 +33,17 @@ const WITH_EVIDENCE: f32 = 1_100.0;
 const WITH_CODES: f32 = 1_300.0;
 /// A column's name, its definition, and what a click on it sorts by.
 type Head = (&'static str, &'static str, Option<By>);
-const PLACE: Head = ("#", "Position in the queue. Jobs start in this order unless they are backfilled", Some(By::Place));
+const PLACE: Head =
+    ("#", "Position in the queue. Jobs start in this order unless they are backfilled", Some(By::Place));
 const JOB: Head = ("Job", "The job ID", Some(By::Job));
 const TEAM: Head = ("Team", "The account that the job is charged to", Some(By::Account));
 const SIZE: Head = ("Size", "Nodes or tasks, times the GPUs (or CPUs) on each", Some(By::Size));
 const LIMIT: Head = ("Time limit", "How long the job may run before it is stopped", Some(By::Limit));
 const PENDING: Head = ("Pending", "Time since the job was submitted", Some(By::Wait));
-const PRIORITY: Head = ("Priority", "Slurm's multifactor priority. Run sprio in the terminal to see the factors", None);
-const REASON: Head = ("Reason", "The main reason why the job is pending, from the last scheduling pass", None);
+const PRIORITY: Head =
+    ("Priority", "Slurm's multifactor priority. Run sprio in the terminal to see the factors", None);
+const REASON: Head =
+    ("Reason", "The main reason why the job is pending, from the last scheduling pass", None);
 const EVIDENCE: Head = ("Evidence", "The numbers behind the reason", None);
 const CODE: Head = ("Reason code", "What squeue shows in NODELIST(REASON)", None);
 /// Width of the axis of predicted starts.
@@ -85,7 +88,11 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
         (REASON, Column::remainder().at_least(120.0).clip(true), true),
         (EVIDENCE, exact(244.0), wide),
         (CODE, exact(92.0), width >= WITH_CODES),
-        ((view.start_heading(), EXPECTED, Some(By::Start)), exact(if view.start_heading().len() > 10 { 84.0 } else { 62.0 }), true),
+        (
+            (view.start_heading(), EXPECTED, Some(By::Start)),
+            exact(if view.start_heading().len() > 10 { 84.0 } else { 62.0 }),
+            true,
+        ),
     ];
     let mut heads = Vec::new();
     for (head, column, _) in columns.into_iter().filter(|(_, _, is_shown)| *is_shown) {
@@ -163,12 +170,7 @@ fn newly_selected(ui: &Ui, view: &QueueView, selected: Option<Thing>) -> Option<
 }
 
 /// Fills a row; tells whether the job's number was pressed.
-fn cells(
-    row: &mut egui_extras::TableRow<'_, '_>,
-    view: &QueueView,
-    job: &QueueRow,
-    width: f32,
-) -> bool {
+fn cells(row: &mut egui_extras::TableRow<'_, '_>, view: &QueueView, job: &QueueRow, width: f32) -> bool {
     let (has_requests, wide) = (width >= WITH_REQUESTS, width >= WITH_EVIDENCE);
     row.col(|ui| drop(ui.label(muted(ui, job.place.to_string()))));
     let mut named = false;
@@ -278,8 +280,9 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
                     ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
                         let starts = match job.expected {
                             Expected::At(_) => {
- let verb = if job.is_bound { "starts by" } else { "expected" };
- format!(", {verb} {}", job.expected.short(view.now)) },
+                                let verb = if job.is_bound { "starts by" } else { "expected" };
+                                format!(", {verb} {}", job.expected.short(view.now))
+                            }
                             Expected::Unknown(_) => String::new(),
                         };
                         ui.label(muted(ui, format!("pending {}{starts}", job.waits(view.now))));

@@ -47,7 +47,10 @@ fn waits_count_from_the_act_and_include_those_that_still_last() {
     );
     assert_eq!(seen.winners, "So far, job 3 waited 8 min longer, and no job waited less.");
     assert_eq!(seen.started_there.iter().map(|(job, _)| *job).collect::<Vec<_>>(), [JobId(3)]);
-    assert_eq!(view(&mut replayer, &shown, true).headline, "1 job is pending. Without backfill, it would be 2.");
+    assert_eq!(
+        view(&mut replayer, &shown, true).headline,
+        "1 job is pending. Without backfill, it would be 2."
+    );
 }
 
 #[test]

@@ -63,8 +63,12 @@ impl BaselineView {
             other: value(other),
         };
         let mut rows = vec![
-            row("jobs wait", "Jobs that have been submitted and are not running.", |course| grouped(course.waiting.into())),
-            row("jobs run", "Jobs that have started and not yet ended.", |course| grouped(course.running.into())),
+            row("jobs wait", "Jobs that have been submitted and are not running.", |course| {
+                grouped(course.waiting.into())
+            }),
+            row("jobs run", "Jobs that have started and not yet ended.", |course| {
+                grouped(course.running.into())
+            }),
             row(
                 &format!("mean idle {}s", unit(fleet)),
                 "The average since your last change, including nodes that are down.",
@@ -105,7 +109,9 @@ impl BaselineView {
         let tally = tally_rows(&shown.tally, Some(&other.tally));
         rows.extend(tally.into_iter().take(3).filter(|row| row.shown != "0" || row.other != "0"));
         if shown.failed + other.failed > 0 {
-            rows.push(row("failed jobs", "Jobs that have failed since the start of the run.", |course| grouped(course.failed)));
+            rows.push(row("failed jobs", "Jobs that have failed since the start of the run.", |course| {
+                grouped(course.failed)
+            }));
         }
         let headline = if shown.waiting == other.waiting {
             format!("{}, the same as {label}.", wait(shown.waiting))

@@ -54,22 +54,31 @@ pub(super) fn under_way(world: &World) -> Caption {
         None => "There is no leader, so the Raft replicas hold an election.".to_owned(),
     };
     let candidates = all.iter().filter(|status| matches!(status.role, Role::PreCandidate | Role::Candidate));
-    let leading = candidates.max_by_key(|status| (status.term, status.role == Role::Candidate, status.granted.len()));
+    let leading =
+        candidates.max_by_key(|status| (status.term, status.role == Role::Candidate, status.granted.len()));
     let Some(candidate) = leading else {
         let body = "Each ring is a random election timer. The first follower to time out asks for votes.";
         return Caption::new(Topic::Electing, title, body).pointing(control_plane(world, Vec::new()));
     };
     let (id, needed) = (replica_of(candidate.id), majority(world).0);
-    let voters: Vec<ReplicaId> = candidate.granted.iter().map(|peer| replica_of(*peer)).filter(|voter| *voter != id).collect();
+    let voters: Vec<ReplicaId> =
+        candidate.granted.iter().map(|peer| replica_of(*peer)).filter(|voter| *voter != id).collect();
     let (body, kind) = if candidate.role == Role::Candidate {
         (format!("{} is now a candidate. It needs {needed} votes, including its own.", id.letter()), "votes")
     } else {
-        (format!("{} timed out first. It checks that it could win before it starts the real vote.", id.letter()), "pre-votes")
+        (
+            format!(
+                "{} timed out first. It checks that it could win before it starts the real vote.",
+                id.letter()
+            ),
+            "pre-votes",
+        )
     };
     let votes = voters.len() + 1;
     let tally = Note::at(Thing::Replica(id), Tone::Good, format!("{votes} of {needed} {kind}"));
     let mut focus = control_plane(world, vec![Note { votes: Some((votes, needed)), ..tally }]);
-    focus.arrows = voters.iter().map(|voter| (Thing::Replica(*voter), Thing::Replica(id), Tone::Good)).collect();
+    focus.arrows =
+        voters.iter().map(|voter| (Thing::Replica(*voter), Thing::Replica(id), Tone::Good)).collect();
     Caption::new(Topic::Electing, title, body).pointing(focus)
 }
 
@@ -99,7 +108,10 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
         } else {
             "Real Slurm doesn't use Raft; it has a backup controller instead."
         };
-        (format!("{letter} won {needed} of {voters} votes and is the new leader."), format!("Running jobs weren't affected. {elsewhere}"))
+        (
+            format!("{letter} won {needed} of {voters} votes and is the new leader."),
+            format!("Running jobs weren't affected. {elsewhere}"),
+        )
     } else {
         let (they, _) = pronouns(&apart);
         (
@@ -116,7 +128,11 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
         tone: Tone::Plain,
     };
     let focus = control_plane(world, vec![Note::at(Thing::Replica(leader), Tone::Good, "New leader")]);
-    Some(Caption::new(Topic::Elected, title, body).pointing(Focus { secs: Some(RESULT_SECS), ..focus }).costing(Some(cost)))
+    Some(
+        Caption::new(Topic::Elected, title, body)
+            .pointing(Focus { secs: Some(RESULT_SECS), ..focus })
+            .costing(Some(cost)),
+    )
 }
 
 fn pronouns(replicas: &[ReplicaId]) -> (&'static str, &'static str) {
@@ -131,7 +147,10 @@ fn unaffected(world: &World, leader: ReplicaId, apart: &[ReplicaId]) -> Option<C
     missing.first()?;
     let title = format!("{} {} {state}, but scheduling continues.", letters(missing), pronouns(missing).1);
     let reached = voters - dead.len() - apart.len();
-    let body = format!("Leader {} still has {reached} of {voters} replicas, and Raft needs only {needed}.", leader.letter());
+    let body = format!(
+        "Leader {} still has {reached} of {voters} replicas, and Raft needs only {needed}.",
+        leader.letter()
+    );
     let focus = Focus { secs: Some(RESULT_SECS), ..control_plane(world, Vec::new()) };
     Some(Caption::new(Topic::Change, title, body).pointing(focus))
 }
@@ -141,10 +160,17 @@ pub(super) fn no_quorum(world: &World, quorum: Quorum) -> Option<Caption> {
     let why = match quorum {
         Quorum::Led(_) | Quorum::Electing => return None,
         Quorum::Split => format!("Raft needs {needed} of {voters} replicas, and no side has that many."),
-        Quorum::TooFew { working: 0, .. } => format!("Raft needs {needed} of {voters} replicas, and none can vote."),
-        Quorum::TooFew { working, .. } => format!("Raft needs {needed} of {voters} replicas, and only {working} can vote."),
+        Quorum::TooFew { working: 0, .. } => {
+            format!("Raft needs {needed} of {voters} replicas, and none can vote.")
+        }
+        Quorum::TooFew { working, .. } => {
+            format!("Raft needs {needed} of {voters} replicas, and only {working} can vote.")
+        }
     };
     let body = format!("{why} {}", crate::status::running_jobs_now(world).unwrap_or_default());
     let focus = Focus { secs: Some(RESULT_SECS), shot: Shot::Cluster, ..control_plane(world, Vec::new()) };
-    Some(Caption::new(Topic::NoQuorum, "There is no quorum, so no new job can start.", body.trim_end()).pointing(focus))
+    Some(
+        Caption::new(Topic::NoQuorum, "There is no quorum, so no new job can start.", body.trim_end())
+            .pointing(focus),
+    )
 }

@@ -11,15 +11,21 @@ pub fn headline(world: &World, controls: Controls, has_touch: bool) -> Caption {
     let unit = unit(world.fleet());
     let key = format!("Each shelf is a node. Each lit block is a {unit} running a job.");
     if world.environment().initial.is_some() {
-        let body = "Press Play to see one way it could continue. The Forecast view has the range of start times.";
+        let body =
+            "Press Play to see one way it could continue. The Forecast view has the range of start times.";
         return Caption::new(Topic::Headline, "This is your cluster at the time of the snapshot.", body);
     }
     if controls == Controls::None {
         let counts = world.counts();
         let running = counted_are(counts.running.into(), "job");
-        let title = format!("{running} running, with {} in the queue.", counted(counts.pending.into(), "job"));
+        let title =
+            format!("{running} running, with {} in the queue.", counted(counts.pending.into(), "job"));
         return Caption::new(Topic::Headline, title, key);
     }
     let title = format!("Break this simulated {unit} cluster and watch it recover.");
-    Caption::new(Topic::Headline, title, format!("{key} {} anything.", if has_touch { "Tap" } else { "Click" }))
+    Caption::new(
+        Topic::Headline,
+        title,
+        format!("{key} {} anything.", if has_touch { "Tap" } else { "Click" }),
+    )
 }

@@ -36,7 +36,9 @@ impl Subject {
                 let name = rack_name(rack.id);
                 (format!("Rack {name}"), name, Thing::Rack(rack.id), true)
             }
-            None if nodes.len() == fleet.nodes().len() => (format!("All {count}"), count, Thing::Node(first), false),
+            None if nodes.len() == fleet.nodes().len() => {
+                (format!("All {count}"), count, Thing::Node(first), false)
+            }
             None => (count.clone(), count, Thing::Node(first), false),
         };
         let (is, it, its) = if is_one { ("is", "it", "its") } else { ("are", "they", "their") };
@@ -75,7 +77,8 @@ fn jobs(victims: &[Victim]) -> (String, bool) {
 }
 
 fn shot(world: &World, nodes: &BTreeSet<NodeId>) -> Shot {
-    let mut racks = world.fleet().racks().iter().filter(|rack| rack.nodes.iter().any(|node| nodes.contains(node)));
+    let mut racks =
+        world.fleet().racks().iter().filter(|rack| rack.nodes.iter().any(|node| nodes.contains(node)));
     match (racks.next(), racks.next()) {
         (Some(only), None) => Shot::Rack(only.id),
         _ => Shot::Cluster,
@@ -86,19 +89,22 @@ fn shot(world: &World, nodes: &BTreeSet<NodeId>) -> Shot {
 pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Option<Caption> {
     let subject = Subject::of(world, nodes)?;
     let Subject { name, is, it, .. } = &subject;
-    let killed = Note::at(subject.thing, Tone::Bad, format!("{} killed {}", subject.short, minute(at, world.now())));
+    let killed =
+        Note::at(subject.thing, Tone::Bad, format!("{} killed {}", subject.short, minute(at, world.now())));
     let victims = victims(world, nodes, at);
     let mut lit: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
     let Some(largest) = victims.first() else {
         let body = format!("The cluster has less capacity until {it} {is} restarted.");
-        let caption = Caption::new(Topic::Change, format!("{name} {is} down, but no job lost any work."), body);
+        let caption =
+            Caption::new(Topic::Change, format!("{name} {is} down, but no job lost any work."), body);
         return Some(caption.pointing(Focus::briefly(lit, vec![killed])));
     };
     let (jobs, is_one) = jobs(&victims);
     if victims.iter().any(|victim| victim.requeued.is_none()) {
         let title = format!("{name} {is} down, and {jobs} {} stuck.", if is_one { "is" } else { "are" });
         let body = if is_broken(world, Sabotage::RequeueWaitsForTheLease) {
-            "With the lease rule off, the scheduler requeues as soon as a node misses its heartbeats.".to_owned()
+            "With the lease rule off, the scheduler requeues as soon as a node misses its heartbeats."
+                .to_owned()
         } else {
             let lease = span(world.timing().lease());
             format!("A silent node might still be running, so the scheduler waits {lease} before requeueing.")
@@ -111,7 +117,9 @@ pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Op
             Note::at(Thing::Node(*node), Tone::Plain, text)
         }));
         let focus = Focus { lit, notes, shot: shot(world, nodes), ..Focus::default() };
-        return Some(Caption::new(Topic::Waiting, title, body).pointing(focus).costing(cost(world, &victims)));
+        return Some(
+            Caption::new(Topic::Waiting, title, body).pointing(focus).costing(cost(world, &victims)),
+        );
     }
     let title = format!("{name} {is} down, so {jobs} {} to start over.", if is_one { "has" } else { "have" });
     Some(aftermath(world, title, &victims, (nodes, killed)))
@@ -135,23 +143,39 @@ pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> O
         );
         return Some(caption.pointing(Focus::briefly(lit, vec![note])));
     }
-    if nodes.iter().any(|node| is_busy(world, *node)) || victims.iter().all(|victim| victim.requeued.is_none()) {
+    if nodes.iter().any(|node| is_busy(world, *node))
+        || victims.iter().all(|victim| victim.requeued.is_none())
+    {
         let body = if is_broken(world, Sabotage::AgentsFenceThemselves) {
             "The rule that makes a node stop its jobs when its lease expires is turned off.".to_owned()
         } else {
             let lease = span(world.timing().lease());
-            format!("A node that can't reach the leader for {lease} stops its jobs, so that no job runs twice.")
+            format!(
+                "A node that can't reach the leader for {lease} stops its jobs, so that no job runs twice."
+            )
         };
         let focus = Focus { lit, notes: vec![note], shot: shot(world, nodes), ..Focus::default() };
         let title = format!("{name} {is} cut off, but {its} jobs keep running.");
-        return Some(Caption::new(Topic::Waiting, title, body).pointing(focus).costing(cost(world, &victims)));
+        return Some(
+            Caption::new(Topic::Waiting, title, body).pointing(focus).costing(cost(world, &victims)),
+        );
     }
     let lease = if *it == "it" { "lease" } else { "leases" };
-    Some(aftermath(world, format!("{name} lost {its} {lease} and stopped {its} jobs."), &victims, (nodes, note)))
+    Some(aftermath(
+        world,
+        format!("{name} lost {its} {lease} and stopped {its} jobs."),
+        &victims,
+        (nodes, note),
+    ))
 }
 
 /// The victims are back in the queue, or have restarted.
-fn aftermath(world: &World, title: String, victims: &[Victim], (nodes, fault): (&BTreeSet<NodeId>, Note)) -> Caption {
+fn aftermath(
+    world: &World,
+    title: String,
+    victims: &[Victim],
+    (nodes, fault): (&BTreeSet<NodeId>, Note),
+) -> Caption {
     let (jobs, is_one) = jobs(victims);
     let lost = lost_work(world, victims);
     let mut lit: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
@@ -164,11 +188,16 @@ fn aftermath(world: &World, title: String, victims: &[Victim], (nodes, fault): (
         let job = Thing::Job(pending.job);
         let when = pending.requeued.map(|at| minute(at, world.now())).unwrap_or_default();
         let from = nodes.iter().find(|node| pending.nodes.contains(node)).copied().map(Thing::Node);
-        lit.extend(victims.iter().filter(|victim| victim.is_pending(world)).map(|victim| Thing::Job(victim.job)));
-        let mut notes = vec![fault, Note::at(job, Tone::Plain, format!("Job {} requeued {when}", pending.job))];
+        lit.extend(
+            victims.iter().filter(|victim| victim.is_pending(world)).map(|victim| Thing::Job(victim.job)),
+        );
+        let mut notes =
+            vec![fault, Note::at(job, Tone::Plain, format!("Job {} requeued {when}", pending.job))];
         let is_idle = |node: &&NodeId| !nodes.contains(node) && !is_busy(world, **node);
         let idle: Vec<Thing> = pending.nodes.iter().filter(is_idle).copied().map(Thing::Node).collect();
-        notes.extend(idle.last().map(|node| Note::at(*node, Tone::Plain, format!("{} idle", counted(idle.len() as u64, "node")))));
+        notes.extend(idle.last().map(|node| {
+            Note::at(*node, Tone::Plain, format!("{} idle", counted(idle.len() as u64, "node")))
+        }));
         lit.extend(idle);
         let arrows = from.map(|from| (from, job, Tone::Bad)).into_iter().collect();
         Caption::new(Topic::Requeued, title, body).pointing(Focus {

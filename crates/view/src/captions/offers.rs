@@ -25,8 +25,11 @@ pub(super) fn repair(world: &World, action: &[Intervention]) -> Option<Offer> {
 }
 
 fn repair_of(world: &World, command: &Command, is_last_action: bool) -> Option<(String, Intent)> {
-    let restart = |thing, name: &str| (!has_power(world, thing)).then(|| (format!("Restart {name}"), Intent::Restart(thing)));
-    let command_if = |applies: bool, label: &str, command| applies.then(|| (label.to_owned(), Intent::Do(command)));
+    let restart = |thing, name: &str| {
+        (!has_power(world, thing)).then(|| (format!("Restart {name}"), Intent::Restart(thing)))
+    };
+    let command_if =
+        |applies: bool, label: &str, command| applies.then(|| (label.to_owned(), Intent::Do(command)));
     match command {
         Command::CrashNode(node) if is_last_action => restart(Thing::Node(*node), "node"),
         Command::CrashNode(node) => restart(Thing::Node(*node), &node_name(world.fleet(), *node)),
@@ -36,11 +39,15 @@ fn repair_of(world: &World, command: &Command, is_last_action: bool) -> Option<(
         Command::Partition(_) | Command::CutLink(_) | Command::Mute(_) | Command::Topology(_) => {
             is_partitioned(world).then(|| ("Heal".to_owned(), Intent::Heal))
         }
-        Command::FailFeed(feed) => command_if(world.dark_feeds().contains(feed), "Restore power", Command::RestoreFeed(*feed)),
+        Command::FailFeed(feed) => {
+            command_if(world.dark_feeds().contains(feed), "Restore power", Command::RestoreFeed(*feed))
+        }
         Command::Pause(host @ (Endpoint::Node(_) | Endpoint::Replica(_))) => {
             command_if(world.is_paused(*host), "Resume", Command::Resume(*host))
         }
-        Command::FreezeDatabase => command_if(world.accounting().is_frozen(), "Unfreeze", Command::ThawDatabase),
+        Command::FreezeDatabase => {
+            command_if(world.accounting().is_frozen(), "Unfreeze", Command::ThawDatabase)
+        }
         Command::MakeStorageReadOnly => {
             command_if(world.storage_is_read_only(), "Make writable", Command::MakeStorageWritable)
         }

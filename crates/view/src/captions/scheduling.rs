@@ -24,7 +24,10 @@ pub(super) fn backfill_set(world: &World, on: bool) -> Caption {
     } else {
         (
             "Backfill is off, so jobs start strictly in order.",
-            format!("Small jobs now wait behind the first in the queue, even if {}s sit idle.", unit(world.fleet())),
+            format!(
+                "Small jobs now wait behind the first in the queue, even if {}s sit idle.",
+                unit(world.fleet())
+            ),
         )
     };
     Caption::new(Topic::Setting, title, body)
@@ -36,7 +39,10 @@ pub(super) fn policy_set(world: &World, name: &str) -> Caption {
         return Caption::new(Topic::Setting, format!("The policy is now {}.", policy_title(name)), meaning);
     }
     let (title, body) = if name == kubernetes::PACKING {
-        ("Kubernetes now packs pods onto as few nodes as it can.", "That keeps whole nodes free for large jobs.")
+        (
+            "Kubernetes now packs pods onto as few nodes as it can.",
+            "That keeps whole nodes free for large jobs.",
+        )
     } else {
         (
             "Kubernetes now places jobs one pod at a time.",
@@ -48,7 +54,8 @@ pub(super) fn policy_set(world: &World, name: &str) -> Caption {
 
 /// Hours that jobs have spent pending since the action: here, minus in the other run.
 fn extra_wait(view: &BaselineView) -> f64 {
-    let [shown, other] = view.courses().map(|course| course.curve.last().map_or(0.0, |now| now.waited.as_secs_f64()));
+    let [shown, other] =
+        view.courses().map(|course| course.curve.last().map_or(0.0, |now| now.waited.as_secs_f64()));
     (shown - other) / 3_600.0
 }
 

@@ -45,8 +45,15 @@ pub fn story(world: &World, context: Context<'_>) -> Option<Caption> {
     }
     let action = split_last_act(world.interventions()).1;
     if let Some(baseline) = context.baseline.filter(|view| view.swapped) {
-        let caption = Caption::new(Topic::Baseline, "This is the baseline: the run without your last change.", &baseline.headline);
-        return Some(Caption { offers: vec![Offer::main("Back to your run", Intent::SwapBaseline)], ..caption });
+        let caption = Caption::new(
+            Topic::Baseline,
+            "This is the baseline: the run without your last change.",
+            &baseline.headline,
+        );
+        return Some(Caption {
+            offers: vec![Offer::main("Back to your run", Intent::SwapBaseline)],
+            ..caption
+        });
     }
     let violation = violation(world);
     if let Some(summary) = RunSummary::of(world).filter(|_| violation.is_none()) {
@@ -129,7 +136,10 @@ fn specific(world: &World, action: &[Intervention], leader: ReplicaId) -> Option
         Command::Inject(fault) => {
             let title = format!("{}.", capitalised(&crate::faults::described(world.fleet(), fault)));
             // Like a setting, this gives way to the comparison with the baseline once that shows a difference.
-            Some(Caption { topic: Topic::Setting, ..about(crate::faults::thing_of(fault), &title, fault.kind.about()) })
+            Some(Caption {
+                topic: Topic::Setting,
+                ..about(crate::faults::thing_of(fault), &title, fault.kind.about())
+            })
         }
         _ => None,
     }

@@ -161,7 +161,11 @@ fn without_a_quorum_the_caption_says_when_running_jobs_stop() {
     (0..3).for_each(|id| world.apply(Command::CrashReplica(ReplicaId(id))).unwrap());
     let caption = told(&world);
     assert_eq!(caption.title, "There is no quorum, so no new job can start.");
-    assert!(caption.body.contains("only 2 can vote. Jobs on 4 nodes will stop by 00:30:"), "{}", caption.body);
+    assert!(
+        caption.body.contains("only 2 can vote. Jobs on 4 nodes will stop by 00:30:"),
+        "{}",
+        caption.body
+    );
 }
 
 #[test]
@@ -173,14 +177,18 @@ fn a_job_that_runs_twice_takes_the_caption() {
         while world.violations().is_empty() {
             pass(&mut world, 1);
         }
-        assert_eq!(told(&world).text(), "Job 8 is running twice. It never stopped on n1, and it was started again on n3.");
+        assert_eq!(
+            told(&world).text(),
+            "Job 8 is running twice. It never stopped on n1, and it was started again on n3."
+        );
     }
 }
 
 #[test]
 fn backfill_is_compared_once_it_makes_a_difference() {
     // Job 3 fits beside job 1, in front of job 2.
-    let mut without = world(4, vec![job(1, "a", 10, 3_600, 3), job(2, "a", 20, 600, 4), job(3, "a", 120, 1_800, 1)], 60);
+    let mut without =
+        world(4, vec![job(1, "a", 10, 3_600, 3), job(2, "a", 20, 600, 4), job(3, "a", 120, 1_800, 1)], 60);
     let mut with = without.clone();
     press(&mut with, &Intent::ToggleBackfill);
     assert_eq!(told_beside(&with, Some(&baseline(&with, &without))).topic, Topic::Setting);
@@ -214,7 +222,10 @@ fn a_caption_stays_four_seconds_and_holds_while_it_is_hovered() {
     assert!(!narrator.update(caption(Topic::Requeued), Reader { hovering: true, ..playing }, 60.0));
     assert!(narrator.update(caption(Topic::Requeued), playing, 0.1));
     assert!(narrator.update(caption(Topic::Electing), Reader { interrupts: true, ..playing }, 0.1));
-    assert!(narrator.update(caption(Topic::Elected), Reader::default(), 0.1), "a paused page describes what it shows");
+    assert!(
+        narrator.update(caption(Topic::Elected), Reader::default(), 0.1),
+        "a paused page describes what it shows"
+    );
 }
 
 #[test]
@@ -255,14 +266,18 @@ fn every_kind_of_detail_can_be_pointed_at_and_is_on_the_tour() {
     let sight = Sight::new(&home(&scene, canvas, canvas.y), canvas, canvas / 2.0);
     let all = outlines(&scene);
     let points = all.iter().flat_map(|outline| &outline.points);
-    let picked: Vec<_> = points.filter_map(|at| Some(pick_detail(&scene, &sight.ray(sight.point(*at)?))?.0)).collect();
+    let picked: Vec<_> =
+        points.filter_map(|at| Some(pick_detail(&scene, &sight.ray(sight.point(*at)?))?.0)).collect();
     let mut tour = Tour::default();
     let stops: Vec<Caption> = std::iter::from_fn(|| {
         tour.advance(&scene);
         tour.current(&scene)
     })
     .collect();
-    assert!(stops.len() >= 20 && stops.iter().all(|stop| anchor_bounds(&scene, stop.focus.notes[0].anchor).is_some()));
+    assert!(
+        stops.len() >= 20
+            && stops.iter().all(|stop| anchor_bounds(&scene, stop.focus.notes[0].anchor).is_some())
+    );
     for outline in all {
         assert!(picked.contains(&outline.detail), "{:?}", outline.detail);
         assert!(stops.iter().any(|stop| stop.body == about_detail(outline.detail).1));

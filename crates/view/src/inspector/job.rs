@@ -1,6 +1,6 @@
 //! A job, explained.
 
-use switchyard_model::{JobId, JobSpec, NodeId, Outcome, SimDuration, SimTime};
+use switchyard_model::{JobId, JobSpec, NodeId, Outcome, SimTime};
 use switchyard_scheduler::Reason;
 use switchyard_sim::{Command, JobRecord, JobState, Order, Reply, World};
 
@@ -13,11 +13,11 @@ use crate::mark::Mark;
 use crate::policy::Expected;
 use crate::queue::{Waiter, Waiters, Why};
 use crate::scene_state::Thing;
-use crate::words::{deadline, relative};
 use crate::words::{
     counted, counted_are, grouped, listed, minute, moment, node_name, node_names, ordinal, shape, span, unit,
     units_of,
 };
+use crate::words::{deadline, relative};
 
 pub(super) fn view(world: &World, accounts: &Accounts, job: JobId) -> Option<InspectorView> {
     let mut view = InspectorView::new(world, Thing::Job(job));

@@ -76,10 +76,12 @@ pub fn labels(scene: &SceneState) -> Vec<Label> {
 /// The few labels of the first screen: the three parts of the scene, and the leader. Replicas are named once the control plane has
 /// a fault or is the subject (`names_replicas`), since captions then call them by their letters.
 pub fn overview_labels(scene: &SceneState, names_replicas: bool) -> Vec<Label> {
-    let part = |at, text: &str| Label { at, text: text.to_owned(), kind: LabelKind::Part, thing: None, until: None };
+    let part =
+        |at, text: &str| Label { at, text: text.to_owned(), kind: LabelKind::Part, thing: None, until: None };
     let mut out = Vec::new();
     replica_names(scene, &mut out);
-    let has_fault = scene.replicas.iter().any(|replica| replica.apart || replica.role == Role::Down || replica.term > 1);
+    let has_fault =
+        scene.replicas.iter().any(|replica| replica.apart || replica.role == Role::Down || replica.term > 1);
     out.retain(|label| match label.kind {
         LabelKind::Replica => names_replicas || has_fault,
         kind => kind == LabelKind::Leader,
@@ -89,7 +91,10 @@ pub fn overview_labels(scene: &SceneState, names_replicas: bool) -> Vec<Label> {
     }
     if let Some(first) = rack_places(scene.racks.len()).first() {
         let beside = first.pose.world(Vec3::new(-RACK.x * 1.25, RACK.y * 0.45, RACK.z / 2.0));
-        out.push(Label { kind: LabelKind::Row, ..part(beside, if scene.has_gpus { "GPU nodes" } else { "Nodes" }) });
+        out.push(Label {
+            kind: LabelKind::Row,
+            ..part(beside, if scene.has_gpus { "GPU nodes" } else { "Nodes" })
+        });
     }
     if !scene.replicas.is_empty() {
         let beside = replica_pose(0, scene.replicas.len()).at + Vec3::new(-0.6, 0.4, 0.0);
@@ -132,7 +137,9 @@ fn rack_names(scene: &SceneState, out: &mut Vec<Label>) {
         let text =
             if is_cut && rack.is_apart() { format!("{} cut off", rack.name) } else { rack.name.to_string() };
         out.push(Label { at, text, kind: LabelKind::Rack, thing, until: None });
-        for (i, node) in rack.nodes.iter().enumerate().filter(|(_, node)| is_front && node.health != Health::Up) {
+        for (i, node) in
+            rack.nodes.iter().enumerate().filter(|(_, node)| is_front && node.health != Health::Up)
+        {
             let lip = super::racks::tray_at(i, rack.nodes.len()) + Vec3::new(0.0, 0.1, RACK.z / 2.0);
             let edge = place.pose.world(lip - Vec3::X * RACK.x / 2.0);
             // Left of the first rack is the floor; the names of others stand on half of their own trays.
@@ -313,7 +320,10 @@ mod tests {
         let (up, frozen) = (ServiceState::Up, ServiceState::Frozen);
         assert_eq!(text(up, up), named("storage, accounting", Thing::Accounting));
         assert_eq!(text(up, frozen), named("storage, accounting frozen", Thing::Accounting));
-        assert_eq!(text(ServiceState::ReadOnly, up), named("state directory read-only, accounting", Thing::Storage));
+        assert_eq!(
+            text(ServiceState::ReadOnly, up),
+            named("state directory read-only, accounting", Thing::Storage)
+        );
         assert_eq!(service_names(&SceneState::default()), None);
     }
 }

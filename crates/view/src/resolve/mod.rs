@@ -110,7 +110,9 @@ fn action_of(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, Int
         }
         Intent::PartitionNetwork => {
             let heal = is_partitioned(now.world).then_some(Command::Heal);
-            Action::Apply(heal.into_iter().chain([Command::Partition(lesson::next_side(now.world))]).collect())
+            Action::Apply(
+                heal.into_iter().chain([Command::Partition(lesson::next_side(now.world))]).collect(),
+            )
         }
         Intent::KillLeader => Action::Apply(vec![kill_leader(now.world)?]),
         Intent::Kill(thing) => Action::Apply(power(now.world, *thing, false)?),
