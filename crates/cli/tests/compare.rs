@@ -77,7 +77,7 @@ fn one_seed_is_an_anecdote_and_few_are_not_many() {
         said.out
     };
     assert!(said(&[]).contains("This is only one seed, "), "{}", said(&[]));
-    assert!(said(&[]).contains("Add --seeds 0..9"));
+    assert!(said(&[]).contains("--seeds 0..9 for ten workloads"));
     assert!(said(&["--seeds", "0..2"]).contains("With 3 workloads the intervals are too narrow"));
     let many = said(&["--seeds", "0..4"]);
     assert!(!many.contains("only one seed") && !many.contains("too narrow"), "{many}");

@@ -69,7 +69,7 @@ fn people_get_sentences() {
         "would start it   Running jobs have to finish and free up resources.",
         "Slurm's code     Resources",
         "predicted start  160 s (00:01:00 after the first submission)",
-        "  as long as     every job runs to its time limit and no later job overtakes this",
+        "  as long as     every job runs to its time limit and no later job overtakes",
         "  on             n1, n2, n3, n4",
         "  after          jobs 4, 1",
         "ahead of it      none",

@@ -60,11 +60,11 @@ fn the_small_cases_come_out_as_their_texts_say() {
             "priorities",
             "Mean wait | 77 min | 173 min Large job starts | 02:30 | 01:00 Last job ends | 04:30 | 04:30",
         ),
-        ("kubernetes", "Job 17 waits | 110 min | 35 min"),
+        ("kubernetes", "Job 17's wait | 110 min | 35 min"),
         ("gangs", "Job 2 starts | 01:00 | 01:20"),
         (
             "fair-share",
-            "Vision waits | 30 min | 150 min Climate waits | 89 min | 59 min Mean of all | 77 min | 77 min",
+            "Vision's mean wait | 30 min | 150 min Climate's mean wait | 89 min | 59 min Overall mean wait | 77 min | 77 min",
         ),
     ] {
         let printed = output(&format!("switchyard lab traces/labs/{name}.json"));

@@ -188,7 +188,7 @@ fn what_makes_no_sense_is_answered_with_a_sentence() {
             vec!["--policy", "easy", "--placement", "fgd"],
             "unknown placement \"fgd\"; choose one of first-fit,",
         ),
-        (vec!["--policy", "easy", "--param", "bf_wndow=1"], "there is no parameter \"bf_wndow\""),
+        (vec!["--policy", "easy", "--param", "bf_wndow=1"], "unknown parameter \"bf_wndow\""),
         (vec!["--policy", "easy", "--param", "=1"], "expected KEY=VALUE, such as bf_window=2880"),
         (
             vec!["--policy", "easy", "--param", "PriorityWeightAge=1"],
@@ -198,7 +198,7 @@ fn what_makes_no_sense_is_answered_with_a_sentence() {
             vec!["--policy", "seed-lab-easy", "--param", "PriorityMaxAge=soon"],
             "PriorityMaxAge must be a duration such as 7-0 (days) or 300 (minutes); found \"soon\"",
         ),
-        (vec!["--policy", "seed-lab-easy", "--param", "PriorityDecayHalfLife=0"], "usage never fades"),
+        (vec!["--policy", "seed-lab-easy", "--param", "PriorityDecayHalfLife=0"], "usage never decays"),
         (
             vec!["--policy", "easy", "--limits", "padded:0.5"],
             "padded:F multiplies runtimes by F, which must be at least 1",

@@ -40,7 +40,7 @@ fn a_number_has_to_be_one() {
     assert!(err.contains("bf_interval must be an integer from 1 to 10800, or -1 to disable it"), "{err}");
     let preempt = ["replay", &trace, "--policy", "slurm", "--preempt", "qos", "--param", "requeue_delay=3x"];
     let err = refused(&[&preempt, &MACHINE[..]].concat());
-    assert!(err.contains("requeue_delay must be a whole number from 0 to 2147483647; found \"3x\""), "{err}");
+    assert!(err.contains("requeue_delay must be an integer from 0 to 2147483647; found \"3x\""), "{err}");
 }
 
 #[test]

@@ -76,7 +76,7 @@ fn the_example_can_be_replayed() {
     let args = ["explain", "2", &trace, "--at", "2", "--nodes", "4", "--cpus", "8", "--site", &site];
     let told = figures(&[&args[..], &["--policy", "easy"]].concat());
     assert_eq!(told["predicted_start_s"], 10_800.0);
-    assert_eq!(told["reason"], "Needs 4 empty nodes; nodes are kept for others by reservation \"course\".");
+    assert_eq!(told["reason"], "Needs 4 nodes; nodes are reserved for other users (\"course\").");
     let replay = ["replay", &trace, "--nodes", "4", "--cpus", "8", "--site", &site, "--policy", "easy"];
     assert_eq!(figures(&replay)["max_wait_s"], 10_799.0);
 }
@@ -98,7 +98,7 @@ fn what_can_not_be_meant_is_refused_with_its_place() {
             "sites-refused.json: reservations, entry 1 (\"r\"): it ends at 10 s but starts at 20 s; \"end\" must be after \"start\"",
         ),
         (kept(0, 1, json!([0, 4])), "entry 1 (\"r\"): node 4 does not exist; the cluster has nodes 0 to 3"),
-        (kept(0, 1, json!([])), "it has no nodes"),
+        (kept(0, 1, json!([])), "the node list is empty"),
         (
             json!({"partitions": [{"name": "p"}, {"name": "q"}, {"name": "p"}]}),
             "partitions, entry 3 (\"p\"): entry 1 has the same name; names must be unique",

@@ -84,7 +84,7 @@ fn an_interrupted_sweep_goes_on_and_ends_with_the_same_bytes() {
         said.contains("sweep_torn.csv, line 5: the row is incomplete, so its run will be repeated."),
         "{said}"
     );
-    assert!(said.contains("sweep_torn.csv: 12 runs, 3 of them kept."), "{said}");
+    assert!(said.contains("sweep_torn.csv: 12 runs (3 already complete)."), "{said}");
     // Torn within the line of columns, or not even begun.
     for left in [&lines[0][..20], ""] {
         std::fs::write(&path, left).unwrap();
@@ -164,7 +164,7 @@ fn a_trace_that_has_changed_is_another_sweep() {
         |trace: &str| switchyard(&["sweep", trace, "--policy", "easy", "-o", table.to_str().unwrap()]);
     assert_eq!(sweep(&trace(50)).code, 0);
     let again = sweep(&trace(50));
-    assert!(again.err.ends_with("1 run, 1 of them kept.\n"), "{}", again.err);
+    assert!(again.err.ends_with("1 run (1 already complete).\n"), "{}", again.err);
     let changed = sweep(&trace(51));
     assert_eq!(changed.code, 4);
     assert!(changed.err.contains("does not belong to this sweep"), "{}", changed.err);
@@ -259,9 +259,7 @@ fn mistakes_are_answered_before_anything_runs() {
             .contains("policy is set by both --vary and --policy")
     );
     assert!(said(&["--policy", "easy", "--vary", "bf_window=60"]).contains("which policy easy does not use"));
-    assert!(
-        said(&["--policy", "slurm", "--vary", "bf_windw=60"]).contains("there is no parameter \"bf_windw\"")
-    );
+    assert!(said(&["--policy", "slurm", "--vary", "bf_windw=60"]).contains("unknown parameter \"bf_windw\""));
     assert!(said(&["--policy", "slurm", "--vary", "load=0"]).contains("the load must be a factor"));
     assert!(said(&["--policy", "slurm", "--vary", "seed=0..9"]).contains("--seeds 0..9"));
     assert!(

@@ -103,7 +103,7 @@ fn to_file(args: &SweepArgs, plan: &Plan<'_>, path: &Path) -> Result<(), Failure
         path.display()
     ));
     run_all(args, plan, &tasks, |run, row| store.add(run, row))?;
-    let known = if before > 0 { format!(", {before} of them already complete") } else { String::new() };
+    let known = if before > 0 { format!(" ({before} already complete)") } else { String::new() };
     let runs = if store.len() == 1 { "1 run".to_owned() } else { format!("{} runs", store.len()) };
     show::say(&format!("{}: {runs}{known}.", path.display()));
     store.finish()
