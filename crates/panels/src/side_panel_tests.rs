@@ -82,7 +82,7 @@ fn check(name: &str, draw: impl Fn(&mut Ui, &mut Outbox)) -> Vec<String> {
 fn the_views_fit_the_side_panel() {
     let mut world = troubled_world();
     let has = |seen: &[String], part: &str| {
-        assert!(seen.iter().any(|words| words.contains(part)), "{part}: {seen:?}")
+        assert!(seen.iter().any(|words| words.contains(part)), "{part}: {seen:?}");
     };
 
     let view = RaftView::of(&world, None);
