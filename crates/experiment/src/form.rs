@@ -5,7 +5,7 @@ use switchyard_workload::{
     LimitModel, LoadScale, Report, Shake, TransformError, Workload, fit_terms, limit_by_partition, scale_to,
 };
 
-use crate::text::described;
+use crate::text::{described, grouped};
 
 /// No option limits memory, so that it is more than any job asks for; a fleet's sum still fits in 64 bits.
 pub const AMPLE_MEMORY_MIB: u64 = 1 << 40;
@@ -47,9 +47,10 @@ impl Form {
         match limit_by_partition(&mut workload, site) {
             0 => {}
             1 => notes.push("1 job has no time limit, so it gets its partition's limit.".to_owned()),
-            jobs => {
-                notes.push(format!("{jobs} jobs have no time limit, so they get their partition's limit."))
-            }
+            jobs => notes.push(format!(
+                "{} jobs have no time limit, so they get their partition's limit.",
+                grouped(jobs)
+            )),
         }
         notes.extend(memory_note(&workload, fleet));
         self.limits.apply(&mut workload);
@@ -73,7 +74,11 @@ fn memory_note(workload: &Workload, fleet: &Fleet) -> Option<String> {
     let jobs = workload.jobs.iter().filter(asks).count();
     let any_amount = fleet.nodes().iter().all(|node| node.capacity.memory_mib >= AMPLE_MEMORY_MIB);
     (jobs > 0 && any_amount).then(|| {
-        let ask = if jobs == 1 { "1 job requests".to_owned() } else { format!("{jobs} jobs request") };
+        let ask = if jobs == 1 {
+            "1 job requests".to_owned()
+        } else {
+            format!("{} jobs request", grouped(jobs as u64))
+        };
         format!(
             "{ask} memory, but the nodes have no memory size, so memory is not a constraint; use a \
              --fleet file to set it."

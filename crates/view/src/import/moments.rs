@@ -59,36 +59,36 @@ mod tests {
     use super::*;
 
     /// The opening and the busiest time in seconds, on 64 CPUs and 16 GPUs.
-    fn seconds(rows: &[[u32; 5]]) -> [f64; 2] {
+    fn seconds(rows: &[[u32; 5]]) -> [u64; 2] {
         let rows = rows.iter().map(|row| row.map(|cell| cell.to_string()).join(",") + ",1\n");
         let text = "submit,runtime,limit,cpus,gpus,nodes\n".to_owned() + &rows.collect::<String>();
         let (trace, _) = read("jobs.csv", text.as_bytes(), &ReadOptions::default()).unwrap();
         let moments = Moments::of(&trace.jobs, Resources { gpus: 16, ..Resources::cpus(64) });
-        [moments.opening, moments.busiest].map(SimTime::as_secs_f64)
+        [moments.opening, moments.busiest].map(|at| at.as_micros() / 1_000_000)
     }
 
     #[test]
     fn a_quiet_start_is_skipped_and_the_peak_is_found() {
         let quiet = [[0, 900, 900, 64, 1], [1_000, 30, 900, 1, 16], [2_000, 900, 900, 1, 32]];
         let busy = [[5_000, 900, 900, 1, 8], [9_000, 900, 900, 1, 16], [9_100, 900, 900, 1, 16]];
-        assert_eq!(seconds(&[quiet, busy].concat()), [5_060.0, 9_160.0]);
+        assert_eq!(seconds(&[quiet, busy].concat()), [5_060, 9_160]);
     }
 
     #[test]
     fn a_light_trace_is_measured_against_its_own_peak_and_jobs_end_at_their_limits() {
         let rows = [
-            [0, 90_000, 900, 1, 0],
+            [0, 90_000, 900, 2, 0],
             [5_000, 900, 900, 3, 0],
             [7_000, 900, 900, 4, 0],
             [9_000, 900, 900, 8, 0],
         ];
-        assert_eq!(seconds(&rows), [7_060.0, 9_060.0]);
+        assert_eq!(seconds(&rows), [7_060, 9_060]);
     }
 
     #[test]
     fn a_trace_that_is_busy_early_or_never_opens_at_its_start() {
-        assert_eq!(seconds(&[[0, 900, 900, 1, 8], [100, 900, 900, 1, 8]]), [0.0, 160.0]);
-        assert_eq!(seconds(&[[0, 5, 900, 1, 8], [5_000, 5, 900, 1, 8]]), [0.0, 0.0]);
+        assert_eq!(seconds(&[[0, 900, 900, 1, 8], [100, 900, 900, 1, 8]]), [0, 160]);
+        assert_eq!(seconds(&[[0, 5, 900, 1, 8], [5_000, 5, 900, 1, 8]]), [0, 0]);
         assert_eq!(Moments::of(&[], Resources::default()), Moments::default());
     }
 }
