@@ -9,8 +9,8 @@ import { serveSite } from './server.mjs';
 /** @import { TestContext } from 'node:test' */
 /** @import { Browser, BrowserContextOptions } from 'playwright-core' */
 
-/** The longest wait for anything; only a failing test reaches it. */
-export const TIMEOUT_MS = 120_000;
+/** The longest wait for anything; only a failing test reaches it. Set BROWSER_TIMEOUT_MS to see failures sooner. */
+export const TIMEOUT_MS = Number(process.env.BROWSER_TIMEOUT_MS) || 120_000;
 /** @satisfies {BrowserContextOptions} */
 export const PHONE = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 3, isMobile: true, hasTouch: true };
 
