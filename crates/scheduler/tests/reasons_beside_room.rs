@@ -74,7 +74,7 @@ fn dependency() {
     cluster.submit(spec(7, 0, 10, gpu_nodes(1, 8)), at(0)).unwrap();
     assert_eq!(told(&plan("fcfs", &cluster, 0), 1)[1], "Job 7 is still pending.");
     pass("fcfs", &mut cluster, 0);
-    assert_eq!(told(&plan("fcfs", &cluster, 0), 1)[1], "Job 7 runs.");
+    assert_eq!(told(&plan("fcfs", &cluster, 0), 1)[1], "Job 7 is running.");
     cluster.finish(JobId(7), Outcome::Completed).unwrap();
     assert_eq!(started(&plan("fcfs", &cluster, 5)), [1]);
 }

@@ -160,7 +160,7 @@ fn what_makes_no_sense_is_refused_and_leaves_no_trace() {
         (limit(3, u64::MAX), "The time limit must be between"),
         (limit(1, 60), "Job 1 has already ended."),
         (limit(9, 60), "Job 9 does not exist."),
-        (Command::SetLimits("perfect".into()), "There is no limit model"),
+        (Command::SetLimits("perfect".into()), "Unknown time limit model"),
         (command(&SUBMIT.replace("1,", "3,")), "A job must request 1 to 2 nodes on this cluster, not 3."),
     ] {
         assert!(world.apply(command).unwrap_err().to_string().starts_with(said), "{said}");

@@ -26,7 +26,7 @@ fn senseless_options_are_refused() {
     assert_eq!(change(|c| c.voters.push(2)), ConfigError::DuplicateVoter { id: 2 });
     assert_eq!(change(|c| c.heartbeat_ticks = 0), ConfigError::NoHeartbeat);
     let text = change(|c| c.election_ticks = 2).to_string();
-    assert!(text.contains("election_ticks is 2, heartbeat_ticks is 2"), "{text}");
+    assert!(text.contains("election_ticks is 2 and heartbeat_ticks is 2"), "{text}");
     assert!(matches!(change(|c| c.election_ticks = u32::MAX), ConfigError::ElectionTooLong { .. }));
     let zero = |option| ConfigError::ZeroLimit { option };
     assert_eq!(change(|c| c.max_inflight = 0), zero("max_inflight"));

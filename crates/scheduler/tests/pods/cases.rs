@@ -62,8 +62,8 @@ fn packing_leaves_room_for_the_last_pod_and_chance_does_not() {
             Err(reason) => {
                 assert!(matches!(reason, PodReason::Fragmented(_)), "{reason:?}");
                 let said = format!("{reason} {}", reason.evidence());
-                let expected = "Needs 4 GPUs on one node; 4 are free, but no node has enough of everything. \
-                    0 of 3 nodes can take it: 3 lack GPU.";
+                let expected = "Needs 4 GPUs on one node; 4 are free, but no node has all the resources it needs. \
+                    0 of 3 nodes are available: 3 lack GPU.";
                 assert_eq!(said, expected);
                 stranded += 1;
             }
