@@ -17,6 +17,9 @@ use crate::panels::{Drawing, Page};
 use crate::scene::{CurrentScene, Labels, Ringed, Spotlight};
 use crate::web::StateExtras;
 
+/// A lower scene has too little floor for most labels, in logical pixels.
+const ROOMY: f32 = 260.0;
+
 #[derive(Resource, Default)]
 pub(crate) struct Drawn {
     /// Where the caption is.
@@ -52,19 +55,23 @@ fn draw(
     };
     drawn.notes = paint_annotations(&painter, free, &annotations);
 
-    // Racks and queue positions are named only for those who are reading about them.
-    let is_detailed = page.0.open_tab().is_some() || labs.view().is_some();
-    let is_election = focus.shot == Shot::ControlPlane;
+    // Racks and queue positions are named only for those who are reading about them, and only where there is room.
+    let (is_election, in_lab) = (focus.shot == Shot::ControlPlane, labs.view().is_some());
+    let is_roomy = free.height() >= ROOMY;
+    let is_detailed = is_roomy && (in_lab || page.0.open_tab().is_some() && focus.lit.is_empty());
     let overview;
     let labels = if is_detailed && !is_election {
         &all_labels.0
     } else {
-        overview = overview_labels(&scene.0, is_election);
+        overview = overview_labels(&scene.0, is_election || in_lab);
         &overview
     };
     // While the caption points at something, only what it might name keeps its label.
-    let is_relevant =
-        |label: &&Label| focus.lit.is_empty() || is_detailed || is_election && label.thing.is_some();
+    let is_relevant = |label: &&Label| match label.thing {
+        _ if is_detailed && !is_election => true,
+        Some(_) => focus.lit.is_empty() || is_election || in_lab,
+        None => focus.lit.is_empty() && is_roomy,
+    };
     let labels: Vec<ScreenLabel> =
         labels.iter().filter(is_relevant).filter_map(|label| screen_label(label, &sight)).collect();
     let notes: Vec<egui::Rect> = drawn.notes.iter().map(|(_, rect)| *rect).collect();

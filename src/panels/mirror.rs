@@ -91,7 +91,9 @@ pub(super) fn refresh(
         asked || ((made.steps, made.baseline) != (now.steps, now.baseline) && now.at - made.at >= EVERY)
     });
     let playback = &simulation.playback;
-    let pace = Pace { playing: playback.playing, speed: playback.pace, reached: playback.reached };
+    // A pause in slow motion keeps that speed on show, and with it the milliseconds.
+    let speed = if playback.playing || playback.pace < 1.0 { playback.pace } else { playback.speed };
+    let pace = Pace { playing: playback.playing, speed, reached: playback.reached };
     let import = simulation.intake.dialog();
     let Shown { page: view, made } = &mut *shown;
     match view {

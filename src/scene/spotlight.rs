@@ -63,7 +63,7 @@ fn with_messages(boxes: &[Bounds], lit: &[Thing]) -> Vec<Bounds> {
         let around = corners.reduce(|all, one| (all.0.min(one.0), all.1.max(one.1)));
         boxes.extend(around.map(|(low, high)| Bounds {
             pose: switchyard_view::layout::pose::Pose::upright(low.midpoint(high).with_y(low.y)),
-            size: high - low + Vec3::new(0.4, 0.8, 1.0),
+            size: high - low + Vec3::new(1.0, 0.8, 1.1),
         }));
     }
     boxes

@@ -108,8 +108,8 @@ fn paint_arrow(painter: &Painter, from: Rect, to: Rect, color: Color32) -> Cubic
     } else {
         let side = (from.center().x - to.center().x).signum();
         let (start, end) = (
-            from.center_top() + vec2(0.0, 0.15 * from.height()),
-            to.center_top() + vec2(0.35 * side * to.width(), 0.2 * to.height()),
+            from.center_top() + vec2(0.0, 0.2 * from.height()),
+            to.center_top() + vec2(0.5 * side * to.width(), 0.25 * to.height()),
         );
         let lift = vec2(0.0, -0.25 * (end.x - start.x).abs());
         [start, start.lerp(end, 0.25) + lift, start.lerp(end, 0.75) + lift, end]

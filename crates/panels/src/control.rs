@@ -154,7 +154,11 @@ pub(crate) fn paint_frame(ui: &Ui, response: &Response, look: Look) {
     };
     let (fill, edge) = match look {
         Look::Gold => (mix(colors.accent, Color32::WHITE, 2.0 * lift), Stroke::NONE),
-        Look::Raised => (mix(colors.raised, colors.text, lift), Stroke::new(1.0, colors.line)),
+        Look::Raised if ui.visuals().dark_mode => {
+            (mix(colors.raised, colors.text, lift), Stroke::new(1.0, colors.line))
+        }
+        // The light theme's raised color is that of the backdrop.
+        Look::Raised => (mix(colors.panel_alt, colors.text, lift), Stroke::new(1.0, colors.line_strong)),
         Look::Plain | Look::Quiet => (colors.text.gamma_multiply(lift), Stroke::NONE),
     };
     ui.painter().rect(response.rect, RADIUS, fill, edge, StrokeKind::Inside);

@@ -56,7 +56,7 @@ pub(crate) fn scene_tools_ui(ctx: &Context, view: &PageView, free: Rect, out: &m
             jump_items(ui, out)
         });
     });
-    free.with_min_y(inner.top() + HEIGHT).with_max_y(inner.bottom() - HEIGHT / 2.0)
+    free.with_min_y(inner.top() + HEIGHT).with_max_y(inner.bottom() - HEIGHT)
 }
 
 pub(crate) fn jump_items(ui: &mut Ui, out: &mut Outbox) -> Vec<Response> {

@@ -186,7 +186,7 @@ fn place_panels(layout: &mut PanelLayout, contents: Contents, is_beside: bool) {
     let worksheet = contents.worksheet.unwrap_or(0.0);
     let mut panel = match (is_beside, contents.details) {
         (true, true) => {
-            let most = free.width() * if layout.form == Form::Desktop { 0.7 } else { 0.58 };
+            let most = free.width() * if layout.form == Form::Desktop { 0.7 } else { 0.54 };
             free.take_right(contents.details_width.max(LEAST_DETAILS_WIDTH).min(most))
         }
         (true, false) => free.take_right(WORKSHEET_WIDTH.min(free.width() * 0.45)),

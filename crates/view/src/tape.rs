@@ -173,8 +173,8 @@ fn marks(world: &World, share: impl Fn(SimTime) -> f32) -> Vec<TapeMark> {
     let broke = broke
         .map(|broke| (broke.at, Mark::Broken, format!("Invariant violated: {}.", broke.invariant.name())));
     let mut all: Vec<_> = happened.chain(broke).collect();
-    // What broke comes first where marks lie on each other.
-    all.shared_sort_by_key(|(at, mark, _)| (*at, *mark != Mark::Broken));
+    // Of marks at the same time, a violation comes first, and the heal before a new partition comes last.
+    all.shared_sort_by_key(|(at, mark, _)| (*at, *mark != Mark::Broken, *mark == Mark::Mended));
     let mut marks: Vec<TapeMark> = Vec::new();
     for (time, mark, words) in all {
         let at = share(time);

@@ -11,6 +11,8 @@ use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
 
 const GAP: f32 = 8.0;
+/// From this height on, there is room for two rows of buttons.
+const TWO_ROWS: f32 = 80.0;
 /// Longer answers, or more of them, go into the worksheet.
 const LONGEST_ANSWER: usize = 44;
 const MOST_ANSWERS: usize = 4;
@@ -38,14 +40,24 @@ pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
     );
     let widths: Vec<f32> = controls.iter().map(|(control, ..)| control.width(ui) + 8.0).collect();
 
+    let answers = usize::from(view.can_go_back)..widths.len() - view.buttons.len();
+    let places = if room.height() >= TWO_ROWS && !answers.is_empty() {
+        // The answers have the first row to themselves.
+        let rows = grid(room, 2, 1);
+        let mut places = cells(rows[1], &[&widths[..answers.start], &widths[answers.end..]].concat());
+        places.splice(answers.start..answers.start, cells(rows[0], &widths[answers]));
+        places
+    } else {
+        cells(room, &widths)
+    };
+
     // The buttons of the last step are gone, so the keyboard's focus would be lost with them.
     let (memory, step) = (Id::new("lab step"), Id::new((&view.title, &view.step)));
     let takes_focus = ui
         .data(|data| data.get_temp::<(Id, bool)>(memory))
         .is_some_and(|(last, had_focus)| had_focus && last != step);
     let mut has_focus = false;
-    for (place, ((control, intent, key), cell)) in controls.into_iter().zip(cells(room, &widths)).enumerate()
-    {
+    for (place, ((control, intent, key), cell)) in controls.into_iter().zip(places).enumerate() {
         let response = control.show(ui, step.with(place), cell).shortcut(key);
         if takes_focus && place == usize::from(view.can_go_back) {
             response.request_focus();
@@ -70,7 +82,7 @@ pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
 /// One centered row if the buttons fit; otherwise two rows if there is room, or else narrower buttons whose labels wrap.
 fn cells(room: Rect, widths: &[f32]) -> Vec<Rect> {
     let wanted = widths.iter().map(|width| width + GAP).sum::<f32>() - GAP;
-    if wanted > room.width() && room.height() >= 80.0 && widths.len() > 1 {
+    if wanted > room.width() && room.height() >= TWO_ROWS && widths.len() > 1 {
         return grid(room, widths.len(), widths.len().div_ceil(2));
     }
     // Short labels keep their width, and the long ones share what is left.

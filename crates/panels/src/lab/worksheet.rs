@@ -14,8 +14,6 @@ use crate::widgets::{has_keys, muted, small, strong};
 
 /// The width of a column of numbers, where there are two.
 const COLUMN: f32 = 70.0;
-/// From this width on, settings are in two columns.
-const TWO_COLUMNS: f32 = 520.0;
 
 pub(crate) fn has_worksheet(view: &LabView) -> bool {
     view.note.is_some()
@@ -44,7 +42,7 @@ pub(crate) fn worksheet_ui(ui: &mut Ui, view: &LabView, out: &mut Outbox) {
     settings(ui, view, out);
     if let Some((answer, reply)) = &view.reply {
         well(ui, &mut |ui| {
-            ui.label(small(ui, format!("You said: {answer}")));
+            ui.label(small(ui, format!("You answered: {answer}")));
             ui.label(RichText::new(reply).size(15.0));
         });
     }
@@ -72,52 +70,41 @@ fn well(ui: &mut Ui, content: &mut dyn FnMut(&mut Ui)) {
     });
 }
 
+/// A row of buttons for each setting, which wraps in a narrow panel.
 fn settings(ui: &mut Ui, view: &LabView, out: &mut Outbox) {
     if view.settings.is_empty() {
         return;
     }
-    let count = if ui.available_width() >= TWO_COLUMNS { 2 } else { 1 };
-    ui.columns(count, |columns| {
-        for (ui, settings) in
-            columns.iter_mut().zip(view.settings.chunks(view.settings.len().div_ceil(count)))
-        {
-            ui.spacing_mut().item_spacing.y = 4.0;
-            setting_rows(ui, settings, out);
+    ui.scope(|ui| {
+        let (colors, height) = (UiColours::of(ui), if has_keys(ui) { 24.0 } else { 34.0 });
+        let spacing = ui.spacing_mut();
+        (spacing.interact_size.y, spacing.item_spacing, spacing.button_padding) =
+            (height, vec2(4.0, 4.0), vec2(7.0, 1.0));
+        for (label, options) in &view.settings {
+            ui.horizontal_top(|ui| {
+                let name = vec2(COLUMN, height);
+                ui.allocate_ui_with_layout(name, Layout::left_to_right(Align::Center), |ui| {
+                    ui.set_min_size(name);
+                    ui.add(Label::new(muted(ui, label)).truncate());
+                });
+                ui.horizontal_wrapped(|ui| {
+                    for option in options {
+                        let (ink, fill) = if option.is_main {
+                            (colors.panel, colors.text)
+                        } else {
+                            (colors.text, colors.raised)
+                        };
+                        let button = Button::new(RichText::new(&option.text).size(13.0).color(ink));
+                        let button =
+                            button.selected(option.is_main).fill(fill).wrap_mode(egui::TextWrapMode::Extend);
+                        if ui.add(button).named(|| format!("{label}: {}", option.text)).clicked() {
+                            out.send(option.intent.clone());
+                        }
+                    }
+                });
+            });
         }
     });
-}
-
-fn setting_rows(ui: &mut Ui, settings: &[(String, Vec<Control>)], out: &mut Outbox) {
-    for (label, options) in settings {
-        ui.scope(|ui| {
-            let height = if has_keys(ui) { 24.0 } else { 34.0 };
-            let spacing = ui.spacing_mut();
-            (spacing.interact_size.y, spacing.item_spacing.x, spacing.button_padding) =
-                (height, 3.0, vec2(3.0, 1.0));
-            ui.horizontal(|ui| {
-                cell(ui, 62.0, Align::Min, muted(ui, label));
-                let width = (ui.available_width() / options.len() as f32 - 3.0).max(0.0);
-                for option in options {
-                    let colours = UiColours::of(ui);
-                    let (ink, fill) = if option.is_main {
-                        (colours.panel, colours.text)
-                    } else {
-                        (colours.text, colours.raised)
-                    };
-                    let button = Button::new(RichText::new(&option.text).size(12.0).color(ink))
-                        .selected(option.is_main)
-                        .fill(fill);
-                    if ui
-                        .add_sized([width, height], button)
-                        .named(|| format!("{label}: {}", option.text))
-                        .clicked()
-                    {
-                        out.send(option.intent.clone());
-                    }
-                }
-            });
-        });
-    }
 }
 
 fn cell(ui: &mut Ui, width: f32, align: Align, text: RichText) -> egui::Response {

@@ -78,7 +78,7 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
         .cell_layout(Layout::left_to_right(Align::Center));
     let has_requests = width >= WITH_REQUESTS;
     let columns = [
-        (PLACE, exact(22.0), true),
+        (PLACE, exact(26.0), has_requests),
         (JOB, exact(44.0), true),
         (TEAM, exact(if has_requests { 126.0 } else { 76.0 }), true),
         (SIZE, exact(if has_requests { 94.0 } else { 46.0 }), true),
@@ -90,7 +90,7 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
         (CODE, exact(92.0), width >= WITH_CODES),
         (
             (view.start_heading(), EXPECTED, Some(By::Start)),
-            exact(if view.start_heading().len() > 10 { 84.0 } else { 62.0 }),
+            exact(if view.start_heading().len() > 10 { 78.0 } else { 62.0 }),
             true,
         ),
     ];
@@ -172,7 +172,9 @@ fn newly_selected(ui: &Ui, view: &QueueView, selected: Option<Thing>) -> Option<
 /// Fills a row; tells whether the job's number was pressed.
 fn cells(row: &mut egui_extras::TableRow<'_, '_>, view: &QueueView, job: &QueueRow, width: f32) -> bool {
     let (has_requests, wide) = (width >= WITH_REQUESTS, width >= WITH_EVIDENCE);
-    row.col(|ui| drop(ui.label(muted(ui, job.place.to_string()))));
+    if has_requests {
+        row.col(|ui| drop(ui.label(muted(ui, job.place.to_string()))));
+    }
     let mut named = false;
     row.col(|ui| {
         let name = Label::new(strong(job.spec.id.to_string(), 12.5)).sense(Sense::click()).selectable(false);

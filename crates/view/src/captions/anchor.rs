@@ -5,7 +5,7 @@ use glam::Vec3;
 use super::caption::Anchor;
 use crate::layout::control::{CROWN, LogLevels};
 use crate::layout::labels::rest_of_queue;
-use crate::layout::measures::{HEAD_HEIGHT, TIMER_RADIUS};
+use crate::layout::measures::HEAD_HEIGHT;
 use crate::layout::pick::{Bounds, bounds_of, rack_bounds};
 use crate::layout::pose::Pose;
 use crate::layout::racks::{is_far, rack_places};
@@ -74,11 +74,11 @@ fn boxes(scene: &SceneState, thing: Thing) -> Vec<Bounds> {
     found
 }
 
-/// A replica includes its crown and its timer ring.
+/// A replica includes its crown or flag.
 fn own_box(scene: &SceneState, thing: Thing) -> Option<Bounds> {
     let bounds = bounds_of(scene, thing)?;
     let Thing::Replica(id) = thing else { return Some(bounds) };
     let replica = scene.replicas.iter().find(|replica| replica.id == id)?;
     let height = LogLevels::of(scene).height(replica) + HEAD_HEIGHT + CROWN;
-    Some(Bounds { size: Vec3::new(2.0 * TIMER_RADIUS, height, 2.0 * TIMER_RADIUS), ..bounds })
+    Some(Bounds { size: bounds.size.with_y(height), ..bounds })
 }

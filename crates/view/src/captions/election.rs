@@ -4,7 +4,7 @@ use switchyard_model::{ReplicaId, SimTime};
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Endpoint, Event, Replica, World, replica_of};
 
-use super::caption::{Caption, Cost, Focus, Note, Shot, Tone, Topic, replicas};
+use super::caption::{Anchor, Caption, Cost, Focus, Note, Shot, Tone, Topic, replicas};
 use crate::quorum::{Quorum, are_connected, electable};
 use crate::scene_state::Thing;
 use crate::words::{listed, span};
@@ -18,8 +18,10 @@ fn majority(world: &World) -> (usize, usize) {
     (voters / 2 + 1, voters)
 }
 
+/// `Replicas D and E`. A bare "A" would read as an article.
 fn letters(replicas: &[ReplicaId]) -> String {
-    listed(&replicas.iter().map(|id| id.letter().to_string()).collect::<Vec<_>>())
+    let letters: Vec<String> = replicas.iter().map(|id| id.letter().to_string()).collect();
+    format!("{} {}", if replicas.len() == 1 { "Replica" } else { "Replicas" }, listed(&letters))
 }
 
 pub(super) fn reaches(world: &World, host: Endpoint, replicas: &[ReplicaId]) -> bool {
@@ -32,12 +34,18 @@ fn minority(world: &World, deciders: &[ReplicaId]) -> Vec<ReplicaId> {
     up.filter(|id| !reaches(world, Endpoint::Replica(*id), deciders)).collect()
 }
 
-/// Frames the control plane, and labels the smaller side of a partition.
+/// Frames the control plane, and labels both sides of a partition.
 fn control_plane(world: &World, mut notes: Vec<Note>) -> Focus {
     let (apart, voters) = (minority(world, &electable(world)), majority(world).1);
     if let Some(last) = apart.last().filter(|_| apart.len() < majority(world).0) {
         let text = format!("Minority: {} of {voters}", apart.len());
         notes.push(Note::at(Thing::Replica(*last), Tone::Bad, text));
+        let others = electable(world);
+        let is_unlabeled =
+            |id: &&ReplicaId| notes.iter().all(|note| note.anchor != Anchor::Thing(Thing::Replica(**id)));
+        let farthest = others.iter().filter(is_unlabeled).max_by_key(|id| id.0.abs_diff(last.0));
+        let text = format!("Majority: {} of {voters}", others.len());
+        notes.extend(farthest.map(|id| Note::at(Thing::Replica(*id), Tone::Plain, text)));
     }
     let all: Vec<ReplicaId> = world.replicas().iter().map(Replica::id).collect();
     Focus { lit: replicas(&all), notes, shot: Shot::ControlPlane, ..Focus::default() }
@@ -54,6 +62,7 @@ pub(super) fn under_way(world: &World) -> Caption {
         None => "There is no leader, so the Raft replicas hold an election.".to_owned(),
     };
     let candidates = all.iter().filter(|status| matches!(status.role, Role::PreCandidate | Role::Candidate));
+    let rivals = candidates.clone().count().saturating_sub(1);
     let leading =
         candidates.max_by_key(|status| (status.term, status.role == Role::Candidate, status.granted.len()));
     let Some(candidate) = leading else {
@@ -64,15 +73,20 @@ pub(super) fn under_way(world: &World) -> Caption {
     let voters: Vec<ReplicaId> =
         candidate.granted.iter().map(|peer| replica_of(*peer)).filter(|voter| *voter != id).collect();
     let (body, kind) = if candidate.role == Role::Candidate {
-        (format!("{} is now a candidate. It needs {needed} votes, including its own.", id.letter()), "votes")
+        (
+            format!("Replica {} is a candidate. It needs {needed} votes, including its own.", id.letter()),
+            "votes",
+        )
     } else {
         (
-            format!(
-                "{} timed out first. It checks that it could win before it starts the real vote.",
-                id.letter()
-            ),
+            format!("Replica {} timed out. In a pre-vote, it checks whether it could win.", id.letter()),
             "pre-votes",
         )
+    };
+    let body = match rivals {
+        0 => body,
+        1 => format!("{body} Another replica is competing with it."),
+        _ => format!("{body} Others are competing with it."),
     };
     let votes = voters.len() + 1;
     let tally = Note::at(Thing::Replica(id), Tone::Good, format!("{votes} of {needed} {kind}"));
@@ -109,13 +123,13 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
             "Real Slurm doesn't use Raft; it has a backup controller instead."
         };
         (
-            format!("{letter} won {needed} of {voters} votes and is the new leader."),
+            format!("Replica {letter} won {needed} of {voters} votes and is the new leader."),
             format!("Running jobs weren't affected. {elsewhere}"),
         )
     } else {
         let (they, _) = pronouns(&apart);
         (
-            format!("The majority side elected {letter} and keeps scheduling."),
+            format!("The majority side elected a new leader and carries on."),
             format!("{} can't reach a quorum of {needed}, so {they} can't commit anything.", letters(&apart)),
         )
     };

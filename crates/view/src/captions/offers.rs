@@ -33,7 +33,7 @@ fn repair_of(world: &World, command: &Command, is_last_action: bool) -> Option<(
     match command {
         Command::CrashNode(node) if is_last_action => restart(Thing::Node(*node), "node"),
         Command::CrashNode(node) => restart(Thing::Node(*node), &node_name(world.fleet(), *node)),
-        Command::CrashReplica(id) => restart(Thing::Replica(*id), &id.letter().to_string()),
+        Command::CrashReplica(id) => restart(Thing::Replica(*id), &format!("replica {}", id.letter())),
         Command::FailLeaf(rack) => restart(Thing::Leaf(*rack), "switch"),
         Command::CrashAccounting => restart(Thing::Accounting, "accounting"),
         Command::Partition(_) | Command::CutLink(_) | Command::Mute(_) | Command::Topology(_) => {

@@ -82,7 +82,7 @@ pub fn home(scene: &SceneState, free: Vec2, canvas_height: f32) -> View {
     let rows = rack_places(scene.racks.len()).last().map_or(1, |place| place.row + 1);
     let narrow = ((1.5 - free.x / free.y.max(1.0)) / 1.1).clamp(0.0, 1.0);
     let pitch = HOME_PITCH_DEG + 9.0 * narrow + (rows - 1).min(3) as f32 * 4.4;
-    let inner = free * Vec2::new(0.955 + 0.04 * narrow, 0.96);
+    let inner = free * Vec2::new(0.955 + 0.02 * narrow, 0.96);
     fit(&yard_points(scene), HOME_YAW_DEG, pitch, inner, canvas_height)
 }
 
@@ -111,7 +111,9 @@ fn yard_points(scene: &SceneState) -> Vec<Vec3> {
         vec![SIGNAL + Vec3::new(0.35, 0.0, 0.6), lane_pose(0.0).world(Vec3::new(0.0, 0.0, LANE_NUMBERS))];
     for place in rack_places(scene.racks.len()) {
         for (x, y) in [(-0.5, 0.0), (0.5, 0.0), (-0.5, 1.0), (0.5, 1.0)] {
-            points.push(place.pose.world(Vec3::new(x * RACK.x, y * RACK.y, RACK.z / 2.0)));
+            // At the ends of a row, the back corners reach the farthest to the side.
+            let corner = |z: f32| place.pose.world(Vec3::new(x * RACK.x, y * RACK.y, z * RACK.z));
+            points.extend([corner(0.5), corner(-0.5)]);
         }
     }
     for pose in spine_poses(scene.spines.len()) {

@@ -170,8 +170,7 @@ fn replica_names(scene: &SceneState, out: &mut Vec<Label>) {
     let count = scene.replicas.len();
     for (i, replica) in scene.replicas.iter().enumerate() {
         let pose = replica_pose(i, count);
-        let before =
-            Pose::on_arc(CONTROL_RADIUS - TIMER_RADIUS - 0.17, super::control::replica_angle(i, count));
+
         let letter = ReplicaId::letter(replica.id);
         let (text, kind) = match replica.role {
             Role::Leader => (format!("{letter} (leader)"), LabelKind::Leader),
@@ -179,7 +178,7 @@ fn replica_names(scene: &SceneState, out: &mut Vec<Label>) {
             _ => (letter.to_string(), LabelKind::Replica),
         };
         out.push(Label {
-            at: before.at.with_y(pose.at.y),
+            at: pose.at + Vec3::Z * (TIMER_RADIUS + 0.3),
             text,
             kind,
             thing: Some(Thing::Replica(replica.id)),
