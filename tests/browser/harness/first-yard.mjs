@@ -19,7 +19,7 @@ function scenario(interventions) {
   const node = { cpus: 64, gpus: 8, memory_mib: 1 << 20 };
   return {
     version: 1,
-    name: 'The yard',
+    name: 'Default cluster',
     seed: 56,
     fleet: { name: 'yard', classes: [{ name: 'n', count: 32, node, nodes_per_rack: 4 }] },
     workload: { generate: { name: 'yard', jobs: 2000, seed: 56 } },

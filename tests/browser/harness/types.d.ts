@@ -7,6 +7,7 @@ export interface State {
   scenario: string;
   policy: string;
   policy_asked: string;
+  /** The caption for the world as it is now. `captions` has the one on screen. */
   card: string;
   notice: string;
   seed: number;
@@ -45,7 +46,18 @@ export interface State {
   compare: { stage: 'idle' | 'running' | 'done'; words: string; command: string; tables: string[][][] };
   incident: { number: string; step: string; ready: boolean } | null;
   lab: { name: string; step: string; ready: boolean } | null;
-  captions: { bubbles: { text: string; rect: number[]; anchor: number[] }[]; panels: number[][]; phase: string | null; hover: string | null; ringed: number[] };
+  captions: {
+    title: string;
+    body: string;
+    /** Rectangles are left, top, right and bottom, in the app's logical pixels. */
+    notes: { text: string; rect: number[] }[];
+    labels: string[];
+    dimmed: boolean;
+    hover: string | null;
+    ringed: number[];
+    /** The caption band, if there is one. */
+    bubbles: { text: string; rect: number[]; anchor: number[] }[];
+  };
 }
 
 interface Course {

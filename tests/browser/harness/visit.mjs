@@ -140,6 +140,36 @@ export class Visit {
   }
 
   /**
+   * Simulates as fast as possible, and pauses exactly at this second.
+   * @param {number} secs
+   */
+  async runTo(secs) {
+    await this.frame.evaluate((micros) => {
+      window.wasmBindings.switchyard_stop_at(micros);
+      window.wasmBindings.switchyard_seek(micros);
+      window.wasmBindings.switchyard_act('"play"');
+    }, secs * 1e6);
+    return this.until(`a stop at ${secs} s`, (state) => !state.playing && state.now_micros === secs * 1e6);
+  }
+
+  /**
+   * Waits until the caption on screen matches, with its title and supporting line joined by a space.
+   * @param {RegExp} pattern
+   */
+  untilCaption(pattern) {
+    return this.until(`the caption ${pattern}`, ({ captions }) => pattern.test(`${captions.title} ${captions.body}`.trim()));
+  }
+
+  /**
+   * Waits until the scene shows a matching note, and returns it.
+   * @param {RegExp} pattern
+   */
+  async untilNote(pattern) {
+    const find = (/** @type {State} */ state) => state.captions.notes.find((note) => pattern.test(note.text));
+    return find(await this.until(`the note ${pattern}`, find)) ?? assert.fail();
+  }
+
+  /**
    * Runs the yard of the first screen again from its start, and stops exactly at this second.
    * @param {number} secs
    */

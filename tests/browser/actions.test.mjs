@@ -1,0 +1,108 @@
+// The four actions, by their buttons: what the page says about each, what it cost, and that Undo leaves no trace.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { useBrowser } from './harness/browser.mjs';
+import { assertNoErrors, visitReady } from './harness/visit.mjs';
+
+useBrowser();
+
+/** Each action is taken at the moment of the first screen, and its run is compared with an untouched one at `END`. */
+const [START, END] = [600, 1800];
+
+test('every action shows its cost and can be undone', async (t) => {
+  const visited = await visitReady(t);
+  const untouched = await visited.pauseAt(END);
+  assert.match(untouched.digest ?? '', /^[0-9a-f]{16}$/);
+
+  /** @param {number[]} moments when the actions were taken, the last one first */
+  async function assertUndone(...moments) {
+    for (const secs of moments) {
+      await visited.press('Undo', 'What is happening');
+      await visited.until(`a return to ${secs} s`, (state) => state.now_micros === secs * 1e6);
+    }
+    await visited.untilCaption(/^Break this simulated GPU cluster/);
+    const { digest, captions } = await visited.runTo(END);
+    assert.deepEqual([digest, captions.dimmed], [untouched.digest, false]);
+  }
+
+  await t.test('Kill a node: the job is stuck, is requeued after the lease, and has lost its work', async () => {
+    assert.equal((await visited.pauseAt(START)).requeued, 0);
+    await visited.press('Kill a node');
+    const stuck = await visited.untilCaption(/^Node n13 is down, and job 7 is stuck\. .* the scheduler waits 5 min before requeueing\.$/);
+    assert.deepEqual(stuck.nodes.filter((node) => !node.up).map((node) => node.name), ['n13']);
+    await visited.until('the rest of the scene is dimmed', (state) => state.captions.dimmed);
+    await visited.untilNote(/^n13 killed 00:10$/);
+
+    assert.equal((await visited.runTo(START + 240)).requeued, 0);
+    await visited.untilNote(/^Job 7 stuck for 4 min$/);
+    assert.doesNotMatch(await visited.text('Metrics'), /Lost work/);
+
+    assert.equal((await visited.runTo(START + 360)).requeued, 1);
+    const { captions } = await visited.untilCaption(/^Node n13 is down, so job 7 has to start over\. Job 7 lost [\d.]+ GPU-hours and is back in the queue\.$/);
+    await visited.untilNote(/^Job 7 requeued 00:1[45]$/);
+    assert.ok((await visited.state()).captions.dimmed);
+    const [, hours, gpus, minutes] = await visited.untilText(/^Lost work: ([\d.]+) GPU-hours\. (\d+) GPUs × (\d+) min, no checkpoint$/m, 'Metrics');
+    assert.ok(captions.body.includes(`lost ${hours} GPU-hours`), 'the caption and the metric agree');
+    assert.ok(Number(gpus) > 8, 'the job spans several nodes');
+    assert.equal(Math.round((60 * Number(hours)) / Number(gpus)), Number(minutes));
+    await visited.settle();
+    await visited.shot('node-killed');
+    await assertUndone(START);
+  });
+
+  await t.test('Kill the leader: a candidate collects votes and wins', async () => {
+    const before = await visited.pauseAt(START);
+    await visited.press('Kill the leader');
+    await visited.untilCaption(/^There is no leader, so the Raft replicas hold an election\. Each ring is a random election timer/);
+    await visited.key('e');
+    const won = await visited.untilCaption(/^[A-E] won 3 of 5 votes and is the new leader\. .* Real Slurm doesn't use Raft; it has a backup controller/);
+    assert.notEqual(won.leader, before.leader);
+    assert.equal(won.captions.title[0], won.leader);
+    await visited.untilNote(/^New leader$/);
+    await visited.untilText(/^Scheduling paused: [\d.]+ seconds/m, 'Metrics');
+
+    await visited.act({ seek: { secs: won.now_micros / 1e6 - 0.002 } });
+    await visited.untilCaption(new RegExp(`${won.leader} is now a candidate\\. It needs 3 votes, including its own\\.$`));
+    await visited.untilNote(/^[12] of 3 votes$/);
+    await assertUndone(START);
+  });
+
+  await t.test('Partition the network: a minority of the replicas, then a rack, then all nodes', async () => {
+    const before = await visited.pauseAt(START);
+    await visited.press('Partition the network');
+    await visited.untilCaption(new RegExp(`^Leader ${before.leader} is cut off, so the majority holds an election\\.`));
+    await visited.runTo(660);
+    const minority = await visited.untilCaption(/^The majority side elected [A-C] and keeps scheduling\. D and E can't reach a quorum of 3/);
+    await visited.untilNote(/^Minority: 2 of 5$/);
+
+    await visited.press('Partition the network');
+    await visited.untilCaption(/^Rack R1 is cut off, but its jobs keep running\./);
+    await visited.runTo(1020);
+    const rack = await visited.untilCaption(/^Rack R1 lost its lease and stopped its jobs\./);
+    assert.deepEqual(rack.nodes.filter((node) => node.fenced).map((node) => node.name), ['n01', 'n02', 'n03', 'n04']);
+    await visited.untilText(/^Lost work: [\d.]+ GPU-hours/m, 'Metrics');
+
+    await visited.press('Partition the network');
+    await visited.untilCaption(/^All 32 nodes are cut off, but their jobs keep running\./);
+    await visited.runTo(1380);
+    const all = await visited.untilCaption(/^All 32 nodes lost their leases and stopped their jobs\./);
+    assert.equal(all.busy, 0);
+    assert.deepEqual([minority, rack, all].map((state) => [state.partitions, ...state.violations]), [[1], [1], [1]], 'one wall at a time');
+    await assertUndone(1020, 660, START);
+  });
+
+  await t.test('Backfill: the queue grows beyond that of the baseline', async () => {
+    await visited.pauseAt(START);
+    await visited.press('Backfill');
+    await visited.untilCaption(/^Backfill is off, so jobs start strictly in order\./);
+    const { pending } = await visited.runTo(END);
+    assert.ok(pending > untouched.pending);
+    const { baseline } = await visited.until('the baseline', (state) => state.baseline?.at_micros === END * 1e6);
+    assert.equal(baseline?.without.digest, untouched.digest);
+    await visited.untilCaption(new RegExp(`^${pending} jobs are pending\\. With backfill, it would be ${untouched.pending}\\.`));
+    await visited.untilText(new RegExp(`^Pending jobs: ${pending}, baseline ${untouched.pending}\n.*\nExtra waiting: [\\d.]+ hours`), 'Metrics');
+    await assertUndone(START);
+  });
+  assertNoErrors(visited);
+});
