@@ -269,7 +269,7 @@ fn hand_on(intake: &mut Intake, answer: Result<Answer, String>, out: &mut Output
         (Purpose::Export(name), Ok(Answer::Exported(bytes))) => {
             crate::export::save(&name, "application/json", &bytes);
         }
-        (Purpose::Export(name), Err(why)) => out.tell(format!("{name} can't be made: {why}.")),
+        (Purpose::Export(name), Err(why)) => out.tell(format!("Can't export {name}: {why}.")),
         (purpose, Ok(Answer::Prepared(source))) => intake.wanted = Some((*source, purpose)),
         (_, Err(why)) => refuse(intake, why, out),
         (_, Ok(_)) => {}

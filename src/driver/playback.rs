@@ -254,5 +254,5 @@ pub(super) fn run_to(simulation: &mut Simulation, moment: StopCondition) -> Opti
         gave_up
     });
     let how_far = if gave_up { "yet. Try again to search further" } else { "in the next half hour" };
-    (!came).then(|| format!("Found no {} {how_far}.", moment.words()))
+    (!came).then(|| format!("No {} was found {how_far}.", moment.words()))
 }

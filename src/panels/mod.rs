@@ -120,7 +120,7 @@ fn carry_out(
             }
             // A lab has the caption, so its selection is explained in Details.
             Intent::Select(Some(_)) if labs.view().is_some() => {
-                drop(page.0.apply(&Intent::OpenTab(Tab::Selected)))
+                page.0.apply(&Intent::OpenTab(Tab::Selected));
             }
             Intent::Complete(line) => terminal.0.complete(simulation.world(), line),
             Intent::OpenMenu => {

@@ -55,7 +55,7 @@ impl Gl {
         attributes.set_power_preference(WebGlPowerPreference::HighPerformance);
         let context = canvas.get_context_with_context_options("webgl2", &attributes);
         let context = context.ok().flatten().and_then(|context| context.dyn_into().ok());
-        Ok(Self { context: context.ok_or("the browser offers no WebGL2")?, canvas })
+        Ok(Self { context: context.ok_or("the browser does not support WebGL2")?, canvas })
     }
 
     /// Gives the picture as many pixels as the window has, within reason; answers how many.
@@ -73,9 +73,9 @@ impl Gl {
     /// told by [`Gl::check`].
     pub(super) fn program(&self, vertex: &str, fragment: &str) -> Result<WebGlProgram, String> {
         let gl = &self.context;
-        let program = gl.create_program().ok_or("WebGL is lost")?;
+        let program = gl.create_program().ok_or("the WebGL context was lost")?;
         for (kind, source) in [(Context::VERTEX_SHADER, vertex), (Context::FRAGMENT_SHADER, fragment)] {
-            let shader: WebGlShader = gl.create_shader(kind).ok_or("WebGL is lost")?;
+            let shader: WebGlShader = gl.create_shader(kind).ok_or("the WebGL context was lost")?;
             gl.shader_source(&shader, source);
             gl.compile_shader(&shader);
             gl.attach_shader(&program, &shader);
@@ -97,7 +97,7 @@ impl Gl {
 
     /// A buffer for vertices or uniforms.
     pub(super) fn buffer(&self) -> Result<WebGlBuffer, String> {
-        self.context.create_buffer().ok_or_else(|| "WebGL is lost".to_owned())
+        self.context.create_buffer().ok_or_else(|| "the WebGL context was lost".to_owned())
     }
 
     /// Describes the records of the bound buffer to the bound vertex array, from a location on. A record belongs to a corner,

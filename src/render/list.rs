@@ -48,7 +48,7 @@ impl List {
 
     fn new<T: Record>(gl: &Gl, mut shape: Shape) -> Result<Self, String> {
         let context = &gl.context;
-        let array = context.create_vertex_array().ok_or("WebGL is lost")?;
+        let array = context.create_vertex_array().ok_or("the WebGL context was lost")?;
         context.bind_vertex_array(Some(&array));
         let mut first = 0;
         if let Shape::Cube(corners) = &mut shape {

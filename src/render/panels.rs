@@ -42,7 +42,7 @@ impl PanelPainter {
         )?;
         gl.check(&program)?;
         let context = &gl.context;
-        let array = context.create_vertex_array().ok_or("WebGL is lost")?;
+        let array = context.create_vertex_array().ok_or("the WebGL context was lost")?;
         let (vertices, indices) = (gl.buffer()?, gl.buffer()?);
         context.bind_vertex_array(Some(&array));
         context.bind_buffer(Context::ARRAY_BUFFER, Some(&vertices));

@@ -224,7 +224,7 @@ struct Shadows {
 impl Shadows {
     fn new(gl: &Gl) -> Result<Self, String> {
         let gl = &gl.context;
-        let map = gl.create_texture().ok_or("WebGL is lost")?;
+        let map = gl.create_texture().ok_or("the WebGL context was lost")?;
         let kind = Context::TEXTURE_2D;
         gl.bind_texture(kind, Some(&map));
         gl.tex_storage_2d(kind, 1, Context::DEPTH_COMPONENT24, SHADOW_MAP as i32, SHADOW_MAP as i32);
@@ -239,7 +239,7 @@ impl Shadows {
         ] {
             gl.tex_parameteri(kind, name, value as i32);
         }
-        let frame = gl.create_framebuffer().ok_or("WebGL is lost")?;
+        let frame = gl.create_framebuffer().ok_or("the WebGL context was lost")?;
         gl.bind_framebuffer(Context::FRAMEBUFFER, Some(&frame));
         let depth = Context::DEPTH_ATTACHMENT;
         gl.framebuffer_texture_2d(Context::FRAMEBUFFER, depth, kind, Some(&map), 0);

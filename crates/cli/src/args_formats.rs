@@ -115,6 +115,7 @@ pub(crate) struct GenerateArgs {
     /// Workload to generate, as NAME:JOBS:SEED[:GAP], such as yard:500:1
     ///
     /// See --generate in `switchyard replay --help` for the available generators.
+    #[arg(value_name = "SPEC")]
     pub(crate) recipe: Recipe,
 
     /// Number of CPUs to size the workload for

@@ -177,7 +177,7 @@ impl<'a> Comparison<'a> {
         let n = self.design.replicates.len();
         let more = match self.design.replicates.first() {
             Some(Replicate::Seed(_)) => "--seeds 0..9 for ten workloads of the same kind",
-            _ => "--slices 10 to compare on ten parts of the trace",
+            _ => "--slices 10 to compare on ten slices of the trace",
         };
         match (n, self.design.replicates.first()) {
             (1, Some(Replicate::Seed(_))) => Some(format!(

@@ -48,6 +48,8 @@ mod raft;
 mod rows;
 mod scene_tools;
 mod setup;
+#[cfg(test)]
+mod side_panel_tests;
 mod speed;
 mod style;
 mod tab;

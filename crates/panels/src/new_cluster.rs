@@ -44,7 +44,7 @@ impl ClusterForm {
             format!("Each node has 8 GPUs, for {} in total.", grouped(u64::from(self.nodes) * 8)),
         ));
         ui.radio_value(&mut self.keeps_jobs, false, "Scale the workload with the cluster");
-        ui.radio_value(&mut self.keeps_jobs, true, format!("Keep the jobs of the {USUAL}-node cluster"));
+        ui.radio_value(&mut self.keeps_jobs, true, format!("Keep the {USUAL}-node cluster's workload"));
         let effect = if self.keeps_jobs {
             "The jobs stay the same, so you can see what more or fewer nodes would change."
         } else {

@@ -29,7 +29,7 @@ pub(crate) fn past_ui(ui: &Ui, rect: Rect, view: &PastView, out: &mut Outbox) ->
         ui.label(muted(ui, &view.reach));
         ui.add_space(4.0);
         ui.horizontal_wrapped(|ui| {
-            ui.label("At most");
+            ui.label("Memory limit");
             for mb in BOUNDS {
                 if ui.selectable_label(mb == view.bound, format!("{mb} MB")).clicked() {
                     out.send(Intent::BoundHistory { mb });

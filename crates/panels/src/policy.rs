@@ -47,7 +47,11 @@ pub(crate) fn cluster_menu(ui: &Ui, button: &Response, view: &PolicyView, open: 
         list_ui(ui, view, size.y, fresh, out);
         limits_ui(ui, view, out);
         rule(ui);
-        if ui.button("New cluster").explained("Start over with another size or other jobs").clicked() {
+        if ui
+            .button("New cluster")
+            .explained("Start over with a different cluster size or workload")
+            .clicked()
+        {
             out.send(Intent::ShowNewCluster(true));
         }
     });

@@ -365,7 +365,3 @@ fn ring(ui: &Ui, at: Pos2, left: f32, colours: &UiColours) {
     };
     ui.painter().add(Shape::line((0..=steps).map(point).collect(), Stroke::new(2.4, colours.text)));
 }
-
-#[cfg(test)]
-#[path = "side_panel_tests.rs"]
-mod side_panel_tests;

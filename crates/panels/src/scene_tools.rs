@@ -52,7 +52,7 @@ pub(crate) fn scene_tools_ui(ctx: &Context, view: &PageView, free: Rect, out: &m
             out,
         );
         let jump = quiet("Jump to").with_menu().show(ui, ui.id().with("jump"), row);
-        menu(&jump.explained("Run to the next event of some kind, and pause there"), |ui| {
+        menu(&jump.explained("Run until the next event of the type you choose, then pause"), |ui| {
             jump_items(ui, out)
         });
     });

@@ -241,6 +241,6 @@ fn branches_ui(ui: &Ui, rect: Rect, view: &TapeView, out: &mut Outbox) -> Respon
         }
     });
     response.on_hover_text(
-        "Acting in the past, or undoing an action, starts a new timeline. The old ones are kept.",
+        "Making a change after rewinding, or undoing an action, starts a new timeline. The old ones are kept.",
     )
 }

@@ -397,10 +397,10 @@ pub enum CommandError {
     #[error("The storage is already writable.")]
     StorageIsWritable,
     /// It is broken already.
-    #[error("This rule is already broken.")]
+    #[error("This safety rule is already disabled.")]
     RuleIsBroken,
     /// It is not broken.
-    #[error("This rule is already enforced.")]
+    #[error("This safety rule is already enabled.")]
     RuleIsKept,
     /// No such policy, or none for a world like this.
     #[error("{}", sentence(.0))]

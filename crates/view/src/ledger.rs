@@ -44,7 +44,7 @@ impl LedgerView {
             ("Lost to node failures or preemption", Fate::Lost, ledger.interrupted),
             ("Canceled jobs", Fate::Lost, ledger.canceled),
             ("Jobs that reached their time limit", Fate::Lost, ledger.timed_out),
-            ("Held by partly scheduled jobs", Fate::Held, ledger.stranded),
+            ("Held by partially scheduled jobs", Fate::Held, ledger.stranded),
             ("Idle", Fate::Unused, ledger.idle),
             ("Down", Fate::Unused, ledger.down),
         ];

@@ -32,7 +32,7 @@ pub fn marks_of(scene: &SceneState) -> Vec<(Mark, &'static str)> {
             Mark::HalfStarted,
             "held idle",
         ),
-        (is(Health::Suspect), Mark::Suspect, "no response"),
+        (is(Health::Suspect), Mark::Suspect, "not responding"),
         (is(Health::Fenced), Mark::Fence, "fenced"),
         (is(Health::Draining), Mark::Draining, "draining"),
         (is(Health::Drained), Mark::Drained, "drained"),

@@ -1,14 +1,17 @@
 //! How much the whole page is enlarged: for the visitor's text size, and in projector mode.
 
-/// Projector mode enlarges until the page is this wide or this high, in logical pixels: the card and an open dock still fit.
+/// Projector mode enlarges until the page is this wide or this high, in logical pixels: Details still fits beside the scene.
 const PROJECTED: (f32, f32) = (1_152.0, 640.0);
+/// A larger window shows the same page enlarged, or its text would be lost beside the scene.
+const LARGE: (f32, f32) = (1_920.0, 1_080.0);
 /// The panels need this width.
 const NARROWEST: f32 = 320.0;
 
 /// CSS pixels for each logical one, on a page of this size in CSS pixels. `text_size` is 1 for a browser's usual text.
 pub fn page_scale((width, height): (f32, f32), text_size: f32, projector: bool) -> f32 {
     let projected = if projector { (width / PROJECTED.0).min(height / PROJECTED.1).max(1.0) } else { 0.0 };
-    text_size.max(projected).min((width / NARROWEST).max(1.0))
+    let large = (width / LARGE.0).min(height / LARGE.1);
+    text_size.max(projected).max(if large > 1.0 { large } else { 0.0 }).min((width / NARROWEST).max(1.0))
 }
 
 #[cfg(test)]

@@ -30,12 +30,12 @@ pub(crate) const EASY: &str =
 const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNETES_NAMES.len()] = [
     ("fcfs", "Strict FIFO", None),
     ("sjf", "Shortest job first", None),
-    ("easy", "EASY by totals", Some("Backfill that reserves a total amount of resources for the first job, rather than specific nodes.")),
+    ("easy", "EASY (aggregate)", Some("Backfill that reserves a total amount of resources for the first job, rather than specific nodes.")),
     ("easy-machine", "Backfill (EASY)", Some(EASY)),
-    ("easy-aggregate", "EASY, loose", Some("Like EASY by totals, but long jobs may also use resources that are spare right now.")),
+    ("easy-aggregate", "EASY (relaxed)", Some("Like EASY (aggregate), but long jobs may also use resources that are spare right now.")),
     ("conservative", "Conservative", Some("Every job gets a reservation. A job may start early only if it delays none of them.")),
     ("conservative-replan", "Conservative, replanned", Some("Every job gets a reservation, and all reservations are recomputed after each event.")),
-    ("conservative-machine", "Conservative by nodes", Some("Like Conservative, but each reservation is for specific nodes.")),
+    ("conservative-machine", "Conservative (per node)", Some("Like Conservative, but each reservation is for specific nodes.")),
     ("slurm", "Slurm backfill", Some("Jobs start in strict order after each event, and a backfill cycle runs periodically.")),
     ("seed-lab-v01-off", "Priorities 0.1, strict", Some("The simpler priority formula of slurm-scheduler-lab 0.1, without backfill.")),
     ("seed-lab-v01", "Priorities 0.1, EASY", Some("The simpler priority formula of slurm-scheduler-lab 0.1, with backfill.")),
@@ -293,9 +293,9 @@ mod tests {
         let view = PolicyView::of(&world);
         assert_eq!(
             (&*view.name, &*view.state()),
-            ("easy-machine", "Backfill (EASY), switching to EASY by totals")
+            ("easy-machine", "Backfill (EASY), switching to EASY (aggregate)")
         );
-        assert_eq!(view.short(), "Switching to EASY by totals");
+        assert_eq!(view.short(), "Switching to EASY (aggregate)");
         assert!(
             view.words().starts_with("You requested easy. The change takes effect once a majority"),
             "{}",
@@ -303,7 +303,7 @@ mod tests {
         );
         pass(&mut world, 1);
         let view = PolicyView::of(&world);
-        assert_eq!((&*view.state(), view.asked), ("EASY by totals", None));
+        assert_eq!((&*view.state(), view.asked), ("EASY (aggregate)", None));
         world.apply(Command::SetBackfill(false)).unwrap();
         pass(&mut world, 1);
         assert_eq!(PolicyView::of(&world).state(), "Strict FIFO", "backfill off is a policy with a name");

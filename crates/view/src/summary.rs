@@ -72,7 +72,7 @@ impl RunSummary {
         let before = previous.map(|run| {
             // With what was done to it, or an outage would pass for the effect of backfill.
             format!(
-                "In the previous run, they were {} and {}. {}",
+                "In the previous run, mean wait was {} and utilization was {}. {}",
                 run.mean_wait, run.utilisation, run.interventions
             )
         });
@@ -95,7 +95,7 @@ fn caveats(world: &World) -> String {
     }
     if ledger.cut_off.jobs > 0 {
         let (jobs, share) = (counted(ledger.cut_off.jobs, "job"), 100.0 * ledger.cut_off.share());
-        sentences.push(format!("{jobs} timed out, which cut off {share:.1}% of the {unit}-hours."));
+        sentences.push(format!("{jobs} timed out, so {share:.1}% of the {unit}-hours never ran."));
     }
     let lost = ledger.interrupted.as_hours_f64().round() as u64;
     if lost > 0 {

@@ -20,7 +20,7 @@ use crate::yaml;
 /// Why a text is no fleet.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error(
-    "{file}, line {line}, column {column}: {problem}; expected a fleet with name, topology and nodeClasses (name, count, gpus, cpus, memoryGi, nvlink, nodesPerRack)"
+    "{file}, line {line}, column {column}: {problem}; expected a cluster description with name, topology and nodeClasses (name, count, gpus, cpus, memoryGi, nvlink, nodesPerRack)"
 )]
 pub struct FleetYamlError {
     /// The file's name.
@@ -132,7 +132,7 @@ mod tests {
         let number = said(&LAB.replace("count: 8", "count: many"));
         assert!(number.starts_with("f.yaml, line 7, column "), "{number}");
         for text in ["", "name: x", "[", "name: x\nnodeClasses: 3", "a: &a [*a]", "\u{0}"] {
-            assert!(said(text).contains("expected a fleet with name"), "{text}");
+            assert!(said(text).contains("expected a cluster description with name"), "{text}");
         }
     }
 }

@@ -60,7 +60,7 @@ pub(crate) fn misplaced(head: &str) -> Option<Foreign> {
         FileKind::TopologyConf => ("a Slurm topology file", "pass it with --topology-conf"),
         FileKind::GresConf => ("a gres.conf file", "pass it with --gres-conf"),
         FileKind::FleetYaml | FileKind::FleetJson => {
-            ("a fleet file", "pass it with --fleet, and provide a job trace here")
+            ("a cluster description file", "pass it with --fleet, and provide a job trace here")
         }
         FileKind::Pods | FileKind::PodNodes => (
             "a pod or node list for GPU sharing",

@@ -18,7 +18,7 @@ use crate::incident::console::Console;
 use crate::incident::{self, tools};
 use crate::show;
 
-const INSTRUCTIONS: &str = "This is a simulated, read-only Slurm cluster with no real machines behind it. Start with the overview tool. \
+const INSTRUCTIONS: &str = "This is a simulated, read-only Slurm cluster with no real hardware behind it. Start with the overview tool. \
     The hosts are ctl (slurmctld), dbd (slurmdbd and its database) and the nodes n01 to n32. A command that times out is also evidence.";
 
 struct Server {

@@ -47,7 +47,7 @@ pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
     ("explain", &[
         ("Why was job 4711 still pending at 14:30?",
          "switchyard explain 4711 jobs.txt --at 2026-03-01T14:30 \\\n    --slurm-conf /etc/slurm/slurm.conf"),
-        ("Look one day into an SWF trace",
+        ("Explain a job one day after the start of an SWF trace",
          "switchyard explain 4711 jobs.swf --at 86400 --policy easy"),
         ("Use a generated workload",
          "switchyard explain 120 --generate seed-lab:300:5 --at 14000 \\\n    --policy seed-lab-easy"),
@@ -61,7 +61,7 @@ pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
          "switchyard now snapshot.txt --policy easy --policy slurm-conf+bf_window=2880"),
     ]),
     ("compare", &[
-        ("Measure what backfill gains, over ten generated workloads",
+        ("Measure the benefit of backfill on ten generated workloads",
          "switchyard compare --generate yard:300:0 --seeds 0..9 --policies fcfs,easy"),
         ("Try a longer backfill window, and write a report",
          "switchyard compare --generate seed-lab:300:0 --seeds 0..9 \\\n    --policies seed-lab,seed-lab+bf_window=2880 --html report.html"),

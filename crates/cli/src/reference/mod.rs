@@ -88,7 +88,7 @@ fn keys_and_terminal_commands() {
     let options = terminal::options_of_commands()
         .map(|(name, all)| [format!("`{name}`"), format!("`{}`", all.join("`, `"))]);
     let parts = [
-        ("commands", table(["command", "shows or does"], tools)),
+        ("commands", table(["command", "description"], tools)),
         ("options", table(["command", "options"], options)),
     ];
     assert_current("terminal.md", &parts);
@@ -111,7 +111,7 @@ fn parts_of_policies() {
     let row = |(name, rule): (&str, &str)| [format!("`{name}`"), rule.into()];
     let tables = [
         table(["`--order`", "which job is next"], order_rows().map(row)),
-        table(["`--discipline`", "which jobs may pass"], discipline_rows().map(row)),
+        table(["`--discipline`", "backfill rule"], discipline_rows().map(row)),
         table(["`--placement`", "which nodes a job gets"], placement_rows().map(row)),
     ];
     assert_current("policies.md", &[("parts", tables.join("\n"))]);

@@ -46,7 +46,7 @@ fn facts(workload: &Workload, profile: &Profile) -> Rows {
     if let Some(from) = workload.unix_start {
         let first = from.saturating_add(workload.origin.as_micros() / 1_000_000);
         let date = date::shown(first).map(|date| format!("{date} UTC"));
-        rows.push(("first submission", date.unwrap_or_else(|| format!("{first} s after 1970"))));
+        rows.push(("first submission", date.unwrap_or_else(|| format!("{first} s since the Unix epoch"))));
     } else {
         rows.push((
             "first submission",

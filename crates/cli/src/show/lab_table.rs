@@ -12,7 +12,7 @@ const GAP: usize = 1;
 
 pub(crate) fn page(results: &Results) -> String {
     let names: Vec<String> = results.runs.iter().map(|(name, _)| visible(name)).collect();
-    let repeats = counted(results.repeats(), "repeat");
+    let repeats = counted(results.repeats(), "run");
     let mut parts = vec![wrapped(&visible(&format!(
         "{} on {}; mean ± standard deviation of {repeats}.",
         results.workload, results.fleet

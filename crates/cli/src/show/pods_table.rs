@@ -41,7 +41,7 @@ fn workload(args: &PodsArgs, setting: &Setting) -> String {
 fn ties(args: &PodsArgs) -> String {
     match args.ties().name() {
         "shuffled" => format!("a random order with seed {}", args.seed),
-        "file" => "place in the file".to_owned(),
+        "file" => "file order".to_owned(),
         name => name.to_owned(),
     }
 }

@@ -79,7 +79,7 @@ impl Configuration {
             _ => {
                 let names = names().collect::<Vec<_>>().join(", ");
                 return Err(format!(
-                    "unknown configuration \"{name}\"; choose one of {names}. Kueue, Volcano and KAI are not modeled"
+                    "unknown scheduler \"{name}\"; choose one of {names}. Kueue, Volcano and KAI are not modeled"
                 ));
             }
         };

@@ -23,10 +23,10 @@ pub fn page(results: &Results, command: &str) -> String {
     let definition =
         |figure: &Figure| Tag("dt").with(&capital(figure.name)) + &Tag("dd").with(figure.definition);
     let subtitle = format!(
-        "{} on {}; {} of each configuration.",
+        "{} on {}; {} of each scheduler.",
         results.workload,
         results.fleet,
-        counted(results.repeats(), "repeat")
+        counted(results.repeats(), "run")
     );
     let body = [
         Tag("h1").with(title),
@@ -48,7 +48,7 @@ pub fn page(results: &Results, command: &str) -> String {
             }
         },
         format!("<p class=\"small\">{}</p>", escaped(RULES)),
-        format!("<h2>Configurations</h2>\n{}", each(&|_, name| Configuration::about(name), 0)),
+        format!("<h2>Schedulers</h2>\n{}", each(&|_, name| Configuration::about(name), 0)),
         format!(
             "<h2>All metrics</h2>\n{}",
             (0..FIGURES.len()).map(|figure| table(results, figure)).collect::<String>()
@@ -79,11 +79,11 @@ fn judgement(cell: &Cell, figure: &Figure) -> String {
         (_, Some(word @ "worse")) => format!("<span class=\"bad\">{word}</span>"),
         (_, Some(word)) => word.to_owned(),
         (_, None) if figure.better.is_none() => String::new(),
-        (_, None) if cell.stability == Stability::Unreplicated => "too few repeats".to_owned(),
+        (_, None) if cell.stability == Stability::Unreplicated => "too few runs".to_owned(),
         (Some(difference), None) if difference.is_apart => {
-            format!("{} in all repeats", if difference.mean < 0.0 { "lower" } else { "higher" })
+            format!("{} in every run", if difference.mean < 0.0 { "lower" } else { "higher" })
         }
-        (_, None) => "inconclusive: repeats vary".to_owned(),
+        (_, None) => "inconclusive: runs vary".to_owned(),
     }
 }
 
@@ -153,7 +153,7 @@ fn table(results: &Results, place: usize) -> String {
     if rows.is_empty() {
         return rows;
     }
-    let heads: String = ["Configuration", "Mean ± SD", "Repeats", "Difference", "95% interval", "Verdict"]
+    let heads: String = ["Scheduler", "Mean ± SD", "Runs", "Difference", "95% interval", "Verdict"]
         .map(|name| Tag("th").with(name))
         .concat();
     format!(

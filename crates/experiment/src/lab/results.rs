@@ -20,11 +20,11 @@ const HEADLINES: [&str; 6] = [
     "never_started",
 ];
 
-pub const RULES: &str = "A result is conclusive if there are at least 5 repeats, both standard deviations \
+pub const RULES: &str = "A result is conclusive if there are at least 5 runs, both standard deviations \
      are within 5% of the mean (or negligible), and the 95% bootstrap interval of the difference \
-     excludes 0. Repeats vary the scheduler's random choices, not the jobs, so another trace may rank \
-     similar configurations differently.";
-const GANGS: &str = "Without gangs=wait, the Kubernetes (K) and baseline (D) configurations count a pod as working as soon as it is \
+     excludes 0. Runs differ in the scheduler's random choices, not in the jobs, so another trace may rank \
+     similar schedulers differently.";
+const GANGS: &str = "Without gangs=wait, the Kubernetes (K) and baseline (D) schedulers count a pod as working as soon as it is \
      bound, even if the rest of its job is still pending. This favors them over Slurm (S0) for jobs whose pods \
      must all run together.";
 
@@ -131,7 +131,7 @@ impl Results {
     /// What the repeats allow to be said of a configuration beside the first, in a sentence or two.
     pub fn summary(&self, configuration: usize) -> String {
         if self.repeats() < REPEATS_MIN {
-            return format!("Inconclusive with fewer than {REPEATS_MIN} repeats.");
+            return format!("Inconclusive with fewer than {REPEATS_MIN} runs.");
         }
         let judged = HEADLINES.iter().filter_map(|key| {
             let place = Figure::place(key)?;
@@ -162,8 +162,8 @@ impl Results {
         let kinds = [
             (Some(Verdict::Better), false, "Better"),
             (Some(Verdict::Worse), false, "Worse"),
-            (None, true, "Inconclusive, but in the same direction in all repeats"),
-            (None, false, "Inconclusive, because the repeats vary too much"),
+            (None, true, "Inconclusive, but in the same direction in every run"),
+            (None, false, "Inconclusive, because the runs vary too much"),
         ];
         let mut clauses: Vec<String> = kinds.into_iter().filter_map(clause).collect();
         clauses.extend(self.starves(configuration).then(|| "It starves large jobs.".to_owned()));

@@ -207,7 +207,7 @@ fn identity(comparison: &Comparison<'_>, command: &str) -> String {
     let design = comparison.design;
     let replicates: Vec<String> = design.replicates.iter().map(ToString::to_string).collect();
     let jobs = design.trace.as_ref().map_or_else(
-        || "generated from the recipe and its seed".to_owned(),
+        || "synthetic, generated from the seed".to_owned(),
         |trace| {
             format!("{}, digest {}", crate::text::counted(trace.jobs.len(), "job"), digest::of_jobs(trace))
         },

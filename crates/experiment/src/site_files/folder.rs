@@ -71,7 +71,7 @@ fn topology_beside(folder: &mut dyn Folder, conf: &mut SlurmConf) -> Option<Stri
         None => "Slurm only reads it with TopologyPlugin=topology/tree or topology/block.",
     };
     if let Some(other) = other {
-        conf.remark(format!("the {other} in the same folder is not used: {why}"));
+        conf.remark(format!("the {other} in the same directory is not used: {why}"));
     }
     yaml
 }

@@ -42,7 +42,7 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, width: f32, out: &mut Out
         .column(exact(if roomy { 110.0 } else { 76.0 }));
     if roomy {
         table = table.column(exact(90.0)).column(Column::remainder());
-        heads.extend(["First start", "Share of the demand"]);
+        heads.extend(["Next start", "Share of demand"]);
     }
     let units = |tally: &Tally| if by_gpus { tally.gpus } else { tally.cpus };
     let all = view.groups().iter().map(|group| units(&group.tally)).sum::<u64>().max(1);

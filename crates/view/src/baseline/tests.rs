@@ -75,7 +75,7 @@ fn a_refused_job_is_no_gain() {
     let seen = view(&mut Replayer::new(full()), &shown, false);
     assert_eq!((seen.difference.with.gainers, seen.telling), (0, false));
     assert!(
-        seen.sentence.ends_with("1 job that the cluster accepted only without the fault."),
+        seen.sentence.ends_with("1 job that the cluster accepted only in the run without the fault."),
         "{}",
         seen.sentence
     );

@@ -102,7 +102,7 @@ impl BaselineView {
             [(shown, &name), (other, &label)].into_iter().filter(|(course, _)| course.own_jobs > 0)
         {
             sentence += &format!(
-                " The mean leaves out {} that the cluster accepted only {name}.",
+                " The mean excludes {} that the cluster accepted only in the run {name}.",
                 counted(course.own_jobs.into(), "job")
             );
         }

@@ -1,6 +1,9 @@
 //! Where the things that a caption points at are in the scene.
 
+use std::collections::BTreeSet;
+
 use glam::Vec3;
+use switchyard_model::{JobId, NodeId};
 
 use super::caption::Anchor;
 use crate::layout::control::{CROWN, LogLevels};
@@ -36,7 +39,10 @@ pub fn lit_bounds(scene: &SceneState, things: &[Thing], most: usize) -> Vec<Boun
     if all.len() <= most {
         return all;
     }
-    let is_lit = |node: &Node| things.iter().any(|thing| is_on(node, *thing));
+    let lit: BTreeSet<Thing> = things.iter().copied().collect();
+    let is_lit = |node: &Node| {
+        lit.contains(&Thing::Node(node.id)) || jobs_on(node).any(|job| lit.contains(&Thing::Job(job)))
+    };
     let places = rack_places(scene.racks.len());
     let racks = places.iter().zip(&scene.racks).filter(|(_, rack)| rack.nodes.iter().any(is_lit));
     let others = things.iter().filter(|thing| !matches!(thing, Thing::Node(_)));
@@ -46,31 +52,31 @@ pub fn lit_bounds(scene: &SceneState, things: &[Thing], most: usize) -> Vec<Boun
     if all.len() > most { Vec::new() } else { all }
 }
 
-fn is_on(node: &Node, thing: Thing) -> bool {
-    match thing {
-        Thing::Node(id) => node.id == id,
-        Thing::Job(job) => {
-            node.slots.iter().any(|slot| slot.run.or(slot.held).is_some_and(|run| run.job == job))
-        }
-        _ => false,
-    }
+fn jobs_on(node: &Node) -> impl Iterator<Item = JobId> {
+    node.slots.iter().filter_map(|slot| Some(slot.run.or(slot.held)?.job))
 }
 
 /// A running job is on its nodes, and a node in a far rack is drawn as part of that rack.
 fn boxes(scene: &SceneState, thing: Thing) -> Vec<Bounds> {
-    if !matches!(thing, Thing::Job(_) | Thing::Node(_)) {
-        return own_box(scene, thing).into_iter().collect();
-    }
-    let mut found = Vec::new();
-    found.extend(matches!(thing, Thing::Job(_)).then(|| bounds_of(scene, thing)).flatten());
-    for (place, rack) in rack_places(scene.racks.len()).iter().zip(&scene.racks) {
-        let mut nodes = rack.nodes.iter().filter(|node| is_on(node, thing));
-        if is_far(place, scene.racks.len()) {
-            found.extend(nodes.next().map(|_| rack_bounds(&place.pose)));
-        } else {
-            found.extend(nodes.filter_map(|node| bounds_of(scene, Thing::Node(node.id))));
+    let nodes: Vec<NodeId> = match thing {
+        Thing::Node(node) => vec![node],
+        Thing::Job(job) if bounds_of(scene, thing).is_none() => {
+            let all = scene.racks.iter().flat_map(|rack| &rack.nodes);
+            all.filter(|node| jobs_on(node).any(|other| other == job)).map(|node| node.id).collect()
         }
-    }
+        _ => return own_box(scene, thing).into_iter().collect(),
+    };
+    let places = rack_places(scene.racks.len());
+    let around = |node: NodeId| {
+        let place = places.get(scene.find_node(node)?.0)?;
+        if is_far(place, scene.racks.len()) {
+            Some(rack_bounds(&place.pose))
+        } else {
+            bounds_of(scene, Thing::Node(node))
+        }
+    };
+    let mut found: Vec<Bounds> = nodes.into_iter().filter_map(around).collect();
+    found.dedup();
     found
 }
 

@@ -116,6 +116,7 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
         secs if secs < 100.0 => (format!("{secs:.1}"), "seconds".to_owned()),
         _ => (span(gap), String::new()),
     };
+    let pause = format!("{value} {unit}").trim_end().to_owned();
     let (title, body) = if apart.is_empty() {
         let elsewhere = if crate::kubernetes::is_in_force(world) {
             "Kubernetes stores its state in etcd, which uses Raft too."
@@ -124,13 +125,16 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
         };
         (
             format!("Replica {letter} won {needed} of {voters} votes and is the new leader."),
-            format!("Running jobs weren't affected. {elsewhere}"),
+            format!("Scheduling paused for {pause}, but no work was lost. {elsewhere}"),
         )
     } else {
         let (they, _) = pronouns(&apart);
         (
             format!("The majority side elected a new leader and carries on."),
-            format!("{} can't reach a quorum of {needed}, so {they} can't commit anything.", letters(&apart)),
+            format!(
+                "Scheduling paused for {pause}. {} can't reach a quorum of {needed}, so {they} can't commit anything.",
+                letters(&apart)
+            ),
         )
     };
     let cost = Cost {

@@ -103,7 +103,7 @@ pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Op
     if victims.iter().any(|victim| victim.requeued.is_none()) {
         let title = format!("{name} {is} down, and {jobs} {} stuck.", if is_one { "is" } else { "are" });
         let body = if is_broken(world, Sabotage::RequeueWaitsForTheLease) {
-            "With the lease rule off, the scheduler requeues as soon as a node misses its heartbeats."
+            "With leases turned off, the scheduler requeues jobs as soon as a node misses its heartbeats."
                 .to_owned()
         } else {
             let lease = span(world.timing().lease());

@@ -84,7 +84,7 @@ pub(super) fn compared(world: &World, view: &BaselineView) -> Option<Caption> {
         sentences.push("Circled jobs would have started by now.".to_owned());
     }
     let cost = Cost {
-        label: if extra > 0.0 { "Extra waiting" } else { "Waiting saved" },
+        label: if extra > 0.0 { "Extra wait time" } else { "Wait time saved" },
         value: hours(extra.abs()),
         unit: "hours".to_owned(),
         detail: "Summed over all jobs".to_owned(),
@@ -94,12 +94,12 @@ pub(super) fn compared(world: &World, view: &BaselineView) -> Option<Caption> {
     Some(Caption::new(Topic::Compared, title, sentences.join(" ")).costing(Some(cost)))
 }
 
-/// What partly scheduled jobs have held idle under Kubernetes.
+/// What partially scheduled jobs have held idle under Kubernetes.
 pub(super) fn stranded(world: &World) -> Option<Cost> {
     let (stranded, unit) = (world.stranded(), unit(world.fleet()));
     let time = world.ledger().stranded.as_hours_f64();
     (time >= LEAST_HOURS && kubernetes::is_in_force(world)).then(|| Cost {
-        label: "Held by partial jobs",
+        label: "Held idle",
         value: hours(time),
         unit: format!("{unit}-hours"),
         detail: format!("{} held right now", counted(stranded.units.into(), unit)),

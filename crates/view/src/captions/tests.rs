@@ -197,7 +197,10 @@ fn backfill_is_compared_once_it_makes_a_difference() {
     let caption = told_beside(&with, Some(&baseline(&with, &without)));
     assert_eq!(caption.title, "2 jobs are pending. With backfill, it would be 1.");
     // Job 3 has been pending from 120 s to 840 s.
-    assert_eq!(caption.cost.map(|cost| (cost.label, cost.value)), Some(("Extra waiting", "0.2".to_owned())));
+    assert_eq!(
+        caption.cost.map(|cost| (cost.label, cost.value)),
+        Some(("Extra wait time", "0.2".to_owned()))
+    );
 }
 
 #[test]

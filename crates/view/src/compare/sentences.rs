@@ -175,7 +175,7 @@ pub(super) fn decision(fleet: &Fleet, reference: &Run, other: &Run) -> Decision 
     let (acts, waits) = if found.in_first { (first, second) } else { (second, first) };
     let Span { job, start, backfilled, .. } = *found.start;
     let nodes = |span: &Span| node_names(fleet, &span.placement.nodes().collect::<Vec<_>>());
-    let passing = if backfilled { " ahead of its turn" } else { "" };
+    let passing = if backfilled { " out of order" } else { "" };
     let rest = match found.otherwise {
         Some(same) if same.start == start => {
             format!(" on {}, while {waits} puts it on {}", nodes(found.start), nodes(same))

@@ -61,7 +61,7 @@ fn one_click_tells_the_waits_who_gains_and_the_first_decision() {
     assert!(results.cautions[0].starts_with("This is only 1 workload"));
     assert_eq!(
         results.decisions[0].words,
-        "At 00:02:00, Backfill (EASY) starts job 3 ahead of its turn. With Strict FIFO, it waits 13 min longer."
+        "At 00:02:00, Backfill (EASY) starts job 3 out of order. With Strict FIFO, it waits 13 min longer."
     );
     let users = &results.tables.last().unwrap().rows;
     assert_eq!([&users[1][1..], &users[2][1..]], [["2", "270.0", "270.0"], ["1", "780.0", "0.0"]]);
@@ -86,7 +86,7 @@ fn the_sentence_claims_no_more_than_there_is() {
     assert!(said(&[[0, 60, 9, 60, 1]], &[Run]).starts_with("No job could start"));
     assert_eq!(
         said(&JOBS, &[ToEnd]),
-        "With EASY by totals, 3 jobs ran in 15 min and waited 3 min on average."
+        "With EASY (aggregate), 3 jobs ran in 15 min and waited 3 min on average."
     );
 }
 

@@ -110,12 +110,12 @@ impl Import {
         let in_snapshot = self.snapshot.iter().any(|one| one.source.files().any(|part| part == file));
         let unused = |words: &str, action| (Standing::Unused, words.to_owned(), action);
         let (standing, role, action) = match kind {
-            None => (Standing::Unread, "Not read yet.".to_owned(), None),
+            None => (Standing::Unread, "Not loaded yet.".to_owned(), None),
             Some(Kind::Refused(why)) if !self.site_files.contains(file) => {
                 (Standing::Refused, for_page(why), None)
             }
             Some(Kind::Trace(trace)) if !self.is_combined => unused(&trace.headline, None),
-            _ if !self.is_combined => unused("Read.", None),
+            _ if !self.is_combined => unused("Loaded.", None),
             Some(Kind::Trace(trace)) if self.traces.last() == Some(file) => {
                 let role = if in_snapshot { "Job history for the snapshot" } else { "Job trace" };
                 (Standing::Used, format!("{role}. {}", trace.headline), None)
@@ -262,7 +262,7 @@ impl Import {
 fn why_unused<'a>(note: &'a str, file: &InputFile) -> Option<&'a str> {
     let (named, why) = note.split_once(" is not used: ")?;
     let beside =
-        named.strip_suffix(" in the same folder").is_some_and(|named| named.ends_with(file.base_name()));
+        named.strip_suffix(" in the same directory").is_some_and(|named| named.ends_with(file.base_name()));
     (*named == *file.name || beside).then_some(why)
 }
 

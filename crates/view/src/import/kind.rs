@@ -74,7 +74,7 @@ pub(super) fn other_than_trace(file: &InputFile) -> Result<Option<Kind>, String>
         (Ok(FileKind::FleetJson), _) => fleet_of(file).map(|_| Kind::Fleet)?,
         (Ok(FileKind::FleetYaml), _) => {
             return Err(format!(
-                "{name} is a YAML fleet file, which only the command line can read; convert it to JSON to use it here"
+                "{name} is a YAML cluster description, which only the command line can read; convert it to JSON to use it here"
             ));
         }
         (Ok(FileKind::Pods | FileKind::PodNodes), _) => {

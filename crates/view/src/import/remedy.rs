@@ -14,7 +14,7 @@ const REMEDIES: [(&str, &str); 9] = [
     ("with --delimiter", "export the file with sacct --parsable2"),
     ("pass it with --site", "make partitions, qos, associations, licences or reservations its first key"),
     ("--site", "add a JSON site file that defines them"),
-    ("--fleet", "add a JSON fleet file that describes the nodes"),
+    ("--fleet", "add a JSON file that describes the nodes"),
     ("--slurm-conf", "add the slurm.conf"),
 ];
 

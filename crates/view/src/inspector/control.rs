@@ -67,7 +67,7 @@ pub(super) fn replica(world: &World, id: ReplicaId) -> Option<InspectorView> {
     if is_isolated {
         view.chip("isolated", Tone::Bad, Some(Mark::Cut));
     } else if cut {
-        view.chip("partly reachable", Tone::Warn, Some(Mark::Cut));
+        view.chip("partially reachable", Tone::Warn, Some(Mark::Cut));
     }
     view.acts_of_hosts(world, cut);
     Some(view)

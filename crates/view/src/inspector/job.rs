@@ -269,7 +269,8 @@ fn running(world: &World, record: &JobRecord, view: &mut InspectorView) {
     }
     if let Some(passed) = world.passed(record.spec.id, record.attempt) {
         let due = moment(passed.due, now);
-        let why = if end <= passed.due { "will end before then" } else { "uses nothing that job needs" };
+        let why =
+            if end <= passed.due { "will end before then" } else { "uses none of the reserved resources" };
         view.evidence = format!(
             "It was backfilled ahead of job {}, whose reservation was for {due}, because it {why}.",
             passed.job
@@ -298,7 +299,7 @@ fn finished(world: &World, record: &JobRecord, outcome: Outcome, view: &mut Insp
         }
         Outcome::Failed => ("failed", "failed", format!("It exited with an error after {ran}.")),
         Outcome::NodeFail => {
-            ("node failure", "failed", format!("It lost one of its nodes and was ended after {ran}."))
+            ("node failure", "failed", format!("It lost one of its nodes and was terminated after {ran}."))
         }
         Outcome::Preempted => (
             "preempted",
@@ -315,7 +316,7 @@ fn finished(world: &World, record: &JobRecord, outcome: Outcome, view: &mut Insp
     view.detail = detail;
     view.fact("Ended", moment(record.ended_at, world.now()));
     if record.attempt > 0 {
-        view.fact("Run time", ran);
+        view.fact("Runtime", ran);
         view.fact("Wait time", span(record.started_at.since(record.spec.submit)));
     }
 }

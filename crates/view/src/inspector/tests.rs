@@ -24,7 +24,7 @@ fn a_backfilled_job_says_whom_it_passed_and_why_it_may() {
     };
     let passed = "It was backfilled ahead of job 2, whose reservation was for 00:10:03, because it ";
     assert_eq!(evidence(300), format!("{passed}will end before then."));
-    assert_eq!(evidence(900), format!("{passed}uses nothing that job needs."));
+    assert_eq!(evidence(900), format!("{passed}uses none of the reserved resources."));
 }
 
 #[test]

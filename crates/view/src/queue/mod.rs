@@ -131,9 +131,9 @@ impl QueueView {
         self.listing.priorities.is_some()
     }
 
-    /// The heading of the column of start times: "Start by" only if they are all upper bounds.
+    /// The heading of the column of start times: "Starts by" only if they are all upper bounds.
     pub const fn start_heading(&self) -> &'static str {
-        if self.waiters.starts_are_bounds() { "Start by" } else { "Expected start" }
+        if self.waiters.starts_are_bounds() { "Starts by" } else { "Expected start" }
     }
 
     /// Whether nobody waits.

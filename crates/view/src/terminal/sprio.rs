@@ -23,7 +23,7 @@ pub(super) fn multifactor(context: &Context<'_>) -> Result<Multifactor, Complain
         Some(rules) => Ok(rules.clone()),
         None => refuse!(
             "You are not running a supported priority plugin\n(priority/basic).\nOnly 'priority/multifactor' is supported.\n\
-             The policy {} orders jobs without priorities; seed-lab has them.",
+             The {} policy doesn't use priorities. To see priority factors, switch to the seed-lab policy.",
             policy.name
         ),
     }

@@ -97,7 +97,7 @@ impl PodTrace {
             }));
         }
         let note = format!(
-            "Partitions, features, dependencies and similar constraints are ignored in all configurations \
+            "Partitions, features, dependencies and similar constraints are ignored by all schedulers \
              (jobs affected: {with_terms})."
         );
         Ok(PodTrace {
