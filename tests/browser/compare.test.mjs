@@ -1,4 +1,4 @@
-// The Compare tab: its figures are those of the command line that it shows, and it opens the scene where it says.
+// The Compare view: its metrics are those of the command line that it shows, and it opens the scene where it says.
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -53,13 +53,13 @@ async function save(visited, item) {
   return readFile(await download.path(), 'utf8');
 }
 
-test('a comparison can be cancelled, equals its command line, and leads to its first decision', async (t) => {
+test('a comparison can be canceled, equals its command line, and leads to its first decision', async (t) => {
   const visited = await visitReady(t);
   const { page } = visited;
   await visited.act('pause');
   await visited.key('8');
 
-  // A worker that hears only its first requests can't finish before it is cancelled.
+  // A worker that hears only its first requests can't finish before it is canceled.
   const restore = await page.evaluateHandle(() => {
     const { workers } = Object(window.switchyardShell);
     let sent = 0;
@@ -71,7 +71,7 @@ test('a comparison can be cancelled, equals its command line, and leads to its f
   await visited.untilText(/Run 3 of 30: Conservative/);
   assert.equal(page.workers().length, 1);
   await visited.press('Cancel');
-  await visited.untilText(/Cancelled after 2 of 30 runs/);
+  await visited.untilText(/Canceled after 2 of 30 runs/);
   await visited.until('the end of the worker', () => page.workers().length === 0);
   await restore.evaluate((undo) => undo());
 
@@ -81,7 +81,7 @@ test('a comparison can be cancelled, equals its command line, and leads to its f
   await visited.press('5');
   await visited.press('Run comparison');
   const { words, command, tables } = await results(visited);
-  assert.match(words, /^Jobs wait .* with Backfill \(EASY\), .* shorter in 5 of 5 seeds\.$/);
+  assert.match(words, /^The mean wait is .* with Backfill \(EASY\) and .* shorter in 5 of 5 seeds\.$/);
   await visited.press('Copy command');
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), command);
   const { printed, written } = await run(command, '--html', 'report.html');
@@ -89,11 +89,11 @@ test('a comparison can be cancelled, equals its command line, and leads to its f
     const block = [figure, 'fcfs', ...strict, 'easy-machine', ...easy].join(' ');
     assert.ok(printed.includes(block), `${block} in ${printed}`);
   }
-  await visited.untilText(new RegExp(`EASY.: mean ${tables[0][2][1]}, sd`));
+  await visited.untilText(new RegExp(`EASY.: mean ${tables[0][2][1]}, SD`));
   assert.ok((await save(visited, /^Report/)) === written.replace(/ --html [^<]*/, ''), 'the same report');
 
   const [, minutes, seconds, job] = (await visited.untilText(/At 00:(\d+):(\d+), Backfill \(EASY\) starts job (\d+)/)).map(Number);
-  for (const [policy, title] of [['fcfs', 'Strict order'], ['easy-machine', 'Backfill (EASY)']]) {
+  for (const [policy, title] of [['fcfs', 'Strict FIFO'], ['easy-machine', 'Backfill (EASY)']]) {
     await visited.press(`Show job ${job} with ${title}`);
     const state = await visited.until('the decision', (state) => state.policy === policy && !state.playing);
     assert.equal(Math.floor(state.now_micros / 1e6), minutes * 60 + seconds);
@@ -107,11 +107,11 @@ const skip = existsSync(TRACES + KTH) ? false : `${KTH} is not beside the checko
 test('a year of jobs runs to the end, and opens at any moment', { skip }, async (t) => {
   const visited = await visitReady(t);
   await visited.drop(TRACES + KTH);
-  await visited.press('To the end: The machine of the trace');
+  await visited.press('Run all jobs: The cluster that the trace came from');
   const { words, command } = await results(visited);
   assert.match(words, /^With Backfill \(EASY\), 28,4\d\d jobs ran/);
   const { written } = await run(command, '--starts', 'starts.csv');
-  assert.ok((await save(visited, /^Starts/)) === written, 'the same schedule');
+  assert.ok((await save(visited, /^Start times/)) === written, 'the same schedule');
 
   const spans = written.trim().split('\n').slice(1).map((row) => row.split(',').slice(1, 4).map(Number));
   /** @param {number} afterMicros */
@@ -123,10 +123,10 @@ test('a year of jobs runs to the end, and opens at any moment', { skip }, async 
     assert.deepEqual(state.violations, []);
     return state.now_micros;
   };
-  await visited.press(/^Moment in/);
+  await visited.press(/^Time in chart/);
   const clicked = await opened(100 * 86_400e6);
   // The progress dialog takes the keys, and gives the focus back when it has closed.
-  const slider = visited.page.getByRole('slider', { name: /^Moment in/ });
+  const slider = visited.page.getByRole('slider', { name: /^Time in chart/ });
   const step = await slider.inputValue();
   for (let tries = 0; (await slider.inputValue()) === step; tries++) {
     assert.ok(tries < 50, 'the arrow key moves the slider');

@@ -99,14 +99,14 @@ test('the wheel scrolls over three figures, keys stay with the host, and Esc giv
   assertNoErrors(host);
 });
 
-test('"Start again" returns to what the author gave, also after unloading', async (t) => {
+test('Restart returns to what the author gave, also after unloading', async (t) => {
   const host = await visitHost(t, `${SCRIPT}<switch-yard state="i=20:set_backfill:false&t=30&paused=1" width="700" height="100%"></switch-yard>`);
   const yard = await yardAt(host.page);
   const first = await yard.evaluate((yard) => yard.load());
   assert.equal((await host.page.locator('iframe').boundingBox())?.height, 525, 'a percentage of no height');
   await yard.evaluate((yard) => yard.command({ name: 'killNode', node: 1 }).then(() => yard.unload()).then(() => yard.load()));
   const app = await host.embedded();
-  await app.press('Start again');
+  await app.press('Restart');
   await app.until('the node is back', (state) => state.nodes[1].up && !state.playing);
   assert.equal((await yard.evaluate((yard) => yard.getState())).link, first.link);
   await yard.evaluate((yard) => yard.setState('lab=backfill&step=guess'));

@@ -57,11 +57,11 @@ test('tables, pictures and the command are of the run that is shown', async (t) 
   await visited.seek(1800);
   await visited.press('Menu');
   await visited.press(/^Export/);
-  await visited.untilText(/With and without your last act/, 'Export');
+  await visited.untilText(/This run and its baseline/, 'Export');
   await visited.until('the baseline has caught up', (state) => state.baseline?.at_micros === state.now_micros);
   const run = await runCommand();
 
-  const starts = rows(await download('Starts as CSV'));
+  const starts = rows(await download('Schedule as CSV'));
   assert.deepEqual([starts.length, starts.filter((row) => row.end === '').length], [run.running + run.finished, run.running]);
   const [metrics] = rows(await download('Metrics as CSV'));
   assert.ok(Math.abs(Number(metrics.mean_wait_s) - run.mean_wait_s) < 1e-5);
@@ -103,6 +103,7 @@ test('limits that are changed by hand in a dropped trace are repeated with its j
   }
   await visited.press('Time limits: Exact');
   await visited.act({ select: { job: 1 } });
+  await visited.press('Inspect');
   await visited.fill('Time limit in minutes', '1\n');
   await visited.untilText(/timed out/);
 

@@ -56,7 +56,7 @@ test('a folder, dropped or picked, runs start by start as the command runs it', 
   assert.deepEqual((await visited.until('the list again', (state) => state.import)).files, files);
   await visited.press('Use etc/a.csv');
   await visited.untilText(/notes.txt, line 1/);
-  await visited.press('Run as the slurm.conf says');
+  await visited.press('Run with slurm.conf');
   await visited.act({ set_speed: 600 });
   await visited.until('the end', (state) => state.scenario === 'etc/a.csv' && state.done);
   const [trace, conf, starts] = ['a.csv', 'slurm.conf', 'starts.csv'].map((name) => join(folder, name));
@@ -65,7 +65,7 @@ test('a folder, dropped or picked, runs start by start as the command runs it', 
   assertNoErrors(visited);
 });
 
-test('a large file is read by a worker: it can be cancelled, acts wait for it, and baseline, export and link have it', async (t) => {
+test('a large file is read by a worker: it can be canceled, acts wait for it, and baseline, export and link have it', async (t) => {
   const [visited, text] = [await visitReady(t), dump(66_000)];
   const { page } = visited;
   assert.ok(text.length > 8e6, 'so that its bytes stay out of the app');
@@ -77,7 +77,7 @@ test('a large file is read by a worker: it can be cancelled, acts wait for it, a
   });
   await visited.dropBytes('slow.gz', gzipSync(dump(1)));
   await visited.press('Cancel');
-  await visited.untilText(/reading was cancelled/);
+  await visited.untilText(/reading was canceled/);
 
   await page.evaluate(([text, conf]) => {
     const app = window.wasmBindings;
@@ -93,7 +93,7 @@ test('a large file is read by a worker: it can be cancelled, acts wait for it, a
   assert.equal(JSON.parse(await exported(visited, 'jobs')).jobs.length, 66_000);
   const link = await linkOf(visited);
   await visited.act({ new_run: { seed: 1 } });
-  await visited.until('the yard', (state) => state.seed === 1);
+  await visited.until('the default cluster', (state) => state.seed === 1);
   await page.evaluate((link) => window.wasmBindings.switchyard_open_link(link), link);
   await visited.until('the link', (state) => state.seed !== 1);
   assert.equal((await opened(visited)).digest, state.digest);
@@ -103,8 +103,8 @@ test('a large file is read by a worker: it can be cancelled, acts wait for it, a
 test('a snapshot comes back from the worker and opens paused at its moment', async (t) => {
   const visited = await visitReady(t);
   await visited.dropBytes('now.txt.gz', gzipSync(await readFile(new URL('../../traces/snapshots/example.txt', import.meta.url))));
-  const [, running] = await visited.untilText(/(\d+) jobs running, \d+ waiting/);
-  await visited.press('Show the cluster as it stands now');
+  const [, running] = await visited.untilText(/(\d+) jobs running, \d+ pending/);
+  await visited.press('Open the snapshot');
   const state = await visited.until('the cluster', (state) => state.scenario === 'now.txt.gz');
   assert.deepEqual([state.playing, state.running], [false, Number(running)]);
   await visited.act({ kill: { node: 0 } });

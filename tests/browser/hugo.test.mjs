@@ -41,7 +41,7 @@ test('the steps of the manual give a live figure', WITH_HUGO, async (t) => {
   const { page, errors } = await preparedTab(t, {});
   await page.goto(address);
   await page.click('switch-yard button');
-  await (await new Host(page, errors, new URL(address).origin).embedded()).untilText(/10 machines stand idle/);
+  await (await new Host(page, errors, new URL(address).origin).embedded()).untilText(/10 nodes are idle/);
   assert.equal(await page.textContent('figcaption'), 'Small jobs fill the gaps.');
   assert.deepEqual(errors, []);
 });

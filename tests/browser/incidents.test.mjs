@@ -1,4 +1,4 @@
-// "What broke?": an incident from the list to its lesson, its link, and the same case on the command line. Then the Automation tab.
+// "What broke?": an incident from the list to its lesson, its link, and the same case on the command line. Then the Automation view.
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -7,6 +7,7 @@ import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { useBrowser } from './harness/browser.mjs';
 import { CHECKOUT, CLI } from './harness/first-yard.mjs';
+import { CAPTION } from './harness/labs.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { Visit } from './harness/visit.mjs' */
@@ -57,24 +58,25 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   const visited = await visitReady(t);
   const { number, reported_s } = await incident('show', 'S12');
   await open(visited, number);
-  await visited.press('Database: ps');
+  await visited.press('Database: Processes');
   await visited.untilText(/Dsl +mariadbd/);
-  await visited.untilText(/D waits for a disk/);
+  await visited.untilText(/D is waiting for a disk/);
   await visited.act({ seek: { secs: 300 } });
-  await visited.untilText(/before the report/, 'Lab');
+  await visited.untilText(/hasn't been reported yet/, 'Lab');
   await visited.act({ enter: 'sbatch --wrap hostname' });
   await visited.untilText(/Submitted batch job/);
-  await visited.press('Go to the report');
+  await visited.press('Jump to the report');
   await visited.until('the report', ({ now_micros }) => now_micros === reported_s * 1e6);
-  await visited.press('Database: disk');
+  await visited.press('Database: Disks');
   await visited.act('kill_leader');
-  await visited.until('the refusal', ({ notice }) => notice.includes('you may only look'));
-  for (const control of ['Name the cause', 'Records: database', 'How sure: 50 %', 'Give this answer']) await visited.press(control, 'Lab');
-  await visited.untilText(/Close: it was the shared storage.+0\.45.+0\.21.+0\.25/s, 'Lab');
+  await visited.until('the refusal', ({ notice }) => notice.includes("You can't change the cluster"));
+  for (const control of ['Name the cause', 'Accounting: Database', 'Confidence: 50%', 'Submit answer']) await visited.press(control);
+  await visited.untilText(/you were close: it was the shared storage/, CAPTION);
+  await visited.untilText(/You said: Database.+0\.45.+0\.21.+0\.25/s, 'Lab');
   await visited.press('Show what happened');
   for (const step of ['hop-0', 'hop-1', 'hop-2', 'distractors']) {
     await reach(visited, step);
-    await visited.press('Next', 'Lab');
+    await visited.press('Next', 'Actions');
   }
   await visited.untilText(/\| Commit /);
   assert.doesNotMatch(await visited.text(), /storage:\/mysql/, 'the df that hung is not answered by the replay');
@@ -82,23 +84,23 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   await visited.press('Another incident');
   const next = await reach(visited, 'look');
   assert.notEqual((await incident('show', next.incident?.number ?? '', '--reveal')).answer.id, 'S12');
-  await visited.press('Leave the lab');
-  await visited.until('the first yard', (state) => state.incident === null && state.speed === 60 && state.scenario === 'The yard');
+  await visited.press('Exit lab');
+  await visited.until('the default cluster', (state) => state.incident === null && state.speed === 60 && state.scenario === 'Default cluster');
   assertNoErrors(visited);
 });
 
 test("the list begins one; the manual's file plays when it is dropped, and its mistakes are told", async (t) => {
   const visited = await visitReady(t);
-  await visited.press('Labs');
+  await visited.press('Learn');
   await visited.press(/^What broke/);
   await reach(visited, 'look');
   const example = (await readFile(new URL('../../docs/incidents.md', import.meta.url), 'utf8')).split('```json\n')[1].split('```')[0];
   await visited.dropBytes('mine.json', example.replace('"credit": 1', '"credit": 0.5'));
-  await visited.untilText(/mine.json can't be played: scoring: give exactly one/);
+  await visited.untilText(/mine.json can't be opened: scoring: exactly one component/);
   await visited.dropBytes('mine.json', example);
-  await visited.untilText(/can't talk to the database/, 'Lab');
+  await visited.untilText(/can't talk to the database/, CAPTION);
   await visited.page.evaluate(() => window.wasmBindings.switchyard_open_link('v=1&incident=7-000000'));
-  await visited.page.getByText(/there is no incident 7-000000/).first().waitFor({ state: 'attached' });
+  await visited.page.getByText(/incident 7-000000 not found/).first().waitFor({ state: 'attached' });
   assertNoErrors(visited);
 });
 
@@ -110,10 +112,10 @@ test('without its rule the reaper hurts healthy jobs, and the baseline shows non
   await visited.press('Missing telemetry');
   await visited.act('play');
   await visited.seek(900);
-  await visited.press('Never act on absent evidence');
+  await visited.press('Never act on missing data');
   await visited.seek(7200);
   const { baseline } = await visited.until('both courses', (state) => (state.baseline?.at_micros ?? 0) >= 7200e6);
   assert.ok(baseline && baseline.with.healthy_jobs_hurt > 0 && baseline.without.healthy_jobs_hurt === 0, JSON.stringify(baseline));
-  await visited.untilText(/The reaper takes job \d+ for idle/);
+  await visited.untilText(/The reaper flags job \d+ as idle/);
   assertNoErrors(visited);
 });

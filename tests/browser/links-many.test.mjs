@@ -118,7 +118,7 @@ test('10,000 malformed or hostile hashes leave the page alive, unchanged and qui
   const unanswered = await page.locator('#notice').evaluate((notice, hashes) => hashes.filter((hash) => {
     notice.textContent = '';
     dispatchEvent(new HashChangeEvent('hashchange', { oldURL: location.href, newURL: new URL(`#${hash}`, location.href).href }));
-    return !/^(This|A) link [^\n]{10,700}\.$/.test(notice.textContent) || notice.children.length > 0;
+    return !/^(This link|Links don't support) [^\n]{10,700}\.$/.test(notice.textContent) || notice.children.length > 0;
   }), hashes);
   assert.deepEqual(unanswered, []);
   for (const hash of [...late, ...hashes.slice(0, 20)]) {

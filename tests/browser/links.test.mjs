@@ -40,7 +40,7 @@ test('the address is clean until the visitor acts, follows without history, and 
   await visited.until('the new link', (state) => state.seed === 5 && state.now_micros === 20e6);
   await page.goBack();
   await visited.until('the old link', (state) => state.digest === before.digest);
-  for (const [hash, said] of [['v=2', 'newer Switchyard'], ['policy=best', 'no policy']]) {
+  for (const [hash, said] of [['v=2', 'newer version of Switchyard'], ['policy=best', 'unknown policy']]) {
     await page.evaluate((hash) => { location.hash = hash; }, hash);
     await page.locator('#notice').getByText(said).waitFor({ state: 'attached' });
     assert.equal(await page.evaluate(() => location.hash), `#${link}`);
@@ -52,7 +52,7 @@ test('a lab comes back at its step and goes on; a comparison with its results', 
   const visited = await visitReady(t, { hash: 'v=1&lab=backfill&seed=5' });
   assert.deepEqual((await opened(visited)).lab, { name: 'backfill', step: 'look', ready: true });
   await visited.act({ lab: 'next' });
-  await visited.press('Earlier.');
+  await visited.press('Earlier');
   await visited.until('the third step', (state) => state.lab?.step === 'act' && state.lab.ready);
   const link = await linkOf(visited);
   assert.equal(link, 'v=1&lab=backfill&seed=5&step=act&path=n,a2&tab=gantt&lanes=job');
@@ -64,10 +64,10 @@ test('a lab comes back at its step and goes on; a comparison with its results', 
   assert.equal(await linkOf(visited), compared);
 
   await openLink(visited, link);
-  await visited.press('Switch backfill on');
+  await visited.press('Turn on backfill');
   await visited.until('the next step plays', (state) => state.lab?.step !== 'act' && state.backfill);
   await openLink(visited, `${link}&step=see&path=n,a2,b0,n,n`);
-  await visited.untilText(/job 2 would have to end sooner/);
+  await visited.untilText(/job 2 doesn't finish any sooner/, 'Lab');
   assertNoErrors(visited);
 });
 
@@ -89,7 +89,7 @@ test('a far moment shows progress in place of the first screen, and can be stopp
   assertNoErrors(visited);
 });
 
-test('"Same start again" keeps all of a link, and a comparison on the yard comes back', async (t) => {
+test('Restart keeps all of a link, and a comparison on the default cluster comes back', async (t) => {
   const visited = await visitReady(t);
   for (const link of ['v=1&policy=fcfs&lease=100&t=30&paused=1', 'v=1&from=7200&from_limits=exact&t=7200&paused=1']) {
     const { digest } = await openLink(visited, link);
@@ -121,11 +121,11 @@ test('an election in a link plays in slow motion, from before it or from within'
 
 test('a mistyped lab is named, whatever the server answers', async (t) => {
   const visited = await visitReady(t, { hash: 'lab=bakfill' });
-  await visited.page.locator('#notice').getByText('no lab "bakfill"').waitFor({ state: 'attached' });
+  await visited.page.locator('#notice').getByText('no lab named "bakfill"').waitFor({ state: 'attached' });
   for (const status of [200, 403]) {
     await visited.page.route(`**/labs/x${status}.json`, (route) => route.fulfill({ status, body: '<!doctype html>' }));
     await openLink(visited, `lab=x${status}`);
-    assert.match((await visited.page.textContent('#notice')) ?? '', new RegExp(`no lab "x${status}"`));
+    assert.match((await visited.page.textContent('#notice')) ?? '', new RegExp(`the lab "x${status}" failed to load. Check that it is listed`));
   }
   await openLink(visited, 't=1');
   assert.ok(await visited.page.isHidden('#notice'));
@@ -158,6 +158,7 @@ test('Share copies link, embed and report; of a trace they tell nothing, and its
   await visited.until('the run', (state) => state.scenario === 'secret.txt' && state.accepted > 0);
   await visited.act('pause');
   const before = await visited.until('the pause', (state) => state.digest);
+  await visited.press('Menu');
   await visited.press('Share');
   await page.locator('#share').getByText(/stay private/).waitFor();
   const copied = [];
@@ -176,7 +177,7 @@ test('Share copies link, embed and report; of a trace they tell nothing, and its
   await page.locator('#share').waitFor({ state: 'detached' });
 
   const receiver = await visitReady(t, { hash: link });
-  for (const [asked, name, bytes] of /** @type {const} */ ([['Drop the same trace', 'a.txt', 'hello'], ['no trace', 'a.swf', await keptFile('jobs.swf')], ['another one', 'b.txt', trace], ['slurm.conf', 'c.conf', conf]])) {
+  for (const [asked, name, bytes] of /** @type {const} */ ([['Drop the same trace', 'a.txt', 'hello'], ['not a trace', 'a.swf', await keptFile('jobs.swf')], ['a different trace', 'b.txt', trace], ['slurm.conf', 'c.conf', conf]])) {
     await receiver.page.locator('#opening').getByText(asked).waitFor();
     await receiver.dropBytes(name, bytes);
   }
@@ -195,11 +196,11 @@ test('a phone shares by its own sheet; a denied clipboard leaves the text select
   };
   const visited = await visitReady(t, { hash: 'v=2&seed=5', settings: PHONE, prepare: (page) => page.addInitScript(phone) });
   const { page } = visited;
-  assert.match((await page.textContent('#notice')) ?? '', /newer Switchyard/);
+  assert.match((await page.textContent('#notice')) ?? '', /newer version of Switchyard/);
   assert.equal((await visited.state()).seed, 56);
   const link = 'v=1&t=30&paused=1&tab=raft&sel=node:1&cam=-23,29.5,2.5,0,1,0';
   await openLink(visited, link);
-  await visited.tap(...(await visited.locate('Share')));
+  for (const name of ['Menu', 'Share']) await visited.tap(...(await visited.locate(name)));
   await page.getByRole('button', { name: 'Send…' }).tap();
   await page.getByRole('button', { name: 'Copy link' }).tap();
   await page.getByText('Copy the selected text manually').waitFor();

@@ -72,7 +72,7 @@ test('a conversation with a host', async (t) => {
     await afresh();
     assert.deepEqual(await talk.ask('setState', { link: `#${kept.link}` }), kept);
     await talk.ask('setOptions', { theme: 'light', controls: 'full' });
-    await app.locate('Labs');
+    await app.locate('Learn');
     await app.frame.waitForFunction(() => getComputedStyle(document.documentElement).colorScheme === 'light');
   });
 
@@ -105,10 +105,13 @@ test('a conversation with a host', async (t) => {
       ['killLeader', {}, ({ leader }) => leader === null],
     ];
     assert.deepEqual([...cases.map(([name]) => name), 'resetCamera', 'setCaptions'].sort(), Object.keys(COMMANDS).sort());
+    // Only a figure without controls gives up the caption's band.
+    await talk.ask('setOptions', { controls: 'none' });
     for (const on of [true, true, false]) {
       await talk.ask('command', { name: 'setCaptions', on });
       await app.until(`captions: ${on}`, ({ captions }) => (captions.bubbles.length > 0) === on);
     }
+    await talk.ask('setOptions', { controls: 'full' });
     for (const [name, rest, effect] of cases) {
       const answer = await talk.ask('command', { name, ...rest });
       assert.equal(answer.message, undefined, name);
@@ -123,7 +126,7 @@ test('a conversation with a host', async (t) => {
   await t.test('a refusal comes with the id, and changes nothing', async () => {
     await afresh();
     const before = await talk.ask('getState');
-    assert.deepEqual(await talk.ask('command', { name: 'heal' }), { code: 'refused', message: 'No link is cut; there is nothing to heal.' });
+    assert.deepEqual(await talk.ask('command', { name: 'heal' }), { code: 'refused', message: 'The network is not partitioned, so there is nothing to heal.' });
     for (const command of [{ name: 'killNode', node: 32 }, { name: 'killReplica', replica: 'Z' }, { name: 'selectJob', job: 99 }, { name: 'partition', replicas: [], nodes: [1e6] }]) {
       assertHas(await talk.ask('command', command), { code: 'refused' });
     }

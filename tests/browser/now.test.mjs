@@ -1,4 +1,4 @@
-// The Now tab gives the times of `switchyard now`, and follows the scene.
+// The Forecast view gives the times of `switchyard now`, and follows the scene.
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
@@ -11,7 +11,7 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
-const PANEL = 'Now panel';
+const PANEL = 'Forecast panel';
 
 /** @param {string[]} words */
 async function now(...words) {
@@ -22,7 +22,7 @@ async function now(...words) {
 /** @param {string} text */
 const exactly = (text) => new RegExp(text.replace(/[.()[\]]/g, '\\$&'));
 
-test('page and command give the same times for the example, with a drain from the tab or the terminal', async (t) => {
+test('page and command give the same times for the example, with a drain from the view or the terminal', async (t) => {
   const printed = now('traces/snapshots/example.txt', '--job=4661', '--drain=gpu[01-04]', '--no-remedies', '--json');
   const visited = await visitReady(t);
   await visited.act('pause');
@@ -38,7 +38,7 @@ test('page and command give the same times for the example, with a drain from th
 
   await visited.fill('What to drain', 'gpu[01-04]\n');
   await visited.untilText(exactly(`${drained.sentence}\n${drained.detail}`), PANEL);
-  await visited.press('Take back gpu[01-04] drained');
+  await visited.press('Undo gpu[01-04] drained');
   await visited.act({ enter: 'scontrol update nodename=gpu[01-04] state=drain reason=fans' });
   await visited.untilText(exactly(drained.sentence.replace('gpu[01-04]', 'gpu01,gpu02,gpu03,gpu04')), PANEL);
 

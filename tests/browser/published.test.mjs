@@ -106,7 +106,7 @@ test('without the .gz the module itself will do', PUBLISHED, async (t) => {
 test('the manual\'s plain HTML gives a live figure', async (t) => {
   const host = await visitHost(t, documented('Plain HTML')[0]);
   await host.page.click('switch-yard button');
-  await (await host.embedded()).untilText(/10 machines stand idle/);
+  await (await host.embedded()).untilText(/10 nodes are idle/);
   assert.deepEqual(host.errors, []);
 });
 

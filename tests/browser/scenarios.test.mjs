@@ -13,10 +13,10 @@ test('a scenario plays to its end, tells its story, and starts again', async (t)
   await visited.until('the scenario', (state) => state.jobs === 0);
   await visited.act({ set_speed: 60 });
   const { digest } = await visited.until('its end', (state) => !state.playing);
-  await visited.untilText(/all came as the file expects/);
+  await visited.untilText(/All expectations were met/);
   await visited.untilText(/term \d/, 'Events panel');
   await visited.act({ set_speed: 0.01 });
-  await visited.press('Same start again');
+  await visited.press('Restart');
   await visited.until('its start', (state) => state.playing);
   await visited.act({ set_speed: 60 });
   await visited.until('the same end', (state) => state.digest === digest);
@@ -28,7 +28,7 @@ test('a scenario waits for the trace that it names, and a mistake is told with i
   await visited.dropBytes('typo.json', Buffer.from('{"version": 1, "name": "Mine",\n"replicas": five}'));
   await visited.until('the mistake', (state) => state.notice.startsWith('typo.json: scenario, line 2'));
   await visited.dropBytes('mine.json', Buffer.from(JSON.stringify({ version: 1, name: 'Mine', workload: { trace: { file: 'logs/one.swf' } } })));
-  await visited.until('what is missing', (state) => state.notice.includes('one.swf: drop that file too'));
+  await visited.until('what is missing', (state) => state.notice.includes('one.swf. Add that file too'));
   await visited.dropBytes('one.swf', Buffer.from('; MaxProcs: 4\n1 0 -1 10 1 -1 -1 1 60 -1 1 1 1 -1 -1 -1 -1 -1\n'));
   await visited.until('its job', (state) => state.scenario === 'Mine' && state.finished === 1);
   assertNoErrors(visited);
