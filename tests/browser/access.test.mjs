@@ -53,14 +53,16 @@ test('regions come in reading order, and every control of every tab has a name',
   await visited.act('pause');
   const first = await tree(visited);
   const regions = first.filter((node) => node.role === 'region').map((node) => node.name);
-  assert.match(regions.join(), /^What is happening,.*Playback and figures,Details,Timeline,.*Scene$/);
-  assert.ok(first.some((node) => /^\d+ safety rules hold$/.test(node.name)));
+  assert.deepEqual(regions, ['What is happening', 'Actions', 'Metrics', 'Timeline', 'Navigation', 'Scene']);
   assert.equal(first.find((node) => node.name === 'Kill the leader')?.is.keyshortcuts, 'K');
-  for (const tab of ['Gantt', 'Queue', 'Raft', 'Terminal', 'Events', /Invariants|Safety/, 'Compare', 'Charts']) {
+  await activate(visited, 'button', 'Details');
+  assert.ok((await tree(visited)).some((node) => /^Invariants: (\d+)\/\1$/.test(node.name)));
+  // Each tab opens its first view, and the names after it are its other views.
+  for (const tab of ['Metrics', 'Compare', 'Raft', 'Invariants', 'Operations', 'Automation', 'Terminal', 'Jobs', 'Gantt', 'Forecast']) {
     await activate(visited, 'button', tab);
     const nodes = await tree(visited);
-    assert.ok(nodes.some((node) => node.is.pressed === 'true' && node.name.match(tab)), `${tab} is open`);
-    assert.deepEqual(nodes.filter((node) => node.is.focusable && !node.name), [], `${tab}`);
+    assert.ok(nodes.some((node) => node.is.pressed === 'true' && node.name === tab), `${tab} is open`);
+    assert.deepEqual(nodes.filter((node) => node.is.focusable && !node.name), [], tab);
   }
   assertNoErrors(visited);
 });
@@ -69,29 +71,32 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   const visited = await visitReady(t);
   const { page } = visited;
   await visited.key('Tab');
-  assert.equal(await focused(visited), 'button Run by Slurm');
+  assert.equal(await focused(visited), 'button Kill a node');
   await page.getByRole('button', { name: 'Pause' }).focus();
   await page.keyboard.press('Space');
   assert.equal(await focused(visited), 'button Play');
   await page.keyboard.press('Tab');
-  assert.equal(await focused(visited), 'button Step');
+  assert.equal(await focused(visited), 'button Restart');
   await page.keyboard.press('?');
-  assert.equal(await focused(visited), 'dialog Keys and marks');
+  assert.equal(await focused(visited), 'dialog Shortcuts and legend');
   assert.ok((await tree(visited)).every((node) => node.role !== 'region'), 'nothing behind it can be reached');
   await page.keyboard.press('Escape');
-  assert.equal(await focused(visited), 'button Step');
+  assert.equal(await focused(visited), 'button Restart');
   await activate(visited, 'button', 'Menu');
-  assert.equal(await focused(visited), 'button New run');
+  assert.equal(await focused(visited), 'button Share');
   await page.keyboard.press('Escape');
   assert.equal(await focused(visited), 'button Menu');
   assert.ok((await tree(visited)).every((node) => !node.is.expanded));
-  await page.getByRole('button', { name: 'Fold the dock' }).focus();
+  await visited.act({ open_tab: 'charts' });
+  await visited.untilText(/./, 'Charts panel');
+  await page.getByRole('button', { name: 'Compare' }).focus();
   await visited.frames(3);
-  for (const [key, next] of [['Tab', 'slider'], ['Shift+Tab', 'button Fold']]) {
+  for (const [key, next] of [['Tab', 'button Color by'], ['Shift+Tab', 'button Compare']]) {
     await page.keyboard.press(key);
     await visited.frames(20);
     assert.match(await focused(visited), new RegExp(`^${next}`), 'the axes of the charts are no stops');
   }
+  await activate(visited, 'button', /^Speed/);
   const speed = page.getByRole('slider', { name: 'Speed' });
   await speed.fill('6');
   await visited.until('real time', (state) => state.speed === 1);
@@ -100,18 +105,20 @@ test('the focus follows Tab, goes into a dialog and back, and sliders and shortc
   assert.equal(await focused(visited), 'slider Speed');
   assert.equal(await speed.getAttribute('aria-valuetext'), '3×');
   await page.keyboard.press('Escape');
+  assert.equal(await focused(visited), 'button Speed: 3×');
+  await page.keyboard.press('Escape');
   assert.match(await focused(visited), /^application/);
   await page.keyboard.press('Space');
   await visited.until('time passes', (state) => state.playing);
-  await activate(visited, 'button', 'Labs');
-  assert.equal(await focused(visited), 'dialog Labs');
+  await activate(visited, 'button', 'Learn');
+  assert.equal(await focused(visited), 'dialog Learn');
   await activate(visited, 'button', /^1\./);
   await visited.untilText(/Lab 1/);
   assert.equal(await focused(visited), 'region What is happening');
   assertNoErrors(visited);
 });
 
-test('an act, what came of it and a new leader are each announced once', async (t) => {
+test('an action, what came of it and a new leader are each announced once', async (t) => {
   const visited = await visitReady(t);
   /** @type {string[]} */
   const heard = [];
@@ -126,7 +133,7 @@ test('an act, what came of it and a new leader are each announced once', async (
     for (let round = 0; round < 40 && count(pattern) === 0; round += 1) await visited.settle();
     await visited.settle();
   };
-  const [answer, baseline, leader] = [/^Backfill is off/, /instead of/, /elected|\b[A-E] leads/];
+  const [answer, baseline, leader] = [/^Backfill is (now )?off/, /instead of/, /elected|new leader/];
   await activate(visited, 'switch', /Backfill/);
   await listenFor(baseline);
   assert.equal(count(baseline), 1, heard.join('\n'));
@@ -142,6 +149,7 @@ test('on a phone the terminal is a real text field, and what is typed stays text
   const visited = await visitReady(t, { settings: PHONE });
   const { page } = visited;
   await visited.act('pause');
+  await visited.tap(...await visited.locate('Details'));
   await visited.tap(...await visited.locate('Terminal'));
   await visited.tap(...await visited.locate('Command line'));
   assert.equal(await focused(visited), 'textbox Command line');
@@ -160,11 +168,12 @@ test('projector mode enlarges the page, and clicks still land', async (t) => {
   const visited = await visitReady(t);
   await visited.page.setViewportSize({ width: 1920, height: 1080 });
   await visited.press('Pause');
-  for (const height of [47, 28]) {
+  for (const height of [67, 40]) {
     await visited.press('Menu');
-    await visited.press('Projector mode');
+    await visited.press('Present');
     await visited.locate('Play');
-    assert.equal((await visited.page.getByRole('button', { name: 'Play', exact: true }).boundingBox())?.height, height);
+    const box = await visited.page.getByRole('button', { name: 'Play', exact: true }).boundingBox();
+    assert.equal(Math.round(box?.height ?? 0), height);
   }
   assertNoErrors(visited);
 });

@@ -56,14 +56,14 @@ test('every action shows its cost and can be undone', async (t) => {
     await visited.press('Kill the leader');
     await visited.untilCaption(/^There is no leader, so the Raft replicas hold an election\. Each ring is a random election timer/);
     await visited.key('e');
-    const won = await visited.untilCaption(/^[A-E] won 3 of 5 votes and is the new leader\. .* Real Slurm doesn't use Raft; it has a backup controller/);
+    const won = await visited.untilCaption(/^Replica [A-E] won 3 of 5 votes and is the new leader\. .* Real Slurm doesn't use Raft; it has a backup controller/);
     assert.notEqual(won.leader, before.leader);
-    assert.equal(won.captions.title[0], won.leader);
+    assert.ok(won.captions.title.startsWith(`Replica ${won.leader} `));
     await visited.untilNote(/^New leader$/);
     await visited.untilText(/^Scheduling paused: [\d.]+ seconds/m, 'Metrics');
 
     await visited.act({ seek: { secs: won.now_micros / 1e6 - 0.002 } });
-    await visited.untilCaption(new RegExp(`${won.leader} is now a candidate\\. It needs 3 votes, including its own\\.$`));
+    await visited.untilCaption(new RegExp(`Replica ${won.leader} is a candidate\\. It needs 3 votes, including its own\\.`));
     await visited.untilNote(/^[12] of 3 votes$/);
     await assertUndone(START);
   });
@@ -73,7 +73,7 @@ test('every action shows its cost and can be undone', async (t) => {
     await visited.press('Partition the network');
     await visited.untilCaption(new RegExp(`^Leader ${before.leader} is cut off, so the majority holds an election\\.`));
     await visited.runTo(660);
-    const minority = await visited.untilCaption(/^The majority side elected [A-C] and keeps scheduling\. D and E can't reach a quorum of 3/);
+    const minority = await visited.untilCaption(/^The majority side elected a new leader .* Replicas D and E can't reach a quorum of 3/);
     await visited.untilNote(/^Minority: 2 of 5$/);
 
     await visited.press('Partition the network');
@@ -101,7 +101,7 @@ test('every action shows its cost and can be undone', async (t) => {
     const { baseline } = await visited.until('the baseline', (state) => state.baseline?.at_micros === END * 1e6);
     assert.equal(baseline?.without.digest, untouched.digest);
     await visited.untilCaption(new RegExp(`^${pending} jobs are pending\\. With backfill, it would be ${untouched.pending}\\.`));
-    await visited.untilText(new RegExp(`^Pending jobs: ${pending}, baseline ${untouched.pending}\n.*\nExtra waiting: [\\d.]+ hours`), 'Metrics');
+    await visited.untilText(new RegExp(`^Pending jobs: ${pending}, baseline ${untouched.pending}\n.*\nExtra wait time: [\\d.]+ hours`), 'Metrics');
     await assertUndone(START);
   });
   assertNoErrors(visited);

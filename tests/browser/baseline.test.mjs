@@ -23,11 +23,7 @@ async function atTheFirstMoment(visited) {
  * @param {number} secs
  */
 async function compareAt(visited, secs) {
-  await visited.page.evaluate((micros) => {
-    window.wasmBindings.switchyard_stop_at(micros);
-    window.wasmBindings.switchyard_seek(micros);
-    window.wasmBindings.switchyard_act('"play"');
-  }, secs * 1e6);
+  await visited.runTo(secs);
   const { baseline, digest } = await visited.until('both courses', (state) => !state.playing && state.baseline?.at_micros === secs * 1e6);
   assert.ok(baseline);
   assert.equal(baseline.with.digest, digest);
@@ -47,7 +43,7 @@ test('backfill off and on again: the page says the difference that the command l
     const { baseline } = await onTheCommandLine(done, to, '--baseline');
     assert.deepEqual([page.sentence, page.with, page.without], [baseline.sentence, baseline.with, baseline.without]);
     assert.equal(page.without.digest, (await onTheCommandLine(done.slice(0, -1), to)).digest);
-    await visited.untilText(from === 600 ? /20 jobs wait\. With backfill: 4\./ : /Without backfill: \d+\./);
+    await visited.untilText(from === 600 ? /20 jobs are pending\. With backfill, it would be 4\./ : /Without backfill, it would be \d+\./);
   }
   assertNoErrors(visited);
 });
@@ -58,11 +54,14 @@ test('a click swaps the courses, and another one stops the worker', async (t) =>
   assert.equal(visited.page.workers().length, 0);
   await visited.act({ kill: { rack: 2 } });
   const both = await compareAt(visited, 1200);
+  await visited.press('Details');
   for (const course of [both.without, both.with]) {
-    await visited.press('Show the other');
+    if (course === both.without) await visited.press('Baseline', 'Scene tools');
+    await visited.press(course === both.without ? 'Show baseline' : 'Back to your run');
     await visited.until('the other course', (state) => state.digest === course.digest && state.baseline?.swapped === (course === both.without));
   }
   const closed = new Promise((resolve) => visited.page.workers()[0].once('close', resolve));
+  await visited.press('Baseline', 'Scene tools');
   await visited.press('Stop comparing');
   await closed;
   await visited.until('no comparison', (state) => state.baseline === null);
@@ -82,10 +81,14 @@ test('a run that was kept over a reload has its baseline', async (t) => {
 test('a phone has the explanation, the switch and the difference', async (t) => {
   const visited = await visitReady(t, { settings: PHONE });
   await atTheFirstMoment(visited);
-  await visited.untilText(/The boxes in the racks are GPUs/);
-  await visited.press('Turn backfill off');
+  await visited.untilText(/Each lit block is a GPU running a job\. Tap anything\./);
+  await visited.press('Backfill');
   await compareAt(visited, 1800);
-  await visited.untilText(/Without backfill: 20 jobs wait instead of 4, .* 12 min instead of 6 min/);
+  await visited.untilText(/20 jobs are pending\. With backfill, it would be 4\./, 'What is happening');
+  await visited.untilText(/Pending jobs: 20, baseline 4/, 'Metrics');
+  await visited.press('Details');
+  await visited.press('Metrics');
+  await visited.untilText(/Mean wait since the change: 12 min in this run, 6 min with backfill/);
 });
 
 test('where no worker starts, the page says so and goes on', async (t) => {

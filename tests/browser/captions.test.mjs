@@ -5,94 +5,94 @@ import { test } from 'node:test';
 import { PHONE, useBrowser } from './harness/browser.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
-/** @import { State } from './harness/types.js' */
 /** @import { Visit } from './harness/visit.mjs' */
 
 useBrowser();
 
 /**
- * @param {State} state
- * @param {RegExp} words
- */
-const bubbleWith = (state, words) => state.captions.bubbles.find((bubble) => words.test(bubble.text));
-
-/**
- * Waits for a caption, and checks that no bubble leaves the page or lies on a panel or another bubble.
+ * Waits for a caption, and checks that it is in its band and that the scene's notes are on the page, below the band.
  * @param {Visit} visited
  * @param {RegExp} words
  */
 async function captioned(visited, words) {
-  const state = await visited.until(`the caption ${words}`, (state) => bubbleWith(state, words));
+  await visited.untilCaption(words);
+  const shown = await visited.text('What is happening');
+  assert.match(shown.replaceAll('\n', ' '), new RegExp(words.source.replace(/\$$/, '')));
+  const state = await visited.state();
   const { width, height } = visited.page.viewportSize() ?? assert.fail();
-  const taken = [...state.captions.panels];
-  assert.ok(taken.length >= 4, 'bar, dock, tape and card are known');
-  for (const { text, rect } of state.captions.bubbles) {
+  const taken = state.captions.bubbles.map((band) => band.rect);
+  assert.equal(taken.length, 1, 'one caption at a time');
+  for (const { text, rect } of state.captions.notes) {
     const [left, top, right, bottom] = rect;
     assert.ok(left >= 0 && top >= 0 && right <= width && bottom <= height, text);
     assert.deepEqual(taken.filter(([l, t, r, b]) => l < right && left < r && t < bottom && top < b), [], text);
     taken.push(rect);
   }
-  return { state, anchor: bubbleWith(state, words)?.anchor ?? [] };
+  return state;
 }
 
-test('an election is told step by step; captions stay in a pause and go with a seek or their key', async (t) => {
+test('a caption stays during a pause, and goes with a seek or its key', async (t) => {
   const visited = await visitReady(t);
-  const { leader } = await visited.pauseAt(600);
+  await visited.pauseAt(600);
   await visited.key('k');
-  const silence = await captioned(visited, new RegExp(`^${leader} is off.* one of five`));
-  assert.equal(silence.state.captions.phase, 'Silence');
-  await visited.act({ set_speed: 0.01 });
+  await captioned(visited, /^There is no leader/);
   await visited.key('e');
-  const won = await captioned(visited, /^3 of 5 votes: . leads\. It heard nothing for \d s/);
+  const won = /^Replica [A-E] won 3 of 5 votes/;
+  await captioned(visited, won);
   await visited.settle();
-  assert.ok(bubbleWith(await visited.state(), new RegExp(`${won.state.leader} leads`)));
+  assert.match((await visited.state()).captions.title, won);
 
-  await visited.act({ seek: { secs: won.state.now_micros / 1e6 - 0.002 } });
-  const voting = await captioned(visited, /It asks for votes\. Real vote: its own.* of the 3 it needs/);
-  assert.equal(voting.state.captions.phase, '3 of 5 must agree');
   await visited.act({ seek: { secs: 590 } });
-  assert.equal(bubbleWith((await captioned(visited, /is first in line/)).state, /vote/), undefined);
+  const before = await captioned(visited, /^Break this simulated GPU cluster/);
+  assert.deepEqual([before.captions.notes, before.captions.dimmed], [[], false]);
+  await visited.press('Return to the present', 'What is happening');
+  await captioned(visited, won);
   await visited.key('n');
-  await visited.until('no captions', (state) => state.captions.bubbles.length === 0);
+  const off = await captioned(visited, /^Break this simulated GPU cluster/);
+  assert.deepEqual([off.captions.notes, off.captions.dimmed], [[], false]);
   assertNoErrors(visited);
 });
 
-test('a partition is told on a phone and in a small frame', async (t) => {
+test('a partition is explained on a phone and in a small frame', async (t) => {
   const visited = await visitReady(t, { settings: { ...PHONE, deviceScaleFactor: 1 } });
   await visited.pauseAt(600);
   await visited.act({ partition: ['n0', 'n1', 'n2', 'n3'] });
-  await captioned(visited, /^Rack R1 is cut off, but its jobs run on.* by 00:1[45]/);
+  await captioned(visited, /^Rack R1 is cut off, but its jobs keep running\. .* for 5 min stops its jobs/);
+  await visited.untilNote(/^R1 cut off$/);
   await visited.page.setViewportSize({ width: 800, height: 450 });
-  await visited.act('play');
-  await visited.seek(885);
-  await captioned(visited, /^n0\d must have stopped by 00:1[45]:\d\d, so job \d+ can safely start again/);
+  await visited.runTo(920);
+  await captioned(visited, /^Rack R1 lost its lease and stopped its jobs\. .* lost [\d.]+ GPU-hours/);
   assertNoErrors(visited);
 });
 
-test('objects explain themselves by key, hover and click; jobs that backfill would have started are ringed', async (t) => {
+/** @type {[number, number]} The election timer of the leftmost replica, on a page of 1280 by 720. */
+const TIMER = [430, 484];
+
+test('objects explain themselves by key, hover and click; jobs that backfill would have started are circled', async (t) => {
   const visited = await visitReady(t);
   await visited.pauseAt(600);
   await visited.settle();
   await visited.key('i');
-  await captioned(visited, /^A waiting job.* time limit/);
+  await captioned(visited, /^Job In the queue, .* time limit/);
+  await visited.press('Next');
+  await visited.untilCaption(/^Scheduler The light/);
   for (let step = 0; step < 30; step += 1) {
-    const { text } = (await visited.state()).captions.bubbles[0];
-    if (text.startsWith('An election timer')) break;
+    const { title, body } = (await visited.state()).captions;
+    if (title === 'Election timer') break;
     await visited.act('explain_next');
-    await visited.until('the next object', (state) => state.captions.bubbles[0]?.text !== text);
+    await visited.until('the next object', (state) => state.captions.body !== body);
   }
-  const [x, y] = (await captioned(visited, /^An election timer/)).anchor;
+  await captioned(visited, /^Election timer Each message/);
+  await visited.untilNote(/^Election timer$/);
   await visited.key('Escape');
-  await visited.page.mouse.move(x, y);
-  await visited.until('the tag alone', (state) => state.captions.hover?.startsWith('An election timer') && !bubbleWith(state, /timer/));
-  await visited.click(x, y);
-  await captioned(visited, /^An election timer/);
+  await visited.page.mouse.move(...TIMER);
+  await visited.until('the tag alone', ({ captions }) => captions.hover?.startsWith('Election timer') && captions.title.startsWith('Break this'));
+  await visited.click(...TIMER);
+  await captioned(visited, /^Election timer Each message/);
 
   await visited.key('b');
-  await visited.page.evaluate(() => window.wasmBindings.switchyard_stop_at(1200e6));
-  await visited.act('play');
-  await visited.seek(1200);
-  const { state } = await captioned(visited, /^Jobs in a ring would have started with backfill/);
+  await visited.runTo(1200);
+  const state = await captioned(visited, /Circled jobs would have started by now\./);
   assert.ok(state.captions.ringed.length > 0 && state.captions.ringed.length < state.pending);
   assertNoErrors(visited);
 });

@@ -49,7 +49,8 @@ test('killing the leader by key: jobs run on, another replica leads, starts resu
 test('a cut: the minority commits nothing, its rack fences itself, and after healing all logs agree', async (t) => {
   const visited = await busyYard(t);
   const before = await visited.until('a leader', (state) => state.leader !== null);
-  await visited.key('p');
+  // Without a selection, this isolates the leader, one follower and the first rack.
+  await visited.act('cut_selected');
   const cut = await visited.until('the cut', (state) => state.partitions === 1);
   assert.equal(cut.violations.length, 0);
   await visited.act({ set_speed: 1 });
@@ -97,7 +98,7 @@ test('a node dies and comes back; what makes no sense is refused in a sentence',
   await visited.act({ kill: { node: 5 } });
   await visited.until('node 6 is down', (state) => !state.nodes[5].up && state.nodes[5].running === 0);
   await visited.act({ kill: { node: 5 } });
-  await visited.until('a refusal', (state) => state.notice.includes('n06 is down already'));
+  await visited.until('a refusal', (state) => state.notice.includes('n06 is already down'));
   await visited.act({ set_speed: 300 });
   await visited.until('the control plane knows', (state) => state.nodes[5].state === 'down');
   await visited.shot('node-down');
@@ -105,7 +106,7 @@ test('a node dies and comes back; what makes no sense is refused in a sentence',
   await visited.until('it is back', (state) => state.nodes[5].up && state.nodes[5].state === 'up');
   await visited.act('heal');
   await visited.until('another refusal', (state) => state.notice.includes('nothing to heal'));
-  assert.match((await visited.act({ set_sped: 3 })) ?? '', /no intent/);
+  assert.match((await visited.act({ set_sped: 3 })) ?? '', /not a valid intent/);
   await visited.act({ kill: { node: 4000 } });
   await visited.act({ set_speed: -1 });
   await visited.frames(4);
@@ -116,20 +117,19 @@ test('a node dies and comes back; what makes no sense is refused in a sentence',
 test('clicking a rack explains it, panels keep their clicks', async (t) => {
   const visited = await busyYard(t);
   await visited.act('pause');
-  let found = null;
-  for (const [x, y] of [[560, 210], [640, 200], [700, 220], [520, 260], [620, 260]]) {
-    await visited.click(x, y);
-    found = (await visited.state()).selected;
-    if (found !== null) break;
-  }
+  await visited.settle();
+  await visited.click(583, 230);
+  const { selected: found } = await visited.untilCaption(/\bn\d\d\b/);
   assert.notEqual(found, null, 'something in the middle of the scene can be selected');
-  await visited.frames(3);
+  assert.match(await visited.text('What is happening'), /\nZoom to\n.+\nInspect$/);
   await visited.shot('selected');
-  // The top bar lies over the sky: a click there must not reach the scene behind it.
-  await visited.click(560, 20);
+  // The caption and the metrics lie over the scene, and a click on them must not reach it.
+  for (const [x, y] of [[220, 20], [1150, 560]]) await visited.click(x, y);
   assert.deepEqual((await visited.state()).selected, found);
+  await visited.press('Inspect');
+  await visited.untilText(/\bn\d\d\b/, 'Selection panel');
   await visited.key('Escape');
-  await visited.until('nothing is selected', (state) => state.selected === null);
+  await visited.until('nothing is selected', (state) => state.selected === null && state.captions.title.startsWith('Break this'));
   assertNoErrors(visited);
 });
 

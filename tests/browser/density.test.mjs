@@ -14,9 +14,9 @@ useBrowser();
 
 const SIZE = { width: 512, height: 640 };
 /** @type {[number, number]} */
-const NODE = [319, 140];
+const NODE = [270, 262];
 /** @type {[number, number]} */
-const PLAY_BUTTON = [30, 25];
+const PLAY_BUTTON = [34, 615];
 
 /**
  * @param {TestContext} t
@@ -24,8 +24,6 @@ const PLAY_BUTTON = [30, 25];
  */
 async function pausedYard(t, options) {
   const visited = await visitReady(t, options);
-  // Captions follow the wall clock, and would differ between pictures.
-  await visited.act('toggle_captions');
   await visited.pauseAt(600);
   return visited;
 }

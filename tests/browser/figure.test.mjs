@@ -11,9 +11,9 @@ useBrowser();
 /** A column and a phone take turns, so that each lab is played once. */
 const SIZES = [{ width: 700, height: 450 }, { width: 358, height: 640 }];
 
-test('all labs can be played in a figure, and no card has to be scrolled', async (t) => {
+test('all labs can be played in a figure, and nothing has to be scrolled', async (t) => {
   const visited = await visitReady(t, { query: 'embed=1', hash: 'v=1&lab=backfill', settings: { viewport: SIZES[0] } });
-  await visited.untilText(/Who runs when/);
+  await visited.untilText(/./, 'Gantt panel');
   for (const [place, [name, moves]] of Object.entries(WAYS).entries()) {
     await visited.page.setViewportSize(SIZES[place % 2]);
     for (const [step, control] of moves) {
@@ -22,7 +22,7 @@ test('all labs can be played in a figure, and no card has to be scrolled', async
         await visited.key(control);
         continue;
       }
-      const [x, y] = await visited.locate(control, 'Lab');
+      const [x, y] = await visited.locate(control);
       const clipped = await visited.page.locator('[aria-label="Lab"] [data-clipped]').allTextContents();
       assert.deepEqual(clipped, [], `${name}, ${step}`);
       await visited.page.mouse.move(x, y);

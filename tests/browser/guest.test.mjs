@@ -88,18 +88,18 @@ test('with mouse and keys', async (t) => {
     await keyboard.type('k b');
     await figure.act('dismiss');
     await figure.act({ open_tab: 'queue' });
-    await figure.untilText(/Who waits/);
+    await figure.untilText(/^Job \d+$/m, 'Queue panel');
     assert.equal(await page.inputValue('#before'), 'k b');
     const { playing, now_micros, backfill } = await figure.state();
     assert.deepEqual([playing, now_micros, backfill, await scrollOfHost(figure)], [false, 600e6, true, 0]);
   });
 
   await t.test('the wheel scrolls the host, and zooms with Ctrl', async () => {
-    await scrollsHost(figure, () => wheelAt(350, 100));
+    await scrollsHost(figure, () => wheelAt(150, 200));
     assert.match((await frame.textContent('#hint')) ?? '', /\+ scroll to zoom/);
     assert.equal(await camera(figure), null);
     await keyboard.down('Control');
-    await wheelAt(300, 150, -200);
+    await wheelAt(160, 250, -200);
     await keyboard.up('Control');
     await eventually(figure, 'a zoom', () => camera(figure));
     assert.equal(await focusOfHost(figure), 'before');
@@ -107,14 +107,14 @@ test('with mouse and keys', async (t) => {
 
   await t.test('a list takes the wheel only after a click, and only up to its end', async () => {
     const top = await figure.text('Queue panel');
-    await scrollsHost(figure, () => wheelAt(350, 350));
+    await scrollsHost(figure, () => wheelAt(520, 300));
     assert.equal(await figure.text('Queue panel'), top);
     await figure.click(5, 5);
-    await wheelAt(300, 350, 100);
+    await wheelAt(480, 300, 100);
     await eventually(figure, 'other rows', async () => (await figure.text('Queue panel')) !== top);
     assert.equal(await scrollOfHost(figure), 0);
-    await scrollsHost(figure, () => eventually(figure, 'the end of the list', () => wheelAt(300, 350, 150).then(() => scrollOfHost(figure))));
-    await figure.press('Fold');
+    await scrollsHost(figure, () => eventually(figure, 'the end of the list', () => wheelAt(480, 300, 150).then(() => scrollOfHost(figure))));
+    await figure.press('Close');
   });
 
   await t.test('after a click it has its own keys, and the others still scroll', async () => {
@@ -140,7 +140,7 @@ test('with mouse and keys', async (t) => {
   });
 
   await t.test('Tab goes through the controls and out, also past an open menu', async () => {
-    for (const [intent, control] of [['pause', 'Full screen'], ['open_menu', 'Draw a cut']]) {
+    for (const [intent, control] of [['pause', 'Full screen'], ['open_menu', 'Draw a partition']]) {
       await page.focus('#before');
       await figure.act(intent);
       await figure.untilText(new RegExp(control));
@@ -159,7 +159,7 @@ test('with mouse and keys', async (t) => {
   await t.test('the bar leads to full screen, and to the same state in the full page', async () => {
     await figure.press('Full screen');
     await page.waitForFunction(() => document.fullscreenElement !== null);
-    await figure.press('Leave full screen');
+    await figure.press('Exit full screen');
     await page.waitForFunction(() => document.fullscreenElement === null);
     // As a sandbox without popups answers.
     await frame.evaluate(() => {
@@ -185,7 +185,7 @@ test('with mouse and keys', async (t) => {
     await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'no-preference' });
     await eventually(figure, 'light', async () => (await lightness()) === 'true,true');
     await setOptions(figure, { theme: 'dark', controls: 'full' });
-    await figure.untilText(/Labs/);
+    await figure.untilText(/Learn/);
     await eventually(figure, 'dark', async () => (await lightness()) === 'false,false');
     await setOptions(figure, { controls: 'none' });
     await eventually(figure, 'no controls', async () => (await frame.locator('#controls button').count()) === 0);
@@ -213,7 +213,7 @@ test('one finger scrolls the host; two zoom, a tap presses, and a long press ope
     await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   };
   const { digest } = await figure.until('at rest', (state) => state.digest);
-  const starts = [[180, 200], await figure.locate('Kill the leader'), await figure.locate(/^The run up to now/)];
+  const starts = [[180, 260], await figure.locate('Kill the leader'), await figure.locate('Timeline')];
   // The clock stands still, or a slow machine would make long presses of them.
   await figure.frame.evaluate(() => {
     const now = performance.now();
@@ -224,7 +224,7 @@ test('one finger scrolls the host; two zoom, a tap presses, and a long press ope
   assert.deepEqual([(await figure.state()).digest, await camera(figure), await focusOfHost(figure)], [digest, null, 'before']);
   assert.equal(await figure.frame.textContent('#hint'), 'Use two fingers to zoom and pan');
 
-  await swipe([180, 180, 0, -20], [180, 240, 0, 10]);
+  await swipe([180, 260, 0, -20], [180, 320, 0, 10]);
   await eventually(figure, 'a zoom', () => camera(figure));
   await figure.act({ open_tab: 'queue' });
   const [top] = await figure.untilText(/^Job \d+$/m, 'Queue panel');
@@ -232,7 +232,8 @@ test('one finger scrolls the host; two zoom, a tap presses, and a long press ope
   await eventually(figure, 'other rows', async () => !(await figure.text('Queue panel')).split('\n').includes(top));
   await figure.tap(...(await figure.locate('Kill the leader')));
   await figure.until('no leader', (state) => state.leader === null);
-  await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 60, y: 120 }] });
+  const [x, y] = await figure.onPage(44, 160);
+  await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] });
   await figure.frame.waitForSelector('#controls [role=dialog]', { state: 'attached' });
   assert.equal(await scrollOfHost(figure), 0);
   assertNoErrors(figure);

@@ -42,9 +42,9 @@ test('a policy that is asked for counts once it is committed, and the live regio
   await visited.until('and the next one', (state) => state.policy === 'seed-lab-easy' && state.backfill);
   await visited.page.waitForFunction(() => document.getElementById('live')?.textContent?.includes('Priorities, EASY'));
   await visited.act({ set_policy: 'eazy' });
-  await visited.until('a refusal', (state) => state.notice.startsWith('There is no policy "eazy"; choose one of fcfs, '));
+  await visited.until('a refusal', (state) => /^Unknown policy "eazy"; choose one of fcfs, /.test(state.notice));
   await visited.act({ set_policy: 'seed-lab-easy' });
-  await visited.until('another one', (state) => state.notice.includes('seed-lab-easy already'));
+  await visited.until('another one', (state) => state.notice.includes('The seed-lab-easy policy is already selected'));
   assert.deepEqual((await visited.state()).violations, []);
   assertNoErrors(visited);
 });

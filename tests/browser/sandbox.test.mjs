@@ -53,7 +53,7 @@ async function useCompare(visited) {
 async function useExport(visited) {
   await visited.press('Menu');
   await visited.press(/^Export/);
-  for (const button of ['Starts as CSV', 'Charts as PNG', 'Scene as PNG']) {
+  for (const button of ['Schedule as CSV', 'Charts as PNG', 'Scene as PNG']) {
     const [download] = await Promise.all([visited.page.waitForEvent('download'), visited.press(button)]);
     assert.equal(await download.failure(), null);
   }
@@ -63,7 +63,7 @@ async function useExport(visited) {
 /** @param {Visit} visited */
 async function useLab(visited) {
   await visited.act({ lab: { open: 'backfill' } });
-  await visited.untilText(/10 machines stand idle/);
+  await visited.untilText(/10 nodes are idle/);
 }
 
 test('under the documented policies all works, nothing is stored, and nothing outside the folder can be reached', PUBLISHED, async (t) => {
@@ -94,7 +94,7 @@ test('allow-scripts alone is enough, on a server without CORS too', PUBLISHED, a
   assert.deepEqual(visited.errors.filter((error) => !/\.(wasm|ttf)' from origin 'null'|net::ERR_FAILED/.test(error)), []);
 
   await visited.act({ lab: { open: 'missing' } });
-  await visited.untilText(/The lab missing can't be played/);
+  await visited.untilText(/The lab missing can't be opened/);
   await visited.ready();
 });
 

@@ -8,9 +8,9 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 useBrowser();
 
 /** @type {[number, number]} A node in the fifth of eight racks, on a page of 1280 by 720. */
-const RACK = [655, 165];
+const RACK = [583, 230];
 /** @type {[number, number]} The last rack, above its nodes. */
-const LAST = [850, 140];
+const LAST = [828, 183];
 
 test('a right click on a rack offers to kill it, and Escape puts the menu away', async (t) => {
   const visited = await visitReady(t);
@@ -26,8 +26,7 @@ test('a right click on a rack offers to kill it, and Escape puts the menu away',
   await visited.frames(4);
   assert.equal((await visited.state()).selected, null);
   await ask();
-  // The first command lies right below the pointer.
-  await visited.click(LAST[0] + 40, LAST[1] + 45);
+  await visited.press('Kill');
   const state = await visited.until('its nodes are down', (now) => now.nodes.some((node) => !node.up));
   assert.equal(state.nodes.filter((node) => !node.up).length, 4);
   assertNoErrors(visited);
@@ -53,12 +52,12 @@ test('a line drawn between racks cuts the network there', async (t) => {
   const { mouse } = visited.page;
   await visited.key('c');
   await visited.frames(3);
-  await mouse.move(455, 120);
+  await mouse.move(463, 130);
   await mouse.down();
   await visited.frames(2);
-  await mouse.move(530, 300);
+  await mouse.move(480, 330);
   await visited.frames(2);
-  await mouse.move(600, 470);
+  await mouse.move(560, 480);
   await visited.frames(2);
   await visited.shot('pen');
   await mouse.up();

@@ -22,14 +22,15 @@ const DOCS = new URL('../../../docs/', import.meta.url);
 const FILMS = {
   'leader-lost.webp': {
     from: 600,
-    seconds: 11,
+    seconds: 12,
     acts: [[0, { set_speed: 60 }], [1, 'kill_leader']],
   },
   'backfill.webp': {
     // The machine is full and jobs wait.
     from: 600,
-    seconds: 9,
-    acts: [[0, { set_speed: 240 }], [1, 'toggle_backfill'], [6, 'toggle_backfill']],
+    // A caption stays for four seconds, and the comparison with the baseline is the second one.
+    seconds: 12,
+    acts: [[0, { set_speed: 150 }], [1, 'toggle_backfill'], [9, 'toggle_backfill']],
   },
 };
 
@@ -78,7 +79,7 @@ async function film(browser, address, name, { from, seconds, acts }) {
 }
 
 /**
- * The first screen after 20 minutes without backfill.
+ * The page after Kill a node, with the job back in the queue.
  * @param {import('playwright-core').Browser} browser
  * @param {string} address
  */
@@ -90,14 +91,10 @@ async function yard(browser, address) {
   const visited = new Visit(page, []);
   await visited.ready();
   await visited.pauseAt(600);
-  await visited.key('b');
-  await page.evaluate(() => {
-    window.wasmBindings.switchyard_stop_at(1800e6);
-    window.wasmBindings.switchyard_seek(1800e6);
-    window.wasmBindings.switchyard_act('"play"');
-  });
-  await visited.until('the baseline', (state) => !state.playing && state.baseline?.at_micros === 1800e6);
-  await visited.act({ open_tab: 'charts' });
+  await visited.act('kill_node');
+  await visited.runTo(960);
+  await visited.until('the baseline', (state) => state.baseline?.at_micros === 960e6);
+  await visited.untilCaption(/back in the queue/);
   await visited.settle();
   await writeFile(new URL('yard.png', DOCS), await visited.shot('yard'));
   await page.close();

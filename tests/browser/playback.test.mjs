@@ -1,4 +1,4 @@
-// What the card says, the end of a run, and a machine that draws five frames a second.
+// A run as it plays: on a machine that draws five frames a second, without a quorum, and at its end.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -27,12 +27,17 @@ async function slowPage(t) {
   return { visited, afterFrames };
 }
 
-test('at five frames a second an election takes five to eight seconds', async (t) => {
+test('at five frames a second an election takes five to eight seconds, and its votes are shown', async (t) => {
   const { visited, afterFrames } = await slowPage(t);
   await visited.act('kill_leader');
+  const notes = new Set();
   let ms = FRAME_MS;
-  while ((await afterFrames()).leader === null && ms <= 8000) ms += FRAME_MS;
+  for (let state = await afterFrames(); state.leader === null && ms <= 8000; state = await afterFrames()) {
+    for (const note of state.captions.notes) notes.add(note.text);
+    ms += FRAME_MS;
+  }
   assert.ok(ms >= 5000 && ms <= 8000, `${ms} ms`);
+  assert.match([...notes].join(), /1 of 3 pre-votes.*1 of 3 votes/);
 });
 
 test('what is typed within one frame of the terminal’s key goes to the terminal', async (t) => {
@@ -49,22 +54,20 @@ test('what is typed within one frame of the terminal’s key goes to the termina
   }
 });
 
-test('without a majority the card promises no election, and jobs run until their leases end', async (t) => {
+test('without a majority the caption promises no election, and jobs run until their leases end', async (t) => {
   const visited = await visitReady(t);
   await visited.pauseAt(600);
   await visited.act({ partition: ['A', 'B'] });
   await visited.act({ partition: ['C', 'D'] });
-  await visited.page.evaluate(() => window.wasmBindings.switchyard_stop_at(880e6));
-  await visited.act('play');
-  const split = await visited.seek(880);
-  assert.match(split.card, /no side of the network has a majority.*stop by 00:1[45]/);
+  await visited.runTo(880);
+  const split = await visited.untilCaption(/^There is no quorum, so no new job can start\..* no side has that many\..* stop by 00:1[45]/);
   assert.ok(split.busy > 0);
   await visited.settle();
   await visited.shot('no-majority');
   await visited.act('play');
   assert.equal((await visited.seek(910)).busy, 0);
   await visited.key('h');
-  await visited.until('the healed card', (state) => state.card.endsWith('leads and starts jobs. Running jobs continue.'));
+  await visited.until('scheduling resumes', (state) => state.busy > 0 && /^(?!.*quorum).*You healed/.test(state.card));
   assertNoErrors(visited);
 });
 
@@ -76,15 +79,15 @@ test('the end tells what came out, and the same jobs run again without backfill'
   await visited.dropBytes('three.swf', `; MaxProcs: 4\n${rows.join('')}`);
   await visited.until('the report', (state) => state.import !== null);
   await visited.act({ run_imported: { fleet: 'derived' } });
-  const first = await visited.until('the end', (state) => state.done);
-  assert.match(first.card, /^The run is over: 3 jobs .* Mean wait 3\d s, .* Nothing was done to it\.$/);
-  await visited.act({ run_again: { seed: first.seed, backfill: false } });
-  const second = await visited.until('the second end', (state) => state.done && !state.backfill);
-  assert.match(second.card, /Mean wait 1 min 3\d s, .* switched backfill off\.$/);
+  await visited.until('the end', (state) => state.done);
+  await visited.untilCaption(/^The run finished: 3 jobs in .* Mean wait was 3\d s, and CPU utilization was [\d.]+%\.$/);
+  await visited.tap(...(await visited.locate('Rerun without backfill')));
+  await visited.until('the second end', (state) => state.done && !state.backfill);
+  await visited.untilCaption(/Mean wait was 1 min 3\d s, .* You turned backfill off\. In the previous run, mean wait was 3\d s/);
   await visited.settle();
   await visited.shot('end-phone');
-  await visited.tap(120, 188);
-  await visited.until('the first button starts the run with backfill', (state) => state.backfill);
+  await visited.tap(...(await visited.locate('Rerun with backfill')));
+  await visited.until('the run starts again with backfill', (state) => state.backfill);
   assertNoErrors(visited);
 });
 
