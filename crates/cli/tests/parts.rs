@@ -192,7 +192,7 @@ fn what_makes_no_sense_is_answered_with_a_sentence() {
         (vec!["--policy", "easy", "--param", "=1"], "expected KEY=VALUE, such as bf_window=2880"),
         (
             vec!["--policy", "easy", "--param", "PriorityWeightAge=1"],
-            "PriorityWeightAge is a parameter of multifactor priorities, which policy easy does not use; choose the order multifactor",
+            "PriorityWeightAge is a parameter of multifactor priority, which policy easy does not use; choose the multifactor order",
         ),
         (
             vec!["--policy", "seed-lab-easy", "--param", "PriorityMaxAge=soon"],

@@ -81,29 +81,29 @@ fn answers_are_counted_by_the_published_definitions() {
 #[test]
 fn each_broken_rule_is_named() {
     let changes = [
-        ("/incident", json!(2), "version is 2"),
+        ("/incident", json!(2), "has version 2"),
         ("/canary", json!("1234"), "UUID"),
         ("/id", json!("7"), "id:"),
-        ("/symptom", json!("This is {usr}."), "{usr} is no placeholder"),
+        ("/symptom", json!("This is {usr}."), "unknown placeholder {usr}"),
         ("/scoring/1/credit", json!(1), "exactly one"),
         ("/chain/0/component", json!("storage.state_save"), "first hop"),
         ("/difficulty", json!("undiagnosable"), "first hop"),
         ("/scoring/5/credit", json!(0.2), "less than 0.2"),
-        ("/scoring/2/credit", json!(0.3), "can't rise"),
+        ("/scoring/2/credit", json!(0.3), "can't increase"),
         ("/scoring/1/credit", json!(0.25), "reported component"),
         ("/scoring/1/credit", json!(-1), "from 0 to 1"),
         ("/scoring/3/component", json!("db.mysql"), "once"),
         ("/scoring/1/rationale", json!(" "), "rationale"),
         ("/chain/0/at", json!("1 s"), "at 0 s"),
         ("/chain/1/at", json!("850 s"), "order"),
-        ("/chain/1/evidence", json!([]), "each hop evidence"),
-        ("/chain/1/evidence/0", json!({"run": "sacct"}), "a check has"),
+        ("/chain/1/evidence", json!([]), "must have evidence"),
+        ("/chain/1/evidence/0", json!({"run": "sacct"}), "a check must have"),
         ("/observe", json!("839 s"), "before the last hop"),
         ("/observe", json!("2 h"), "at most 1 h"),
         ("/verification/observations/0/at", json!("6 s"), "an observation"),
-        ("/distractors/0/component", json!("db.mysql"), "none is the cause"),
-        ("/reported", json!("slurm.dbd"), "is no component"),
-        ("/injection/0/do/inject/fault", json!("stall"), "is no fault"),
+        ("/distractors/0/component", json!("db.mysql"), "none can be the cause"),
+        ("/reported", json!("slurm.dbd"), "unknown component"),
+        ("/injection/0/do/inject/fault", json!("stall"), "unknown fault"),
     ];
     for (place, value, words) in changes {
         let mut file: Value = serde_json::from_str(BUILT_IN[0].1).unwrap();
@@ -111,7 +111,7 @@ fn each_broken_rule_is_named() {
         let problem = Incident::read(file.to_string().as_bytes()).unwrap_err();
         assert!(problem.contains(words), "{place}: {problem}");
     }
-    assert!(catalogue().add("copy.json", BUILT_IN[0].1.as_bytes()).unwrap_err().contains("give it its own"));
+    assert!(catalogue().add("copy.json", BUILT_IN[0].1.as_bytes()).unwrap_err().contains("must be unique"));
 }
 
 #[test]
