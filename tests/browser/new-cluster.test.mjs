@@ -10,7 +10,7 @@ useBrowser();
 
 const DIALOG = 'New cluster';
 
-test('"Keep the jobs" runs the same jobs on more nodes, and otherwise the workload grows with the cluster', async (t) => {
+test('keeping the workload runs the same jobs on more nodes, and otherwise the workload grows with the cluster', async (t) => {
   const visited = await visitReady(t, { hash: 'v=1&t=900&speed=1&paused=1' });
   const before = await visited.until('00:15', (state) => state.now_micros === 900e6 && !state.opening);
 
@@ -27,7 +27,7 @@ test('"Keep the jobs" runs the same jobs on more nodes, and otherwise the worklo
     return visited.until('00:15', (state) => state.now_micros === before.now_micros && !state.playing);
   }
 
-  const kept = await start(/^Keep the jobs/);
+  const kept = await start(/^Keep the .*32-node cluster/);
   assert.deepEqual([kept.seed, kept.jobs, kept.submitted], [before.seed, before.jobs, before.submitted]);
   assert.ok(kept.pending < before.pending, `${kept.pending} pending, and ${before.pending} before`);
   const link = await linkOf(visited);

@@ -36,12 +36,14 @@ test('page and command give the same times for the example, with a drain from th
   await visited.untilText(exactly(sentence), PANEL);
   await visited.untilText(/13:40:00/);
 
+  await visited.press('What if', PANEL);
   await visited.fill('What to drain', 'gpu[01-04]\n');
   await visited.untilText(exactly(`${drained.sentence}\n${drained.detail}`), PANEL);
   await visited.press('Undo gpu[01-04] drained');
   await visited.act({ enter: 'scontrol update nodename=gpu[01-04] state=drain reason=fans' });
   await visited.untilText(exactly(drained.sentence.replace('gpu[01-04]', 'gpu01,gpu02,gpu03,gpu04')), PANEL);
 
+  await visited.press('Pending jobs', PANEL);
   await visited.press('Job 4661', PANEL);
   await visited.until('the job is selected', (state) => JSON.stringify(state.selected).includes('4661'));
   assertNoErrors(visited);

@@ -15,7 +15,7 @@ export const CAPTION = 'What is happening';
 export const WAYS = {
   backfill: [
     ['look', 'Next', /10 nodes are idle, yet 8 jobs are pending/, CAPTION], ['guess', 'Later'], ['act', 'b'],
-    ['see', 'Next', /You said: Later\sNo, job 3 still starts.+Mean wait.+34 min.+130 min/s], ['goal', '10 min'],
+    ['see', 'Next', /You answered: Later\sNo, job 3 still starts.+Mean wait.+34 min.+130 min/s], ['goal', '10 min'],
     ['too-short', 'Try another limit', /job 7 timed out/, CAPTION], ['goal', '30 min'], ['met', 'Next', /00:25/],
     ['why', 'Show the command', /26.2 ± 4.7 h/], ['why', 'Next lab', /switchyard compare/],
   ],
@@ -28,7 +28,7 @@ export const WAYS = {
     ['goal', 'Size: small', /Not met/], ['goal', 'Next', /4.5 h.+7.8 h/], ['why', 'Next lab'],
   ],
   'fair-share': [
-    ['look', 'Next'], ['guess', 'Two from each team'], ['act', 'Turn on fair share'], ['places', 'Next', /You said: Two from each team\sNo/],
+    ['look', 'Next'], ['guess', 'Two from each team'], ['act', 'Turn on fair share'], ['places', 'Next', /You answered: Two from each team\sNo/],
     ['see', 'Next', /30 min.+150 min/], ['why', 'Next lab'],
   ],
   'leader-lost': [
@@ -46,7 +46,7 @@ export const WAYS = {
   ],
   'figure-8': [
     ['look', 'Partition and submit a job'], ['two', 'k'], ['rival', 'Kill E and restart A'], ['guess', "It can't be lost"],
-    ['silent', 'Kill A and restart E', /4 of 5/], ['gone', 'Replay without the rule'], ['choose', 'Turn off both rules'],
+    ['silent', 'Kill A and restart E', /4 of 5/], ['gone', 'Replay without the rules'], ['choose', 'Turn off both rules'],
     ['promised', 'Kill A and restart E'], ['broken', 'Next'], ['counted', 'Next'], ['why', 'Next lab'],
   ],
   'accounting-down': [
