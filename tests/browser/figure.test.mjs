@@ -14,6 +14,8 @@ const SIZES = [{ width: 700, height: 450 }, { width: 358, height: 640 }];
 test('all labs can be played in a figure, and nothing has to be scrolled', async (t) => {
   const visited = await visitReady(t, { query: 'embed=1', hash: 'v=1&lab=backfill', settings: { viewport: SIZES[0] } });
   await visited.untilText(/./, 'Gantt panel');
+  /** @type {string[]} */
+  const hidden = [];
   for (const [place, [name, moves]] of Object.entries(WAYS).entries()) {
     await visited.page.setViewportSize(SIZES[place % 2]);
     for (const [step, control] of moves) {
@@ -24,13 +26,14 @@ test('all labs can be played in a figure, and nothing has to be scrolled', async
       }
       const [x, y] = await visited.locate(control);
       const clipped = await visited.page.locator('[aria-label="Lab"] [data-clipped]').allTextContents();
-      assert.deepEqual(clipped, [], `${name}, ${step}`);
+      hidden.push(...clipped.map((text) => `${name}, ${step}: ${text}`));
       await visited.page.mouse.move(x, y);
       await visited.frames(2);
       await visited.page.mouse.click(x, y);
       await visited.frames(4);
     }
   }
+  assert.deepEqual(hidden, []);
   assert.equal((await visited.text()).match(/ done\s/g)?.length, Object.keys(WAYS).length);
   assertNoErrors(visited);
 });

@@ -12,8 +12,18 @@ const yard = (nodes) => async (visited) => {
   await visited.act({ new_run: { seed: 5, nodes } });
   return nodes / 8;
 };
+/** @type {typeof dropped} */
+const withCharts = async (visited) => {
+  await visited.act({ open_tab: 'charts' });
+  return yard(128)(visited);
+};
 /** @type {[string, typeof dropped][]} */
-const RUNS = [['1,024 GPUs', yard(128)], ['16,384 GPUs', yard(2048)], ['a dropped trace of 10,000 jobs', dropped]];
+const RUNS = [
+  ['1,024 GPUs', yard(128)],
+  ['1,024 GPUs, with Details open', withCharts],
+  ['16,384 GPUs', yard(2048)],
+  ['a dropped trace of 10,000 jobs', dropped],
+];
 /** @type {[string, import('../harness/types.js').Intent][]} */
 const PACES = [['paused', 'pause'], ['a minute a second', { set_speed: 60 }], ['an hour a second', { set_speed: 3600 }]];
 
@@ -35,8 +45,8 @@ for (const [run, begin] of RUNS) {
   const busy = await begin(visited);
   await visited.act({ set_speed: 3600 });
   await visited.until('jobs have started', (state) => state.running > busy, 300_000);
-  // With an act, a worker computes the baseline and the page shows both courses.
-  await visited.act({ kill: { node: 0 } });
+  // After an action, a worker computes the baseline, and the caption follows the job that was hit.
+  await visited.act('kill_node');
   await visited.until('the baseline is there', (state) => state.baseline !== null, 300_000);
   for (const [pace, intent] of PACES) {
     await visited.act(intent);
