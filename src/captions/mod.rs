@@ -39,6 +39,8 @@ pub(crate) struct Captions {
     narrator: Narrator,
     /// The caption for the world as it is, even while the narrator holds an older one or something else has the band.
     story: Caption,
+    /// The time, the position in the run, and the baseline that the story was made of.
+    told_of: Option<(SimTime, u64, Option<(SimTime, bool)>)>,
     /// The reply to the visitor's last request, and for how many more seconds it is shown.
     notice: Option<(Caption, f64)>,
     /// A selection takes the band until the visitor acts; then the consequence matters more.
@@ -154,7 +156,18 @@ fn narrate(
 
     let captions = &mut *captions;
     let headline = headline(world, controls, window.width() < MIDDLE);
-    captions.story = consequences(&simulation, &baseline).unwrap_or_else(|| headline.clone());
+    // Summing up a long run takes a while, so the story is told again only when something has changed.
+    let source = (
+        world.now(),
+        simulation.time.position(),
+        baseline.view().map(|view| (view.difference.at, view.swapped)),
+    );
+    if captions.told_of.replace(source) != Some(source)
+        || captions.is_interrupted
+        || captions.story.topic == Topic::Headline
+    {
+        captions.story = consequences(&simulation, &baseline).unwrap_or_else(|| headline.clone());
+    }
     if let Some((_, left)) = captions.notice.as_mut().filter(|_| !captions.is_hovered) {
         *left -= wall_secs;
     }
@@ -167,7 +180,11 @@ fn narrate(
         .unwrap_or_else(|| if page.0.captions() { captions.story.clone() } else { headline });
     if controls == Controls::None {
         wanted.offers.clear();
-    } else if !simulation.time.is_live() && wanted.topic == Topic::Headline {
+    } else if !simulation.time.is_live()
+        && wanted.offers.len() < 3
+        && labs.view().is_none()
+        && wanted.topic != Topic::Baseline
+    {
         wanted.offers.push(Offer::new("Return to the present", Intent::GoLive));
     }
 

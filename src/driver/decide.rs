@@ -34,6 +34,10 @@ pub(super) fn decide(
                 continue;
             }
         }
+        if *intent == Intent::Undo && labs.view().is_some() {
+            notices.write(Notice("Undo isn't available in a lab. Use Back or Restart instead.".to_owned()));
+            continue;
+        }
         if let Err(error) = carry_out(intent, &mut simulation, &mut selected, &mut look, &mut notices) {
             notices.write(Notice(error.to_string()));
         }
@@ -120,6 +124,7 @@ fn carry_out(
 fn act(simulation: &mut Simulation, action: Action, notices: &mut MessageWriter<Notice>) {
     match action {
         Action::Apply(commands) => {
+            simulation.playback.lease_wait = None;
             for command in commands {
                 let name = branch_name(simulation.world(), &command);
                 if let Err(refusal) = simulation.time.apply(command, &name) {

@@ -253,6 +253,6 @@ fn again(current: &Simulation, seed: u64, backfill: bool) -> Result<Simulation, 
     if !to_slurm && next.world().asked_setting().backfill != backfill {
         next.time.apply(Command::SetBackfill(backfill), "")?;
     }
-    next.previous = RunSummary::of(old);
+    next.previous = RunSummary::of(old, &current.source.scenario);
     Ok(next)
 }

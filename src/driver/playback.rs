@@ -57,7 +57,7 @@ pub(crate) struct Playback {
     /// Time passes slowly for a while.
     slow: Option<SlowMotion>,
     /// While the leader waits for a lease to expire, time passes at the speed that makes that take `LEASE_SECS`.
-    lease_wait: Option<(Range<SimTime>, f64)>,
+    pub(super) lease_wait: Option<(Range<SimTime>, f64)>,
     /// The speed now: the requested one, or that of slow motion.
     pub(crate) pace: f64,
     /// What is left of a microsecond from the last frame.

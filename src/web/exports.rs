@@ -66,7 +66,7 @@ pub fn switchyard_act(intent: &str) -> Option<String> {
             INTENTS.with_borrow_mut(|intents| intents.push(intent));
             None
         }
-        Err(error) => Some(format!("{intent} is no intent: {error}")),
+        Err(error) => Some(format!("{intent} is not a valid intent: {error}")),
     }
 }
 

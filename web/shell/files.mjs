@@ -129,7 +129,7 @@ async function deliver(files) {
   if (files.length > MOST_FILES || bytes > 2 * MOST_BYTES) return notify(`You can open up to ${MOST_FILES} files and 512 MB at a time. Select fewer files.`);
   const huge = files.find(({ file }) => file.size > MOST_BYTES);
   if (huge) {
-    notify(`${huge.name} is ${Math.ceil(huge.file.size / 2 ** 20)} MB, which is over the 256 MB limit in the browser. Use the command-line tool instead.`);
+    notify(`${huge.name} is ${Math.ceil(huge.file.size / 2 ** 20)} MB, which is over the 256 MB limit in the browser. Use the command line instead.`);
     if (files.length === 1) return;
   }
   // Of a file that can't be read here, the worker tells why.

@@ -27,7 +27,7 @@ const ACTIONS: [f32; 4] = [132.0, 146.0, 182.0, 124.0];
 const WITH_ICONS: f32 = 600.0;
 const WITH_FULL_LABELS: f32 = 470.0;
 
-/// A way to a larger picture, which only the browser can open.
+/// How an embed is enlarged. Only the browser can do either.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Enlarge {
     ToggleFullScreen,

@@ -1,4 +1,4 @@
-//! The logo, and the ways to everything else: Learn, Details and the menu.
+//! The logo and the navigation: Learn, Details and the menu.
 
 use egui::{Align, Rect, Response, Ui, WidgetInfo, WidgetType, pos2, vec2};
 use switchyard_view::export::ExportIntent;

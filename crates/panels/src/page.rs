@@ -78,7 +78,7 @@ pub struct Stage {
     pub is_zoomed: bool,
 }
 
-/// What came of drawing the page.
+/// The result of drawing the page.
 #[derive(Clone, Copy, Debug)]
 pub struct Drawn {
     /// What is left to the scene.
@@ -341,9 +341,11 @@ fn panel(ctx: &Context, name: &str, rect: Rect, margin: Margin, add: impl FnOnce
 
 /// An area that fills its rectangle, and takes no more room whatever is put into it.
 pub(crate) fn area(ctx: &Context, name: &str, rect: Rect, frame: Frame, add: impl FnOnce(&mut Ui)) {
-    // The timeline straddles the edge of the action bar, so it lies above its neighbors.
-    let order = if name == "timeline" { Order::Foreground } else { Order::Middle };
-    let area = Area::new(Id::new(name)).order(order).fixed_pos(rect.min).movable(false).constrain(false);
+    area_at(ctx, layer(name), rect, frame, add);
+}
+
+pub(crate) fn area_at(ctx: &Context, layer: LayerId, rect: Rect, frame: Frame, add: impl FnOnce(&mut Ui)) {
+    let area = Area::new(layer.id).order(layer.order).fixed_pos(rect.min).movable(false).constrain(false);
     area.fade_in(false).show(ctx, |ui| {
         ui.set_clip_rect(rect);
         ui.set_min_size(rect.size());

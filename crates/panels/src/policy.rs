@@ -1,4 +1,4 @@
-//! The cluster menu: the scheduler, its policies with what they mean, time limits, and the way to a new cluster.
+//! The cluster menu: the scheduler, its policies with what they mean, time limits, and the New cluster button.
 //!
 //! Whether it is open is the page's state and not egui's, so that a key, the host page and a test open it, too.
 

@@ -11,7 +11,7 @@ use crate::access;
 use crate::control::take_right;
 use crate::marks::paint_mark;
 use crate::outbox::Outbox;
-use crate::page::area;
+use crate::page::area_at;
 use crate::past::{self, past_ui};
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font, tooltip};
@@ -35,28 +35,35 @@ pub(crate) fn timeline_ui(ctx: &Context, view: &TapeView, line: Rect, expands: b
     let memory = Id::new("timeline is expanded");
     let is_expanded = expands && ctx.data(|data| data.get_temp(memory)).unwrap_or(false);
     let whole = line.with_min_y(line.top() - if is_expanded { HISTORY + BUTTONS } else { 0.0 });
-    area(ctx, "timeline", whole, Frame::NONE, |ui| {
-        let colors = UiColours::of(ui);
-        let track = line.shrink2(vec2(7.0, 0.0));
-        let history = track.translate(vec2(0.0, -HISTORY)).with_max_y(line.top());
-        if is_expanded {
-            ui.painter().rect_filled(whole.with_max_y(line.center().y), 0.0, colors.panel);
-            paint_history(ui.painter(), history, view, colors);
-        }
-        paint_line(ui.painter(), track, view, colors);
-        let slider = seek_ui(ui, if is_expanded { track.union(history) } else { track }, view, out);
-        let mut has_focus = slider.has_focus();
-        if is_expanded {
-            let buttons = buttons_ui(ui, whole.with_max_y(whole.top() + BUTTONS), view, out);
-            has_focus |= buttons
-                .iter()
-                .any(|button| button.has_focus() || egui::Popup::is_id_open(ctx, button.id.with("popup")));
-        }
-        // Not when the pointer merely crosses the line on its way to a button.
-        let rests = is_expanded || ui.input(|input| input.pointer.time_since_last_movement() > 0.2);
-        let is_hovered = rests && ui.rect_contains_pointer(whole);
-        ui.data_mut(|data| data.insert_temp(memory, is_hovered || has_focus || slider.dragged()));
-    });
+    // It straddles the edge of the action bar, so it lies above its neighbors.
+    area_at(
+        ctx,
+        egui::LayerId::new(egui::Order::Foreground, Id::new("timeline")),
+        whole,
+        Frame::NONE,
+        |ui| {
+            let colors = UiColours::of(ui);
+            let track = line.shrink2(vec2(7.0, 0.0));
+            let history = track.translate(vec2(0.0, -HISTORY)).with_max_y(line.top());
+            if is_expanded {
+                ui.painter().rect_filled(whole.with_max_y(line.center().y), 0.0, colors.panel);
+                paint_history(ui.painter(), history, view, colors);
+            }
+            paint_line(ui.painter(), track, view, colors);
+            let slider = seek_ui(ui, if is_expanded { track.union(history) } else { track }, view, out);
+            let mut has_focus = slider.has_focus();
+            if is_expanded {
+                let buttons = buttons_ui(ui, whole.with_max_y(whole.top() + BUTTONS), view, out);
+                has_focus |= buttons.iter().any(|button| {
+                    button.has_focus() || egui::Popup::is_id_open(ctx, button.id.with("popup"))
+                });
+            }
+            // Not when the pointer merely crosses the line on its way to a button.
+            let rests = is_expanded || ui.input(|input| input.pointer.time_since_last_movement() > 0.2);
+            let is_hovered = rests && ui.rect_contains_pointer(whole);
+            ui.data_mut(|data| data.insert_temp(memory, is_hovered || has_focus || slider.dragged()));
+        },
+    );
 }
 
 fn buttons_ui(ui: &mut Ui, mut row: Rect, view: &TapeView, out: &mut Outbox) -> Vec<Response> {
@@ -160,7 +167,7 @@ fn paint_history(painter: &Painter, tape: Rect, view: &TapeView, colours: &UiCol
     for band in &view.bands {
         let rect = span(band.from, band.to);
         let Some(term) = band.term else {
-            // Nobody led: told by the missing band, and by a line in the colour of trouble.
+            // There was no leader, so a red line replaces the band.
             painter.hline(rect.x_range(), rect.center().y, Stroke::new(1.5, colours.bad));
             continue;
         };

@@ -56,7 +56,23 @@ pub struct MetricsView {
     pub sabotage: Option<String>,
 }
 
-/// One run: pending jobs and utilization in percent, over time.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Quantity {
+    Pending,
+    /// In percent.
+    Utilization,
+}
+
+impl Quantity {
+    fn format(self, value: f64) -> String {
+        match self {
+            Quantity::Pending => grouped(value as u64),
+            Quantity::Utilization => whole_percent(value),
+        }
+    }
+}
+
+/// One run over time, with a value for each [`Quantity`].
 type Series = Vec<(SimTime, [f64; 2])>;
 
 impl MetricsView {
@@ -81,33 +97,32 @@ impl MetricsView {
             series.reverse();
             (series, Vec::new())
         };
-        let metric = |which: usize, label: String, about: String, format: fn(f64) -> String| {
-            let latest = |series: &Series| series.last().map(|(_, values)| format(values[which]));
+        let metric = |quantity: Quantity, label: String, about: String| {
+            let latest =
+                |series: &Series| series.last().map(|(_, values)| quantity.format(values[quantity as usize]));
             Metric {
                 label,
                 about,
                 value: latest(&shown).unwrap_or_default(),
                 baseline: latest(&other),
-                sparkline: sparkline(&shown, &other, which, format),
+                sparkline: sparkline(&shown, &other, quantity),
             }
         };
         let outcomes = world.ledger().jobs;
         let swapped = baseline.is_some_and(|view| view.swapped);
         MetricsView {
             pending: metric(
-                0,
+                Quantity::Pending,
                 "Pending jobs".to_owned(),
                 "Jobs that have been submitted and are waiting to start.".to_owned(),
-                |jobs| grouped(jobs as u64),
             ),
             utilization: metric(
-                1,
+                Quantity::Utilization,
                 format!("{unit} utilization"),
                 format!(
                     "The share of all {} {unit}s that are allocated to a job right now. Nodes that are down count as idle.",
                     grouped(all.into())
                 ),
-                whole_percent,
             ),
             cost: None,
             legend: baseline.map(|view| {
@@ -135,17 +150,18 @@ fn recent(curve: &[Point]) -> &[Point] {
 }
 
 /// A comparison fits its axis to both runs, so that a small difference is visible. A single run starts at zero.
-fn sparkline(shown: &Series, other: &Series, which: usize, format: fn(f64) -> String) -> Sparkline {
+fn sparkline(shown: &Series, other: &Series, quantity: Quantity) -> Sparkline {
+    let which = quantity as usize;
     let (Some((begin, _)), Some((end, _))) = (shown.first(), shown.last()) else {
         return Sparkline::default();
     };
     let values = || shown.iter().chain(other).map(|(_, values)| values[which]);
     let (least, most) = (values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max));
-    let (low, high) = match (other.is_empty(), which) {
-        (true, 0) => (0.0, most.max(1.0)),
-        (true, _) => (0.0, 100.0),
-        (false, 0) => ((least - 1.0).max(0.0), most.max(least + 1.0)),
-        (false, _) => {
+    let (low, high) = match (other.is_empty(), quantity) {
+        (true, Quantity::Pending) => (0.0, most.max(1.0)),
+        (true, Quantity::Utilization) => (0.0, 100.0),
+        (false, Quantity::Pending) => ((least - 1.0).max(0.0), most.max(least + 1.0)),
+        (false, Quantity::Utilization) => {
             let high = ((most / 5.0).ceil() * 5.0).max(5.0);
             (((least / 5.0).floor() * 5.0).min(high - 5.0), high)
         }
@@ -162,8 +178,9 @@ fn sparkline(shown: &Series, other: &Series, which: usize, format: fn(f64) -> St
     Sparkline {
         shown: curve(shown),
         baseline: curve(other),
-        labels: (!other.is_empty()).then(|| [format(low), format(high), format!("{} ago", span(minutes))]),
-        higher_is_worse: which == 0,
+        labels: (!other.is_empty())
+            .then(|| [quantity.format(low), quantity.format(high), format!("{} ago", span(minutes))]),
+        higher_is_worse: quantity == Quantity::Pending,
     }
 }
 

@@ -1,12 +1,13 @@
 //! What came out of a run whose jobs have all ended, and what to try next.
 
 use switchyard_model::SimTime;
-use switchyard_sim::{Event, World};
+use switchyard_sim::{Event, ResourceTime, Scenario, World};
 
 use crate::captions::{Caption, Offer, Topic};
 use crate::events::sentence;
 use crate::intent::Intent;
-use crate::words::{counted, grouped, percent, span, unit};
+use crate::scenario_file::attribute;
+use crate::words::{counted, grouped, span, unit};
 
 /// How many interventions are spelled out.
 const INTERVENTIONS_SHOWN: usize = 2;
@@ -16,8 +17,10 @@ pub struct RunSummary {
     pub headline: String,
     /// Submission to start, over all starts.
     pub mean_wait: String,
-    /// Allocated GPU time (CPU time where there are no GPUs) of all there was, from the start of the run to the end of its last job.
+    /// See [`utilization`].
     pub utilisation: String,
+    /// When the last job ended.
+    pub end: SimTime,
     /// `GPU` or `CPU`.
     pub unit: &'static str,
     /// Work that failed or was cut off, and what else to know about these numbers; may be empty.
@@ -30,7 +33,7 @@ pub struct RunSummary {
 
 impl RunSummary {
     /// Nothing while a job is still to come, waits or runs.
-    pub fn of(world: &World) -> Option<Self> {
+    pub fn of(world: &World, scenario: &Scenario) -> Option<Self> {
         let (jobs, ended) = (world.jobs().len() as u64, u64::from(world.counts().finished));
         // An unanswered order keeps a world from being done.
         if jobs == 0 || (ended < jobs && !world.is_done()) {
@@ -39,19 +42,16 @@ impl RunSummary {
         // What came before a snapshot is known only in part.
         let begin = world.environment().initial.as_ref().map_or(SimTime::ZERO, |initial| initial.at);
         let end = last_end(world);
-        let ledger = world.ledger();
         let took = end.since(begin);
         let (seed, backfill) = (world.seed(), world.setting().backfill);
         Some(RunSummary {
             headline: headline(world, &span(took)),
             mean_wait: world.mean_wait().map_or_else(|| "none".to_owned(), span),
             caveats: caveats(world),
-            utilisation: percent(
-                (ledger.allocated().as_micros() / 1_000) as u64,
-                u64::from(world.units()).saturating_mul(took.as_micros() / 1_000),
-            ),
+            utilisation: format!("{:.1}%", 100.0 * utilization(world)),
+            end,
             unit: unit(world.fleet()),
-            interventions: interventions(world, end),
+            interventions: interventions(world, scenario, end),
             next: [
                 (
                     match backfill {
@@ -95,7 +95,7 @@ fn caveats(world: &World) -> String {
     }
     if ledger.cut_off.jobs > 0 {
         let (jobs, share) = (counted(ledger.cut_off.jobs, "job"), 100.0 * ledger.cut_off.share());
-        sentences.push(format!("{jobs} timed out, so {share:.1}% of the {unit}-hours never ran."));
+        sentences.push(format!("{jobs} timed out, so {share:.1}% of the requested work never ran."));
     }
     let lost = ledger.interrupted.as_hours_f64().round() as u64;
     if lost > 0 {
@@ -123,6 +123,15 @@ fn headline(world: &World, took: &str) -> String {
     format!("The run finished: {} in {took}.{refused}{left}", counted(ended, "job"))
 }
 
+/// The work that was delivered, as a share of the capacity from the first submission to the last end. This is how `replay`
+/// defines it. Running jobs count up to now.
+pub(crate) fn utilization(world: &World) -> f64 {
+    let started = world.cluster_state().jobs().values().filter(|record| record.attempt > 0);
+    let first = started.map(|record| record.spec.submit).min().unwrap_or(SimTime::ZERO);
+    let period = last_end(world).since(first.max(crate::charts::axis_begin(world.environment())));
+    world.ledger().delivered().share_of(ResourceTime::of(world.units().into(), period))
+}
+
 /// When the last job ended.
 fn last_end(world: &World) -> SimTime {
     let attempts = (0..).map_while(|place| world.attempts().get(place));
@@ -130,12 +139,17 @@ fn last_end(world: &World) -> SimTime {
 }
 
 /// What was done after the last job came and ended has no part in the result.
-fn interventions(world: &World, end: SimTime) -> String {
+fn interventions(world: &World, scenario: &Scenario, end: SimTime) -> String {
     let end = world.jobs().last().map_or(end, |job| job.spec.submit.max(end));
     let all: Vec<_> = world.interventions().iter().filter(|done| done.at <= end).collect();
     let shown = all.iter().take(INTERVENTIONS_SHOWN);
-    let mut sentences: Vec<_> =
-        shown.map(|done| sentence(world, &Event::Intervened(done.command.clone()))).collect();
+    let mut sentences: Vec<_> = shown
+        .map(|done| {
+            let mut text = sentence(world, &Event::Intervened(done.command.clone()));
+            attribute(&mut text, scenario, done.at.as_secs_f64());
+            text
+        })
+        .collect();
     if all.len() > INTERVENTIONS_SHOWN {
         sentences.push(format!(
             "The timeline shows {}.",
@@ -148,26 +162,26 @@ fn interventions(world: &World, end: SimTime) -> String {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
-    use switchyard_sim::{Command, Environment, Scenario};
+    use switchyard_sim::{Command, Environment};
 
     use super::*;
     use crate::testing::{job, pass, world};
 
     #[test]
     fn two_jobs_in_turn() {
-        // On two nodes: one node from 100 s to 300 s, both until 500 s. That is 600 of 1,000 node-seconds.
+        // On two nodes: one node from 100 s to 300 s, both until 500 s. That is 600 of 800 node-seconds.
         let mut world = world(2, vec![job(1, "a", 100, 200, 1), job(2, "a", 200, 200, 2)], 490);
-        assert_eq!(RunSummary::of(&world), None);
+        assert_eq!(RunSummary::of(&world, &crate::testing::scenario()), None);
         pass(&mut world, 1_000);
-        let summary = RunSummary::of(&world).unwrap();
+        let summary = RunSummary::of(&world, &crate::testing::scenario()).unwrap();
         assert_eq!(summary.headline, "The run finished: 2 jobs in 8 min 20 s.");
-        assert_eq!((&*summary.mean_wait, &*summary.utilisation), ("50 s", "60.0%"));
+        assert_eq!((&*summary.mean_wait, &*summary.utilisation), ("50 s", "75.0%"));
         assert_eq!(summary.interventions, "");
         let next =
             [Intent::RunAgain { seed: 3, backfill: false }, Intent::RunAgain { seed: 4, backfill: true }];
         assert_eq!(summary.next.map(|(_, intent)| intent), next);
         world.apply(Command::SetBackfill(false)).unwrap();
-        assert_eq!(RunSummary::of(&world).unwrap().interventions, "");
+        assert_eq!(RunSummary::of(&world, &crate::testing::scenario()).unwrap().interventions, "");
     }
 
     #[test]
@@ -179,7 +193,7 @@ mod tests {
             (world(1, vec![], 0).fleet().clone(), vec![job(1, "a", 10, 9, 1), job(2, "a", 40, 10, 2)]);
         let mut world = World::with_environment(&Scenario::yard(1), fleet, jobs, environment).unwrap();
         pass(&mut world, 10);
-        let summary = RunSummary::of(&world).unwrap();
+        let summary = RunSummary::of(&world, &crate::testing::scenario()).unwrap();
         assert_eq!(
             summary.headline,
             "The run finished: 1 job in 10 s. 1 job can never start; the Queue view explains why."
@@ -193,9 +207,12 @@ mod tests {
         world.apply(Command::MakeStorageReadOnly).unwrap();
         pass(&mut world, 60);
         assert_eq!(
-            RunSummary::of(&world).unwrap().headline,
+            RunSummary::of(&world, &crate::testing::scenario()).unwrap().headline,
             "The run finished: 1 job in 20 s. 1 more job was rejected."
         );
-        assert_eq!(RunSummary::of(&world).unwrap().interventions, "You made the storage read-only.");
+        assert_eq!(
+            RunSummary::of(&world, &crate::testing::scenario()).unwrap().interventions,
+            "You made the storage read-only."
+        );
     }
 }

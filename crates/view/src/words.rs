@@ -36,12 +36,6 @@ pub fn counted_are(n: u64, noun: &str) -> String {
     format!("{} {}", counted(n, noun), if n == 1 { "is" } else { "are" })
 }
 
-/// A small number as a word, a larger one in digits.
-pub fn number_word(n: usize) -> String {
-    let words = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
-    words.get(n).map_or_else(|| grouped(n as u64), |word| (*word).to_owned())
-}
-
 /// A term, and for the first few what that means: `term 2 (second election)`.
 pub fn term_name(term: u64) -> String {
     match (1..).zip(["first", "second", "third"]).find(|(number, _)| *number == term) {

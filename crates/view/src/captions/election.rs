@@ -1,6 +1,6 @@
 //! Captions about the replicas: an election step by step, the two sides of a partition, and a lost quorum.
 
-use switchyard_model::{ReplicaId, SimTime};
+use switchyard_model::{ReplicaId, SimDuration, SimTime};
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Endpoint, Event, Replica, World, replica_of};
 
@@ -11,6 +11,9 @@ use crate::words::{listed, span};
 
 /// How long the camera stays with a new leader, in seconds.
 const RESULT_SECS: f64 = 5.0;
+
+/// An election that ends more than this many timeouts after an action is not counted as its consequence.
+const ELECTION_TIMEOUTS: u64 = 10;
 
 /// The votes that a leader needs, and how many there are.
 fn majority(world: &World) -> (usize, usize) {
@@ -36,11 +39,11 @@ fn minority(world: &World, deciders: &[ReplicaId]) -> Vec<ReplicaId> {
 
 /// Frames the control plane, and labels both sides of a partition.
 fn control_plane(world: &World, mut notes: Vec<Note>) -> Focus {
-    let (apart, voters) = (minority(world, &electable(world)), majority(world).1);
+    let others = electable(world);
+    let (apart, voters) = (minority(world, &others), majority(world).1);
     if let Some(last) = apart.last().filter(|_| apart.len() < majority(world).0) {
         let text = format!("Minority: {} of {voters}", apart.len());
         notes.push(Note::at(Thing::Replica(*last), Tone::Bad, text));
-        let others = electable(world);
         let is_unlabeled =
             |id: &&ReplicaId| notes.iter().all(|note| note.anchor != Anchor::Thing(Thing::Replica(**id)));
         let farthest = others.iter().filter(is_unlabeled).max_by_key(|id| id.0.abs_diff(last.0));
@@ -57,8 +60,14 @@ pub(super) fn under_way(world: &World) -> Caption {
     let all: Vec<Status> = electable(world).iter().filter_map(status).collect();
     let title = match world.leader() {
         Some((leader, _)) => {
-            format!("Leader {} is cut off, so the majority holds an election.", leader.id().letter())
+            let is_cut_off = minority(world, &electable(world)).contains(&leader.id());
+            format!(
+                "Leader {} is {}, so the majority holds an election.",
+                leader.id().letter(),
+                if is_cut_off { "cut off" } else { "silent" }
+            )
         }
+        None if majority(world).1 == 1 => "The only replica is about to elect itself.".to_owned(),
         None => "There is no leader, so the Raft replicas hold an election.".to_owned(),
     };
     let candidates = all.iter().filter(|status| matches!(status.role, Role::PreCandidate | Role::Candidate));
@@ -96,14 +105,16 @@ pub(super) fn under_way(world: &World) -> Caption {
     Caption::new(Topic::Electing, title, body).pointing(focus)
 }
 
-/// When `leader` was elected, if that was after `since`.
+/// When `leader` was elected, if it won the first election after `since` and that came soon enough to be a consequence.
 fn elected_at(world: &World, leader: ReplicaId, since: SimTime) -> Option<SimTime> {
     let recent = world.landmarks().iter().rev().take_while(|record| record.at >= since);
-    let mut elections = recent.filter_map(|record| match record.event {
+    let elections = recent.filter_map(|record| match record.event {
         Event::LeaderElected { replica, .. } => Some((replica, record.at)),
         _ => None,
     });
-    elections.next().filter(|(replica, _)| *replica == leader).map(|(_, at)| at)
+    let soon = since
+        + SimDuration::from_micros(ELECTION_TIMEOUTS * world.timing().election_timeout_max().as_micros());
+    elections.last().filter(|(replica, at)| *replica == leader && *at <= soon).map(|(_, at)| at)
 }
 
 /// How the control plane came through a killed replica or a partition at `since`.
@@ -125,12 +136,12 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
         };
         (
             format!("Replica {letter} won {needed} of {voters} votes and is the new leader."),
-            format!("Scheduling paused for {pause}, but no work was lost. {elsewhere}"),
+            format!("Scheduling paused for {pause}, but running jobs continued. {elsewhere}"),
         )
     } else {
         let (they, _) = pronouns(&apart);
         (
-            format!("The majority side elected a new leader and carries on."),
+            "The majority side elected a new leader and keeps going.".to_owned(),
             format!(
                 "Scheduling paused for {pause}. {} can't reach a quorum of {needed}, so {they} can't commit anything.",
                 letters(&apart)
@@ -177,6 +188,7 @@ pub(super) fn no_quorum(world: &World, quorum: Quorum) -> Option<Caption> {
     let (needed, voters) = majority(world);
     let why = match quorum {
         Quorum::Led(_) | Quorum::Electing => return None,
+        _ if voters == 1 => "The only replica isn't working.".to_owned(),
         Quorum::Split => format!("Raft needs {needed} of {voters} replicas, and no side has that many."),
         Quorum::TooFew { working: 0, .. } => {
             format!("Raft needs {needed} of {voters} replicas, and none can vote.")

@@ -10,10 +10,14 @@ use crate::words::{counted, counted_are, unit};
 pub fn headline(world: &World, controls: Controls, has_touch: bool) -> Caption {
     let unit = unit(world.fleet());
     let key = format!("Each shelf is a node. Each lit block is a {unit} running a job.");
-    if world.environment().initial.is_some() {
+    if let Some(initial) = &world.environment().initial {
         let body =
             "Press Play to see one way it could continue. The Forecast view has the range of start times.";
-        return Caption::new(Topic::Headline, "This is your cluster at the time of the snapshot.", body);
+        if world.now().since(initial.at).as_secs_f64() < 60.0 {
+            return Caption::new(Topic::Headline, "This is your cluster at the time of the snapshot.", body);
+        }
+        let body = "The Forecast view has the range of start times.";
+        return Caption::new(Topic::Headline, "This is one way your cluster could continue.", body);
     }
     if controls == Controls::None {
         let counts = world.counts();

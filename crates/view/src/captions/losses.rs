@@ -32,19 +32,22 @@ impl Victim {
     }
 }
 
-/// The largest job comes first. Jobs that ended without being requeued are left out.
-pub(super) fn victims(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Vec<Victim> {
+/// The largest job comes first. Jobs that ended without being requeued, such as at their time limit, are only counted.
+pub(super) fn victims(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> (Vec<Victim>, u64) {
     let attempts = world.attempts();
     let running_then = attempts.since(at).into_iter().filter_map(|place| attempts.get(place));
-    let mut found = Vec::new();
+    let (mut found, mut ended) = (Vec::new(), 0);
     for attempt in running_then.take_while(|attempt| attempt.from <= at) {
         let Some(record) = world.cluster_state().job(attempt.job) else {
             debug_assert!(false, "job {} has an attempt but no record", attempt.job);
             continue;
         };
         let placement = attempt.lost.as_deref().unwrap_or(&record.placement);
-        let has_ended = attempt.until.is_some() && attempt.lost.is_none();
-        if has_ended || !placement.nodes().any(|node| nodes.contains(&node)) {
+        if !placement.nodes().any(|node| nodes.contains(&node)) {
+            continue;
+        }
+        if attempt.until.is_some() && attempt.lost.is_none() {
+            ended += 1;
             continue;
         }
         found.push(Victim {
@@ -57,7 +60,7 @@ pub(super) fn victims(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> V
         });
     }
     found.sort_by_key(|victim| std::cmp::Reverse(victim.units));
-    found
+    (found, ended)
 }
 
 /// What these jobs have lost so far, by the ledger.

@@ -37,13 +37,18 @@ impl Subject {
                 (format!("Rack {name}"), name, Thing::Rack(rack.id), true)
             }
             None if nodes.len() == fleet.nodes().len() => {
-                (format!("All {count}"), count, Thing::Node(first), false)
+                (all_of(nodes.len(), "node"), count, Thing::Node(first), false)
             }
             None => (count.clone(), count, Thing::Node(first), false),
         };
         let (is, it, its) = if is_one { ("is", "it", "its") } else { ("are", "they", "their") };
         Some(Subject { name, short, thing, is, it, its })
     }
+}
+
+/// `Both jobs`, `All 3 jobs`.
+fn all_of(count: usize, noun: &str) -> String {
+    if count == 2 { format!("Both {noun}s") } else { format!("All {}", counted(count as u64, noun)) }
 }
 
 fn agents(world: &World) -> impl Iterator<Item = (NodeId, &Agent)> {
@@ -91,12 +96,15 @@ pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Op
     let Subject { name, is, it, .. } = &subject;
     let killed =
         Note::at(subject.thing, Tone::Bad, format!("{} killed {}", subject.short, minute(at, world.now())));
-    let victims = victims(world, nodes, at);
+    let (victims, ended) = victims(world, nodes, at);
     let mut lit: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
     let Some(largest) = victims.first() else {
         let body = format!("The cluster has less capacity until {it} {is} restarted.");
-        let caption =
-            Caption::new(Topic::Change, format!("{name} {is} down, but no job lost any work."), body);
+        let title = match ended {
+            0 => format!("{name} {is} down, but no job lost any work."),
+            _ => format!("{name} {is} down, and {} ended without a requeue.", counted(ended, "job")),
+        };
+        let caption = Caption::new(Topic::Change, title, body);
         return Some(caption.pointing(Focus::briefly(lit, vec![killed])));
     };
     let (jobs, is_one) = jobs(&victims);
@@ -128,9 +136,9 @@ pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Op
 /// The same for nodes that were cut off at `at`.
 pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Option<Caption> {
     let subject = Subject::of(world, nodes)?;
-    let Subject { name, is, it, its, .. } = &subject;
+    let Subject { name, is, its, .. } = &subject;
     let note = Note::at(subject.thing, Tone::Bad, format!("{} cut off", subject.short));
-    let victims = victims(world, nodes, at);
+    let (victims, _) = victims(world, nodes, at);
     let lit: Vec<Thing> = match subject.thing {
         Thing::Rack(_) => vec![subject.thing],
         _ => nodes.iter().copied().map(Thing::Node).collect(),
@@ -143,9 +151,12 @@ pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> O
         );
         return Some(caption.pointing(Focus::briefly(lit, vec![note])));
     }
-    if nodes.iter().any(|node| is_busy(world, *node))
-        || victims.iter().all(|victim| victim.requeued.is_none())
-    {
+    let stopped = format!(
+        "{name} lost {its} {} and stopped {its} jobs.",
+        if nodes.len() == 1 { "lease" } else { "leases" }
+    );
+    let is_running = nodes.iter().any(|node| is_busy(world, *node));
+    if is_running || victims.iter().all(|victim| victim.requeued.is_none()) {
         let body = if is_broken(world, Sabotage::AgentsFenceThemselves) {
             "The rule that makes a node stop its jobs when its lease expires is turned off.".to_owned()
         } else {
@@ -155,18 +166,13 @@ pub(super) fn cut_off(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> O
             )
         };
         let focus = Focus { lit, notes: vec![note], shot: shot(world, nodes), ..Focus::default() };
-        let title = format!("{name} {is} cut off, but {its} jobs keep running.");
+        let title =
+            if is_running { format!("{name} {is} cut off, but {its} jobs keep running.") } else { stopped };
         return Some(
             Caption::new(Topic::Waiting, title, body).pointing(focus).costing(cost(world, &victims)),
         );
     }
-    let lease = if *it == "it" { "lease" } else { "leases" };
-    Some(aftermath(
-        world,
-        format!("{name} lost {its} {lease} and stopped {its} jobs."),
-        &victims,
-        (nodes, note),
-    ))
+    Some(aftermath(world, stopped, &victims, (nodes, note)))
 }
 
 /// The victims are back in the queue, or have restarted.
@@ -207,14 +213,20 @@ fn aftermath(
         })
     } else if let Some((victim, at)) = victims.iter().find_map(|victim| Some((victim, victim.restarted?))) {
         let (job, when) = (Thing::Job(victim.job), minute(at, world.now()));
-        let waited = whole_minutes(at.since(victim.requeued.unwrap_or(at)));
-        let (title, body) = if is_one {
+        let waited = at.since(victim.requeued.unwrap_or(at));
+        let (title, body) = if is_one && waited.as_secs_f64() < 5.0 {
+            (title, format!("Job {} lost {lost} and restarted right away on other nodes.", victim.job))
+        } else if is_one {
+            let waited = whole_minutes(waited);
             (
                 format!("Job {} restarted from scratch at {when}.", victim.job),
                 format!("It lost {lost} and spent {waited} back in the queue."),
             )
         } else {
-            (format!("All {jobs} have restarted from scratch."), format!("Together they lost {lost}."))
+            (
+                format!("{} have restarted from scratch.", all_of(victims.len(), "job")),
+                format!("Together they lost {lost}."),
+            )
         };
         let is_running = world.cluster_state().job(victim.job).is_some_and(|record| record.ended_at < at);
         let notes = vec![Note::at(job, Tone::Good, format!("Job {} restarted", victim.job))];

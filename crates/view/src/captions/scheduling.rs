@@ -83,7 +83,15 @@ pub(super) fn compared(world: &World, view: &BaselineView) -> Option<Caption> {
     if sentences.len() < 2 && !view.started_there.is_empty() {
         sentences.push("Circled jobs would have started by now.".to_owned());
     }
-    let cost = Cost {
+    let failures = Cost {
+        label: if shown.failed > other.failed { "Extra failed jobs" } else { "Failures prevented" },
+        value: grouped(shown.failed.abs_diff(other.failed)),
+        unit: String::new(),
+        detail: "Compared with the baseline".to_owned(),
+        about: "The difference in the number of failed jobs. A failure shortens the queue, but its work is lost.",
+        tone: if shown.failed > other.failed { Tone::Bad } else { Tone::Good },
+    };
+    let waiting = Cost {
         label: if extra > 0.0 { "Extra wait time" } else { "Wait time saved" },
         value: hours(extra.abs()),
         unit: "hours".to_owned(),
@@ -91,7 +99,10 @@ pub(super) fn compared(world: &World, view: &BaselineView) -> Option<Caption> {
         about: "The total time that jobs have spent pending since your change, compared with the baseline.",
         tone: if extra > 0.0 { Tone::Bad } else { Tone::Good },
     };
-    Some(Caption::new(Topic::Compared, title, sentences.join(" ")).costing(Some(cost)))
+    Some(
+        Caption::new(Topic::Compared, title, sentences.join(" "))
+            .costing(Some(if shown.failed == other.failed { waiting } else { failures })),
+    )
 }
 
 /// What partially scheduled jobs have held idle under Kubernetes.

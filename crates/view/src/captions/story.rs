@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use switchyard_model::{NodeId, ReplicaId};
-use switchyard_sim::{Cause, Command, Event, Intervention, Invariant, Scenario, World};
+use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, Invariant, Scenario, World};
 
 use super::caption::{Caption, Focus, Offer, Topic};
 use super::{election, nodes, offers, scheduling};
@@ -55,14 +55,19 @@ pub fn story(world: &World, context: Context<'_>) -> Option<Caption> {
             ..caption
         });
     }
+    let is_visitors =
+        action.last().is_some_and(|last| visitor_acts(world, context.scenario).last() == Some(last));
     let violation = violation(world);
-    if let Some(summary) = RunSummary::of(world).filter(|_| violation.is_none()) {
+    let is_latest = |summary: &RunSummary| {
+        violation.is_none() && (!is_visitors || action.iter().all(|one| one.at <= summary.end))
+    };
+    if let Some(summary) = RunSummary::of(world, context.scenario).filter(is_latest) {
         return Some(summary.caption(context.previous));
     }
     let mut caption = violation.or_else(|| consequence(world, action, context))?;
     caption.cost = caption.cost.or_else(|| scheduling::stranded(world));
     caption.offers.extend(offers::repair(world, action));
-    if action.last().is_some_and(|last| visitor_acts(world, context.scenario).last() == Some(last)) {
+    if is_visitors {
         caption.offers.push(Offer::new("Undo", Intent::Undo));
     }
     Some(caption)
@@ -90,7 +95,13 @@ fn consequence(world: &World, action: &[Intervention], context: Context<'_>) -> 
     let compared = context.baseline.and_then(|view| scheduling::compared(world, view));
     Some(match (of_the_action, compared) {
         (Some(caption), Some(compared)) if caption.topic == Topic::Setting => {
-            Caption { cost: scheduling::stranded(world).or(compared.cost.clone()), ..compared }
+            let is_about_failures = context
+                .baseline
+                .is_some_and(|view| view.difference.with.failed != view.difference.without.failed);
+            Caption {
+                cost: scheduling::stranded(world).filter(|_| !is_about_failures).or(compared.cost),
+                ..compared
+            }
         }
         (Some(caption), _) => caption,
         (None, compared) => {
@@ -113,9 +124,19 @@ fn specific(world: &World, action: &[Intervention], leader: ReplicaId) -> Option
                 Command::CrashNode(node) => Some(node),
                 _ => None,
             });
-            nodes::killed(world, &crashed.collect::<BTreeSet<NodeId>>(), *at)
+            nodes::killed(world, &(&crashed.collect::<BTreeSet<NodeId>>() & &nodes::dead_nodes(world)), *at)
         }
-        Command::FailFeed(_) => nodes::killed(world, &nodes::dead_nodes(world), *at),
+        Command::FailFeed(feed) => {
+            let mut dark = nodes::dead_nodes(world);
+            dark.retain(|node| world.network().hosts().feed(Endpoint::Node(*node)) == Some(*feed));
+            nodes::killed(world, &dark, *at)
+        }
+        Command::Partition(side) | Command::Mute(side)
+            if side.iter().all(|host| matches!(host, Endpoint::Replica(_)))
+                && side.len() <= world.voters().count() / 2 =>
+        {
+            election::outcome(world, leader, *at)
+        }
         Command::CrashReplica(_) => election::outcome(world, leader, *at),
         Command::Partition(_) | Command::Mute(_) | Command::FailLeaf(_) => {
             let cut_off = nodes::cut_off_nodes(world, &[leader]);

@@ -4,7 +4,7 @@ use switchyard_experiment::csv;
 use switchyard_experiment::figure::usual_slowdown;
 use switchyard_experiment::trial::Trial;
 use switchyard_model::{Outcome, SimTime};
-use switchyard_scheduler::metrics::{Horizon, Resource, ResourceTime, TimeStats, UsageLedger};
+use switchyard_scheduler::metrics::{Resource, TimeStats, UsageLedger};
 use switchyard_scheduler::{Run, Span, Summary, SummaryOptions};
 use switchyard_sim::{JobState, WorkloadSource, World};
 use switchyard_workload::Recipe;
@@ -35,8 +35,7 @@ pub(super) fn metrics(world: &World, workload: &WorkloadSource) -> String {
     (summary.median_wait_secs, summary.p95_wait_secs) = (waits.median_secs, waits.p95_secs);
     summary.max_wait_secs = waits.max_secs;
     let ledger = world.ledger();
-    let period = Horizon::FirstSubmitToLastEnd.window(&run.spans).length();
-    let utilization = ledger.delivered().share_of(ResourceTime::of(world.units().into(), period));
+    let utilization = crate::summary::utilization(world);
     match &mut trial.gpu_utilisation {
         Some(of_gpus) => (*of_gpus, summary.utilisation) = (utilization, cpu_utilization(world, run.clone())),
         None => summary.utilisation = utilization,
