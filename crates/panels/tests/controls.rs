@@ -1,24 +1,21 @@
-//! Controls stay in sight and keep their shape: focus, scrolling, resizing, a long card, the end of a run.
+//! Controls stay in sight and keep their shape: focus, scrolling, resizing, a long caption, the end of a run.
 #![allow(clippy::unwrap_used)]
 
 mod harness;
 
-use egui::{Id, Rect, Shape, vec2};
+use egui::{Shape, vec2};
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
-use harness::{Open, SIZES, Shown, page, pass, yard};
+use harness::{Open, SIZES, Shown, finished, page, pass, yard};
 use switchyard_model::{NodeId, ReplicaId};
 use switchyard_panels::{TabView, UiColours};
-use switchyard_sim::{Command, Endpoint, Scenario, WorkloadSource, World};
+use switchyard_sim::{Command, Endpoint};
 use switchyard_view::intent::{Intent, Tab};
+use switchyard_view::lab::LabIntent;
 use switchyard_view::terminal::TerminalView;
 
 fn with_tab(tab: Tab) -> Open {
     Open { tab: Some(tab), ..Open::default() }
-}
-
-fn area(page: &Harness<'_, Shown>, name: &str) -> Rect {
-    page.ctx.memory(|memory| memory.area_rect(Id::new(name))).unwrap()
 }
 
 fn texts(page: &Harness<'_, Shown>) -> Vec<(String, egui::Pos2)> {
@@ -36,7 +33,7 @@ fn the_focus_ring_has_a_contrast_of_three_to_one() {
         0.2126 * linear.r() + 0.7152 * linear.g() + 0.0722 * linear.b() + 0.05
     };
     for light in [false, true] {
-        let mut page = page(yard(60), SIZES[0], Open { light, ..Open::default() });
+        let mut page = page(yard(60), SIZES[0], Open { light, ..with_tab(Tab::Queue) });
         page.get_by_label("Gantt").focus();
         page.run_steps(2);
         let tab = page.get_by_label("Gantt").rect();
@@ -55,7 +52,7 @@ fn the_focus_ring_has_a_contrast_of_three_to_one() {
 fn a_tab_does_not_inherit_the_scroll_position_of_another() {
     let fresh = page(yard(60), SIZES[0], with_tab(Tab::Invariants));
     let mut page = long_terminal();
-    page.state_mut().view.tab = fresh.state().view.tab.clone();
+    page.state_mut().screen.view.tab = fresh.state().screen.view.tab.clone();
     page.run_steps(4);
     assert_eq!(texts(&page), texts(&fresh));
 }
@@ -63,7 +60,7 @@ fn a_tab_does_not_inherit_the_scroll_position_of_another() {
 fn long_terminal() -> Harness<'static, Shown> {
     let mut page = page(yard(60), SIZES[0], with_tab(Tab::Terminal));
     let terminal = TerminalView { transcript: "line\n".repeat(40), ..TerminalView::default() };
-    page.state_mut().view.tab = Some(TabView::Terminal(terminal));
+    page.state_mut().screen.view.tab = Some(TabView::Terminal(terminal));
     page.run_steps(4);
     page
 }
@@ -103,16 +100,14 @@ fn a_resized_page_is_laid_out_as_a_fresh_one() {
         resized.set_size(vec2(size.0, size.1));
         resized.run_steps(4);
         let fresh = page(yard(60), size, Open::default());
-        for name in ["colouring", if size == SIZES[0] { "card" } else { "strip" }] {
-            assert_eq!(area(&resized, name), area(&fresh, name), "{name} at {size:?}");
-        }
+        assert_eq!(texts(&resized), texts(&fresh), "{size:?}");
     }
 }
 
 #[test]
 fn the_value_axis_has_a_unit() {
     // A phone has one chart in sight.
-    for (size, unit) in [(SIZES[0], " min "), (SIZES[2], " % ")] {
+    for (size, unit) in [(SIZES[0], " min "), (SIZES[2], "% ")] {
         let page = page(yard(1_800), size, with_tab(Tab::Charts));
         assert!(texts(&page).iter().any(|(text, _)| text.ends_with(unit)), "{size:?}");
     }
@@ -126,25 +121,47 @@ fn heal_is_in_sight_after_a_cut_with_a_long_description() {
     let side = nodes.chain([0, 1].map(|id| Endpoint::Replica(ReplicaId(id)))).chain([Endpoint::Login]);
     world.apply(Command::Partition(side.collect())).unwrap();
     pass(&mut world, 10);
-    let page = page(world, SIZES[0], with_tab(Tab::Charts));
-    let card = area(&page, "card");
-    assert!(
-        card.width() < 270.0 && card.shrink(10.0).contains_rect(page.get_by_label("Heal H").rect()),
-        "{card}"
-    );
+    for size in SIZES {
+        let page = page(world.clone(), size, with_tab(Tab::Charts));
+        let caption = page.state().drawn.unwrap().caption.unwrap();
+        assert!(caption.contains_rect(page.get_by_label("Heal").rect()), "{size:?}");
+    }
+}
+
+#[test]
+fn the_main_controls_are_there_at_every_width() {
+    let world = yard(60);
+    for width in [320.0, 390.0, 699.0, 700.0, 880.0, 1_100.0, 1_260.0] {
+        let mut page = page(world.clone(), (width, 720.0), Open::default());
+        let controls = [
+            ("Kill a node", Intent::KillNode),
+            ("Kill the leader", Intent::KillLeader),
+            ("Partition the network", Intent::PartitionNetwork),
+            ("Backfill", Intent::ToggleBackfill),
+            ("Play", Intent::PlayPause),
+            ("Restart", Intent::SameStartAgain),
+            ("Learn", Intent::Lab(LabIntent::ShowList)),
+            ("Details", Intent::ToggleDock),
+        ];
+        let mut taken = vec![page.get_by_label("Menu").rect()];
+        for (name, intent) in controls {
+            let rect = page.get_by_label(name).rect();
+            assert!(taken.iter().all(|other| !other.shrink(0.5).intersects(rect)), "{name} at {width}");
+            taken.push(rect);
+            page.get_by_label(name).click();
+            page.run_steps(2);
+            assert_eq!(page.state().sent, [intent], "{name} at {width}");
+        }
+        assert!(taken.iter().all(|rect| page.ctx.content_rect().contains_rect(*rect)), "{width}: {taken:?}");
+    }
 }
 
 #[test]
 fn the_end_offers_the_next_run_at_every_size() {
-    let workload = WorkloadSource::Generate { name: "yard".into(), jobs: 3, seed: 5 };
-    let (mut world, _) = World::from_scenario(&Scenario { workload, ..Scenario::yard(5) }, None).unwrap();
-    while !world.is_done() {
-        pass(&mut world, 600);
-    }
+    let world = finished();
     for size in SIZES {
         let mut page = page(world.clone(), size, with_tab(Tab::Charts));
-        assert!(page.query_by_label_contains("Kill the leader").is_none());
-        page.get_by_label("The same jobs without backfill").click();
+        page.get_by_label_contains("without backfill").click();
         page.run_steps(2);
         assert_eq!(page.state().sent, [Intent::RunAgain { seed: 5, backfill: false }], "{size:?}");
     }

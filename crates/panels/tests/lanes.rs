@@ -5,6 +5,7 @@ mod harness;
 
 use std::sync::Arc;
 
+use egui::accesskit::Role;
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
 use harness::{Open, SIZES, Shown, page, yard};
@@ -29,7 +30,7 @@ fn sent(page: &mut Harness<'static, Shown>) -> Vec<Intent> {
 fn lanes_belong_to_nodes_or_jobs_and_a_lane_selects_its_job() {
     let world = yard(1_800);
     let mut page = open(world.clone(), Tab::Gantt);
-    page.get_by_label("by node").click();
+    page.get_by_label("By node").click();
     assert_eq!(sent(&mut page), [Intent::GanttBy(LaneOf::Node)]);
     // Without scrolling, those are in sight that started last and those that are first in line.
     let first = world.plan().unwrap().waiting.first().unwrap().job;
@@ -63,13 +64,16 @@ fn thousands_of_lanes_and_rows_are_drawn_as_quickly_as_a_few() {
 #[test]
 fn the_head_of_a_column_sorts_by_it() {
     let mut page = open(yard(1_800), Tab::Queue);
-    page.get_by_label("limit").click();
+    page.get_by_label("Time limit").click();
     assert_eq!(sent(&mut page), [Intent::SortQueue(Column::Limit)]);
 }
 
 #[test]
 fn the_past_tells_what_it_takes_and_offers_other_bounds() {
     let mut page = open(yard(60), Tab::Charts);
+    // The timeline shows its buttons while it has the focus.
+    page.get_by_role_and_label(Role::Slider, "Timeline").focus();
+    page.run_steps(4);
     page.get_by_label_contains("History: ").click();
     page.run_steps(3);
     page.get_by_label("64 MB").click();
@@ -79,7 +83,7 @@ fn the_past_tells_what_it_takes_and_offers_other_bounds() {
 #[test]
 fn the_tape_is_played_from_the_keyboard() {
     let mut page = open(yard(600), Tab::Charts);
-    page.get_by_label_contains("The run up to now").focus();
+    page.get_by_role_and_label(Role::Slider, "Timeline").focus();
     page.run_steps(2);
     page.key_press(egui::Key::ArrowLeft);
     let wished = sent(&mut page);
@@ -92,9 +96,9 @@ fn the_tape_is_played_from_the_keyboard() {
 #[test]
 fn a_phone_has_the_tools_of_a_tab_above_it() {
     for (tab, label, intent) in [
-        (Tab::Gantt, "by node", Intent::GanttBy(LaneOf::Node)),
+        (Tab::Gantt, "By node", Intent::GanttBy(LaneOf::Node)),
         (Tab::Terminal, "sinfo", Intent::Enter("sinfo".into())),
-        (Tab::Events, "elections", Intent::FilterEvents(switchyard_view::events::EventFilter::Raft)),
+        (Tab::Events, "Elections", Intent::FilterEvents(switchyard_view::events::EventFilter::Raft)),
     ] {
         let open = Open { tab: Some(tab), lanes: LaneOf::Job, ..Open::default() };
         let mut page = page(yard(600), SIZES[2], open);
@@ -106,7 +110,7 @@ fn a_phone_has_the_tools_of_a_tab_above_it() {
 #[test]
 fn the_queue_is_counted_by_account_and_a_row_shows_its_jobs() {
     let mut page = open(yard(1_800), Tab::Queue);
-    page.get_by_label("by reason").click();
+    page.get_by_label("By reason").click();
     assert_eq!(sent(&mut page), [Intent::FilterQueue(QueueFilter::ByReason)]);
     let world = yard(1_800);
     let accounts = Accounts::of(world.jobs());
@@ -115,8 +119,7 @@ fn the_queue_is_counted_by_account_and_a_row_shows_its_jobs() {
     for size in SIZES {
         let open = Open { tab: Some(Tab::Queue), part: QueueFilter::ByAccount, ..Open::default() };
         let mut page = harness::page(world.clone(), size, open);
-        // The legend of the scene names the account, too.
-        page.get_all_by_label(&most.name).for_each(|name| name.click());
+        page.get_by_label(&most.name).click();
         assert_eq!(sent(&mut page), [Intent::FilterQueue(most.filter)], "{size:?}");
     }
 }

@@ -1,4 +1,4 @@
-//! What can be pressed in the tabs of the dock sends the intent that it stands for.
+//! What can be pressed in the views of Details sends the intent that it stands for.
 #![allow(clippy::unwrap_used)]
 
 mod harness;
@@ -41,7 +41,7 @@ fn rules_are_broken_and_mended_and_a_breach_leads_to_its_moment() {
     let breach = world.violations().first().unwrap().at;
     let mut page = open(world, Tab::Invariants, None);
     assert_eq!(press(&mut page, rule.word()), [Intent::MendRule(rule)]);
-    let label = format!("Broke at {}", switchyard_view::words::clock_millis(breach));
+    let label = format!("Violated at {}", switchyard_view::words::clock_millis(breach));
     assert_eq!(press(&mut page, &label), [Intent::Pause, Intent::Seek { secs: breach.as_secs_f64() }]);
 }
 
@@ -58,7 +58,7 @@ fn a_message_is_read_at_the_moment_that_is_shown() {
     let mut page = open(world, Tab::Raft, Some(number));
     page.get_by_label("AppendEntries");
     assert_eq!(press(&mut page, "Done"), [Intent::ReadMessage(None)]);
-    assert_eq!(press(&mut page, "Go on"), [Intent::Play]);
+    assert_eq!(press(&mut page, "Resume"), [Intent::Play]);
 }
 
 #[test]
@@ -68,7 +68,7 @@ fn the_queue_says_why_and_a_click_selects_the_job() {
     let first = queue.row(0).unwrap();
     let mut page = open(world, Tab::Queue, None);
     assert!(page.get_all_by_label(&first.why.sentence()).count() > 0);
-    let wished = press(&mut page, &first.spec.id.to_string());
+    let wished = press(&mut page, &format!("Job {}", first.spec.id));
     assert_eq!(wished, [Intent::Select(Some(Thing::Job(first.spec.id)))]);
 }
 
@@ -94,6 +94,6 @@ fn a_click_anywhere_in_the_terminal_lets_one_type() {
         page.run_steps(2);
         std::mem::take(&mut page.state_mut().sent)
     };
-    assert_eq!(type_there(egui::pos2(700.0, 620.0)), [Intent::Enter("squeue".into())]);
-    assert_eq!(type_there(egui::pos2(700.0, 200.0)), [], "that is the scene");
+    assert_eq!(type_there(egui::pos2(1_000.0, 500.0)), [Intent::Enter("squeue".into())]);
+    assert_eq!(type_there(egui::pos2(300.0, 300.0)), [], "that is the scene");
 }

@@ -73,3 +73,48 @@ impl LedgerView {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use switchyard_model::NodeId;
+    use switchyard_sim::Command;
+
+    use super::*;
+    use crate::testing::{job, pass, world};
+
+    #[test]
+    fn an_hour_of_four_nodes_is_accounted_for() {
+        // One node works for half of the hour, two work throughout, and the fourth is idle.
+        let view = LedgerView::of(&world(4, vec![job(1, "a", 1, 1_800, 1), job(2, "a", 1, 9_000, 2)], 3_600));
+        assert!(view.title.starts_with("Where 32.0 GPU-hours went (1 job completed"), "{}", view.title);
+        let parts: Vec<_> =
+            view.parts.iter().map(|part| (part.name, part.fate, &*part.hours, &*part.percent)).collect();
+        assert_eq!(
+            parts,
+            [
+                ("Completed jobs", Fate::Completed, "4.0", "12.5%"),
+                ("Running jobs", Fate::Running, "16.0", "50.0%"),
+                ("Idle", Fate::Unused, "12.0", "37.5%"),
+            ]
+        );
+    }
+
+    #[test]
+    fn a_killed_node_adds_lost_work_and_downtime_and_the_shares_still_add_up() {
+        let mut world = world(1, vec![job(1, "a", 1, 9_000, 1)], 1_780);
+        world.apply(Command::CrashNode(NodeId(0))).unwrap();
+        pass(&mut world, 1_820);
+        let parts = LedgerView::of(&world).parts;
+        let hours =
+            |name: &str| parts.iter().find(|part| part.name == name).map(|part| (part.fate, &*part.hours));
+        assert_eq!(hours("Lost to node failures or preemption"), Some((Fate::Lost, "4.0")));
+        assert_eq!(hours("Down"), Some((Fate::Unused, "4.0")));
+        assert!((parts.iter().map(|part| part.share).sum::<f32>() - 1.0).abs() < 1e-5, "{parts:?}");
+    }
+
+    #[test]
+    fn there_are_no_shares_before_any_time_has_passed() {
+        assert_eq!(LedgerView::of(&world(1, Vec::new(), 0)).parts, []);
+    }
+}

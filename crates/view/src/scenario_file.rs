@@ -182,4 +182,43 @@ mod tests {
         assert!(dropped("may.swf").is_ok());
         assert!(dropped("june.swf").unwrap_err().contains("may.swf. Add that file too"));
     }
+
+    /// A scenario of 20 s that turns backfill off at 5 s and expects this many voters, with its world.
+    fn expecting(voters: u32) -> (Scenario, World) {
+        let scenario = with(&format!(
+            r#""about": "A short run.", "replicas": 3, "until": "20 s",
+               "interventions": [{{"at": "5 s", "do": {{"set_backfill": false}}}}],
+               "expect": [{{"by": "10 s", "that": {{"voters": {voters}}}}}]"#
+        ))
+        .unwrap();
+        let world = World::from_scenario(&scenario, None).unwrap().0;
+        (scenario, world)
+    }
+
+    #[test]
+    fn a_scenario_has_the_caption_before_its_first_intervention_and_at_its_end() {
+        for (voters, verdict) in
+            [(3, "All expectations were met."), (5, "At 00:00:10, the scenario expects that")]
+        {
+            let (scenario, mut world) = expecting(voters);
+            assert_eq!(
+                caption(&scenario, &world),
+                Some(Caption::new(Topic::Headline, "Größe", "A short run."))
+            );
+            world.run_until(SimTime::from_secs(19), u64::MAX);
+            assert_eq!(caption(&scenario, &world), None);
+            world.run_until(SimTime::from_secs(20), u64::MAX);
+            let last = caption(&scenario, &world).unwrap();
+            assert_eq!((last.topic, &*last.title), (Topic::Finished, "Größe"));
+            assert!(last.body.starts_with(verdict), "{}", last.body);
+        }
+    }
+
+    #[test]
+    fn a_scenario_gives_no_verdict_on_a_run_that_the_visitor_changed() {
+        let (scenario, mut world) = expecting(3);
+        world.apply(switchyard_sim::Command::CrashReplica(switchyard_model::ReplicaId(0))).unwrap();
+        world.run_until(SimTime::from_secs(20), u64::MAX);
+        assert_eq!(caption(&scenario, &world), None);
+    }
 }

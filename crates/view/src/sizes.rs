@@ -115,4 +115,17 @@ mod tests {
             assert!(world.busy_units() * 2 > world.units(), "{nodes} nodes: {} busy", world.busy_units());
         }
     }
+
+    #[test]
+    fn forty_nodes_get_the_jobs_of_the_first_screen_and_have_a_shorter_queue() {
+        let [usual, larger] = [page_scenario(FIRST_SEED), same_jobs_on(40, FIRST_SEED)].map(|scenario| {
+            let (mut world, _) = World::from_scenario(&scenario, None).unwrap();
+            world.run_until(FIRST_MOMENT, u64::MAX);
+            world
+        });
+        assert_eq!((usual.fleet().nodes().len(), larger.fleet().nodes().len()), (32, 40));
+        let jobs = |world: &World| format!("{:?}", world.jobs());
+        assert!(jobs(&usual) == jobs(&larger), "the jobs differ");
+        assert!(larger.counts().pending < usual.counts().pending);
+    }
 }

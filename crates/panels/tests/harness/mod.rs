@@ -1,16 +1,22 @@
 //! The whole page on a small world, drawn without a browser; what is pressed is answered with intents.
 #![allow(dead_code, clippy::unwrap_used)]
 
-use egui::Rect;
 use egui_kittest::Harness;
-use switchyard_panels::{Outbox, PageView, SetUp, TabView, Theme, Toast, page_ui};
-use switchyard_sim::{Scenario, World};
+use switchyard_model::SimDuration;
+use switchyard_panels::{Drawn, Outbox, PageUi, PageView, SetUp, Stage, TabView, Theme};
+use switchyard_sim::{Scenario, WorkloadSource, World};
 use switchyard_view::accounts::Accounts;
-use switchyard_view::card::CardView;
-use switchyard_view::embed::Surroundings;
+use switchyard_view::action_bar::ActionBarView;
+use switchyard_view::automation::AutomationView;
+use switchyard_view::baseline::BaselineView;
+use switchyard_view::captions::{Caption, Context, headline, story};
+use switchyard_view::charts::ChartsView;
+use switchyard_view::embed::{Controls, Surroundings};
 use switchyard_view::gantt::LaneOf;
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::intent::{Intent, Tab};
+use switchyard_view::ledger::LedgerView;
+use switchyard_view::metrics::MetricsView;
 use switchyard_view::pace::Pace;
 use switchyard_view::page::PageState;
 use switchyard_view::queue::QueueFilter;
@@ -19,22 +25,26 @@ use switchyard_view::scene_state::Thing;
 use switchyard_view::tape::TapeView;
 use switchyard_view::terminal::Session;
 use switchyard_view::timeline::Timeline;
-use switchyard_view::topbar::TopbarView;
 
-/// A desk, an embedded page, a phone.
+/// A desktop, a low window and a phone.
 pub(crate) const SIZES: [(f32, f32); 3] = [(1_280.0, 720.0), (800.0, 450.0), (390.0, 844.0)];
+
+/// What the page is drawn from.
+pub(crate) struct Screen {
+    pub(crate) view: PageView,
+    pub(crate) caption: Caption,
+}
 
 /// A page that is drawn again and again.
 pub(crate) struct Shown {
-    pub(crate) view: PageView,
-    toast: Toast,
+    pub(crate) screen: Screen,
+    ui: PageUi,
     set: SetUp,
     theme: Theme,
     out: Outbox,
     /// What was requested last.
     pub(crate) sent: Vec<Intent>,
-    /// What is left to the scene.
-    pub(crate) free: Rect,
+    pub(crate) drawn: Option<Drawn>,
 }
 
 /// What of the page is open.
@@ -55,9 +65,19 @@ pub(crate) fn yard(secs: u64) -> World {
     world
 }
 
+/// A run of three jobs, at its end.
+pub(crate) fn finished() -> World {
+    let workload = WorkloadSource::Generate { name: "yard".into(), jobs: 3, seed: 5 };
+    let (mut world, _) = World::from_scenario(&Scenario { workload, ..Scenario::yard(5) }, None).unwrap();
+    while !world.is_done() {
+        pass(&mut world, 600);
+    }
+    world
+}
+
 /// Lets time pass.
 pub(crate) fn pass(world: &mut World, secs: u64) {
-    let until = world.now() + switchyard_model::SimDuration::from_secs(secs);
+    let until = world.now() + SimDuration::from_secs(secs);
     world.run_until(until, u64::MAX);
 }
 
@@ -73,53 +93,77 @@ pub(crate) fn until_entries(world: &mut World) -> u64 {
     }
 }
 
-/// The page of a world, at rest.
-pub(crate) fn page(world: World, size: (f32, f32), open: Open) -> Harness<'static, Shown> {
-    let accounts = Accounts::of(world.jobs());
-    let time = Timeline::new(world);
+/// The views and the caption that the app would make of a paused run.
+pub(crate) fn screen(time: &Timeline, baseline: Option<&BaselineView>, open: Open) -> Screen {
     let world = time.world();
-    let narrow = size.0 < switchyard_view::panel_layout::MIDDLE;
+    let accounts = Accounts::of(world.jobs());
     let mut state = PageState::default();
+    state.set_dock(Some(open.tab));
     for intent in
         [Intent::ReadMessage(open.message), Intent::GanttBy(open.lanes), Intent::FilterQueue(open.part)]
     {
-        state.apply(&intent, switchyard_view::panel_layout::Rect::default());
+        state.apply(&intent);
     }
     let inspector = open.selected.and_then(|thing| InspectorView::of(world, &accounts, thing));
-    let session = Session::default();
-    let tab_view = |tab| TabView::of(tab, &time, &accounts, &state, &session, inspector.as_ref(), None);
+    let tab_view = |tab| match (tab, baseline) {
+        (Tab::Charts, Some(baseline)) => TabView::Charts(ChartsView::with_baseline(world, baseline)),
+        (Tab::Automation, _) => TabView::Automation(AutomationView::of(world, baseline)),
+        _ => TabView::of(tab, time, &accounts, &state, &Session::default(), inspector.as_ref(), None),
+    };
+    let story = story(world, Context { scenario: &Scenario::yard(5), baseline, previous: None });
+    let cost = story.as_ref().and_then(|story| story.cost.clone());
+    let caption = inspector.as_ref().map(Caption::of_selection).or(story);
     let view = PageView {
-        topbar: TopbarView::of(world, Pace { playing: false, speed: 60.0, reached: 60.0 }),
-        tape: TapeView::of(&time),
-        card: CardView::of(world),
+        state,
+        bar: ActionBarView::of(world, Pace { playing: false, speed: 60.0, reached: 60.0 }),
+        metrics: MetricsView { cost, ..MetricsView::of(world, baseline) },
+        tape: TapeView::of(time),
+        lab: None,
         legend: SceneBuilder::new(world.jobs()).job_colours().legend(),
         selected: open.selected,
         tab: open.tab.map(tab_view),
-        inspector: inspector.filter(|_| !narrow),
-        lab: None,
+        inspector,
+        baseline: baseline.cloned(),
+        baseline_progress: None,
+        ledger: (open.tab == Some(Tab::Charts)).then(|| LedgerView::of(world)),
         import: None,
-        help: false,
-        policies: false,
         menu: None,
+        has_manual: true,
     };
+    Screen { view, caption: caption.unwrap_or_else(|| headline(world, Controls::Full, false)) }
+}
+
+/// The page of a world, at rest.
+pub(crate) fn page(world: World, size: (f32, f32), open: Open) -> Harness<'static, Shown> {
     let theme = if open.light { Theme::Light } else { Theme::Dark };
+    show(screen(&Timeline::new(world), None, open), size, theme)
+}
+
+/// Draws a screen until it is at rest, with the controls that its state asks for.
+pub(crate) fn show(screen: Screen, size: (f32, f32), theme: Theme) -> Harness<'static, Shown> {
     let shown = Shown {
-        view,
-        toast: Toast::default(),
+        screen,
+        ui: PageUi::default(),
         set: SetUp::default(),
         theme,
         out: Outbox::default(),
         sent: Vec::new(),
-        free: Rect::NOTHING,
+        drawn: None,
     };
     let draw = |ui: &mut egui::Ui, shown: &mut Shown| {
-        let ctx = ui.ctx().clone();
-        if !shown.set.follow(&ctx, shown.theme, Surroundings::default()) {
+        let (ctx, Screen { view, caption }) = (ui.ctx().clone(), &shown.screen);
+        let around = Surroundings {
+            controls: view.state.controls(),
+            full_screen: Some(false),
+            ..Surroundings::default()
+        };
+        if !shown.set.follow(&ctx, shown.theme, around) {
             ctx.request_repaint();
             return;
         }
         shown.out.clear();
-        shown.free = page_ui(&ctx, &shown.view, (&shown.toast, None), 0.0, &mut shown.out);
+        shown.drawn =
+            Some(shown.ui.ui(&ctx, view, caption, Stage { around, is_zoomed: false }, &mut shown.out));
         let sent = shown.out.take();
         if !sent.is_empty() {
             shown.sent = sent;

@@ -141,3 +141,38 @@ fn swapping_goes_to_and_fro_between_two_branches() {
     time.apply(Command::CrashNode(NodeId(0)), "").unwrap();
     assert!(!swap.unwrap().shows_baseline(&time, &scenario), "the new act has a baseline of its own");
 }
+
+#[test]
+fn undo_removes_one_action_at_a_time_and_keeps_the_old_timelines() {
+    let (mut time, scenario, end) = (Timeline::new(gap()), Scenario::yard(0), SimTime::from_secs(600));
+    assert!(!undo(&mut time, &scenario), "nothing was done yet");
+    time.apply(Command::SetBackfill(false), "").unwrap();
+    time.run_until(SimTime::from_secs(200), u64::MAX, 60.0);
+    // Commands of the same moment are one action.
+    (0..2).for_each(|id| time.apply(Command::CrashNode(NodeId(id)), "").unwrap());
+    time.run_until(end, u64::MAX, 60.0);
+
+    let mut without_backfill = gap();
+    without_backfill.apply(Command::SetBackfill(false)).unwrap();
+    for (mut expected, secs) in [(without_backfill, 200), (gap(), 60)] {
+        assert!(undo(&mut time, &scenario));
+        assert_eq!(time.world().now(), SimTime::from_secs(secs));
+        assert_eq!(time.world().interventions(), expected.interventions());
+        time.run_until(end, u64::MAX, 60.0);
+        expected.run_until(end, u64::MAX);
+        assert_eq!(time.world().digest(), expected.digest());
+    }
+    assert!(!undo(&mut time, &scenario));
+    assert_eq!(time.branches().0.len(), 3);
+}
+
+#[test]
+fn undo_leaves_what_the_scenario_planned_for_the_same_moment() {
+    let mut time = Timeline::new(gap());
+    time.apply(Command::SetBackfill(false), "").unwrap();
+    let scenario = Scenario { interventions: time.world().interventions().to_vec(), ..Scenario::yard(0) };
+    time.apply(Command::CrashNode(NodeId(0)), "").unwrap();
+    assert!(undo(&mut time, &scenario));
+    assert!(!undo(&mut time, &scenario));
+    assert_eq!(time.world().interventions(), scenario.interventions);
+}

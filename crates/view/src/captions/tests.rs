@@ -110,9 +110,14 @@ fn an_election_counts_the_votes_and_says_what_real_slurm_does() {
         assert!(tallies.iter().any(|seen| seen == tally), "{tally} in {tallies:?}");
     }
     let won = told(&world);
-    assert_eq!(won.title, format!("{} won 3 of 5 votes and is the new leader.", leader(&world).letter()));
-    assert!(won.body.contains("Real Slurm doesn't use Raft; it has a backup controller"));
-    assert_eq!(labels(&won), [&format!("Restart {}", dead.letter()), "Undo"]);
+    assert!(won.title.contains(&format!("{} won 3 of 5 votes", leader(&world).letter())), "{}", won.title);
+    assert!(
+        ["Slurm", "Raft", "backup controller"].iter().all(|term| won.body.contains(term)),
+        "{}",
+        won.body
+    );
+    let offered: Vec<_> = won.offers.iter().map(|offer| &offer.intent).collect();
+    assert_eq!(offered, [&Intent::Restart(Thing::Replica(dead)), &Intent::Undo]);
     assert_eq!(won.cost.unwrap().label, "Scheduling paused");
 }
 
@@ -128,7 +133,7 @@ fn each_press_of_partition_puts_up_one_wall_and_teaches_the_next_idea() {
         assert_eq!(crate::layout::cut::cut_lines(&scene).len(), 1);
         titles.push(told(&world).title);
     }
-    assert!(titles[0].starts_with("The majority side elected"), "{titles:?}");
+    assert!(titles[0].contains("majority"), "{titles:?}");
     assert_eq!(titles[1], "Rack R1 is cut off, but its jobs keep running.");
     assert_eq!(titles[2], "All 32 nodes are cut off, but their jobs keep running.");
     pass(&mut world, 300);

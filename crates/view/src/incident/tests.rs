@@ -6,7 +6,8 @@ use switchyard_sim::Command;
 
 use super::*;
 use crate::automation::AutomationView;
-use crate::card::CardView;
+use crate::captions::{Context, headline, story};
+use crate::embed::Controls;
 use crate::export::{Export, File};
 use crate::inspector::InspectorView;
 use crate::lab::LabView;
@@ -63,7 +64,9 @@ fn before_the_answer_no_view_link_or_file_names_the_fault() {
                     export.command()
                 )
             ),
-            CardView::of(&world).text(),
+            story(&world, Context { scenario: &source.scenario, baseline: None, previous: None })
+                .unwrap_or_else(|| headline(&world, Controls::Full, false))
+                .text(),
             source.scenario.to_json(),
             report(origin.as_ref(), &world),
             Writer::default().write(&Link { origin: origin.unwrap(), ..Link::default() }).unwrap(),

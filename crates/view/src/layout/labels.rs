@@ -326,4 +326,45 @@ mod tests {
         );
         assert_eq!(service_names(&SceneState::default()), None);
     }
+
+    #[test]
+    fn the_overview_names_replicas_only_when_they_matter() {
+        let texts = |scene: &SceneState, names_replicas| {
+            overview_labels(scene, names_replicas).into_iter().map(|label| label.text).collect::<Vec<_>>()
+        };
+        let world = crate::testing::world(4, Vec::new(), 30);
+        let mut scene = crate::scene_builder::SceneBuilder::new(world.jobs()).scene(&world, false);
+        let parts = ["GPU nodes", "Control plane\n(Raft replicas)", "Job queue"];
+        assert_eq!(texts(&scene, false), [&["Leader"][..], &parts].concat());
+
+        for (replica, role) in
+            scene.replicas.iter_mut().zip([Role::Leader].into_iter().chain([Role::Follower; 4]))
+        {
+            replica.role = role;
+        }
+        let named = [&["A (leader)", "B", "C", "D", "E"][..], &parts].concat();
+        assert_eq!(texts(&scene, true), named);
+        scene.replicas[1].apart = true;
+        assert_eq!(texts(&scene, false), named);
+        (scene.replicas[1].apart, scene.replicas[1].role, scene.has_gpus) = (false, Role::Down, false);
+        assert_eq!(texts(&scene, false)[..6], ["A (leader)", "B (down)", "C", "D", "E", "Nodes"]);
+    }
+
+    #[test]
+    fn racks_in_back_rows_have_their_names_on_top() {
+        let rack =
+            |id| Rack { id: RackId(id), name: rack_name(RackId(id)).into(), nodes: vec![], traffic: 0.0 };
+        let labels = labels(&SceneState { racks: (0..30).map(rack).collect(), ..SceneState::default() });
+        let places = rack_places(30);
+        assert_eq!((labels.len(), places[29].row), (30, 2));
+        for ((label, place), id) in labels.iter().zip(&places).zip(0..) {
+            assert_eq!(label.thing, Some(Thing::Rack(RackId(id))));
+            let offset = label.at - place.pose.at;
+            if place.row == 0 {
+                assert!(offset.y.abs() < 1e-4 && offset.length() > RACK.z / 2.0, "{label:?}");
+            } else {
+                assert!(offset.abs_diff_eq(Vec3::Y * RACK.y, 1e-4), "{label:?}");
+            }
+        }
+    }
 }
