@@ -92,7 +92,8 @@ test('a phone has the explanation, the switch and the difference', async (t) => 
 });
 
 test('where no worker starts, the page says so and goes on', async (t) => {
-  const visited = await visitReady(t, { prepare: (page) => page.route('**/worker*', (route) => route.abort()) });
+  // An ordinary build also has workers.mjs, which is part of the page itself.
+  const visited = await visitReady(t, { prepare: (page) => page.route(/\/worker(?!s)[^/]*$/, (route) => route.abort()) });
   await visited.act('toggle_backfill');
   const { now_micros } = await visited.until('the reason', (state) => state.notice.includes('couldn’t start a web worker'));
   await visited.until('time passes', (state) => state.now_micros > now_micros);
