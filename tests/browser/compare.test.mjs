@@ -77,6 +77,8 @@ test('a comparison can be canceled, equals its command line, and leads to its fi
 
   await visited.press(/^Policies:/);
   await visited.press('Conservative');
+  // The list stays open for more choices, and covers the controls below it.
+  await visited.press(/^Policies:/);
   await visited.press(/^Seeds:/);
   await visited.press('5');
   await visited.press('Run comparison');
@@ -86,11 +88,13 @@ test('a comparison can be canceled, equals its command line, and leads to its fi
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), command);
   const { printed, written } = await run(command, '--html', 'report.html');
   for (const [[figure], [, ...strict], [, ...easy]] of tables.slice(0, 5)) {
-    const block = [figure, 'fcfs', ...strict, 'easy-machine', ...easy].join(' ');
+    // The command's table keeps the row labels that it was released with.
+    const label = figure.replace('CPU utilization', 'utilisation').replace('GPU utilization', 'GPU utilisation');
+    const block = [label, 'fcfs', ...strict, 'easy-machine', ...easy].join(' ');
     assert.ok(printed.includes(block), `${block} in ${printed}`);
   }
   await visited.untilText(new RegExp(`EASY.: mean ${tables[0][2][1]}, SD`));
-  assert.ok((await save(visited, /^Report/)) === written.replace(/ --html [^<]*/, ''), 'the same report');
+  assert.deepEqual((await save(visited, /^Report/)).split('\n'), written.replace(/ --html [^<]*/, '').split('\n'));
 
   const [, minutes, seconds, job] = (await visited.untilText(/At 00:(\d+):(\d+), Backfill \(EASY\) starts job (\d+)/)).map(Number);
   for (const [policy, title] of [['fcfs', 'Strict FIFO'], ['easy-machine', 'Backfill (EASY)']]) {
