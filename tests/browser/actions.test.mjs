@@ -79,7 +79,7 @@ test('every action shows its cost and can be undone', async (t) => {
     await visited.press('Partition the network');
     await visited.untilCaption(/^Rack R1 is cut off, but its jobs keep running\./);
     await visited.runTo(1020);
-    const rack = await visited.untilCaption(/^Rack R1 lost its lease and stopped its jobs\./);
+    const rack = await visited.untilCaption(/^Rack R1 lost its leases and stopped its jobs\./);
     assert.deepEqual(rack.nodes.filter((node) => node.fenced).map((node) => node.name), ['n01', 'n02', 'n03', 'n04']);
     await visited.untilText(/^Lost work: [\d.]+ GPU-hours/m, 'Metrics');
 

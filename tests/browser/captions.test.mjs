@@ -61,7 +61,7 @@ test('a partition is explained on a phone and in a small frame', async (t) => {
   await visited.untilNote(/^R1 cut off$/);
   await visited.page.setViewportSize({ width: 800, height: 450 });
   await visited.runTo(920);
-  await captioned(visited, /^Rack R1 lost its lease and stopped its jobs\. .* lost [\d.]+ GPU-hours/);
+  await captioned(visited, /^Rack R1 lost its leases and stopped its jobs\. .* lost [\d.]+ GPU-hours/);
   assertNoErrors(visited);
 });
 

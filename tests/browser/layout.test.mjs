@@ -32,7 +32,7 @@ async function parts(visited) {
     const { left, top, right, bottom } = part.getBoundingClientRect();
     const region = part.closest('#controls > *')?.ariaLabel ?? '';
     // A view in Details scrolls, so its last row may be painted only in part.
-    const end = part.closest('[role=group][aria-label$=" panel"]')?.getBoundingClientRect().bottom ?? bottom;
+    const end = part.closest('[role=group]')?.closest('[aria-label="Details"]')?.getBoundingClientRect().bottom ?? bottom;
     return { region, name: part.ariaLabel ?? part.textContent, isControl: !part.matches('h2, p'), rect: [left, top, right, Math.min(bottom, end)] };
   }));
   const { notes, bubbles: [band] } = (await visited.state()).captions;
