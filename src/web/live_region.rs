@@ -81,7 +81,10 @@ fn tell(
     for Captioned(text) in captions.read() {
         announcer.offer(Topic::Caption, text, now);
     }
-    if let Some(view) = baseline.view().filter(|view| view.telling && *compared != Some(view.since)) {
+    // A caption states the comparison itself.
+    if !page.0.captions()
+        && let Some(view) = baseline.view().filter(|view| view.telling && *compared != Some(view.since))
+    {
         *compared = Some(view.since);
         announcer.offer(Topic::Baseline, &view.sentence, now);
     }

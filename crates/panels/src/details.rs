@@ -34,13 +34,15 @@ use crate::widgets::{has_keys, medium_font, muted, small, tooltip};
 
 /// From this width on, a view's tools fit beside the switch between views.
 const ROOMY: f32 = 500.0;
+/// Below this height, a lab's view needs the room of the tabs.
+const LOW_IN_LAB: f32 = 250.0;
 
 /// An embed shows only the view that its host or its lab asked for.
 pub(crate) fn details_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out: &mut Outbox) {
     let panel = ui.max_rect();
     let mut rest = panel.shrink2(vec2(if panel.width() >= ROOMY { 22.0 } else { 12.0 }, 0.0));
     let row_height = if has_keys(ui) { 30.0 } else { 36.0 };
-    if controls == Controls::Full {
+    if controls == Controls::Full && (page.lab.is_none() || panel.height() >= LOW_IN_LAB) {
         if page.lab.is_none() && panel.height() >= 440.0 && panel.width() >= ROOMY {
             numbers_ui(ui, &page.metrics, take_top(&mut rest, 72.0));
         }
@@ -59,7 +61,7 @@ pub(crate) fn details_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls:
             tools_ui(&mut tools, view, page.bar.pace.playing, out);
         }
     } else {
-        title_ui(ui, take_top(&mut rest, 32.0), view.tab(), controls == Controls::Minimal, out);
+        title_ui(ui, take_top(&mut rest, 32.0), view.tab(), controls != Controls::None, out);
     }
     // An id for each view, or they would share one scroll position.
     let body = UiBuilder::new().id_salt(view.tab().name()).max_rect(rest.shrink2(vec2(0.0, 6.0)));
@@ -105,7 +107,7 @@ fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out
         TabView::Now(view) => crate::now::now_ui(ui, view, out),
         TabView::Selected(Some(view)) => inspector_ui(ui, view, out),
         TabView::Selected(None) => {
-            drop(ui.label(muted(ui, "Select a rack, node, replica or job in the scene.")))
+            ui.label(muted(ui, "Select a rack, node, replica or job in the scene."));
         }
     }
 }

@@ -56,7 +56,7 @@ pub fn paint_labels(
         match label.kind {
             LabelKind::Leader => words(painter, label, strong_font(13.0), colours.leader_text, colours),
             LabelKind::Replica | LabelKind::Head => {
-                words(painter, label, strong_font(13.0), colours.text, colours)
+                words(painter, label, strong_font(13.0), colours.text, colours);
             }
             LabelKind::Part => words(painter, label, medium_font(14.0), colours.muted, colours),
             LabelKind::Rack | LabelKind::Position | LabelKind::More => {

@@ -21,7 +21,9 @@ pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView) {
         // A phone has room for two, and its caption states the cost.
         let cost = view.cost.as_ref().filter(|_| room.width() >= 600.0);
         let columns = if room.width() >= 600.0 { 3 } else { 2 };
-        let cells = grid(room.shrink2(vec2(16.0, 3.0)), columns, columns);
+        // Except on a phone, the timeline reaches into the bottom of the room.
+        let bottom = room.bottom() - if room.width() >= 600.0 { 8.0 } else { 3.0 };
+        let cells = grid(room.shrink2(vec2(16.0, 3.0)).with_max_y(bottom), columns, columns);
         let size = if room.height() < 60.0 { 18.0 } else { 26.0 };
         for (metric, cell) in metrics.into_iter().zip(&cells) {
             metric_ui(ui, metric, view.other, cell.with_max_x(cell.right() - 4.0), size);
@@ -31,7 +33,7 @@ pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView) {
         }
         return;
     }
-    let is_large = room.height() >= 460.0;
+    let is_large = room.height() >= 460.0 && room.width() >= 240.0;
     let (size, inset) = if is_large { (40.0, vec2(16.0, 32.0)) } else { (22.0, vec2(10.0, 6.0)) };
     let (cost_height, gap) = if is_large { (132.0, 24.0) } else { (64.0, 8.0) };
     let mut rest = Rect::from_min_max(room.min + inset, room.max - vec2(inset.x + 8.0, 8.0));

@@ -2,7 +2,7 @@
 
 use switchyard_sim::World;
 
-use crate::words::{grouped, unit};
+use crate::words::{counted, grouped, unit};
 
 /// The kinds of entries, which decide their colors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,9 +63,9 @@ impl LedgerView {
         let ended = ledger.jobs;
         LedgerView {
             title: format!(
-                "Where {capacity:.1} {}-hours went ({} jobs completed{}{})",
+                "Where {capacity:.1} {}-hours went ({} completed{}{})",
                 unit(world.fleet()),
-                grouped(ended.completed),
+                counted(ended.completed, "job"),
                 jobs("failed", ended.failed),
                 jobs("timed out", ended.timed_out),
             ),

@@ -4,14 +4,15 @@
 const PROJECTED: (f32, f32) = (1_152.0, 640.0);
 /// A larger window shows the same page enlarged, or its text would be lost beside the scene.
 const LARGE: (f32, f32) = (1_920.0, 1_080.0);
-/// The panels need this width.
-const NARROWEST: f32 = 320.0;
+/// The panels need this width and this height.
+const SMALLEST: (f32, f32) = (320.0, 340.0);
 
 /// CSS pixels for each logical one, on a page of this size in CSS pixels. `text_size` is 1 for a browser's usual text.
 pub fn page_scale((width, height): (f32, f32), text_size: f32, projector: bool) -> f32 {
     let projected = if projector { (width / PROJECTED.0).min(height / PROJECTED.1).max(1.0) } else { 0.0 };
     let large = (width / LARGE.0).min(height / LARGE.1);
-    text_size.max(projected).max(if large > 1.0 { large } else { 0.0 }).min((width / NARROWEST).max(1.0))
+    let most = (width / SMALLEST.0).min(height / SMALLEST.1).max(1.0);
+    text_size.max(projected).max(if large > 1.0 { large } else { 0.0 }).min(most)
 }
 
 #[cfg(test)]
@@ -28,6 +29,7 @@ mod tests {
             ((1_920.0, 1_080.0), 2.0, true, 960.0),
             ((800.0, 450.0), 1.0, true, 800.0),
             ((390.0, 844.0), 2.0, false, 320.0),
+            ((800.0, 425.0), 2.0, false, 640.0),
         ] {
             let width = size.0 / page_scale(size, text_size, projector);
             assert!((width - logical_width).abs() < 0.1, "{size:?}: {width}");

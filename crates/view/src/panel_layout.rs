@@ -13,6 +13,8 @@ pub const WIDE: f32 = 1_100.0;
 /// The width of Details until the visitor resizes it, and the least that it can be.
 pub const DETAILS_WIDTH: f32 = 580.0;
 const LEAST_DETAILS_WIDTH: f32 = 400.0;
+/// With less room than this below a worksheet, Details is left out.
+const LEAST_DETAILS_HEIGHT: f32 = 100.0;
 /// From this width on, playback and actions fit in one row.
 const ONE_ROW: f32 = 600.0;
 /// A phone that is at least this tall has room for sparklines and for large action buttons.
@@ -86,6 +88,8 @@ pub struct Contents {
     pub caption: bool,
     /// Whether a lab or an incident is being played.
     pub lab: bool,
+    /// Whether the lab's step has answers in the action bar.
+    pub answers: bool,
     /// The height that the lab's tables and settings need, if it has any.
     pub worksheet: Option<f32>,
     pub details: bool,
@@ -98,6 +102,7 @@ impl Default for Contents {
             controls: Controls::Full,
             caption: true,
             lab: false,
+            answers: false,
             worksheet: None,
             details: false,
             details_width: DETAILS_WIDTH,
@@ -124,6 +129,8 @@ pub struct PanelLayout {
 pub fn places(page: Rect, contents: Contents) -> PanelLayout {
     let form = Form::of(page, contents.controls);
     let (is_narrow, is_tall) = (page.width() < ONE_ROW, page.height() >= TALL);
+    // A phone has little room for a worksheet and Details together, so the bands give up what they can.
+    let is_crowded = contents.details && contents.worksheet.is_some();
     let mut rest = page;
     let header = (contents.controls == Controls::Full).then(|| match form {
         Form::Desktop => Rect { bottom: page.top + 60.0, ..page },
@@ -134,14 +141,16 @@ pub fn places(page: Rect, contents: Contents) -> PanelLayout {
         rest.take_top(match form {
             Form::Desktop => 96.0,
             Form::Tablet => 84.0,
-            Form::Phone if is_tall => 148.0,
+            Form::Phone if is_tall && !is_crowded => 148.0,
             Form::Phone => 124.0,
             Form::Compact if is_narrow && contents.controls == Controls::None => 84.0,
+            Form::Compact if is_narrow && page.height() >= LOW => 140.0,
             Form::Compact if is_narrow => 116.0,
             Form::Compact => 78.0,
         })
     });
     let stacked_actions = match form {
+        Form::Phone if is_crowded && !contents.answers => Some(44.0),
         Form::Phone if is_tall || contents.lab => Some(96.0),
         Form::Compact if is_narrow && contents.lab => Some(84.0),
         Form::Phone => Some(44.0),
@@ -171,7 +180,11 @@ pub fn places(page: Rect, contents: Contents) -> PanelLayout {
         let free = &mut layout.free;
         layout.metrics = Some(match form {
             Form::Desktop => free.take_right(METRICS_WIDTH),
-            Form::Compact if is_beside => free.take_right(if page.width() < MIDDLE { 170.0 } else { 200.0 }),
+            Form::Compact if is_beside => free.take_right(match page.width() {
+                width if width < MIDDLE => 170.0,
+                width if width < WIDE => 200.0,
+                _ => METRICS_WIDTH,
+            }),
             Form::Tablet => free.take_bottom(112.0),
             Form::Phone if is_tall => free.take_bottom(104.0),
             Form::Phone | Form::Compact => free.take_bottom(46.0),
@@ -192,15 +205,25 @@ fn place_panels(layout: &mut PanelLayout, contents: Contents, is_beside: bool) {
         (true, false) => free.take_right(WORKSHEET_WIDTH.min(free.width() * 0.45)),
         (false, true) => {
             let wanted = (free.height() * 0.62).max(300.0) + worksheet;
-            free.take_bottom(wanted.min(free.height() * 0.72))
+            free.take_bottom(wanted.min(free.height() * if worksheet > 0.0 { 0.8 } else { 0.72 }))
         }
         (false, false) => free.take_bottom(worksheet.min(free.height() * 0.55)),
     };
-    if contents.worksheet.is_some() {
-        let height = if contents.details { worksheet.min(panel.height() * 0.55) } else { panel.height() };
-        layout.worksheet = Some(panel.take_top(height));
+    if contents.worksheet.is_none() {
+        layout.details = Some(panel);
+        return;
     }
-    layout.details = contents.details.then_some(panel);
+    // In an embed, the worksheet matters more: Details gets what is left, if that is enough.
+    let height = match layout.form {
+        Form::Compact => worksheet,
+        _ => worksheet.min(panel.height() * if is_beside { 0.55 } else { 0.45 }),
+    };
+    if contents.details && panel.height() - height >= LEAST_DETAILS_HEIGHT {
+        layout.worksheet = Some(panel.take_top(height));
+        layout.details = Some(panel);
+    } else {
+        layout.worksheet = Some(panel);
+    }
 }
 
 #[cfg(test)]
@@ -237,11 +260,11 @@ mod tests {
     proptest! {
         #[test]
         fn no_panel_covers_the_scene_or_another(
-            width in 320.0f32..4_000.0, height in 340.0f32..2_200.0, lab: bool, details: bool,
+            width in 320.0f32..4_000.0, height in 340.0f32..2_200.0, lab: bool, answers: bool, details: bool,
             worksheet in proptest::option::of(20.0f32..900.0), details_width in 0.0f32..5_000.0,
             controls in proptest::sample::select(&[Controls::Full, Controls::Minimal, Controls::None][..]),
         ) {
-            let contents = Contents { controls, caption: true, lab, worksheet, details, details_width };
+            let contents = Contents { controls, caption: true, lab, answers, worksheet, details, details_width };
             let layout = places(page(width, height), contents);
             let parts = [layout.caption, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free)];
             let parts: Vec<Rect> = parts.into_iter().flatten().collect();

@@ -94,7 +94,7 @@ fn starts(world: &World, quorum: Quorum, nodes: &Nodes) -> String {
     } else if nodes.connected == 0 {
         format!("Leader {leader} can't reach any nodes, so no jobs can start.")
     } else if nodes.drained == nodes.connected {
-        format!("Every reachable node is drained, so no jobs can start.")
+        "Every reachable node is drained, so no jobs can start.".to_owned()
     } else if nodes.disconnected > 0 {
         format!(
             "Leader {leader} can start jobs only on the {} it can reach.",

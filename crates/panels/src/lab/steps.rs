@@ -17,7 +17,7 @@ const TWO_ROWS: f32 = 80.0;
 const LONGEST_ANSWER: usize = 44;
 const MOST_ANSWERS: usize = 4;
 
-pub(super) fn answers_fit_in_bar(view: &LabView) -> bool {
+pub(crate) fn answers_fit_in_bar(view: &LabView) -> bool {
     view.answers.len() <= MOST_ANSWERS
         && view.answers.iter().all(|answer| answer.text.chars().count() <= LONGEST_ANSWER)
 }

@@ -42,7 +42,7 @@ pub(crate) fn worksheet_ui(ui: &mut Ui, view: &LabView, out: &mut Outbox) {
     settings(ui, view, out);
     if let Some((answer, reply)) = &view.reply {
         well(ui, &mut |ui| {
-            ui.label(small(ui, format!("You answered: {answer}")));
+            ui.label(small(ui, format!("Your answer: {answer}")));
             ui.label(RichText::new(reply).size(15.0));
         });
     }

@@ -3,8 +3,8 @@
 mod groups;
 
 use egui::{
-    Align, Button, CornerRadius, Label, Layout, RichText, ScrollArea, Sense, Shape, Stroke, StrokeKind, Ui,
-    Vec2, pos2, vec2,
+    Align, Button, CornerRadius, Label, Layout, RichText, ScrollArea, Sense, Shape, Stroke, StrokeKind,
+    TextStyle, Ui, Vec2, pos2, vec2,
 };
 use egui_extras::{Column, TableBuilder};
 use switchyard_view::intent::Intent;
@@ -14,6 +14,7 @@ use switchyard_view::scene_state::Thing;
 use switchyard_view::words::{grouped, shape_short, span};
 
 use crate::access::Accessible;
+use crate::control::text_width;
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
 use crate::overflow::note_overflow;
@@ -287,7 +288,11 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
                             }
                             Expected::Unknown(_) => String::new(),
                         };
-                        ui.label(muted(ui, format!("pending {}{starts}", job.waits(view.now))));
+                        let pending = format!("pending {}", job.waits(view.now));
+                        let whole = format!("{pending}{starts}");
+                        let font = TextStyle::Body.resolve(ui.style());
+                        let fits = text_width(ui, &whole, font) <= ui.available_width();
+                        ui.label(muted(ui, if fits { whole } else { pending }));
                     });
                 });
                 ui.add(Label::new(job.why.sentence()).truncate());

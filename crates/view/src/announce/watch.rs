@@ -36,7 +36,7 @@ impl Seen {
         let fresh = usize::try_from(now.events.saturating_sub(self.events)).unwrap_or(usize::MAX);
         for record in world.events().iter().rev().take(fresh) {
             if let Some(topic) = topic(&record.event)
-                && !(captions && topic == Topic::Trouble && covers(&record.event))
+                && !(captions && covers(&record.event))
                 && news.iter().all(|(other, _)| *other != topic)
             {
                 news.push((topic, sentence(world, &record.event)));

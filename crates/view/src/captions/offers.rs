@@ -14,7 +14,8 @@ pub(super) fn repair(world: &World, action: &[Intervention]) -> Option<Offer> {
         let crashes = |node| action.iter().any(|one| one.command == Command::CrashNode(node));
         action.len() > 1 && rack.nodes.iter().copied().all(crashes) && !has_power(world, Thing::Rack(rack.id))
     });
-    if let Some(rack) = rack {
+    let ends_with_crash = action.last().is_some_and(|last| matches!(last.command, Command::CrashNode(_)));
+    if let Some(rack) = rack.filter(|_| ends_with_crash) {
         return Some(Offer::main("Restart rack", Intent::Restart(Thing::Rack(rack.id))));
     }
     world.interventions().iter().rev().enumerate().find_map(|(age, one)| {

@@ -35,6 +35,7 @@ pub const fn covers(event: &Event) -> bool {
             | Event::NodeFencedItself { .. }
             | Event::NodeSuspect(_)
             | Event::NodeDown(_)
+            | Event::BackfillSet(_)
     )
 }
 
