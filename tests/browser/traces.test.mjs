@@ -64,13 +64,16 @@ test('the Run button opens a trace with a quiet beginning where it is busy, and 
   const visited = await visitReady(t);
   // One of eight processors is used for ten minutes. Two days later, five jobs ask for four each.
   const jobs = [[0, 1], ...Array(5).fill([2 * DAY, 4])].map(([submit, procs], index) => `${index + 1} ${submit} -1 600 ${procs} -1 -1 ${procs} 900 -1 1 1 1 -1 -1 -1 -1 -1\n`);
+  const drop = () => visited.dropBytes('quiet.swf', `; MaxProcs: 8\n${jobs.join('')}`);
   await visited.act({ set_speed: 1 });
-  await visited.dropBytes('quiet.swf', `; MaxProcs: 8\n${jobs.join('')}`);
+  await drop();
   await visited.press("Run on the trace's cluster");
   const busy = await visited.until('the busy day', (state) => state.scenario === 'quiet.swf' && state.now_micros >= 2 * DAY * 1e6);
   assert.deepEqual([busy.finished, busy.running, busy.pending, busy.playing], [1, 2, 3, true]);
   assert.match(busy.notice, /^Skipping ahead to day 3/);
 
+  await drop();
+  await visited.until('the report', (state) => state.import);
   await visited.act({ run_imported: { fleet: 'derived' } });
   const first = await visited.until('the first job', (state) => state.now_micros < DAY * 1e6 && state.running === 1);
   assert.equal(first.finished, 0);
