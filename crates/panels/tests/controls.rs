@@ -117,6 +117,8 @@ fn the_value_axis_has_a_unit() {
 fn heal_is_in_sight_after_a_cut_with_a_long_description() {
     let mut world = yard(600);
     (26..32).for_each(|id| world.apply(Command::CrashNode(NodeId(id))).unwrap());
+    // What is done at one moment counts as one action.
+    pass(&mut world, 1);
     let nodes = (0..14).chain([17, 23]).map(|id| Endpoint::Node(NodeId(id)));
     let side = nodes.chain([0, 1].map(|id| Endpoint::Replica(ReplicaId(id)))).chain([Endpoint::Login]);
     world.apply(Command::Partition(side.collect())).unwrap();

@@ -68,7 +68,7 @@ fn the_queue_says_why_and_a_click_selects_the_job() {
     let first = queue.row(0).unwrap();
     let mut page = open(world, Tab::Queue, None);
     assert!(page.get_all_by_label(&first.why.sentence()).count() > 0);
-    let wished = press(&mut page, &format!("Job {}", first.spec.id));
+    let wished = press(&mut page, &first.spec.id.to_string());
     assert_eq!(wished, [Intent::Select(Some(Thing::Job(first.spec.id)))]);
 }
 

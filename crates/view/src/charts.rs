@@ -243,7 +243,7 @@ mod tests {
     use switchyard_sim::Command;
 
     #[test]
-    fn curves_end_now_with_the_figures_of_the_top_bar() {
+    fn curves_end_now_with_the_current_metrics() {
         let world = world(4, vec![job(1, "a", 1, 600, 3), job(2, "a", 2, 600, 2)], 95);
         let view = ChartsView::of(&world, &world);
         let last = |chart: usize, curve: usize| *view.charts[chart].curves[curve].points.last().unwrap();
@@ -251,8 +251,8 @@ mod tests {
         assert!((at - 95.0 / 3_600.0).abs() < 1e-9 && (busy - 75.0).abs() < 1e-9);
         assert!((last(1, 1)[1] - 1.0).abs() < 1e-9);
         let now: Vec<&str> = view.charts.iter().map(|chart| chart.now.as_str()).collect();
-        assert_eq!(now[..2], ["75.0 %", "1 running, 1 waiting"]);
-        assert_eq!(now[3], "0.0 %", "the fourth node is free as a whole");
+        assert_eq!(now[..2], ["75.0%", "1 running, 1 pending"]);
+        assert_eq!(now[3], "0.0%", "the fourth node is free as a whole");
         assert!(last(2, 0)[1] > 0.0 && last(2, 0)[1] < 0.1, "job 1 waited for its first pass: {}", now[2]);
     }
 
@@ -266,7 +266,7 @@ mod tests {
             let world = world(2, vec![small], 95);
             ChartsView::of(&world, &world)
         };
-        assert_eq!(view.charts[3].now, "37.5 %", "6 of the 16 GPUs are free beside the job");
+        assert_eq!(view.charts[3].now, "37.5%", "6 of the 16 GPUs are free beside the job");
     }
 
     #[test]
@@ -275,7 +275,7 @@ mod tests {
         let mut newest = then.clone();
         pass(&mut newest, 600);
         let view = ChartsView::of(&then, &newest);
-        assert_eq!((view.charts[0].now.as_str(), view.now < view.end), ("75.0 %", true));
+        assert_eq!((view.charts[0].now.as_str(), view.now < view.end), ("75.0%", true));
         let last = view.charts[0].curves[0].points.last().copied();
         assert_eq!(last, Some([630.0 / 3_600.0, 0.0]));
     }

@@ -234,9 +234,9 @@ mod tests {
     fn a_node_is_killed_or_restarted_and_drained_or_resumed_as_it_stands() {
         let mut world = world(4, vec![], 30);
         let node = Thing::Node(NodeId(1));
-        let gpus = ["Break the memory of GPU 1", "Disconnect GPU 1"];
-        let usual = ["Kill", "Cut off", "Pause its process", "Drain", "Zoom to"];
-        let silent = ["Hung driver", "Bad fabric port", "Missing telemetry"];
+        let gpus = ["Inject memory error in GPU 0", "Disconnect GPU 0"];
+        let usual = ["Kill", "Isolate", "Pause process", "Drain", "Zoom to"];
+        let silent = ["Hung driver", "Faulty fabric port", "Missing telemetry"];
         assert_eq!(words(&world, node), [&usual[..], &gpus, &silent].concat());
         world.apply(Command::Order(Order::Drain(NodeId(1)))).unwrap();
         world.apply(Command::Partition([Endpoint::Node(NodeId(1))].into())).unwrap();
@@ -244,7 +244,7 @@ mod tests {
         world.apply(Command::CrashNode(NodeId(1))).unwrap();
         assert_eq!(
             words(&world, node),
-            [&["Restart", "Mend its cut", "Resume", "Zoom to"][..], &silent].concat()
+            [&["Restart", "Heal partition", "Resume", "Zoom to"][..], &silent].concat()
         );
     }
 
@@ -253,12 +253,12 @@ mod tests {
         let world = world(4, vec![job(7, "a", 1, 600, 3), job(8, "b", 2, 600, 4)], 60);
         let menu = MenuView::of(&world, MenuPlace { on: Some(Thing::Slot(NodeId(0), 2)), at: (3.0, 4.0) });
         let titles: Vec<&str> = menu.groups.iter().map(|group| group.title.as_str()).collect();
-        assert_eq!(titles, ["Job 7", "GPU 3 of n1", "Node n1", "Silent faults"]);
+        assert_eq!(titles, ["Job 7", "GPU 2 on n1", "Node n1", "Silent faults"]);
         assert_eq!(
             words(&world, Thing::Job(JobId(7))),
-            ["Requeue", "Cancel", "Idle job", "Hung job", "Starved job", "Limit of one job"]
+            ["Requeue", "Cancel job", "Idle job", "Hung job", "Starved job", "One-job limit"]
         );
-        assert_eq!(words(&world, Thing::Job(JobId(8)))[..2], ["Hold", "Cancel"]);
+        assert_eq!(words(&world, Thing::Job(JobId(8)))[..2], ["Hold", "Cancel job"]);
         let idle = MenuView::of(&world, MenuPlace { on: Some(Thing::Slot(NodeId(3), 2)), at: (3.0, 4.0) });
         assert_eq!(idle.groups.len(), 3);
     }
@@ -269,12 +269,12 @@ mod tests {
         let (node, gpu) = (NodeId(1), 5);
         let offered = |world: &World| {
             let menu = MenuView::of(world, MenuPlace { on: Some(Thing::Slot(node, 5)), at: (3.0, 4.0) });
-            let group = menu.groups.into_iter().find(|group| group.title == "GPU 6 of n2");
+            let group = menu.groups.into_iter().find(|group| group.title == "GPU 5 on n2");
             group.map_or_else(Vec::new, |group| group.acts.into_iter().map(|act| act.words).collect())
         };
-        assert_eq!(offered(&world), ["Break the memory of GPU 6", "Disconnect GPU 6"]);
+        assert_eq!(offered(&world), ["Inject memory error in GPU 5", "Disconnect GPU 5"]);
         world.apply(Command::BreakGpu { node, gpu, fault: GpuFault::MemoryError }).unwrap();
-        assert_eq!(offered(&world), ["Disconnect GPU 6", "Reset GPU 6"]);
+        assert_eq!(offered(&world), ["Disconnect GPU 5", "Reset GPU 5"]);
         world.apply(Command::BreakGpu { node, gpu, fault: GpuFault::OffBus }).unwrap();
         assert_eq!(offered(&world), Vec::<String>::new(), "only its node can bring it back");
     }
@@ -282,22 +282,16 @@ mod tests {
     #[test]
     fn a_service_is_spoiled_or_mended_as_it_stands() {
         let mut world = world(2, vec![], 30);
-        assert_eq!(words(&world, Thing::Storage), ["Make it read-only", "Zoom to", "Stalled volume"]);
-        assert_eq!(
-            words(&world, Thing::Accounting)[..3],
-            ["Freeze its database", "Kill its daemon", "Zoom to"]
-        );
+        assert_eq!(words(&world, Thing::Storage), ["Make read-only", "Zoom to", "Stalled volume"]);
+        assert_eq!(words(&world, Thing::Accounting)[..3], ["Freeze database", "Kill daemon", "Zoom to"]);
         world.apply(Command::MakeStorageReadOnly).unwrap();
         world.apply(Command::FreezeDatabase).unwrap();
         world.apply(Command::CrashAccounting).unwrap();
         world
             .apply(Command::Inject(Fault::new(switchyard_sim::operations::FaultKind::StorageStall)))
             .unwrap();
-        assert_eq!(words(&world, Thing::Storage), ["Make it writable", "Zoom to", "Repair stalled volume"]);
-        assert_eq!(
-            words(&world, Thing::Accounting)[..3],
-            ["Thaw its database", "Restart its daemon", "Zoom to"]
-        );
+        assert_eq!(words(&world, Thing::Storage), ["Make writable", "Zoom to", "Repair stalled volume"]);
+        assert_eq!(words(&world, Thing::Accounting)[..3], ["Unfreeze database", "Restart daemon", "Zoom to"]);
     }
 
     #[test]
@@ -305,10 +299,10 @@ mod tests {
         let mut world = world(2, vec![], 30);
         let leader = world.leader().unwrap().0.id();
         let other = ReplicaId((leader.0 + 1) % 5);
-        let controller = "Make it the leader".to_owned();
+        let controller = "Make leader".to_owned();
         assert!(!words(&world, Thing::Replica(leader)).contains(&controller));
         assert!(words(&world, Thing::Replica(other)).contains(&controller));
-        let mend = "Mend it".to_owned();
+        let mend = "Repair disk".to_owned();
         assert!(!words(&world, Thing::Replica(other)).contains(&mend));
         world.apply(Command::BreakDisk { replica: other, fault: DiskFault::Full }).unwrap();
         let now = words(&world, Thing::Replica(other));

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use switchyard_model::SimTime;
 use switchyard_view::captions::Caption;
 use switchyard_view::intent::Intent;
-use switchyard_view::lab::{Effect, Lab, LabList, Session};
+use switchyard_view::lab::{Effect, Lab, LabIntent, LabList, LabView, Session};
 use switchyard_view::page::PageState;
 use switchyard_view::timeline::Timeline;
 
@@ -17,7 +18,8 @@ struct Visit {
     session: Session,
     time: Timeline,
     state: PageState,
-    playing: bool,
+    /// While the step plays: where it stops.
+    until: Option<SimTime>,
 }
 
 impl Visit {
@@ -28,8 +30,8 @@ impl Visit {
                 match effect {
                     Effect::Start(source) => self.time = Timeline::new(source.world().unwrap()),
                     Effect::Hurry(at) => drop(self.time.run_until(at, u64::MAX, 3_600.0)),
-                    Effect::Play { .. } => self.playing = true,
-                    Effect::Pause => self.playing = false,
+                    Effect::Play { until, .. } => self.until = Some(until),
+                    Effect::Pause => self.until = None,
                     Effect::Send(Intent::Do(command)) => self.time.apply(command, "").unwrap(),
                     Effect::Send(intent) => drop(self.state.apply(&intent)),
                     Effect::Notice(_) => {}
@@ -40,6 +42,25 @@ impl Visit {
             }
         }
         unreachable!("the page never catches up with {}", self.session.view(self.time.world(), false).title);
+    }
+
+    /// The first answer comes last and so is followed first: a step is then seen with its reply.
+    fn ways_on(&self, view: &LabView) -> Vec<Visit> {
+        let mut ways = Vec::new();
+        for control in view.answers.iter().chain(&view.buttons).filter(|control| control.leads_on).rev() {
+            let Intent::Lab(intent) = &control.intent else { continue };
+            if self.until.is_none() || *intent != LabIntent::Next {
+                let mut next = self.clone();
+                next.session.press(intent, self.time.world()).unwrap();
+                ways.push(next);
+            }
+        }
+        if let Some(until) = self.until {
+            let mut next = self.clone();
+            next.time.run_until(until, u64::MAX, 3_600.0);
+            ways.push(next);
+        }
+        ways
     }
 }
 
@@ -52,32 +73,27 @@ pub(crate) fn screens() -> Vec<(String, Screen)> {
     let before = Timeline::new(yard(0));
     for name in list.0.clone().into_iter().map(|entry| entry.name) {
         let lab = Arc::new(Lab::read(&file(&name)).unwrap());
-        let session = Session::new(lab).unwrap();
-        let mut open =
-            vec![Visit { session, time: before.clone(), state: PageState::default(), playing: false }];
-        let (mut seen, mut has_ended) = (BTreeSet::new(), false);
-        while let Some(visit) = open.pop() {
-            let visit = visit.settle();
-            let mut view = visit.session.view(visit.time.world(), visit.playing);
-            if !seen.insert(view.step.clone()) {
-                continue;
+        let mut missing: BTreeSet<_> = lab.step_ids().into_iter().collect();
+        let session = Session::new(Arc::clone(&lab)).unwrap();
+        let first = Visit { session, time: before.clone(), state: PageState::default(), until: None };
+        let (mut open, mut seen) = (vec![first], BTreeSet::new());
+        while let Some(visit) = open.pop().filter(|_| !missing.is_empty()).map(Visit::settle) {
+            let mut view = visit.session.view(visit.time.world(), visit.until.is_some());
+            // The same step can lead elsewhere in another run.
+            if seen.insert((view.step.clone(), visit.time.world().digest().to_string())) {
+                open.extend(visit.ways_on(&view));
             }
-            // In reverse, so that a step is seen with the reply to an answer rather than after skipping the question.
-            for control in view.answers.iter().chain(&view.buttons).filter(|control| control.leads_on).rev() {
-                let Intent::Lab(intent) = &control.intent else { continue };
-                let mut next = visit.clone();
-                next.session.press(intent, next.time.world()).unwrap();
-                open.push(next);
+            if missing.remove(view.step.as_str()) {
+                list.place(&name, false, &mut view);
+                let name = format!("{name}/{}", view.step);
+                let mut shown =
+                    screen(&visit.time, None, Open { tab: visit.state.open_tab(), ..Open::default() });
+                (shown.caption, shown.view.lab) = (Caption::of_lab(&view), Some(view));
+                screens.push((name, shown));
             }
-            has_ended |= view.is_last;
-            list.place(&name, false, &mut view);
-            let mut shown =
-                screen(&visit.time, None, Open { tab: visit.state.open_tab(), ..Open::default() });
-            let name = format!("{name}/{}", view.step);
-            (shown.caption, shown.view.lab) = (Caption::of_lab(&view), Some(view));
-            screens.push((name, shown));
         }
-        assert!(has_ended, "{name} gets no further than {seen:?}");
+        // The sandbox has steps that only follow the visitor's own actions.
+        assert!(missing.is_empty() || name == "sandbox", "{name} never gets to {missing:?}");
     }
     screens
 }
