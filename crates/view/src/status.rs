@@ -183,7 +183,7 @@ mod tests {
         let (mut world, ids) = busy();
         cut(&mut world, &ids[..2], 0);
         cut(&mut world, &ids[2..4], 0);
-        let split = "No leader can be elected, so no jobs can start: no side of the network has a majority of the replicas.";
+        let split = "No leader can be elected, so no jobs can start: no side of the partition has a majority of the replicas.";
         assert_begins(&world, &format!("{split} Jobs on 4 nodes will stop"));
         pass(&mut world, 60);
         assert_begins(&world, &format!("{split} The lease has expired on 4 nodes"));
@@ -210,7 +210,7 @@ mod tests {
         world.apply(Command::BreakDisk { replica: ids[2], fault: DiskFault::Hung }).unwrap();
         assert_begins(
             &world,
-            "No leader can be elected, so no jobs can start: 2 of 5 replicas work, and a majority is 3.",
+            "No leader can be elected, so no jobs can start: 2 of 5 replicas are working, but a quorum needs 3.",
         );
         pass(&mut world, 60);
         assert!(world.leader().is_none());

@@ -196,6 +196,9 @@ mod tests {
             RunSummary::of(&world).unwrap().headline,
             "The run finished: 1 job in 20 s. 1 more job was rejected."
         );
-        assert_eq!(RunSummary::of(&world).unwrap().interventions, "You made the storage read-only.");
+        assert_eq!(
+            RunSummary::of(&world).unwrap().interventions,
+            "You made the controller's state directory read-only."
+        );
     }
 }

@@ -27,7 +27,7 @@ fn killing_the_leader_names_the_replica_and_without_a_leader_says_so() {
         world.apply(Command::CrashReplica(id)).unwrap();
     }
     let refusal = resolve(&Intent::KillLeader, &at(&world, &[])).unwrap_err();
-    let said = "There is no leader to kill: 2 of 5 replicas work, and a majority is 3.";
+    let said = "There is no leader to kill: 2 of 5 replicas are working, but a quorum needs 3.";
     assert_eq!(refusal.to_string(), said);
 }
 
@@ -46,7 +46,10 @@ fn one_key_kills_what_runs_and_restarts_what_does_not() {
     assert_eq!(rack, Action::Apply(vec![Command::CrashNode(NodeId(0))]));
     assert_eq!(resolve(&intent, &at(&world, &[])), Err(IntentError::NothingSelected));
     let said = resolve(&Intent::Kill(Thing::Signal), &at(&world, &[])).unwrap_err().to_string();
-    assert!(said.starts_with("The signal has no power switch"), "{said}");
+    assert!(
+        said.contains("can't be killed or restarted") && said.to_lowercase().contains("scheduler"),
+        "{said}"
+    );
 }
 
 #[test]
@@ -108,7 +111,7 @@ fn a_job_is_cut_off_with_its_nodes_while_it_runs() {
     pass(&mut world, 700);
     assert!(resolve(&intent, &at(&world, &[Thing::Job(JobId(7))])).is_err(), "it has ended");
     let said = selection::visible(&world, Thing::Job(JobId(7))).unwrap_err().to_string();
-    assert_eq!(said, "Job 7 has ended, or has not come yet; there is nothing to look at.");
+    assert_eq!(said, "Job 7 is not in the scene because it has ended or has not been submitted yet.");
 }
 
 #[test]
@@ -127,7 +130,7 @@ fn a_policy_is_asked_for_once() {
     let intent = |name: &str| Intent::SetPolicy(name.into());
     assert_eq!(
         resolve(&intent("easy-machine"), &at(&world, &[])).unwrap_err().to_string(),
-        "The policy is easy-machine already, or on its way."
+        "The easy-machine policy is already selected."
     );
     let action = resolve(&intent("fcfs"), &at(&world, &[])).unwrap();
     assert_eq!(action, Action::Apply(vec![Command::SetPolicy("fcfs".into())]));
@@ -140,7 +143,7 @@ fn a_policy_is_asked_for_once() {
 fn what_comes_from_outside_is_checked() {
     let world = world(2, vec![], 1);
     let refused = |intent| resolve(&intent, &at(&world, &[])).unwrap_err().to_string();
-    assert_eq!(refused(Intent::SetSpeed(f64::NAN)), "A speed is a number above 0; NaN is none.");
+    assert_eq!(refused(Intent::SetSpeed(f64::NAN)), "The speed must be a number greater than 0, not NaN.");
     assert_eq!(
         selection::only(&world, Some(Thing::Node(NodeId(99)))).unwrap_err().to_string(),
         "There is no such node in this run."
