@@ -212,7 +212,7 @@ mod tests {
         );
         assert_eq!(
             RunSummary::of(&world, &crate::testing::scenario()).unwrap().interventions,
-            "You made the storage read-only."
+            "You made the controller's state directory read-only."
         );
     }
 }
