@@ -72,7 +72,7 @@ test('a visitor looks, may not act, answers, sees the chain, and gets another in
   await visited.until('the refusal', ({ notice }) => notice.includes("You can't change the cluster"));
   for (const control of ['Name the cause', 'Accounting: Database', 'Confidence: 50%', 'Submit answer']) await visited.press(control);
   await visited.untilText(/you were close: it was the shared storage/, CAPTION);
-  await visited.untilText(/You answered: Database.+0\.45.+0\.21.+0\.25/s, 'Lab');
+  await visited.untilText(/Your answer: Database.+0\.45.+0\.21.+0\.25/s, 'Lab');
   await visited.press('Show what happened');
   for (const step of ['hop-0', 'hop-1', 'hop-2', 'distractors']) {
     await reach(visited, step);

@@ -15,7 +15,7 @@ export const CAPTION = 'What is happening';
 export const WAYS = {
   backfill: [
     ['look', 'Next', /10 nodes are idle, yet 8 jobs are pending/, CAPTION], ['guess', 'Later'], ['act', 'b'],
-    ['see', 'Next', /You answered: Later\sNo, job 3 still starts.+Mean wait.+34 min.+130 min/s], ['goal', '10 min'],
+    ['see', 'Next', /Your answer: Later\sNo, job 3 still starts.+Mean wait.+34 min.+130 min/s], ['goal', '10 min'],
     ['too-short', 'Try another limit', /job 7 timed out/, CAPTION], ['goal', '30 min'], ['met', 'Next', /00:25/],
     ['why', 'Show the command', /26.2 ± 4.7 h/], ['why', 'Next lab', /switchyard compare/],
   ],
@@ -28,7 +28,7 @@ export const WAYS = {
     ['goal', 'Size: small', /Not met/], ['goal', 'Next', /4.5 h.+7.8 h/], ['why', 'Next lab'],
   ],
   'fair-share': [
-    ['look', 'Next'], ['guess', 'Two from each team'], ['act', 'Turn on fair share'], ['places', 'Next', /You answered: Two from each team\sNo/],
+    ['look', 'Next'], ['guess', 'Two from each team'], ['act', 'Turn on fair share'], ['places', 'Next', /Your answer: Two from each team\sNo/],
     ['see', 'Next', /30 min.+150 min/], ['why', 'Next lab'],
   ],
   'leader-lost': [
@@ -64,7 +64,7 @@ export const WAYS = {
     ['look', 'Next'], ['guess', 'All of them'], ['three', 'Next', /\s0%.+25%.+100%/s], ['act', 'Replay with bin packing'], ['see', 'Next'], ['why', 'Next lab'],
   ],
   'broken-database': [
-    ['look', 'Next'], ['guess', "Check slurmdbd's status"], ['act', 'Lock the table'], ['symptom', 'Next'], ['checks', 'Next'],
+    ['look', 'Next'], ['guess', 'Check slurmdbd'], ['act', 'Lock the table'], ['symptom', 'Next'], ['checks', 'Next'],
     ['see', 'Next', /No, a blocked daemon still looks healthy/], ['why', 'Next lab'],
   ],
   'broken-storage': [['look', 'Next'], ['guess', 'Job submissions fail'], ['act', 'Stall the volume'], ['see', 'Next'], ['cause', 'Next'], ['why', 'Next lab']],
