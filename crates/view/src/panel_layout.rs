@@ -152,7 +152,7 @@ pub fn places(page: Rect, contents: Contents) -> PanelLayout {
     let stacked_actions = match form {
         Form::Phone if is_crowded && !contents.answers => Some(44.0),
         Form::Phone if is_tall || contents.lab => Some(96.0),
-        Form::Compact if is_narrow && contents.lab => Some(84.0),
+        Form::Compact if is_narrow && contents.lab || contents.answers && page.width() < MIDDLE => Some(84.0),
         Form::Phone => Some(44.0),
         Form::Compact if is_narrow => Some(40.0),
         _ => None,
