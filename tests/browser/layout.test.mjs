@@ -28,12 +28,13 @@ async function parts(visited) {
   await visited.text();
   // The Scene region describes the picture to screen readers, and none of that is painted.
   const painted = visited.page.locator('#controls > :not([aria-label="Scene"]) :is(button, input, a, h2, p):not([data-clipped])');
-  const mirrored = await painted.evaluateAll((all) => all.map((part) => {
+  const mirrored = await painted.evaluateAll((all) => all.flatMap((part) => {
     const { left, top, right, bottom } = part.getBoundingClientRect();
     const region = part.closest('#controls > *')?.ariaLabel ?? '';
-    // A view in Details scrolls, so its last row may be painted only in part.
+    // A view in Details scrolls. Rows that aren't wholly in sight are left out.
     const end = part.closest('[role=group]')?.closest('[aria-label="Details"]')?.getBoundingClientRect().bottom ?? bottom;
-    return { region, name: part.ariaLabel ?? part.textContent, isControl: !part.matches('h2, p'), rect: [left, top, right, Math.min(bottom, end)] };
+    if (bottom > end) return [];
+    return [{ region, name: part.ariaLabel ?? part.textContent, isControl: !part.matches('h2, p'), rect: [left, top, right, bottom] }];
   }));
   const { notes, bubbles: [band] } = (await visited.state()).captions;
   // The band spans the window, so it gives the size of the app's logical pixels.
