@@ -106,7 +106,7 @@ fn answer(intent: &Intent, simulation: &Simulation, page: &Page) -> Option<Strin
         Intent::SameStartAgain => "Restarted with the same jobs.".to_owned(),
         Intent::Undo => format!("Undone. Back at {}.", clock(world.now())),
         Intent::ToggleCaptions => switch("Captions", page.0.captions()),
-        Intent::ToggleProjector => switch("Presenting", page.0.projector()),
+        Intent::ToggleProjector => switch("Presentation mode", page.0.projector()),
         Intent::Select(thing) => {
             let about = InspectorView::of(world, simulation.scene_builder.accounts(), (*thing)?)?;
             format!("{} {}", about.headline, about.detail)

@@ -27,7 +27,7 @@ pub(crate) struct LabArgs {
 
     /// Add your own KubeSchedulerConfiguration (YAML), as K0-own
     ///
-    /// If the file has several profiles, the one that most pods name is used.
+    /// If the file has several profiles, the one that most pods specify in schedulerName is used.
     #[arg(long, value_name = "FILE")]
     pub(crate) scheduler_config: Option<PathBuf>,
 

@@ -29,7 +29,7 @@ pub enum SpellingError {
     Link(String),
     /// No length of time.
     #[error(
-        "invalid time \"{0}\"; use a number with us, ms, s, min, h or d, such as \"2.5 s\", or an integer of microseconds"
+        "invalid time \"{0}\"; use a number with us, ms, s, min, h or d, such as \"2.5 s\", or a whole number of microseconds"
     )]
     Time(String),
     /// Not one of a closed list.
@@ -263,7 +263,7 @@ impl Visitor<'_> for Micros {
     type Value = u64;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("a time: \"2.5 s\" or an integer of microseconds")
+        f.write_str("a time: \"2.5 s\" or a whole number of microseconds")
     }
 
     fn visit_u64<E: serde::de::Error>(self, micros: u64) -> Result<u64, E> {

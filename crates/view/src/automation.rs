@@ -82,7 +82,7 @@ pub(crate) fn tally_rows(shown: &Tally, other: Option<&Tally>) -> Vec<Row> {
     vec![
         row(
             "GPU-hours wasted",
-            "GPU time of jobs that stalled or slowed down, or that a bad GPU or a daemon then killed.",
+            "GPU time of jobs that stalled, slowed down, or were killed by a bad GPU or a daemon.",
             |tally| (tally.wasted + 1_800) / 3_600,
         ),
         row(

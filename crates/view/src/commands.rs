@@ -199,7 +199,7 @@ fn disk_fault(fault: DiskFault) -> String {
         DiskFault::Lies => "Ignores fsync but reports success".to_owned(),
         DiskFault::ReadOnly => "Read-only".to_owned(),
         DiskFault::Reorders => "Reorders writes on power loss".to_owned(),
-        DiskFault::Tears => "Tears a write on power loss".to_owned(),
+        DiskFault::Tears => "Torn write on power loss".to_owned(),
         DiskFault::FsyncFails => "Fails the next fsync".to_owned(),
         DiskFault::Rots(entry) => format!("Flipped bit in entry {entry}"),
         DiskFault::Wiped => "Wiped".to_owned(),

@@ -113,7 +113,9 @@ fn configurations(args: &LabArgs, scheduler: &str) -> Result<(Vec<Configuration>
         all.push(next);
     }
     if own.is_some() && !all.iter().any(|one| one.name.starts_with(OWN)) {
-        return Err(Failure::Question(format!("--scheduler-config is run as {OWN}; add {OWN} to --configs")));
+        return Err(Failure::Question(format!(
+            "the scheduler from --scheduler-config is named {OWN}; add {OWN} to --configs"
+        )));
     }
     Ok((all, notes))
 }

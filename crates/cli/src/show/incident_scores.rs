@@ -36,7 +36,7 @@ pub(crate) fn page(incidents: &[&Incident], given: Option<Given<'_>>, as_json: b
     }
     if is_degenerate {
         let warning = format!(
-            "This set is degenerate: always:{} scores {depth:.3}, which is above {DEGENERATE_ABOVE}. A similar depth shows no skill, so add incidents with other causes.",
+            "This set is degenerate: always:{} scores {depth:.3}, which is above {DEGENERATE_ABOVE}. An agent could score this well without diagnosing anything, so add incidents with other causes.",
             constant.word()
         );
         page += &format!("\n\n{}", super::wrapped(&warning));

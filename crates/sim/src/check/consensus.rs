@@ -168,7 +168,7 @@ impl Consensus {
             });
         } else if let Some((_, index)) = links.iter().zip(base + 1..).find(other) {
             findings.broken(Invariant::PromisesKept, || {
-                format!("{letter} reads an entry {index} that differs from the committed one")
+                format!("{letter} reads an entry at index {index} that differs from the committed one")
             });
         }
         let mut log = Branch::after(base);
@@ -333,7 +333,7 @@ impl Consensus {
         if self.link(leader, common) != self.chosen.at(common) {
             return findings.broken(Invariant::CommittedStays, || {
                 format!(
-                    "leader {letter} commits an entry {common} that differs from the one already committed"
+                    "leader {letter} commits an entry at index {common} that differs from the one already committed"
                 )
             });
         }
@@ -492,7 +492,7 @@ impl Consensus {
         seen.applied_link = seen.applied_link.then(entry);
         if self.chosen.at(index) != Some(seen.applied_link) {
             findings.broken(Invariant::StateMachineSafety, || {
-                format!("{letter} applies an entry {index} that differs from the committed one")
+                format!("{letter} applies an entry at index {index} that differs from the committed one")
             });
         }
     }

@@ -45,7 +45,9 @@ impl fmt::Display for DiskFault {
             DiskFault::Hung => write!(f, "hangs, so no write ever completes"),
             DiskFault::Full => write!(f, "is full"),
             DiskFault::ReadOnly => write!(f, "is read-only"),
-            DiskFault::Reorders => write!(f, "reorders writes, which shows after a power loss"),
+            DiskFault::Reorders => {
+                write!(f, "reorders writes, which only becomes visible after a power loss")
+            }
             DiskFault::Tears => write!(f, "will tear the last write on power loss"),
             DiskFault::FsyncFails => write!(f, "will fail the next fsync and lose its data"),
             DiskFault::Lies => write!(f, "acknowledges writes that it has not persisted"),

@@ -7,7 +7,7 @@ use crate::words::{counted, counted_are, grouped, listed, unit};
 /// A sentence or two each for the racks, the control plane and the queue.
 pub fn describe_scene(world: &World) -> [String; 3] {
     let racks = format!(
-        "The cluster has {} with {}. Jobs are using {} of {}.",
+        "The cluster has {} and {}. Jobs are using {} of {}.",
         counted(world.fleet().racks().len() as u64, "rack"),
         counted(world.agents().len() as u64, "node"),
         grouped(world.busy_units().into()),

@@ -15,7 +15,7 @@ pub const fn about_thing(thing: Thing) -> (&'static str, &'static str) {
         ),
         Thing::Slot(..) => (
             "GPU",
-            "A busy GPU stands up in its job's color, and an idle one lies flat. Nodes without GPUs show their CPUs.",
+            "A busy GPU is raised and has its job's color. An idle one is flat. Nodes without GPUs show their CPUs.",
         ),
         Thing::Node(_) => {
             ("Node", "A node is a server that runs jobs. It sends the leader a heartbeat every few seconds.")
@@ -70,7 +70,7 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
         ),
         Detail::Reservation => (
             "Reservation",
-            "The outlined nodes are reserved for the first job in the queue. Other jobs may use them if they end in time.",
+            "The outlined nodes are reserved for the first job in the queue. Other jobs that end in time may use them.",
         ),
         Detail::NodeMark(health) => about_health(health),
         Detail::Wall => (

@@ -149,7 +149,7 @@ fn a_click_beside_a_short_spike_finds_its_moment_and_its_curve() {
 fn work_that_time_limits_cut_off_is_reported_for_the_variants_that_lose_it() {
     // Job 1 loses 3 × 400 of the 3,000 requested CPU-seconds.
     let source = source(&[[0, 600, 3, 200, 1], JOBS[1]]);
-    let cut_off = "1 job hit its time limit; 40% of the CPU-hours were cut off.";
+    let cut_off = "1 job hit its time limit; 40% of the CPU-hours never ran.";
     assert_eq!(results(&after(&source, &[ToEnd])).cautions, [cut_off]);
     assert_eq!(results(&after(&source, &[Run])).cautions[0], cut_off);
     let parts = results(&after(&source, &[Workloads(2), Run]));

@@ -276,7 +276,7 @@ fn the_offer_warns_of_work_that_the_partitions_time_limit_cuts_off() {
         "GresTypes=gpu\nNodeName=g1 CPUs=8 Gres=gpu:8\nPartitionName=all Nodes=ALL Default=YES MaxTime=1-0\n";
     let view = of(&[jobs, ("slurm.conf", conf)]).view;
     let warnings: Vec<_> = view.offers.iter().map(|offer| offer.warning.as_deref()).collect();
-    let warning = "1 job will hit its time limit; 67% of the GPU-hours will be cut off.";
+    let warning = "1 job will hit its time limit; 67% of the GPU-hours will never run.";
     assert_eq!(warnings, [Some(warning), None, None]);
     let notes = view.sections.iter().flat_map(|section| &section.lines);
     let on_limits: Vec<_> = notes.filter(|line| line.contains("no time limit")).collect();

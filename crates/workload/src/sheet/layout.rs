@@ -125,7 +125,7 @@ impl Layout {
 
     pub(crate) fn note(&self) -> Option<String> {
         (!self.titles.is_empty() && !self.header.is_empty()).then(|| {
-            format!("The header is on line {}, after {} without jobs.", self.line, lines(self.line - 1))
+            format!("The header is on line {}, after {} of other text.", self.line, lines(self.line - 1))
         })
     }
 }

@@ -127,7 +127,7 @@ impl PartitionReader<'_> {
                 "REQUEUE" => mode = Some(PreemptMode::Requeue),
                 "SUSPEND" | "ON" => {
                     mode = Some(PreemptMode::Off);
-                    let said = "PreemptMode=SUSPEND is not modeled for partitions. Its jobs keep running, and other jobs wait.";
+                    let said = "PreemptMode=SUSPEND is not modeled for partitions. This partition's jobs keep running, and other jobs wait.";
                     self.notes.add(self.at, said.to_owned());
                 }
                 _ => self.notes.not_modelled(self.at, &format!("PreemptMode={word} on a partition")),

@@ -166,8 +166,8 @@ impl TopologyConf {
         let levels = self.tops.iter().map(|top| top.levels).max().unwrap_or(0);
         if levels > LEVELS_MAX {
             let said = format!(
-                "the switches have {levels} levels. Levels above the second are merged, so all nodes beyond \
-                 that are treated as equally distant."
+                "the switches have {levels} levels. Levels above the second are merged, so nodes under different second-level \
+                 switches are all treated as equally distant."
             );
             notes.add(&first.at, said);
         }
