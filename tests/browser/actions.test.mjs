@@ -29,10 +29,10 @@ test('every action shows its cost and can be undone', async (t) => {
   await t.test('Kill a node: the job is stuck, is requeued after the lease, and has lost its work', async () => {
     assert.equal((await visited.pauseAt(START)).requeued, 0);
     await visited.press('Kill a node');
-    const stuck = await visited.untilCaption(/^Node n13 is down, and job 7 is stuck\. .* the scheduler waits 5 min before requeueing\.$/);
+    const stuck = await visited.untilCaption(/^Node n13 is down, and job 7 is stuck\. .* the scheduler waits 5 min to requeue its jobs\.$/);
     assert.deepEqual(stuck.nodes.filter((node) => !node.up).map((node) => node.name), ['n13']);
     await visited.until('the rest of the scene is dimmed', (state) => state.captions.dimmed);
-    await visited.untilNote(/^n13 killed 00:10$/);
+    await visited.untilNote(/^n13 killed at 00:10$/);
 
     assert.equal((await visited.runTo(START + 240)).requeued, 0);
     await visited.untilNote(/^Job 7 stuck for 4 min$/);
@@ -40,9 +40,9 @@ test('every action shows its cost and can be undone', async (t) => {
 
     assert.equal((await visited.runTo(START + 360)).requeued, 1);
     const { captions } = await visited.untilCaption(/^Node n13 is down, so job 7 has to start over\. Job 7 lost [\d.]+ GPU-hours and is back in the queue\.$/);
-    await visited.untilNote(/^Job 7 requeued 00:1[45]$/);
+    await visited.untilNote(/^Job 7 requeued at 00:1[45]$/);
     assert.ok((await visited.state()).captions.dimmed);
-    const [, hours, gpus, minutes] = await visited.untilText(/^Lost work: ([\d.]+) GPU-hours\. (\d+) GPUs × (\d+) min, no checkpoint$/m, 'Metrics');
+    const [, hours, gpus, minutes] = await visited.untilText(/^Lost work: ([\d.]+) GPU-hours\. (\d+) GPUs × ([\d.]+) min, no checkpoint$/m, 'Metrics');
     assert.ok(captions.body.includes(`lost ${hours} GPU-hours`), 'the caption and the metric agree');
     assert.ok(Number(gpus) > 8, 'the job spans several nodes');
     assert.equal(Math.round((60 * Number(hours)) / Number(gpus)), Number(minutes));
@@ -56,7 +56,7 @@ test('every action shows its cost and can be undone', async (t) => {
     await visited.press('Kill the leader');
     await visited.untilCaption(/^There is no leader, so the Raft replicas hold an election\. Each ring is a random election timer/);
     await visited.key('e');
-    const won = await visited.untilCaption(/^Replica [A-E] won 3 of 5 votes and is the new leader\. .* Real Slurm doesn't use Raft; it has a backup controller/);
+    const won = await visited.untilCaption(/^Replica [A-E] won 3 of 5 votes and is the new leader\. .* This model uses Raft; real Slurm has a backup controller/);
     assert.notEqual(won.leader, before.leader);
     assert.ok(won.captions.title.startsWith(`Replica ${won.leader} `));
     await visited.untilNote(/^New leader$/);

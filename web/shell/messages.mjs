@@ -12,7 +12,7 @@ import { runWhile } from './sight.mjs';
 
 const STATE_EVERY_MS = 100;
 const BUSY = { code: 'busy', message: 'Too many requests. Wait for responses, and send at most 30 requests per second.' };
-const SHELL_EVENTS = { leave: 'The user moved the focus out of the figure.', loading: 'Switchyard is loading.' };
+const SHELL_EVENTS = { leave: 'The user moved focus out of the simulation.', loading: 'Switchyard is loading.' };
 
 const root = document.documentElement;
 const queue = new RequestQueue();

@@ -24,7 +24,7 @@ pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView) {
         // Except on a phone, the timeline reaches into the bottom of the room.
         let bottom = room.bottom() - if room.width() >= 600.0 { 8.0 } else { 3.0 };
         let cells = grid(room.shrink2(vec2(16.0, 3.0)).with_max_y(bottom), columns, columns);
-        let gap = if room.width() >= 600.0 { 24.0 } else { 4.0 };
+        let gap = if room.width() >= 600.0 { 24.0 } else { 10.0 };
         let size = if room.height() < 60.0 { 18.0 } else { 26.0 };
         for (metric, cell) in metrics.into_iter().zip(&cells) {
             metric_ui(ui, metric, view.other, cell.with_max_x(cell.right() - gap), size);

@@ -36,7 +36,7 @@ pub(crate) fn past_ui(ui: &Ui, rect: Rect, view: &PastView, out: &mut Outbox) ->
                 }
             }
         });
-        ui.label(muted(ui, "A lower limit makes going back slower, but nothing is lost."));
+        ui.label(muted(ui, "A lower limit makes rewinding slower, but nothing is lost."));
     });
     response.on_hover_text(format!("{headline}. Click to change the limit."))
 }

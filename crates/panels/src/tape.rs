@@ -204,7 +204,7 @@ fn live_ui(ui: &Ui, rect: Rect, view: &TapeView, out: &mut Outbox) -> Response {
     ui.painter().rect(pill, CornerRadius::same(9), fill, edge, egui::StrokeKind::Inside);
     ui.painter().text(pill.center(), Align2::CENTER_CENTER, "Live", strong_font(12.0), words);
     let about = match view.live {
-        true => "You are watching the present.".to_owned(),
+        true => "You are watching live.".to_owned(),
         false => format!("This was {}. {}", view.behind, tooltip("Return to the present", &Intent::GoLive)),
     };
     if response.clicked() && !view.live {

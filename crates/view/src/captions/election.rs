@@ -132,7 +132,7 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
         let elsewhere = if crate::kubernetes::is_in_force(world) {
             "Kubernetes stores its state in etcd, which uses Raft too."
         } else {
-            "Real Slurm doesn't use Raft; it has a backup controller instead."
+            "This model uses Raft; real Slurm has a backup controller."
         };
         (
             format!("Replica {letter} won {needed} of {voters} votes and is the new leader."),
@@ -141,7 +141,7 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
     } else {
         let (they, _) = pronouns(&apart);
         (
-            "The majority side elected a new leader and keeps going.".to_owned(),
+            "The majority side elected a new leader and kept going.".to_owned(),
             format!(
                 "Scheduling paused for {pause}. {} can't reach a quorum of {needed}, so {they} can't commit anything.",
                 letters(&apart)
@@ -156,7 +156,13 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
         about: "The time from your action until a new leader was elected. No job can start without a leader.",
         tone: Tone::Plain,
     };
-    let focus = control_plane(world, vec![Note::at(Thing::Replica(leader), Tone::Good, "New leader")]);
+    let mut notes = vec![Note::at(Thing::Replica(leader), Tone::Good, "New leader")];
+    // The logs change color with the new term, which would otherwise look like a change in health.
+    let followers = world.voters().filter(|replica| replica.is_up() && apart.is_empty()).map(Replica::id);
+    let farthest = followers.filter(|id| *id != leader).max_by_key(|id| id.index().abs_diff(leader.index()));
+    notes
+        .extend(farthest.map(|id| Note::at(Thing::Replica(id), Tone::Plain, "Log entries, colored by term")));
+    let focus = control_plane(world, notes);
     Some(
         Caption::new(Topic::Elected, title, body)
             .pointing(Focus { secs: Some(RESULT_SECS), ..focus })

@@ -79,6 +79,16 @@ pub(super) fn lost_work(world: &World, victims: &[Victim]) -> String {
     format!("{} {}-hours", hours(lost_hours(world, victims)), unit(world.fleet()))
 }
 
+/// Tenths of a minute, so that a reader who multiplies gets the GPU-hours that are shown.
+fn exact_minutes(duration: SimDuration) -> String {
+    match duration.as_secs_f64() / 60.0 {
+        minutes if (1.0..60.0).contains(&minutes) => {
+            format!("{} min", format!("{minutes:.1}").trim_end_matches(".0"))
+        }
+        _ => whole_minutes(duration),
+    }
+}
+
 /// Nothing until the first of them is requeued.
 pub(super) fn cost(world: &World, victims: &[Victim]) -> Option<Cost> {
     let unit = unit(world.fleet());
@@ -92,7 +102,7 @@ pub(super) fn cost(world: &World, victims: &[Victim]) -> Option<Cost> {
             if lost > this_attempt + 0.05 {
                 format!("All interrupted runs of job {}", only.job)
             } else {
-                format!("{} × {}, no checkpoint", counted(only.units.into(), unit), whole_minutes(ran))
+                format!("{} × {}, no checkpoint", counted(only.units.into(), unit), exact_minutes(ran))
             }
         }
         _ => format!("{}, no checkpoints", counted(requeued.len() as u64, "job")),

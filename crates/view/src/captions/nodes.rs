@@ -94,8 +94,11 @@ fn shot(world: &World, nodes: &BTreeSet<NodeId>) -> Shot {
 pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Option<Caption> {
     let subject = Subject::of(world, nodes)?;
     let Subject { name, is, it, .. } = &subject;
-    let killed =
-        Note::at(subject.thing, Tone::Bad, format!("{} killed {}", subject.short, minute(at, world.now())));
+    let killed = Note::at(
+        subject.thing,
+        Tone::Bad,
+        format!("{} killed at {}", subject.short, minute(at, world.now())),
+    );
     let (victims, ended) = victims(world, nodes, at);
     let mut lit: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
     let Some(largest) = victims.first() else {
@@ -115,7 +118,9 @@ pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Op
                 .to_owned()
         } else {
             let lease = span(world.timing().lease());
-            format!("A silent node might still be running, so the scheduler waits {lease} before requeueing.")
+            format!(
+                "An unresponsive node might still be running, so the scheduler waits {lease} to requeue its jobs."
+            )
         };
         lit.extend(victims.iter().flat_map(|victim| &victim.nodes).copied().map(Thing::Node));
         let mut notes = vec![killed];
@@ -198,7 +203,7 @@ fn aftermath(
             victims.iter().filter(|victim| victim.is_pending(world)).map(|victim| Thing::Job(victim.job)),
         );
         let mut notes =
-            vec![fault, Note::at(job, Tone::Plain, format!("Job {} requeued {when}", pending.job))];
+            vec![fault, Note::at(job, Tone::Plain, format!("Job {} requeued at {when}", pending.job))];
         let is_idle = |node: &&NodeId| !nodes.contains(node) && !is_busy(world, **node);
         let idle: Vec<Thing> = pending.nodes.iter().filter(is_idle).copied().map(Thing::Node).collect();
         notes.extend(idle.last().map(|node| {
@@ -220,7 +225,7 @@ fn aftermath(
             let waited = whole_minutes(waited);
             (
                 format!("Job {} restarted from scratch at {when}.", victim.job),
-                format!("It lost {lost} and spent {waited} back in the queue."),
+                format!("It lost {lost} and waited {waited} in the queue."),
             )
         } else {
             (

@@ -25,7 +25,7 @@ pub(super) fn backfill_set(world: &World, on: bool) -> Caption {
         (
             "Backfill is off, so jobs start strictly in order.",
             format!(
-                "Small jobs now wait behind the first in the queue, even if {}s sit idle.",
+                "Small jobs now wait behind the first job in the queue, even if {}s sit idle.",
                 unit(world.fleet())
             ),
         )

@@ -60,7 +60,7 @@ fn a_killed_node_is_followed_from_the_wait_through_the_queue_to_the_restart() {
     press(&mut world, &Intent::KillNode);
     let stuck = told(&world);
     assert_eq!(stuck.title, "Node n2 is down, and job 2 is stuck.");
-    assert!(stuck.body.contains("waits 20 s before requeueing"), "{}", stuck.body);
+    assert!(stuck.body.contains("waits 20 s to requeue"), "{}", stuck.body);
     assert_eq!((labels(&stuck), &stuck.cost), (vec!["Restart node", "Undo"], &None));
 
     pass(&mut world, 60);
@@ -77,7 +77,7 @@ fn a_killed_node_is_followed_from_the_wait_through_the_queue_to_the_restart() {
     pass(&mut world, 600);
     assert_eq!(
         told(&world).text(),
-        "Job 2 restarted from scratch at 00:40. It lost 12.0 GPU-hours and spent 10 min back in the queue."
+        "Job 2 restarted from scratch at 00:40. It lost 12.0 GPU-hours and waited 10 min in the queue."
     );
 }
 

@@ -9,7 +9,7 @@ const CAUTIONS: [&str; 9] = [
     "Submit times aren't listed",
     "Pending jobs whose CPUs or GPUs aren't listed",
     "Jobs whose time limit isn't listed",
-    "Running jobs whose start isn't listed",
+    "Running jobs whose start time isn't listed",
     "Lists of array tasks are truncated",
     "The files were written more than",
     "A list is truncated",

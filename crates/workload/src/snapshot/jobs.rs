@@ -129,8 +129,10 @@ impl Planner<'_> {
                 .max(limit + self.input.settings.seconds("OverTimeLimit")?.unwrap_or(0).min(YEAR));
         }
         if row.elapsed.is_none() && !row.record.has("StartTime") && !self.input.kubernetes {
-            self.assumptions
-                .about_job("Running jobs whose start isn't listed are treated as starting now", &row.label);
+            self.assumptions.about_job(
+                "Running jobs whose start time isn't listed are treated as starting now",
+                &row.label,
+            );
         }
         spec.limit = SimDuration::from_secs(limit);
         spec.terms.array = entry.array;
