@@ -62,7 +62,10 @@ fn files_ui(ui: &mut Ui, view: &FilesView, dialog: &Dialog, out: &mut Outbox) {
         view.rows.iter().for_each(|row| row_ui(ui, row, out));
         ui.add_space(4.0);
         ui.horizontal_wrapped(|ui| {
-            intent_button(ui, "Add files", Intent::OpenFilePicker, out);
+            // No key cap, because an O after "files" reads as a count of zero.
+            if ui.button("Add files").clicked() {
+                out.send(Intent::OpenFilePicker);
+            }
             intent_button(ui, "Add a folder", Intent::Import(ImportIntent::PickFolder), out);
             if view.rows.len() > 1 {
                 intent_button(ui, "Remove all", Intent::Import(ImportIntent::Clear), out);
