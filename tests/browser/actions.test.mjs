@@ -45,7 +45,8 @@ test('every action shows its cost and can be undone', async (t) => {
     const [, hours, gpus, minutes] = await visited.untilText(/^Lost work: ([\d.]+) GPU-hours\. (\d+) GPUs × ([\d.]+) min, no checkpoint$/m, 'Metrics');
     assert.ok(captions.body.includes(`lost ${hours} GPU-hours`), 'the caption and the metric agree');
     assert.ok(Number(gpus) > 8, 'the job spans several nodes');
-    assert.equal(Math.round((60 * Number(hours)) / Number(gpus)), Number(minutes));
+    // Both the hours and the minutes are rounded to tenths.
+    assert.ok(Math.abs((Number(gpus) * Number(minutes)) / 60 - Number(hours)) < 0.1, 'GPUs times minutes gives the GPU-hours');
     await visited.settle();
     await visited.shot('node-killed');
     await assertUndone(START);
