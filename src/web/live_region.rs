@@ -64,7 +64,7 @@ fn tell(
     let before = std::mem::replace(seen, Seen::of(world));
     if !std::mem::replace(jumping, simulation.playback.seek.is_some()) && !to_goal.0 {
         // A lab's step says what its button has done.
-        let news = before.news(world, page.0.captions()).into_iter();
+        let news = before.news(world, page.0.captions() && labs.view().is_none()).into_iter();
         for (topic, mut text) in news.filter(|(topic, _)| *topic != Topic::Act || labs.view().is_none()) {
             if let Some(last) = world.interventions().last() {
                 attribute(&mut text, &simulation.source.scenario, last.at.as_secs_f64());

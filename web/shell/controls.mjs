@@ -33,15 +33,15 @@ export function showControls(json) {
   if (regions.every((region) => 'inert' in region.attributes)) return;
   const active = document.activeElement;
   const hadFocus = stage.contains(active) && document.hasFocus();
-  const before = { region: active?.closest('#controls > *'), dialog: topDialog(), lab: labCard() };
+  const before = { region: active?.closest('#controls > *'), dialog: topDialog(), lab: labCaption() };
   following = true;
   mirror(controls, regions);
-  const [dialog, lab] = [topDialog(), labCard()];
+  const [dialog, lab] = [topDialog(), labCaption()];
   if (dialog && !before.dialog) opener = active;
   const focused = controls.querySelector(`[data-id="${focus}"]`);
   const places = usesPointer ? [focused, canvas] : [
     dialog !== before.dialog && !dialog?.contains(focused) && dialog,
-    !dialog && !before.lab && lab?.parentElement,
+    !dialog && !before.lab && lab,
     focused,
     !dialog && before.dialog && opener,
     // A control that has gone hands the focus to its region, where a screen reader can read on.
@@ -59,8 +59,11 @@ export function showControls(json) {
   if (moves && place !== focused && (focused || place.matches('button, input'))) request('focus', place);
 }
 
-function labCard() {
-  return controls.querySelector('section > [aria-label="Lab"]');
+/** The region with a lab's text, while a lab is open. */
+function labCaption() {
+  const buttons = [...controls.querySelectorAll('[aria-label="Actions"] button')];
+  const isInLab = buttons.some((button) => (button.ariaLabel ?? button.textContent) === 'Exit lab');
+  return isInLab ? controls.querySelector('[aria-label="What is happening"]') : null;
 }
 
 function topDialog() {

@@ -64,7 +64,9 @@ pub(crate) fn details_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls:
         title_ui(ui, take_top(&mut rest, 32.0), view.tab(), controls != Controls::None, out);
     }
     // An id for each view, or they would share one scroll position.
-    let body = UiBuilder::new().id_salt(view.tab().name()).max_rect(rest.shrink2(vec2(0.0, 6.0)));
+    let body = UiBuilder::new()
+        .id_salt(view.tab().name())
+        .max_rect(rest.shrink2(vec2(0.0, 6.0)).with_max_y(rest.bottom() - 8.0));
     let ui = &mut ui.new_child(body.layout(Layout::top_down(Align::Min)));
     group(ui, || format!("{} panel", view.tab().name()));
     view_ui(ui, page, view, controls, out);

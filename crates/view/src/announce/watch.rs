@@ -23,7 +23,7 @@ impl Seen {
         }
     }
 
-    /// The newest sentence of each topic since then. With `captions` on, trouble that they tell is left to them.
+    /// The newest sentence of each topic since then. With `captions` on, whatever they report is left to them.
     pub fn news(self, world: &World, captions: bool) -> Vec<(Topic, String)> {
         let now = Seen::of(world);
         let mut news = Vec::new();
@@ -42,6 +42,8 @@ impl Seen {
                 news.push((topic, sentence(world, &record.event)));
             }
         }
+        // The captions follow every election.
+        news.retain(|(topic, _)| !(captions && *topic == Topic::Leader));
         news
     }
 }
