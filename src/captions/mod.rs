@@ -34,13 +34,15 @@ const LONGEST_FRAME: f64 = 1.0;
 #[derive(Message, Clone, Debug)]
 pub(crate) struct Captioned(pub String);
 
+/// The time, the position in the run, and the baseline that a story was made of.
+type StoryInputs = (SimTime, u64, Option<(SimTime, bool)>);
+
 #[derive(Resource, Default)]
 pub(crate) struct Captions {
     narrator: Narrator,
     /// The caption for the world as it is, even while the narrator holds an older one or something else has the band.
     story: Caption,
-    /// The time, the position in the run, and the baseline that the story was made of.
-    told_of: Option<(SimTime, u64, Option<(SimTime, bool)>)>,
+    told_of: Option<StoryInputs>,
     /// The reply to the visitor's last request, and for how many more seconds it is shown.
     notice: Option<(Caption, f64)>,
     /// A selection takes the band until the visitor acts; then the consequence matters more.

@@ -62,7 +62,7 @@ export function showControls(json) {
 /** The region with a lab's text, while a lab is open. */
 function labCaption() {
   const buttons = [...controls.querySelectorAll('[aria-label="Actions"] button')];
-  const isInLab = buttons.some((button) => (button.ariaLabel ?? button.textContent) === 'Exit lab');
+  const isInLab = buttons.some((button) => button.textContent === 'Exit lab');
   return isInLab ? controls.querySelector('[aria-label="What is happening"]') : null;
 }
 
