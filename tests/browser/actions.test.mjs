@@ -57,7 +57,7 @@ test('every action shows its cost and can be undone', async (t) => {
     await visited.press('Kill the leader');
     await visited.untilCaption(/^There is no leader, so the Raft replicas hold an election\. Each ring is a random election timer/);
     await visited.key('e');
-    const won = await visited.untilCaption(/^Replica [A-E] won 3 of 5 votes and is the new leader\. .* This model uses Raft; real Slurm has a backup controller/);
+    const won = await visited.untilCaption(/^Replica [A-E] won 3 of 5 votes and is the new leader\. .* Real Slurm uses a backup controller/);
     assert.notEqual(won.leader, before.leader);
     assert.ok(won.captions.title.startsWith(`Replica ${won.leader} `));
     await visited.untilNote(/^New leader$/);

@@ -37,13 +37,15 @@ pub(crate) fn metrics_ui(ui: &Ui, view: &MetricsView) {
     let is_large = room.height() >= 460.0 && room.width() >= 240.0;
     let (size, inset) = if is_large { (40.0, vec2(16.0, 32.0)) } else { (22.0, vec2(10.0, 6.0)) };
     let (cost_height, gap) = if is_large { (132.0, 24.0) } else { (64.0, 8.0) };
+    // Two rows of lab buttons can leave too little room for the cost, which the caption states too.
+    let cost_height = if room.height() < 180.0 { 0.0 } else { cost_height };
     let mut rest = Rect::from_min_max(room.min + inset, room.max - vec2(inset.x + 8.0, 8.0));
     let height = ((rest.height() - cost_height) / 2.0).min(182.0);
     for metric in metrics {
         metric_ui(ui, metric, view.other, rest.with_max_y(rest.top() + height - gap), size);
         rest.min.y += height;
     }
-    if let Some(cost) = &view.cost {
+    if let Some(cost) = view.cost.as_ref().filter(|_| cost_height > 0.0) {
         cost_ui(ui, cost, rest.with_max_y(rest.top() + 92.0_f32.min(rest.height())), size);
     }
     if let Some(legend) = view.legend.as_ref().filter(|_| is_large) {

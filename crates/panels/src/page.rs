@@ -30,7 +30,7 @@ use crate::focus::{KeyboardScroll, paint_focus_ring};
 use crate::header::{navigation_ui, navigation_width, paint_brand};
 use crate::help::help_ui;
 use crate::import::import_ui;
-use crate::lab::{answers_fit_in_bar, has_worksheet, worksheet_ui};
+use crate::lab::{has_many_buttons, has_worksheet, worksheet_ui};
 use crate::menu::menu_ui;
 use crate::metrics::metrics_ui;
 use crate::new_cluster::ClusterForm;
@@ -119,7 +119,7 @@ impl PageUi {
             controls,
             caption: controls != Controls::None || view.state.captions(),
             lab: view.lab.is_some(),
-            answers: view.lab.as_ref().is_some_and(|lab| !lab.answers.is_empty() && answers_fit_in_bar(lab)),
+            many_buttons: view.lab.as_ref().is_some_and(has_many_buttons),
             worksheet: worksheet.map(|_| self.worksheet.1),
             details: view.tab.is_some(),
             details_width: self.details_width,

@@ -88,8 +88,8 @@ pub struct Contents {
     pub caption: bool,
     /// Whether a lab or an incident is being played.
     pub lab: bool,
-    /// Whether the lab's step has answers in the action bar.
-    pub answers: bool,
+    /// Whether the lab's step has too many buttons for one row of a small page.
+    pub many_buttons: bool,
     /// The height that the lab's tables and settings need, if it has any.
     pub worksheet: Option<f32>,
     pub details: bool,
@@ -102,7 +102,7 @@ impl Default for Contents {
             controls: Controls::Full,
             caption: true,
             lab: false,
-            answers: false,
+            many_buttons: false,
             worksheet: None,
             details: false,
             details_width: DETAILS_WIDTH,
@@ -150,9 +150,11 @@ pub fn places(page: Rect, contents: Contents) -> PanelLayout {
         })
     });
     let stacked_actions = match form {
-        Form::Phone if is_crowded && !contents.answers => Some(44.0),
+        Form::Phone if is_crowded && !contents.many_buttons => Some(44.0),
         Form::Phone if is_tall || contents.lab => Some(96.0),
-        Form::Compact if is_narrow && contents.lab || contents.answers && page.width() < MIDDLE => Some(84.0),
+        Form::Compact if is_narrow && contents.lab || contents.many_buttons && page.width() < MIDDLE => {
+            Some(84.0)
+        }
         Form::Phone => Some(44.0),
         Form::Compact if is_narrow => Some(40.0),
         _ => None,
@@ -214,11 +216,10 @@ fn place_panels(layout: &mut PanelLayout, contents: Contents, is_beside: bool) {
         return;
     }
     // In an embed, the worksheet matters more: Details gets what is left, if that is enough.
-    let height = match layout.form {
-        Form::Compact => worksheet,
-        _ => worksheet.min(panel.height() * if is_beside { 0.55 } else { 0.45 }),
-    };
-    if contents.details && panel.height() - height >= LEAST_DETAILS_HEIGHT {
+    let is_embed = contents.controls != Controls::Full;
+    let share = if is_beside { 0.55 } else { 0.45 };
+    let height = if is_embed { worksheet } else { worksheet.min(panel.height() * share) };
+    if contents.details && (!is_embed || panel.height() - height >= LEAST_DETAILS_HEIGHT) {
         layout.worksheet = Some(panel.take_top(height));
         layout.details = Some(panel);
     } else {
@@ -260,11 +261,11 @@ mod tests {
     proptest! {
         #[test]
         fn no_panel_covers_the_scene_or_another(
-            width in 320.0f32..4_000.0, height in 340.0f32..2_200.0, lab: bool, answers: bool, details: bool,
+            width in 320.0f32..4_000.0, height in 340.0f32..2_200.0, lab: bool, many_buttons: bool, details: bool,
             worksheet in proptest::option::of(20.0f32..900.0), details_width in 0.0f32..5_000.0,
             controls in proptest::sample::select(&[Controls::Full, Controls::Minimal, Controls::None][..]),
         ) {
-            let contents = Contents { controls, caption: true, lab, answers, worksheet, details, details_width };
+            let contents = Contents { controls, caption: true, lab, many_buttons, worksheet, details, details_width };
             let layout = places(page(width, height), contents);
             let parts = [layout.caption, layout.metrics, layout.worksheet, layout.details, layout.bar, Some(layout.free)];
             let parts: Vec<Rect> = parts.into_iter().flatten().collect();

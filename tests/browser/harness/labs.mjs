@@ -67,7 +67,7 @@ export const WAYS = {
     ['look', 'Next'], ['guess', 'Check slurmdbd'], ['act', 'Lock the table'], ['symptom', 'Next'], ['checks', 'Next'],
     ['see', 'Next', /No, a blocked daemon still looks healthy/], ['why', 'Next lab'],
   ],
-  'broken-storage': [['look', 'Next'], ['guess', 'Job submissions fail'], ['act', 'Stall the volume'], ['see', 'Next'], ['cause', 'Next'], ['why', 'Next lab']],
+  'broken-storage': [['look', 'Next'], ['guess', 'Submissions fail'], ['act', 'Stall the volume'], ['see', 'Next'], ['cause', 'Next'], ['why', 'Next lab']],
   'broken-controller': [['look', 'Next'], ['guess', 'They are rejected'], ['act', 'Start the loop'], ['see', 'Next', /waited 28 s/, CAPTION], ['why', 'Next lab']],
   'broken-limits': [['look', 'Next'], ['guess', 'They are rejected'], ['act', 'Limit climate to one job'], ['see', 'Remove the limit'], ['why', 'Next lab']],
   'broken-gpu': [

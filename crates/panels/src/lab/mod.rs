@@ -5,5 +5,5 @@ mod steps;
 mod worksheet;
 
 pub use list::list_ui;
-pub(crate) use steps::{answers_fit_in_bar, exit_ui, steps_ui};
+pub(crate) use steps::{exit_ui, has_many_buttons, steps_ui};
 pub(crate) use worksheet::{has_worksheet, worksheet_ui};

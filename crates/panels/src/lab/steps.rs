@@ -17,9 +17,13 @@ const TWO_ROWS: f32 = 80.0;
 const LONGEST_ANSWER: usize = 44;
 const MOST_ANSWERS: usize = 4;
 
-pub(crate) fn answers_fit_in_bar(view: &LabView) -> bool {
+pub(super) fn answers_fit_in_bar(view: &LabView) -> bool {
     view.answers.len() <= MOST_ANSWERS
         && view.answers.iter().all(|answer| answer.text.chars().count() <= LONGEST_ANSWER)
+}
+
+pub(crate) fn has_many_buttons(view: &LabView) -> bool {
+    !view.answers.is_empty() && answers_fit_in_bar(view) || view.buttons.len() > 3
 }
 
 pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {

@@ -141,11 +141,13 @@ fn pointer_defects(page: &Page) -> Vec<String> {
         ctx.memory(|memory| memory.area_rect(layer.id).filter(|_| memory.areas().visible_last_frame(&layer)))
     };
     let mut defects = Vec::new();
+    let is_full = screen.view.state.controls() == Controls::Full;
     let required = [
         ("caption", true),
         ("actions", true),
-        ("navigation", screen.view.state.controls() == Controls::Full),
-        ("details", screen.view.tab.is_some()),
+        ("navigation", is_full),
+        // In an embed, a long worksheet takes the room of Details.
+        ("details", screen.view.tab.is_some() && (is_full || area("worksheet").is_none())),
         ("metrics", screen.view.tab.is_none() && area("worksheet").is_none()),
         ("worksheet", false),
     ];

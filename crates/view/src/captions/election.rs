@@ -132,7 +132,7 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
         let elsewhere = if crate::kubernetes::is_in_force(world) {
             "Kubernetes stores its state in etcd, which uses Raft too."
         } else {
-            "This model uses Raft; real Slurm has a backup controller."
+            "Real Slurm uses a backup controller, not Raft."
         };
         (
             format!("Replica {letter} won {needed} of {voters} votes and is the new leader."),
