@@ -68,10 +68,10 @@ fn a_load_by_cpus_warns_on_a_gpu_cluster_and_a_load_by_gpus_is_met() {
         (starts.lines().last().unwrap().split(',').nth(1).unwrap().parse::<f64>().unwrap(), said.err)
     };
     let (last_submit, notes) = replay("50%");
-    assert_eq!(last_submit, 288.0);
+    assert!((last_submit - 288.0).abs() < 1e-9, "{last_submit}");
     assert!(notes.contains("625%") && notes.contains("--load 50%gpu"), "{notes}");
     let (last_submit, notes) = replay("50%gpu");
-    assert_eq!(last_submit, 3_600.0);
+    assert!((last_submit - 3_600.0).abs() < 1e-9, "{last_submit}");
     assert!(!notes.contains("--load"), "{notes}");
 }
 

@@ -74,7 +74,9 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
     let machines = described(world.fleet());
     match &scenario.fleet {
         None => {
-            show::say(&format!("No cluster was specified, so one was sized to fit the workload: {machines}."))
+            show::say(&format!(
+                "No cluster was specified, so one was sized to fit the workload: {machines}."
+            ));
         }
         Some(_) if matches!(scenario.workload, WorkloadSource::Trace { .. }) => {
             show::say(&format!("Scaled to {machines}: {fitted}"));

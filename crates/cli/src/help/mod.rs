@@ -47,7 +47,7 @@ fn with_help(mut command: Command) -> Command {
     }
     if let Some((_, all @ [first, ..])) = examples::BY_COMMAND.iter().find(|(of, _)| *of == name) {
         command = command.after_help(format!("Example:\n{}", indented(first)));
-        let all: Vec<String> = all.iter().map(|example| indented(example)).collect();
+        let all: Vec<String> = all.iter().map(indented).collect();
         sections.push(format!("Examples:\n{}", all.join("\n\n")));
     }
     sections.push(exit::HELP.to_owned());
