@@ -14,7 +14,7 @@ useBrowser();
 
 const SIZE = { width: 512, height: 640 };
 /** @type {[number, number]} */
-const NODE = [270, 262];
+const NODE = [288, 274];
 /** @type {[number, number]} */
 const PLAY_BUTTON = [34, 615];
 
