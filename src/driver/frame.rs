@@ -6,7 +6,7 @@ use bevy::prelude::*;
 use crate::render::Painting;
 
 /// What a frame may cost: enough is left of a sixtieth of a second for the browser, the graphics driver and slower machines.
-const FRAME_SECS: f64 = 0.004;
+const FRAME_SECS: f64 = 0.0035;
 /// The same on a yard whose far racks are blocks.
 const LARGE_FRAME_SECS: f64 = 0.007;
 /// The simulation gets this much in any case.
