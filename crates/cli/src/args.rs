@@ -71,7 +71,7 @@ pub(crate) enum Command {
     Convert(ConvertArgs),
     /// Generate a synthetic workload
     Generate(GenerateArgs),
-    /// Place pods that share GPUs on nodes, and measure fragmentation
+    /// Place GPU-sharing pods on nodes and measure fragmentation
     Pods(PodsArgs),
     /// Print a shell completion script
     Completions(CompletionsArgs),

@@ -373,7 +373,7 @@ pub(crate) fn lost_because(world: &World, node: &str, evidence: Evidence) -> Str
             format!("the leader marked {node} down, assuming that its lease expired at {}", clock(at))
         }
         Evidence::LeaseEnded { at } => {
-            format!("the lease of {node} expired at {}", clock(at))
+            format!("{node}'s lease expired at {}", clock(at))
         }
         Evidence::NewIncarnation { .. } => format!("{node} came back without its jobs"),
         Evidence::DeadGpu { slot, fault: GpuFault::MemoryError } => {
@@ -460,7 +460,7 @@ mod tests {
         let told = words(&world, EventFilter::Faults);
         let find = |start: &str| told.iter().position(|line| line.starts_with(start)).unwrap();
         let order = [
-            "Job 7 was requeued because the lease of n2 expired at",
+            "Job 7 was requeued because n2's lease expired at",
             "Node n2 was marked down",
             "Node n2 is not responding",
             "You killed node n2.",

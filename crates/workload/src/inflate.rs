@@ -15,7 +15,7 @@ pub enum InflateError {
         pods: u64,
     },
     /// There is nothing that a demand could be a multiple of.
-    #[error("the nodes have no GPUs, so a GPU demand can't be set")]
+    #[error("the nodes have no GPUs, so GPU demand can't be set")]
     NoGpus,
     /// The demand is no usable number, or so large that the pods would not fit into memory.
     #[error(

@@ -76,7 +76,7 @@ impl BaselineView {
             ),
             row(
                 "mean wait",
-                "Time spent pending since your last change, averaged over the jobs that were pending then or arrived later. Waiting before the change is not counted.",
+                "Time spent pending since your last change, averaged over the jobs that were pending then or arrived later. Earlier wait time is not counted.",
                 |course| rounded(course.mean_wait),
             ),
         ];

@@ -261,7 +261,7 @@ fn groups(titles: &[String], noun: &str, waits: &GroupWaits<Arc<str>>) -> Option
         rows.push(vec![format!("and {} more", grouped((all.len() - MOST_GROUPS) as u64))]);
     }
     let about = format!(
-        "The mean wait of each {noun}'s jobs that started, across all workloads. Rows are sorted by number of jobs."
+        "The mean wait of each {noun}'s started jobs, across all workloads. Rows are sorted by number of jobs."
     );
     Some(Table { title: format!("Wait by {noun}"), about, rows, ..Table::default() })
 }

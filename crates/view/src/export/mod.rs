@@ -86,7 +86,7 @@ impl Export {
         let charts =
             if has_baseline { "This run and its baseline." } else { "Utilization, jobs and wait times." };
         let scenario = match self.source.from {
-            Some(_) => "Includes all your changes. Use the command to start at the same time.",
+            Some(_) => "Includes all your changes. Use the command to jump to this point.",
             None => "Includes all your changes. Drop it on this page to replay it.",
         };
         let mut rows = vec![

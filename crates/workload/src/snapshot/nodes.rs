@@ -178,7 +178,7 @@ impl Nodes {
             let described = Node::read(record, names.len() as u64)?;
             if record.get("CPUTot").ends_with('+') || record.get("RealMemory").ends_with('+') {
                 assumptions.about(
-                    "Different nodes in one sinfo row are all treated as the smallest. Use sinfo -N to list each node",
+                    "Nodes in the same sinfo row all get the smallest node's size. Use sinfo -N to list each node",
                     list,
                 );
             }
