@@ -5,7 +5,7 @@ use glam::Vec3;
 use super::control::{LogLevels, replica_pose};
 use super::measures::{CABLE_SAG, CENTRE, HEAD_HEIGHT, RACK, SIGNAL, SIGNAL_HEIGHT, SPINE, TRACK_FROM};
 use super::pose::Pose;
-use super::racks::{rack_places, row_radius, slot_at, tray_at, tray_pitch};
+use super::racks::{rack_places, row_radius, slot_at, tray_at};
 use crate::scene_state::{End, SLOTS_PER_NODE, SceneState};
 
 /// A hanging cable from `a` to `b` as `steps` pieces.
@@ -96,14 +96,6 @@ pub fn slot_pose(scene: &SceneState, node: switchyard_model::NodeId, slot: u8) -
     let nodes = scene.racks[rack].nodes.len();
     let slots = scene.racks[rack].nodes[place].slots.len().min(SLOTS_PER_NODE);
     Some(pose.child(tray_at(place, nodes) + slot_at(usize::from(slot), slots)))
-}
-
-/// The middle of a whole node's tray in the world, at half its height.
-pub fn node_middle(scene: &SceneState, node: switchyard_model::NodeId) -> Option<Pose> {
-    let (rack, place) = scene.find_node(node)?;
-    let pose = rack_places(scene.racks.len()).get(rack)?.pose;
-    let nodes = scene.racks[rack].nodes.len();
-    Some(pose.child(tray_at(place, nodes) + Vec3::Y * tray_pitch(nodes) * 0.3))
 }
 
 /// The outermost angle of the first row, in radians; the gantry stands outside it.

@@ -35,7 +35,7 @@ pub(super) fn next_side(world: &World) -> BTreeSet<Endpoint> {
 /// Replicas from one end of their row, so that one wall separates them: the end with the leader, if the rest can elect another.
 fn minority(world: &World) -> BTreeSet<Endpoint> {
     let voters: Vec<ReplicaId> = world.voters().map(switchyard_sim::Replica::id).collect();
-    let (size, leader) = ((voters.len() - 1) / 2, world.leader().map(|(leader, _)| leader.id()));
+    let (size, leader) = (voters.len().saturating_sub(1) / 2, world.leader().map(|(leader, _)| leader.id()));
     let ends = (1..=size).flat_map(|size| [&voters[voters.len() - size..], &voters[..size]]);
     let best = ends.max_by_key(|end| {
         let is_left = |id: &&ReplicaId| !end.contains(id) && has_power(world, Thing::Replica(**id));
