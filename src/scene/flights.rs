@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bevy::prelude::*;
-use switchyard_model::{CollectTree, JobId, NodeId};
+use switchyard_model::{JobId, NodeId};
 use switchyard_view::layout::labels::{Label, tag};
 use switchyard_view::layout::lane::lane_pose;
 use switchyard_view::layout::measures::GPU;
@@ -112,7 +112,7 @@ fn take_off(
 
 /// `Job 11 starts on n17`, or how many more nodes it goes to.
 fn words(scene: &SceneState, job: JobId, slots: &[(NodeId, u8)]) -> String {
-    let nodes: BTreeSet<NodeId> = slots.iter().map(|slot| slot.0).collect_tree();
+    let nodes: BTreeSet<NodeId> = slots.iter().map(|slot| slot.0).collect();
     let first = nodes.first().map_or_else(String::new, |node| scene.node_name(*node));
     match nodes.len() {
         0 | 1 => format!("Job {job} started on {first}"),

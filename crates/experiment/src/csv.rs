@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use switchyard_model::{SharedSort, SimTime};
+use switchyard_model::SimTime;
 use switchyard_scheduler::Run;
 
 use crate::comparison::Comparison;
@@ -16,7 +16,7 @@ use crate::trial::Trial;
 pub fn starts(out: &mut dyn Write, origin: SimTime, run: &Run) -> io::Result<()> {
     writeln!(out, "job_id,submit,start,end,nodes")?;
     let mut spans: Vec<_> = run.spans.iter().collect();
-    spans.shared_sort_by_key(|span| (span.submit, span.job, span.attempt));
+    spans.sort_by_key(|span| (span.submit, span.job, span.attempt));
     for span in spans {
         let [submit, start, end] =
             [span.submit, span.start, span.end].map(|at| seconds(at + origin.since(SimTime::ZERO)));

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use switchyard_model::{Job, JobSpec, SharedSort};
+use switchyard_model::{Job, JobSpec};
 use switchyard_scheduler::Run;
 
 use crate::text::{counted, grouped};
@@ -83,7 +83,7 @@ impl<K: Ord> GroupWaits<K> {
     /// The groups with the most jobs first.
     pub fn by_job_count(&self) -> Vec<(&K, &[Tally])> {
         let mut groups = self.in_order();
-        groups.shared_sort_by_key(|(_, tallies)| std::cmp::Reverse(tallies.first().map(|tally| tally.jobs)));
+        groups.sort_by_key(|(_, tallies)| std::cmp::Reverse(tallies.first().map(|tally| tally.jobs)));
         groups
     }
 }

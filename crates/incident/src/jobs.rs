@@ -4,9 +4,7 @@ use std::sync::Arc;
 
 use rand::RngExt as _;
 use serde::{Deserialize, Serialize};
-use switchyard_model::{
-    Job, JobId, JobSpec, Oracle, Resources, Shape, SharedSort, SimDuration, SimTime, Truth, stream,
-};
+use switchyard_model::{Job, JobId, JobSpec, Oracle, Resources, Shape, SimDuration, SimTime, Truth, stream};
 use switchyard_workload::{Generator, Recipe, Workload};
 
 /// Seven hours of them.
@@ -72,7 +70,7 @@ impl Jobs {
                 });
             }
         }
-        jobs.shared_sort_by_key(|job| job.spec.submit);
+        jobs.sort_by_key(|job| job.spec.submit);
         jobs.iter_mut().zip(1..).for_each(|(job, id)| Arc::make_mut(&mut job.spec).id = JobId(id));
         Workload::new("incident", jobs)
     }

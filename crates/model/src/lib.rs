@@ -19,7 +19,6 @@ mod resources;
 mod run_digest;
 mod site;
 mod slurm_time;
-mod sorting;
 mod stream;
 mod time;
 mod topology;
@@ -41,7 +40,6 @@ pub use site::{
     AdvanceReservation, Association, Destination, Limits, Partition, PreemptMode, Qos, ResourceCap, Site,
 };
 pub use slurm_time::slurm_time;
-pub use sorting::{CollectTree, SharedSort, order_by};
 pub use stream::{Stream, stream};
 pub use time::{SimDuration, SimTime};
 pub use topology::{DomainId, DomainSpan, Tier};

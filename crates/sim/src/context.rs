@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobId, NodeId, ReplicaId, SharedSort, SimDuration, SimTime, Truth};
+use switchyard_model::{Fleet, JobId, NodeId, ReplicaId, SimDuration, SimTime, Truth};
 
 use crate::accounting::Accounting;
 use crate::check::InvariantChecker;
@@ -251,7 +251,7 @@ impl SimContext {
     /// completes what the process knows of the time.
     pub(crate) fn wake(&mut self, host: Endpoint) {
         let mut waited = self.paused.remove(&host).unwrap_or_default();
-        waited.shared_sort_by_key(|(_, scheduled)| !matches!(scheduled, ScheduledEvent::Tick { .. }));
+        waited.sort_by_key(|(_, scheduled)| !matches!(scheduled, ScheduledEvent::Tick { .. }));
         for (_, scheduled) in waited {
             self.queue.push(self.now, scheduled);
         }

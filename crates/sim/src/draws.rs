@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use rand::RngExt as _;
 use rand::seq::SliceRandom as _;
-use switchyard_model::{SharedSort, SimDuration, SimTime, Stream};
+use switchyard_model::{SimDuration, SimTime, Stream};
 
 use crate::command::{Command, Intervention};
 use crate::endpoint::Endpoint;
@@ -63,7 +63,7 @@ pub fn swizzle(
             Intervention { at, command: Command::Clog { on, lasts: ends.since(at) } }
         })
         .collect();
-    interventions.shared_sort_by_key(|intervention| intervention.at);
+    interventions.sort_by_key(|intervention| intervention.at);
     interventions
 }
 

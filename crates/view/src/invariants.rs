@@ -1,6 +1,5 @@
 //! The invariants: which hold, what was seen when one did not, and the rules that protect them, which can be broken on purpose.
 
-use switchyard_model::SharedSort;
 use switchyard_sim::{Invariant, Sabotage, World};
 
 use crate::words::{capitalised, clock_millis, counted};
@@ -51,7 +50,7 @@ impl InvariantsView {
                 .collect(),
         };
         let mut rows: Vec<InvariantRow> = Invariant::ALL.iter().map(row).collect();
-        rows.shared_sort_by_key(|row| row.broke.is_none());
+        rows.sort_by_key(|row| row.broke.is_none());
         let verdict = match holding(world) {
             (held, all) if held == all => {
                 format!("All {all} invariants (safety properties) have held so far.")

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_experiment::form::Form;
 use switchyard_experiment::now::LiveCluster;
 use switchyard_experiment::site_files::{SiteFiles, fit};
-use switchyard_model::{FleetSpec, Job, SharedSort, SimTime, Site};
+use switchyard_model::{FleetSpec, Job, SimTime, Site};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, LateStart, Scenario, ScenarioError, WorkloadSource, World};
 use switchyard_workload::snapshot::SnapshotOptions;
@@ -79,7 +79,7 @@ impl Prepared {
             });
         }
         // The world would do it, but within a frame.
-        trace.jobs.shared_sort_by_key(|job| (job.spec.submit, job.spec.id));
+        trace.jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
         Ok(Prepared { fleet: spec, environment, policy, origin, jobs: trace.jobs, live: None, report })
     }
 

@@ -1,6 +1,6 @@
 //! The logs of all replicas side by side, aligned by index.
 
-use switchyard_model::{ReplicaId, SharedSort};
+use switchyard_model::ReplicaId;
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Replica, World};
 
@@ -243,7 +243,7 @@ fn bands(rows: &[RaftRow], columns: usize) -> Vec<TermBand> {
             Cell::Empty | Cell::InSnapshot => None,
         });
         let mut terms: Vec<u64> = terms.collect();
-        terms.shared_sort();
+        terms.sort();
         terms.dedup();
         terms
     };

@@ -1,6 +1,6 @@
 //! The tape along the bottom: what happened when, and which moment is shown.
 
-use switchyard_model::{SharedSort, SimTime};
+use switchyard_model::SimTime;
 use switchyard_sim::{Command, Event, World};
 
 use crate::charts::axis_begin;
@@ -174,7 +174,7 @@ fn marks(world: &World, share: impl Fn(SimTime) -> f32) -> Vec<TapeMark> {
         .map(|broke| (broke.at, Mark::Broken, format!("Invariant violated: {}.", broke.invariant.name())));
     let mut all: Vec<_> = happened.chain(broke).collect();
     // Of marks at the same time, a violation comes first, and the heal before a new partition comes last.
-    all.shared_sort_by_key(|(at, mark, _)| (*at, *mark != Mark::Broken, *mark == Mark::Mended));
+    all.sort_by_key(|(at, mark, _)| (*at, *mark != Mark::Broken, *mark == Mark::Mended));
     let mut marks: Vec<TapeMark> = Vec::new();
     for (time, mark, words) in all {
         let at = share(time);

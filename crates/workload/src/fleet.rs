@@ -1,6 +1,6 @@
 //! The fleet that a trace was recorded on, as far as the trace tells.
 
-use switchyard_model::{FleetSpec, Job, NodeClass, Resources, Shape, SharedSort, SimDuration, SimTime};
+use switchyard_model::{FleetSpec, Job, NodeClass, Resources, Shape, SimDuration, SimTime};
 
 use crate::workload::{Row, Workload};
 
@@ -97,7 +97,7 @@ pub(crate) fn peak(runs: impl Iterator<Item = (SimTime, SimDuration, u64)>) -> u
     for (start, runtime, share) in runs.filter(|(_, runtime, _)| !runtime.is_zero()) {
         changes.extend([(start, true, share), (start + runtime, false, share)]);
     }
-    changes.shared_sort(); // at one instant, ends (false) come before starts
+    changes.sort(); // at one instant, ends (false) come before starts
     let (mut used, mut peak) = (0u64, 0u64);
     for (_, starts, share) in changes {
         used = if starts { used.saturating_add(share) } else { used.saturating_sub(share) };

@@ -2,7 +2,7 @@
 
 use rand::RngExt as _;
 use rand::seq::SliceRandom as _;
-use switchyard_model::{PodSpec, SharedSort, Stream, stream};
+use switchyard_model::{PodSpec, Stream, stream};
 use thiserror::Error;
 
 /// Why pods can't be brought to a demand.
@@ -76,7 +76,7 @@ fn drop_pods(pods: &mut Vec<PodSpec>, too_much: u64, mut chance: Stream) {
 /// Adds at most this much.
 fn add_pods(pods: &mut Vec<PodSpec>, missing: u64, mut chance: Stream) {
     let mut originals = pods.clone();
-    originals.shared_sort_by(|a, b| a.name.cmp(&b.name)); // the order of the file shall not matter
+    originals.sort_by(|a, b| a.name.cmp(&b.name)); // the order of the file shall not matter
     let mut added = 0;
     for number in 0u64.. {
         let Some(drawn) = originals.get(chance.random_range(0..originals.len() as u32) as usize) else {
@@ -93,7 +93,7 @@ fn add_pods(pods: &mut Vec<PodSpec>, missing: u64, mut chance: Stream) {
 /// The pods in a random order that depends on the seed and their names alone.
 pub fn shuffled(pods: &[PodSpec], seed: u64) -> Vec<PodSpec> {
     let mut all = pods.to_vec();
-    all.shared_sort_by(|a, b| a.name.cmp(&b.name));
+    all.sort_by(|a, b| a.name.cmp(&b.name));
     all.shuffle(&mut stream(seed, "pods order"));
     all
 }

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Job, Oracle, SharedSort, SimDuration, SimTime};
+use switchyard_model::{Job, Oracle, SimDuration, SimTime};
 
 use crate::workload::{Recorded, Status, Workload};
 
@@ -38,7 +38,7 @@ pub struct Spread {
 impl Spread {
     /// Of these values; `None` if there are none.
     pub fn of(mut values: Vec<f64>) -> Option<Spread> {
-        values.shared_sort_by(f64::total_cmp);
+        values.sort_by(f64::total_cmp);
         let count = values.len();
         let at = |percent: usize| values.get((count * percent).div_ceil(100).max(1) - 1).copied();
         Some(Spread {
@@ -261,7 +261,7 @@ fn groups(seen: &[Seen<'_>], cpu_secs: f64, name: impl Fn(&Job) -> Option<&Arc<s
     }
     let mut largest: Vec<_> =
         by_name.iter().map(|(name, &(jobs, secs))| (Arc::clone(name), jobs, secs)).collect();
-    largest.shared_sort_by(|a, b| b.2.total_cmp(&a.2).then_with(|| b.1.cmp(&a.1)));
+    largest.sort_by(|a, b| b.2.total_cmp(&a.2).then_with(|| b.1.cmp(&a.1)));
     largest.truncate(LARGEST);
     let share = |secs: f64| part(secs, cpu_secs).unwrap_or(0.0);
     Groups {

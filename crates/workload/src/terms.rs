@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use switchyard_model::{CollectTree, Fleet, Job, JobConstraints, JobSpec, Site};
+use switchyard_model::{Fleet, Job, JobConstraints, JobSpec, Site};
 
 use crate::report::{ChangeKind, Place, Report};
 use crate::workload::Workload;
@@ -35,9 +35,9 @@ impl<'a> Known<'a> {
     fn of(fleet: &'a Fleet, site: &'a Site) -> Known<'a> {
         let nodes = || fleet.nodes().iter();
         Known {
-            models: nodes().filter_map(|node| node.gpu_model.as_ref()).collect_tree(),
-            features: nodes().flat_map(|node| node.features.iter()).map(|feature| &**feature).collect_tree(),
-            reservations: site.reservations.iter().map(|reservation| &*reservation.name).collect_tree(),
+            models: nodes().filter_map(|node| node.gpu_model.as_ref()).collect(),
+            features: nodes().flat_map(|node| node.features.iter()).map(|feature| &**feature).collect(),
+            reservations: site.reservations.iter().map(|reservation| &*reservation.name).collect(),
         }
     }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{FleetSpec, Job, JobId, JobSpec, Shape, SharedSort, SimDuration, SimTime, Truth};
+use switchyard_model::{FleetSpec, Job, JobId, JobSpec, Shape, SimDuration, SimTime, Truth};
 
 use crate::fleet::{RecordedUse, recorded_use};
 use crate::report::{ChangeKind, Place, Report};
@@ -192,7 +192,7 @@ pub(crate) fn assemble(name: &str, mut rows: Vec<Row>, report: &mut Report) -> W
         }
     }
     if !sorted {
-        rows.shared_sort_by_key(|row| row.spec.submit); // stable: the file's order decides among equals
+        rows.sort_by_key(|row| row.spec.submit); // stable: the file's order decides among equals
     }
     renumber_repeated(&mut rows, report);
     report.jobs = rows.len() as u64;
@@ -213,13 +213,13 @@ fn renumber_repeated(rows: &mut [Row], report: &mut Report) {
         return;
     }
     let mut taken: Vec<(u64, usize)> = rows.iter().map(id).zip(0..).collect();
-    taken.shared_sort();
+    taken.sort();
     let repeated = taken.windows(2).filter_map(|pair| match pair {
         [(one, _), (other, index)] if one == other => Some(*index),
         _ => None,
     });
     let mut repeated: Vec<usize> = repeated.collect();
-    repeated.shared_sort(); // by their order in the file
+    repeated.sort(); // by their order in the file
     let mut last = taken.last().map_or(0, |&(id, _)| id);
     let mut gaps = None;
     for index in repeated {

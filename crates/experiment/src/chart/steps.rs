@@ -1,6 +1,6 @@
 //! A step function as corners of a line, not more of them than can be seen.
 
-use switchyard_model::{SharedSort, SimDuration, SimTime};
+use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::metrics::{Series, Step, Window};
 
 /// The corners (seconds, value) from 0 to `until`. Where there are more steps than `columns` of pixels, each column keeps
@@ -16,7 +16,7 @@ pub(super) fn corners(steps: &[Step], until: SimTime, columns: u32) -> Vec<(f64,
         let highest = group.iter().max_by_key(|step| step.value);
         let mut of_group: Vec<Step> =
             [group.first(), lowest, highest, group.last()].into_iter().flatten().copied().collect();
-        of_group.shared_sort_by_key(|step| step.at);
+        of_group.sort_by_key(|step| step.at);
         of_group.dedup();
         kept.extend(of_group);
     }

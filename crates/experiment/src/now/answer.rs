@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{CollectTree, JobId, SimTime};
+use switchyard_model::{JobId, SimTime};
 
 use super::forecaster::Queued;
 use super::play::{HORIZON, Played, starts};
@@ -83,7 +83,7 @@ impl<'a> Findings<'a> {
         question: &'a Question,
     ) -> Self {
         let text = question.find.trim();
-        let by_id: BTreeSet<JobId> = live.find(text).into_iter().collect_tree();
+        let by_id: BTreeSet<JobId> = live.find(text).into_iter().collect();
         let is_user = live.jobs.iter().any(|job| &*job.spec.user == text);
         let part = text.to_ascii_lowercase();
         let is_found = |(_, Queued { spec, .. }): &(usize, &Queued)| match live.reported(spec.id) {

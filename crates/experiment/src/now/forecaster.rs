@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{CollectTree, JobId, JobSpec};
+use switchyard_model::{JobId, JobSpec};
 use switchyard_scheduler::Reason;
 
 use super::answer::Findings;
@@ -71,7 +71,7 @@ pub struct Forecaster {
 impl Forecaster {
     pub fn new(live: Arc<LiveCluster>) -> Result<Self, NowError> {
         let replay = live.resume(&live.jobs, &live.policy, &live.initial)?;
-        let specs: BTreeMap<JobId, &Arc<JobSpec>> = live.waiting().map(|spec| (spec.id, spec)).collect_tree();
+        let specs: BTreeMap<JobId, &Arc<JobSpec>> = live.waiting().map(|spec| (spec.id, spec)).collect();
         let plan = replay.explain();
         let starting = plan.starts.iter().map(|start| (start.job, None));
         let all = starting.chain(plan.waiting.into_iter().map(|one| (one.job, Some(one.reason))));

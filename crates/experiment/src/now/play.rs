@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use switchyard_model::{CollectTree, JobId, SimDuration, SimTime};
+use switchyard_model::{JobId, SimDuration, SimTime};
 use switchyard_scheduler::{Discipline, Policy, Reason, StepwiseReplay};
 
 use super::change::Case;
@@ -77,7 +77,7 @@ pub(super) fn play(
 ) -> Result<Played, NowError> {
     let mut replay = live.resume(&case.jobs(live, seed, run), &case.policy, &case.initial)?;
     let is_awaited = |job: &JobId| !never.contains(job) && target.is_none_or(|target| target == *job);
-    let mut awaited: BTreeSet<JobId> = live.waiting().map(|spec| spec.id).filter(is_awaited).collect_tree();
+    let mut awaited: BTreeSet<JobId> = live.waiting().map(|spec| spec.id).filter(is_awaited).collect();
     let mut played = Played { starts: BTreeMap::new(), never: never.clone(), stopped: None };
     let (mut seen, mut work) = (replay.spans().len(), 0);
     while !awaited.is_empty() && replay.advance(SimTime::MAX).map_err(NowError::of)? {

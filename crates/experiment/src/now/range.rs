@@ -1,7 +1,7 @@
 //! A job's start in one run, and over all runs.
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{SharedSort, SimDuration, SimTime};
+use switchyard_model::{SimDuration, SimTime};
 
 use super::LiveCluster;
 
@@ -98,7 +98,7 @@ pub(super) fn draws(starts: &[Start]) -> &[Start] {
 /// The start at this place in rising order. It is only a bound if a run was stopped before it.
 fn nth(starts: &[Start], place: usize) -> Start {
     let mut bounds: Vec<u64> = starts.iter().map(|start| start.bound().as_micros()).collect();
-    bounds.shared_sort();
+    bounds.sort();
     let Some(bound) = bounds.get(place).map(|at| SimTime::from_micros(*at)).filter(|at| *at < SimTime::MAX)
     else {
         return Start::Never;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{CollectTree, Job, JobId, JobSpec, Oracle, SimDuration, SimTime, Truth};
+use switchyard_model::{Job, JobId, JobSpec, Oracle, SimDuration, SimTime, Truth};
 use switchyard_scheduler::{Discipline, Policy, SlurmSettings};
 use switchyard_workload::snapshot::{ClusterSnapshot, SnapshotOptions, part_of};
 use switchyard_workload::{FileKind, ReadError, ReadOptions, SkipReason, Status, Workload, kind_of, text_of};
@@ -156,7 +156,7 @@ fn usual_policy(kubernetes: bool, assumptions: &mut Vec<String>) -> Result<Polic
 
 fn reported(snapshot: &ClusterSnapshot) -> Vec<Reported> {
     let starts: BTreeMap<JobId, SimTime> =
-        snapshot.initial.running.iter().map(|one| (one.job, one.start)).collect_tree();
+        snapshot.initial.running.iter().map(|one| (one.job, one.start)).collect();
     let mut all = Vec::new();
     for (&job, said) in &snapshot.reported {
         all.push(Reported {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use rand::Rng as _;
 use serde::{Deserialize, Serialize};
-use switchyard_model::{JobSpec, SharedSort, SimDuration, stream};
+use switchyard_model::{JobSpec, SimDuration, stream};
 
 use super::words::counted;
 
@@ -42,7 +42,7 @@ impl LimitUse {
         }
         used.jobs = ended.len();
         for shares in used.by_user.values_mut().chain([&mut used.all]) {
-            shares.shared_sort();
+            shares.sort();
             let step = shares.len().div_ceil(QUANTILES);
             *shares = shares.iter().skip(step / 2).step_by(step).copied().collect();
         }

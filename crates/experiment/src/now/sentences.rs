@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use switchyard_model::{CollectTree, JobId, Oracle, SharedSort, SimTime};
+use switchyard_model::{JobId, Oracle, SimTime};
 use switchyard_workload::snapshot::is_caution;
 
 use super::answer::Findings;
@@ -34,7 +34,7 @@ pub(super) fn headline(findings: &Findings<'_>) -> String {
     }
     let abouts: Vec<Start> = queue.iter().map(|one| findings.range(one.spec.id).about).collect();
     let mut known: Vec<u64> = abouts.iter().filter_map(|about| Some(about.at()?.as_micros())).collect();
-    known.shared_sort();
+    known.sort();
     let time = |micros: &u64| live.time(SimTime::from_micros(*micros));
     let jobs = counted(queue.len(), "pending job");
     match (known.get(queue.len().saturating_sub(1) / 2), known.last()) {
@@ -272,7 +272,7 @@ fn emptied(Findings { live, question, runs, .. }: &Findings<'_>, changes: &[Chan
         .running
         .iter()
         .filter(|one| one.placement.nodes().any(|node| is_drained.get(node.index()) == Some(&true)));
-    let on_them: BTreeSet<JobId> = on_them.map(|one| one.job).collect_tree();
+    let on_them: BTreeSet<JobId> = on_them.map(|one| one.job).collect();
     let last_end = |run| {
         let jobs =
             case.jobs(live, question.seed, run).into_iter().filter(|job| on_them.contains(&job.spec.id));

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{Association, CollectTree, Job, JobId, JobSpec, Limits, Qos, Shape, Site};
+use switchyard_model::{Association, Job, JobId, JobSpec, Limits, Qos, Shape, Site};
 use switchyard_scheduler::{Limited, Reason};
 
 use super::words::counted;
@@ -104,7 +104,7 @@ impl Kind {
 
 pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
     let is_barred = |job: &JobId| BARRING.iter().any(|word| live.reported_reason(*job).starts_with(word));
-    let mut barred: BTreeSet<JobId> = live.waiting().map(|spec| spec.id).filter(is_barred).collect_tree();
+    let mut barred: BTreeSet<JobId> = live.waiting().map(|spec| spec.id).filter(is_barred).collect();
     if barred.is_empty() {
         return Ok(());
     }

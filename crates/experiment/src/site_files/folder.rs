@@ -1,6 +1,5 @@
 //! Reads a `slurm.conf` with the files that it includes and those that Slurm reads beside it, wherever files come from.
 
-use switchyard_model::SharedSort;
 use switchyard_workload::SlurmConf;
 use switchyard_workload::slurm_conf::{GresConf, SlurmConfError, TopologyConf};
 
@@ -83,7 +82,7 @@ fn include(folder: &mut dyn Folder, path: &str) -> Result<String, String> {
     if names.is_empty() {
         return folder.open(path);
     }
-    names.shared_sort();
+    names.sort();
     names.dedup();
     Ok(names.iter().flat_map(|name| ["Include ", name, "\n"]).collect())
 }

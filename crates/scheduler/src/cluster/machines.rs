@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobConstraints, Node, NodeId, Resources, Shape, SharedSort, Site};
+use switchyard_model::{Fleet, JobConstraints, Node, NodeId, Resources, Shape, Site};
 
 use crate::Request;
 use crate::request::parts_on;
@@ -222,7 +222,7 @@ impl MachineSetCache {
     ) -> Arc<Machines> {
         let sorted = |names: &[Arc<str>]| {
             let mut names = names.to_vec();
-            names.shared_sort();
+            names.sort();
             names.dedup();
             names
         };

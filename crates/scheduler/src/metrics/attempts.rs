@@ -1,6 +1,6 @@
 //! The attempts of each job together, and what each of them was worth.
 
-use switchyard_model::{Outcome, SharedSort, SimDuration, SimTime};
+use switchyard_model::{Outcome, SimDuration, SimTime};
 
 use crate::Span;
 
@@ -12,7 +12,7 @@ pub(super) struct Attempts<'a> {
 impl<'a> Attempts<'a> {
     pub(super) fn of(spans: &'a [Span]) -> Attempts<'a> {
         let mut spans: Vec<&Span> = spans.iter().collect();
-        spans.shared_sort_by_key(|span| (span.job, span.attempt, span.start));
+        spans.sort_by_key(|span| (span.job, span.attempt, span.start));
         Attempts { spans }
     }
 

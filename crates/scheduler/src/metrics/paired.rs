@@ -4,7 +4,7 @@
 //! are looked at, and how often they have which sign; one workload alone says nothing about the next one.
 
 use rand::RngExt as _;
-use switchyard_model::{SharedSort, Stream, stream};
+use switchyard_model::{Stream, stream};
 
 /// How many times the differences are drawn again.
 const RESAMPLES: usize = 4000;
@@ -154,7 +154,7 @@ fn bootstrap(differences: &[f64], chance: &mut Stream) -> Option<Interval> {
     };
     let mut means: Vec<f64> =
         (0..RESAMPLES).map(|_| (0..n).map(|_| draw()).sum::<f64>() / n as f64).collect();
-    means.shared_sort_by(f64::total_cmp);
+    means.sort_by(f64::total_cmp);
     Some(Interval { low: *means.get(CUT)?, high: *means.get(RESAMPLES - 1 - CUT)? })
 }
 

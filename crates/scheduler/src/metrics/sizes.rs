@@ -1,6 +1,6 @@
 //! Whether large jobs wait longer than small ones.
 
-use switchyard_model::{Fleet, JobSpec, SharedSort};
+use switchyard_model::{Fleet, JobSpec};
 
 use super::amounts::Resource;
 use super::attempts::{Attempts, queue_time};
@@ -125,7 +125,7 @@ fn spearman(xs: &[u64], ys: &[u64]) -> Option<f64> {
 /// Twice the rank of each value minus its mean over all: an integer, so that the sums are exact.
 fn centred_ranks(values: &[u64]) -> Vec<i64> {
     let mut order: Vec<(u64, usize)> = values.iter().copied().zip(0..).collect();
-    order.shared_sort();
+    order.sort();
     let mut ranks = vec![0; values.len()];
     let (mut before, count) = (0i64, values.len() as i64);
     for equal in order.chunk_by(|a, b| a.0 == b.0) {

@@ -3,7 +3,7 @@
 //! Intervals are half open: at one instant, ends come before starts, and an attempt of no length is never seen.
 //! Cost: the logarithm of the number of attempts for each of them, and what the observer does for each node touched.
 
-use switchyard_model::{SharedSort, SimDuration, SimTime};
+use switchyard_model::{SimDuration, SimTime};
 
 use super::horizon::Window;
 use crate::Span;
@@ -66,7 +66,7 @@ pub(super) fn starts_and_ends(spans: &[Span]) -> Vec<(SimTime, Change<'_>)> {
 
 /// Tells the observer everything that happens, and how much of what lies between is inside the window.
 pub(super) fn walk(mut changes: Vec<(SimTime, Change<'_>)>, window: Window, observer: &mut impl Observer) {
-    changes.shared_sort_by_key(|(at, change)| (*at, change.rank()));
+    changes.sort_by_key(|(at, change)| (*at, change.rank()));
     let mut now = SimTime::ZERO;
     for (at, change) in &changes {
         if *at > now {

@@ -2,7 +2,7 @@
 //!
 //! As Slurm's `topology/tree`: the lowest switch with enough, the one with the least to spare among several.
 
-use switchyard_model::{Resources, SharedSort};
+use switchyard_model::Resources;
 
 use super::candidate::{Candidate, Level, Taken, order};
 use super::greedy;
@@ -121,7 +121,7 @@ impl Look<'_> {
             groups.push((room(group), self.size(*level, group), group));
         }
         // Stable: the lowest numbers first where groups are alike.
-        groups.shared_sort_by(|(a, size_a, _), (b, size_b, _)| b.cmp(a).then_with(|| size_a.cmp(size_b)));
+        groups.sort_by(|(a, size_a, _), (b, size_b, _)| b.cmp(a).then_with(|| size_a.cmp(size_b)));
         let mut rest = groups.into_iter().peekable();
         while let Some((_, _, group)) = rest.next_if(|(room, ..)| *room < u64::from(parts)) {
             for candidate in group {

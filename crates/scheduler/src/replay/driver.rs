@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 use std::sync::Arc;
 
 use switchyard_model::{
-    CollectTree, CompactPlacement, Dependency, DependencyKind, Fleet, Job, JobConstraints, JobId, Outcome,
-    PreemptMode, SharedSort, SimDuration, SimTime,
+    CompactPlacement, Dependency, DependencyKind, Fleet, Job, JobConstraints, JobId, Outcome, PreemptMode,
+    SimDuration, SimTime,
 };
 
 use super::ledger::Unused;
@@ -66,16 +66,16 @@ impl Driver {
             options.overrun.plan(&Job { spec, truth: job.truth })
         };
         let mut jobs: Vec<Planned> = jobs.iter().map(plan).collect();
-        jobs.shared_sort_by_key(|job| (job.spec.submit, job.spec.id));
+        jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
         let mut index: Vec<(JobId, usize)> = jobs.iter().map(|job| job.spec.id).zip(0..).collect();
-        index.shared_sort();
+        index.sort();
         if let Some([(job, _), _]) = index.array_windows().find(|[(a, _), (b, _)]| a == b) {
             return Err(ReplayError::DuplicateJob { job: *job });
         }
         let mut cluster = Cluster::with_site(fleet, Arc::clone(&options.site));
         cluster.unix_start = options.unix_start;
         let scheduler = Scheduler::without_reasons(policy.clone());
-        Ok(Driver::of(scheduler, cluster, jobs, index.into_iter().collect_tree()))
+        Ok(Driver::of(scheduler, cluster, jobs, index.into_iter().collect()))
     }
 
     pub(super) fn of(
@@ -88,11 +88,7 @@ impl Driver {
             cluster,
             scheduler,
             spans: Vec::with_capacity(jobs.len()),
-            waited_for: jobs
-                .iter()
-                .flat_map(|job| &job.spec.terms.after)
-                .map(|after| after.job)
-                .collect_tree(),
+            waited_for: jobs.iter().flat_map(|job| &job.spec.terms.after).map(|after| after.job).collect(),
             jobs,
             index,
             submitted: 0,
@@ -324,7 +320,7 @@ impl Driver {
             policy: Arc::clone(&self.policy().name),
             capacity: self.cluster.capacity(),
             spans: self.spans,
-            never_started: waiting.into_iter().map(|waiting| (waiting.job, waiting.reason)).collect_tree(),
+            never_started: waiting.into_iter().map(|waiting| (waiting.job, waiting.reason)).collect(),
         }
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{CollectTree, JobId, JobSpec, Outcome, PreemptMode, SimDuration, SimTime};
+use switchyard_model::{JobId, JobSpec, Outcome, PreemptMode, SimDuration, SimTime};
 
 use super::ReplayError;
 use super::driver::Driver;
@@ -29,7 +29,7 @@ impl Forecast {
             |spec: &Arc<JobSpec>| Planned::whole(Arc::clone(spec), spec.limit + lag, Outcome::Completed);
         let specs = cluster.pending().map(|job| &job.spec).chain(cluster.running().map(|job| &job.spec));
         let jobs: Vec<Planned> = specs.map(by_limit).collect();
-        let index = jobs.iter().map(|job| job.spec.id).zip(0..).collect_tree();
+        let index = jobs.iter().map(|job| job.spec.id).zip(0..).collect();
         let (mut scheduler, copy) = scheduler.copy_with(cluster);
         scheduler.explain_no_more();
         let mut driver = Driver::of(scheduler, copy, jobs, index);
@@ -39,7 +39,7 @@ impl Forecast {
         }
         Forecast {
             driver,
-            unknown: cluster.pending().map(|job| job.spec.id).collect_tree(),
+            unknown: cluster.pending().map(|job| job.spec.id).collect(),
             starts: BTreeMap::new(),
         }
     }

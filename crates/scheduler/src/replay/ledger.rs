@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_model::{CollectTree, JobId, NodeId, Outcome, SimTime};
+use switchyard_model::{JobId, NodeId, Outcome, SimTime};
 
 use super::driver::Driver;
 use super::{Run, StepwiseReplay};
@@ -38,7 +38,7 @@ impl Driver {
         let out: BTreeMap<NodeId, u64> = nodes
             .filter(|node| self.cluster.node(node.id).is_some_and(|state| !state.available))
             .map(|node| (node.id, resource.amount(&node.capacity)))
-            .collect_tree();
+            .collect();
         let mut down = ResourceTime::of(out.values().sum(), window.length());
         for span in self.spans.iter().filter(|_| !out.is_empty()) {
             let there = span.placement.shares().filter(|share| out.contains_key(&share.node));
@@ -61,7 +61,7 @@ impl StepwiseReplay<'_> {
         let to = spans.iter().map(|span| span.end).max().unwrap_or_default().min(driver.now);
         let window = Window { from, to };
         let repeated = spans.iter().filter(|span| span.attempt > 1);
-        let last: BTreeMap<JobId, u32> = repeated.map(|span| (span.job, span.attempt)).collect_tree();
+        let last: BTreeMap<JobId, u32> = repeated.map(|span| (span.job, span.attempt)).collect();
         let mut ledger = UsageLedger::default();
         for job in driver.jobs.iter().take(driver.submitted) {
             ledger.cut_off.add_demand(&job.spec, job.true_runtime, resource);

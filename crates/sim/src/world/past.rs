@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{CollectTree, InitialState, Job, JobId, NodeId, PreemptMode, SimTime};
+use switchyard_model::{InitialState, Job, JobId, NodeId, PreemptMode, SimTime};
 use switchyard_scheduler::{Preempt, Span, StepwiseReplay};
 
 use crate::cluster_state::{Cause, Entry, Evidence, NodeState, Op, Order, Preempted, Request};
@@ -25,7 +25,7 @@ pub(super) fn entries_of(
     }
     // A snapshot may show a start before the submission.
     let running = initial.iter().flat_map(|initial| &initial.running);
-    let starts: BTreeMap<JobId, SimTime> = running.map(|started| (started.job, started.start)).collect_tree();
+    let starts: BTreeMap<JobId, SimTime> = running.map(|started| (started.job, started.start)).collect();
     for Job { spec, .. } in jobs {
         let at = starts.get(&spec.id).map_or(spec.submit, |start| spec.submit.min(*start));
         entries.push(at, request(Op::Submit(Arc::clone(spec))));
@@ -40,7 +40,7 @@ pub(super) fn entries_of(
 /// Spans are in the order of their starts, so an end comes before the start that needs its nodes.
 fn add_spans(entries: &mut EventQueue<Entry>, replay: &StepwiseReplay<'_>, rules: &Preempt) {
     let repeated = replay.spans().iter().filter(|span| span.attempt > 1);
-    let requeued: BTreeSet<(JobId, u32)> = repeated.map(|span| (span.job, span.attempt - 1)).collect_tree();
+    let requeued: BTreeSet<(JobId, u32)> = repeated.map(|span| (span.job, span.attempt - 1)).collect();
     for &Span { job, attempt, start, end, ref placement, backfilled, outcome, preempted_at, .. } in
         replay.spans()
     {
@@ -72,7 +72,7 @@ fn add_spans(entries: &mut EventQueue<Entry>, replay: &StepwiseReplay<'_>, rules
 fn add_orders(entries: &mut EventQueue<Entry>, initial: &InitialState) {
     let at = initial.at;
     let busy: BTreeSet<NodeId> =
-        initial.running.iter().flat_map(|started| started.placement.nodes()).collect_tree();
+        initial.running.iter().flat_map(|started| started.placement.nodes()).collect();
     let mut seen = BTreeSet::new();
     for out in initial.unavailable.iter().filter(|out| seen.insert(out.node)) {
         // Jobs that were seen on a node that is down run on, as they do in a replay.
@@ -82,7 +82,7 @@ fn add_orders(entries: &mut EventQueue<Entry>, initial: &InitialState) {
         };
         entries.push(at, entry);
     }
-    for job in initial.held.iter().copied().collect_tree::<BTreeSet<JobId>>() {
+    for job in initial.held.iter().copied().collect::<BTreeSet<JobId>>() {
         entries.push(at, request(Op::Order { order: Order::Hold(job), at }));
     }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{CollectTree, Fleet, FleetSpec, Job, ReplicaId, RunDigest, SharedSort, SimTime, Site};
+use switchyard_model::{Fleet, FleetSpec, Job, ReplicaId, RunDigest, SimTime, Site};
 use switchyard_scheduler::StepwiseReplay;
 use switchyard_workload::{LimitModel, Recipe, Report, Workload, fit_terms, fleet_for, scale_to};
 
@@ -65,9 +65,9 @@ impl World {
         let fleet = Arc::new(fleet);
         let seed = scenario.seed;
         let mut jobs = jobs;
-        jobs.shared_sort_by_key(|job| (job.spec.submit, job.spec.id));
+        jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
         environment.fill_limits(&mut jobs);
-        let truths = jobs.iter().map(|job| (job.spec.id, job.truth)).collect_tree();
+        let truths = jobs.iter().map(|job| (job.spec.id, job.truth)).collect();
         let mut context = SimContext::new(
             seed,
             Roster::new(scenario.replicas, scenario.spares),
@@ -90,9 +90,9 @@ impl World {
         let agents = fleet.nodes().iter().map(|node| Agent::new(node.id, scenario.replicas)).collect();
         let jobs = Arc::new(jobs);
         let mut expected = scenario.expect.clone();
-        expected.shared_sort_by_key(|expectation| expectation.by.unwrap_or(SimTime::MAX));
+        expected.sort_by_key(|expectation| expectation.by.unwrap_or(SimTime::MAX));
         let mut planned = scenario.interventions.clone();
-        planned.shared_sort_by_key(|intervention| intervention.at);
+        planned.sort_by_key(|intervention| intervention.at);
         let world = World {
             seed,
             context,

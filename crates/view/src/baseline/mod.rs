@@ -9,7 +9,6 @@ mod swap;
 mod view;
 mod waits;
 
-use switchyard_model::SharedSort;
 use switchyard_sim::{Intervention, Scenario, World};
 
 pub use difference::{Course, Difference, Point};
@@ -20,7 +19,7 @@ pub use view::{BaselineView, Row, act_name};
 /// What was done to a world apart from what its scenario plans.
 pub fn visitor_acts(world: &World, scenario: &Scenario) -> Vec<Intervention> {
     let mut planned: Vec<_> = scenario.interventions.iter().collect();
-    planned.shared_sort_by_key(|one| one.at);
+    planned.sort_by_key(|one| one.at);
     let mut planned = planned.into_iter().peekable();
     // What is planned comes in this order, unless it is refused, and within a moment before what is done by hand.
     let by_hand = |done: &&Intervention| {

@@ -6,8 +6,6 @@
 
 use glam::Vec3;
 
-use switchyard_model::SharedSort;
-
 use super::control::replica_angle;
 use super::measures::{CENTRE, CONTROL_RADIUS, PLATFORM_DEPTH, PLATFORM_HEIGHT, RACK_ROW, RACK_SPACING};
 use super::paths::arc;
@@ -145,7 +143,7 @@ fn rings(scene: &SceneState) -> Vec<Ring> {
 /// Arcs along the border of two rings where their sides differ.
 fn between(inner: &Ring, outer: &Ring) -> Vec<Vec<(f32, f32)>> {
     let mut stops: Vec<f32> = inner.borders().chain(outer.borders()).collect();
-    stops.shared_sort_by(f32::total_cmp);
+    stops.sort_by(f32::total_cmp);
     let arcs = stops.windows(2).filter(|pair| {
         let middle = (pair[0] + pair[1]) / 2.0;
         pair[1] - pair[0] > 1e-4 && inner.side(middle) != outer.side(middle)

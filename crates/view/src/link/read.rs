@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use switchyard_model::SharedSort;
 use switchyard_scheduler::Policy;
 use switchyard_sim::Scenario;
 
@@ -170,7 +169,7 @@ impl Link {
             });
         }
         let mut acts = keys.list("i", "an action, such as 600:crash_node:n3", act)?;
-        acts.iter_mut().for_each(|acts| acts.shared_sort_by_key(|act| act.at));
+        acts.iter_mut().for_each(|acts| acts.sort_by_key(|act| act.at));
         let has = |some: &[&str]| some.iter().any(|key| keys.text(key).is_some());
         let origin = keys.origin()?;
         // A lab's words are written for its own policy and moments.

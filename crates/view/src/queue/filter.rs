@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{JobSpec, SharedSort, SimTime};
+use switchyard_model::{JobSpec, SimTime};
 
 use super::{Cause, Waiters, Why};
 use crate::accounts::Accounts;
@@ -109,7 +109,7 @@ pub(super) fn groups(waiters: &Waiters, accounts: &Accounts, by: QueueFilter) ->
         Some(Group { filter, name, account, tally })
     };
     let mut groups: Vec<Group> = tallies.into_iter().filter_map(group).collect();
-    groups.shared_sort_by_key(|group| std::cmp::Reverse(group.tally.jobs));
+    groups.sort_by_key(|group| std::cmp::Reverse(group.tally.jobs));
     groups
 }
 

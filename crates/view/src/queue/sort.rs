@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{JobSpec, SharedSort, SimTime};
+use switchyard_model::{JobSpec, SimTime};
 
 use super::Waiters;
 
@@ -85,7 +85,7 @@ pub(super) fn sorted(waiters: &Waiters, places: impl IntoIterator<Item = u32>, s
         Column::Wait => other.spec.submit.cmp(&one.spec.submit),
         Column::Start => one.start.cmp(&other.start),
     };
-    all.shared_sort_by(|one, other| {
+    all.sort_by(|one, other| {
         let order = if sort.falls { compare(other, one) } else { compare(one, other) };
         order.then_with(|| one.place.cmp(&other.place))
     });

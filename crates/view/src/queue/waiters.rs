@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, SharedSort, SimTime};
+use switchyard_model::{JobId, SimTime};
 use switchyard_scheduler::{Discipline, Plan};
 use switchyard_sim::{Event, JobRecord, JobState, Jobs, World};
 
@@ -241,7 +241,7 @@ fn newcomers(world: &World) -> Vec<JobId> {
             _ => None,
         })
         .collect();
-    came.shared_sort();
+    came.sort();
     came.dedup();
     came.into_iter().map(|(_, job)| job).collect()
 }

@@ -5,7 +5,7 @@ mod parted;
 
 use std::sync::Arc;
 
-use switchyard_model::{Job, NodeId, Rack as FleetRack, SharedSort};
+use switchyard_model::{Job, NodeId, Rack as FleetRack};
 use switchyard_raft::Role as RaftRole;
 use switchyard_scheduler::Reservation;
 use switchyard_sim::{
@@ -289,7 +289,7 @@ fn reserve(slots: &mut [Slot], colour: u8, count: usize) -> Option<u8> {
         return Some(colour);
     }
     let mut places: Vec<&mut Slot> = slots.iter_mut().filter(|slot| slot.fault.is_none()).collect();
-    places.shared_sort_by_key(|slot| slot.run.is_some());
+    places.sort_by_key(|slot| slot.run.is_some());
     places.into_iter().take(count).for_each(|slot| slot.reserved = Some(colour));
     None
 }

@@ -1,6 +1,5 @@
 //! What Tab offers: commands, options, and the names that this cluster has.
 
-use switchyard_model::order_by;
 use switchyard_sim::operations::FaultKind;
 
 use super::commands::{Body, PROGRAMS, Program};
@@ -55,9 +54,9 @@ pub(super) fn completions(context: &Context<'_>, line: &str) -> Vec<String> {
         }
         words => words.split(' ').for_each(offer),
     }
-    let mut order = order_by(found.len(), &|one, other| found[one].cmp(&found[other]));
-    order.dedup_by(|one, other| found[*one] == found[*other]);
-    order.iter().map(|place| std::mem::take(&mut found[*place])).collect()
+    found.sort();
+    found.dedup();
+    found
 }
 
 /// The words that may follow these, or their kind in capitals.

@@ -4,7 +4,7 @@ use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
 
 use switchyard_experiment::now::LiveCluster;
-use switchyard_model::{JobId, NodeId, Partition, Resources, SharedSort, order_by};
+use switchyard_model::{JobId, NodeId, Partition, Resources};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Endpoint, LeaderController, World};
 use switchyard_workload::slurm_conf::expand_hosts;
@@ -24,7 +24,9 @@ struct Places {
 
 impl Places {
     fn of(jobs: Vec<JobId>) -> Self {
-        Places { by_number: order_by(jobs.len(), &|one, other| jobs[one].cmp(&jobs[other])), jobs }
+        let mut by_number: Vec<usize> = (0..jobs.len()).collect();
+        by_number.sort_by_key(|place| jobs[*place]);
+        Places { by_number, jobs }
     }
 
     fn find(&self, job: JobId) -> Option<usize> {
@@ -155,13 +157,14 @@ impl<'a> Context<'a> {
     /// The nodes of a host list. The error is a name that no node has, or the list if it is none.
     pub(super) fn nodes(&self, list: &str) -> Result<Vec<NodeId>, String> {
         let nodes = self.world.fleet().nodes();
-        let by_name = order_by(nodes.len(), &|one, other| nodes[one].name.cmp(&nodes[other].name));
+        let mut by_name: Vec<_> = nodes.iter().collect();
+        by_name.sort_by_key(|node| &node.name);
         let mut found = Vec::new();
         for name in expand_hosts(list).filter(|names| !names.is_empty()).ok_or(list)? {
-            let place = by_name.binary_search_by(|node| (*nodes[*node].name).cmp(&name));
-            found.push(nodes[by_name[place.map_err(|_| name)?]].id);
+            let place = by_name.binary_search_by(|node| (*node.name).cmp(&name));
+            found.push(by_name[place.map_err(|_| name)?].id);
         }
-        found.shared_sort();
+        found.sort();
         found.dedup();
         Ok(found)
     }

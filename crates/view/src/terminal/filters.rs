@@ -2,8 +2,6 @@
 
 use std::cmp::Ordering;
 
-use switchyard_model::order_by;
-
 use super::options::{Options, ranges, within};
 use super::pattern::{Extent, Pattern, Syntax};
 use super::table::{check_size, push_line};
@@ -248,7 +246,8 @@ pub(super) fn sort(options: &Options<'_>, lines: &[&str]) -> Printed {
         });
         orders.find(|order| order.is_ne()).unwrap_or(Ordering::Equal)
     };
-    let mut order = order_by(lines.len(), &compare);
+    let mut order: Vec<usize> = (0..lines.len()).collect();
+    order.sort_by(|one, other| compare(*one, *other));
     order.dedup_by(|one, other| options.has("-u") && compare(*one, *other).is_eq());
     let mut out = String::new();
     order.iter().for_each(|place| push_line(&mut out, lines[*place]));

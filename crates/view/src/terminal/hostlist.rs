@@ -3,15 +3,11 @@
 use std::cmp::Ordering;
 use std::fmt::Write as _;
 
-use switchyard_model::order_by;
-
 /// These names, sorted and in short.
 pub(super) fn hostlist(names: &[&str]) -> String {
-    compress(
-        order_by(names.len(), &|one, other| name_order(names[one], names[other]))
-            .iter()
-            .map(|place| names[*place]),
-    )
+    let mut names = names.to_vec();
+    names.sort_by(|one, other| name_order(one, other));
+    compress(names.into_iter())
 }
 
 /// `n9` comes before `n10`.

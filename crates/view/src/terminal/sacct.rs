@@ -1,6 +1,6 @@
 //! `sacct`: jobs as the accounting knows them. They have no steps, so `-X` always holds.
 
-use switchyard_model::{JobId, order_by};
+use switchyard_model::JobId;
 use switchyard_sim::{AccountingRecord, Attempt, Cause, Change, Event, JobState};
 
 use super::context::Context;
@@ -169,9 +169,9 @@ pub(super) fn sacct(context: &Context<'_>, options: &Options<'_>) -> Printed {
         }
         _ => "JobID,JobName,Partition,Account,AllocCPUS,State,ExitCode",
     };
-    let order = order_by(rows.len(), &|one, other| rows[one].rank().cmp(&rows[other].rank()));
+    rows.sort_by_key(|row| row.rank());
     report::print(context, options, (FIELDS, default), rows.len(), &|row, field| {
-        let row = &rows[order[row]];
+        let row = &rows[row];
         match (field, row.start) {
             ("JobID", _) => row.value(context, "JobArrayID"),
             ("Priority", _) => row.value(context, "PriorityLong"),

@@ -1,6 +1,6 @@
 //! `scontrol` and `scancel`: what an operator orders.
 
-use switchyard_model::{JobId, SharedSort, SimDuration, slurm_time};
+use switchyard_model::{JobId, SimDuration, slurm_time};
 use switchyard_sim::{Command, Op, Order, OrderError, World};
 
 use super::context::Context;
@@ -210,7 +210,7 @@ fn time_limit(text: &str, old: SimDuration) -> Option<SimDuration> {
 pub(super) fn ping(world: &World) -> String {
     let leader = world.leader().map(|(leader, _)| leader.id());
     let mut replicas: Vec<_> = world.replicas().iter().collect();
-    replicas.shared_sort_by_key(|replica| Some(replica.id()) != leader);
+    replicas.sort_by_key(|replica| Some(replica.id()) != leader);
     let line = |(place, replica): (usize, &&switchyard_sim::Replica)| {
         let kind = if place == 0 && leader.is_some() { "primary" } else { "backup" };
         let state = if replica.is_up() { "UP" } else { "DOWN" };

@@ -1,6 +1,6 @@
 //! Which jobs a command is about: lists of ids, and filters by user, partition, state or node.
 
-use switchyard_model::{NodeId, order_by};
+use switchyard_model::NodeId;
 
 use super::context::Context;
 use super::hostlist::number_ranges;
@@ -40,7 +40,8 @@ impl<'a> JobName<'a> {
 
 /// The jobs that the names stand for, by number, and the names that stand for none. No names stand for all jobs.
 pub(super) fn named<'a, 'n>(context: &Context<'a>, names: &[JobName<'n>]) -> (Vec<JobRow<'a>>, Vec<&'n str>) {
-    let order = order_by(names.len(), &|one, other| names[one].number.cmp(&names[other].number));
+    let mut order: Vec<usize> = (0..names.len()).collect();
+    order.sort_by_key(|name| names[*name].number);
     let (mut rows, mut used) = (Vec::new(), vec![false; names.len()]);
     for row in context.world.cluster_state().jobs().values().map(JobRow::of) {
         let (task, mut wanted) = (row.spec.terms.array, names.is_empty());
@@ -128,7 +129,8 @@ pub(super) fn fold_arrays(rows: &mut Vec<JobRow<'_>>) {
         Some(((task.array, row.record.held, row.spec.limit, task.throttle), task.index))
     };
     let keys: Vec<_> = rows.iter().map(key).collect();
-    let order = order_by(keys.len(), &|one, other| keys[one].cmp(&keys[other]));
+    let mut order: Vec<usize> = (0..keys.len()).collect();
+    order.sort_by_key(|row| keys[*row]);
     let record = |row: &usize| keys[*row].map(|(record, _)| record);
     for group in order.chunk_by(|one, other| record(one) == record(other)) {
         let Some((.., throttle)) = record(&group[0]) else { continue };

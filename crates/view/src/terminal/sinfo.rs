@@ -1,6 +1,6 @@
 //! `sinfo`: partitions and nodes. Nodes share a row where they agree in the fields that are shown (Slurm's `src/sinfo/sinfo.c`).
 
-use switchyard_model::{NodeId, Partition, SharedSort, order_by};
+use switchyard_model::{NodeId, Partition};
 
 use super::context::Context;
 use super::hostlist::name_order;
@@ -148,18 +148,18 @@ pub(super) fn sinfo(context: &Context<'_>, options: &Options<'_>) -> Printed {
             entries.push((partition.name.to_string(), place, None));
         }
     }
-    let by_key = order_by(entries.len(), &|one, other| entries[one].0.cmp(&entries[other].0));
+    entries.sort_by(|one, other| one.0.cmp(&other.0));
     let mut rows: Vec<(usize, Vec<NodeId>)> = Vec::new();
-    for group in by_key.chunk_by(|one, other| !by_node && entries[*one].0 == entries[*other].0) {
-        let mut members: Vec<NodeId> = group.iter().filter_map(|entry| entries[*entry].2).collect();
-        members.shared_sort();
+    for group in entries.chunk_by(|one, other| !by_node && one.0 == other.0) {
+        let mut members: Vec<NodeId> = group.iter().filter_map(|entry| entry.2).collect();
+        members.sort();
         members.dedup();
-        rows.push((entries[group[0]].1, members));
+        rows.push((group[0].1, members));
     }
-    let name = |row: usize| rows[row].1.first().map_or("", |node| &nodes[node.index()].node.name);
-    let by_name = order_by(rows.len(), &|one, other| name_order(name(one), name(other)));
+    let name = |members: &[NodeId]| members.first().map_or("", |node| &nodes[node.index()].node.name);
+    rows.sort_by(|one, other| name_order(name(&one.1), name(&other.1)));
     let values = |row: usize, field: &str| {
-        let (partition, members) = &rows[by_name[row]];
+        let (partition, members) = &rows[row];
         Some(match field {
             "PartitionOrder" => Cell::number(*partition as i64),
             "Nodes" => Cell::number(members.len() as i64),

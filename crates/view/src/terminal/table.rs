@@ -2,8 +2,6 @@
 
 use std::cmp::Ordering;
 
-use switchyard_model::order_by;
-
 use super::context::Context;
 use super::options::{Options, items};
 use super::{Complaint, Printed, refuse};
@@ -135,13 +133,15 @@ impl Fields {
                 keys.push((field, key.starts_with('-'), cells.ok_or_else(invalid)?));
             }
         }
-        Ok(order_by(rows, &|one, other| {
+        let mut order: Vec<usize> = (0..rows).collect();
+        order.sort_by(|&one, &other| {
             let mut orders = keys.iter().map(|(_, reversed, cells)| {
                 let order = cells[one].cmp(&cells[other]);
                 if *reversed { order.reverse() } else { order }
             });
             orders.find(|order| order.is_ne()).unwrap_or(Ordering::Equal)
-        }))
+        });
+        Ok(order)
     }
 }
 

@@ -23,7 +23,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::{
-    ArrayTask, Dependency, DependencyKind, JobConstraints, JobId, JobSpec, SharedSort, SimDuration, SimTime,
+    ArrayTask, Dependency, DependencyKind, JobConstraints, JobId, JobSpec, SimDuration, SimTime,
 };
 
 use crate::ReadOptions;
@@ -248,7 +248,7 @@ impl<'c> Dump<'c> {
         }
         let single = self.found.iter().filter(|one| one.row.spec.terms.array.is_none());
         let mut known: Vec<JobId> = single.map(|one| one.row.spec.id).collect();
-        known.shared_sort();
+        known.sort();
         for one in self.found.iter_mut().filter(|one| waits(one)) {
             let spec = Arc::make_mut(&mut one.row.spec);
             let (id, all) = (spec.id, spec.terms.after.len());
@@ -390,7 +390,7 @@ fn fates(found: &[Found]) -> Vec<Fate> {
     let mut fates = vec![Fate::Counts; found.len()];
     let mut order: Vec<u32> = (0..u32::try_from(found.len()).unwrap_or(u32::MAX)).collect();
     let rank = |index: &u32| found.get(*index as usize).map(|one| (one.key, one.row.spec.submit, *index));
-    order.shared_sort_by_key(rank);
+    order.sort_by_key(rank);
     for same in order.chunk_by(|a, b| rank(a).map(|rank| rank.0) == rank(b).map(|rank| rank.0)) {
         let mut last_submit = None;
         let rows = || same.iter().filter_map(|index| found.get(*index as usize));

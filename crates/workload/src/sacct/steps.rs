@@ -1,7 +1,5 @@
 //! Tells steps from jobs where another program has made numbers of their ids, and finds steps whose job has no row.
 
-use switchyard_model::SharedSort;
-
 use super::Found;
 use super::columns::{Column, Columns};
 use super::keys::{Key, Keys};
@@ -76,7 +74,7 @@ impl Steps {
         }
         let mut jobs = self.skipped;
         jobs.extend(found.iter().map(|one| one.key.without_raw()));
-        jobs.shared_sort();
+        jobs.sort();
         for (job, line) in self.apart {
             let has_row = jobs.binary_search(&job).is_ok();
             report.skip(if has_row { SkipReason::Step } else { SkipReason::StepWithoutJob }, line);

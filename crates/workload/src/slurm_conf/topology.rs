@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{CollectTree, NodeId, RackSpec, SharedSort};
+use switchyard_model::{NodeId, RackSpec};
 
 use super::Spot;
 use super::error::SlurmConfError;
@@ -102,7 +102,7 @@ impl TopologyConf {
             return Vec::new();
         }
         let by_name: BTreeMap<&str, NodeId> =
-            names.iter().zip(0..).map(|(name, id)| (&**name, NodeId(id))).collect_tree();
+            names.iter().zip(0..).map(|(name, id)| (&**name, NodeId(id))).collect();
         let mut at_leaf: BTreeMap<NodeId, &str> = BTreeMap::new();
         let mut racks: Vec<RackSpec> = Vec::new();
         let mut above: Vec<Option<usize>> = Vec::new();
@@ -135,7 +135,7 @@ impl TopologyConf {
             if nodes.is_empty() {
                 continue;
             }
-            nodes.shared_sort();
+            nodes.sort();
             let top = self.tops.get(place).copied().unwrap_or_default();
             // Blocks have nothing above them, and jobs may span them.
             let key = if self.blocks { None } else { Some(top.parent.unwrap_or(place)) };
@@ -182,7 +182,7 @@ impl TopologyConf {
         switch: usize,
         notes: &mut Notes,
     ) {
-        alone.shared_sort();
+        alone.sort();
         if alone.is_empty() {
             return;
         }

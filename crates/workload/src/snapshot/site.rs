@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{AdvanceReservation, NodeId, Partition, PreemptMode, SharedSort, SimDuration, Site};
+use switchyard_model::{AdvanceReservation, NodeId, Partition, PreemptMode, SimDuration, Site};
 
 use super::Result;
 use super::assumptions::Assumptions;
@@ -29,7 +29,7 @@ fn ids(places: &[usize]) -> Vec<NodeId> {
 }
 
 fn sorted(mut nodes: Vec<NodeId>) -> Vec<NodeId> {
-    nodes.shared_sort();
+    nodes.sort();
     nodes.dedup();
     nodes
 }

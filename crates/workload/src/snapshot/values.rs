@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{GpuSet, SimDuration, order_by, slurm_time};
+use switchyard_model::{GpuSet, SimDuration, slurm_time};
 
 use super::Result;
 use super::record::Record;
@@ -189,8 +189,9 @@ fn size_of_list(list: &str) -> Option<u64> {
 
 /// The places `0..length` by a key.
 pub(super) fn order(length: usize, key: &dyn Fn(usize) -> (u64, u64)) -> Vec<usize> {
-    let keys: Vec<_> = (0..length).map(key).collect();
-    order_by(length, &|one, other| keys[one].cmp(&keys[other]))
+    let mut order: Vec<usize> = (0..length).collect();
+    order.sort_by_cached_key(|place| key(*place));
+    order
 }
 
 /// Gives each different name a number, in the order in which they come.

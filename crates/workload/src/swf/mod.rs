@@ -13,7 +13,7 @@ pub(crate) mod write;
 
 use std::sync::Arc;
 
-use switchyard_model::{JobConstraints, JobId, JobSpec, Resources, Shape, SharedSort, SimDuration, SimTime};
+use switchyard_model::{JobConstraints, JobId, JobSpec, Resources, Shape, SimDuration, SimTime};
 
 use crate::ReadOptions;
 use crate::error::{ReadError, shown};
@@ -197,7 +197,7 @@ fn in_order_of_submission(rows: &[Row], rest: Vec<SwfFields>) -> Vec<SwfFields> 
         return rest;
     }
     let mut pairs: Vec<(SimTime, SwfFields)> = rows.iter().map(submit).zip(rest).collect();
-    pairs.shared_sort_by_key(|(submit, _)| *submit); // stable, as the jobs are sorted
+    pairs.sort_by_key(|(submit, _)| *submit); // stable, as the jobs are sorted
     pairs.into_iter().map(|(_, fields)| fields).collect()
 }
 

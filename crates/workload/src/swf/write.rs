@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 use std::io::{self, Write};
 use std::sync::Arc;
 
-use switchyard_model::{Job, JobSpec, Oracle, SharedSort, SimDuration};
+use switchyard_model::{Job, JobSpec, Oracle, SimDuration};
 
 use crate::workload::{Recorded, Status, SwfFields, Workload};
 use crate::write::{Lost, WriteReport, clean, seconds};
@@ -259,7 +259,7 @@ impl List {
     fn named(&self) -> Vec<(&str, u64)> {
         let mut named: Vec<(&str, u64)> =
             self.numbers.iter().map(|(name, &number)| (&**name, number)).collect();
-        named.shared_sort_by_key(|&(_, number)| number);
+        named.sort_by_key(|&(_, number)| number);
         named
     }
 }

@@ -1,7 +1,5 @@
 //! Which column of a table means what.
 
-use switchyard_model::SharedSort;
-
 use super::names::{self, Fit, MEANINGS, Meaning, has_all, meaning_of};
 use crate::error::{ReadError, shown};
 use crate::sheet::heading::{self, Unit};
@@ -115,7 +113,7 @@ impl<'l> Columns<'l> {
             found.iter().any(|one| matches!(*one, (false, Fit::Standard(_), _, meaning) if meaning == wanted))
         };
         let is_standard = names::missing(&has_standard).is_none();
-        found.shared_sort_by_key(|&(is_implausible, fit, place, _)| (is_implausible, fit, place));
+        found.sort_by_key(|&(is_implausible, fit, place, _)| (is_implausible, fit, place));
         for (_, fit, place, meaning) in found {
             let is_usual = matches!(fit, Fit::Usual(_));
             let has_cpus = self.has(Meaning::Cpus) || self.has(Meaning::Procs);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_model::{JobId, SharedSort, SimTime};
+use switchyard_model::{JobId, SimTime};
 
 use super::{Booking, Conservative, Held, Waiter};
 use crate::pass::Pass;
@@ -67,7 +67,7 @@ impl Conservative {
         for booking in &mut reserved {
             booking.slot.at = booking.slot.at.max(pass.now);
         }
-        reserved.shared_sort_by_key(|booking| (booking.slot.at, booking.who.key));
+        reserved.sort_by_key(|booking| (booking.slot.at, booking.who.key));
         let mut displaced: Vec<Waiter> = Vec::new();
         for Booking { who, slot, .. } in reserved {
             let Some(job) = pass.job(who.key) else { continue };
@@ -77,7 +77,7 @@ impl Conservative {
                 None => displaced.push(who),
             }
         }
-        displaced.shared_sort_by_key(|who| who.key);
+        displaced.sort_by_key(|who| who.key);
         displaced.into_iter().for_each(|who| self.booking(who, pass));
     }
 

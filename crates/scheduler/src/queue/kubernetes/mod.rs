@@ -211,9 +211,9 @@ impl Kubernetes {
         let jobs: Vec<&Pending> = cluster.pending().collect();
         let priorities: Vec<i32> = jobs.iter().map(|job| pods::priority(job, cluster)).collect();
         let mut messages: Vec<(Resources, u32, Option<Arc<str>>)> = Vec::new();
-        for place in
-            switchyard_model::order_by(jobs.len(), &|one, other| priorities[other].cmp(&priorities[one]))
-        {
+        let mut order: Vec<usize> = (0..jobs.len()).collect();
+        order.sort_by_key(|place| std::cmp::Reverse(priorities[*place]));
+        for place in order {
             let job = jobs[place];
             let Some(admitted) = self.admitted.get(&job.spec.id) else {
                 let outcome = gate(job, pass).unwrap_or(PassOutcome::NoRoom);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_model::{JobId, JobSpec, NodeId, Placement, Resources, SharedSort, SimTime};
+use switchyard_model::{JobId, JobSpec, NodeId, Placement, Resources, SimTime};
 
 use crate::cluster::Pending;
 use crate::pass::Pass;
@@ -143,7 +143,7 @@ impl Preemptor {
                 && rights.is_exposed(live.spec, live.start, pass.now)
         };
         let mut candidates: Vec<Live<'a>> = running.chain(started).filter(may_go).collect();
-        candidates.shared_sort_by_key(|live| {
+        candidates.sort_by_key(|live| {
             (rights.order(live.spec, live.start, live.placement), live.spec.id, live.submitted)
         });
         candidates

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobSpec, NodeId, Resources, SharedSort, SimTime, Site};
+use switchyard_model::{JobSpec, NodeId, Resources, SimTime, Site};
 use switchyard_scheduler::{Cluster, Policy, Scheduler};
 
 use super::mistakes::told;
@@ -35,7 +35,7 @@ pub(super) fn charge_for_the_past(
     if !context.environment.is_plain() {
         charges.extend(requeued_attempts(cluster_state, policy, site));
     }
-    charges.shared_sort_by_key(|(at, spec, _)| (*at, spec.id));
+    charges.sort_by_key(|(at, spec, _)| (*at, spec.id));
     for (at, spec, amount) in charges {
         scheduler.charge(spec, amount, at);
     }

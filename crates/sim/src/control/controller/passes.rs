@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{CollectTree, SimDuration, SimTime};
+use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::{Cluster, PassingBy, Plan, Reason, Scheduler, StepwiseReplay, Waiting};
 
 use super::cluster::{charge_for_the_past, cluster_of};
@@ -68,7 +68,7 @@ impl LeaderController {
         let reason = || Reason::NotReached { passing: PassingBy::Cycle };
         let ready = starts.iter().map(|start| Waiting { job: start.job, reason: reason(), expected: None });
         self.plan =
-            Arc::new(Plan { reservations, waiting: ready.chain(waiting).collect_tree(), ..Plan::default() });
+            Arc::new(Plan { reservations, waiting: ready.chain(waiting).collect(), ..Plan::default() });
         (self.planned_at, self.plan_is_current) = (context.now, has_passed);
         if let Some(at) = due.filter(|at| *at < SimTime::MAX) {
             self.want_pass_at(at, context);

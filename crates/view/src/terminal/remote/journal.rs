@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use switchyard_model::{GpuFault, JobId, Node, NodeId, Outcome, SharedSort};
+use switchyard_model::{GpuFault, JobId, Node, NodeId, Outcome};
 use switchyard_sim::operations::{FaultKind, Finding, Outage};
 use switchyard_sim::{Cause, Event, Order, Record};
 
@@ -127,7 +127,7 @@ impl<'a> Journal<'a> {
             journal.add(at, "slurmd", "slurmd started");
         }
         journal.lines.retain(|line| (first..=context.now).contains(&line.0));
-        journal.lines.shared_sort_by_key(|line| line.0);
+        journal.lines.sort_by_key(|line| line.0);
         journal.lines
     }
 
