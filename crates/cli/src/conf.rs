@@ -6,8 +6,8 @@ use switchyard_experiment::site_files::{self, Beside, Folder};
 use switchyard_workload::SlurmConf;
 use switchyard_workload::slurm_conf::{GresConf, TopologyConf};
 
-use crate::args_input::SlurmArgs;
 use crate::failure::Failure;
+use crate::options::input::SlurmArgs;
 use crate::{open, paths, show};
 
 /// Reads the files of the options, if there are any, and says what of them is not used.

@@ -2,15 +2,16 @@
 
 use std::path::Path;
 
-pub(crate) use switchyard_experiment::form::AMPLE_MEMORY_MIB;
-pub(crate) use switchyard_experiment::text::described;
 use switchyard_model::{FleetSpec, Resources};
 use switchyard_workload::{Workload, fleet_for, read_fleet_yaml};
 use thiserror::Error;
 
-use crate::args_input::MachineArgs;
 use crate::failure::Failure;
 use crate::open;
+use crate::options::input::MachineArgs;
+
+pub(crate) use switchyard_experiment::form::AMPLE_MEMORY_MIB;
+pub(crate) use switchyard_experiment::text::described;
 
 /// Options that together describe no machines.
 #[derive(Debug, Error)]

@@ -5,8 +5,8 @@ use std::path::Path;
 
 use switchyard_workload::{Report, Workload, read_from};
 
-use crate::args_formats::FormatArgs;
 use crate::failure::Failure;
+use crate::options::formats::FormatArgs;
 use crate::{open, show};
 
 /// The jobs of a file.

@@ -1,16 +1,5 @@
 //! The command `switchyard`: replays traces and runs the simulated cluster without a picture.
 
-mod args;
-mod args_check;
-mod args_experiment;
-mod args_formats;
-mod args_incident;
-mod args_input;
-mod args_lab;
-mod args_manual;
-mod args_now;
-mod args_pods;
-mod args_policy;
 mod builtin;
 mod chart;
 mod commands;
@@ -26,6 +15,7 @@ mod interrupt;
 mod lab;
 mod load;
 mod open;
+mod options;
 mod output;
 mod paths;
 mod policy;
@@ -42,7 +32,7 @@ use std::process::ExitCode;
 
 use switchyard_experiment::text::quoted;
 
-use args::Command;
+use commands::Command;
 
 fn main() -> ExitCode {
     let result = match usage::parse().command {

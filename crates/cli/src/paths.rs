@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-use crate::args_input::{InputArgs, MachineArgs};
 use crate::failure::Failure;
+use crate::options::input::{InputArgs, MachineArgs};
 
 /// The files that this call writes, each with its option.
 static OUTPUTS: OnceLock<Vec<(&'static str, PathBuf)>> = OnceLock::new();

@@ -4,8 +4,8 @@ pub(crate) use switchyard_experiment::site_files::{OF_CONF, policy_of as of_conf
 use switchyard_scheduler::{Policy, SettingNote};
 use switchyard_workload::SlurmConf;
 
-use crate::args_policy::{PolicyArgs, PolicyChangeArgs};
 use crate::failure::Failure;
+use crate::options::policy::{PolicyArgs, PolicyChangeArgs};
 use crate::show;
 
 pub(crate) fn compose(args: &PolicyArgs, conf: Option<&SlurmConf>) -> Result<Policy, Failure> {

@@ -7,10 +7,10 @@ use switchyard_model::{Fleet, FleetSpec, Site};
 use switchyard_scheduler::Policy;
 use switchyard_workload::{SlurmConf, Workload};
 
-use crate::args_input::{InputArgs, MachineArgs};
-use crate::args_policy::PolicyArgs;
 use crate::failure::Failure;
 use crate::fleet::{self, described};
+use crate::options::input::{InputArgs, MachineArgs};
+use crate::options::policy::PolicyArgs;
 use crate::show::Once;
 use crate::{conf, load, policy, site};
 

@@ -4,10 +4,10 @@ use switchyard_experiment::site_files::site_of;
 use switchyard_model::{Fleet, Site};
 use switchyard_workload::SlurmConf;
 
-use crate::args_input::MachineArgs;
 use crate::failure::Failure;
 use crate::fleet::MachineError;
 use crate::open;
+use crate::options::input::MachineArgs;
 use crate::show::Once;
 
 pub(crate) fn of(

@@ -4,8 +4,8 @@ use std::io::{self, BufWriter, ErrorKind, IsTerminal, Write};
 
 use switchyard_workload::{Workload, WriteFormat, write};
 
-use crate::args_formats::{OutputArgs, RewriteArgs};
 use crate::failure::Failure;
+use crate::options::formats::{OutputArgs, RewriteArgs};
 use crate::{fleet, output, show};
 
 /// Changes the jobs as asked for, and writes them.

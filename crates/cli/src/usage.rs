@@ -4,7 +4,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, FromArgMatches};
 use switchyard_experiment::text::quoted;
 
-use crate::args::Args;
+use crate::commands::Args;
 use crate::help;
 
 pub(crate) fn parse() -> Args {

@@ -1,20 +1,66 @@
 //! `switchyard compare`: policies side by side on the same workloads.
 
+use std::path::PathBuf;
+
 use switchyard_experiment::comparison::{Comparison, Design, named_apart};
 use switchyard_experiment::report;
 use switchyard_experiment::trial::Trial;
 
-use crate::args_experiment::CompareArgs;
 use crate::exit::Exit;
 use crate::experiment::cell::Cell;
 use crate::experiment::error::ExperimentError;
 use crate::experiment::trial::Wanted;
 use crate::experiment::{Experiment, pool};
 use crate::failure::Failure;
+use crate::options::input::{InputArgs, MachineArgs};
+use crate::options::metrics::SlowdownArgs;
+use crate::options::policy::PolicyChangeArgs;
+use crate::options::replicates::ReplicateArgs;
 use crate::paths;
 use crate::setting::MachineOptions;
 use crate::show::progress::Runs;
 use crate::show::{self, Once, compare_json, compare_table};
+
+/// Results go to standard output, everything else to standard error.
+#[derive(Debug, clap::Args)]
+pub(crate) struct CompareArgs {
+    #[command(flatten)]
+    pub(crate) input: InputArgs,
+
+    /// Policies to compare, with the baseline first
+    ///
+    /// Run `switchyard policies` for the names. Append +KEY=VALUE to modify a policy, as in easy+order=shortest,
+    /// slurm+bf_window=2880, seed-lab+preempt=qos or easy+limits=exact. The name slurm-conf refers to the settings in
+    /// --slurm-conf.
+    #[arg(long, value_name = "NAME,...", value_delimiter = ',', required = true, help_heading = "Policy")]
+    pub(crate) policies: Vec<String>,
+
+    #[command(flatten)]
+    pub(crate) replicates: ReplicateArgs,
+
+    /// Print the results as JSON
+    ///
+    /// Times are in seconds, and utilization is a fraction from 0 to 1.
+    #[arg(long, help_heading = "Output")]
+    pub(crate) json: bool,
+
+    /// Also compare every metric from `replay --metrics`
+    #[arg(long, help_heading = "Output")]
+    pub(crate) metrics: bool,
+
+    /// Write a self-contained HTML report
+    #[arg(long, value_name = "FILE.html", help_heading = "Output")]
+    pub(crate) html: Option<PathBuf>,
+
+    #[command(flatten)]
+    pub(crate) machine: MachineArgs,
+
+    #[command(flatten)]
+    pub(crate) changes: PolicyChangeArgs,
+
+    #[command(flatten)]
+    pub(crate) slowdown: SlowdownArgs,
+}
 
 pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
     paths::check(&paths::read_by(&args.input, &args.machine), &[("--html", args.html.as_deref())])?;

@@ -1,9 +1,24 @@
 //! `switchyard convert`: jobs from one format to another.
 
-use crate::args_formats::ConvertArgs;
+use std::path::PathBuf;
+
 use crate::exit::Exit;
 use crate::failure::Failure;
+use crate::options::formats::{FormatArgs, RewriteArgs};
 use crate::{load, paths, store};
+
+/// Results go to standard output, everything else to standard error.
+#[derive(Debug, clap::Args)]
+pub(crate) struct ConvertArgs {
+    /// Trace in any format that `replay` accepts, or `-` for standard input
+    pub(crate) file: PathBuf,
+
+    #[command(flatten)]
+    pub(crate) rewrite: RewriteArgs,
+
+    #[command(flatten)]
+    pub(crate) format: FormatArgs,
+}
 
 pub(crate) fn run(args: &ConvertArgs) -> Result<Exit, Failure> {
     paths::check(&[&args.file], &[("--output", args.rewrite.output.output.as_deref())])?;

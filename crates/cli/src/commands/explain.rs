@@ -2,15 +2,89 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Job, SimTime};
+use switchyard_model::{Job, JobId, SimTime};
 use switchyard_scheduler::{Progress, ReplayOptions, Snapshot, replay_until};
 use switchyard_workload::Workload;
 
-use crate::args::{ExplainArgs, JobNumber, Point};
+use crate::date;
 use crate::exit::Exit;
 use crate::failure::Failure;
+use crate::options::input::{InputArgs, MachineArgs};
+use crate::options::policy::PolicyArgs;
 use crate::setting::{Setting, prepare};
-use crate::show::{self, explanation, explanation_json, progress::Bar};
+use crate::show::progress::Bar;
+use crate::show::{self, explanation, explanation_json};
+
+/// Results go to standard output, everything else to standard error.
+#[derive(Debug, clap::Args)]
+pub(crate) struct ExplainArgs {
+    /// Job ID, or an array task such as 100_2
+    #[arg(value_parser = job_number)]
+    pub(crate) job: JobNumber,
+
+    /// Time to look at, such as 2026-03-01T14:30 or +3600
+    ///
+    /// Accepts a date in UTC, seconds on the trace's own clock (as written by `replay --starts`), or +SECS after the
+    /// first submission.
+    #[arg(long, value_name = "TIME", value_parser = point, allow_hyphen_values = true)]
+    pub(crate) at: Point,
+
+    /// Print the results as JSON
+    #[arg(long)]
+    pub(crate) json: bool,
+
+    #[command(flatten)]
+    pub(crate) input: InputArgs,
+
+    #[command(flatten)]
+    pub(crate) machine: MachineArgs,
+
+    #[command(flatten)]
+    pub(crate) policy: PolicyArgs,
+}
+
+/// How a job is named.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct JobNumber {
+    /// The job, or the array.
+    pub(crate) id: JobId,
+    /// The task of the array.
+    pub(crate) task: Option<u32>,
+}
+
+/// A moment of a trace.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Point {
+    /// By the trace's own clock.
+    OfTrace(SimTime),
+    /// After the first submission.
+    AfterFirst(SimTime),
+    /// By the calendar, in seconds since 1970.
+    Date(i64),
+}
+
+fn job_number(text: &str) -> Result<JobNumber, String> {
+    let number = match text.split_once('_') {
+        Some((id, task)) => id.parse().ok().zip(task.parse().ok().map(Some)),
+        None => text.parse().ok().zip(Some(None)),
+    };
+    number.map(|(id, task)| JobNumber { id: JobId(id), task }).ok_or_else(|| {
+        "expected the job ID first, then the trace: switchyard explain JOB FILE --at TIME --policy NAME"
+            .to_owned()
+    })
+}
+
+fn point(text: &str) -> Result<Point, String> {
+    let secs = |text: &str| text.parse().ok().and_then(SimTime::from_secs_f64);
+    let point = match text.strip_prefix('+') {
+        Some(text) => secs(text).map(Point::AfterFirst),
+        None => secs(text).map(Point::OfTrace).or_else(|| date::seconds_of(text).map(Point::Date)),
+    };
+    point.ok_or_else(|| {
+        "expected seconds on the trace's clock (3600), seconds after the first submission (+3600), or a date (2026-03-01T14:30)"
+            .to_owned()
+    })
+}
 
 /// What is told.
 pub(crate) struct Explanation<'a> {

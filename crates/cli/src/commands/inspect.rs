@@ -1,18 +1,37 @@
 //! `switchyard inspect`: what a file is and what is in it.
 
-use std::io::{BufRead, Cursor, Read};
+use std::io::{BufRead, Cursor, Read as _};
+use std::path::PathBuf;
 
 use switchyard_model::{FleetSpec, PodNode, PodSpec};
 use switchyard_workload::openb::{self, TableReport};
 use switchyard_workload::slurm_conf::{GresConf, TopologyConf};
 use switchyard_workload::{FileKind, Profile, Report, SlurmConf, Workload, kind_of, read_fleet_yaml};
 
-use crate::args_formats::InspectArgs;
-use crate::args_input::SlurmArgs;
 use crate::exit::Exit;
 use crate::failure::Failure;
+use crate::options::formats::FormatArgs;
+use crate::options::input::SlurmArgs;
 use crate::show::{self, inspect_json, inspect_page};
 use crate::{conf, fleet, load, open};
+
+/// Results go to standard output, everything else to standard error.
+#[derive(Debug, clap::Args)]
+pub(crate) struct InspectArgs {
+    /// File to inspect, or `-` for standard input
+    ///
+    /// Accepts a job trace, a list of pods or GPU nodes, a cluster description (YAML or JSON), or a slurm.conf.
+    pub(crate) file: PathBuf,
+
+    /// Print the results as JSON
+    ///
+    /// Times are in seconds, and shares are fractions from 0 to 1.
+    #[arg(long)]
+    pub(crate) json: bool,
+
+    #[command(flatten)]
+    pub(crate) format: FormatArgs,
+}
 
 /// What is in the file.
 pub(crate) enum Found {

@@ -1,9 +1,18 @@
 //! `switchyard man`: the manual's pages.
 
-use crate::args_manual::ManArgs;
+use std::path::PathBuf;
+
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::{help, show};
+
+/// One page for the command and one for each of its subcommands.
+#[derive(Debug, clap::Args)]
+pub(crate) struct ManArgs {
+    /// Output directory, such as ~/.local/share/man/man1
+    #[arg(value_name = "DIR")]
+    pub(crate) folder: PathBuf,
+}
 
 pub(crate) fn run(args: &ManArgs) -> Result<Exit, Failure> {
     let failed = |source| Failure::Write { path: args.folder.clone(), source };

@@ -11,12 +11,26 @@ use rmcp::service::RequestContext;
 use rmcp::{ErrorData, RoleServer, ServerHandler, ServiceExt};
 use switchyard_incident::Ticket;
 
-use crate::args_incident::McpArgs;
+use crate::commands::incident::FolderArgs;
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::incident::console::Console;
 use crate::incident::{self, tools};
 use crate::show;
+
+/// It speaks on standard input and output.
+#[derive(Debug, clap::Args)]
+pub(crate) struct McpArgs {
+    /// Incident number or ID, as in `incident show` [default: a healthy cluster]
+    pub(crate) incident: Option<String>,
+
+    /// Seed for an incident given by ID, or for the healthy cluster [default: 0]
+    #[arg(long)]
+    pub(crate) seed: Option<u64>,
+
+    #[command(flatten)]
+    pub(crate) folder: FolderArgs,
+}
 
 const INSTRUCTIONS: &str = "This is a simulated, read-only Slurm cluster with no real hardware behind it. Start with the overview tool. \
     The hosts are ctl (slurmctld), dbd (slurmdbd and its database) and the nodes n01 to n32. A command that times out is also evidence.";

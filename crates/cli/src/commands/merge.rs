@@ -5,13 +5,24 @@ use std::path::{Path, PathBuf};
 
 use switchyard_experiment::text::counted;
 
-use crate::args_experiment::MergeArgs;
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::sweep::error::TableError;
 use crate::sweep::shard::Shard;
 use crate::sweep::table::{self, Key};
 use crate::{open, output, paths, show};
+
+/// Results go to standard output or to --output, everything else to standard error.
+#[derive(Debug, clap::Args)]
+pub(crate) struct MergeArgs {
+    /// All files written by `sweep --shard` or `lab --shard`, in any order
+    #[arg(required = true, value_name = "SHARD.csv")]
+    pub(crate) shards: Vec<PathBuf>,
+
+    /// Write to this file instead of standard output
+    #[arg(short, long, value_name = "FILE.csv")]
+    pub(crate) output: Option<PathBuf>,
+}
 
 /// The rows so far.
 #[derive(Default)]

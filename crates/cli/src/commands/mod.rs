@@ -1,4 +1,6 @@
-//! The subcommands, one file each.
+//! The subcommands. Each has one file, with its arguments and what it does.
+
+use clap::{Parser, Subcommand};
 
 pub(crate) mod check;
 pub(crate) mod compare;
@@ -18,3 +20,71 @@ pub(crate) mod policies;
 pub(crate) mod replay;
 pub(crate) mod run;
 pub(crate) mod sweep;
+
+/// Simulate a GPU cluster and its scheduler, Slurm or Kubernetes
+#[derive(Debug, Parser)]
+#[command(name = "switchyard", version)]
+pub(crate) struct Args {
+    #[command(subcommand)]
+    pub(crate) command: Command,
+}
+
+/// In the order in which people say it: which job, of which workload, when.
+const EXPLAIN_USAGE: &str = "switchyard explain <JOB> <TRACE|--generate <SPEC>> --at <TIME> [OPTIONS]";
+
+#[derive(Debug, Subcommand)]
+pub(crate) enum Command {
+    /// Replay a workload under one scheduling policy
+    ///
+    /// Only the scheduler is simulated: there is no network, no consensus and no faults.
+    Replay(replay::ReplayArgs),
+    /// Explain why a job is pending, running or finished at a given time
+    #[command(override_usage = EXPLAIN_USAGE)]
+    Explain(explain::ExplainArgs),
+    /// Forecast job start times from a snapshot of a real cluster
+    ///
+    /// Shows why each job is pending, when it is likely to start, which users wait longest, and what would help.
+    Now(now::NowArgs),
+    /// Compare scheduling policies on the same workloads
+    ///
+    /// Reports means, standard deviations, and paired differences with confidence intervals.
+    Compare(compare::CompareArgs),
+    /// Run a parameter sweep and write one CSV row per run
+    Sweep(sweep::SweepArgs),
+    /// Merge the shards of a sweep into one table
+    Merge(merge::MergeArgs),
+    /// List the scheduling policies, their components, and the built-in clusters
+    Policies,
+    /// Run a scenario with the full cluster simulation, including faults
+    ///
+    /// Prints a summary and the digest of the run. The same scenario and seed always give the same digest.
+    Run(run::RunArgs),
+    /// Run randomized fault injection and check every invariant
+    Check(check::CheckArgs),
+    /// Compare kube-scheduler with Slurm on the same jobs, or play a lab file
+    Lab(lab::LabArgs),
+    /// Investigate simulated incidents, or benchmark an agent on them
+    Incident(incident::IncidentArgs),
+    /// Serve a read-only simulated cluster over the Model Context Protocol
+    Mcp(mcp::McpArgs),
+    /// Summarize a trace, a slurm.conf or another input file
+    Inspect(inspect::InspectArgs),
+    /// Convert a job trace to another format
+    Convert(convert::ConvertArgs),
+    /// Generate a synthetic workload
+    Generate(generate::GenerateArgs),
+    /// Place GPU-sharing pods on nodes and measure fragmentation
+    Pods(pods::PodsArgs),
+    /// Print a shell completion script
+    Completions(completions::CompletionsArgs),
+    /// Generate man pages
+    Man(man::ManArgs),
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_command_line_is_consistent() {
+        crate::help::command().debug_assert();
+    }
+}

@@ -1,16 +1,125 @@
 //! `switchyard pods`: pods on GPU nodes, one at a time, against a placement policy.
 
+use std::path::PathBuf;
 use std::sync::Arc;
 
+use clap::ValueEnum;
 use switchyard_model::{PodNode, PodSpec};
-use switchyard_scheduler::{PodOptions, PodRun, TypicalPods, run_pods};
-use switchyard_workload::{inflate, openb, shuffled};
+use switchyard_scheduler::{PodOptions, PodPolicy, PodRun, Ties, TypicalPods, run_pods};
+use switchyard_workload::{DEMAND_MAX, inflate, openb, shuffled};
 
-use crate::args_pods::{OrderArg, PodsArgs};
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::show::{self, placements, pods_json, pods_table};
 use crate::{open, paths};
+
+/// Results go to standard output, everything else to standard error.
+#[derive(Debug, clap::Args)]
+pub(crate) struct PodsArgs {
+    /// Pod list (CSV), or `-` for standard input
+    ///
+    /// The columns are name, cpu_milli, memory_mib, num_gpu, gpu_milli and, optionally, gpu_spec.
+    pub(crate) pods: PathBuf,
+
+    /// Node list (CSV)
+    ///
+    /// The columns are sn, cpu_milli, memory_mib, gpu and model.
+    #[arg(long, value_name = "NODES.csv")]
+    pub(crate) nodes: PathBuf,
+
+    /// Placement policy: random, dotprod, clustering, packing, bestfit or fgd
+    #[arg(long, value_name = "NAME", value_parser = policy)]
+    pub(crate) policy: PodPolicy,
+
+    /// Resample the pods to this multiple of the cluster's GPUs
+    #[arg(long, value_name = "FACTOR", value_parser = demand)]
+    pub(crate) demand: Option<f64>,
+
+    /// Random seed for sampling, ordering, tie-breaking and the random policy
+    #[arg(long, default_value_t = 42)]
+    pub(crate) seed: u64,
+
+    /// Order in which pods arrive [default: shuffled with --demand, otherwise file]
+    #[arg(long, value_enum)]
+    pub(crate) order: Option<OrderArg>,
+
+    /// How to break ties between nodes [default: shuffled if the pods are shuffled, otherwise name]
+    #[arg(long, value_enum)]
+    pub(crate) ties: Option<TiesArg>,
+
+    /// Print the results as JSON
+    ///
+    /// GPUs are in thousandths, and shares are percentages.
+    #[arg(long)]
+    pub(crate) json: bool,
+
+    /// Write each pod's placement to a CSV file
+    ///
+    /// The columns are seq, pod, node, gpu_index, fragmented_gpu_milli, used_gpu_milli and reason.
+    #[arg(long, value_name = "FILE.csv")]
+    pub(crate) placements: Option<PathBuf>,
+}
+
+impl PodsArgs {
+    pub(crate) fn order(&self) -> OrderArg {
+        let by_demand = if self.demand.is_some() { OrderArg::Shuffled } else { OrderArg::File };
+        self.order.unwrap_or(by_demand)
+    }
+
+    pub(crate) fn ties(&self) -> TiesArg {
+        let by_order = if self.order() == OrderArg::Shuffled { TiesArg::Shuffled } else { TiesArg::Name };
+        self.ties.unwrap_or(by_order)
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub(crate) enum OrderArg {
+    /// The order in the file
+    File,
+    /// Random order
+    Shuffled,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub(crate) enum TiesArg {
+    /// Pick the node that comes first in the file
+    File,
+    /// Pick the node whose name sorts first
+    Name,
+    /// Pick the first node in a random order that is fixed for the run
+    Shuffled,
+}
+
+impl TiesArg {
+    pub(crate) const fn rule(self) -> Ties {
+        match self {
+            TiesArg::File => Ties::AsGiven,
+            TiesArg::Name => Ties::ByName,
+            TiesArg::Shuffled => Ties::Shuffled,
+        }
+    }
+
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            TiesArg::File => "file",
+            TiesArg::Name => "name",
+            TiesArg::Shuffled => "shuffled",
+        }
+    }
+}
+
+fn policy(name: &str) -> Result<PodPolicy, String> {
+    PodPolicy::named(name).map_err(|error| error.to_string())
+}
+
+pub(crate) fn demand(text: &str) -> Result<f64, String> {
+    let demand = text.parse().ok().filter(|&times: &f64| times > 0.0 && times <= f64::from(DEMAND_MAX));
+    demand.ok_or_else(|| {
+        format!(
+            "expected a multiple of the cluster's GPUs, greater than 0 and at most {DEMAND_MAX}, such as 1.3"
+        )
+    })
+}
 
 /// What is run and shown.
 pub(crate) struct Setting {

@@ -1,5 +1,6 @@
 //! `switchyard replay`: a workload against a policy, as fast as it goes.
 
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use switchyard_experiment::csv;
@@ -7,12 +8,51 @@ use switchyard_model::JobId;
 use switchyard_scheduler::metrics::{Metrics, MetricsOptions, UsageLedger};
 use switchyard_scheduler::{Progress, Reason, ReplayOptions, Run, Summary, SummaryOptions, UtilisationOf};
 
-use crate::args::ReplayArgs;
 use crate::exit::Exit;
 use crate::failure::Failure;
+use crate::options::input::{InputArgs, MachineArgs};
+use crate::options::metrics::FigureArgs;
+use crate::options::policy::PolicyArgs;
 use crate::setting::{Setting, prepare};
-use crate::show::{self, ledger, never, pictures, progress::Bar, replay_json, replay_table};
+use crate::show::progress::Bar;
+use crate::show::{self, ledger, never, pictures, replay_json, replay_table};
 use crate::{output, paths};
+
+/// Results go to standard output, everything else to standard error.
+#[derive(Debug, clap::Args)]
+pub(crate) struct ReplayArgs {
+    /// Print the results as JSON
+    ///
+    /// Times are in seconds, and utilization is a fraction from 0 to 1.
+    #[arg(long)]
+    pub(crate) json: bool,
+
+    /// Write each job's submit, start and end time and its nodes to a CSV file
+    ///
+    /// Times are in seconds on the trace's own clock.
+    #[arg(long, value_name = "FILE.csv")]
+    pub(crate) starts: Option<PathBuf>,
+
+    /// Plot pending jobs, running jobs and utilization over time (.svg or .png)
+    #[arg(long, value_name = "FILE")]
+    pub(crate) curves: Option<PathBuf>,
+
+    /// Draw the schedule as a Gantt chart (.svg or .png)
+    #[arg(long, value_name = "FILE")]
+    pub(crate) gantt: Option<PathBuf>,
+
+    #[command(flatten)]
+    pub(crate) input: InputArgs,
+
+    #[command(flatten)]
+    pub(crate) machine: MachineArgs,
+
+    #[command(flatten)]
+    pub(crate) policy: PolicyArgs,
+
+    #[command(flatten)]
+    pub(crate) figures: FigureArgs,
+}
 
 /// What is shown.
 pub(crate) struct Figures {

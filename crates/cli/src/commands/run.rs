@@ -1,6 +1,6 @@
 //! `switchyard run`: the whole simulated cluster, from a scenario file.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use switchyard_model::{Oracle, SimDuration, SimTime};
 use switchyard_sim::{
@@ -10,12 +10,60 @@ use switchyard_view::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_view::prepared::environment_in;
 use switchyard_workload::{ReadOptions, Report, Workload};
 
-use crate::args::RunArgs;
 use crate::exit::Exit;
 use crate::failure::Failure;
 use crate::fleet::described;
-use crate::show::{self, events::EventPrinter, progress::Bar, run_page};
+use crate::show::events::EventPrinter;
+use crate::show::progress::Bar;
+use crate::show::{self, run_page};
 use crate::{builtin, open};
+
+#[derive(Debug, clap::Args)]
+pub(crate) struct RunArgs {
+    /// Scenario file (JSON), or `-` for standard input
+    #[arg(required_unless_present = "example")]
+    pub(crate) scenario: Option<PathBuf>,
+
+    /// Run the built-in example: a leader crash, then a network partition
+    #[arg(long, conflicts_with = "scenario")]
+    pub(crate) example: bool,
+
+    /// Override the scenario's random seed
+    #[arg(long)]
+    pub(crate) seed: Option<u64>,
+
+    /// Disable the safety rules that the scenario tests, and expect its invariant to fail
+    #[arg(long)]
+    pub(crate) without_rule: bool,
+
+    /// Stop at this simulated time, in seconds
+    ///
+    /// By default the run stops when all jobs have ended, or at most 30 days plus the longest time limit after the last
+    /// submission.
+    #[arg(long, value_name = "SECS", value_parser = moment)]
+    pub(crate) until: Option<SimTime>,
+
+    /// Fast-forward to this simulated time using only the scheduler, then simulate the full cluster
+    #[arg(long, value_name = "SECS", value_parser = moment)]
+    pub(crate) from: Option<SimTime>,
+
+    /// Compare with the same run without its last intervention
+    #[arg(long, conflicts_with = "events")]
+    pub(crate) baseline: bool,
+
+    /// Print each event, and send the summary to standard error
+    #[arg(long)]
+    pub(crate) events: bool,
+
+    /// Print the summary as JSON, or each event with --events
+    #[arg(long)]
+    pub(crate) json: bool,
+}
+
+fn moment(text: &str) -> Result<SimTime, String> {
+    let moment = text.parse().ok().and_then(SimTime::from_secs_f64);
+    moment.ok_or_else(|| "expected a simulated time in seconds, such as 86400".to_owned())
+}
 
 /// Without `--until`, a run ends this long (and the longest time limit) after the last submission at the latest: a job that
 /// fits nowhere would keep it alive for ever.

@@ -1,24 +1,117 @@
 //! `switchyard sweep`: all combinations of parameters on many workloads, one row for each run.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
+use clap::ValueEnum;
 use switchyard_experiment::site_files::weighs_qos;
+use switchyard_scheduler::Policy;
 
-use crate::args_experiment::SweepArgs;
-use crate::args_input::MachineArgs;
 use crate::exit::Exit;
+use crate::experiment::axis::Axis;
 use crate::experiment::trial::Wanted;
 use crate::experiment::{Experiment, pool};
 use crate::failure::Failure;
+use crate::options::input::{InputArgs, MachineArgs};
+use crate::options::metrics::SlowdownArgs;
+use crate::options::policy::{self, PolicyChangeArgs};
+use crate::options::replicates::ReplicateArgs;
 use crate::setting::MachineOptions;
 use crate::show::progress::Runs;
 use crate::show::{self, Once};
 use crate::sweep::plan::Plan;
 use crate::sweep::points::Points;
+use crate::sweep::shard::Shard;
 use crate::sweep::store::{Expected, Store};
 use crate::sweep::{submit, table};
 use crate::{interrupt, output, paths};
+
+/// Results go to standard output or to --output, everything else to standard error.
+#[derive(Debug, clap::Args)]
+pub(crate) struct SweepArgs {
+    #[command(flatten)]
+    pub(crate) input: InputArgs,
+
+    /// Parameter to vary; repeat to try every combination
+    ///
+    /// VALUES is a list (1440,2880), an inclusive range (60..600:60), or a mix of both. KEY is policy, order,
+    /// discipline, placement, preempt (qos, partition or none), limits, load, shake, fleet, procs, nodes, cpus, gpus,
+    /// site, or any parameter that --param accepts.
+    #[arg(long, value_name = "KEY=VALUES", value_parser = Axis::parse, help_heading = "Experiment")]
+    pub(crate) vary: Vec<Axis>,
+
+    #[command(flatten)]
+    pub(crate) replicates: ReplicateArgs,
+
+    /// Write to this file; rerun to resume an interrupted sweep
+    #[arg(short, long, value_name = "FILE.csv", help_heading = "Output")]
+    pub(crate) output: Option<PathBuf>,
+
+    /// Add a column for every metric from `replay --metrics`
+    #[arg(long, help_heading = "Output")]
+    pub(crate) metrics: bool,
+
+    #[command(flatten)]
+    pub(crate) spread: SpreadArgs,
+
+    #[command(flatten)]
+    pub(crate) machine: MachineArgs,
+
+    /// Scheduling policy (see `switchyard policies`)
+    #[arg(long, value_name = "NAME", value_parser = policy::policy, help_heading = "Policy")]
+    pub(crate) policy: Option<Policy>,
+
+    #[command(flatten)]
+    pub(crate) changes: PolicyChangeArgs,
+
+    #[command(flatten)]
+    pub(crate) slowdown: SlowdownArgs,
+}
+
+impl SweepArgs {
+    /// Files that `--vary` names.
+    pub(crate) fn varied_files(&self) -> impl Iterator<Item = &Path> {
+        let named = self.vary.iter().filter(|axis| matches!(axis.key.as_str(), "fleet" | "site"));
+        // A fleet may be a name.
+        named.flat_map(|axis| &axis.values).map(Path::new).filter(|path| path.exists())
+    }
+}
+
+/// More than one machine.
+#[derive(Debug, clap::Args)]
+#[command(next_help_heading = "Distributed runs")]
+pub(crate) struct SpreadArgs {
+    /// Run only shard I of N, counting from 1; combine the results with `switchyard merge`
+    #[arg(long, value_name = "I/N", conflicts_with = "submit")]
+    pub(crate) shard: Option<Shard>,
+
+    /// Print a Slurm script or Kubernetes manifest that runs the sweep, instead of running it
+    #[arg(long, value_enum, value_name = "TARGET")]
+    pub(crate) submit: Option<Submit>,
+
+    /// Number of shards [default: one per run, up to 16]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=100_000), requires = "submit")]
+    pub(crate) shards: Option<u32>,
+
+    /// Container image that includes switchyard and a shell [default: switchyard:VERSION]
+    #[arg(long, value_name = "IMAGE", requires = "submit")]
+    pub(crate) image: Option<String>,
+
+    /// PersistentVolumeClaim that holds the input files and receives the results
+    ///
+    /// Without a claim, the results are written to the pod logs.
+    #[arg(long, value_name = "NAME", requires = "submit")]
+    pub(crate) claim: Option<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub(crate) enum Submit {
+    /// A job array script for sbatch
+    Slurm,
+    /// A manifest for an Indexed Job (batch/v1)
+    #[value(alias = "kubernetes")]
+    K8s,
+}
 
 pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
     let inputs = [paths::read_by(&args.input, &args.machine), args.varied_files().collect()].concat();

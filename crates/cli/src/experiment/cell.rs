@@ -5,8 +5,8 @@ use switchyard_scheduler::Policy;
 use switchyard_workload::SlurmConf;
 
 use super::error::ExperimentError;
-use crate::args_policy::PolicyChangeArgs;
 use crate::failure::Failure;
+use crate::options::policy::PolicyChangeArgs;
 use crate::policy;
 
 /// What is run on each of the workloads.

@@ -18,14 +18,13 @@ use switchyard_scheduler::metrics::{CutOff, Resource, SizeOf};
 use switchyard_scheduler::{Overrun, Policy, SlowdownRule};
 use switchyard_workload::{Recipe, Workload};
 
-use crate::args::SlowdownArgs;
-use crate::args_experiment::ReplicateArgs;
-use crate::args_input::{InputArgs, MachineArgs};
 use crate::failure::Failure;
+use crate::options::input::{InputArgs, MachineArgs};
+use crate::options::metrics::SlowdownArgs;
+use crate::options::replicates::ReplicateArgs;
 use crate::setting::MachineOptions;
 use crate::show::{Once, ledger};
 use crate::site;
-
 use cell::Cell;
 
 /// What all runs of an experiment on the same machines share.

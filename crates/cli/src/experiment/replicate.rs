@@ -4,9 +4,9 @@ use switchyard_experiment::replicate::Replicate;
 use switchyard_workload::{Recipe, Workload};
 
 use super::error::ExperimentError;
-use crate::args_experiment::ReplicateArgs;
-use crate::args_input::InputArgs;
 use crate::failure::Failure;
+use crate::options::input::InputArgs;
+use crate::options::replicates::ReplicateArgs;
 
 /// Those that the options ask for; [`cut`] tells where slices begin and end.
 pub(super) fn all(input: &InputArgs, args: &ReplicateArgs) -> Result<Vec<Replicate>, ExperimentError> {

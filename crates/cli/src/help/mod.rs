@@ -5,7 +5,7 @@ mod examples;
 use clap::{Command, CommandFactory};
 use switchyard_experiment::lab::configuration::{ALIASES, NAMES};
 
-use crate::args::Args;
+use crate::commands::Args;
 use crate::{exit, show};
 
 /// The options that `-h` shows, for the commands that have too many for one screen.

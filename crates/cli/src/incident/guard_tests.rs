@@ -3,7 +3,7 @@
 
 use super::console::{Console, Reply, Status};
 use super::guard::{Refusal, check, shapes};
-use crate::args_incident::FolderArgs;
+use crate::commands::incident::FolderArgs;
 
 /// At the report of an incident.
 pub(super) fn console(id: &str) -> Console {

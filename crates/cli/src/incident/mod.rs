@@ -16,7 +16,7 @@ use switchyard_incident::{BUILT_IN, Case, Catalogue, Incident};
 use switchyard_model::SimTime;
 use switchyard_sim::World;
 
-use crate::args_incident::{FolderArgs, SetArgs};
+use crate::commands::incident::{FolderArgs, SetArgs};
 use crate::failure::Failure;
 use crate::{open, paths};
 

@@ -13,7 +13,7 @@ use switchyard_sim::World;
 
 use super::console::{Console, Reply, Status};
 use super::{answers, guard, tools};
-use crate::args_incident::{Config, RunArgs};
+use crate::commands::incident::{Config, RunArgs};
 use crate::failure::Failure;
 use crate::show;
 

@@ -12,7 +12,7 @@ use switchyard_workload::{
 };
 
 use super::{lesson, rows};
-use crate::args_lab::LabArgs;
+use crate::commands::lab::LabArgs;
 use crate::failure::Failure;
 use crate::{fleet, load, open, show};
 

@@ -10,7 +10,7 @@ use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Invariant, Sabotage};
 use switchyard_view::{keymap, terminal};
 
-use crate::args_policy::{discipline_rows, order_rows, placement_rows};
+use crate::options::policy::{discipline_rows, order_rows, placement_rows};
 
 /// Compares what stands between `<!-- generated: NAME -->` and `<!-- end -->` with the text for that name.
 fn assert_current(page: &str, parts: &[(&str, String)]) {

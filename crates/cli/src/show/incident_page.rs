@@ -5,7 +5,7 @@ use switchyard_incident::{Case, Catalogue, Component, Incident};
 use switchyard_sim::World;
 use switchyard_view::terminal::{self, PROMPT};
 
-use crate::args_incident::ShowArgs;
+use crate::commands::incident::ShowArgs;
 
 pub(crate) fn list(catalogue: &Catalogue, as_json: bool) -> String {
     let all = catalogue.all().iter();

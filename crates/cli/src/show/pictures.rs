@@ -5,8 +5,8 @@ use switchyard_model::SimTime;
 use switchyard_scheduler::Run;
 use switchyard_scheduler::metrics::{Curves, Series};
 
-use crate::args::ReplayArgs;
 use crate::chart::{self, Gantt, Theme};
+use crate::commands::replay::ReplayArgs;
 use crate::failure::Failure;
 use crate::fleet::described;
 use crate::setting::Setting;

@@ -3,8 +3,7 @@
 use serde::Serialize;
 use switchyard_scheduler::{PodPoint, PodReason, PodRun, PodStep};
 
-use crate::args_pods::{OrderArg, PodsArgs};
-use crate::commands::pods::Setting;
+use crate::commands::pods::{OrderArg, PodsArgs, Setting};
 
 /// GPUs in thousandths, shares in per cent.
 #[derive(Serialize)]

@@ -3,8 +3,7 @@
 use switchyard_experiment::text::counted;
 use switchyard_scheduler::{PodEnd, PodReason, PodRun};
 
-use crate::args_pods::{OrderArg, PodsArgs};
-use crate::commands::pods::Setting;
+use crate::commands::pods::{OrderArg, PodsArgs, Setting};
 
 /// Longer curves are shown at these demands only, in per cent of all GPUs.
 const DEMANDS: [u64; 12] = [10, 20, 40, 60, 80, 90, 95, 100, 110, 120, 130, 150];

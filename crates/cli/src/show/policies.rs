@@ -4,7 +4,7 @@ use switchyard_model::FleetSpec;
 use switchyard_scheduler::PodPolicy;
 
 use super::{WIDTH, entries};
-use crate::args_policy::{discipline_rows, order_rows, placement_rows, policy_entries};
+use crate::options::policy::{discipline_rows, order_rows, placement_rows, policy_entries};
 
 pub(crate) fn page() -> String {
     let mut blocks =

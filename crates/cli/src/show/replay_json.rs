@@ -6,11 +6,9 @@ use serde::Serialize;
 use switchyard_model::JobId;
 use switchyard_scheduler::{P95_RULE, Reason};
 
-use crate::args::ReplayArgs;
-use crate::commands::replay::Figures as Computed;
-use crate::setting::Setting;
-
 use super::metrics::{self, Figure};
+use crate::commands::replay::{Figures as Computed, ReplayArgs};
+use crate::setting::Setting;
 
 /// Times are in seconds; `utilisation` is a fraction, 0 to 1.
 #[derive(Serialize)]

@@ -2,12 +2,10 @@
 
 use switchyard_model::{JobId, SimDuration};
 
-use crate::args::ReplayArgs;
-use crate::commands::replay::Figures;
+use super::{ledger, metrics};
+use crate::commands::replay::{Figures, ReplayArgs};
 use crate::fleet::described;
 use crate::setting::Setting;
-
-use super::{ledger, metrics};
 
 pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> String {
     let Setting { workload, fleet, policy, .. } = setting;

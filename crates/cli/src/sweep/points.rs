@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use switchyard_workload::SlurmConf;
 
-use crate::args_experiment::SweepArgs;
-use crate::args_input::MachineArgs;
+use crate::commands::sweep::SweepArgs;
 use crate::experiment::axis::{self, Axis};
 use crate::experiment::cell::Cell;
 use crate::experiment::error::ExperimentError;
 use crate::failure::Failure;
+use crate::options::input::MachineArgs;
 use crate::setting::MachineOptions;
 use crate::show::Once;
 use crate::{conf, policy};

@@ -2,10 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
-use super::plan::Plan;
 use switchyard_experiment::text::quoted;
 
-use crate::args_experiment::{Submit, SweepArgs};
+use super::plan::Plan;
+use crate::commands::sweep::{Submit, SweepArgs};
 use crate::experiment::error::ExperimentError;
 use crate::failure::Failure;
 

@@ -1,9 +1,9 @@
-//! The command line's parts about files of jobs: how they are read, and the commands that read, change and write them.
+//! Options that say how a file of jobs is read, changed and written.
 
 use std::path::PathBuf;
 
 use switchyard_workload::{
-    Format, LimitModel, LoadScale, PartitionMove, ReadOptions, Recipe, Shake, Slice, Workload, WriteFormat,
+    Format, LimitModel, LoadScale, PartitionMove, ReadOptions, Shake, Slice, Workload, WriteFormat,
 };
 
 use crate::failure::Failure;
@@ -96,38 +96,6 @@ impl ChangeArgs {
     }
 }
 
-/// Results go to standard output, everything else to standard error.
-#[derive(Debug, clap::Args)]
-pub(crate) struct ConvertArgs {
-    /// Trace in any format that `replay` accepts, or `-` for standard input
-    pub(crate) file: PathBuf,
-
-    #[command(flatten)]
-    pub(crate) rewrite: RewriteArgs,
-
-    #[command(flatten)]
-    pub(crate) format: FormatArgs,
-}
-
-/// Results go to standard output, everything else to standard error.
-#[derive(Debug, clap::Args)]
-pub(crate) struct GenerateArgs {
-    /// Workload to generate, as NAME:JOBS:SEED[:GAP], such as yard:500:1
-    ///
-    /// See --generate in `switchyard replay --help` for the available generators.
-    #[arg(value_name = "SPEC")]
-    pub(crate) recipe: Recipe,
-
-    /// Number of CPUs to size the workload for
-    ///
-    /// Only the poisson generator (default: 4096) and the lublin generators (default: 128) use this.
-    #[arg(long, value_name = "P", value_parser = clap::value_parser!(u32).range(1..))]
-    pub(crate) procs: Option<u32>,
-
-    #[command(flatten)]
-    pub(crate) rewrite: RewriteArgs,
-}
-
 /// What is changed about jobs before they are written, and where they are written.
 #[derive(Debug, clap::Args)]
 pub(crate) struct RewriteArgs {
@@ -165,22 +133,4 @@ impl OutputArgs {
             .and_then(|path| path.extension()?.to_str()?.to_ascii_lowercase().parse().ok());
         self.to.or(ending)
     }
-}
-
-/// Results go to standard output, everything else to standard error.
-#[derive(Debug, clap::Args)]
-pub(crate) struct InspectArgs {
-    /// File to inspect, or `-` for standard input
-    ///
-    /// Accepts a job trace, a list of pods or GPU nodes, a cluster description (YAML or JSON), or a slurm.conf.
-    pub(crate) file: PathBuf,
-
-    /// Print the results as JSON
-    ///
-    /// Times are in seconds, and shares are fractions from 0 to 1.
-    #[arg(long)]
-    pub(crate) json: bool,
-
-    #[command(flatten)]
-    pub(crate) format: FormatArgs,
 }

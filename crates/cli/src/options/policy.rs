@@ -1,4 +1,4 @@
-//! The command line's part about how to schedule: a policy by its name, and what is changed in it.
+//! Options that choose a scheduling policy and change its parts.
 
 use clap::ValueEnum;
 use switchyard_scheduler::{Discipline, Order, PlacementRule, PodPolicy, Policy};

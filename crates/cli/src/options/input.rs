@@ -1,13 +1,13 @@
-//! The command line's part about what is scheduled and on which machines: the same for `replay` and `explain`.
+//! Options that choose the workload and the cluster.
 
 use std::path::PathBuf;
 
-use clap::ArgGroup;
+use clap::{ArgGroup, ValueEnum};
 use switchyard_experiment::form::Form;
+use switchyard_scheduler::Overrun;
 use switchyard_workload::{LimitModel, Recipe};
 
-use crate::args::OverrunArg;
-use crate::args_formats::{ChangeArgs, FormatArgs};
+use crate::options::formats::{ChangeArgs, FormatArgs};
 
 #[derive(Debug, clap::Args)]
 #[command(group = ArgGroup::new("workload").required(true).args(["trace", "generate"]))]
@@ -114,5 +114,33 @@ impl SlurmArgs {
     /// The files that are named.
     pub(crate) fn files(&self) -> impl Iterator<Item = &PathBuf> {
         [&self.slurm_conf, &self.topology_conf, &self.gres_conf].into_iter().flatten()
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub(crate) enum OverrunArg {
+    /// Kill the job at its time limit
+    Kill,
+    /// Let the job finish, and raise its time limit to its runtime
+    Extend,
+    /// Match pyss: plan with the longer of the two, kill the job at its limit, and round a runtime of 0 up to 1 s
+    Both,
+}
+
+impl OverrunArg {
+    pub(crate) const fn rule(self) -> Overrun {
+        match self {
+            OverrunArg::Kill => Overrun::Kill,
+            OverrunArg::Extend => Overrun::Extend,
+            OverrunArg::Both => Overrun::Both,
+        }
+    }
+
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            OverrunArg::Kill => "kill",
+            OverrunArg::Extend => "extend",
+            OverrunArg::Both => "both",
+        }
     }
 }

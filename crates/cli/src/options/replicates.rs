@@ -1,0 +1,30 @@
+//! Options that repeat a run with several seeds or slices of a trace.
+
+use crate::experiment::list::{self, Seeds};
+
+/// Workloads of one kind, and who runs them.
+#[derive(Debug, clap::Args)]
+#[command(next_help_heading = "Experiment")]
+pub(crate) struct ReplicateArgs {
+    /// Generate one workload per seed, such as 0..9 or 1,4,7
+    ///
+    /// Ranges include both ends. These seeds replace the one in --generate.
+    #[arg(long, value_name = "SEEDS", value_parser = list::seeds)]
+    pub(crate) seeds: Option<Seeds>,
+
+    /// Split the trace into N workloads of equal job count
+    ///
+    /// Each one starts on an empty cluster.
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with = "generate")]
+    pub(crate) slices: Option<u32>,
+
+    /// Number of runs in parallel [default: number of CPUs]
+    #[arg(short, long, value_name = "THREADS", value_parser = clap::value_parser!(u16).range(1..))]
+    pub(crate) jobs: Option<u16>,
+}
+
+impl ReplicateArgs {
+    pub(crate) fn threads(&self) -> usize {
+        crate::experiment::pool::threads(self.jobs)
+    }
+}
