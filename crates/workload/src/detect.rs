@@ -10,7 +10,7 @@ pub(crate) fn format_of(file: &str, head: &str) -> Result<Format, ReadError> {
     if crate::slurm_json::recognises(head) {
         return Ok(Format::Sacct);
     }
-    if let Some(kind) = crate::snapshot::misplaced(head) {
+    if let Some(kind) = kind::misplaced_snapshot(head) {
         return Err(refusal(file, kind));
     }
     if let Some(json) = json_of(head) {

@@ -1,9 +1,8 @@
 //! Why a file is no workload: where, what was expected, what stood there.
 
+use switchyard_site::parse::entries::EntriesError;
+pub(crate) use switchyard_site::parse::shown;
 use thiserror::Error;
-
-/// Longer texts are cut in messages.
-const SHOWN_CHARS: usize = 60;
 
 /// The first thing in a file that can't be read. Each message is one sentence with place and remedy.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
@@ -345,12 +344,13 @@ impl ReadError {
     }
 }
 
-/// `text` in one line and short enough for a message.
-pub(crate) fn shown(text: &str) -> String {
-    let mut chars = text.chars().map(|c| if c.is_control() { ' ' } else { c });
-    let mut short: String = chars.by_ref().take(SHOWN_CHARS).collect();
-    if chars.next().is_some() {
-        short.push('…');
+impl From<EntriesError> for ReadError {
+    fn from(error: EntriesError) -> Self {
+        match error {
+            EntriesError::Io { file, error } => crate::unpack::read_error(&file, error),
+            EntriesError::Json { file, line, column, problem } => {
+                ReadError::Json { file, line, column, problem }
+            }
+        }
     }
-    short
 }

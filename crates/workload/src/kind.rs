@@ -1,8 +1,11 @@
 //! What kind of file this is: jobs in one of several formats, pods, nodes, a fleet, or a configuration.
 
+use switchyard_site::parse::json::is_json;
+use switchyard_site::snapshot::{Part, part_of};
+use switchyard_site::{is_slurm_conf, is_topology_yaml};
+
 use crate::error::ReadError;
 use crate::foreign::Foreign;
-use crate::slurm_conf::topology_yaml;
 use crate::source::Source;
 use crate::{Format, detect};
 
@@ -34,24 +37,35 @@ pub enum FileKind {
 pub fn kind_of(name: &str, bytes: &[u8]) -> Result<FileKind, ReadError> {
     let source = Source::open(name, Box::new(bytes))?;
     let head = source.head();
-    if crate::snapshot::misplaced(head).is_some() {
+    if misplaced_snapshot(head).is_some() {
         return detect::format_of(name, head).map(FileKind::Jobs);
     }
     if let Some(kind) = beside_slurm_conf(head).or_else(|| other_than_jobs(head)) {
         return Ok(kind);
     }
-    if crate::slurm_conf::begins(head) {
+    if is_slurm_conf(head) {
         return Ok(FileKind::SlurmConf);
     }
-    match detect::format_of(name, head) {
-        Ok(format) => Ok(FileKind::Jobs(format)),
-        Err(error) => Err(error),
+    detect::format_of(name, head).map(FileKind::Jobs)
+}
+
+/// Kind and remedy, for a part of a snapshot that is given as a trace. Configuration is read as a `slurm.conf` too.
+pub(crate) fn misplaced_snapshot(head: &str) -> Option<Foreign> {
+    match part_of(head)? {
+        Part::Configuration => None,
+        Part::Partitions if !is_json(head) => None,
+        part @ Part::Kubernetes => Some((
+            part.describe(),
+            "pass it to switchyard now for a forecast, or to switchyard lab to compare schedulers",
+        )),
+        part if part.stands_alone() => Some((part.describe(), "pass it to switchyard now")),
+        part => Some((part.describe(), "pass it to switchyard now, together with the queue and the nodes")),
     }
 }
 
 /// What to say of a file that is read, but not as jobs.
 pub(crate) fn misplaced(head: &str) -> Option<Foreign> {
-    let slurm_conf = || crate::slurm_conf::begins(head).then_some(FileKind::SlurmConf);
+    let slurm_conf = || is_slurm_conf(head).then_some(FileKind::SlurmConf);
     Some(match beside_slurm_conf(head).or_else(|| other_than_jobs(head)).or_else(slurm_conf)? {
         FileKind::Jobs(_) => return None,
         FileKind::SlurmConf => {
@@ -81,7 +95,7 @@ fn config_lines(head: &str) -> impl Iterator<Item = &str> {
 
 /// Whether this is a file that Slurm reads beside its `slurm.conf`.
 fn beside_slurm_conf(head: &str) -> Option<FileKind> {
-    if topology_yaml::begins(head) {
+    if is_topology_yaml(head) {
         return Some(FileKind::TopologyConf);
     }
     let first = config_lines(head).next()?.to_ascii_lowercase();

@@ -7,14 +7,13 @@ use std::sync::Arc;
 use serde_json::Value;
 use switchyard_kube::{Amounts, DisruptionBudget, NAMESPACE, Node, PodSpec, Requirement, Selector};
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_site::kubernetes::objects::{self, equal_to, is_service, namespace, selector};
+use switchyard_site::parse::json::{at, list, text};
+use switchyard_site::parse::{entries, stamp};
 
-use super::objects::{self, equal_to, is_service, namespace, selector};
 use super::trace::Group;
 use super::{KubernetesError, PodTrace};
 use crate::ReadError;
-use crate::sacct::stamp;
-use crate::slurm_json::entries;
-use crate::slurm_json::value::{at, list, text};
 use crate::source::Source;
 
 /// Labels and annotations that name a pod's gang.
@@ -81,15 +80,8 @@ impl Dump {
     /// When it is no JSON, or an object lacks what it needs.
     pub fn add<'a>(&mut self, name: &str, input: Box<dyn BufRead + 'a>) -> Result<(), KubernetesError> {
         let mut file = File { name: name.to_owned(), ..File::default() };
-        let mut take = |object: &Value, line| {
-            file.object(object).map_err(|problem| ReadError::Json {
-                file: name.to_owned(),
-                line,
-                column: 1,
-                problem: problem.0,
-            })
-        };
-        entries::each(name, Source::open(name, input)?.reader(), &mut take)?;
+        let mut take = |object: &Value, _| file.object(object).map_err(|problem| problem.to_string());
+        entries::each(name, Source::open(name, input)?.reader(), &mut take).map_err(ReadError::from)?;
         self.files.insert(self.files.partition_point(|other| other.latest <= file.latest), file);
         Ok(())
     }
@@ -152,7 +144,7 @@ impl Dump {
         let mut known: Vec<SimDuration> = pods.iter().filter_map(|(_, ran)| *ran).collect();
         known.sort_unstable();
         let median = *known.get(known.len() / 2).ok_or_else(|| {
-            KubernetesError(format!(
+            KubernetesError::new(format!(
                 "{name}: no job has a pod that started, so there is nothing to replay; provide the output of \
                  kubectl get nodes,pods -A -o json, including finished pods"
             ))
@@ -283,7 +275,7 @@ impl File {
         }
         let created = stamp(&text(pod, "metadata.creationTimestamp")).ok_or_else(|| {
             let name = crate::error::shown(&format!("{namespace}/{name}"));
-            KubernetesError(format!(
+            KubernetesError::new(format!(
                 "pod {name} has no creationTimestamp; use the output of kubectl get, not a manifest"
             ))
         })?;

@@ -10,9 +10,9 @@ use switchyard_model::{
     Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, NodeClass, NodeId, Oracle, PerMille, PodNode,
     RackSpec, Resources, Shape, SimDuration, SimTime, Truth,
 };
+use switchyard_site::kubernetes::objects::gpu_model;
 
 use super::KubernetesError;
-use super::objects::gpu_model;
 use crate::Workload;
 use crate::limits::exact_limit;
 
@@ -126,7 +126,7 @@ impl PodTrace {
     pub fn fleet_of(nodes: &[Node]) -> Result<Fleet, KubernetesError> {
         fleet_of(nodes, vec![Vec::new(); nodes.len()])
             .build()
-            .map_err(|error| KubernetesError(error.to_string()))
+            .map_err(|error| KubernetesError::new(error.to_string()))
     }
 
     /// The nodes of the openb trace.
@@ -164,7 +164,7 @@ impl PodTrace {
         };
         let groups: Option<Vec<Group>> = (0..).zip(pods).map(group).collect();
         let groups = groups.ok_or_else(|| {
-            KubernetesError(format!(
+            KubernetesError::new(format!(
                 "{name}: every pod needs a creation_time and a deletion_time; use \
                  switchyard pods to place pods without them"
             ))
@@ -240,7 +240,7 @@ impl PodTrace {
         }
         let fleet = fleet_of(&nodes, features)
             .build()
-            .map_err(|error| KubernetesError(format!("{name}: {error}")))?;
+            .map_err(|error| KubernetesError::new(format!("{name}: {error}")))?;
         Ok(PodTrace {
             name: name.into(),
             fleet: Arc::new(fleet),
@@ -260,7 +260,7 @@ impl PodTrace {
 
 fn check_count(name: &str, pods: usize) -> Result<(), KubernetesError> {
     match pods > PODS_MAX {
-        true => Err(KubernetesError(format!("{name} has more than {PODS_MAX} pods; use a subset"))),
+        true => Err(KubernetesError::new(format!("{name} has more than {PODS_MAX} pods; use a subset"))),
         false => Ok(()),
     }
 }

@@ -1,12 +1,14 @@
 //! Which column of a dump means what: from its header, from the user, or from an order that is known.
 
+use switchyard_site::parse::constraints;
+
 use memchr::memchr_iter;
 
 use crate::error::ReadError;
 use crate::sheet::heading::{self, is_among};
 use crate::sheet::{Role, date, duration, number};
 
-use super::{constraints, values};
+use super::values;
 
 /// The orders of the dumps that releases of XDMoD's `slurm-helper` write, without a header.
 const XDMOD: [[&str; 2]; 5] = [

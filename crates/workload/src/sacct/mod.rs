@@ -5,19 +5,15 @@
 //! taken for UTC (write the dump with `TZ=UTC`).
 
 mod columns;
-pub(crate) mod constraints;
 mod fields;
 mod keys;
 mod records;
 mod row;
 mod saved;
-mod stamps;
 mod steps;
 mod submit_line;
 pub(crate) mod values;
 mod vocabulary;
-
-pub(crate) use stamps::stamp;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -25,6 +21,7 @@ use std::sync::Arc;
 use switchyard_model::{
     ArrayTask, Dependency, DependencyKind, JobConstraints, JobId, JobSpec, SimDuration, SimTime,
 };
+use switchyard_site::parse::constraints;
 
 use crate::ReadOptions;
 use crate::error::{ReadError, shown};

@@ -1,13 +1,14 @@
 //! What one row of sacct means: a job, or a reason why there is none.
 
 use switchyard_model::{Dependency, Shape, SimDuration, SimTime};
+use switchyard_site::parse::constraints;
 
 use crate::report::{ChangeKind, Quirk, SkipReason};
 use crate::workload::Status;
 
 use super::columns::{Column, Columns};
 use super::fields::Fields;
-use super::{constraints, submit_line, values};
+use super::{submit_line, values};
 
 /// The state of a job that has ended, in a dump without states.
 const ENDED: &str = "(ended)";

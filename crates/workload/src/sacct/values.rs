@@ -1,8 +1,7 @@
 //! The values in sacct's columns: stamps, durations, memory, trackable resources, job ids.
 
 use switchyard_model::SimDuration;
-
-pub(crate) use super::stamps::stamp;
+pub(crate) use switchyard_site::parse::stamp;
 
 /// Slurm marks memory per CPU by this bit of its number of megabytes; some versions print it.
 pub(super) const PER_CPU_FLAG_MIB: u64 = 1 << 31;

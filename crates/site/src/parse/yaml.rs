@@ -1,0 +1,36 @@
+//! Reads YAML, and tells a mistake in it with its place and in a line.
+
+use serde::de::DeserializeOwned;
+
+use crate::parse::shown;
+
+/// What is wrong in a text, and where.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Fault {
+    /// The line, from 1; 0 when it isn't known.
+    pub(crate) line: u64,
+    /// The column, from 1; 0 when it isn't known.
+    pub(crate) column: u64,
+    pub(crate) problem: String,
+}
+
+pub(crate) fn read<T: DeserializeOwned>(text: &str) -> Result<T, Fault> {
+    serde_saphyr::from_str(&text.split_inclusive('\n').map(plain_line).collect::<String>()).map_err(|error| {
+        let (line, column) = error.location().map_or((0, 0), |at| (at.line(), at.column()));
+        let said = error.to_string();
+        let problem = said.lines().next().unwrap_or_default();
+        let problem = problem.strip_prefix("error: ").unwrap_or(problem);
+        let problem =
+            problem.replace("cannot deserialize null into string; use Option<String>", "a value is missing");
+        let place = format!("line {line} column {column}: ");
+        Fault { line, column, problem: shown(problem.strip_prefix(&place).unwrap_or(&problem)) }
+    })
+}
+
+/// Spaces for the tabs and no-break spaces that YAML doesn't take, and a comment for a code fence.
+pub(crate) fn plain_line(line: &str) -> String {
+    let rest = line.trim_start_matches([' ', '\t', '\u{a0}']);
+    let indent = line[..line.len() - rest.len()].replace('\t', "  ").replace('\u{a0}', " ");
+    let comment = if rest.starts_with("```") { "#" } else { "" };
+    indent + comment + &rest.replace(":\u{a0}", ": ").replace("-\u{a0}", "- ")
+}

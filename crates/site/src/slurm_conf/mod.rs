@@ -1,0 +1,232 @@
+//! Reads a cluster's `slurm.conf`: its machines, its partitions, and the settings of its scheduler.
+//!
+//! A file is lines of `Key=value`; keys in any case. `#` begins a comment (`\#` doesn't), a backslash at the end joins the next
+//! line, `Include FILE` reads another file. `NodeName`, `PartitionName` and `NodeSet` begin lines with several pairs, and their
+//! `DEFAULT` holds for the lines that follow. Source: `slurm.conf(5)`.
+//!
+//! What is read is handed on in three parts: [`SlurmConf::fleet`], [`SlurmConf::site`], and [`SlurmConf::settings`], which are
+//! the scheduler's. All other keys are [reported](Note) with their lines: nothing is left out silently. [`TopologyConf`] and
+//! [`GresConf`] are the files beside it.
+
+mod error;
+mod gres;
+mod gres_conf;
+mod hardware;
+pub(crate) mod hosts;
+mod keys;
+mod lines;
+mod nodes;
+mod notes;
+mod pairs;
+mod partitions;
+mod printed;
+pub(crate) mod read;
+#[cfg(test)]
+mod tests;
+#[cfg(test)]
+mod tests_beside;
+#[cfg(test)]
+mod tests_forms;
+mod topology;
+pub(crate) mod topology_yaml;
+mod tree;
+mod walk;
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::sync::Arc;
+
+use switchyard_model::{Fleet, FleetSpec, Partition, RackSpec, Site};
+
+pub use error::SlurmConfError;
+pub use gres_conf::{GpuLine, GresConf};
+pub use hosts::expand_hosts;
+pub(crate) use keys::is_neutral;
+pub use notes::Note;
+pub use topology::{Switch, TopologyConf};
+
+use nodes::{NodeLine, NodeSetLine};
+use notes::Notes;
+use partitions::PartitionLine;
+
+/// Where something stands.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Spot {
+    /// The file's name.
+    pub file: Arc<str>,
+    /// The line, from 1; of lines that were joined the first.
+    pub line: u64,
+}
+
+impl fmt::Display for Spot {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}, line {}", self.file, self.line)
+    }
+}
+
+/// A setting of the scheduler.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Setting {
+    /// Its name as Slurm spells it, for example `PriorityWeightAge`.
+    pub key: &'static str,
+    /// What it is set to.
+    pub value: String,
+    /// Where.
+    pub at: Spot,
+}
+
+/// How a cluster chooses among nodes that have room (`_eval_nodes` in `cons_tres/job_test.c`).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum NodeChoice {
+    /// By their order in the file.
+    ByNumber,
+    /// Under the smallest switch that holds the job.
+    BySwitches,
+    /// `CR_LLN`.
+    LeastLoaded,
+}
+
+/// What a `slurm.conf` says.
+#[derive(Clone, Debug)]
+pub struct SlurmConf {
+    /// The file's name.
+    pub name: Arc<str>,
+    /// The scheduler's settings, each once.
+    pub settings: Vec<Setting>,
+    cluster: Option<Arc<str>>,
+    nodes: Vec<NodeLine>,
+    node_sets: Vec<NodeSetLine>,
+    partitions: Vec<PartitionLine>,
+    licences: BTreeMap<Arc<str>, u32>,
+    /// `SelectType=select/linear`: jobs get whole nodes.
+    whole_nodes: bool,
+    /// `SelectTypeParameters=…_Memory`: memory is given out like processors.
+    counts_memory: bool,
+    /// `TopologyPlugin`, and where it stands.
+    topology_plugin: Option<(Spot, String)>,
+    topology: Option<TopologyConf>,
+    /// As it is if there are switches.
+    node_choice: NodeChoice,
+    gives_default_memory: bool,
+    notes: Notes,
+}
+
+impl SlurmConf {
+    /// Reads a file. `name` is what messages call it; `include` gets the path of an included file, absolute or from this
+    /// file's folder, and returns what is in it, or a sentence that says why it can't. The output of `scontrol show config` will do.
+    ///
+    /// # Errors
+    /// When a line makes no sense, or a file can't be included.
+    pub fn read(
+        name: &str,
+        text: &str,
+        include: &mut dyn FnMut(&str) -> Result<String, String>,
+    ) -> Result<SlurmConf, SlurmConfError> {
+        read::read(name, text, include)
+    }
+
+    /// The scheduler's setting with this name.
+    pub fn setting(&self, key: &str) -> Option<&Setting> {
+        self.settings.iter().find(|setting| setting.key.eq_ignore_ascii_case(key))
+    }
+
+    /// The `TRESBillingWeights` of each partition that has any, with its name.
+    pub fn billing_weights(&self) -> impl Iterator<Item = (&str, &Setting)> {
+        self.partitions.iter().filter_map(|line| Some((&*line.partition.name, line.billing.as_ref()?)))
+    }
+
+    /// How nodes are chosen.
+    pub fn node_choice(&self) -> NodeChoice {
+        let flat = self.topology.as_ref().is_none_or(|topology| topology.switches.is_empty());
+        if flat && self.node_choice == NodeChoice::BySwitches {
+            NodeChoice::ByNumber
+        } else {
+            self.node_choice
+        }
+    }
+
+    /// Whether Slurm sets memory aside for a job that asks for none.
+    pub const fn gives_default_memory(&self) -> bool {
+        self.gives_default_memory && !self.whole_nodes
+    }
+
+    fn has_topology_plugin(&self, names: &[&str]) -> bool {
+        let plugin = self.topology_plugin.as_ref().map(|(_, plugin)| plugin.to_ascii_lowercase());
+        plugin.is_some_and(|plugin| names.contains(&plugin.trim_start_matches("topology/")))
+    }
+
+    /// Whether Slurm reads a `topology.conf` with this file: only some values of `TopologyPlugin` make it do so.
+    pub fn wants_topology(&self) -> bool {
+        self.has_topology_plugin(&["tree", "block"])
+    }
+
+    /// Takes the racks and switches from the `topology.conf` beside the file.
+    pub fn set_topology(&mut self, topology: TopologyConf) {
+        self.topology = Some(topology);
+    }
+
+    /// Adds a remark about the file as a whole, which only whoever opens files can make.
+    pub fn remark(&mut self, said: String) {
+        self.notes.add(&Spot { file: Arc::clone(&self.name), line: 1 }, said);
+    }
+
+    /// Takes from the `gres.conf` beside the file what its `Gres=` leave open.
+    pub fn complete_gres(&mut self, gres: &GresConf) {
+        let nodes = std::mem::take(&mut self.nodes);
+        self.nodes = gres.complete(nodes, &mut self.notes);
+        self.notes.extend(gres.notes.clone());
+    }
+
+    /// The machines of the `NodeName` lines; `None` when there are none. Racks are those of the `topology.conf`, else of four nodes.
+    pub fn fleet(&self) -> Option<FleetSpec> {
+        let name = self.cluster.as_ref().unwrap_or(&self.name);
+        let fleet = nodes::fleet(name, &self.nodes, self.counts_memory)?;
+        Some(FleetSpec { racks: self.racks(&mut Notes::default()), ..fleet })
+    }
+
+    fn racks(&self, notes: &mut Notes) -> Vec<RackSpec> {
+        let Some(topology) = &self.topology else { return Vec::new() };
+        let names: Vec<Arc<str>> = self.nodes.iter().flat_map(|line| line.names.iter().cloned()).collect();
+        topology.racks(&names, notes)
+    }
+
+    /// The partitions and licences, for machines that need not be those of the file; and what doesn't fit together.
+    pub fn site(&self, fleet: &Fleet) -> (Site, Vec<Note>) {
+        let mut notes = Notes::default();
+        let partitions = partitions::resolve(&self.partitions, &self.node_sets, fleet, &mut notes);
+        (self.site_of(partitions), notes.into_list())
+    }
+
+    /// The same for machines whose names nobody gave: each partition has all of them.
+    pub fn site_on_all(&self) -> Site {
+        self.site_of(self.partitions.iter().map(|line| line.partition.clone()).collect())
+    }
+
+    fn site_of(&self, mut partitions: Vec<Partition>) -> Site {
+        if self.whole_nodes {
+            partitions.iter_mut().for_each(|partition| partition.exclusive = true);
+        }
+        Site { partitions, licences: self.licences.clone(), ..Site::default() }
+    }
+
+    /// What of the file is not used, or not as it stands, in the order of its lines.
+    pub fn notes(&self) -> Vec<Note> {
+        let mut notes = self.notes.clone();
+        self.racks(&mut notes);
+        match (&self.topology_plugin, &self.topology) {
+            (_, Some(topology)) => notes.extend(topology.notes.clone()),
+            (Some((at, plugin)), None) if self.wants_topology() => {
+                notes.add(
+                    at,
+                    format!("TopologyPlugin={plugin} is set but there is no topology.conf, so each rack has four nodes."),
+                );
+            }
+            (Some((at, plugin)), None) if !self.has_topology_plugin(&["", "none", "default", "flat"]) => {
+                notes.not_modelled(at, &format!("TopologyPlugin={plugin}"));
+            }
+            _ => {}
+        }
+        notes.into_list()
+    }
+}

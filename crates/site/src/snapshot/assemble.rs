@@ -1,0 +1,318 @@
+//! The steps from files to a snapshot, in their order.
+
+use std::sync::Arc;
+
+use switchyard_model::{
+    FleetSpec, InitialState, Job, JobId, NodeId, Site, StartedJob, Truth, UnavailableNode,
+};
+
+use super::assumptions::Assumptions;
+use super::clock::Clock;
+use super::dependencies::{self, Planned};
+use super::input::{Input, Kind};
+use super::jobs::Planner;
+use super::nodes::{Load, Node, Nodes, Service};
+use super::queue::{Queue, Row, State};
+use super::request::{Amounts, CPUS, amounts};
+use super::running::{self, Allocation};
+use super::values::{AMPLE_MIB, Groups, Index, order};
+use super::waiting::{Offers, Pools};
+use super::{
+    ClusterSnapshot, ReportedJob, Result, SnapshotError, SnapshotOptions, configuration, fleet, limits, site,
+};
+
+/// A node may have been listed so many seconds before the queue.
+const JUST_ENDED: u64 = 120;
+
+pub(super) fn snapshot(
+    files: &[(&str, &str)],
+    configured: Option<&FleetSpec>,
+    options: &SnapshotOptions,
+) -> Result<ClusterSnapshot> {
+    let assumptions = &mut Assumptions::default();
+    let names = files.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(", ");
+    let refuse = |problem: &dyn std::fmt::Display| SnapshotError(format!("{names}: {problem}"));
+    let mut input = Input::read(files, assumptions)?;
+    let history = input.history.take();
+    let built = configured.map(FleetSpec::build).transpose().map_err(|error| refuse(&error))?;
+    let rows =
+        input.all(Kind::Job).iter().map(|record| Row::read(record, assumptions)).collect::<Result<_>>()?;
+    let queue = Queue::of(rows, false, assumptions)?;
+    let clock = Clock::of(&input, &queue, options, assumptions)?;
+    let started: Vec<&Row<'_>> = queue
+        .entries
+        .iter()
+        .map(|entry| &queue.rows[entry.row])
+        .filter(|row| row.state == State::Running)
+        .collect();
+    if let Some(row) = started.iter().find(|row| !row.record.has("NodeList")) {
+        return Err(row
+            .record
+            .error("the nodes of this running job aren't listed; add %N or %R to the squeue format"));
+    }
+    let records: Vec<_> = started.iter().map(|row| row.record).collect();
+    let mut nodes = Nodes::read(&input, built.as_ref(), &records, assumptions)?;
+    if built.is_none() && input.all(Kind::Node).is_empty() && input.all(Kind::Partition).is_empty() {
+        assume_nodes(&queue, &mut nodes, assumptions)?;
+    }
+    if nodes.all.is_empty() || !input.has_queue && input.all(Kind::Node).is_empty() {
+        return Err(refuse(
+            &"no jobs or nodes were found; add the output of squeue --json and scontrol show node",
+        ));
+    }
+    if !input.has_queue {
+        assumptions.say("There is no list of jobs, so the queue is empty");
+    }
+    let allocations = allocations(&queue, &started, &mut nodes, &clock, assumptions)?;
+
+    let named =
+        input.all(Kind::Moment).iter().chain(input.all(Kind::Job)).map(|record| record.get("Cluster"));
+    let mut named = [input.settings.get("ClusterName")]
+        .into_iter()
+        .chain(named)
+        .chain(built.iter().map(switchyard_model::Fleet::name));
+    let name = named.find(|name| !name.is_empty()).unwrap_or("cluster");
+    let none = Site::default();
+    let configured_site = options.site.as_ref().unwrap_or(&none);
+    let partitions = site::partitions(&input, &queue, &mut nodes, configured_site, assumptions)?;
+    configuration::tell_not_modelled(&input, &partitions, assumptions);
+    let mut seen = site::laid_over(&none, &partitions, &none);
+    seen.reservations = site::reservations(&input, &mut nodes, &clock, assumptions)?;
+    site::add_licences(&input, &mut seen)?;
+    limits::add(&input, name, &mut seen, assumptions)?;
+    let racked = input.all(Kind::Switch).first().and_then(|_| configuration::racked(&input, &nodes.all));
+    if racked.is_none() && !input.all(Kind::Switch).is_empty() {
+        assumptions.say("The topology can't be used and is ignored");
+    }
+    let configuration = configuration::files(&input, &nodes.all, &partitions, racked.is_some());
+
+    let site = &site::laid_over(&seen, &partitions, configured_site);
+    let (pools, offers) = (Pools::of(&site.partitions, &nodes.all), Offers::of(&nodes.all));
+    let mut planner = Planner { input: &input, clock, site, nodes: &mut nodes, pools, offers, assumptions };
+    let mut initial = InitialState::default();
+    let mut jobs = plan(&queue, &allocations, &mut planner, &mut initial)?;
+    dependencies::resolve(&queue, &mut jobs, assumptions)?;
+    admit(&mut jobs, site, &mut seen, assumptions);
+    initial.at = clock.simulated(clock.now);
+    initial.held = jobs.iter().filter(|job| job.held).map(|job| job.spec.id).collect();
+    initial.unavailable = unavailable(&nodes.all, assumptions);
+
+    let fleet = fleet::fleet(name, &nodes.all, racked.as_ref().or(built.as_ref()));
+    let own = fleet.build().map_err(|error| refuse(&error))?;
+    let unchanged = racked.is_none() && built.as_ref().is_some_and(|built| fleet::same_nodes(built, &own));
+    let mut snapshot = ClusterSnapshot {
+        fleet: configured.filter(|_| unchanged).cloned().unwrap_or(fleet),
+        jobs: Vec::new(),
+        reported: std::collections::BTreeMap::new(),
+        initial,
+        unix_start: clock.zero,
+        utc_offset: clock.offset,
+        site: seen,
+        configuration,
+        history,
+        kubernetes: input.kubernetes,
+        assumptions: assumptions.sentences(),
+        partitions,
+    };
+    add_jobs(&mut snapshot, jobs, &queue, &clock)?;
+    Ok(snapshot)
+}
+
+/// A queue names only the nodes that are in use, and a waiting job may need more.
+fn assume_nodes(queue: &Queue<'_>, nodes: &mut Nodes, assumptions: &mut Assumptions) -> Result<()> {
+    let mut members = Groups::default();
+    for (place, node) in nodes.all.iter().enumerate() {
+        members.list("").push(place);
+        node.partitions.iter().for_each(|name| members.list(name).push(place));
+    }
+    let waiting = || queue.rows.iter().filter(|row| matches!(row.state, State::Waiting | State::Suspended));
+    let full =
+        waiting().any(|row| matches!(row.record.get("Reason"), "Resources" | "Priority" | "Unschedulable"));
+    for row in waiting() {
+        let partition = row.record.get("Partition").split(',').next().unwrap_or_default();
+        let members = members.list(partition);
+        while (members.len() as u64) < row.request.nodes {
+            members.push(nodes.all.len());
+            let name = format!("assumed-{partition}{}", nodes.all.len() + 1).into();
+            let load = if full { Load::Full } else { Load::Idle };
+            let mut node = Node { name, load, size: [None, None, Some(AMPLE_MIB)], ..Node::default() };
+            node.join(partition);
+            assumptions.about(
+                "Nodes are added until every pending job fits its partition, and are assumed \
+                 to be full if jobs are waiting for resources",
+                &node.name,
+            );
+            nodes.add(node, row.record)?;
+        }
+    }
+    Ok(())
+}
+
+/// Those of `started` in their order, then those of jobs that aren't shown. Afterwards all nodes have a size.
+fn allocations<'a>(
+    queue: &'a Queue<'a>,
+    started: &[&'a Row<'a>],
+    nodes: &mut Nodes,
+    clock: &Clock,
+    assumptions: &mut Assumptions,
+) -> Result<Vec<Allocation<'a>>> {
+    let mut allocations =
+        started.iter().map(|row| Allocation::read(row, nodes)).collect::<Result<Vec<_>>>()?;
+    let (mut ended, mut busy) = (Vec::new(), Index::default());
+    for row in started {
+        busy.add(row.record.get("Partition"));
+    }
+    // Slurm has accepted the waiting jobs, so the nodes of their partitions are large enough for them.
+    let (mut partitions, mut largest) = (Index::default(), Vec::new());
+    let most = |one: Amounts, other: Amounts| std::array::from_fn(|kind| one[kind].max(other[kind]));
+    for row in &queue.rows {
+        if row.state == State::Waiting {
+            let partition = row.record.get("Partition").split(',').next().unwrap_or_default();
+            let mut each = amounts(row.request.shape(&[], 1).parts().1);
+            if busy.get(partition).is_none() {
+                each = row.request.total.map(|total| total.unwrap_or(0).div_ceil(row.request.nodes));
+            }
+            for name in ["", partition] {
+                let place = partitions.add(name).0;
+                largest.resize(largest.len().max(place + 1), each);
+                largest[place] = most(largest[place], each);
+            }
+        } else if row.state == State::Ended
+            && clock.moment(row.record, "EndTime")?.is_none_or(|end| end + JUST_ENDED >= clock.now)
+        {
+            ended.push(Allocation::read(row, nodes)?);
+        }
+    }
+    let in_use = running::use_of_nodes(&allocations, nodes.all.len());
+    let mut needed = in_use.clone();
+    for (node, needed) in nodes.all.iter().zip(&mut needed) {
+        let names =
+            node.partitions.iter().map(|name| &**name).chain(node.partitions.is_empty().then_some(""));
+        *needed = names
+            .filter_map(|name| partitions.get(name))
+            .fold(*needed, |needed, place| most(needed, largest[place]));
+    }
+    nodes.guess_sizes(
+        &needed,
+        &in_use,
+        queue.rows.iter().any(|row| row.request.total[CPUS].is_some()),
+        assumptions,
+    );
+    let released = running::use_of_nodes(&ended, nodes.all.len());
+    running::settle(&mut allocations, &mut nodes.all, &released, assumptions);
+    Ok(allocations)
+}
+
+/// A job for each entry of the queue, then those that it doesn't show.
+fn plan(
+    queue: &Queue<'_>,
+    allocations: &[Allocation<'_>],
+    planner: &mut Planner<'_>,
+    initial: &mut InitialState,
+) -> Result<Vec<Planned>> {
+    let mut entries = queue.entries.iter().filter(|entry| queue.rows[entry.row].state == State::Running);
+    let mut started = Vec::new();
+    let mut last = queue.last;
+    for allocation in allocations {
+        let placement = allocation.placement();
+        let job = match allocation.row.zip(entries.next()) {
+            Some((row, entry)) => planner.running(row, entry, &placement)?,
+            None => {
+                last += 1;
+                planner.hidden(JobId(last), &placement)
+            }
+        };
+        initial.running.extend(job.start.filter(|_| !job.left_out).map(|start| StartedJob {
+            job: job.spec.id,
+            start,
+            placement,
+        }));
+        started.push(job);
+    }
+    planner.pools.finish_running();
+    let (mut started, mut jobs) = (started.into_iter(), Vec::new());
+    for entries in queue.entries.chunk_by(|a, b| a.row == b.row) {
+        match &queue.rows[entries[0].row] {
+            Row { state: State::Running, .. } => jobs.extend(started.next()),
+            row => jobs.append(&mut planner.waiting(row, entries)?),
+        }
+    }
+    jobs.extend(started);
+    Ok(jobs)
+}
+
+/// What Slurm has granted stays granted: a reservation by a group that no file shows, or more licences than are configured.
+fn admit(jobs: &mut [Planned], site: &Site, seen: &mut Site, assumptions: &mut Assumptions) {
+    let mut free = site.licences.clone();
+    for Planned { spec, start, .. } in jobs {
+        let own = spec
+            .terms
+            .reservation
+            .as_ref()
+            .and_then(|name| seen.reservations.iter_mut().find(|one| one.name == *name));
+        if let Some(own) = own.filter(|own| !own.admits(spec)) {
+            own.users.push(Arc::clone(&spec.user));
+        }
+        for ask in spec.terms.licences.iter_mut().filter(|_| start.is_some()) {
+            let Some(free) = free.get_mut(&ask.name) else { continue };
+            if ask.count > *free {
+                assumptions.about(
+                    "If running jobs hold more licenses than exist, they get only what is left",
+                    &ask.name,
+                );
+                ask.count = *free;
+            }
+            *free -= ask.count;
+        }
+    }
+}
+
+fn unavailable(nodes: &[Node], assumptions: &mut Assumptions) -> Vec<UnavailableNode> {
+    let entry = |(place, node): (u32, &Node)| {
+        assumptions.about("Nodes that are down or drained stay that way", &node.name);
+        UnavailableNode {
+            node: NodeId(place),
+            down: node.service == Service::Down,
+            reason: Arc::clone(&node.reason),
+        }
+    };
+    (0..).zip(nodes).filter(|(_, node)| node.service != Service::Up).map(entry).collect()
+}
+
+fn add_jobs(
+    snapshot: &mut ClusterSnapshot,
+    jobs: Vec<Planned>,
+    queue: &Queue<'_>,
+    clock: &Clock,
+) -> Result<()> {
+    let mut all = Vec::new();
+    for (place, Planned { spec, limit_given, .. }) in
+        jobs.into_iter().enumerate().filter(|(_, job)| !job.left_out)
+    {
+        let mut reported = ReportedJob { position: place as u32, limit_given, ..ReportedJob::default() };
+        if let Some(entry) = queue.entries.get(place) {
+            let row = &queue.rows[entry.row];
+            let expected = clock.moment(row.record, "StartTime")?.filter(|_| row.state == State::Waiting);
+            reported.id = Arc::clone(&entry.label);
+            reported.name = row.record.get("JobName").into();
+            reported.state = row.state_name.into();
+            reported.reason = row.record.get("Reason").into();
+            reported.partitions = row.record.get("Partition").into();
+            reported.priority = row.priority;
+            // Of a range of tasks, Slurm's estimate is that of the first.
+            let first = place == 0 || queue.entries[place - 1].row != entry.row;
+            reported.expected_start =
+                expected.filter(|_| first).map(|start| clock.simulated(start.max(clock.now)));
+        } else {
+            reported.id = format!("hidden{}", spec.id.0 - queue.last).into();
+            reported.name = "(hidden)".into();
+            reported.state = "RUNNING".into();
+            reported.hidden = true;
+        }
+        snapshot.reported.insert(spec.id, reported);
+        all.push(Job { truth: Truth::new(spec.limit), spec: Arc::new(spec) });
+    }
+    let by_submission = order(all.len(), &|place| (all[place].spec.submit.as_micros(), all[place].spec.id.0));
+    snapshot.jobs = by_submission.into_iter().map(|place| all[place].clone()).collect();
+    Ok(())
+}

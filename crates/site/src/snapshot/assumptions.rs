@@ -1,0 +1,79 @@
+//! Collects what is assumed: each sentence once, with what it concerns.
+
+use crate::parse::shown;
+
+const EXAMPLES: usize = 3;
+/// How the sentences begin that put a whole forecast in doubt.
+const CAUTIONS: [&str; 9] = [
+    "There is no list of",
+    "Submit times aren't listed",
+    "Pending jobs whose CPUs or GPUs aren't listed",
+    "Jobs whose time limit isn't listed",
+    "Running jobs whose start time isn't listed",
+    "Lists of array tasks are truncated",
+    "The files were written more than",
+    "A list is truncated",
+    "Slurm reported an error",
+];
+
+/// Whether one of a snapshot's assumptions matters enough to stand beside every answer.
+pub fn is_caution(assumption: &str) -> bool {
+    CAUTIONS.iter().any(|beginning| assumption.starts_with(beginning))
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Assumptions(Vec<Assumption>);
+
+#[derive(Debug)]
+struct Assumption {
+    sentence: &'static str,
+    examples: Vec<String>,
+    more: u64,
+    of_jobs: bool,
+}
+
+impl Assumptions {
+    /// Something about the snapshot as a whole. Sentences come without their full stop.
+    pub(super) fn say(&mut self, sentence: &'static str) {
+        self.about(sentence, "");
+    }
+
+    /// Something about one node or name.
+    pub(super) fn about(&mut self, sentence: &'static str, example: &str) {
+        self.add(sentence, example, false);
+    }
+
+    /// Something about one job, whose bare number would read as a count.
+    pub(super) fn about_job(&mut self, sentence: &'static str, label: &str) {
+        self.add(sentence, label, true);
+    }
+
+    fn add(&mut self, sentence: &'static str, example: &str, of_jobs: bool) {
+        let place = self.0.iter().position(|known| known.sentence == sentence).unwrap_or_else(|| {
+            self.0.push(Assumption { sentence, examples: Vec::new(), more: 0, of_jobs });
+            self.0.len() - 1
+        });
+        let known = &mut self.0[place];
+        if example.is_empty() || known.examples.iter().any(|one| one == example) {
+            return;
+        }
+        match known.examples.len() {
+            EXAMPLES => known.more += 1,
+            _ => known.examples.push(shown(example)),
+        }
+    }
+
+    pub(super) fn sentences(&self) -> Vec<String> {
+        let sentence = |Assumption { sentence, examples, more, of_jobs }: &Assumption| {
+            let noun = match (examples.len(), of_jobs) {
+                (0, _) => return format!("{sentence}."),
+                (_, false) => "",
+                (1, true) => "job ",
+                (_, true) => "jobs ",
+            };
+            let more = if *more > 0 { format!(" and {more} more") } else { String::new() };
+            format!("{sentence} ({noun}{}{more}).", examples.join(", "))
+        };
+        self.0.iter().map(sentence).collect()
+    }
+}

@@ -1,0 +1,275 @@
+//! The tables of `squeue`, `sinfo` and `sacctmgr`, by their headers.
+
+use super::{Input, Kind};
+use crate::snapshot::record::Record;
+use crate::snapshot::{Result, queue, values};
+
+/// Headings and their keys. A heading may be cut off at its column's width.
+const SQUEUE: &str = "JOBID=JobId ARRAY_JOB_ID=ArrayJobId ARRAY_TASK_ID=ArrayTaskId PARTITION=Partition NAME=JobName \
+    USER=UserId ACCOUNT=Account QOS=QOS ST=JobState STATE=JobState TIME=RunTime TIME_LIMIT=TimeLimit TIMELIMIT=TimeLimit \
+    TIME_LEFT=TimeLeft SUBMIT_TIME=SubmitTime START_TIME=StartTime END_TIME=EndTime ELIGIBLE_TIME=EligibleTime \
+    NODES=NumNodes CPUS=NumCPUs TASKS=NumTasks CPUS_PER_TASK=CPUs/Task MIN_CPUS=MinCPUsNode MIN_MEMORY=MinMemory \
+    NODELIST(REASON)=NodesOrReason NODELIST=NodeList REASON=Reason PRIORITY=Priority NICE=Nice DEPENDENCY=Dependency \
+    FEATURES=Features RESERVATION=Reservation LICENSES=Licenses OVER_SUBSCRIBE=OverSubscribe REQ_NODES=ReqNodeList \
+    EXC_NODES=ExcNodeList SCHEDNODES=SchedNodeList TRES_PER_NODE=TresPerNode GRES=TresPerNode TRES_PER_JOB=TresPerJob \
+    TRES_PER_TASK=TresPerTask TRES_PER_SOCKET=TresPerSocket TRES_ALLOC=TRES TRES=TRES CPUS_PER_TRES=CpusPerTres \
+    MEM_PER_TRES=MemPerTres COMMENT=Text COMMAND=Text WORK_DIR=Text";
+const SINFO: &str = "NODELIST=NodeName HOSTNAMES=NodeHostName NODES=NumNodes PARTITION=Partitions AVAIL=Available \
+    TIMELIMIT=MaxTime DEFAULTTIME=DefaultTime PRIO_TIER=PriorityTier PRIO_JOB_FACTOR=PriorityJobFactor \
+    OVERSUBSCRIBE=OverSubscribe STATE=State STATECOMPLETE=State CPUS=CPUTot CPUS(A/I/O/T)=CPUStates MEMORY=RealMemory \
+    ALLOCMEM=AllocMem GRES=Gres GRES_USED=GresUsed AVAIL_FEATURES=AvailableFeatures FEATURES=AvailableFeatures \
+    ACTIVE_FEATURES=ActiveFeatures REASON=Reason TIMESTAMP=ReasonTime";
+/// So many separators may stand inside the texts of a row.
+const SURPLUS_MAX: usize = 40;
+const HEADER_BYTES_MAX: usize = 8192;
+
+struct Column {
+    key: String,
+    /// Where its heading begins and ends.
+    span: (usize, usize),
+}
+
+impl Column {
+    /// Whether the separator may stand in its values.
+    fn may_hold(&self, separator: char) -> bool {
+        match self.key.as_str() {
+            "JobName" | "Reason" | "NodesOrReason" | "Text" => true,
+            "Features" | "Licenses" => separator != ' ',
+            "Partition" | "NodeList" | "NodeName" | "Dependency" | "TRES" | "Gres" | "AvailableFeatures" => {
+                separator == ','
+            }
+            _ => false,
+        }
+    }
+
+    fn allows(&self, value: &str) -> bool {
+        let numeric = value.starts_with(|letter: char| letter.is_ascii_digit());
+        match self.key.as_str() {
+            "JobId" => numeric,
+            "JobState" => queue::state(value).is_some(),
+            _ if matches!(value, "N/A" | "INVALID" | "NOT_SET" | "Unknown") => true,
+            "NumNodes" | "NumCPUs" | "CPUTot" | "RealMemory" | "Priority" | "MinMemory" => numeric,
+            "RunTime" | "TimeLimit" | "TimeLeft" => values::seconds(value).is_some(),
+            // A narrow column cuts off the GPUs, which come last.
+            "TRES" => {
+                !value.starts_with("cpu=")
+                    || value.contains("node=") && value.split(',').all(|item| item.contains('='))
+            }
+            "NodesOrReason" => value.starts_with('(') || !value.contains(' '),
+            _ => true,
+        }
+    }
+}
+
+pub(super) struct Header {
+    pub(super) kind: Kind,
+    separator: char,
+    columns: Vec<Column>,
+}
+
+/// The words of a line, and where each begins.
+fn words(line: &str) -> Vec<(usize, &str)> {
+    line.split_ascii_whitespace().map(|word| (word.as_ptr().addr() - line.as_ptr().addr(), word)).collect()
+}
+
+impl Header {
+    pub(super) fn of(line: &str) -> Option<Header> {
+        if line.len() > HEADER_BYTES_MAX
+            || line.contains(|letter: char| letter.is_ascii_digit() || letter == '=')
+        {
+            return None;
+        }
+        let separator = ['|', ';', ',', '\t'].into_iter().find(|&one| line.contains(one)).unwrap_or(' ');
+        let headings = match separator {
+            ' ' => words(line),
+            _ => line.split(separator).map(|heading| (0, heading.trim().trim_matches('"'))).collect(),
+        };
+        let has = |any: &str| any.split(' ').any(|name| headings.iter().any(|&(_, heading)| heading == name));
+        let of_queue = has("ST NODELIST(REASON) TIME_LEFT")
+            || has("STATE") && (separator == ' ' || has("TIME REASON NODELIST"))
+            || has("NODELIST") && has("TIME");
+        let (kind, keys) = match () {
+            () if has("JobID JobIDRaw SUBMIT ELAPSED ELAPSEDRAW RUNTIME RUN_TIME DURATION") => return None,
+            () if has("JOBID") && of_queue => (Kind::Job, SQUEUE),
+            () if has("JOBID") => return None,
+            () if has("NODELIST HOSTNAMES") && has("STATE PARTITION CPUS CPUS(A/I/O/T) GRES REASON") => {
+                (Kind::Node, SINFO)
+            }
+            () if has("Account") && has("User") && has("Share GrpTRES GrpJobs MaxJobs MaxTRES MaxWall") => {
+                (Kind::Association, "")
+            }
+            () if has("Name") && has("GraceTime Preempt GrpTRES MaxWall MaxTRES MaxTRESPU MaxJobsPU") => {
+                (Kind::Qos, "")
+            }
+            () => return None,
+        };
+        let column = |&(from, heading): &(usize, &str)| {
+            let known = || keys.split(' ').filter_map(|pair| pair.split_once('='));
+            let whole = known().find(|(name, _)| *name == heading);
+            let found =
+                whole.or_else(|| known().find(|(name, _)| heading.len() > 2 && name.starts_with(heading)));
+            let key = if keys.is_empty() { heading } else { found.unwrap_or_default().1 };
+            Column { key: key.to_owned(), span: (from, from + heading.len()) }
+        };
+        Some(Header { kind, separator, columns: headings.iter().map(column).collect() })
+    }
+
+    pub(super) fn check(&self, place: &Record) -> Result<()> {
+        if self.separator == ' ' && matches!(self.kind, Kind::Qos | Kind::Association) {
+            return Err(
+                place.error("sacctmgr truncates values in this format; export the file with sacctmgr -P")
+            );
+        }
+        Ok(())
+    }
+
+    pub(super) fn add_row(&self, line: &str, mut record: Record, input: &mut Input) -> Result<()> {
+        let Some(fields) = self.fields(line) else {
+            let found = crate::parse::shown(line.trim());
+            return Err(record.error(&format!(
+                "this row doesn't line up with the header; export the file again with wider columns, \"|\" \
+                 separators or --json; found \"{found}\""
+            )));
+        };
+        for (column, value) in self.columns.iter().zip(&fields) {
+            if self.kind == Kind::Association && column.key == "Account" {
+                record.add("Depth", &(value.len() - value.trim_start().len()).to_string());
+            }
+            add_field(&column.key, value.trim().trim_matches('"'), &mut record);
+        }
+        if self.kind == Kind::Node && record.has("Partitions") {
+            let mut partition = Record::new(&record.file, record.line);
+            partition.add("PartitionName", record.get("Partitions"));
+            partition.add("State", record.get("Available"));
+            for key in
+                ["Default", "MaxTime", "DefaultTime", "PriorityTier", "PriorityJobFactor", "OverSubscribe"]
+            {
+                partition.add(key, record.get(key));
+            }
+            input.add(Kind::Partition, partition);
+        }
+        input.add(self.kind, record);
+        Ok(())
+    }
+
+    /// One value for each column. Values may be empty, and texts may have separators in them.
+    fn fields(&self, line: &str) -> Option<Vec<String>> {
+        if self.separator != ' ' {
+            let plain: Vec<&str> = line.split(self.separator).collect();
+            return self.joined(&values::split_outside(line, self.separator)).or_else(|| self.joined(&plain));
+        }
+        let words = words(line);
+        let mut plain: Vec<&str> = words.iter().map(|&(_, word)| word).collect();
+        self.aligned(&words).or_else(|| self.joined(&plain)).or_else(|| {
+            // Without widths, an empty value leaves two blanks, or nothing at the end.
+            plain.push("");
+            self.joined(&line.split(' ').collect::<Vec<_>>()).or_else(|| self.joined(&plain))
+        })
+    }
+
+    /// The values where each stands flush with its heading, or is text.
+    fn aligned(&self, words: &[(usize, &str)]) -> Option<Vec<String>> {
+        if self.columns.windows(2).all(|pair| pair[0].span.1 + 1 == pair[1].span.0) {
+            return None;
+        }
+        let mut fields = vec![String::new(); self.columns.len()];
+        for &(from, word) in words {
+            let flush = |column: &Column| column.span.0 == from || column.span.1 == from + word.len();
+            let place = self.columns.iter().position(flush).or_else(|| {
+                let before = self.columns.iter().rposition(|column| column.span.0 <= from).unwrap_or(0);
+                let is_text =
+                    |&place: &usize| self.columns.get(place).is_some_and(|column| column.may_hold(' '));
+                let in_gap = from > self.columns[before].span.1;
+                Some(before).filter(is_text).or(Some(before + 1).filter(|place| in_gap && is_text(place)))
+            })?;
+            fields[place].extend([word, " "]);
+        }
+        // As many words as columns, yet one column empty: more likely a long value has pushed the others aside.
+        let may_be_empty = |(column, field): (&Column, &String)| {
+            !field.is_empty()
+                || column.key.is_empty()
+                || column.key.contains("Node")
+                || column.key == "Dependency"
+        };
+        let sure = words.len() != fields.len() || self.columns.iter().zip(&fields).all(may_be_empty);
+        self.checked(fields).filter(|_| sure)
+    }
+
+    /// The values, if the parts beyond their number belong to one or two texts.
+    fn joined(&self, parts: &[&str]) -> Option<Vec<String>> {
+        let surplus =
+            parts.len().checked_sub(self.columns.len()).filter(|&surplus| surplus <= SURPLUS_MAX)?;
+        let separator = self.separator.to_string();
+        let attempt = |one: usize, other: usize, of_one: usize| {
+            let mut rest = parts;
+            let mut fields = Vec::new();
+            for place in 0..self.columns.len() {
+                let more =
+                    usize::from(place == one) * of_one + usize::from(place == other) * (surplus - of_one);
+                let (own, after) = rest.split_at_checked(1 + more)?;
+                fields.push(own.join(&separator));
+                rest = after;
+            }
+            self.checked(fields)
+        };
+        if surplus == 0 {
+            return attempt(0, 0, 0);
+        }
+        let texts =
+            || (0..self.columns.len()).filter(|&place| self.columns[place].may_hold(self.separator)).take(8);
+        texts().find_map(|one| attempt(one, one, 0)).or_else(|| {
+            texts().find_map(|one| {
+                let mut others = texts().filter(|&other| other > one);
+                others.find_map(|other| (1..surplus).find_map(|of_one| attempt(one, other, of_one)))
+            })
+        })
+    }
+
+    fn checked(&self, fields: Vec<String>) -> Option<Vec<String>> {
+        let allowed = |(column, value): (&Column, &String)| column.allows(value.trim().trim_matches('"'));
+        let typed = matches!(self.kind, Kind::Job | Kind::Node);
+        (!typed || self.columns.iter().zip(&fields).all(allowed)).then_some(fields)
+    }
+}
+
+fn add_field(key: &str, value: &str, record: &mut Record) {
+    match key {
+        "" | "Text" => {}
+        "JobId" => match (value.split_once('_'), value.split_once('+')) {
+            (Some((array, tasks)), _) => {
+                let cut = if tasks.starts_with('[') && !tasks.ends_with(']') { "..." } else { "" };
+                record.add("ArrayJobId", array);
+                record.add("ArrayTaskId", &format!("{}{cut}", tasks.trim_matches(['[', ']'])));
+            }
+            (_, Some((leader, offset))) => {
+                record.add("HetJobId", leader);
+                record.add("HetJobOffset", offset);
+            }
+            _ => record.add(key, value),
+        },
+        "NodesOrReason" => match value.strip_prefix('(') {
+            Some(reason) => record.add("Reason", reason.strip_suffix(')').unwrap_or(reason)),
+            None => record.add("NodeList", value),
+        },
+        // `%p` is the priority over 2^32 - 1.
+        "Priority" if value.contains('.') => {
+            let whole = value.parse::<f64>().map_or(0, |part| (part * f64::from(u32::MAX) + 0.5) as u32);
+            record.add("RoundedPriority", &whole.to_string());
+        }
+        "Partitions" if value.ends_with('*') => {
+            record.add(key, value.trim_end_matches('*'));
+            record.add("Default", "YES");
+        }
+        "CPUStates" => {
+            record.add("CPUAllocSum", value.split('/').next().unwrap_or_default());
+            record.add("CPUTotSum", value.split('/').nth(3).unwrap_or_default());
+        }
+        "Reason" if value == "none" => {}
+        "Gres" if value == "(null)" => record.add(key, "gpu:0"),
+        "TRES" | "TresPerNode" | "TresPerJob" => {
+            record.add(key, value);
+            record.add(if key == "TRES" { "TellsGpus" } else { "TellsSomeGpus" }, "1");
+        }
+        _ => record.add(key, value),
+    }
+}

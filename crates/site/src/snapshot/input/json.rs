@@ -1,0 +1,126 @@
+//! Slurm's JSON as records. Where releases name a member differently, a key has several paths and the first that is set counts.
+
+use serde_json::Value;
+
+use super::{Input, Kind};
+use crate::parse::json::{at, list, plain, text};
+use crate::snapshot::record::Record;
+
+const JOB: &str = "JobId=job_id ArrayJobId=array_job_id ArrayTaskId=array_task_string ArrayTaskId=array_task_id \
+    ArrayTaskThrottle=array_max_tasks HetJobId=het_job_id HetJobOffset=het_job_offset JobName=name UserId=user_name \
+    UserId=user_id Account=account QOS=qos Priority=priority Nice=nice JobState=job_state Reason=state_reason \
+    Dependency=dependency Requeue=requeue Hold=hold TimeLimit=time_limit SubmitTime=submit_time \
+    EligibleTime=eligible_time StartTime=start_time EndTime=end_time SuspendTime=suspend_time \
+    SecsPreSuspend=pre_sus_time LastSchedEval=last_sched_evaluation Partition=partition ReqNodeList=required_nodes \
+    ExcNodeList=excluded_nodes NodeList=nodes NodeList=job_resources.nodes NodeList=job_resources.nodes.list \
+    SchedNodeList=scheduled_nodes NumNodes=node_count MaxNodes=max_nodes NumCPUs=cpus NumTasks=tasks \
+    CPUs/Task=cpus_per_task NtasksPerN:B:S:C=tasks_per_node Socks/Node=sockets_per_node ReqTRES=tres_req_str \
+    AllocTRES=tres_alloc_str MinCPUsNode=minimum_cpus_per_node MinMemoryCPU=memory_per_cpu \
+    MinMemoryNode=memory_per_node Features=features OverSubscribe=shared Exclusive=exclusive Licenses=licenses \
+    Reservation=resv_name TresPerJob=tres_per_job TresPerNode=tres_per_node TresPerSocket=tres_per_socket \
+    TresPerTask=tres_per_task CpusPerTres=cpus_per_tres MemPerTres=memory_per_tres Cluster=cluster";
+const NODE: &str = "NodeName=name CPUTot=cpus CPUEfctv=effective_cpus CPUAlloc=alloc_cpus RealMemory=real_memory \
+    MemSpecLimit=specialized_memory AllocMem=alloc_memory Sockets=sockets CoresPerSocket=cores ThreadsPerCore=threads \
+    Gres=gres GresUsed=gres_used CfgTRES=tres AllocTRES=tres_used AvailableFeatures=features Partitions=partitions \
+    Reason=reason LastBusyTime=last_busy SlurmdStartTime=slurmd_start_time";
+/// `sinfo` since 23.02: nodes that are alike, in one partition.
+const NODE_GROUP: &str = "NodeName=nodes.nodes State=node.state CPUTot=cpus.minimum CPUTotSum=cpus.total \
+    CPUAllocSum=cpus.allocated RealMemory=memory.minimum RealMemory=memory.maximum Gres=gres.total GresUsed=gres.used \
+    AvailableFeatures=features.total Partitions=partition.name Reason=reason.description";
+const PARTITION: &str = "PartitionName=name Nodes=nodes.configured Nodes=nodes State=partition.state State=state \
+    MaxTime=maximums.time MaxTime=max_time_limit DefaultTime=defaults.time DefaultTime=default_time_limit \
+    MaxNodes=maximums.nodes MaxNodes=maximum_nodes_per_job PriorityTier=priority.tier PriorityTier=priority_tier \
+    PriorityJobFactor=priority.job_factor PriorityJobFactor=priority_job_factor GraceTime=grace_time \
+    GraceTime=preemption_grace_time QOS=qos.assigned QOS=qos TRESBillingWeights=tres.billing_weights \
+    TRESBillingWeights=billing_weights OverSubscribe=partition.oversubscribe Flags=flags \
+    MaxCPUsPerNode=maximums.cpus_per_node OverTimeLimit=maximums.over_time_limit";
+const RESERVATION: &str = "ReservationName=name StartTime=start_time EndTime=end_time Nodes=node_list Flags=flags \
+    Users=users Accounts=accounts";
+
+fn filled(mut record: Record, entry: &Value, keys: &str) -> Record {
+    for (key, path) in keys.split(' ').filter_map(|pair| pair.split_once('=')) {
+        record.add(key, &text(entry, path));
+    }
+    record
+}
+
+impl Input {
+    /// Adds an entry of a list, or the document around the lists, as `record`.
+    pub(in crate::snapshot) fn add_json(&mut self, entry: &Value, record: Record) {
+        let has = |name: &str| entry.get(name).is_some();
+        if has("job_id") || has("job_state") {
+            self.add(Kind::Job, job(entry, record));
+        } else if has("node") && has("nodes") {
+            self.add(Kind::Partition, partition(&entry["partition"], record.clone()));
+            self.add(Kind::Node, filled(record, entry, NODE_GROUP));
+        } else if has("node_list") {
+            let mut record = filled(record, entry, RESERVATION);
+            record.add("CoreIDs", &text(&entry["core_specializations"][0], "core"));
+            self.add(Kind::Reservation, record);
+        } else if has("name") && has("nodes") {
+            self.add(Kind::Partition, partition(entry, record));
+        } else if has("name") {
+            let mut record = filled(record, entry, NODE);
+            record.add("State", &format!("{},{}", text(entry, "state"), text(entry, "state_flags")));
+            self.add(Kind::Node, record);
+        } else if has("LicenseName") {
+            self.add(Kind::Licence, filled(record, entry, "LicenseName=LicenseName Total=Total"));
+        } else {
+            let keys = if has("jobs") {
+                "Time=last_update NotBefore=last_backfill"
+            } else {
+                "NotBefore=last_update Written=last_update"
+            };
+            self.add(Kind::Moment, filled(filled(record, entry, keys), entry, "Cluster=meta.slurm.cluster"));
+        }
+    }
+}
+
+fn partition(entry: &Value, mut record: Record) -> Record {
+    // Newer releases say it in a word; before them, no sharing at all meant whole nodes.
+    let exclusive = text(entry, "partition.exclusive");
+    if exclusive == "NODE" || exclusive.is_empty() && text(entry, "maximums.shares") == "0" {
+        record.add("OverSubscribe", "EXCLUSIVE");
+    }
+    let mut record = filled(record, entry, PARTITION);
+    if record.says("Flags", "default") {
+        record.add("Default", "YES");
+    }
+    record
+}
+
+fn job(entry: &Value, record: Record) -> Record {
+    let mut record = filled(record, entry, JOB);
+    record.add("TellsGpus", "1");
+    // Up to 22.05, null stands for no limit.
+    if entry.get("time_limit").is_some_and(Value::is_null) {
+        record.add("TimeLimit", "UNLIMITED");
+    }
+    let gpus = list(entry, "gres_detail");
+    let older = at(entry, "job_resources.allocated_nodes");
+    let newer = at(entry, "job_resources.nodes.allocation");
+    for place in 0.. {
+        // 21.08 has an object with the places as names.
+        let node =
+            newer.get(place).or_else(|| older.get(place)).or_else(|| older.get(place.to_string().as_str()));
+        if node.is_none() && place >= gpus.len() {
+            break;
+        }
+        let node = node.unwrap_or(&Value::Null);
+        let number = |paths: &[&str]| paths.iter().find_map(|path| at(node, path).as_u64());
+        let cpus = number(&["cpus.count", "cpus"]).unwrap_or_else(|| allocated_cores(&node["sockets"]));
+        let memory = number(&["memory.allocated", "memory_allocated", "memory"]).map(|mib| mib.to_string());
+        let gpus = gpus.get(place).map(plain).unwrap_or_default();
+        record.add("Share", &format!("- {cpus} {} {gpus}", memory.unwrap_or_default()));
+    }
+    record
+}
+
+/// 22.05 to 23.11 name a job's cores on a node, and not the number of its CPUs.
+fn allocated_cores(sockets: &Value) -> u64 {
+    match sockets {
+        Value::Object(members) => members.values().map(allocated_cores).sum(),
+        Value::String(state) => state.starts_with("allocated").into(),
+        _ => 0,
+    }
+}

@@ -1,0 +1,155 @@
+//! Tells what a file is, and turns all its forms into records.
+
+mod columns;
+mod count;
+mod json;
+mod kubernetes;
+mod pairs;
+mod text;
+
+use std::sync::Arc;
+
+use super::assumptions::Assumptions;
+use super::record::Record;
+use super::{Part, Result, SnapshotError};
+use crate::parse::entries;
+use crate::parse::json::{failure, has_member, is_json};
+
+/// So much of a file tells what it is.
+const HEAD_BYTES: usize = 1 << 18;
+const FILE_MAX_MIB: usize = 1024;
+
+/// What a record is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    Job,
+    Node,
+    Partition,
+    Reservation,
+    Licence,
+    Switch,
+    Qos,
+    Association,
+    /// When a file was written: `Time` with `Zone`, or `NotBefore`.
+    Moment,
+}
+
+impl Kind {
+    fn part(self) -> Part {
+        match self {
+            Kind::Job => Part::Queue,
+            Kind::Node => Part::Nodes,
+            Kind::Partition => Part::Partitions,
+            Kind::Reservation => Part::Reservations,
+            Kind::Licence => Part::Licences,
+            Kind::Switch | Kind::Moment => Part::Configuration,
+            Kind::Qos | Kind::Association => Part::Limits,
+        }
+    }
+}
+
+/// All that the files say.
+#[derive(Debug, Default)]
+pub(super) struct Input {
+    records: [Vec<Record>; Kind::Moment as usize + 1],
+    /// `scontrol show config`.
+    pub(super) settings: Record,
+    pub(super) history: Option<(String, String)>,
+    /// Whether there is a queue, be it empty.
+    pub(super) has_queue: bool,
+    pub(super) kubernetes: bool,
+    /// The nodes that a job may use whose `NodeSet` is a place in here.
+    pub(super) node_sets: Vec<Vec<String>>,
+    bundle: Option<Arc<str>>,
+}
+
+impl Input {
+    pub(super) fn read(files: &[(&str, &str)], assumptions: &mut Assumptions) -> Result<Input> {
+        count::check(files)?;
+        let mut input = Input::default();
+        let mut objects = kubernetes::Objects::default();
+        for &(name, text) in files {
+            let (file, text) = (Arc::from(name), text.trim_start_matches('\u{feff}'));
+            let refuse = |problem: &str| Err(SnapshotError(format!("{name} {problem}")));
+            if text.len() > FILE_MAX_MIB << 20 {
+                return refuse("is larger than 1 GiB; the snapshot script writes a much smaller file");
+            }
+            let Some(part) = part_of(text) else {
+                return refuse(
+                    "is not output from squeue, sinfo, scontrol show, sacctmgr show or kubectl get -o json; \
+                     tables must include their header",
+                );
+            };
+            input.has_queue |= matches!(part, Part::Queue | Part::Bundle);
+            if !is_json(text) {
+                text::read(&file, text, &mut input, assumptions)?;
+                continue;
+            }
+            let (mut reported, mut count) = (None, 0);
+            let read = entries::each(name, &mut text.as_bytes(), &mut |entry, line| {
+                count += 1;
+                reported = reported.take().or_else(|| failure(entry));
+                match part {
+                    Part::Kubernetes => objects.add(entry, Record::new(&file, line), &mut input, assumptions),
+                    _ => input.add_json(entry, Record::new(&file, line)),
+                }
+                Ok(())
+            });
+            read.map_err(|error| SnapshotError(error.to_string()))?;
+            match reported.map(|failure| crate::parse::shown(&failure)) {
+                Some(failure) if count == 1 => {
+                    return refuse(&format!(
+                        "contains only the Slurm error \"{failure}\"; run the command again"
+                    ));
+                }
+                Some(failure) => {
+                    assumptions.about("Slurm reported an error, so some data may be missing", &failure);
+                }
+                None => {}
+            }
+        }
+        objects.finish(&mut input, assumptions)?;
+        Ok(input)
+    }
+
+    pub(super) fn all(&self, kind: Kind) -> &[Record] {
+        &self.records[kind as usize]
+    }
+
+    fn add(&mut self, kind: Kind, record: Record) {
+        self.has_queue |= kind == Kind::Job;
+        self.records[kind as usize].push(record);
+    }
+}
+
+/// What a text that begins like this tells about a running cluster. `None` for traces and for a `slurm.conf`.
+pub fn part_of(head: &str) -> Option<Part> {
+    let end = (0..=head.len().min(HEAD_BYTES)).rev().find(|&end| head.is_char_boundary(end))?;
+    let head = head[..end].trim_start_matches('\u{feff}');
+    if !is_json(head) {
+        return text::part_of(head);
+    }
+    let signs = [
+        ("submission", None),
+        ("subtime", None),
+        ("job_id job_state", Some(Part::Queue)),
+        ("sinfo", Some(Part::Nodes)),
+        ("name real_memory", Some(Part::Nodes)),
+        ("nodes alloc_cpus", Some(Part::Nodes)),
+        ("partitions maximums", Some(Part::Partitions)),
+        ("partitions max_time_limit", Some(Part::Partitions)),
+        ("reservations node_list", Some(Part::Reservations)),
+        ("reservations meta", Some(Part::Reservations)),
+        ("LicenseName", Some(Part::Licences)),
+        ("jobs last_backfill", Some(Part::Queue)),
+        ("metadata allocatable", Some(Part::Kubernetes)),
+        ("metadata status capacity", Some(Part::Kubernetes)),
+        ("metadata containers", Some(Part::Kubernetes)),
+        ("apiVersion items", Some(Part::Kubernetes)),
+    ];
+    match signs.into_iter().find(|(members, _)| members.split(' ').all(|name| has_member(head, name))) {
+        Some((_, part)) => part,
+        // An empty queue of 21.08 or 22.05; accounting's plugin is `openapi/dbv0`.
+        None => (has_member(head, "jobs") && head.contains("Slurm OpenAPI v0")).then_some(Part::Queue),
+    }
+}

@@ -1,0 +1,169 @@
+//! Goes through the lines of a text: one command's output, several behind each other, or a bundle.
+
+use std::sync::Arc;
+
+use switchyard_model::calendar;
+
+use super::columns::Header;
+use super::{Input, Kind, pairs};
+use crate::snapshot::assumptions::Assumptions;
+use crate::snapshot::record::Record;
+use crate::snapshot::{Part, Result};
+
+const BUNDLE: &str = "# switchyard-snapshot ";
+const CONFIGURATION: &str = "Configuration data as of ";
+/// What `scontrol` prints in place of an empty list.
+const EMPTY: [(&str, Part); 3] = [
+    ("No jobs in the system", Part::Queue),
+    ("No reservations in the system", Part::Reservations),
+    ("No licenses configured", Part::Licences),
+];
+
+pub(super) fn part_of(head: &str) -> Option<Part> {
+    head.lines().map(str::trim).filter(|line| !line.is_empty()).take(6).find_map(|line| {
+        if line.starts_with(BUNDLE) {
+            return Some(Part::Bundle);
+        }
+        if line.starts_with(CONFIGURATION) {
+            return Some(Part::Configuration);
+        }
+        let kind = pairs::printed(line, head).or_else(|| Some(Header::of(line)?.kind));
+        kind.map(Kind::part).or_else(|| empty(line))
+    })
+}
+
+fn empty(line: &str) -> Option<Part> {
+    EMPTY.iter().find(|(words, _)| line.starts_with(words)).map(|&(_, part)| part)
+}
+
+/// What the next line may belong to.
+enum Open {
+    Nothing,
+    Pairs(Kind, Record),
+    Table(Header),
+    Settings,
+    History,
+}
+
+pub(super) fn read(
+    file: &Arc<str>,
+    text: &str,
+    input: &mut Input,
+    assumptions: &mut Assumptions,
+) -> Result<()> {
+    let mut open = Open::Nothing;
+    let mut unfinished = None;
+    let mut cluster = None;
+    for (number, whole) in (1..).zip(text.lines()) {
+        let line = whole.trim();
+        let mut record = Record::new(file, number);
+        let next = if let Some(rest) = line.strip_prefix(BUNDLE) {
+            unfinished = Some(record.error("this snapshot is missing its last line, [end]; copy it again"));
+            begin_bundle(rest, record, input)?;
+            Open::Nothing
+        } else if let Some(command) = line.strip_prefix("# failed: ") {
+            assumptions.about(
+                "Some commands failed when the snapshot was taken, so their output is missing",
+                command,
+            );
+            continue;
+        } else if line.is_empty() || line.starts_with('#') {
+            continue;
+        } else if unfinished.is_some() && line.starts_with('[') {
+            unfinished = unfinished.filter(|_| line != "[end]");
+            match line {
+                "[configuration]" => Open::Settings,
+                "[history]" => Open::History,
+                _ => Open::Nothing,
+            }
+        } else if let Open::History = open {
+            let (_, rows) = input.history.get_or_insert_with(|| (format!("{file} (history)"), String::new()));
+            rows.extend([line, "\n"]);
+            continue;
+        } else if let Some(stamp) = line.strip_prefix(CONFIGURATION) {
+            record.add("NotBefore", stamp);
+            input.add(Kind::Moment, record);
+            Open::Settings
+        } else if let Some(kind) = pairs::begins(line) {
+            pairs::add(kind, line, &mut record)?;
+            Open::Pairs(kind, record)
+        } else if let Some(header) = Header::of(whole) {
+            header.check(&record)?;
+            input.has_queue |= header.kind == Kind::Job;
+            Open::Table(header)
+        } else if let Some(stamp) = date(line) {
+            record.add("Time", &stamp);
+            input.add(Kind::Moment, record);
+            continue;
+        } else if line.starts_with("CLUSTER: ") {
+            if *cluster.get_or_insert(line) != line {
+                return Err(record.error("a second cluster starts here; select one with --clusters"));
+            }
+            continue;
+        } else {
+            match &mut open {
+                Open::Pairs(kind, record) => pairs::add(*kind, line, record)?,
+                _ if is_prompt(line) || empty(line).is_some() => {}
+                Open::Table(header) => header.add_row(whole, record, input)?,
+                Open::Settings => add_setting(line, record, &mut input.settings),
+                _ => assumptions
+                    .about("Lines that are not part of any list are ignored", &format!("{file}:{number}")),
+            }
+            continue;
+        };
+        if let Open::Pairs(kind, record) = std::mem::replace(&mut open, next) {
+            input.add(kind, record);
+        }
+    }
+    if let Open::Pairs(kind, record) = open {
+        if pairs::is_cut_off(kind, text) {
+            assumptions
+                .about("A list is truncated, so jobs or nodes may be missing. Copy the file again", file);
+        }
+        input.add(kind, record);
+    }
+    input.history.take_if(|(_, rows)| rows.lines().nth(1).is_none());
+    unfinished.map_or(Ok(()), Err)
+}
+
+fn begin_bundle(rest: &str, mut record: Record, input: &mut Input) -> Result<()> {
+    if rest.split(' ').next() != Some("1") {
+        return Err(record.error(
+            "this snapshot is from a newer version of Switchyard; take it again with this version's script",
+        ));
+    }
+    if let Some(other) = input.bundle.replace(Arc::clone(&record.file)) {
+        return Err(record.error(&format!("{other} is also a complete snapshot; provide only one")));
+    }
+    pairs::add(Kind::Moment, rest, &mut record)?;
+    input.add(Kind::Moment, record);
+    Ok(())
+}
+
+fn add_setting(line: &str, place: Record, settings: &mut Record) {
+    if settings.len() == 0 {
+        *settings = place;
+    }
+    if let Some((key, value)) = line.split_once('=') {
+        settings.add(key.trim(), value.trim_end_matches(" sec").trim_end_matches(" min"));
+    }
+}
+
+/// Whether the line is a shell's, in text that was copied from a terminal.
+fn is_prompt(line: &str) -> bool {
+    let prompt = line.split_once(['$', '#', '%', '>']).map(|(prompt, _)| prompt);
+    let short = |prompt: &str| prompt.split(' ').count() <= 3 && !prompt.contains(['|', '=', ',']);
+    line.starts_with("```")
+        || prompt.is_some_and(|prompt| prompt.is_empty() || prompt.contains('@') && short(prompt))
+}
+
+/// The line `Mon Jan  5 14:02:11 2026` of `squeue -l` or `date`, as a stamp.
+fn date(line: &str) -> Option<String> {
+    let words: Vec<&str> = line.split_whitespace().take(7).collect();
+    let (&[_, month, day, time, year] | &[_, month, day, time, _, year]) = words.as_slice() else {
+        return None;
+    };
+    let month = calendar::MONTHS.iter().position(|&name| name == month)?;
+    let stamp = format!("{year}-{:02}-{day:0>2}T{time}", month + 1);
+    crate::parse::stamp(&stamp).map(|_| stamp)
+}

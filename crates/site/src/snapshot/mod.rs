@@ -1,0 +1,201 @@
+//! A cluster as it stands at one moment, from what Slurm's commands or `kubectl` print. docs/snapshots.md has the rules.
+//!
+//! `input` turns every form into records with the keys of `scontrol show`; all other modules know only those.
+
+mod assemble;
+mod assumptions;
+mod clock;
+mod configuration;
+mod dependencies;
+mod fleet;
+mod input;
+mod jobs;
+mod limits;
+pub(crate) mod listing;
+mod nodes;
+mod queue;
+mod record;
+mod request;
+mod running;
+mod site;
+mod values;
+mod waiting;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_model::{FleetSpec, InitialState, Job, JobId, SimTime, Site};
+use thiserror::Error;
+
+pub use assumptions::is_caution;
+pub use input::part_of;
+
+/// The shell script that writes a whole snapshot into one file.
+pub const SCRIPT: &str = include_str!("switchyard-snapshot.sh");
+/// The name under which [`SCRIPT`] is saved.
+pub const SCRIPT_NAME: &str = "switchyard-snapshot.sh";
+/// How [`SCRIPT`] is called.
+pub const ONE_LINE: &str = "sh switchyard-snapshot.sh snapshot.txt";
+
+/// What a file tells about a cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Part {
+    /// Everything, as [`SCRIPT`] writes it.
+    Bundle,
+    /// `squeue` or `scontrol show job`.
+    Queue,
+    /// `sinfo` or `scontrol show node`.
+    Nodes,
+    /// `scontrol show partition`.
+    Partitions,
+    /// `scontrol show reservation`.
+    Reservations,
+    /// `scontrol show config` or `topology`.
+    Configuration,
+    /// `sacctmgr show qos` or `assoc`.
+    Limits,
+    /// `scontrol show licenses`.
+    Licences,
+    /// `kubectl get nodes,pods -o json`.
+    Kubernetes,
+}
+
+impl Part {
+    /// What it is, to follow "this is".
+    pub const fn describe(self) -> &'static str {
+        match self {
+            Part::Bundle => "a cluster snapshot",
+            Part::Queue => "a job queue",
+            Part::Nodes => "a list of nodes",
+            Part::Partitions => "a list of partitions",
+            Part::Reservations => "a list of reservations",
+            Part::Configuration => "a running cluster's configuration",
+            Part::Limits => "a list of limits",
+            Part::Licences => "a list of licenses",
+            Part::Kubernetes => "a list of Kubernetes nodes or pods",
+        }
+    }
+
+    /// Whether a snapshot can be read from it alone.
+    pub const fn stands_alone(self) -> bool {
+        matches!(self, Part::Bundle | Part::Queue | Part::Nodes | Part::Kubernetes)
+    }
+}
+
+/// Why files are no snapshot: one sentence with place and remedy.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[error("{0}")]
+pub struct SnapshotError(String);
+
+type Result<T> = std::result::Result<T, SnapshotError>;
+
+/// What the files may not say themselves.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct SnapshotOptions {
+    /// The moment in Unix seconds, in place of the one in the files.
+    pub at: Option<u64>,
+    /// When the files were written or opened, in Unix seconds; it counts where no job or header has a date.
+    pub written: Option<u64>,
+    /// Seconds east of UTC, where the files don't tell.
+    pub utc_offset: Option<i32>,
+    /// The site of the `slurm.conf`, on the configured fleet.
+    pub site: Option<Site>,
+}
+
+/// What the cluster itself says about a job.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ReportedJob {
+    /// What its users call it: `4711`, `4711_3`, `12+1`, `namespace/pod`.
+    pub id: Arc<str>,
+    /// Its name.
+    pub name: Arc<str>,
+    /// `PENDING`, `RUNNING`, `SUSPENDED` and the like.
+    pub state: Arc<str>,
+    /// Why it waits; may be empty.
+    pub reason: Arc<str>,
+    /// All partitions that it asked for, joined by commas.
+    pub partitions: Arc<str>,
+    /// Its priority.
+    pub priority: Option<u64>,
+    /// Its row in the file. `squeue` sorts the waiting jobs of a partition by priority.
+    pub position: u32,
+    /// When Slurm expects it to start.
+    pub expected_start: Option<SimTime>,
+    /// Whether its time limit is its own; otherwise one is assumed.
+    pub limit_given: bool,
+    /// It stands for what is in use on a node by jobs that aren't listed.
+    pub hidden: bool,
+}
+
+/// A cluster at one moment, ready to be played forward.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct ClusterSnapshot {
+    /// The nodes. Those of a configured fleet keep their numbers, and others follow.
+    pub fleet: FleetSpec,
+    /// Running and waiting jobs, by submission and number. Each runs to its limit.
+    pub jobs: Vec<Job>,
+    /// What the cluster says about each of them.
+    pub reported: BTreeMap<JobId, ReportedJob>,
+    /// The moment, and what runs, is held and is out of service. No node gives more than it has.
+    pub initial: InitialState,
+    /// The Unix time of simulated zero: the local midnight before the earliest submission.
+    pub unix_start: u64,
+    /// Seconds east of UTC; unknown counts as 0.
+    pub utc_offset: Option<i32>,
+    /// The partitions, reservations, limits and licences that were seen.
+    pub site: Site,
+    /// Name and text of a `slurm.conf` and a `topology.conf` that say what `scontrol show config` does; empty without it.
+    pub configuration: Vec<(String, String)>,
+    /// Name and text of the `sacct` dump in a bundle.
+    pub history: Option<(String, String)>,
+    /// Whether the jobs are pods.
+    pub kubernetes: bool,
+    /// What the files don't say and what stands in for it, in sentences.
+    pub assumptions: Vec<String>,
+    partitions: Vec<site::SeenPartition>,
+}
+
+impl ClusterSnapshot {
+    /// Reads files, each a name and a text that has a [`Part`]. `configured` is the fleet of the cluster's `slurm.conf`.
+    ///
+    /// # Errors
+    /// When a file is damaged or too large, or none has jobs or nodes.
+    pub fn read(files: &[(&str, &str)], configured: Option<&FleetSpec>) -> Result<ClusterSnapshot> {
+        Self::read_with(files, configured, &SnapshotOptions::default())
+    }
+
+    /// The same with what the files may not say.
+    ///
+    /// # Errors
+    /// As [`read`](Self::read).
+    pub fn read_with(
+        files: &[(&str, &str)],
+        configured: Option<&FleetSpec>,
+        options: &SnapshotOptions,
+    ) -> Result<ClusterSnapshot> {
+        assemble::snapshot(files, configured, options)
+    }
+
+    /// A configured site, changed wherever the snapshot knows better.
+    pub fn site_over(&self, configured: &Site) -> Site {
+        site::laid_over(&self.site, &self.partitions, configured)
+    }
+
+    /// The jobs that users call so. The number of an array or a heterogeneous job stands for all its parts.
+    pub fn find(&self, id: &str) -> Vec<JobId> {
+        let called = |job: &ReportedJob| {
+            job.id.strip_prefix(id).is_some_and(|rest| rest.is_empty() || rest.starts_with(['_', '+']))
+                || self.kubernetes && *job.name == *id
+        };
+        let mut found: Vec<JobId> =
+            self.reported.iter().filter(|(_, job)| called(job)).map(|(&job, _)| job).collect();
+        if found.is_empty() {
+            found.extend(id.parse().ok().map(JobId).filter(|job| self.reported.contains_key(job)));
+        }
+        found
+    }
+}

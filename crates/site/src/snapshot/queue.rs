@@ -1,0 +1,257 @@
+//! The jobs in the queue: their states, their numbers, and one entry for each task of an array.
+
+use std::sync::Arc;
+
+use switchyard_model::{ArrayTask, JobConstraints, JobId, JobSpec, LicenceAsk, SimDuration, SimTime};
+
+use super::Result;
+use super::assumptions::Assumptions;
+use super::record::Record;
+use super::request::Request;
+use super::values::{self, Index, UNLIMITED, narrow, order};
+
+pub(super) const JOBS_MAX: u64 = 500_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum State {
+    Waiting,
+    Running,
+    Suspended,
+    Ended,
+}
+
+/// Slurm's states, each with its code.
+const STATES: [(State, &str); 4] = [
+    (State::Running, "RUNNING R CONFIGURING CF RESIZING RS SIGNALING SI STOPPED ST POWER_UP_NODE PU"),
+    (
+        State::Waiting,
+        "PENDING PD REQUEUED RQ REQUEUE_FED RF REQUEUE_HOLD RH RESV_DEL_HOLD RD SPECIAL_EXIT SE EXPEDITING EX",
+    ),
+    (State::Suspended, "SUSPENDED S"),
+    (
+        State::Ended,
+        "COMPLETING CG COMPLETED CD CANCELLED CA FAILED F TIMEOUT TO NODE_FAIL NF PREEMPTED PR BOOT_FAIL BF DEADLINE DL \
+         OUT_OF_MEMORY OOM REVOKED RV STAGE_OUT SO LAUNCH_FAILED LF",
+    ),
+];
+
+/// The state with this code, or with a name that begins so, and its whole name.
+pub(super) fn state(word: &str) -> Option<(State, &'static str)> {
+    for (state, words) in STATES {
+        let mut words = words.split(' ');
+        while let (Some(name), Some(code)) = (words.next(), words.next()) {
+            if word == code || word.len() > 2 && name.starts_with(word) {
+                return Some((state, name));
+            }
+        }
+    }
+    None
+}
+
+/// A job, or the tasks of an array that wait together.
+#[derive(Debug)]
+pub(super) struct Row<'a> {
+    pub(super) record: &'a Record,
+    pub(super) label: String,
+    pub(super) state: State,
+    pub(super) state_name: &'static str,
+    pub(super) request: Request,
+    pub(super) elapsed: Option<u64>,
+    pub(super) limit: Option<u64>,
+    pub(super) priority: Option<u64>,
+    number: Option<u64>,
+    array: Option<u64>,
+    tasks: Vec<(u64, u64, u64)>,
+    throttle: u64,
+}
+
+/// One job.
+#[derive(Debug)]
+pub(super) struct Entry {
+    pub(super) row: usize,
+    pub(super) id: JobId,
+    pub(super) label: Arc<str>,
+    pub(super) array: Option<ArrayTask>,
+}
+
+#[derive(Debug)]
+pub(super) struct Queue<'a> {
+    pub(super) rows: Vec<Row<'a>>,
+    /// Those of one row follow each other.
+    pub(super) entries: Vec<Entry>,
+    /// The highest number in use.
+    pub(super) last: u64,
+}
+
+impl<'a> Row<'a> {
+    pub(super) fn read(record: &'a Record, assumptions: &mut Assumptions) -> Result<Row<'a>> {
+        let placed = if record.has("NodeList") { "RUNNING" } else { "PENDING" };
+        let mut words = if record.has("JobState") { record.get("JobState") } else { placed }.split(',');
+        let (state, state_name) =
+            words.find_map(state).ok_or_else(|| record.wrong("JobState", "a state like RUNNING"))?;
+        let completing = state == State::Running && record.says("JobState", "COMPLETING");
+        let state = if completing { State::Ended } else { state };
+        let positive = |key| record.count(key).map(|count| count.filter(|&count| count > 0));
+        let (tasks, throttle) =
+            record.get("ArrayTaskId").split_once('%').unwrap_or((record.get("ArrayTaskId"), ""));
+        let array = positive("ArrayJobId")?.filter(|_| !tasks.is_empty());
+        let het = positive("HetJobId")?.zip(record.count("HetJobOffset")?);
+        let number = record.count("JobId")?.or(het.map(|(leader, offset)| leader + offset));
+        let label = match (array, het, number) {
+            (Some(array), ..) if tasks.contains([',', '-', '.']) => format!("{array}_[{tasks}]"),
+            (Some(array), ..) => format!("{array}_{tasks}"),
+            (_, Some((leader, offset)), _) => format!("{leader}+{offset}"),
+            (.., Some(number)) => number.to_string(),
+            _ if record.has("Label") => record.get("Label").to_owned(),
+            _ => return Err(record.wrong("JobId", "a job ID")),
+        };
+        let tasks = match tasks.split_once("...") {
+            _ if array.is_none() => Some(vec![(0, 0, 1)]),
+            None => values::ranges(tasks),
+            Some((legible, _)) => {
+                assumptions.about_job(
+                    "Lists of array tasks are truncated, so only the visible tasks are included. Use squeue \
+                     -r to list them all",
+                    &label,
+                );
+                values::ranges(legible)
+                    .or_else(|| values::ranges(legible.rsplit_once([',', '-', ':'])?.0))
+                    .or(Some(vec![(0, 0, 1)]))
+            }
+        };
+        let finite = |key| record.seconds(key).map(|secs| secs.filter(|&secs| secs != UNLIMITED));
+        let (limit, left) = (record.seconds("TimeLimit")?, record.seconds("TimeLeft")?);
+        let elapsed = finite("RunTime")?
+            .or(finite("TimeLimit")?.zip(left).map(|(limit, left)| limit.saturating_sub(left)));
+        let limit = limit.or(left.map(|left| left.saturating_add(elapsed.unwrap_or(0)).max(1)));
+        Ok(Row {
+            record,
+            state,
+            state_name,
+            request: Request::read(record, state != State::Waiting)?,
+            elapsed,
+            limit: limit.map(|limit| if limit == 0 { UNLIMITED } else { limit }),
+            priority: record.count(record.first(&["Priority", "RoundedPriority"]))?,
+            number,
+            array,
+            tasks: tasks.ok_or_else(|| record.wrong("ArrayTaskId", "tasks like 1-9:2,12%4"))?,
+            throttle: positive("ArrayTaskThrottle")?
+                .or(values::count(throttle.trim_end_matches('.')))
+                .unwrap_or(0),
+            label,
+        })
+    }
+
+    /// What the row says by itself, without times and without regard to the cluster.
+    pub(super) fn spec(&self, assumptions: &mut Assumptions) -> JobSpec {
+        let record = self.record;
+        let name = |key| record.has(key).then(|| Arc::<str>::from(record.get(key)));
+        let licence = |item: &str| {
+            let (name, count) = item.split_once([':', '*', '=']).unwrap_or((item, "1"));
+            LicenceAsk { name: name.into(), count: narrow(values::count(count).unwrap_or(1)) }
+        };
+        let licences = record.get("Licenses").split_once('|').map_or(record.get("Licenses"), |(first, _)| {
+            assumptions
+                .about_job("When a job accepts any of several licenses, the first one is used", &self.label);
+            first
+        });
+        let terms = JobConstraints {
+            partition: record.names("Partition").into_iter().next(),
+            qos: name("QOS"),
+            nice: record.get("Nice").parse().unwrap_or(0),
+            licences: values::items(licences).into_iter().map(licence).collect(),
+            exclusive: self.request.exclusive,
+            features: self.features(assumptions),
+            gpu_models: self.request.models.clone(),
+            reservation: record.names("Reservation").into_iter().next(),
+            no_requeue: record.get("Requeue") == "0",
+            ..JobConstraints::default()
+        };
+        let user = record.get("UserId").split('(').next().filter(|user| !user.is_empty());
+        JobSpec {
+            user: user.unwrap_or("unknown").into(),
+            account: name("Account").unwrap_or_else(|| "unknown".into()),
+            terms,
+            ..JobSpec::new(JobId(0), SimTime::ZERO, SimDuration::ZERO, self.request.shape(&[], 1))
+        }
+    }
+
+    fn features(&self, assumptions: &mut Assumptions) -> Vec<Arc<str>> {
+        let text = self.record.get("Features");
+        if text.is_empty() {
+            return Vec::new();
+        }
+        if let Some(features) = crate::parse::constraints::features(text) {
+            return features.into_iter().map(Arc::from).collect();
+        }
+        assumptions.about_job(
+            "A constraint with counts or brackets is satisfied by any of its features",
+            &self.label,
+        );
+        let names = text.split(['[', ']', '(', ')', '&', '|', ',']).filter_map(|name| name.split('*').next());
+        vec![names.filter(|name| !name.is_empty()).collect::<Vec<_>>().join("|").into()]
+    }
+}
+
+impl<'a> Queue<'a> {
+    /// Of a job that stands in several files, the record with most fields counts.
+    pub(super) fn of(
+        rows: Vec<Row<'a>>,
+        keep_ended: bool,
+        assumptions: &mut Assumptions,
+    ) -> Result<Queue<'a>> {
+        let (mut count, mut last) = (0, 0);
+        let (mut arrays, mut throttles) = (Index::default(), Vec::new());
+        for row in &rows {
+            count += values::size_of_ranges(&row.tasks);
+            if count > JOBS_MAX {
+                return Err(row.record.error(&format!(
+                    "more than {JOBS_MAX} jobs and array tasks; export one partition at a time (squeue -p)"
+                )));
+            }
+            if row.state == State::Running && values::size_of_ranges(&row.tasks) > 1 {
+                return Err(row.record.wrong("ArrayTaskId", "a single task for a running job"));
+            }
+            last = last.max(row.number.max(row.array).unwrap_or(0));
+            // In squeue's text only the waiting tasks tell the throttle.
+            if row.throttle > 0 && arrays.add(row.record.get("ArrayJobId")).1 {
+                throttles.push(narrow(row.throttle));
+            }
+        }
+        let (mut labels, mut numbers, mut kept) = (Index::default(), Index::default(), Vec::new());
+        kept.resize_with(rows.len(), Vec::new);
+        let rank = |place: usize| {
+            (u64::from(rows[place].state == State::Waiting), u64::MAX - rows[place].record.len() as u64)
+        };
+        for place in order(rows.len(), &rank) {
+            let row = &rows[place];
+            let throttle = arrays.get(row.record.get("ArrayJobId")).map_or(0, |array| throttles[array]);
+            let mut number = row.number.filter(|number| numbers.add(&number.to_string()).1);
+            let number_taken = row.array.is_none() && number != row.number;
+            for index in
+                row.tasks.iter().flat_map(|&(first, last, step)| (first..=last).step_by(step as usize))
+            {
+                let label = row.array.map_or_else(|| row.label.clone(), |array| format!("{array}_{index}"));
+                if !labels.add(&label).1 || number_taken {
+                    assumptions.about_job("Jobs that are listed more than once are counted once", &label);
+                } else if row.state == State::Ended && !keep_ended {
+                    assumptions.about_job("Jobs that have ended or are completing are skipped", &label);
+                } else {
+                    let array = row.array.map(|array| ArrayTask {
+                        array: JobId(array),
+                        index: narrow(index),
+                        throttle,
+                    });
+                    let id = JobId(number.take().unwrap_or(UNLIMITED));
+                    kept[place].push(Entry { row: place, id, label: label.into(), array });
+                }
+            }
+        }
+        let mut entries: Vec<Entry> = kept.into_iter().flatten().collect();
+        for entry in entries.iter_mut().filter(|entry| entry.id.0 == UNLIMITED) {
+            last += 1;
+            entry.id = JobId(last);
+        }
+        Ok(Queue { rows, entries, last })
+    }
+}
