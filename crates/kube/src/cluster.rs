@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::SimTime;
+use switchyard_model::{NamedResources, SimTime};
 
 use crate::{Amounts, Node, PodSpec};
 
@@ -31,21 +31,40 @@ pub(crate) struct NodeInfo {
     pub(crate) node: Arc<Node>,
     pub(crate) requested: Amounts,
     pub(crate) scored: Amounts,
+    /// The extended resources that its pods request.
+    pub(crate) extended: NamedResources,
     pub(crate) pods: Vec<Resident>,
     /// Preemptors that wait for room here.
     pub(crate) nominated: Vec<(PodId, Arc<PodSpec>)>,
 }
 
 impl NodeInfo {
-    /// What is left for a pod, and whether there is a place for one more. Nominated pods count unless their priority is lower.
+    /// What is left for a pod, and whether there is a place for one more.
     pub(crate) fn room_for(&self, id: Option<PodId>, priority: i32) -> (Amounts, bool) {
         let (mut taken, mut pods) = (self.requested, self.pods.len());
-        for (_, spec) in
-            self.nominated.iter().filter(|(other, spec)| Some(*other) != id && spec.priority >= priority)
-        {
+        for spec in self.nominated_before(id, priority) {
             (taken, pods) = (taken.plus(spec.requests), pods + 1);
         }
         (self.node.allocatable.minus(taken), pods < self.node.max_pods as usize)
+    }
+
+    /// What its bound pods leave.
+    pub(crate) fn free(&self) -> (Amounts, NamedResources) {
+        let mut extended = self.node.extended();
+        extended.remove_all(&self.extended);
+        (self.node.allocatable.minus(self.requested), extended)
+    }
+
+    /// The nominated pods that a pod has to leave room for: all others, unless their priority is lower.
+    pub(crate) fn nominated_before(
+        &self,
+        id: Option<PodId>,
+        priority: i32,
+    ) -> impl Iterator<Item = &PodSpec> {
+        let nominated = self.nominated.iter();
+        nominated
+            .filter(move |(other, spec)| Some(*other) != id && spec.priority >= priority)
+            .map(|(_, spec)| &**spec)
     }
 }
 
@@ -66,6 +85,7 @@ impl Cluster {
             node,
             requested: nothing,
             scored: nothing,
+            extended: NamedResources::new(),
             pods: Vec::new(),
             nominated: Vec::new(),
         });
@@ -93,6 +113,7 @@ impl Cluster {
         let Some(info) = self.nodes.get_mut(place as usize) else { return };
         info.requested = info.requested.plus(pod.spec.requests);
         info.scored = info.scored.plus(pod.spec.scored_requests);
+        info.extended.add_all(&pod.spec.extended());
         self.with_affinity += usize::from(!pod.spec.affinity.is_empty());
         self.with_anti_affinity += usize::from(pod.spec.repels());
         info.pods.push(pod);
@@ -103,6 +124,7 @@ impl Cluster {
         let pod = info.pods.swap_remove(info.pods.iter().position(|pod| pod.id == id)?);
         info.requested = info.requested.minus(pod.spec.requests);
         info.scored = info.scored.minus(pod.spec.scored_requests);
+        info.extended.remove_all(&pod.spec.extended());
         self.with_affinity -= usize::from(!pod.spec.affinity.is_empty());
         self.with_anti_affinity -= usize::from(pod.spec.repels());
         Some(pod)

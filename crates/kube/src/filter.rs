@@ -1,5 +1,7 @@
 //! The filter plugins, in the order in which the scheduler runs them. The first that rejects a node gives the reasons.
 
+use switchyard_model::NamedResources;
+
 use crate::affinity::AffinityFilter;
 use crate::cluster::{Cluster, NodeInfo};
 use crate::spread::SpreadFilter;
@@ -7,7 +9,7 @@ use crate::{PodId, PodSpec};
 
 /// A set of reasons for which nodes were rejected.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Rejections(u16);
+pub(crate) struct Rejections(u32);
 
 impl Rejections {
     pub(crate) const NONE: Self = Self(0);
@@ -25,9 +27,12 @@ impl Rejections {
     pub(crate) const OTHERS_ANTI_AFFINITY: Self = Self(1 << 11);
     /// The pod requests more than the empty node has.
     const TOO_SMALL: Self = Self(1 << 12);
+    /// One bit for each of the pod's extended resources.
+    const EXTENDED: Self = Self(u32::MAX << 13);
 
     /// Those of `NodeResourcesFit`.
-    pub(crate) const FIT: Self = Self::PODS.with(Self::CPU).with(Self::MEMORY).with(Self::GPU);
+    pub(crate) const FIT: Self =
+        Self::PODS.with(Self::CPU).with(Self::MEMORY).with(Self::GPU).with(Self::EXTENDED);
     /// Those of `PodTopologySpread` and `InterPodAffinity`.
     pub(crate) const OTHER_PODS: Self = Self::SPREAD_LABEL
         .with(Self::SPREAD)
@@ -41,6 +46,11 @@ impl Rejections {
         .with(Self::SPREAD_LABEL)
         .with(Self::AFFINITY)
         .with(Self::TOO_SMALL);
+
+    /// The pod's extended resource at this index is short. Those beyond the 19th share a bit.
+    pub(crate) fn extended(index: usize) -> Self {
+        Self(1 << (13 + index).min(31))
+    }
 
     pub(crate) const fn with(self, other: Self) -> Self {
         Self(self.0 | other.0)
@@ -63,6 +73,7 @@ impl Rejections {
 pub(crate) struct Filter<'a> {
     id: Option<PodId>,
     pod: &'a PodSpec,
+    extended: NamedResources,
     others: Option<(SpreadFilter<'a>, AffinityFilter<'a>)>,
 }
 
@@ -70,7 +81,7 @@ impl<'a> Filter<'a> {
     pub(crate) fn new(cluster: &'a Cluster, id: Option<PodId>, pod: &'a PodSpec) -> Self {
         let others = looks_at_other_pods(cluster, pod)
             .then(|| (SpreadFilter::new(cluster, pod), AffinityFilter::new(cluster, pod)));
-        Filter { id, pod, others }
+        Filter { id, pod, extended: pod.extended(), others }
     }
 
     pub(crate) fn reject(&self, place: u32, info: &NodeInfo) -> Rejections {
@@ -85,9 +96,10 @@ impl<'a> Filter<'a> {
             return Rejections::NODE_AFFINITY;
         }
         let (free, has_place) = info.room_for(self.id, pod.priority);
-        if !has_place || !free.covers(&pod.requests) {
-            return Rejections::PODS
-                .when(!has_place)
+        let extended = if self.extended.is_empty() { Rejections::NONE } else { self.reject_extended(info) };
+        if !has_place || !free.covers(&pod.requests) || !extended.is_empty() {
+            return extended
+                .with(Rejections::PODS.when(!has_place))
                 .with(Rejections::CPU.when(pod.requests.cpu_milli > free.cpu_milli))
                 .with(Rejections::MEMORY.when(pod.requests.memory_bytes > free.memory_bytes))
                 .with(Rejections::GPU.when(pod.requests.gpus > free.gpus))
@@ -95,6 +107,22 @@ impl<'a> Filter<'a> {
         }
         let Some((spread, affinity)) = &self.others else { return Rejections::NONE };
         Some(spread.reject(node)).filter(|found| !found.is_empty()).unwrap_or_else(|| affinity.reject(node))
+    }
+
+    fn reject_extended(&self, info: &NodeInfo) -> Rejections {
+        let (allocatable, mut taken) = (info.node.extended(), info.extended.clone());
+        for spec in info.nominated_before(self.id, self.pod.priority) {
+            taken.add_all(&spec.extended());
+        }
+        let mut rejections = Rejections::NONE;
+        for (index, (name, count)) in self.extended.iter().enumerate() {
+            let capacity = allocatable.get(name);
+            if count > capacity.saturating_sub(taken.get(name)) {
+                let too_small = Rejections::TOO_SMALL.when(count > capacity);
+                rejections = rejections.with(Rejections::extended(index)).with(too_small);
+            }
+        }
+        rejections
     }
 }
 

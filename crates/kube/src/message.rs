@@ -1,5 +1,7 @@
 //! Why a pod fits nowhere, in the words of the event `FailedScheduling`.
 
+use switchyard_model::NamedResources;
+
 use crate::cluster::Cluster;
 use crate::filter::{Filter, Rejections};
 use crate::preempt::{NoRoom, Preemptor};
@@ -27,7 +29,8 @@ pub(crate) fn why_not(cluster: &Cluster, preemptor: Preemptor<'_>, preemption: b
     let filter = Filter::new(cluster, preemptor.id, preemptor.pod);
     let rejected =
         |(place, info)| Some(filter.reject(place, info)).filter(|by| !by.is_empty()).map(NoRoom::Still);
-    let mut text = summary(&cluster.all().map(rejected).collect::<Option<Vec<_>>>()?);
+    let extended = preemptor.pod.extended();
+    let mut text = summary(&cluster.all().map(rejected).collect::<Option<Vec<_>>>()?, &extended);
     if !preemption {
         return Some(text);
     }
@@ -39,13 +42,15 @@ pub(crate) fn why_not(cluster: &Cluster, preemptor: Preemptor<'_>, preemption: b
     let failures: Option<Vec<NoRoom>> =
         cluster.all().map(|(place, _)| preemptor.victims_on(&mut copy, place).err()).collect();
     Some(
-        text + &failures
-            .map_or_else(|| "found a potential placement for pod.".to_owned(), |all| summary(&all)),
+        text + &failures.map_or_else(
+            || "found a potential placement for pod.".to_owned(),
+            |all| summary(&all, &extended),
+        ),
     )
 }
 
 /// Each reason with the number of nodes that give it, sorted as text.
-fn summary(nodes: &[NoRoom]) -> String {
+fn summary(nodes: &[NoRoom], extended: &NamedResources) -> String {
     let mut reasons: Vec<String> = Vec::new();
     let mut add = |words: &str, gives: &dyn Fn(&NoRoom) -> bool| {
         let count = nodes.iter().filter(|node| gives(node)).count();
@@ -56,6 +61,11 @@ fn summary(nodes: &[NoRoom]) -> String {
     };
     for (rejection, words) in WORDS {
         add(words, &|node| matches!(node, NoRoom::Still(by) if by.meets(rejection)));
+    }
+    for (index, (name, _)) in extended.iter().enumerate() {
+        let is_short =
+            |node: &NoRoom| matches!(node, NoRoom::Still(by) if by.meets(Rejections::extended(index)));
+        add(&format!("Insufficient {name}"), &is_short);
     }
     add("No preemption victims found for incoming pod", &|node| *node == NoRoom::NoVictims);
     add("Preemption is not helpful for scheduling", &|node| *node == NoRoom::NotHelpful);

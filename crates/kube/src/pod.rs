@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use switchyard_model::NamedResources;
+
 use crate::{Amounts, Effect, HOSTNAME, Labels, Node, Selector, Taint, ZONE};
 
 /// In a term of node affinity, the key that stands for the node's name (`matchFields`).
@@ -91,6 +93,16 @@ impl PodSpec {
             memory_bytes: or(requests.memory_bytes, ASSUMED.memory_bytes),
             gpus: requests.gpus,
         }
+    }
+
+    /// The extended resources that it requests besides `nvidia.com/gpu`, such as `rdma/ib`.
+    pub fn extended(&self) -> NamedResources {
+        self.labels.extended()
+    }
+
+    /// Requests more extended resources. They are stored among its labels, so assign those first.
+    pub fn add_extended(&mut self, resources: &NamedResources) {
+        self.labels.add_extended(resources);
     }
 
     /// A Service with this selector selects the pod. Without constraints of its own it is then spread over hosts and zones.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use rand::RngExt as _;
 use slab::Slab;
-use switchyard_model::{SimTime, Stream, stream};
+use switchyard_model::{NamedResources, SimTime, Stream, stream};
 
 use crate::cluster::{Cluster, NodeInfo, Resident};
 use crate::filter::{Filter, Rejections, looks_at_other_pods};
@@ -106,7 +106,9 @@ impl KubeScheduler {
         let pods = &self.pods;
         self.queue.wake(now, &|id, by| {
             let Some(Pod { spec, .. }) = pods.get(id.index()) else { return false };
-            let has_grown = !old.allocatable.covers(&new.allocatable) || new.max_pods > old.max_pods;
+            let has_grown = !old.allocatable.covers(&new.allocatable)
+                || new.max_pods > old.max_pods
+                || !old.extended().covers(&new.extended());
             let mended = Rejections::CORDONED
                 .when(old.unschedulable && !new.unschedulable)
                 .with(Rejections::TAINT.when(!spec.tolerates_all(&old) && spec.tolerates_all(&new)))
@@ -230,17 +232,19 @@ impl KubeScheduler {
 
     /// Whether first fit finds room for all these pods at once, by their requests, selectors and tolerations.
     pub fn has_room_for<'a>(&self, mut pods: impl Iterator<Item = &'a PodSpec>) -> bool {
-        let mut taken: Vec<Amounts> = Vec::new();
+        let mut free: Vec<Option<(Amounts, NamedResources)>> = vec![None; self.cluster.nodes.len()];
         pods.all(|pod| {
-            let fits = |(place, info): &(u32, &NodeInfo)| {
-                let free =
-                    info.node.allocatable.minus(*taken.get(*place as usize).unwrap_or(&info.requested));
-                free.covers(&pod.requests) && !info.node.unschedulable && pod.accepts(*place, &info.node)
-            };
-            let Some((place, _)) = self.cluster.all().find(fits) else { return false };
-            taken.extend(self.cluster.nodes[taken.len()..].iter().map(|info| info.requested));
-            taken[place as usize] = taken[place as usize].plus(pod.requests);
-            true
+            let extended = pod.extended();
+            self.cluster.all().zip(&mut free).any(|((place, info), free)| {
+                let (amounts, named) = free.get_or_insert_with(|| info.free());
+                let has_room = amounts.covers(&pod.requests) && named.covers(&extended);
+                let fits = has_room && !info.node.unschedulable && pod.accepts(place, &info.node);
+                if fits {
+                    *amounts = amounts.minus(pod.requests);
+                    named.remove_all(&extended);
+                }
+                fits
+            })
         })
     }
 

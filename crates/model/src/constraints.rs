@@ -27,7 +27,7 @@ pub struct JobConstraints {
     /// It shares its nodes with nobody and gets all their processors (Slurm: `--exclusive`).
     pub exclusive: bool,
     /// Its nodes must have all of these (Slurm: `--constraint`, joined by `&`). Of names joined by `|`, as in `ib|opa`, one is
-    /// enough.
+    /// enough. It also stores the job's [`resources`](Self::resources).
     pub features: Vec<Arc<str>>,
     /// Its GPUs must be of one of these models; empty means any (Slurm: `--gres=gpu:MODEL:N`).
     pub gpu_models: Vec<Arc<str>>,

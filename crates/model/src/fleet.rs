@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 use crate::racks::{RackSpec, places, racks};
-use crate::{GpuId, NodeId, RackId, Resources};
+use crate::{GpuId, NamedResourceError, NamedResources, NodeId, RackId, Resources};
 
 /// The most nodes a fleet may have; a typing error shall not eat the memory of a browser.
 const NODES_MAX: u64 = 1 << 20;
@@ -33,15 +33,14 @@ pub struct FleetSpec {
 
 /// Some equal nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(from = "NodeClassInFile")]
 pub struct NodeClass {
     /// What [`naming`](Self::naming) makes node names of.
     pub name: Arc<str>,
     /// How its nodes are named.
-    #[serde(default)]
     pub naming: Naming,
     /// The names of its nodes, where they have names of their own; nodes beyond the list are named by `naming`.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub names: Vec<Arc<str>>,
     /// How many.
     pub count: u32,
@@ -50,14 +49,43 @@ pub struct NodeClass {
     /// How many stand in one rack.
     pub nodes_per_rack: u32,
     /// Which of their GPUs share an NVSwitch domain.
-    #[serde(default)]
     pub domains: Domains,
     /// The model of their GPUs.
-    #[serde(default)]
     pub gpu_model: Option<Arc<str>>,
-    /// What jobs can ask for by name (Slurm: `Features`).
-    #[serde(default)]
+    /// What jobs can ask for by name (Slurm: `Features`). It also stores the class's [`resources`](Self::resources).
     pub features: Vec<Arc<str>>,
+}
+
+/// A [`NodeClass`] as files state it, with a key for its named resources.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, expecting = "struct NodeClass")]
+struct NodeClassInFile {
+    name: Arc<str>,
+    #[serde(default)]
+    naming: Naming,
+    #[serde(default)]
+    names: Vec<Arc<str>>,
+    count: u32,
+    node: Resources,
+    nodes_per_rack: u32,
+    #[serde(default)]
+    domains: Domains,
+    gpu_model: Option<Arc<str>>,
+    #[serde(default)]
+    features: Vec<Arc<str>>,
+    #[serde(default)]
+    resources: NamedResources,
+}
+
+impl From<NodeClassInFile> for NodeClass {
+    fn from(file: NodeClassInFile) -> NodeClass {
+        let NodeClassInFile { name, naming, names, count, node, nodes_per_rack, domains, .. } = file;
+        let (gpu_model, features) = (file.gpu_model, file.features);
+        let mut class =
+            NodeClass { name, naming, names, count, node, nodes_per_rack, domains, gpu_model, features };
+        class.add_resources(&file.resources);
+        class
+    }
 }
 
 impl NodeClass {
@@ -216,6 +244,9 @@ pub enum FleetError {
         /// What is wrong, and what to do.
         problem: String,
     },
+    /// Named resources that contradict the node's GPUs or CPUs.
+    #[error("invalid resources in class \"{class}\": {problem}")]
+    NamedResources { class: Arc<str>, problem: NamedResourceError },
 }
 
 /// All machines of a run.
@@ -227,6 +258,8 @@ pub struct Fleet {
     capacity: Resources,
     /// By class.
     pub(crate) domains: Vec<Domains>,
+    /// By class.
+    pub(crate) named: Vec<NamedResources>,
 }
 
 impl FleetSpec {
@@ -252,11 +285,13 @@ impl FleetSpec {
             racks: racks(self)?,
             capacity: Resources::default(),
             domains: self.classes.iter().map(|class| class.domains).collect(),
+            named: self.classes.iter().map(NodeClass::resources).collect(),
         };
         let mut places = places(&fleet.racks).into_iter();
         let mut next_gpu = 0;
         for (place, class) in (0..).zip(&self.classes) {
-            let features: Arc<[Arc<str>]> = class.features.clone().into();
+            let is_plain = |feature: &&Arc<str>| NamedResources::parse_feature(feature).is_none();
+            let features: Arc<[Arc<str>]> = class.features.iter().filter(is_plain).cloned().collect();
             for index in 0..class.count {
                 let Some((rack, tray)) = places.next() else { continue };
                 fleet.nodes.push(Node {
@@ -272,10 +307,7 @@ impl FleetSpec {
                 });
                 next_gpu += class.node.gpus;
             }
-            let all = class.node.scaled(class.count);
-            fleet.capacity.cpus = fleet.capacity.cpus.saturating_add(all.cpus);
-            fleet.capacity.gpus = fleet.capacity.gpus.saturating_add(all.gpus);
-            fleet.capacity.memory_mib = fleet.capacity.memory_mib.saturating_add(all.memory_mib);
+            fleet.capacity = fleet.capacity.plus(&class.node.scaled(class.count));
         }
         Ok(fleet)
     }
@@ -295,6 +327,9 @@ impl FleetSpec {
             if class.node.gpus > GPUS_PER_NODE_MAX {
                 return Err(FleetError::TooManyGpus { class: name(), gpus: class.node.gpus });
             }
+            class
+                .check_resources()
+                .map_err(|problem| FleetError::NamedResources { class: name(), problem })?;
         }
         let nodes: u64 = self.classes.iter().map(|class| u64::from(class.count)).sum();
         let cpus = self.classes.iter().map(|class| u64::from(class.count) * u64::from(class.node.cpus)).sum();

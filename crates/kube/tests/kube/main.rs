@@ -1,6 +1,7 @@
 //! The model against what kube-scheduler 1.34.3 did in small cases, and against its own promises.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::print_stderr)]
 
+mod extended;
 mod gangs;
 mod other_pods;
 mod preemption;
