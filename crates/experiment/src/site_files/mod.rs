@@ -1,7 +1,6 @@
 //! The files that describe a cluster (`slurm.conf`, its includes, `gres.conf`, topology, a site in JSON), and what they make
 //! of a replay. The command finds them on a disk and the page among picked files; all else is the same for both.
 
-mod check;
 mod error;
 mod fit;
 mod folder;
@@ -13,8 +12,8 @@ mod tests_schedules;
 
 use switchyard_model::{Fleet, FleetSpec, Site};
 use switchyard_scheduler::{PlacementRule, Policy, Preempt, SlurmSettings};
-use switchyard_workload::SlurmConf;
 use switchyard_workload::slurm_conf::{NodeChoice, Setting};
+use switchyard_workload::{SlurmConf, check_site};
 
 pub use error::SiteError;
 pub use fit::{Fitted, dated, fit, give_rights, qos_note, weighs_qos};
@@ -99,7 +98,7 @@ pub fn site_of(
     };
     let notes = notes.iter().map(ToString::to_string).collect();
     let Some((file, mut own)) = own else { return Ok((site, notes)) };
-    check::check(&own, fleet).map_err(|source| SiteError::new(&file, &source))?;
+    check_site(&own, fleet).map_err(|source| SiteError::new(&file, &source))?;
     Preempt::check(&own.qos).map_err(|source| SiteError::new(&file, &source))?;
     if own.partitions.is_empty() {
         own.partitions = site.partitions;

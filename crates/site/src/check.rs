@@ -4,13 +4,13 @@
 use std::fmt;
 use std::sync::Arc;
 
-use switchyard_model::{Association, Fleet, NodeId, Partition, Site};
+use switchyard_model::{Association, Fleet, NodeId, Partition, SimTime, Site};
 use thiserror::Error;
 
 /// Where in the file, and what is wrong there.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{place}: {fault}")]
-pub(super) struct SiteProblem {
+pub struct SiteProblem {
     place: Place,
     fault: Fault,
 }
@@ -43,8 +43,8 @@ enum Fault {
     NoNodes,
     #[error("default_time is longer than max_time, so jobs without a time limit could never run")]
     DefaultTime,
-    #[error("it ends at {end_s} s but starts at {start_s} s; \"end\" must be after \"start\"")]
-    Backwards { start_s: String, end_s: String },
+    #[error("it ends at {} s but starts at {} s; \"end\" must be after \"start\"", end.as_secs_f64(), start.as_secs_f64())]
+    Backwards { start: SimTime, end: SimTime },
     #[error("it preempts \"{name}\", which is not listed under qos; add that QOS or remove the reference")]
     UnknownQos { name: Arc<str> },
     #[error("its parent \"{name}\" is not listed under associations; add that account or remove the parent")]
@@ -55,8 +55,11 @@ enum Fault {
     ParentOfUser,
 }
 
-/// The first problem of the file, in its own order.
-pub(super) fn check(site: &Site, fleet: &Fleet) -> Result<(), SiteProblem> {
+/// Checks that a site is consistent and fits the fleet.
+///
+/// # Errors
+/// The first problem, in the order of a site file.
+pub fn check_site(site: &Site, fleet: &Fleet) -> Result<(), SiteProblem> {
     partitions(&site.partitions, fleet)?;
     let names: Vec<&str> = site.qos.iter().map(|qos| &*qos.name).collect();
     unique("qos", &names)?;
@@ -71,8 +74,7 @@ pub(super) fn check(site: &Site, fleet: &Fleet) -> Result<(), SiteProblem> {
     unique("reservations", &names)?;
     for (index, kept) in site.reservations.iter().enumerate() {
         let fault = if kept.end <= kept.start {
-            let (start_s, end_s) = (crate::text::seconds(kept.start), crate::text::seconds(kept.end));
-            Some(Fault::Backwards { start_s, end_s })
+            Some(Fault::Backwards { start: kept.start, end: kept.end })
         } else {
             nodes(&kept.nodes, fleet)
         };
