@@ -13,5 +13,5 @@ pub mod validator;
 pub use automation::{Daemon, Finding, Mode, Tally};
 pub use fault::{Fault, FaultKind, Scope, fails_at_random};
 pub use readings::{GPU_MEMORY_MIB, GpuReading, PortCounters, Telemetry};
-pub(crate) use state::{LostTime, PortWatch};
+pub(crate) use state::*;
 pub use state::{Operations, Outage};
