@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use bevy::prelude::*;
+use switchyard_operator::intent::Intent;
+use switchyard_run::baseline::{BaselineView, Replayer, Reply, Request, split_last_act};
+use switchyard_run::run_source::RunSource;
 use switchyard_sim::Intervention;
-use switchyard_view::baseline::{BaselineView, Replayer, Reply, Request, split_last_act};
-use switchyard_view::intent::Intent;
-use switchyard_view::run_source::RunSource;
 
 use crate::app::AppSystems;
 use crate::driver::{IntentMessage, Notice, Simulation};

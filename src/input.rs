@@ -7,10 +7,9 @@ use bevy::input::keyboard::{Key as WindowKey, KeyboardInput};
 use bevy::prelude::*;
 use bevy::window::WindowFocused;
 use bevy_egui::EguiContext;
+use switchyard_operator::intent::{Intent, MenuPlace};
+use switchyard_operator::keymap::{Key, intent_of};
 use switchyard_view::embed::Controls;
-use switchyard_view::intent::Intent;
-use switchyard_view::keymap::{Key, intent_of};
-use switchyard_view::menu::MenuPlace;
 
 use crate::app::AppSystems;
 use crate::camera::InputCapture;

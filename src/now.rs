@@ -4,13 +4,11 @@ use std::sync::Arc;
 
 use bevy::prelude::*;
 use serde_json::{Value, json};
+use switchyard_operator::intent::{Intent, NowIntent, Tab};
+use switchyard_operator::thing::Thing;
+use switchyard_run::run_source::RunSource;
 use switchyard_view::announce::Topic;
-use switchyard_view::intent::{Intent, Tab};
-use switchyard_view::now::{
-    EXAMPLE, Forecaster, NowIntent, NowState, NowView, Question, SCRIPT, SCRIPT_NAME, Step,
-};
-use switchyard_view::run_source::RunSource;
-use switchyard_view::scene_state::Thing;
+use switchyard_view::now::{EXAMPLE, Forecaster, NowState, NowView, Question, SCRIPT, SCRIPT_NAME, Step};
 
 use crate::access::Announce;
 use crate::app::AppSystems;

@@ -36,9 +36,9 @@ pub(crate) struct Subject(pub switchyard_view::captions::Shot);
 pub(crate) enum LookAt {
     /// The whole yard.
     Home,
-    Thing(switchyard_view::scene_state::Thing),
+    Thing(switchyard_operator::thing::Thing),
     /// Where a link has it, at once.
-    Linked(switchyard_view::link::Camera),
+    Linked(switchyard_link::Camera),
 }
 
 pub(crate) fn plugin(app: &mut App) {

@@ -3,14 +3,15 @@
 
 use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
+use switchyard_link::Camera;
+use switchyard_operator::camera::{DISTANCE, View};
+use switchyard_operator::thing::{RACKS_IN_FIRST_ROW, Thing};
 use switchyard_view::captions::Shot;
-use switchyard_view::layout::home::{self, DISTANCE, View};
-use switchyard_view::layout::measures::{RACK_RADIUS, RACKS_IN_FIRST_ROW};
+use switchyard_view::layout::measures::RACK_RADIUS;
 use switchyard_view::layout::pick::view_of;
 use switchyard_view::layout::racks::{rack_places, row_radius};
-use switchyard_view::layout::sight;
-use switchyard_view::link::Camera;
-use switchyard_view::scene_state::{SceneState, Thing};
+use switchyard_view::layout::{home, sight};
+use switchyard_view::scene_state::SceneState;
 
 use super::{FreeRect, LookAt, Sight, Subject};
 use crate::app::AppSystems;

@@ -3,8 +3,8 @@
 use bevy::input::touch::Touches;
 use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
+use switchyard_operator::thing::Thing;
 use switchyard_view::layout::pick::pick;
-use switchyard_view::scene_state::Thing;
 
 use super::{InputCapture, LookAt, Sight};
 use crate::app::AppSystems;

@@ -2,14 +2,15 @@
 
 use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
+use switchyard_operator::intent::Intent;
+use switchyard_operator::thing::Thing;
 use switchyard_panels::HoverTag;
 use switchyard_view::announce::Topic;
 use switchyard_view::captions::glossary::{Tour, about_detail, about_thing, explain};
 use switchyard_view::captions::{Caption, Offer};
 use switchyard_view::inspector::InspectorView;
-use switchyard_view::intent::Intent;
 use switchyard_view::layout::details::pick_detail;
-use switchyard_view::scene_state::{SceneState, Thing};
+use switchyard_view::scene_state::SceneState;
 
 use super::EVERY;
 use crate::access::Announce;

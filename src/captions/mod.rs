@@ -4,17 +4,16 @@ mod draw;
 mod explain;
 
 use bevy::prelude::*;
+use switchyard_lessons::lab::LabView;
 use switchyard_model::SimTime;
+use switchyard_operator::intent::Intent;
+use switchyard_run::scenario_file;
 use switchyard_view::captions::{
     Caption, Context, Cost, Focus, Narrator, Offer, Reader, Topic, headline, ringed, story,
 };
 use switchyard_view::embed::Controls;
-use switchyard_view::intent::Intent;
-use switchyard_view::lab::LabView;
 use switchyard_view::panel_layout::MIDDLE;
-use switchyard_view::scenario_file;
 
-pub(crate) use self::draw::Drawn;
 use self::explain::Explanation;
 use crate::app::AppSystems;
 use crate::baseline::Baseline;
@@ -24,6 +23,8 @@ use crate::labs::Labs;
 use crate::panels::{Page, Shown};
 use crate::redraw::RedrawState;
 use crate::scene::{CurrentScene, Lit, ReducedMotion, Ringed, Selected};
+
+pub(crate) use self::draw::Drawn;
 
 /// The world is looked at this often, in seconds.
 const EVERY: f64 = 0.1;
@@ -215,7 +216,10 @@ fn narrate(
 /// A dropped scenario speaks for itself until something happens in it, and again at its end.
 fn consequences(simulation: &Simulation, baseline: &Baseline) -> Option<Caption> {
     let (world, scenario) = (simulation.world(), &simulation.source.scenario);
-    let of_the_file = simulation.is_scenario_file.then(|| scenario_file::caption(scenario, world)).flatten();
+    let of_the_file = simulation
+        .is_scenario_file
+        .then(|| switchyard_view::captions::scenario_caption(scenario, world))
+        .flatten();
     let context = Context { scenario, baseline: baseline.view(), previous: simulation.previous.as_ref() };
     of_the_file.or_else(|| story(world, context))
 }

@@ -5,12 +5,13 @@ use std::sync::Arc;
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
+use switchyard_operator::intent::{FleetChoice, Intent};
+use switchyard_operator::thing::Thing;
+use switchyard_run::compare::{
+    CompareState, CompareView, Compared, Effect, Reply, Request, Runner, Stage, Subject,
+};
+use switchyard_run::run_source::RunSource;
 use switchyard_view::announce::Topic;
-use switchyard_view::compare::{CompareState, CompareView, Effect, Reply, Request, Runner, Stage, Subject};
-use switchyard_view::intent::{FleetChoice, Intent};
-use switchyard_view::link::Compared;
-use switchyard_view::run_source::RunSource;
-use switchyard_view::scene_state::Thing;
 
 use crate::access::Announce;
 use crate::app::AppSystems;

@@ -1,17 +1,16 @@
 //! Carries out the intents that concern world, playback, selection and camera. `panels` applies those for the page.
 
 use bevy::prelude::*;
+use switchyard_operator::intent::{ImportIntent, Intent};
+use switchyard_operator::intent_error::IntentError;
+use switchyard_operator::resolve::{Action, Situation, resolve};
+use switchyard_operator::selection;
+use switchyard_run::baseline::{act_name, undo};
 use switchyard_sim::{Command, Intervention, World as SimWorld};
-use switchyard_view::baseline::{act_name, undo};
-use switchyard_view::import::ImportIntent;
-use switchyard_view::intent::Intent;
-use switchyard_view::intent_error::IntentError;
-use switchyard_view::resolve::{Action, Situation, resolve};
-use switchyard_view::selection;
 
-use super::new_run::Start;
+use super::new_run::{self, Start};
 use super::playback::run_to;
-use super::{IntentMessage, Notice, Simulation, new_run};
+use super::{IntentMessage, Notice, Simulation};
 use crate::camera::LookAt;
 use crate::labs::Labs;
 use crate::scene::Selected;

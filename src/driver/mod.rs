@@ -13,27 +13,26 @@ mod swap;
 use std::sync::Arc;
 
 use bevy::prelude::*;
+use switchyard_link::LAST_MOMENT;
 use switchyard_model::SimTime;
+use switchyard_operator::intent::{Colouring, Intent};
+use switchyard_operator::intent_error::IntentError;
+use switchyard_operator::timeline::Timeline;
+use switchyard_run::baseline::Swap;
+use switchyard_run::run_source::{LiveCluster, RunSource};
 use switchyard_sim::World as SimWorld;
-use switchyard_view::baseline::Swap;
-use switchyard_view::colouring::Colouring;
-use switchyard_view::intent::Intent;
-use switchyard_view::intent_error::IntentError;
 use switchyard_view::layout::racks::has_far_racks;
-use switchyard_view::link::LAST_MOMENT;
-use switchyard_view::run_source::{LiveCluster, RunSource};
 use switchyard_view::scene_builder::SceneBuilder;
 use switchyard_view::summary::RunSummary;
-use switchyard_view::timeline::Timeline;
+
+use crate::app::AppSystems;
+use crate::scene::CurrentScene;
 
 pub(crate) use check_cost::CheckCost;
 pub(crate) use intake::{Purpose, offer_file, offer_stored, open_snapshot, take_files};
 pub(crate) use memory::MemoryWatch;
 pub(crate) use playback::Playback;
 pub(crate) use reading::ReaderService;
-
-use crate::app::AppSystems;
-use crate::scene::CurrentScene;
 
 /// Starts another run, before this frame's intents are carried out.
 #[derive(Message, Clone, Debug)]

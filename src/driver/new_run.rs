@@ -3,21 +3,21 @@
 use std::sync::Arc;
 
 use bevy::prelude::*;
+use switchyard_lessons::lab::Session;
+use switchyard_link::Opening;
 use switchyard_model::SimTime;
+use switchyard_operator::intent::{FleetChoice, Intent};
+use switchyard_operator::intent_error::IntentError;
+use switchyard_operator::kept_run::KeptRun;
+use switchyard_operator::kubernetes;
+use switchyard_operator::sizes::{FIRST_MOMENT, FIRST_SEED, same_jobs_on};
+use switchyard_operator::timeline::Timeline;
+use switchyard_operator::words::moment;
+use switchyard_run::import::Moments;
+use switchyard_run::run_source::{JobSource, RunSource};
+use switchyard_run::scenario_file;
 use switchyard_sim::{Command, World as SimWorld};
-use switchyard_view::import::Moments;
-use switchyard_view::intent::{FleetChoice, Intent};
-use switchyard_view::intent_error::IntentError;
-use switchyard_view::kept_run::KeptRun;
-use switchyard_view::kubernetes;
-use switchyard_view::lab::Session;
-use switchyard_view::link::Opening;
-use switchyard_view::run_source::{JobSource, RunSource};
-use switchyard_view::scenario_file;
-use switchyard_view::sizes::{FIRST_MOMENT, FIRST_SEED, same_jobs_on};
 use switchyard_view::summary::RunSummary;
-use switchyard_view::timeline::Timeline;
-use switchyard_view::words::moment;
 
 use super::{Notice, Purpose, Simulation, StartRun};
 use crate::scene::Selected;

@@ -2,8 +2,8 @@
 
 use bevy::platform::time::Instant;
 use js_sys::Uint8Array;
-use switchyard_view::import::{Answer, Output, Reader, Receiver, Reply, Request};
-use switchyard_view::run_source::RunSource;
+use switchyard_run::import::{Answer, Output, Reader, Receiver, Reply, Request};
+use switchyard_run::run_source::RunSource;
 use wasm_bindgen::prelude::*;
 
 use crate::worker::{Service, Worker};

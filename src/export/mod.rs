@@ -6,11 +6,9 @@ use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
 use bevy_egui::{EguiContexts, EguiPrimaryContextPass};
 use switchyard_model::SimTime;
+use switchyard_operator::intent::{ExportIntent, File, Intent};
 use switchyard_panels::export::export_ui;
-use switchyard_view::export::{Export, ExportIntent, File};
-use switchyard_view::intent::Intent;
-
-pub(crate) use shell::{copy, save, save_as_png};
+use switchyard_view::export::Export;
 
 use crate::app::AppSystems;
 use crate::baseline::Baseline;
@@ -19,6 +17,8 @@ use crate::driver::{IntentMessage, Notice, Purpose, Simulation};
 use crate::panels::{Drawing, PanelIntents};
 use crate::redraw::is_awake;
 use crate::render::Painting;
+
+pub(crate) use shell::{copy, save, save_as_png};
 
 #[derive(Resource, Default)]
 struct Dialog {

@@ -2,9 +2,9 @@
 
 use bevy::prelude::*;
 use serde_json::Value;
+use switchyard_operator::intent::Intent;
 use switchyard_sim::World as SimWorld;
 use switchyard_view::host::{EventCursor, Refusal, Request, Shown, state};
-use switchyard_view::intent::Intent;
 use wasm_bindgen::prelude::*;
 
 use crate::app::AppSystems;

@@ -8,16 +8,16 @@ use std::sync::Arc;
 use bevy::prelude::*;
 use bevy_egui::{EguiContexts, EguiPrimaryContextPass};
 use serde_json::json;
+use switchyard_lessons::incident::{Case, Incident, Investigation, Library, Ticket};
+use switchyard_lessons::lab::{Effect, Lab, LabList, LabView, Session};
+use switchyard_link::Base;
 use switchyard_model::SimTime;
+use switchyard_operator::intent::{Intent, LabIntent};
+use switchyard_operator::sizes::{FIRST_MOMENT, FIRST_SEED};
 use switchyard_panels::lab::list_ui;
+use switchyard_run::run_source::RunSource;
 use switchyard_view::announce::Topic;
 use switchyard_view::embed::Controls;
-use switchyard_view::incident::{Case, Incident, Investigation, Library, Ticket};
-use switchyard_view::intent::Intent;
-use switchyard_view::lab::{Effect, Lab, LabIntent, LabList, LabView, Session};
-use switchyard_view::link::Base;
-use switchyard_view::run_source::RunSource;
-use switchyard_view::sizes::{FIRST_MOMENT, FIRST_SEED};
 
 use crate::access::Announce;
 use crate::app::AppSystems;
@@ -202,7 +202,7 @@ pub(crate) fn offer(name: &str, bytes: &[u8]) -> bool {
         DROPPED_INCIDENT.set(Some((name.to_owned(), Incident::read(bytes))));
         return true;
     }
-    let is_lab = Lab::is_lab(bytes);
+    let is_lab = switchyard_run::import::is_lab(bytes);
     if is_lab {
         DROPPED.set(Some((name.to_owned(), Lab::read(bytes))));
     }

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use gloo_timers::callback::Timeout;
-use switchyard_view::link::{Link, Moment};
+use switchyard_link::{Link, Moment};
 
 use super::{current, shell};
 

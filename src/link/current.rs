@@ -3,8 +3,8 @@
 use std::cell::{Cell, RefCell};
 
 use bevy::prelude::*;
-use switchyard_view::intent::{Intent, Tab};
-use switchyard_view::link::{Base, Camera, Display, Link, Origin, Writer, report};
+use switchyard_link::{Base, Camera, Display, Link, Origin, Writer, report};
+use switchyard_operator::intent::{Intent, Tab};
 
 use super::open::{Opener, came_from_link};
 use super::{address, is_opening, shell};
@@ -89,7 +89,7 @@ pub(super) fn follow(
     }
     let Simulation { time, source, playback, .. } = &*simulation;
     if cache.run.replace(simulation.run) != Some(simulation.run) {
-        let origin = Origin::of(source, simulation.intake.import.files(labs.last()));
+        let origin = Origin::of(source, switchyard_link::Files::of(&simulation.intake.import, labs.last()));
         PRIVATE.set(match origin.as_ref().map(|origin| &origin.base) {
             Some(Base::Yard(_) | Base::Lab(_) | Base::Incident(_)) => false,
             Some(Base::Trace(..)) | None => true,

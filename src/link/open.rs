@@ -6,12 +6,12 @@ use std::sync::Arc;
 use bevy::ecs::system::SystemParam;
 use bevy::platform::time::Instant;
 use bevy::prelude::*;
-use switchyard_view::import::ImportView;
-use switchyard_view::incident::Case;
-use switchyard_view::intent::{Intent, Tab};
-use switchyard_view::lab::Lab;
-use switchyard_view::link::{Base, Camera, Display, Link, LinkError, Opening};
-use switchyard_view::run_source::RunSource;
+use switchyard_lessons::incident::Case;
+use switchyard_lessons::lab::Lab;
+use switchyard_link::{Base, Camera, Display, Link, LinkError, Opening};
+use switchyard_operator::intent::{Intent, Tab};
+use switchyard_run::import::ImportView;
+use switchyard_run::run_source::RunSource;
 
 use super::{address, current, shell};
 use crate::camera::LookAt;
@@ -185,7 +185,7 @@ impl PendingLink {
         }
         self.run = simulation.run;
         let prepared = intake.for_link.take().filter(|_| self.has_asked).transpose()?;
-        let files = intake.import.files(self.lab.as_ref());
+        let files = Files::of(&intake.import, self.lab.as_ref());
         match prepared.map_or_else(|| self.link.origin.source(files), Ok) {
             Ok(source) if !has_files || source.is_at_hand() => {
                 self.opening = Some(Opening::new(self.link.clone(), source, files)?);

@@ -2,21 +2,20 @@
 
 use bevy::prelude::*;
 use switchyard_model::SimTime;
+use switchyard_operator::intent::{Colouring, Tab};
+use switchyard_operator::pace::Pace;
+use switchyard_operator::thing::Thing;
 use switchyard_panels::{PageView, TabView};
+use switchyard_run::scenario_file;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::automation::AutomationView;
 use switchyard_view::charts::ChartsView;
-use switchyard_view::colouring::Colouring;
 use switchyard_view::inspector::InspectorView;
-use switchyard_view::intent::Tab;
 use switchyard_view::ledger::LedgerView;
 use switchyard_view::legend::{LegendView, marks_of};
 use switchyard_view::menu::MenuView;
 use switchyard_view::metrics::MetricsView;
-use switchyard_view::pace::Pace;
 use switchyard_view::page::PageState;
-use switchyard_view::scenario_file;
-use switchyard_view::scene_state::Thing;
 use switchyard_view::tape::TapeView;
 
 use super::forecast::ForecastSteps;
@@ -162,7 +161,7 @@ pub(super) fn refresh(
         view.bar.day = Some(format!(
             "{}, day {}",
             live.clock.weekday(world.now()),
-            switchyard_view::words::day(world.now())
+            switchyard_operator::words::day(world.now())
         ));
     }
     view.baseline_progress = baseline.progress();

@@ -14,18 +14,16 @@ use bevy::input::touch::{Touch, Touches};
 use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
 use bevy_egui::{EguiContexts, EguiPlugin, EguiPrimaryContextPass, egui};
+use switchyard_operator::intent::{Intent, MenuPlace, Tab};
+use switchyard_operator::words::side_name;
 use switchyard_panels::{Outbox, PageUi, PenView, SetUp, Stage, draw_digits, pen_ui};
+use switchyard_run::run_source::JobSource;
 use switchyard_sim::Endpoint;
-use switchyard_view::intent::{Intent, Tab};
+use switchyard_terminal::Session;
 use switchyard_view::layout::pick::view_of;
 use switchyard_view::layout::stroke::hosts;
-use switchyard_view::menu::MenuPlace;
 use switchyard_view::page::PageState;
-use switchyard_view::run_source::JobSource;
-use switchyard_view::terminal::Session;
-use switchyard_view::words::side_name;
 
-pub(crate) use self::mirror::Shown;
 use crate::app::AppSystems;
 use crate::camera::{FreeRect, InputCapture, Orbit, Sight};
 use crate::captions::{Captions, Drawn};
@@ -34,6 +32,8 @@ use crate::labs::Labs;
 use crate::scene::{CurrentScene, Selected};
 use crate::theme::Look;
 use crate::web::guest::{CurrentSurroundings, enlarge};
+
+pub(crate) use self::mirror::Shown;
 
 /// What of the page is open.
 #[derive(Resource, Default)]

@@ -2,7 +2,8 @@
 
 use bevy::prelude::*;
 use switchyard_model::{NodeId, ReplicaId};
-use switchyard_view::scene_state::{Animation, Health, Role, SceneState, Thing};
+use switchyard_operator::thing::Thing;
+use switchyard_view::scene_state::{Animation, Health, Role, SceneState};
 
 use super::draw_list::DrawList;
 use super::selection::{Outline, frame, outlines};

@@ -1,8 +1,8 @@
 //! The colours of the scene follow the theme, and what colours stand for.
 
 use bevy::prelude::*;
+use switchyard_operator::intent::Palette;
 use switchyard_panels::Theme;
-use switchyard_view::colouring::Palette;
 
 use super::CurrentScene;
 use crate::app::AppSystems;

@@ -24,12 +24,14 @@ mod yard;
 
 use bevy::prelude::*;
 use switchyard_model::JobId;
+use switchyard_operator::thing::Thing;
 use switchyard_view::layout::labels::{Label, labels};
-use switchyard_view::scene_state::{SceneState, Thing};
+use switchyard_view::scene_state::SceneState;
 
 use self::flights::{Flights, fly};
-pub(crate) use self::spotlight::{Lit, Spotlight};
 use crate::app::AppSystems;
+
+pub(crate) use self::spotlight::{Lit, Spotlight};
 
 /// What the picture shows now; whoever drives the simulation replaces it.
 #[derive(Resource, Default)]

@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 
 use bevy::prelude::*;
 use switchyard_model::JobId;
+use switchyard_operator::thing::Thing;
 use switchyard_view::layout::lane::{Block, lane_blocks, lane_pose};
 use switchyard_view::layout::measures::SLICE;
-use switchyard_view::scene_state::{Thing, Waiting};
+use switchyard_view::scene_state::Waiting;
 
 use super::draw_list::DrawList;
 use super::draw_list::line::Pen;

@@ -1,9 +1,9 @@
 //! Dims everything in the scene except what the caption points at.
 
 use bevy::prelude::*;
+use switchyard_operator::thing::Thing;
 use switchyard_view::captions::lit_bounds;
 use switchyard_view::layout::pick::Bounds;
-use switchyard_view::scene_state::Thing;
 
 use super::{CurrentScene, ReducedMotion};
 use crate::app::AppSystems;

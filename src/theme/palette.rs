@@ -3,10 +3,9 @@
 //! The shaders look the colour up in a table, so a change of theme rewrites that and nothing else.
 
 use bevy::prelude::*;
-
+use switchyard_operator::intent::Palette;
 use switchyard_panels::Theme;
 use switchyard_panels::colours::{self, ACCOUNTS, TERMS};
-use switchyard_view::colouring::Palette;
 
 /// What a surface or a line is, which gives its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

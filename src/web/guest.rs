@@ -4,10 +4,10 @@ use bevy::prelude::*;
 use bevy::window::PrimaryWindow;
 use bevy::winit::WinitSettings;
 use bevy_egui::{EguiContext, EguiPostUpdateSet};
+use switchyard_operator::intent::Intent;
+use switchyard_operator::keymap::key_for;
 use switchyard_panels::{Enlarge, Theme, take_overflows};
 use switchyard_view::embed::Surroundings;
-use switchyard_view::intent::Intent;
-use switchyard_view::keymap::key_for;
 use wasm_bindgen::prelude::*;
 
 use crate::app::{AppSystems, InSight};

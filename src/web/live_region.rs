@@ -2,12 +2,12 @@
 
 use bevy::prelude::*;
 use switchyard_model::SimTime;
+use switchyard_operator::intent::Intent;
+use switchyard_operator::pace;
+use switchyard_operator::words::clock;
+use switchyard_run::scenario_file::attribute;
 use switchyard_view::announce::{Announcer, Seen, Topic};
 use switchyard_view::inspector::InspectorView;
-use switchyard_view::intent::Intent;
-use switchyard_view::pace;
-use switchyard_view::scenario_file::attribute;
-use switchyard_view::words::clock;
 
 use super::element;
 use crate::access::Announce;

@@ -4,9 +4,9 @@
 use std::cell::RefCell;
 
 use bevy::prelude::*;
-use switchyard_view::events::sentence;
-use switchyard_view::kept_run::KeptRun;
-use switchyard_view::run_source::JobSource;
+use switchyard_operator::events::sentence;
+use switchyard_operator::kept_run::KeptRun;
+use switchyard_run::run_source::JobSource;
 use wasm_bindgen::prelude::*;
 
 use crate::app::AppSystems;

@@ -9,8 +9,8 @@ use std::marker::PhantomData;
 use js_sys::Uint8Array;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use switchyard_view::input_file::InputFile;
-use switchyard_view::run_source::RunSource;
+use switchyard_run::input_file::InputFile;
+use switchyard_run::run_source::RunSource;
 use wasm_bindgen::prelude::*;
 
 /// What a worker computes about one run. `serve` lists all services.

@@ -1,7 +1,7 @@
 //! The worker's end: what `web/shell/worker.mjs` calls.
 
 use js_sys::Uint8Array;
-use switchyard_view::run_source::RunSource;
+use switchyard_run::run_source::RunSource;
 use wasm_bindgen::prelude::*;
 
 use super::{Service, json, parse};

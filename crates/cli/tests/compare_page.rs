@@ -12,12 +12,11 @@ use std::process::Command;
 
 use serde_json::Value;
 use switchyard_model::FleetSpec;
+use switchyard_operator::intent::CompareIntent;
+use switchyard_run::compare::{CompareState, Effect, Finished, Request, Runner, Stage, Subject};
+use switchyard_run::input_file::InputFile;
+use switchyard_run::run_source::{JobSource, RunSource};
 use switchyard_sim::{Scenario, WorkloadSource};
-use switchyard_view::compare::{
-    CompareIntent, CompareState, Effect, Finished, Request, Runner, Stage, Subject,
-};
-use switchyard_view::input_file::InputFile;
-use switchyard_view::run_source::{JobSource, RunSource};
 use switchyard_workload::LimitModel::AsGiven;
 
 /// The tab's results, and a folder with all files that it offers.

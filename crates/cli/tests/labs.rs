@@ -3,8 +3,9 @@
 
 mod common;
 
+use switchyard_lessons::lab::{Lab, LabList};
+
 use common::{figures, switchyard, switchyard_with};
-use switchyard_view::lab::{Lab, LabList};
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces/labs/");
 

@@ -1,13 +1,13 @@
 //! The bar along the bottom: playback on the left, the four actions in the middle, and the cluster on the right.
 
 use egui::{Align, Align2, FontId, Rect, Sense, Stroke, StrokeKind, Ui, WidgetInfo, WidgetType, pos2, vec2};
+use switchyard_operator::intent::Intent;
+use switchyard_operator::keymap::key_for;
+use switchyard_operator::pace;
+use switchyard_operator::switch::SwitchView;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::embed::{Controls, Surroundings};
-use switchyard_view::intent::Intent;
-use switchyard_view::keymap::key_for;
-use switchyard_view::pace;
 use switchyard_view::panel_layout::{Form, PanelLayout};
-use switchyard_view::switch::SwitchView;
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, menu, paint_frame, take_left, take_right, wrapped};

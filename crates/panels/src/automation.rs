@@ -1,10 +1,10 @@
 //! The Automation tab: the daemons' switches, faults to try them on, and the figures.
 
 use egui::{Grid, RichText, ScrollArea, Ui, vec2};
+use switchyard_operator::intent::Intent;
 use switchyard_sim::Command;
 use switchyard_sim::operations::Mode;
 use switchyard_view::automation::AutomationView;
-use switchyard_view::intent::Intent;
 use switchyard_view::panel_layout::MIDDLE;
 
 use crate::access::Accessible;

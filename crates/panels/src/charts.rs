@@ -6,9 +6,9 @@ use egui::{Align, Color32, Layout, Rect, RichText, Sense, Stroke, Ui, Vec2, pos2
 use egui_plot::{
     AxisHints, GridMark, HoverPosition, Line, LineStyle, Plot, PlotPoint, PlotPoints, PlotTransform, VLine,
 };
+use switchyard_operator::intent::Intent;
+use switchyard_operator::mark::Mark;
 use switchyard_view::charts::{Chart, ChartsView, Curve, Shows, TimeMark};
-use switchyard_view::intent::Intent;
-use switchyard_view::mark::Mark;
 
 use crate::access::Accessible;
 use crate::marks::{mark_colour, paint_mark};

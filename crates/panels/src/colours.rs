@@ -1,6 +1,6 @@
 //! The colours that things share wherever they are drawn: those of jobs and those of terms.
 
-use switchyard_view::colouring::Palette;
+use switchyard_operator::intent::Palette;
 
 use crate::theme::Theme;
 

@@ -1,8 +1,8 @@
 //! The dialog from which the run is saved as files.
 
 use egui::{Button, Context, Frame, Id, Label, Modal, RichText, Ui, vec2};
-use switchyard_view::export::{Export, ExportIntent, Row};
-use switchyard_view::intent::Intent;
+use switchyard_operator::intent::{ExportIntent, Intent};
+use switchyard_view::export::{Export, Row};
 
 use crate::access::Accessible;
 use crate::outbox::Outbox;

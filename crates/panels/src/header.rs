@@ -1,10 +1,7 @@
 //! The logo and the navigation: Learn, Details and the menu.
 
 use egui::{Align, Rect, Response, Ui, WidgetInfo, WidgetType, pos2, vec2};
-use switchyard_view::export::ExportIntent;
-use switchyard_view::import::ImportIntent;
-use switchyard_view::intent::{CutDirection, Intent};
-use switchyard_view::lab::LabIntent;
+use switchyard_operator::intent::{CutDirection, ExportIntent, ImportIntent, Intent, LabIntent};
 use switchyard_view::panel_layout::{Form, MIDDLE};
 
 use crate::access::Accessible;

@@ -1,8 +1,9 @@
 //! The dialog that lists the keyboard shortcuts and the legend.
 
 use egui::{Grid, Label, Modal, RichText, ScrollArea, Ui};
-use switchyard_view::intent::Intent;
-use switchyard_view::{keymap, legend};
+use switchyard_operator::intent::Intent;
+use switchyard_operator::keymap;
+use switchyard_view::legend;
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;

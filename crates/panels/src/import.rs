@@ -2,10 +2,10 @@
 
 use egui::style::ScrollStyle;
 use egui::{Align, Id, Label, Layout, Modal, ProgressBar, RichText, ScrollArea, Ui, vec2};
-use switchyard_view::compare::TO_END;
-use switchyard_view::import::{Dialog, FileRow, FilesView, FleetOffer, ImportIntent, Section, Standing};
-use switchyard_view::intent::{FleetChoice, Intent};
-use switchyard_view::mark::Mark;
+use switchyard_operator::intent::{FleetChoice, ImportIntent, Intent};
+use switchyard_operator::mark::Mark;
+use switchyard_run::compare::TO_END;
+use switchyard_run::import::{Dialog, FileRow, FilesView, FleetOffer, Section, Standing};
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;

@@ -1,10 +1,10 @@
 //! The invariants, with what was seen when one broke, and beside each the rules that protect it, which can be broken on purpose.
 
 use egui::{Align, Label, Layout, RichText, ScrollArea, Sense, Ui, vec2};
+use switchyard_operator::intent::Intent;
+use switchyard_operator::mark::Mark;
 use switchyard_sim::Sabotage;
-use switchyard_view::intent::Intent;
 use switchyard_view::invariants::{InvariantRow, InvariantsView};
-use switchyard_view::mark::Mark;
 use switchyard_view::panel_layout::MIDDLE;
 
 use crate::access::Accessible;

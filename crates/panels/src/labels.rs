@@ -1,8 +1,8 @@
 //! The scene's words, painted flat over the picture and under all panels.
 
 use egui::{Align2, Color32, CornerRadius, Painter, Pos2, Rect, Stroke, StrokeKind, Vec2, pos2, vec2};
+use switchyard_operator::mark::Mark;
 use switchyard_view::layout::labels::LabelKind;
-use switchyard_view::mark::Mark;
 use switchyard_view::scene_state::Health;
 
 use crate::marks::paint_mark;

@@ -1,8 +1,7 @@
 //! What the colors of jobs stand for, and the menu items that change it.
 
 use egui::{Button, Label, Response, Sense, Stroke, StrokeKind, Ui, Vec2};
-use switchyard_view::colouring::Colouring;
-use switchyard_view::intent::Intent;
+use switchyard_operator::intent::{Colouring, Intent};
 use switchyard_view::legend::LegendView;
 
 use crate::marks::mark_ui;

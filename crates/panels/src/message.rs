@@ -1,11 +1,11 @@
 //! The messages between replicas beside their logs: a list of those under way, and one of them read closely.
 
 use egui::{Align, CornerRadius, Grid, Label, Layout, Rect, ScrollArea, Sense, Stroke, Ui, pos2, vec2};
-use switchyard_view::intent::Intent;
-use switchyard_view::message::{MessageRow, MessageView, Shape};
+use switchyard_operator::intent::Intent;
+use switchyard_operator::message::{MessageRow, MessageView, Shape};
+use switchyard_operator::timeline::StopCondition;
+use switchyard_operator::words::counted;
 use switchyard_view::raft::RaftView;
-use switchyard_view::timeline::StopCondition;
-use switchyard_view::words::counted;
 
 use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;

@@ -1,10 +1,10 @@
 //! The dialog that starts a run on a cluster of another size.
 
 use egui::{Context, DragValue, Frame, Id, Modal, Ui};
+use switchyard_operator::intent::Intent;
+use switchyard_operator::sizes::{SIZES, USUAL};
+use switchyard_operator::words::grouped;
 use switchyard_view::action_bar::ActionBarView;
-use switchyard_view::intent::Intent;
-use switchyard_view::sizes::{SIZES, USUAL};
-use switchyard_view::words::grouped;
 
 use crate::outbox::Outbox;
 use crate::widgets::{dialog, gold_button, muted};

@@ -7,20 +7,20 @@ use egui::{
     Area, Color32, Context, CursorIcon, Frame, Id, LayerId, Margin, Mesh, Order, Pos2, Rangef, Rect,
     ScrollArea, Sense, Stroke, Ui, pos2, vec2,
 };
+use switchyard_lessons::lab::LabView;
+use switchyard_operator::thing::Thing;
+use switchyard_run::baseline::BaselineView;
+use switchyard_run::import::Dialog;
 use switchyard_view::action_bar::ActionBarView;
-use switchyard_view::baseline::BaselineView;
 use switchyard_view::captions::Caption;
 use switchyard_view::embed::{Controls, Surroundings};
-use switchyard_view::import::Dialog;
 use switchyard_view::inspector::InspectorView;
-use switchyard_view::lab::LabView;
 use switchyard_view::ledger::LedgerView;
 use switchyard_view::legend::LegendView;
 use switchyard_view::menu::MenuView;
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::page::PageState;
 use switchyard_view::panel_layout::{self, Contents, DETAILS_WIDTH, Form, PanelLayout, places};
-use switchyard_view::scene_state::Thing;
 use switchyard_view::tape::TapeView;
 
 use crate::action_bar::{BarOutput, Enlarge, action_bar_ui};

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use egui::{
     Area, Context, CursorIcon, Frame, Id, Margin, Order, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, Vec2,
 };
+use switchyard_operator::intent::{CutDirection, Intent};
+use switchyard_operator::mark::Mark;
 use switchyard_sim::{Command, Endpoint};
-use switchyard_view::intent::{CutDirection, Intent};
 use switchyard_view::layout::stroke::{beyond, is_ring, parted};
-use switchyard_view::mark::Mark;
 
 use crate::marks::{Icon, mark_ui};
 use crate::outbox::Outbox;

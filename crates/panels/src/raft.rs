@@ -6,11 +6,11 @@ use egui::{
     Align, Align2, CornerRadius, Galley, Layout, Pos2, Rect, ScrollArea, Sense, Shape, Stroke, StrokeKind,
     Ui, Vec2, pos2, vec2,
 };
-use switchyard_view::intent::Intent;
-use switchyard_view::mark::Mark;
+use switchyard_operator::intent::Intent;
+use switchyard_operator::mark::Mark;
+use switchyard_operator::thing::Thing;
+use switchyard_operator::words::{counted, grouped};
 use switchyard_view::raft::{Cell, RaftRow, RaftView, Safety};
-use switchyard_view::scene_state::Thing;
-use switchyard_view::words::{counted, grouped};
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;

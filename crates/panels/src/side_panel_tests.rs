@@ -3,13 +3,14 @@
 
 use egui::{Context, Pos2, RawInput, Rect, Shape, Ui, UiBuilder, pos2, vec2};
 use switchyard_model::{NodeId, SimDuration};
+use switchyard_operator::accounts::Accounts;
+use switchyard_operator::events::{EventFilter, EventsView};
+use switchyard_operator::intent::LaneOf;
 use switchyard_sim::{Command, Sabotage, Scenario, World};
-use switchyard_view::accounts::Accounts;
-use switchyard_view::events::{EventFilter, EventsView};
-use switchyard_view::gantt::{GanttView, LaneOf};
+use switchyard_terminal::Session;
+use switchyard_view::gantt::GanttView;
 use switchyard_view::invariants::InvariantsView;
 use switchyard_view::raft::RaftView;
-use switchyard_view::terminal::Session;
 
 use crate::outbox::Outbox;
 use crate::theme::Theme;

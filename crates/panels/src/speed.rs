@@ -1,9 +1,9 @@
 //! The speed: a slider on which equal distances are equal factors.
 
 use egui::{Align2, EventFilter, FontId, Key, Rect, Response, Sense, Stroke, Ui, pos2, vec2};
+use switchyard_operator::intent::Intent;
+use switchyard_operator::pace;
 use switchyard_view::action_bar::ActionBarView;
-use switchyard_view::intent::Intent;
-use switchyard_view::pace;
 
 use crate::access;
 use crate::outbox::Outbox;

@@ -2,21 +2,21 @@
 
 use std::sync::Arc;
 
-use switchyard_view::accounts::Accounts;
+use switchyard_operator::accounts::Accounts;
+use switchyard_operator::events::EventsView;
+use switchyard_operator::intent::Tab;
+use switchyard_operator::queue::QueueView;
+use switchyard_operator::timeline::Timeline;
+use switchyard_run::compare::CompareView;
+use switchyard_terminal::{Session, TerminalView};
 use switchyard_view::automation::AutomationView;
 use switchyard_view::charts::ChartsView;
-use switchyard_view::compare::CompareView;
-use switchyard_view::events::EventsView;
 use switchyard_view::gantt::GanttView;
 use switchyard_view::inspector::InspectorView;
-use switchyard_view::intent::Tab;
 use switchyard_view::invariants::InvariantsView;
 use switchyard_view::now::NowView;
 use switchyard_view::page::PageState;
-use switchyard_view::queue::QueueView;
 use switchyard_view::raft::RaftView;
-use switchyard_view::terminal::{Session, TerminalView};
-use switchyard_view::timeline::Timeline;
 
 /// What the open tab shows.
 #[derive(Clone, Debug)]

@@ -5,9 +5,9 @@ use egui::text::{CCursor, CCursorRange};
 use egui::{
     Button, Color32, EventFilter, FontId, Id, Key, Label, RichText, ScrollArea, TextEdit, TextStyle, Ui, vec2,
 };
-use switchyard_view::intent::{Intent, Tab};
-use switchyard_view::keymap::key_for;
-use switchyard_view::terminal::{PROMPT, TerminalView};
+use switchyard_operator::intent::{Intent, Tab};
+use switchyard_operator::keymap::key_for;
+use switchyard_terminal::{PROMPT, TerminalView};
 
 use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;

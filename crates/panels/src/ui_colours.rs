@@ -1,7 +1,7 @@
 //! Colours of panels, text and marks. Those of jobs and terms are in `colours.rs`.
 
 use egui::Color32;
-use switchyard_view::colouring::Palette;
+use switchyard_operator::intent::Palette;
 
 use crate::colours;
 use crate::theme::Theme;

@@ -5,8 +5,8 @@ use egui::{
     Align, Button, Color32, CornerRadius, FontFamily, FontId, Frame, Layout, Margin, Rect, Response,
     RichText, ScrollArea, Sense, Stroke, StrokeKind, Ui, Vec2, pos2, vec2,
 };
-use switchyard_view::intent::Intent;
-use switchyard_view::keymap;
+use switchyard_operator::intent::Intent;
+use switchyard_operator::keymap;
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
@@ -161,7 +161,7 @@ pub(crate) fn swatch(ui: &mut Ui, account: u8, side: f32) -> Response {
 }
 
 /// A word in a rounded edge, with a mark if there is one.
-pub(crate) fn chip(ui: &mut Ui, words: &str, colour: Color32, mark: Option<switchyard_view::mark::Mark>) {
+pub(crate) fn chip(ui: &mut Ui, words: &str, colour: Color32, mark: Option<switchyard_operator::mark::Mark>) {
     Frame::new()
         .stroke(Stroke::new(1.0, colour))
         .corner_radius(CornerRadius::same(10))

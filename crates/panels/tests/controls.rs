@@ -4,15 +4,15 @@
 mod harness;
 
 use egui::{Shape, vec2};
+use switchyard_model::{NodeId, ReplicaId};
+use switchyard_operator::intent::{Intent, LabIntent, Tab};
+use switchyard_panels::{TabView, UiColours};
+use switchyard_sim::{Command, Endpoint};
+use switchyard_terminal::TerminalView;
+
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
 use harness::{Open, SIZES, Shown, finished, page, pass, yard};
-use switchyard_model::{NodeId, ReplicaId};
-use switchyard_panels::{TabView, UiColours};
-use switchyard_sim::{Command, Endpoint};
-use switchyard_view::intent::{Intent, Tab};
-use switchyard_view::lab::LabIntent;
-use switchyard_view::terminal::TerminalView;
 
 fn with_tab(tab: Tab) -> Open {
     Open { tab: Some(tab), ..Open::default() }

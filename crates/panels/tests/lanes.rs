@@ -6,16 +6,16 @@ mod harness;
 use std::sync::Arc;
 
 use egui::accesskit::Role;
+use switchyard_model::{JobSpec, SimTime};
+use switchyard_operator::accounts::Accounts;
+use switchyard_operator::intent::{Intent, LaneOf, Tab};
+use switchyard_operator::queue::{Column, QueueFilter, QueueView, Sort};
+use switchyard_operator::thing::Thing;
+use switchyard_sim::{Scenario, World};
+
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
 use harness::{Open, SIZES, Shown, page, yard};
-use switchyard_model::{JobSpec, SimTime};
-use switchyard_sim::{Scenario, World};
-use switchyard_view::accounts::Accounts;
-use switchyard_view::gantt::LaneOf;
-use switchyard_view::intent::{Intent, Tab};
-use switchyard_view::queue::{Column, QueueFilter, QueueView, Sort};
-use switchyard_view::scene_state::Thing;
 
 fn open(world: World, tab: Tab) -> Harness<'static, Shown> {
     page(world, SIZES[0], Open { tab: Some(tab), lanes: LaneOf::Job, ..Open::default() })
@@ -98,7 +98,7 @@ fn a_phone_has_the_tools_of_a_tab_above_it() {
     for (tab, label, intent) in [
         (Tab::Gantt, "By node", Intent::GanttBy(LaneOf::Node)),
         (Tab::Terminal, "sinfo", Intent::Enter("sinfo".into())),
-        (Tab::Events, "Elections", Intent::FilterEvents(switchyard_view::events::EventFilter::Raft)),
+        (Tab::Events, "Elections", Intent::FilterEvents(switchyard_operator::events::EventFilter::Raft)),
     ] {
         let open = Open { tab: Some(tab), lanes: LaneOf::Job, ..Open::default() };
         let mut page = page(yard(600), SIZES[2], open);

@@ -3,14 +3,15 @@
 
 mod harness;
 
+use switchyard_operator::accounts::Accounts;
+use switchyard_operator::intent::{Intent, Tab};
+use switchyard_operator::queue::{QueueFilter, QueueView, Sort};
+use switchyard_operator::thing::Thing;
+use switchyard_sim::{Command, Sabotage, World};
+
 use egui_kittest::Harness;
 use egui_kittest::kittest::Queryable;
 use harness::{Open, SIZES, Shown, page, pass, until_entries, yard};
-use switchyard_sim::{Command, Sabotage, World};
-use switchyard_view::accounts::Accounts;
-use switchyard_view::intent::{Intent, Tab};
-use switchyard_view::queue::{QueueFilter, QueueView, Sort};
-use switchyard_view::scene_state::Thing;
 
 fn open(world: World, tab: Tab, message: Option<u64>) -> Harness<'static, Shown> {
     page(world, SIZES[0], Open { tab: Some(tab), message, ..Open::default() })
@@ -41,7 +42,7 @@ fn rules_are_broken_and_mended_and_a_breach_leads_to_its_moment() {
     let breach = world.violations().first().unwrap().at;
     let mut page = open(world, Tab::Invariants, None);
     assert_eq!(press(&mut page, rule.word()), [Intent::MendRule(rule)]);
-    let label = format!("Violated at {}", switchyard_view::words::clock_millis(breach));
+    let label = format!("Violated at {}", switchyard_operator::words::clock_millis(breach));
     assert_eq!(press(&mut page, &label), [Intent::Pause, Intent::Seek { secs: breach.as_secs_f64() }]);
 }
 

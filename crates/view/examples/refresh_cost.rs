@@ -8,21 +8,22 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use switchyard_model::{JobSpec, SimTime};
+use switchyard_operator::accounts::Accounts;
+use switchyard_operator::events::{EventFilter, EventsView};
+use switchyard_operator::intent::LaneOf;
+use switchyard_operator::queue::{Column, QueueFilter, QueueView, Sort};
+use switchyard_operator::sizes::yard_of;
+use switchyard_operator::thing::Thing;
+use switchyard_operator::timeline::Timeline;
 use switchyard_sim::World;
-use switchyard_view::accounts::Accounts;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::charts::ChartsView;
-use switchyard_view::events::{EventFilter, EventsView};
-use switchyard_view::gantt::{GanttView, LaneOf, Lanes};
+use switchyard_view::gantt::{GanttView, Lanes};
 use switchyard_view::inspector::InspectorView;
 use switchyard_view::metrics::MetricsView;
-use switchyard_view::queue::{Column, QueueFilter, QueueView, Sort};
 use switchyard_view::raft::RaftView;
 use switchyard_view::scene_builder::SceneBuilder;
-use switchyard_view::scene_state::Thing;
-use switchyard_view::sizes::yard_of;
 use switchyard_view::tape::TapeView;
-use switchyard_view::timeline::Timeline;
 
 /// Rows on screen.
 const ROWS: usize = 20;
@@ -65,7 +66,7 @@ fn measure(world: World) {
     time("the last job in line", || {
         drop(black_box(first.and_then(|job| InspectorView::of(&world, &accounts, Thing::Job(job)))));
     });
-    let pace = switchyard_view::pace::Pace { playing: true, speed: 60.0, reached: 60.0 };
+    let pace = switchyard_operator::pace::Pace { playing: true, speed: 60.0, reached: 60.0 };
     time("action bar", || drop(black_box(ActionBarView::of(&world, pace))));
     time("metrics", || drop(black_box(MetricsView::of(&world, None))));
     let mut scene_builder = SceneBuilder::new(world.jobs());

@@ -1,11 +1,10 @@
 //! The bar along the bottom: playback, the four actions, and which cluster is running.
 
+use switchyard_operator::pace::{self, Pace};
+use switchyard_operator::policy::PolicyView;
+use switchyard_operator::switch::SwitchView;
+use switchyard_operator::words::{clock, clock_millis, counted, day};
 use switchyard_sim::World;
-
-use crate::pace::{self, Pace};
-use crate::policy::PolicyView;
-use crate::switch::SwitchView;
-use crate::words::{clock, clock_millis, counted, day};
 
 /// From this share of the requested speed on, the actual speed isn't worth mentioning.
 const KEEPS_UP: f64 = 0.85;
@@ -32,7 +31,8 @@ pub struct ActionBarView {
 impl ActionBarView {
     pub fn of(world: &World, pace: Pace) -> Self {
         let nodes = world.fleet().nodes().len() as u32;
-        let scheduler = if crate::kubernetes::is_wanted(world) { "Kubernetes" } else { "Slurm" };
+        let scheduler =
+            if switchyard_operator::kubernetes::is_wanted(world) { "Kubernetes" } else { "Slurm" };
         let mut view = ActionBarView {
             pace,
             clock: String::new(),

@@ -1,13 +1,12 @@
 //! The Automation tab: the daemons and their modes, trouble to try them on, and what they have cost and saved.
 
 use switchyard_model::{JobId, SimDuration};
-use switchyard_sim::operations::reaper::Verdict;
-use switchyard_sim::operations::{Daemon, Fault, FaultKind, Finding, Mode, Tally};
+use switchyard_operator::daemons::{daemon_name, sentence};
+use switchyard_operator::faults;
+use switchyard_operator::words::{capitalised, clock};
+use switchyard_run::baseline::{BaselineView, Row, tally_row, tally_rows};
+use switchyard_sim::operations::{Daemon, Fault, FaultKind, Mode, Tally};
 use switchyard_sim::{Agent, Command, Event, Order, RunningPart, World};
-
-use crate::baseline::{BaselineView, Row};
-use crate::faults;
-use crate::words::{capitalised, clock, grouped, node_name};
 
 const FINDINGS_SHOWN: usize = 3;
 const IDLE_LIMIT: SimDuration = SimDuration::from_secs(12 * 3_600);
@@ -27,14 +26,6 @@ pub struct AutomationView {
     pub findings: Vec<String>,
 }
 
-pub(crate) const fn daemon_name(daemon: Daemon) -> &'static str {
-    match daemon {
-        Daemon::Reaper => "GPU reaper",
-        Daemon::Validator => "Epilog validator",
-        Daemon::Ports => "Port attribution",
-    }
-}
-
 const fn about(daemon: Daemon) -> &'static str {
     match daemon {
         Daemon::Reaper => {
@@ -49,20 +40,9 @@ const fn about(daemon: Daemon) -> &'static str {
     }
 }
 
-fn row(
-    name: &str,
-    about: &'static str,
-    value: fn(&Tally) -> u64,
-    shown: &Tally,
-    other: Option<&Tally>,
-) -> Row {
-    let other = other.map(|other| grouped(value(other))).unwrap_or_default();
-    Row { name: name.to_owned(), about, shown: grouped(value(shown)), other }
-}
-
 /// Failures come first: a broken GPU that kills every job also empties the queue, which makes wait times look good.
 fn figures(shown: &Tally, other: Option<&Tally>) -> Vec<Row> {
-    let row = |name, about, value| row(name, about, value, shown, other);
+    let row = |name, about, value| tally_row(name, about, value, shown, other);
     let failed = row(
         "Failed jobs",
         "Jobs that exited with an error, or lost a node and were not requeued.",
@@ -74,33 +54,6 @@ fn figures(shown: &Tally, other: Option<&Tally>) -> Vec<Row> {
         |tally| (tally.lost + 1_800) / 3_600,
     );
     [failed, lost].into_iter().chain(tally_rows(shown, other)).collect()
-}
-
-/// The rows of a tally, beside those of another course.
-pub(crate) fn tally_rows(shown: &Tally, other: Option<&Tally>) -> Vec<Row> {
-    let row = |name, about, value| row(name, about, value, shown, other);
-    vec![
-        row(
-            "GPU-hours wasted",
-            "GPU time of jobs that stalled, slowed down, or were killed by a bad GPU or a daemon.",
-            |tally| (tally.wasted + 1_800) / 3_600,
-        ),
-        row(
-            "GPU-hours drained",
-            "Unused GPU time on nodes that a daemon has drained. Daemons never resume a node.",
-            |tally| (tally.drained + 1_800) / 3_600,
-        ),
-        row(
-            "Healthy jobs affected",
-            "Healthy jobs that the reaper canceled, or whose nodes it drained.",
-            |tally| tally.healthy_jobs_hurt.len() as u64,
-        ),
-        row(
-            "Checks without data",
-            "Checks where a daemon's reading was missing, stale or unreadable.",
-            |tally| tally.blind_checks,
-        ),
-    ]
 }
 
 impl AutomationView {
@@ -152,49 +105,13 @@ fn trials(world: &World) -> Vec<(String, Vec<Command>)> {
     kinds.into_iter().filter_map(trial).collect()
 }
 
-/// What a daemon has found, and what it does about it.
-pub(crate) fn sentence(world: &World, finding: &Finding) -> String {
-    let name = |node| node_name(world.fleet(), node);
-    let does =
-        |enforced: bool, verb: &str| if enforced { format!("{verb}s") } else { format!("would {verb}") };
-    match *finding {
-        Finding::Waste { job, signature, verdict, enforced } => {
-            let action = match verdict {
-                Verdict::Cancel => format!(" and {} it", does(enforced, "cancel")),
-                Verdict::Drain => format!(" and {} its nodes", does(enforced, "drain")),
-                _ => String::new(),
-            };
-            format!(
-                "The reaper flags job {job} as {}{action}.",
-                signature.word().replace("unknown", "wasteful")
-            )
-        }
-        Finding::UnfitGpu { node, job, ref reason, enforced } => {
-            format!("After job {job}, the validator {} {} ({reason}).", does(enforced, "drain"), name(node))
-        }
-        Finding::PortErrors { node, job, per_second, enforced } => {
-            let whose =
-                job.map_or("not attributed to a job".to_owned(), |job| format!("attributed to job {job}"));
-            format!(
-                "The exporter sees {per_second} errors per second on the port of {} ({whose}) and {} the node.",
-                name(node),
-                does(enforced, "drain")
-            )
-        }
-        Finding::HealthCheckFailed { node } => {
-            format!("The health check on {} timed out, so the node is drained.", name(node))
-        }
-        _ => String::new(),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
     use switchyard_model::NodeId;
 
     use super::*;
-    use crate::testing::{job, pass, world};
+    use switchyard_operator::testing::{job, pass, world};
 
     #[test]
     fn the_validator_shows_fewer_failed_jobs_than_a_broken_gpu_left_in_service() {

@@ -1,12 +1,12 @@
 //! Figures over time, with marks for what was done and what it led to.
 
 use switchyard_model::SimTime;
-use switchyard_sim::{Environment, Sample, World};
-
-use crate::baseline::{BaselineView, Point};
-use crate::events::{axis_mark, sentence};
-use crate::mark::Mark;
-use crate::words::{grouped, percent, span};
+use switchyard_operator::events::{axis_mark, sentence};
+use switchyard_operator::mark::Mark;
+use switchyard_operator::words::{grouped, percent, span};
+use switchyard_run::baseline::{BaselineView, Point};
+use switchyard_run::run_source::axis_begin;
+use switchyard_sim::{Sample, World};
 
 /// A curve has at most this many points, and one for now.
 const POINTS: usize = 1_000;
@@ -210,11 +210,6 @@ impl ChartsView {
     }
 }
 
-/// Where time axes begin: of the time before a snapshot nothing is known.
-pub(crate) fn axis_begin(environment: &Environment) -> SimTime {
-    environment.initial.as_ref().map_or(SimTime::ZERO, |initial| initial.at)
-}
-
 /// The marks of all that was done and of what followed.
 pub(crate) fn marks(world: &World) -> Vec<TimeMark> {
     let begin = axis_begin(world.environment());
@@ -239,7 +234,7 @@ fn hours(at: SimTime) -> f64 {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
-    use crate::testing::{job, pass, world};
+    use switchyard_operator::testing::{job, pass, world};
     use switchyard_sim::Command;
 
     #[test]
@@ -294,7 +289,7 @@ mod tests {
 
     #[test]
     fn the_axis_begins_at_a_snapshot() {
-        let world = crate::testing::snapshot_world(36_000);
+        let world = switchyard_operator::testing::snapshot_world(36_000);
         let view = ChartsView::of(&world, &world);
         assert!((view.begin - 10.0).abs() < 0.02);
         assert!(view.charts[0].curves[0].points.iter().all(|point| point[0] >= 10.0));

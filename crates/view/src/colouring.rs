@@ -2,44 +2,12 @@
 
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
 use switchyard_model::SimTime;
+use switchyard_operator::accounts::{Accounts, COLOURS};
+use switchyard_operator::intent::Colouring;
 use switchyard_sim::{Event, JobRecord, JobState, Record};
 
-use crate::accounts::{Accounts, COLOURS};
 use crate::legend::LegendView;
-
-/// What a job's colour stands for.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Colouring {
-    /// The account that pays.
-    #[default]
-    Account,
-    /// The job itself, to tell neighbours apart.
-    Job,
-    /// How it came to where it is.
-    State,
-    /// How much of its node is busy; of a job that waits, how much of a node it wants.
-    #[serde(alias = "utilization")]
-    Utilisation,
-    /// How long it has waited, or waited before it started.
-    Wait,
-    /// The term of the leader that started it.
-    Term,
-}
-
-/// A family of colours.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Palette {
-    /// Eight that differ as much as they can.
-    #[default]
-    Kinds,
-    /// Steps of an amount, from little to much.
-    Steps,
-    /// Those of terms, as on the logs.
-    Terms,
-}
 
 /// Waits that end a step, in minutes; the last step has no end.
 const WAITS: [(u64, &str); 5] =
@@ -52,39 +20,6 @@ const STATES: [(u8, &str); 5] =
 const FILLS: [&str; 5] = ["up to 25%", "up to 50%", "up to 75%", "up to 99%", "100%"];
 /// Terms that the legend names.
 const TERMS_NAMED: usize = 6;
-
-impl Colouring {
-    /// All there are, in the order of the menu.
-    pub const ALL: [Colouring; 6] = [
-        Colouring::Account,
-        Colouring::Job,
-        Colouring::State,
-        Colouring::Utilisation,
-        Colouring::Wait,
-        Colouring::Term,
-    ];
-
-    /// What the colour stands for, in a word.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Colouring::Account => "team",
-            Colouring::Job => "job",
-            Colouring::State => "state",
-            Colouring::Utilisation => "utilization",
-            Colouring::Wait => "wait time",
-            Colouring::Term => "Raft term",
-        }
-    }
-
-    /// The family of its colours.
-    pub const fn palette(self) -> Palette {
-        match self {
-            Colouring::Account | Colouring::Job | Colouring::State => Palette::Kinds,
-            Colouring::Utilisation | Colouring::Wait => Palette::Steps,
-            Colouring::Term => Palette::Terms,
-        }
-    }
-}
 
 /// Gives jobs the numbers of their colours.
 #[derive(Clone, Debug, Default)]
@@ -189,8 +124,8 @@ impl JobColours {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
-    use crate::testing::{job, world};
     use switchyard_model::JobId;
+    use switchyard_operator::testing::{job, world};
 
     /// Job 1 runs at once on three of four nodes, 2 needs all and waits, 3 passes it.
     fn colours(by: Colouring) -> Vec<u8> {

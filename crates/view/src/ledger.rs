@@ -1,8 +1,7 @@
 //! The run's ledger of GPU-hours, for the Metrics tab.
 
+use switchyard_operator::words::{counted, grouped, unit};
 use switchyard_sim::World;
-
-use crate::words::{counted, grouped, unit};
 
 /// The kinds of entries, which decide their colors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,7 +80,7 @@ mod tests {
     use switchyard_sim::Command;
 
     use super::*;
-    use crate::testing::{job, pass, world};
+    use switchyard_operator::testing::{job, pass, world};
 
     #[test]
     fn an_hour_of_four_nodes_is_accounted_for() {

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use switchyard_model::GpuFault;
+use switchyard_operator::intent::Colouring;
+use switchyard_operator::mark::Mark;
 
-use crate::colouring::Colouring;
-use crate::mark::Mark;
 use crate::scene_state::{Health, Kind, SceneState};
 
 /// The legend of the jobs' colours.
@@ -76,8 +76,8 @@ pub const MARKS: [(Mark, &str); 13] = [
 mod tests {
     use super::*;
     use crate::scene_builder::SceneBuilder;
-    use crate::testing::{pass, world};
     use switchyard_model::NodeId;
+    use switchyard_operator::testing::{pass, world};
     use switchyard_sim::{Command, Order};
 
     #[test]

@@ -2,29 +2,19 @@
 
 use std::ops::Range;
 
-use serde::{Deserialize, Serialize};
 use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId, SimDuration};
+use switchyard_operator::intent::{CutDirection, Intent, MenuPlace};
+use switchyard_operator::resolve::{Action, Situation, resolve, side_of};
+use switchyard_operator::switch::SwitchView;
+use switchyard_operator::thing::{Thing, gpus_of_slot};
+use switchyard_operator::words::{node_name, thing_name};
 use switchyard_sim::operations::Fault;
 use switchyard_sim::{Command, DiskFault, Endpoint, Order, World};
 
-use crate::inspector::{Act, act, command_act, gpus_of_slot, job_on};
-use crate::intent::{CutDirection, Intent};
-use crate::resolve::{Action, Situation, resolve, side_of};
-use crate::scene_state::Thing;
-use crate::switch::SwitchView;
-use crate::words::{node_name, thing_name};
+use crate::inspector::{Act, act, command_act, job_on};
 
 /// How much longer a slow disk takes for a write.
 const SLOW: SimDuration = SimDuration::from_millis(100);
-
-/// Where a menu opens, and for what.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub struct MenuPlace {
-    /// What lay under the pointer; nothing for the empty floor.
-    pub on: Option<Thing>,
-    /// Where the pointer was, in logical pixels from the upper left.
-    pub at: (f32, f32),
-}
 
 /// What can be done.
 #[derive(Clone, Debug, PartialEq)]
@@ -97,7 +87,7 @@ fn silent_faults(world: &World, thing: Thing) -> MenuGroup {
     command_group(
         world,
         "Silent faults".to_owned(),
-        crate::faults::offered(world, thing).into_iter().flat_map(both),
+        switchyard_operator::faults::offered(world, thing).into_iter().flat_map(both),
     )
 }
 
@@ -223,7 +213,7 @@ fn cluster() -> MenuGroup {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
-    use crate::testing::{job, pass, world};
+    use switchyard_operator::testing::{job, pass, world};
 
     fn words(world: &World, thing: Thing) -> Vec<String> {
         let menu = MenuView::of(world, MenuPlace { on: Some(thing), at: (0.0, 0.0) });

@@ -1,12 +1,12 @@
 //! The metrics beside the scene: pending jobs and utilization, each with a sparkline and the baseline's value.
 
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_operator::words::{grouped, span, unit};
+use switchyard_run::baseline::{BaselineView, Point};
+use switchyard_run::run_source::axis_begin;
 use switchyard_sim::World;
 
-use crate::baseline::{BaselineView, Point};
 use crate::captions::Cost;
-use crate::charts::axis_begin;
-use crate::words::{grouped, span, unit};
 
 /// After an action, sparklines show this much of the past.
 const WINDOW: SimDuration = SimDuration::from_secs(300);
@@ -191,8 +191,8 @@ mod tests {
     use switchyard_sim::Command;
 
     use super::*;
-    use crate::baseline::Difference;
-    use crate::testing::{job, pass, world};
+    use switchyard_operator::testing::{job, pass, world};
+    use switchyard_run::baseline::Difference;
 
     #[test]
     fn a_comparison_fits_its_axis_to_both_runs() {

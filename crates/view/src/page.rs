@@ -1,11 +1,10 @@
 //! What of the page is open, apart from the run: tab, help, filter.
 
+use switchyard_operator::events::EventFilter;
+use switchyard_operator::intent::{CutDirection, Intent, LaneOf, MenuPlace, Tab};
+use switchyard_operator::queue::{QueueFilter, Sort};
+
 use crate::embed::Controls;
-use crate::events::EventFilter;
-use crate::gantt::LaneOf;
-use crate::intent::{CutDirection, Intent, Tab};
-use crate::menu::MenuPlace;
-use crate::queue::{QueueFilter, Sort};
 
 /// What of the page is open.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

@@ -1,12 +1,11 @@
 //! The logs of all replicas side by side, aligned by index.
 
 use switchyard_model::ReplicaId;
+use switchyard_operator::entry::{told, word};
+use switchyard_operator::mark::Mark;
+use switchyard_operator::message::{MessageRow, MessageView, messages};
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Replica, World};
-
-use crate::entry::{told, word};
-use crate::mark::Mark;
-use crate::message::{MessageRow, MessageView, messages};
 
 /// Columns that are shown: the last entries of the longest log.
 const COLUMNS: u64 = 40;
@@ -136,7 +135,7 @@ impl RaftView {
 }
 
 fn traffic(world: &World) -> String {
-    let flying = crate::words::counted(world.flights().len() as u64, "message");
+    let flying = switchyard_operator::words::counted(world.flights().len() as u64, "message");
     match world.losses().len() {
         0 => format!("{flying} in flight"),
         lost => format!("{flying} in flight, {lost} recently lost"),
@@ -262,7 +261,7 @@ fn bands(rows: &[RaftRow], columns: usize) -> Vec<TermBand> {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
-    use crate::testing::{job, pass, world};
+    use switchyard_operator::testing::{job, pass, world};
     use switchyard_sim::Command;
 
     #[test]

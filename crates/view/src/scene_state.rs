@@ -6,13 +6,9 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
 use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId};
-
-use crate::colouring::Palette;
-
-/// GPU places on a tray: a 3 x 3 grid whose middle is the NVSwitch.
-pub const SLOTS_PER_NODE: usize = 8;
+use switchyard_operator::intent::Palette;
+use switchyard_operator::thing::Thing;
 
 /// Log entries drawn under a replica's head.
 pub const SLABS_SHOWN: usize = 11;
@@ -373,29 +369,4 @@ pub enum Animation {
         /// Where it will run.
         slots: Vec<(NodeId, u8)>,
     },
-}
-
-/// What a pointer can point at.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Thing {
-    /// A node (its tray).
-    Node(NodeId),
-    /// A slot of a node: what stands on it, or its empty plate.
-    Slot(NodeId, u8),
-    /// A replica of the control plane.
-    Replica(ReplicaId),
-    /// A pending job in the lane.
-    Job(JobId),
-    Rack(RackId),
-    /// The leaf switch of a rack.
-    Leaf(RackId),
-    /// A spine switch, from 0.
-    Spine(u8),
-    /// The signal before the queue.
-    Signal,
-    /// The shared file system.
-    Storage,
-    /// The accounting daemon and its database.
-    Accounting,
 }

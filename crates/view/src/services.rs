@@ -1,9 +1,10 @@
 //! The services beside the control plane, as the picture shows them.
 
+use switchyard_operator::faults;
+use switchyard_operator::thing::Thing;
 use switchyard_sim::World;
 
-use crate::faults;
-use crate::scene_state::{Service, ServiceKind, ServiceState, Thing};
+use crate::scene_state::{Service, ServiceKind, ServiceState};
 
 /// With so many records waiting, the pipe to the accounting looks full. More could not be told apart.
 const FULL_PIPE: f32 = 32.0;
@@ -36,7 +37,7 @@ pub(crate) fn services(world: &World) -> Vec<Service> {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
-    use crate::testing::{job, pass, world};
+    use switchyard_operator::testing::{job, pass, world};
     use switchyard_sim::Command;
 
     #[test]

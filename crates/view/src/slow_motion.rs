@@ -4,10 +4,9 @@
 //! time on the visitor's clock, whatever the frame rate.
 
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_operator::quorum::Quorum;
+use switchyard_operator::timeline::Timeline;
 use switchyard_sim::{Command, MessageKind, World};
-
-use crate::quorum::Quorum;
-use crate::timeline::Timeline;
 
 /// Wall-clock seconds for the wait for election timeouts, at most, and for the votes.
 const WAITING_SECS: f64 = 3.5;
@@ -113,7 +112,7 @@ mod tests {
     use switchyard_sim::Endpoint;
 
     use super::*;
-    use crate::testing::world;
+    use switchyard_operator::testing::world;
 
     #[test]
     fn an_election_takes_five_to_eight_seconds_at_any_frame_rate() {

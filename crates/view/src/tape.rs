@@ -1,14 +1,13 @@
 //! The tape along the bottom: what happened when, and which moment is shown.
 
 use switchyard_model::SimTime;
+use switchyard_operator::events::{axis_mark, sentence};
+use switchyard_operator::mark::Mark;
+use switchyard_operator::past::PastView;
+use switchyard_operator::timeline::Timeline;
+use switchyard_operator::words::{clock, day, span};
+use switchyard_run::run_source::axis_begin;
 use switchyard_sim::{Command, Event, World};
-
-use crate::charts::axis_begin;
-use crate::events::{axis_mark, sentence};
-use crate::mark::Mark;
-use crate::past::PastView;
-use crate::timeline::Timeline;
-use crate::words::{clock, day, span};
 
 /// Starts are counted in so many equal parts of the tape.
 const PARTS: usize = 240;
@@ -195,7 +194,7 @@ mod tests {
     use switchyard_model::ReplicaId;
 
     use super::*;
-    use crate::testing::{job, world};
+    use switchyard_operator::testing::{job, world};
 
     fn timeline() -> Timeline {
         let mut time = Timeline::new(world(4, vec![job(1, "a", 100, 600, 3)], 0));
@@ -243,7 +242,7 @@ mod tests {
 
     #[test]
     fn the_tape_begins_at_a_snapshot() {
-        let tape = TapeView::of(&Timeline::new(crate::testing::snapshot_world(36_000)));
+        let tape = TapeView::of(&Timeline::new(switchyard_operator::testing::snapshot_world(36_000)));
         assert_eq!(tape.clock_at(0.0), "day 1, 10:00:00");
         assert!((tape.reached - 0.2).abs() < 1e-6 && (tape.secs_at(1.0) - 36_060.0).abs() < 1e-3);
     }

@@ -3,20 +3,37 @@
 use super::Finding;
 use super::files::File;
 
-/// Each crate, and the crates of this house that it may depend on. Tests may reach wider.
-const MAY_IMPORT: [(&str, &[&str]); 11] = [
-    ("model", &[]),
-    ("kube", &["model"]),
-    ("workload", &["model", "kube"]),
+/// The crates from the bottom up. Each may depend on those before it, except as [`ONLY`] and [`NEVER`] say. Tests may reach wider.
+const LAYERS: [&str; 17] = [
+    "model",
+    "kube",
+    "site",
+    "workload",
+    "scheduler",
+    "experiment",
+    "raft",
+    "sim",
+    "incident",
+    "operator",
+    "terminal",
+    "run",
+    "lessons",
+    "link",
+    "cli",
+    "view",
+    "panels",
+];
+
+/// Crates that may depend on no others of ours than these.
+const ONLY: [(&str, &[&str]); 4] = [
     ("scheduler", &["model", "kube"]),
-    ("experiment", &["model", "kube", "workload", "scheduler"]),
     ("raft", &[]),
     ("sim", &["model", "workload", "scheduler", "raft"]),
     ("incident", &["model", "workload", "sim"]),
-    ("view", &["model", "workload", "scheduler", "experiment", "raft", "sim", "incident"]),
-    ("panels", &["model", "raft", "sim", "view"]),
-    ("cli", &["model", "kube", "workload", "scheduler", "experiment", "raft", "sim", "incident", "view"]),
 ];
+
+/// No crate depends on the command.
+const NEVER: &str = "cli";
 
 /// Foreign crates that only the app may use.
 const DRAWING: [&str; 5] = ["bevy", "egui", "wasm-bindgen", "web-sys", "js-sys"];
@@ -28,14 +45,15 @@ pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     if !file.path.ends_with("/Cargo.toml") {
         return;
     }
-    let Some((_, allowed)) = MAY_IMPORT.iter().find(|(name, _)| *name == library) else {
-        let says = "unknown crate; list its allowed dependencies in xtask/src/tidy/imports.rs";
+    let Some(layer) = LAYERS.iter().position(|name| *name == library) else {
+        let says = "unknown crate; add it to the layers in xtask/src/tidy/imports.rs";
         findings.push(Finding::new(file, 0, says));
         return;
     };
+    let allowed = ONLY.iter().find(|(name, _)| *name == library).map_or(&LAYERS[..layer], |(_, only)| only);
     for (line, dependency) in dependencies(&file.text) {
         let ours = dependency.strip_prefix("switchyard-");
-        if ours.is_some_and(|name| !allowed.contains(&name)) {
+        if ours.is_some_and(|name| name == NEVER || !allowed.contains(&name)) {
             let says = format!("{library} must not depend on {dependency}");
             findings.push(Finding::new(file, line, says));
         }
@@ -77,6 +95,11 @@ mod tests {
         assert_eq!(found("crates/scheduler/Cargo.toml", text), [3]);
         assert_eq!(found("crates/view/Cargo.toml", text), []);
         assert_eq!(found("Cargo.toml", text), []);
+    }
+
+    #[test]
+    fn the_command_does_not_depend_on_page_layout() {
+        assert_eq!(found("crates/cli/Cargo.toml", "[dependencies]\nswitchyard-view.workspace = true\n"), [2]);
     }
 
     #[test]

@@ -6,11 +6,10 @@ use super::files::File;
 /// A longer file is about two things.
 const MOST_LINES: usize = 500;
 
-/// Crates whose results must be the same bits everywhere.
-const DETERMINISTIC: [&str; 9] =
-    ["model", "kube", "workload", "scheduler", "experiment", "raft", "sim", "incident", "view"];
+/// The crates whose results may differ between machines. All others must give the same bits everywhere.
+const NONDETERMINISTIC: [&str; 2] = ["cli", "panels"];
 
-/// What they may not name, and why.
+/// What deterministic crates may not name, and why.
 const BANNED: [(&str, &str); 6] = [
     ("HashMap", "its iteration order is nondeterministic; use BTreeMap"),
     ("HashSet", "its iteration order is nondeterministic; use BTreeSet"),
@@ -29,7 +28,7 @@ pub(super) fn check(file: &File, findings: &mut Vec<Finding>) {
     }
     check_shape(file, findings);
     if let Some(library) = file.library() {
-        let deterministic = DETERMINISTIC.contains(&library) && !is_test_file(&file.path);
+        let deterministic = !NONDETERMINISTIC.contains(&library) && !is_test_file(&file.path);
         check_names(file, library, deterministic, findings);
         if !is_test_file(&file.path) {
             check_includes(file, findings);

@@ -3,11 +3,11 @@
 use std::path::{Path, PathBuf};
 
 use switchyard_model::{Oracle, SimDuration, SimTime};
+use switchyard_run::baseline::{BaselineView, Difference, split_last_act};
+use switchyard_run::prepared::environment_in;
 use switchyard_sim::{
     Command, Environment, LateStart, Op, Order, Scenario, ScenarioError, WorkloadSource, World,
 };
-use switchyard_view::baseline::{BaselineView, Difference, split_last_act};
-use switchyard_view::prepared::environment_in;
 use switchyard_workload::{ReadOptions, Report, Workload};
 
 use crate::exit::Exit;

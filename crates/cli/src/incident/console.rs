@@ -6,7 +6,6 @@ use std::time::Duration;
 use serde::Serialize;
 use switchyard_model::SimDuration;
 use switchyard_sim::World;
-use switchyard_view::terminal;
 
 use super::guard;
 
@@ -95,7 +94,7 @@ impl Console {
 
     /// What a line would order is dropped, so that a gap in the guard could change nothing either.
     fn execute(&mut self, line: &str) -> Reply {
-        let answer = terminal::answer(&self.world, line);
+        let answer = switchyard_terminal::answer(&self.world, line);
         self.pass(if answer.hangs { TIMEOUT_SECS } else { TAKES_SECS });
         if answer.hangs {
             return Reply::new(

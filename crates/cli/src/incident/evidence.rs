@@ -2,13 +2,12 @@
 
 use switchyard_incident::{Case, Check};
 use switchyard_sim::World;
-use switchyard_view::terminal;
 
 const LINES_QUOTED: usize = 6;
 
 /// What the line comes to, if that is not what it should.
 fn misfit(world: &World, check: &Check) -> Option<String> {
-    let answer = terminal::answer(world, &check.run);
+    let answer = switchyard_terminal::answer(world, &check.run);
     let seen = match answer.hangs {
         true => "hangs".to_owned(),
         false => answer

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use clap::Args;
-use switchyard_view::intent::Intent;
-use switchyard_view::lab::{Control, Figure, Lab, LabIntent, LabView, Player};
+use switchyard_lessons::lab::{Control, Figure, Lab, LabView, Player};
+use switchyard_operator::intent::{Intent, LabIntent};
 
 use crate::exit::Exit;
 use crate::failure::Failure;

@@ -5,10 +5,10 @@ mod command_line;
 
 use std::{env, fs};
 
+use switchyard_operator::keymap;
 use switchyard_scheduler::metrics::{Better, Unit, definition};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Invariant, Sabotage};
-use switchyard_view::{keymap, terminal};
 
 use crate::options::policy::{discipline_rows, order_rows, placement_rows};
 
@@ -82,10 +82,10 @@ fn invariants_and_rules() {
 fn keys_and_terminal_commands() {
     let keys = keymap::ROWS.iter().map(|row| [format!("`{}`", row.key.label()), row.words.into()]);
     let camera = keymap::CAMERA.map(|(input, effect)| [input.into(), effect.into()]);
-    let tools = terminal::TOOLS.map(|tool| [format!("`{}`", tool.usage), tool.about.into()]);
+    let tools = switchyard_terminal::TOOLS.map(|tool| [format!("`{}`", tool.usage), tool.about.into()]);
     let parts = [("keys", table(["key", "effect"], keys)), ("camera", table(["input", "effect"], camera))];
     assert_current("page.md", &parts);
-    let options = terminal::options_of_commands()
+    let options = switchyard_terminal::options_of_commands()
         .map(|(name, all)| [format!("`{name}`"), format!("`{}`", all.join("`, `"))]);
     let parts = [
         ("commands", table(["command", "description"], tools)),

@@ -1,9 +1,9 @@
 //! The events of a run, one a line, in the words of the page's Events tab.
 
 use serde::Serialize;
+use switchyard_operator::events::sentence;
+use switchyard_operator::words::clock_millis;
 use switchyard_sim::{Event, Record, World};
-use switchyard_view::events::sentence;
-use switchyard_view::words::clock_millis;
 
 use crate::failure::Failure;
 

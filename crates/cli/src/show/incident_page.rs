@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use switchyard_incident::{Case, Catalogue, Component, Incident};
 use switchyard_sim::World;
-use switchyard_view::terminal::{self, PROMPT};
+use switchyard_terminal::PROMPT;
 
 use crate::commands::incident::ShowArgs;
 
@@ -35,7 +35,7 @@ pub(crate) fn list(catalogue: &Catalogue, as_json: bool) -> String {
 pub(crate) fn case(case: &Case, world: &World, args: &ShowArgs) -> String {
     let (incident, link) = (&case.incident, format!("#v=1&incident={}", case.ticket));
     let printed = |line: &str| {
-        let answer = terminal::answer(world, line);
+        let answer = switchyard_terminal::answer(world, line);
         let remark = if answer.intents.is_empty() {
             ""
         } else {

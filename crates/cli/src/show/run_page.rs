@@ -3,8 +3,8 @@
 use serde::Serialize;
 use serde_json::Value;
 use switchyard_model::{SimDuration, SimTime};
+use switchyard_run::baseline::BaselineView;
 use switchyard_sim::{Expected, Scenario, Violation, World};
-use switchyard_view::baseline::BaselineView;
 
 use super::ledger;
 

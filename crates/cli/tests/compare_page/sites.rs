@@ -4,13 +4,12 @@ use std::fs;
 
 use serde_json::json;
 use switchyard_model::{FleetSpec, NodeId, Resources, SimDuration, SimTime};
+use switchyard_operator::intent::{CompareIntent, File, FleetChoice};
+use switchyard_run::import::Import;
+use switchyard_run::input_file::InputFile;
+use switchyard_run::run_source::RunSource;
 use switchyard_sim::{Command, World};
-use switchyard_view::compare::CompareIntent;
-use switchyard_view::export::{Export, File};
-use switchyard_view::import::Import;
-use switchyard_view::input_file::InputFile;
-use switchyard_view::intent::FleetChoice;
-use switchyard_view::run_source::RunSource;
+use switchyard_view::export::Export;
 
 use super::Saved;
 

@@ -7,8 +7,8 @@
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
+use switchyard_lessons::lab::Lab;
 use switchyard_sim::Scenario;
-use switchyard_view::lab::Lab;
 
 use crate::text_of;
 
@@ -77,7 +77,7 @@ fn offered(error: &str) -> Option<BTreeSet<String>> {
 
 /// The parser knows all intents of the page; `is_allowed` then refuses most.
 fn lab_may_send(intent: &str) -> bool {
-    let source = text_of("crates/view/src/lab/file.rs").to_lowercase();
+    let source = text_of("crates/lessons/src/lab/file.rs").to_lowercase();
     let (_, rest) = source.split_once("fn is_allowed(").unwrap();
     let (body, _) = rest.split_once("\n}").unwrap();
     body.split(|letter: char| !letter.is_alphanumeric()).any(|name| name == intent.replace('_', ""))
@@ -169,6 +169,6 @@ fn the_references_name_every_key_and_word() {
 #[test]
 fn a_lab_may_name_its_schema() {
     let text = text_of("traces/labs/backfill.json").replacen('{', r#"{"$schema": "lab.schema.json","#, 1);
-    assert!(Lab::is_lab(text.as_bytes()));
+    assert!(switchyard_run::import::is_lab(text.as_bytes()));
     Lab::read(text.as_bytes()).unwrap();
 }

@@ -4,8 +4,8 @@ use egui::{
     Atom, AtomExt, Button, Id, Popup, PopupCloseBehavior, Rect, ScrollArea, TextWrapMode, Ui, Vec2,
     WidgetInfo, WidgetType, vec2,
 };
-use switchyard_view::compare::{CompareIntent, CompareView, Menu, Stage, TO_END};
-use switchyard_view::intent::Intent;
+use switchyard_operator::intent::{CompareIntent, Intent};
+use switchyard_run::compare::{CompareView, Menu, Stage, TO_END};
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;

@@ -7,8 +7,8 @@ mod table;
 pub(crate) mod tests;
 
 use egui::{Color32, Id, Label, ProgressBar, RichText, ScrollArea, Ui};
-use switchyard_view::compare::{CompareIntent, CompareView, Finished, Stage, curve_colours};
-use switchyard_view::intent::Intent;
+use switchyard_operator::intent::{CompareIntent, Intent};
+use switchyard_run::compare::{CompareView, Finished, Stage, curve_colours};
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;

@@ -5,10 +5,10 @@ use egui::{
     pos2, vec2,
 };
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_view::compare::axis::{Clock, tick, ticks};
-use switchyard_view::compare::{CompareIntent, Finished, Plot};
-use switchyard_view::intent::Intent;
-use switchyard_view::words::moment;
+use switchyard_operator::intent::{CompareIntent, Intent};
+use switchyard_operator::words::moment;
+use switchyard_run::compare::axis::{Clock, tick, ticks};
+use switchyard_run::compare::{Finished, Plot};
 
 use super::{Shown, variant_colour};
 use crate::access::{self, Accessible};

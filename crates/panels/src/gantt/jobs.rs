@@ -5,9 +5,9 @@ use egui::{
     Align2, Button, CornerRadius, Id, Painter, Rect, Response, ScrollArea, Sense, Stroke, StrokeKind,
     TextWrapMode, Ui, UiBuilder, WidgetInfo, WidgetType, pos2, vec2,
 };
+use switchyard_operator::intent::Intent;
+use switchyard_operator::thing::Thing;
 use switchyard_view::gantt::{JobLane, JobLanes, Kind};
-use switchyard_view::intent::Intent;
-use switchyard_view::scene_state::Thing;
 
 use super::{Scale, backfilled_mark, block, span_of, told, words_on};
 use crate::charts::time_of;

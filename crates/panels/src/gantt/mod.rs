@@ -8,11 +8,11 @@ use egui::{
     Color32, CornerRadius, Painter, Rangef, Rect, Sense, Shape, Stroke, StrokeKind, Ui, WidgetInfo,
     WidgetType, pos2, vec2,
 };
-use switchyard_view::gantt::{GanttView, Kind, LaneOf, Lanes};
-use switchyard_view::intent::Intent;
-use switchyard_view::mark::Mark;
+use switchyard_operator::intent::{Intent, LaneOf};
+use switchyard_operator::mark::Mark;
+use switchyard_operator::thing::Thing;
+use switchyard_view::gantt::{GanttView, Kind, Lanes};
 use switchyard_view::panel_layout::MIDDLE;
-use switchyard_view::scene_state::Thing;
 
 use crate::charts::{time_of, time_step};
 use crate::marks::paint_mark;

@@ -1,9 +1,9 @@
 //! Lanes of nodes, rack by rack.
 
 use egui::{Align2, CornerRadius, Painter, Pos2, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2};
+use switchyard_operator::intent::Intent;
+use switchyard_operator::thing::Thing;
 use switchyard_view::gantt::{Bar, Kind, NodeLanes};
-use switchyard_view::intent::Intent;
-use switchyard_view::scene_state::Thing;
 
 use super::{Scale, backfilled_mark, block, span_of, told, words_on};
 use crate::access::Accessible;

@@ -1,8 +1,9 @@
 //! The list of labs, over everything else.
 
-use egui::{Button, Context, Frame, Id, Modal, RichText, TextFormat, Ui, text::LayoutJob, vec2};
-use switchyard_view::intent::Intent;
-use switchyard_view::lab::{LabIntent, LabList, ListEntry};
+use egui::text::LayoutJob;
+use egui::{Button, Context, Frame, Id, Modal, RichText, TextFormat, Ui, vec2};
+use switchyard_lessons::lab::{LabList, ListEntry};
+use switchyard_operator::intent::{Intent, LabIntent};
 
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;

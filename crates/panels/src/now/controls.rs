@@ -1,9 +1,9 @@
 //! The search field, and the changes of the what-if.
 
 use egui::{Align, Button, Id, Key, Response, RichText, Stroke, TextEdit, TextWrapMode, Ui, vec2};
-use switchyard_view::intent::Intent;
-use switchyard_view::now::{CHANGES, Change, ChangeKind, NowIntent, NowView, POLICIES, host_list_example};
-use switchyard_view::scene_state::Thing;
+use switchyard_operator::intent::{Intent, NowIntent};
+use switchyard_operator::thing::Thing;
+use switchyard_view::now::{CHANGES, Change, ChangeKind, NowView, POLICIES, host_list_example};
 
 use crate::access::Accessible;
 use crate::compare::controls::{choice, dropdown};

@@ -1,8 +1,8 @@
 //! How to make a snapshot.
 
 use egui::{Id, Label, RichText, Ui};
-use switchyard_view::intent::Intent;
-use switchyard_view::now::{NowIntent, ONE_LINE};
+use switchyard_operator::intent::{Intent, NowIntent};
+use switchyard_view::now::ONE_LINE;
 
 use crate::access::Accessible;
 use crate::outbox::Outbox;

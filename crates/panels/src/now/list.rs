@@ -2,10 +2,10 @@
 
 use egui::text::{LayoutJob, TextWrapping};
 use egui::{Align2, Color32, FontId, Id, Rect, Sense, Stroke, Ui, pos2, vec2};
-use switchyard_view::intent::Intent;
+use switchyard_operator::intent::Intent;
+use switchyard_operator::thing::Thing;
+use switchyard_operator::words::grouped;
 use switchyard_view::now::{Answer, LiveCluster, NowView, Range, Row, Start, shift, spoken};
-use switchyard_view::scene_state::Thing;
-use switchyard_view::words::grouped;
 
 use crate::access::Accessible;
 use crate::focus::scroll_to_if_focused;

@@ -7,9 +7,9 @@ mod list;
 mod tests;
 
 use egui::{Align, Button, Id, Label, Layout, Rect, RichText, Stroke, Ui, UiBuilder, vec2};
-use switchyard_view::intent::Intent;
-use switchyard_view::now::{Answer, Line, LiveCluster, NowIntent, NowView};
-use switchyard_view::scene_state::Thing;
+use switchyard_operator::intent::{Intent, NowIntent};
+use switchyard_operator::thing::Thing;
+use switchyard_view::now::{Answer, Line, LiveCluster, NowView};
 
 use crate::access::Accessible;
 use crate::outbox::Outbox;

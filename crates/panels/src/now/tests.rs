@@ -3,11 +3,12 @@
 
 use std::sync::Arc;
 
-use egui_kittest::kittest::Queryable;
-use switchyard_view::now::{Change, ChangeKind, Forecaster, LiveCluster, NowIntent, NowState, NowView};
+use switchyard_operator::intent::NowIntent;
+use switchyard_view::now::{Change, ChangeKind, Forecaster, LiveCluster, NowState, NowView};
 
 use super::{SECTIONS, now_ui};
 use crate::compare::tests::{TALL, WIDTHS, panel, press, text_within};
+use egui_kittest::kittest::Queryable;
 
 /// The example snapshot with a what-if whose label is wider than a phone.
 fn forecast() -> NowView {

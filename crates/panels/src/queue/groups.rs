@@ -2,11 +2,11 @@
 
 use egui::{Align, CornerRadius, Label, Layout, RichText, Sense, Stroke, StrokeKind, Ui, vec2};
 use egui_extras::{Column, TableBuilder};
-use switchyard_view::intent::Intent;
+use switchyard_operator::intent::Intent;
+use switchyard_operator::policy::Expected;
+use switchyard_operator::queue::{QueueFilter, QueueView, Tally};
+use switchyard_operator::words::{grouped, span};
 use switchyard_view::panel_layout::MIDDLE;
-use switchyard_view::policy::Expected;
-use switchyard_view::queue::{QueueFilter, QueueView, Tally};
-use switchyard_view::words::{grouped, span};
 
 use super::{ROW, words};
 use crate::focus::scroll_to_if_focused;

@@ -7,11 +7,11 @@ use egui::{
     TextStyle, Ui, Vec2, pos2, vec2,
 };
 use egui_extras::{Column, TableBuilder};
-use switchyard_view::intent::Intent;
-use switchyard_view::policy::{EXPECTED, Expected};
-use switchyard_view::queue::{Column as By, QueueRow, QueueView, Sort};
-use switchyard_view::scene_state::Thing;
-use switchyard_view::words::{grouped, shape_short, span};
+use switchyard_operator::intent::Intent;
+use switchyard_operator::policy::{EXPECTED, Expected};
+use switchyard_operator::queue::{Column as By, QueueRow, QueueView, Sort};
+use switchyard_operator::thing::Thing;
+use switchyard_operator::words::{grouped, shape_short, span};
 
 use crate::access::Accessible;
 use crate::control::text_width;
@@ -19,9 +19,9 @@ use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
 use crate::overflow::note_overflow;
 use crate::ui_colours::UiColours;
-pub(crate) use groups::filter_ui;
-
 use crate::widgets::{muted, small, strong, swatch};
+
+pub(crate) use groups::filter_ui;
 
 const ROW: f32 = 28.0;
 /// The height of a row in a narrow panel: two lines, and room for a finger.

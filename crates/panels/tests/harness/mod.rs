@@ -1,30 +1,30 @@
 //! The whole page on a small world, drawn without a browser; what is pressed is answered with intents.
 #![allow(dead_code, clippy::unwrap_used)]
 
-use egui_kittest::Harness;
 use switchyard_model::SimDuration;
+use switchyard_operator::accounts::Accounts;
+use switchyard_operator::intent::{Intent, LaneOf, Tab};
+use switchyard_operator::pace::Pace;
+use switchyard_operator::queue::QueueFilter;
+use switchyard_operator::thing::Thing;
+use switchyard_operator::timeline::Timeline;
 use switchyard_panels::{Drawn, Outbox, PageUi, PageView, SetUp, Stage, TabView, Theme};
+use switchyard_run::baseline::BaselineView;
 use switchyard_sim::{Scenario, WorkloadSource, World};
-use switchyard_view::accounts::Accounts;
+use switchyard_terminal::Session;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::automation::AutomationView;
-use switchyard_view::baseline::BaselineView;
 use switchyard_view::captions::{Caption, Context, headline, story};
 use switchyard_view::charts::ChartsView;
 use switchyard_view::embed::{Controls, Surroundings};
-use switchyard_view::gantt::LaneOf;
 use switchyard_view::inspector::InspectorView;
-use switchyard_view::intent::{Intent, Tab};
 use switchyard_view::ledger::LedgerView;
 use switchyard_view::metrics::MetricsView;
-use switchyard_view::pace::Pace;
 use switchyard_view::page::PageState;
-use switchyard_view::queue::QueueFilter;
 use switchyard_view::scene_builder::SceneBuilder;
-use switchyard_view::scene_state::Thing;
 use switchyard_view::tape::TapeView;
-use switchyard_view::terminal::Session;
-use switchyard_view::timeline::Timeline;
+
+use egui_kittest::Harness;
 
 /// A desktop, a low window and a phone.
 pub(crate) const SIZES: [(f32, f32); 3] = [(1_280.0, 720.0), (800.0, 450.0), (390.0, 844.0)];

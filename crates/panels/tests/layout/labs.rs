@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use switchyard_lessons::lab::{Effect, Lab, LabList, LabView, Session};
 use switchyard_model::SimTime;
+use switchyard_operator::intent::{Intent, LabIntent};
+use switchyard_operator::timeline::Timeline;
 use switchyard_view::captions::Caption;
-use switchyard_view::intent::Intent;
-use switchyard_view::lab::{Effect, Lab, LabIntent, LabList, LabView, Session};
 use switchyard_view::page::PageState;
-use switchyard_view::timeline::Timeline;
 
 use crate::harness::{Open, Screen, screen, yard};
 

@@ -8,19 +8,19 @@ mod labs;
 
 use std::sync::Arc;
 
+use switchyard_model::{NodeId, RackId, ReplicaId};
+use switchyard_operator::intent::{Intent, LaneOf, Tab};
+use switchyard_operator::queue::QueueFilter;
+use switchyard_operator::resolve::{Action, Situation, resolve};
+use switchyard_operator::sizes::{FIRST_MOMENT, FIRST_SEED};
+use switchyard_operator::thing::Thing;
+use switchyard_operator::timeline::Timeline;
+use switchyard_run::baseline::{BaselineView, Difference, split_last_act};
+use switchyard_run::run_source::RunSource;
+use switchyard_sim::{Command, Sabotage, World};
+
 use check::assert_laid_out;
 use harness::{Open, finished, pass, screen, until_entries};
-use switchyard_model::{NodeId, RackId, ReplicaId};
-use switchyard_sim::{Command, Sabotage, World};
-use switchyard_view::baseline::{BaselineView, Difference, split_last_act};
-use switchyard_view::gantt::LaneOf;
-use switchyard_view::intent::{Intent, Tab};
-use switchyard_view::queue::QueueFilter;
-use switchyard_view::resolve::{Action, Situation, resolve};
-use switchyard_view::run_source::RunSource;
-use switchyard_view::scene_state::Thing;
-use switchyard_view::sizes::{FIRST_MOMENT, FIRST_SEED};
-use switchyard_view::timeline::Timeline;
 
 fn first_screen() -> World {
     let mut world = RunSource::yard(None, FIRST_SEED).world().unwrap();

@@ -1,8 +1,7 @@
 //! The scene in a few sentences.
 
+use switchyard_operator::words::{counted, counted_are, grouped, listed, unit};
 use switchyard_sim::World;
-
-use crate::words::{counted, counted_are, grouped, listed, unit};
 
 /// A sentence or two each for the racks, the control plane and the queue.
 pub fn describe_scene(world: &World) -> [String; 3] {

@@ -1,10 +1,10 @@
 //! What a listener hears, and what not.
 #![allow(clippy::unwrap_used)]
 
+use switchyard_operator::testing::{job, pass, world};
 use switchyard_sim::Command;
 
 use super::*;
-use crate::testing::{job, pass, world};
 
 fn listen(announcer: &mut Announcer, secs: std::ops::Range<u32>) -> Vec<String> {
     secs.filter_map(|now| announcer.take(now.into())).collect()

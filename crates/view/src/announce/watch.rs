@@ -1,10 +1,10 @@
 //! Finds what is worth announcing in a running world.
 
+use switchyard_operator::events::{is_news, sentence};
 use switchyard_sim::{Event, World};
 
 use super::Topic;
 use crate::captions::covers;
-use crate::events::{is_news, sentence};
 
 /// How a world stood when it was last looked at.
 #[derive(Clone, Copy, Debug, Default)]

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use glam::Vec3;
 use switchyard_model::{JobId, NodeId};
+use switchyard_operator::thing::Thing;
 
 use super::caption::Anchor;
 use crate::layout::control::{CROWN, LogLevels};
@@ -12,7 +13,7 @@ use crate::layout::measures::HEAD_HEIGHT;
 use crate::layout::pick::{Bounds, bounds_of, rack_bounds};
 use crate::layout::pose::Pose;
 use crate::layout::racks::{is_far, rack_places};
-use crate::scene_state::{Node, SceneState, Thing};
+use crate::scene_state::{Node, SceneState};
 
 /// The box around an anchor. A pending job that is too far back to be drawn is at the end of the queue.
 pub fn anchor_bounds(scene: &SceneState, anchor: Anchor) -> Option<Bounds> {

@@ -1,12 +1,12 @@
 //! One caption: its words, its buttons, and what it points at.
 
 use glam::Vec3;
+use switchyard_lessons::lab::LabView;
 use switchyard_model::{RackId, ReplicaId};
+use switchyard_operator::intent::{Intent, Tab};
+use switchyard_operator::thing::Thing;
 
 use crate::inspector::InspectorView;
-use crate::intent::{Intent, Tab};
-use crate::lab::LabView;
-use crate::scene_state::Thing;
 
 /// How long the scene stays dimmed for something that has already happened, in seconds of play.
 const FOCUS_SECS: f64 = 12.0;

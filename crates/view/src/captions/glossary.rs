@@ -1,10 +1,11 @@
 //! What each kind of object in the scene is, in a sentence or two, and a tour of them for the keyboard.
 
 use glam::Vec3;
+use switchyard_operator::thing::Thing;
 
 use super::caption::{Anchor, Caption};
 use crate::layout::details::{Detail, outlines};
-use crate::scene_state::{Health, Kind, SceneState, Thing};
+use crate::scene_state::{Health, Kind, SceneState};
 
 /// The name of a thing's kind, and what that is.
 pub const fn about_thing(thing: Thing) -> (&'static str, &'static str) {

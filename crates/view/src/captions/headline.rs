@@ -1,10 +1,10 @@
 //! The caption before anything has been done: it says what the page is.
 
+use switchyard_operator::words::{counted, counted_are, unit};
 use switchyard_sim::World;
 
 use super::caption::{Caption, Topic};
 use crate::embed::Controls;
-use crate::words::{counted, counted_are, unit};
 
 /// `has_touch` is for pages that are probably used with a finger.
 pub fn headline(world: &World, controls: Controls, has_touch: bool) -> Caption {

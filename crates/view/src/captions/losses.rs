@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
+use switchyard_operator::words::{counted, grouped, span, unit, units_of};
 use switchyard_sim::{JobState, World};
 
 use super::caption::{Cost, Tone};
-use crate::words::{counted, grouped, span, unit, units_of};
 
 /// A job that was running on a node when that node failed or was cut off.
 #[derive(Clone, Debug)]

@@ -12,6 +12,7 @@ mod losses;
 mod narrator;
 mod nodes;
 mod offers;
+mod scenario;
 mod scheduling;
 mod story;
 #[cfg(test)]
@@ -21,5 +22,6 @@ pub use anchor::{anchor_bounds, lit_bounds};
 pub use caption::{Anchor, Caption, Cost, Focus, Note, Offer, Shot, Tone, Topic};
 pub use headline::headline;
 pub use narrator::{Narrator, Reader};
+pub use scenario::scenario_caption;
 pub use scheduling::ringed;
 pub use story::{Context, covers, story};

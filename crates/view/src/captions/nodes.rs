@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use switchyard_model::{NodeId, ReplicaId, SimTime};
+use switchyard_operator::thing::Thing;
+use switchyard_operator::words::{counted, minute, node_name, rack_name, span};
 use switchyard_sim::{Agent, Endpoint, Sabotage, World};
 
 use super::caption::{Caption, Focus, Note, Shot, Tone, Topic};
 use super::election::reaches;
 use super::losses::{Victim, cost, lost_work, victims, whole_minutes};
-use crate::scene_state::Thing;
-use crate::words::{counted, minute, node_name, rack_name, span};
 
 /// Some nodes as the subject of a sentence, with the words that agree with it.
 struct Subject {
@@ -192,7 +192,10 @@ fn aftermath(
     let mut lit: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
     let caption = if let Some(pending) = victims.iter().find(|victim| victim.is_pending(world)) {
         let body = if is_one {
-            format!("{} lost {lost} and is back in the queue.", crate::words::capitalised(&jobs))
+            format!(
+                "{} lost {lost} and is back in the queue.",
+                switchyard_operator::words::capitalised(&jobs)
+            )
         } else {
             format!("The {jobs} lost {lost} and went back to the queue.")
         };

@@ -1,12 +1,12 @@
 //! The button that repairs what is broken.
 
+use switchyard_operator::intent::Intent;
+use switchyard_operator::resolve::{has_power, is_partitioned};
+use switchyard_operator::thing::Thing;
+use switchyard_operator::words::node_name;
 use switchyard_sim::{Command, Endpoint, Intervention, World};
 
 use super::caption::Offer;
-use crate::intent::Intent;
-use crate::resolve::{has_power, is_partitioned};
-use crate::scene_state::Thing;
-use crate::words::node_name;
 
 /// Repairs what the last action broke. If that is fine again, it repairs whatever broke most recently before.
 pub(super) fn repair(world: &World, action: &[Intervention]) -> Option<Offer> {
@@ -53,7 +53,7 @@ fn repair_of(world: &World, command: &Command, is_last_action: bool) -> Option<(
             command_if(world.storage_is_read_only(), "Make writable", Command::MakeStorageWritable)
         }
         Command::Inject(fault) => {
-            let stands = crate::faults::shown(world).any(|shown| shown == fault);
+            let stands = switchyard_operator::faults::shown(world).any(|shown| shown == fault);
             command_if(stands, "Repair", Command::Repair(fault.clone()))
         }
         _ => None,

@@ -1,16 +1,16 @@
 //! Captions about a change of scheduling policy, and about how the run compares with its baseline.
 
 use switchyard_model::{JobId, SimTime};
+use switchyard_operator::kubernetes;
+use switchyard_operator::policy::policy_title;
+use switchyard_operator::words::{capitalised, counted, grouped, unit};
+use switchyard_run::baseline::BaselineView;
 use switchyard_sim::World;
 
 use super::caption::{Caption, Cost, Tone, Topic};
 use super::losses::hours;
-use crate::baseline::BaselineView;
-use crate::kubernetes;
 use crate::layout::lane::lane_blocks;
-use crate::policy::policy_title;
 use crate::scene_state::SceneState;
-use crate::words::{capitalised, counted, grouped, unit};
 
 /// A smaller difference in total wait time is the jitter of messages, not another schedule.
 const LEAST_HOURS: f64 = 0.05;
@@ -35,7 +35,7 @@ pub(super) fn backfill_set(world: &World, on: bool) -> Caption {
 
 pub(super) fn policy_set(world: &World, name: &str) -> Caption {
     if !kubernetes::is_wanted(world) {
-        let meaning = crate::policy::PolicyView::of(world).meaning;
+        let meaning = switchyard_operator::policy::PolicyView::of(world).meaning;
         return Caption::new(Topic::Setting, format!("The policy is now {}.", policy_title(name)), meaning);
     }
     let (title, body) = if name == kubernetes::PACKING {

@@ -3,19 +3,19 @@
 use std::collections::BTreeSet;
 
 use switchyard_model::{NodeId, ReplicaId};
+use switchyard_operator::events::sentence;
+use switchyard_operator::intent::{Intent, Tab};
+use switchyard_operator::quorum::Quorum;
+use switchyard_operator::thing::Thing;
+use switchyard_operator::words::{capitalised, counted};
+use switchyard_run::baseline::{BaselineView, split_last_act, visitor_acts};
+use switchyard_run::scenario_file::attribute;
 use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, Invariant, Scenario, World};
 
 use super::caption::{Caption, Focus, Offer, Topic};
 use super::{election, nodes, offers, scheduling};
-use crate::baseline::{BaselineView, split_last_act, visitor_acts};
-use crate::events::sentence;
-use crate::intent::{Intent, Tab};
-use crate::quorum::Quorum;
-use crate::scenario_file::attribute;
-use crate::scene_state::Thing;
 use crate::status::status;
 use crate::summary::RunSummary;
-use crate::words::{capitalised, counted};
 
 /// What a caption needs to know besides the world.
 #[derive(Clone, Copy, Debug)]
@@ -156,11 +156,12 @@ fn specific(world: &World, action: &[Intervention], leader: ReplicaId) -> Option
             "The controller can't save their scripts. Jobs that it has already accepted aren't affected.",
         )),
         Command::Inject(fault) => {
-            let title = format!("{}.", capitalised(&crate::faults::described(world.fleet(), fault)));
+            let title =
+                format!("{}.", capitalised(&switchyard_operator::faults::described(world.fleet(), fault)));
             // Like a setting, this gives way to the comparison with the baseline once that shows a difference.
             Some(Caption {
                 topic: Topic::Setting,
-                ..about(crate::faults::thing_of(fault), &title, fault.kind.about())
+                ..about(switchyard_operator::faults::thing_of(fault), &title, fault.kind.about())
             })
         }
         _ => None,

@@ -5,22 +5,23 @@ use std::sync::Arc;
 
 use glam::Vec2;
 use switchyard_model::{JobId, NodeId, ReplicaId, SimTime};
+use switchyard_operator::intent::Intent;
+use switchyard_operator::resolve::{Action, Situation, resolve, usual_side};
+use switchyard_operator::sizes::{FIRST_MOMENT, FIRST_SEED};
+use switchyard_operator::testing::{job, pass, scenario, world};
+use switchyard_operator::thing::Thing;
+use switchyard_run::baseline::{BaselineView, Difference, split_last_act};
+use switchyard_run::run_source::RunSource;
 use switchyard_sim::{Command, Endpoint, Sabotage, World};
 
 use super::glossary::{Tour, about_detail};
 use super::*;
-use crate::baseline::{BaselineView, Difference, split_last_act};
 use crate::embed::Controls;
-use crate::intent::Intent;
 use crate::layout::details::{outlines, pick_detail};
-use crate::layout::{home::home, sight::Sight};
-use crate::resolve::{Action, Situation, resolve, usual_side};
-use crate::run_source::RunSource;
+use crate::layout::home::home;
+use crate::layout::sight::Sight;
 use crate::scene_builder::SceneBuilder;
-use crate::scene_state::Thing;
-use crate::sizes::{FIRST_MOMENT, FIRST_SEED};
 use crate::slow_motion::SlowMotion;
-use crate::testing::{job, pass, scenario, world};
 
 fn told_beside(world: &World, baseline: Option<&BaselineView>) -> Caption {
     story(world, Context { scenario: &scenario(), baseline, previous: None }).unwrap()
@@ -87,7 +88,10 @@ fn an_idle_node_costs_no_work_and_the_last_one_cannot_be_killed_twice() {
     press(&mut world, &Intent::KillNode);
     assert_eq!(told(&world).title, "Node n1 is down, but no job lost any work.");
     let now = Situation { world: &world, selection: &[], playing: true, speed: 60.0 };
-    assert_eq!(resolve(&Intent::KillNode, &now), Err(crate::intent_error::IntentError::NoNodeIsUp));
+    assert_eq!(
+        resolve(&Intent::KillNode, &now),
+        Err(switchyard_operator::intent_error::IntentError::NoNodeIsUp)
+    );
 }
 
 #[test]

@@ -3,53 +3,19 @@
 mod charts;
 mod tables;
 
-use serde::{Deserialize, Serialize};
 use switchyard_experiment::text::{quoted, seconds};
 use switchyard_model::SimTime;
+use switchyard_operator::intent::File;
+use switchyard_operator::words::{clock, day};
+use switchyard_run::baseline::BaselineView;
+use switchyard_run::import::jobs_file;
+use switchyard_run::run_source::{JobSource, RunSource};
 use switchyard_sim::{Scenario, WorkloadSource, World};
-use switchyard_workload::{Workload, WriteFormat, write};
 
-use crate::baseline::BaselineView;
 use crate::charts::ChartsView;
-use crate::run_source::{JobSource, RunSource};
-use crate::words::{clock, day};
 
 /// Letters of a scenario's name that titles and file names keep.
 const NAME_LETTERS: usize = 40;
-
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum ExportIntent {
-    Open,
-    Close,
-    /// While the dialog is open.
-    Save(File),
-    CopyCommand,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum File {
-    Starts,
-    Metrics,
-    ChartsSvg,
-    ChartsPng,
-    Scene,
-    Scenario,
-    Jobs,
-}
-
-impl File {
-    /// What its button says, and its media type.
-    pub const fn format(self) -> (&'static str, &'static str) {
-        match self {
-            File::Starts | File::Metrics => ("CSV", "text/csv"),
-            File::ChartsSvg => ("SVG", "image/svg+xml"),
-            File::ChartsPng | File::Scene => ("PNG", "image/png"),
-            File::Scenario | File::Jobs => ("JSON", "application/json"),
-        }
-    }
-}
 
 /// A line of the dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -182,31 +148,6 @@ impl Export {
         }
         Ok(scenario)
     }
-}
-
-/// Written anew: the page skips damaged rows, at which `switchyard run` would stop. A run with a site has its jobs as they were
-/// fitted to it, and the site with them.
-pub(crate) fn jobs_file(source: &RunSource) -> Result<String, String> {
-    let mut more = ",".to_owned();
-    let trace = match source.contents()?.filter(|read| read.environment.is_some()) {
-        Some(read) => {
-            let environment = serde_json::to_string(&read.environment).map_err(|error| error.to_string())?;
-            more += &format!("\"environment\":{environment},");
-            let from_origin = read.jobs.first().is_some_and(|job| job.spec.submit == SimTime::ZERO);
-            Workload {
-                origin: if from_origin { read.origin } else { SimTime::ZERO },
-                ..read.workload(&source.scenario.name)
-            }
-        }
-        None => source.trace()?.ok_or("the scenario already contains its jobs")?,
-    };
-    // Generated jobs begin a little after 0, and a reader would move them there.
-    if trace.jobs.first().is_some_and(|job| job.spec.submit > SimTime::ZERO) {
-        more += "\"from_zero\":true,";
-    }
-    let mut bytes = Vec::new();
-    write(&trace, WriteFormat::Json, &mut bytes).map_err(|error| error.to_string())?;
-    Ok(String::from_utf8_lossy(&bytes).replacen(',', &more, 1))
 }
 
 #[cfg(test)]

@@ -2,13 +2,13 @@
 #![allow(clippy::unwrap_used)]
 
 use switchyard_model::{FleetSpec, NodeId};
+use switchyard_operator::testing::pass;
+use switchyard_run::input_file::InputFile;
+use switchyard_run::run_source::JobSource;
 use switchyard_sim::Command;
 use switchyard_workload::{ReadOptions, read};
 
 use super::*;
-use crate::input_file::InputFile;
-use crate::run_source::JobSource;
-use crate::testing::pass;
 
 /// Its clock begins at 1000 s, and its last row is damaged.
 const TRACE: &str = "; MaxProcs: 4

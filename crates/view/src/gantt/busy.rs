@@ -1,11 +1,11 @@
 //! How busy the machines were above the lanes that say with what.
 
 use switchyard_model::SimTime;
+use switchyard_operator::words::percent;
 use switchyard_sim::World;
 
 use super::hours;
 use crate::charts::{TimeMark, marks};
-use crate::words::percent;
 
 /// A strip has at most this many points, and one for now.
 const POINTS: usize = 1_000;
@@ -45,7 +45,7 @@ impl Busy {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::{job, world};
+    use switchyard_operator::testing::{job, world};
 
     #[test]
     fn the_strip_begins_with_what_held_then_and_ends_now() {

@@ -5,11 +5,10 @@ mod jobs;
 mod nodes;
 mod stacks;
 
-use serde::{Deserialize, Serialize};
 use switchyard_model::{JobId, SimDuration, SimTime};
+use switchyard_operator::accounts::Accounts;
+use switchyard_operator::intent::LaneOf;
 use switchyard_sim::World;
-
-use crate::accounts::Accounts;
 
 pub use busy::Busy;
 pub use jobs::{JobLane, JobLanes, Stretch};
@@ -17,30 +16,6 @@ pub use nodes::{Bar, Group, NodeLanes};
 
 /// The past is shown for the shortest of these that holds all of it, or for the longest, in minutes.
 const PASTS: [u64; 6] = [15, 30, 60, 120, 240, 480];
-
-/// What has a lane of its own.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum LaneOf {
-    /// Each node: what is busy, and with what.
-    #[default]
-    Node,
-    /// Each job: who started when, and who is next.
-    Job,
-}
-
-impl LaneOf {
-    /// Both, in their order on the page.
-    pub const ALL: [LaneOf; 2] = [Self::Node, Self::Job];
-
-    /// Its name on the page.
-    pub const fn name(self) -> &'static str {
-        match self {
-            LaneOf::Node => "By node",
-            LaneOf::Job => "By job",
-        }
-    }
-}
 
 /// What a bar stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,10 +2,10 @@
 
 use serde_json::Value;
 use switchyard_model::{JobId, SimTime};
+use switchyard_operator::events::sentence;
 use switchyard_sim::{Event, World};
 
 use super::object;
-use crate::events::sentence;
 
 const MOST_AT_ONCE: usize = 20;
 

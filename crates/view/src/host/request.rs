@@ -1,14 +1,13 @@
 //! A host's request as the page's script hands it over, and whether this run can carry it out.
 
 use switchyard_model::SimTime;
+use switchyard_operator::intent::Intent;
+use switchyard_operator::intent_error::IntentError;
+use switchyard_operator::policy::policy_wanted;
+use switchyard_operator::resolve::{Action, Situation, resolve};
+use switchyard_operator::selection;
+use switchyard_operator::switch::backfill_wanted;
 use switchyard_sim::{Command, World};
-
-use crate::intent::Intent;
-use crate::intent_error::IntentError;
-use crate::policy::policy_wanted;
-use crate::resolve::{Action, Situation, resolve};
-use crate::selection;
-use crate::switch::backfill_wanted;
 
 /// What is to be done before the host is answered.
 #[derive(Clone, Debug, PartialEq)]

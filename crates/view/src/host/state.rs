@@ -2,13 +2,13 @@
 
 use serde_json::Value;
 use switchyard_model::{JobId, Outcome, SimTime};
+use switchyard_operator::policy::policy_wanted;
+use switchyard_operator::queue::{Waiter, Waiters};
+use switchyard_operator::switch::backfill_wanted;
+use switchyard_operator::thing::Thing;
 use switchyard_sim::{JobState, World};
 
 use super::object;
-use crate::policy::policy_wanted;
-use crate::queue::{Waiter, Waiters};
-use crate::scene_state::Thing;
-use crate::switch::backfill_wanted;
 
 const QUEUE_TOLD: usize = 20;
 

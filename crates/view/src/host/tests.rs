@@ -3,11 +3,11 @@
 
 use serde_json::json;
 use switchyard_model::JobId;
+use switchyard_operator::testing::{job, pass, world};
+use switchyard_operator::thing::Thing;
 use switchyard_sim::World;
 
 use super::*;
-use crate::scene_state::Thing;
-use crate::testing::{job, pass, world};
 
 fn one_runs_one_waits() -> World {
     world(4, vec![job(1, "a", 0, 600, 3), job(2, "b", 20, 300, 4)], 60)

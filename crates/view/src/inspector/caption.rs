@@ -1,7 +1,8 @@
 //! Fits the inspector's headline and supporting line into the page's caption band.
 
+use switchyard_operator::thing::Thing;
+
 use super::InspectorView;
-use crate::scene_state::Thing;
 
 /// The most characters in a headline.
 pub const HEADLINE_CHARS: usize = 60;

@@ -1,21 +1,21 @@
 //! Replicas of the control plane and the signal, explained.
 
 use switchyard_model::ReplicaId;
+use switchyard_operator::intent::Intent;
+use switchyard_operator::kubernetes;
+use switchyard_operator::mark::Mark;
+use switchyard_operator::policy::PolicyView;
+use switchyard_operator::queue::{Waiter, Waiters};
+use switchyard_operator::quorum::are_connected;
+use switchyard_operator::switch::SwitchView;
+use switchyard_operator::thing::Thing;
+use switchyard_operator::words::{counted, counted_are, grouped, span};
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Endpoint, World, replica_of};
 
 use super::machine::is_cut;
 use super::{InspectorView, Tone, act};
-use crate::intent::Intent;
-use crate::kubernetes;
-use crate::mark::Mark;
-use crate::policy::PolicyView;
-use crate::queue::{Waiter, Waiters};
-use crate::quorum::are_connected;
 use crate::raft;
-use crate::scene_state::Thing;
-use crate::switch::SwitchView;
-use crate::words::{counted, counted_are, grouped, span};
 
 /// Slurm does not use Raft, and the page must not suggest that it does.
 const UNDER_SLURM: &str =

@@ -1,23 +1,22 @@
 //! A job, explained.
 
 use switchyard_model::{JobId, JobSpec, NodeId, Outcome, SimTime};
+use switchyard_operator::accounts::Accounts;
+use switchyard_operator::intent::Intent;
+use switchyard_operator::kubernetes;
+use switchyard_operator::mark::Mark;
+use switchyard_operator::policy::Expected;
+use switchyard_operator::queue::{Waiter, Waiters, Why};
+use switchyard_operator::thing::Thing;
+use switchyard_operator::words::{
+    counted, counted_are, deadline, grouped, listed, minute, moment, node_name, node_names, ordinal,
+    relative, shape, span, unit, units_of,
+};
 use switchyard_scheduler::Reason;
 use switchyard_sim::{Command, JobRecord, JobState, Order, Reply, World};
 
 use super::caption::{DETAIL_CHARS, HEADLINE_CHARS, fits};
 use super::{FreeBars, InspectorView, Tone, act, command_act};
-use crate::accounts::Accounts;
-use crate::intent::Intent;
-use crate::kubernetes;
-use crate::mark::Mark;
-use crate::policy::Expected;
-use crate::queue::{Waiter, Waiters, Why};
-use crate::scene_state::Thing;
-use crate::words::{
-    counted, counted_are, grouped, listed, minute, moment, node_name, node_names, ordinal, shape, span, unit,
-    units_of,
-};
-use crate::words::{deadline, relative};
 
 pub(super) fn view(world: &World, accounts: &Accounts, job: JobId) -> Option<InspectorView> {
     let mut view = InspectorView::new(world, Thing::Job(job));

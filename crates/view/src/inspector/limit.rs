@@ -1,10 +1,9 @@
 //! The time limit of a job, as a field to edit.
 
 use switchyard_model::{JobId, SimDuration, slurm_time};
+use switchyard_operator::intent::Intent;
+use switchyard_operator::thing::Thing;
 use switchyard_sim::{JobState, Op, Order, World};
-
-use crate::intent::Intent;
-use crate::scene_state::Thing;
 
 /// The minutes that the buttons beside the field go through.
 const STEPS: [u64; 19] =
@@ -87,7 +86,7 @@ mod tests {
     use switchyard_sim::Command;
 
     use super::*;
-    use crate::testing::{pass, world};
+    use switchyard_operator::testing::{pass, world};
 
     #[test]
     fn the_field_takes_minutes_warns_before_a_stop_and_shows_what_was_asked() {

@@ -1,20 +1,19 @@
 //! Nodes, their GPUs, racks and switches, explained.
 
 use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId};
+use switchyard_operator::accounts::Accounts;
+use switchyard_operator::intent::Intent;
+use switchyard_operator::kubernetes;
+use switchyard_operator::mark::Mark;
+use switchyard_operator::resolve::has_power;
+use switchyard_operator::thing::{SLOTS_PER_NODE, Thing, units_of_slot};
+use switchyard_operator::words::{
+    counted, fault_name, grouped, moment, node_name, rack_name, relative, shows_gpus, span, unit, unit_on,
+    units_of, units_on,
+};
 use switchyard_sim::{Agent, Command, Endpoint, NodeState, Order, RunningPart, World};
 
 use super::{InspectorView, Tone, act, command_act};
-use crate::accounts::Accounts;
-use crate::intent::Intent;
-use crate::kubernetes;
-use crate::mark::Mark;
-use crate::resolve::has_power;
-use crate::scene_state::{SLOTS_PER_NODE, Thing};
-use crate::words::relative;
-use crate::words::{
-    counted, fault_name, grouped, moment, node_name, rack_name, shows_gpus, span, unit, unit_on, units_of,
-    units_on,
-};
 
 pub(super) fn node(world: &World, accounts: &Accounts, id: NodeId) -> Option<InspectorView> {
     let node = world.fleet().node(id)?;
@@ -278,11 +277,6 @@ pub(crate) fn job_on(world: &World, id: NodeId, slot: u8) -> Option<JobId> {
     Some(part.job)
 }
 
-/// The GPUs that a slot of the picture stands for.
-pub(crate) fn gpus_of_slot(world: &World, id: NodeId, slot: u8) -> std::ops::Range<u32> {
-    units_of_slot(world.fleet().node(id).map_or(0, |node| node.capacity.gpus), slot)
-}
-
 /// What runs on these units of a node.
 fn part_on(gpus: bool, agent: &Agent, range: &std::ops::Range<u32>) -> Option<RunningPart> {
     // GPUs have numbers; processors are taken in the order of the jobs.
@@ -295,17 +289,6 @@ fn part_on(gpus: bool, agent: &Agent, range: &std::ops::Range<u32>) -> Option<Ru
         before = mine.end;
         mine.start < range.end && range.start < mine.end
     })
-}
-
-/// The units that a slot of the picture stands for: one, or a share of many.
-pub(super) fn units_of_slot(units: u32, slot: u8) -> std::ops::Range<u32> {
-    let slots = SLOTS_PER_NODE as u32;
-    if units <= slots {
-        return u32::from(slot)..u32::from(slot) + 1;
-    }
-    let at =
-        |slot: u32| u32::try_from(u64::from(units) * u64::from(slot) / u64::from(slots)).unwrap_or(units);
-    at(u32::from(slot))..at(u32::from(slot) + 1)
 }
 
 /// The slot of the picture that stands for this unit.

@@ -9,20 +9,20 @@ mod service;
 #[cfg(test)]
 mod tests;
 
+use switchyard_lessons::incident;
+use switchyard_operator::accounts::Accounts;
+use switchyard_operator::commands::describe_command;
+use switchyard_operator::faults;
+use switchyard_operator::intent::Intent;
+use switchyard_operator::keymap::key_for;
+use switchyard_operator::mark::Mark;
+use switchyard_operator::resolve::has_power;
+use switchyard_operator::thing::Thing;
+use switchyard_operator::words::{listed, thing_name};
 use switchyard_sim::{Command, World};
 
 pub use self::caption::{DETAIL_CHARS, HEADLINE_CHARS};
-pub(crate) use self::machine::{gpus_of_slot, job_on};
-
-use crate::accounts::Accounts;
-use crate::commands::describe_command;
-use crate::intent::Intent;
-use crate::keymap::key_for;
-use crate::mark::Mark;
-use crate::resolve::has_power;
-use crate::scene_state::Thing;
-use crate::words::{listed, thing_name};
-use crate::{faults, incident};
+pub(crate) use self::machine::job_on;
 
 /// How a chip looks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,12 +1,12 @@
 //! The services beside the control plane, explained.
 
+use switchyard_operator::intent::Intent;
+use switchyard_operator::mark::Mark;
+use switchyard_operator::thing::Thing;
+use switchyard_operator::words::{counted, counted_are};
 use switchyard_sim::{Command, Event, World};
 
 use super::{InspectorView, Tone, act, command_act};
-use crate::intent::Intent;
-use crate::mark::Mark;
-use crate::scene_state::Thing;
-use crate::words::{counted, counted_are};
 
 pub(super) fn accounting(world: &World) -> InspectorView {
     let mut view = InspectorView::new(world, Thing::Accounting);

@@ -1,10 +1,11 @@
 //! Tests of what the inspector says.
 #![allow(clippy::unwrap_used)]
-use super::*;
-use crate::testing::{job, pass, world};
 use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId};
+use switchyard_operator::testing::{job, pass, world};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Command, DiskFault, Endpoint, Order};
+
+use super::*;
 
 fn view(world: &World, thing: Thing) -> InspectorView {
     InspectorView::of(world, &Accounts::of(world.jobs()), thing).unwrap()

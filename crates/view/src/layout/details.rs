@@ -3,6 +3,7 @@
 use std::f32::consts::TAU;
 
 use glam::Vec3;
+use switchyard_operator::thing::Thing;
 
 use super::control::{CROWN, LogLevels, replica_angle, replica_pose};
 use super::cut::cut_lines;
@@ -15,7 +16,7 @@ use super::paths::{Way, arc, cable, spine_plug, track};
 use super::pick::{Ray, pick};
 use super::racks::{is_far, leaf_at, rack_places, spine_poses, tray_at};
 use super::services::service_pipe;
-use crate::scene_state::{End, Health, Kind, Node, Role, SceneState, Thing};
+use crate::scene_state::{End, Health, Kind, Node, Role, SceneState};
 
 /// How far a ray may miss a thin line, in metres.
 const THIN: f32 = 0.07;

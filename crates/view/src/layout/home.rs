@@ -1,7 +1,8 @@
 //! Where the camera has to stand so that the yard, or one thing, fills the free part of the canvas.
 
-use glam::{Quat, Vec2, Vec3};
+use glam::{Vec2, Vec3};
 use switchyard_model::RackId;
+use switchyard_operator::camera::{DISTANCE, View};
 
 use super::control::replica_pose;
 use super::lane::{lane_blocks, lane_pose};
@@ -16,33 +17,6 @@ pub const FOV_DEG: f32 = 22.0;
 pub const HOME_YAW_DEG: f32 = -8.0;
 /// Height of the camera at home, in degrees over the horizon.
 pub const HOME_PITCH_DEG: f32 = 27.0;
-/// Nearest and farthest distance of the camera from what it looks at.
-pub const DISTANCE: (f32, f32) = (4.0, 240.0);
-
-/// How the camera looks at the yard.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct View {
-    /// The point in the middle of the free rectangle.
-    pub target: Vec3,
-    /// Turn about the upright axis in degrees.
-    pub yaw_deg: f32,
-    /// Degrees over the horizon.
-    pub pitch_deg: f32,
-    /// Distance from the target.
-    pub distance: f32,
-}
-
-impl View {
-    /// Turn of the camera from its rest, looking along -z.
-    pub fn rotation(&self) -> Quat {
-        Quat::from_rotation_y(self.yaw_deg.to_radians()) * Quat::from_rotation_x(-self.pitch_deg.to_radians())
-    }
-
-    /// Where the camera stands.
-    pub fn eye(&self) -> Vec3 {
-        self.target + self.rotation() * Vec3::Z * self.distance
-    }
-}
 
 /// The view from `yaw` and `pitch` in which all `points` just fit into a rectangle of `free` pixels on a canvas
 /// that is `canvas_height` pixels high.

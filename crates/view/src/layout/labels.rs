@@ -2,6 +2,8 @@
 
 use glam::Vec3;
 use switchyard_model::{NodeId, ReplicaId};
+use switchyard_operator::thing::Thing;
+use switchyard_operator::words::{counted, ordinal};
 
 use super::control::{LogLevels, replica_pose};
 use super::lane::{lane_blocks, lane_pose};
@@ -11,8 +13,7 @@ use super::measures::{
 use super::pose::Pose;
 use super::racks::{is_far, rack_places};
 use super::services::services_platform;
-use crate::scene_state::{Health, Rack, Role, SceneState, Service, ServiceKind, ServiceState, Thing};
-use crate::words::{counted, ordinal};
+use crate::scene_state::{Health, Rack, Role, SceneState, Service, ServiceKind, ServiceState};
 
 /// Words at a place.
 #[derive(Clone, Debug, PartialEq)]
@@ -247,8 +248,8 @@ pub fn rest_of_queue(scene: &SceneState) -> Option<Label> {
 mod tests {
     use super::*;
     use crate::scene_state::{Node, Waiting};
-    use crate::words::rack_name;
     use switchyard_model::{JobId, RackId};
+    use switchyard_operator::words::rack_name;
 
     #[test]
     fn what_is_not_drawn_is_counted() {
@@ -331,7 +332,7 @@ mod tests {
         let texts = |scene: &SceneState, names_replicas| {
             overview_labels(scene, names_replicas).into_iter().map(|label| label.text).collect::<Vec<_>>()
         };
-        let world = crate::testing::world(4, Vec::new(), 30);
+        let world = switchyard_operator::testing::world(4, Vec::new(), 30);
         let mut scene = crate::scene_builder::SceneBuilder::new(world.jobs()).scene(&world, false);
         let parts = ["GPU nodes", "Control plane\n(Raft replicas)", "Job queue"];
         assert_eq!(texts(&scene, false), [&["Leader"][..], &parts].concat());

@@ -11,7 +11,6 @@ pub const RACK_RADIUS: f32 = 6.6;
 pub const RACK_ROW: f32 = 2.3;
 /// Distance of neighbouring racks along the arc.
 pub const RACK_SPACING: f32 = 1.14;
-pub const RACKS_IN_FIRST_ROW: usize = 8;
 /// Width, height and depth of a rack.
 pub const RACK: Vec3 = Vec3::new(1.0, 2.34, 0.8);
 /// Height of the plinth under a rack.

@@ -1,12 +1,13 @@
 //! Lines between things: rails on the floor, cables overhead, and the ways that messages and jobs take.
 
 use glam::Vec3;
+use switchyard_operator::thing::SLOTS_PER_NODE;
 
 use super::control::{LogLevels, replica_pose};
 use super::measures::{CABLE_SAG, CENTRE, HEAD_HEIGHT, RACK, SIGNAL, SIGNAL_HEIGHT, SPINE, TRACK_FROM};
 use super::pose::Pose;
 use super::racks::{rack_places, row_radius, slot_at, tray_at};
-use crate::scene_state::{End, SLOTS_PER_NODE, SceneState};
+use crate::scene_state::{End, SceneState};
 
 /// A hanging cable from `a` to `b` as `steps` pieces.
 pub fn cable(a: Vec3, b: Vec3, steps: usize) -> Vec<Vec3> {

@@ -2,6 +2,7 @@
 
 use glam::Vec3;
 use switchyard_model::JobId;
+use switchyard_operator::thing::Thing;
 
 use super::control::{CROWN, LogLevels, replica_pose};
 use super::lane::lane_blocks;
@@ -11,7 +12,7 @@ use super::measures::{
 use super::pose::Pose;
 use super::racks::{is_far, leaf_at, rack_places, slot_at, spine_poses, tray_at, tray_pitch, tray_scale};
 use super::services::{service_bounds, service_solids};
-use crate::scene_state::{Rack, Role, SceneState, Thing};
+use crate::scene_state::{Rack, Role, SceneState};
 
 /// A half line.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -1,10 +1,11 @@
 //! Where racks, trays and GPUs stand: rows on arcs about the centre, the first of eight, the outer ones longer.
 
 use glam::Vec3;
+use switchyard_operator::thing::RACKS_IN_FIRST_ROW;
 
 use super::measures::{
-    FIRST_TRAY, GPU_PITCH_X, GPU_PITCH_Z, LEAF, RACK, RACK_RADIUS, RACK_ROW, RACK_SPACING,
-    RACKS_IN_FIRST_ROW, SPINE_BEHIND, SPINE_HEIGHT, TRAY, TRAY_PITCH, TRAYS_AT_FULL_PITCH,
+    FIRST_TRAY, GPU_PITCH_X, GPU_PITCH_Z, LEAF, RACK, RACK_RADIUS, RACK_ROW, RACK_SPACING, SPINE_BEHIND,
+    SPINE_HEIGHT, TRAY, TRAY_PITCH, TRAYS_AT_FULL_PITCH,
 };
 use super::pose::Pose;
 

@@ -2,8 +2,9 @@
 //! middle of the free rectangle without being looked at askew.
 
 use glam::{Mat4, Quat, Vec2, Vec3};
+use switchyard_operator::camera::View;
 
-use super::home::{FOV_DEG, View};
+use super::home::FOV_DEG;
 use super::pick::Ray;
 
 /// A view through the lens onto a canvas.

@@ -1,10 +1,10 @@
 //! What the visitor did in the scene or the terminal, as changes to the snapshot.
 
 use switchyard_model::SimTime;
+use switchyard_operator::words::node_name;
 use switchyard_sim::{Command, Intervention, Order};
 
 use super::{Change, ChangeKind, LiveCluster};
-use crate::words::node_name;
 
 /// The changes, and whether something was done that is none.
 pub(super) fn changes(live: &LiveCluster, acts: &[Intervention]) -> (Vec<Change>, bool) {

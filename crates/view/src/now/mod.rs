@@ -9,11 +9,11 @@ mod tests;
 
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
+use switchyard_model::{SimDuration, SimTime};
+
 pub use switchyard_experiment::now::{
     Answer, Change, ChangeKind, Forecaster, Line, LiveCluster, Question, Range, Row, Start, Step, shift,
 };
-use switchyard_model::{SimDuration, SimTime};
 pub use switchyard_workload::snapshot::{ONE_LINE, SCRIPT, SCRIPT_NAME};
 
 pub use state::NowState;
@@ -44,21 +44,6 @@ pub const POLICIES: [(&str, &str); 7] = [
     ("Largest first", "order=largest"),
     ("Oldest first, no backfill", "fcfs"),
 ];
-
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum NowIntent {
-    /// Lists the jobs of this id, user or name.
-    Find(String),
-    /// Adds to the what-if. A policy takes the place of the one before.
-    Try(Change),
-    /// Takes the change at this place out of the what-if.
-    Undo(usize),
-    /// Lets the runs take more work.
-    LookFurther,
-    OpenExample,
-    SaveScript,
-}
 
 #[derive(Clone, Debug, Default)]
 pub struct NowView {

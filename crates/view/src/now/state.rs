@@ -4,9 +4,10 @@ use std::sync::Arc;
 
 use switchyard_experiment::text::{capital, quoted};
 use switchyard_model::{JobId, SimDuration};
+use switchyard_operator::intent::NowIntent;
 use switchyard_sim::Intervention;
 
-use super::{Answer, Change, ChangeKind, LiveCluster, NowIntent, NowView, Question, Step, acts};
+use super::{Answer, Change, ChangeKind, LiveCluster, NowView, Question, Step, acts};
 
 /// So many jobs are listed; a search finds the others.
 const ROWS: usize = 500;

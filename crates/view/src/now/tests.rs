@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used)]
 
 use switchyard_model::{JobId, NodeId};
+use switchyard_operator::intent::NowIntent;
 use switchyard_sim::{Command, Intervention, Order};
 
 use super::*;

@@ -1,9 +1,8 @@
 //! How much room a job takes in the picture: in the lane while it waits, on the trays when it starts.
 
 use switchyard_model::{JobSpec, NodeId, NodeShare, Placement, Shape};
+use switchyard_operator::thing::SLOTS_PER_NODE;
 use switchyard_sim::World;
-
-use crate::scene_state::SLOTS_PER_NODE;
 
 /// How a waiting job stands in the lane: nodes and slots of each.
 pub(super) fn footprint(world: &World, spec: &JobSpec) -> (u32, u8) {

@@ -6,22 +6,24 @@ mod parted;
 use std::sync::Arc;
 
 use switchyard_model::{Job, NodeId, Rack as FleetRack};
+use switchyard_operator::accounts::Accounts;
+use switchyard_operator::intent::Colouring;
+use switchyard_operator::kubernetes::held_on;
+use switchyard_operator::thing::SLOTS_PER_NODE;
+use switchyard_operator::words::{deadline, rack_name};
 use switchyard_raft::Role as RaftRole;
 use switchyard_scheduler::Reservation;
 use switchyard_sim::{
     Endpoint, Event, Flight, JobRecord, JobState, MessageKind, NodeState, Replica as SimReplica, World,
 };
 
-use crate::accounts::Accounts;
-use crate::colouring::{Colouring, JobColours};
+use crate::colouring::JobColours;
 use crate::glow::Glow;
-use crate::kubernetes::held_on;
 use crate::scene_state::{
     Animation, End, Feed, HeadReservation, Health, Kind, Message, Node, Rack, Replica, Role, Run,
-    SLABS_SHOWN, SLOTS_PER_NODE, SceneState, Signal, Slab, Slot, Tint, Waiting,
+    SLABS_SHOWN, SceneState, Signal, Slab, Slot, Tint, Waiting,
 };
 use crate::services::services;
-use crate::words::{deadline, rack_name};
 use footprint::{footprint, slots_of};
 use parted::{are_parted, passes, reference};
 
@@ -81,7 +83,7 @@ impl SceneBuilder {
             services: services(world),
             committed: world.highest_applied(),
             has_gpus: world.fleet().has_gpus(),
-            is_kubernetes: crate::kubernetes::is_in_force(world),
+            is_kubernetes: switchyard_operator::kubernetes::is_in_force(world),
             dead_leaves: world.network().dead_leaves().iter().copied().collect(),
             feeds: feeds(world),
             passes: reference.and_then(|from| passes(world, from)),
@@ -91,7 +93,7 @@ impl SceneBuilder {
             kept: reservation.map(|kept| HeadReservation {
                 job: kept.job,
                 from: deadline(kept.at, world.now()),
-                may_move: crate::policy::reservations_may_move(world),
+                may_move: switchyard_operator::policy::reservations_may_move(world),
             }),
             pending: world.counts().pending as usize,
             signal: signal(world),

@@ -1,11 +1,12 @@
 //! Small yards, and what of them is on the scene state.
 
 #![allow(clippy::unwrap_used)]
+use switchyard_model::{JobId, JobSpec, RackId, Shape};
+use switchyard_operator::testing::{job, pass, world};
+use switchyard_sim::{Command, Order};
+
 use super::*;
 use crate::scene_state::Passes;
-use crate::testing::{job, pass, world};
-use switchyard_model::{JobId, JobSpec, RackId, Shape};
-use switchyard_sim::{Command, Order};
 
 #[test]
 fn running_jobs_stand_on_their_slots_and_the_head_has_its_frames() {
@@ -140,7 +141,8 @@ fn a_node_without_gpus_shows_its_cpus_under_its_own_name() {
     fleet.classes.push(NodeClass { names: vec!["big".into()], ..NodeClass::new("c", 1, per_node) });
     let mut wide = job(1, "a", 5, 500, 1);
     Arc::make_mut(&mut wide.spec).shape = Shape::Nodes { nodes: 1, per_node };
-    let mut world = World::new(&crate::testing::scenario(), fleet.build().unwrap(), vec![wide]).unwrap();
+    let mut world =
+        World::new(&switchyard_operator::testing::scenario(), fleet.build().unwrap(), vec![wide]).unwrap();
     pass(&mut world, 20);
     let scene = SceneBuilder::new(&[]).scene(&world, false);
     let busy = |node: &Node| node.slots.iter().filter(|slot| slot.run.is_some()).count();

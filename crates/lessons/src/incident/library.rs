@@ -1,0 +1,89 @@
+//! The site's incidents. All are fetched together, so that no request tells which one is played.
+
+use switchyard_incident::{Case, Catalogue, Incident, Score, Ticket};
+
+const FOLDER: &str = "incidents/";
+const INDEX: &str = "incidents/index.json";
+const MOST_FILES: usize = 200;
+
+#[derive(Debug, Default)]
+pub struct Library {
+    pub(crate) catalogue: Catalogue,
+    /// Paths that were asked for and have not come.
+    awaited: Vec<String>,
+    problem: Option<String>,
+    dropped: Option<Incident>,
+    /// The canaries of this visit.
+    played: Vec<String>,
+    /// Of this visit.
+    pub score: Score,
+}
+
+impl Library {
+    /// The file to fetch first, unless all is there or on its way.
+    pub fn want(&mut self) -> Option<String> {
+        if !self.awaited.is_empty() || self.problem.is_none() && !self.catalogue.all().is_empty() {
+            return None;
+        }
+        (self.catalogue, self.problem, self.awaited) = (Catalogue::default(), None, vec![INDEX.to_owned()]);
+        Some(INDEX.to_owned())
+    }
+
+    pub fn awaits(&self, path: &str) -> bool {
+        self.awaited.iter().any(|awaited| awaited == path)
+    }
+
+    /// Takes a file that it awaits, and tells which to fetch next.
+    pub fn receive(&mut self, path: &str, bytes: Result<Vec<u8>, String>) -> Vec<String> {
+        self.awaited.retain(|awaited| awaited != path);
+        let next = bytes.map_err(|why| format!("{path}: {why}")).and_then(|bytes| match path {
+            INDEX => paths_in(&bytes),
+            _ => self.catalogue.add(path, &bytes).map(|()| Vec::new()),
+        });
+        let next = next.map_err(|problem| self.problem = Some(problem)).unwrap_or_default();
+        self.awaited.extend_from_slice(&next);
+        next
+    }
+
+    /// Keeps a dropped file for this visit.
+    pub fn drop_file(&mut self, incident: Incident, seed: u64) -> Ticket {
+        Ticket::of(self.dropped.insert(incident), seed)
+    }
+
+    /// A number from `seed` on whose incident this visit has not had yet, if one is near.
+    pub fn unplayed(&self, seed: u64) -> Ticket {
+        let is_new = |ticket: &Ticket| {
+            self.catalogue.find(*ticket).is_none_or(|incident| !self.played.contains(&incident.canary))
+        };
+        (seed..seed + 200).map(Ticket::any).find(is_new).unwrap_or(Ticket::any(seed))
+    }
+
+    /// Nothing while files are on their way.
+    pub fn case(&mut self, ticket: Ticket) -> Option<Result<Case, String>> {
+        if !self.awaited.is_empty() {
+            return None;
+        }
+        let case =
+            match (self.dropped.as_ref().filter(|own| Ticket::of(own, ticket.seed) == ticket), &self.problem)
+            {
+                (Some(dropped), _) => Case::new(dropped, ticket.seed),
+                (None, Some(problem)) => Err(problem.clone()),
+                (None, None) => self.catalogue.case(ticket),
+            };
+        self.played.extend(case.iter().map(|case| case.incident.canary.clone()));
+        Some(case)
+    }
+}
+
+fn paths_in(index: &[u8]) -> Result<Vec<String>, String> {
+    let is_plain = |name: &String| {
+        name.ends_with(".json") && name.bytes().all(|c| c.is_ascii_alphanumeric() || b"-_.".contains(&c))
+    };
+    let names: Vec<String> = serde_json::from_str(&String::from_utf8_lossy(index)).unwrap_or_default();
+    match (1..=MOST_FILES).contains(&names.len()) && names.iter().all(is_plain) {
+        true => Ok(names.iter().map(|name| format!("{FOLDER}{name}")).collect()),
+        false => Err(format!(
+            "{INDEX}: expected a JSON list of 1 to {MOST_FILES} file names made of letters, digits, hyphens and underscores"
+        )),
+    }
+}

@@ -1,0 +1,261 @@
+//! Named figures of a run, of which a lab's conditions and the numbers in its texts are made.
+
+use std::collections::BTreeSet;
+
+use switchyard_model::{JobId, Outcome, ReplicaId, SimTime};
+use switchyard_operator::commands::describe_command;
+use switchyard_operator::mark::Mark;
+use switchyard_operator::words::{grouped, minute};
+use switchyard_raft::Payload;
+use switchyard_sim::{
+    Agent, Command, Entry, Event, Invariant, JobRecord, JobState, Op, Replica, Request, World,
+};
+
+/// What figures are read from.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Facts<'a> {
+    pub world: &'a World,
+    /// How often the step was entered.
+    pub visits: u64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unit {
+    Count,
+    /// Microseconds.
+    Duration,
+    /// Microseconds since the start.
+    Moment,
+    /// A replica's number.
+    Replica,
+}
+
+/// What follows a figure's name.
+#[derive(Clone, Copy, Debug)]
+enum Argument {
+    None,
+    Job,
+    /// All accounts without one.
+    Account,
+    /// All invariants without one.
+    Invariant,
+    /// All commands without one.
+    Command,
+}
+
+type Read = fn(Facts<'_>, &str) -> Option<u64>;
+
+#[rustfmt::skip]
+static FIGURES: [(&str, Argument, Unit, Read); 42] = [
+    ("time", Argument::None, Unit::Moment, |f, _| Some(f.world.now().as_micros())),
+    ("since_act", Argument::None, Unit::Duration, |f, _| Some(f.world.now().since(f.world.interventions().last()?.at).as_micros())),
+    ("visits", Argument::None, Unit::Count, |f, _| Some(f.visits)),
+    ("waiting", Argument::None, Unit::Count, |f, _| Some(f.world.counts().pending.into())),
+    ("running", Argument::None, Unit::Count, |f, _| distinct(f.world.agents().iter().flat_map(Agent::running).map(|part| part.job.0))),
+    ("starting", Argument::None, Unit::Count, |f, _| count(records(f).filter(|job| is_starting(f, job)))),
+    ("finished", Argument::None, Unit::Count, |f, _| Some(f.world.ledger().jobs.ended())),
+    ("backfilled", Argument::None, Unit::Count, |f, _| count(records(f).filter(|job| job.backfilled))),
+    ("cut_short", Argument::None, Unit::Count, cut_short),
+    ("idle_nodes", Argument::None, Unit::Count, |f, _| count(f.world.agents().iter().filter(|node| node.is_up() && node.running().next().is_none()))),
+    ("mean_wait", Argument::Account, Unit::Duration, mean_wait),
+    ("mean_wait_secs", Argument::Account, Unit::Count, |f, account| Some(mean_wait(f, account)? / 1_000_000)),
+    ("start", Argument::Job, Unit::Moment, |f, job| started(record(f, job)?).map(SimTime::as_micros)),
+    ("wait", Argument::Job, Unit::Duration, |f, job| Some(wait(f, record(f, job)?))),
+    ("limit", Argument::Job, Unit::Duration, |f, job| Some(record(f, job)?.spec.limit.as_micros())),
+    ("queued", Argument::Job, Unit::Count, |f, job| count(record(f, job).filter(|job| job.state == JobState::Pending))),
+    ("completed", Argument::Job, Unit::Count, |f, job| count(record(f, job).filter(|job| job.state == JobState::Finished(Outcome::Completed)))),
+    ("copies", Argument::Job, Unit::Count, copies),
+    ("disks", Argument::Job, Unit::Count, |f, job| count(f.world.replicas().iter().filter(|replica| is_on_disk(replica, job)))),
+    ("unanswered", Argument::None, Unit::Count, |f, _| Some(f.world.login().unanswered() as u64)),
+    ("refused", Argument::None, Unit::Count, |f, _| Some(f.world.login().refused().into())),
+    ("records_waiting", Argument::None, Unit::Count, |f, _| Some(f.world.accounting_queue() as u64)),
+    ("leader", Argument::None, Unit::Replica, |f, _| Some(f.world.leader()?.0.id().0.into())),
+    ("term", Argument::None, Unit::Count, |f, _| Some(f.world.leader()?.1)),
+    ("leaders", Argument::None, Unit::Count, |f, _| count(f.world.replicas().iter().filter_map(Replica::controller))),
+    ("elections", Argument::None, Unit::Count, |f, _| count(f.world.landmarks().iter().filter(|one| matches!(one.event, Event::LeaderElected { .. })))),
+    ("replicas_off", Argument::None, Unit::Count, |f, _| count(f.world.voters().filter(|replica| !replica.is_up()))),
+    ("disks_destroyed", Argument::None, Unit::Count, |f, _| count(f.world.replicas().iter().filter(|replica| replica.disk().was_destroyed()))),
+    ("violations", Argument::Invariant, Unit::Count, |f, word| count(f.world.violations().iter().filter(|one| word.is_empty() || one.invariant.word() == word))),
+    ("faults", Argument::None, Unit::Count, faults),
+    ("acts", Argument::Command, Unit::Count, |f, word| count(f.world.interventions().iter().filter(|act| begins_with(&act.command, word)))),
+    ("stranded", Argument::None, Unit::Count, |f, _| Some(f.world.stranded().units.into())),
+    ("stranded_hours", Argument::None, Unit::Count, |f, _| Some(f.world.ledger().stranded.as_hours_f64().round() as u64)),
+    ("free", Argument::None, Unit::Count, |f, _| Some(free_gpus(f).map(|(free, _)| u64::from(free)).sum())),
+    ("fragmentation_a", Argument::None, Unit::Count, |f, _| too_few(f, pod_gpus(f, |job| job.state == JobState::Pending).min())),
+    ("fragmentation_b", Argument::None, Unit::Count, |f, _| too_few(f, pod_gpus(f, |_| true).max())),
+    ("fragmentation_c", Argument::None, Unit::Count, |f, _| share_of_free(f, &|free, all| free < all)),
+    ("failed", Argument::None, Unit::Count, |f, _| Some(f.world.ledger().jobs.failed)),
+    ("wasted_hours", Argument::None, Unit::Count, |f, _| Some((f.world.operations().tally().wasted + 1_800) / 3_600)),
+    ("drained_nodes", Argument::None, Unit::Count, |f, _| count(f.world.cluster_state().nodes().iter().filter(|node| node.drained))),
+    ("healthy_hurt", Argument::None, Unit::Count, |f, _| count(f.world.operations().tally().healthy_jobs_hurt.iter())),
+    ("backfill", Argument::None, Unit::Count, |f, _| Some(f.world.setting().backfill.into())),
+];
+
+/// A figure with its argument: `waiting`, `start 3`, `mean_wait vision`.
+#[derive(Clone, Debug)]
+pub struct Figure {
+    pub unit: Unit,
+    read: Read,
+    argument: String,
+}
+
+impl Figure {
+    /// # Errors
+    /// When there is no such figure, or its argument doesn't fit.
+    pub fn parse(text: &str) -> Result<Self, String> {
+        let (name, argument) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
+        let Some(&(_, takes, unit, read)) = FIGURES.iter().find(|row| row.0 == name) else {
+            return Err(format!("unknown metric \"{name}\"; choose one of {}", Self::names().join(", ")));
+        };
+        let argument = argument.trim().to_owned();
+        match takes {
+            Argument::None if !argument.is_empty() => {
+                Err(format!("{name} takes no argument; remove \"{argument}\""))
+            }
+            Argument::Job if job_id(&argument).is_none() => {
+                Err(format!("{name} needs a job ID, as in \"{name} 3\""))
+            }
+            Argument::Invariant if !argument.is_empty() => match argument.parse::<Invariant>() {
+                Ok(_) => Ok(Figure { unit, read, argument }),
+                Err(error) => Err(error.to_string()),
+            },
+            _ => Ok(Figure { unit, read, argument }),
+        }
+    }
+
+    pub fn names() -> Vec<&'static str> {
+        FIGURES.iter().map(|row| row.0).collect()
+    }
+
+    /// Nothing for the start of a job that hasn't started, the term while nobody leads, and the like.
+    pub(super) fn value(&self, facts: Facts<'_>) -> Option<u64> {
+        (self.read)(facts, &self.argument)
+    }
+}
+
+impl Unit {
+    /// A value as it is said, rounded to what a reader keeps.
+    pub fn words(self, value: u64) -> String {
+        let rounded = |unit: u64| value.saturating_add(unit / 2) / unit;
+        let minutes = rounded(60_000_000);
+        match self {
+            Unit::Count => grouped(value),
+            Unit::Replica => ReplicaId(value as u32).letter().to_string(),
+            Unit::Moment => minute(SimTime::from_micros(value), SimTime::ZERO),
+            Unit::Duration => match value {
+                0 => "0 s".to_owned(),
+                1..100_000 => format!("{} ms", rounded(1_000)),
+                100_000..10_000_000 => format!("{}.{} s", rounded(100_000) / 10, rounded(100_000) % 10),
+                10_000_000..100_000_000 => format!("{} s", rounded(1_000_000)),
+                _ if minutes < 180 => format!("{minutes} min"),
+                _ => format!("{}.{} h", rounded(360_000_000) / 10, rounded(360_000_000) % 10),
+            },
+        }
+    }
+}
+
+/// Whether a command, as a scenario file spells it, begins with these words: `crash_replica`, `order set_limit job 7`.
+pub(super) fn begins_with(command: &Command, words: &str) -> bool {
+    let json = serde_json::to_string(command).unwrap_or_default();
+    let mut spelt = json.split(|c| "{}[]\":, ".contains(c)).filter(|word| !word.is_empty());
+    words.split_whitespace().all(|word| spelt.next() == Some(word))
+}
+
+fn count(items: impl IntoIterator) -> Option<u64> {
+    u64::try_from(items.into_iter().count()).ok()
+}
+
+fn distinct(numbers: impl Iterator<Item = u64>) -> Option<u64> {
+    let mut seen = BTreeSet::new();
+    count(numbers.filter(|number| seen.insert(*number)))
+}
+
+fn job_id(number: &str) -> Option<JobId> {
+    number.parse().ok().map(JobId)
+}
+
+fn records(facts: Facts<'_>) -> impl Iterator<Item = &JobRecord> {
+    facts.world.cluster_state().jobs().values()
+}
+
+fn record<'a>(facts: Facts<'a>, job: &str) -> Option<&'a JobRecord> {
+    facts.world.cluster_state().job(job_id(job)?)
+}
+
+fn cut_short(facts: Facts<'_>, _: &str) -> Option<u64> {
+    let jobs = facts.world.ledger().jobs;
+    Some(jobs.canceled + jobs.timed_out)
+}
+
+/// Whether the job counts as running while some of its nodes don't run it.
+fn is_starting(facts: Facts<'_>, job: &JobRecord) -> bool {
+    let parts = facts.world.agents().iter().flat_map(Agent::running);
+    job.state == JobState::Running
+        && parts.filter(|part| part.job == job.spec.id).count() < job.incarnations.len()
+}
+
+fn started(job: &JobRecord) -> Option<SimTime> {
+    (job.attempt > 0 && job.state != JobState::Pending).then_some(job.started_at)
+}
+
+/// A job that still waits counts with its wait so far, or starting nothing would look best.
+fn wait(facts: Facts<'_>, job: &JobRecord) -> u64 {
+    let unstarted = if job.state == JobState::Pending { facts.world.now() } else { job.ended_at };
+    started(job).unwrap_or(unstarted).since(job.spec.submit).as_micros()
+}
+
+fn mean_wait(facts: Facts<'_>, account: &str) -> Option<u64> {
+    let jobs = records(facts).filter(|job| account.is_empty() || *job.spec.account == *account);
+    let (sum, jobs) =
+        jobs.fold((0u64, 0), |(sum, jobs), job| (sum.saturating_add(wait(facts, job)), jobs + 1));
+    sum.checked_div(jobs)
+}
+
+/// By what runs on the nodes, whatever the control plane believes.
+fn copies(facts: Facts<'_>, job: &str) -> Option<u64> {
+    let job = job_id(job)?;
+    let parts = facts.world.agents().iter().flat_map(Agent::running);
+    distinct(parts.filter(|part| part.job == job).map(|part| part.attempt.into()))
+}
+
+/// Whether the replica's log holds the job's submission, as far as its disk has written it.
+fn is_on_disk(replica: &Replica, job: &str) -> bool {
+    let submits = |entry: &switchyard_raft::Entry| {
+        let Payload::Command(data) = &entry.payload else { return false };
+        matches!(Entry::decode(data), Some(Entry::Request(Request { op: Op::Submit(spec), .. })) if Some(spec.id) == job_id(job))
+    };
+    let Some(raft) = replica.raft() else { return replica.disk().entries().iter().rev().any(submits) };
+    let written = raft.log().first_index()..=replica.disk().durable_index();
+    written.rev().filter_map(|index| raft.log().entry(index)).any(submits)
+}
+
+/// Of each node: the GPUs that nobody holds, and all.
+fn free_gpus(Facts { world, .. }: Facts<'_>) -> impl Iterator<Item = (u32, u32)> {
+    world.fleet().nodes().iter().zip(world.cluster_state().nodes()).map(|(node, record)| {
+        let held: u32 =
+            switchyard_operator::kubernetes::held_on(world, node.id).map(|(_, share)| share.gpus.len()).sum();
+        (node.capacity.gpus.saturating_sub(record.used().gpus + held), node.capacity.gpus)
+    })
+}
+
+fn pod_gpus(facts: Facts<'_>, counts: fn(&&JobRecord) -> bool) -> impl Iterator<Item = u32> {
+    records(facts).filter(counts).map(|job| job.spec.shape.parts().1.gpus)
+}
+
+fn too_few(facts: Facts<'_>, needed: Option<u32>) -> Option<u64> {
+    share_of_free(facts, &|free, _| free < needed.unwrap_or(0))
+}
+
+/// Per cent of the free GPUs that are on such nodes.
+fn share_of_free(facts: Facts<'_>, is_such: &dyn Fn(u32, u32) -> bool) -> Option<u64> {
+    let add = |(such, sum): (u64, u64), (free, all): (u32, u32)| {
+        (such + u64::from(free) * u64::from(is_such(free, all)), sum + u64::from(free))
+    };
+    let (such, sum) = free_gpus(facts).fold((0, 0), add);
+    Some((such * 100 + sum / 2).checked_div(sum).unwrap_or(0))
+}
+
+fn faults(Facts { world, .. }: Facts<'_>, _: &str) -> Option<u64> {
+    let marks = world.interventions().iter().map(|act| describe_command(world.fleet(), &act.command).mark);
+    count(marks.filter(|mark| matches!(mark, Mark::Cross | Mark::Cut | Mark::MemoryError | Mark::OffBus)))
+}

@@ -1,0 +1,318 @@
+//! A lab file: its shape, and what is checked as it is read. `docs/labs.md` explains each key.
+
+use serde::Deserialize;
+use switchyard_model::{SimDuration, SimTime};
+use switchyard_operator::intent::Intent;
+use switchyard_operator::pace::{FASTEST, SLOWEST};
+use switchyard_operator::thing::Thing;
+use switchyard_run::input_file::InputFile;
+use switchyard_run::run_source::{JobSource, RunSource};
+use switchyard_run::scenario_file::decode;
+use switchyard_sim::{Scenario, WorkloadSource, World, scenario_syntax};
+use switchyard_workload::{ReadOptions, read};
+
+use super::expression::{Condition, Text};
+use super::tuning::Tuning;
+
+const VERSION: u32 = 1;
+const MOST_BYTES: usize = 256 * 1024;
+/// The player copies and rewinds its world between two frames.
+const MOST_NODES: u64 = 256;
+const MOST_JOBS: u32 = 2_000;
+/// The name of the inline table of jobs, in messages and exports.
+const JOBS_FILE: &str = "jobs.csv";
+
+/// A lesson: a scenario, and steps through it.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Lab {
+    #[serde(rename = "lab", deserialize_with = "known_version")]
+    _version: (),
+    /// For editors.
+    #[serde(rename = "$schema")]
+    _schema: Option<String>,
+    pub title: String,
+    pub scenario: Scenario,
+    /// Its steps hold for the scenario's seed only, so a link's seed is ignored.
+    #[serde(default)]
+    pub fixed_seed: bool,
+    /// The terminal gets more room.
+    #[serde(default)]
+    pub(super) large_terminal: bool,
+    /// The lines of a table of jobs, which take the place of the scenario's.
+    #[serde(default)]
+    jobs: Vec<String>,
+    pub(super) steps: Vec<Step>,
+    pub measured: Option<Measured>,
+    /// The file as it was read, for links.
+    #[serde(skip)]
+    pub text: String,
+}
+
+impl PartialEq for Lab {
+    fn eq(&self, other: &Lab) -> bool {
+        std::ptr::eq(self, other) || self.text == other.text
+    }
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Step {
+    pub id: String,
+    pub text: Text,
+    /// The scenario begins anew, without any acts, and stands at this moment.
+    #[serde(default, with = "scenario_syntax::perhaps_moment")]
+    pub start_at: Option<SimTime>,
+    /// The run goes back to where it stood when this step last began.
+    pub resume: Option<String>,
+    #[serde(default, rename = "do")]
+    pub intents: Vec<Intent>,
+    /// What the text takes for granted.
+    pub assert: Option<Condition>,
+    #[serde(default)]
+    pub point: Vec<(Thing, Text)>,
+    #[serde(default)]
+    pub answers: Vec<Button>,
+    #[serde(default)]
+    pub buttons: Vec<Button>,
+    /// Beginnings of commands that end the step too.
+    #[serde(default)]
+    pub accepts: Vec<String>,
+    pub run: Option<Run>,
+    /// Shows the last answer with its reply.
+    #[serde(default)]
+    pub reply: bool,
+    /// Heads of two columns: this run, and the scenario without any acts.
+    pub columns: Option<(String, String)>,
+    #[serde(default)]
+    pub rows: Vec<(String, Text)>,
+    #[serde(default)]
+    pub goals: Vec<(Text, Condition)>,
+    pub tuning: Option<Tuning>,
+    /// The first that holds names the next step.
+    #[serde(default)]
+    pub branches: Vec<(Condition, String)>,
+    pub then: Option<String>,
+}
+
+/// How time passes during a step.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Run {
+    pub speed: f64,
+    /// The step ends after this at the latest.
+    #[serde(rename = "for", with = "scenario_syntax::duration")]
+    pub lasts: SimDuration,
+    pub until: Option<Condition>,
+    /// Whatever the visitor does belongs to the lab.
+    #[serde(default)]
+    pub free: bool,
+    /// Shows the page's comparison with the run without the last act.
+    #[serde(default)]
+    pub baseline: bool,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Button {
+    pub text: Text,
+    #[serde(default, rename = "do")]
+    pub intents: Vec<Intent>,
+    pub reply: Option<Text>,
+    /// The step goes on.
+    #[serde(default)]
+    pub stay: bool,
+    pub then: Option<String>,
+}
+
+/// Figures over many seeds.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Measured {
+    pub text: String,
+    /// A label, a value with its spread, and the words in the commands' output from which that is taken.
+    pub rows: Vec<(String, String, String)>,
+    pub commands: Vec<String>,
+}
+
+fn known_version<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<(), D::Error> {
+    match u32::deserialize(deserializer)? {
+        VERSION => Ok(()),
+        found => Err(serde::de::Error::custom(format!(
+            "unsupported lab version {found}; this program reads version {VERSION}"
+        ))),
+    }
+}
+
+impl Lab {
+    /// # Errors
+    /// With the place of the first mistake, and its remedy.
+    pub fn read(bytes: &[u8]) -> Result<Lab, String> {
+        if bytes.len() > MOST_BYTES {
+            return Err(format!(
+                "a lab file can be at most {} KiB; use fewer jobs or steps",
+                MOST_BYTES / 1024
+            ));
+        }
+        let text = decode(bytes);
+        let lab: Lab = serde_json::from_str(&text).map_err(|error| {
+            let said = error.to_string();
+            let problem = said.rsplit_once(" at line ").map_or(said.as_str(), |(problem, _)| problem);
+            format!("line {}, column {}: {problem}", error.line(), error.column())
+        })?;
+        lab.check_scenario()?;
+        if lab.steps.is_empty() {
+            return Err("steps: a lab needs at least one step".to_owned());
+        }
+        for (index, step) in lab.steps.iter().enumerate() {
+            lab.check_step(index, step).map_err(|problem| step.error(&problem))?;
+        }
+        Ok(Lab { text, ..lab })
+    }
+
+    /// The names of its steps.
+    pub fn step_ids(&self) -> Vec<&str> {
+        self.steps.iter().map(|step| step.id.as_str()).collect()
+    }
+
+    /// All that its steps, answers and buttons may send.
+    pub fn intents(&self) -> impl Iterator<Item = &Intent> {
+        self.steps.iter().flat_map(|step| {
+            step.answers.iter().chain(&step.buttons).flat_map(|button| &button.intents).chain(&step.intents)
+        })
+    }
+
+    pub fn first_moment(&self) -> Option<SimTime> {
+        self.steps.first()?.start_at
+    }
+
+    pub fn job_lines(&self) -> usize {
+        self.jobs.iter().map(|line| line.lines().count()).sum()
+    }
+
+    pub(super) fn index_of(&self, id: &str) -> Option<usize> {
+        self.steps.iter().position(|step| step.id == id)
+    }
+
+    /// Its run without any acts.
+    pub fn source(&self) -> RunSource {
+        let mut scenario = self.scenario.clone();
+        if self.jobs.is_empty() {
+            return RunSource::new(scenario, JobSource::Scenario);
+        }
+        scenario.workload = WorkloadSource::Trace { file: JOBS_FILE.into(), as_is: true };
+        let bytes = (self.jobs.join("\n") + "\n").into_bytes();
+        RunSource::new(scenario, JobSource::File(InputFile::new(JOBS_FILE, &bytes)))
+    }
+
+    fn check_scenario(&self) -> Result<(), String> {
+        if self.scenario.version != switchyard_sim::SCENARIO_VERSION {
+            return Err(switchyard_sim::ScenarioError::Version { found: self.scenario.version }.to_string());
+        }
+        let classes = self.scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
+        if !(1..=MOST_NODES).contains(&classes.map(|class| u64::from(class.count)).sum()) {
+            return Err(format!("scenario: \"fleet\" must have 1 to {MOST_NODES} nodes"));
+        }
+        match (&self.scenario.workload, self.source().jobs) {
+            // Strictly: the page would skip a damaged row.
+            (_, JobSource::File(file)) => read(JOBS_FILE, &file.bytes, &ReadOptions::default())
+                .map(drop)
+                .map_err(|error| error.to_string()),
+            (WorkloadSource::Trace { .. }, _) => {
+                Err("scenario: a lab can't refer to a trace file; put the lines of the trace in \"jobs\""
+                    .to_owned())
+            }
+            (WorkloadSource::Generate { jobs, .. }, _) if *jobs > MOST_JOBS => {
+                Err(format!("scenario: a lab can generate at most {MOST_JOBS} jobs"))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn check_step(&self, index: usize, step: &Step) -> Result<(), String> {
+        let buttons = || step.answers.iter().chain(&step.buttons);
+        let targets =
+            buttons().filter_map(|button| button.then.as_ref()).chain(&step.then).chain(&step.resume);
+        let mut targets = targets.chain(step.branches.iter().map(|(_, id)| id));
+        if let Some(id) = targets.find(|id| self.index_of(id).is_none()) {
+            return Err(format!("there is no step \"{id}\"; choose one of {}", self.step_ids().join(", ")));
+        }
+        if step.run.as_ref().is_some_and(|run| !(SLOWEST..=FASTEST).contains(&run.speed)) {
+            return Err(format!("\"speed\" must be between {SLOWEST} and {FASTEST}"));
+        }
+        let mut intents = buttons().flat_map(|button| &button.intents).chain(&step.intents);
+        let problem = if self.index_of(&step.id) != Some(index) {
+            "another step has the same id; step ids must be unique"
+        } else if !intents.all(is_allowed) {
+            "\"do\" contains an intent that a lab can't send; see docs/labs.md for the allowed intents"
+        } else if step.answers.iter().any(|answer| answer.reply.is_none() && answer.then.is_none()) {
+            "an answer has no reply; add \"reply\", or use \"then\" to name a step that responds to it"
+        } else if index + 1 == self.steps.len() && (step.run.is_some() || buttons().next().is_some()) {
+            "the last step can't have \"run\", answers or buttons; add a closing step after it"
+        } else if step.start_at.is_some() && step.resume.is_some() {
+            "\"start_at\" and \"resume\" can't be used together; remove one"
+        } else if step.columns.is_some() && step.run.is_some() {
+            "\"columns\" and \"run\" can't be used together; move the comparison to its own step"
+        } else {
+            return step.tuning.as_ref().map_or(Ok(()), Tuning::check);
+        };
+        Err(problem.to_owned())
+    }
+}
+
+impl Step {
+    pub(super) fn error(&self, problem: &str) -> String {
+        format!("step \"{}\": {problem}", self.id)
+    }
+
+    /// Whether the cluster has what the step points at, shows or selects. Jobs may be yet to come.
+    pub(super) fn check_things(&self, world: &World) -> Result<(), String> {
+        let intents = self.answers.iter().chain(&self.buttons).flat_map(|button| &button.intents);
+        let shown = intents.chain(&self.intents).filter_map(|intent| match intent {
+            Intent::Show(thing) | Intent::Select(Some(thing)) => Some(thing),
+            _ => None,
+        });
+        for thing in self.point.iter().map(|(thing, _)| thing).chain(shown) {
+            let (kind, number, count) = match thing {
+                Thing::Node(node) | Thing::Slot(node, _) => ("node", node.0, world.fleet().nodes().len()),
+                Thing::Rack(rack) | Thing::Leaf(rack) => ("rack", rack.0, world.fleet().racks().len()),
+                Thing::Replica(replica) => ("replica", replica.0, world.replicas().len()),
+                _ => continue,
+            };
+            if number as usize >= count {
+                let last = count.saturating_sub(1);
+                return Err(self.error(&format!("there is no {kind} {number}; choose one from 0 to {last}")));
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn is_free(&self) -> bool {
+        self.run.as_ref().is_some_and(|run| run.free)
+    }
+}
+
+/// A lab acts on its own run and chooses what is shown. It can't save files, open them, or start other runs.
+const fn is_allowed(intent: &Intent) -> bool {
+    use Intent::*;
+    matches!(
+        intent,
+        Do(_)
+            | KillLeader
+            | Kill(_)
+            | Restart(_)
+            | Heal
+            | ToggleBackfill
+            | Enter(_)
+            | RunTo(_)
+            | Select(_)
+            | Show(_)
+            | Home
+            | OpenTab(_)
+            | GanttBy(_)
+            | ColourBy(_)
+            | TakePen(_)
+            | OpenMenu
+            | CloseBaseline
+    )
+}

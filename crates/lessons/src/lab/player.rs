@@ -1,0 +1,266 @@
+//! Goes through a lab's steps on a world of its own, so that they don't depend on frames or on what else a visitor does.
+
+use std::sync::Arc;
+
+use switchyard_model::SimTime;
+use switchyard_operator::intent::{Intent, LabIntent};
+use switchyard_operator::resolve::{Action, Situation, resolve};
+use switchyard_run::run_source::RunSource;
+use switchyard_sim::{Command, World};
+
+use super::figure::{Facts, Figure};
+use super::file::{Button, Lab, Step};
+use super::lookahead::{Lookahead, run_to};
+use super::retrace::Move;
+use super::tuning::Trial;
+
+/// A lab at one of its steps. Errors of its methods are mistakes in the lab's file.
+#[derive(Clone, Debug)]
+pub struct Player {
+    pub(super) lab: Arc<Lab>,
+    pub(super) source: RunSource,
+    pub(super) index: usize,
+    /// As the step began; in a free step, as it was last looked at.
+    pub(super) world: World,
+    /// On its way to the moment at which the step starts; until then the step is not set up.
+    pub(super) approach: Option<Lookahead>,
+    /// When the step's time is over.
+    pub(super) deadline: SimTime,
+    /// The end of a step that runs, or the second column of a step that compares.
+    pub(super) ahead: Option<Lookahead>,
+    /// The step and the number of the last answer.
+    pub(super) guess: Option<(usize, usize)>,
+    /// The current trial of a tuning, and the first.
+    pub(super) trials: Option<(Trial, Trial)>,
+    /// Intents for the page that are not sent yet.
+    pub(super) outbox: Vec<Intent>,
+    /// For each step, how often it was entered.
+    pub(super) visits: Vec<u64>,
+    /// For each step that another resumes, its world.
+    pub(super) kept: Vec<Option<Arc<World>>>,
+    /// The moves that led here.
+    pub(super) path: Vec<Move>,
+}
+
+impl Player {
+    /// At the first step, with the scenario's seed or this one.
+    ///
+    /// # Errors
+    /// When the scenario or the first step can't be run.
+    pub fn new(lab: Arc<Lab>, seed: Option<u64>) -> Result<Self, String> {
+        let mut source = lab.source();
+        source.scenario.seed = seed.unwrap_or(source.scenario.seed);
+        Self::on(lab, source)
+    }
+
+    pub(super) fn on(lab: Arc<Lab>, source: RunSource) -> Result<Self, String> {
+        let mut player = Player {
+            path: Vec::new(),
+            world: source.world()?,
+            visits: vec![0; lab.steps.len()],
+            kept: vec![None; lab.steps.len()],
+            lab,
+            source,
+            index: 0,
+            deadline: SimTime::ZERO,
+            approach: None,
+            ahead: None,
+            guess: None,
+            trials: None,
+            outbox: Vec::new(),
+        };
+        player.lab.steps.iter().try_for_each(|step| step.check_things(&player.world))?;
+        player.enter(0)?;
+        Ok(player)
+    }
+
+    pub(super) fn step(&self) -> &Step {
+        &self.lab.steps[self.index]
+    }
+
+    pub(super) fn is_last(&self) -> bool {
+        self.index + 1 == self.lab.steps.len()
+    }
+
+    pub(super) fn facts<'a>(&self, world: &'a World) -> Facts<'a> {
+        Facts { world, visits: self.visits[self.index] }
+    }
+
+    /// A figure as the step began.
+    pub fn figure(&self, figure: &Figure) -> Option<u64> {
+        figure.value(self.facts(&self.world))
+    }
+
+    /// Looks ahead for a slice, and tells whether that is done.
+    ///
+    /// # Errors
+    /// When the step takes too long.
+    pub fn prepare(&mut self) -> Result<bool, String> {
+        if let Some(mut approach) = self.approach.take() {
+            approach.advance(&|_| false).map_err(|problem| self.step().error(&problem))?;
+            if !approach.is_done {
+                self.approach = Some(approach);
+                return Ok(false);
+            }
+            self.world = approach.world;
+            self.arrive()?;
+        }
+        let Some(ahead) = &mut self.ahead else { return Ok(true) };
+        let (step, visits) = (&self.lab.steps[self.index], self.visits[self.index]);
+        let ends = |world: &World| match &step.run {
+            Some(run) => run.until.as_ref().is_some_and(|until| until.holds(Facts { world, visits })),
+            None => has_come_as_far(&self.world, world),
+        };
+        ahead.advance(&ends).map_err(|problem| step.error(&problem))?;
+        Ok(ahead.is_done)
+    }
+
+    /// Does what a control of the card asks for. One that the step doesn't have does nothing.
+    ///
+    /// # Errors
+    /// When the step's acts or the next step can't be carried out.
+    pub fn press(&mut self, intent: &LabIntent) -> Result<(), String> {
+        while self.approach.is_some() {
+            self.prepare()?;
+        }
+        let lab = Arc::clone(&self.lab);
+        let step = &lab.steps[self.index];
+        match *intent {
+            LabIntent::Answer(number) if number < step.answers.len() => {
+                self.guess = Some((self.index, number));
+                self.press_button(&step.answers[number])
+            }
+            LabIntent::Press(number) if number < step.buttons.len() => {
+                self.press_button(&step.buttons[number])
+            }
+            LabIntent::Set(setting, option) => {
+                self.set(setting, option).map_err(|problem| step.error(&problem))
+            }
+            LabIntent::Next if step.run.is_some() => {
+                self.ahead.get_or_insert_with(|| Lookahead::new(self.world.clone(), self.deadline));
+                while !self.prepare()? {}
+                if let Some(ahead) = self.ahead.take() {
+                    self.world = ahead.world;
+                }
+                self.leave(None)
+            }
+            LabIntent::Next if step.buttons.iter().all(|button| button.stay) => self.leave(None),
+            _ => Ok(()),
+        }
+    }
+
+    fn press_button(&mut self, button: &Button) -> Result<(), String> {
+        self.carry_out(&button.intents).map_err(|problem| self.step().error(&problem))?;
+        if button.stay { Ok(()) } else { self.leave(button.then.as_ref()) }
+    }
+
+    fn set(&mut self, setting: usize, option: usize) -> Result<(), String> {
+        if let (Some(tuning), Some((trial, _))) = (&self.lab.steps[self.index].tuning, &mut self.trials)
+            && tuning.settings.get(setting).is_some_and(|(_, options)| option < options.len())
+        {
+            let mut chosen = trial.chosen.clone();
+            chosen[setting] = option;
+            *trial = tuning.trial(chosen)?;
+        }
+        Ok(())
+    }
+
+    /// The commands of an intent; nothing if it is one for the page.
+    pub(super) fn commands_of(&self, intent: &Intent) -> Result<Option<Vec<Command>>, String> {
+        let situation = Situation { world: &self.world, selection: &[], playing: false, speed: 1.0 };
+        Ok(match resolve(intent, &situation).map_err(|error| error.to_string())? {
+            Some(Action::Apply(commands)) => Some(commands),
+            _ => None,
+        })
+    }
+
+    pub(super) fn carry_out(&mut self, intents: &[Intent]) -> Result<(), String> {
+        for intent in intents {
+            let Some(commands) = self.commands_of(intent)? else {
+                self.outbox.push(intent.clone());
+                continue;
+            };
+            for command in commands {
+                self.world.apply(command).map_err(|error| error.to_string())?;
+            }
+        }
+        Ok(())
+    }
+
+    /// On to the step that is named, or else to the one that this step names or that follows it.
+    pub(super) fn leave(&mut self, to: Option<&String>) -> Result<(), String> {
+        if self.is_last() {
+            return Ok(());
+        }
+        let step = self.step();
+        let branch = step.branches.iter().find(|(condition, _)| condition.holds(self.facts(&self.world)));
+        let id = to.or(branch.map(|(_, id)| id)).or(step.then.as_ref());
+        self.enter(id.and_then(|id| self.lab.index_of(id)).unwrap_or(self.index + 1))
+    }
+
+    fn enter(&mut self, index: usize) -> Result<(), String> {
+        self.index = index;
+        self.visits[index] += 1;
+        let Some(at) = self.step().start_at else { return self.arrive() };
+        self.approach = Some(Lookahead::new(self.source.world()?, at));
+        Ok(())
+    }
+
+    fn arrive(&mut self) -> Result<(), String> {
+        let lab = Arc::clone(&self.lab);
+        let step = &lab.steps[self.index];
+        self.set_up(step).map_err(|problem| step.error(&problem))
+    }
+
+    fn set_up(&mut self, step: &Step) -> Result<(), String> {
+        if let Some(index) = step.resume.as_ref().and_then(|id| self.lab.index_of(id)) {
+            let kept = self.kept[index]
+                .as_deref()
+                .ok_or("\"resume\" names a step that hasn't been reached yet; name an earlier step")?;
+            self.world = kept.clone();
+        }
+        let now = self.world.now();
+        run_to(&mut self.world, now)?;
+        self.carry_out(&step.intents)?;
+        if step.assert.as_ref().is_some_and(|claim| !claim.holds(self.facts(&self.world))) {
+            if self.source.scenario != self.lab.source().scenario {
+                return Err(
+                    "this step doesn't work with the chosen seed or policy; open the lab without them"
+                        .to_owned(),
+                );
+            }
+            return Err(
+                "the \"assert\" condition is false; fix the condition or the steps before it".to_owned()
+            );
+        }
+        if self.lab.steps.iter().any(|other| other.resume.as_ref() == Some(&step.id)) {
+            self.kept[self.index] = Some(Arc::new(self.world.clone()));
+        }
+        if !step.answers.is_empty() {
+            self.guess = None;
+        }
+        self.deadline = step.run.as_ref().map_or(now, |run| now + run.lasts);
+        self.ahead = match &step.run {
+            Some(run) if !run.free => Some(Lookahead::new(self.world.clone(), self.deadline)),
+            None if step.columns.is_some() => {
+                let limit = if all_started(&self.world) { SimTime::MAX } else { now };
+                Some(Lookahead::new(self.source.world()?, limit))
+            }
+            _ => None,
+        };
+        let first = step.tuning.as_ref().map(super::tuning::Tuning::first_trial).transpose()?;
+        self.trials = first.map(|first| (first.clone(), first));
+        Ok(())
+    }
+}
+
+fn all_started(world: &World) -> bool {
+    world.submitted() as usize == world.jobs().len()
+        && world.login().unanswered() == 0
+        && world.counts().pending == 0
+}
+
+/// Final waits are compared with final waits: the other run goes on until its jobs have started, or ended, too.
+fn has_come_as_far(shown: &World, other: &World) -> bool {
+    if shown.is_done() { other.is_done() } else { all_started(shown) && all_started(other) }
+}

@@ -1,0 +1,155 @@
+//! A visitor's way through a lab as a list of moves, and how a link goes that way again.
+
+use std::sync::Arc;
+
+use switchyard_model::SimTime;
+use switchyard_operator::intent::{Intent, LabIntent};
+use switchyard_operator::timeline::is_flooded;
+use switchyard_run::baseline::visitor_acts;
+use switchyard_run::run_source::RunSource;
+use switchyard_sim::{Intervention, Progress, World};
+
+use super::lookahead::{SLICE, run_to};
+use super::{Lab, Player, Session};
+
+/// What brings a [`Player`] on.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Move {
+    /// An answer, a button, a setting or "Next".
+    Press(LabIntent),
+    /// The step ends without a press: its time is over, or the visitor has done what it asks for.
+    EndStep,
+    /// Time passes up to this moment.
+    Wait(SimTime),
+    Act(Intervention),
+    /// The world begins anew; the visitor went back before the step's beginning.
+    Restart,
+}
+
+impl Player {
+    /// Makes a move, and notes it.
+    pub(super) fn make(&mut self, next: Move) -> Result<(), String> {
+        match &next {
+            Move::Press(intent @ LabIntent::Set(setting, _)) => {
+                self.press(intent)?;
+                // A tuning decides nothing later on, so only the last choice of a setting counts.
+                self.path
+                    .retain(|old| !matches!(old, Move::Press(LabIntent::Set(other, _)) if other == setting));
+            }
+            Move::Press(intent) => self.press(intent)?,
+            Move::EndStep => self.leave(None)?,
+            Move::Wait(at) => {
+                let passes = *at > self.world.now();
+                run_to(&mut self.world, *at)?;
+                if !passes {
+                    return Ok(());
+                }
+            }
+            Move::Act(act) => {
+                run_to(&mut self.world, act.at)?;
+                self.world.apply(act.command.clone()).map_err(|error| error.to_string())?;
+            }
+            Move::Restart => self.world = self.source.world()?,
+        }
+        self.path.push(next);
+        Ok(())
+    }
+
+    /// Takes the page's world as its own, and notes the moves that lead there.
+    pub(super) fn take_world(&mut self, page: &World) {
+        let [own, all] = [&self.world, page].map(|world| visitor_acts(world, &self.source.scenario));
+        let is_later =
+            |new: &&[Intervention]| new.first().map_or(page.now(), |act| act.at) >= self.world.now();
+        let new = all.strip_prefix(own.as_slice()).filter(is_later);
+        self.path.extend(new.is_none().then_some(Move::Restart));
+        self.path.extend(new.unwrap_or(&all).iter().cloned().map(Move::Act));
+        self.path.push(Move::Wait(page.now()));
+        self.world = page.clone();
+    }
+}
+
+/// Makes the moves of a link, a slice at a time.
+#[derive(Debug)]
+pub struct Retrace {
+    pub session: Session,
+    /// What the steps before the current one have asked of the page.
+    pub earlier_intents: Vec<Intent>,
+    /// Those that are left, the next one last.
+    moves: Vec<Move>,
+    goal: Option<String>,
+    /// A link that names a step and no way gets there by "Next" and the buttons in turn, within so many presses.
+    presses: usize,
+}
+
+impl Retrace {
+    pub fn new(
+        lab: Arc<Lab>,
+        source: RunSource,
+        path: &[Move],
+        goal: Option<String>,
+    ) -> Result<Self, String> {
+        if goal.as_ref().is_some_and(|id| lab.index_of(id).is_none()) {
+            return Err(format!("the lab has no such step; choose one of {}", lab.step_ids().join(", ")));
+        }
+        Ok(Retrace {
+            presses: if path.is_empty() { 4 * lab.steps.len() } else { 0 },
+            session: Session::of(Player::on(lab, source)?),
+            earlier_intents: Vec::new(),
+            moves: path.iter().rev().cloned().collect(),
+            goal,
+        })
+    }
+
+    /// Tells whether the last step is reached and prepared.
+    pub fn advance(&mut self) -> Result<bool, String> {
+        let player = &mut self.session.player;
+        if is_flooded(&player.world) {
+            return Err("replaying its steps would flood the simulated network".to_owned());
+        }
+        if !player.prepare()? {
+            return Ok(false);
+        }
+        let until = match self.moves.last() {
+            None => return self.go_towards_goal(),
+            Some(Move::Wait(at) | Move::Act(Intervention { at, .. })) => Some(*at),
+            Some(Move::Press(LabIntent::Next)) if player.step().is_free() => Some(player.deadline),
+            Some(_) => None,
+        };
+        if until.is_some_and(|at| player.world.run_until(at, SLICE) == Progress::OutOfBudget) {
+            return Ok(false);
+        }
+        match self.moves.pop() {
+            Some(wait @ Move::Wait(_)) => player.path.push(wait),
+            Some(within @ (Move::Act(_) | Move::Restart | Move::Press(LabIntent::Set(..)))) => {
+                player.make(within)?;
+            }
+            Some(onward) => {
+                self.earlier_intents.append(&mut player.outbox);
+                let mut next = player.clone();
+                next.make(onward)?;
+                self.session.go_on(next);
+            }
+            None => {}
+        }
+        Ok(false)
+    }
+
+    fn go_towards_goal(&mut self) -> Result<bool, String> {
+        let (player, step) = (&self.session.player, self.session.player.step());
+        if self.goal.as_ref().is_none_or(|id| *id == step.id) {
+            return Ok(true);
+        }
+        let lost = "its step can't be reached (the link is incomplete, or the lab has changed); play the lab to that step and use Share";
+        self.presses = self.presses.checked_sub(1).ok_or(lost)?;
+        let turn = player.visits[player.index] as usize - 1;
+        let button = (0..step.buttons.len()).filter(|number| !step.buttons[*number].stay).cycle().nth(turn);
+        let answer = step
+            .answers
+            .iter()
+            .any(|answer| answer.then.is_some())
+            .then(|| LabIntent::Answer(turn % step.answers.len()));
+        let press = button.filter(|_| step.run.is_none() || step.is_free()).map(LabIntent::Press);
+        self.moves.push(Move::Press(press.or(answer).unwrap_or(LabIntent::Next)));
+        Ok(false)
+    }
+}

@@ -1,0 +1,360 @@
+//! A lab on the page: brings the page's run to where the player is, and takes the visitor's own acts as the lab's.
+
+use std::sync::Arc;
+
+use switchyard_model::SimTime;
+use switchyard_operator::intent::{Intent, LabIntent};
+use switchyard_run::run_source::RunSource;
+use switchyard_sim::{Command, Intervention, World};
+
+use super::figure::begins_with;
+use super::file::{Button, Lab};
+use super::player::Player;
+use super::retrace::Move;
+use super::view::{Control, LabView};
+
+/// Steps that "Back" remembers.
+const MOST_BACK: usize = 40;
+/// An act counts early across so many steps that are only read.
+const EARLY_STEPS: usize = 4;
+
+/// What the page is to do. It must have done so before the next [`Session::update`].
+#[derive(Clone, Debug)]
+pub enum Effect {
+    /// A new run, which stands at its beginning.
+    Start(Box<RunSource>),
+    /// As fast as it can, and stop there.
+    Hurry(SimTime),
+    Play {
+        speed: f64,
+        until: SimTime,
+    },
+    Pause,
+    Send(Intent),
+    /// Why a button did nothing.
+    Notice(String),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Phase {
+    /// The page still has another run.
+    Starting,
+    /// The page's run is on its way to the player's.
+    Syncing,
+    Showing,
+}
+
+/// A lab that is being played. Errors of its methods are mistakes in the lab's file.
+#[derive(Clone, Debug)]
+pub struct Session {
+    pub(super) player: Player,
+    phase: Phase,
+    earlier: Vec<Player>,
+    /// The visitor's acts that are not the lab's.
+    stray: Vec<Intervention>,
+    /// What a press has asked of the page.
+    asked: Option<Effect>,
+    /// The card that stays while the next step's figures are not known.
+    interim: LabView,
+}
+
+impl Session {
+    /// # Errors
+    /// When the scenario or the first step can't be run.
+    pub fn new(lab: Arc<Lab>) -> Result<Self, String> {
+        Player::new(lab, None).map(Session::of)
+    }
+
+    pub(super) fn of(player: Player) -> Self {
+        Session {
+            asked: None,
+            interim: LabView {
+                title: player.lab.title.clone(),
+                text: "Loading\u{2026}".to_owned(),
+                ..LabView::default()
+            },
+            player,
+            phase: Phase::Starting,
+            earlier: Vec::new(),
+            stray: Vec::new(),
+        }
+    }
+
+    /// The lab from its first step, with the same seed.
+    ///
+    /// # Errors
+    /// As [`Session::new`].
+    pub fn again(&self) -> Result<Self, String> {
+        Player::on(self.lab(), self.player.source.clone()).map(Session::of)
+    }
+
+    pub fn path(&self) -> &[Move] {
+        &self.player.path
+    }
+
+    pub fn step_id(&self) -> &str {
+        &self.player.step().id
+    }
+
+    /// As the step began.
+    pub const fn world(&self) -> &World {
+        &self.player.world
+    }
+
+    pub const fn outbox(&mut self) -> &mut Vec<Intent> {
+        &mut self.player.outbox
+    }
+
+    /// The speed and the end of a step in which time passes.
+    pub fn run(&self) -> Option<(f64, SimTime)> {
+        self.player.step().run.as_ref().map(|run| (run.speed, self.end()))
+    }
+
+    /// Goes on with the page as a link has set it up. Acts that are not the lab's were not taken from the sender either.
+    pub fn adopt(&mut self, page: &World) {
+        self.phase = Phase::Showing;
+        if !self.player.step().is_free() {
+            self.stray = self.other_acts(page);
+        }
+    }
+
+    pub fn lab(&self) -> Arc<Lab> {
+        Arc::clone(&self.player.lab)
+    }
+
+    /// Whether the page shows the step.
+    pub fn is_ready(&self) -> bool {
+        self.phase == Phase::Showing
+    }
+
+    /// Does what a control of the card asks for.
+    ///
+    /// # Errors
+    /// When the step's acts or the next step can't be carried out.
+    pub fn press(&mut self, intent: &LabIntent, page: &World) -> Result<(), String> {
+        if self.player.approach.is_some() {
+            return Ok(());
+        }
+        let mut next = self.player.clone();
+        let step = self.player.step();
+        let button = if let LabIntent::Press(number) = intent { step.buttons.get(*number) } else { None };
+        if let Some(button) = button.filter(|button| button.stay) {
+            // As if the visitor had done it: the page says why if it can't be done.
+            let intents = button.intents.clone();
+            self.player.outbox.extend(intents);
+            return Ok(());
+        }
+        match intent {
+            LabIntent::Set(..) => return self.player.make(Move::Press(intent.clone())),
+            LabIntent::Back => self.player = self.earlier.pop().unwrap_or(next),
+            LabIntent::Return => {}
+            LabIntent::ShowList
+            | LabIntent::CloseList
+            | LabIntent::Open(_)
+            | LabIntent::Incident
+            | LabIntent::Leave => {
+                return Ok(());
+            }
+            // Where the step ends is not known yet, and too far to find out within a frame.
+            LabIntent::Next if step.is_free() || step.run.is_some() && !self.is_ready() => {
+                self.asked = Some(Effect::Hurry(self.player.deadline));
+                return Ok(());
+            }
+            _ => {
+                if self.is_ready() && step.is_free() {
+                    next.take_world(page);
+                    // The visitor's own acts may stand in the way, which is no mistake of the file.
+                    if let Some(Err(why)) = button.map(|button| next.clone().carry_out(&button.intents)) {
+                        self.asked = Some(Effect::Notice(why));
+                        return Ok(());
+                    }
+                } else if self.is_ready() && button.is_some() {
+                    next.make(Move::Wait(page.now().min(self.end())))?;
+                }
+                next.make(Move::Press(intent.clone()))?;
+                self.go_on(next);
+            }
+        }
+        self.sync_again();
+        Ok(())
+    }
+
+    /// Looks at the page's run, once a frame.
+    ///
+    /// # Errors
+    /// When a step can't be carried out.
+    pub fn update(&mut self, page: &World) -> Result<Vec<Effect>, String> {
+        if self.is_ready() {
+            self.watch(page)?;
+        }
+        let mut effects = Vec::new();
+        if !self.is_ready() {
+            let is_prepared = self.player.prepare()?;
+            if self.player.approach.is_some() {
+                return Ok(vec![Effect::Pause]);
+            }
+            effects = self.catch_up(page);
+            if !effects.is_empty() || !is_prepared {
+                effects.insert(0, Effect::Pause);
+                return Ok(effects);
+            }
+            self.phase = Phase::Showing;
+            let run = self.player.step().run.as_ref();
+            effects
+                .push(run.map_or(Effect::Pause, |run| Effect::Play { speed: run.speed, until: self.end() }));
+        }
+        effects.extend(self.asked.take().map(|asked| match asked {
+            Effect::Hurry(at) => Effect::Hurry(at.min(self.end())),
+            other => other,
+        }));
+        effects.extend(self.player.outbox.drain(..).map(Effect::Send));
+        Ok(effects)
+    }
+
+    /// The card, while the page shows `page`.
+    pub fn view(&self, page: &World, playing: bool) -> LabView {
+        if self.player.approach.is_some() {
+            return self.interim.clone();
+        }
+        let is_live = self.is_ready() && self.player.step().run.is_some();
+        let mut view = self.player.view_of(if is_live { page } else { &self.player.world });
+        view.can_go_back = !self.earlier.is_empty();
+        if is_live {
+            let since = |at: SimTime| at.since(self.player.world.now()).as_secs_f64();
+            view.progress = Some((since(page.now()) / since(self.end()).max(1e-6)).min(1.0) as f32);
+        }
+        if !self.is_ready() {
+            view.pointers.clear();
+        } else if self.has_left(page) {
+            view.pointers.clear();
+            let back = Control::new("Return to the lab", LabIntent::Return);
+            view.note = Some(("You have left the lab's scenario. Feel free to explore.", back));
+        } else if is_live && (!playing || self.player.step().is_free()) {
+            let (text, intent) = if playing { ("Pause", Intent::Pause) } else { ("Play", Intent::Play) };
+            let play = Control { text: text.to_owned(), intent, key: None, is_main: false, leads_on: false };
+            view.buttons.push(play);
+        }
+        view
+    }
+
+    /// Whether the page has acts that are not the lab's, lacks some that are, or shows another moment.
+    fn has_left(&self, page: &World) -> bool {
+        let (step, world) = (self.player.step(), &self.player.world);
+        !self.stray.is_empty()
+            || !step.is_free() && !page.interventions().starts_with(world.interventions())
+            || step.run.is_none() && page.now() != world.now()
+    }
+
+    /// Where the clock stops in this step.
+    fn end(&self) -> SimTime {
+        let ahead = self.player.ahead.as_ref().filter(|_| self.player.step().run.is_some());
+        ahead.map_or(self.player.deadline, |ahead| ahead.world.now())
+    }
+
+    fn sync_again(&mut self) {
+        self.stray.clear();
+        self.asked = None;
+        if self.is_ready() {
+            self.phase = Phase::Syncing;
+        }
+    }
+
+    pub(super) fn go_on(&mut self, next: Player) {
+        let left = std::mem::replace(&mut self.player, next);
+        self.interim = LabView { can_go_back: !self.earlier.is_empty(), ..left.view() };
+        if left.step().run.is_none() && left.visits != self.player.visits {
+            if self.earlier.len() == MOST_BACK {
+                self.earlier.remove(0);
+            }
+            self.earlier.push(left);
+        }
+        self.sync_again();
+    }
+
+    /// What brings the page's run closer to the player's; nothing once they are the same.
+    fn catch_up(&mut self, page: &World) -> Vec<Effect> {
+        let (world, planned) = (&self.player.world, &self.player.source.scenario.interventions);
+        let missing = world
+            .interventions()
+            .strip_prefix(page.interventions())
+            .filter(|_| self.phase != Phase::Starting);
+        let next_act = missing.into_iter().flatten().find(|act| !planned.contains(act));
+        let stop = next_act.map_or(world.now(), |act| act.at);
+        let Some(missing) = missing.filter(|_| page.now() <= stop) else {
+            self.phase = Phase::Syncing;
+            return vec![Effect::Start(Box::new(self.player.source.clone()))];
+        };
+        if page.now() < stop || page.next_at().is_some_and(|next| next <= stop) {
+            return vec![Effect::Hurry(stop)];
+        }
+        let due = missing.iter().take_while(|act| act.at == stop);
+        due.map(|act| Effect::Send(Intent::Do(act.command.clone()))).collect()
+    }
+
+    /// Ends the step when its time is over, or when the visitor has done what it asks for.
+    fn watch(&mut self, page: &World) -> Result<(), String> {
+        let player = &self.player;
+        if let Some(run) = player.step().run.as_ref().filter(|run| run.free) {
+            if page.now() >= player.deadline
+                || run.until.as_ref().is_some_and(|until| until.holds(player.facts(page)))
+            {
+                let mut next = player.clone();
+                next.take_world(page);
+                next.make(Move::EndStep)?;
+                self.go_on(next);
+            }
+            return Ok(());
+        }
+        let acts = self.other_acts(page);
+        if acts != self.stray {
+            match self.after_acts(&acts) {
+                Some(next) => self.go_on(next),
+                None => self.stray = acts,
+            }
+        } else if acts.is_empty() && player.step().run.is_some() && page.now() >= self.end() {
+            self.press(&LabIntent::Next, page)?;
+        }
+        Ok(())
+    }
+
+    /// The page's acts that are neither the lab's nor its scenario's.
+    fn other_acts(&self, page: &World) -> Vec<Intervention> {
+        let (done, planned) = (page.interventions(), &self.player.source.scenario.interventions);
+        let shared = done.iter().zip(self.player.world.interventions()).take_while(|(a, b)| a == b).count();
+        done[shared..].iter().filter(|act| !planned.contains(act)).cloned().collect()
+    }
+
+    /// The player after the visitor's own acts, if this step asks for them or one that soon follows.
+    fn after_acts(&self, acts: &[Intervention]) -> Option<Player> {
+        let step = self.player.step();
+        let is_watched = step.run.is_some() && step.buttons.is_empty() && step.accepts.is_empty();
+        let last = acts.last().filter(|_| !is_watched)?;
+        let mut next = self.player.clone();
+        next.make(Move::Wait(last.at.min(self.end()))).ok()?;
+        for _ in 0..=EARLY_STEPS {
+            let is_done = |button: &Button| {
+                let commands = button.intents.iter().filter_map(|intent| next.commands_of(intent).ok()?);
+                let commands: Vec<Command> = commands.flatten().collect();
+                !button.stay
+                    && !commands.is_empty()
+                    && commands.iter().all(|one| acts.iter().any(|act| act.command == *one))
+            };
+            let step = next.step();
+            if let Some(number) = step.buttons.iter().position(is_done) {
+                return next.make(Move::Press(LabIntent::Press(number))).ok().map(|()| next);
+            }
+            if step.accepts.iter().any(|words| begins_with(&last.command, words)) {
+                next.make(Move::Act(Intervention { at: next.world.now(), command: last.command.clone() }))
+                    .ok()?;
+                return next.make(Move::EndStep).ok().map(|()| next);
+            }
+            if step.run.is_some() || !step.buttons.is_empty() {
+                break;
+            }
+            next.make(Move::EndStep)
+                .ok()
+                .filter(|()| next.step().start_at.is_none() && next.step().resume.is_none())?;
+        }
+        None
+    }
+}

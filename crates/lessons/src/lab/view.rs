@@ -1,0 +1,210 @@
+//! What a lab's card shows.
+
+use switchyard_operator::intent::{Intent, LabIntent};
+use switchyard_operator::keymap::key_for;
+use switchyard_operator::thing::Thing;
+use switchyard_sim::World;
+
+use super::file::{Button, Measured};
+use super::player::Player;
+
+/// A button of the card.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Control {
+    pub text: String,
+    pub intent: Intent,
+    /// The key that does the same.
+    pub key: Option<String>,
+    /// The one thing that is asked for; among the options of a setting, the one that is set.
+    pub is_main: bool,
+    /// Whether it ends the step.
+    pub leads_on: bool,
+}
+
+impl Control {
+    pub(super) fn new(text: &str, intent: LabIntent) -> Self {
+        Control {
+            text: text.to_owned(),
+            intent: Intent::Lab(intent),
+            key: None,
+            is_main: false,
+            leads_on: true,
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct LabView {
+    pub title: String,
+    /// The lab's number, starting at 1, and how many labs the site lists. Incidents and unlisted labs have none.
+    pub position: Option<(usize, usize)>,
+    /// The step's id.
+    pub step: String,
+    pub text: String,
+    /// In small letters, below the text.
+    pub hint: &'static str,
+    pub answers: Vec<Control>,
+    pub buttons: Vec<Control>,
+    /// The visitor's answer, and the reply to it.
+    pub reply: Option<(String, String)>,
+    /// Heads of the table's columns after the first.
+    pub columns: Vec<String>,
+    pub rows: Vec<Vec<String>>,
+    /// Each with whether it is met.
+    pub goals: Vec<(String, bool)>,
+    pub settings: Vec<(String, Vec<Control>)>,
+    pub measured: Option<Measured>,
+    pub pointers: Vec<(Thing, String)>,
+    /// How much of the step's time has passed, from 0 to 1.
+    pub progress: Option<f32>,
+    /// That the scene doesn't show the step, and the way back.
+    pub note: Option<(&'static str, Control)>,
+    pub shows_baseline: bool,
+    pub can_go_back: bool,
+    pub is_last: bool,
+    /// Whether the terminal should get more room.
+    pub needs_terminal: bool,
+}
+
+impl LabView {
+    /// The text as a caption: its first sentence is the headline, and the rest is the supporting line.
+    pub fn caption(&self) -> (&str, &str) {
+        let ends_sentence = |at: &usize| self.text[..*at].ends_with(['.', '?', '!']);
+        let end = self.text.match_indices(' ').map(|(at, _)| at).find(ends_sentence);
+        end.map_or((&self.text, ""), |at| (&self.text[..at], self.text[at..].trim_start()))
+    }
+
+    /// What a screen reader announces after `before`: a new step or text, a goal that was met, or the note.
+    pub fn news(&self, before: Option<&LabView>) -> Option<String> {
+        // While time passes, the numbers in the text change too often to be announced.
+        let is_same = |before: &&LabView| {
+            (&before.step, &before.title) == (&self.step, &self.title)
+                && (before.text == self.text || self.progress.is_some())
+        };
+        let Some(before) = before.filter(is_same) else {
+            return Some(self.reply.as_ref().map_or_else(
+                || self.text.clone(),
+                |(answer, reply)| {
+                    format!("{} Your answer: {}. {reply}", self.text, answer.trim_end_matches('.'))
+                },
+            ));
+        };
+        let met = self.goals.iter().zip(&before.goals).find(|(now, then)| now.1 && !then.1);
+        let note = self.note.as_ref().filter(|_| before.note.is_none());
+        met.map(|((goal, _), _)| format!("Goal met: {goal}.")).or(note.map(|(words, _)| (*words).to_owned()))
+    }
+}
+
+impl Player {
+    /// The card as the step begins, once it is prepared.
+    pub fn view(&self) -> LabView {
+        self.view_of(&self.world)
+    }
+
+    pub(super) fn view_of(&self, world: &World) -> LabView {
+        let (step, facts) = (self.step(), self.facts(world));
+        let control = |button: &Button, intent| Control {
+            key: if let [only] = &button.intents[..] { key_for(only) } else { None },
+            leads_on: !button.stay,
+            ..Control::new(&button.text.fill(facts), intent)
+        };
+        let guess =
+            self.guess.filter(|_| step.reply).map(|(step, number)| &self.lab.steps[step].answers[number]);
+        let mut view = LabView {
+            title: self.lab.title.clone(),
+            step: step.id.clone(),
+            text: step.text.fill(facts),
+            answers: step
+                .answers
+                .iter()
+                .zip(0..)
+                .map(|(answer, n)| control(answer, LabIntent::Answer(n)))
+                .collect(),
+            buttons: step
+                .buttons
+                .iter()
+                .zip(0..)
+                .map(|(button, n)| control(button, LabIntent::Press(n)))
+                .collect(),
+            reply: guess
+                .and_then(|answer| Some((answer.text.fill(facts), answer.reply.as_ref()?.fill(facts)))),
+            rows: step.rows.iter().map(|(label, value)| vec![label.clone(), value.fill(facts)]).collect(),
+            goals: self.goals(world),
+            measured: self.lab.measured.as_ref().filter(|_| self.is_last()).cloned(),
+            pointers: step.point.iter().map(|(thing, text)| (*thing, text.fill(facts))).collect(),
+            shows_baseline: step.run.as_ref().is_some_and(|run| run.baseline),
+            is_last: self.is_last(),
+            needs_terminal: self.lab.large_terminal,
+            progress: step.run.as_ref().map(|_| 0.0),
+            ..LabView::default()
+        };
+        for (control, answer) in view.answers.iter_mut().zip(&step.answers) {
+            if self.was_tried(answer) {
+                control.text += " (tried)";
+            }
+        }
+        self.add_second_column(&mut view);
+        self.add_tuning(&mut view);
+        self.add_way_on(&mut view);
+        view
+    }
+
+    /// The index of the step that a button names with `then`.
+    fn target_of(&self, button: &Button) -> Option<usize> {
+        self.lab.index_of(button.then.as_ref()?)
+    }
+
+    /// Whether an answer has a branch of its own, and the visitor has been there.
+    fn was_tried(&self, answer: &Button) -> bool {
+        answer.reply.is_none() && self.target_of(answer).is_some_and(|index| self.visits[index] > 0)
+    }
+
+    /// Whether a button returns to a question that has no untried answer left.
+    fn is_exhausted(&self, button: &Button) -> bool {
+        let answers = self.target_of(button).map_or(&[][..], |index| &self.lab.steps[index].answers);
+        !answers.is_empty() && answers.iter().all(|answer| self.was_tried(answer))
+    }
+
+    fn add_second_column(&self, view: &mut LabView) {
+        let (Some((with, without)), Some(other)) = (&self.step().columns, &self.ahead) else { return };
+        view.columns = vec![with.clone(), without.clone()];
+        for (row, (_, value)) in view.rows.iter_mut().zip(&self.step().rows) {
+            row.push(if other.is_done { value.fill(self.facts(&other.world)) } else { String::new() });
+        }
+    }
+
+    fn add_tuning(&self, view: &mut LabView) {
+        let (Some(tuning), Some((now, first))) = (&self.step().tuning, &self.trials) else { return };
+        for (setting, (label, options)) in tuning.settings.iter().enumerate() {
+            let controls = options.iter().enumerate().map(|(option, (text, _))| Control {
+                is_main: now.chosen[setting] == option,
+                leads_on: false,
+                ..Control::new(text, LabIntent::Set(setting, option))
+            });
+            view.settings.push((label.clone(), controls.collect()));
+        }
+        view.columns = vec!["Your settings".to_owned(), "Defaults".to_owned()];
+        view.rows = tuning.table(now, first);
+    }
+
+    /// Every step but the last has a button that leads on.
+    fn add_way_on(&self, view: &mut LabView) {
+        let step = self.step();
+        let ways = step.buttons.iter().filter(|button| !button.stay).count();
+        // Among three or more, a gold one would give the choice away.
+        if let Some(first) = step.buttons.iter().position(|button| !button.stay && !self.is_exhausted(button))
+        {
+            view.buttons[first].is_main = (1..=2).contains(&ways) && !step.is_free();
+        }
+        let (text, is_main) = match &step.run {
+            _ if ways > 0 || view.is_last => return,
+            Some(_) => ("Skip ahead", false),
+            None if !step.answers.is_empty() => ("Skip the question", false),
+            None if step.tuning.is_some() && view.goals.iter().any(|(_, is_met)| !is_met) => {
+                ("Skip the challenge", false)
+            }
+            None => ("Next", true),
+        };
+        view.buttons.push(Control { is_main, ..Control::new(text, LabIntent::Next) });
+    }
+}

@@ -1,0 +1,155 @@
+//! A page of plain data that plays labs, and the built-in incidents, for the tests of this crate and of those above it.
+#![allow(clippy::unwrap_used, clippy::panic)]
+
+use std::sync::Arc;
+
+use switchyard_incident::BUILT_IN;
+use switchyard_model::{SimDuration, SimTime};
+use switchyard_operator::intent::{Intent, LabIntent};
+use switchyard_operator::timeline::Timeline;
+use switchyard_run::run_source::RunSource;
+use switchyard_sim::World;
+
+use crate::incident::{Case, Incident, Library, Ticket};
+use crate::lab::{Control, Effect, Lab, LabView, Session};
+
+pub fn text_of(path: &str) -> String {
+    std::fs::read_to_string(format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+pub fn lab(name: &str) -> Arc<Lab> {
+    Arc::new(Lab::read(text_of(&format!("traces/labs/{name}.json")).as_bytes()).unwrap())
+}
+
+/// Does with a session's effects what the app does.
+#[derive(Clone)]
+pub struct Page {
+    pub session: Session,
+    pub time: Timeline,
+    /// The speed, and where time stops.
+    pub playing: Option<(f64, SimTime)>,
+}
+
+impl Page {
+    pub fn open(name: &str) -> Page {
+        Page::of(lab(name))
+    }
+
+    pub fn of(lab: Arc<Lab>) -> Page {
+        let time = Timeline::new(switchyard_operator::testing::world(1, vec![], 0));
+        let mut page = Page { session: Session::new(lab).unwrap(), time, playing: None };
+        page.settle();
+        page
+    }
+
+    pub fn settle(&mut self) {
+        for _ in 0..500 {
+            for effect in self.session.update(self.time.world()).unwrap() {
+                match effect {
+                    Effect::Start(source) => self.time = Timeline::new(source.world().unwrap()),
+                    Effect::Hurry(at) => drop(self.time.run_until(at, 5_000, 3_600.0)),
+                    Effect::Play { speed, until } => self.playing = Some((speed, until)),
+                    Effect::Pause => self.playing = None,
+                    Effect::Send(Intent::Do(command)) => self.time.apply(command, "").unwrap(),
+                    Effect::Send(_) | Effect::Notice(_) => {}
+                }
+            }
+            if self.session.is_ready() {
+                return;
+            }
+        }
+        panic!("the page never catches up with {}", self.view().step);
+    }
+
+    pub fn view(&self) -> LabView {
+        self.session.view(self.time.world(), self.playing.is_some())
+    }
+
+    pub fn send(&mut self, intent: &LabIntent) -> &mut Self {
+        self.session.press(intent, self.time.world()).unwrap();
+        self.settle();
+        self
+    }
+
+    pub fn press(&mut self, words: &str) -> &mut Self {
+        let view = self.view();
+        match view.answers.iter().chain(&view.buttons).find(|control| control.text == words) {
+            Some(Control { intent: Intent::Lab(intent), .. }) => self.send(intent),
+            _ => panic!("no {words} in {view:?}"),
+        }
+    }
+
+    /// By key, menu or terminal.
+    pub fn act(&mut self, command: &str) -> &mut Self {
+        self.time.apply(serde_json::from_str(command).unwrap(), "").unwrap();
+        self.settle();
+        self
+    }
+
+    pub fn frame(&mut self, secs: f64) -> &mut Self {
+        let (speed, until) = self.playing.unwrap();
+        let target = self.time.world().now() + SimDuration::from_micros((speed * secs * 1e6) as u64);
+        self.time.run_until(target.min(until), u64::MAX, speed);
+        self.settle();
+        self
+    }
+
+    /// Until the clock stands.
+    pub fn watch(&mut self, frame_secs: f64) -> &mut Self {
+        while self.playing.is_some() {
+            self.frame(frame_secs);
+        }
+        self
+    }
+
+    #[track_caller]
+    pub fn is_at(&mut self, step: &str) -> &mut Self {
+        assert_eq!((self.view().step.as_str(), self.view().note), (step, None));
+        self
+    }
+}
+
+const HEADLINE_MAX: usize = 60;
+
+const SUPPORTING_LINE_MAX: usize = 190;
+
+const LABEL_MAX: usize = 30;
+
+#[track_caller]
+pub fn assert_fits(view: &LabView) {
+    let (headline, rest) = view.caption();
+    let labels = view.answers.iter().chain(&view.buttons).map(|control| (&*control.text, LABEL_MAX));
+    let reply = view.reply.iter().map(|(_, reply)| (&**reply, SUPPORTING_LINE_MAX));
+    let fixed = [(headline, HEADLINE_MAX), (rest, SUPPORTING_LINE_MAX), (&*view.title, LABEL_MAX)];
+    for (text, most) in fixed.into_iter().chain(labels).chain(reply) {
+        assert!(
+            text.chars().count() <= most,
+            "{}, {}: over {most} characters: {text}",
+            view.title,
+            view.step
+        );
+    }
+}
+
+pub fn library() -> Library {
+    let mut library = Library::default();
+    let (index, names) = (library.want().unwrap(), BUILT_IN.iter().map(|file| file.0).collect::<Vec<_>>());
+    let paths = library.receive(&index, Ok(serde_json::to_vec(&names).unwrap()));
+    for (path, (_, text)) in paths.iter().zip(BUILT_IN) {
+        assert!(library.case(Ticket::any(1)).is_none() && library.want().is_none());
+        library.receive(path, Ok(text.as_bytes().to_vec()));
+    }
+    library
+}
+
+pub fn incidents() -> Vec<Incident> {
+    library().catalogue.all().to_vec()
+}
+
+pub fn reported(incident: &Incident) -> (Arc<Case>, RunSource, World) {
+    let case = Case::new(incident, 7).unwrap();
+    let source = RunSource::incident(&case, true);
+    let mut world = source.world().unwrap();
+    world.run_until(case.reported_at(), u64::MAX);
+    (Arc::new(case), source, world)
+}

@@ -1,0 +1,160 @@
+//! Links: a run, a moment of it and how it is shown, as the fragment of an address. `docs/links.md` describes the format.
+//!
+//! A [`Link`] is read from text and written to it. An [`Opening`] computes its run a slice at a time, beside the one that is shown.
+#![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
+
+mod error;
+#[cfg(test)]
+mod import_tests;
+#[cfg(test)]
+mod lab_tests;
+mod limits;
+mod opening;
+mod origin;
+mod packing;
+mod read;
+mod share;
+#[cfg(test)]
+mod tests;
+mod values;
+mod write;
+
+use std::sync::Arc;
+
+use switchyard_lessons::lab::{Move, Session};
+use switchyard_model::SimTime;
+use switchyard_operator::camera::View;
+use switchyard_operator::events::EventFilter;
+use switchyard_operator::intent::{Colouring, Intent, LaneOf, Tab};
+use switchyard_operator::thing::Thing;
+use switchyard_operator::timeline::Timeline;
+use switchyard_run::baseline::{Swap, visitor_acts};
+use switchyard_run::compare::Compared;
+use switchyard_sim::{Intervention, Scenario};
+
+pub use error::LinkError;
+pub use limits::{LAST_MOMENT, MOST_CHARS};
+pub use opening::Opening;
+pub use origin::{Base, Files, Machines, Origin};
+pub use share::report;
+pub use write::Writer;
+
+/// The speed of a link that names none. Like all defaults here it belongs to the format, whatever the page's own becomes.
+pub const SPEED: f64 = 60.0;
+
+/// What a link says. A part that is `None` is left to the lab, or to the format's default.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Link {
+    pub origin: Origin,
+    /// Whether a lab has its card.
+    pub questions: bool,
+    /// The way through the lab so far, and the step to which that leads.
+    pub path: Vec<Move>,
+    pub step: Option<String>,
+    /// What was done beside what the scenario plans, in order of time.
+    pub acts: Option<Arc<[Intervention]>>,
+    /// The scene shows the run without the last act.
+    pub baseline: bool,
+    pub moment: Moment,
+    pub speed: Option<f64>,
+    pub paused: Option<bool>,
+    pub display: Display,
+    pub compared: Option<Compared>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Moment {
+    pub at: Option<SimTime>,
+    /// [`Timeline::position`], where time stands between two events of one microsecond.
+    pub event: Option<u64>,
+    /// How far the run has come, where its past is shown.
+    pub end: Option<SimTime>,
+}
+
+/// How the run is shown.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Display {
+    /// `Some(None)` folds the dock.
+    pub tab: Option<Option<Tab>>,
+    pub selection: Option<Vec<Thing>>,
+    pub camera: Option<Camera>,
+    pub colours: Option<Colouring>,
+    pub lanes: Option<LaneOf>,
+    pub events: Option<EventFilter>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Camera {
+    Home,
+    On(Thing),
+    At(View),
+}
+
+impl Display {
+    pub const COLOURS: Colouring = Colouring::Account;
+    pub const LANES: LaneOf = LaneOf::Node;
+    pub const EVENTS: EventFilter = EventFilter::All;
+
+    /// Takes what a lab's intent chooses, unless that is chosen already. Tells whether it is such an intent.
+    fn fill(&mut self, intent: &Intent) -> bool {
+        match *intent {
+            Intent::OpenTab(tab) => self.tab = self.tab.or(Some(Some(tab))),
+            Intent::Select(thing) => drop(self.selection.get_or_insert_with(|| thing.into_iter().collect())),
+            Intent::Home => self.camera = self.camera.or(Some(Camera::Home)),
+            Intent::Show(thing) => self.camera = self.camera.or(Some(Camera::On(thing))),
+            Intent::ColourBy(by) => self.colours = self.colours.or(Some(by)),
+            Intent::GanttBy(lanes) => self.lanes = self.lanes.or(Some(lanes)),
+            _ => return false,
+        }
+        true
+    }
+}
+
+impl Link {
+    /// Takes the acts of the branch that is shown, those after the shown moment too. `swap` is there if that is a baseline.
+    pub fn set_course(&mut self, time: &Timeline, scenario: &Scenario, swap: Option<&Swap>) {
+        let acts =
+            swap.map_or_else(|| visitor_acts(time.history().world(), scenario), |swap| swap.acts.clone());
+        (self.acts, self.baseline) = (Some(acts.into()), swap.is_some());
+    }
+
+    /// Takes moment, speed and the lab's step, and leaves out all that goes without saying. It comes after the other parts.
+    pub fn finish(&mut self, time: &Timeline, lab: Option<&Session>, speed: f64, playing: bool) {
+        if let Base::Incident(_) = self.origin.base {
+            *self = Link { origin: std::mem::take(&mut self.origin), ..Link::default() };
+            return;
+        }
+        let (world, head) = (time.world(), time.history().world());
+        let is_amid = !playing && world.next_at().is_some_and(|next| next <= world.now());
+        self.moment = Moment {
+            at: Some(world.now()),
+            event: is_amid.then(|| time.position()),
+            end: (head.now() > world.now() && !self.baseline).then(|| head.now()),
+        };
+        let run = lab.and_then(Session::run);
+        self.speed = Some(speed).filter(|speed| speed.total_cmp(&run.map_or(SPEED, |run| run.0)).is_ne());
+        self.paused = (playing != (lab.is_none() || run.is_some())).then_some(!playing);
+        // Where a lab may choose another, the default has to be said too.
+        let chooses = |kind: fn(&Intent) -> bool| lab.is_some_and(|lab| lab.lab().intents().any(kind));
+        let Display { selection, camera, colours, lanes, events, .. } = &mut self.display;
+        selection.take_if(|all| all.is_empty() && !chooses(|one| matches!(one, Intent::Select(Some(_)))));
+        camera.take_if(|camera| *camera == Camera::Home && !chooses(|one| matches!(one, Intent::Show(_))));
+        colours.take_if(|by| *by == Display::COLOURS && !chooses(|one| matches!(one, Intent::ColourBy(_))));
+        lanes.take_if(|lanes| *lanes == Display::LANES && !chooses(|one| matches!(one, Intent::GanttBy(_))));
+        events.take_if(|events| *events == Display::EVENTS);
+        self.questions = lab.is_some();
+        let Some(lab) = lab else {
+            self.acts.take_if(|acts| acts.is_empty());
+            return;
+        };
+        (self.path, self.step) = (lab.path().to_vec(), Some(lab.step_id().to_owned()));
+        if !lab.is_ready() {
+            // The page is on its way to the step.
+            (self.acts, self.baseline, self.moment) = (None, false, Moment::default());
+            (self.speed, self.paused) = (None, None);
+        } else if !self.baseline && head.interventions() == lab.world().interventions() {
+            self.acts = None;
+            self.moment.at.take_if(|at| *at == lab.world().now());
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! What a link may ask for. A file is opened on purpose and a link by one click, so these limits are tighter than those of files.
+//!
+//! They bound the work that can't be split over frames. Links are kept for ever: a limit may be raised, and never lowered.
+
+use switchyard_lessons::lab::{Lab, Move};
+use switchyard_model::SimTime;
+use switchyard_operator::intent::Intent;
+use switchyard_sim::{Command, End, LinkParameter, Scenario, WorkloadSource};
+use switchyard_workload::{Recipe, fleet_for};
+
+use super::LinkError::{self, Limit};
+use super::{Base, Link};
+
+pub const MOST_CHARS: usize = 32_000;
+pub(super) const TOO_LONG: LinkError = Limit("more than 32,000 characters");
+pub(super) const MOST_INFLATED: usize = 256 * 1024;
+pub(super) const TOO_LARGE: LinkError = Limit("more than 256 KiB of data");
+/// Ten years: longer than any trace, and still exact to the microsecond as a number of seconds.
+pub const LAST_MOMENT: SimTime = SimTime::from_secs(3_650 * 86_400);
+pub(super) const MOST_NODES: u64 = 2_048;
+pub(super) const MOST_SELECTED: usize = 256;
+
+fn require(holds: bool, otherwise: &'static str) -> Result<(), LinkError> {
+    if holds { Ok(()) } else { Err(Limit(otherwise)) }
+}
+
+pub(super) fn check(link: &Link) -> Result<(), LinkError> {
+    let mut commands: Vec<&Command> =
+        link.acts.iter().flat_map(|acts| acts.iter()).map(|act| &act.command).collect();
+    commands.extend(
+        link.path.iter().filter_map(|one| if let Move::Act(act) = one { Some(&act.command) } else { None }),
+    );
+    require(link.path.len() <= 1_000, "more than 1,000 moves in a lab")?;
+    let nodes = match &link.origin.base {
+        Base::Yard(nodes) => u64::from(*nodes),
+        Base::Lab(_) | Base::Incident(_) => 256,
+        Base::Trace(..) => MOST_NODES,
+        Base::Scenario(scenario) => check_scenario(scenario, &mut commands)?,
+        Base::LabFile(lab) => check_lab(lab, &mut commands)?,
+    };
+    check_commands(&commands, nodes)
+}
+
+fn check_commands(commands: &[&Command], nodes: u64) -> Result<(), LinkError> {
+    require(commands.len() <= 2_000, "more than 2,000 interventions")?;
+    let (mut cuts, mut models) = (0, 0);
+    for command in commands {
+        match command {
+            Command::CutLink(on) => {
+                let is_all = (on.from, on.to) == (End::Everyone, End::Everyone);
+                require(!is_all || nodes <= 256, "cutting every link in a cluster of more than 256 nodes")?;
+                cuts += 1;
+            }
+            Command::Partition(_) | Command::Mute(_) => cuts += 1,
+            Command::SetLimits(_) => models += 1,
+            // Answers to answers would never let the clock move.
+            Command::Weather { set, .. } => {
+                require(set.get(&LinkParameter::LatencyMicros) != Some(&0), "a network with zero latency")?;
+            }
+            _ => {}
+        }
+    }
+    require(cuts * nodes <= 32 * MOST_NODES && cuts <= 200, "this many network partitions")?;
+    require(models <= 100, "more than 100 changes to the time limit model")
+}
+
+/// The size of a generator's own fleet, which does not depend on its jobs.
+fn derived_nodes(generator: &str) -> Option<u32> {
+    let workload = Recipe::new(generator.parse().ok()?, 1, 0).generate(None).ok()?;
+    Some(fleet_for(&workload).classes.iter().map(|class| class.count).sum())
+}
+
+/// Adds its commands, and answers the number of its nodes.
+fn check_scenario<'a>(scenario: &'a Scenario, commands: &mut Vec<&'a Command>) -> Result<u64, LinkError> {
+    commands.extend(scenario.interventions.iter().map(|act| &act.command));
+    let (jobs, widest) = match &scenario.workload {
+        WorkloadSource::Generate { name, jobs, .. } if scenario.fleet.is_none() => {
+            (*jobs as usize, derived_nodes(name).unwrap_or(0))
+        }
+        WorkloadSource::Generate { jobs, .. } => (*jobs as usize, 0),
+        WorkloadSource::Jobs(jobs) => (jobs.len(), jobs.iter().map(|job| job.nodes).max().unwrap_or(0)),
+        WorkloadSource::Trace { .. } => (0, 0),
+    };
+    require(jobs <= 5_000, "a scenario with more than 5,000 jobs")?;
+    let classes = || scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
+    let nodes = classes().map(|class| u64::from(class.count)).sum::<u64>().max(widest.into());
+    require(nodes <= MOST_NODES, "more than 2,048 nodes")?;
+    // Each node has a copy.
+    require(classes().all(|class| class.name.len() <= 64), "node class names longer than 64 bytes")?;
+    let timing = &scenario.timing;
+    require(timing.latency_micros > 0, "a network with zero latency")?;
+    let timers = [timing.tick_micros, timing.client_retry_micros, timing.accounting_retry_micros];
+    require(timers.iter().all(|micros| *micros >= 10_000), "ticks or retries less than 10 ms apart")?;
+    require(timing.report_micros >= nodes.max(10) * 1_000, "more than 1,000 node heartbeats per second")?;
+    Ok(nodes)
+}
+
+fn check_lab<'a>(lab: &'a Lab, commands: &mut Vec<&'a Command>) -> Result<u64, LinkError> {
+    let is_small = lab.step_ids().len() <= 200 && lab.intents().count() <= 500 && lab.job_lines() <= 2_001;
+    require(is_small, "a lab with more than 200 steps, 500 intents or 2,000 jobs")?;
+    let jumps = lab.intents().filter(|intent| matches!(intent, Intent::RunTo(_)));
+    require(jumps.count() <= 10, "a lab with more than 10 run_to intents")?;
+    commands.extend(
+        lab.intents()
+            .filter_map(|intent| if let Intent::Do(command) = intent { Some(command) } else { None }),
+    );
+    check_scenario(&lab.scenario, commands)
+}

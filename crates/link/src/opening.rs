@@ -1,0 +1,212 @@
+//! Computes a link's run a slice at a time. The page takes it over at the end, so a link that fails on the way changes nothing.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use switchyard_lessons::lab::{Retrace, Session};
+use switchyard_model::SimTime;
+use switchyard_operator::intent::Intent;
+use switchyard_operator::resolve::known;
+use switchyard_operator::thing::Thing;
+use switchyard_operator::timeline::{Timeline, is_flooded};
+use switchyard_operator::words::span;
+use switchyard_run::baseline::{Swap, visitor_acts};
+use switchyard_run::compare::Subject;
+use switchyard_run::run_source::{JobSource, RunSource};
+use switchyard_sim::{Intervention, LateStart};
+
+use super::values::moment_text;
+use super::{Files, Link, LinkError, SPEED};
+
+const FLOODED: LinkError = LinkError::Limit("more than 50,000 messages in flight");
+
+#[derive(Debug)]
+enum Task {
+    Act(Intervention),
+    Swap,
+    Reach(SimTime, Option<u64>),
+}
+
+/// A link on its way to the screen.
+#[derive(Debug)]
+pub struct Opening {
+    /// Its display gains what the lab has chosen on the way.
+    pub link: Link,
+    pub source: RunSource,
+    pub time: Timeline,
+    pub swap: Option<Swap>,
+    pub session: Option<Session>,
+    /// Where "Same start again" leads.
+    pub start: SimTime,
+    /// Until it is done, `time` only stands in.
+    late_start: Option<LateStart>,
+    retrace: Option<Retrace>,
+    tasks: VecDeque<Task>,
+    /// The latest moment that has to be computed.
+    farthest: SimTime,
+}
+
+impl Opening {
+    /// `source` is that of the link's origin.
+    ///
+    /// # Errors
+    /// When its scenario, its lab or its comparison can't be run.
+    pub fn new(link: Link, mut source: RunSource, files: Files<'_>) -> Result<Self, LinkError> {
+        if let Some(compared) = &link.compared {
+            compared.plan.check(&Subject::of(&source))?;
+        }
+        let has_steps =
+            link.questions || link.origin.policy.is_none() && (link.step.is_some() || !link.path.is_empty());
+        let lab = link.origin.lab(files).filter(|_| has_steps && source.from.is_none());
+        if let Some(lab) = lab.filter(|lab| lab.fixed_seed) {
+            source.scenario.seed = lab.scenario.seed;
+        }
+        let retrace =
+            lab.map(|lab| Retrace::new(Arc::clone(lab), source.clone(), &link.path, link.step.clone()));
+        let world = RunSource { from: None, ..source.clone() }.world()?;
+        let mut opening = Opening {
+            late_start: source.from.map(|at| source.late_start(at)).transpose()?,
+            retrace: retrace.transpose()?,
+            start: match source.jobs {
+                JobSource::Incident(_, jobs) => jobs.reported_at(),
+                _ => link.origin.opens_at(files).max(world.now()),
+            },
+            time: Timeline::new(world),
+            link,
+            source,
+            swap: None,
+            session: None,
+            tasks: VecDeque::new(),
+            farthest: SimTime::ZERO,
+        };
+        if opening.retrace.is_none() {
+            opening.plan(&[], opening.start);
+        }
+        Ok(opening)
+    }
+
+    /// `acts` and `at` count where the link has none.
+    fn plan(&mut self, acts: &[Intervention], at: SimTime) {
+        let Link { moment, baseline, .. } = self.link;
+        let (acts, at) = (self.link.acts.as_deref().unwrap_or(acts), moment.at.unwrap_or(at));
+        let end = moment.end.filter(|end| *end > at);
+        self.farthest = end.unwrap_or(at).max(acts.last().map_or(at, |act| act.at));
+        self.start = self.start.min(at);
+        self.tasks.extend(acts.iter().cloned().map(Task::Act));
+        let rest = [
+            baseline.then_some(Task::Swap),
+            end.map(|end| Task::Reach(end, None)),
+            Some(Task::Reach(at, moment.event)),
+        ];
+        self.tasks.extend(rest.into_iter().flatten());
+    }
+
+    /// Works for a slice, and tells whether the run is ready.
+    ///
+    /// # Errors
+    /// When the world refuses an act, the lab has no such way, or messages flood the network.
+    pub fn advance(&mut self) -> Result<bool, LinkError> {
+        if let Some(start) = &mut self.late_start {
+            if is_flooded(start.world()) {
+                return Err(FLOODED);
+            }
+            if start.advance().map_err(|error| error.to_string())?
+                && let Some(start) = self.late_start.take()
+            {
+                self.time = Timeline::new(start.finish().map_err(|error| error.to_string())?);
+            }
+            return Ok(false);
+        }
+        if let Some(retrace) = &mut self.retrace {
+            if retrace.advance()?
+                && let Some(retrace) = self.retrace.take()
+            {
+                self.take_lab(retrace);
+            }
+            return Ok(false);
+        }
+        let is_done = match self.tasks.front() {
+            None => {
+                self.session.iter_mut().for_each(|session| session.adopt(self.time.world()));
+                return Ok(true);
+            }
+            Some(Task::Act(act)) => {
+                let is_due = self.time.approach(act.at, None);
+                if is_due && self.link.baseline {
+                    self.time.keep_copy();
+                }
+                if is_due {
+                    let refused = |why| {
+                        format!("its action at {} s was rejected ({why})", moment_text(act.at))
+                            .replace(".)", ")")
+                    };
+                    self.time.apply(act.command.clone(), "").map_err(refused)?;
+                }
+                is_due
+            }
+            Some(Task::Swap) => {
+                let at = self.time.world().now();
+                self.swap = Swap::toggle(None, &mut self.time, &self.source.scenario, at);
+                true
+            }
+            Some(&Task::Reach(at, event)) => self.time.approach(at, event),
+        };
+        if is_done {
+            self.tasks.pop_front();
+        }
+        if is_flooded(self.time.world()) { Err(FLOODED) } else { Ok(false) }
+    }
+
+    fn take_lab(&mut self, retrace: Retrace) {
+        let Retrace { mut session, earlier_intents, .. } = retrace;
+        let (display, last) = (&mut self.link.display, session.outbox());
+        for intent in earlier_intents.iter().chain(last.iter()).rev() {
+            display.fill(intent);
+        }
+        // The link has the moment, too.
+        last.retain(|intent| !display.fill(intent) && !matches!(intent, Intent::RunTo(_)));
+        self.plan(&visitor_acts(session.world(), &self.source.scenario), session.world().now());
+        self.session = self.link.questions.then_some(session);
+    }
+
+    /// Whether there is a run to show yet.
+    pub const fn can_stop(&self) -> bool {
+        self.late_start.is_none()
+    }
+
+    /// Ends the work where it is: the run stands still there.
+    pub fn stop(&mut self) {
+        self.tasks.clear();
+        (self.retrace, self.link.paused) = (None, Some(true));
+    }
+
+    /// The share that is done, and the same in words.
+    pub fn progress(&self) -> (f64, String) {
+        if let Some(start) = &self.late_start {
+            return (start.progress(), "Scheduling the earlier jobs…".to_owned());
+        }
+        if self.retrace.is_some() {
+            return (0.0, "Replaying the lab's steps…".to_owned());
+        }
+        let world = self.time.history().world();
+        let (done, all) = (world.now().since(world.began()), self.farthest.since(world.began()));
+        (
+            done.as_secs_f64() / all.as_secs_f64().max(1.0),
+            format!("Simulated {} of {}.", span(done), span(all)),
+        )
+    }
+
+    /// The speed, whether time passes, and where a lab's step stops it.
+    pub fn playback(&self) -> (f64, bool, Option<SimTime>) {
+        let run = self.session.as_ref().and_then(Session::run);
+        let paused = self.link.paused.unwrap_or(self.session.is_some() && run.is_none());
+        let usual = if self.source.hidden.is_empty() { SPEED } else { 1.0 };
+        (self.link.speed.or(run.map(|run| run.0)).unwrap_or(usual), !paused, run.map(|run| run.1))
+    }
+
+    /// Those things of the link's selection that the run has.
+    pub fn selection(&self) -> Vec<Thing> {
+        let things = self.link.display.selection.iter().flatten();
+        things.filter_map(|thing| known(self.time.world(), *thing).ok()).collect()
+    }
+}

@@ -1,0 +1,306 @@
+//! What a link's run is made of. Of a trace and the files beside it a link has checksums and nothing else.
+
+use std::sync::Arc;
+
+use switchyard_lessons::incident::Ticket;
+use switchyard_lessons::lab::Lab;
+use switchyard_model::SimTime;
+use switchyard_operator::intent::FleetChoice;
+use switchyard_run::compare::Subject;
+use switchyard_run::import::Import;
+use switchyard_run::input_file::{InputFile, joint_checksum};
+use switchyard_run::run_source::{BrowserClock, JobSource, RunSource};
+use switchyard_run::slurm_conf::SiteImport;
+use switchyard_sim::{Command, Scenario, WorkloadSource};
+use switchyard_workload::LimitModel;
+
+// The format's defaults for yards and traces. They stay when the first screen changes.
+pub(super) const NODES: u32 = 32;
+const SEED: u64 = 56;
+const LEASE_SECS: u64 = 300;
+const POLICY: &str = "easy-machine";
+const YARD_OPENS_AT: SimTime = SimTime::from_secs(600);
+
+#[derive(Clone, Debug)]
+pub enum Base {
+    /// Of so many nodes.
+    Yard(u32),
+    /// One of the site.
+    Lab(Arc<str>),
+    LabFile(Arc<Lab>),
+    Scenario(Arc<Scenario>),
+    Trace(u32, Machines),
+    Incident(Ticket),
+}
+
+/// Links are compared with every frame, and a scenario may list thousands of jobs.
+impl PartialEq for Base {
+    fn eq(&self, other: &Base) -> bool {
+        match (self, other) {
+            (Base::Yard(a), Base::Yard(b)) => a == b,
+            (Base::Lab(a), Base::Lab(b)) => a == b,
+            (Base::LabFile(a), Base::LabFile(b)) => a == b,
+            (Base::Scenario(a), Base::Scenario(b)) => Arc::ptr_eq(a, b) || a == b,
+            (Base::Trace(a, on_a), Base::Trace(b, on_b)) => (a, on_a) == (b, on_b),
+            (Base::Incident(a), Base::Incident(b)) => a == b,
+            _ => false,
+        }
+    }
+}
+
+impl Base {
+    /// Whether a link to it contains a whole file.
+    pub const fn is_file(&self) -> bool {
+        matches!(self, Base::LabFile(_) | Base::Scenario(_))
+    }
+
+    /// Whether it is `other` but for what `seed`, `policy` and `lease` change.
+    pub fn is_variant_of(&self, other: &Base) -> bool {
+        let (Base::Scenario(own), Base::Scenario(other)) = (self, other) else { return self == other };
+        let mut plain = Scenario::clone(own);
+        (plain.seed, plain.policy) = (other.seed, Arc::clone(&other.policy));
+        plain.timing.lease_micros = other.timing.lease_micros;
+        plain == **other
+    }
+}
+
+impl Default for Base {
+    fn default() -> Self {
+        Base::Yard(NODES)
+    }
+}
+
+/// What a trace runs on; a number is the checksum of the file that says so.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Machines {
+    Derived,
+    Yard,
+    /// The nodes and the scheduler of one `slurm.conf`, without its site. Only earlier versions began such runs.
+    SlurmConf(u32),
+    /// All files that describe a cluster.
+    Site(u32),
+    Scenario(u32),
+    /// The "trace" is all files of a snapshot.
+    Snapshot,
+}
+
+/// A base, and what differs from it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Origin {
+    pub base: Base,
+    /// See [`RunSource::instant`].
+    pub instant: bool,
+    /// The sender's, for a snapshot.
+    pub clock: Option<BrowserClock>,
+    pub seed: Option<u64>,
+    pub policy: Option<Arc<str>>,
+    pub lease_secs: Option<u64>,
+    /// The run begins late, as the Compare tab opens it, with this limit model.
+    pub from: Option<SimTime>,
+    pub limits: Option<LimitModel>,
+}
+
+/// The files that the page was given.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Files<'a> {
+    pub traces: &'a [InputFile],
+    /// Those that may describe a cluster.
+    pub site: &'a [InputFile],
+    pub snapshot: Option<&'a RunSource>,
+    pub scenario: Option<&'a (InputFile, Scenario)>,
+    pub lab: Option<&'a (Base, Arc<Lab>)>,
+}
+
+impl<'a> Files<'a> {
+    /// The dropped files, and the lab that is loaded.
+    pub fn of(import: &'a Import, lab: Option<&'a (Base, Arc<Lab>)>) -> Self {
+        Files {
+            traces: import.traces(),
+            site: import.cluster_files(),
+            snapshot: import.read_snapshot(),
+            scenario: import.scenario(),
+            lab,
+        }
+    }
+}
+
+fn with_defaults(mut source: RunSource) -> RunSource {
+    source.scenario.timing.lease_micros = LEASE_SECS * 1_000_000;
+    if source.scenario.policies.is_empty() && !source.is_snapshot() {
+        source.scenario.policy = POLICY.into();
+    }
+    source
+}
+
+fn snapshot_checksum(source: &RunSource) -> Option<u32> {
+    if let JobSource::Snapshot(files) = &source.jobs { Some(joint_checksum(files)) } else { None }
+}
+
+/// The one file with this checksum, read without those beside it.
+fn lone_site(files: &[InputFile], wanted: u32) -> Option<SiteImport> {
+    SiteImport::read(std::slice::from_ref(files.iter().find(|file| file.checksums.contains(wanted))?)).ok()
+}
+
+fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunSource, &'static str> {
+    let file =
+        files.traces.iter().rfind(|file| file.checksums.contains(trace)).cloned().ok_or(match files.traces {
+            [] => "Drop the same trace here, or choose it, to see the same run.",
+            _ => "This is a different trace. Drop the same file that the sender used.",
+        });
+    Ok(with_defaults(match machines {
+        Machines::Derived => RunSource::imported(file?, FleetChoice::Derived, None, SEED),
+        Machines::Yard => RunSource::imported(file?, FleetChoice::Yard, None, SEED),
+        Machines::SlurmConf(wanted) => {
+            let site = lone_site(files.site, wanted)
+                .ok_or("The trace matches. Now drop the slurm.conf that the sender used.");
+            let mut source = RunSource::imported(file?, FleetChoice::Described, Some(&site?), SEED);
+            source.site.clear();
+            source.scenario.policies.iter_mut().for_each(|policy| policy.preempt = None);
+            source
+        }
+        Machines::Site(wanted) => {
+            let all = SiteImport::read(files.site).ok().filter(|site| joint_checksum(&site.files) == wanted);
+            let site = all.or_else(|| lone_site(files.site, wanted));
+            let site = site.ok_or("The trace matches. Now drop the slurm.conf that the sender used, along with its related files.");
+            RunSource::imported(file?, FleetChoice::Described, Some(&site?), SEED)
+        }
+        Machines::Scenario(wanted) => {
+            let (file, scenario) =
+                (file?, files.scenario.filter(|(file, _)| file.checksums.contains(wanted)));
+            let (_, scenario) =
+                scenario.ok_or("The trace matches. Now drop the scenario file that the sender used.")?;
+            return Ok(RunSource::new(scenario.clone(), JobSource::File(file)));
+        }
+        Machines::Snapshot => {
+            let source = files
+                .snapshot
+                .ok_or("Drop the same snapshot here, along with any other files that the sender used.")?;
+            if snapshot_checksum(source) != Some(trace) {
+                return Err(
+                    "This is a different snapshot, or the sender used additional files, such as a slurm.conf or a job history.",
+                );
+            }
+            RunSource { scenario: Scenario { seed: SEED, ..source.scenario.clone() }, ..source.clone() }
+        }
+    }))
+}
+
+impl Origin {
+    pub(super) fn lab<'a>(&'a self, files: Files<'a>) -> Option<&'a Arc<Lab>> {
+        match &self.base {
+            Base::LabFile(lab) => Some(lab),
+            base => files.lab.filter(|lab| lab.0 == *base).map(|lab| &lab.1),
+        }
+    }
+
+    /// The moment of a link that names none.
+    pub(super) fn opens_at(&self, files: Files<'_>) -> SimTime {
+        let of_yard = matches!(self.base, Base::Yard(_)).then_some(YARD_OPENS_AT);
+        self.from.or(of_yard).or_else(|| self.lab(files)?.first_moment()).unwrap_or_default()
+    }
+
+    /// Whether the page's card is to speak of a scenario, not of the yard or a trace.
+    pub fn is_scenario(&self) -> bool {
+        self.from.is_none()
+            && match self.base {
+                Base::Yard(_) | Base::Incident(_) => false,
+                Base::Trace(_, machines) => matches!(machines, Machines::Scenario(_)),
+                _ => true,
+            }
+    }
+
+    /// # Errors
+    /// Says which file is missing.
+    pub fn source(&self, files: Files<'_>) -> Result<RunSource, &'static str> {
+        let mut source = match &self.base {
+            &Base::Yard(nodes) => {
+                with_defaults(RunSource::yard((nodes != NODES).then_some(nodes), self.seed.unwrap_or(SEED)))
+            }
+            Base::Lab(_) | Base::LabFile(_) => self.lab(files).ok_or("Loading the lab…")?.source(),
+            Base::Incident(_) => return Err("Loading the incidents…"),
+            Base::Scenario(scenario) => RunSource::new(Scenario::clone(scenario), JobSource::Scenario),
+            &Base::Trace(trace, machines) => {
+                RunSource { instant: self.instant, ..trace_source(trace, machines, files)? }
+            }
+        };
+        if source.clock != self.clock {
+            (source.clock, source.prepared) = (self.clock, None);
+        }
+        let Scenario { seed, policy, timing, .. } = &mut source.scenario;
+        *seed = self.seed.unwrap_or(*seed);
+        *policy = Arc::clone(self.policy.as_ref().unwrap_or(policy));
+        timing.lease_micros = self.lease_secs.map_or(timing.lease_micros, |secs| secs * 1_000_000);
+        let Some(from) = self.from else { return Ok(source) };
+        Ok(Subject::of(&source).opened_at(
+            &source.scenario.policy,
+            self.limits.unwrap_or(LimitModel::AsGiven),
+            from,
+        ))
+    }
+
+    /// The first origin that gives just this run. None if it came from files that others have replaced since.
+    pub fn of(source: &RunSource, files: Files<'_>) -> Option<Origin> {
+        let trace = if let JobSource::File(file) = &source.jobs { Some(file) } else { None };
+        let mut bases = Vec::new();
+        match source.jobs {
+            JobSource::Yard { nodes } => {
+                bases.push(Base::Yard(nodes.unwrap_or(NODES).clamp(1, super::limits::MOST_NODES as u32)));
+            }
+            JobSource::Incident(ticket, _) if source.from.is_none() => {
+                return Some(Origin { base: Base::Incident(ticket), ..Origin::default() });
+            }
+            JobSource::Scenario if source.from.is_some() => bases.push(Base::default()),
+            _ => {}
+        }
+        bases.extend(files.lab.map(|lab| lab.0.clone()));
+        if let Some(checksum) = snapshot_checksum(source) {
+            bases.push(Base::Trace(checksum, Machines::Snapshot));
+        } else if let Some(trace) = trace {
+            let mut all = vec![Machines::Derived, Machines::Yard];
+            all.extend((!source.site.is_empty()).then(|| Machines::Site(joint_checksum(&source.site))));
+            all.extend(files.scenario.map(|(file, _)| Machines::Scenario(file.checksums.exact)));
+            all.extend(files.site.iter().map(|file| Machines::SlurmConf(file.checksums.exact)));
+            bases.extend(all.into_iter().map(|machines| Base::Trace(trace.checksums.exact, machines)));
+        } else if !matches!(source.scenario.workload, WorkloadSource::Trace { .. }) {
+            bases.push(Base::Scenario(Arc::new(source.scenario.clone())));
+        }
+        let snapshot = source.prepared.clone().filter(|_| source.is_snapshot());
+        let snapshot =
+            snapshot.map(|read| RunSource::snapshot(source.files().cloned().collect(), SEED).with(read));
+        let files = Files {
+            traces: trace.map(std::slice::from_ref).unwrap_or_default(),
+            site: if source.site.is_empty() { files.site } else { &source.site },
+            snapshot: snapshot.as_ref(),
+            ..files
+        };
+        bases.into_iter().find_map(|base| Origin::varied(base, source, files))
+    }
+
+    fn varied(base: Base, source: &RunSource, files: Files<'_>) -> Option<Origin> {
+        let (mut origin, own) = (
+            Origin {
+                base,
+                instant: source.instant,
+                clock: source.clock,
+                from: source.from,
+                ..Origin::default()
+            },
+            &source.scenario,
+        );
+        let plain = origin.source(files).ok()?.scenario;
+        origin.seed = (own.seed != plain.seed).then_some(own.seed);
+        origin.policy = (own.policy != plain.policy).then(|| Arc::clone(&own.policy));
+        origin.lease_secs = (own.timing != plain.timing).then_some(own.timing.lease_micros / 1_000_000);
+        if let (Some(_), Some(Command::SetLimits(model))) =
+            (source.from, own.interventions.first().map(|act| &act.command))
+        {
+            origin.limits = model.parse().ok();
+        }
+        let made = origin.source(files).ok()?;
+        let has_same_jobs = match &made.jobs {
+            JobSource::File(file) => source.files().next().is_some_and(|own| own.checksums == file.checksums),
+            _ => true,
+        };
+        (has_same_jobs && made.site.len() == source.site.len() && made.scenario == *own).then_some(origin)
+    }
+}

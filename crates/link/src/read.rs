@@ -1,0 +1,203 @@
+//! From text to a link. Unknown keys and words for the display are ignored, numbers are clamped, and the last of a repeated key counts.
+
+use std::sync::Arc;
+
+use switchyard_lessons::lab::{Lab, LabList};
+use switchyard_operator::intent::Intent;
+use switchyard_operator::pace;
+use switchyard_run::compare::Plan;
+use switchyard_scheduler::Policy;
+use switchyard_sim::Scenario;
+
+use super::origin::NODES;
+use super::packing::{Pairs, inflate, pairs, repaired_pairs};
+use super::values::{act, camera, intent, items, lab_move, moment, number, thing, whole};
+use super::{Base, Compared, Display, Link, LinkError, Machines, Moment, Origin, limits};
+
+const SECONDS: &str = "seconds, such as 90.5";
+const WHOLE: &str = "a whole number";
+const CHECKSUM: &str = "eight hexadecimal digits";
+
+struct Keys {
+    pairs: Pairs,
+    /// Whether any of them was asked for.
+    is_known: std::cell::Cell<bool>,
+}
+
+impl Keys {
+    fn text(&self, key: &str) -> Option<&str> {
+        let is_key = |other: &str| other == key || (key, other) == ("colour", "color");
+        let (_, value) = self.pairs.iter().rfind(|(other, _)| is_key(other))?;
+        self.is_known.set(true);
+        Some(value)
+    }
+
+    fn get<T>(
+        &self,
+        key: &str,
+        expected: &'static str,
+        read: fn(&str) -> Option<T>,
+    ) -> Result<Option<T>, LinkError> {
+        self.text(key).map(|text| read(text).ok_or_else(|| LinkError::value(key, text, expected))).transpose()
+    }
+
+    fn list<T>(
+        &self,
+        key: &str,
+        expected: &'static str,
+        read: fn(&str) -> Option<T>,
+    ) -> Result<Option<Vec<T>>, LinkError> {
+        let one =
+            |text| read(text).ok_or_else(|| LinkError::value(&format!("an item in {key}"), text, expected));
+        self.text(key).map(|text| items(text).into_iter().map(one).collect()).transpose()
+    }
+
+    fn flag(&self, key: &str) -> Result<Option<bool>, LinkError> {
+        self.get(key, "0 or 1", |text| match text {
+            "0" | "false" => Some(false),
+            "1" | "true" => Some(true),
+            _ => None,
+        })
+    }
+
+    fn checksum(&self, key: &str) -> Result<Option<u32>, LinkError> {
+        self.get(key, CHECKSUM, |text| u32::from_str_radix(text, 16).ok().filter(|_| text.len() == 8))
+    }
+
+    fn base(&self) -> Result<Base, LinkError> {
+        let lab = |name: &str| LabList::path_of(name).ok().map(|_| Base::Lab(name.into()));
+        if let Some(lab) = self.get("lab", "a name of letters, digits, - and _", lab)? {
+            return Ok(lab);
+        }
+        if let Some(text) = self.text("lab_file") {
+            return Ok(Base::LabFile(Arc::new(Lab::read(text.as_bytes())?)));
+        }
+        if let Some(text) = self.text("scenario") {
+            return Ok(Base::Scenario(Arc::new(
+                Scenario::from_json(text).map_err(|error| error.to_string())?,
+            )));
+        }
+        if let Some(trace) = self.checksum("trace")? {
+            let machines = match (self.checksum("trace_scenario")?, self.checksum("trace_conf")?) {
+                (Some(file), _) => Machines::Scenario(file),
+                (None, Some(file)) if self.flag("trace_instant")? == Some(true) => Machines::Site(file),
+                (None, Some(file)) => Machines::SlurmConf(file),
+                _ if self.flag("trace_yard")? == Some(true) => Machines::Yard,
+                _ if self.flag("trace_now")? == Some(true) => Machines::Snapshot,
+                _ => Machines::Derived,
+            };
+            return Ok(Base::Trace(trace, machines));
+        }
+        let nodes = self.get("nodes", WHOLE, whole)?;
+        Ok(Base::Yard(nodes.map_or(NODES, |nodes| nodes.clamp(1, limits::MOST_NODES) as u32)))
+    }
+
+    fn origin(&self) -> Result<Origin, LinkError> {
+        let (base, policy) = (self.base()?, self.text("policy"));
+        if let (Base::Yard(_), Some(name)) = (&base, policy) {
+            Policy::named(name).map_err(|error| error.to_string())?;
+        }
+        Ok(Origin {
+            clock: self.get("trace_clock", "a Unix time and a UTC offset in seconds", |text| {
+                let (time, offset) = text.split_once(',')?;
+                Some((time.parse::<u32>().ok()?.into(), offset.parse::<i32>().ok()?.clamp(-86_399, 86_399)))
+            })?,
+            instant: matches!(base, Base::Trace(..)) && self.flag("trace_instant")? == Some(true),
+            base,
+            seed: self.get("seed", WHOLE, whole)?,
+            policy: policy.map(Arc::from),
+            lease_secs: self.get("lease", WHOLE, whole)?.map(|secs| secs.clamp(11, 86_400)),
+            from: self.get("from", SECONDS, moment)?,
+            limits: self.get("from_limits", "a limit model, such as exact", |text| text.parse().ok())?,
+        })
+    }
+
+    fn display(&self) -> Display {
+        let things = |text| items(text).into_iter().take(limits::MOST_SELECTED).filter_map(thing).collect();
+        let mut display = Display {
+            tab: (self.text("tab") == Some("none")).then_some(None),
+            selection: self.text("sel").map(things),
+            camera: self.text("cam").and_then(camera),
+            ..Display::default()
+        };
+        for (key, name) in
+            [("tab", "open_tab"), ("colour", "colour_by"), ("lanes", "gantt_by"), ("events", "filter_events")]
+        {
+            match self.text(key).and_then(|text| intent(name, text)) {
+                Some(Intent::FilterEvents(events)) => display.events = Some(events),
+                Some(other) => drop(display.fill(&other)),
+                None => {}
+            }
+        }
+        display
+    }
+
+    fn compared(&self) -> Result<Option<Compared>, LinkError> {
+        let Some(policies) = self.text("compare") else { return Ok(None) };
+        let limits = self.text("compare_limits").unwrap_or("as-given");
+        Ok(Some(Compared {
+            plan: Plan::clamped(policies, limits, self.get("compare_seeds", WHOLE, whole)?.unwrap_or(1)),
+            on_yard: self.flag("compare_yard")?.unwrap_or(false),
+            has_results: self.flag("results")?.unwrap_or(true),
+        }))
+    }
+}
+
+impl Link {
+    /// Reads a fragment, with or without the address before it. An empty one is the yard as the format's defaults have it.
+    ///
+    /// # Errors
+    /// When it is malformed, of a newer format, or beyond a limit.
+    pub fn read(text: &str) -> Result<Link, LinkError> {
+        let mut keys = Keys { pairs: repaired_pairs(text)?, is_known: false.into() };
+        if let Some(version @ 2..) = keys.get("v", "1", |text| text.parse::<u64>().ok().filter(|v| *v > 0))? {
+            return Err(LinkError::Newer(version));
+        }
+        if let Some(packed) = keys.text("z") {
+            keys.pairs = [pairs(&inflate(packed)?), keys.pairs].concat();
+        }
+        let ticket = keys
+            .get("incident", "an incident number, such as 4711 or 4711-9f3a1c", |text| text.parse().ok())?;
+        if let Some(ticket) = ticket {
+            // Nothing else about the run can be chosen: it is the same puzzle for everyone.
+            let origin = Origin { base: Base::Incident(ticket), ..Origin::default() };
+            return Ok(Link {
+                origin,
+                paused: keys.flag("paused")?,
+                display: keys.display(),
+                ..Link::default()
+            });
+        }
+        let mut acts = keys.list("i", "an action, such as 600:crash_node:n3", act)?;
+        acts.iter_mut().for_each(|acts| acts.sort_by_key(|act| act.at));
+        let has = |some: &[&str]| some.iter().any(|key| keys.text(key).is_some());
+        let origin = keys.origin()?;
+        // A lab's words are written for its own policy and moments.
+        let questions = keys
+            .flag("questions")?
+            .unwrap_or(!has(&["policy"]) && (has(&["step", "path"]) || !has(&["t", "i"])));
+        let link = Link {
+            questions: questions
+                && origin.from.is_none()
+                && matches!(origin.base, Base::Lab(_) | Base::LabFile(_)),
+            origin,
+            path: keys.list("path", "a move, such as n or a1", lab_move)?.unwrap_or_default(),
+            step: keys.text("step").map(str::to_owned),
+            acts: acts.map(Arc::from),
+            baseline: keys.flag("baseline")?.unwrap_or(false),
+            moment: Moment {
+                at: keys.get("t", SECONDS, moment)?,
+                event: keys.get("event", WHOLE, whole)?,
+                end: keys.get("end", SECONDS, moment)?,
+            },
+            speed: keys.get("speed", "a number", number)?.map(pace::clamp),
+            paused: keys.flag("paused")?,
+            display: keys.display(),
+            compared: keys.compared()?,
+        };
+        if !keys.is_known.get() && !keys.pairs.is_empty() {
+            return Err(LinkError::NoKeys);
+        }
+        limits::check(&link).map(|()| link)
+    }
+}

@@ -1,0 +1,159 @@
+//! How a link spells moments, acts, moves, things and the camera. Names are the JSON words of scenarios and intents.
+
+use glam::Vec3;
+use switchyard_lessons::lab::Move;
+use switchyard_model::SimTime;
+use switchyard_operator::camera::{DISTANCE, View};
+use switchyard_operator::intent::{Intent, LabIntent};
+use switchyard_operator::thing::Thing;
+use switchyard_sim::Intervention;
+
+use super::{Camera, LAST_MOMENT};
+
+/// After these words comes a list, as in `partition:A.B.n7`.
+const LISTS: [&str; 4] = ["partition", "mute", "heal_side", "slot"];
+/// No command is nested deeper.
+const MOST_WORDS: usize = 4;
+
+pub(super) fn number(text: &str) -> Option<f64> {
+    text.parse().ok().filter(|number: &f64| !number.is_nan())
+}
+
+/// Exact, or else the nearest that there is.
+pub(super) fn whole(text: &str) -> Option<u64> {
+    text.parse().ok().or_else(|| number(text).map(|number| number as u64))
+}
+
+pub(super) fn moment(text: &str) -> Option<SimTime> {
+    Some(SimTime::from_micros((number(text)? * 1e6).round() as u64).min(LAST_MOMENT))
+}
+
+pub(super) fn moment_text(at: SimTime) -> String {
+    (at.as_micros() as f64 / 1e6).to_string()
+}
+
+/// The parts between commas. Commas inside JSON do not split.
+pub(super) fn items(text: &str) -> Vec<&str> {
+    let (mut depth, mut quoted, mut escaped) = (0, false, false);
+    let parts = text.split(|c| {
+        match c {
+            _ if escaped => escaped = false,
+            '\\' => escaped = true,
+            '"' => quoted = !quoted,
+            '{' if !quoted => depth += 1,
+            '}' if !quoted => depth -= 1,
+            _ => {}
+        }
+        c == ',' && depth == 0
+    });
+    parts.filter(|part| !["", "none"].contains(part)).collect()
+}
+
+/// `order:hold:7` is `{"order":{"hold":7}}`. JSON stays as it is.
+fn to_json(text: &str) -> String {
+    if text.starts_with('{') {
+        return text.to_owned();
+    }
+    let scalar = |word: &str| match word {
+        _ if ["true", "false"].contains(&word) || word.parse::<u64>().is_ok() => word.to_owned(),
+        _ => format!("\"{word}\""),
+    };
+    let mut words: Vec<&str> = text.splitn(MOST_WORDS, ':').collect();
+    let last = words.pop().unwrap_or_default();
+    let inner = match words.last() {
+        Some(word) if LISTS.contains(word) => {
+            format!("[{}]", last.split('.').map(scalar).collect::<Vec<_>>().join(","))
+        }
+        _ => scalar(last),
+    };
+    words.iter().rev().fold(inner, |inner, word| format!("{{\"{word}\":{inner}}}"))
+}
+
+/// The short spelling of a value, if that reads back as the same; else its JSON.
+pub(super) fn text_of(value: &impl serde::Serialize) -> String {
+    shortest(serde_json::to_string(value).unwrap_or_default())
+}
+
+fn shortest(json: String) -> String {
+    let short = json.replace(['{', '}', '[', ']', '"'], "").replace(',', ".");
+    if is_plain(&short) && to_json(&short) == json { short } else { json }
+}
+
+/// Whether it can stand in an address as it is, and gets through a chat program.
+pub(super) fn is_plain(text: &str) -> bool {
+    text.bytes().all(|c| c.is_ascii_alphanumeric() || b"_-.,:".contains(&c))
+}
+
+/// The intent of this name with this value: the page has a reader for those already.
+pub(super) fn intent(name: &str, text: &str) -> Option<Intent> {
+    serde_json::from_str(&format!("{{\"{name}\":{}}}", to_json(text))).ok()
+}
+
+pub(super) fn thing(text: &str) -> Option<Thing> {
+    if let Intent::Show(thing) = intent("show", text)? { Some(thing) } else { None }
+}
+
+pub(super) fn act(text: &str) -> Option<Intervention> {
+    let (at, command) = text.split_once(':')?;
+    let Intent::Do(command) = intent("do", command)? else { return None };
+    Some(Intervention { at: moment(at)?, command })
+}
+
+pub(super) fn act_text(act: &Intervention) -> String {
+    format!("{}:{}", moment_text(act.at), text_of(&act.command))
+}
+
+pub(super) fn lab_move(text: &str) -> Option<Move> {
+    Some(match text.split_at_checked(1)? {
+        ("n", "") => Move::Press(LabIntent::Next),
+        ("a", number) => Move::Press(LabIntent::Answer(number.parse().ok()?)),
+        ("b", number) => Move::Press(LabIntent::Press(number.parse().ok()?)),
+        ("s", both) => {
+            let (setting, option) = both.split_once('.')?;
+            Move::Press(LabIntent::Set(setting.parse().ok()?, option.parse().ok()?))
+        }
+        ("e", "") => Move::EndStep,
+        ("r", "") => Move::Restart,
+        ("t", at) => Move::Wait(moment(at)?),
+        _ => Move::Act(act(text)?),
+    })
+}
+
+pub(super) fn move_text(one: &Move) -> String {
+    match one {
+        Move::Press(LabIntent::Answer(number)) => format!("a{number}"),
+        Move::Press(LabIntent::Press(number)) => format!("b{number}"),
+        Move::Press(LabIntent::Set(setting, option)) => format!("s{setting}.{option}"),
+        Move::Press(_) => "n".to_owned(),
+        Move::EndStep => "e".to_owned(),
+        Move::Restart => "r".to_owned(),
+        Move::Wait(at) => format!("t{}", moment_text(*at)),
+        Move::Act(act) => act_text(act),
+    }
+}
+
+/// The camera keeps angles, distance and target within its own, narrower bounds.
+pub(super) fn camera(text: &str) -> Option<Camera> {
+    let numbers: Option<Vec<f32>> =
+        text.split(',').map(|part| Some(number(part)?.clamp(-1e3, 1e3) as f32)).collect();
+    match numbers.as_deref() {
+        Some(&[yaw_deg, pitch_deg, distance, x, y, z]) => {
+            let distance = distance.clamp(1.0, DISTANCE.1);
+            Some(Camera::At(View { target: Vec3::new(x, y, z), yaw_deg, pitch_deg, distance }))
+        }
+        _ if text == "home" => Some(Camera::Home),
+        _ => thing(text).map(Camera::On),
+    }
+}
+
+pub(super) fn camera_text(camera: Camera) -> String {
+    match camera {
+        Camera::Home => "home".to_owned(),
+        Camera::On(thing) => text_of(&thing),
+        Camera::At(View { target, yaw_deg, pitch_deg, distance }) => {
+            // Adding zero turns -0 into 0.
+            let rounded = |number: f32| ((f64::from(number) * 100.0).round() / 100.0 + 0.0).to_string();
+            [yaw_deg, pitch_deg, distance, target.x, target.y, target.z].map(rounded).join(",")
+        }
+    }
+}

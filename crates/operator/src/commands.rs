@@ -1,0 +1,261 @@
+//! One row for each command: its mark, its target, its entry in menus, and its sentence among the events.
+
+use switchyard_model::{Fleet, GpuFault};
+use switchyard_sim::{Command, DiskFault, End, Endpoint, Link, MessageClass, MessageFilter, Order, Topology};
+
+use crate::daemons::daemon_name;
+use crate::faults;
+use crate::mark::Mark;
+use crate::policy::policy_title;
+use crate::thing::Thing;
+use crate::words::{capitalised, counted, endpoint_name, gpu_name, node_name, rack_name, side_name};
+
+/// All that the page says of a command.
+pub struct CommandRow {
+    pub mark: Mark,
+    /// The one thing that it is done to.
+    pub target: Option<Thing>,
+    /// On its button, below the name of the target.
+    pub label: String,
+    /// That it was done.
+    pub sentence: String,
+}
+
+/// The same for an operator's order, which takes effect later, when it is committed.
+pub(crate) struct OrderRow {
+    pub target: Thing,
+    label: &'static str,
+    /// Follows "You asked to".
+    asked: String,
+    pub committed: String,
+}
+
+#[rustfmt::skip]
+pub fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
+    use Mark::{Broken, Cross, Cut, Election, Mended, Switch};
+    use Thing::{Accounting, Leaf, Node, Replica, Storage};
+
+    let row = |mark, target, label: &str, sentence| CommandRow { mark, target, label: label.to_owned(), sentence };
+    match command {
+        Command::CrashReplica(id) => row(Cross, Some(Replica(*id)), "Kill",
+            format!("You killed replica {}.", id.letter())),
+        Command::RestartReplica(id) => row(Mended, Some(Replica(*id)), "Restart",
+            format!("You restarted replica {}.", id.letter())),
+        Command::BreakDisk { replica, fault } => row(Cross, Some(Replica(*replica)), &disk_fault(*fault),
+            format!("You injected a disk fault: the disk of replica {} {fault}.", replica.letter())),
+        Command::MendDisk(id) => row(Mended, Some(Replica(*id)), "Repair disk",
+            format!("You repaired the disk of replica {}.", id.letter())),
+        Command::CrashNode(id) => row(Cross, Some(Node(*id)), "Kill",
+            format!("You killed node {}.", node_name(fleet, *id))),
+        Command::RestartNode(id) => row(Mended, Some(Node(*id)), "Restart",
+            format!("You restarted node {}.", node_name(fleet, *id))),
+        Command::BreakGpu { node, gpu, fault: GpuFault::MemoryError } => row(Mark::MemoryError, Some(Node(*node)),
+            &format!("Inject memory error in GPU {gpu}"),
+            format!("You injected a memory error in {}.", gpu_name(fleet, *node, *gpu))),
+        Command::BreakGpu { node, gpu, fault: GpuFault::OffBus } => row(Mark::OffBus, Some(Node(*node)),
+            &format!("Disconnect GPU {gpu}"),
+            format!("You disconnected {}.", gpu_name(fleet, *node, *gpu))),
+        Command::ResetGpu { node, gpu } => row(Mended, Some(Node(*node)), &format!("Reset GPU {gpu}"),
+            format!("You reset {}.", gpu_name(fleet, *node, *gpu))),
+        Command::Partition(side) => row(Cut, None, "Isolate",
+            format!("You partitioned the network, isolating {}.", side_name(fleet, side))),
+        Command::Mute(side) => row(Cut, None, "Block outgoing messages",
+            format!("You blocked outgoing messages from {}.", side_name(fleet, side))),
+        Command::CutLink(on) => row(Cut, None, "Cut link",
+            format!("You cut the link {}.", links(fleet, *on))),
+        Command::Topology(topology) => row(Cut, None, "Cut links between replicas",
+            format!("You cut links between replicas: {}.", shape(*topology))),
+        Command::FailLeaf(rack) => row(Cut, Some(Leaf(*rack)), "Fail leaf switch",
+            format!("You took down the leaf switch of rack {}.", rack_name(*rack))),
+        Command::RestoreLeaf(rack) => row(Mended, Some(Leaf(*rack)), "Restore leaf switch",
+            format!("You restored the leaf switch of rack {}.", rack_name(*rack))),
+        Command::HealSide(side) => row(Mended, None, "Heal partition",
+            format!("You healed the partition around {}.", side_name(fleet, side))),
+        Command::HealLink(on) => row(Mended, None, "Restore link",
+            format!("You restored the link {}.", links(fleet, *on))),
+        Command::Heal => row(Mended, None, "Heal the network",
+            "You healed the network.".to_owned()),
+        Command::Weather { on, .. } => row(Cut, None, "Change link conditions",
+            format!("You changed the conditions on the link {}.", links(fleet, *on))),
+        Command::Clog { on, lasts } => row(Cut, None, "Stall link",
+            format!("You stalled the link {} for {lasts}.", links(fleet, *on))),
+        Command::Hold(filter) => row(Cut, None, "Hold messages",
+            format!("You started holding {}.", messages(fleet, *filter))),
+        Command::Pass(filter) => row(Mended, None, "Stop holding messages",
+            format!("You stopped holding new {}.", messages(fleet, *filter))),
+        Command::Release(filter) => row(Mended, None, "Release held messages",
+            format!("You released the held {}.", messages(fleet, *filter))),
+        Command::Replay(filter) => row(Cut, None, "Replay held messages",
+            format!("You replayed the held {}.", messages(fleet, *filter))),
+        Command::Drop(filter) => row(Cut, None, "Drop held messages",
+            format!("You dropped the held {}.", messages(fleet, *filter))),
+        Command::FailFeed(feed) => row(Cross, None, "Cut power feed",
+            format!("You cut power feed {}.", u64::from(*feed) + 1)),
+        Command::RestoreFeed(feed) => row(Mended, None, "Restore power feed",
+            format!("You restored power feed {}.", u64::from(*feed) + 1)),
+        Command::Pause(host) => row(Cross, thing_of(*host), "Pause process",
+            format!("You paused {}.", endpoint_name(fleet, *host))),
+        Command::Resume(host) => row(Mended, thing_of(*host), "Resume process",
+            format!("You resumed {}.", endpoint_name(fleet, *host))),
+        Command::SetClock { of, drift_ppm, .. } => row(Switch, thing_of(*of), "Skew clock",
+            format!("You set the clock on {}. Its drift is now {drift_ppm} ppm.", endpoint_name(fleet, *of))),
+        Command::FreezeDatabase => row(Cross, Some(Accounting), "Freeze database",
+            "You froze the accounting database.".to_owned()),
+        Command::ThawDatabase => row(Mended, Some(Accounting), "Unfreeze database",
+            "You unfroze the accounting database.".to_owned()),
+        Command::CrashAccounting => row(Cross, Some(Accounting), "Kill daemon",
+            "You killed the accounting daemon.".to_owned()),
+        Command::RestartAccounting => row(Mended, Some(Accounting), "Restart daemon",
+            "You restarted the accounting daemon.".to_owned()),
+        Command::MakeStorageReadOnly => row(Cross, Some(Storage), "Make read-only",
+            "You made the controller's state directory read-only.".to_owned()),
+        Command::MakeStorageWritable => row(Mended, Some(Storage), "Make writable",
+            "You made the controller's state directory writable again.".to_owned()),
+        Command::BreakRule(rule) => row(Broken, None, "Disable rule",
+            format!("You disabled a safety rule: \"{}\"", rule.rule())),
+        Command::MendRule(rule) => row(Mended, None, "Enable rule",
+            format!("You re-enabled a safety rule: \"{}\"", rule.rule())),
+        Command::Transfer(id) => row(Election, Some(Replica(*id)), "Make leader",
+            format!("You asked the leader to transfer leadership to replica {}.", id.letter())),
+        Command::Campaign(id) => row(Election, Some(Replica(*id)), "Trigger election timeout",
+            format!("You triggered an election timeout on replica {}.", id.letter())),
+        Command::Ask { at, .. } => row(Switch, Some(Replica(*at)), "Query accepted jobs",
+            format!("You asked replica {} how many jobs have been accepted.", at.letter())),
+        Command::SetBackfill(on) => row(Switch, None, "Toggle backfill",
+            format!("You turned backfill {}.", if *on { "on" } else { "off" })),
+        Command::SetPolicy(name) => row(Switch, None, name,
+            format!("You changed the scheduling policy to {}.", policy_title(name))),
+        Command::SetLimits(model) => row(Switch, None, "Change time limits", match (&**model, model.strip_prefix("padded:")) {
+            ("exact", _) => "You set the time limits to the actual runtimes.".to_owned(),
+            ("as-given", _) => "You restored the original time limits.".to_owned(),
+            (_, Some(factor)) => format!("You set the time limits to {factor} times the runtime."),
+            _ => format!("You set the time limits using the {model} model."),
+        }),
+        Command::Submit { nodes, limit, .. } => row(Mark::Job, None, "Submit a job",
+            format!("You submitted a job: {} for up to {limit}.", counted((*nodes).into(), "node"))),
+        Command::Drain { node, reason, down } => row(Switch, Some(Node(*node)), "Drain",
+            format!("You asked to {} {} ({reason}).", if *down { "take down" } else { "drain" }, node_name(fleet, *node))),
+        Command::Inject(fault) => row(Cross, Some(faults::thing_of(fault)), &capitalised(faults::name(fault.kind)),
+            format!("You injected a fault: {}.", faults::described(fleet, fault))),
+        Command::Repair(fault) => row(Mended, Some(faults::thing_of(fault)), &format!("Repair {}", faults::name(fault.kind)),
+            format!("You repaired a fault: {}.", faults::described(fleet, fault))),
+        Command::SetDaemon { daemon, mode } => row(Switch, None, "Change daemon mode",
+            format!("You set the mode of {} to {}.", daemon_name(*daemon), mode.word())),
+        Command::ActOnAbsentEvidence(true) => row(Broken, None, "Act on missing data",
+            "You told the daemons to treat missing readings as failures.".to_owned()),
+        Command::ActOnAbsentEvidence(false) => row(Mended, None, "Ignore missing data",
+            "You told the daemons to ignore missing readings.".to_owned()),
+        Command::Order(order) => {
+            let OrderRow { target, label, asked, .. } = describe_order(fleet, *order);
+            row(Switch, Some(target), label, format!("You asked to {asked}."))
+        }
+    }
+}
+
+#[rustfmt::skip]
+pub(crate) fn describe_order(fleet: &Fleet, order: Order) -> OrderRow {
+    use Thing::{Job, Node, Replica};
+
+    let row = |target, label, asked, committed| OrderRow { target, label, asked, committed };
+    let name = |node| node_name(fleet, node);
+    match order {
+        Order::Drain(node) => row(Node(node), "Drain",
+            format!("drain {}", name(node)), format!("Node {} was drained and accepts no new jobs.", name(node))),
+        Order::Resume(node) => row(Node(node), "Resume",
+            format!("put {} back into service", name(node)), format!("Node {} is accepting jobs again.", name(node))),
+        Order::Hold(job) => row(Job(job), "Hold",
+            format!("hold job {job}"), format!("Job {job} is on hold.")),
+        Order::Release(job) => row(Job(job), "Release",
+            format!("release job {job}"), format!("Job {job} was released.")),
+        Order::Requeue(job) => row(Job(job), "Requeue",
+            format!("requeue job {job}"), format!("Job {job} is being requeued.")),
+        Order::Cancel(job) => row(Job(job), "Cancel job",
+            format!("cancel job {job}"), format!("Job {job} is being canceled.")),
+        Order::SetLimit { job, limit } => row(Job(job), "Change time limit",
+            format!("limit job {job} to {limit}"), format!("The time limit of job {job} is now {limit}.")),
+        Order::AddReplica(id) => row(Replica(id), "Add to Raft group",
+            format!("add replica {}", id.letter()), format!("Replica {} is joining the Raft group.", id.letter())),
+        Order::RemoveReplica(id) => row(Replica(id), "Remove from Raft group",
+            format!("remove replica {}", id.letter()), format!("Replica {} is leaving the Raft group.", id.letter())),
+        Order::ReplaceReplica(id) => row(Replica(id), "Replace replica",
+            format!("replace replica {} with an empty one", id.letter()),
+            format!("Replica {} is being replaced with an empty one.", id.letter())),
+    }
+}
+
+const fn thing_of(host: Endpoint) -> Option<Thing> {
+    match host {
+        Endpoint::Replica(id) => Some(Thing::Replica(id)),
+        Endpoint::Node(id) => Some(Thing::Node(id)),
+        Endpoint::Login => None,
+    }
+}
+
+fn disk_fault(fault: DiskFault) -> String {
+    match fault {
+        DiskFault::Slow(more) => format!("Slow: adds {more} to each write"),
+        DiskFault::Hung => "Hung: writes never complete".to_owned(),
+        DiskFault::Full => "Full".to_owned(),
+        DiskFault::Lies => "Ignores fsync but reports success".to_owned(),
+        DiskFault::ReadOnly => "Read-only".to_owned(),
+        DiskFault::Reorders => "Reorders writes on power loss".to_owned(),
+        DiskFault::Tears => "Torn write on power loss".to_owned(),
+        DiskFault::FsyncFails => "Fails the next fsync".to_owned(),
+        DiskFault::Rots(entry) => format!("Flipped bit in entry {entry}"),
+        DiskFault::Wiped => "Wiped".to_owned(),
+    }
+}
+
+fn messages(fleet: &Fleet, filter: MessageFilter) -> String {
+    let class = filter.only.map_or("messages", |class| match class {
+        MessageClass::VoteRequest => "vote requests",
+        MessageClass::Vote => "votes",
+        MessageClass::Append => "log entries",
+        MessageClass::Snapshot => "snapshots",
+        MessageClass::Heartbeat => "heartbeats",
+        MessageClass::Answer => "follower responses",
+        MessageClass::Request => "client requests",
+        MessageClass::Reply => "replies to clients",
+        MessageClass::Report => "node heartbeats",
+        MessageClass::Lease => "leases",
+        MessageClass::Launch => "job launches",
+        MessageClass::Stop => "job stop requests",
+        MessageClass::Ended => "job completion reports",
+        MessageClass::Notice => "notices",
+    });
+    format!("{class} {}", links(fleet, filter.on))
+}
+
+fn links(fleet: &Fleet, link: Link) -> String {
+    let name = |end| match end {
+        End::One(endpoint) => endpoint_name(fleet, endpoint),
+        End::Everyone => "all other hosts".to_owned(),
+    };
+    let back = if link.both { " and back" } else { "" };
+    format!("from {} to {}{back}", name(link.from), name(link.to))
+}
+
+const fn shape(topology: Topology) -> &'static str {
+    match topology {
+        Topology::Chain => "the leader and one follower cannot reach each other",
+        Topology::Bridge => "the leader reaches only one follower, and one replica is isolated",
+        Topology::Star => "every replica can reach only one follower",
+        Topology::DeafLeader => "the leader can send but not receive",
+        Topology::MuteLeader => "the leader can receive but not send",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+
+    #[test]
+    fn sentences_have_the_words_and_numbers_of_the_page() {
+        let fleet = switchyard_model::FleetSpec::yard().build().unwrap();
+        let sentence = |json| describe_command(&fleet, &serde_json::from_str(json).unwrap()).sentence;
+        let hold = r#"{"hold": {"on": "A > B", "only": "vote_request"}}"#;
+        assert_eq!(sentence(hold), "You started holding vote requests from A to B.");
+        assert_eq!(sentence(r#"{"fail_feed": 0}"#), "You cut power feed 1.");
+    }
+}

@@ -1,0 +1,488 @@
+//! What happened, as plain sentences.
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{GpuFault, JobId, NodeId, Outcome, ReplicaId};
+use switchyard_sim::operations::Finding;
+use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, OvertakenJob, Preempted, Record, World};
+
+use crate::commands::{describe_command, describe_order};
+use crate::mark::Mark;
+use crate::policy::policy_title;
+use crate::thing::Thing;
+use crate::words::{clock, clock_millis, counted, counted_are, gpu_name, node_name, term_name};
+
+/// Which events are shown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum EventFilter {
+    #[default]
+    All,
+    /// What was done from outside, and what became of nodes.
+    Faults,
+    /// Elections.
+    Raft,
+    /// What became of jobs.
+    Jobs,
+}
+
+impl EventFilter {
+    /// All filters, in their order on the page.
+    pub const ALL: [EventFilter; 4] = [Self::All, Self::Faults, Self::Raft, Self::Jobs];
+
+    /// Its name on the page.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::All => "All",
+            Self::Faults => "Faults",
+            Self::Raft => "Elections",
+            Self::Jobs => "Jobs",
+        }
+    }
+
+    const fn shows(self, event: &Event) -> bool {
+        match self {
+            Self::All => true,
+            Self::Raft => matches!(
+                event,
+                Event::LeaderElected { .. } | Event::LeaderStoodDown { .. } | Event::Regrouped { .. }
+            ),
+            Self::Jobs => matches!(
+                event,
+                Event::JobAccepted(_)
+                    | Event::JobPlaced { .. }
+                    | Event::JobFinished { .. }
+                    | Event::JobPreempted { .. }
+                    | Event::PodsBound { .. }
+                    | Event::JobRequeued { .. }
+                    | Event::SubmissionRefused(_)
+            ),
+            Self::Faults => matches!(
+                event,
+                Event::Intervened(_)
+                    | Event::Answered { .. }
+                    | Event::DiskFailed { .. }
+                    | Event::TornTailCut { .. }
+                    | Event::DiskDistrusted { .. }
+                    | Event::NodeFencedItself { .. }
+                    | Event::NodeUp(_)
+                    | Event::NodeSuspect(_)
+                    | Event::NodeDown(_)
+                    | Event::GpusChanged { .. }
+                    | Event::BackfillSet(_)
+                    | Event::PolicySet(_)
+                    | Event::AccountingSilent
+                    | Event::AccountingCaughtUp { .. }
+                    | Event::SubmissionRefused(_)
+                    | Event::Found(_)
+                    | Event::JobRequeued { .. }
+            ),
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct EventLine {
+    /// When, to the millisecond.
+    pub at: String,
+    /// The same in seconds since the start.
+    pub secs: f64,
+    /// The mark of what happened.
+    pub mark: Mark,
+    /// What happened.
+    pub words: String,
+    pub thing: Option<Thing>,
+}
+
+/// The last events, newest first.
+#[derive(Clone, Debug, PartialEq)]
+pub struct EventsView {
+    /// What is shown.
+    pub filter: EventFilter,
+    pub lines: Vec<EventLine>,
+    /// How many earlier events there are beyond the lines, in words; empty if none.
+    pub earlier: String,
+}
+
+/// Lines that are written out; nobody reads further back on screen.
+const SHOWN: usize = 400;
+
+impl EventsView {
+    /// The last events of a world.
+    pub fn of(world: &World, filter: EventFilter) -> Self {
+        let mut shown = world.events().iter().rev().filter(|record| filter.shows(&record.event));
+        let lines = shown.by_ref().take(SHOWN).map(|record| line(world, record)).collect();
+        let earlier = shown.count() as u64 + world.events_dropped();
+        EventsView {
+            filter,
+            lines,
+            earlier: if earlier > 0 {
+                format!("{} not shown", counted(earlier, "earlier event"))
+            } else {
+                String::new()
+            },
+        }
+    }
+}
+
+fn line(world: &World, record: &Record) -> EventLine {
+    EventLine {
+        at: clock_millis(record.at),
+        secs: record.at.as_secs_f64(),
+        mark: mark(world, &record.event),
+        words: sentence(world, &record.event),
+        thing: about(world, &record.event),
+    }
+}
+
+/// The mark of an event.
+pub fn mark(world: &World, event: &Event) -> Mark {
+    match event {
+        Event::Intervened(command) => describe_command(world.fleet(), command).mark,
+        Event::LeaderElected { .. } => Mark::Crown,
+        Event::LeaderStoodDown { .. } => Mark::Election,
+        Event::JobAccepted(_) | Event::JobFinished { .. } => Mark::Job,
+        Event::JobPlaced { backfilled: true, .. } => Mark::Backfilled,
+        Event::JobPlaced { .. } => Mark::Job,
+        Event::PodsBound { .. } => Mark::HalfStarted,
+        Event::JobRequeued { .. } | Event::JobPreempted { .. } => Mark::Requeued,
+        Event::NodeFencedItself { .. } => Mark::Fence,
+        Event::NodeUp(_) => Mark::Check,
+        Event::NodeSuspect(_) | Event::Found(_) => Mark::Suspect,
+        Event::GpusChanged { broke, .. } => {
+            broke.iter().next().map_or(Mark::Mended, |(_, fault)| Mark::of_fault(fault))
+        }
+        Event::NodeDown(_)
+        | Event::DiskFailed { .. }
+        | Event::DiskDistrusted { .. }
+        | Event::AccountingSilent
+        | Event::SubmissionRefused(_) => Mark::Cross,
+        Event::TornTailCut { .. } | Event::AccountingCaughtUp { .. } => Mark::Mended,
+        Event::BackfillSet(_) | Event::PolicySet(_) | Event::Ordered(_) => Mark::Switch,
+        Event::Answered { .. } => Mark::Check,
+        Event::Regrouped { .. } => Mark::Election,
+    }
+}
+
+/// The mark of an event on a time axis, if it gets one. A setting is marked where it takes effect.
+pub fn axis_mark(world: &World, event: &Event) -> Option<Mark> {
+    match event {
+        Event::Intervened(Command::SetBackfill(_) | Command::SetPolicy(_)) => None,
+        Event::Intervened(_) | Event::BackfillSet(_) | Event::PolicySet(_) => Some(mark(world, event)),
+        Event::LeaderElected { .. } => Some(Mark::Election),
+        _ => None,
+    }
+}
+
+/// What an event is about.
+fn about(world: &World, event: &Event) -> Option<Thing> {
+    match event {
+        Event::Intervened(command) => describe_command(world.fleet(), command).target,
+        Event::Ordered(order) => Some(describe_order(world.fleet(), *order).target),
+        Event::BackfillSet(_) | Event::PolicySet(_) | Event::Regrouped { .. } => None,
+        Event::LeaderElected { replica, .. }
+        | Event::LeaderStoodDown { replica, .. }
+        | Event::Answered { replica, .. }
+        | Event::DiskFailed { replica, .. }
+        | Event::TornTailCut { replica, .. }
+        | Event::DiskDistrusted { replica, .. } => Some(Thing::Replica(*replica)),
+        Event::JobAccepted(job)
+        | Event::JobPlaced { job, .. }
+        | Event::JobFinished { job, .. }
+        | Event::JobPreempted { job, .. }
+        | Event::PodsBound { job, .. }
+        | Event::JobRequeued { job, .. } => Some(Thing::Job(*job)),
+        Event::AccountingSilent | Event::AccountingCaughtUp { .. } => Some(Thing::Accounting),
+        Event::SubmissionRefused(_) => (!world.has_hidden_faults()).then_some(Thing::Storage),
+        Event::Found(Finding::Waste { job, .. }) => Some(Thing::Job(*job)),
+        Event::Found(
+            Finding::UnfitGpu { node, .. }
+            | Finding::PortErrors { node, .. }
+            | Finding::HealthCheckFailed { node },
+        ) => Some(Thing::Node(*node)),
+        Event::Found(_) => None,
+        Event::NodeFencedItself { node, .. }
+        | Event::GpusChanged { node, .. }
+        | Event::NodeUp(node)
+        | Event::NodeSuspect(node)
+        | Event::NodeDown(node) => Some(Thing::Node(*node)),
+    }
+}
+
+/// An event as a sentence.
+pub fn sentence(world: &World, event: &Event) -> String {
+    let fleet = world.fleet();
+    match event {
+        Event::Intervened(command) => describe_command(fleet, command).sentence,
+        Event::LeaderElected { replica, term } => {
+            format!("Replica {} was elected leader for {}.", replica.letter(), term_name(*term))
+        }
+        Event::LeaderStoodDown { replica, term } => {
+            format!("Replica {} stepped down as leader of term {term}.", replica.letter())
+        }
+        Event::Regrouped { voters, learners } => {
+            let names = |replicas: &[ReplicaId]| {
+                let letters: Vec<String> = replicas.iter().map(|id| id.letter().to_string()).collect();
+                letters.join(", ")
+            };
+            let catching_up = match learners.as_slice() {
+                [] => String::new(),
+                some => format!(" (still catching up: {})", names(some)),
+            };
+            format!("The voting replicas are now {}{catching_up}.", names(voters))
+        }
+        Event::Answered { replica, accepted, newest } => {
+            let last = newest.map_or(String::new(), |job| format!(", most recently job {job}"));
+            let jobs = counted((*accepted).into(), "job");
+            format!("Replica {} reported {jobs} accepted{last}.", replica.letter())
+        }
+        Event::DiskFailed { replica, error } => format!("Replica {} {error} and stopped.", replica.letter()),
+        Event::TornTailCut { replica, .. } => {
+            format!(
+                "Replica {} discarded a torn write from its log. The write had never been acknowledged.",
+                replica.letter()
+            )
+        }
+        Event::DiskDistrusted { replica, damage } => {
+            format!("Replica {} {damage}. It stays down.", replica.letter())
+        }
+        Event::JobAccepted(job) => format!("Job {job} was accepted."),
+        Event::JobPlaced { job, attempt, backfilled } => {
+            let again = if *attempt > 1 { format!(" (attempt {attempt})") } else { String::new() };
+            let how = match world.passed(*job, *attempt) {
+                Some(OvertakenJob { job, due }) => {
+                    format!("was backfilled ahead of job {job}, whose reservation is for {}", clock(*due))
+                }
+                None if *backfilled => "was backfilled".to_owned(),
+                None => "started".to_owned(),
+            };
+            format!("Job {job} {how}{again}.")
+        }
+        Event::JobFinished { job, outcome: Outcome::Completed } => format!("Job {job} completed."),
+        Event::JobFinished { job, outcome: Outcome::TimeLimit } => {
+            format!("Job {job} timed out.")
+        }
+        Event::JobFinished { job, outcome: Outcome::Failed } => {
+            format!("Job {job} failed.")
+        }
+        Event::JobFinished { job, outcome: Outcome::NodeFail } => {
+            format!("Job {job} failed because it lost a node.")
+        }
+        Event::JobFinished { job, outcome: Outcome::Preempted } => {
+            format!("Job {job} was preempted.")
+        }
+        Event::JobFinished { job, outcome: Outcome::Cancelled } => format!("Job {job} was canceled."),
+        Event::JobRequeued { job, cause: Cause::Lost { node, evidence }, .. } => {
+            let why = lost_because(world, &node_name(fleet, *node), *evidence);
+            format!("Job {job} was requeued because {why}.")
+        }
+        Event::JobRequeued { job, cause: Cause::Ordered, .. } => {
+            format!("Job {job} was requeued on request.")
+        }
+        Event::JobRequeued { job, cause: Cause::Preempted, .. } => {
+            format!("Job {job} was preempted and requeued.")
+        }
+        Event::JobPreempted { job, terms, .. } => preempted(*job, terms),
+        Event::PodsBound { job, pods } => {
+            format!(
+                "Job {job} is partially scheduled: {} bound and waiting for the rest.",
+                counted_are((*pods).into(), "pod")
+            )
+        }
+        Event::Ordered(order) => describe_order(fleet, *order).committed,
+        Event::NodeFencedItself { node, stopped } => format!(
+            "Node {} lost its lease and fenced itself, stopping {}.",
+            node_name(fleet, *node),
+            counted((*stopped).into(), "job")
+        ),
+        Event::NodeUp(node) => format!("Node {} is up and accepting jobs.", node_name(fleet, *node)),
+        Event::NodeSuspect(node) => {
+            let name = node_name(fleet, *node);
+            format!(
+                "Node {name} is not responding. Its jobs may still be running, so they are not requeued yet."
+            )
+        }
+        Event::NodeDown(node) if began_down(world, *node) => {
+            format!("Node {} is down.", node_name(fleet, *node))
+        }
+        Event::NodeDown(node) if !lease_rules_were_kept(world) => {
+            format!("The leader marked node {} down.", node_name(fleet, *node))
+        }
+        Event::NodeDown(node) => {
+            format!("Node {} was marked down because its lease expired.", node_name(fleet, *node))
+        }
+        Event::GpusChanged { node, broke, mended } => {
+            let broke = broke.iter().map(|(gpu, fault)| (gpu, Some(fault)));
+            let all = broke.chain(mended.slots().map(|gpu| (gpu, None)));
+            let said = all.map(|(gpu, fault)| became(&gpu_name(fleet, *node, gpu), fault));
+            said.collect::<Vec<_>>().join(" ")
+        }
+        Event::AccountingSilent => {
+            "Accounting is not responding. The controller queues its records and keeps scheduling.".to_owned()
+        }
+        Event::AccountingCaughtUp { records } => {
+            format!(
+                "Accounting is responding again and has caught up on {}.",
+                counted((*records).into(), "record")
+            )
+        }
+        Event::SubmissionRefused(job) => {
+            let user = world.job(*job).map(|job| job.spec.user.trim()).filter(|user| !user.is_empty());
+            let whose = user.map_or(String::new(), |user| format!(" from {user}"));
+            format!(
+                "A job{whose} was rejected: I/O error writing script/environment to file. It was not given a job ID."
+            )
+        }
+        Event::Found(finding) => crate::daemons::sentence(world, finding),
+        Event::BackfillSet(true) => "Backfill is now on.".to_owned(),
+        Event::PolicySet(name) if name.trim().is_empty() => "The scheduling policy has changed.".to_owned(),
+        Event::PolicySet(name) => format!("The scheduling policy is now {}.", policy_title(name)),
+        Event::BackfillSet(false) => "Backfill is now off, so jobs start strictly in order.".to_owned(),
+    }
+}
+
+fn preempted(job: JobId, terms: &Preempted) -> String {
+    let other = terms.by.map_or("another job".to_owned(), |by| format!("job {by}"));
+    let when =
+        if terms.until > terms.at { format!("by {}", clock(terms.until)) } else { "immediately".to_owned() };
+    let then = if terms.requeue_delay.is_some() { "will be requeued" } else { "will not run again" };
+    format!("Job {job} is being preempted by {other}. It must stop {when} and {then}.")
+}
+
+fn began_down(world: &World, node: NodeId) -> bool {
+    let mut unavailable = world.environment().initial.iter().flat_map(|initial| &initial.unavailable);
+    unavailable.any(|out| out.node == node && out.down)
+}
+
+/// Whether a node that the leader declares down has stopped its jobs for sure. A rule that was mended counts as broken: the
+/// events from before are still shown.
+pub(crate) fn lease_rules_were_kept(world: &World) -> bool {
+    let mended = world.interventions().iter().filter_map(|done| match done.command {
+        Command::MendRule(rule) => Some(rule),
+        _ => None,
+    });
+    let mut broken = world.broken_rules().chain(mended);
+    !broken.any(|rule| matches!(rule.caught_by(), Invariant::RunsOnce | Invariant::LeaseDisjoint))
+}
+
+/// How the loss of a node is known.
+pub(crate) fn lost_because(world: &World, node: &str, evidence: Evidence) -> String {
+    match evidence {
+        Evidence::Report => format!("{node} reported that the job is not running there"),
+        Evidence::Silence { since } => format!("{node} has not responded since {}", clock(since)),
+        Evidence::LeaseEnded { at } if !lease_rules_were_kept(world) => {
+            format!("the leader marked {node} down, assuming that its lease expired at {}", clock(at))
+        }
+        Evidence::LeaseEnded { at } => {
+            format!("{node}'s lease expired at {}", clock(at))
+        }
+        Evidence::NewIncarnation { .. } => format!("{node} came back without its jobs"),
+        Evidence::DeadGpu { slot, fault: GpuFault::MemoryError } => {
+            format!("GPU {slot} on {node} had a memory error")
+        }
+        Evidence::DeadGpu { slot, fault: GpuFault::OffBus } => {
+            format!("GPU {slot} on {node} fell off the bus")
+        }
+    }
+}
+
+/// What became of a GPU, and what that means for jobs.
+fn became(gpu: &str, fault: Option<GpuFault>) -> String {
+    match fault {
+        Some(GpuFault::MemoryError) => {
+            format!("{gpu} has an uncorrectable memory error and is unavailable until it is reset.")
+        }
+        Some(GpuFault::OffBus) => {
+            format!("{gpu} fell off the bus and is unavailable until its node restarts.")
+        }
+        None => format!("{gpu} is available again."),
+    }
+}
+
+/// Whether an event is worth interrupting for.
+pub const fn is_news(event: &Event) -> bool {
+    matches!(
+        event,
+        Event::LeaderElected { .. }
+            | Event::LeaderStoodDown { .. }
+            | Event::DiskFailed { .. }
+            | Event::DiskDistrusted { .. }
+            | Event::JobRequeued { .. }
+            | Event::NodeFencedItself { .. }
+            | Event::NodeSuspect(_)
+            | Event::NodeDown(_)
+            | Event::GpusChanged { .. }
+            | Event::BackfillSet(_)
+            | Event::PolicySet(_)
+            | Event::AccountingSilent
+            | Event::AccountingCaughtUp { .. }
+            | Event::SubmissionRefused(_)
+            | Event::Found(_)
+            | Event::Intervened(_)
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+    use crate::testing::{job, pass, world};
+
+    fn words(world: &World, filter: EventFilter) -> Vec<String> {
+        EventsView::of(world, filter).lines.into_iter().map(|line| line.words).collect()
+    }
+
+    #[test]
+    fn the_life_of_a_job_is_told_newest_first() {
+        let world = world(2, vec![job(7, "a", 1, 60, 1)], 90);
+        let told = ["Job 7 completed.", "Job 7 started.", "Job 7 was accepted."];
+        assert_eq!(words(&world, EventFilter::Jobs), told);
+        assert_eq!(words(&world, EventFilter::Raft).len(), 1);
+    }
+
+    #[test]
+    fn a_preemption_is_told_with_its_terms() {
+        let terms = r#"{"by": 9, "at": 0, "until": 0, "requeue_delay": null, "checkpoint": 0}"#;
+        let mut terms: Preempted = serde_json::from_str(terms).unwrap();
+        assert_eq!(
+            preempted(JobId(7), &terms),
+            "Job 7 is being preempted by job 9. It must stop immediately and will not run again."
+        );
+        let minute = switchyard_model::SimDuration::from_secs(60);
+        (terms.until, terms.requeue_delay) = (terms.at + minute, Some(minute));
+        assert!(preempted(JobId(7), &terms).ends_with("by 00:01:00 and will be requeued."));
+    }
+
+    #[test]
+    fn a_dead_node_is_suspected_then_known_to_be_down_and_its_job_goes_back() {
+        let mut world = world(2, vec![job(7, "a", 1, 600, 2)], 30);
+        world.apply(Command::CrashNode(NodeId(1))).unwrap();
+        pass(&mut world, 60);
+        let told = words(&world, EventFilter::Faults);
+        let find = |start: &str| told.iter().position(|line| line.starts_with(start)).unwrap();
+        let order = [
+            "Job 7 was requeued because n2's lease expired at",
+            "Node n2 was marked down",
+            "Node n2 is not responding",
+            "You killed node n2.",
+        ];
+        let places = order.map(find);
+        assert!(places.is_sorted(), "{told:?}");
+        let line = &EventsView::of(&world, EventFilter::All).lines;
+        assert!(
+            line.iter().any(|line| line.mark == Mark::Suspect && line.thing == Some(Thing::Node(NodeId(1))))
+        );
+    }
+
+    #[test]
+    fn a_cut_names_the_smaller_group() {
+        let mut world = world(2, vec![], 30);
+        let side = crate::resolve::usual_side(&world);
+        world.apply(Command::Partition(side)).unwrap();
+        let told = words(&world, EventFilter::Faults);
+        let first = told.first().unwrap();
+        assert!(
+            first.starts_with("You partitioned the network, isolating ") && first.ends_with("rack R1."),
+            "{first}"
+        );
+    }
+}

@@ -1,0 +1,161 @@
+//! How the page shows a run: choices that intents change and that labs and links store.
+
+use serde::{Deserialize, Serialize};
+
+use crate::thing::Thing;
+
+/// What a job's colour stands for.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Colouring {
+    /// The account that pays.
+    #[default]
+    Account,
+    /// The job itself, to tell neighbours apart.
+    Job,
+    /// How it came to where it is.
+    State,
+    /// How much of its node is busy; of a job that waits, how much of a node it wants.
+    #[serde(alias = "utilization")]
+    Utilisation,
+    /// How long it has waited, or waited before it started.
+    Wait,
+    /// The term of the leader that started it.
+    Term,
+}
+
+/// A family of colours.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Palette {
+    /// Eight that differ as much as they can.
+    #[default]
+    Kinds,
+    /// Steps of an amount, from little to much.
+    Steps,
+    /// Those of terms, as on the logs.
+    Terms,
+}
+
+impl Colouring {
+    /// All there are, in the order of the menu.
+    pub const ALL: [Colouring; 6] = [
+        Colouring::Account,
+        Colouring::Job,
+        Colouring::State,
+        Colouring::Utilisation,
+        Colouring::Wait,
+        Colouring::Term,
+    ];
+
+    /// What the colour stands for, in a word.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Colouring::Account => "team",
+            Colouring::Job => "job",
+            Colouring::State => "state",
+            Colouring::Utilisation => "utilization",
+            Colouring::Wait => "wait time",
+            Colouring::Term => "Raft term",
+        }
+    }
+
+    /// The family of its colours.
+    pub const fn palette(self) -> Palette {
+        match self {
+            Colouring::Account | Colouring::Job | Colouring::State => Palette::Kinds,
+            Colouring::Utilisation | Colouring::Wait => Palette::Steps,
+            Colouring::Term => Palette::Terms,
+        }
+    }
+}
+
+/// What has a lane of its own.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum LaneOf {
+    /// Each node: what is busy, and with what.
+    #[default]
+    Node,
+    /// Each job: who started when, and who is next.
+    Job,
+}
+
+impl LaneOf {
+    /// Both, in their order on the page.
+    pub const ALL: [LaneOf; 2] = [Self::Node, Self::Job];
+
+    /// Its name on the page.
+    pub const fn name(self) -> &'static str {
+        match self {
+            LaneOf::Node => "By node",
+            LaneOf::Job => "By job",
+        }
+    }
+}
+
+/// Where a menu opens, and for what.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct MenuPlace {
+    /// What lay under the pointer; nothing for the empty floor.
+    pub on: Option<Thing>,
+    /// Where the pointer was, in logical pixels from the upper left.
+    pub at: (f32, f32),
+}
+
+/// A view in Details.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Tab {
+    /// All fields of what is selected.
+    Selected,
+    /// Figures over time.
+    Charts,
+    /// Who ran where and when, and what is kept for whom.
+    Gantt,
+    /// Who waits, and why.
+    #[default]
+    Queue,
+    /// The logs of the replicas.
+    Raft,
+    /// What the operator would type.
+    Terminal,
+    /// What happened.
+    Events,
+    /// The rules that must hold.
+    Invariants,
+    /// Daemons that act on what they measure.
+    Automation,
+    /// Policies side by side on the same jobs.
+    Compare,
+    /// A snapshot of a real cluster, played forward.
+    #[serde(alias = "forecast")]
+    Now,
+}
+
+impl Tab {
+    /// Its name on the page.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Tab::Selected => "Selection",
+            Tab::Charts => "Charts",
+            Tab::Gantt => "Gantt",
+            Tab::Queue => "Queue",
+            Tab::Raft => "Log",
+            Tab::Terminal => "Terminal",
+            Tab::Events => "Events",
+            Tab::Invariants => "Invariants",
+            Tab::Automation => "Automation",
+            Tab::Compare => "Compare",
+            Tab::Now => "Forecast",
+        }
+    }
+
+    /// The five tabs of Details, each with its views.
+    pub const GROUPS: [(&'static str, &'static [Tab]); 5] = [
+        ("Jobs", &[Tab::Queue, Tab::Gantt, Tab::Now]),
+        ("Metrics", &[Tab::Charts, Tab::Compare]),
+        ("Raft", &[Tab::Raft, Tab::Invariants]),
+        ("Operations", &[Tab::Events, Tab::Automation]),
+        ("Terminal", &[Tab::Terminal]),
+    ];
+}

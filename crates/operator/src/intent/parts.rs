@@ -1,0 +1,134 @@
+//! The arguments of intents that concern one part of the page: a lab, the Compare view, a dialog.
+
+use serde::{Deserialize, Serialize};
+use switchyard_experiment::now::Change;
+use switchyard_model::JobId;
+
+use crate::intent::FleetChoice;
+
+/// What a visitor may ask of labs. Answers, buttons, settings and options are counted from 0.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum LabIntent {
+    ShowList,
+    CloseList,
+    /// The site's lab of this name begins.
+    Open(String),
+    /// An incident begins that this visit has not had.
+    Incident,
+    Leave,
+    Answer(usize),
+    Press(usize),
+    /// A setting of a tuning gets an option.
+    Set(usize, usize),
+    /// On without an answer, or to the end of a step that runs.
+    Next,
+    /// To the last step at which the clock stood.
+    Back,
+    /// The scene shows this step again.
+    Return,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum CompareIntent {
+    /// The jobs at this place of their menu; the scene's come first.
+    Jobs(usize),
+    TogglePolicy(String),
+    /// The policy that the others are compared with.
+    Against(String),
+    /// A limit model, as `--limits` spells it.
+    ToggleLimits(String),
+    /// How many seeds, or parts of a trace.
+    Workloads(u32),
+    Run,
+    /// The scene's policy alone, on all jobs.
+    ToEnd,
+    Cancel,
+    /// Shows a moment of the first workload in the scene, perhaps with a job selected.
+    Open {
+        variant: usize,
+        micros: u64,
+        job: Option<JobId>,
+    },
+    Save(Download),
+}
+
+/// A file that results can be saved as.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Download {
+    Report,
+    Charts,
+    Metrics,
+    /// Of this variant.
+    Starts(usize),
+    Jobs,
+    Fleet,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum NowIntent {
+    /// Lists the jobs of this id, user or name.
+    Find(String),
+    /// Adds to the what-if. A policy takes the place of the one before.
+    Try(Change),
+    /// Takes the change at this place out of the what-if.
+    Undo(usize),
+    /// Lets the runs take more work.
+    LookFurther,
+    OpenExample,
+    SaveScript,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ImportIntent {
+    /// Opens the dialog.
+    Show,
+    PickFolder,
+    /// The file of this name counts in place of others of its kind; a scenario or a lab is played.
+    Use(String),
+    Remove(String),
+    Clear,
+    /// Stops reading.
+    Cancel,
+    Run(FleetChoice),
+    /// Also has the Compare tab schedule all jobs at once.
+    ToEnd(FleetChoice),
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ExportIntent {
+    Open,
+    Close,
+    /// While the dialog is open.
+    Save(File),
+    CopyCommand,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum File {
+    Starts,
+    Metrics,
+    ChartsSvg,
+    ChartsPng,
+    Scene,
+    Scenario,
+    Jobs,
+}
+
+impl File {
+    /// What its button says, and its media type.
+    pub const fn format(self) -> (&'static str, &'static str) {
+        match self {
+            File::Starts | File::Metrics => ("CSV", "text/csv"),
+            File::ChartsSvg => ("SVG", "image/svg+xml"),
+            File::ChartsPng | File::Scene => ("PNG", "image/png"),
+            File::Scenario | File::Jobs => ("JSON", "application/json"),
+        }
+    }
+}

@@ -1,0 +1,34 @@
+//! What an operator can ask of a running world, and the words that describe it. The page, the terminal, labs and the command line share both.
+//!
+//! A request is an [`Intent`](intent::Intent). [`resolve`](resolve::resolve) turns it into commands for the world or into a change
+//! of playback on the [`Timeline`](timeline::Timeline). [`events`] and [`words`] say what happened.
+#![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
+
+pub mod accounts;
+pub mod camera;
+pub mod commands;
+pub mod daemons;
+pub mod entry;
+pub mod events;
+pub mod faults;
+pub mod intent;
+pub mod intent_error;
+pub mod kept_run;
+pub mod keymap;
+pub mod kubernetes;
+pub mod mark;
+pub mod message;
+pub mod pace;
+pub mod past;
+pub mod policy;
+pub mod queue;
+pub mod quorum;
+pub mod resolve;
+pub mod selection;
+pub mod sizes;
+pub mod switch;
+#[cfg(any(test, feature = "testing"))]
+pub mod testing;
+pub mod thing;
+pub mod timeline;
+pub mod words;

@@ -1,0 +1,311 @@
+//! The scheduling policy: which one is in force, which one was asked for, and what each means.
+
+use std::sync::Arc;
+
+use switchyard_model::SimTime;
+use switchyard_scheduler::{Charge, Order, Policy, Reason};
+use switchyard_sim::{Command, World};
+
+use crate::intent::Intent;
+use crate::kubernetes;
+use crate::queue::Why;
+use crate::switch::on_its_way;
+use crate::words::moment;
+use crate::words::relative;
+
+/// What is different here from a replay, for policies of which that is so.
+const CHARGED_AT_THE_END: &str =
+    "On this page, teams are charged when a job ends, because its runtime is unknown when it starts.";
+
+/// What a predicted start is.
+pub const EXPECTED: &str = "The start time if every job runs to its time limit and no new jobs arrive. Most jobs finish \
+                            early, so the actual start is usually sooner.";
+
+/// Not "isn't delayed": jobs end before their limits, and without backfill the first might have started earlier.
+pub const EASY: &str =
+    "Later jobs may start early as long as they don't delay the reservation of the first job in the queue.";
+
+/// What the page calls the published policies, and what they do in plain words.
+#[rustfmt::skip]
+const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNETES_NAMES.len()] = [
+    ("fcfs", "Strict FIFO", None),
+    ("sjf", "Shortest job first", None),
+    ("easy", "EASY (aggregate)", Some("Backfill that reserves a total amount of resources for the first job, rather than specific nodes.")),
+    ("easy-machine", "Backfill (EASY)", Some(EASY)),
+    ("easy-aggregate", "EASY (relaxed)", Some("Like EASY (aggregate), but long jobs may also use resources that are spare right now.")),
+    ("conservative", "Conservative", Some("Every job gets a reservation. A job may start early only if it delays none of them.")),
+    ("conservative-replan", "Conservative, replanned", Some("Every job gets a reservation, and all reservations are recomputed after each event.")),
+    ("conservative-machine", "Conservative (per node)", Some("Like Conservative, but each reservation is for specific nodes.")),
+    ("slurm", "Slurm backfill", Some("Jobs start in strict order after each event, and a backfill cycle runs periodically.")),
+    ("seed-lab-v01-off", "Priorities 0.1, strict", Some("The simpler priority formula of slurm-scheduler-lab 0.1, without backfill.")),
+    ("seed-lab-v01", "Priorities 0.1, EASY", Some("The simpler priority formula of slurm-scheduler-lab 0.1, with backfill.")),
+    ("seed-lab-off", "Priorities, strict", Some("Jobs are ordered by age, fair share, size and QOS, without backfill.")),
+    ("seed-lab-easy", "Priorities, EASY", Some("Jobs are ordered by age, fair share, size and QOS, with EASY backfill.")),
+    ("seed-lab", "Priorities, Slurm", Some("Jobs are ordered by age, fair share, size and QOS, with Slurm's backfill.")),
+    ("kubernetes", "Kubernetes", Some("Each pod goes to the node with the most free CPU and memory. Scoring ignores GPUs, and nothing is reserved.")),
+    ("kubernetes-pack", "Kubernetes, bin packing", Some("Each pod goes to the fullest node that has room, judged mainly by GPUs. Nothing is reserved.")),
+];
+
+/// What the page calls a policy. The terminal and the command line have its exact name.
+pub fn policy_title(name: &str) -> &str {
+    TITLES.iter().find(|row| row.0 == name).map_or(name, |row| row.1)
+}
+
+/// A way to set the time limits of all waiting and later jobs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LimitChoice {
+    /// As `--limits` takes it.
+    pub model: &'static str,
+    pub title: &'static str,
+    pub meaning: &'static str,
+}
+
+impl LimitChoice {
+    pub const ALL: [LimitChoice; 3] = [
+        LimitChoice {
+            model: "as-given",
+            title: "As requested",
+            meaning: "The time limits that users requested.",
+        },
+        LimitChoice {
+            model: "exact",
+            title: "Exact",
+            meaning: "The actual runtime, rounded up to a minute.",
+        },
+        LimitChoice { model: "padded:3", title: "3 × runtime", meaning: "Three times the actual runtime." },
+    ];
+
+    pub fn intent(&self) -> Intent {
+        Intent::Do(Command::SetLimits(self.model.into()))
+    }
+}
+
+/// A policy that can be chosen.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PolicyChoice {
+    pub name: Arc<str>,
+    /// What it does.
+    pub meaning: String,
+    pub in_force: bool,
+}
+
+/// Slurm or Kubernetes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SystemChoice {
+    pub title: &'static str,
+    pub meaning: &'static str,
+    /// Whether it is in force, or asked for.
+    pub is_chosen: bool,
+    /// The policy that a click chooses.
+    pub policy: Arc<str>,
+}
+
+/// The policy and what else there is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PolicyView {
+    /// The one in force, by what is committed.
+    pub name: Arc<str>,
+    /// What it does.
+    pub meaning: String,
+    /// The one that was asked for, and what has to happen until it counts; none while nothing is on its way.
+    pub asked: Option<(Arc<str>, &'static str)>,
+    /// All that can be chosen.
+    pub choices: Vec<PolicyChoice>,
+    /// Who can run the cluster.
+    pub systems: [SystemChoice; 2],
+    /// The model of the workload's time limits.
+    pub limits: String,
+}
+
+impl PolicyView {
+    /// The policy of a world.
+    pub fn of(world: &World) -> Self {
+        let policy = world.policy();
+        let asked = policy_wanted(world);
+        let choice = |name: &str| {
+            let name: Arc<str> = name.into();
+            let meaning =
+                world.policies().get(&name).map_or_else(|no| no.to_string(), |policy| meaning(&policy));
+            PolicyChoice { meaning, in_force: name == policy.name, name }
+        };
+        let system = |title, meaning, is_kubernetes| SystemChoice {
+            title,
+            meaning,
+            is_chosen: kubernetes::is_wanted(world) == is_kubernetes,
+            policy: kubernetes::last_policy(world, is_kubernetes),
+        };
+        PolicyView {
+            systems: [
+                system("Slurm", "A job starts only when all its nodes are available.", false),
+                system(
+                    "Kubernetes",
+                    "The same jobs run as pods, which kube-scheduler places one at a time.",
+                    true,
+                ),
+            ],
+            meaning: meaning(&policy),
+            asked: (asked != policy.name).then(|| (asked, on_its_way(world))),
+            choices: world.policies().names().map(choice).collect(),
+            name: policy.name,
+            limits: world.limits().to_string(),
+        }
+    }
+
+    /// How it stands, in a few words.
+    pub fn state(&self) -> String {
+        match &self.asked {
+            None => policy_title(&self.name).to_owned(),
+            Some((asked, _)) => format!("{}, switching to {}", policy_title(&self.name), policy_title(asked)),
+        }
+    }
+
+    /// The same where there is little room: what was asked for, or else what is in force.
+    pub fn short(&self) -> String {
+        match &self.asked {
+            None => policy_title(&self.name).to_owned(),
+            Some((asked, _)) => format!("Switching to {}", policy_title(asked)),
+        }
+    }
+
+    /// What that means.
+    pub fn words(&self) -> String {
+        match &self.asked {
+            None => format!("{}: {}", self.name, self.meaning),
+            Some((asked, still)) => format!("You requested {asked}. {still}"),
+        }
+    }
+}
+
+/// The name of the policy that will be in force once what was asked for is committed.
+pub fn policy_wanted(world: &World) -> Arc<str> {
+    world.policies().in_force(&world.asked_setting()).name
+}
+
+fn meaning(policy: &Policy) -> String {
+    let plain = TITLES.iter().find(|row| *row.0 == *policy.name).and_then(|row| row.2);
+    let published = match plain.unwrap_or_else(|| Policy::meaning(&policy.name)) {
+        "" => own_meaning(policy),
+        published => published.to_owned(),
+    };
+    match policy.charge() {
+        Some(Charge::AtDispatch) => format!("{published} {CHARGED_AT_THE_END}"),
+        _ => published,
+    }
+}
+
+/// A policy that has no published name.
+fn own_meaning(policy: &Policy) -> String {
+    let order = policy.order.name();
+    match policy.has_backfill() {
+        _ if policy.discipline.is_kubernetes() => {
+            "Defined by this scenario: kube-scheduler with a custom profile.".to_owned()
+        }
+        true => format!("Defined by this scenario: {order} order, with backfill."),
+        false => format!("Defined by this scenario: {order} order, without backfill."),
+    }
+}
+
+/// Whether a reservation is a plan and no promise: priorities can put another job first, a site's rules can hold it back, and Slurm plans
+/// anew in every cycle.
+pub fn reservations_may_move(world: &World) -> bool {
+    let Some(leader) = world.leader().and_then(|(leader, _)| leader.controller()) else { return false };
+    let policy = leader.policy();
+    policy.order != Order::Fifo || policy.discipline.slurm_params().is_some() || !world.site().is_plain()
+}
+
+/// When a job is expected to start, or why nobody can tell.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Expected {
+    /// Then, by the leader's policy played forward.
+    At(SimTime),
+    /// Nobody can tell, because of this.
+    Unknown(&'static str),
+}
+
+impl Expected {
+    /// What the leader's plan says of a job that waits.
+    pub fn of(planned: Option<SimTime>, why: &Why) -> Self {
+        match (planned, why) {
+            (_, Why::Starting) => Expected::Unknown("It is starting now."),
+            (_, Why::Gone) => Expected::Unknown("It was canceled."),
+            (_, Why::NoLeader) => Expected::Unknown("There is no forecast without a leader."),
+            (_, Why::LeaderCatchesUp) => Expected::Unknown("The new leader has not run the scheduler yet."),
+            (_, Why::NotSeenYet) => Expected::Unknown("The scheduler has not considered it yet."),
+            (Some(at), Why::Reason(_)) => Expected::At(at),
+            (None, Why::Reason(Reason::NeverFits { .. })) => {
+                Expected::Unknown("It can never fit on this cluster.")
+            }
+            (None, Why::Reason(_)) => Expected::Unknown(
+                "Either it cannot start as things stand, or the forecast has not reached it yet. Pause to forecast all jobs.",
+            ),
+        }
+    }
+
+    /// The time in a narrow column; a dash where nobody can tell.
+    pub fn short(&self, now: SimTime) -> String {
+        match self {
+            Expected::At(at) => moment(*at, now),
+            Expected::Unknown(_) => "-".to_owned(),
+        }
+    }
+
+    /// The time, and how long it is until then.
+    pub fn long(&self, now: SimTime) -> String {
+        match self {
+            Expected::At(at) if *at > now => format!("{}, {}", moment(*at, now), relative(now, *at)),
+            Expected::At(_) => "any moment now".to_owned(),
+            Expected::Unknown(_) => "unknown".to_owned(),
+        }
+    }
+
+    /// What the time means, or why there is none.
+    pub const fn about(&self) -> &'static str {
+        match self {
+            Expected::At(_) => EXPECTED,
+            Expected::Unknown(why) => why,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+    use crate::testing::{pass, world};
+
+    #[test]
+    fn every_policy_says_what_it_means_and_what_is_different_here() {
+        let view = PolicyView::of(&world(2, vec![], 30));
+        let names: Vec<&str> = view.choices.iter().map(|choice| &*choice.name).collect();
+        assert_eq!(names, Policy::all_names().collect::<Vec<_>>());
+        assert!(TITLES.iter().map(|row| row.0).eq(Policy::all_names()));
+        assert!(view.choices.iter().all(|choice| choice.meaning.ends_with('.')));
+        assert!(view.choices.iter().all(|choice| choice.in_force == (&*choice.name == "easy-machine")));
+        let of = |name: &str| &view.choices.iter().find(|choice| &*choice.name == name).unwrap().meaning;
+        assert!(of("seed-lab-v01").ends_with(CHARGED_AT_THE_END), "{}", of("seed-lab-v01"));
+        assert!(!of("easy").contains("charged"));
+    }
+
+    #[test]
+    fn a_policy_that_is_asked_for_is_on_its_way_until_it_is_committed() {
+        let mut world = world(2, vec![], 30);
+        world.apply(Command::SetPolicy("easy".into())).unwrap();
+        let view = PolicyView::of(&world);
+        assert_eq!(
+            (&*view.name, &*view.state()),
+            ("easy-machine", "Backfill (EASY), switching to EASY (aggregate)")
+        );
+        assert_eq!(view.short(), "Switching to EASY (aggregate)");
+        assert!(
+            view.words().starts_with("You requested easy. The change takes effect once a majority"),
+            "{}",
+            view.words()
+        );
+        pass(&mut world, 1);
+        let view = PolicyView::of(&world);
+        assert_eq!((&*view.state(), view.asked), ("EASY (aggregate)", None));
+        world.apply(Command::SetBackfill(false)).unwrap();
+        pass(&mut world, 1);
+        assert_eq!(PolicyView::of(&world).state(), "Strict FIFO", "backfill off is a policy with a name");
+    }
+}

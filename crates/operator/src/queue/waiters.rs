@@ -1,0 +1,331 @@
+//! Who waits, in order, without writing anything down: what the leader's plan has is read there when it is asked for.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_model::{JobId, SimTime};
+use switchyard_scheduler::{Discipline, Plan};
+use switchyard_sim::{Event, JobRecord, JobState, Jobs, World};
+
+use super::Why;
+use crate::policy::reservations_may_move;
+
+/// All pending jobs: in queue order where a leader has decided, else by submission. Making this costs next to nothing, however
+/// many wait; it stays as it is while the world goes on.
+#[derive(Clone, Debug)]
+pub struct Waiters {
+    jobs: Jobs,
+    plan: Option<Arc<Plan>>,
+    /// When they are expected to start.
+    forecast: Arc<BTreeMap<JobId, SimTime>>,
+    /// The plan starts them; that isn't committed yet.
+    starting: Vec<JobId>,
+    /// The plan doesn't know them: they came later, or there is none.
+    others: Vec<JobId>,
+    /// Why these wait.
+    unseen: Why,
+    behind: Vec<usize>,
+    /// Every eligible job has a reservation, as under conservative backfill.
+    all_reserved: bool,
+    /// No later job can delay a reservation.
+    reservations_hold: bool,
+}
+
+/// What the order of the queue comes from: as long as it is equal, so is the order.
+#[derive(Clone, Debug)]
+pub(super) struct Line {
+    plan: Option<Arc<Plan>>,
+    starting: Vec<JobId>,
+    others: Vec<JobId>,
+    known_starts: usize,
+}
+
+impl PartialEq for Line {
+    fn eq(&self, other: &Self) -> bool {
+        let same_plan = match (&self.plan, &other.plan) {
+            (Some(plan), Some(other)) => Arc::ptr_eq(plan, other),
+            (plan, other) => plan.is_none() && other.is_none(),
+        };
+        same_plan
+            && self.known_starts == other.known_starts
+            && self.starting == other.starting
+            && self.others == other.others
+    }
+}
+
+/// A job that waits.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Waiter {
+    pub job: JobId,
+    pub why: Why,
+    /// The reason that `squeue` shows.
+    pub code: &'static str,
+    /// Its reservation under conservative backfill. Otherwise its forecast start, if that is known yet.
+    pub planned: Option<SimTime>,
+    /// Whether `planned` is a reservation that later jobs cannot delay. If not, it is only an estimate.
+    pub is_bound: bool,
+}
+
+impl Waiters {
+    /// Those of a world.
+    pub fn of(world: &World) -> Self {
+        let jobs = world.cluster_state().jobs().clone();
+        let waits = |job: &JobId| is_pending(&jobs, *job);
+        let plan = world.plan().cloned();
+        let starts = plan.iter().flat_map(|plan| &plan.starts).map(|start| start.job);
+        let starting: Vec<JobId> = starts.filter(waits).collect();
+        let others = match &plan {
+            Some(_) => {
+                newcomers(world).into_iter().filter(waits).filter(|job| !starting.contains(job)).collect()
+            }
+            None => world.pending_queue().iter().collect(),
+        };
+        let unseen = match (&plan, world.leader()) {
+            (Some(_), _) => Why::NotSeenYet,
+            (None, Some(_)) => Why::LeaderCatchesUp,
+            (None, None) => Why::NoLeader,
+        };
+        let discipline = world.policy().discipline;
+        Waiters {
+            jobs,
+            plan,
+            forecast: world.quick_forecast(),
+            starting,
+            others,
+            unseen,
+            behind: behind_a_blocked_job(world),
+            all_reserved: discipline.is_conservative(),
+            reservations_hold: discipline != Discipline::ConservativeReplan && !reservations_may_move(world),
+        }
+    }
+
+    /// Whether the start times of all eligible jobs are upper bounds.
+    pub const fn starts_are_bounds(&self) -> bool {
+        self.all_reserved && self.reservations_hold
+    }
+
+    fn planned(&self) -> &[switchyard_scheduler::Waiting] {
+        self.plan.as_ref().map_or(&[], |plan| &plan.waiting)
+    }
+
+    /// How many there are.
+    pub fn len(&self) -> usize {
+        self.starting.len() + self.planned().len() + self.others.len()
+    }
+
+    /// Whether nobody waits.
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    /// The one at this place; the first in line is at 0.
+    pub fn get(&self, place: usize) -> Option<Waiter> {
+        if let Some(job) = self.starting.get(place) {
+            return Some(Waiter {
+                job: *job,
+                why: Why::Starting,
+                code: "None",
+                planned: None,
+                is_bound: false,
+            });
+        }
+        let place = place - self.starting.len();
+        let Some(waiting) = self.planned().get(place) else {
+            let job = *self.others.get(place - self.planned().len())?;
+            return Some(Waiter {
+                job,
+                why: self.unseen.clone(),
+                code: "None",
+                planned: None,
+                is_bound: false,
+            });
+        };
+        let why = match is_pending(&self.jobs, waiting.job) {
+            true => Why::Reason(waiting.reason.clone()),
+            false => Why::Gone,
+        };
+        let is_behind = self.behind.binary_search(&place).is_ok() && why != Why::Gone;
+        let code = if is_behind { "Priority" } else { why.slurm() };
+        // The forecast has every job overrun its limit by the launch latency, which would cost the next job its reservation.
+        let reserved = waiting.expected.filter(|_| self.all_reserved);
+        let planned = reserved.or_else(|| self.forecast.get(&waiting.job).copied());
+        let head = self.plan.as_ref().and_then(|plan| plan.head_reservation());
+        let has_reservation = reserved.is_some() || head.is_some_and(|head| head.job == waiting.job);
+        Some(Waiter {
+            job: waiting.job,
+            why,
+            code,
+            planned,
+            is_bound: has_reservation && self.reservations_hold,
+        })
+    }
+
+    /// What the order comes from.
+    pub(super) fn line(&self) -> Line {
+        Line {
+            plan: self.plan.clone(),
+            starting: self.starting.clone(),
+            others: self.others.clone(),
+            known_starts: self.forecast.len(),
+        }
+    }
+
+    /// The number of the one at this place.
+    pub fn job(&self, place: usize) -> Option<JobId> {
+        let planned = self.planned();
+        let behind = |first: usize| self.others.get(place - first).copied();
+        match place.checked_sub(self.starting.len()) {
+            None => self.starting.get(place).copied(),
+            Some(place) if place < planned.len() => Some(planned[place].job),
+            Some(_) => behind(self.starting.len() + planned.len()),
+        }
+    }
+
+    /// The numbers of all, in order.
+    pub fn jobs(&self) -> impl Iterator<Item = JobId> {
+        let planned = self.planned().iter().map(|waiting| waiting.job);
+        self.starting.iter().copied().chain(planned).chain(self.others.iter().copied())
+    }
+
+    /// All of them, written down, without those who were taken back.
+    pub fn all(&self) -> impl Iterator<Item = Waiter> {
+        (0..self.len()).filter_map(|place| self.get(place)).filter(|waiter| waiter.why != Why::Gone)
+    }
+
+    /// Where a job stands.
+    pub fn place_of(&self, job: JobId) -> Option<usize> {
+        self.jobs().position(|other| other == job)
+    }
+
+    /// What stands in the cluster state about a job.
+    pub fn record(&self, job: JobId) -> Option<&JobRecord> {
+        self.jobs.get(job)
+    }
+}
+
+/// The places in the plan of jobs that lack resources, as an earlier job of their partition does. Slurm's main pass does not try them.
+fn behind_a_blocked_job(world: &World) -> Vec<usize> {
+    let plan = world.plan().filter(|_| world.policy().discipline.slurm_params().is_some());
+    let (mut blocked, mut behind) = (Vec::new(), Vec::new());
+    for (place, waiting) in plan.iter().flat_map(|plan| &plan.waiting).enumerate() {
+        if waiting.reason.slurm_code() == "Resources"
+            && let Some(record) = world.cluster_state().job(waiting.job)
+            && record.spec.terms.reservation.is_none()
+        {
+            let partition = world.site().destination(&record.spec.terms);
+            if blocked.contains(&partition) {
+                behind.push(place);
+            } else {
+                blocked.push(partition);
+            }
+        }
+    }
+    behind
+}
+
+fn is_pending(jobs: &Jobs, job: JobId) -> bool {
+    jobs.get(job).is_some_and(|record| record.state == JobState::Pending)
+}
+
+/// Who came after the leader's last pass, or came back, by submission. The plan has all others.
+fn newcomers(world: &World) -> Vec<JobId> {
+    let Some(planned) = world.leader().and_then(|(leader, _)| Some(leader.controller()?.planned_at())) else {
+        return Vec::new();
+    };
+    let since = world.events().iter().rev().take_while(|record| record.at > planned);
+    let mut came: Vec<_> = since
+        .filter_map(|record| match record.event {
+            Event::JobAccepted(job) | Event::JobRequeued { job, .. } => {
+                Some((world.cluster_state().job(job)?.spec.submit, job))
+            }
+            _ => None,
+        })
+        .collect();
+    came.sort();
+    came.dedup();
+    came.into_iter().map(|(_, job)| job).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use std::collections::BTreeSet;
+
+    use switchyard_model::{NodeId, SimDuration};
+    use switchyard_sim::{Command, Order, Scenario};
+
+    use super::*;
+
+    fn yard_under(policy: &str) -> World {
+        let scenario = Scenario { policy: policy.into(), ..crate::sizes::yard_scenario(None, 1) };
+        let (mut world, _) = World::from_scenario(&scenario, None).unwrap();
+        world.run_until(SimTime::from_secs(10_800), u64::MAX);
+        world
+    }
+
+    #[test]
+    fn under_conservative_backfill_a_job_shows_its_reservation_and_starts_by_then() {
+        for policy in ["conservative", "conservative-machine"] {
+            let mut world = yard_under(policy);
+            let (waiters, plan) = (Waiters::of(&world), Arc::clone(world.plan().unwrap()));
+            assert!(waiters.starts_are_bounds() && plan.reservations.len() > 10);
+            let shown: Vec<_> = waiters.all().map(|one| (one.job, one.planned, one.is_bound)).collect();
+            let reserved: Vec<_> =
+                plan.reservations.iter().map(|one| (one.job, Some(one.at), true)).collect();
+            assert_eq!(shown, reserved, "{policy}");
+            world.run_until(plan.reservations.iter().map(|one| one.at).max().unwrap(), u64::MAX);
+            for one in &plan.reservations {
+                let record = world.cluster_state().job(one.job).unwrap();
+                let is_on_time = record.started_at <= one.at + SimDuration::from_secs(1);
+                assert!(
+                    record.attempt == 1 && is_on_time,
+                    "{policy}: job {} at {}, not {}",
+                    one.job,
+                    record.started_at,
+                    one.at
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn a_start_time_is_only_a_bound_where_it_is_reserved() {
+        for (policy, bounds) in [("kubernetes", 0), ("easy-machine", 1), ("conservative-replan", 0)] {
+            let waiters = Waiters::of(&yard_under(policy));
+            assert!(!waiters.starts_are_bounds() && waiters.len() > 1, "{policy}");
+            assert_eq!(waiters.all().filter(|waiter| waiter.is_bound).count(), bounds, "{policy}");
+        }
+    }
+
+    #[test]
+    fn nobody_is_missing_and_nobody_stands_there_twice() {
+        let (mut world, _) = World::from_scenario(&Scenario::yard(5), None).unwrap();
+        let (mut most, mut late) = (0, 0);
+        for round in 0..4_000_u64 {
+            world.run_until(world.now() + SimDuration::from_millis(1_730), u64::MAX);
+            match round {
+                900 => world.apply(Command::CrashNode(NodeId(3))).unwrap(),
+                1_500 => {
+                    let leader = world.leader().unwrap().0.id();
+                    world.apply(Command::CrashReplica(leader)).unwrap();
+                }
+                2_000 | 2_500 => {
+                    let job = world.pending_queue().iter().next().unwrap();
+                    world.apply(Command::Order(Order::Cancel(job))).unwrap();
+                }
+                _ => {}
+            }
+            let waiters = Waiters::of(&world);
+            let seen: Vec<JobId> = waiters.all().map(|waiter| waiter.job).collect();
+            let known =
+                world.cluster_state().jobs().iter().filter(|(_, record)| record.state == JobState::Pending);
+            let known: BTreeSet<JobId> = known.map(|(job, _)| *job).collect();
+            assert_eq!(seen.iter().copied().collect::<BTreeSet<_>>(), known, "{}", world.now());
+            assert_eq!(seen.len(), known.len(), "{}", world.now());
+            assert_eq!(world.pending_queue().len(), known.len());
+            most = most.max(seen.len());
+            late += waiters.others.len();
+        }
+        assert!(most > 5 && late > 0, "{most} {late}");
+    }
+}

@@ -1,0 +1,57 @@
+//! What each press of "Partition the network" does. Each puts up one wall and teaches one idea.
+
+use std::collections::BTreeSet;
+
+use switchyard_model::ReplicaId;
+use switchyard_sim::{Command, Endpoint, World};
+
+use super::has_power;
+use crate::thing::Thing;
+
+/// Whether any part of the network is cut.
+pub fn is_partitioned(world: &World) -> bool {
+    let network = world.network();
+    !(network.partitions().is_empty() && network.muted().is_empty() && network.cut_links().is_empty())
+}
+
+/// First a minority of the replicas (quorum), then one rack (leases), then all nodes (what the control plane is for), and then
+/// again from the start.
+pub(super) fn next_side(world: &World) -> BTreeSet<Endpoint> {
+    let last = world.interventions().iter().rev().find_map(|one| match &one.command {
+        Command::Partition(side) => Some(side),
+        _ => None,
+    });
+    let all_are = |is: fn(&Endpoint) -> bool| last.is_some_and(|side| side.iter().all(is));
+    if all_are(|host| matches!(host, Endpoint::Node(_))) && world.fleet().racks().len() > 1 {
+        let replicas = world.replicas().iter().map(|replica| Endpoint::Replica(replica.id()));
+        return replicas.chain([Endpoint::Login]).collect();
+    }
+    if all_are(|host| matches!(host, Endpoint::Replica(_))) || world.voters().count() < 3 {
+        return busy_rack(world);
+    }
+    minority(world)
+}
+
+/// Replicas from one end of their row, so that one wall separates them: the end with the leader, if the rest can elect another.
+fn minority(world: &World) -> BTreeSet<Endpoint> {
+    let voters: Vec<ReplicaId> = world.voters().map(switchyard_sim::Replica::id).collect();
+    let (size, leader) = (voters.len().saturating_sub(1) / 2, world.leader().map(|(leader, _)| leader.id()));
+    let ends = (1..=size).flat_map(|size| [&voters[voters.len() - size..], &voters[..size]]);
+    let best = ends.max_by_key(|end| {
+        let is_left = |id: &&ReplicaId| !end.contains(id) && has_power(world, Thing::Replica(**id));
+        let keeps_quorum = voters.iter().filter(is_left).count() > voters.len() / 2;
+        let is_up = end.iter().any(|id| has_power(world, Thing::Replica(*id)));
+        (is_up, keeps_quorum, leader.is_some_and(|leader| end.contains(&leader)), end.len())
+    });
+    best.into_iter().flatten().copied().map(Endpoint::Replica).collect()
+}
+
+/// The first rack on which a job runs.
+fn busy_rack(world: &World) -> BTreeSet<Endpoint> {
+    let racks = world.fleet().racks();
+    let is_busy = |node: &switchyard_model::NodeId| {
+        world.agents().get(node.index()).is_some_and(|agent| agent.running().next().is_some())
+    };
+    let rack = racks.iter().find(|rack| rack.nodes.iter().any(is_busy)).or(racks.first());
+    rack.into_iter().flat_map(|rack| &rack.nodes).copied().map(Endpoint::Node).collect()
+}

@@ -1,0 +1,169 @@
+//! Turns intents into commands for the world and steps of playback.
+//!
+//! A command names ids, so that a replay does not depend on who leads then or on what was selected.
+
+mod cut;
+mod lesson;
+mod power;
+mod victim;
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use switchyard_model::{NodeId, RackId, SimTime};
+use switchyard_sim::{Command, Endpoint, World};
+
+use crate::intent::Intent;
+use crate::intent_error::IntentError;
+use crate::past::BOUNDS;
+use crate::policy::policy_wanted;
+use crate::switch::backfill_wanted;
+use crate::thing::Thing;
+use crate::timeline::StopCondition;
+use crate::{pace, selection};
+use cut::partition;
+use power::{kill_leader, power, power_of_all};
+
+pub use cut::side_of;
+pub use cut::usual_side;
+pub use lesson::is_partitioned;
+pub use power::has_power;
+
+/// A change of the world or of playback.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Action {
+    /// To the world, in this order: part of the run's identity.
+    Apply(Vec<Command>),
+    /// Time passes from now on, or does not.
+    SetPlaying(bool),
+    /// Time stops at the next moment of this kind.
+    RunTo(StopCondition),
+    /// The run is shown as it was then.
+    Seek(SimTime),
+    /// The newest moment is shown.
+    GoLive,
+    /// Another course of events is shown.
+    SwitchBranch(usize),
+    /// The past of the run may take so many MB, within the range.
+    BoundHistory(u32),
+    /// Simulated seconds per second, within the range.
+    SetSpeed(f64),
+}
+
+/// What an intent is measured against.
+#[derive(Clone, Copy, Debug)]
+pub struct Situation<'a> {
+    pub world: &'a World,
+    /// What is selected; the last is the one that is explained.
+    pub selection: &'a [Thing],
+    /// Whether time passes.
+    pub playing: bool,
+    /// The requested speed.
+    pub speed: f64,
+}
+
+/// What an intent does to the world or to playback; nothing if it concerns neither.
+///
+/// # Errors
+/// When it makes no sense here; the refusal says why.
+pub fn resolve(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, IntentError> {
+    match action_of(intent, now) {
+        // Even a refusal could tell what is broken.
+        Ok(Some(Action::Apply(_))) | Err(_) if now.world.has_hidden_faults() && !only_looks(intent) => {
+            Err(IntentError::OnlyLooking)
+        }
+        action => action,
+    }
+}
+
+/// Whether an intent that concerns the world is allowed while faults are hidden: a test job is.
+pub const fn only_looks(intent: &Intent) -> bool {
+    matches!(intent, Intent::Do(Command::Submit { .. }) | Intent::SetSpeed(_))
+}
+
+fn action_of(intent: &Intent, now: &Situation<'_>) -> Result<Option<Action>, IntentError> {
+    Ok(Some(match intent {
+        Intent::PlayPause => Action::SetPlaying(!now.playing),
+        Intent::Play => Action::SetPlaying(true),
+        Intent::Pause => Action::SetPlaying(false),
+        Intent::RunTo(moment) => Action::RunTo(*moment),
+        // Rounded: a moment that was written in seconds must come back as it was.
+        Intent::Seek { secs } => Action::Seek(SimTime::from_micros((secs.max(0.0) * 1e6).round() as u64)),
+        Intent::GoLive => Action::GoLive,
+        Intent::SwitchBranch(branch) => Action::SwitchBranch(*branch),
+        Intent::BoundHistory { mb } => Action::BoundHistory((*mb).clamp(BOUNDS[0], BOUNDS[BOUNDS.len() - 1])),
+        Intent::SetSpeed(speed) if *speed > 0.0 => Action::SetSpeed(pace::clamp(*speed)),
+        Intent::SetSpeed(speed) => return Err(IntentError::Speed { found: *speed }),
+        Intent::Faster => Action::SetSpeed(pace::faster(now.speed)),
+        Intent::Slower => Action::SetSpeed(pace::slower(now.speed)),
+        Intent::KillNode => {
+            let selected = now.selection.last().and_then(|thing| match *thing {
+                Thing::Node(node) | Thing::Slot(node, _) => Some(node),
+                _ => None,
+            });
+            let selected = selected.filter(|node| has_power(now.world, Thing::Node(*node)));
+            let node = selected.or_else(|| victim::node_to_kill(now.world)).ok_or(IntentError::NoNodeIsUp)?;
+            Action::Apply(vec![Command::CrashNode(node)])
+        }
+        Intent::PartitionNetwork if now.selection.iter().any(|thing| side_of(now.world, *thing).is_ok()) => {
+            return action_of(&Intent::CutSelected, now);
+        }
+        Intent::PartitionNetwork => {
+            let heal = is_partitioned(now.world).then_some(Command::Heal);
+            Action::Apply(
+                heal.into_iter().chain([Command::Partition(lesson::next_side(now.world))]).collect(),
+            )
+        }
+        Intent::KillLeader => Action::Apply(vec![kill_leader(now.world)?]),
+        Intent::Kill(thing) => Action::Apply(power(now.world, *thing, false)?),
+        Intent::Restart(thing) => Action::Apply(power(now.world, *thing, true)?),
+        Intent::KillOrRestartSelected => {
+            let on = !has_power(now.world, selection::last(now.selection)?);
+            Action::Apply(power_of_all(now.world, now.selection, on)?)
+        }
+        Intent::Partition(side) => Action::Apply(vec![partition(now.world, side.iter().copied().collect())?]),
+        Intent::CutSelected => {
+            let sides: Result<Vec<_>, _> =
+                now.selection.iter().map(|thing| side_of(now.world, *thing)).collect();
+            let side: BTreeSet<Endpoint> = sides?.into_iter().flatten().collect();
+            let side = if side.is_empty() { usual_side(now.world) } else { side };
+            Action::Apply(vec![partition(now.world, side)?])
+        }
+        Intent::Heal => Action::Apply(vec![Command::Heal]),
+        Intent::ToggleBackfill if crate::kubernetes::is_wanted(now.world) => {
+            return Err(IntentError::NoBackfill);
+        }
+        Intent::ToggleBackfill => Action::Apply(vec![Command::SetBackfill(!backfill_wanted(now.world))]),
+        Intent::SetPolicy(name) if *name == policy_wanted(now.world) => {
+            return Err(IntentError::PolicyStands { name: Arc::clone(name) });
+        }
+        Intent::SetPolicy(name) => Action::Apply(vec![Command::SetPolicy(Arc::clone(name))]),
+        Intent::Order(order) => Action::Apply(vec![Command::Order(*order)]),
+        Intent::BreakRule(rule) => Action::Apply(vec![Command::BreakRule(*rule)]),
+        Intent::MendRule(rule) => Action::Apply(vec![Command::MendRule(*rule)]),
+        Intent::Do(command) => Action::Apply(vec![command.clone()]),
+        _ => return Ok(None),
+    }))
+}
+
+pub fn nodes_of(world: &World, rack: RackId) -> &[NodeId] {
+    let rack = world.fleet().racks().get(rack.0 as usize);
+    rack.map_or(&[], |rack| rack.nodes.as_slice())
+}
+
+/// `thing`, if this run has it: intents come from outside, too.
+pub fn known(world: &World, thing: Thing) -> Result<Thing, IntentError> {
+    let fleet = world.fleet();
+    let (there, kind) = match thing {
+        Thing::Node(id) | Thing::Slot(id, _) => (fleet.node(id).is_some(), "node"),
+        Thing::Replica(id) => (id.index() < world.replicas().len(), "replica"),
+        Thing::Job(id) => (world.cluster_state().job(id).is_some() || world.job(id).is_some(), "job"),
+        Thing::Rack(id) | Thing::Leaf(id) => ((id.0 as usize) < fleet.racks().len(), "rack"),
+        Thing::Spine(_) | Thing::Signal => (true, "switch"),
+        Thing::Storage | Thing::Accounting => (true, "service"),
+    };
+    if there { Ok(thing) } else { Err(IntentError::NoSuchThing { kind }) }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,41 @@
+//! Which node "Kill a node" picks.
+
+use std::cmp::Reverse;
+
+use switchyard_model::NodeId;
+use switchyard_sim::World;
+
+use super::has_power;
+use crate::thing::{RACKS_IN_FIRST_ROW, Thing};
+use crate::words::units_of;
+
+/// A node of the largest job that is running normally, since that shows the most. If the cluster is idle, the first node that is up.
+pub(super) fn node_to_kill(world: &World) -> Option<NodeId> {
+    let is_up = |node: &NodeId| has_power(world, Thing::Node(*node));
+    // Among equals, the one nearest to the middle of the front row is the easiest to see.
+    let front_row = world.fleet().racks().len().min(RACKS_IN_FIRST_ROW) as u32;
+    let off_center =
+        |node: NodeId| world.fleet().node(node).map(|node| (2 * node.rack.0 + 1).abs_diff(front_row));
+    let attempts = world.attempts();
+    let running = attempts.since(world.now()).into_iter().filter_map(|place| attempts.get(place));
+    let records = running
+        .filter(|attempt| attempt.until.is_none())
+        .filter_map(|attempt| world.cluster_state().job(attempt.job));
+    // A job that reaches its time limit while the leader waits for the lease would never be requeued.
+    let requeue = world.now() + world.timing().lease();
+    let largest =
+        records.filter(|record| record.placement.nodes().all(|node| is_up(&node))).max_by_key(|record| {
+            let units = units_of(world.fleet(), &record.placement.total());
+            let has_work_to_lose = world.now().since(record.started_at) >= world.timing().lease();
+            let view = record.placement.nodes().map(off_center).min();
+            (
+                record.started_at + record.spec.limit > requeue,
+                units,
+                has_work_to_lose,
+                Reverse(view),
+                Reverse(record.spec.id),
+            )
+        });
+    let of_job = largest.and_then(|record| record.placement.nodes().min_by_key(|node| off_center(*node)));
+    of_job.or_else(|| world.fleet().nodes().iter().map(|node| node.id).find(is_up))
+}

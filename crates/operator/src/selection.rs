@@ -1,0 +1,38 @@
+//! What is selected, and what the camera may look at. Intents come from host pages, too, so each thing is checked.
+
+use switchyard_sim::{JobState, World};
+
+use crate::intent_error::IntentError;
+use crate::resolve::known;
+use crate::thing::Thing;
+use crate::words::thing_name;
+
+/// The thing that an intent about one thing means.
+pub fn last(selection: &[Thing]) -> Result<Thing, IntentError> {
+    selection.last().copied().ok_or(IntentError::NothingSelected)
+}
+
+/// A selection of just `thing`.
+pub fn only(world: &World, thing: Option<Thing>) -> Result<Vec<Thing>, IntentError> {
+    thing.into_iter().map(|thing| known(world, thing)).collect()
+}
+
+/// The selection with `thing`, or without it if it was selected.
+pub fn toggled(world: &World, selection: &[Thing], thing: Thing) -> Result<Vec<Thing>, IntentError> {
+    let mut others: Vec<Thing> = selection.iter().copied().filter(|other| *other != thing).collect();
+    if others.len() == selection.len() {
+        others.push(known(world, thing)?);
+    }
+    Ok(others)
+}
+
+/// `thing`, if it is in the scene: a job that has ended isn't.
+pub fn visible(world: &World, thing: Thing) -> Result<Thing, IntentError> {
+    let state = |job| world.cluster_state().job(job).map(|record| record.state);
+    match known(world, thing)? {
+        Thing::Job(job) if !matches!(state(job), Some(JobState::Pending | JobState::Running)) => {
+            Err(IntentError::StandsNowhere { thing: thing_name(world, thing) })
+        }
+        thing => Ok(thing),
+    }
+}

@@ -1,0 +1,363 @@
+//! Where the visitor stands in time: at the end of what has happened, or in the past, which then plays again.
+
+use std::sync::Arc;
+
+use switchyard_model::{SimDuration, SimTime};
+use switchyard_sim::{Command, CommandError, Event, History, Progress, Record, World};
+
+use crate::message::last_word;
+use crate::past::FIRST_BOUND;
+
+/// A run that goes fast has this long between two copies, in seconds of the visitor's time.
+const COPY_SECS: f64 = 0.25;
+/// Copies are never closer than this.
+const CLOSEST: SimDuration = SimDuration::from_secs(60);
+/// A search for the next moment of a kind looks this far ahead at most: one frame must do.
+const AHEAD: SimDuration = SimDuration::from_secs(1_800);
+
+/// Events of one slice of [`Timeline::approach`].
+const SLICE: u64 = 64;
+
+/// A kind of moment at which time can stop.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum StopCondition {
+    /// Anything at all happens.
+    Event,
+    /// A message arrives.
+    Message,
+    /// A replica says more to another than that it lives: it sends entries, an answer about them, or a vote.
+    Word,
+    /// The scheduler makes a pass.
+    Pass,
+    /// A job starts.
+    Start,
+    /// Somebody is elected.
+    Election,
+    /// Something is lost or breaks: a node, a disk, a leader, an invariant.
+    Trouble,
+}
+
+impl StopCondition {
+    /// All of them, from the most frequent to the rarest.
+    pub const ALL: [StopCondition; 7] =
+        [Self::Event, Self::Message, Self::Word, Self::Pass, Self::Start, Self::Election, Self::Trouble];
+
+    /// What comes, in words: "the next message".
+    pub const fn words(self) -> &'static str {
+        match self {
+            StopCondition::Event => "event",
+            StopCondition::Message => "message",
+            StopCondition::Word => "Raft message",
+            StopCondition::Pass => "scheduling pass",
+            StopCondition::Start => "job start",
+            StopCondition::Election => "election",
+            StopCondition::Trouble => "fault",
+        }
+    }
+
+    const fn is(self, event: &Event) -> bool {
+        match self {
+            StopCondition::Start => matches!(event, Event::JobPlaced { .. }),
+            StopCondition::Election => matches!(event, Event::LeaderElected { .. }),
+            StopCondition::Trouble => matches!(
+                event,
+                Event::NodeSuspect(_)
+                    | Event::NodeDown(_)
+                    | Event::NodeFencedItself { .. }
+                    | Event::GpusChanged { .. }
+                    | Event::LeaderStoodDown { .. }
+                    | Event::DiskFailed { .. }
+                    | Event::DiskDistrusted { .. }
+                    | Event::JobRequeued { .. }
+            ),
+            StopCondition::Event | StopCondition::Message | StopCondition::Word | StopCondition::Pass => {
+                false
+            }
+        }
+    }
+}
+
+/// A run with its past, and the moment that is shown.
+#[derive(Clone, Debug)]
+pub struct Timeline {
+    history: History,
+    /// What is shown while it is not the newest moment.
+    past: Option<World>,
+    /// What the copies may take, in MB.
+    bound: u32,
+}
+
+impl Timeline {
+    /// A run that begins now.
+    pub fn new(world: World) -> Self {
+        let most = copies_in(FIRST_BOUND, &world);
+        Timeline {
+            history: History::new("original run", world, CLOSEST, most),
+            past: None,
+            bound: FIRST_BOUND,
+        }
+    }
+
+    /// What the past may take, in MB.
+    pub const fn bound(&self) -> u32 {
+        self.bound
+    }
+
+    /// From now on the past takes no more than so many MB. Older copies are thinned out; the first one stays.
+    pub fn set_bound(&mut self, mb: u32) {
+        self.bound = mb;
+        self.history.keep(copies_in(mb, self.history.world()));
+    }
+
+    /// About how many bytes the past takes.
+    pub fn weight(&self) -> usize {
+        self.history.copies() * self.history.world().weight()
+    }
+
+    /// The world at the moment that is shown.
+    pub fn world(&self) -> &World {
+        self.past.as_ref().unwrap_or_else(|| self.history.world())
+    }
+
+    /// Whether the newest moment is shown.
+    pub const fn is_live(&self) -> bool {
+        self.past.is_none()
+    }
+
+    /// The run with its past.
+    pub const fn history(&self) -> &History {
+        &self.history
+    }
+
+    /// Shows the newest moment.
+    pub fn go_live(&mut self) {
+        self.past = None;
+    }
+
+    /// Shows the run as it was at `time`, or as it is if that has not come yet.
+    pub fn seek(&mut self, time: SimTime) {
+        self.past = (time < self.history.world().now()).then(|| self.history.again(time));
+    }
+
+    /// Shows another branch as far as it has come.
+    pub fn switch_to(&mut self, branch: usize) {
+        if self.history.switch_to(branch) {
+            self.past = None;
+        }
+    }
+
+    /// Lets time pass. `speed` is how fast it does, in simulated seconds per second.
+    pub fn run_until(&mut self, until: SimTime, budget: u64, speed: f64) -> Progress {
+        let head = self.history.world().now();
+        if let Some(past) = &mut self.past {
+            let progress = past.run_until(until.min(head), budget);
+            if progress == Progress::OutOfBudget || until < head {
+                return progress;
+            }
+            self.past = None;
+        }
+        let apart = SimDuration::from_micros((speed * COPY_SECS * 1e6) as u64);
+        self.history.space_copies(apart.max(CLOSEST));
+        self.history.run_until(until, budget)
+    }
+
+    /// How many events and interventions there have been up to what is shown.
+    pub fn position(&self) -> u64 {
+        self.world().steps() + self.world().interventions().len() as u64
+    }
+
+    /// Comes a slice closer to a moment, back or forward, and tells whether it is there. With a `position`, the events of that
+    /// very moment happen only up to it.
+    pub fn approach(&mut self, at: SimTime, position: Option<u64>) -> bool {
+        let at = at.max(self.history.copy_before(SimTime::ZERO));
+        let (now, copy) = (self.world().now(), self.history.copy_before(at));
+        if at < now || now < copy {
+            self.seek(copy);
+            return false;
+        }
+        let short_of = SimTime::from_micros(at.as_micros().saturating_sub(1));
+        let goal = match position {
+            Some(_) if now < short_of || self.world().next_at().is_some_and(|next| next < at) => short_of,
+            Some(position) if self.position() < position && self.world().next_at() == Some(at) => {
+                self.step();
+                return false;
+            }
+            Some(_) if now == at => return true,
+            _ => at,
+        };
+        // Copies cost even where nothing happens.
+        let until = goal.min(now + AHEAD);
+        self.run_until(until, SLICE, 0.0) == Progress::Reached && until == at
+    }
+
+    /// Keeps a copy of the newest moment, so that a branch from there needs no replay.
+    pub fn keep_copy(&mut self) {
+        self.history.space_copies(SimDuration::ZERO);
+        self.history.run_until(self.history.world().now(), 0);
+    }
+
+    /// Goes on to the next moment of a kind; false if there is none within half an hour.
+    pub fn run_to(&mut self, moment: StopCondition) -> bool {
+        self.run_to_unless(moment, &mut |_| false)
+    }
+
+    /// The same, but also false as soon as `gives_up`, which is asked after each slice of events.
+    pub fn run_to_unless(&mut self, moment: StopCondition, gives_up: &mut dyn FnMut(&World) -> bool) -> bool {
+        let (first, begin) = (self.position(), self.world().now());
+        let (passes, broken) = (self.world().passes(), self.world().violations().len());
+        let told = |world: &World| world.events_dropped() + world.events().len() as u64;
+        let mut seen = told(self.world());
+        let word = last_word(self.world());
+        let message = self.world().flights().iter().map(|flight| flight.arrives).min();
+        loop {
+            let Some(next) = self.world().next_at().filter(|next| *next <= begin + AHEAD) else {
+                return false;
+            };
+            if moment == StopCondition::Event {
+                self.step();
+                return true;
+            }
+            if moment == StopCondition::Message {
+                while self.run_until(message.unwrap_or(next), SLICE, 0.0) == Progress::OutOfBudget {
+                    if gives_up(self.world()) {
+                        return false;
+                    }
+                }
+                return true;
+            }
+            self.step();
+            let world = self.world();
+            let new = usize::try_from(told(world) - seen).unwrap_or(usize::MAX);
+            seen = told(world);
+            let came = world.events().iter().rev().take(new).any(|record: &Record| moment.is(&record.event))
+                || moment == StopCondition::Word && last_word(world) > word
+                || moment == StopCondition::Pass && world.passes() > passes
+                || moment == StopCondition::Trouble && world.violations().len() > broken;
+            if came || self.position().abs_diff(first).is_multiple_of(SLICE) && gives_up(world) {
+                return came;
+            }
+        }
+    }
+
+    /// The next thing happens.
+    fn step(&mut self) {
+        let head = self.history.world().now();
+        match &mut self.past {
+            Some(past) if past.next_at().is_some_and(|next| next <= head) => past.step(),
+            _ => {
+                self.past = None;
+                self.history.step();
+            }
+        }
+    }
+
+    /// Does something at the moment that is shown. In the past a branch begins, and the old future stays as it was.
+    ///
+    /// # Errors
+    /// When it can't be done; nothing is changed then.
+    pub fn apply(&mut self, command: Command, name: &str) -> Result<(), CommandError> {
+        match self.past.as_ref().map(World::now) {
+            None => self.history.apply(command),
+            Some(then) => {
+                self.history.branch(name, then, command)?;
+                self.past = None;
+                Ok(())
+            }
+        }
+    }
+
+    /// Begins a branch that has only the first `kept` interventions of the current one, at the moment of the next.
+    pub fn branch_before(&mut self, kept: usize, name: &str) {
+        if self.history.branch_before(name, kept) {
+            self.past = None;
+        }
+    }
+
+    /// The names of all branches, and which one is shown.
+    pub fn branches(&self) -> (Vec<Arc<str>>, usize) {
+        let names = self.history.branches().iter().map(|branch| branch.name().into()).collect();
+        (names, self.history.current())
+    }
+}
+
+/// How many copies of a world fit into so many MB.
+fn copies_in(mb: u32, world: &World) -> usize {
+    mb as usize * 1_000_000 / world.weight().max(1)
+}
+
+/// Whether so many messages are under way or held back that copies of the world would fill the memory.
+pub fn is_flooded(world: &World) -> bool {
+    world.network().under_way() + world.network().held() > 50_000
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use switchyard_model::ReplicaId;
+
+    use super::*;
+    use crate::testing::{job, world};
+
+    fn timeline() -> Timeline {
+        Timeline::new(world(4, vec![job(1, "a", 100, 600, 3), job(2, "a", 300, 600, 2)], 0))
+    }
+
+    const fn at(secs: u64) -> SimTime {
+        SimTime::from_secs(secs)
+    }
+
+    #[test]
+    fn the_past_plays_again_and_joins_the_present() {
+        let mut time = timeline();
+        time.run_until(at(400), u64::MAX, 60.0);
+        let now = time.world().digest();
+        time.seek(at(50));
+        assert!(!time.is_live());
+        assert_eq!((time.world().now(), time.world().counts().running), (at(50), 0));
+        time.run_until(at(200), u64::MAX, 60.0);
+        assert_eq!((time.world().now(), time.world().counts().running), (at(200), 1));
+        time.run_until(at(400), u64::MAX, 60.0);
+        assert!(time.is_live());
+        assert_eq!(time.world().digest(), now);
+        time.seek(at(900));
+        assert!(time.is_live(), "what has not come can't be shown");
+    }
+
+    #[test]
+    fn a_command_in_the_past_begins_a_branch_that_bears_its_name() {
+        let mut time = timeline();
+        time.run_until(at(400), u64::MAX, 60.0);
+        time.seek(at(150));
+        assert!(time.apply(Command::RestartReplica(ReplicaId(0)), "no").is_err());
+        assert!(!time.is_live(), "a refusal changes nothing");
+        time.apply(Command::CrashReplica(ReplicaId(0)), "without A").unwrap();
+        assert_eq!((time.world().now(), time.branches().1), (at(150), 1));
+        assert_eq!(*time.branches().0[1], *"without A");
+        time.switch_to(0);
+        assert_eq!(time.world().now(), at(400));
+    }
+
+    #[test]
+    fn a_search_can_be_given_up() {
+        let mut time = timeline();
+        let first = time.position();
+        assert!(!time.run_to_unless(StopCondition::Start, &mut |_| true));
+        assert_eq!(time.position(), first + SLICE);
+    }
+
+    #[test]
+    fn time_stops_at_the_next_moment_of_a_kind() {
+        let mut time = timeline();
+        assert!(time.run_to(StopCondition::Election));
+        assert!(time.world().leader().is_some());
+        assert!(time.run_to(StopCondition::Start));
+        assert_eq!((time.world().counts().running, time.world().now().as_micros() / 1_000_000), (1, 100));
+        let passes = time.world().passes();
+        assert!(time.run_to(StopCondition::Pass));
+        assert_eq!(time.world().passes(), passes + 1);
+        assert!(!time.run_to(StopCondition::Trouble), "nothing goes wrong here");
+        let before = time.world().now();
+        assert!(time.run_to(StopCondition::Message) && time.world().now() >= before);
+    }
+}

@@ -1,0 +1,281 @@
+//! The worker's side of a comparison: one replay for each request, then the results, and files on demand.
+
+use std::error::Error;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_experiment::comparison::{Comparison, Design, named_apart};
+use switchyard_experiment::figure::usual_slowdown;
+use switchyard_experiment::form::Form;
+use switchyard_experiment::replicate::Replicate;
+use switchyard_experiment::site_files::{Fitted, fit};
+use switchyard_experiment::trial::Trial;
+use switchyard_experiment::waits::{GroupWaits, JobSize};
+use switchyard_experiment::{chart, csv, report};
+use switchyard_model::{FleetSpec, SimTime};
+use switchyard_operator::intent::Download;
+use switchyard_operator::words::{counted, grouped};
+use switchyard_scheduler::metrics::{Curves, CutOff, Series};
+use switchyard_scheduler::{Overrun, ReplayOptions, Run, StepwiseReplay, replay_with_ledger};
+use switchyard_sim::Environment;
+use switchyard_workload::{Recipe, SlurmConf, Workload, WriteFormat, write};
+
+use super::plan::MOST_JOBS;
+use super::results::{Decision, Results};
+use super::{Plan, Subject, command, sentences};
+use crate::prepared::Prepared;
+
+type Outcome<T> = Result<T, Box<dyn Error>>;
+
+#[derive(Debug, Serialize, Deserialize)]
+pub enum Request {
+    /// The next replay of this plan.
+    Next(Plan),
+    Save(Download),
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub enum Reply {
+    /// One more replay is done.
+    Progress,
+    /// The last one is.
+    Done(Box<Results>),
+    File(Download, String),
+}
+
+/// Answers the requests about one plan.
+pub struct Runner {
+    subject: Subject,
+    /// A failure is kept, since further requests are on their way.
+    work: Option<Result<Work, String>>,
+}
+
+impl Runner {
+    pub const fn new(subject: Subject) -> Runner {
+        Runner { subject, work: None }
+    }
+
+    pub fn handle(&mut self, request: &Request) -> Result<Reply, String> {
+        if let (None, Request::Next(plan)) = (&self.work, request) {
+            self.work = Some(Work::new(&self.subject, plan).map_err(|error| error.to_string()));
+        }
+        let work =
+            self.work.as_mut().ok_or("nothing has run yet")?.as_mut().map_err(|error| error.clone())?;
+        let reply = match *request {
+            Request::Next(_) => work.next(),
+            Request::Save(download) => {
+                work.file(&self.subject, download).map(|text| Reply::File(download, text))
+            }
+        };
+        reply.map_err(|error| error.to_string())
+    }
+}
+
+/// A comparison as far as it has come. Of a schedule only figures stay, and curves for the first workload.
+pub(super) struct Work {
+    plan: Plan,
+    fleet_spec: FleetSpec,
+    pub(super) environment: Environment,
+    conf: Option<SlurmConf>,
+    /// What a generator is told about the machines.
+    processors: Option<u32>,
+    /// Of each variant.
+    forms: Vec<Form>,
+    /// The first schedule, until the other variants have been held against it.
+    reference: Option<Run>,
+    pub(super) titles: Vec<String>,
+    pub(super) design: Design,
+    pub(super) trials: Vec<Vec<Trial>>,
+    pub(super) accounts: GroupWaits<Arc<str>>,
+    pub(super) users: GroupWaits<Arc<str>>,
+    pub(super) sizes: GroupWaits<JobSize>,
+    /// For each variant, summed over its workloads.
+    pub(super) cut_offs: Vec<CutOff>,
+    pub(super) decisions: Vec<Decision>,
+    /// From then on the scene, which has the whole trace, has more jobs than the first part of it.
+    pub(super) next_part: Option<SimTime>,
+}
+
+impl Work {
+    fn new(subject: &Subject, plan: &Plan) -> Outcome<Work> {
+        let mut variants = Vec::new();
+        for (name, limits) in plan.variants() {
+            variants.push((subject.policy(name)?, limits));
+        }
+        let (count, recipe) = (variants.len(), subject.recipe());
+        let (fleet_spec, trace) = subject.load()?;
+        let jobs = trace.as_ref().map_or(&[][..], |trace| &trace.jobs);
+        let each = recipe.map_or(jobs.len() / plan.workloads.max(1) as usize, |recipe| recipe.jobs as usize);
+        if each.saturating_mul(count) > MOST_JOBS {
+            let [each, most] = [each, MOST_JOBS].map(|jobs| grouped(jobs as u64));
+            return Err(format!(
+                "{count} runs of {each} jobs exceed the page's limit of {most} jobs; choose \
+                 fewer policies, or use the command line"
+            )
+            .into());
+        }
+        let replicates = replicates(recipe, jobs.len(), plan.workloads)?;
+        let next_part = replicates.get(1).and_then(|_| jobs.get(each)).map(|job| job.spec.submit);
+        let fleet = Arc::new(fleet_spec.build()?);
+        let source = subject.source();
+        let environment = match &trace {
+            Some(trace) if subject.file().is_some() => Prepared::of_trace(source, trace.clone())?.environment,
+            _ => source.contents()?.and_then(|read| read.environment.clone()),
+        }
+        .unwrap_or_default();
+        if environment.initial.is_some() && plan.workloads > 1 {
+            return Err("a snapshot of a running cluster can't be split into parts; choose 1 part".into());
+        }
+        let form = |&(_, limits): &_| Form { limits, scale: subject.is_scaled(), ..Form::default() };
+        Ok(Work {
+            plan: plan.clone(),
+            fleet_spec,
+            environment,
+            conf: subject.site()?.and_then(|site| site.read.conf),
+            processors: subject.source().scenario.fleet.as_ref().map(|_| fleet.capacity().cpus),
+            forms: variants.iter().map(form).collect(),
+            reference: None,
+            titles: plan.titles(),
+            design: Design {
+                policies: named_apart(&variants),
+                fleet,
+                trace: trace.map(Arc::new),
+                replicates,
+                limits: if let [only] = &plan.limits[..] { only.parse()? } else { Default::default() },
+                overrun: "kill",
+                slowdown: usual_slowdown(recipe.as_ref()),
+            },
+            trials: variants.iter().map(|_| Vec::new()).collect(),
+            accounts: GroupWaits::new(count, |job| Arc::clone(&job.account)),
+            users: GroupWaits::new(count, |job| Arc::clone(&job.user)),
+            sizes: GroupWaits::new(count, JobSize::of),
+            cut_offs: vec![CutOff::default(); count],
+            decisions: Vec::new(),
+            next_part,
+        })
+    }
+
+    fn replay(&self, variant: usize, workload: usize) -> Outcome<(Workload, Run, CutOff)> {
+        let Design { policies, fleet, trace, replicates, .. } = &self.design;
+        let (policy, form) =
+            policies.get(variant).zip(self.forms.get(variant)).ok_or("that policy was not run")?;
+        let jobs = match (replicates.get(workload), trace) {
+            (Some(Replicate::Seed(recipe)), _) => recipe.generate(self.processors)?,
+            (Some(part), Some(trace)) => part.cut_from(trace)?,
+            _ => return Err("all workloads have been run".into()),
+        };
+        let (Environment { site, initial, .. }, policy) = (&self.environment, policy.clone());
+        let Fitted { workload: jobs, policy, .. } = match initial {
+            Some(_) => Fitted { workload: jobs, policy, notes: Vec::new() },
+            None => fit(jobs, form, self.conf.as_ref(), fleet, site, policy)?,
+        };
+        let options = ReplayOptions {
+            overrun: Overrun::Kill,
+            unix_start: jobs.unix_start,
+            site: Arc::clone(site),
+            ..ReplayOptions::default()
+        };
+        let (run, ledger) = match initial {
+            Some(initial) => {
+                let mut replay =
+                    StepwiseReplay::resume(Arc::clone(fleet), &jobs.jobs, &policy, options, initial)?;
+                while replay.advance(SimTime::MAX)? {}
+                let ledger = replay.ledger();
+                (replay.finish(), ledger)
+            }
+            None => replay_with_ledger(Arc::clone(fleet), &jobs.jobs, &policy, options)?,
+        };
+        // Sentences take its name from there.
+        let policy = self.titles.get(variant).map_or("", String::as_str).into();
+        Ok((jobs, Run { policy, ..run }, ledger.cut_off))
+    }
+
+    /// Workload by workload, each under all variants.
+    fn next(&mut self) -> Outcome<Reply> {
+        let (done, variants) = (self.trials.iter().map(Vec::len).sum::<usize>(), self.trials.len().max(1));
+        let (variant, workload) = (done % variants, done / variants);
+        let (Workload { jobs, .. }, run, cut_off) = self.replay(variant, workload)?;
+        let mut trial = Trial::of(&run, self.design.slowdown);
+        trial.never = run.never_started.first().map(|(job, reason)| format!("job {job}: {reason}"));
+        self.accounts.add(variant, &run, &jobs);
+        self.users.add(variant, &run, &jobs);
+        self.sizes.add(variant, &run, &jobs);
+        if let Some(all) = self.cut_offs.get_mut(variant) {
+            all.jobs += cut_off.jobs;
+            all.time += cut_off.time;
+            all.demanded += cut_off.demanded;
+        }
+        if workload == 0 {
+            trial.curves = Some(Curves {
+                memory: Series::default(),
+                nodes: Series::default(),
+                ..Curves::of(&run, &jobs)
+            });
+            match &self.reference {
+                Some(reference) => {
+                    self.decisions.push(sentences::decision(&self.design.fleet, reference, &run));
+                }
+                None => self.reference = Some(run),
+            }
+        }
+        if variant + 1 == variants {
+            self.reference = None;
+        }
+        if let Some(trials) = self.trials.get_mut(variant) {
+            trials.push(trial);
+        }
+        Ok(if done + 1 < self.plan.runs() {
+            Reply::Progress
+        } else {
+            Reply::Done(Box::new(Results::of(self)))
+        })
+    }
+
+    fn file(&self, subject: &Subject, download: Download) -> Outcome<String> {
+        let comparison = Comparison::new(&self.design, &self.trials);
+        let mut bytes = Vec::new();
+        Ok(match download {
+            Download::Report => report::page(&comparison, &command::line(subject, &self.plan)),
+            Download::Charts => {
+                chart::sheet(&chart::overlaid(&comparison), &comparison.names().collect::<Vec<_>>(), 1_200)
+            }
+            Download::Metrics => csv::metrics(&comparison),
+            Download::Fleet => serde_json::to_string(&self.fleet_spec)?,
+            Download::Starts(variant) => {
+                let (jobs, run, _) = self.replay(variant, 0)?;
+                csv::starts(&mut bytes, jobs.origin, &run)?;
+                String::from_utf8(bytes)?
+            }
+            Download::Jobs => {
+                write(
+                    self.design.trace.as_ref().ok_or("these jobs come from a generator")?,
+                    WriteFormat::Json,
+                    &mut bytes,
+                )?;
+                String::from_utf8(bytes)?
+            }
+        })
+    }
+}
+
+fn replicates(recipe: Option<Recipe>, jobs: usize, count: u32) -> Result<Vec<Replicate>, String> {
+    match recipe {
+        Some(recipe) => {
+            let nth =
+                |index| Some(Replicate::Seed(Recipe { seed: recipe.seed.checked_add(index)?, ..recipe }));
+            let all: Option<_> = (0..u64::from(count)).map(nth).collect();
+            all.ok_or_else(|| {
+                format!(
+                    "not enough seeds are left for {count} workloads starting at {}; choose fewer",
+                    recipe.seed
+                )
+            })
+        }
+        None if jobs == 0 => Err("this run has no jobs; choose another workload under Jobs".to_owned()),
+        None if count == 1 => Ok(vec![Replicate::Whole]),
+        None if count as usize > jobs => {
+            Err(format!("{} can't be split into {count} parts; choose fewer", counted(jobs as u64, "job")))
+        }
+        None => Ok((1..=count).map(|index| Replicate::nth_slice(index, count, jobs)).collect()),
+    }
+}

@@ -1,0 +1,115 @@
+//! The jobs and machines that policies are compared on.
+
+use switchyard_model::{FleetSpec, SimTime};
+use switchyard_scheduler::Policy;
+use switchyard_sim::{Command, Intervention, Scenario, WorkloadSource};
+use switchyard_workload::{LimitModel, Recipe, Workload, fleet_for};
+
+use crate::input_file::InputFile;
+use crate::run_source::{JobSource, RunSource};
+use crate::slurm_conf::SiteImport;
+
+/// A run without its faults, acts and expectations.
+#[derive(Clone, Debug)]
+pub struct Subject(RunSource);
+
+impl Subject {
+    pub fn of(source: &RunSource) -> Self {
+        let Scenario { name, seed, fleet, workload, policy, policies, timing, .. } = source.scenario.clone();
+        let scenario = Scenario { name, fleet, workload, policy, policies, timing, ..Scenario::yard(seed) };
+        let named = matches!(scenario.workload, WorkloadSource::Trace { .. });
+        Subject(if named {
+            RunSource { scenario, from: None, hidden: Vec::new(), ..source.clone() }
+        } else {
+            RunSource::new(scenario, JobSource::Scenario)
+        })
+    }
+
+    pub const fn source(&self) -> &RunSource {
+        &self.0
+    }
+
+    pub(super) fn name(&self) -> &str {
+        &self.0.scenario.name
+    }
+
+    /// Whether jobs, machines and policies to choose from are the same.
+    pub(super) fn is(&self, other: &Subject) -> bool {
+        let (a, b) = (&self.0.scenario, &other.0.scenario);
+        let same_jobs = self.0.files().eq(other.0.files()) && (self.has_files() || a.seed == b.seed);
+        same_jobs && a.workload == b.workload && a.fleet == b.fleet && a.policies == b.policies
+    }
+
+    pub(super) fn recipe(&self) -> Option<Recipe> {
+        let WorkloadSource::Generate { name, jobs, seed } = &self.0.scenario.workload else { return None };
+        Some(Recipe::new(name.parse().ok()?, *jobs, *seed))
+    }
+
+    pub(super) const fn file(&self) -> Option<&InputFile> {
+        if let JobSource::File(file) = &self.0.jobs { Some(file) } else { None }
+    }
+
+    pub(super) fn has_files(&self) -> bool {
+        self.0.files().next().is_some()
+    }
+
+    /// What the files beside its trace describe, if there are any.
+    pub(super) fn site(&self) -> Result<Option<SiteImport>, String> {
+        (!self.0.site.is_empty()).then(|| SiteImport::read(&self.0.site)).transpose()
+    }
+
+    /// Whether the jobs are neither in a file nor made by a generator alone: a scenario's list, a yard of another size.
+    pub(super) fn is_listed(&self) -> bool {
+        self.recipe().is_none() && !self.has_files()
+    }
+
+    /// Whether a file's requests are fitted to other machines than its own.
+    pub(super) const fn is_scaled(&self) -> bool {
+        let Scenario { workload, fleet, .. } = &self.0.scenario;
+        self.file().is_some()
+            && fleet.is_some()
+            && matches!(workload, WorkloadSource::Trace { as_is: false, .. })
+    }
+
+    /// The scenario's own policies, then the published ones.
+    pub(super) fn policy_names(&self) -> impl Iterator<Item = &str> {
+        let own = self.0.scenario.policies.iter().map(|policy| &*policy.name);
+        let published = Policy::all_names().map(|name| -> &str { name });
+        own.clone().chain(published.filter(move |name| own.clone().all(|other| other != *name)))
+    }
+
+    pub(super) fn policy(&self, name: &str) -> Result<Policy, String> {
+        let own = self.0.scenario.policies.iter().find(|policy| &*policy.name == name);
+        own.cloned().map_or_else(|| Policy::named(name).map_err(|error| error.to_string()), Ok)
+    }
+
+    /// The machines, and the jobs unless a generator makes them. Reads the file.
+    pub(super) fn load(&self) -> Result<(FleetSpec, Option<Workload>), String> {
+        let chosen = self.0.scenario.fleet.clone();
+        if let Some(recipe) = self.recipe() {
+            let derived = || recipe.generate(None).map(|workload| fleet_for(&workload));
+            return Ok((chosen.map_or_else(derived, Ok).map_err(|error| error.to_string())?, None));
+        }
+        if self.has_files()
+            && let Some(trace) = self.0.trace()?
+        {
+            return Ok((chosen.unwrap_or_else(|| fleet_for(&trace)), Some(trace)));
+        }
+        let world = self.0.world()?;
+        let nodes = world.fleet().nodes();
+        let node = nodes.first().map(|node| node.capacity).unwrap_or_default();
+        let fleet = chosen.unwrap_or_else(|| FleetSpec::uniform("by hand", nodes.len() as u32, node));
+        Ok((fleet, Some(Workload::new(self.name(), world.jobs().to_vec()))))
+    }
+
+    /// The run that shows a moment of the replay in the scene.
+    pub fn opened_at(&self, policy: &str, limits: LimitModel, at: SimTime) -> RunSource {
+        let mut source = RunSource { from: Some(at), ..self.0.clone() };
+        source.scenario.policy = policy.into();
+        if limits != LimitModel::AsGiven {
+            let command = Command::SetLimits(limits.to_string().into());
+            source.scenario.interventions.push(Intervention { at: SimTime::ZERO, command });
+        }
+        source
+    }
+}

@@ -1,0 +1,102 @@
+//! Tells what a file is, seen alone.
+
+use std::io::Read;
+
+use flate2::bufread::MultiGzDecoder;
+use serde::{Deserialize, Serialize};
+use switchyard_experiment::site_files::is_site_file;
+use switchyard_incident::Incident;
+use switchyard_workload::snapshot::{Part, part_of};
+use switchyard_workload::{FileKind, kind_of, text_of};
+
+use super::TraceReport;
+use crate::input_file::{InputFile, MOST_IN_PAGE};
+use crate::scenario_file;
+use crate::slurm_conf::fleet_of;
+
+/// So many bytes tell a file's kind.
+const HEAD: usize = 256 << 10;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Kind {
+    Trace(TraceReport),
+    /// It describes a cluster, or a part of one; the files beside it decide which.
+    Site,
+    Fleet,
+    /// With what it holds.
+    Snapshot(Scope, String),
+    Scenario,
+    /// Or an incident, which is played on the same card.
+    Lab,
+    /// With the reason.
+    Refused(String),
+}
+
+/// Which other parts of a snapshot a part goes with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Scope {
+    /// It has all parts.
+    Whole,
+    /// The queue or the nodes of a Slurm cluster.
+    Slurm,
+    Kubernetes,
+    /// It means nothing without one of the others.
+    Detail,
+}
+
+/// Whether a file is meant to be a lab, valid or not: JSON with the key `lab`, or with `steps` and `scenario`.
+pub fn is_lab(bytes: &[u8]) -> bool {
+    let text = scenario_file::decode(&bytes[..bytes.len().min(HEAD)]);
+    let has = |key| text.split(key).skip(1).any(|after| after.trim_start().starts_with(':'));
+    let Some(keys) = text.trim_start().strip_prefix('{') else {
+        return false;
+    };
+    keys.trim_start().starts_with("\"lab\"") || has("\"steps\"") && has("\"scenario\"")
+}
+
+/// Nothing if it is to be read as a trace.
+pub(super) fn other_than_trace(file: &InputFile) -> Result<Option<Kind>, String> {
+    let (name, bytes) = (&*file.name, &*file.bytes);
+    let mut head = Vec::new();
+    if file.is_packed() {
+        // The reader of its kind tells of damage.
+        drop(MultiGzDecoder::new(bytes).take(HEAD as u64).read_to_end(&mut head));
+    } else {
+        head.extend(bytes.iter().take(HEAD));
+    }
+    let Ok(head) = text_of(name, &head) else { return Ok(None) };
+    if bytes.len() <= MOST_IN_PAGE && (is_lab(bytes) || Incident::is_incident(bytes)) {
+        return Ok(Some(Kind::Lab));
+    }
+    if let Some(part) = part_of(&head) {
+        let scope = match part {
+            Part::Bundle => Scope::Whole,
+            Part::Kubernetes => Scope::Kubernetes,
+            _ if part.stands_alone() => Scope::Slurm,
+            _ => Scope::Detail,
+        };
+        return Ok(Some(Kind::Snapshot(scope, part.describe().to_owned())));
+    }
+    let kind = match (kind_of(name, bytes), is_site_file(name, &head)) {
+        (_, true) => Kind::Site,
+        _ if scenario_file::read(name, bytes).transpose()?.is_some() => return Ok(Some(Kind::Scenario)),
+        (Ok(FileKind::FleetJson), _) => fleet_of(file).map(|_| Kind::Fleet)?,
+        (Ok(FileKind::FleetYaml), _) => {
+            return Err(format!(
+                "{name} is a YAML cluster description, which only the command line can read; convert it to JSON to use it here"
+            ));
+        }
+        (Ok(FileKind::Pods | FileKind::PodNodes), _) => {
+            return Err(format!(
+                "{name} is a pod or node list for GPU sharing; use switchyard pods on the command line"
+            ));
+        }
+        _ => return Ok(None),
+    };
+    if bytes.len() > MOST_IN_PAGE || file.text()?.len() > MOST_IN_PAGE {
+        return Err(format!(
+            "{name} is larger than the page's 8 MB limit for cluster descriptions; use the command line"
+        ));
+    }
+    Ok(Some(kind))
+}

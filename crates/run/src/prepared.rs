@@ -1,0 +1,176 @@
+//! What a run's files come to: machines, site, and the jobs as they are run there.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_experiment::form::Form;
+use switchyard_experiment::now::LiveCluster;
+use switchyard_experiment::site_files::{SiteFiles, fit};
+use switchyard_model::{FleetSpec, Job, SimTime, Site};
+use switchyard_scheduler::Policy;
+use switchyard_sim::{Environment, LateStart, Scenario, ScenarioError, WorkloadSource, World};
+use switchyard_workload::snapshot::SnapshotOptions;
+use switchyard_workload::{
+    FileKind, Format, ReadError, Report, Workload, fit_terms, fleet_for, kind_of, scale_to, text_of,
+};
+
+use crate::input_file::InputFile;
+use crate::run_source::{BrowserClock, RunSource};
+use crate::slurm_conf::SiteImport;
+
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Prepared {
+    pub fleet: FleetSpec,
+    /// None for the trace of a scenario, a lab or an earlier link.
+    pub environment: Option<Environment>,
+    /// That of the `slurm.conf`, on the calendar of these jobs.
+    pub policy: Option<Policy>,
+    /// Where the trace's own clock stood at the start.
+    pub origin: SimTime,
+    /// They leave a worker in a form of their own, as does `live`.
+    #[serde(skip)]
+    pub jobs: Vec<Job>,
+    #[serde(skip)]
+    pub live: Option<Arc<LiveCluster>>,
+    /// What was changed for these machines, and what the site has to say.
+    #[serde(skip)]
+    pub report: Report,
+}
+
+impl Prepared {
+    /// `trace` is what the source's file of jobs holds.
+    pub(crate) fn of_trace(source: &RunSource, mut trace: Workload) -> Result<Prepared, String> {
+        let scenario = &source.scenario;
+        let spec = scenario.fleet.clone().unwrap_or_else(|| fleet_for(&trace));
+        let fleet = spec.build().map_err(|error| error.to_string())?;
+        let (origin, mut report, mut policy) = (trace.origin, Report::default(), None);
+        let mut environment = None;
+        if !source.site.is_empty() {
+            let files = SiteImport::read(&source.site)?.read;
+            let (site, notes) =
+                files.site(&fleet, scenario.fleet.is_none()).map_err(|error| error.to_string())?;
+            let own = files.policy.clone().map_or_else(|| Policy::named(&scenario.policy), Ok);
+            let own = own.map_err(|error| error.to_string())?;
+            let fitted = fit(trace, &Form::default(), files.conf.as_ref(), &fleet, &site, own);
+            let fitted = fitted.map_err(|error| error.to_string())?;
+            (trace, policy, report.notes) =
+                (fitted.workload, files.policy.and(Some(fitted.policy)), [notes, fitted.notes].concat());
+            environment = Some(Environment {
+                site: Arc::new(site),
+                unix_start: trace.unix_start,
+                instant: true,
+                initial: None,
+            });
+        } else if let Some(file) = source.files().next() {
+            environment =
+                environment_in(scenario, &file.name, &file.bytes).map_err(|error| error.to_string())?;
+        }
+        if environment.is_none() {
+            if scenario.fleet.is_some()
+                && matches!(scenario.workload, WorkloadSource::Trace { as_is: false, .. })
+            {
+                (trace, report) = scale_to(&trace, &fleet);
+            }
+            fit_terms(&mut trace, &fleet, &Site::default(), &mut report);
+            environment = source.instant.then(|| Environment {
+                unix_start: trace.unix_start,
+                instant: true,
+                ..Environment::default()
+            });
+        }
+        // The world would do it, but within a frame.
+        trace.jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
+        Ok(Prepared { fleet: spec, environment, policy, origin, jobs: trace.jobs, live: None, report })
+    }
+
+    pub(crate) fn of_snapshot(files: &[InputFile], clock: Option<BrowserClock>) -> Result<Prepared, String> {
+        let files: Vec<_> = files.iter().map(|file| (&*file.name, &*file.bytes)).collect();
+        let mut options = SnapshotOptions::default();
+        (options.written, options.utc_offset) = clock.unzip();
+        LiveCluster::read_with(&files, SiteFiles::default(), options)
+            .map(Self::of_live)
+            .map_err(|error| error.to_string())
+    }
+
+    pub(crate) fn of_live(live: LiveCluster) -> Prepared {
+        Prepared {
+            fleet: live.fleet_spec.clone(),
+            environment: Some(Environment {
+                site: Arc::clone(&live.site),
+                unix_start: Some(live.clock.unix_start),
+                initial: Some(Arc::clone(&live.initial)),
+                instant: true,
+            }),
+            policy: Policy::named(&live.policy.name).is_err().then(|| live.policy.clone()),
+            origin: SimTime::ZERO,
+            jobs: live.jobs.clone(),
+            live: Some(Arc::new(live)),
+            report: Report::default(),
+        }
+    }
+
+    /// Its jobs, on the clock of the run.
+    pub fn workload(&self, name: &str) -> Workload {
+        let unix_start = self.environment.as_ref().and_then(|environment| environment.unix_start);
+        Workload { unix_start, ..Workload::new(name, self.jobs.clone()) }
+    }
+
+    /// The scenario with what only the files tell.
+    pub fn completed(&self, scenario: &Scenario) -> Scenario {
+        let mut scenario = scenario.clone();
+        if let Some(policy) = &self.policy {
+            scenario.policies = vec![policy.clone()];
+        }
+        if let (Some(_), WorkloadSource::Trace { as_is, .. }) = (&self.environment, &mut scenario.workload) {
+            (scenario.fleet, *as_is) = (Some(self.fleet.clone()), true);
+        }
+        scenario
+    }
+
+    pub fn world(&self, scenario: &Scenario) -> Result<World, ScenarioError> {
+        let (scenario, fleet, jobs) = (self.completed(scenario), self.fleet.build()?, self.jobs.clone());
+        match self.environment.clone() {
+            Some(environment) => World::with_environment(&scenario, fleet, jobs, environment),
+            None => World::new(&scenario, fleet, jobs),
+        }
+    }
+
+    pub fn late_start(&self, scenario: &Scenario, at: SimTime) -> Result<LateStart, ScenarioError> {
+        let (scenario, fleet, jobs) = (self.completed(scenario), self.fleet.build()?, self.jobs.clone());
+        match self.environment.clone() {
+            Some(environment) => {
+                let at = environment.initial.as_ref().map_or(at, |initial| initial.at.max(at));
+                LateStart::with_environment(&scenario, fleet, jobs, at, environment)
+            }
+            None => LateStart::new(&scenario, fleet, jobs, at),
+        }
+    }
+}
+
+/// The site and the initial state that an exported file of jobs carries. They count for a scenario that takes the jobs as they
+/// are, on machines that it names.
+///
+/// # Errors
+/// When the file has an `environment` that is none.
+pub fn environment_in(
+    scenario: &Scenario,
+    name: &str,
+    bytes: &[u8],
+) -> Result<Option<Environment>, ReadError> {
+    #[derive(Deserialize)]
+    struct Head {
+        environment: Option<Environment>,
+    }
+    let as_is =
+        scenario.fleet.is_some() && matches!(scenario.workload, WorkloadSource::Trace { as_is: true, .. });
+    if !as_is || !matches!(kind_of(name, bytes), Ok(FileKind::Jobs(Format::Json))) {
+        return Ok(None);
+    }
+    let text = text_of(name, bytes)?;
+    if !text.contains("\"environment\"") {
+        return Ok(None);
+    }
+    serde_json::from_str(&text)
+        .map(|head: Head| head.environment)
+        .map_err(|error| ReadError::Unreadable { file: name.to_owned(), problem: error.to_string() })
+}

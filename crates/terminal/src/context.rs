@@ -1,0 +1,247 @@
+//! What the commands of one line share: the cluster, who asks, and what they have to say or order beside their output.
+
+use std::cell::{OnceCell, RefCell};
+use std::sync::Arc;
+
+use switchyard_experiment::now::LiveCluster;
+use switchyard_model::{JobId, NodeId, Partition, Resources};
+use switchyard_operator::intent::Intent;
+use switchyard_operator::queue::{Waiter, Waiters};
+use switchyard_sim::operations::FaultKind;
+use switchyard_sim::{Endpoint, LeaderController, World};
+use switchyard_workload::slurm_conf::expand_hosts;
+
+use super::hostlist::hostlist;
+use super::table::{Cell, push_line};
+use super::times::{Calendar, second};
+use super::{Answer, Complaint, Printed, refuse};
+
+/// Finds jobs in a list.
+struct Places {
+    jobs: Vec<JobId>,
+    by_number: Vec<usize>,
+}
+
+impl Places {
+    fn of(jobs: Vec<JobId>) -> Self {
+        let mut by_number: Vec<usize> = (0..jobs.len()).collect();
+        by_number.sort_by_key(|place| jobs[*place]);
+        Places { by_number, jobs }
+    }
+
+    fn find(&self, job: JobId) -> Option<usize> {
+        Some(self.by_number[self.by_number.binary_search_by_key(&job, |place| self.jobs[*place]).ok()?])
+    }
+}
+
+pub(super) struct Context<'a> {
+    pub(super) world: &'a World,
+    pub(super) live: Option<&'a LiveCluster>,
+    pub(super) calendar: Calendar,
+    pub(super) now: i64,
+    pub(super) user: RefCell<Option<Arc<str>>>,
+    /// Its text is standard error, which no pipe takes.
+    pub(super) aside: RefCell<Answer>,
+    pub(super) unknown_fields: RefCell<Vec<String>>,
+    /// Whether a busy controller was asked.
+    pub(super) was_slow: std::cell::Cell<bool>,
+    /// The partition of a site that has none.
+    main: [Partition; 1],
+    // Made when a row first asks, so that no row has to search.
+    queue: OnceCell<(Waiters, Places)>,
+    forecast: OnceCell<Waiters>,
+    planned: OnceCell<Places>,
+    held: OnceCell<Places>,
+    largest: OnceCell<Vec<Resources>>,
+}
+
+impl<'a> Context<'a> {
+    pub(super) fn new(world: &'a World, live: Option<&'a LiveCluster>, user: Option<Arc<str>>) -> Self {
+        let offset = live.map_or(0, |live| i64::from(live.clock.utc_offset));
+        let start = world.environment().unix_start.and_then(|start| u32::try_from(start).ok());
+        Context {
+            world,
+            live,
+            calendar: Calendar(start.map(|start| i64::from(start) + offset)),
+            now: second(world.now()),
+            user: RefCell::new(user),
+            aside: RefCell::default(),
+            unknown_fields: RefCell::default(),
+            was_slow: false.into(),
+            main: [Partition::new("main", None)],
+            queue: OnceCell::new(),
+            forecast: OnceCell::new(),
+            planned: OnceCell::new(),
+            held: OnceCell::new(),
+            largest: OnceCell::new(),
+        }
+    }
+
+    pub(super) fn warn(&self, line: &str) {
+        push_line(&mut self.aside.borrow_mut().text, line);
+    }
+
+    pub(super) fn send(&self, intent: Intent) {
+        self.aside.borrow_mut().intents.push(intent);
+    }
+
+    /// The line gets no answer for now.
+    pub(super) fn hang(&self) -> Printed {
+        self.aside.borrow_mut().hangs = true;
+        Ok(String::new())
+    }
+
+    /// For how many seconds a fault has lasted on this node, or on everything.
+    pub(super) fn lasted(&self, kind: FaultKind, node: Option<NodeId>) -> Option<i64> {
+        self.world.operations().since(kind, node).map(|since| self.now - second(since))
+    }
+
+    pub(super) fn not_simulated(&self, field: &str) {
+        let mut fields = self.unknown_fields.borrow_mut();
+        if fields.iter().all(|other| other != field) {
+            fields.push(field.to_owned());
+        }
+    }
+
+    /// The leader, if it acts and the login host can talk to it. `asked` begins the complaint.
+    pub(super) fn controller(&self, asked: &str) -> Result<&'a LeaderController, Complaint> {
+        self.was_slow.set(self.lasted(FaultKind::RpcFlood, None).is_some());
+        let net = self.world.network();
+        let reachable = self.world.leader().filter(|(leader, _)| {
+            let at = Endpoint::Replica(leader.id());
+            !net.is_cut(Endpoint::Login, at) && !net.is_cut(at, Endpoint::Login)
+        });
+        match reachable.and_then(|(leader, _)| leader.controller()) {
+            Some(controller) if controller.acts() => Ok(controller),
+            _ => refuse!("{asked}: Unable to contact slurm controller (connect failure)"),
+        }
+    }
+
+    pub(super) fn has_user(&self, name: &str) -> bool {
+        name == "root"
+            || self.world.jobs().iter().any(|job| user_name(&job.spec.user) == name)
+            || self.world.site().associations.iter().any(|one| one.user.as_deref() == Some(name))
+    }
+
+    /// Who the visitor is. Unless they chose a user of this run, they become the one who has waited longest, and are told so.
+    pub(super) fn me(&self) -> String {
+        let mut user = self.user.borrow_mut();
+        user.take_if(|name| !self.has_user(name));
+        let choose = || {
+            let waiting = self.world.pending_queue().iter().next().and_then(|job| self.world.job(job));
+            let name = waiting.or(self.world.jobs().first()).map_or("root", |job| user_name(&job.spec.user));
+            self.warn(&format!("(You are logged in as {name}. Run \"su NAME\" to switch users.)"));
+            name.into()
+        };
+        user.get_or_insert_with(choose).to_string()
+    }
+
+    /// Never empty.
+    pub(super) fn partitions(&self) -> &[Partition] {
+        let listed = &self.world.site().partitions;
+        if listed.is_empty() { &self.main } else { listed }
+    }
+
+    pub(super) fn default_partition(&self) -> &str {
+        let all = self.partitions();
+        all.iter().find(|partition| partition.default).or(all.first()).map_or("", |partition| &partition.name)
+    }
+
+    pub(super) fn nodes_of(&self, partition: &Partition) -> Vec<NodeId> {
+        partition
+            .nodes
+            .clone()
+            .unwrap_or_else(|| self.world.fleet().nodes().iter().map(|node| node.id).collect())
+    }
+
+    /// The nodes of a host list. The error is a name that no node has, or the list if it is none.
+    pub(super) fn nodes(&self, list: &str) -> Result<Vec<NodeId>, String> {
+        let nodes = self.world.fleet().nodes();
+        let mut by_name: Vec<_> = nodes.iter().collect();
+        by_name.sort_by_key(|node| &node.name);
+        let mut found = Vec::new();
+        for name in expand_hosts(list).filter(|names| !names.is_empty()).ok_or(list)? {
+            let place = by_name.binary_search_by(|node| (*node.name).cmp(&name));
+            found.push(by_name[place.map_err(|_| name)?].id);
+        }
+        found.sort();
+        found.dedup();
+        Ok(found)
+    }
+
+    pub(super) fn hostlist(&self, nodes: &[NodeId]) -> String {
+        let names: Vec<&str> =
+            nodes.iter().filter_map(|node| Some(&*self.world.fleet().node(*node)?.name)).collect();
+        hostlist(&names)
+    }
+
+    pub(super) fn place_in_queue(&self, job: JobId) -> Option<usize> {
+        let (_, places) = self.queue.get_or_init(|| {
+            let waiters = Waiters::of(self.world);
+            let places = Places::of(waiters.jobs().collect());
+            (waiters, places)
+        });
+        places.find(job)
+    }
+
+    /// What the leader says of a waiting job.
+    pub(super) fn waiter(&self, job: JobId) -> Option<Waiter> {
+        let place = self.place_in_queue(job)?;
+        self.queue.get()?.0.get(place)
+    }
+
+    /// Says that the priority settings of a snapshot's run are not quite the site's.
+    pub(super) fn note_reported_priorities(&self) {
+        if self.live.is_some_and(|live| live.policy.order == self.world.policy().order) {
+            self.warn("(This run keeps the snapshot's queue order. Fair share is included in sprio's SITE column as a fixed value, so its weight shows as 0.)");
+        }
+    }
+
+    /// When a waiting job is expected to start.
+    pub(super) fn expected_start(&self, job: JobId) -> Option<i64> {
+        let waiters = self.forecast.get_or_init(|| {
+            // This plays the policy further forward than the queue's tab has time for.
+            self.world.forecast();
+            Waiters::of(self.world)
+        });
+        Some(second(waiters.get(self.place_in_queue(job)?)?.planned?).max(self.now))
+    }
+
+    /// The nodes that the leader's plan keeps for a job.
+    pub(super) fn planned_nodes(&self, job: JobId) -> Option<&[NodeId]> {
+        let all = &self.world.plan()?.reservations;
+        let places = self.planned.get_or_init(|| Places::of(all.iter().map(|kept| kept.job).collect()));
+        Some(&all[places.find(job)?].nodes)
+    }
+
+    /// Whether a job was held when the run began.
+    pub(super) fn began_held(&self, job: JobId) -> bool {
+        let initial = self.world.environment().initial.as_ref();
+        initial.is_some_and(|initial| {
+            self.held.get_or_init(|| Places::of(initial.held.clone())).find(job).is_some()
+        })
+    }
+
+    /// The most of each resource that a node of this partition has.
+    pub(super) fn largest_node(&self, partition: &str) -> Resources {
+        let largest = |partition| {
+            let nodes = self.nodes_of(partition).into_iter().filter_map(|node| self.world.fleet().node(node));
+            nodes.fold(Resources::default(), |most, node| most.plus(&node.capacity.minus(&most)))
+        };
+        let all = self.largest.get_or_init(|| self.partitions().iter().map(largest).collect());
+        all[self.partitions().iter().position(|one| *one.name == *partition).unwrap_or(0)]
+    }
+
+    /// A moment that is not known sorts last.
+    pub(super) fn moment(&self, at: Option<i64>, unknown: &str) -> Cell {
+        Cell {
+            rank: at.unwrap_or(i64::MAX),
+            text: at.map_or_else(|| unknown.to_owned(), |at| self.calendar.moment(at)),
+        }
+    }
+}
+
+/// Some traces name no users; a blank would shift the columns behind it.
+pub(super) const fn user_name(name: &str) -> &str {
+    if name.is_empty() { "nobody" } else { name }
+}

@@ -1,0 +1,110 @@
+//! `inject`, `repair` and `daemon`: the simulator's own commands for silent faults and automation.
+
+use std::fmt::Write as _;
+
+use switchyard_model::JobId;
+use switchyard_operator::intent::Intent;
+use switchyard_operator::words::node_name;
+use switchyard_sim::Command;
+use switchyard_sim::operations::{Daemon, Fault, FaultKind, Mode, Scope};
+
+use super::context::Context;
+use super::options::Options;
+use super::{Complaint, Printed, READ_ONLY, refuse};
+
+fn targets(kind: FaultKind) -> &'static str {
+    match kind.scope() {
+        Scope::Cluster => "",
+        Scope::Account => " ACCOUNT",
+        Scope::Node => " NODE",
+        Scope::AnyNodes => " [NODE]",
+        Scope::Gpu => " NODE GPU",
+        Scope::Job => " JOB",
+    }
+}
+
+fn fault(context: &Context<'_>, options: &Options<'_>) -> Result<Option<Fault>, Complaint> {
+    if context.world.has_hidden_faults() {
+        return refuse!("{READ_ONLY}");
+    }
+    let Some((word, rest)) = options.operands.split_first() else { return Ok(None) };
+    let kind = FaultKind::try_from((*word).to_owned())
+        .map_err(|error| Complaint(format!("{}: {error}", options.tool)))?;
+    let node = |name: &str| match context.nodes(name).as_deref() {
+        Ok(&[node]) => Ok(Some(node)),
+        _ => Err(options.invalid("node", name)),
+    };
+    let mut fault = Fault::new(kind);
+    match (kind.scope(), rest) {
+        (Scope::Cluster | Scope::AnyNodes, []) => {}
+        (Scope::Account, [account]) => fault.account = Some((*account).into()),
+        (Scope::Node | Scope::AnyNodes, [name]) => fault.node = node(name)?,
+        (Scope::Gpu, [name, gpu]) => {
+            (fault.node, fault.gpu) = (node(name)?, Some(options.number(gpu)?.min(999) as u32));
+        }
+        (Scope::Job, [job]) => fault.job = Some(JobId(job.parse().map_err(|_| options.invalid("job", job))?)),
+        _ => return refuse!("usage: {} {word}{}", options.tool, targets(kind)),
+    }
+    Ok(Some(fault))
+}
+
+/// Gives the command, unless the world would refuse it.
+fn give(context: &Context<'_>, command: Command) -> Printed {
+    context.world.clone().apply(command.clone()).map_err(|refusal| Complaint(refusal.to_string()))?;
+    context.send(Intent::Do(command));
+    Ok(String::new())
+}
+
+pub(super) fn inject(context: &Context<'_>, options: &Options<'_>) -> Printed {
+    match fault(context, options)? {
+        Some(fault) => give(context, Command::Inject(fault)),
+        None => Ok(FaultKind::ALL
+            .iter()
+            .map(|kind| format!("inject {:30}{}\n", kind.word().to_owned() + targets(*kind), kind.about()))
+            .collect()),
+    }
+}
+
+/// Without words, the lines that would repair each fault.
+pub(super) fn repair(context: &Context<'_>, options: &Options<'_>) -> Printed {
+    if let Some(fault) = fault(context, options)? {
+        return give(context, Command::Repair(fault));
+    }
+    let mut out = String::new();
+    for Fault { kind, node, gpu, job, account, .. } in
+        context.world.operations().active().iter().map(|outage| &outage.fault)
+    {
+        let node = node.map(|node| node_name(context.world.fleet(), node));
+        let named = [
+            node,
+            gpu.map(|gpu| gpu.to_string()),
+            job.map(|job| job.to_string()),
+            account.as_deref().map(str::to_owned),
+        ];
+        let _ = writeln!(
+            out,
+            "{}",
+            named.iter().flatten().fold(format!("repair {}", kind.word()), |line, word| line + " " + word)
+        );
+    }
+    Ok(if out.is_empty() { "There are no active injected faults.\n".to_owned() } else { out })
+}
+
+pub(super) fn daemon(context: &Context<'_>, options: &Options<'_>) -> Printed {
+    let state =
+        |daemon: Daemon| format!("{:10}{}\n", daemon.word(), context.world.operations().mode(daemon).word());
+    let named = |name: &str, word: &str| {
+        Daemon::ALL
+            .into_iter()
+            .find(|one| one.word() == name)
+            .zip(Mode::ALL.into_iter().find(|one| one.word() == word))
+    };
+    match *options.operands {
+        [_, ..] if context.world.has_hidden_faults() => refuse!("{READ_ONLY}"),
+        [] => Ok(Daemon::ALL.map(state).concat()),
+        [name, word] if let Some((daemon, mode)) = named(name, word) => {
+            give(context, Command::SetDaemon { daemon, mode })
+        }
+        _ => refuse!("usage: daemon [reaper|validator|ports off|observe|enforce]"),
+    }
+}

@@ -1,0 +1,136 @@
+//! The terminal: what an operator would type on the login host, answered from the simulated world in the tools' own formats.
+//!
+//! Slurm's commands ask the leader, as `slurmctld` would be asked: without one that can be reached they say so. `sacct` reads the
+//! accounting, which knows what is committed.
+#![allow(missing_docs, reason = "an internal crate: comments go where a name doesn't say enough")]
+
+mod commands;
+mod complete;
+mod context;
+mod faults;
+mod filters;
+mod help;
+mod hostlist;
+mod job;
+mod job_output;
+mod kubectl;
+mod metrics;
+mod node;
+mod options;
+mod pattern;
+mod remote;
+mod report;
+mod sacct;
+mod sacctmgr;
+mod scontrol;
+mod sdiag;
+mod selection;
+mod session;
+mod shell;
+mod show;
+mod show_config;
+mod sinfo;
+mod sprio;
+mod squeue;
+mod sreport;
+mod sshare;
+mod submit;
+mod table;
+mod times;
+
+use switchyard_operator::intent::Intent;
+use switchyard_operator::resolve::only_looks;
+use switchyard_sim::World;
+
+use context::Context;
+
+pub use help::{TOOLS, Tool, options_of_commands};
+pub use session::{PROMPT, Session, TerminalView};
+
+/// Each order is an entry of the log and a part of the run's link.
+const ORDERS_MAX: usize = 5_000;
+
+const READ_ONLY: &str =
+    "Access/permission denied\n(You can't change the cluster until you name the root cause.)";
+
+/// What a command says instead of an answer. Nothing of its line is carried out.
+#[derive(Debug)]
+struct Complaint(String);
+
+/// A command's standard output.
+type Printed = Result<String, Complaint>;
+
+/// A complaint, written as with `format!`.
+macro_rules! refuse {
+    ($($text:tt)*) => { Err($crate::Complaint(format!($($text)*))) };
+}
+use refuse;
+
+/// What comes back when a line is entered.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Answer {
+    /// What is printed.
+    pub text: String,
+    /// What is asked of the control plane.
+    pub intents: Vec<Intent>,
+    /// Nobody gets this answer at the moment: the command waits for something that stands still.
+    pub hangs: bool,
+    clears_screen: bool,
+}
+
+/// Answers a line in full, as a new terminal does.
+pub fn answer(world: &World, line: &str) -> Answer {
+    respond(&Context::new(world, None, None), line)
+}
+
+fn respond(context: &Context<'_>, line: &str) -> Answer {
+    let printed = run(context, line);
+    let unknown = context.unknown_fields.take();
+    if !unknown.is_empty() {
+        context.warn(&format!("(Not simulated: {}.)", unknown.join(", ")));
+    }
+    if scontrol::has_open_orders(context.world) && context.controller("").is_ok() {
+        context.warn(
+            "(An earlier change hasn't been committed yet. It takes effect when the simulation advances.)",
+        );
+    }
+    if context.was_slow.get() {
+        context.warn("(The controller took 9 s to respond.)");
+    }
+    let aside = context.aside.take();
+    match printed {
+        Ok(text) => Answer { text: text + &aside.text, ..aside },
+        Err(Complaint(text)) => {
+            Answer { text: format!("{}\n{}", text.trim_end(), aside.text), ..Answer::default() }
+        }
+    }
+}
+
+fn run(context: &Context<'_>, line: &str) -> Printed {
+    let mut piped = None;
+    for words in shell::pipeline(line, &|| context.me())? {
+        let words: Vec<&str> = words.iter().map(String::as_str).collect();
+        piped = Some(commands::run(context, &words, piped.as_deref())?);
+    }
+    if context.world.has_hidden_faults() && !context.aside.borrow().intents.iter().all(only_looks) {
+        context.aside.take();
+        return refuse!("{READ_ONLY}");
+    }
+    let orders = context.aside.borrow().intents.len();
+    if orders > ORDERS_MAX {
+        context.aside.take();
+        return refuse!(
+            "Nothing was changed: this command would make {orders} changes, and the limit is {ORDERS_MAX}. Select fewer jobs or nodes."
+        );
+    }
+    Ok(piped.unwrap_or_default())
+}
+
+#[cfg(test)]
+mod tests;
+#[cfg(test)]
+mod tests_faults;
+#[cfg(test)]
+mod tests_shell;
+#[cfg(test)]
+mod tests_site;

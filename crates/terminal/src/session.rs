@@ -1,0 +1,277 @@
+//! What was typed and answered so far, in bounded memory.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use switchyard_experiment::now::LiveCluster;
+use switchyard_operator::intent::Intent;
+use switchyard_sim::World;
+
+use super::complete::completions;
+use super::context::Context;
+use super::respond;
+use super::times::second;
+
+/// What stands before a line.
+pub const PROMPT: &str = "login:~$ ";
+/// More lines than this are forgotten, oldest first.
+const LINES_KEPT: usize = 2_000;
+/// Of a long answer so many lines are shown from its start, and from its end, where the remarks are.
+const SHOWN: (usize, usize) = (980, 20);
+/// The tab lays out all that is kept, so long lines and their sum have limits too.
+const LETTERS_SHOWN: usize = 2_000;
+const BYTES_KEPT: usize = 400_000;
+const COMPLETIONS_SHOWN: usize = 100;
+/// Words of the real tools that someone who looks for a hidden fault may not know.
+/// The lines are short enough for a phone, where the terminal does not wrap.
+const TERMS: [(&str, &str); 6] = [
+    (
+        " STAT ",
+        "(STAT is the process state:\n S is sleeping, which is normal.\n T is stopped.\n D is waiting for a disk or a driver.)",
+    ),
+    (
+        ": Xid ",
+        "(An Xid is a GPU driver error code.\n 48, 63 and 64 are GPU memory errors.\n 119 is a driver timeout.)",
+    ),
+    ("mariadbd", "(mariadbd is the database process.)"),
+    (" nfs: ", "(NFS is a network file system.)"),
+    (" nhc: ", "(nhc is the node health check,\n which runs once a minute.)"),
+    (
+        "DBD Agent queue",
+        "(The DBD Agent queue holds records that\n slurmdbd hasn't accepted yet.\n It is normally empty.)",
+    ),
+];
+
+const SLURM_SUGGESTIONS: &[&str] = &["sinfo", "squeue", "help", "sacct", "sdiag"];
+const KUBERNETES_SUGGESTIONS: &[&str] =
+    &["kubectl get pods", "help", "kubectl get nodes", "kubectl get events"];
+
+/// More entered lines than this are forgotten.
+const ENTERED_KEPT: usize = 100;
+
+/// A terminal on the login host.
+#[derive(Clone, Debug, Default)]
+pub struct Session {
+    lines: VecDeque<String>,
+    entered: Vec<Arc<str>>,
+    /// How often the line was completed, and what it became last.
+    completed: (u32, Arc<str>),
+    /// A line that has got no answer yet.
+    hanging: Option<Arc<str>>,
+    /// The second and the number of acts at which it was last tried.
+    tried: (i64, usize),
+    changes: u32,
+    /// The sum over `lines`.
+    bytes: usize,
+    /// Who `--me` is.
+    user: Option<Arc<str>>,
+    live: Option<Arc<LiveCluster>>,
+    /// Whether Kubernetes was scheduling the cluster at the last call of [`Session::wait`].
+    is_kubernetes: bool,
+}
+
+/// What the tab shows.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct TerminalView {
+    /// Everything printed so far.
+    pub transcript: String,
+    /// What was entered, oldest first.
+    pub entered: Vec<Arc<str>>,
+    /// A new number means that the line is to become this.
+    pub completed: (u32, Arc<str>),
+    /// Whether the last line still waits for its answer, so that there is no prompt.
+    pub is_waiting: bool,
+    /// Commands to offer as buttons for the current scheduler, the most useful first.
+    pub suggestions: &'static [&'static str],
+}
+
+impl Session {
+    /// The snapshot that the world was made from, if any: it knows the names of jobs and the time zone.
+    pub fn set_snapshot(&mut self, live: Option<&Arc<LiveCluster>>) {
+        self.live = live.cloned();
+    }
+
+    /// Answers a line; what it asks of the control plane is handed back.
+    pub fn enter(&mut self, world: &World, line: &str) -> Vec<Intent> {
+        self.wait(world);
+        if self.hanging.take().is_some() {
+            self.print("^C");
+        }
+        self.print(&format!("{PROMPT}{line}"));
+        let intents = self.answer(world, line);
+        if !line.trim().is_empty() && self.entered.last().is_none_or(|last| **last != *line) {
+            self.entered.push(line.into());
+            let surplus = self.entered.len().saturating_sub(ENTERED_KEPT);
+            self.entered.drain(..surplus);
+        }
+        intents
+    }
+
+    fn answer(&mut self, world: &World, line: &str) -> Vec<Intent> {
+        let context = Context::new(world, self.live.as_deref(), self.user.clone());
+        let answer = respond(&context, line);
+        if answer.hangs {
+            self.hanging = Some(line.into());
+            return Vec::new();
+        }
+        self.user = context.user.into_inner();
+        if answer.clears_screen {
+            self.lines.clear();
+            self.bytes = 0;
+        }
+        let hidden = SHOWN.0..answer.text.lines().count().saturating_sub(SHOWN.1);
+        for (place, line) in answer.text.lines().enumerate() {
+            if !hidden.contains(&place) {
+                self.print(line);
+            } else if place == hidden.start {
+                self.print(&format!(
+                    "({} lines are not shown. Pipe the output to grep, tail or wc to process all of it.)",
+                    hidden.len()
+                ));
+            }
+        }
+        if world.has_hidden_faults() {
+            let terms = TERMS.iter().filter(|(word, _)| answer.text.contains(word));
+            terms.flat_map(|(_, meaning)| meaning.lines()).for_each(|line| self.print(line));
+        }
+        answer.intents
+    }
+
+    /// Follows the world, once per frame: notices a change of scheduler, and prints the output of a hung command as soon as it
+    /// finishes.
+    pub fn wait(&mut self, world: &World) {
+        if self.is_kubernetes != switchyard_operator::kubernetes::is_in_force(world) {
+            self.is_kubernetes = !self.is_kubernetes;
+            self.changes += 1;
+        }
+        let state = (second(world.now()), world.interventions().len());
+        let is_due = std::mem::replace(&mut self.tried, state) != state;
+        if let Some(line) = self.hanging.take_if(|_| is_due)
+            && !self.answer(world, &line).is_empty()
+        {
+            self.print("(The command was delayed, so its changes were not applied. Run it again.)");
+        }
+    }
+
+    /// Completes a line as far as it is clear how it goes on; else lists what is possible.
+    pub fn complete(&mut self, world: &World, line: &str) {
+        let possible = completions(&Context::new(world, self.live.as_deref(), None), line);
+        let Some(first) = possible.first() else { return };
+        let common = possible.iter().fold(first.as_str(), |common, other| shared(common, other));
+        if common.len() > line.len() || possible.len() == 1 {
+            let end = if possible.len() == 1 && !common.ends_with('=') { " " } else { "" };
+            self.completed = (self.completed.0 + 1, format!("{common}{end}").into());
+            self.changes += 1;
+        } else {
+            let last = |whole: &String| whole.rsplit(' ').next().unwrap_or_default().to_owned();
+            self.print(&format!("{PROMPT}{line}"));
+            self.print(&possible.iter().take(COMPLETIONS_SHOWN).map(last).collect::<Vec<_>>().join("  "));
+            if possible.len() > COMPLETIONS_SHOWN {
+                self.print(&format!("(and {} more)", possible.len() - COMPLETIONS_SHOWN));
+            }
+        }
+    }
+
+    /// Counts up with every change.
+    pub const fn changes(&self) -> u32 {
+        self.changes
+    }
+
+    /// What the tab shows.
+    pub fn view(&self) -> TerminalView {
+        TerminalView {
+            transcript: self.lines.iter().map(|line| format!("{line}\n")).collect(),
+            entered: self.entered.clone(),
+            completed: self.completed.clone(),
+            is_waiting: self.hanging.is_some(),
+            suggestions: if self.is_kubernetes { KUBERNETES_SUGGESTIONS } else { SLURM_SUGGESTIONS },
+        }
+    }
+
+    fn print(&mut self, line: &str) {
+        let line = match line.char_indices().nth(LETTERS_SHOWN) {
+            Some((end, _)) => format!("{} (truncated)", &line[..end]),
+            None => line.to_owned(),
+        };
+        self.bytes += line.len();
+        self.lines.push_back(line);
+        while self.lines.len() > LINES_KEPT || self.bytes > BYTES_KEPT {
+            self.bytes -= self.lines.pop_front().map_or(self.bytes, |line| line.len());
+        }
+        self.changes += 1;
+    }
+}
+
+/// What both begin with.
+fn shared<'a>(one: &'a str, other: &str) -> &'a str {
+    let alike = one.char_indices().zip(other.chars()).find(|((_, a), b)| a != b);
+    let end = alike.map_or(one.len().min(other.len()), |((at, _), _)| at);
+    one.get(..end).unwrap_or(one)
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use switchyard_sim::Command;
+
+    use super::*;
+    use switchyard_operator::testing::{job, world};
+
+    #[test]
+    fn what_hangs_is_answered_when_the_database_thaws_or_given_up() {
+        let mut world = world(2, vec![job(7, "a", 1, 600, 1)], 30);
+        let mut session = Session::default();
+        world.apply(Command::FreezeDatabase).unwrap();
+        session.enter(&world, "sacct");
+        session.wait(&world);
+        assert_eq!(session.view().transcript, "login:~$ sacct\n");
+        assert!(session.view().is_waiting);
+        session.enter(&world, "sacct -j 7");
+        assert_eq!(session.view().transcript, "login:~$ sacct\n^C\nlogin:~$ sacct -j 7\n");
+        world.apply(Command::ThawDatabase).unwrap();
+        session.wait(&world);
+        assert!(!session.view().is_waiting);
+        let said = session.view().transcript;
+        assert_eq!(said.matches("RUNNING").count(), 1, "{said}");
+        session.wait(&world);
+        assert_eq!(session.view().transcript, said, "it is answered once");
+    }
+
+    #[test]
+    fn suggestions_and_help_follow_the_scheduler() {
+        let mut world = world(2, vec![job(7, "a", 1, 600, 1)], 30);
+        let mut session = Session::default();
+        for (policy, first) in [("kubernetes", "kubectl get "), ("easy-machine", "sinfo")] {
+            world.apply(Command::SetPolicy(policy.into())).unwrap();
+            switchyard_operator::testing::pass(&mut world, 5);
+            let changes = session.changes();
+            session.wait(&world);
+            assert!(session.changes() > changes, "the tab must be redrawn");
+            let said = |line| crate::answer(&world, line).text;
+            assert!(session.view().suggestions[0].starts_with(first) && said("help").starts_with(first));
+            assert_eq!(said("help").lines().count(), crate::TOOLS.len());
+            for line in session.view().suggestions.iter().filter(|line| **line != "help") {
+                assert_eq!(line.starts_with("kubectl"), policy == "kubernetes");
+                assert!(said(line).lines().count() > 1 && !said(line).contains("support"), "{line}");
+            }
+        }
+    }
+
+    #[test]
+    fn what_is_typed_stands_over_its_answer_and_tab_goes_on_as_far_as_it_is_clear() {
+        let world = world(2, vec![job(7, "a", 1, 600, 1)], 30);
+        let mut session = Session::default();
+        assert_eq!(session.enter(&world, "scontrol ping"), []);
+        assert!(session.view().transcript.starts_with("login:~$ scontrol ping\nSlurmctld(primary) at "));
+        session.complete(&world, "scontrol sh");
+        assert_eq!(&*session.view().completed.1, "scontrol show ");
+        session.complete(&world, "scontrol show node ");
+        assert_eq!(session.view().completed, (2, "scontrol show node n".into()));
+        session.complete(&world, "scontrol show node n");
+        assert!(session.view().transcript.ends_with("login:~$ scontrol show node n\nn1  n2\n"));
+        session.enter(&world, "scontrol ping");
+        assert_eq!(session.view().entered.len(), 1, "the same line is remembered once");
+        (0..700).for_each(|_| drop(session.enter(&world, "sinfo")));
+        assert_eq!(session.view().transcript.lines().count(), LINES_KEPT);
+    }
+}
