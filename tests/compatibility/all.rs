@@ -1,4 +1,4 @@
-//! Programs, scripts and files written against release 0.1.0, which every later version must run unchanged.
+//! Programs, scripts and files written against earlier releases, which every later version must run unchanged.
 //!
 //! docs/compatibility.md says what is promised. Add to this folder; do not adapt it to a change.
 //! It is a test of `switchyard-cli`, and not named `main.rs`, which the root package would take for its own.

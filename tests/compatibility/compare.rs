@@ -2,7 +2,13 @@
 
 use serde_json::{Map, Value};
 
+/// The version in the recorded outputs.
 const RELEASE: &str = "0.1.0";
+
+/// Whether this is the version of this build, which may end in a commit, as in `0.2.0+1a2b3c4`.
+fn is_this_version(version: &Value) -> bool {
+    version.as_str().and_then(|text| text.split('+').next()) == Some(env!("CARGO_PKG_VERSION"))
+}
 
 /// The first thing of `old` that `new` lacks. JSON and CSV are recognised by the first line of `old`.
 pub(crate) fn difference(old: &str, new: &str) -> Option<String> {
@@ -16,7 +22,14 @@ pub(crate) fn difference(old: &str, new: &str) -> Option<String> {
         if !new.starts_with(first) {
             return Some(format!("the header no longer begins with {first}"));
         }
-        json("", &rows(old), &rows(new))
+        let (mut old, new) = (rows(old), rows(new));
+        // A sweep's ID is a hash that covers the version, so that shards of different builds never merge.
+        for (old, new) in old.iter_mut().zip(&new) {
+            if new.get("version").is_some_and(is_this_version) {
+                old.remove("experiment");
+            }
+        }
+        json("", &old.into(), &new.into())
     } else {
         let mut lines = new.lines();
         let lost =
@@ -36,13 +49,16 @@ fn json(path: &str, old: &Value, new: &Value) -> Option<String> {
         }
         // Stands for a measurement of the machine.
         (_, Value::Number(_)) if old == "<number>" => None,
-        _ if old == new || (old == RELEASE && new == env!("CARGO_PKG_VERSION")) => None,
+        // Stands for a sentence or a list of sentences, whose wording may change.
+        (_, Value::String(_)) if old == "<text>" => None,
+        (_, Value::Array(texts)) if old == "<text>" && texts.iter().all(Value::is_string) => None,
+        _ if old == new || (old == RELEASE && is_this_version(new)) => None,
         _ => Some(format!("{path} was {old} and is {new}")),
     }
 }
 
 /// A CSV table as a list of objects.
-fn rows(table: &str) -> Value {
+fn rows(table: &str) -> Vec<Map<String, Value>> {
     let mut reader = csv::Reader::from_reader(table.as_bytes());
     let header = reader.headers().unwrap().clone();
     let object = |row: csv::StringRecord| -> Map<String, Value> {
@@ -55,6 +71,7 @@ fn rows(table: &str) -> Value {
 fn additions_pass_and_changes_do_not() {
     for (old, added, changed) in [
         (r#"{"a":[null]}"#, r#"{"b":1,"a":[null]}"#, ["{}", r#"{"a":[1]}"#, r#"{"a":[null,1]}"#]),
+        (r#"{"a":"<text>"}"#, r#"{"a":["b"]}"#, ["{}", r#"{"a":null}"#, r#"{"a":[1]}"#]),
         ("a,b\n1,2", "a,b,c\n1,2,3", ["b,a\n2,1", "a,b\n1,3", "a,b\n"]),
         ("a 1\nb 2", "a   1\nc 3\nb   2", ["b 2\na 1", "a 1\nb 3", ""]),
     ] {
@@ -62,5 +79,16 @@ fn additions_pass_and_changes_do_not() {
         for new in changed {
             assert!(difference(old, new).is_some(), "{new}");
         }
+    }
+}
+
+#[test]
+fn a_sweep_gets_another_id_only_together_with_the_version() {
+    let table =
+        |id: &str, version: &str, wait: u32| format!("experiment,version,wait\n{id},{version},{wait}");
+    let (old, version) = (table("a", RELEASE, 1), concat!(env!("CARGO_PKG_VERSION"), "+1a2b3c4"));
+    assert_eq!(difference(&old, &table("b", version, 1)), None);
+    for changed in [table("b", RELEASE, 1), table("b", version, 2), table("a", "0.0.1", 1)] {
+        assert!(difference(&old, &changed).is_some(), "{changed}");
     }
 }

@@ -76,4 +76,7 @@ macro_rules! sessions {
     )*};
 }
 
+// Recorded from commit 6e177ac.
 sessions!(flags exit_codes replay formats experiments scenarios);
+// Recorded from commit ecea619.
+sessions!(flags_0_2 replay_0_2 now lab_comparison lessons incidents);

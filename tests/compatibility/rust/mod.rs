@@ -14,6 +14,7 @@ mod traits {
 }
 
 /// Compiles if each type has these fields, variants, methods and constants (`items`), and traits.
+/// `literal` lists all fields of a struct that users can build with a literal, so it must not get another one.
 macro_rules! types {
     ($($type:ty: $($kind:ident $names:tt)*;)*) => {$(
         const _: fn(&$type) = |_value| {
@@ -26,6 +27,10 @@ macro_rules! members {
     ($type:ty, $value:ident, fields($($name:tt)*)) => {
         $(let _ = &$value.$name;)*
     };
+    ($type:ty, $value:ident, literal($($name:tt)*)) => {
+        type Struct = $type;
+        let Struct { $($name: _),* } = $value;
+    };
     ($type:ty, $value:ident, variants($($name:ident $(($($place:pat),*))? $({ $($field:ident),* })?),*)) => {
         type Enum = $type;
         $(if let Enum::$name $(($($place),*))? $({ $($field: _),* })? = $value {})*
@@ -34,7 +39,7 @@ macro_rules! members {
         $(let _ = <$type>::$name;)*
     };
     ($type:ty, $value:ident, traits($($name:ident)*)) => {
-        fn implements<T: $(super::traits::$name +)*>(_: &T) {}
+        fn implements<T: $(crate::rust::traits::$name +)*>(_: &T) {}
         implements($value);
     };
 }
@@ -44,4 +49,5 @@ mod programs;
 mod raft;
 mod scheduler;
 mod sim;
+mod v0_2;
 mod workload;
