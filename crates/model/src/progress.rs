@@ -18,6 +18,19 @@ impl Rate {
     pub const fn from_millionths(millionths: u32) -> Self {
         Rate(millionths)
     }
+
+    /// The work that gets done in `time` at this rate, rounded down.
+    pub fn work_in(self, time: SimDuration) -> SimDuration {
+        duration(i128::from(time.as_micros()) * i128::from(self.0) / i128::from(MILLION))
+    }
+}
+
+impl PerMille {
+    /// This fraction of `time`, to the nearest microsecond.
+    pub fn of(self, time: SimDuration) -> SimDuration {
+        // Released results depend on how this product rounds, which is the same on every machine.
+        SimDuration::from_secs_f64(time.as_secs_f64() * self.as_factor()).unwrap_or_default()
+    }
 }
 
 /// The progress of one attempt of a job. Work is measured as the time that it takes at [`Rate::NOMINAL`].
@@ -34,7 +47,7 @@ impl Rate {
 pub struct Progress {
     /// The work of the whole job.
     runtime: SimDuration,
-    /// The work that would survive an interruption.
+    /// The work that the last checkpoint saved.
     checkpoint: SimDuration,
     /// When the rate was last set.
     since: SimTime,
@@ -85,16 +98,14 @@ impl Progress {
         }
     }
 
-    /// The work that the job's next attempt would start with.
+    /// The work that the last checkpoint saved, which survives any interruption.
     pub const fn checkpoint(&self) -> SimDuration {
         self.checkpoint
     }
 
-    /// Writes a checkpoint that saves `fraction` of the work done since the last one.
-    pub fn save(&mut self, now: SimTime, fraction: PerMille) {
-        // Released results depend on how this product rounds, which is the same on every machine.
-        let saved = (self.work_done(now) - self.checkpoint).as_secs_f64() * fraction.as_factor();
-        self.checkpoint += SimDuration::from_secs_f64(saved).unwrap_or_default();
+    /// The checkpoint of a job that is preempted at `now` and keeps `fraction` of the work done since its last one.
+    pub fn checkpoint_at(&self, now: SimTime, fraction: PerMille) -> SimDuration {
+        self.checkpoint + fraction.of(self.work_done(now) - self.checkpoint)
     }
 
     fn done_by(&self, now: SimTime) -> i128 {
@@ -140,12 +151,11 @@ mod tests {
     fn the_next_attempt_starts_from_the_last_checkpoint() {
         let mut first = Progress::new(at(0), secs(100));
         first.set_rate(at(0), Rate(500_000));
-        first.save(at(80), PerMille(500));
-        assert_eq!(first.checkpoint(), secs(20), "half of 40 s of work");
-        let mut second = Progress::resume(at(200), secs(100), first.checkpoint());
+        let checkpoint = first.checkpoint_at(at(80), PerMille(500));
+        assert_eq!(checkpoint, secs(20), "half of 40 s of work");
+        let second = Progress::resume(at(200), secs(100), checkpoint);
         assert_eq!(second.ends_at(), at(280));
-        second.save(at(210), PerMille(1_000));
-        assert_eq!(second.checkpoint(), secs(30));
+        assert_eq!(second.checkpoint_at(at(210), PerMille(1_000)), secs(30));
     }
 
     #[test]

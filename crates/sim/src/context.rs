@@ -6,6 +6,7 @@ use std::sync::Arc;
 use switchyard_model::{Fleet, JobId, NodeId, ReplicaId, SimDuration, SimTime, Truth};
 
 use crate::accounting::Accounting;
+use crate::agent::AttemptProgress;
 use crate::check::InvariantChecker;
 use crate::cluster_state::{Applied, ClusterState, Entry, Roster};
 use crate::endpoint::Endpoint;
@@ -79,6 +80,7 @@ pub(crate) struct SimContext {
     pub(crate) fleet: Arc<Fleet>,
     pub(crate) policies: Arc<Policies>,
     pub(crate) truths: Arc<BTreeMap<JobId, Truth>>,
+    pub(crate) progress: AttemptProgress,
     pub(crate) queue: EventQueue<ScheduledEvent>,
     pub(crate) net: Network,
     pub(crate) clocks: Clocks,
@@ -134,6 +136,7 @@ impl SimContext {
             fleet,
             policies: Arc::new(policies),
             truths: Arc::new(truths),
+            progress: AttemptProgress::default(),
             queue: EventQueue::new(),
             net,
             clocks: Clocks::default(),
@@ -190,6 +193,9 @@ impl SimContext {
     pub(crate) fn committed(&mut self, entry: &Entry, broken: Broken) -> Applied {
         let at = self.now.max(self.began);
         let applied = self.recorder.committed(at, entry, &self.fleet, &self.policies, &self.truths, broken);
+        if applied == Applied::Done {
+            self.progress.follow(entry, self.recorder.cluster_state(), &self.truths);
+        }
         let (ended, tally) = (self.recorder.usage_totals().ended(), &mut self.operations.tally);
         (tally.failed_jobs, tally.lost) = (ended.jobs.failed, (ended.lost().as_micros() / 1_000_000) as u64);
         self.checker.committed(entry, applied, self.recorder.cluster_state(), &self.fleet);

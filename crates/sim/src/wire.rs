@@ -52,7 +52,7 @@ pub(crate) struct LaunchOrder {
     pub incarnation: u32,
     pub share: NodeShare,
     pub limit: SimDuration,
-    /// Work that checkpoints have saved. It counts towards runtime and limit.
+    /// The time that earlier attempts spent on saved work. It counts toward the limit, and at the nominal rate it is the checkpoint.
     pub kept: SimDuration,
     /// Of the cluster state that has this limit: orders overtake each other.
     pub revision: u64,

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use switchyard_model::{
     CompactPlacement, Dependency, DependencyKind, Fleet, Job, JobConstraints, JobId, Outcome, PreemptMode,
-    SimDuration, SimTime,
+    Progress, Rate, SimDuration, SimTime,
 };
 
 use super::ledger::Unused;
@@ -22,9 +22,13 @@ const SECOND: SimDuration = SimDuration::from_secs(1);
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Live {
     pub(super) end: SimTime,
+    /// The end of its time limit or grace time.
+    deadline: SimTime,
     pub(super) span: usize,
     /// It has to make room: what becomes of it then.
     pub(super) preempted: Option<PreemptMode>,
+    /// The work that it has saved by then.
+    checkpoint: SimDuration,
 }
 
 #[derive(Debug)]
@@ -38,6 +42,8 @@ pub(super) struct Driver {
     pub(super) submitted: usize,
     pub(super) started: usize,
     pub(super) live: BTreeMap<JobId, Live>,
+    /// The progress of the running jobs whose rate was set. That of the others follows from their start.
+    progress: BTreeMap<JobId, Progress>,
     /// One that is no longer in `live` with this end is void.
     pub(super) ends: BinaryHeap<Reverse<(SimTime, JobId)>>,
     pub(super) spans: Vec<Span>,
@@ -63,7 +69,7 @@ impl Driver {
     ) -> Result<Self, ReplayError> {
         let plan = |job: &Job| {
             let spec = options.site.with_limit(Arc::clone(&job.spec));
-            options.overrun.plan(&Job { spec, truth: job.truth })
+            options.overrun.plan(Job { spec, truth: job.truth })
         };
         let mut jobs: Vec<Planned> = jobs.iter().map(plan).collect();
         jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
@@ -95,6 +101,7 @@ impl Driver {
             started: 0,
             last: None,
             live: BTreeMap::new(),
+            progress: BTreeMap::new(),
             ends: BinaryHeap::new(),
             turns: BTreeMap::new(),
             now: SimTime::ZERO,
@@ -106,6 +113,10 @@ impl Driver {
 
     const fn policy(&self) -> &Policy {
         self.scheduler.policy()
+    }
+
+    pub(super) fn planned(&self, job: JobId) -> Option<&Planned> {
+        self.jobs.get(*self.index.get(&job)?)
     }
 
     /// From now on, before anything has happened, with a reason for every job that waits.
@@ -167,18 +178,10 @@ impl Driver {
             self.ends.pop();
             if let Some(&live) = self.live.get(&job).filter(|live| live.end == end) {
                 self.stirred = self.now;
-                self.live.remove(&job);
                 if let Some((_, ended)) = self.turns.get_mut(&job) {
                     *ended = Some(self.now);
                 }
-                match live.preempted {
-                    None => {
-                        let outcome =
-                            self.spans.get(live.span).map_or(Outcome::Completed, |span| span.outcome);
-                        self.cluster.finish(job, outcome).map_err(|source| self.impossible(source))?;
-                    }
-                    Some(mode) => self.release(job, mode)?,
-                }
+                self.release(job, live)?;
             }
         }
         Ok(())
@@ -219,21 +222,15 @@ impl Driver {
             return Err(self.impossible(ClusterError::NotPending { job }));
         };
         let (attempt, eligible) = (pending.attempt, pending.eligible().max(self.freed(&pending.spec.terms)));
-        let end = now + planned.runtime;
-        let (submit, outcome) = (planned.spec.submit, planned.outcome);
+        let (submit, deadline) = (planned.spec.submit, planned.deadline(now));
+        let (end, outcome) = planned.ending(&planned.progress(now), deadline);
         if self.policy().charge() == Some(Charge::AtDispatch) {
-            let cpu_seconds = f64::from(placement.total().cpus) * planned.runtime.as_secs_f64();
+            let cpu_seconds = f64::from(placement.total().cpus) * end.since(now).as_secs_f64();
             self.scheduler.charge(&planned.spec, cpu_seconds, now);
         }
         let kept = CompactPlacement::from(&placement);
         self.cluster.start(job, placement, now).map_err(|source| self.impossible(source))?;
-        if self.waited_for.contains(&job) {
-            self.turns.entry(job).or_insert((now, None));
-        }
-        self.live.insert(job, Live { end, span: self.spans.len(), preempted: None });
-        self.ends.push(Reverse((end, job)));
-        let preempted_at = None;
-        self.spans.push(Span {
+        let span = Span {
             job,
             attempt,
             submit,
@@ -243,11 +240,48 @@ impl Driver {
             placement: kept,
             backfilled,
             outcome,
-            preempted_at,
-        });
+            preempted_at: None,
+        };
+        self.track(span, deadline);
         self.stirred = now;
         self.started += usize::from(attempt == 1);
         Ok(())
+    }
+
+    /// Records a running attempt and schedules its end.
+    pub(super) fn track(&mut self, span: Span, deadline: SimTime) {
+        let (job, end, checkpoint) = (span.job, span.end, SimDuration::ZERO);
+        if self.waited_for.contains(&job) {
+            self.turns.entry(job).or_insert((span.start, None));
+        }
+        self.live.insert(job, Live { end, deadline, span: self.spans.len(), preempted: None, checkpoint });
+        self.ends.push(Reverse((end, job)));
+        self.spans.push(span);
+    }
+
+    /// The progress of a running job.
+    fn progress_of(&self, job: JobId) -> Option<Progress> {
+        let start = self.spans.get(self.live.get(&job)?.span)?.start;
+        Some(self.progress.get(&job).copied().unwrap_or(self.planned(job)?.progress(start)))
+    }
+
+    /// Changes the rate of a job at `at`, which is before the next instant. `None` if the job is not running.
+    pub(super) fn set_rate(&mut self, job: JobId, rate: Rate, at: SimTime) -> Option<()> {
+        let mut progress = self.progress_of(job)?;
+        progress.set_rate(at, rate);
+        self.progress.insert(job, progress);
+        let (end, outcome) = self.planned(job)?.ending(&progress, self.live.get(&job)?.deadline);
+        let live = self.live.get_mut(&job)?;
+        let span = self.spans.get_mut(live.span)?;
+        // A job that was overdue when the replay resumed keeps the end that it was given then.
+        if end > at {
+            (live.end, span.end) = (end, end);
+            self.ends.push(Reverse((end, job)));
+            if live.preempted.is_none() {
+                span.outcome = outcome;
+            }
+        }
+        Some(())
     }
 
     /// When the last of the jobs that these terms wait for started or ended as they had to.
@@ -259,46 +293,56 @@ impl Driver {
         terms.after.iter().filter_map(turn).max().unwrap_or_default()
     }
 
+    /// Notes that a job was preempted at `at`, which is when it writes its checkpoint. `None` if it is not running.
+    pub(super) fn mark_preempted(&mut self, job: JobId, mode: PreemptMode, at: SimTime) -> Option<&mut Live> {
+        let fraction = self.policy().preempt.as_ref().map(|rules| rules.checkpoint).unwrap_or_default();
+        let checkpoint = self.progress_of(job)?.checkpoint_at(at, fraction);
+        let live = self.live.get_mut(&job)?;
+        (live.preempted, live.checkpoint) = (Some(mode), checkpoint);
+        self.spans.get_mut(live.span)?.preempted_at = Some(at);
+        Some(live)
+    }
+
     /// A job has to make room. Whether it does so at once.
     fn preempt(&mut self, preemption: Preemption) -> Result<bool, ReplayError> {
         let Preemption { victim, mode, grace, .. } = preemption;
         let now = self.now;
-        let Some(live) = self.live.get_mut(&victim) else {
+        let Some(live) = self.mark_preempted(victim, mode, now) else {
             return Err(self.impossible(ClusterError::NotRunning { job: victim }));
         };
-        live.preempted = Some(mode);
-        live.end = live.end.min(now + grace);
-        let (end, at) = (live.end, live.span);
-        if let Some(span) = self.spans.get_mut(at) {
-            (span.end, span.outcome, span.preempted_at) = (end, Outcome::Preempted, Some(now));
+        (live.end, live.deadline) = (live.end.min(now + grace), live.deadline.min(now + grace));
+        let live = *live;
+        if let Some(span) = self.spans.get_mut(live.span) {
+            (span.end, span.outcome) = (live.end, Outcome::Preempted);
         }
-        if end <= now {
-            self.live.remove(&victim);
-            self.release(victim, mode)?;
+        if live.end <= now {
+            self.release(victim, live)?;
             return Ok(true);
         }
         // What the scheduler hears is the end of the grace time, not when the job would end by itself.
         self.cluster.shorten(victim, now + grace).map_err(|source| self.impossible(source))?;
-        self.ends.push(Reverse((end, victim)));
+        self.ends.push(Reverse((live.end, victim)));
         Ok(false)
     }
 
-    /// A preempted job leaves its nodes now.
-    fn release(&mut self, job: JobId, mode: PreemptMode) -> Result<(), ReplayError> {
+    /// A job leaves its nodes now: for good, or to go back to the queue.
+    fn release(&mut self, job: JobId, live: Live) -> Result<(), ReplayError> {
         let now = self.now;
-        let again = |running: &crate::Running| mode == PreemptMode::Requeue && !running.spec.terms.no_requeue;
-        if !self.cluster.running_job(job).is_some_and(again) {
-            return self
-                .cluster
-                .finish(job, Outcome::Preempted)
-                .map(drop)
-                .map_err(|source| self.impossible(source));
+        self.live.remove(&job);
+        self.progress.remove(&job);
+        let Some(&Span { start, outcome, preempted_at, .. }) = self.spans.get(live.span) else {
+            return Err(self.impossible(ClusterError::NotRunning { job }));
+        };
+        let requeues = live.preempted == Some(PreemptMode::Requeue)
+            && self.cluster.running_job(job).is_some_and(|running| !running.spec.terms.no_requeue);
+        if !requeues {
+            let outcome = if live.preempted.is_some() { Outcome::Preempted } else { outcome };
+            return self.cluster.finish(job, outcome).map(drop).map_err(|source| self.impossible(source));
         }
         let rules = self.policy().preempt.clone().unwrap_or_default();
-        let span = self.spans.iter().rev().find(|span| span.job == job);
-        let (start, chosen) = span.map_or((now, now), |span| (span.start, span.preempted_at.unwrap_or(now)));
         if let Some(planned) = self.index.get(&job).and_then(|&place| self.jobs.get_mut(place)) {
-            planned.keep(chosen.since(start), rules.checkpoint);
+            planned.checkpoint = live.checkpoint;
+            planned.time_used += rules.checkpoint.of(preempted_at.unwrap_or(now).since(start));
         }
         // A requeued job counts as submitted now; in the second in which it came, a second later.
         let submitted = match self.cluster.running_job(job) {

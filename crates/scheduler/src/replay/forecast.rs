@@ -25,8 +25,7 @@ impl Forecast {
     ///
     /// `lag` is how much longer than its runtime a job keeps its nodes: the time to launch it and to hear of its end.
     pub fn new(scheduler: &Scheduler, cluster: &Cluster, now: SimTime, lag: SimDuration) -> Self {
-        let by_limit =
-            |spec: &Arc<JobSpec>| Planned::whole(Arc::clone(spec), spec.limit + lag, Outcome::Completed);
+        let by_limit = |spec: &Arc<JobSpec>| Planned::unlimited(Arc::clone(spec), spec.limit + lag);
         let specs = cluster.pending().map(|job| &job.spec).chain(cluster.running().map(|job| &job.spec));
         let jobs: Vec<Planned> = specs.map(by_limit).collect();
         let index = jobs.iter().map(|job| job.spec.id).zip(0..).collect();
@@ -35,7 +34,7 @@ impl Forecast {
         let mut driver = Driver::of(scheduler, copy, jobs, index);
         (driver.now, driver.stirred, driver.submitted) = (now, now, driver.jobs.len());
         for running in cluster.running() {
-            driver.adopt(running.spec.id, running.expected_end + lag, Outcome::Completed);
+            driver.adopt(running.spec.id, running.expected_end + lag, Outcome::Completed, SimTime::MAX);
         }
         Forecast {
             driver,
@@ -51,11 +50,7 @@ impl Forecast {
 
     /// A running job was chosen to make room at `at`, and is in its grace time.
     pub fn preempted(&mut self, job: JobId, mode: PreemptMode, at: SimTime) {
-        let Some(live) = self.driver.live.get_mut(&job) else { return };
-        live.preempted = Some(mode);
-        if let Some(span) = self.driver.spans.get_mut(live.span) {
-            span.preempted_at = Some(at);
-        }
+        self.driver.mark_preempted(job, mode, at);
     }
 
     /// Plays the next instant; `false` when all is known.

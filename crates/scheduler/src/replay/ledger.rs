@@ -64,7 +64,7 @@ impl StepwiseReplay<'_> {
         let last: BTreeMap<JobId, u32> = repeated.map(|span| (span.job, span.attempt)).collect();
         let mut ledger = UsageLedger::default();
         for job in driver.jobs.iter().take(driver.submitted) {
-            ledger.cut_off.add_demand(&job.spec, job.true_runtime, resource);
+            ledger.cut_off.add_demand(&job.spec, job.runtime, resource);
         }
         for (place, span) in spans.iter().enumerate() {
             let held = resource.amount(&span.placement.total());
@@ -81,9 +81,9 @@ impl StepwiseReplay<'_> {
             }
             ledger.jobs.add(span.outcome);
             if span.outcome == Outcome::TimeLimit
-                && let Some(job) = driver.index.get(&span.job).and_then(|&place| driver.jobs.get(place))
+                && let Some(job) = driver.planned(span.job)
             {
-                ledger.cut_off.add_timeout(&job.spec, job.beyond_limit, resource);
+                ledger.cut_off.add_timeout(&job.spec, job.runtime - job.limit, resource);
             }
         }
         let down = driver.down_time(resource, window);

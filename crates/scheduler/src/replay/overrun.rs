@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{Job, JobSpec, Oracle, Outcome, PerMille, SimDuration};
+use switchyard_model::{Job, JobSpec, Oracle, Outcome, Progress, Rate, SimDuration, SimTime};
 
 /// Rules for jobs whose true runtime exceeds their limit; programs differ in this, and their figures with it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -23,58 +23,64 @@ pub enum Overrun {
 #[derive(Clone, Debug)]
 pub(super) struct Planned {
     pub(super) spec: Arc<JobSpec>,
+    /// How long it runs at the nominal rate if nothing stops it.
     pub(super) runtime: SimDuration,
-    pub(super) outcome: Outcome,
-    /// How long it would run without a time limit, and how much of that the limit cuts off.
-    pub(super) true_runtime: SimDuration,
-    pub(super) beyond_limit: SimDuration,
+    /// It ends with an error then.
+    fails: bool,
+    /// The time limit that is enforced; the scheduler may plan with another.
+    pub(super) limit: SimDuration,
+    /// The work that earlier attempts have saved.
+    pub(super) checkpoint: SimDuration,
+    /// The time that the saved work took, which counts toward the limit.
+    pub(super) time_used: SimDuration,
 }
 
 impl Planned {
-    /// A job that runs to its end.
-    pub(super) const fn whole(spec: Arc<JobSpec>, runtime: SimDuration, outcome: Outcome) -> Planned {
-        Planned { spec, runtime, outcome, true_runtime: runtime, beyond_limit: SimDuration::ZERO }
+    /// A job that completes, however long that takes.
+    pub(super) const fn unlimited(spec: Arc<JobSpec>, runtime: SimDuration) -> Planned {
+        let (checkpoint, time_used) = (SimDuration::ZERO, SimDuration::ZERO);
+        Planned { spec, runtime, fails: false, limit: SimDuration::MAX, checkpoint, time_used }
     }
 
-    /// The job starts over, but keeps a part of what it has done.
-    pub(super) fn keep(&mut self, done: SimDuration, part: PerMille) {
-        let kept = done.as_secs_f64() * part.as_factor();
-        self.runtime = self.runtime - SimDuration::from_secs_f64(kept).unwrap_or_default();
+    /// The progress of an attempt that starts at `start` and keeps the nominal rate.
+    pub(super) const fn progress(&self, start: SimTime) -> Progress {
+        Progress::resume(start, self.runtime, self.checkpoint)
+    }
+
+    /// When an attempt that starts at `start` reaches the time limit.
+    pub(super) fn deadline(&self, start: SimTime) -> SimTime {
+        start + (self.limit - self.time_used)
+    }
+
+    /// When and how an attempt ends if its rate stays as it is.
+    pub(super) fn ending(&self, progress: &Progress, deadline: SimTime) -> (SimTime, Outcome) {
+        let end = progress.ends_at();
+        if end > deadline || (end == SimTime::MAX && progress.rate() == Rate::ZERO) {
+            return (deadline, Outcome::TimeLimit);
+        }
+        (end, if self.fails { Outcome::Failed } else { Outcome::Completed })
     }
 }
 
 impl Overrun {
-    pub(super) fn plan(self, job: &Job) -> Planned {
-        let truth = Oracle::new().runtime(&job.truth);
-        let truth = match self {
-            Overrun::Both if truth.is_zero() => SimDuration::from_secs(1),
-            _ => truth,
+    pub(super) fn plan(self, job: Job) -> Planned {
+        let Job { mut spec, truth } = job;
+        let runtime = match Oracle::new().runtime(&truth) {
+            SimDuration::ZERO if self == Overrun::Both => SimDuration::from_secs(1),
+            runtime => runtime,
         };
-        let asked = job.spec.limit;
-        let whole = if Oracle::new().fails(&job.truth) { Outcome::Failed } else { Outcome::Completed };
-        if truth <= asked {
-            return Planned::whole(Arc::clone(&job.spec), truth, whole);
+        let limit = if self == Overrun::Extend { SimDuration::MAX } else { spec.limit };
+        if self != Overrun::Kill && runtime > spec.limit {
+            Arc::make_mut(&mut spec).limit = runtime;
         }
-        let longer = || Arc::new(JobSpec { limit: truth, ..JobSpec::clone(&job.spec) });
-        let killed = |spec| Planned {
-            spec,
-            runtime: asked,
-            outcome: Outcome::TimeLimit,
-            true_runtime: truth,
-            beyond_limit: truth - asked,
-        };
-        match self {
-            Overrun::Kill => killed(Arc::clone(&job.spec)),
-            Overrun::Extend => Planned::whole(longer(), truth, whole),
-            Overrun::Both => killed(longer()),
-        }
+        Planned { fails: Oracle::new().fails(&truth), limit, ..Planned::unlimited(spec, runtime) }
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard_model::{JobConstraints, JobId, PerMille, Resources, Shape, SimTime, Truth};
+    use switchyard_model::{JobConstraints, JobId, PerMille, Resources, Shape, Truth};
 
     fn planned(rule: Overrun, limit: u64, runtime: u64) -> (u64, u64, Outcome) {
         let spec = JobSpec {
@@ -88,8 +94,10 @@ mod tests {
             terms: JobConstraints::default(),
         };
         let job = Job { spec: Arc::new(spec), truth: Truth::new(SimDuration::from_secs(runtime)) };
-        let planned = rule.plan(&job);
-        (planned.spec.limit.as_micros() / 1_000_000, planned.runtime.as_micros() / 1_000_000, planned.outcome)
+        let planned = rule.plan(job);
+        let (end, outcome) =
+            planned.ending(&planned.progress(SimTime::ZERO), planned.deadline(SimTime::ZERO));
+        (planned.spec.limit.as_micros() / 1_000_000, end.as_micros() / 1_000_000, outcome)
     }
 
     #[test]

@@ -1,11 +1,9 @@
 //! Begins a replay on a cluster that is already at work.
 
-use std::cmp::Reverse;
-
 use switchyard_model::{CompactPlacement, InitialState, JobId, Outcome, SimDuration, SimTime, StartedJob};
 
 use super::Span;
-use super::driver::{Driver, Live};
+use super::driver::Driver;
 use crate::ClusterError;
 
 /// A job that should have ended by now ends in this time.
@@ -22,8 +20,10 @@ impl Driver {
         running.sort_by_key(|started| (started.start, started.job));
         for &StartedJob { job, start, ref placement } in running {
             self.cluster.start(job, placement.clone(), start)?;
-            if let Some(planned) = self.index.get(&job).and_then(|&place| self.jobs.get(place)) {
-                self.adopt(job, start + planned.runtime, planned.outcome);
+            if let Some(planned) = self.planned(job) {
+                let deadline = planned.deadline(start);
+                let (end, outcome) = planned.ending(&planned.progress(start), deadline);
+                self.adopt(job, end, outcome, deadline);
             }
         }
         self.unused.down_from = initial.at;
@@ -34,17 +34,11 @@ impl Driver {
     }
 
     /// Takes on a job that runs on the cluster already.
-    pub(super) fn adopt(&mut self, job: JobId, end: SimTime, outcome: Outcome) {
+    pub(super) fn adopt(&mut self, job: JobId, end: SimTime, outcome: Outcome, deadline: SimTime) {
         let Some(running) = self.cluster.running_job(job) else { return };
         let is_overdue = end <= self.now && running.start < self.now;
         let end = if is_overdue { self.now + ANY_MOMENT } else { end };
-        if self.waited_for.contains(&job) {
-            self.turns.insert(job, (running.start, None));
-        }
-        self.live.insert(job, Live { end, span: self.spans.len(), preempted: None });
-        self.ends.push(Reverse((end, job)));
-        self.started += 1;
-        self.spans.push(Span {
+        let span = Span {
             job,
             attempt: running.attempt,
             submit: running.spec.submit,
@@ -55,6 +49,8 @@ impl Driver {
             backfilled: false,
             outcome,
             preempted_at: None,
-        });
+        };
+        self.track(span, deadline);
+        self.started += 1;
     }
 }

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, InitialState, Job, SimTime};
+use switchyard_model::{Fleet, InitialState, Job, JobId, Rate, SimTime};
 
 use super::{Driver, Progress, ReplayError, ReplayOptions, Run, Span};
 use crate::{Cluster, Plan, Policy};
@@ -64,6 +64,17 @@ impl<'a> StepwiseReplay<'a> {
         Ok(goes_on)
     }
 
+    /// Lets everything happen up to `at`, and runs a job at `rate` from then on. Returns `false` if it is not running then.
+    ///
+    /// The rate holds until the attempt ends. The time limit stays as it is, and the scheduler is not told.
+    ///
+    /// # Errors
+    /// When the policy makes an impossible choice.
+    pub fn set_rate(&mut self, job: JobId, rate: Rate, at: SimTime) -> Result<bool, ReplayError> {
+        while self.advance(at)? {}
+        Ok(self.driver.set_rate(job, rate, at.max(self.now())).is_some())
+    }
+
     /// The nodes and the jobs at this moment.
     pub const fn cluster(&self) -> &Cluster {
         &self.driver.cluster
@@ -84,7 +95,7 @@ impl<'a> StepwiseReplay<'a> {
         self.driver.now
     }
 
-    /// In the order of their starts. Preemption may yet shorten those that have not ended.
+    /// In the order of their starts. Preemption or a new rate may yet change those that have not ended.
     pub fn spans(&self) -> &[Span] {
         &self.driver.spans
     }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{JobId, Oracle, Outcome, SimDuration};
+use switchyard_model::{JobId, Oracle, Outcome, SimDuration, SimTime};
 
 use super::{Agent, PartState};
 use crate::context::{ScheduledEvent, SimContext};
@@ -13,7 +13,28 @@ use crate::wire::{Part, Wire};
 /// A part that stands still just before its end is looked at no more often than this.
 const LEAST_WAIT: SimDuration = SimDuration::from_secs(1);
 
+impl PartState {
+    /// When a running part is done or reaches its limit, if no silent fault slows it down.
+    pub(super) fn expected_end(&self, part: Part, context: &SimContext) -> Option<SimTime> {
+        let PartState::Running { since, limit, kept, .. } = *self else { return None };
+        let progress = context.progress.on_node(part, since, context.truths.get(&part.job)?, kept);
+        Some(progress.ends_at().min(since + (limit - kept)))
+    }
+}
+
 impl Agent {
+    /// Sets a new timer for a part whose limit or rate has changed, if it runs here.
+    pub(crate) fn reschedule(&mut self, part: Part, context: &mut SimContext) {
+        let Some(end) = self.parts.get(&part).and_then(|state| state.expected_end(part, context)) else {
+            return;
+        };
+        let (end, node, incarnation) = (end.max(context.now), self.node, self.incarnation);
+        if let Some(PartState::Running { rescheduled, .. }) = Arc::make_mut(&mut self.parts).get_mut(&part) {
+            *rescheduled = Some(end);
+        }
+        context.queue.push(end, ScheduledEvent::PartEnds { node, incarnation, part });
+    }
+
     pub(crate) fn part_ends(&mut self, incarnation: u32, part: Part, context: &mut SimContext) {
         let Some(PartState::Running { since, limit, kept, rescheduled, .. }) = self.parts.get(&part).copied()
         else {
@@ -23,22 +44,26 @@ impl Agent {
             return;
         }
         let Some(truth) = context.truths.get(&part.job) else { return };
-        let (oracle, lost) = (Oracle::new(), context.operations.lost_by(part));
-        let elapsed = context.now.since(since) + kept;
+        let (now, deadline, runtime) = (context.now, since + (limit - kept), Oracle::new().runtime(truth));
+        let mut progress = context.progress.on_node(part, since, truth, kept);
+        let lost = context.progress.lost(part);
+        progress.lose(lost);
         // What a job ran beyond its limit before the run began does not complete it.
-        let done = if context.environment.is_past(since) { elapsed.min(limit) } else { elapsed } - lost;
+        let done =
+            progress.work_done(if context.environment.is_past(since) { now.min(deadline) } else { now });
         // The monitor comes every 15 s, and misses a job that is shorter.
         let (operations, state) = (&context.operations, context.recorder.cluster_state());
         let faults = operations.active().iter().map(|outage| &outage.fault);
         let own = faults
             .filter(|fault| state.job(part.job).is_some_and(|job| fault.concerns(part.job, &job.placement)));
         let stands_still = own.clone().any(|fault| fault.kind.speed() == 0);
-        let outcome = match done >= oracle.runtime(truth) && !stands_still {
+        let outcome = match done >= runtime && !stands_still {
             _ if own.clone().any(|fault| fault.kind == FaultKind::GpuEcc) => Outcome::Failed,
-            true if oracle.fails(truth) || operations.makes_fail(part.job) => Outcome::Failed,
+            true if Oracle::new().fails(truth) || operations.makes_fail(part.job) => Outcome::Failed,
             true => Outcome::Completed,
-            false if (stands_still || !lost.is_zero()) && elapsed < limit => {
-                let wait = (oracle.runtime(truth) - done).max(LEAST_WAIT).min(limit - elapsed);
+            false if (stands_still || !lost.is_zero()) && now < deadline => {
+                let wait =
+                    progress.ends_at().since(now).min(runtime).max(LEAST_WAIT).min(deadline.since(now));
                 return context.after(wait, ScheduledEvent::PartEnds { node: self.node, incarnation, part });
             }
             false => Outcome::TimeLimit,

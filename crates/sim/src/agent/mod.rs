@@ -5,16 +5,16 @@
 //! itself; in both cases nothing of the old life runs any more, so a higher number is proof of that. Orders carry the
 //! incarnation that they were given for, and an agent obeys none for another.
 
+mod attempts;
 mod endings;
 mod gpus;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{
-    GpuFaults, JobId, NodeId, NodeShare, Oracle, Outcome, ReplicaId, SimDuration, SimTime,
-};
+use switchyard_model::{GpuFaults, JobId, NodeId, NodeShare, Outcome, ReplicaId, SimDuration, SimTime};
 
+pub(crate) use self::attempts::AttemptProgress;
 use crate::context::{ScheduledEvent, SimContext};
 use crate::endpoint::Endpoint;
 use crate::event::Event;
@@ -28,11 +28,11 @@ enum PartState {
         share: NodeShare,
         since: SimTime,
         limit: SimDuration,
-        /// Work that was done before `since`.
+        /// The time that earlier attempts spent on saved work, which counts toward the limit.
         kept: SimDuration,
         /// Of the order that gave the limit.
         revision: u64,
-        /// Its end, if the limit has changed: a timer that was set for an earlier end is void.
+        /// Its end, if the limit or the rate has changed: a timer that was set for an earlier end is void.
         rescheduled: Option<SimTime>,
     },
     /// Ended, and the leader has not yet confirmed that it knows.
@@ -322,29 +322,24 @@ impl Agent {
     /// The part runs here from `since` on.
     pub(crate) fn run(&mut self, order: LaunchOrder, since: SimTime, context: &mut SimContext) {
         let LaunchOrder { part, incarnation, share, limit, kept, revision } = order;
-        let Some(truth) = context.truths.get(&part.job) else { return };
-        let end = since + (Oracle::new().runtime(truth).min(limit) - kept);
+        let state = PartState::Running { share, since, limit, kept, revision, rescheduled: None };
+        let Some(end) = state.expected_end(part, context) else { return };
         let end = if context.environment.is_past(end) { context.environment.first_pass() } else { end };
-        Arc::make_mut(&mut self.parts)
-            .insert(part, PartState::Running { share, since, limit, kept, revision, rescheduled: None });
+        Arc::make_mut(&mut self.parts).insert(part, state);
         let capacity = context.fleet.node(self.node).map(|node| node.capacity).unwrap_or_default();
         context.checker.part_starts(part, share, capacity);
         context.queue.push(end, ScheduledEvent::PartEnds { node: self.node, incarnation, part });
     }
 
     fn change_limit(&mut self, order: LaunchOrder, context: &mut SimContext) {
-        let LaunchOrder { part, incarnation, .. } = order;
-        let state = Arc::make_mut(&mut self.parts).get_mut(&part);
-        let Some(PartState::Running { since, limit, revision, rescheduled, .. }) = state else { return };
-        let Some(truth) = context.truths.get(&part.job).filter(|_| order.revision > *revision) else {
-            return;
-        };
-        *revision = order.revision;
-        if std::mem::replace(limit, order.limit) != order.limit {
-            let end =
-                (*since + (Oracle::new().runtime(truth).min(order.limit) - order.kept)).max(context.now);
-            *rescheduled = Some(end);
-            context.queue.push(end, ScheduledEvent::PartEnds { node: self.node, incarnation, part });
+        let state = Arc::make_mut(&mut self.parts).get_mut(&order.part);
+        if let Some(PartState::Running { limit, revision, .. }) = state
+            && order.revision > *revision
+        {
+            *revision = order.revision;
+            if std::mem::replace(limit, order.limit) != order.limit {
+                self.reschedule(order.part, context);
+            }
         }
     }
 

@@ -57,7 +57,7 @@ pub(crate) struct Requeued {
     /// It counts as submitted then.
     pub submitted: SimTime,
     pub not_before: SimTime,
-    /// The work that all its checkpoints have saved.
+    /// The time that all its attempts spent on work that checkpoints saved.
     pub kept: SimDuration,
 }
 
@@ -73,7 +73,7 @@ impl ClusterState {
         attempts.rev().find_map(|attempt| self.extras.preemptions.get(&(job, attempt))?.1)
     }
 
-    /// By how much checkpoints have shortened the job.
+    /// The time that the job has spent on work that checkpoints saved. At the nominal rate, the job is that much shorter.
     pub fn checkpointed(&self, job: JobId) -> SimDuration {
         self.requeued(job).map_or(SimDuration::ZERO, |requeued| requeued.kept)
     }
@@ -100,12 +100,11 @@ impl ClusterState {
     pub(super) fn note_requeue(&mut self, job: JobId, attempt: u32, at: SimTime) {
         let (Some(record), Some(&terms)) = (self.job(job), self.preemption(job, attempt)) else { return };
         let submitted = self.requeued(job).map_or(record.spec.submit, |before| before.submitted);
-        let saved = terms.at.since(record.started_at).as_secs_f64() * terms.checkpoint.as_factor();
         let requeued = Requeued {
             attempt,
             submitted: if submitted == at { at + SECOND } else { at },
             not_before: at + terms.requeue_delay.unwrap_or_default() + SECOND,
-            kept: self.checkpointed(job) + SimDuration::from_secs_f64(saved).unwrap_or_default(),
+            kept: self.checkpointed(job) + terms.checkpoint.of(terms.at.since(record.started_at)),
         };
         self.extras.preemptions.insert((job, attempt), (terms, Some(requeued)));
     }

@@ -7,7 +7,6 @@ use switchyard_model::{GpuSet, JobId, NodeId, SimDuration, SimTime};
 
 use super::reaper::Reaper;
 use super::{Daemon, Fault, FaultKind, Mode, Tally, fails_at_random};
-use crate::wire::Part;
 
 /// A controller that waits for the accounting, or for a free thread, gets to a scheduling pass this often: starts were seen to take
 /// "tens of seconds" (slurm-rca-bench, S01).
@@ -23,13 +22,6 @@ pub struct Outage {
     pub since: SimTime,
     /// When it ended; `None` while it lasts.
     pub until: Option<SimTime>,
-}
-
-/// What faults have kept an attempt from doing.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct LostTime {
-    pub(crate) attempt: u32,
-    pub(crate) lost: SimDuration,
 }
 
 /// What the exporter remembers of a port.
@@ -49,7 +41,6 @@ pub struct Operations {
     pub(crate) acts_on_absent_evidence: bool,
     /// Whether a round of the monitor is scheduled.
     pub(crate) is_monitored: bool,
-    pub(crate) lost: BTreeMap<JobId, LostTime>,
     pub(crate) reaper: Reaper,
     pub(crate) ports: BTreeMap<NodeId, PortWatch>,
     /// Nodes that a daemon has asked to drain.
@@ -130,13 +121,6 @@ impl Operations {
         for outage in self.active.extract_if(.., |outage| picks(&outage.fault)) {
             self.past.push_back(Outage { until: Some(now), ..outage });
         }
-    }
-
-    pub(crate) fn lost_by(&self, part: Part) -> SimDuration {
-        self.lost
-            .get(&part.job)
-            .filter(|lost| lost.attempt == part.attempt)
-            .map_or(SimDuration::ZERO, |lost| lost.lost)
     }
 
     pub(crate) fn makes_fail(&self, job: JobId) -> bool {

@@ -12,7 +12,8 @@ use crate::event::Event;
 use crate::operations::attribution::{ALERT_PER_SECOND, ALERT_WINDOW_SECS, Attribution};
 use crate::operations::reaper::{self, Allocation, Reason, Sample, Verdict};
 use crate::operations::validator::{Probe, Severity, validate};
-use crate::operations::{Daemon, FaultKind, Finding, LostTime, Mode, PortWatch};
+use crate::operations::{Daemon, FaultKind, Finding, Mode, PortWatch};
+use crate::wire::Part;
 
 /// How often ib-slurm-exporter samples.
 const ROUND_SECS: u64 = 15;
@@ -72,29 +73,23 @@ impl World {
         }
     }
 
+    /// Charges each job for the whole round at the speed that faults leave it now. Stored digests depend on this sampling.
     fn count_losses(&mut self, running: &[JobId]) {
         for &job in running {
-            let (missing, Some(record)) =
-                (u64::from(1_000 - self.speed_of(job, self.now())), self.cluster_state().job(job))
-            else {
-                continue;
-            };
-            if missing > 0 {
-                let (attempt, gpus) = (record.attempt, gpus_of(record));
-                let (operations, none) =
-                    (&mut self.context.operations, LostTime { attempt, lost: SimDuration::ZERO });
-                let before =
-                    operations.lost.get(&job).filter(|before| before.attempt == attempt).unwrap_or(&none);
-                let lost = before.lost + SimDuration::from_millis(ROUND_SECS * missing);
-                operations.lost.insert(job, LostTime { attempt, lost });
-                operations.tally.wasted += gpus * ROUND_SECS * missing / 1_000;
+            let missing = u64::from(1_000 - self.speed_of(job, self.now()));
+            let context = &mut self.context;
+            let state = context.recorder.cluster_state();
+            if missing > 0
+                && let (Some(record), Some(truth)) = (state.job(job), context.truths.get(&job))
+            {
+                context.progress.lose(record, truth, state, SimDuration::from_millis(ROUND_SECS * missing));
+                context.operations.tally.wasted += gpus_of(record) * ROUND_SECS * missing / 1_000;
             }
         }
         let context = &mut self.context;
         let (state, operations) = (context.recorder.cluster_state(), &mut context.operations);
         let has_ended = |job| state.job(job).is_some_and(|job| matches!(job.state, JobState::Finished(_)));
         operations.end(context.now, &|fault| fault.job.is_some_and(has_ended));
-        operations.lost.retain(|job, _| !has_ended(*job));
         let is_asking = self.login.unanswered() > 0;
         operations.drained.retain(|node| is_asking || state.node(*node).is_some_and(|node| node.drained));
         let is_drained = |node: &&NodeId| state.node(**node).is_some_and(|node| node.drained);
@@ -106,8 +101,7 @@ impl World {
     /// All work that a job has done is in vain.
     pub(super) fn count_as_wasted(&mut self, job: JobId) {
         let Some(record) = self.cluster_state().job(job) else { return };
-        let lost = self.operations().lost.get(&job).filter(|lost| lost.attempt == record.attempt);
-        let worked = self.now().since(record.started_at + lost.map_or(SimDuration::ZERO, |lost| lost.lost));
+        let worked = self.now().since(record.started_at + self.context.progress.lost(Part::of(record)));
         self.context.operations.tally.wasted += gpus_of(record) * (worked.as_micros() / 1_000_000);
     }
 

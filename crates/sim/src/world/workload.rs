@@ -1,16 +1,17 @@
-//! The workload in a running world: submissions, added jobs, and time limits by a model.
+//! The workload in a running world: submissions, added jobs, their rates, and time limits by a model.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobId, Resources, SimDuration};
+use switchyard_model::{Fleet, JobId, Rate, Resources, SimDuration};
 use switchyard_workload::{LimitModel, Workload};
 
 use super::World;
-use crate::cluster_state::{Op, check_limit};
+use crate::cluster_state::{JobState, Op, check_limit};
 use crate::command::CommandError;
 use crate::context::ScheduledEvent;
 use crate::scenario::HandJob;
+use crate::wire::Part;
 
 /// The user of jobs that a command submits.
 const VISITOR: &str = "visitor";
@@ -19,6 +20,23 @@ impl World {
     /// Where the time limits of waiting and later jobs come from.
     pub const fn limits(&self) -> LimitModel {
         self.limits
+    }
+
+    /// Runs a job at `rate` from now on. Returns `false` if it is not running.
+    ///
+    /// The rate holds until the attempt ends. The time limit stays as it is, and the scheduler is not told. This is not a
+    /// [`Command`](crate::Command), so it is not recorded: a [`History`](crate::History) or a scenario does not repeat it.
+    pub fn set_rate(&mut self, job: JobId, rate: Rate) -> bool {
+        let context = &mut self.context;
+        let state = context.recorder.cluster_state();
+        let record = state.job(job).filter(|record| record.state == JobState::Running);
+        let (Some(record), Some(truth)) = (record, context.truths.get(&job)) else { return false };
+        context.progress.set_rate(record, truth, state, context.now, rate);
+        let part = Part::of(record);
+        for node in record.placement.nodes().collect::<Vec<_>>() {
+            self.with_agent(node, |agent, context| agent.reschedule(part, context));
+        }
+        true
     }
 
     pub(super) fn schedule_submission(&mut self) {
