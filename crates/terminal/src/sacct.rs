@@ -169,7 +169,7 @@ pub(super) fn sacct(context: &Context<'_>, options: &Options<'_>) -> Printed {
         }
         _ => "JobID,JobName,Partition,Account,AllocCPUS,State,ExitCode",
     };
-    rows.sort_by_key(|row| row.rank());
+    rows.sort_by_key(JobRow::rank);
     report::print(context, options, (FIELDS, default), rows.len(), &|row, field| {
         let row = &rows[row];
         match (field, row.start) {
