@@ -1,15 +1,14 @@
 //! Carries out a host page's requests, one at a time, and reports to it. `web/shell/messages.mjs` checks and queues them.
 
 use bevy::prelude::*;
-use serde_json::Value;
 use switchyard_operator::intent::Intent;
 use switchyard_sim::World as SimWorld;
-use switchyard_view::host::{EventCursor, Refusal, Request, Shown, state};
+use switchyard_view::host::{EventCursor, Refusal, Request, Shown, State};
 use wasm_bindgen::prelude::*;
 
 use crate::app::AppSystems;
 use crate::driver::{IntentMessage, Simulation};
-use crate::link;
+use crate::link::{self, Opener};
 use crate::panels::Page;
 use crate::scene::Selected;
 
@@ -54,6 +53,7 @@ fn public_world(simulation: &Simulation) -> Option<&SimWorld> {
 
 fn take(
     mut host: ResMut<Host>,
+    mut opener: ResMut<Opener>,
     mut simulation: ResMut<Simulation>,
     page: Res<Page>,
     mut intents: MessageWriter<IntentMessage>,
@@ -62,7 +62,7 @@ fn take(
     // This request replaces the one under way, even if it is refused.
     if host.answer == Some(Due::OnArrival) {
         simulation.playback.goal = None;
-        link::cancel();
+        opener.cancel();
     }
     let due = Request::admit(&line, public_world(&simulation)).and_then(|request| match request {
         Request::State => Ok(Due::ThisFrame),
@@ -80,21 +80,23 @@ fn take(
             simulation.go_to(at);
             Ok(Due::OnArrival)
         }
-        Request::Open(fragment) => {
-            link::open(fragment).map(|()| Due::OnArrival).map_err(|message| Refusal { code: "link", message })
-        }
+        Request::Open(fragment) => opener
+            .open(fragment)
+            .map(|()| Due::OnArrival)
+            .map_err(|message| Refusal { code: "link", message }),
     });
     host.answer = due.inspect_err(|refusal| refuse(refusal.code, &refusal.message)).ok();
 }
 
 fn tell(
     mut host: ResMut<Host>,
+    mut opener: ResMut<Opener>,
     simulation: Res<Simulation>,
     selected: Res<Selected>,
     mut intents: MessageReader<IntentMessage>,
 ) {
     let (world, playback) = (public_world(&simulation), &simulation.playback);
-    let is_under_way = link::is_opening() || playback.goal.is_some();
+    let is_under_way = opener.is_opening() || playback.goal.is_some();
     let seeking = is_under_way || playback.playing && playback.seek.is_some();
     let mut jumped = host.steady_run != Some(simulation.run) || host.answer == Some(Due::OnArrival);
     // Unlike captions, a host follows `RunTo`: the event that it stops at is the point of it.
@@ -108,7 +110,7 @@ fn tell(
     if jumped || seeking {
         host.events.skip(simulation.world());
     }
-    if let Some(message) = link::take_failure() {
+    if let Some(message) = opener.take_failure() {
         host.answer = None;
         // A link can name a file that was dropped, and its failure may then quote that.
         refuse(
@@ -120,8 +122,8 @@ fn tell(
     if is_answer || is_report_due() {
         let (playing, speed) = (playback.playing, playback.speed);
         let shown = Shown { playing, speed, seeking, link: &link::fragment(), selected: selected.thing() };
-        let events = Value::Array(world.map(|world| host.events.take(world)).unwrap_or_default());
-        let json = |value| serde_json::to_string::<Value>(value).unwrap_or_default();
-        report(&json(&state(world, &shown)), &json(&events), is_answer);
+        let events = world.map(|world| host.events.take(world)).unwrap_or_default();
+        let state = serde_json::to_string(&State::of(world, &shown)).unwrap_or_default();
+        report(&state, &serde_json::to_string(&events).unwrap_or_default(), is_answer);
     }
 }

@@ -1,13 +1,24 @@
 //! The payloads of `event`.
 
-use serde_json::Value;
-use switchyard_model::{JobId, SimTime};
+use serde::Serialize;
+use switchyard_model::JobId;
 use switchyard_operator::events::sentence;
 use switchyard_sim::{Event, World};
 
-use super::object;
-
 const MOST_AT_ONCE: usize = 20;
+
+/// One event, as a host page receives it.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct HostEvent {
+    kind: &'static str,
+    t: f64,
+    text: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    job: Option<JobId>,
+    /// How many events were skipped.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    count: Option<u64>,
+}
 
 /// How many of a run's events the host has been told, or has passed over.
 #[derive(Clone, Copy, Debug, Default)]
@@ -20,7 +31,7 @@ impl EventCursor {
     }
 
     /// What has happened since the last call, oldest first.
-    pub fn take(&mut self, world: &World) -> Vec<Value> {
+    pub fn take(&mut self, world: &World) -> Vec<HostEvent> {
         let before = self.0;
         self.skip(world);
         let new = usize::try_from(self.0.saturating_sub(before)).unwrap_or(usize::MAX);
@@ -32,27 +43,22 @@ impl EventCursor {
                 continue;
             }
             oldest = record.at;
-            told.push(event(kind, record.at, sentence(world, &record.event), job.map(|job| ("job", job.0))));
+            let text = sentence(world, &record.event);
+            told.push(HostEvent { kind, t: record.at.as_secs_f64(), text, job, count: None });
         }
         if skipped > 0 {
-            told.push(event(
-                "skipped",
-                oldest,
-                format!("Events omitted: {skipped}."),
-                Some(("count", skipped)),
-            ));
+            let text = format!("Events omitted: {skipped}.");
+            told.push(HostEvent {
+                kind: "skipped",
+                t: oldest.as_secs_f64(),
+                text,
+                job: None,
+                count: Some(skipped),
+            });
         }
         told.reverse();
         told
     }
-}
-
-fn event(kind: &str, at: SimTime, text: String, number: Option<(&str, u64)>) -> Value {
-    let mut entries = vec![("kind", kind.into()), ("t", at.as_secs_f64().into()), ("text", text.into())];
-    if let Some((key, number)) = number {
-        entries.push((key, number.into()));
-    }
-    object(entries)
 }
 
 const fn kind_of(event: &Event) -> Option<(&'static str, Option<JobId>)> {

@@ -4,20 +4,9 @@ mod events;
 mod request;
 mod state;
 
-use serde_json::{Map, Value};
-
-pub use events::EventCursor;
+pub use events::{EventCursor, HostEvent};
 pub use request::{Refusal, Request};
-pub use state::{Shown, state};
-
-/// Takes fewer bytes of the module than `json!` or a derived `Serialize`.
-fn object(entries: Vec<(&str, Value)>) -> Value {
-    let mut object = Map::new();
-    for (key, value) in entries {
-        object.insert(key.to_owned(), value);
-    }
-    Value::Object(object)
-}
+pub use state::{Shown, State};
 
 #[cfg(test)]
 mod tests;

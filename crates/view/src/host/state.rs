@@ -1,14 +1,14 @@
 //! The payload of `state`.
 
-use serde_json::Value;
+use std::sync::Arc;
+
+use serde::Serialize;
 use switchyard_model::{JobId, Outcome, SimTime};
 use switchyard_operator::policy::policy_wanted;
 use switchyard_operator::queue::{Waiter, Waiters};
 use switchyard_operator::switch::backfill_wanted;
 use switchyard_operator::thing::Thing;
 use switchyard_sim::{JobState, World};
-
-use super::object;
 
 const QUEUE_TOLD: usize = 20;
 
@@ -22,63 +22,114 @@ pub struct Shown<'a> {
     pub selected: Option<Thing>,
 }
 
-/// `world` is none if the run is private.
-pub fn state(world: Option<&World>, shown: &Shown<'_>) -> Value {
-    let mut entries = vec![
-        ("private", world.is_none().into()),
-        ("t", world.map_or(0.0, |world| world.now().as_secs_f64()).into()),
-        ("link", world.map_or("", |_| shown.link).into()),
-        ("playing", shown.playing.into()),
-        ("speed", shown.speed.into()),
-    ];
-    let Some(world) = world else { return object(entries) };
-    let (counts, waiters) = (world.counts(), Waiters::of(world));
-    let idle = world.agents().iter().filter(|node| node.is_up() && node.running().next().is_none());
-    let queue = waiters.all().take(QUEUE_TOLD).map(|waiter| job(world, waiter.job, Some(&waiter)));
-    let selected = match shown.selected {
-        Some(Thing::Job(id)) => job(world, id, waiters.place_of(id).and_then(|at| waiters.get(at)).as_ref()),
-        _ => Value::Null,
-    };
-    entries.extend([
-        ("seeking", shown.seeking.into()),
-        ("policy", (*policy_wanted(world)).into()),
-        ("backfill", backfill_wanted(world).into()),
-        ("policyInForce", (*world.policy().name).into()),
-        ("leader", world.leader().map(|(replica, _)| replica.id().letter().to_string()).into()),
-        ("pending", counts.pending.into()),
-        ("running", counts.running.into()),
-        ("finished", counts.finished.into()),
-        ("backfilled", counts.backfilled.into()),
-        ("nodes", world.agents().len().into()),
-        ("idleNodes", idle.count().into()),
-        ("utilisation", (f64::from(world.busy_units()) / f64::from(world.units().max(1))).into()),
-        ("queue", Value::Array(queue.collect())),
-        ("selectedJob", selected),
-    ]);
-    object(entries)
+/// The state that a host page receives. A private run reveals only how it is being played.
+#[derive(Clone, Debug, Serialize)]
+pub struct State<'a> {
+    private: bool,
+    t: f64,
+    link: &'a str,
+    playing: bool,
+    speed: f64,
+    #[serde(flatten)]
+    cluster: Option<Cluster>,
 }
 
-fn job(world: &World, id: JobId, waiter: Option<&Waiter>) -> Value {
-    let Some(record) = world.cluster_state().job(id) else { return Value::Null };
-    let waits = record.state == JobState::Pending;
-    let waiter = waiter.filter(|_| waits);
-    let state = match record.state {
-        JobState::Pending => "pending",
-        JobState::Running => "running",
-        JobState::Finished(Outcome::Completed) => "completed",
-        JobState::Finished(Outcome::TimeLimit) => "timeout",
-        JobState::Finished(Outcome::Cancelled) => "cancelled",
-        JobState::Finished(_) => "failed",
-    };
-    object(vec![
-        ("id", id.0.into()),
-        ("account", (*record.spec.account).into()),
-        ("limit", record.spec.limit.as_secs_f64().into()),
-        ("submitted", record.spec.submit.as_secs_f64().into()),
-        ("state", state.into()),
-        ("started", (record.attempt > 0 && !waits).then(|| record.started_at.as_secs_f64()).into()),
-        ("reason", waiter.map(|waiter| waiter.why.slurm()).into()),
-        ("why", waiter.map(|waiter| waiter.why.sentence()).into()),
-        ("expected", waiter.and_then(|waiter| waiter.planned).map(SimTime::as_secs_f64).into()),
-    ])
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Cluster {
+    seeking: bool,
+    policy: Arc<str>,
+    backfill: bool,
+    policy_in_force: Arc<str>,
+    leader: Option<char>,
+    pending: u64,
+    running: u64,
+    finished: u64,
+    backfilled: u64,
+    nodes: usize,
+    idle_nodes: usize,
+    utilisation: f64,
+    queue: Vec<Job>,
+    selected_job: Option<Job>,
+}
+
+#[derive(Clone, Debug, Serialize)]
+struct Job {
+    id: JobId,
+    account: Arc<str>,
+    limit: f64,
+    submitted: f64,
+    state: &'static str,
+    started: Option<f64>,
+    reason: Option<&'static str>,
+    why: Option<String>,
+    expected: Option<f64>,
+}
+
+impl<'a> State<'a> {
+    /// `world` is none if the run is private.
+    pub fn of(world: Option<&World>, shown: &Shown<'a>) -> Self {
+        State {
+            private: world.is_none(),
+            t: world.map_or(0.0, |world| world.now().as_secs_f64()),
+            link: world.map_or("", |_| shown.link),
+            playing: shown.playing,
+            speed: shown.speed,
+            cluster: world.map(|world| cluster(world, shown)),
+        }
+    }
+}
+
+fn cluster(world: &World, shown: &Shown<'_>) -> Cluster {
+    let (counts, waiters) = (world.counts(), Waiters::of(world));
+    let idle = world.agents().iter().filter(|node| node.is_up() && node.running().next().is_none());
+    Cluster {
+        seeking: shown.seeking,
+        policy: policy_wanted(world),
+        backfill: backfill_wanted(world),
+        policy_in_force: Arc::clone(&world.policy().name),
+        leader: world.leader().map(|(replica, _)| replica.id().letter()),
+        pending: counts.pending.into(),
+        running: counts.running.into(),
+        finished: counts.finished.into(),
+        backfilled: counts.backfilled.into(),
+        nodes: world.agents().len(),
+        idle_nodes: idle.count(),
+        utilisation: f64::from(world.busy_units()) / f64::from(world.units().max(1)),
+        queue: waiters
+            .all()
+            .take(QUEUE_TOLD)
+            .filter_map(|waiter| job(world, waiter.job, Some(&waiter)))
+            .collect(),
+        selected_job: match shown.selected {
+            Some(Thing::Job(id)) => {
+                job(world, id, waiters.place_of(id).and_then(|at| waiters.get(at)).as_ref())
+            }
+            _ => None,
+        },
+    }
+}
+
+fn job(world: &World, id: JobId, waiter: Option<&Waiter>) -> Option<Job> {
+    let record = world.cluster_state().job(id)?;
+    let is_pending = record.state == JobState::Pending;
+    let waiter = waiter.filter(|_| is_pending);
+    Some(Job {
+        id,
+        account: Arc::clone(&record.spec.account),
+        limit: record.spec.limit.as_secs_f64(),
+        submitted: record.spec.submit.as_secs_f64(),
+        state: match record.state {
+            JobState::Pending => "pending",
+            JobState::Running => "running",
+            JobState::Finished(Outcome::Completed) => "completed",
+            JobState::Finished(Outcome::TimeLimit) => "timeout",
+            JobState::Finished(Outcome::Cancelled) => "cancelled",
+            JobState::Finished(_) => "failed",
+        },
+        started: (record.attempt > 0 && !is_pending).then(|| record.started_at.as_secs_f64()),
+        reason: waiter.map(|waiter| waiter.why.slurm()),
+        why: waiter.map(|waiter| waiter.why.sentence()),
+        expected: waiter.and_then(|waiter| waiter.planned).map(SimTime::as_secs_f64),
+    })
 }

@@ -1,13 +1,17 @@
 //! Requests, states and events on a cluster of four nodes.
 #![allow(clippy::unwrap_used)]
 
-use serde_json::json;
+use serde_json::{Value, json};
 use switchyard_model::JobId;
 use switchyard_operator::testing::{job, pass, world};
 use switchyard_operator::thing::Thing;
 use switchyard_sim::World;
 
 use super::*;
+
+fn state(world: Option<&World>, shown: &Shown<'_>) -> Value {
+    json!(State::of(world, shown))
+}
 
 fn one_runs_one_waits() -> World {
     world(4, vec![job(1, "a", 0, 600, 3), job(2, "b", 20, 300, 4)], 60)
@@ -60,7 +64,7 @@ fn events_are_told_once_and_those_over_the_limit_are_counted() {
     let mut cursor = EventCursor::default();
     cursor.skip(&world);
     pass(&mut world, 100);
-    let events = cursor.take(&world);
+    let events: Vec<Value> = cursor.take(&world).iter().map(|event| json!(event)).collect();
     // Thirty were submitted, and one started.
     assert_eq!((events.len(), &events[0]["count"], &events[20]["job"]), (21, &json!(11), &json!(30)));
     assert!(cursor.take(&world).is_empty());
