@@ -125,8 +125,11 @@ impl Simulation {
 }
 
 pub(crate) fn plugin(app: &mut App) {
+    let opener = crate::link::Opener::at_start();
+    let has_link = opener.is_opening();
+    app.insert_non_send(opener);
     // The first screen's scenario is the project's own, and a test runs it: if it can't be built there is no page.
-    match new_run::first() {
+    match new_run::first(has_link) {
         Ok(simulation) => app.insert_resource(simulation),
         Err(error) => {
             error!("the first screen's scenario can't be run: {error}");

@@ -23,9 +23,9 @@ use super::{Notice, Purpose, Simulation, StartRun};
 use crate::scene::Selected;
 
 /// The run that a visitor arrives at: its first picture already has a queue.
-pub(super) fn first() -> Result<Simulation, IntentError> {
+pub(super) fn first(has_link: bool) -> Result<Simulation, IntentError> {
     let mut first = Simulation::new(RunSource::yard(None, FIRST_SEED))?;
-    if crate::link::open_first() {
+    if has_link {
         (first.is_placeholder, first.playback.playing) = (true, false);
     } else {
         first.become_first_screen();

@@ -14,6 +14,7 @@ use super::frame::FrameCost;
 use super::{MemoryWatch, Notice, Simulation};
 use crate::app::InSight;
 use crate::labs::Labs;
+use crate::link::Opener;
 
 /// Events between two looks at the clock.
 const SLICE: u64 = 64;
@@ -167,12 +168,12 @@ impl Playback {
 pub(crate) fn advance(
     mut simulation: ResMut<Simulation>,
     time: Res<Time<Real>>,
-    (seen, labs): (Res<InSight>, Res<Labs>),
+    (seen, labs, opener): (Res<InSight>, Res<Labs>, NonSend<Opener>),
     mut cost: ResMut<FrameCost>,
     mut notices: MessageWriter<Notice>,
 ) {
     simulation.playback.searching_since = None;
-    if crate::link::is_opening() {
+    if opener.is_opening() {
         return;
     }
     let (real_secs, memory) = (time.delta_secs_f64(), MemoryWatch::new());

@@ -53,7 +53,7 @@ fn public_world(simulation: &Simulation) -> Option<&SimWorld> {
 
 fn take(
     mut host: ResMut<Host>,
-    mut opener: ResMut<Opener>,
+    mut opener: NonSendMut<Opener>,
     mut simulation: ResMut<Simulation>,
     page: Res<Page>,
     mut intents: MessageWriter<IntentMessage>,
@@ -90,7 +90,7 @@ fn take(
 
 fn tell(
     mut host: ResMut<Host>,
-    mut opener: ResMut<Opener>,
+    mut opener: NonSendMut<Opener>,
     simulation: Res<Simulation>,
     selected: Res<Selected>,
     mut intents: MessageReader<IntentMessage>,

@@ -23,6 +23,7 @@ use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::camera::{FreeRect, LookAt};
 use crate::driver::{IntentMessage, Notice, Playback, Simulation, StartRun};
+use crate::link::Opener;
 use crate::panels::{Drawing, Page, PanelIntents};
 use crate::redraw::RedrawState;
 use crate::web::StateExtras;
@@ -187,8 +188,8 @@ pub(crate) fn plugin(app: &mut App) {
 }
 
 /// Incidents begin as links do.
-fn open_incident(ticket: Ticket) {
-    drop(crate::link::open(&format!("v=1&incident={ticket}")));
+fn open_incident(opener: &mut Opener, ticket: Ticket) {
+    drop(opener.open(&format!("v=1&incident={ticket}")));
 }
 
 /// Short enough to be read out to a class.
@@ -214,6 +215,7 @@ fn take_input(
     mut labs: ResMut<Labs>,
     mut simulation: ResMut<Simulation>,
     (mut runs, mut look): (MessageWriter<StartRun>, MessageWriter<LookAt>),
+    mut opener: NonSendMut<Opener>,
     mut redraw: ResMut<RedrawState>,
     time: Res<Time<Real>>,
 ) {
@@ -231,7 +233,9 @@ fn take_input(
         redraw.wake(time.elapsed_secs_f64());
     }
     match DROPPED_INCIDENT.take() {
-        Some((_, Ok(incident))) => open_incident(labs.incidents.drop_file(incident, fresh_number())),
+        Some((_, Ok(incident))) => {
+            open_incident(&mut opener, labs.incidents.drop_file(incident, fresh_number()));
+        }
         Some((name, Err(problem))) => {
             labs.show_list();
             labs.problem = Some(format!("The incident {name} can't be opened: {problem}."));
@@ -249,7 +253,7 @@ fn take_input(
             (Intent::Lab(LabIntent::Open(name)), _) => labs.open(name),
             (Intent::Lab(LabIntent::Incident), _) => {
                 labs.shows_list = false;
-                open_incident(labs.incidents.unplayed(fresh_number()));
+                open_incident(&mut opener, labs.incidents.unplayed(fresh_number()));
             }
             (Intent::Lab(LabIntent::Leave), current) if current.is_some() || labs.investigation.is_some() => {
                 (labs.current, labs.investigation) = (None, None);
@@ -274,7 +278,7 @@ fn take_input(
                 investigation.press(intent, &mut labs.incidents.score);
             }
             (Intent::SameStartAgain, None) if let Some((investigation, _)) = &labs.investigation => {
-                open_incident(investigation.case.ticket);
+                open_incident(&mut opener, investigation.case.ticket);
             }
             _ => {}
         }

@@ -3,11 +3,10 @@
 use std::cell::{Cell, RefCell};
 
 use bevy::prelude::*;
-use switchyard_link::{Base, Camera, Display, Link, Origin, Writer, report};
+use switchyard_link::{Base, Camera, Display, Files, Link, Origin, Writer, report};
 use switchyard_operator::intent::{Intent, Tab};
 
-use super::open::{Opener, came_from_link};
-use super::{address, is_opening, shell};
+use super::{Opener, address, shell};
 use crate::camera::Orbit;
 use crate::compare::Comparison;
 use crate::driver::{IntentMessage, Simulation};
@@ -75,7 +74,7 @@ pub(super) fn follow(
     mut intents: MessageReader<IntentMessage>,
     mut cache: Local<Cache>,
 ) {
-    extras.set("opening", || is_opening().into());
+    extras.set("opening", || opener.is_opening().into());
     // Only now, since a new selection has just opened its own tab on a phone.
     if let Some(tab) = opener.tab.take() {
         page.0.set_dock(Some(tab));
@@ -89,11 +88,11 @@ pub(super) fn follow(
     }
     let Simulation { time, source, playback, .. } = &*simulation;
     if cache.run.replace(simulation.run) != Some(simulation.run) {
-        let origin = Origin::of(source, switchyard_link::Files::of(&simulation.intake.import, labs.last()));
+        let origin = Origin::of(source, Files::of(&simulation.intake.import, labs.last()));
         PRIVATE.set(match origin.as_ref().map(|origin| &origin.base) {
             Some(Base::Yard(_) | Base::Lab(_) | Base::Incident(_)) => false,
             Some(Base::Trace(..)) | None => true,
-            Some(base) => !came_from_link(base),
+            Some(base) => !base.is_variant_of(&opener.linked_base),
         });
         (cache.link, cache.course, touched) = (origin.map(|origin| Link { origin, ..default() }), None, true);
     }
@@ -117,7 +116,7 @@ pub(super) fn follow(
         link.compared = comparison.compared(page.0.dock() == Some(Some(Tab::Compare)));
         link.finish(time, labs.session(simulation.run), playback.speed, playback.playing);
     }
-    if !is_opening() {
+    if !opener.is_opening() {
         address::follow(link.as_ref().unwrap_or(&Link::default()), playback.playing, touched);
     }
     set(link);

@@ -4,21 +4,35 @@
 mod address;
 mod current;
 mod open;
+mod pending;
 mod shell;
+
+use std::cell::RefCell;
 
 use bevy::prelude::*;
 use wasm_bindgen::prelude::*;
 
 pub(crate) use current::{fragment, is_private};
-pub(crate) use open::{cancel, holds_first_picture, is_opening, open, open_first, take_failure};
+pub(crate) use open::Opener;
 pub(crate) use shell::{has_manual, open_manual};
 
 use crate::app::AppSystems;
 
+thread_local! {
+    /// The link that a script has asked for since the last frame.
+    static INBOX: RefCell<Option<open::Request>> = const { RefCell::new(None) };
+}
+
 pub(crate) fn plugin(app: &mut App) {
-    app.init_non_send::<open::Opener>();
+    app.add_systems(PreUpdate, receive);
     app.add_systems(Update, open::work.after(AppSystems::Decide).before(AppSystems::Simulate));
     app.add_systems(Update, current::follow.in_set(AppSystems::Publish));
+}
+
+fn receive(mut opener: NonSendMut<Opener>) {
+    if let Some(request) = INBOX.take() {
+        opener.start(request);
+    }
 }
 
 /// Where "Start again" leads in a figure: the link that its author gave, unless the visitor's own file runs.
@@ -35,5 +49,5 @@ pub fn switchyard_link() -> String {
 /// Begins to open a link. Returns what is wrong with it, or nothing.
 #[wasm_bindgen]
 pub fn switchyard_open_link(fragment: &str) -> Option<String> {
-    open(fragment).err()
+    open::Request::read(fragment).map(|request| INBOX.set(Some(request))).err()
 }

@@ -2,7 +2,7 @@
 
 use bevy::prelude::*;
 
-use crate::link;
+use crate::link::Opener;
 
 /// The frame that is shown first, counted from 0.
 const FIRST_SHOWN: u32 = 2;
@@ -24,8 +24,8 @@ pub(super) fn is_due(painted: Res<Painted>) -> bool {
 }
 
 /// Counts a frame, and tells the page when it was the first picture.
-pub(super) fn count(mut painted: ResMut<Painted>) {
-    if !painted.is_shown() && link::holds_first_picture() {
+pub(super) fn count(mut painted: ResMut<Painted>, opener: NonSend<Opener>) {
+    if !painted.is_shown() && opener.holds_first_picture() {
         return;
     }
     if painted.is_shown()
