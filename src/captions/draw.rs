@@ -3,7 +3,10 @@
 use bevy::prelude::*;
 use bevy_egui::{EguiContexts, EguiPrimaryContextPass, egui};
 use serde_json::json;
-use switchyard_panels::{Annotations, ScreenLabel, UiColours, hover_tag_ui, paint_annotations, paint_labels};
+use switchyard_operator::thing::Thing;
+use switchyard_panels::{
+    Annotations, LabelSpace, ScreenLabel, UiColours, hover_tag_ui, paint_annotations, paint_labels,
+};
 use switchyard_view::captions::{Anchor, Shot, anchor_bounds};
 use switchyard_view::layout::labels::{Label, overview_labels};
 use switchyard_view::layout::pick::Bounds;
@@ -25,7 +28,7 @@ pub(crate) struct Drawn {
     /// Where the caption is.
     pub(crate) band: Option<egui::Rect>,
     notes: Vec<(String, egui::Rect)>,
-    labels: Vec<String>,
+    labels: Vec<(String, egui::Rect)>,
 }
 
 pub(super) fn plugin(app: &mut App) {
@@ -75,7 +78,14 @@ fn draw(
     let labels: Vec<ScreenLabel> =
         labels.iter().filter(is_relevant).filter_map(|label| screen_label(label, &sight)).collect();
     let notes: Vec<egui::Rect> = drawn.notes.iter().map(|(_, rect)| *rect).collect();
-    drawn.labels = paint_labels(&painter, free, &labels, &notes, UiColours::of_context(ctx));
+    let replicas: Vec<egui::Rect> = scene
+        .0
+        .replicas
+        .iter()
+        .filter_map(|replica| seen(Anchor::Thing(Thing::Replica(replica.id))))
+        .collect();
+    let space = LabelSpace { free, notes: &notes, replicas: &replicas };
+    drawn.labels = paint_labels(&painter, space, &labels, UiColours::of_context(ctx));
     if let Some(tag) = &explanation.hover {
         hover_tag_ui(ctx, tag);
     }
@@ -118,7 +128,8 @@ fn publish(
             "title": caption.title,
             "body": caption.body,
             "notes": drawn.notes.iter().map(note).collect::<Vec<_>>(),
-            "labels": drawn.labels,
+            "labels": drawn.labels.iter().map(|(text, _)| text).collect::<Vec<_>>(),
+            "placed_labels": drawn.labels.iter().map(note).collect::<Vec<_>>(),
             "dimmed": !caption.focus.lit.is_empty() && !spotlight.boxes.is_empty(),
             "hover": explanation.hover.as_ref().map(|tag| format!("{}: {}", tag.title, tag.about)),
             "ringed": rings.0,

@@ -7,7 +7,6 @@ use bevy::prelude::*;
 use switchyard_lessons::lab::LabView;
 use switchyard_model::SimTime;
 use switchyard_operator::intent::Intent;
-use switchyard_run::scenario_file;
 use switchyard_view::captions::{
     Caption, Context, Cost, Focus, Narrator, Offer, Reader, Topic, headline, ringed, story,
 };
@@ -176,7 +175,11 @@ fn narrate(
     }
     captions.notice.take_if(|(_, left)| *left <= 0.0);
     let inspector = shown.page.as_ref().and_then(|page| page.inspector.as_ref());
-    let mut wanted = (captions.notice.as_ref().map(|(notice, _)| notice.clone()))
+    // A notice keeps the Undo button, so that several actions can be undone in a row.
+    let undo =
+        captions.story.offers.iter().filter(|offer| offer.intent == Intent::Undo && labs.view().is_none());
+    let mut wanted = (captions.notice.as_ref())
+        .map(|(notice, _)| Caption { offers: undo.cloned().collect(), ..notice.clone() })
         .or_else(|| explanation.caption(&scene.0))
         .or_else(|| labs.view().map(|lab| lab_step(lab, playing)))
         .or_else(|| inspector.filter(|_| captions.is_selection_newer).map(Caption::of_selection))

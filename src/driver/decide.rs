@@ -5,6 +5,7 @@ use switchyard_operator::intent::{ImportIntent, Intent};
 use switchyard_operator::intent_error::IntentError;
 use switchyard_operator::resolve::{Action, Situation, resolve};
 use switchyard_operator::selection;
+use switchyard_operator::words::clock;
 use switchyard_run::baseline::{act_name, undo};
 use switchyard_sim::{Command, Intervention, World as SimWorld};
 
@@ -13,6 +14,7 @@ use super::playback::run_to;
 use super::{IntentMessage, Notice, Simulation};
 use crate::camera::LookAt;
 use crate::labs::Labs;
+use crate::link::Opener;
 use crate::scene::Selected;
 use crate::web;
 
@@ -24,10 +26,11 @@ pub(super) fn decide(
     mut look: MessageWriter<LookAt>,
     mut notices: MessageWriter<Notice>,
     labs: Res<Labs>,
+    mut opener: NonSendMut<Opener>,
 ) {
     for IntentMessage(intent) in intents.read() {
         if *intent == Intent::SameStartAgain {
-            let reopens = crate::link::figure_start().is_some_and(|link| crate::link::open(&link).is_ok());
+            let reopens = crate::link::figure_start().is_some_and(|link| opener.open(&link).is_ok());
             // A lab starts again by itself.
             if reopens || labs.view().is_some() {
                 continue;
@@ -76,6 +79,8 @@ fn carry_out(
                 return Err(IntentError::NothingToUndo);
             }
             simulation.playback.resume_normally();
+            let now = clock(simulation.world().now());
+            notices.write(Notice(format!("Your last action was undone. The run is back at {now}.")));
         }
         Intent::CloseImport => simulation.intake.close(),
         Intent::RunImported { .. } if !simulation.intake.import.is_on_offer() => {

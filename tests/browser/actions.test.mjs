@@ -20,7 +20,9 @@ test('every action shows its cost and can be undone', async (t) => {
     for (const secs of moments) {
       await visited.press('Undo', 'What is happening');
       await visited.until(`a return to ${secs} s`, (state) => state.now_micros === secs * 1e6);
+      await visited.untilCaption(/^Your last action was undone/);
     }
+    await visited.act('dismiss');
     await visited.untilCaption(/^Break this simulated GPU cluster/);
     const { digest, captions } = await visited.runTo(END);
     assert.deepEqual([digest, captions.dimmed], [untouched.digest, false]);

@@ -168,7 +168,7 @@ test('with mouse and keys', async (t) => {
         return null;
       };
     });
-    await figure.press('Open in the full page');
+    await figure.press('Open in a new tab');
     assert.equal(await frame.textContent('#notice code'), await frame.title());
     const { search, hash } = new URL(await frame.title());
     assert.deepEqual([search, hash.slice(1)], ['', await frame.evaluate(() => window.wasmBindings.switchyard_link())]);

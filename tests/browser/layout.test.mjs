@@ -20,7 +20,7 @@ const WORDLESS = ['Play', 'Restart', 'Menu', 'Timeline'];
 const ROUNDING = 1;
 
 /**
- * The controls and texts on screen, and the notes in the scene. Rectangles are left, top, right and bottom in CSS pixels.
+ * The controls and texts on screen, and the notes and labels in the scene. Rectangles are left, top, right and bottom in CSS pixels.
  * @param {Visit} visited
  * @returns {Promise<Part[]>}
  */
@@ -36,10 +36,10 @@ async function parts(visited) {
     if (bottom > end) return [];
     return [{ region, name: part.ariaLabel ?? part.textContent, isControl: !part.matches('h2, p'), rect: [left, top, right, bottom] }];
   }));
-  const { notes, bubbles: [band] } = (await visited.state()).captions;
+  const { notes, placed_labels: labels, bubbles: [band] } = (await visited.state()).captions;
   // The band spans the window, so it gives the size of the app's logical pixels.
   const scale = (visited.page.viewportSize()?.width ?? 0) / band.rect[2];
-  return [...mirrored, ...notes.map(({ text, rect }) => ({ region: 'Scene', name: text, isControl: false, rect: rect.map((edge) => edge * scale) }))];
+  return [...mirrored, ...[...notes, ...labels].map(({ text, rect }) => ({ region: 'Scene', name: text, isControl: false, rect: rect.map((edge) => edge * scale) }))];
 }
 
 /**
@@ -98,6 +98,8 @@ async function checkAllSizes(t, visited) {
       const details = await parts(visited);
       await visited.act('toggle_dock');
       await visited.act('undo');
+      await visited.untilCaption(/was undone/);
+      await visited.act('dismiss');
 
       const permanent = (/** @type {Part[]} */ all) => all.filter((part) => PERMANENT.includes(part.region));
       const names = permanent(first).map((part) => part.name);
@@ -121,7 +123,7 @@ test('with normal text', async (t) => {
     assert.ok(controls.length <= 12, controls.join(' | '));
     // These prefixes are only spoken. The name beside the logo is only painted.
     const texts = all.filter((part) => !WORDLESS.includes(part.name)).map((part) => part.name.replace(/^(Speed:|Cluster:|Time) /, ''));
-    const words = ['Switchyard', ...texts, ...(await visited.state()).captions.labels].join(' ').split(/\s+/);
+    const words = ['Switchyard', ...texts].join(' ').split(/\s+/);
     for (const word of ['Break', 'Backfill', 'utilization:', 'Learn', 'queue']) assert.ok(words.includes(word), `${word} is counted`);
     assert.ok(words.length <= 60, `${words.length} words: ${words.join(' ')}`);
   });

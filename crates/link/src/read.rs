@@ -66,7 +66,7 @@ impl Keys {
 
     fn base(&self) -> Result<Base, LinkError> {
         let lab = |name: &str| LabList::path_of(name).ok().map(|_| Base::Lab(name.into()));
-        if let Some(lab) = self.get("lab", "a name of letters, digits, - and _", lab)? {
+        if let Some(lab) = self.get("lab", "a name containing only letters, digits, - and _", lab)? {
             return Ok(lab);
         }
         if let Some(text) = self.text("lab_file") {

@@ -230,7 +230,7 @@ fn a_refusal_names_its_cause() {
         ("i=1:heal,2:crash_no".to_owned(), "incomplete: an item in i is \"2:crash_no\""),
         ("i=1:crash_node:n32".to_owned(), "action at 1 s was rejected (Node index 32 is out of range"),
         (r#"i=1:{"set_clock":{"of":"A","drift_ppm":-2147483648}}"#.to_owned(), "cannot exceed 50%"),
-        ("lab=../index".to_owned(), "a name of letters"),
+        ("lab=../index".to_owned(), "a name containing only letters"),
         ("lab=backfill&step=none".to_owned(), "choose one of look, guess"),
         ("lab=backfill&step=act&path=n".to_owned(), "the lab has changed"),
         ("policy=best".to_owned(), "unknown policy \"best\""),

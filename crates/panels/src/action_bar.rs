@@ -274,7 +274,7 @@ fn enlarge_ui(ui: &Ui, mut row: Rect, full_screen: Option<bool>) -> Option<Enlar
     });
     let mut pressed = None;
     for (name, icon, how) in
-        screen.into_iter().chain([("Open in the full page", Icon::NewTab, Enlarge::OpenFullPage)])
+        screen.into_iter().chain([("Open in a new tab", Icon::NewTab, Enlarge::OpenFullPage)])
     {
         let button = Control::icon_only(name, icon, Look::Quiet).show(
             ui,

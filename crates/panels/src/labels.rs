@@ -1,6 +1,10 @@
-//! The scene's words, painted flat over the picture and under all panels.
+//! The scene's labels, painted flat over the picture and under all panels. A label that has no room is left out.
 
-use egui::{Align2, Color32, CornerRadius, Painter, Pos2, Rect, Stroke, StrokeKind, Vec2, pos2, vec2};
+use std::sync::Arc;
+
+use egui::{
+    Align2, Color32, CornerRadius, Galley, Painter, Pos2, Rect, Stroke, StrokeKind, Vec2, pos2, vec2,
+};
 use switchyard_operator::mark::Mark;
 use switchyard_view::layout::labels::LabelKind;
 use switchyard_view::scene_state::Health;
@@ -9,171 +13,216 @@ use crate::marks::paint_mark;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
 
-/// A narrower scene has no floor for the words beside the control plane.
+/// A narrower scene has no floor for the labels beside the control plane.
 const ASIDES: f32 = 500.0;
+const TAG_PADDING: Vec2 = vec2(7.0, 3.0);
 
-/// Words at a place of the screen.
+/// Text at a point of the screen.
 #[derive(Clone, Debug)]
 pub struct ScreenLabel {
-    /// Where their middle is.
     pub at: Pos2,
     pub words: String,
     pub kind: LabelKind,
-    /// How wide they may be, in logical pixels.
+    /// How wide it may be, in logical pixels.
     pub room: f32,
 }
 
-/// Paints labels; `free` is what no panel covers, `notes` are where the caption's labels are. Returns the text that it painted.
+/// Where labels may go.
+#[derive(Clone, Copy, Debug)]
+pub struct LabelSpace<'a> {
+    /// The part of the page that no panel covers.
+    pub free: Rect,
+    /// The caption's notes, which come first.
+    pub notes: &'a [Rect],
+    /// The replicas. They stand in the middle of the floor, where labels would cover them in a small scene.
+    pub replicas: &'a [Rect],
+}
+
+struct Placed {
+    kind: LabelKind,
+    text: Arc<Galley>,
+    rect: Rect,
+}
+
+/// Paints the labels that fit, and returns the text and place of each.
 pub fn paint_labels(
     painter: &Painter,
-    free: Rect,
+    space: LabelSpace<'_>,
     labels: &[ScreenLabel],
-    notes: &[Rect],
-    colours: &UiColours,
-) -> Vec<String> {
-    let mut painted = Vec::new();
-    // Where the picture is small, names make way for more important ones.
-    let rank = |label: &ScreenLabel| match label.kind {
-        LabelKind::Leader | LabelKind::Head => 0,
-        LabelKind::Replica | LabelKind::More => 1,
-        _ => 2,
-    };
-    let mut taken: Vec<Rect> = Vec::new();
-    let mut tags: Vec<Rect> = notes.to_vec();
-    for label in (0..3).flat_map(|turn| labels.iter().filter(move |label| rank(label) == turn)) {
-        let label = &fitted(free, label, labels);
-        let is_name = !matches!(label.kind, LabelKind::Tag | LabelKind::Trouble(_));
-        let room = room_of(label);
-        let is_cut = !free.expand(2.0).contains_rect(room);
-        let is_aside =
-            matches!(label.kind, LabelKind::Committed | LabelKind::Services) && free.width() < ASIDES;
-        let is_covered = notes.iter().any(|note| note.intersects(room));
-        if is_name && (is_cut || is_aside || is_covered || taken.iter().any(|other| other.intersects(room))) {
-            continue;
-        }
-        taken.push(room);
-        painted.push(label.words.clone());
-        match label.kind {
-            LabelKind::Leader => words(painter, label, strong_font(13.0), colours.leader_text, colours),
-            LabelKind::Replica | LabelKind::Head => {
-                words(painter, label, strong_font(13.0), colours.text, colours);
-            }
-            LabelKind::Part => words(painter, label, medium_font(14.0), colours.muted, colours),
-            LabelKind::Rack | LabelKind::Position | LabelKind::More => {
-                words(painter, label, medium_font(12.0), colours.muted, colours);
-            }
-            LabelKind::Committed | LabelKind::Services => {
-                beside(painter, free, label, Align2::LEFT_CENTER, colours);
-            }
-            LabelKind::Row => beside(painter, free, label, Align2::RIGHT_CENTER, colours),
-            LabelKind::Tag => tag(painter, free, label, &mut tags, colours),
-            LabelKind::Trouble(health) => trouble(painter, label, health, colours),
+    colors: &UiColours,
+) -> Vec<(String, Rect)> {
+    let (letters, others): (Vec<_>, Vec<_>) =
+        labels.iter().partition(|label| matches!(label.kind, LabelKind::Leader | LabelKind::Replica));
+    let mut candidates = replica_labels(painter, space, &letters);
+    candidates.extend(others.iter().filter_map(|label| place(painter, space, label, &label.words)));
+    // In a small picture, the less important labels make way.
+    candidates.sort_by_key(|label| match label.kind {
+        LabelKind::Tag | LabelKind::Trouble(_) => 0,
+        LabelKind::Leader | LabelKind::Head => 1,
+        LabelKind::Replica | LabelKind::More => 2,
+        _ => 3,
+    });
+    let mut painted: Vec<(String, Rect)> = Vec::new();
+    for label in candidates {
+        let mut taken = space.notes.iter().chain(painted.iter().map(|(_, rect)| rect));
+        if space.free.contains_rect(label.rect) && !taken.any(|other| other.intersects(label.rect)) {
+            paint(painter, &label, colors);
+            painted.push((label.text.text().to_owned(), label.rect));
         }
     }
     painted
 }
 
-/// About where a label's words lie.
-fn room_of(label: &ScreenLabel) -> Rect {
-    let (align, letter, gap) = match label.kind {
-        LabelKind::Committed | LabelKind::Services => (Align2::LEFT_CENTER, 5.2, 0.0),
-        LabelKind::Row => (Align2::RIGHT_CENTER, 5.2, 0.0),
-        LabelKind::Position => (Align2::CENTER_CENTER, 6.0, 8.0),
-        _ => (Align2::CENTER_CENTER, 6.0, 2.0),
-    };
-    let longest = label.words.lines().map(str::len).max().unwrap_or(0);
-    align
-        .anchor_size(label.at, vec2(letter * longest as f32 + gap, 12.0 * label.words.lines().count() as f32))
+/// The replicas' labels in full, or else their letters alone, or else none: a row with gaps would mislead.
+fn replica_labels(painter: &Painter, space: LabelSpace<'_>, labels: &[&ScreenLabel]) -> Vec<Placed> {
+    let forms: [fn(&str) -> &str; 2] = [|words| words, |words| words.split(' ').next().unwrap_or(words)];
+    for form in forms {
+        let row: Vec<Placed> =
+            labels.iter().filter_map(|label| place(painter, space, label, form(&label.words))).collect();
+        let collides = |(index, label): (usize, &Placed)| {
+            row[..index].iter().any(|other| other.rect.intersects(label.rect))
+        };
+        if !row.iter().enumerate().any(collides) {
+            return row;
+        }
+    }
+    Vec::new()
 }
 
-/// The label as it is painted. The leader keeps only its letter where the word would hide a neighbour's.
-fn fitted(free: Rect, label: &ScreenLabel, all: &[ScreenLabel]) -> ScreenLabel {
-    let hides =
-        |other: &ScreenLabel| other.kind == LabelKind::Replica && room_of(other).intersects(room_of(label));
-    let mut fitted = label.clone();
-    match label.kind {
-        LabelKind::More => fitted.at = more_position(free, label.at),
-        LabelKind::Leader if all.iter().any(hides) => fitted.words = label.words.chars().take(1).collect(),
-        _ => {}
-    }
-    fitted
+/// Measures a label and finds its rectangle, unless it would cover part of the scene.
+fn place(painter: &Painter, space: LabelSpace<'_>, label: &ScreenLabel, words: &str) -> Option<Placed> {
+    let (free, kind, at) = (space.free, label.kind, label.at);
+    let is_narrow = free.width() < ASIDES;
+    let font = match kind {
+        LabelKind::Leader | LabelKind::Replica | LabelKind::Head => strong_font(13.0),
+        LabelKind::Part => medium_font(14.0),
+        LabelKind::Row | LabelKind::Aside if !is_narrow => medium_font(14.0),
+        _ => medium_font(12.0),
+    };
+    let text = painter.layout_no_wrap(words.to_owned(), font, Color32::PLACEHOLDER);
+    // A line of text has some empty space above and below its letters.
+    let size = text.size() - vec2(0.0, 4.0);
+    let centered = Rect::from_center_size(at, size);
+    let covered = |rect: Rect| space.replicas.iter().filter(move |replica| replica.intersects(rect));
+    let rect = match kind {
+        LabelKind::Leader | LabelKind::Replica => {
+            let top = covered(centered).map(Rect::bottom).fold(centered.top(), f32::max);
+            centered.translate(vec2(0.0, top - centered.top()))
+        }
+        LabelKind::Committed | LabelKind::Services if is_narrow => return None,
+        LabelKind::Committed | LabelKind::Services | LabelKind::Aside => {
+            Align2::LEFT_CENTER.anchor_size(at, size)
+        }
+        LabelKind::Row => Align2::RIGHT_CENTER.anchor_size(at, size),
+        LabelKind::More => Rect::from_center_size(more_position(free, at), size),
+        LabelKind::Position => centered.expand2(vec2(3.0, 0.0)),
+        LabelKind::Part | LabelKind::Rack | LabelKind::Head => centered,
+        LabelKind::Tag => {
+            let size = text.size() + 2.0 * TAG_PADDING;
+            let room = Some(free.shrink2(size / 2.0 + Vec2::splat(4.0))).filter(Rect::is_positive)?;
+            Rect::from_center_size(room.clamp(at), size)
+        }
+        LabelKind::Trouble(_) => {
+            let size = Some(text.size() + vec2(24.0, 4.0)).filter(|size| size.x + 2.0 <= label.room)?;
+            Align2::RIGHT_CENTER.anchor_size(at - vec2(2.0, 0.0), size)
+        }
+    };
+    let names_a_part = matches!(kind, LabelKind::Row | LabelKind::Aside | LabelKind::Part);
+    (!names_a_part || covered(rect).next().is_none()).then_some(Placed { kind, text, rect })
 }
 
 /// Where "and 6 more" goes: at its place, unless that is off the page.
 fn more_position(free: Rect, at: Pos2) -> Pos2 {
     const HALF_WIDTH: f32 = 40.0;
-    // The lane falls to the right, and the words stay before it.
+    // The lane falls to the right, and the label stays in front of it.
     let right = (free.left() + HALF_WIDTH - at.x).max(0.0);
     at + vec2(right, (0.27 * right).min(free.bottom() - 9.0 - at.y).max(0.0))
 }
 
-/// Words with a thin edge in the background's colour, so that they read over lines.
-fn words(painter: &Painter, label: &ScreenLabel, font: egui::FontId, colour: Color32, colours: &UiColours) {
-    let halo = colours.panel.gamma_multiply(0.55);
-    for way in [vec2(-1.0, 0.0), vec2(1.0, 0.0), vec2(0.0, -1.0), vec2(0.0, 1.0)] {
-        painter.text(label.at + way, Align2::CENTER_CENTER, &label.words, font.clone(), halo);
-    }
-    painter.text(label.at, Align2::CENTER_CENTER, &label.words, font, colour);
-}
-
-/// Words that begin or end at their place, if they have room there.
-fn beside(painter: &Painter, free: Rect, label: &ScreenLabel, align: Align2, colours: &UiColours) {
-    let size = if label.kind == LabelKind::Row && free.width() >= ASIDES { 14.0 } else { 12.0 };
-    let galley = painter.layout_no_wrap(label.words.clone(), medium_font(size), colours.muted);
-    let rect = align.anchor_size(label.at, galley.size());
-    if free.contains_rect(rect) {
-        painter.galley(rect.min, galley, colours.muted);
-    }
-}
-
-/// Words in a box that stays on the free part of the page, unless one of the `others` is there.
-fn tag(painter: &Painter, free: Rect, label: &ScreenLabel, others: &mut Vec<Rect>, colours: &UiColours) {
-    let galley = painter.layout_no_wrap(label.words.clone(), medium_font(12.0), colours.text);
-    let size = galley.size() + vec2(14.0, 6.0);
-    let room = free.shrink2(size / 2.0 + Vec2::splat(4.0));
-    if !room.is_positive() {
-        return;
-    }
-    let rect = Rect::from_center_size(room.clamp(label.at), size);
-    if others.iter().any(|other| other.intersects(rect)) {
-        return;
-    }
-    others.push(rect);
-    painter.rect(
-        rect,
-        CornerRadius::same(3),
-        colours.panel,
-        Stroke::new(1.0, colours.line_strong),
-        StrokeKind::Inside,
-    );
-    painter.galley(rect.min + vec2(7.0, 3.0), galley, colours.text);
-}
-
-/// A node's name with its mark, left of its tray.
-fn trouble(painter: &Painter, label: &ScreenLabel, health: Health, colours: &UiColours) {
-    let mark = match health {
-        Health::Up => return,
-        Health::Draining => Mark::Draining,
-        Health::Drained => Mark::Drained,
-        Health::Suspect => Mark::Suspect,
-        Health::Fenced => Mark::Fence,
-        Health::Down => Mark::Cross,
+fn paint(painter: &Painter, label: &Placed, colors: &UiColours) {
+    let Placed { kind, text, rect } = label;
+    let mut corner = rect.center() - text.size() / 2.0;
+    let frame = |radius, fill, line| {
+        painter.rect(*rect, CornerRadius::same(radius), fill, Stroke::new(1.0, line), StrokeKind::Inside);
     };
-    let galley = painter.layout_no_wrap(label.words.clone(), medium_font(12.0), colours.text);
-    let size = galley.size() + vec2(24.0, 4.0);
-    if size.x + 2.0 > label.room {
-        return;
+    match *kind {
+        LabelKind::Tag => frame(3, colors.panel, colors.line_strong),
+        LabelKind::Trouble(health) => {
+            frame(4, colors.panel.gamma_multiply(0.85), colors.line);
+            corner.x = rect.left() + 5.0;
+            if let Some(mark) = mark_of(health) {
+                let at = pos2(rect.right() - 9.0, rect.center().y);
+                paint_mark(painter, Rect::from_center_size(at, Vec2::splat(11.0)), mark, colors);
+            }
+        }
+        // A thin outline in the background's color keeps the text readable over lines.
+        _ => {
+            for offset in [Vec2::LEFT, Vec2::RIGHT, Vec2::UP, Vec2::DOWN] {
+                painter.galley(corner + offset, Arc::clone(text), colors.panel.gamma_multiply(0.55));
+            }
+        }
     }
-    let rect = Rect::from_min_size(label.at - vec2(size.x + 2.0, size.y / 2.0), size);
-    painter.rect(
-        rect,
-        CornerRadius::same(4),
-        colours.panel.gamma_multiply(0.85),
-        Stroke::new(1.0, colours.line),
-        StrokeKind::Inside,
-    );
-    let middle = rect.center().y;
-    painter.galley(pos2(rect.left() + 5.0, middle - galley.size().y / 2.0), galley, colours.text);
-    let at = pos2(rect.right() - 9.0, middle);
-    paint_mark(painter, Rect::from_center_size(at, Vec2::splat(11.0)), mark, colours);
+    let ink = match kind {
+        LabelKind::Leader => colors.leader_text,
+        LabelKind::Replica | LabelKind::Head | LabelKind::Tag | LabelKind::Trouble(_) => colors.text,
+        _ => colors.muted,
+    };
+    painter.galley(corner, Arc::clone(text), ink);
+}
+
+const fn mark_of(health: Health) -> Option<Mark> {
+    match health {
+        Health::Up => None,
+        Health::Draining => Some(Mark::Draining),
+        Health::Drained => Some(Mark::Drained),
+        Health::Suspect => Some(Mark::Suspect),
+        Health::Fenced => Some(Mark::Fence),
+        Health::Down => Some(Mark::Cross),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The labels of three replicas that are `step` pixels apart and end at y = 100, with a name to their left.
+    fn painted(step: f32) -> Vec<(String, Rect)> {
+        let x = |index: u8| 200.0 + step * f32::from(index);
+        let replicas = [0, 1, 2]
+            .map(|index| Rect::from_x_y_ranges(x(index) - 0.4 * step..=x(index) + 0.4 * step, 70.0..=100.0));
+        let label = |x, y, words: &str, kind| ScreenLabel {
+            at: pos2(x, y),
+            words: words.to_owned(),
+            kind,
+            room: f32::INFINITY,
+        };
+        let labels = [
+            label(x(0), 101.0, "A", LabelKind::Replica),
+            label(x(1), 101.0, "B (leader)", LabelKind::Leader),
+            label(x(2), 101.0, "C", LabelKind::Replica),
+            label(x(0) - 10.0, 80.0, "Control plane", LabelKind::Row),
+        ];
+        let ctx = egui::Context::default();
+        ctx.set_fonts(crate::fonts::definitions());
+        let mut painted = Vec::new();
+        let output = ctx.run_ui(egui::RawInput::default(), |ui| {
+            let space = LabelSpace {
+                free: Rect::from_x_y_ranges(0.0..=400.0, 0.0..=200.0),
+                notes: &[],
+                replicas: &replicas,
+            };
+            painted = paint_labels(ui.painter(), space, &labels, UiColours::of_context(ui.ctx()));
+        });
+        output.drop_without_applying_deltas();
+        painted
+    }
+
+    #[test]
+    fn labels_keep_off_the_replicas_and_get_shorter_as_the_scene_shrinks() {
+        let texts = |step| painted(step).into_iter().map(|(text, _)| text).collect::<Vec<_>>();
+        assert_eq!(texts(60.0), ["B (leader)", "A", "C"]);
+        assert_eq!(texts(20.0), ["B", "A", "C", "Control plane"]);
+        assert_eq!(texts(5.0), ["Control plane"]);
+        assert!(painted(60.0).iter().all(|(_, rect)| rect.top() >= 100.0));
+    }
 }

@@ -62,7 +62,7 @@ mod widgets;
 pub use action_bar::Enlarge;
 pub use annotations::{Annotations, paint_annotations};
 pub use hover_tag::{HoverTag, hover_tag_ui};
-pub use labels::{ScreenLabel, paint_labels};
+pub use labels::{LabelSpace, ScreenLabel, paint_labels};
 pub use outbox::Outbox;
 pub use overflow::take_overflows;
 pub use page::{Drawn, PageUi, PageView, Stage};

@@ -134,7 +134,7 @@ fn hint(
                 mark_ui(ui, Mark::Cut);
                 ui.label(match &side {
                     Some(side) if !side.is_empty() => words(&(view.name)(side), direction),
-                    _ => "Draw a line between hosts, or a loop around some.".to_owned(),
+                    _ => "Draw a line between hosts, or circle a group of them.".to_owned(),
                 });
             };
             if free.width() >= ONE_LINE {

@@ -37,7 +37,7 @@ pub(crate) fn scene_tools_ui(ctx: &Context, view: &PageView, free: Rect, out: &m
             let rect = row.with_min_x((row.right() - baseline.width(ui)).max(row.left()));
             menu(&baseline.show(ui, ui.id().with("baseline"), rect), |ui| baseline_items(ui, view, out));
         }
-        let about = "Draw a line between hosts, or a loop around some, to cut them off from the rest";
+        let about = "Draw a line between hosts, or circle a group of them, to cut them off from the rest";
         pen.sends(ui, pen_rect, Intent::TakePen(Some(CutDirection::Both)), about, out);
     });
     let bottom = Rect::from_min_size(inner.left_bottom() - vec2(0.0, HEIGHT), vec2(176.0, HEIGHT));

@@ -205,7 +205,11 @@ fn live_ui(ui: &Ui, rect: Rect, view: &TapeView, out: &mut Outbox) -> Response {
     ui.painter().text(pill.center(), Align2::CENTER_CENTER, "Live", strong_font(12.0), words);
     let about = match view.live {
         true => "You are watching live.".to_owned(),
-        false => format!("This was {}. {}", view.behind, tooltip("Return to the present", &Intent::GoLive)),
+        false => format!(
+            "You are viewing the cluster as it was {}. {}",
+            view.behind,
+            tooltip("Return to the present", &Intent::GoLive)
+        ),
     };
     if response.clicked() && !view.live {
         out.send(Intent::GoLive);

@@ -94,8 +94,8 @@ fn translate(text: &str, syntax: Syntax) -> Result<String, &'static str> {
             }
             ('|' | '.', true) => out.push(letter),
             ('*' | '+', true) if !is_first => out.push(letter),
-// After another repetition, a plain `?` would make that one lazy.
-('?', true) if !is_first => out += "{0,1}",
+            // After another repetition, a plain `?` would make that one lazy.
+            ('?', true) if !is_first => out += "{0,1}",
             ('^', true) if extended || is_first => out.push('^'),
             ('$', true) if extended || is_last => out.push('$'),
             ('{', true) if !is_first => {

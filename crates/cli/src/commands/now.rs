@@ -70,7 +70,7 @@ pub(crate) struct NowArgs {
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=10_000), help_heading = "Forecast")]
     pub(crate) effort: u32,
 
-    /// Skip the search for remedies, which takes most of the time
+    /// Skip the search for remedies, which is the slowest step
     #[arg(long, help_heading = "Forecast")]
     pub(crate) no_remedies: bool,
 
@@ -85,7 +85,7 @@ pub(crate) struct WhatIfArgs {
     #[arg(long, value_name = "HOSTS")]
     drain: Vec<String>,
 
-    /// Return these nodes to service, or `all` of them
+    /// Return these nodes to service (use `all` for every node)
     #[arg(long, value_name = "HOSTS")]
     resume: Vec<String>,
 

@@ -31,7 +31,7 @@ pub(crate) struct PodsArgs {
     #[arg(long, value_name = "NAME", value_parser = policy)]
     pub(crate) policy: PodPolicy,
 
-    /// Resample the pods to this multiple of the cluster's GPUs
+    /// Resample the pods until they request FACTOR times the cluster's GPUs
     #[arg(long, value_name = "FACTOR", value_parser = demand)]
     pub(crate) demand: Option<f64>,
 

@@ -1,5 +1,6 @@
 //! Captions about the replicas: an election step by step, the two sides of a partition, and a lost quorum.
 
+use glam::Vec3;
 use switchyard_model::{ReplicaId, SimDuration, SimTime};
 use switchyard_operator::quorum::{Quorum, are_connected, electable};
 use switchyard_operator::thing::Thing;
@@ -8,6 +9,8 @@ use switchyard_raft::{Role, Status};
 use switchyard_sim::{Endpoint, Event, Replica, World, replica_of};
 
 use super::caption::{Anchor, Caption, Cost, Focus, Note, Shot, Tone, Topic, replicas};
+use crate::layout::control::replica_pose;
+use crate::layout::measures::COLUMN;
 
 /// How long the camera stays with a new leader, in seconds.
 const RESULT_SECS: f64 = 5.0;
@@ -37,13 +40,22 @@ fn minority(world: &World, deciders: &[ReplicaId]) -> Vec<ReplicaId> {
     up.filter(|id| !reaches(world, Endpoint::Replica(*id), deciders)).collect()
 }
 
+fn is_asking_for_votes(world: &World, id: ReplicaId) -> bool {
+    let raft = world.replicas().get(id.index()).and_then(Replica::raft);
+    raft.is_some_and(|raft| matches!(raft.status().role, Role::PreCandidate | Role::Candidate))
+}
+
 /// Frames the control plane, and labels both sides of a partition.
 fn control_plane(world: &World, mut notes: Vec<Note>) -> Focus {
     let others = electable(world);
     let (apart, voters) = (minority(world, &others), majority(world).1);
     if let Some(last) = apart.last().filter(|_| apart.len() < majority(world).0) {
         let text = format!("Minority: {} of {voters}", apart.len());
-        notes.push(Note::at(Thing::Replica(*last), Tone::Bad, text));
+        // A cut-off replica that has timed out raises a flag, which needs a label of its own.
+        let asking = apart.iter().rfind(|id| is_asking_for_votes(world, **id));
+        let other = apart.iter().rfind(|id| Some(*id) != asking).unwrap_or(last);
+        notes.push(Note::at(Thing::Replica(*other), Tone::Bad, text));
+        notes.extend(asking.map(|id| Note::at(Thing::Replica(*id), Tone::Plain, "Can't get enough votes")));
         let is_unlabeled =
             |id: &&ReplicaId| notes.iter().all(|note| note.anchor != Anchor::Thing(Thing::Replica(**id)));
         let farthest = others.iter().filter(is_unlabeled).max_by_key(|id| id.0.abs_diff(last.0));
@@ -160,8 +172,11 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
     // The logs change color with the new term, which would otherwise look like a change in health.
     let followers = world.voters().filter(|replica| replica.is_up() && apart.is_empty()).map(Replica::id);
     let farthest = followers.filter(|id| *id != leader).max_by_key(|id| id.index().abs_diff(leader.index()));
-    notes
-        .extend(farthest.map(|id| Note::at(Thing::Replica(id), Tone::Plain, "Log entries, colored by term")));
+    if let Some(id) = farthest {
+        let log = replica_pose(id.index(), world.replicas().len()).at + Vec3::new(0.0, 0.15, COLUMN / 2.0);
+        let text = "Log entries, colored by term".to_owned();
+        notes.push(Note { anchor: Anchor::Point(log), text, tone: Tone::Plain, votes: None });
+    }
     let focus = control_plane(world, notes);
     Some(
         Caption::new(Topic::Elected, title, body)

@@ -105,7 +105,7 @@ pub(super) fn killed(world: &World, nodes: &BTreeSet<NodeId>, at: SimTime) -> Op
         let body = format!("The cluster has less capacity until {it} {is} restarted.");
         let title = match ended {
             0 => format!("{name} {is} down, but no job lost any work."),
-            _ => format!("{name} {is} down, and {} ended without a requeue.", counted(ended, "job")),
+            _ => format!("{name} {is} down, and {} ended without being requeued.", counted(ended, "job")),
         };
         let caption = Caption::new(Topic::Change, title, body);
         return Some(caption.pointing(Focus::briefly(lit, vec![killed])));
@@ -209,9 +209,9 @@ fn aftermath(
             vec![fault, Note::at(job, Tone::Plain, format!("Job {} requeued at {when}", pending.job))];
         let is_idle = |node: &&NodeId| !nodes.contains(node) && !is_busy(world, **node);
         let idle: Vec<Thing> = pending.nodes.iter().filter(is_idle).copied().map(Thing::Node).collect();
-        notes.extend(idle.last().map(|node| {
-            Note::at(*node, Tone::Plain, format!("{} idle", counted(idle.len() as u64, "node")))
-        }));
+        if let Some(node) = idle.last() {
+            notes.push(Note::at(*node, Tone::Plain, why_idle(world, pending, idle.len())));
+        }
         lit.extend(idle);
         let arrows = from.map(|from| (from, job, Tone::Bad)).into_iter().collect();
         Caption::new(Topic::Requeued, title, body).pointing(Focus {
@@ -244,6 +244,18 @@ fn aftermath(
         Caption::new(Topic::Requeued, title, format!("That cost {lost}."))
     };
     caption.costing(cost(world, victims))
+}
+
+/// Idle nodes next to a full queue look like a bug, so their label says what they are waiting for.
+fn why_idle(world: &World, victim: &Victim, idle: usize) -> String {
+    let (nodes, job, needed) = (counted(idle as u64, "node"), victim.job, victim.nodes.len());
+    let reserved_for =
+        world.plan().and_then(|plan| plan.head_reservation()).map(|reservation| reservation.job);
+    if reserved_for == Some(job) {
+        format!("{nodes} reserved for job {job},\nwhich needs {needed}")
+    } else {
+        format!("{nodes} idle,\nbut job {job} needs {needed}")
+    }
 }
 
 /// A job that is running twice right now.

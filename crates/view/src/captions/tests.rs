@@ -72,6 +72,7 @@ fn a_killed_node_is_followed_from_the_wait_through_the_queue_to_the_restart() {
         "Node n2 is down, so job 2 has to start over. Job 2 lost 12.0 GPU-hours and is back in the queue."
     );
     assert_eq!(requeued.cost.as_ref().unwrap().detail, "24 GPUs × 29.9 min, no checkpoint");
+    assert_eq!(requeued.focus.notes[2].text, "2 nodes reserved for job 2,\nwhich needs 3");
     assert_eq!(requeued.focus.arrows, [(Thing::Node(NodeId(1)), Thing::Job(JobId(2)), Tone::Bad)]);
     assert_eq!(format!("{:.1}", world.ledger().interrupted.as_hours_f64()), requeued.cost.unwrap().value);
 

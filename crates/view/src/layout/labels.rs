@@ -8,7 +8,8 @@ use switchyard_operator::words::{counted, ordinal};
 use super::control::{LogLevels, replica_pose};
 use super::lane::{lane_blocks, lane_pose};
 use super::measures::{
-    COLUMN, CONTROL_RADIUS, LANE_DEPTH, PLATFORM_HEIGHT, RACK, SLICES_SHOWN, STORAGE, TIMER_RADIUS,
+    COLUMN, CONTROL_RADIUS, LANE_DEPTH, PLATFORM_HEIGHT, RACK, SIGNAL, SIGNAL_HEIGHT, SLICES_SHOWN, STORAGE,
+    TIMER_RADIUS,
 };
 use super::pose::Pose;
 use super::racks::{is_far, rack_places};
@@ -34,6 +35,8 @@ pub struct Label {
 pub enum LabelKind {
     /// Name of a part of the scene, for a newcomer.
     Part,
+    /// Name of a smaller part, to the right of it.
+    Aside,
     /// Name of a rack, on the floor before it.
     Rack,
     /// Names of the racks of a far row, left of it.
@@ -74,7 +77,7 @@ pub fn labels(scene: &SceneState) -> Vec<Label> {
     out
 }
 
-/// The few labels of the first screen: the three parts of the scene, and the leader. Replicas are named once the control plane has
+/// The few labels of the first screen: the parts of the scene, and the leader. Replicas are named once the control plane has
 /// a fault or is the subject (`names_replicas`), since captions then call them by their letters.
 pub fn overview_labels(scene: &SceneState, names_replicas: bool) -> Vec<Label> {
     let part =
@@ -102,6 +105,12 @@ pub fn overview_labels(scene: &SceneState, names_replicas: bool) -> Vec<Label> {
         out.push(Label { kind: LabelKind::Row, ..part(beside, "Control plane\n(Raft replicas)") });
     }
     out.push(part(lane_pose(2.6).world(Vec3::Z * (LANE_DEPTH / 2.0 + 0.22)), "Job queue"));
+    let aside = |at, text| Label { kind: LabelKind::Aside, ..part(at, text) };
+    out.push(aside(SIGNAL + Vec3::new(0.22, 0.75 * SIGNAL_HEIGHT, 0.0), "Scheduler"));
+    if !scene.services.is_empty() {
+        let beside = Pose::on_arc(CONTROL_RADIUS + STORAGE.z, services_platform(scene).1 - 0.2).at;
+        out.push(aside(beside + Vec3::Y * 0.3, "Storage,\naccounting"));
+    }
     out
 }
 

@@ -29,7 +29,7 @@ pub const CHANGES: [(ChangeKind, &str, &str); 9] = [
     (ChangeKind::Hold, "hold", "job IDs"),
     (ChangeKind::Release, "release", "job IDs"),
     (ChangeKind::Top, "prioritize", "job IDs"),
-    (ChangeKind::Limit, "set a time limit", "job=2:00:00"),
+    (ChangeKind::Limit, "set a time limit for", "job=2:00:00"),
     (ChangeKind::Move, "move", "job=partition"),
     (ChangeKind::Policy, "schedule with", "bf_window=2880"),
 ];
