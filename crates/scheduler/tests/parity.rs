@@ -3,7 +3,7 @@
 //!
 //! Files with `clock` are those of `tests/parity`: `sbatch` at `submit`, sleeping jobs, times in seconds from the beginning of
 //! the replay, which was `clock` seconds after a multiple of 30 s of Slurm's clock. The others know no clock.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stderr)]
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -13,6 +13,7 @@ use switchyard_model::{FleetSpec, Job, JobId, JobSpec, Resources, Shape, SimDura
 use switchyard_scheduler::{
     Discipline, Overrun, PlanOn, Policy, Preempt, PreemptBy, ReplayOptions, SlurmParams, replay,
 };
+use switchyard_test_data::recording;
 
 /// Starting or ending a job takes Slurm up to 3 s, and its log counts whole seconds.
 const TOLERANCE_SECS: f64 = 5.0;
@@ -40,18 +41,9 @@ fn integer(value: &Value) -> u64 {
     value.as_u64().unwrap()
 }
 
-fn shared(name: &str) -> Option<String> {
-    let path = format!("{}/../../../shared/parity/{name}", env!("CARGO_MANIFEST_DIR"));
-    let text = std::fs::read_to_string(&path).ok();
-    if text.is_none() {
-        eprintln!("skipped: there is no {path}");
-    }
-    text
-}
-
-/// A trace of the shared folder.
-fn shared_rows(text: &str) -> Vec<Row> {
-    let file: Value = serde_json::from_str(text).unwrap();
+/// A recording of `tests/data/slurm` in the root of the repository.
+fn recorded_rows(name: &str) -> Vec<Row> {
+    let file: Value = serde_json::from_str(&recording(&format!("slurm/{name}.json"))).unwrap();
     let (trace, result) = (&file["trace"], &file["result"]);
     let row = |job: &Value| {
         let id = integer(&job["id"]);
@@ -136,20 +128,20 @@ fn deviations_under(
 /// As the command line replays them: nobody knows what Slurm's clock said.
 #[test]
 fn shared_nodes() {
-    let Some(text) = shared("shared_nodes_backfill.json") else { return };
-    assert_eq!(deviations(&shared_rows(&text), None), (vec![], vec![]));
+    let rows = recorded_rows("shared_nodes_backfill");
+    assert_eq!(deviations(&rows, None), (vec![], vec![]));
 }
 
 #[test]
 fn whole_nodes() {
-    let Some(text) = shared("whole_nodes_backfill.json") else { return };
-    assert_eq!(deviations(&shared_rows(&text), None), (vec![], vec![]));
+    let rows = recorded_rows("whole_nodes_backfill");
+    assert_eq!(deviations(&rows, None), (vec![], vec![]));
 }
 
 #[test]
 fn whole_nodes_without_backfill() {
-    let Some(text) = shared("whole_nodes_builtin.json") else { return };
-    assert_eq!(deviations_under(&policy().backfill_off(), 1.0, &shared_rows(&text), None), (vec![], vec![]));
+    let rows = recorded_rows("whole_nodes_builtin");
+    assert_eq!(deviations_under(&policy().backfill_off(), 1.0, &rows, None), (vec![], vec![]));
 }
 
 #[test]

@@ -1,0 +1,66 @@
+//! Finds the data that tests read: our own recordings in this folder, and third-party traces.
+//!
+//! Third-party traces are not in the repository. A test that reads some must name them, as in
+//! `#[ignore = "needs a.swf, golden/fgd_*"]`. `cargo xtask test` runs it if they are all present, and lists it as
+//! skipped otherwise.
+#![allow(clippy::unwrap_used, clippy::panic, reason = "a missing file must fail the test")]
+
+use std::path::{Path, PathBuf};
+use std::{env, fs, io};
+
+/// The root of the repository. Cargo names the crate under test at run time, which matters when checkouts share a
+/// target directory.
+fn root() -> PathBuf {
+    let package = env::var_os("CARGO_MANIFEST_DIR").unwrap_or_else(|| env!("CARGO_MANIFEST_DIR").into());
+    Path::new(&package).ancestors().nth(2).unwrap().to_owned()
+}
+
+/// The path of a recording that is stored uncompressed, such as `slurm/slurm.conf`, or of a folder of recordings.
+pub fn recording_path(name: &str) -> PathBuf {
+    root().join("tests/data").join(name)
+}
+
+/// The text of a recording, whether it is stored as `name` or as `name.gz`.
+pub fn recording(name: &str) -> String {
+    let text = match fs::File::open(recording_path(&format!("{name}.gz"))) {
+        Ok(file) => io::read_to_string(flate2::read::GzDecoder::new(file)),
+        Err(_) => fs::read_to_string(recording_path(name)),
+    };
+    text.unwrap_or_else(|error| panic!("can't read the recording {name}: {error}"))
+}
+
+/// The entries of a folder of recordings in alphabetical order, named as [`recording`] takes them.
+pub fn recordings_in(folder: &str) -> Vec<String> {
+    let mut names = Vec::new();
+    for entry in fs::read_dir(recording_path(folder)).unwrap() {
+        let name = entry.unwrap().file_name().into_string().unwrap();
+        names.push(format!("{folder}/{}", name.trim_end_matches(".gz")));
+    }
+    names.sort();
+    names
+}
+
+/// The folder of third-party traces: `SWITCHYARD_TRACES`, or `traces/external`. It may not exist.
+pub fn traces_folder() -> PathBuf {
+    root().join(env::var_os("SWITCHYARD_TRACES").unwrap_or_else(|| "traces/external".into()))
+}
+
+/// The path of a third-party trace, as a command-line argument.
+///
+/// # Panics
+/// If the trace is missing.
+pub fn trace_path(name: &str) -> String {
+    let path = traces_folder().join(name);
+    assert!(path.exists(), "{} is missing. See docs/validation.md#third-party-traces.", path.display());
+    path.into_os_string().into_string().unwrap()
+}
+
+/// The bytes of a third-party trace.
+pub fn trace_bytes(name: &str) -> Vec<u8> {
+    fs::read(trace_path(name)).unwrap()
+}
+
+/// The text of a third-party trace.
+pub fn trace_text(name: &str) -> String {
+    fs::read_to_string(trace_path(name)).unwrap()
+}
