@@ -2,15 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { useBrowser } from './harness/browser.mjs';
 import { CHECKOUT, CLI } from './harness/first-yard.mjs';
+import { needs, tracePath } from './harness/traces.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 /** @import { Visit } from './harness/visit.mjs' */
@@ -18,7 +17,6 @@ import { assertNoErrors, visitReady } from './harness/visit.mjs';
 useBrowser();
 
 const KTH = 'KTH-SP2-1996-2.1-cln.swf';
-const TRACES = fileURLToPath(new URL('../../../shared/traces/', import.meta.url));
 
 /**
  * Runs a command line of the page, and returns what it prints and the file that `option` has it write.
@@ -29,7 +27,7 @@ const TRACES = fileURLToPath(new URL('../../../shared/traces/', import.meta.url)
 async function run(command, option, name) {
   const folder = await mkdtemp(join(tmpdir(), 'switchyard-'));
   try {
-    const words = command.split(' ').slice(1).map((word) => (word === KTH ? TRACES + KTH : word));
+    const words = command.split(' ').slice(1).map((word) => (word === KTH ? tracePath(KTH) : word));
     const [program, ...args] = [...CLI, ...words, option, join(folder, name)];
     const { stdout } = await promisify(execFile)(program, args, { cwd: CHECKOUT });
     return { printed: stdout.replace(/\s+/g, ' '), written: await readFile(join(folder, name), 'utf8') };
@@ -107,10 +105,9 @@ test('a comparison can be canceled, equals its command line, and leads to its fi
   assertNoErrors(visited);
 });
 
-const skip = existsSync(TRACES + KTH) ? false : `${KTH} is not beside the checkout`;
-test('a year of jobs runs to the end, and opens at any moment', { skip }, async (t) => {
+test('a year of jobs runs to the end, and opens at any moment', needs(KTH), async (t) => {
   const visited = await visitReady(t);
-  await visited.drop(TRACES + KTH);
+  await visited.drop(tracePath(KTH));
   await visited.press('Run all jobs: The cluster that the trace came from');
   const { words, command } = await results(visited);
   assert.match(words, /^With Backfill \(EASY\), 28,4\d\d jobs ran/);

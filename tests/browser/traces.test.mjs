@@ -1,23 +1,20 @@
 // Real input: dropped traces play to the end, bad ones are answered with a sentence.
 
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { useBrowser } from './harness/browser.mjs';
+import { needs, tracePath } from './harness/traces.mjs';
 import { assertNoErrors, visitReady } from './harness/visit.mjs';
 
 useBrowser();
 
-const TRACES = fileURLToPath(new URL('../../../shared/traces/', import.meta.url));
 const FOR_EVER = 4e15;
 const PLAY_MS = 900_000;
 
 for (const [file, jobs, skipped] of /** @type {const} */ ([['KTH-SP2-1996-head1000.swf', 1000, 0], ['sacct_xdmod_phillips.txt', 4046, 239]])) {
-  const skip = existsSync(TRACES + file) ? false : `${file} is not beside the checkout`;
-  test(`${file} plays to the end`, { skip }, async (t) => {
+  test(`${file} plays to the end`, needs(file), async (t) => {
     const visited = await visitReady(t);
-    await visited.drop(TRACES + file);
+    await visited.drop(tracePath(file));
     const read = await visited.until('the report', (state) => state.import !== null);
     assert.ok(read.import?.Read, JSON.stringify(read.import));
     await visited.frames(3);

@@ -21,6 +21,7 @@ mod progress;
 mod run;
 mod serve;
 mod size;
+mod skipped;
 mod test;
 mod tidy;
 mod tools;

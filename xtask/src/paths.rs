@@ -21,6 +21,11 @@ pub(crate) fn site() -> PathBuf {
     root().join("dist")
 }
 
+/// The folder of third-party traces, as `tests/data/lib.rs` finds it.
+pub(crate) fn traces() -> PathBuf {
+    root().join(std::env::var_os("SWITCHYARD_TRACES").unwrap_or_else(|| "traces/external".into()))
+}
+
 /// An executable in a folder.
 pub(crate) fn program(folder: &Path, name: &str) -> PathBuf {
     folder.join(name).with_extension(std::env::consts::EXE_EXTENSION)

@@ -5,17 +5,25 @@ use std::time::Instant;
 
 use crate::problem::{Outcome, Problem};
 use crate::run::{answer, cargo, command, run, run_reading, step, step_table};
+use crate::skipped::{self, Skipped};
 use crate::{apt, browsers, build, dist, node, package, paths, size, tidy, tools, trunk};
 
-/// Checks everything, stops at the first failure, and prints how long each step took.
+/// Checks everything, stops at the first failure, and prints how long each step took and what was skipped.
 pub(crate) fn test() -> Outcome {
     let start = Instant::now();
-    let result = all_steps();
-    println!("\n{}", step_table(start));
-    result
+    let mut skipped = Vec::new();
+    let result = all_steps(&mut skipped);
+    println!("\n{}\n\n{}", step_table(start), skipped::summary(&skipped, &paths::traces()));
+    let (native, browser) = result?;
+    let skipped = skipped.len();
+    println!(
+        "\nAll checks passed, including {native} Rust tests and {browser} browser tests ({skipped} skipped)."
+    );
+    Ok(())
 }
 
-fn all_steps() -> Outcome {
+/// Returns how many Rust tests and browser tests passed.
+fn all_steps(skipped: &mut Vec<Skipped>) -> Outcome<(u32, u32)> {
     step("Formatting", "a few seconds", || run(&mut cargo(&["fmt", "--all", "--check"])))?;
     step("Repository conventions", "a few seconds", tidy::tidy)?;
     node::ensure_packages()?;
@@ -25,16 +33,15 @@ fn all_steps() -> Outcome {
     })?;
     tools::ensure_wasm_target()?;
     step("Linting the app", "about two minutes the first time", lint_page)?;
-    let native = step("Rust tests", "about ten minutes the first time, then about two", test_crates)?;
+    let native =
+        step("Rust tests", "about ten minutes the first time, then about two", || test_crates(skipped))?;
     let switchyard = package::check()?;
     // What is tested is what is published.
     build::build(true)?;
     trunk::check(true)?;
     dist::package(None)?;
     size::size()?;
-    let browser = test_in_browser(&switchyard)?;
-    println!("\nAll checks passed, including {native} Rust tests and {browser} browser tests.");
-    Ok(())
+    Ok((native, test_in_browser(&switchyard, skipped)?))
 }
 
 fn lint(arguments: &[&str]) -> Outcome {
@@ -46,15 +53,25 @@ fn lint_page() -> Outcome {
     lint(&["--package", "switchyard-app", "--target", tools::WASM, "--profile", "wasm-published"])
 }
 
-fn test_crates() -> Outcome<u32> {
-    let mut passed = 0;
-    run_reading(&mut cargo(&["test", "--workspace", "--locked"]), |line| {
+/// Runs the ordinary tests, then those ignored tests whose third-party traces are present.
+fn test_crates(skipped: &mut Vec<Skipped>) -> Outcome<u32> {
+    let test = || cargo(&["test", "--workspace", "--locked"]);
+    let (mut passed, mut ignored) = (0, Vec::new());
+    run_reading(&mut test(), |line| {
         passed += passed_crate_tests(line).unwrap_or(0);
+        ignored.extend(Skipped::by_cargo(line));
     })?;
+    let runnable = skipped::take_runnable(&mut ignored, &paths::traces());
+    skipped.append(&mut ignored);
+    if !runnable.is_empty() {
+        run_reading(test().args(["--tests", "--", "--ignored", "--exact"]).args(runnable), |line| {
+            passed += passed_crate_tests(line).unwrap_or(0);
+        })?;
+    }
     some(passed)
 }
 
-fn test_in_browser(switchyard: &Path) -> Outcome<u32> {
+fn test_in_browser(switchyard: &Path, skipped: &mut Vec<Skipped>) -> Outcome<u32> {
     let browser = browsers::ensure()?;
     install_hugo()?;
     step("Browser tests", "about ten minutes", || {
@@ -64,6 +81,7 @@ fn test_in_browser(switchyard: &Path) -> Outcome<u32> {
         command.env("SITE", paths::site());
         run_reading(&mut command, |line| {
             passed += passed_browser_tests(line).unwrap_or(0);
+            skipped.extend(Skipped::by_node(line));
         })?;
         some(passed)
     })

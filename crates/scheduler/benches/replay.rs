@@ -1,7 +1,7 @@
-//! The replay of the KTH log by each discipline; of a generated workload where there is no such file.
+//! The replay of the KTH log by each discipline; of a generated workload of the same size if the log is missing.
 //!
-//! `cargo bench -p switchyard-scheduler --bench replay`; `SWITCHYARD_TRACES` names the directory of the log.
-#![allow(missing_docs, clippy::unwrap_used)]
+//! `cargo bench -p switchyard-scheduler --bench replay`. docs/validation.md says where to put the log.
+#![allow(missing_docs, clippy::unwrap_used, clippy::print_stderr)]
 
 mod common;
 
@@ -10,11 +10,18 @@ use std::sync::Arc;
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
 use switchyard_model::FleetSpec;
 use switchyard_scheduler::{Policy, ReplayOptions, replay};
+use switchyard_test_data::{trace_bytes, traces_folder};
+use switchyard_workload::{ReadOptions, read};
+
+const KTH: &str = "KTH-SP2-1996-2.1-cln.swf";
 
 fn replays(criterion: &mut Criterion) {
-    let (name, fleet, jobs) = match common::kth() {
-        Some(jobs) => ("replay/kth", Arc::new(FleetSpec::processors(100).build().unwrap()), jobs),
-        None => ("replay/generated", common::steady_fleet(), common::steady(28_476)),
+    let (name, fleet, jobs) = if traces_folder().join(KTH).exists() {
+        let (log, _) = read(KTH, &trace_bytes(KTH), &ReadOptions::default()).unwrap();
+        ("replay/kth", Arc::new(FleetSpec::processors(100).build().unwrap()), log.jobs)
+    } else {
+        eprintln!("Skipped replay/kth: it needs {KTH} in {}.", traces_folder().display());
+        ("replay/generated", common::steady_fleet(), common::steady(28_476))
     };
     let mut group = criterion.benchmark_group(name);
     group.sample_size(10).throughput(Throughput::Elements(jobs.len() as u64));

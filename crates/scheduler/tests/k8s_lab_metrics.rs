@@ -3,7 +3,7 @@
 //! Its reference model is rebuilt here in its plainest form, so that the metrics are checked on a schedule that is known to be
 //! the published one: every 5 s finished pods leave, the state is sampled, and pods bind one by one, each on the first node by
 //! name that has room.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stderr)]
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::cmp::Reverse;
 use std::sync::Arc;
@@ -16,6 +16,7 @@ use switchyard_scheduler::metrics::{
     Counted, Fragmentation, Horizon, Metrics, MetricsOptions, Resource, ResourceTime, Window,
 };
 use switchyard_scheduler::{Run, Span};
+use switchyard_workload::generate::{K8S_LAB_GAP_SECS, K8sJob, k8s_jobs};
 
 const TICK: SimDuration = SimDuration::from_secs(5);
 
@@ -27,25 +28,15 @@ struct Row {
     pods: u32,
 }
 
-fn trace() -> Option<Vec<Row>> {
-    let path =
-        format!("{}/../../../shared/traces/golden/k8s_default_seed0_800.csv", env!("CARGO_MANIFEST_DIR"));
-    let Ok(text) = std::fs::read_to_string(&path) else {
-        eprintln!("skipped: there is no {path}");
-        return None;
+fn trace() -> Vec<Row> {
+    let row = |job: K8sJob| Row {
+        id: job.id.0,
+        submit: job.submit,
+        duration: job.duration,
+        gpus: job.gpus,
+        pods: job.gang,
     };
-    let row = |line: &str| {
-        let cells: Vec<&str> = line.split(',').collect();
-        let secs = |cell: &str| SimDuration::from_secs_f64(cell.parse().unwrap()).unwrap();
-        Row {
-            id: cells[0].parse().unwrap(),
-            submit: SimTime::ZERO + secs(cells[2]),
-            duration: secs(cells[3]),
-            gpus: cells[4].parse().unwrap(),
-            pods: cells[5].parse().unwrap(),
-        }
-    };
-    Some(text.lines().skip(1).map(row).collect())
+    k8s_jobs(800, 0, K8S_LAB_GAP_SECS).into_iter().map(row).collect()
 }
 
 /// 12 nodes of 8 GPUs with NVLink, 8 of 4 and 6 of 2 without; two racks to a switch.
@@ -193,8 +184,8 @@ fn gangs(fleet: &Fleet, rows: &[Row], pods: &[Pod]) -> (Run, Vec<Job>) {
 }
 
 /// The figures as they are printed: hours, then per cent or minutes.
-fn published(largest: bool) -> Option<Vec<String>> {
-    let (rows, fleet) = (trace()?, fleet());
+fn published(largest: bool) -> Vec<String> {
+    let (rows, fleet) = (trace(), fleet());
     let (pods, stopped) = bind(&fleet, &rows, largest);
     let percent = |share: f64, decimals: usize| format!("{:.decimals$}", share * 100.0);
     let minutes = |secs: f64| format!("{:.1}", secs / 60.0);
@@ -217,16 +208,16 @@ fn published(largest: bool) -> Option<Vec<String>> {
     let metrics = Metrics::of(&assembled, &fleet, &jobs, options);
     said.push(minutes(metrics.waits.per_job.mean_secs));
     said.push(minutes(metrics.waits.per_job.p95_secs));
-    said.push(format!("{:.2}", metrics.sizes.starvation?));
-    said.push(format!("{:.2}", metrics.sizes.rho?));
-    said.push(format!("{:.2}", metrics.placements.assumed_penalty()?));
-    Some(said)
+    said.push(format!("{:.2}", metrics.sizes.starvation.unwrap()));
+    said.push(format!("{:.2}", metrics.sizes.rho.unwrap()));
+    said.push(format!("{:.2}", metrics.placements.assumed_penalty().unwrap()));
+    said
 }
 
 /// The lab prints the horizon as 13.983; its rank correlation of this policy is that of the other queue model.
 #[test]
 fn d_fifo_of_seed_0() {
-    let Some(said) = published(false) else { return };
+    let said = published(false);
     assert_eq!(said[..6], ["13.98", "21.78", "52.4", "14.5", "45.0", "69.7"]);
     assert_eq!(said[6..11], ["1404.7366", "71.8", "167.9", "351.3", "1.77"]);
     assert_eq!(said[12], "1.55");
@@ -235,7 +226,7 @@ fn d_fifo_of_seed_0() {
 /// Nothing is stranded by A, since somebody who wants one GPU is always pending.
 #[test]
 fn d_largest_of_seed_0() {
-    let Some(said) = published(true) else { return };
+    let said = published(true);
     assert_eq!(said[..6], ["15.13", "0.00", "49.4", "21.2", "48.0", "58.5"]);
     assert_eq!(said[6..12], ["1404.7366", "66.3", "226.1", "419.5", "0.53", "-0.36"]);
 }

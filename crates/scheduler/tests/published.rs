@@ -1,5 +1,5 @@
 //! Figures that others published or computed, start by start where they exist.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stderr)]
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,17 +11,8 @@ use switchyard_model::{
 use switchyard_scheduler::{
     Order, Overrun, Policy, ReplayOptions, Run, SlowdownRule, Summary, SummaryOptions, replay,
 };
+use switchyard_test_data::trace_text;
 use switchyard_workload::generate::seed_lab_v01;
-
-/// The text of a shared trace, or `None` with a note where there is none.
-fn shared(name: &str) -> Option<String> {
-    let path = format!("{}/../../../shared/traces/{name}", env!("CARGO_MANIFEST_DIR"));
-    let text = std::fs::read_to_string(&path).ok();
-    if text.is_none() {
-        eprintln!("skipped: there is no {path}");
-    }
-    text
-}
 
 fn rows(csv: &str) -> Vec<Vec<&str>> {
     csv.lines().skip(1).map(|line| line.split(',').collect()).collect()
@@ -139,17 +130,16 @@ mod kth {
     use super::*;
     use switchyard_workload::{ReadOptions, Workload, read};
 
-    fn trace(name: &str) -> Option<Workload> {
-        let text = shared(name)?;
-        Some(read(name, text.as_bytes(), &ReadOptions::default()).unwrap().0)
+    fn trace(name: &str) -> Workload {
+        read(name, trace_text(name).as_bytes(), &ReadOptions::default()).unwrap().0
     }
 
     /// Golden starts in the trace's own seconds, brought to the workload's origin.
-    fn golden(name: &str, workload: &Workload) -> Option<BTreeMap<JobId, u64>> {
+    fn golden(name: &str, workload: &Workload) -> BTreeMap<JobId, u64> {
         let origin = workload.origin.as_micros() / 1_000_000;
-        let text = shared(&format!("golden/{name}"))?;
+        let text = trace_text(&format!("golden/{name}"));
         let number = |text: &str| text.parse::<u64>().unwrap();
-        Some(rows(&text).iter().map(|row| (JobId(number(row[0])), number(row[2]) - origin)).collect())
+        rows(&text).iter().map(|row| (JobId(number(row[0])), number(row[2]) - origin)).collect()
     }
 
     fn summary(run: &Run) -> Summary {
@@ -161,9 +151,10 @@ mod kth {
     }
 
     #[test]
+    #[ignore = "needs KTH-SP2-1996-head1000.swf, golden/kth_head1000_fcfs_pyss2007.csv"]
     fn head_first_come_first_served() {
-        let Some(workload) = trace("KTH-SP2-1996-head1000.swf") else { return };
-        let Some(golden) = golden("kth_head1000_fcfs_pyss2007.csv", &workload) else { return };
+        let workload = trace("KTH-SP2-1996-head1000.swf");
+        let golden = golden("kth_head1000_fcfs_pyss2007.csv", &workload);
         let run = kth(&workload, "fcfs", Overrun::Both);
         assert_eq!(golden.len(), 1000);
         assert_eq!(starts(&run), golden);
@@ -174,8 +165,9 @@ mod kth {
     }
 
     #[test]
+    #[ignore = "needs KTH-SP2-1996-head1000.swf"]
     fn head_easy() {
-        let Some(workload) = trace("KTH-SP2-1996-head1000.swf") else { return };
+        let workload = trace("KTH-SP2-1996-head1000.swf");
         let summary = summary(&kth(&workload, "easy", Overrun::Both));
         assert_eq!(fixed(summary.mean_wait_secs, 2), "2929.54");
         assert_eq!(fixed(summary.mean_bounded_slowdown, 2), "48.14");
@@ -183,9 +175,10 @@ mod kth {
     }
 
     #[test]
+    #[ignore = "needs KTH-SP2-1996-2.1-cln.swf, golden/kth_full_easy_pyss.csv"]
     fn whole_log_easy() {
-        let Some(workload) = trace("KTH-SP2-1996-2.1-cln.swf") else { return };
-        let Some(golden) = golden("kth_full_easy_pyss.csv", &workload) else { return };
+        let workload = trace("KTH-SP2-1996-2.1-cln.swf");
+        let golden = golden("kth_full_easy_pyss.csv", &workload);
         let run = kth(&workload, "easy", Overrun::Both);
         assert_eq!(golden.len(), 28_476);
         assert!(starts(&run) == golden, "starts differ from the golden file");
@@ -197,8 +190,9 @@ mod kth {
 
     /// The same log under the other rules for jobs that run over their limit.
     #[test]
+    #[ignore = "needs KTH-SP2-1996-2.1-cln.swf"]
     fn whole_log_easy_by_overrun_rule() {
-        let Some(workload) = trace("KTH-SP2-1996-2.1-cln.swf") else { return };
+        let workload = trace("KTH-SP2-1996-2.1-cln.swf");
         let of = |overrun| {
             let summary = summary(&kth(&workload, "easy", overrun));
             (fixed(summary.mean_wait_secs, 2), fixed(summary.mean_bounded_slowdown, 3), summary.utilisation)
@@ -211,9 +205,10 @@ mod kth {
     }
 
     #[test]
+    #[ignore = "needs KTH-SP2-1996-head1000.swf, golden/kth_head1000_conservative_pyss2007.csv"]
     fn head_conservative() {
-        let Some(workload) = trace("KTH-SP2-1996-head1000.swf") else { return };
-        let Some(golden) = golden("kth_head1000_conservative_pyss2007.csv", &workload) else { return };
+        let workload = trace("KTH-SP2-1996-head1000.swf");
+        let golden = golden("kth_head1000_conservative_pyss2007.csv", &workload);
         let run = kth(&workload, "conservative", Overrun::Both);
         assert_eq!(golden.len(), 1000);
         assert_eq!(starts(&run), golden);
@@ -225,8 +220,9 @@ mod kth {
 
     /// Moving up (rule 6) and planning anew (rule 7).
     #[test]
+    #[ignore = "needs KTH-SP2-1996-2.1-cln.swf"]
     fn whole_log_conservative() {
-        let Some(workload) = trace("KTH-SP2-1996-2.1-cln.swf") else { return };
+        let workload = trace("KTH-SP2-1996-2.1-cln.swf");
         let of = |policy| {
             let summary = summary(&kth(&workload, policy, Overrun::Kill));
             [
@@ -240,8 +236,9 @@ mod kth {
     }
 
     #[test]
+    #[ignore = "needs KTH-SP2-1996-2.1-cln.swf"]
     fn whole_log_first_come_first_served() {
-        let Some(workload) = trace("KTH-SP2-1996-2.1-cln.swf") else { return };
+        let workload = trace("KTH-SP2-1996-2.1-cln.swf");
         let summary = summary(&kth(&workload, "fcfs", Overrun::Kill));
         assert_eq!(fixed(summary.mean_wait_secs, 2), "353930.66");
         assert_eq!(fixed(summary.mean_bounded_slowdown, 1), "6825.4");
@@ -249,8 +246,9 @@ mod kth {
 
     /// If users knew how long their jobs run.
     #[test]
+    #[ignore = "needs KTH-SP2-1996-2.1-cln.swf"]
     fn whole_log_with_exact_limits() {
-        let Some(mut workload) = trace("KTH-SP2-1996-2.1-cln.swf") else { return };
+        let mut workload = trace("KTH-SP2-1996-2.1-cln.swf");
         for job in &mut workload.jobs {
             let limit = Oracle::new().runtime(&job.truth);
             job.spec = Arc::new(JobSpec { limit, ..JobSpec::clone(&job.spec) });
@@ -269,38 +267,40 @@ mod logs {
     use super::*;
     use switchyard_workload::{ReadOptions, read};
 
-    fn figures(name: &str, procs: u32, policy: &str) -> Option<[String; 3]> {
-        let text = shared(name)?;
+    fn figures(name: &str, procs: u32, policy: &str) -> [String; 3] {
+        let text = trace_text(name);
         let (workload, _) = read(name, text.as_bytes(), &ReadOptions::default()).unwrap();
         let policy = Policy::named(policy).unwrap();
         let run = run(&FleetSpec::processors(procs), &workload.jobs, &policy, Overrun::Kill);
         let summary = Summary::of(&run, SummaryOptions::default());
-        Some([
+        [
             fixed(summary.mean_wait_secs, 1),
             fixed(summary.mean_bounded_slowdown, 2),
             fixed(summary.utilisation, 4),
-        ])
+        ]
     }
 
     /// Ten thousand jobs of the Lublin-Feitelson model on 256 processors, which keep an overloaded queue long. Their limits are
     /// exact, so that nothing ever becomes free early, and the two kinds of conservative backfill are one.
     #[test]
+    #[ignore = "needs lublin_256.swf"]
     fn lublin_256() {
         let of = |policy| figures("lublin_256.swf", 256, policy);
-        let Some(easy) = of("easy") else { return };
+        let easy = of("easy");
         assert_eq!(easy, ["97156.0", "590.05", "0.9363"]);
-        assert_eq!(of("fcfs").unwrap()[..2], ["2388443.8", "66502.48"]);
-        assert_eq!(of("conservative-replan").unwrap()[..2], ["131567.5", "489.20"]);
-        assert_eq!(of("conservative").unwrap()[..2], ["131567.5", "489.20"]);
+        assert_eq!(of("fcfs")[..2], ["2388443.8", "66502.48"]);
+        assert_eq!(of("conservative-replan")[..2], ["131567.5", "489.20"]);
+        assert_eq!(of("conservative")[..2], ["131567.5", "489.20"]);
     }
 
     /// A part of the log of CEA's Curie.
     #[test]
+    #[ignore = "needs CEA-Curie-sample.swf"]
     fn curie() {
         let of = |policy| figures("CEA-Curie-sample.swf", 93_312, policy);
-        let Some(easy) = of("easy") else { return };
+        let easy = of("easy");
         assert_eq!(easy, ["390.7", "5.07", "0.5966"]);
-        let [wait, slowdown, _] = of("fcfs").unwrap();
+        let [wait, slowdown, _] = of("fcfs");
         assert_eq!((wait.as_str(), slowdown.as_str()), ("4245.5", "186.16"));
     }
 }
@@ -349,7 +349,7 @@ mod micro {
     }
 
     fn check(policy: &str, column: usize, machines: Option<usize>) {
-        let Some(csv) = shared("golden/micro_vectors.csv") else { return };
+        let csv = trace_text("golden/micro_vectors.csv");
         let cases = cases(&csv);
         assert_eq!(cases.len(), 30);
         for case in cases {
@@ -369,26 +369,31 @@ mod micro {
     }
 
     #[test]
+    #[ignore = "needs golden/micro_vectors.csv"]
     fn first_come_first_served() {
         check("fcfs", 7, None);
     }
 
     #[test]
+    #[ignore = "needs golden/micro_vectors.csv"]
     fn easy_by_counting() {
         check("easy", 8, None);
     }
 
     #[test]
+    #[ignore = "needs golden/micro_vectors.csv"]
     fn easy_by_machine() {
         check("easy-machine", 9, Some(10));
     }
 
     #[test]
+    #[ignore = "needs golden/micro_vectors.csv"]
     fn conservative() {
         check("conservative", 11, None);
     }
 
     #[test]
+    #[ignore = "needs golden/micro_vectors.csv"]
     fn conservative_planned_anew() {
         check("conservative-replan", 12, None);
     }
@@ -428,8 +433,9 @@ mod batsim {
     }
 
     #[test]
+    #[ignore = "needs golden/batsim_easy_medium_late_jobs.csv"]
     fn easy_by_machine() {
-        let Some(csv) = shared(NAME) else { return };
+        let csv = trace_text(NAME);
         let ours = replayed(&csv, "easy-machine");
         assert_eq!(ours.len(), 801);
         for row in rows(&csv) {
@@ -440,8 +446,9 @@ mod batsim {
     }
 
     #[test]
+    #[ignore = "needs golden/batsim_conservative_medium_late_jobs.csv"]
     fn conservative_by_machine() {
-        let Some(csv) = shared("golden/batsim_conservative_medium_late_jobs.csv") else { return };
+        let csv = trace_text("golden/batsim_conservative_medium_late_jobs.csv");
         let ours = replayed(&csv, "conservative-machine");
         assert_eq!(ours.len(), 801);
         for row in rows(&csv) {
@@ -453,8 +460,9 @@ mod batsim {
 
     /// The same input tells the two kinds of EASY apart.
     #[test]
+    #[ignore = "needs golden/batsim_easy_medium_late_jobs.csv"]
     fn easy_by_counting_differs() {
-        let Some(csv) = shared(NAME) else { return };
+        let csv = trace_text(NAME);
         let ours = replayed(&csv, "easy");
         let equal =
             rows(&csv).iter().filter(|row| is_near(ours[&JobId(row[0].parse().unwrap())].0, row[7])).count();

@@ -1,13 +1,11 @@
 //! Workloads for the benches.
 #![allow(dead_code, clippy::unwrap_used)] // each bench uses its part
 
-use std::path::PathBuf;
 use std::sync::Arc;
 
 use switchyard_model::{
     Fleet, FleetSpec, Job, JobId, JobSpec, Resources, Shape, SimDuration, SimTime, Truth,
 };
-use switchyard_workload::{ReadOptions, read};
 
 /// Numbers that look like chance and are the same everywhere (Knuth's MMIX generator).
 pub(crate) struct Dice(u64);
@@ -46,13 +44,4 @@ pub(crate) fn steady(jobs: u64) -> Vec<Job> {
         Job { spec: Arc::new(spec), truth: Truth::new(SimDuration::from_secs(runtime)) }
     };
     (1..=jobs).map(job).collect()
-}
-
-/// The log of KTH's SP2, from the directory that `SWITCHYARD_TRACES` names or from the shared one, if it is there.
-pub(crate) fn kth() -> Option<Vec<Job>> {
-    let beside = || PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/traces"));
-    let directory = std::env::var_os("SWITCHYARD_TRACES").map_or_else(beside, PathBuf::from);
-    let name = "KTH-SP2-1996-2.1-cln.swf";
-    let bytes = std::fs::read(directory.join(name)).ok()?;
-    Some(read(name, &bytes, &ReadOptions::default()).unwrap().0.jobs)
 }

@@ -1,0 +1,100 @@
+//! The tests that did not run, usually because a third-party trace is missing.
+
+use std::fs;
+use std::path::Path;
+
+/// A test that its runner left out.
+#[derive(Debug, PartialEq)]
+pub(crate) struct Skipped {
+    name: String,
+    reason: String,
+}
+
+impl Skipped {
+    /// Reads `test kth::head_easy ... ignored, needs a.swf`.
+    pub(crate) fn by_cargo(line: &str) -> Option<Self> {
+        let (name, reason) = line.strip_prefix("test ")?.split_once(" ... ignored")?;
+        Some(Self {
+            name: name.to_owned(),
+            reason: reason.strip_prefix(", ").unwrap_or("ignored").to_owned(),
+        })
+    }
+
+    /// Reads `﹣ a.swf plays to the end (0.1ms) # needs a.swf`, from Node's spec reporter.
+    pub(crate) fn by_node(line: &str) -> Option<Self> {
+        let (test, reason) = line.split_once("﹣ ")?.1.rsplit_once(" # ")?;
+        let name = test.rsplit_once(" (").filter(|_| test.ends_with("ms)")).map_or(test, |(name, _)| name);
+        Some(Self { name: name.to_owned(), reason: reason.to_owned() })
+    }
+}
+
+/// Removes the tests whose traces are all in `folder` and returns their names. The others keep only their missing
+/// traces as the reason.
+pub(crate) fn take_runnable(ignored: &mut Vec<Skipped>, folder: &Path) -> Vec<String> {
+    let mut runnable = Vec::new();
+    for mut test in std::mem::take(ignored) {
+        if let Some(needed) = test.reason.strip_prefix("needs ") {
+            let missing: Vec<_> = needed.split(", ").filter(|trace| !is_present(folder, trace)).collect();
+            if missing.is_empty() {
+                runnable.push(test.name);
+                continue;
+            }
+            test.reason = format!("needs {}", missing.join(", "));
+        }
+        ignored.push(test);
+    }
+    runnable
+}
+
+/// A name that ends in `*` is present if any file matches it.
+fn is_present(folder: &Path, trace: &str) -> bool {
+    let Some(pattern) = trace.strip_suffix('*') else { return folder.join(trace).is_file() };
+    let (subfolder, prefix) = pattern.rsplit_once('/').unwrap_or(("", pattern));
+    let mut files = fs::read_dir(folder.join(subfolder)).into_iter().flatten().flatten();
+    files.any(|file| file.file_name().to_string_lossy().starts_with(prefix))
+}
+
+/// Counts and lists the tests.
+pub(crate) fn summary(skipped: &[Skipped], folder: &Path) -> String {
+    let mut text = format!("Skipped tests: {}", skipped.len());
+    for Skipped { name, reason } in skipped {
+        text += &format!("\n  {name}: {reason}");
+    }
+    if !skipped.is_empty() {
+        text +=
+            &format!("\nTraces belong in {}. See docs/validation.md#third-party-traces.", folder.display());
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::paths;
+
+    #[test]
+    fn skipped_tests_are_read_from_both_runners() {
+        let expected = Some(Skipped { name: "a (b)".into(), reason: "needs c.swf".into() });
+        assert_eq!(Skipped::by_cargo("test a (b) ... ignored, needs c.swf"), expected);
+        assert_eq!(Skipped::by_node("    ﹣ a (b) (0.31ms) # needs c.swf"), expected);
+        assert_eq!(Skipped::by_cargo("test a ... ok"), None);
+        assert_eq!(Skipped::by_cargo("test result: ok. 1 passed; 0 failed; 1 ignored"), None);
+        assert_eq!(Skipped::by_node("✔ job # 1 starts (81ms)"), None);
+    }
+
+    #[test]
+    fn a_test_runs_only_if_all_its_files_are_present() {
+        let lines = [
+            "test present ... ignored, needs Cargo.toml, src/skip*",
+            "test partly ... ignored, needs Cargo.toml, a.swf, src/z*, golden/*",
+            "test other ... ignored",
+        ];
+        let mut ignored = lines.into_iter().filter_map(Skipped::by_cargo).collect();
+        assert_eq!(take_runnable(&mut ignored, &paths::root().join("xtask")), ["present"]);
+        assert_eq!(
+            summary(&ignored, Path::new("here")),
+            "Skipped tests: 2\n  partly: needs a.swf, src/z*, golden/*\n  other: ignored\n\
+             Traces belong in here. See docs/validation.md#third-party-traces."
+        );
+    }
+}
