@@ -1,4 +1,4 @@
-# Publishes the folder of `cargo xtask dist` as the repository's site.
+# Publishes the folder of `cargo xtask dist` as the repository's site, if the check passes.
 name: Pages
 
 on:
@@ -11,6 +11,11 @@ permissions: {}
 concurrency: pages
 
 jobs:
+  check:
+    uses: ./.github/workflows/check.yml
+    permissions:
+      contents: read
+
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -38,7 +43,7 @@ jobs:
           path: dist
 
   deploy:
-    needs: build
+    needs: [check, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

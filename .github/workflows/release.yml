@@ -13,6 +13,11 @@ defaults:
     shell: bash
 
 jobs:
+  check:
+    uses: ./.github/workflows/check.yml
+    permissions:
+      contents: read
+
   command:
     strategy:
       matrix:
@@ -37,7 +42,7 @@ jobs:
       - name: Check that it runs, and has the tag's version
         run: |
           version=$("$PROGRAM" --version)
-          if [[ "$version" != "switchyard ${GITHUB_REF_NAME#v}" ]]; then
+          if [[ "${version%%+*}" != "switchyard ${GITHUB_REF_NAME#v}" ]]; then
             echo "::error::The tag is $GITHUB_REF_NAME, but Cargo.toml gives $version."
             exit 1
           fi
@@ -81,7 +86,7 @@ jobs:
 
   # The only job that may write runs no code of the project or its dependencies.
   draft:
-    needs: [command, site]
+    needs: [check, command, site]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
