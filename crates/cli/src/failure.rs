@@ -3,6 +3,7 @@
 use std::io;
 use std::path::PathBuf;
 
+use switchyard_experiment::replay;
 use switchyard_experiment::site_files::SiteError;
 use switchyard_model::{FleetError, FleetSpec, JobId};
 use switchyard_scheduler::{PartError, ReplayError, SettingError, UnknownPolicy};
@@ -114,6 +115,15 @@ pub(crate) enum Failure {
     Incident(String),
 }
 
+impl From<replay::Error> for Failure {
+    fn from(error: replay::Error) -> Failure {
+        match error {
+            replay::Error::Jobs(error) => error.into(),
+            replay::Error::Pods(error) => error.into(),
+        }
+    }
+}
+
 impl Failure {
     pub(crate) const fn exit(&self) -> Exit {
         match self {
@@ -157,6 +167,7 @@ impl Failure {
             | Failure::NoJob { .. }
             | Failure::NoRule { .. }
             | Failure::NoDates
+            | Failure::Replay(ReplayError::PerPod { .. })
             | Failure::Question(_)
             | Failure::TooEarly { .. } => Exit::Usage,
             Failure::Replay(ReplayError::DuplicateJob { .. }) => Exit::Input,

@@ -1,7 +1,6 @@
 //! The command `switchyard`: replays traces and runs the simulated cluster without a picture.
 
 mod builtin;
-mod chart;
 mod commands;
 mod conf;
 mod date;
@@ -12,12 +11,15 @@ mod fleet;
 mod help;
 mod incident;
 mod interrupt;
-mod lab;
+mod legacy;
+mod lesson;
 mod load;
 mod open;
 mod options;
 mod output;
 mod paths;
+mod picture;
+mod pod_input;
 mod policy;
 #[cfg(test)]
 mod reference;

@@ -1,8 +1,8 @@
 //! Opens files; `-` is standard input.
 
 use std::ffi::OsStr;
-use std::io::{BufRead, BufReader, Read};
-use std::path::Path;
+use std::io::{BufRead, BufReader, Cursor, Read};
+use std::path::{Path, PathBuf};
 
 use crate::failure::Failure;
 
@@ -15,6 +15,26 @@ const CONFIG_MAX_MIB: u64 = 64;
 const DATA_MAX_MIB: u64 = 512;
 /// So much of a file is shown in a message.
 const FOUND_CHARS: usize = 40;
+
+/// A file that has been opened to find out what it is.
+pub(crate) struct Opened {
+    pub(crate) path: PathBuf,
+    pub(crate) name: String,
+    /// Its first [`HEAD_BYTES`].
+    pub(crate) head: Vec<u8>,
+    /// All of it, including the head.
+    pub(crate) reader: Box<dyn BufRead>,
+}
+
+impl Opened {
+    pub(crate) fn new(path: &Path) -> Result<Opened, Failure> {
+        let (mut reader, mut head) = (reader_of(path)?, Vec::new());
+        let read = (&mut reader).take(HEAD_BYTES).read_to_end(&mut head);
+        read.map_err(|source| Failure::Open { path: path.to_owned(), source })?;
+        let reader = Box::new(Cursor::new(head.clone()).chain(reader));
+        Ok(Opened { path: path.to_owned(), name: name_of(path), head, reader })
+    }
+}
 
 /// What is in a file of data.
 pub(crate) fn bytes_of(path: &Path) -> Result<Vec<u8>, Failure> {

@@ -5,14 +5,25 @@ use std::sync::OnceLock;
 
 use crate::failure::Failure;
 use crate::options::input::{InputArgs, MachineArgs};
+use crate::options::policy::PolicyChangeArgs;
 
 /// The files that this call writes, each with its option.
 static OUTPUTS: OnceLock<Vec<(&'static str, PathBuf)>> = OnceLock::new();
 
 /// The files that a command names to be read.
-pub(crate) fn read_by<'a>(input: &'a InputArgs, machine: &'a MachineArgs) -> Vec<&'a Path> {
-    let files = [&input.trace, &machine.fleet, &machine.site];
-    files.into_iter().flatten().chain(machine.slurm.files()).map(PathBuf::as_path).collect()
+pub(crate) fn read_by<'a>(
+    input: &'a InputArgs,
+    machine: &'a MachineArgs,
+    policy: &'a PolicyChangeArgs,
+) -> Vec<&'a Path> {
+    let files = [&machine.fleet, &machine.site, &policy.scheduler_config];
+    files
+        .into_iter()
+        .flatten()
+        .chain(&input.trace)
+        .chain(machine.slurm.files())
+        .map(PathBuf::as_path)
+        .collect()
 }
 
 /// Refuses a file that is written and read, or written twice, and one that can't be there: nobody wants to hear that after

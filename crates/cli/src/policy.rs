@@ -1,28 +1,66 @@
 //! The policy that the command line describes: one with a name or that of a `slurm.conf`, with what is changed in it.
 
 pub(crate) use switchyard_experiment::site_files::{OF_CONF, policy_of as of_conf};
-use switchyard_scheduler::{Policy, SettingNote};
+use switchyard_kube::Profile;
+use switchyard_scheduler::{Policy, SettingNote, UnknownPolicy};
 use switchyard_workload::SlurmConf;
+use switchyard_workload::kubernetes::{DEFAULT_SCHEDULER, read_scheduler_configuration};
 
 use crate::failure::Failure;
 use crate::options::policy::{PolicyArgs, PolicyChangeArgs};
-use crate::show;
+use crate::{open, show};
 
-pub(crate) fn compose(args: &PolicyArgs, conf: Option<&SlurmConf>) -> Result<Policy, Failure> {
-    let (policy, notes) = changed(base(args, conf)?, &args.changes)?;
-    notes.iter().for_each(|note| show::say(&format!("{note}.")));
-    Ok(policy)
+/// The names of the policy that `--scheduler-config` defines.
+const OWN: [&str; 2] = ["kube-scheduler-own", "K0-own"];
+
+/// A named policy. One called [`OWN`] has the default profile until it is [configured](configure).
+pub(crate) fn named(name: &str) -> Result<Policy, UnknownPolicy> {
+    let policy = Policy::named(if OWN.contains(&name) { "kube-scheduler" } else { name })?;
+    Ok(Policy { name: name.into(), ..policy })
 }
 
-/// The policy with these changes, and what there is to say about them.
-pub(crate) fn changed(
-    policy: Policy,
+fn is_own(policy: &Policy) -> bool {
+    policy.name.split('+').next().is_some_and(|base| OWN.contains(&base))
+}
+
+/// Gives [`OWN`] the profile of `--scheduler-config`, and returns notes about that file.
+pub(crate) fn configure(policy: &mut Policy, args: &PolicyChangeArgs) -> Result<Vec<String>, Failure> {
+    let is_own = is_own(policy);
+    let Some(profile) = policy.discipline.profile_mut().filter(|_| is_own) else { return Ok(Vec::new()) };
+    let Some(path) = &args.scheduler_config else {
+        return Err(Failure::Question(format!("{} requires --scheduler-config FILE", policy.name)));
+    };
+    let (own, notes) =
+        read_scheduler_configuration(&open::name_of(path), &open::text_of(path)?, DEFAULT_SCHEDULER)?;
+    // What parameters such as speed=60 have set stays.
+    let Profile { pops_from_backoff, preemption, attempt_micros, speed, .. } = *profile;
+    *profile =
+        Profile { pops_from_backoff, preemption: preemption && own.preemption, attempt_micros, speed, ..own };
+    Ok(notes)
+}
+
+pub(crate) fn check_config_is_used<'a>(
     args: &PolicyChangeArgs,
-) -> Result<(Policy, Vec<SettingNote>), Failure> {
-    let mut policy = with_parts(policy, args)?;
-    let notes = set_parameters(&mut policy, args)?;
+    policies: impl IntoIterator<Item = &'a Policy>,
+) -> Result<(), Failure> {
+    if args.scheduler_config.is_some() && !policies.into_iter().any(is_own) {
+        return Err(Failure::Question(format!(
+            "--scheduler-config defines the policy {}, so name that policy",
+            OWN[0]
+        )));
+    }
+    Ok(())
+}
+
+pub(crate) fn compose(args: &PolicyArgs, conf: Option<&SlurmConf>) -> Result<Policy, Failure> {
+    let mut policy = with_parts(base(args, conf)?, &args.changes)?;
+    let notes = set_parameters(&mut policy, &args.changes)?;
     policy.check()?;
-    Ok((policy, notes))
+    check_config_is_used(&args.changes, [&policy])?;
+    for note in notes.iter().map(|note| format!("{note}.")).chain(configure(&mut policy, &args.changes)?) {
+        show::say(&note);
+    }
+    Ok(policy)
 }
 
 /// The policy with other parts.

@@ -5,18 +5,23 @@ use std::sync::Arc;
 use switchyard_experiment::site_files::{Fitted, fit, give_rights};
 use switchyard_model::{Fleet, FleetSpec, Site};
 use switchyard_scheduler::Policy;
+use switchyard_workload::kubernetes::PodTrace;
 use switchyard_workload::{SlurmConf, Workload};
 
 use crate::failure::Failure;
 use crate::fleet::{self, described};
+use crate::open::Opened;
 use crate::options::input::{InputArgs, MachineArgs};
 use crate::options::policy::PolicyArgs;
-use crate::show::Once;
+use crate::pod_input::{self, Request};
+use crate::show::{self, Once};
 use crate::{conf, load, policy, site};
 
 /// What is replayed.
 pub(crate) struct Setting {
     pub(crate) workload: Workload,
+    /// The pods that the jobs came from.
+    pub(crate) pods: Option<PodTrace>,
     pub(crate) fleet: Arc<Fleet>,
     pub(crate) site: Arc<Site>,
     pub(crate) policy: Policy,
@@ -29,9 +34,9 @@ pub(crate) fn prepare(
     changes: &PolicyArgs,
 ) -> Result<Setting, Failure> {
     let mut said = Once::default();
-    let machine_options = MachineOptions::read(machine)?;
+    let mut machine_options = MachineOptions::read(machine)?;
     let policy = policy::compose(changes, machine_options.conf())?;
-    let workload = machine_options.load(input)?;
+    let workload = machine_options.load(input, &mut said)?;
     let (_, fleet) = machine_options.fleet(&workload, &mut said)?;
     let mut site = site::of(machine, machine_options.conf(), &fleet, &mut said)?;
     let Fitted { workload, policy, notes } =
@@ -42,7 +47,7 @@ pub(crate) fn prepare(
     {
         said.say(note);
     }
-    Ok(Setting { workload, fleet: Arc::new(fleet), site: Arc::new(site), policy })
+    Ok(Setting { workload, pods: machine_options.pods, fleet: Arc::new(fleet), site: Arc::new(site), policy })
 }
 
 /// What the command line says about the machines.
@@ -50,6 +55,8 @@ pub(crate) struct MachineOptions {
     conf: Option<Arc<SlurmConf>>,
     /// The fleet of the options or of the `slurm.conf`; without, it is derived from the workload.
     spec: Option<FleetSpec>,
+    /// Set by [`load`](Self::load) if the input is a trace of pods. Its nodes are then the cluster.
+    pub(crate) pods: Option<PodTrace>,
 }
 
 impl MachineOptions {
@@ -66,7 +73,7 @@ impl MachineOptions {
             Some(spec) => Some(spec),
             None => conf.as_deref().and_then(SlurmConf::fleet),
         };
-        Ok(MachineOptions { conf, spec })
+        Ok(MachineOptions { conf, spec, pods: None })
     }
 
     pub(crate) fn conf(&self) -> Option<&SlurmConf> {
@@ -79,11 +86,26 @@ impl MachineOptions {
     }
 
     /// The jobs as they are in the file, or as the generator makes them, or some of them.
-    pub(crate) fn load(&self, input: &InputArgs) -> Result<Workload, Failure> {
-        let mut workload = match (&input.generate, &input.trace) {
-            (Some(recipe), _) => recipe.generate(self.processors())?,
-            (None, Some(path)) => load::file(path, &input.format)?,
-            (None, None) => Workload::new("nothing", Vec::new()),
+    pub(crate) fn load(&mut self, input: &InputArgs, said: &mut Once) -> Result<Workload, Failure> {
+        let mut files = input.trace.iter().map(|path| Opened::new(path)).collect::<Result<Vec<_>, _>>()?;
+        let has_pods =
+            files.len() > 1 || input.format.from.is_none() && files.iter().any(pod_input::has_pods);
+        input.check_options(has_pods)?;
+        let mut workload = if has_pods {
+            let (args, format, fleet) = (&input.pods, &input.format, self.spec.clone());
+            let trace = self
+                .pods
+                .insert(pod_input::read(files, Request { args, format, generate: None, fleet, seed: 0 })?);
+            trace.notes.iter().cloned().chain(pod_input::light_load(trace)).for_each(|note| said.say(note));
+            Workload::new(&trace.name, trace.jobs.iter().map(|job| job.job.clone()).collect())
+        } else if let Some(file) = files.pop() {
+            let (workload, report) = load::read(&file.name, file.reader, &input.format)?;
+            show::say(&format!("{}: {report}", file.name));
+            workload
+        } else {
+            input.generate.map_or(Ok(Workload::new("nothing", Vec::new())), |recipe| {
+                recipe.generate(self.processors())
+            })?
         };
         input.change.cut(&mut workload)?;
         Ok(workload)
@@ -95,8 +117,15 @@ impl MachineOptions {
         classes.map(|class| u64::from(class.count)).sum()
     }
 
-    /// The machines; says so if they are derived.
-    pub(crate) fn fleet(&self, workload: &Workload, said: &mut Once) -> Result<(FleetSpec, Fleet), Failure> {
+    /// The cluster, with its description unless it is that of a trace of pods. Says so if it is derived.
+    pub(crate) fn fleet(
+        &self,
+        workload: &Workload,
+        said: &mut Once,
+    ) -> Result<(Option<FleetSpec>, Fleet), Failure> {
+        if let Some(pods) = &self.pods {
+            return Ok((None, Fleet::clone(&pods.fleet)));
+        }
         if let Some(spec) = &self.spec {
             let fleet = spec.build().map_err(|source| match &self.conf {
                 Some(conf) if conf.fleet().is_some_and(|own| own == *spec) => {
@@ -104,7 +133,7 @@ impl MachineOptions {
                 }
                 _ => source.into(),
             })?;
-            return Ok((spec.clone(), fleet));
+            return Ok((Some(spec.clone()), fleet));
         }
         if let Some(conf) = &self.conf {
             said.say(format!("{} has no NodeName lines, so the cluster is sized to fit the jobs and every partition includes all nodes.", conf.name));
@@ -116,6 +145,6 @@ impl MachineOptions {
             "No cluster was specified, so one was sized to fit the workload: {}.",
             described(&fleet)
         ));
-        Ok((spec, fleet))
+        Ok((Some(spec), fleet))
     }
 }

@@ -1,4 +1,4 @@
-//! `switchyard lab` compares schedulers: on a cluster's own dump, in shards, and with wrong input.
+//! Schedulers on a cluster's own dump: in `compare`, `replay` and `sweep`, and in the older form of `lab`.
 #![allow(clippy::unwrap_used)]
 
 mod common;
@@ -52,6 +52,37 @@ fn bin_packing_helps_this_cluster_whichever_way_its_dump_is_cut() {
 }
 
 #[test]
+fn compare_replay_and_sweep_read_a_dump() {
+    let (nodes, pods) = (list("dump-nodes.json", &[node("x"), node("y")]), list("dump-pods.json", &pods()));
+    let policies = "kube-scheduler,K0-pack,kubernetes,easy";
+    let all = figures(&["compare", &pods, &nodes, "--repeats", "5", "--metrics", "--policies", policies]);
+    let waits = all["figures"][0]["policies"].as_array().unwrap().iter();
+    let waits: Vec<_> =
+        waits.map(|one| (one["policy"].as_str().unwrap(), one["mean"].as_f64().unwrap().round())).collect();
+    assert_eq!(waits, [("kube-scheduler", 1000.0), ("K0-pack", 0.0), ("kubernetes", 1000.0), ("easy", 0.0)]);
+    assert_eq!(all["figures"][5]["key"], "stranded_gang_gpu_h");
+    let one = figures(&["replay", &pods, &nodes, "--policy", "kube-scheduler"]);
+    assert_eq!(one["mean_wait_s"], all["runs"][0]["mean_wait_s"]);
+    let said =
+        switchyard(&["sweep", &pods, "--policy", "K0", "--cpus", "64", "--gpus", "8", "--vary", "nodes=2,3"]);
+    let waits =
+        said.out.lines().skip(1).map(|row| row.rsplit(',').nth(7).unwrap().parse::<f64>().unwrap().round());
+    assert_eq!(waits.collect::<Vec<_>>(), [1000.0, 0.0], "{}", said.err);
+    for (more, words) in [
+        (&["--policy", "K0", "--scale"][..], "--scale"),
+        (&["--policy", "kube-scheduler-own"], "--scheduler-config"),
+        (&["--policy", "K0", "--scheduler-config", "own.yaml"], "kube-scheduler-own"),
+        (&["--policy", "K0", "--order", "shortest"], "its own ordering"),
+    ] {
+        let said = switchyard(&[&["replay", &pods, &nodes], more].concat());
+        assert!(said.code == 2 && said.err.contains(words), "{more:?}: {}", said.err);
+    }
+    let said = switchyard(&["explain", "1", &pods, &nodes, "--at", "+1", "--policy", "K0"]);
+    assert!(said.code == 2 && said.err.contains("use kubernetes"), "{}", said.err);
+    assert!(!switchyard(&["lab", "--help"]).out.contains("--configs"));
+}
+
+#[test]
 fn an_old_pod_and_one_that_fits_nowhere_are_left_out_with_a_word() {
     let old: Value = serde_json::from_str(&pod("old", 0, 1).to_string().replace("2026", "2025")).unwrap();
     let dump = list("lab-odd.json", &[&[node("x"), node("y"), old, pod("huge", 0, 9)][..], &pods()].concat());
@@ -70,6 +101,15 @@ fn a_scheduler_configuration_runs_as_k0_own() {
                 disabled: [{name: NodeResourcesBalancedAllocation}]\n";
     let own = file("lab-own.yaml", yaml);
     assert_eq!(mean_waits(&[&dump, "--scheduler-config", &own, "--configs", "K0,K0-own"]), [1000.0, 0.0]);
+    let all = figures(&[
+        "compare",
+        &dump,
+        "--scheduler-config",
+        &own,
+        "--policies",
+        "K0,kube-scheduler-own+speed=2",
+    ]);
+    assert_eq!(all["runs"][1]["mean_wait_s"].as_f64().unwrap().round(), 0.0);
     let said = switchyard(&[
         "lab",
         &dump,

@@ -3,12 +3,14 @@
 use std::sync::Arc;
 
 use switchyard_model::Fleet;
-use switchyard_scheduler::metrics::{Better, Interval, Paired, Sample};
+use switchyard_scheduler::metrics::{Better, Interval, Paired, Sample, Verdict};
 use switchyard_scheduler::{Policy, SlowdownRule};
 use switchyard_workload::{LimitModel, Workload};
 
 use crate::figure::{self, Figure, FigureUnit};
+use crate::replay::caveat;
 use crate::replicate::Replicate;
+use crate::text::counted;
 use crate::trial::Trial;
 
 /// Stands in a table where there is no value.
@@ -70,9 +72,34 @@ pub struct Row {
     pub sample: Sample,
     /// Against the first policy; none for itself.
     pub paired: Option<Paired>,
+    /// `None` for the first policy, with fewer than [`ENOUGH`] runs, and where neither direction is better. [`Verdict::Equal`] means
+    /// that there is no clear difference.
+    pub verdict: Option<Verdict>,
 }
 
 impl Compared {
+    /// `values` has each policy's runs, paired by position. `stream` names the random stream of a policy's bootstrap.
+    pub(crate) fn new(
+        figure: Figure,
+        values: &[Vec<Option<f64>>],
+        stream: impl Fn(usize) -> String,
+    ) -> Compared {
+        let mut rows: Vec<Row> = Vec::new();
+        for (index, own) in values.iter().enumerate() {
+            let pairs = values[0].iter().zip(own).filter_map(|(base, own)| base.zip(*own));
+            let (base, paired): (Vec<f64>, Vec<f64>) = pairs.unzip();
+            // Where neither direction is better, the signs are never shown.
+            let better = figure.better.unwrap_or(Better::Higher);
+            let paired = (index > 0).then(|| Paired::of(&base, &paired, better, &stream(index)));
+            let sample = Sample::of(&own.iter().copied().flatten().collect::<Vec<_>>());
+            let mut row = Row { sample, paired, verdict: None };
+            row.verdict = rows.first().and_then(|first| row.judged(first, &figure));
+            rows.push(row);
+        }
+        let largest = rows.iter().map(|row| row.sample.mean).fold(0.0, f64::max);
+        Compared { unit: figure.unit.for_people(largest), figure, rows }
+    }
+
     /// Whether any policy has another value than the first on any workload.
     pub fn differs(&self) -> bool {
         let mut paired = self.rows.iter().filter_map(|row| row.paired.as_ref());
@@ -81,6 +108,14 @@ impl Compared {
 }
 
 impl Row {
+    /// The rule for all verdicts: enough runs, an interval that excludes 0, and a difference that is large enough to matter.
+    fn judged(&self, first: &Row, figure: &Figure) -> Option<Verdict> {
+        let (better, difference) = (figure.better?, self.paired?.difference);
+        let matters = figure.floor <= 0.0 || (self.sample.mean - first.sample.mean).abs() > figure.floor;
+        let verdict = if self.is_clear() && matters { better.judge(difference.mean) } else { Verdict::Equal };
+        (difference.n >= ENOUGH as u64).then_some(verdict)
+    }
+
     /// Its text under [`Comparison::columns`]; `several` tells whether there is more than one workload.
     pub fn cells(&self, unit: FigureUnit, several: bool) -> Vec<String> {
         let mut cells = vec![unit.shown(self.sample.mean)];
@@ -105,25 +140,11 @@ impl Row {
 
 /// The figure under all policies; none where it has no value in any run.
 fn compared(figure: Figure, policies: &[Policy], trials: &[Vec<Trial>]) -> Option<Compared> {
+    let key = figure.key.clone();
     let values: Vec<Vec<Option<f64>>> =
         trials.iter().map(|of_policy| of_policy.iter().map(|trial| figure.of(trial)).collect()).collect();
-    let baseline = values.first()?;
-    values.iter().flatten().any(Option::is_some).then_some(())?;
-    let row = |(index, (policy, own)): (usize, (&Policy, &Vec<Option<f64>>))| {
-        let stream = format!("{} {}", figure.key, policy.name);
-        let pairs = baseline.iter().zip(own).filter_map(|(base, own)| Some(((*base)?, (*own)?)));
-        let (base, paired): (Vec<f64>, Vec<f64>) = pairs.unzip();
-        // Where neither way is better, nobody is told the signs.
-        let better = figure.better.unwrap_or(Better::Higher);
-        Row {
-            sample: Sample::of(&own.iter().copied().flatten().collect::<Vec<_>>()),
-            paired: (index > 0).then(|| Paired::of(&base, &paired, better, &stream)),
-        }
-    };
-    let rows: Vec<Row> = policies.iter().zip(&values).enumerate().map(row).collect();
-    let largest = rows.iter().map(|row| row.sample.mean).fold(0.0, f64::max);
-    let unit = figure.unit.for_people(largest);
-    Some(Compared { figure, unit, rows })
+    let stream = |index: usize| format!("{key} {}", policies[index].name);
+    values.iter().flatten().any(Option::is_some).then(|| Compared::new(figure, &values, stream))
 }
 
 impl<'a> Comparison<'a> {
@@ -131,7 +152,8 @@ impl<'a> Comparison<'a> {
         let all = |figures: Vec<Figure>| {
             figures.into_iter().filter_map(|figure| compared(figure, &design.policies, trials)).collect()
         };
-        let usual = figure::usual(design.fleet.has_gpus(), design.slowdown);
+        let by_pod = trials.iter().flatten().any(|trial| trial.pod_hours.is_by_pod);
+        let usual = figure::usual(design.fleet.has_gpus(), by_pod, design.slowdown);
         let rows = trials.iter().flatten().next().map_or(&[][..], |trial| &trial.metrics);
         Comparison { design, trials, figures: all(usual), metrics: all(figure::metrics(rows)) }
     }
@@ -180,6 +202,10 @@ impl<'a> Comparison<'a> {
             _ => "--slices 10 to compare on ten slices of the trace",
         };
         match (n, self.design.replicates.first()) {
+            (_, Some(Replicate::Repeat(_))) => Some(format!(
+                "The repeats differ only in the schedulers' random choices, so other jobs could reverse every \
+                 difference. Instead of --repeats, try {more}."
+            )),
             (1, Some(Replicate::Seed(_))) => Some(format!(
                 "This is only one seed, and another seed could reverse every difference. Add {more}."
             )),
@@ -194,6 +220,11 @@ impl<'a> Comparison<'a> {
         }
     }
 
+    /// The [`caution`](Self::caution), and the [`caveat`] of the first policy that has one.
+    pub fn cautions(&self) -> Vec<String> {
+        self.caution().into_iter().chain(self.design.policies.iter().find_map(caveat)).collect()
+    }
+
     /// Which workloads, in words.
     pub fn workloads(&self) -> String {
         let replicates = &self.design.replicates;
@@ -205,6 +236,9 @@ impl<'a> Comparison<'a> {
             }
             (Some(Replicate::Seed(recipe)), _) => recipe.to_string(),
             (Some(Replicate::Slice { of, .. }), _) => format!("{}, {of} slices", self.trace_name()),
+            (Some(Replicate::Repeat(_)), _) => {
+                format!("{}, {}", self.trace_name(), counted(replicates.len(), "repeat"))
+            }
             _ => self.trace_name(),
         }
     }

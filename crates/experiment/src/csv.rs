@@ -4,6 +4,7 @@ use std::io::{self, Write};
 
 use switchyard_model::SimTime;
 use switchyard_scheduler::Run;
+use switchyard_workload::text_cell;
 
 use crate::comparison::Comparison;
 use crate::text::seconds;
@@ -14,16 +15,27 @@ use crate::trial::Trial;
 /// Times are in the trace's own seconds, with decimals only where there are some; nodes are numbers from 0, as `0-3 7`.
 /// An attempt that still runs ends at [`SimTime::MAX`], which is left empty.
 pub fn starts(out: &mut dyn Write, origin: SimTime, run: &Run) -> io::Result<()> {
-    writeln!(out, "job_id,submit,start,end,nodes")?;
+    let mut table = csv::Writer::from_writer(out);
+    table.write_record(["job_id", "submit", "start", "end", "nodes"])?;
     let mut spans: Vec<_> = run.spans.iter().collect();
     spans.sort_by_key(|span| (span.submit, span.job, span.attempt));
     for span in spans {
         let [submit, start, end] =
             [span.submit, span.start, span.end].map(|at| seconds(at + origin.since(SimTime::ZERO)));
-        let end = if span.end == SimTime::MAX { "" } else { &end };
-        writeln!(out, "{},{submit},{start},{end},{}", span.job, span.placement)?;
+        let end = if span.end == SimTime::MAX { String::new() } else { end };
+        table.write_record([span.job.to_string(), submit, start, end, span.placement.to_string()])?;
     }
-    out.flush()
+    table.flush()
+}
+
+/// One row without its line ending. Text that a spreadsheet would take for a formula stays text.
+fn row(fields: impl IntoIterator<Item = impl AsRef<str>>) -> String {
+    let mut writer = csv::Writer::from_writer(Vec::new());
+    // Writing to a vector can't fail.
+    let _ = writer.write_record(fields.into_iter().map(|field| text_cell(field.as_ref()).into_owned()));
+    let mut row = String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned();
+    row.pop();
+    row
 }
 
 /// A row for each run, with the keys that `compare --json` has under `runs`.
@@ -41,35 +53,30 @@ pub const METRICS_HEADER: &str = "policy,seed,slice,jobs,never_started,backfille
                      max_wait_s,mean_bounded_slowdown,utilisation,gpu_utilisation,makespan_s\n";
 
 pub fn metrics_row(name: &str, seed: Option<u64>, slice: &str, trial: &Trial) -> String {
-    let summary = &trial.summary;
-    format!(
-        "{},{},{},{},{},{},{},{},{},{},{},{},{},{},{}\n",
-        field(name),
-        or_empty(seed),
-        slice,
-        summary.jobs,
-        summary.never_started,
-        summary.backfilled,
-        summary.preemptions,
-        summary.mean_wait_secs,
-        summary.median_wait_secs,
-        summary.p95_wait_secs,
-        summary.max_wait_secs,
-        summary.mean_bounded_slowdown,
-        summary.utilisation,
-        or_empty(trial.gpu_utilisation),
-        summary.makespan_secs,
-    )
+    row([name.to_owned(), or_empty(seed), slice.to_owned()].into_iter().chain(summary_cells(trial))) + "\n"
+}
+
+/// The names of the [`summary_cells`].
+pub fn summary_columns() -> impl Iterator<Item = &'static str> {
+    METRICS_HEADER.trim_end().split(',').skip(3)
+}
+
+pub fn summary_cells(trial: &Trial) -> impl Iterator<Item = String> {
+    let all = &trial.summary;
+    let counts =
+        [all.jobs, all.never_started, all.backfilled, all.preemptions].map(|count| count.to_string());
+    let waits = [all.mean_wait_secs, all.median_wait_secs, all.p95_wait_secs, all.max_wait_secs].map(Some);
+    let rest = [
+        Some(all.mean_bounded_slowdown),
+        Some(all.utilisation),
+        trial.gpu_utilisation,
+        Some(all.makespan_secs),
+    ];
+    counts.into_iter().chain(waits.into_iter().chain(rest).map(or_empty))
 }
 
 fn or_empty(value: Option<impl ToString>) -> String {
     value.map(|value| value.to_string()).unwrap_or_default()
-}
-
-/// A scenario names its own policies; a spreadsheet must not take such a name for a formula.
-fn field(text: &str) -> String {
-    let text = switchyard_workload::text_cell(text).into_owned();
-    if text.contains([',', '"', '\n', '\r']) { format!("\"{}\"", text.replace('"', "\"\"")) } else { text }
 }
 
 #[cfg(test)]
@@ -77,8 +84,8 @@ mod tests {
     #[test]
     fn a_name_stays_one_field_of_text() {
         assert_eq!(
-            ["easy+limits=exact", "a,\"b\"", "=1"].map(super::field),
-            ["easy+limits=exact", "\"a,\"\"b\"\"\"", "'=1"]
+            super::row(["easy+limits=exact", "a,\"b\"", "=1", "-0.5", "two\nlines"]),
+            "easy+limits=exact,\"a,\"\"b\"\"\",'=1,-0.5,\"two\nlines\""
         );
     }
 }

@@ -1,6 +1,7 @@
 //! Digests of what an experiment is made of, so that two of them can be told apart.
 
 use switchyard_model::RunDigest;
+use switchyard_workload::kubernetes::PodTrace;
 use switchyard_workload::{Workload, WriteFormat, write};
 
 /// Of the jobs that were read.
@@ -9,6 +10,16 @@ pub fn of_jobs(workload: &Workload) -> String {
     // What takes digests refuses nothing.
     let _ = write(workload, WriteFormat::Json, &mut digest);
     digest.finish()
+}
+
+/// Of `first` and the jobs of a trace of pods. Stored tables are identified by it, so the `Debug` text of these types must not change.
+pub fn of_pods(first: &dyn std::fmt::Debug, trace: &PodTrace) -> String {
+    let mut digest = RunDigest::default();
+    digest.absorb(format!("{first:?}").as_bytes());
+    for job in &trace.jobs {
+        digest.absorb(format!("{job:?}").as_bytes());
+    }
+    digest.to_string()
 }
 
 /// Of what can be written as JSON.

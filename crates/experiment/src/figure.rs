@@ -17,11 +17,15 @@ pub struct Figure {
     pub better: Option<Better>,
     /// What it means, in words.
     pub definition: String,
-    value: Value,
+    /// Differences up to this are too small to matter.
+    pub floor: f64,
+    pub(crate) value: Value,
 }
 
 /// Where it is found.
-enum Value {
+pub(crate) enum Value {
+    /// In a stored table, not in a trial.
+    Stored,
     Usual(fn(&Trial) -> f64),
     /// By its place among all figures.
     Metric(usize),
@@ -116,16 +120,12 @@ pub fn usual_slowdown(recipe: Option<&Recipe>) -> SlowdownRule {
     }
 }
 
-/// The usual figures that say something about a fleet with or without GPUs.
-pub fn usual(gpus: bool, slowdown: SlowdownRule) -> Vec<Figure> {
+/// The usual figures. `by_pod` adds those that tell schedulers of pods apart.
+pub fn usual(gpus: bool, by_pod: bool, slowdown: SlowdownRule) -> Vec<Figure> {
     let wait = definition::WAIT.formula;
     let figure = |key: &str, name: &str, (unit, better), definition: String, value| Figure {
-        key: key.to_owned(),
-        name: name.to_owned(),
-        unit,
-        better: Some(better),
-        definition,
         value: Value::Usual(value),
+        ..Figure::new(key, name, unit, Some(better), &definition)
     };
     let time = (FigureUnit::Seconds, Better::Lower);
     let share = (FigureUnit::Share, Better::Higher);
@@ -161,6 +161,15 @@ pub fn usual(gpus: bool, slowdown: SlowdownRule) -> Vec<Figure> {
             trial.gpu_utilisation.unwrap_or_default()
         }));
     }
+    if gpus && by_pod {
+        let hours = (FigureUnit::Counted("GPU-h"), Better::Lower);
+        let stranded = "GPU-hours held by pods before the last pod of their job was bound".to_owned();
+        all.push(figure("stranded_gang_gpu_h", "stranded", hours, stranded, |trial| {
+            trial.pod_hours.stranded
+        }));
+        let lost = "GPU-hours that pods or jobs had used when they were preempted".to_owned();
+        all.push(figure("lost_gpu_h", "work lost", hours, lost, |trial| trial.pod_hours.lost));
+    }
     all
 }
 
@@ -177,12 +186,24 @@ pub fn metrics(rows: &[Row]) -> Vec<Figure> {
         },
         better: row.definition.better(),
         definition: row.definition.formula.to_owned(),
+        floor: 0.0,
         value: Value::Metric(place),
     };
     rows.iter().enumerate().map(figure).collect()
 }
 
 impl Figure {
+    pub(crate) fn new(
+        key: &str,
+        name: &str,
+        unit: FigureUnit,
+        better: Option<Better>,
+        definition: &str,
+    ) -> Figure {
+        let [key, name, definition] = [key, name, definition].map(str::to_owned);
+        Figure { key, name, unit, better, definition, floor: 0.0, value: Value::Stored }
+    }
+
     /// The name for the page and the HTML report. Text tables keep the released [`Figure::name`].
     pub fn title(&self) -> &str {
         match (&self.value, &*self.key) {
@@ -209,6 +230,7 @@ impl Figure {
     /// Of this run; none where there is nothing to tell.
     pub fn of(&self, trial: &Trial) -> Option<f64> {
         match self.value {
+            Value::Stored => None,
             Value::Usual(value) => Some(value(trial)),
             Value::Metric(place) => trial.metrics.get(place)?.value,
         }

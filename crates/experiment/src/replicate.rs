@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use sha2::{Digest, Sha256};
+use switchyard_scheduler::Policy;
 use switchyard_workload::{Recipe, Slice, TransformError, Workload};
 
 /// One of the workloads of an experiment.
@@ -13,6 +15,8 @@ pub enum Replicate {
     Slice { index: u32, of: u32, from: u64, to: u64 },
     /// The whole trace.
     Whole,
+    /// The whole trace with other random choices of the scheduler; counted from 0.
+    Repeat(u32),
 }
 
 impl Replicate {
@@ -31,9 +35,13 @@ impl Replicate {
         Ok(part)
     }
 
-    /// Of generated ones.
+    /// The seed of a generated workload, or the number of a repeat.
     pub const fn seed(&self) -> Option<u64> {
-        if let Replicate::Seed(recipe) = self { Some(recipe.seed) } else { None }
+        match self {
+            Replicate::Seed(recipe) => Some(recipe.seed),
+            Replicate::Repeat(repeat) => Some(*repeat as u64),
+            _ => None,
+        }
     }
 
     /// Which part of a trace.
@@ -47,11 +55,23 @@ impl Replicate {
     }
 }
 
+/// The policy with the random choices of one repeat. Seeds follow the rule of k8s-gpu-scheduler-lab, so that its runs can be reproduced.
+pub fn reseeded(policy: &Policy, seed: u64, repeat: u32) -> Policy {
+    let mut policy = policy.clone();
+    if let Some(own) = policy.discipline.seed_mut() {
+        let digest = Sha256::digest(format!("k8slab-harness|{seed}|{repeat}"));
+        let derived = digest.iter().take(4).fold(0, |number, byte| number << 8 | u64::from(*byte));
+        *own = if repeat == 0 { seed } else { derived };
+    }
+    policy
+}
+
 impl fmt::Display for Replicate {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Replicate::Seed(recipe) => write!(f, "seed {}", recipe.seed),
             Replicate::Slice { index, of, .. } => write!(f, "slice {index}/{of}"),
+            Replicate::Repeat(repeat) => write!(f, "repeat {repeat}"),
             Replicate::Whole => f.write_str("the whole trace"),
         }
     }

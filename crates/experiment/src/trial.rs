@@ -15,6 +15,16 @@ pub struct Trial {
     pub metrics: Vec<Row>,
     /// Where they are asked for.
     pub curves: Option<Curves>,
+    pub pod_hours: PodHours,
+}
+
+/// GPU-hours that tell schedulers of pods apart.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct PodHours {
+    /// Whether the run was replayed pod by pod. A comparison shows these hours if any of its runs was.
+    pub is_by_pod: bool,
+    pub stranded: f64,
+    pub lost: f64,
 }
 
 impl Trial {
@@ -27,6 +37,7 @@ impl Trial {
             never: None,
             metrics: Vec::new(),
             curves: None,
+            pod_hours: PodHours::default(),
         }
     }
 }

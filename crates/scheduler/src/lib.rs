@@ -35,6 +35,7 @@ mod place;
 mod plan;
 mod pods;
 mod policy;
+mod policy_catalog;
 mod preempt;
 mod profile;
 mod queue;
@@ -62,8 +63,9 @@ pub use pods::{
     PodStep, Refusals, Ties, TypicalPods, UnknownPodPolicy, Verdict, run_pods,
 };
 pub use policy::{Policy, UnknownPolicy};
+pub use policy_catalog::NamedPolicy;
 pub use preempt::{Preempt, PreemptBy, PreemptError, PreemptSetting, PreemptSettingError};
-pub use queue::{BoundPod, Discipline, ParamProblem, PlanOn, SlurmOptions, SlurmParams};
+pub use queue::{BoundPod, Discipline, FirstFit, ParamProblem, PlanOn, PodOrder, SlurmOptions, SlurmParams};
 pub use reason::{LimitOf, PassingBy, Predecessor, Reason, ReservationProblem, Shortage};
 pub use replay::{
     Forecast, Overrun, Progress, ReplayError, ReplayOptions, Run, Snapshot, Span, StepwiseReplay, replay,

@@ -3,11 +3,10 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_kube::Profile;
 use switchyard_model::SimDuration;
 use thiserror::Error;
 
-use crate::{Charge, Discipline, Multifactor, Order, PlacementRule, PlanOn, Preempt, SlurmParams};
+use crate::{Charge, Discipline, NamedPolicy, Order, PlacementRule, PlanOn, Preempt, SlurmParams};
 
 /// How to schedule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,16 +26,16 @@ pub struct Policy {
     pub preempt: Option<Preempt>,
 }
 
-/// Nobody called a policy that.
+/// No policy has this name.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("unknown policy \"{name}\"; choose one of {}", Policy::all_names().collect::<Vec<_>>().join(", "))]
+#[error("unknown policy \"{name}\"; choose one of {}", NamedPolicy::all().map(|entry| entry.name).collect::<Vec<_>>().join(", "))]
 pub struct UnknownPolicy {
     /// What was asked for.
     pub name: String,
 }
 
 impl Policy {
-    /// The policies that have a name and start jobs whole.
+    /// The policies that start whole jobs, by the names that stored files and links use. [`NamedPolicy::all`] lists every policy.
     pub const NAMES: [&str; 14] = [
         "fcfs",
         "sjf",
@@ -54,55 +53,21 @@ impl Policy {
         "seed-lab",
     ];
 
-    /// Those that bind each pod of a job by itself.
+    /// The policies that bind a job's pods one at a time, and start the job with the last one.
     pub const KUBERNETES_NAMES: [&str; 2] = ["kubernetes", "kubernetes-pack"];
 
-    /// [`Policy::NAMES`], then [`Policy::KUBERNETES_NAMES`].
+    /// The policies that a [`Scheduler`](crate::Scheduler) can run: [`Policy::NAMES`], then [`Policy::KUBERNETES_NAMES`].
     pub fn all_names() -> impl Iterator<Item = &'static str> + Clone {
         Policy::NAMES.into_iter().chain(Policy::KUBERNETES_NAMES)
     }
 
-    /// The policy that people call `name`:
-    /// - `fcfs`: first come, first served, nobody passes;
-    /// - `sjf`: the shortest time limit first, nobody passes;
-    /// - `easy`: EASY backfill that counts resources;
-    /// - `easy-machine`: EASY backfill that reserves certain nodes;
-    /// - `easy-aggregate`: EASY backfill by the aggregate shadow time;
-    /// - `conservative`: a reservation for every job, which moves up when something becomes free;
-    /// - `conservative-replan`: reservations for all, made anew at every event;
-    /// - `conservative-machine`: `conservative`, on certain nodes even where any processor would do;
-    /// - `slurm`: Slurm's main passes and backfill cycles with its defaults, by arrival;
-    /// - `seed-lab-v01`, `seed-lab-v01-off`: the published backfill experiment, with backfill and without;
-    /// - `seed-lab-easy`, `seed-lab-off`: the same with Slurm's priorities as the lab has them now;
-    /// - `seed-lab`: with these priorities and Slurm's backfill, which is the lab's default now;
-    /// - `kubernetes`, `kubernetes-pack`: kube-scheduler as it is installed, and with bin packing.
+    /// The [named policy](NamedPolicy) with this name or alias. It keeps the name that was given.
     ///
     /// # Errors
-    /// When it is none of [`Policy::all_names`].
+    /// When there is none.
     pub fn named(name: &str) -> Result<Policy, UnknownPolicy> {
-        let (order, discipline) = match name {
-            "fcfs" => (Order::Fifo, Discipline::Strict),
-            "sjf" => (Order::Shortest, Discipline::Strict),
-            "easy" => (Order::Fifo, Discipline::EasyCount),
-            "easy-machine" => (Order::Fifo, Discipline::EasyMachine),
-            "easy-aggregate" => (Order::Fifo, Discipline::EasyAggregate),
-            "conservative" => (Order::Fifo, Discipline::Conservative),
-            "conservative-replan" => (Order::Fifo, Discipline::ConservativeReplan),
-            "conservative-machine" => (Order::Fifo, Discipline::ConservativeMachine),
-            "slurm" => (Order::Fifo, Discipline::Slurm(SlurmParams::default())),
-            "seed-lab-v01-off" => (Order::Multifactor(Multifactor::seed_lab_v01()), Discipline::Strict),
-            "seed-lab-v01" => (Order::Multifactor(Multifactor::seed_lab_v01()), Discipline::EasyAggregate),
-            "seed-lab-off" => (Order::Multifactor(Multifactor::seed_lab()), Discipline::Strict),
-            "seed-lab-easy" => (Order::Multifactor(Multifactor::seed_lab()), Discipline::EasyAggregate),
-            "seed-lab" => {
-                let params = SlurmParams { plan_on: PlanOn::Lowest, ..SlurmParams::default() };
-                (Order::Multifactor(Multifactor::seed_lab()), Discipline::Slurm(params))
-            }
-            "kubernetes" => (Order::Fifo, Discipline::Kubernetes(Profile::default())),
-            "kubernetes-pack" => (Order::Fifo, Discipline::Kubernetes(Profile::bin_packing())),
-            _ => return Err(UnknownPolicy { name: name.to_owned() }),
-        };
-        Ok(Policy { name: name.into(), order, discipline, placement: PlacementRule::FirstFit, preempt: None })
+        let entry = NamedPolicy::find(name).ok_or_else(|| UnknownPolicy { name: name.to_owned() })?;
+        Ok(Policy { name: name.into(), ..entry.policy() })
     }
 
     /// Where jobs go in the end: where Slurm [plans](PlanOn::WillRun) and nobody asks for a certain placement, to the nodes
@@ -131,7 +96,7 @@ impl Policy {
     /// Kubernetes has no such switch, and stays as it is.
     #[must_use]
     pub fn backfill_off(&self) -> Policy {
-        if !self.has_backfill() || self.discipline.is_kubernetes() {
+        if !self.has_backfill() || self.discipline.binds_pods() {
             return self.clone();
         }
         let discipline = match self.discipline {
@@ -157,8 +122,13 @@ impl Policy {
             return self.clone();
         }
         let named = || Policy::NAMES.iter().filter_map(|name| Policy::named(name).ok());
+        let is_this = |off: Policy| {
+            let [one, other] = [&off.name, &self.name]
+                .map(|name| NamedPolicy::find(name).map_or(&**name, |entry| entry.name));
+            one == other && Policy { name: Arc::clone(&self.name), ..off } == *self
+        };
         let mut comes_to_this =
-            named().filter(|policy| policy.has_backfill() && policy.backfill_off() == *self);
+            named().filter(|policy| policy.has_backfill() && is_this(policy.backfill_off()));
         let any = comes_to_this.clone().next();
         let best = comes_to_this.find(|policy| policy.discipline == Discipline::EasyMachine).or(any);
         best.unwrap_or_else(|| {
@@ -216,7 +186,7 @@ mod tests {
             assert_eq!(&*Policy::named(name).unwrap().name, name);
         }
         let said = Policy::named("eazy").unwrap_err().to_string();
-        let names = Policy::all_names().collect::<Vec<_>>().join(", ");
+        let names = NamedPolicy::all().map(|entry| entry.name).collect::<Vec<_>>().join(", ");
         assert_eq!(said, format!("unknown policy \"eazy\"; choose one of {names}"));
     }
 
@@ -247,6 +217,7 @@ mod tests {
     fn backfill_is_switched_on_as_it_would_have_been_switched_off() {
         let on = |name| Policy::named(name).unwrap().backfill_on();
         assert_eq!(on("fcfs"), Policy::named("easy-machine").unwrap());
+        assert_eq!(on("multifactor-strict"), Policy::named("seed-lab-easy").unwrap());
         assert_eq!(on("easy"), Policy::named("easy").unwrap());
         assert_eq!(on("seed-lab-v01-off"), Policy::named("seed-lab-v01").unwrap());
         let mut own = Policy::named("fcfs").unwrap();

@@ -72,10 +72,8 @@ impl Policies {
         let mut known: Vec<Policy> = Vec::new();
         for policy in own {
             let name = || Arc::clone(&policy.name);
-            // Scenarios may be older than the policies of Kubernetes, and keep their own of these names.
-            let is_free = Policy::KUBERNETES_NAMES.contains(&&*policy.name)
-                && known.iter().all(|other| other.name != policy.name);
-            if !is_free && find(&known, &policy.name).is_some() {
+            // A scenario may be older than any other name, and then keeps its own policy of that name.
+            if Policy::NAMES.contains(&&*policy.name) || known.iter().any(|other| other.name == policy.name) {
                 return Err(PolicyProblem::Taken { name: name() });
             }
             known.push(policy.clone());
@@ -142,6 +140,10 @@ fn usable(own: &[Policy], name: &Arc<str>) -> Result<Policy, PolicyProblem> {
         let known = names(own).collect::<Vec<_>>().join(", ");
         return Err(PolicyProblem::Unknown { name: Arc::clone(name), known });
     };
+    if policy.discipline.is_per_pod() {
+        let problem = "it runs each pod on its own, which only replay, compare and sweep can do; use kubernetes instead";
+        return Err(PolicyProblem::Parameters { name: Arc::clone(name), problem: problem.to_owned() });
+    }
     let parameters = policy.check();
     parameters
         .map_err(|error| PolicyProblem::Parameters { name: Arc::clone(name), problem: error.to_string() })?;
@@ -192,6 +194,8 @@ mod tests {
         );
         let taken = "the policy name \"easy\" is already taken; choose a unique name";
         assert_eq!(said(&[own("easy")], "easy"), taken);
+        assert!(said(&[], "kube-scheduler").ends_with("use kubernetes instead"));
+        assert!(Policies::new(&[own("multifactor-easy"), own("K0")], &"K0".into()).is_ok());
         let mut dear = Policy { name: "dear".into(), ..Policy::named("seed-lab-off").unwrap() };
         if let Order::Multifactor(rules) = &mut dear.order {
             rules.half_life = switchyard_model::SimDuration::ZERO;

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use switchyard_experiment::comparison::{Comparison, Design, named_apart};
 use switchyard_experiment::report;
+use switchyard_experiment::text::counted;
 use switchyard_experiment::trial::Trial;
 
 use crate::exit::Exit;
@@ -30,7 +31,7 @@ pub(crate) struct CompareArgs {
     /// Policies to compare, with the baseline first
     ///
     /// Run `switchyard policies` for the names. Append +KEY=VALUE to modify a policy, as in easy+order=shortest,
-    /// slurm+bf_window=2880, seed-lab+preempt=qos or easy+limits=exact. The name slurm-conf refers to the settings in
+    /// slurm+bf_window=2880, kube-scheduler+preempt=never or easy+limits=exact. The name slurm-conf refers to the settings in
     /// --slurm-conf.
     #[arg(long, value_name = "NAME,...", value_delimiter = ',', required = true, help_heading = "Policy")]
     pub(crate) policies: Vec<String>,
@@ -63,7 +64,10 @@ pub(crate) struct CompareArgs {
 }
 
 pub(crate) fn run(args: &CompareArgs) -> Result<Exit, Failure> {
-    paths::check(&paths::read_by(&args.input, &args.machine), &[("--html", args.html.as_deref())])?;
+    paths::check(
+        &paths::read_by(&args.input, &args.machine, &args.changes),
+        &[("--html", args.html.as_deref())],
+    )?;
     let mut said = Once::default();
     let machine_options = MachineOptions::read(&args.machine)?;
     let cells = cells(args, &machine_options, &mut said)?;
@@ -119,6 +123,7 @@ fn cells(
     if let [only] = &cells[..] {
         return Err(ExperimentError::OnlyOne { name: only.policy.name.to_string() }.into());
     }
+    crate::policy::check_config_is_used(&args.changes, cells.iter().map(|cell| &cell.policy))?;
     cells.iter().flat_map(|cell| &cell.notes).for_each(|note| said.say(note.clone()));
     Ok(cells)
 }
@@ -163,7 +168,7 @@ fn say_never_started(experiment: &Experiment<'_>, cells: &[Cell], trials: &[Vec<
         let first = experiment.replicates.iter().zip(of_cell).find(|(_, trial)| count(trial) > 0);
         if let Some((replicate, trial)) = first {
             let name = &cell.policy.name;
-            let jobs = if all == 1 { "1 job".to_owned() } else { format!("{all} jobs") };
+            let jobs = counted(all, "job");
             show::say(&format!(
                 "{name}: {jobs} never started. Such jobs are excluded from its metrics. The first is in {replicate}: {}",
                 trial.never.as_deref().unwrap_or_default()

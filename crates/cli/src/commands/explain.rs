@@ -95,6 +95,11 @@ pub(crate) struct Explanation<'a> {
 
 pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
     let setting = prepare(&args.input, &args.machine, &args.policy)?;
+    if setting.pods.is_some() && setting.policy.discipline.is_kubernetes() {
+        show::say(
+            "explain treats each gang as a job with whole CPUs and no pod affinity, so replay may differ.",
+        );
+    }
     let at = moment(args.at, &setting.workload)?;
     let job = find(&setting, args.job)?;
     let snapshot = stop_at(args, &setting, at)?;

@@ -47,7 +47,8 @@ pub(crate) enum Command {
     Now(now::NowArgs),
     /// Compare scheduling policies on the same workloads
     ///
-    /// Reports means, standard deviations, and paired differences with confidence intervals.
+    /// Reports means, standard deviations, and paired differences with confidence intervals. The jobs can come from
+    /// Slurm or from Kubernetes.
     Compare(compare::CompareArgs),
     /// Run a parameter sweep and write one CSV row per run
     Sweep(sweep::SweepArgs),
@@ -61,7 +62,7 @@ pub(crate) enum Command {
     Run(run::RunArgs),
     /// Run randomized fault injection and check every invariant
     Check(check::CheckArgs),
-    /// Compare kube-scheduler with Slurm on the same jobs, or play a lab file
+    /// Play a lab, one of the web page's lessons, or measure it over many seeds
     Lab(lab::LabArgs),
     /// Investigate simulated incidents, or benchmark an agent on them
     Incident(incident::IncidentArgs),

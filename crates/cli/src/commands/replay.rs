@@ -4,9 +4,11 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use switchyard_experiment::csv;
+use switchyard_experiment::replay::{self, Replayed, caveat};
+use switchyard_experiment::trial::Trial;
 use switchyard_model::JobId;
 use switchyard_scheduler::metrics::{Metrics, MetricsOptions, UsageLedger};
-use switchyard_scheduler::{Progress, Reason, ReplayOptions, Run, Summary, SummaryOptions, UtilisationOf};
+use switchyard_scheduler::{Progress, Reason, ReplayOptions, Run, Summary};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
@@ -69,22 +71,26 @@ pub(crate) struct Figures {
 pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     let outputs = [("--starts", &args.starts), ("--curves", &args.curves), ("--gantt", &args.gantt)];
     let outputs = outputs.map(|(option, path)| (option, path.as_deref()));
-    paths::check(&paths::read_by(&args.input, &args.machine), &outputs)?;
+    paths::check(&paths::read_by(&args.input, &args.machine, &args.policy.changes), &outputs)?;
     let setting = prepare(&args.input, &args.machine, &args.policy)?;
-    let (run, usage) = replay(args, &setting)?;
-    say_never_started(&run);
-    if let Some(warning) = ledger::warning(&setting.workload.name, &usage.cut_off, &setting.fleet) {
+    if let Some(note) = caveat(&setting.policy) {
+        show::say(&note);
+    }
+    let replayed = replay(args, &setting)?;
+    let run = &replayed.run;
+    say_never_started(run, setting.pods.is_some());
+    if let Some(warning) = ledger::warning(&setting.workload.name, &replayed.ledger.cut_off, &setting.fleet) {
         show::say(&warning);
     }
     if !run.spans.is_empty() {
         if let Some(path) = &args.starts {
-            output::write(path, |out| csv::starts(out, setting.workload.origin, &run))?;
+            output::write(path, |out| csv::starts(out, setting.workload.origin, run))?;
         }
-        pictures::write(args, &setting, &run)?;
+        pictures::write(args, &setting, &replayed)?;
     } else if outputs.iter().any(|(_, path)| path.is_some()) {
         show::say("No job ran, so no files were written.");
     }
-    let figures = figures(args, &setting, &run, usage);
+    let figures = figures(args, &setting, &replayed);
     let page = if args.json {
         replay_json::page(args, &setting, &figures)
     } else {
@@ -94,7 +100,7 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     Ok(if run.spans.is_empty() { Exit::NoProgress } else { Exit::Ok })
 }
 
-fn replay(args: &ReplayArgs, setting: &Setting) -> Result<(Run, UsageLedger), Failure> {
+fn replay(args: &ReplayArgs, setting: &Setting) -> Result<Replayed, Failure> {
     let bar = Bar::new("jobs started", setting.workload.jobs.len() as u64);
     let mut tell = |progress: Progress| bar.at(progress.started as u64);
     let options = ReplayOptions {
@@ -103,31 +109,29 @@ fn replay(args: &ReplayArgs, setting: &Setting) -> Result<(Run, UsageLedger), Fa
         unix_start: setting.workload.unix_start,
         progress: Some(&mut tell),
     };
-    let Setting { fleet, workload, policy, .. } = setting;
-    let replayed =
-        switchyard_scheduler::replay_with_ledger(Arc::clone(fleet), &workload.jobs, policy, options)?;
+    let Setting { fleet, workload, policy, pods, .. } = setting;
+    let replayed = replay::replay(fleet, workload, pods.as_ref(), policy, options)?;
     bar.clear();
     Ok(replayed)
 }
 
-fn figures(args: &ReplayArgs, setting: &Setting, run: &Run, ledger: UsageLedger) -> Figures {
+fn figures(args: &ReplayArgs, setting: &Setting, replayed: &Replayed) -> Figures {
     let slowdown = args.figures.slowdown.rule(args.input.generate.as_ref());
-    let summary = |utilisation| Summary::of(run, SummaryOptions { slowdown, utilisation });
-    let fleet = &setting.fleet;
+    let Trial { summary, gpu_utilisation, .. } = replayed.trial(slowdown);
     let metrics = || {
         let options = MetricsOptions { slowdown, horizon: args.figures.horizon.horizon(), size: None };
-        Metrics::of(run, fleet, &setting.workload.jobs, options)
+        replayed.metrics(&setting.fleet, &setting.workload.jobs, options)
     };
     Figures {
-        summary: summary(UtilisationOf::Cpus),
-        ledger,
-        gpu_utilisation: fleet.has_gpus().then(|| summary(UtilisationOf::Gpus).utilisation),
+        summary,
+        ledger: replayed.ledger,
+        gpu_utilisation,
         metrics: args.figures.metrics.then(metrics),
-        never_started: run.never_started.clone(),
+        never_started: replayed.run.never_started.clone(),
     }
 }
 
-fn say_never_started(run: &Run) {
+fn say_never_started(run: &Run, is_of_pods: bool) {
     let Some((job, reason)) = run.never_started.first() else { return };
     let count = run.never_started.len();
     let jobs = if count == 1 {
@@ -135,5 +139,5 @@ fn say_never_started(run: &Run) {
     } else {
         format!("{count} jobs never started, including")
     };
-    show::say(&format!("{jobs} {}", never::sentence(*job, reason)));
+    show::say(&format!("{jobs} {}", never::sentence(*job, reason, is_of_pods)));
 }

@@ -1,30 +1,30 @@
 //! `switchyard sweep`: all combinations of parameters on many workloads, one row for each run.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
+use switchyard_experiment::replay::caveat;
 use switchyard_experiment::site_files::weighs_qos;
 use switchyard_scheduler::Policy;
 
 use crate::exit::Exit;
+use crate::experiment::Experiment;
 use crate::experiment::axis::Axis;
 use crate::experiment::trial::Wanted;
-use crate::experiment::{Experiment, pool};
 use crate::failure::Failure;
 use crate::options::input::{InputArgs, MachineArgs};
 use crate::options::metrics::SlowdownArgs;
 use crate::options::policy::{self, PolicyChangeArgs};
 use crate::options::replicates::ReplicateArgs;
+use crate::paths;
 use crate::setting::MachineOptions;
-use crate::show::progress::Runs;
 use crate::show::{self, Once};
+use crate::sweep::fill::Table;
 use crate::sweep::plan::Plan;
 use crate::sweep::points::Points;
 use crate::sweep::shard::Shard;
-use crate::sweep::store::{Expected, Store};
-use crate::sweep::{submit, table};
-use crate::{interrupt, output, paths};
+use crate::sweep::submit;
 
 /// Results go to standard output or to --output, everything else to standard error.
 #[derive(Debug, clap::Args)]
@@ -114,13 +114,19 @@ pub(crate) enum Submit {
 }
 
 pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
-    let inputs = [paths::read_by(&args.input, &args.machine), args.varied_files().collect()].concat();
+    let inputs =
+        [paths::read_by(&args.input, &args.machine, &args.changes), args.varied_files().collect()].concat();
     paths::check(&inputs, &[("--output", args.output.as_deref())])?;
     if args.spread.submit.is_some() {
         submit::check(args)?;
     }
     let mut said = Once::default();
     let Points { points, machines } = Points::of(args, &mut said)?;
+    let policies = || points.iter().map(|point| &point.cell.policy);
+    crate::policy::check_config_is_used(&args.changes, policies())?;
+    if let Some(note) = policies().find_map(caveat) {
+        said.say(note);
+    }
     let experiments = experiments(args, machines, &mut said)?;
     let plan = Plan::new(&experiments, &args.vary, &points, args.metrics);
     if let Some(submit) = args.spread.submit {
@@ -133,12 +139,7 @@ pub(crate) fn run(args: &SweepArgs) -> Result<Exit, Failure> {
         let experiment = experiments.get(point.machines);
         experiment.map_or(Ok(()), |experiment| experiment.say_about_qos(&point.cell, &mut said))?;
     }
-    match args.output.as_deref().filter(|path| path.as_os_str() != "-") {
-        // Nobody can go on with a table in a pipe or a device.
-        Some(path) if path.exists() && !path.is_file() => output::replace(path, page(args, &plan)?)?,
-        Some(path) => to_file(args, &plan, path)?,
-        None => show::result(page(args, &plan)?.trim_end_matches('\n'))?,
-    }
+    fill(args, &plan)?;
     Ok(Exit::Ok)
 }
 
@@ -155,7 +156,7 @@ fn experiments<'a>(
                 let SweepArgs { input, replicates, slowdown, .. } = args;
                 Experiment::prepare(machine_options, input, &machine, replicates, slowdown, said)?
             }
-            Some(first) => first.on(machine_options, &machine, said)?,
+            Some(first) => first.on(machine_options, &machine, &args.replicates, said)?,
         };
         all.push(next);
     }
@@ -170,78 +171,22 @@ fn experiments<'a>(
     Ok(all)
 }
 
-/// The columns; a shard says in the last one which it is.
-fn header(args: &SweepArgs, plan: &Plan<'_>) -> String {
-    let header = plan.header();
-    if args.spread.shard.is_some() { format!("{header},{}", table::SHARD) } else { header }
-}
-
-/// Whether a run is to be done here.
-fn holds(args: &SweepArgs, run: usize) -> bool {
-    args.spread.shard.is_none_or(|shard| shard.holds(run))
-}
-
-fn to_file(args: &SweepArgs, plan: &Plan<'_>, path: &Path) -> Result<(), Failure> {
-    let expected = Expected {
-        header: &header(args, plan),
-        experiment: &plan.digest,
-        runs: plan.runs(),
-        holds: &|run| holds(args, run),
-    };
-    let mut store = Store::open(path, &expected)?;
-    let before = store.len();
-    let tasks: Vec<usize> = (0..plan.runs()).filter(|&run| holds(args, run) && !store.has(run)).collect();
-    interrupt::announce(format!(
-        "Interrupted. Completed runs are saved in {}; run the same command again to resume.",
-        path.display()
-    ));
-    run_all(args, plan, &tasks, |run, row| store.add(run, row))?;
-    let known = if before > 0 { format!(" ({before} already complete)") } else { String::new() };
-    let runs = if store.len() == 1 { "1 run".to_owned() } else { format!("{} runs", store.len()) };
-    show::say(&format!("{}: {runs}{known}.", path.display()));
-    store.finish()
-}
-
-/// The whole table at once.
-fn page(args: &SweepArgs, plan: &Plan<'_>) -> Result<String, Failure> {
-    let tasks: Vec<usize> = (0..plan.runs()).filter(|&run| holds(args, run)).collect();
-    let mut rows = BTreeMap::new();
-    interrupt::announce(
-        "Interrupted. No results were saved; use --output FILE.csv to make a sweep resumable.".to_owned(),
-    );
-    run_all(args, plan, &tasks, |run, row| {
-        rows.insert(run, row);
-        Ok(())
-    })?;
-    Ok(table::page(&header(args, plan), rows.values()))
-}
-
-fn run_all(
-    args: &SweepArgs,
-    plan: &Plan<'_>,
-    tasks: &[usize],
-    mut done: impl FnMut(usize, String) -> Result<(), Failure>,
-) -> Result<(), Failure> {
-    let mut runs = Runs::new(tasks.len());
+fn fill(args: &SweepArgs, plan: &Plan<'_>) -> Result<(), Failure> {
     let wanted = Wanted { metrics: args.metrics, curves: false };
     let work = |run: usize| {
         let Some((point, experiment, replicate)) = plan.run(run) else { return Ok((String::new(), None)) };
         let trial = experiment.run(&point.cell, replicate, wanted)?;
-        let row = plan.row(run, &trial);
-        let never = trial.never.map(|first| (run, trial.summary.never_started, first));
-        Ok(match args.spread.shard {
-            Some(shard) => (format!("{row},{shard}"), never),
-            None => (row, never),
-        })
+        Ok((plan.row(run, &trial), trial.never.map(|first| (run, trial.summary.never_started, first))))
     };
-    let mut refused: Option<(usize, usize, String)> = None;
-    pool::each(args.replicates.threads(), tasks, work, |run, (row, never)| {
-        runs.tick();
-        // That of the first run, whoever is ready first.
-        refused = refused.take().into_iter().chain(never).min();
-        done(run, row)
-    })?;
-    runs.clear();
+    let (shard, output, threads) = (args.spread.shard, args.output.as_deref(), args.replicates.threads());
+    let table =
+        Table { header: plan.header(), experiment: &plan.digest, runs: plan.runs(), shard, output, threads };
+    let mut refused = None;
+    // That of the first run, whichever finishes first.
+    let text = table.fill(work, |never| refused = refused.take().into_iter().chain(never).min())?;
+    if let Some(text) = text.filter(|_| output.is_none_or(|path| path.as_os_str() == "-")) {
+        show::result(text.trim_end_matches('\n'))?;
+    }
     if let Some((run, jobs, first)) = refused {
         show::say(&format!(
             "Jobs that never started are excluded from the metrics and counted in the never_started column. Run {run} has {jobs}, including {first}"

@@ -35,7 +35,7 @@ impl Cell {
         let (base, notes) = match (name, conf) {
             (policy::OF_CONF, Some(conf)) => policy::of_conf(conf)?,
             (policy::OF_CONF, None) => return Err(ExperimentError::NoSlurmConf.into()),
-            _ => (Policy::named(name)?, Vec::new()),
+            _ => (policy::named(name)?, Vec::new()),
         };
         let mut cell = Cell { notes, ..Cell::new(base, form) };
         for part in parts {
@@ -64,7 +64,7 @@ impl Cell {
             "limits" => self.form.limits = value.parse()?,
             "load" => self.form.load = Some(value.parse()?),
             "shake" => self.form.shake = Some(value.parse()?),
-            "preempt" => {
+            "preempt" if !(value == "never" && policy.discipline.binds_pods()) => {
                 let right = match value {
                     "qos" => "preempt/qos",
                     "partition" => "preempt/partition_prio",
@@ -104,6 +104,7 @@ impl Cell {
             self.once(key)?;
         }
         let notes = policy::set_parameters(&mut self.policy, args)?;
+        self.notes.extend(policy::configure(&mut self.policy, args)?);
         self.rights |= args.preempt.is_some();
         self.notes.extend(notes.iter().map(|note| format!("{note}.")));
         Ok(())

@@ -10,6 +10,7 @@ pub(crate) mod trial;
 
 use std::sync::Arc;
 
+use switchyard_experiment::digest;
 use switchyard_experiment::form::Form;
 use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::site_files::{give_rights, qos_note, weighs_qos};
@@ -32,7 +33,7 @@ pub(crate) struct Experiment<'a> {
     pub(crate) input: &'a InputArgs,
     pub(crate) machine_options: MachineOptions,
     pub(crate) fleet: Arc<Fleet>,
-    pub(crate) fleet_spec: FleetSpec,
+    fleet_spec: Option<FleetSpec>,
     pub(crate) site: Site,
     pub(crate) slowdown: SlowdownRule,
     /// What makes a job large in all figures.
@@ -46,34 +47,42 @@ impl<'a> Experiment<'a> {
     /// Reads all files, and says what they don't say themselves. Machines that nobody described are derived from the whole
     /// trace, or from the first of the generated workloads.
     pub(crate) fn prepare(
-        machine_options: MachineOptions,
+        mut machine_options: MachineOptions,
         input: &'a InputArgs,
         machine: &MachineArgs,
         args: &ReplicateArgs,
         slowdown: &SlowdownArgs,
         said: &mut Once,
     ) -> Result<Experiment<'a>, Failure> {
-        let replicates = replicate::all(input, args)?;
-        let trace = match replicates.first() {
-            Some(Replicate::Seed(_)) => None,
-            _ => Some(Arc::new(machine_options.load(input)?)),
-        };
-        let replicates = replicate::cut(replicates, trace.as_deref())?;
+        let jobs = replicate::load(&mut machine_options, input, args, said)?;
         let slowdown = slowdown.rule(input.generate.as_ref());
-        Experiment::furnish(machine_options, input, machine, (trace, replicates), slowdown, said)
+        Experiment::furnish(machine_options, input, machine, jobs, slowdown, said)
     }
 
     /// The same on other machines.
     pub(crate) fn on(
         &self,
-        machine_options: MachineOptions,
+        mut machine_options: MachineOptions,
         machine: &MachineArgs,
+        args: &ReplicateArgs,
         said: &mut Once,
     ) -> Result<Experiment<'a>, Failure> {
-        let jobs = (self.trace.clone(), self.replicates.clone());
+        let jobs = match self.machine_options.pods {
+            // Which pods fit, and where, depends on the nodes.
+            Some(_) => replicate::load(&mut machine_options, self.input, args, said)?,
+            None => (self.trace.clone(), self.replicates.clone()),
+        };
         let other = Experiment::furnish(machine_options, self.input, machine, jobs, self.slowdown, said)?;
         // The columns of a table have to mean the same in all rows.
         Ok(Experiment { size: self.size, ..other })
+    }
+
+    /// For a trace of pods, this also covers what the pods have and their jobs don't.
+    pub(crate) fn fleet_digest(&self) -> String {
+        match &self.machine_options.pods {
+            Some(pods) => digest::of_pods(&(&pods.nodes, &pods.budgets), pods),
+            None => digest::of(&self.fleet_spec),
+        }
     }
 
     fn furnish(

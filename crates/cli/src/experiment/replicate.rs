@@ -1,5 +1,7 @@
 //! The workloads that the command line asks for.
 
+use std::sync::Arc;
+
 use switchyard_experiment::replicate::Replicate;
 use switchyard_workload::{Recipe, Workload};
 
@@ -7,29 +9,35 @@ use super::error::ExperimentError;
 use crate::failure::Failure;
 use crate::options::input::InputArgs;
 use crate::options::replicates::ReplicateArgs;
+use crate::setting::MachineOptions;
+use crate::show::Once;
 
-/// Those that the options ask for; [`cut`] tells where slices begin and end.
-pub(super) fn all(input: &InputArgs, args: &ReplicateArgs) -> Result<Vec<Replicate>, ExperimentError> {
-    Ok(match (&input.generate, &args.seeds, args.slices) {
-        (None, Some(_), _) => return Err(ExperimentError::SeedsOfTrace),
-        (Some(recipe), Some(seeds), _) => {
-            seeds.0.iter().map(|&seed| Replicate::Seed(Recipe { seed, ..*recipe })).collect()
+/// The trace, unless each workload is generated, and the workloads.
+pub(super) fn load(
+    machine_options: &mut MachineOptions,
+    input: &InputArgs,
+    args: &ReplicateArgs,
+    said: &mut Once,
+) -> Result<(Option<Arc<Workload>>, Vec<Replicate>), Failure> {
+    if let Some(recipe) = input.generate.filter(|_| args.repeats.is_none()) {
+        input.check_options(false)?;
+        let seeds = args.seeds.as_ref().map_or(vec![recipe.seed], |seeds| seeds.0.clone());
+        return Ok((
+            None,
+            seeds.into_iter().map(|seed| Replicate::Seed(Recipe { seed, ..recipe })).collect(),
+        ));
+    } else if args.seeds.is_some() {
+        return Err(ExperimentError::SeedsOfTrace.into());
+    }
+    let trace = machine_options.load(input, said)?;
+    let jobs = trace.jobs.len();
+    let replicates = match (args.slices, args.repeats) {
+        (Some(slices), _) if slices as usize > jobs => {
+            return Err(ExperimentError::Slices { slices, jobs }.into());
         }
-        (Some(recipe), None, _) => vec![Replicate::Seed(*recipe)],
-        (None, _, Some(of)) => (1..=of).map(|index| Replicate::Slice { index, of, from: 0, to: 0 }).collect(),
-        (None, _, None) => vec![Replicate::Whole],
-    })
-}
-
-/// The slices with their ends: as equal in their numbers of jobs as can be.
-pub(super) fn cut(replicates: Vec<Replicate>, trace: Option<&Workload>) -> Result<Vec<Replicate>, Failure> {
-    let jobs = trace.map_or(0, |trace| trace.jobs.len());
-    let ends = |replicate| match replicate {
-        Replicate::Slice { of, .. } if of as usize > jobs => {
-            Err(ExperimentError::Slices { slices: of, jobs }.into())
-        }
-        Replicate::Slice { index, of, .. } => Ok(Replicate::nth_slice(index, of, jobs)),
-        other => Ok(other),
+        (Some(of), _) => (1..=of).map(|index| Replicate::nth_slice(index, of, jobs)).collect(),
+        (None, Some(repeats)) => (0..repeats).map(Replicate::Repeat).collect(),
+        (None, None) => vec![Replicate::Whole],
     };
-    replicates.into_iter().map(ends).collect()
+    Ok((Some(Arc::new(trace)), replicates))
 }

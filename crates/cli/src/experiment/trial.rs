@@ -2,9 +2,11 @@
 
 use std::sync::Arc;
 
-use switchyard_experiment::replicate::Replicate;
+use switchyard_experiment::replay::replay;
+use switchyard_experiment::replicate::{Replicate, reseeded};
+use switchyard_experiment::site_files::dated;
 use switchyard_experiment::trial::Trial;
-use switchyard_scheduler::metrics::{Curves, Metrics, MetricsOptions, Row};
+use switchyard_scheduler::metrics::{Metrics, MetricsOptions, Row};
 use switchyard_scheduler::{ReplayOptions, Run};
 
 use super::Experiment;
@@ -31,16 +33,24 @@ impl Experiment<'_> {
             unix_start: workload.unix_start,
             progress: None,
         };
-        let policy = switchyard_experiment::site_files::dated(cell.policy.clone(), &workload);
-        let run = switchyard_scheduler::replay(Arc::clone(&self.fleet), &workload.jobs, &policy, options)?;
+        let mut policy = dated(cell.policy.clone(), &workload);
+        if let Replicate::Repeat(repeat) = *replicate {
+            policy = reseeded(&policy, 0, repeat);
+        }
+        let pods = self.machine_options.pods.as_ref();
+        let replayed = replay(&self.fleet, &workload, pods, &policy, options)?;
         let slowdown = self.slowdown;
         let options = MetricsOptions { slowdown, size: Some(self.size), ..MetricsOptions::default() };
-        let metrics = || Metrics::of(&run, &self.fleet, &workload.jobs, options).rows();
+        let metrics = || replayed.metrics(&self.fleet, &workload.jobs, options).rows();
         Ok(Trial {
-            never: run.never_started.first().map(|(job, reason)| never::sentence(*job, reason)),
+            never: replayed
+                .run
+                .never_started
+                .first()
+                .map(|(job, reason)| never::sentence(*job, reason, pods.is_some())),
             metrics: if wanted.metrics { metrics() } else { Vec::new() },
-            curves: wanted.curves.then(|| Curves::of(&run, &workload.jobs)),
-            ..Trial::of(&run, slowdown)
+            curves: wanted.curves.then(|| replayed.curves(&workload.jobs)),
+            ..replayed.trial(slowdown)
         })
     }
 

@@ -20,13 +20,6 @@ Examples:
 
 Run `switchyard <COMMAND> --help` for more examples.";
 
-pub(super) const LAB_MODIFIERS: &str = "\
-Append +KEY=VALUE to modify a scheduler, as in K0+gangs=wait+speed=60:
-  K0*  gangs=wait (pods wait for the rest of their job, as in training),
-       queue=1.32, preempt=never, speed=N (replay N times faster), attempt=MS
-  S0   policy=NAME (see `switchyard policies`), limits=MODEL (such as padded:3)
-  D-*  queue=none (try every pod in every pass), draws=every-tick";
-
 /// `-h` shows the first example of a command, and `--help` shows all of them.
 #[rustfmt::skip]
 pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
@@ -40,7 +33,7 @@ pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
         ("Tune Slurm's backfill scheduler",
          "switchyard replay --generate seed-lab:300:5 --policy slurm \\\n    --param bf_window=2880 --param bf_interval=60"),
         ("Print all metrics, with time limits three times the runtime",
-         "switchyard replay --generate seed-lab:300:5 --policy seed-lab \\\n    --limits padded:3 --metrics"),
+         "switchyard replay --generate seed-lab:300:5 --policy multifactor-slurm \\\n    --limits padded:3 --metrics"),
         ("Save the schedule as a table and as charts",
          "switchyard replay my.swf --procs 100 --policy easy --starts starts.csv \\\n    --gantt schedule.svg --curves queue.png"),
     ]),
@@ -50,7 +43,7 @@ pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
         ("Explain a job one day after the start of an SWF trace",
          "switchyard explain 4711 jobs.swf --at 86400 --policy easy"),
         ("Use a generated workload",
-         "switchyard explain 120 --generate seed-lab:300:5 --at 14000 \\\n    --policy seed-lab-easy"),
+         "switchyard explain 120 --generate seed-lab:300:5 --at 14000 \\\n    --policy multifactor-easy"),
     ]),
     ("now", &[
         ("When will job 4661 start, and what if eight nodes are drained?",
@@ -64,9 +57,13 @@ pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
         ("Measure the benefit of backfill on ten generated workloads",
          "switchyard compare --generate yard:300:0 --seeds 0..9 --policies fcfs,easy"),
         ("Try a longer backfill window, and write a report",
-         "switchyard compare --generate seed-lab:300:0 --seeds 0..9 \\\n    --policies seed-lab,seed-lab+bf_window=2880 --html report.html"),
+         "switchyard compare --generate seed-lab:300:0 --seeds 0..9 \\\n    --policies slurm,slurm+bf_window=2880 --html report.html"),
         ("Compare your cluster's settings with EASY backfill on your own jobs",
          "switchyard compare jobs.txt --slurm-conf /etc/slurm/slurm.conf \\\n    --policies slurm-conf,easy --slices 10"),
+        ("Compare kube-scheduler with Slurm on generated jobs",
+         "switchyard compare --generate k8s-lab:300:0 --repeats 5 \\\n    --policies kube-scheduler,multifactor-slurm"),
+        ("Try bin packing on your own pods. Add more dumps if finished pods get deleted",
+         "kubectl get nodes,pods -A -o json > cluster.json\nswitchyard compare cluster.json --repeats 10 --html report.html \\\n    --policies kube-scheduler,kube-scheduler-pack"),
         ("Run the shortest jobs first",
          "switchyard compare my.swf --procs 100 --policies easy,easy+order=shortest \\\n    --slices 20 --json"),
     ]),
@@ -76,7 +73,7 @@ pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
         ("Vary the policy and the load together",
          "switchyard sweep --generate poisson:2000:0 --procs 256 --seeds 0..4 \\\n    --vary policy=fcfs,easy --vary load=0.8..1.2:0.1 -o load.csv"),
         ("Find out how many nodes the jobs need",
-         "switchyard sweep --generate seed-lab:300:0 --seeds 0..4 --cpus 8 --gpus 2 \\\n    --vary nodes=12..20:4 --vary policy=seed-lab,easy -o nodes.csv"),
+         "switchyard sweep --generate seed-lab:300:0 --seeds 0..4 --cpus 8 --gpus 2 \\\n    --vary nodes=12..20:4 --vary policy=slurm,easy -o nodes.csv"),
         ("Tune a slurm.conf on your own jobs",
          "switchyard sweep jobs.txt --slurm-conf slurm.conf --slices 5 \\\n    --vary bf_interval=30..120:30 -o interval.csv"),
         ("Run a large sweep as a Slurm job array",
@@ -103,12 +100,6 @@ pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
          "switchyard check --sabotage all"),
     ]),
     ("lab", &[
-        ("Compare kube-scheduler with Slurm on 800 generated jobs",
-         "switchyard lab --configs kubernetes,slurm"),
-        ("Use your own pods and nodes. Pass several dumps if finished pods get deleted",
-         "kubectl get nodes,pods -A -o json > cluster.json\nswitchyard lab cluster.json --configs kubernetes,slurm --html report.html"),
-        ("Use the openb trace, at 130% of GPU capacity",
-         "switchyard lab openb_pod_list_default.csv openb_node_list_gpu_node.csv \\\n    --demand 1.3 --configs kubernetes,kubernetes-pack"),
         ("Play one of the labs from the web page",
          "switchyard lab traces/labs/backfill.json --press Later --press '30 min'"),
         ("Measure a metric in a lab over 100 seeds",

@@ -3,19 +3,17 @@
 mod examples;
 
 use clap::{Command, CommandFactory};
-use switchyard_experiment::lab::configuration::{ALIASES, NAMES};
 
 use crate::commands::Args;
-use crate::{exit, show};
+use crate::exit;
 
 /// The options that `-h` shows, for the commands that have too many for one screen.
-const COMMON_OPTIONS: [(&str, &[&str]); 10] = [
+const COMMON_OPTIONS: [(&str, &[&str]); 9] = [
     ("replay", &["json", "gantt", "generate", "load", "nodes", "cpus", "gpus", "slurm-conf", "policy"]),
     ("explain", &["at", "json", "generate", "slurm-conf", "policy"]),
     ("now", &["example", "job", "user", "all", "json", "script", "drain", "cancel", "policy"]),
     ("compare", &["generate", "policies", "seeds", "slices", "html", "slurm-conf"]),
     ("sweep", &["generate", "vary", "seeds", "output", "slurm-conf", "policy"]),
-    ("lab", &["configs", "scheduler-config", "repeats", "json", "html"]),
     ("inspect", &["json"]),
     ("convert", &["output", "to"]),
     ("generate", &["output", "to", "procs"]),
@@ -36,14 +34,12 @@ fn with_help(mut command: Command) -> Command {
     let name = command.get_name().to_owned();
     let mut sections = Vec::new();
     if name == "lab" {
-        let with_alias = |name: &str| match ALIASES.iter().find(|(_, of)| *of == name) {
-            Some((alias, _)) => format!("{alias}, {name}"),
-            None => name.to_owned(),
-        };
-        let names = NAMES.map(|(name, about)| (with_alias(name), about));
-        let rows: Vec<_> = names.iter().map(|(name, about)| (name.as_str(), vec![*about])).collect();
-        sections.push(format!("Schedulers:{}", show::entries(&rows, show::WIDTH)));
-        sections.push(examples::LAB_MODIFIERS.to_owned());
+        // The other options are those of the older comparison form, which `compare` has replaced.
+        command = command.mut_args(|arg| {
+            let is_for_lessons =
+                arg.get_long().is_none_or(|long| ["press", "measure", "seeds"].contains(&long));
+            arg.hide(!is_for_lessons)
+        });
     }
     if let Some((_, all @ [first, ..])) = examples::BY_COMMAND.iter().find(|(of, _)| *of == name) {
         command = command.after_help(format!("Example:\n{}", indented(first)));

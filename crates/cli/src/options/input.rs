@@ -7,16 +7,19 @@ use switchyard_experiment::form::Form;
 use switchyard_scheduler::Overrun;
 use switchyard_workload::{LimitModel, Recipe};
 
+use crate::failure::Failure;
 use crate::options::formats::{ChangeArgs, FormatArgs};
+use crate::pod_input::PodArgs;
 
 #[derive(Debug, clap::Args)]
 #[command(group = ArgGroup::new("workload").required(true).args(["trace", "generate"]))]
 pub(crate) struct InputArgs {
-    /// Job trace (sacct, SWF, CSV or JSON), or `-` for standard input
+    /// Job trace (sacct, SWF, CSV or JSON) or kubectl dump, or `-` for standard input
     ///
-    /// Accepts the output of `sacct --parsable2`, the Standard Workload Format, CSV, and Batsim JSON. The file can be
-    /// compressed with gzip.
-    pub(crate) trace: Option<PathBuf>,
+    /// Accepts the output of `sacct --parsable2`, the Standard Workload Format, CSV, Batsim JSON, and the output of
+    /// `kubectl get nodes,pods -A -o json`. Files can be compressed with gzip. Pods and nodes can be in several files,
+    /// such as daily dumps or the two lists of openb.
+    pub(crate) trace: Vec<PathBuf>,
 
     /// Use a synthetic workload, such as yard:500:1
     ///
@@ -48,10 +51,25 @@ pub(crate) struct InputArgs {
     pub(crate) change: ChangeArgs,
 
     #[command(flatten)]
+    pub(crate) pods: PodArgs,
+
+    #[command(flatten)]
     pub(crate) format: FormatArgs,
 }
 
 impl InputArgs {
+    /// Refuses the options that don't apply to this kind of input.
+    pub(crate) fn check_options(&self, has_pods: bool) -> Result<(), Failure> {
+        let problem = if has_pods && self.scale {
+            "--scale can't resize pods; use a cluster that they fit on"
+        } else if !has_pods && (self.pods.demand.is_some() || self.pods.last_days.is_some()) {
+            "--demand and --last-days only apply to pods; for jobs, use --load and --slice"
+        } else {
+            return Ok(());
+        };
+        Err(Failure::Question(problem.to_owned()))
+    }
+
     pub(crate) fn form(&self) -> Form {
         Form { load: self.change.load, shake: self.change.shake, scale: self.scale, limits: self.limits }
     }

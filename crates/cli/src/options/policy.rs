@@ -1,7 +1,9 @@
 //! Options that choose a scheduling policy and change its parts.
 
+use std::path::PathBuf;
+
 use clap::ValueEnum;
-use switchyard_scheduler::{Discipline, Order, PlacementRule, PodPolicy, Policy};
+use switchyard_scheduler::{Discipline, NamedPolicy, Order, PlacementRule, PodPolicy, Policy};
 
 use crate::show;
 
@@ -36,13 +38,17 @@ pub(crate) struct PolicyChangeArgs {
     ///
     /// SchedulerParameters options such as bf_window=2880 need the slurm discipline. Priority options such as
     /// PriorityWeightAge=1000 need the multifactor order. Preemption options such as PreemptMode=CANCEL or
-    /// GraceTime=300 need --preempt.
+    /// GraceTime=300 need --preempt. kube-scheduler takes gangs=wait, preempt=never, queue=1.32, speed=N and attempt=MS.
     #[arg(long = "param", value_name = "KEY=VALUE", value_parser = parameter)]
     pub(crate) params: Vec<(String, String)>,
 
     /// Enable preemption (requires the slurm discipline)
     #[arg(long, value_enum, value_name = "TYPE")]
     pub(crate) preempt: Option<PreemptArg>,
+
+    /// Read the policy kube-scheduler-own from this KubeSchedulerConfiguration (YAML)
+    #[arg(long, value_name = "FILE")]
+    pub(crate) scheduler_config: Option<PathBuf>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -72,7 +78,7 @@ pub(crate) fn policy(name: &str) -> Result<Policy, String> {
             "this command takes policy changes as separate options: --policy {base} {}",
             changes.split('+').map(option).collect::<Vec<_>>().join(" ")
         )),
-        None => Policy::named(name).map_err(|error| error.to_string()),
+        None => crate::policy::named(name).map_err(|error| error.to_string()),
     }
 }
 
@@ -80,7 +86,7 @@ pub(crate) fn policy(name: &str) -> Result<Policy, String> {
 fn option(change: &str) -> String {
     const OWN: [&str; 7] = ["order", "discipline", "placement", "preempt", "limits", "load", "shake"];
     match change.split_once('=') {
-        Some((key, value)) if OWN.contains(&key) => format!("--{key} {value}"),
+        Some((key, value)) if OWN.contains(&key) && value != "never" => format!("--{key} {value}"),
         _ => format!("--param {change}"),
     }
 }
@@ -119,25 +125,23 @@ fn list(title: &str, rows: impl Iterator<Item = (&'static str, &'static str)>) -
 }
 
 fn policies() -> String {
-    list("Scheduling policy", policy_rows())
+    list("Scheduling policy", NamedPolicy::all().map(|entry| (entry.name, entry.sentence)))
 }
 
-/// Each policy: its name, its parts, what it does.
+/// Each policy: its name, its parts, what it does, and its aliases.
 pub(crate) fn policy_entries(width: usize) -> String {
-    let parts = |name: &str| {
-        let policy = Policy::named(name).ok()?;
-        Some([policy.order.name(), policy.discipline.name(), policy.placement.name()].join(" / "))
+    let lines = |entry: &NamedPolicy| {
+        let policy = entry.policy();
+        let parts = [policy.order.name(), policy.discipline.name(), policy.placement.name()].join(" / ");
+        let parts = (!policy.discipline.binds_pods()).then_some(parts);
+        let aliases =
+            (!entry.aliases.is_empty()).then(|| format!("Also called {}.", entry.aliases.join(" or ")));
+        parts.into_iter().chain([entry.sentence.to_owned()]).chain(aliases).collect::<Vec<_>>()
     };
+    let rows: Vec<_> = NamedPolicy::all().map(|entry| (entry.name, lines(entry))).collect();
     let rows: Vec<_> =
-        policy_rows().map(|(name, sentence)| (name, parts(name).unwrap_or_default(), sentence)).collect();
-    let rows: Vec<_> =
-        rows.iter().map(|(name, parts, sentence)| (*name, vec![&**parts, *sentence])).collect();
+        rows.iter().map(|(name, lines)| (*name, lines.iter().map(String::as_str).collect())).collect();
     show::entries(&rows, width)
-}
-
-/// All policies with their sentences.
-fn policy_rows() -> impl Iterator<Item = (&'static str, &'static str)> {
-    Policy::all_names().map(|name| (name, Policy::sentence(name).unwrap_or_default()))
 }
 
 fn orders() -> String {

@@ -18,6 +18,12 @@ pub(crate) struct ReplicateArgs {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with = "generate")]
     pub(crate) slices: Option<u32>,
 
+    /// Run the same jobs N times, with different random choices of the scheduler
+    ///
+    /// kube-scheduler breaks ties at random. A verdict needs at least 5 runs.
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1000), conflicts_with_all = ["seeds", "slices"])]
+    pub(crate) repeats: Option<u32>,
+
     /// Number of runs in parallel [default: number of CPUs]
     #[arg(short, long, value_name = "THREADS", value_parser = clap::value_parser!(u16).range(1..))]
     pub(crate) jobs: Option<u16>,

@@ -110,7 +110,7 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
         sign_test_rule: SIGN_TEST_RULE,
         figures: figures.iter().chain(metrics).map(|compared| figure(comparison, compared)).collect(),
         runs: runs.collect(),
-        caution: comparison.caution(),
+        caution: Some(comparison.cautions().join(" ")).filter(|words| !words.is_empty()),
     })
 }
 

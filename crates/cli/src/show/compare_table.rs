@@ -21,10 +21,11 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
         ("bounded slowdown", design.slowdown.definition()),
     ]);
     let rest = if comparison.metrics.is_empty() { String::new() } else { all_figures(comparison) };
-    let caution = comparison.caution().map(|caution| format!("\n\n{}", wrapped(&caution)));
+    let cautions: String =
+        comparison.cautions().iter().map(|words| format!("\n\n{}", wrapped(words))).collect();
     let first = comparison.names().next().unwrap_or_default();
     let (figures, reading) = (figures(comparison), wrapped(&comparison.reading(first)));
-    format!("{head}\n\n{figures}\n\n{reading}{rest}{}", caution.unwrap_or_default())
+    format!("{head}\n\n{figures}\n\n{reading}{rest}{cautions}")
 }
 
 /// The usual figures, a block for each.

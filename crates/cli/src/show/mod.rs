@@ -10,8 +10,6 @@ pub(crate) mod incident_scores;
 pub(crate) mod inspect_json;
 pub(crate) mod inspect_page;
 pub(crate) mod inspect_slurm;
-pub(crate) mod lab_json;
-pub(crate) mod lab_table;
 pub(crate) mod ledger;
 pub(crate) mod metrics;
 pub(crate) mod never;

@@ -5,7 +5,7 @@ use switchyard_model::JobId;
 use switchyard_scheduler::Reason;
 
 /// The job, its reason with the evidence, and an option that helps, if there is one.
-pub(crate) fn sentence(job: JobId, reason: &Reason) -> String {
+pub(crate) fn sentence(job: JobId, reason: &Reason, is_of_pods: bool) -> String {
     let hint = match reason {
         // The option can't name such a partition.
         Reason::UnknownPartition { partition }
@@ -18,7 +18,9 @@ pub(crate) fn sentence(job: JobId, reason: &Reason) -> String {
             if partition.starts_with('-') { '=' } else { ' ' },
             quoted(&format!("{partition}=NAME"))
         ),
-        Reason::NeverFits { .. } => " Use --scale to shrink jobs to fit a smaller cluster.".to_owned(),
+        Reason::NeverFits { .. } if !is_of_pods => {
+            " Use --scale to shrink jobs to fit a smaller cluster.".to_owned()
+        }
         _ => String::new(),
     };
     format!("job {job}: {reason} {}{hint}", reason.evidence())

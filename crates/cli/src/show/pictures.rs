@@ -1,28 +1,29 @@
 //! The pictures of a replay.
 
-use switchyard_experiment::chart::{Chart, sheet};
+use switchyard_experiment::chart::{Chart, gantt, sheet};
+use switchyard_experiment::replay::Replayed;
 use switchyard_model::SimTime;
 use switchyard_scheduler::Run;
 use switchyard_scheduler::metrics::{Curves, Series};
 
-use crate::chart::{self, Gantt, Theme};
 use crate::commands::replay::ReplayArgs;
 use crate::failure::Failure;
 use crate::fleet::described;
+use crate::picture;
 use crate::setting::Setting;
 
 const WIDTH: u32 = 1200;
 
 /// Writes those that are asked for.
-pub(crate) fn write(args: &ReplayArgs, setting: &Setting, run: &Run) -> Result<(), Failure> {
+pub(crate) fn write(args: &ReplayArgs, setting: &Setting, replayed: &Replayed) -> Result<(), Failure> {
     let Setting { workload, fleet, policy, .. } = setting;
     if let Some(path) = &args.curves {
-        let curves = Curves::of(run, &workload.jobs);
-        chart::write(path, Ok(sheet(&panels(setting, &curves, run), &[], WIDTH)))?;
+        let curves = replayed.curves(&workload.jobs);
+        picture::write(path, &sheet(&panels(setting, &curves, &replayed.run), &[], WIDTH))?;
     }
     if let Some(path) = &args.gantt {
         let caption = format!("{} on {}, {}", workload.name, described(fleet), policy.name);
-        chart::write(path, chart::svg(&Gantt::new(run, fleet, caption, WIDTH, Theme::light())))?;
+        picture::write(path, &gantt(replayed.occupancy(), fleet, &caption, WIDTH))?;
     }
     Ok(())
 }

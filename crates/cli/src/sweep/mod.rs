@@ -1,6 +1,7 @@
 //! A sweep: which runs there are, the table of their results, and its parts on several machines.
 
 pub(crate) mod error;
+pub(crate) mod fill;
 pub(crate) mod plan;
 pub(crate) mod points;
 pub(crate) mod shard;

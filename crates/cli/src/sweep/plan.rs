@@ -1,8 +1,8 @@
 //! Which runs a sweep has, in which order, and what identifies each of them.
 
-use switchyard_experiment::digest;
 use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::trial::Trial;
+use switchyard_experiment::{csv, digest};
 use switchyard_model::RunDigest;
 
 use super::points::{PARTS, Point};
@@ -35,22 +35,6 @@ const IDENTITY: [&str; 21] = [
     "policy_json",
 ];
 
-/// Columns of figures.
-const FIGURES: [&str; 12] = [
-    "jobs",
-    "never_started",
-    "backfilled",
-    "preemptions",
-    "mean_wait_s",
-    "median_wait_s",
-    "p95_wait_s",
-    "max_wait_s",
-    "mean_bounded_slowdown",
-    "utilisation",
-    "gpu_utilisation",
-    "makespan_s",
-];
-
 /// All runs: each point on each of the workloads, which change fastest.
 pub(crate) struct Plan<'a> {
     /// One for each set of machines.
@@ -74,7 +58,7 @@ impl<'a> Plan<'a> {
     ) -> Plan<'a> {
         let first = experiments.first();
         let trace = first.and_then(|first| first.trace.as_deref()).map(digest::of_jobs);
-        let machines = |on: &Experiment<'_>| [digest::of(&on.fleet_spec), digest::of(&on.site)];
+        let machines = |on: &Experiment<'_>| [on.fleet_digest(), digest::of(&on.site)];
         let metrics = first.filter(|_| metrics).map(Experiment::metric_keys);
         let mut plan = Plan {
             experiments,
@@ -98,7 +82,7 @@ impl<'a> Plan<'a> {
         self.points.len() * self.replicates().len()
     }
 
-    /// The same on all machines.
+    /// There are as many on all machines.
     fn replicates(&self) -> &'a [Replicate] {
         self.experiments.first().map_or(&[], |first| &first.replicates)
     }
@@ -107,7 +91,8 @@ impl<'a> Plan<'a> {
     pub(crate) fn run(&self, run: usize) -> Option<(&'a Point, &'a Experiment<'a>, &'a Replicate)> {
         let per_point = self.replicates().len().max(1);
         let point = self.points.get(run / per_point)?;
-        Some((point, self.experiments.get(point.machines)?, self.replicates().get(run % per_point)?))
+        let experiment = self.experiments.get(point.machines)?;
+        Some((point, experiment, experiment.replicates.get(run % per_point)?))
     }
 
     /// The columns, in a line.
@@ -118,7 +103,16 @@ impl<'a> Plan<'a> {
             |axis: &Axis| if axis.key == "fleet" { "fleet_name".to_owned() } else { axis.key.clone() };
         let varied = self.parameters().map(|(_, axis)| column(axis)).collect();
         let metrics = self.metrics.iter().map(|key| format!("metric_{key}")).collect();
-        table::line(&[owned(&table::KEY), owned(&IDENTITY), varied, owned(&FIGURES), metrics].concat())
+        table::line(
+            &[
+                owned(&table::KEY),
+                owned(&IDENTITY),
+                varied,
+                csv::summary_columns().map(str::to_owned).collect(),
+                metrics,
+            ]
+            .concat(),
+        )
     }
 
     /// The axes that have a column of their own, with their places.
@@ -166,27 +160,14 @@ impl<'a> Plan<'a> {
 
     /// The row of a run.
     pub(crate) fn row(&self, run: usize, trial: &Trial) -> String {
-        let summary = &trial.summary;
         let key = [self.digest.clone(), run.to_string(), self.runs().to_string()];
-        let figures = [
-            summary.jobs.to_string(),
-            summary.never_started.to_string(),
-            summary.backfilled.to_string(),
-            summary.preemptions.to_string(),
-            summary.mean_wait_secs.to_string(),
-            summary.median_wait_secs.to_string(),
-            summary.p95_wait_secs.to_string(),
-            summary.max_wait_secs.to_string(),
-            summary.mean_bounded_slowdown.to_string(),
-            summary.utilisation.to_string(),
-            trial.gpu_utilisation.map(|share| share.to_string()).unwrap_or_default(),
-            summary.makespan_secs.to_string(),
-        ];
         let metric = |row: &switchyard_scheduler::metrics::Row| {
             row.value.map(|value| value.to_string()).unwrap_or_default()
         };
         let metrics: Vec<String> = trial.metrics.iter().map(metric).collect();
-        table::line(&[key.to_vec(), self.identity(run), figures.to_vec(), metrics].concat())
+        table::line(
+            &[key.to_vec(), self.identity(run), csv::summary_cells(trial).collect(), metrics].concat(),
+        )
     }
 }
 

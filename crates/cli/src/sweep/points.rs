@@ -76,7 +76,11 @@ fn is_of_machines(axis: &Axis) -> bool {
 /// Refuses what is said twice.
 fn check(args: &SweepArgs, has_conf: bool) -> Result<(), Failure> {
     let combinations = args.vary.iter().fold(1usize, |all, axis| all.saturating_mul(axis.values.len()));
-    let seeds = args.replicates.seeds.as_ref().map_or(1, |seeds| seeds.0.len());
+    let seeds = args
+        .replicates
+        .seeds
+        .as_ref()
+        .map_or(args.replicates.repeats.unwrap_or(1) as usize, |seeds| seeds.0.len());
     let runs = combinations.saturating_mul(seeds);
     if runs > RUNS_MAX {
         return Err(ExperimentError::TooManyRuns { runs, most: RUNS_MAX }.into());

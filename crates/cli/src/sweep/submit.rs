@@ -55,9 +55,10 @@ fn files(args: &SweepArgs) -> impl Iterator<Item = &Path> {
     let machine = &args.machine;
     // A fleet may be a name.
     let fleet = machine.fleet.as_ref().filter(|fleet| fleet.exists() || fleet.as_os_str() == "-");
-    [args.input.trace.as_ref(), machine.site.as_ref(), fleet]
-        .into_iter()
-        .flatten()
+    args.input
+        .trace
+        .iter()
+        .chain([machine.site.as_ref(), fleet, args.changes.scheduler_config.as_ref()].into_iter().flatten())
         .chain(machine.slurm.files())
         .map(PathBuf::as_path)
         .chain(args.varied_files())

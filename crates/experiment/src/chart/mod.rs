@@ -1,6 +1,7 @@
-//! Curves over time.
+//! Charts as SVG: curves over time, and the Gantt chart.
 
 pub mod axis;
+mod gantt;
 mod steps;
 pub mod svg;
 pub mod theme;
@@ -9,6 +10,7 @@ use switchyard_model::{SimDuration, SimTime};
 use switchyard_scheduler::metrics::{Curves, Series, Window};
 
 use crate::comparison::Comparison;
+pub use gantt::gantt;
 pub use svg::sheet;
 
 /// A chart of curves over the same time.

@@ -16,6 +16,7 @@ const TOP: f64 = 12.0;
 const BOTTOM: f64 = 42.0;
 /// The height of a caption, or of a line of the legend.
 const ROW: f64 = 22.0;
+pub(super) const PAPER: &str = "<rect width=\"100%\" height=\"100%\" fill=\"#FFFFFF\"/>\n";
 
 impl Chart<'_> {
     /// Without caption and background, for a page that has both.
@@ -25,20 +26,14 @@ impl Chart<'_> {
 
     fn drawn(&self, width: u32, from: f64, to: f64) -> String {
         let until = self.until.since(SimTime::ZERO).as_secs_f64().max(60.0);
-        let (clock, top, right) = (Clock::of(until), self.top(), f64::from(width) - RIGHT);
+        let (top, right) = (self.top(), f64::from(width) - RIGHT);
         let x = |secs: f64| LEFT + secs / until * (right - LEFT);
         let y = |value: f64| to - BOTTOM - value / top * (to - from - BOTTOM - TOP);
-        let label = |at, anchor, words: &str| text(at, anchor, 13, FAINT.0, words);
-        let mut svg = label(((LEFT + right) / 2.0, y(0.0) + 36.0), "middle", &clock.title());
-        svg += &line(&[(LEFT, y(top)), (LEFT, y(0.0))], LINE.0, 1);
+        let mut svg =
+            time_axis(until, (LEFT, right), y(0.0)) + &line(&[(LEFT, y(top)), (LEFT, y(0.0))], LINE.0, 1);
         for value in ticks(top, 6, 1.0) {
             svg += &line(&[(LEFT - 5.0, y(value)), (right, y(value))], LINE.0, 1);
             svg += &label((LEFT - 10.0, y(value) + 4.0), "end", &(tick(value) + self.unit()));
-        }
-        for time in ticks(until / clock.secs, 9, 0.1) {
-            let x = x(time * clock.secs);
-            svg += &line(&[(x, y(0.0)), (x, y(0.0) + 5.0)], LINE.0, 1);
-            svg += &label((x, y(0.0) + 19.0), "middle", &tick(time));
         }
         for (index, series) in self.curves.iter().enumerate() {
             let corners = match self.stretch {
@@ -53,9 +48,25 @@ impl Chart<'_> {
     }
 }
 
+/// The ticks and the title of an axis from 0 to `until` seconds, below the height `y`.
+pub(super) fn time_axis(until: f64, (left, right): (f64, f64), y: f64) -> String {
+    let clock = Clock::of(until);
+    let mut svg = label(((left + right) / 2.0, y + 36.0), "middle", &clock.title());
+    for time in ticks(until / clock.secs, 9, 0.1) {
+        let x = left + time * clock.secs / until * (right - left);
+        svg += &line(&[(x, y), (x, y + 5.0)], LINE.0, 1);
+        svg += &label((x, y + 19.0), "middle", &tick(time));
+    }
+    svg
+}
+
+pub(super) fn label(at: (f64, f64), anchor: &str, words: &str) -> String {
+    text(at, anchor, 13, FAINT.0, words)
+}
+
 /// Charts below each other on paper, under a legend with the `names` of their curves.
 pub fn sheet(charts: &[Chart<'_>], names: &[&str], width: u32) -> String {
-    let mut svg = "<rect width=\"100%\" height=\"100%\" fill=\"#FFFFFF\"/>\n".to_owned();
+    let mut svg = PAPER.to_owned();
     let mut y = 0.0;
     for (index, name) in names.iter().enumerate() {
         y += ROW;

@@ -1,29 +1,32 @@
-//! What a comparison comes to, in one panel: who has no more than a minute reads this.
+//! The summary panel of a report, for readers who have only a minute.
 
-use switchyard_scheduler::metrics::Better;
+use switchyard_scheduler::metrics::{Better, Verdict};
 
-use crate::comparison::{Compared, Comparison, ENOUGH};
+use super::Report;
+use crate::comparison::Compared;
 use crate::figure::FigureUnit;
 use crate::html::escaped;
 use crate::text::capital;
 
 /// The figures of the panel.
-const SHOWN: [&str; 4] = ["mean_wait_s", "mean_bounded_slowdown", "utilisation", "gpu_utilisation"];
+const SHOWN: [&str; 5] =
+    ["mean_wait_s", "mean_bounded_slowdown", "utilisation", "gpu_utilisation", "stranded_gang_gpu_h"];
 
 /// A row for each policy, and for each figure a bar, the mean, and what it is against the first policy.
-pub(super) fn panel(comparison: &Comparison<'_>) -> String {
-    let Some(first) = comparison.design.policies.first() else { return String::new() };
-    let shown = || comparison.figures.iter().filter(|compared| SHOWN.contains(&compared.figure.key.as_str()));
+pub(super) fn panel(report: &Report<'_>) -> String {
+    let Some(first) = report.names.first() else { return String::new() };
+    let shown =
+        || report.figures.iter().copied().filter(|compared| SHOWN.contains(&compared.figure.key.as_str()));
     let heads: String = shown().map(head).collect();
     let row = |(index, name): (usize, &str)| {
-        let cells: String = shown().map(|compared| cell(comparison, compared, index)).collect();
+        let cells: String = shown().map(|compared| cell(report, compared, index)).collect();
         format!("<tr><th scope=\"row\">{}{}</th>{cells}</tr>", key(index), escaped(name))
     };
-    let rows: String = comparison.names().enumerate().map(row).collect();
+    let rows: String = report.names.iter().copied().enumerate().map(row).collect();
     format!(
         "<h2>Summary</h2>\n<div class=\"panel\"><table \
          class=\"glance\"><thead><tr><th></th>{heads}</tr></thead><tbody>{rows}</tbody></table></div>\n<p class=\"small\">Below each mean is the change from the baseline ({}) on the same jobs.</p>",
-        escaped(&first.name)
+        escaped(first)
     )
 }
 
@@ -32,12 +35,20 @@ fn head(compared: &Compared) -> String {
     format!("<th>{}<small>{better} is better</small></th>", escaped(&capital(compared.figure.title())))
 }
 
-/// The colour of a policy.
-pub(crate) fn key(index: usize) -> String {
+pub(super) const fn class(verdict: Option<Verdict>) -> &'static str {
+    match verdict {
+        Some(Verdict::Better) => "good",
+        Some(Verdict::Worse) => "bad",
+        Some(Verdict::Equal) | None => "",
+    }
+}
+
+/// The color of a policy.
+pub(super) fn key(index: usize) -> String {
     format!("<span class=\"key\" style=\"background:var(--c{})\"></span>", index % 8)
 }
 
-fn cell(comparison: &Comparison<'_>, compared: &Compared, index: usize) -> String {
+fn cell(report: &Report<'_>, compared: &Compared, index: usize) -> String {
     let Some(row) = compared.rows.get(index) else { return "<td></td>".to_owned() };
     let means = compared.rows.iter().map(|row| row.sample.mean);
     // Shares are parts of a whole that is known.
@@ -52,22 +63,25 @@ fn cell(comparison: &Comparison<'_>, compared: &Compared, index: usize) -> Strin
         "<td><div class=\"track\"><div style=\"width:{part:.1}%;background:var(--c{})\"></div></div><b>{}</b>{unit}<small>{}</small></td>",
         index % 8,
         compared.unit.shown(row.sample.mean),
-        change(comparison, compared, index)
+        change(report, compared, index)
     )
 }
 
 /// What became of a figure, with how sure that is.
-fn change(comparison: &Comparison<'_>, compared: &Compared, index: usize) -> String {
+fn change(report: &Report<'_>, compared: &Compared, index: usize) -> String {
     let paired = compared.rows.get(index).and_then(|row| Some((row, row.paired.as_ref()?)));
     let (Some(base), Some((row, paired))) = (compared.rows.first(), paired) else {
         return "baseline".to_owned();
     };
-    let n = comparison.design.replicates.len();
+    let n = report.runs;
     if paired.equal as usize == n {
         return "no change".to_owned();
     }
     let (better, worse) = (paired.better, paired.worse);
-    if n > 1 && (n < ENOUGH || !row.is_clear()) {
+    // One run has no verdict, but its difference still has a direction.
+    let only = compared.figure.better.filter(|_| n == 1).map(|better| better.judge(paired.difference.mean));
+    let class = class(row.verdict.or(only));
+    if class.is_empty() {
         return format!("no clear difference: better in {better} of {n}, worse in {worse}");
     }
     let way = if paired.difference.mean < 0.0 { "lower" } else { "higher" };
@@ -78,7 +92,6 @@ fn change(comparison: &Comparison<'_>, compared: &Compared, index: usize) -> Str
         }
         unit => unit.shown(paired.difference.mean.abs()),
     };
-    let class = if better > worse { "good" } else { "bad" };
     let sure = if n > 1 { format!(", better in {better} of {n}") } else { String::new() };
     format!("<span class=\"{class}\">{size} {way}</span>{sure}")
 }

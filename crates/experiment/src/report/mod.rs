@@ -10,32 +10,71 @@ use crate::comparison::{Compared, Comparison, Row, interval, probability, signs}
 use crate::digest;
 use crate::html::{Forest, Tag, escaped};
 use crate::text::{capital, described};
-pub(crate) use glance::key;
-use glance::panel;
+use glance::{class, key, panel};
 
 const CSS: &str = include_str!("report.css");
 const WIDTH: u32 = 920;
 
-/// The report; `command` is the command line that gives the same.
-pub fn page(comparison: &Comparison<'_>, command: &str) -> String {
-    let title = title(comparison);
-    let body = [
-        Tag("h1").with(&title),
-        format!("<p class=\"sub\">{}</p>", escaped(&subtitle(comparison))),
-        caution(comparison),
-        panel(comparison),
-        format!("<h2>Figures</h2>\n{}", reading(comparison)),
-        comparison.figures.iter().map(|compared| table(comparison, compared)).collect(),
-        all_figures(comparison),
-        curves(comparison),
-        definitions(comparison),
-        identity(comparison, command),
-    ];
-    document(&title, &body)
+/// What every report shows.
+pub(crate) struct Report<'a> {
+    /// Of the policies; the first is the baseline.
+    pub(crate) names: Vec<&'a str>,
+    /// Of each policy.
+    pub(crate) runs: usize,
+    pub(crate) subtitle: String,
+    pub(crate) cautions: Vec<String>,
+    pub(crate) figures: Vec<&'a Compared>,
+    /// HTML that follows the tables.
+    pub(crate) details: String,
 }
 
-/// A whole file in the style of reports.
-pub(crate) fn document(title: &str, body: &[String]) -> String {
+/// The report; `command` is the command line that gives the same.
+pub fn page(comparison: &Comparison<'_>, command: &str) -> String {
+    let cluster = described(&comparison.design.fleet);
+    let report = Report {
+        names: comparison.names().collect(),
+        runs: comparison.design.replicates.len(),
+        subtitle: format!(
+            "Scheduling policies, simulated on {cluster}. Workload: {}.",
+            comparison.workloads()
+        ),
+        cautions: comparison.cautions(),
+        figures: comparison.figures.iter().collect(),
+        details: [all_figures(comparison), curves(comparison), setup(comparison)].join("\n"),
+    };
+    report.html(command)
+}
+
+impl Report<'_> {
+    pub(crate) fn html(&self, command: &str) -> String {
+        let title = match self.names.split_last() {
+            Some((last, rest)) if (1..4).contains(&rest.len()) => format!("{} and {last}", rest.join(", ")),
+            Some((only, [])) => (*only).to_owned(),
+            _ => format!("{} scheduling policies", self.names.len()),
+        };
+        let body = [
+            Tag("h1").with(&title),
+            format!("<p class=\"sub\">{}</p>", escaped(&self.subtitle)),
+            self.cautions
+                .iter()
+                .map(|words| format!("<p class=\"caution\">{}</p>", escaped(words)))
+                .collect(),
+            panel(self),
+            format!("<h2>Metrics</h2>\n{}", reading(self)),
+            self.figures.iter().map(|compared| table(&self.names, compared)).collect(),
+            self.details.clone(),
+            definitions(self),
+            format!(
+                "<h2>Reproduce these results</h2>\n<p>The simulation is deterministic, so the same command always \
+                 gives the same results.</p>\n{}",
+                Tag("pre").with(command)
+            ),
+        ];
+        document(&title, &body)
+    }
+}
+
+fn document(title: &str, body: &[String]) -> String {
     let (light, dark) = declarations();
     let css = CSS.replace("/*light*/", &light).replace("/*dark*/", &dark);
     format!(
@@ -47,52 +86,26 @@ pub(crate) fn document(title: &str, body: &[String]) -> String {
     )
 }
 
-fn title(comparison: &Comparison<'_>) -> String {
-    let names: Vec<&str> = comparison.names().collect();
-    match names.split_last() {
-        Some((last, rest)) if rest.len() < 4 => format!("{} and {last}", rest.join(", ")),
-        _ => format!("{} scheduling policies", names.len()),
-    }
-}
-
-fn subtitle(comparison: &Comparison<'_>) -> String {
-    let fleet = described(&comparison.design.fleet);
-    format!("Scheduling policies, simulated on {fleet}. Workload: {}.", comparison.workloads())
-}
-
-fn caution(comparison: &Comparison<'_>) -> String {
-    let caution = comparison.caution();
-    caution.map(|caution| format!("<p class=\"caution\">{}</p>", escaped(&caution))).unwrap_or_default()
-}
-
-fn reading(comparison: &Comparison<'_>) -> String {
-    let n = comparison.design.replicates.len();
-    let base = comparison.names().next().unwrap_or_default();
-    let base = escaped(base);
+fn reading(report: &Report<'_>) -> String {
+    let (n, base) = (report.runs, escaped(report.names.first().unwrap_or(&"")));
     if n < 2 {
         return format!("<p>Differences are relative to {base}, on the same jobs.</p>");
     }
     format!(
-        "<p>Each policy ran the same {n} workloads. The difference is the mean of the {n} per-workload \
-         differences from {base}, with its 95% confidence interval. An interval that contains 0 means \
-         there is no clear difference. Better/worse/equal counts the workloads with each outcome.</p>"
+        "<p>Each policy ran {n} times. The difference is the mean of the {n} differences from {base} \
+         on the same jobs, with its 95% confidence interval. An interval that contains 0 means \
+         there is no clear difference. Better/worse/equal counts the runs with each outcome.</p>"
     )
 }
 
-fn table(comparison: &Comparison<'_>, compared: &Compared) -> String {
+fn table(names: &[&str], compared: &Compared) -> String {
     let ends = compared.rows.iter().filter_map(|row| row.paired.as_ref()).flat_map(|paired| {
         let interval = paired.interval.map(|interval| [interval.low, interval.high]);
         interval.into_iter().flatten().chain([paired.difference.mean])
     });
     let forest = Forest::new(ends);
-    let rows: String = comparison
-        .design
-        .policies
-        .iter()
-        .zip(&compared.rows)
-        .enumerate()
-        .map(|(index, (policy, row))| line(compared, index, &policy.name, row, &forest))
-        .collect();
+    let rows = names.iter().zip(&compared.rows).enumerate().filter(|(_, (_, row))| row.sample.n > 0);
+    let rows: String = rows.map(|(index, (name, row))| line(compared, index, name, row, &forest)).collect();
     let better = compared.figure.better.map(|better| format!("{} is better", better.name()));
     let columns: String =
         ["Policy", "Mean", "SD", "Difference", "95% interval", "", "Better/worse/equal", "p"]
@@ -115,17 +128,7 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     }
     let heads: String = comparison.names().map(|name| Tag("th").with(name)).collect();
     let cell = |compared: &Compared, row: &Row| {
-        let better = row.paired.as_ref().map(|paired| paired.better > paired.worse);
-        let class = match (better, compared.figure.better) {
-            (Some(better), Some(_)) if row.is_clear() => {
-                if better {
-                    "good"
-                } else {
-                    "bad"
-                }
-            }
-            _ => "",
-        };
+        let class = class(row.verdict);
         let difference = row.paired.as_ref().map(|paired| compared.unit.signed(paired.difference.mean));
         let value = if row.sample.n == 0 { String::new() } else { compared.unit.shown(row.sample.mean) };
         format!("<td>{value}<small class=\"{class}\">{}</small></td>", difference.unwrap_or_default())
@@ -145,7 +148,7 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     format!(
         "<details class=\"panel\"><summary>All metrics: means, differences and definitions</summary><table \
          class=\"all\"><thead><tr><th>Metric</th>{heads}</tr></thead><tbody>{rows}</tbody></table><p \
-         class=\"small\">A difference is colored if its 95% interval excludes 0. Another {} metrics are \
+         class=\"small\">A difference is colored if it rests on at least 5 runs and its 95% interval excludes 0. Another {} metrics are \
          the same under all policies.</p></details>\n",
         same.len()
     )
@@ -188,13 +191,13 @@ fn curves(comparison: &Comparison<'_>) -> String {
     )
 }
 
-fn definitions(comparison: &Comparison<'_>) -> String {
-    let figures = comparison.figures.iter().map(|compared| {
+fn definitions(report: &Report<'_>) -> String {
+    let figures = report.figures.iter().map(|compared| {
         let name = capital(compared.figure.title());
         format!("<dt>{}</dt><dd>{}</dd>", escaped(&name), escaped(compared.figure.explanation()))
     });
     let rest = [
-        ("SD", "sample standard deviation across the workloads (n - 1)"),
+        ("SD", "sample standard deviation across the runs (n - 1)"),
         ("95% interval", INTERVAL_RULE),
         ("p", SIGN_TEST_RULE),
     ];
@@ -203,7 +206,7 @@ fn definitions(comparison: &Comparison<'_>) -> String {
 }
 
 /// What it takes to get the same figures again.
-fn identity(comparison: &Comparison<'_>, command: &str) -> String {
+fn setup(comparison: &Comparison<'_>) -> String {
     let design = comparison.design;
     let replicates: Vec<String> = design.replicates.iter().map(ToString::to_string).collect();
     let jobs = design.trace.as_ref().map_or_else(
@@ -223,10 +226,11 @@ fn identity(comparison: &Comparison<'_>, command: &str) -> String {
     ];
     let rows: String =
         rows.iter().map(|(name, text)| format!("<dt>{name}</dt><dd>{}</dd>", escaped(text))).collect();
-    let policies: String = comparison.design.policies
+    let policies: String = design
+        .policies
         .iter()
         .map(|policy| {
- let json = serde_json::to_string(&policy).unwrap_or_default();
+            let json = serde_json::to_string(&policy).unwrap_or_default();
             format!(
                 "<dt>{}</dt><dd>{} / {} / {}<details><summary>All parameters</summary><pre>{}</pre></details></dd>",
                 escaped(&policy.name),
@@ -238,9 +242,6 @@ fn identity(comparison: &Comparison<'_>, command: &str) -> String {
         })
         .collect();
     format!(
-        "<h2>Setup</h2>\n<dl>{rows}</dl>\n<h2>Policies (order / discipline / \
-         placement)</h2>\n<dl>{policies}</dl>\n<h2>Reproduce these results</h2>\n<p>The simulation is \
-         deterministic, so the same command always gives the same results.</p>\n<pre>{}</pre>",
-        escaped(command)
+        "<h2>Setup</h2>\n<dl>{rows}</dl>\n<h2>Policies (order / discipline / placement)</h2>\n<dl>{policies}</dl>"
     )
 }

@@ -10,6 +10,7 @@ mod conservative;
 mod easy;
 mod kubernetes;
 mod names;
+mod per_pod;
 mod reserve;
 mod slurm;
 
@@ -26,6 +27,7 @@ use kubernetes::Kubernetes;
 use slurm::Slurm;
 
 pub use kubernetes::BoundPod;
+pub use per_pod::{FirstFit, PodOrder};
 pub(crate) use reserve::reservation;
 pub use slurm::{ParamProblem, PlanOn, SlurmOptions, SlurmParams};
 pub(crate) use slurm::{Partitions, lenient, whole};
@@ -69,6 +71,12 @@ pub enum Discipline {
     /// kube-scheduler with this profile: each pod of a job is bound by itself, as soon as it is tried and fits, and holds its share
     /// until the last one is. A job whose first pod has waited for the job's time limit starts over. Nobody has a reservation.
     Kubernetes(Profile),
+    /// kube-scheduler with this profile, where each pod works [on its own](Discipline::is_per_pod) and may preempt others.
+    #[serde(skip_deserializing)]
+    KubeScheduler(Profile),
+    /// A simple baseline for pods, each of which works [on its own](Discipline::is_per_pod).
+    #[serde(skip_deserializing)]
+    FirstFit(FirstFit),
 }
 
 impl Discipline {
@@ -88,7 +96,7 @@ impl Discipline {
         }
     }
 
-    /// Whether it is kube-scheduler.
+    /// Whether it is [`Discipline::Kubernetes`].
     pub const fn is_kubernetes(&self) -> bool {
         matches!(self, Discipline::Kubernetes(_))
     }
@@ -121,8 +129,10 @@ pub(crate) enum DisciplineState {
 
 impl DisciplineState {
     pub(crate) fn new(discipline: &Discipline) -> DisciplineState {
+        debug_assert!(!discipline.is_per_pod(), "a plan starts whole jobs");
         match discipline {
             Discipline::Strict
+            | Discipline::FirstFit(_)
             | Discipline::EasyCount
             | Discipline::EasyMachine
             | Discipline::EasyAggregate => DisciplineState::Easy(EasyBackfill::default()),
@@ -132,7 +142,7 @@ impl DisciplineState {
             Discipline::Slurm(params) | Discipline::SlurmWith { params, .. } => {
                 DisciplineState::Slurm(Box::new(Slurm::new(*params)))
             }
-            Discipline::Kubernetes(profile) => {
+            Discipline::Kubernetes(profile) | Discipline::KubeScheduler(profile) => {
                 DisciplineState::Kubernetes(Box::new(Kubernetes::new(*profile)))
             }
         }

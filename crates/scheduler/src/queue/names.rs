@@ -42,6 +42,8 @@ impl Discipline {
             Discipline::ConservativeMachine => "conservative-machine",
             Discipline::Slurm(_) | Discipline::SlurmWith { .. } => "slurm",
             Discipline::Kubernetes(_) => "kubernetes",
+            Discipline::KubeScheduler(_) => "kube-scheduler",
+            Discipline::FirstFit(_) => "pod-baseline",
         }
     }
 
@@ -68,7 +70,8 @@ impl Discipline {
             Discipline::Slurm(_) | Discipline::SlurmWith { .. } => {
                 "Slurm: a strict main scheduling pass at every event, plus periodic backfill cycles."
             }
-            Discipline::Kubernetes(_) => {
+            Discipline::FirstFit(_) => "Every five seconds, each pod is bound to the first node that fits.",
+            Discipline::Kubernetes(_) | Discipline::KubeScheduler(_) => {
                 "kube-scheduler: each pod of a job is bound independently, as soon as it fits."
             }
         }

@@ -66,6 +66,14 @@ pub enum ReplayError {
         /// The number.
         job: JobId,
     },
+    /// The policy doesn't start whole jobs: see [`Discipline::is_per_pod`](crate::Discipline::is_per_pod).
+    #[error(
+        "policy \"{policy}\" runs each pod on its own, which is not supported here; use kubernetes instead"
+    )]
+    PerPod {
+        /// Its name.
+        policy: Arc<str>,
+    },
     /// The scheduler chose what the cluster can't do.
     #[error("policy \"{policy}\" made an invalid decision: {source}; please report this as a bug")]
     ImpossiblePlan {

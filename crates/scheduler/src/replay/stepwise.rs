@@ -21,13 +21,16 @@ impl<'a> StepwiseReplay<'a> {
     /// Nothing has happened yet.
     ///
     /// # Errors
-    /// When two jobs have the same number.
+    /// When two jobs have the same number, or the policy doesn't start whole jobs.
     pub fn new(
         fleet: Arc<Fleet>,
         jobs: &[Job],
         policy: &Policy,
         options: ReplayOptions<'a>,
     ) -> Result<Self, ReplayError> {
+        if policy.discipline.is_per_pod() {
+            return Err(ReplayError::PerPod { policy: Arc::clone(&policy.name) });
+        }
         Ok(Self { driver: Driver::new(fleet, jobs, policy, &options)?, progress: options.progress })
     }
 

@@ -1,10 +1,10 @@
 //! A policy's parts and parameters in words, for all who let people change them: each part by its name, each parameter as
 //! `slurm.conf(5)` spells it.
 
-mod about;
 mod conf;
 mod note;
 mod parts;
+mod pods;
 mod preempt;
 mod priority;
 mod priority_options;
@@ -115,6 +115,9 @@ impl Policy {
             let expected = "written without a value, because it is a flag";
             return Err(SettingError::Value { key, expected, found: value.to_owned() });
         }
+        if self.set_for_pods(key, value)? {
+            return Ok(Vec::new());
+        }
         if priority_options::is_ours(key) {
             let Some(mut rules) = self.order.multifactor().cloned() else {
                 return Err(self.no_part(key, "multifactor priority", "the multifactor order"));
@@ -181,7 +184,7 @@ impl Policy {
     pub fn check(&self) -> Result<(), SettingError> {
         let has_parts =
             self.order != Order::Fifo || self.placement != PlacementRule::FirstFit || self.preempt.is_some();
-        if self.discipline.is_kubernetes() && has_parts {
+        if self.discipline.binds_pods() && has_parts {
             return Err(SettingError::KubernetesParts { policy: self.name.to_string() });
         }
         match self.order.multifactor().map(Multifactor::check) {

@@ -80,6 +80,27 @@ impl Policy {
     }
 }
 
+impl Order {
+    /// What it does, in a sentence.
+    pub const fn sentence(&self) -> &'static str {
+        match self {
+            Order::Fifo => "Submission order.",
+            Order::Shortest => "Shortest time limit first.",
+            Order::Largest => "Most GPUs (or CPUs) first.",
+            Order::Smallest => "Fewest CPUs first.",
+            Order::Wfp3 => "WFP3: highest (wait / limit)^3 x CPUs first.",
+            Order::Unicep => "UNICEP: highest wait / (log2(CPUs) x limit) first.",
+            Order::F1 => "F1: lowest log10(limit) x CPUs + 870 log10(submit) first.",
+            Order::F2 => "F2: lowest sqrt(limit) x CPUs + 25,600 log10(submit) first.",
+            Order::F3 => "F3: lowest limit x CPUs + 6.86e6 log10(submit) first.",
+            Order::F4 => "F4: lowest limit x sqrt(CPUs) + 5.3e5 log10(submit) first.",
+            Order::Multifactor(_) | Order::MultifactorWith(..) => {
+                "Slurm's multifactor priority: age, fair share, size, partition, QOS, resources, nice."
+            }
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]

@@ -1,30 +1,43 @@
-//! Finds out what the files of `switchyard lab` are, and makes one trace of them.
-
-use std::io::{Cursor, Read};
-use std::path::Path;
+//! Makes one trace of pods from several files: `kubectl` dumps, the openb lists, or jobs and the nodes to run them on.
 
 use switchyard_kube::Node;
-use switchyard_model::{FleetSpec, PodSpec, SimDuration};
+use switchyard_model::{FleetSpec, PodSpec, Progress, SimDuration};
 use switchyard_workload::generate::Generator;
-use switchyard_workload::kubernetes::{Dump, PodTrace, is_dump};
+use switchyard_workload::kubernetes::{Dump, PodJob, PodTrace, is_dump};
 use switchyard_workload::{
     FileKind, Recipe, Workload, fleet_for, inflate, kind_of, openb, read_fleet_yaml, shuffled, text_of,
 };
 
-use super::{lesson, rows};
-use crate::commands::lab::LabArgs;
+use crate::commands::pods;
 use crate::failure::Failure;
-use crate::{fleet, load, open, show};
+use crate::open::{self, Opened};
+use crate::options::formats::FormatArgs;
+use crate::{load, show};
 
 const USUAL_JOBS: Recipe = Recipe::new(Generator::K8sLab, 800, 0);
+const LIGHT_LOAD_PERCENT: f64 = 30.0;
+const NO_NODES: &str = "the files contain no nodes; add a node list (`kubectl get nodes -o json`, or the one from openb), or use --fleet";
 
-/// What the files are for.
-pub(crate) enum Input {
-    /// A lab file of the page, with its name.
-    Lesson(String, Vec<u8>),
-    /// The table of a comparison that has run, with its name.
-    Table(String, String),
-    Trace(Box<PodTrace>),
+#[derive(Debug, clap::Args)]
+pub(crate) struct PodArgs {
+    /// Resample the openb pods to this multiple of the cluster's GPUs, and create them all at once in random order
+    #[arg(long, value_name = "FACTOR", value_parser = pods::demand, help_heading = "Workload")]
+    pub(crate) demand: Option<f64>,
+
+    /// Keep only the last N days of a trace of pods
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..), help_heading = "Workload")]
+    pub(crate) last_days: Option<u32>,
+}
+
+/// What the command line says beside the files.
+pub(crate) struct Request<'a> {
+    pub(crate) args: &'a PodArgs,
+    pub(crate) format: &'a FormatArgs,
+    pub(crate) generate: Option<Recipe>,
+    /// Replaces the nodes in the files.
+    pub(crate) fleet: Option<FleetSpec>,
+    /// Of `--demand`.
+    pub(crate) seed: u64,
 }
 
 enum Work {
@@ -38,41 +51,37 @@ enum Machines {
     Nodes(Vec<Node>),
 }
 
-pub(crate) fn read(args: &LabArgs) -> Result<Input, Failure> {
+/// Whether the file has pods, or their nodes, rather than jobs.
+pub(crate) fn has_pods(file: &Opened) -> bool {
+    is_dump(&file.head) || matches!(kind_of(&file.name, &file.head), Ok(FileKind::Pods))
+}
+
+/// The trace without the jobs that fit on no node. Its notes say what was assumed.
+pub(crate) fn read(files: Vec<Opened>, mut request: Request<'_>) -> Result<PodTrace, Failure> {
     let (mut dump, mut work, mut machines) = (Dump::default(), Vec::new(), Vec::new());
-    for path in &args.files {
-        let (name, mut reader, mut head) = (open::name_of(path), open::reader_of(path)?, Vec::new());
-        let read = (&mut reader).take(open::HEAD_BYTES).read_to_end(&mut head);
-        read.map_err(|source| Failure::Open { path: path.clone(), source })?;
-        let reader = Cursor::new(head.clone()).chain(reader);
-        if args.lesson.is_asked_for() || lesson::is_one(&head) {
-            alone(args, path, "a lab file")?;
-            return Ok(Input::Lesson(name, open::rest_of(path, reader)?));
-        } else if rows::is_table(&head) {
-            alone(args, path, "a table of results")?;
-            let text = text_of(&name, &open::rest_of(path, reader)?)?;
-            return Ok(Input::Table(name, text));
-        } else if is_dump(&head) {
-            dump.add(&name, Box::new(reader))?;
+    let first = files.first().map(|file| file.name.clone());
+    for Opened { path, name, head, reader } in files {
+        if is_dump(&head) {
+            dump.add(&name, reader)?;
             continue;
         }
         match kind_of(&name, &head) {
             Ok(FileKind::Pods) => {
-                let (pods, report) = openb::read_pods(&name, &open::rest_of(path, reader)?)?;
+                let (pods, report) = openb::read_pods(&name, &open::rest_of(&path, reader)?)?;
                 show::say(&format!("{name}: {report}"));
                 work.push(Work::Openb(name, pods));
             }
             Ok(FileKind::PodNodes) => {
-                let (nodes, report) = openb::read_nodes(&name, &open::rest_of(path, reader)?)?;
+                let (nodes, report) = openb::read_nodes(&name, &open::rest_of(&path, reader)?)?;
                 show::say(&format!("{name}: {report}"));
                 machines.push(Machines::Nodes(PodTrace::nodes_of_openb(&nodes)));
             }
             Ok(FileKind::FleetYaml) => {
-                let fleet = read_fleet_yaml(&name, &text_of(&name, &open::rest_of(path, reader)?)?)?;
+                let fleet = read_fleet_yaml(&name, &text_of(&name, &open::rest_of(&path, reader)?)?)?;
                 machines.push(Machines::Fleet(Box::new(fleet)));
             }
             Ok(FileKind::FleetJson) => {
-                machines.push(Machines::Fleet(open::json_in(&name, &open::rest_of(path, reader)?)?));
+                machines.push(Machines::Fleet(open::json_in(&name, &open::rest_of(&path, reader)?)?));
             }
             _ if String::from_utf8_lossy(&head).contains("KubeSchedulerConfiguration") => {
                 return Err(Failure::Question(format!(
@@ -86,18 +95,18 @@ pub(crate) fn read(args: &LabArgs) -> Result<Input, Failure> {
                 });
             }
             _ => {
-                let (workload, report) = load::read(&name, Box::new(reader), &args.format)?;
+                let (workload, report) = load::read(&name, reader, request.format)?;
                 show::say(&format!("{name}: {report}"));
                 work.push(Work::Jobs(Box::new(workload)));
             }
         }
     }
     machines.extend(dump.has_nodes().then(|| Machines::Nodes(dump.nodes())));
-    if let Some(recipe) = args.generate {
+    if let Some(recipe) = request.generate {
         work.push(Work::Jobs(Box::new(recipe.generate(None)?)));
     }
     // Beside other jobs a dump gives only its nodes.
-    let is_only_machines = !dump.has_pods() && (args.files.is_empty() || !machines.is_empty());
+    let is_only_machines = !dump.has_pods() && (first.is_none() || !machines.is_empty());
     let work = match one(work, "jobs")? {
         Some(work) => work,
         None if is_only_machines => {
@@ -110,25 +119,31 @@ pub(crate) fn read(args: &LabArgs) -> Result<Input, Failure> {
             let problem =
                 "it contains no nodes or pods; use the output of `kubectl get nodes,pods -A -o json`"
                     .to_owned();
-            return Err(Failure::Lab {
-                file: args.files.first().map(|path| open::name_of(path)).unwrap_or_default(),
-                problem,
-            });
+            return Err(Failure::Lab { file: first.unwrap_or_default(), problem });
         }
         None => Work::Dump,
     };
-    let machines = match &args.fleet {
-        Some(name) => Some(Machines::Fleet(Box::new(fleet::named(name)?))),
+    let machines = match request.fleet.take() {
+        Some(fleet) => Some(Machines::Fleet(Box::new(fleet))),
         None => one(machines, "nodes")?,
     };
-    Ok(Input::Trace(Box::new(trace(args, work, machines, dump)?)))
+    let mut trace = trace(&request, work, machines, dump)?;
+    if let Some(days) = request.args.last_days {
+        trace.keep_last(SimDuration::from_secs(u64::from(days) * 86_400));
+    }
+    trace.leave_out_unschedulable();
+    Ok(trace)
 }
 
-/// Refuses what has no effect beside this file.
-fn alone(args: &LabArgs, path: &Path, what: &str) -> Result<(), Failure> {
-    let other = args.option_of_a_run().or((args.files.len() > 1).then_some("other files"));
-    other.map_or(Ok(()), |other| {
-        Err(Failure::Question(format!("{} is {what}, which can't be used with {other}", path.display())))
+/// A note for a trace whose jobs themselves keep utilization low.
+pub(crate) fn light_load(trace: &PodTrace) -> Option<String> {
+    let end =
+        trace.jobs.iter().map(|job| Progress::new(job.job.spec.submit, job.duration).ends_at()).max()?;
+    let gpus = |job: &PodJob| job.pods.iter().map(|pod| pod.requests.gpus as f64).sum::<f64>();
+    let work: f64 = trace.jobs.iter().map(|job| gpus(job) * job.duration.as_secs_f64()).sum();
+    let most = 100.0 * work / (f64::from(trace.fleet.capacity().gpus) * end.as_secs_f64());
+    (most < LIGHT_LOAD_PERCENT).then(|| {
+        format!("Even with no waiting, utilization would be only {most:.1}%, so utilization, makespan and fragmentation say little about the scheduler. Compare wait times instead, or drop old jobs with --last-days.")
     })
 }
 
@@ -139,18 +154,19 @@ fn one<T>(mut all: Vec<T>, what: &str) -> Result<Option<T>, Failure> {
     }
 }
 
-fn trace(args: &LabArgs, work: Work, machines: Option<Machines>, dump: Dump) -> Result<PodTrace, Failure> {
-    if args.demand.is_some() && !matches!(work, Work::Openb(..)) {
+fn trace(
+    request: &Request<'_>,
+    work: Work,
+    machines: Option<Machines>,
+    dump: Dump,
+) -> Result<PodTrace, Failure> {
+    if request.args.demand.is_some() && !matches!(work, Work::Openb(..)) {
         return Err(Failure::Question("--demand only applies to an openb pod list".to_owned()));
     }
-    let nodes = |machines| {
-        match machines {
+    let nodes = |machines| match machines {
         Some(Machines::Nodes(nodes)) => Ok(nodes),
         Some(Machines::Fleet(fleet)) => Ok(PodTrace::nodes_of(&fleet.build()?)),
-        None => Err(Failure::Question(
-            "the files contain no nodes; add a node list (`kubectl get nodes -o json`, or the one from openb), or use --fleet".to_owned(),
-        )),
-    }
+        None => Err(Failure::Question(NO_NODES.to_owned())),
     };
     Ok(match (work, machines) {
         (Work::Jobs(workload), Some(Machines::Nodes(nodes))) => {
@@ -170,15 +186,15 @@ fn trace(args: &LabArgs, work: Work, machines: Option<Machines>, dump: Dump) -> 
         (Work::Dump, machines) => dump.trace(nodes(machines)?)?,
         (Work::Openb(name, mut pods), machines) => {
             let nodes = nodes(machines)?;
-            if let Some(demand) = args.demand {
+            if let Some(demand) = request.args.demand {
                 // Kubernetes hands out whole GPUs, so that is what the pods demand.
                 pods.iter_mut().filter(|pod| pod.gpus > 0).for_each(|pod| pod.gpu_milli = 1000);
                 let capacity = nodes
                     .iter()
                     .fold(0u64, |sum, node| sum.saturating_add(node.allocatable.gpus.saturating_mul(1000)));
-                pods = inflate(&shuffled(&pods, args.seed), capacity, demand, args.seed)?;
+                pods = inflate(&shuffled(&pods, request.seed), capacity, demand, request.seed)?;
             }
-            PodTrace::of_openb(&name, &pods, nodes, args.demand.map(|_| SimDuration::ZERO))?
+            PodTrace::of_openb(&name, &pods, nodes, request.args.demand.map(|_| SimDuration::ZERO))?
         }
     })
 }

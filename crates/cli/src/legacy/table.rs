@@ -1,25 +1,26 @@
 //! A comparison of configurations as tables for a terminal.
 
-use switchyard_experiment::lab::configuration::Configuration;
-use switchyard_experiment::lab::figures::FIGURES;
-use switchyard_experiment::lab::results::{Difference, REPEATS_MIN, RULES, Results};
+use switchyard_experiment::comparison::ENOUGH;
+use switchyard_experiment::legacy::configuration::Configuration;
+use switchyard_experiment::legacy::figures::{figures, notation};
+use switchyard_experiment::legacy::results::{Cell, RULES, Results};
 use switchyard_experiment::text::counted;
 use switchyard_scheduler::metrics::Verdict;
 
-use super::{WIDTH, entries, visible, wrapped};
+use crate::show::{WIDTH, entries, visible, wrapped};
 
 const GAP: usize = 1;
 
 pub(crate) fn page(results: &Results) -> String {
-    let names: Vec<String> = results.runs.iter().map(|(name, _)| visible(name)).collect();
-    let repeats = counted(results.repeats(), "run");
+    let names: Vec<String> = results.names.iter().map(|name| visible(name)).collect();
+    let repeats = counted(results.repeats, "run");
     let mut parts = vec![wrapped(&visible(&format!(
         "{} on {}; mean ± standard deviation of {repeats}.",
         results.workload, results.fleet
     )))];
     parts.extend(tables(results, &names));
     let base = names.first().map_or("", String::as_str);
-    if names.len() > 1 && results.repeats() >= REPEATS_MIN {
+    if names.len() > 1 && results.repeats >= ENOUGH {
         parts.push(wrapped(&format!(
             "Compared with {base}: ✓ better, ✗ worse. If the runs vary too much for a verdict: ↓ lower in every run, ↑ higher in every run, ? mixed."
         )));
@@ -52,19 +53,22 @@ fn tables(results: &Results, names: &[String]) -> Vec<String> {
     let heads = ["", ""].into_iter().chain(names.iter().map(String::as_str));
     let first: Vec<String> = heads.map(|name| format!("{name:0$}", width(names))).collect();
     let mut tables = vec![first.clone()];
-    for (place, figure) in FIGURES.iter().enumerate() {
+    for figure in figures() {
         let cells: Vec<_> =
-            (0..names.len()).map(|configuration| results.cell(configuration, place)).collect();
+            (0..names.len()).map(|configuration| results.cell(configuration, &figure.key)).collect();
         if cells.iter().all(Option::is_none) {
             continue;
         }
-        let is_judged = figure.better.is_some() && results.repeats() >= REPEATS_MIN;
+        let is_judged = figure.better.is_some() && results.repeats >= ENOUGH;
         let texts = cells.iter().map(|cell| {
-            let mark = cell.as_ref().and_then(|cell| cell.difference).filter(|_| is_judged).map_or(' ', mark);
-            format!("{} {mark}", cell.as_ref().map_or("–".to_owned(), |cell| cell.show(figure)))
+            let mark = cell.filter(|cell| is_judged && cell.difference.is_some()).map_or(' ', mark);
+            format!("{} {mark}", cell.map_or("–".to_owned(), Cell::show))
         });
-        let column: Vec<String> =
-            [figure.name, figure.shown.0].map(|head| format!("{head}  ")).into_iter().chain(texts).collect();
+        let column: Vec<String> = [&figure.name, notation(figure.unit).0]
+            .map(|head| format!("{head}  "))
+            .into_iter()
+            .chain(texts)
+            .collect();
         let own = width(&column) + GAP;
         if tables.last().is_some_and(|lines| *lines != first && width(lines) + own > WIDTH) {
             tables.push(first.clone());
@@ -82,13 +86,13 @@ fn tables(results: &Results, names: &[String]) -> Vec<String> {
         .collect()
 }
 
-fn mark(difference: Difference) -> char {
-    match difference.verdict {
+fn mark(cell: Cell<'_>) -> char {
+    match cell.row.verdict {
         Some(Verdict::Better) => '✓',
         Some(Verdict::Worse) => '✗',
         Some(Verdict::Equal) => ' ',
-        None if !difference.is_apart => '?',
-        None if difference.mean < 0.0 => '↓',
+        None if !cell.is_apart => '?',
+        None if cell.difference < Some(0.0) => '↓',
         None => '↑',
     }
 }

@@ -1,7 +1,7 @@
 //! The runs of a comparison as a table in the form of a sweep's, so that it can be sharded, continued and merged.
 
-use switchyard_experiment::lab::figures::{FIGURES, Values};
-use switchyard_experiment::lab::results::Results;
+use switchyard_experiment::legacy::figures::{Values, figures};
+use switchyard_experiment::legacy::results::Results;
 
 use crate::failure::Failure;
 use crate::sweep::table::{self, Key};
@@ -10,12 +10,8 @@ use crate::sweep::table::{self, Key};
 const COLUMNS: [&str; 5] = ["workload", "fleet", "configuration", "repeat", "notes"];
 
 pub(crate) fn header() -> String {
-    table::KEY
-        .into_iter()
-        .chain(COLUMNS)
-        .chain(FIGURES.iter().map(|figure| figure.key))
-        .collect::<Vec<_>>()
-        .join(",")
+    let keys: Vec<String> = figures().map(|figure| figure.key).collect();
+    [table::KEY.join(","), COLUMNS.join(","), keys.join(",")].join(",")
 }
 
 pub(crate) fn is_table(head: &[u8]) -> bool {
@@ -47,8 +43,8 @@ pub(crate) fn results(file: &str, text: &str) -> Result<Results, Failure> {
             ));
         }
     }
-    let mut results =
-        Results { workload: String::new(), fleet: String::new(), notes: Vec::new(), runs: Vec::new() };
+    let (mut about, mut all_notes) = (<(String, String)>::default(), Vec::new());
+    let mut all: Vec<(String, Vec<Values>)> = Vec::new();
     let (mut found, mut runs) = (0, 1);
     for (number, line) in (2..).zip(lines).filter(|(_, line)| !line.trim().is_empty()) {
         let damaged = || refused(format!("line {number} is not a valid result row; rerun the comparison"));
@@ -67,11 +63,11 @@ pub(crate) fn results(file: &str, text: &str) -> Result<Results, Failure> {
             figures.iter().map(value).collect::<Option<_>>().ok_or_else(damaged)?;
         let values: Values = values.try_into().map_err(|_| damaged())?;
         (found, runs) = (found + 1, Key::of(&fields).ok_or_else(damaged)?.runs);
-        (results.workload, results.fleet) = (workload.clone(), fleet.clone());
-        results.notes.extend(serde_json::from_str::<Vec<String>>(notes).unwrap_or_default());
-        match results.runs.iter_mut().find(|(known, _)| known == name) {
+        about = (workload.clone(), fleet.clone());
+        all_notes.extend(serde_json::from_str::<Vec<String>>(notes).unwrap_or_default());
+        match all.iter_mut().find(|(known, _)| known == name) {
             Some((_, repeats)) => repeats.push(values),
-            None => results.runs.push((name.clone(), vec![values])),
+            None => all.push((name.clone(), vec![values])),
         }
     }
     if found != runs {
@@ -79,5 +75,5 @@ pub(crate) fn results(file: &str, text: &str) -> Result<Results, Failure> {
             "it has only {found} of {runs} runs; rerun the command that wrote it to resume"
         )));
     }
-    Ok(results)
+    Ok(Results::new(about.0, about.1, all_notes, all))
 }

@@ -1,6 +1,7 @@
-//! `switchyard lab` against the published rows of k8s-gpu-scheduler-lab, and against recordings of kube-scheduler 1.34.3.
+//! The replay of pods against the published rows of k8s-gpu-scheduler-lab, and against recordings of kube-scheduler 1.34.3.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::print_stderr)]
 
+mod by_hand;
 mod published;
 mod recorded_scores;
 mod recorded_traces;
@@ -8,8 +9,8 @@ mod world;
 
 use std::path::PathBuf;
 
-use switchyard_experiment::lab::configuration::Configuration;
-use switchyard_experiment::lab::figures::{self, Figure};
+use switchyard_experiment::legacy::configuration::Configuration;
+use switchyard_experiment::legacy::figures;
 use switchyard_kube::Profile;
 use switchyard_model::FleetSpec;
 use switchyard_scheduler::metrics::Sample;
@@ -44,6 +45,7 @@ fn measure(
         .map(|repeat| figures::values(trace, &configuration.run(trace, 0, repeat).unwrap()))
         .collect();
     move |key| {
-        Sample::of(&runs.iter().filter_map(|values| values[Figure::place(key).unwrap()]).collect::<Vec<_>>())
+        let place = figures::figures().position(|figure| figure.key == key).unwrap();
+        Sample::of(&runs.iter().filter_map(|values| values[place]).collect::<Vec<_>>())
     }
 }

@@ -1,10 +1,10 @@
-//! Without faults and latency, the world of the page gives the schedule of `switchyard lab --configs K0+gangs=wait`.
+//! Without faults and latency, the world of the page gives the schedule of the replay of pods.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_experiment::lab::configuration::Configuration;
-use switchyard_experiment::lab::schedule::Ending;
+use switchyard_experiment::legacy::configuration::Configuration;
+use switchyard_experiment::pods::Ending;
 use switchyard_model::{FleetSpec, Job, SimDuration};
 use switchyard_sim::{Environment, Scenario, World};
 
@@ -17,11 +17,11 @@ fn each_job_starts_at_the_same_microsecond_on_the_same_nodes() {
         let schedule =
             Configuration::parse(&format!("{name}+gangs=wait"), None).unwrap().run(&trace, 0, 0).unwrap();
         let mut expected = BTreeMap::new();
-        for stay in schedule.stays.iter().filter(|stay| stay.ending == Ending::Finished) {
+        for span in schedule.spans.iter().filter(|span| span.ending == Ending::Finished) {
             let (start, nodes) =
-                expected.entry(trace.jobs[stay.pod.job].job.spec.id).or_insert((stay.bound, Vec::new()));
-            *start = stay.bound.max(*start);
-            nodes.push(stay.node);
+                expected.entry(trace.jobs[span.pod.job].job.spec.id).or_insert((span.bound, Vec::new()));
+            *start = span.bound.max(*start);
+            nodes.push(span.node);
             nodes.sort_unstable();
             nodes.dedup();
         }

@@ -1,6 +1,6 @@
 //! The rows that k8s-gpu-scheduler-lab publishes of its reference model, and slurm-scheduler-lab of S0, to the printed digit.
 
-use switchyard_experiment::lab::figures::{FIGURES, Figure};
+use switchyard_experiment::legacy::figures::{figures, notation};
 use switchyard_model::FleetSpec;
 
 use crate::{measure, trace};
@@ -31,7 +31,7 @@ fn row(
     let figure = measure(&trace(profile, fleet), name, None, repeats);
     let own = keys.iter().zip(published.split(' ')).map(|(key, printed)| {
         let decimals = printed.split_once('.').map_or(0, |(_, digits)| digits.len());
-        let value = figure(key).mean * FIGURES[Figure::place(key).unwrap()].shown.1;
+        let value = figure(key).mean * notation(figures().find(|one| one.key == *key).unwrap().unit).1;
         if printed == "-" { printed.to_owned() } else { format!("{value:.decimals$}") }
     });
     let own = own.collect::<Vec<_>>().join(" ");

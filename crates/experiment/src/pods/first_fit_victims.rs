@@ -1,21 +1,21 @@
-//! Whom the baseline D-preempt evicts: whole jobs of lower priority, as few pods as it can.
+//! Which pods `first-fit-preempt` evicts: whole jobs of lower priority, with as few pods as possible.
 
 use std::cmp::Reverse;
 
 use switchyard_kube::Amounts;
 use switchyard_workload::kubernetes::PodTrace;
 
-use super::schedule::Stay;
+use super::PodSpan;
 
 #[derive(Clone, Copy, Debug)]
 struct Pod {
-    stay: usize,
+    span: usize,
     job: usize,
     priority: i32,
     requests: Amounts,
 }
 
-/// The pods that may be evicted, known by the places of their stays.
+/// The pods that may be evicted, known by the places of their spans.
 pub(super) struct Running {
     by_node: Vec<Vec<Pod>>,
     by_job: Vec<Vec<usize>>,
@@ -26,10 +26,10 @@ impl Running {
         Running { by_node: vec![Vec::new(); trace.nodes.len()], by_job: vec![Vec::new(); trace.jobs.len()] }
     }
 
-    pub(super) fn add(&mut self, place: usize, stay: &Stay, trace: &PodTrace) {
-        let (job, spec) = (stay.pod.job, stay.pod.spec(trace));
-        self.by_node[stay.node as usize].push(Pod {
-            stay: place,
+    pub(super) fn add(&mut self, place: usize, span: &PodSpan, trace: &PodTrace) {
+        let (job, spec) = (span.pod.job, span.pod.spec(trace));
+        self.by_node[span.node as usize].push(Pod {
+            span: place,
             job,
             priority: spec.priority,
             requests: spec.requests,
@@ -37,21 +37,21 @@ impl Running {
         self.by_job[job].push(place);
     }
 
-    pub(super) fn remove(&mut self, place: usize, stay: &Stay) {
-        self.by_node[stay.node as usize].retain(|pod| pod.stay != place);
-        self.by_job[stay.pod.job].retain(|other| *other != place);
+    pub(super) fn remove(&mut self, place: usize, span: &PodSpan) {
+        self.by_node[span.node as usize].retain(|pod| pod.span != place);
+        self.by_job[span.pod.job].retain(|other| *other != place);
     }
 }
 
 pub(super) struct Victims {
-    pub(super) stays: Vec<usize>,
+    pub(super) spans: Vec<usize>,
     highest_priority: i32,
 }
 
 impl Victims {
     /// The node where this is lowest is chosen.
     pub(super) fn cost(&self) -> (usize, i32) {
-        (self.stays.len(), self.highest_priority)
+        (self.spans.len(), self.highest_priority)
     }
 }
 
@@ -73,12 +73,12 @@ pub(super) fn victims(
     jobs.sort_by_key(|pod| {
         (pod.priority, running.by_job[pod.job].len(), Reverse(pod.requests.gpus), pod.job)
     });
-    let (mut freed, mut stays) = (Amounts::default(), Vec::new());
+    let (mut freed, mut spans) = (Amounts::default(), Vec::new());
     for pod in jobs {
         freed = freed.plus(pod.requests);
-        stays.extend(&running.by_job[pod.job]);
+        spans.extend(&running.by_job[pod.job]);
         if suffices(freed) {
-            return Some(Victims { stays, highest_priority: pod.priority });
+            return Some(Victims { spans, highest_priority: pod.priority });
         }
     }
     None

@@ -1,0 +1,75 @@
+//! Does the runs of a table that are still missing, and keeps their rows.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use switchyard_experiment::text::counted;
+
+use super::shard::Shard;
+use super::store::{Expected, Store};
+use super::table;
+use crate::experiment::pool;
+use crate::failure::Failure;
+use crate::show::{self, progress::Runs};
+use crate::{interrupt, output};
+
+pub(crate) struct Table<'a> {
+    pub(crate) header: String,
+    /// The digest that identifies it.
+    pub(crate) experiment: &'a str,
+    pub(crate) runs: usize,
+    pub(crate) shard: Option<Shard>,
+    /// `-` is no file.
+    pub(crate) output: Option<&'a Path>,
+    pub(crate) threads: usize,
+}
+
+impl Table<'_> {
+    /// `work` makes the row of a run, and a remark for `remark`. Returns the table, unless it is in a file that can be resumed.
+    pub(crate) fn fill<T: Send>(
+        &self,
+        work: impl Fn(usize) -> Result<(String, T), Failure> + Sync,
+        mut remark: impl FnMut(T),
+    ) -> Result<Option<String>, Failure> {
+        let Table { experiment, runs, shard, .. } = *self;
+        // A shard says in its last column which one it is.
+        let header = self.header.clone() + &shard.map(|_| format!(",{}", table::SHARD)).unwrap_or_default();
+        let holds = |run: usize| shard.is_none_or(|shard| shard.holds(run));
+        let path = self.output.filter(|path| path.as_os_str() != "-");
+        // A table in a pipe or a device can't be resumed.
+        let kept = path.filter(|path| !path.exists() || path.is_file());
+        let expected = Expected { header: &header, experiment, runs, holds: &holds };
+        let mut store = kept.map(|path| Store::open(path, &expected)).transpose()?;
+        interrupt::announce(match kept {
+            Some(path) => format!(
+                "Interrupted. Completed runs are saved in {}; run the same command again to resume.",
+                path.display()
+            ),
+            None => "Interrupted. No results were saved; use --output FILE.csv to make a sweep resumable."
+                .to_owned(),
+        });
+        let is_missing = |run: &usize| holds(*run) && !store.as_ref().is_some_and(|store| store.has(*run));
+        let tasks: Vec<usize> = (0..runs).filter(is_missing).collect();
+        let (mut progress, mut rows) = (Runs::new(tasks.len()), BTreeMap::new());
+        pool::each(self.threads, &tasks, work, |run, (mut row, said)| {
+            progress.tick();
+            remark(said);
+            row.extend(shard.map(|shard| format!(",{shard}")));
+            match &mut store {
+                Some(store) => store.add(run, row)?,
+                None => drop(rows.insert(run, row)),
+            }
+            Ok(())
+        })?;
+        progress.clear();
+        if let Some((store, path)) = store.zip(kept) {
+            let before = store.len() - tasks.len();
+            let known = if before > 0 { format!(" ({before} already complete)") } else { String::new() };
+            show::say(&format!("{}: {}{known}.", path.display(), counted(store.len(), "run")));
+            return store.finish().map(|()| None);
+        }
+        let text = table::page(&header, rows.values());
+        path.map_or(Ok(()), |path| output::replace(path, &text))?;
+        Ok(Some(text))
+    }
+}

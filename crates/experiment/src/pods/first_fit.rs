@@ -1,0 +1,240 @@
+//! The four baselines of k8s-gpu-scheduler-lab. They are not a model of kube-scheduler.
+//!
+//! Every five seconds finished pods leave, new ones come, and one pass binds pods by first fit. The queue is that project's picture of
+//! kube-scheduler's at 60 times the speed: a pod that failed waits for a pod to leave and for a minute's backoff.
+
+use std::cmp::Reverse;
+
+use switchyard_kube::Amounts;
+use switchyard_model::{NodeId, SimDuration, SimTime};
+use switchyard_scheduler::{FirstFit, PodOrder};
+use switchyard_workload::generate::PythonRandom;
+use switchyard_workload::kubernetes::PodTrace;
+
+use super::first_fit_victims::{Running, victims};
+use super::{Ending, PodKey, PodScheduler, PodSpan, Pods, next_tick};
+
+pub(super) const TICK: SimDuration = SimDuration::from_secs(5);
+const BACKOFF: SimDuration = SimDuration::from_secs(60);
+const POOL_PATIENCE: SimDuration = SimDuration::from_secs(300);
+const POOL_FLUSH: SimDuration = SimDuration::from_secs(1800);
+/// The original stops then. Until then, idle ticks draw random numbers too, so that its runs can be reproduced.
+const ORIGINAL_HORIZON: SimTime = SimTime::from_secs(48 * 3600);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stage {
+    Active,
+    Backoff,
+    Pool,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Pending {
+    key: PodKey,
+    rank: (Reverse<i64>, SimTime),
+    stage: Stage,
+    /// When it last failed, and how many gains there had been by then.
+    failed: Option<(SimTime, usize)>,
+    nominated: Option<usize>,
+}
+
+pub(super) struct Baseline<'a> {
+    trace: &'a PodTrace,
+    rules: FirstFit,
+    chance: PythonRandom,
+    now: SimTime,
+    by_name: Vec<usize>,
+    free: Vec<Amounts>,
+    /// What is promised to preemptors.
+    promised: Vec<Amounts>,
+    /// The nodes on which something has become free, in order: a pod that has failed need look at no others.
+    gains: Vec<usize>,
+    /// In the baseline's order.
+    pending: Vec<Pending>,
+    running: Running,
+    /// The tick at which it sees the pods that have come or gone since the last pass.
+    due: Option<SimTime>,
+    /// The next tick at which a pod may be tried although none comes or goes.
+    retry: Option<SimTime>,
+    has_freed: bool,
+    last_change: SimTime,
+}
+
+impl PodScheduler for Baseline<'_> {
+    fn add(&mut self, pod: PodKey, now: SimTime) {
+        self.enqueue(pod);
+        self.due = Some(next_tick(now, TICK));
+    }
+
+    fn remove(&mut self, place: usize, span: &PodSpan) {
+        let node = span.node as usize;
+        self.free[node] = self.free[node].plus(span.pod.spec(self.trace).requests);
+        self.gains.push(node);
+        if span.ending == Ending::Finished {
+            self.running.remove(place, span);
+        }
+        (self.due, self.has_freed) = (Some(span.released), true);
+    }
+
+    fn decide_before(&mut self, limit: SimTime, pods: &mut Pods<'_>) -> bool {
+        // Once nothing is to come, two flushes without a change end the run.
+        let retry =
+            self.retry.filter(|at| limit < SimTime::MAX || *at <= self.last_change + POOL_FLUSH + POOL_FLUSH);
+        let Some(now) = self.due.or(retry).filter(|now| *now < limit) else { return false };
+        self.now = now;
+        self.wake_pods();
+        let has_acted = self.pass(pods);
+        if self.due.take().is_some() || has_acted {
+            self.last_change = now;
+        }
+        self.retry = self.next_retry(has_acted);
+        true
+    }
+}
+
+impl<'a> Baseline<'a> {
+    pub(super) fn new(trace: &'a PodTrace, rules: FirstFit) -> Self {
+        Baseline {
+            trace,
+            rules,
+            chance: PythonRandom::new(rules.seed),
+            now: SimTime::ZERO,
+            by_name: trace.fleet.by_name().into_iter().map(NodeId::index).collect(),
+            free: trace.nodes.iter().map(|node| node.allocatable).collect(),
+            promised: vec![Amounts::default(); trace.nodes.len()],
+            gains: Vec::new(),
+            pending: Vec::new(),
+            running: Running::new(trace),
+            due: None,
+            retry: None,
+            has_freed: false,
+            last_change: SimTime::ZERO,
+        }
+    }
+
+    fn enqueue(&mut self, key: PodKey) {
+        let spec = key.spec(self.trace);
+        let first = match self.rules.order {
+            PodOrder::Largest => spec.requests.gpus as i64,
+            PodOrder::Preempt => spec.priority.into(),
+            _ => 0,
+        };
+        let rank = (Reverse(first), self.trace.jobs[key.job].job.spec.submit);
+        let place = self.pending.partition_point(|other| (other.rank, other.key) < (rank, key));
+        self.pending
+            .insert(place, Pending { key, rank, stage: Stage::Active, failed: None, nominated: None });
+    }
+
+    fn wake_pods(&mut self) {
+        let (has_freed, now) = (std::mem::take(&mut self.has_freed), self.now);
+        let is_due = |period| next_tick(now, period) == now;
+        for pod in &mut self.pending {
+            let waited = pod.failed.map_or(SimDuration::MAX, |(at, _)| now.since(at));
+            pod.stage = match pod.stage {
+                Stage::Pool if has_freed && waited < BACKOFF => Stage::Backoff,
+                Stage::Pool if has_freed || waited > POOL_PATIENCE && is_due(POOL_FLUSH) => Stage::Active,
+                Stage::Backoff if waited >= BACKOFF && is_due(BACKOFF) => Stage::Active,
+                stage => stage,
+            };
+        }
+    }
+
+    fn next_retry(&self, has_acted: bool) -> Option<SimTime> {
+        let draws = matches!(self.rules.order, PodOrder::Random { .. }) && self.now < ORIGINAL_HORIZON;
+        let of = |pod: &Pending| match pod.stage {
+            _ if draws && self.draws_when_idle() => Some(TICK),
+            Stage::Active => (has_acted || draws).then_some(TICK),
+            Stage::Backoff => Some(BACKOFF),
+            Stage::Pool => Some(POOL_FLUSH),
+        };
+        Some(next_tick(self.now + TICK, self.pending.iter().filter_map(of).min()?))
+    }
+
+    fn draws_when_idle(&self) -> bool {
+        self.rules.order == PodOrder::Random { draws_when_idle: true }
+    }
+
+    /// Tries each active pod once. Whether any was bound or has preempted.
+    fn pass(&mut self, pods: &mut Pods<'_>) -> bool {
+        let mut order: Vec<usize> =
+            (0..self.pending.len()).filter(|place| self.pending[*place].stage == Stage::Active).collect();
+        if self.pending.is_empty() || order.is_empty() && !self.draws_when_idle() {
+            return false;
+        }
+        let mut nodes = self.by_name.clone();
+        if matches!(self.rules.order, PodOrder::Random { .. }) {
+            self.chance.shuffle(&mut order);
+            self.chance.shuffle(&mut nodes);
+        }
+        let (first_new, mut evicted, mut is_bound) =
+            (pods.spans.len(), Vec::new(), vec![false; self.pending.len()]);
+        for place in order {
+            let pod = self.pending[place];
+            let news = pod
+                .failed
+                .map(|(_, seen)| &self.gains[seen..])
+                .filter(|gains| gains.len() < nodes.len())
+                .unwrap_or(&nodes);
+            let mut candidates = pod.nominated.iter().chain(&nodes);
+            let fits = |node: &&usize| self.has_room(&pod, **node, Amounts::default());
+            if let Some(&node) =
+                news.iter().chain(&pod.nominated).find(fits).and_then(|_| candidates.find(fits))
+            {
+                self.bind(pod, node, pods);
+                is_bound[place] = true;
+                continue;
+            }
+            let may_preempt = self.rules.order == PodOrder::Preempt && pod.nominated.is_none();
+            let plan = |node: &usize| {
+                let priority = pod.key.spec(self.trace).priority;
+                victims(&self.running, *node, priority, &|freed| self.has_room(&pod, *node, freed))
+                    .map(|found| (found, *node))
+            };
+            let chosen = may_preempt.then(|| {
+                news.iter()
+                    .find_map(plan)
+                    .and_then(|_| nodes.iter().filter_map(plan).min_by_key(|(found, _)| found.cost()))
+            });
+            if let Some((found, node)) = chosen.flatten() {
+                self.promised[node] = self.promised[node].plus(pod.key.spec(self.trace).requests);
+                self.pending[place].nominated = Some(node);
+                for victim in found.spans {
+                    self.running.remove(victim, &pods.spans[victim]);
+                    pods.evict(victim, self.now);
+                    evicted.push(victim);
+                }
+            }
+            self.pending[place].failed = Some((self.now, self.gains.len()));
+            self.pending[place].stage = if self.rules.has_queue { Stage::Pool } else { Stage::Active };
+        }
+        let mut is_bound = is_bound.into_iter();
+        self.pending.retain(|_| is_bound.next() != Some(true));
+        // Pods are not evicted in the pass that binds them.
+        for (place, span) in pods.spans.iter().enumerate().skip(first_new) {
+            self.running.add(place, span, self.trace);
+        }
+        for &victim in &evicted {
+            self.enqueue(pods.spans[victim].pod);
+        }
+        pods.spans.len() > first_new || !evicted.is_empty()
+    }
+
+    /// Whether the pod fits on the node if `freed` were free there too. What is promised to others doesn't count.
+    fn has_room(&self, pod: &Pending, node: usize, freed: Amounts) -> bool {
+        let spec = pod.key.spec(self.trace);
+        let own = if pod.nominated == Some(node) { spec.requests } else { Amounts::default() };
+        let room = self.free[node].minus(self.promised[node].minus(own)).plus(freed);
+        room.covers(&spec.requests) && spec.accepts(node as u32, &self.trace.nodes[node])
+    }
+
+    fn bind(&mut self, pod: Pending, node: usize, pods: &mut Pods<'_>) {
+        let (requests, now) = (pod.key.spec(self.trace).requests, self.now);
+        self.free[node] = self.free[node].minus(requests);
+        if let Some(nominated) = pod.nominated {
+            self.promised[nominated] = self.promised[nominated].minus(requests);
+            self.gains.push(nominated);
+        }
+        let place = pods.bind(pod.key, node as u32, now);
+        pods.start(place, now, 0, |end| next_tick(end.max(now + TICK), TICK));
+    }
+}

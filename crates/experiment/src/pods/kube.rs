@@ -1,0 +1,135 @@
+//! kube-scheduler in a replay of pods: for pods that work on their own, and for pods that wait for the rest of their job.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_kube::{Decision, GangEvent, Gangs, KubeScheduler, PodId, Profile};
+use switchyard_model::{JobId, SimDuration, SimTime};
+use switchyard_workload::kubernetes::PodTrace;
+
+use super::{Ending, GRACE, PodKey, PodScheduler, PodSpan, Pods};
+
+/// From one pod of a gang to the next, and from a pod's end until the scheduler knows, as measured in replays on a real API server.
+const CREATION_GAP: SimDuration = SimDuration::from_millis(9);
+const DELETION_LAG: SimDuration = SimDuration::from_millis(20);
+
+/// Each pod runs for its job's duration from its own binding, whether the others run or not.
+pub(super) struct Independent<'a> {
+    trace: &'a PodTrace,
+    profile: Profile,
+    scheduler: KubeScheduler,
+    /// Each pod that the scheduler knows, with the place of its span once it is bound.
+    known: BTreeMap<PodId, (PodKey, Option<usize>)>,
+    /// By the place of a span.
+    ids: Vec<PodId>,
+}
+
+impl<'a> Independent<'a> {
+    pub(super) fn new(trace: &'a PodTrace, profile: Profile) -> Self {
+        let mut scheduler = KubeScheduler::new(profile, trace.nodes.clone());
+        for budget in &trace.budgets {
+            scheduler.add_budget(budget.clone());
+        }
+        Independent { trace, profile, scheduler, known: BTreeMap::new(), ids: Vec::new() }
+    }
+}
+
+impl PodScheduler for Independent<'_> {
+    fn creation_gap(&self) -> SimDuration {
+        self.profile.scaled(CREATION_GAP)
+    }
+
+    fn add(&mut self, pod: PodKey, now: SimTime) {
+        let id = self.scheduler.add_pod(Arc::clone(pod.spec(self.trace)), now);
+        self.known.insert(id, (pod, None));
+    }
+
+    fn remove(&mut self, place: usize, span: &PodSpan) {
+        self.known.remove(&self.ids[place]);
+        self.scheduler.remove_pod(self.ids[place], span.released);
+        if span.ending == Ending::Evicted {
+            self.add(span.pod, span.released);
+        }
+    }
+
+    fn decide_before(&mut self, limit: SimTime, pods: &mut Pods<'_>) -> bool {
+        let Some(attempt) = self.scheduler.attempt_before(limit) else { return false };
+        let now = attempt.at;
+        match attempt.decision {
+            Decision::Bound { node } if let Some((pod, place)) = self.known.get_mut(&attempt.pod) => {
+                let place = *place.insert(pods.bind(*pod, node, now));
+                self.ids.push(attempt.pod);
+                pods.start(place, now, 0, |end| end + self.profile.scaled(DELETION_LAG));
+            }
+            Decision::Preempts { victims, .. } => {
+                for place in victims.iter().filter_map(|victim| self.known.get(victim)?.1) {
+                    // A victim that is done within its grace period loses nothing.
+                    if pods.spans[place].end > now + GRACE {
+                        pods.evict(place, now);
+                    }
+                }
+            }
+            decision => debug_assert_eq!(decision, Decision::Unschedulable),
+        }
+        true
+    }
+}
+
+/// Pods wait for the rest of their job and never preempt. This is [`Discipline::Kubernetes`](switchyard_scheduler::Discipline) on
+/// real pods.
+pub(super) struct Waiting<'a> {
+    trace: &'a PodTrace,
+    gangs: Gangs,
+    empty: KubeScheduler,
+    /// For each partially scheduled job, the places of its spans.
+    bound: BTreeMap<usize, Vec<usize>>,
+}
+
+impl<'a> Waiting<'a> {
+    pub(super) fn new(trace: &'a PodTrace, profile: Profile) -> Self {
+        let empty = KubeScheduler::new(Profile { preemption: false, ..profile }, trace.nodes.clone());
+        Waiting { trace, gangs: Gangs::new(empty.clone()), empty, bound: BTreeMap::new() }
+    }
+}
+
+impl PodScheduler for Waiting<'_> {
+    fn add(&mut self, pod: PodKey, now: SimTime) {
+        let job = &self.trace.jobs[pod.job];
+        // All pods come with the first. A job that can never be complete would only block the others.
+        if pod.pod == 0 && self.empty.has_room_for(job.pods.iter().map(|pod| &**pod)) {
+            let specs = job.pods.iter().map(|pod| (Arc::clone(pod), None)).collect();
+            self.gangs.add(JobId(pod.job as u64), specs, job.job.spec.limit, now);
+        }
+    }
+
+    fn remove(&mut self, _: usize, span: &PodSpan) {
+        if span.pod.pod == 0 {
+            self.gangs.remove(JobId(span.pod.job as u64), span.released);
+        }
+    }
+
+    fn decide_before(&mut self, limit: SimTime, pods: &mut Pods<'_>) -> bool {
+        let Some((now, event)) = self.gangs.next_before(limit) else { return false };
+        match event {
+            GangEvent::Bound { job, pod, node, is_complete } => {
+                let job = job.0 as usize;
+                self.bound.entry(job).or_default().push(pods.bind(PodKey { job, pod }, node, now));
+                if is_complete {
+                    for place in self.bound.remove(&job).unwrap_or_default() {
+                        pods.start(place, now, job, |end| end);
+                    }
+                }
+            }
+            GangEvent::Restarted { job } => {
+                for place in self.bound.remove(&(job.0 as usize)).unwrap_or_default() {
+                    pods.spans[place].give_up(now);
+                }
+            }
+        }
+        true
+    }
+
+    fn still_waiting(self) -> Vec<usize> {
+        self.bound.into_values().flatten().collect()
+    }
+}

@@ -1,0 +1,199 @@
+//! Any policy on any input. Whole jobs go to the scheduler's replay, and [pods](crate::pods) to ours; both give the same kind of result.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_kube::{KubeScheduler, Profile};
+use switchyard_model::{Fleet, Job, JobId, JobSpec, Oracle, Outcome, Resources, Site};
+use switchyard_scheduler::metrics::{
+    Curves, CutOff, Horizon, Metrics, MetricsOptions, Resource, ResourceTime, UsageLedger,
+};
+use switchyard_scheduler::{
+    Overrun, Policy, Reason, ReplayError, ReplayOptions, Run, SlowdownRule, replay_with_ledger,
+};
+use switchyard_workload::Workload;
+use switchyard_workload::kubernetes::{KubernetesError, PodJob, PodTrace};
+
+use crate::pods::{self, Ending, PodSchedule, PodSpan, as_jobs};
+use crate::trial::{PodHours, Trial};
+
+#[derive(Debug, thiserror::Error)]
+pub enum Error {
+    #[error(transparent)]
+    Jobs(#[from] ReplayError),
+    #[error(transparent)]
+    Pods(#[from] KubernetesError),
+}
+
+/// The result of a replay.
+#[derive(Debug)]
+pub struct Replayed {
+    /// A span for each attempt of a job.
+    pub run: Run,
+    pub ledger: UsageLedger,
+    /// After a replay pod by pod: a span and a job for each time that a pod worked.
+    pods: Option<(Run, Vec<Job>)>,
+    /// The GPU time that pods held before the rest of their job was bound, whether they worked or not.
+    stranded: ResourceTime,
+}
+
+/// Runs `workload` under `policy`. If its jobs came from pods, `source` has those pods under the same job IDs.
+pub fn replay(
+    fleet: &Arc<Fleet>,
+    workload: &Workload,
+    source: Option<&PodTrace>,
+    policy: &Policy,
+    options: ReplayOptions<'_>,
+) -> Result<Replayed, Error> {
+    if source.is_some() && policy.discipline.binds_pods() || policy.discipline.is_per_pod() {
+        let jobs = by_id(workload, options.overrun)?;
+        let trace = match source {
+            Some(source) => with_times(source, &jobs),
+            None => {
+                let jobs = workload.jobs.iter().map(|job| jobs[&job.spec.id].clone()).collect();
+                PodTrace::of_jobs(&Workload::new(&workload.name, jobs), Fleet::clone(fleet))?
+            }
+        };
+        if let Some(schedule) = pods::replay(&trace, &policy.discipline) {
+            return Ok(Replayed::of_pods(&trace, &schedule, &jobs, policy));
+        }
+    }
+    Ok(replay_with_ledger(Arc::clone(fleet), &workload.jobs, policy, options)?.into())
+}
+
+/// What a reader must know before comparing this policy with one that starts whole jobs.
+pub fn caveat(policy: &Policy) -> Option<String> {
+    policy.discipline.is_per_pod().then(|| {
+        format!(
+            "Under {}, a pod counts as working as soon as it is bound, even if the rest of its job is pending. This \
+             favors it for jobs whose pods must run together; the kubernetes policy makes them wait. It also ignores \
+             partitions, features, dependencies and account limits.",
+            policy.name
+        )
+    })
+}
+
+/// The jobs, with the time limits that hold under `overrun`.
+fn by_id(workload: &Workload, overrun: Overrun) -> Result<BTreeMap<JobId, Job>, ReplayError> {
+    let mut jobs = BTreeMap::new();
+    for mut job in workload.jobs.iter().cloned() {
+        let runtime = Oracle::new().runtime(&job.truth);
+        if overrun == Overrun::Extend && runtime > job.spec.limit {
+            job.spec = Arc::new(JobSpec { limit: runtime, ..JobSpec::clone(&job.spec) });
+        }
+        if let Some(twin) = jobs.insert(job.spec.id, job) {
+            return Err(ReplayError::DuplicateJob { job: twin.spec.id });
+        }
+    }
+    Ok(jobs)
+}
+
+/// The pods of `jobs` alone, with the submission times and limits that slicing and scaling have given those.
+fn with_times(source: &PodTrace, jobs: &BTreeMap<JobId, Job>) -> PodTrace {
+    let mut trace = source.clone();
+    trace.jobs.retain_mut(|PodJob { job, duration, .. }| {
+        let Some(changed) = jobs.get(&job.spec.id) else { return false };
+        (*job, *duration) = (changed.clone(), changed.spec.limit.min(*duration));
+        true
+    });
+    trace
+}
+
+impl From<(Run, UsageLedger)> for Replayed {
+    fn from((run, ledger): (Run, UsageLedger)) -> Replayed {
+        Replayed { run, ledger, pods: None, stranded: ledger.stranded }
+    }
+}
+
+impl Replayed {
+    fn of_pods(
+        trace: &PodTrace,
+        schedule: &PodSchedule,
+        jobs: &BTreeMap<JobId, Job>,
+        policy: &Policy,
+    ) -> Replayed {
+        let mut run = Run { policy: Arc::clone(&policy.name), ..schedule.by_jobs(trace) };
+        let resource = Resource::main(&run.capacity);
+        let (mut ledger, mut finished) = (UsageLedger::default(), BTreeMap::new());
+        for span in &mut run.spans {
+            let job = &jobs[&span.job];
+            if span.outcome == Outcome::Preempted {
+                ledger.jobs.requeued += 1;
+                continue;
+            } else if Oracle::new().runtime(&job.truth) > job.spec.limit {
+                span.outcome = Outcome::TimeLimit;
+            } else if Oracle::new().fails(&job.truth) {
+                span.outcome = Outcome::Failed;
+            }
+            ledger.jobs.add(span.outcome);
+            finished.insert(span.job, span.outcome);
+        }
+        let (window, mut wasted) =
+            (Horizon::FirstSubmitToLastEnd.window(&run.spans), ResourceTime::default());
+        for span in &schedule.spans {
+            let amount = resource.amount(&span.pod.rounded_up(trace));
+            let work = ResourceTime::of(amount, window.overlap(span.started, span.end));
+            wasted += ResourceTime::of(amount, window.overlap(span.bound, span.started));
+            match finished.get(&trace.jobs[span.pod.job].job.spec.id) {
+                _ if span.ending == Ending::Evicted => ledger.interrupted += work,
+                Some(outcome) => ledger.add_attempt(*outcome, work),
+                None => wasted += work,
+            }
+        }
+        let started: Vec<Job> = finished.keys().map(|id| jobs[id].clone()).collect();
+        ledger.cut_off = CutOff::of(&started, &Site::default(), resource);
+        let ledger =
+            ledger.balanced(resource.amount(&run.capacity), window.length(), wasted, ResourceTime::default());
+        let empty =
+            KubeScheduler::new(Profile { preemption: false, ..Profile::default() }, trace.nodes.clone());
+        let unfinished = trace.jobs.iter().filter(|job| !finished.contains_key(&job.job.spec.id));
+        run.never_started = unfinished.map(|job| (job.job.spec.id, why_never(job, &empty))).collect();
+        let working = schedule.spans.iter().map(|span| {
+            let released = if span.ending == Ending::Evicted { span.released } else { span.end };
+            PodSpan { bound: span.started, released, ..*span }
+        });
+        let pods = Some(as_jobs(trace, working.chain(schedule.left_pending())));
+        Replayed { run, ledger, pods, stranded: schedule.stranded(trace) }
+    }
+
+    /// What was in use on which node and when.
+    pub fn occupancy(&self) -> &Run {
+        self.pods.as_ref().map_or(&self.run, |(run, _)| run)
+    }
+
+    /// The usual metrics.
+    pub fn trial(&self, slowdown: SlowdownRule) -> Trial {
+        let (stranded, lost) = (self.stranded.as_hours_f64(), self.ledger.interrupted.as_hours_f64());
+        Trial {
+            pod_hours: PodHours { is_by_pod: self.pods.is_some(), stranded, lost },
+            ..Trial::of(&self.run, slowdown)
+        }
+    }
+
+    /// All metrics. `jobs` are those of the workload.
+    pub fn metrics(&self, fleet: &Fleet, jobs: &[Job], options: MetricsOptions) -> Metrics {
+        let of_jobs = Metrics::of(&self.run, fleet, jobs, options);
+        let Some((run, pods)) = &self.pods else { return of_jobs };
+        let Metrics { ledgers, fragmentation, .. } = Metrics::of(run, fleet, pods, options);
+        Metrics { ledgers, fragmentation, ..of_jobs }
+    }
+
+    pub fn curves(&self, jobs: &[Job]) -> Curves {
+        let of_jobs = Curves::of(&self.run, jobs);
+        let Some((run, pods)) = &self.pods else { return of_jobs };
+        Curves { running: of_jobs.running, pending: of_jobs.pending, ..Curves::of(run, pods) }
+    }
+}
+
+/// `empty` is a scheduler with no pods.
+fn why_never(job: &PodJob, empty: &KubeScheduler) -> Reason {
+    let message = job.pods.chunk_by(Arc::ptr_eq).find_map(|equal| empty.why_not(&equal[0]));
+    let message =
+        message.as_deref().unwrap_or("Its pods fit on an idle cluster one by one, but never all got a node.");
+    Reason::PodsPending {
+        pods: job.pods.len() as u32,
+        bound: 0,
+        held: Resources::default(),
+        message: Some(message.into()),
+    }
+}

@@ -1,0 +1,161 @@
+//! Every policy that has a name. To add one, add an entry here.
+
+use switchyard_kube::Profile;
+
+use crate::{Discipline, Multifactor, Order, PlacementRule, PlanOn, PodOrder, Policy, SlurmParams};
+
+/// A policy that has a name.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct NamedPolicy {
+    /// The descriptive name.
+    pub name: &'static str,
+    /// Other names that mean the same.
+    pub aliases: &'static [&'static str],
+    /// What it is, for help texts.
+    pub sentence: &'static str,
+    /// How it decides, for readers who are new to it. Empty if the sentence says it all.
+    meaning: &'static str,
+    parts: fn() -> (Order, Discipline),
+}
+
+#[rustfmt::skip]
+static CATALOG: &[NamedPolicy] = &[
+    named(&["fcfs"], || fifo(Discipline::Strict),
+        "First come, first served, without backfill.",
+        "First come, first served. Jobs start strictly in the order they were submitted."),
+    named(&["sjf"], || (Order::Shortest, Discipline::Strict),
+        "Shortest time limit first, without backfill.",
+        "The job with the shortest time limit goes first. There is no backfill."),
+    named(&["easy"], || fifo(Discipline::EasyCount),
+        "EASY backfill based on total free resources.",
+        "The first job in the queue gets a reservation. Other jobs may start early if they leave enough resources for it."),
+    named(&["easy-machine"], || fifo(Discipline::EasyMachine),
+        "EASY backfill that reserves specific nodes for the first job in the queue.",
+        "The first job in the queue reserves specific nodes. Other jobs may start early if they don't delay it."),
+    named(&["easy-aggregate"], || fifo(Discipline::EasyAggregate),
+        "EASY backfill with an aggregate shadow time.",
+        "EASY backfill as in slurm-scheduler-lab 0.1. Long jobs may only use resources that are spare right now."),
+    named(&["conservative"], || fifo(Discipline::Conservative),
+        "Conservative backfill: every job has a reservation.",
+        "Every job has a reservation that no other job may delay. Reservations move earlier when resources free up."),
+    named(&["conservative-replan"], || fifo(Discipline::ConservativeReplan),
+        "Conservative backfill that recomputes all reservations at every event.",
+        "Every job has a reservation. All reservations are recomputed in queue order at every event."),
+    named(&["conservative-machine"], || fifo(Discipline::ConservativeMachine),
+        "Conservative backfill that always reserves specific nodes.",
+        "Like conservative backfill, but every reservation is for specific nodes."),
+    named(&["slurm"], || fifo(Discipline::Slurm(SlurmParams::default())),
+        "Slurm's main and backfill schedulers with default settings, in submission order.",
+        "Slurm runs a strict scheduling pass at every event, plus a periodic backfill cycle that plans the whole queue."),
+    named(&["multifactor-v01-strict", "seed-lab-v01-off"], || multifactor_v01(Discipline::Strict),
+        "The simpler priority formula of slurm-scheduler-lab 0.1, without backfill.",
+        "The published experiment: priority by age, usage, size and QOS, without backfill."),
+    named(&["multifactor-v01-easy", "seed-lab-v01"], || multifactor_v01(Discipline::EasyAggregate),
+        "The simpler priority formula of slurm-scheduler-lab 0.1, with EASY backfill.",
+        "The published experiment: priority by age, usage, size and QOS, with backfill."),
+    named(&["multifactor-strict", "seed-lab-off"], || multifactor(Discipline::Strict),
+        "Multifactor priority without backfill.",
+        "Multifactor priority with the weights of slurm-scheduler-lab, without backfill."),
+    named(&["multifactor-easy", "seed-lab-easy"], || multifactor(Discipline::EasyAggregate),
+        "Multifactor priority with EASY backfill.",
+        "Multifactor priority with the weights of slurm-scheduler-lab, and EASY backfill."),
+    named(&["multifactor-slurm", "seed-lab", "S0"], || multifactor(Discipline::Slurm(SlurmParams { plan_on: PlanOn::Lowest, ..SlurmParams::default() })),
+        "Multifactor priority with Slurm's backfill.",
+        "Multifactor priority with the weights of slurm-scheduler-lab, and Slurm's backfill."),
+    named(&["kubernetes"], || fifo(Discipline::Kubernetes(Profile::default())),
+        "kube-scheduler with default settings, for jobs that can't work until all their pods are bound.",
+        "Each pod goes to the least allocated node as soon as it fits. A job starts once all its pods are bound."),
+    named(&["kubernetes-pack"], || fifo(Discipline::Kubernetes(Profile::bin_packing())),
+        "kube-scheduler with bin packing (MostAllocated), for jobs that can't work until all their pods are bound.",
+        "Like the default kube-scheduler, but each pod goes to the node with the most GPUs in use."),
+    named(&["kube-scheduler", "K0"], || fifo(Discipline::KubeScheduler(Profile::default())),
+        "kube-scheduler 1.34 with default settings. Each pod works as soon as it is bound.", ""),
+    named(&["kube-scheduler-pack", "K0-pack"], || fifo(Discipline::KubeScheduler(Profile::bin_packing())),
+        "kube-scheduler with bin packing (MostAllocated). Each pod works as soon as it is bound.", ""),
+    named(&["first-fit-fifo", "D-fifo"], || fifo(Discipline::first_fit(PodOrder::Fifo)),
+        "Baseline for pods: the oldest pod first, on the first node that fits.", ""),
+    named(&["first-fit-random", "D-random"], || fifo(Discipline::first_fit(PodOrder::Random { draws_when_idle: false })),
+        "Baseline for pods: pods and nodes in random order.", ""),
+    named(&["first-fit-largest", "D-largest"], || fifo(Discipline::first_fit(PodOrder::Largest)),
+        "Baseline for pods: the pod with the most GPUs first.", ""),
+    named(&["first-fit-preempt", "D-preempt"], || fifo(Discipline::first_fit(PodOrder::Preempt)),
+        "Baseline for pods: the highest priority first, preempting jobs of lower priority.", ""),
+];
+
+const fn named(
+    names: &'static [&'static str],
+    parts: fn() -> (Order, Discipline),
+    sentence: &'static str,
+    meaning: &'static str,
+) -> NamedPolicy {
+    NamedPolicy { name: names[0], aliases: names.split_at(1).1, sentence, meaning, parts }
+}
+
+const fn fifo(discipline: Discipline) -> (Order, Discipline) {
+    (Order::Fifo, discipline)
+}
+
+fn multifactor(discipline: Discipline) -> (Order, Discipline) {
+    (Order::Multifactor(Multifactor::seed_lab()), discipline)
+}
+
+fn multifactor_v01(discipline: Discipline) -> (Order, Discipline) {
+    (Order::Multifactor(Multifactor::seed_lab_v01()), discipline)
+}
+
+impl NamedPolicy {
+    /// All of them.
+    pub fn all() -> impl Iterator<Item = &'static NamedPolicy> + Clone {
+        CATALOG.iter()
+    }
+
+    /// The one with this name or alias.
+    pub fn find(name: &str) -> Option<&'static NamedPolicy> {
+        NamedPolicy::all().find(|entry| entry.name == name || entry.aliases.contains(&name))
+    }
+
+    /// The policy, under its descriptive name.
+    pub fn policy(&self) -> Policy {
+        let (order, discipline) = (self.parts)();
+        Policy {
+            name: self.name.into(),
+            order,
+            discipline,
+            placement: PlacementRule::FirstFit,
+            preempt: None,
+        }
+    }
+}
+
+impl Policy {
+    /// What the policy with this name is, for help texts; `None` for an unknown name.
+    pub fn sentence(name: &str) -> Option<&'static str> {
+        NamedPolicy::find(name).map(|entry| entry.sentence)
+    }
+
+    /// How the policy with this name decides, for readers who are new to it; empty for an unknown name.
+    pub fn meaning(name: &str) -> &'static str {
+        NamedPolicy::find(name)
+            .map_or("", |entry| if entry.meaning.is_empty() { entry.sentence } else { entry.meaning })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+
+    #[test]
+    fn each_name_and_alias_means_one_policy_and_is_echoed() {
+        for entry in NamedPolicy::all() {
+            for name in entry.aliases.iter().chain([&entry.name]) {
+                assert_eq!(Policy::named(name).unwrap(), Policy { name: (*name).into(), ..entry.policy() });
+            }
+            let meaning = Policy::meaning(entry.name);
+            assert!(entry.sentence.ends_with('.') && meaning.ends_with('.'), "{}", entry.name);
+            assert_eq!(NamedPolicy::all().filter(|other| Policy::meaning(other.name) == meaning).count(), 1);
+        }
+        assert_eq!((Policy::sentence("eazy"), Policy::meaning("eazy")), (None, ""));
+    }
+}

@@ -1,0 +1,73 @@
+//! The disciplines under which each pod runs on its own, and the settings that all disciplines for pods share.
+
+use serde::Serialize;
+use switchyard_kube::Profile;
+
+use super::Discipline;
+
+/// A baseline of k8s-gpu-scheduler-lab: every five seconds, one pass binds each pod to the first node that fits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct FirstFit {
+    /// The order in which pods are tried.
+    pub order: PodOrder,
+    /// Whether a pod that failed waits for another pod to leave and for a backoff. Otherwise every pass tries it again.
+    pub has_queue: bool,
+    /// The seed of [`PodOrder::Random`].
+    pub seed: u64,
+}
+
+/// The order in which [`FirstFit`] tries pods.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum PodOrder {
+    /// The oldest pod first.
+    Fifo,
+    /// Pods and nodes in random order.
+    Random {
+        /// Whether passes that try no pod shuffle the nodes too. The published results were made both ways.
+        draws_when_idle: bool,
+    },
+    /// The pod with the most GPUs first.
+    Largest,
+    /// The highest priority first. A pod that doesn't fit preempts jobs of lower priority.
+    Preempt,
+}
+
+impl Discipline {
+    pub(crate) const fn first_fit(order: PodOrder) -> Discipline {
+        Discipline::FirstFit(FirstFit { order, has_queue: true, seed: 0 })
+    }
+
+    /// Whether each pod works from the moment it is bound, so that a job has no single start.
+    ///
+    /// A [`Plan`](crate::Plan) starts whole jobs, so [`replay`](crate::replay) and the simulated cluster refuse these
+    /// disciplines. The commands `replay`, `compare` and `sweep` run them pod by pod.
+    pub const fn is_per_pod(&self) -> bool {
+        matches!(self, Discipline::KubeScheduler(_) | Discipline::FirstFit(_))
+    }
+
+    /// Whether it schedules pods, and so has its own queue order and placement.
+    pub const fn binds_pods(&self) -> bool {
+        self.is_per_pod() || self.is_kubernetes()
+    }
+
+    /// kube-scheduler's settings, if it has any.
+    pub const fn profile_mut(&mut self) -> Option<&mut Profile> {
+        match self {
+            Discipline::Kubernetes(profile) | Discipline::KubeScheduler(profile) => Some(profile),
+            _ => None,
+        }
+    }
+
+    /// The seed of its random choices, if it makes any.
+    pub const fn seed_mut(&mut self) -> Option<&mut u64> {
+        match self {
+            Discipline::Kubernetes(Profile { seed, .. })
+            | Discipline::KubeScheduler(Profile { seed, .. })
+            | Discipline::FirstFit(FirstFit { order: PodOrder::Random { .. }, seed, .. }) => Some(seed),
+            _ => None,
+        }
+    }
+}
