@@ -5,13 +5,14 @@ mod common;
 
 use std::sync::Arc;
 
-use common::{error_of, read_text, traces};
+use common::{error_of, read_text};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use switchyard_model::{
     ArrayTask, Dependency, DependencyKind, Job, JobConstraints, JobId, JobSpec, Oracle, PerMille, Resources,
     Shape, SimDuration, SimTime, Truth,
 };
+use switchyard_test_data::{trace_bytes, trace_text};
 use switchyard_workload::{
     Generator, Lost, Profile, ReadOptions, Recipe, Recorded, SkipReason, Status, Workload, WriteFormat,
     fleet_for, read, write,
@@ -176,9 +177,9 @@ fn every_generators_jobs_come_back() {
 
 /// A published output of the model without types, for 256 processors: its distributions, and ours.
 #[test]
+#[ignore = "needs lublin_256.swf"]
 fn the_model_of_lublin_and_feitelson_is_theirs() {
-    let Some(folder) = traces() else { return };
-    let bytes = std::fs::read(folder.join("lublin_256.swf")).unwrap();
+    let bytes = trace_bytes("lublin_256.swf");
     let (theirs, _) = read("lublin_256.swf", &bytes, &ReadOptions::default()).unwrap();
     let ours = Recipe::new(Generator::LublinTypeless, 10_000, 1).generate(Some(256)).unwrap();
     let (theirs, ours) = (Profile::of(&theirs, 256), Profile::of(&ours, 256));
@@ -210,15 +211,16 @@ fn numbers(text: &str) -> Vec<Vec<f64>> {
 }
 
 #[test]
+#[ignore = "needs KTH-SP2-1996-2.1-cln.swf, NASA-iPSC-1993-3.1-cln.swf, CEA-Curie-sample.swf, \
+            lublin_256.swf"]
 fn whole_traces_come_back_row_by_row() {
-    let Some(folder) = traces() else { return };
     for (name, jobs) in [
         ("KTH-SP2-1996-2.1-cln.swf", 28_476),
         ("NASA-iPSC-1993-3.1-cln.swf", 18_239),
         ("CEA-Curie-sample.swf", 29_998),
         ("lublin_256.swf", 10_000),
     ] {
-        let text = std::fs::read_to_string(folder.join(name)).unwrap();
+        let text = trace_text(name);
         let (workload, _) = read(name, text.as_bytes(), &ReadOptions::default()).unwrap();
         let out = written(&workload, WriteFormat::Swf);
         let (before, after) = (numbers(&text), numbers(&out));

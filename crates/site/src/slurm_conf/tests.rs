@@ -203,15 +203,7 @@ fn mistakes_are_answered_with_place_and_remedy() {
 /// The configuration of a cluster that real schedules were recorded on.
 #[test]
 fn a_real_file() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/parity/slurm.conf");
-    let Ok(text) = std::fs::read_to_string(path) else {
-        #[allow(clippy::print_stderr)]
-        {
-            eprintln!("skipped: no {path}");
-        }
-        return;
-    };
-    let conf = read(&text).unwrap();
+    let conf = read(&switchyard_test_data::recording("slurm/slurm.conf")).unwrap();
     let fleet = conf.fleet().unwrap().build().unwrap();
     assert_eq!((fleet.nodes().len(), fleet.capacity().cpus, &*fleet.nodes()[3].name), (4, 8, "n3"));
     let (site, notes) = conf.site(&fleet);

@@ -147,7 +147,7 @@ fn milliseconds(secs: f64) -> SimDuration {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, clippy::print_stderr)]
+    #![allow(clippy::unwrap_used)]
     use super::*;
     use sha2::{Digest as _, Sha256};
 
@@ -168,13 +168,9 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "needs golden/k8s_default_seed0_800.csv"]
     fn the_whole_default_trace_of_seed_zero() {
-        let path =
-            concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/traces/golden/k8s_default_seed0_800.csv");
-        let Ok(text) = std::fs::read_to_string(path) else {
-            eprintln!("skipped: there is no {path}");
-            return;
-        };
+        let text = switchyard_test_data::trace_text("golden/k8s_default_seed0_800.csv");
         let mut written = "job_id,account,submit_time,duration,gpus,gang_size,priority\n".to_owned();
         for job in k8s_jobs(800, 0, K8S_LAB_GAP_SECS) {
             let (submit, duration) = (job.submit.as_secs_f64(), job.duration.as_secs_f64());

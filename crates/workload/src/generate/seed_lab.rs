@@ -120,7 +120,7 @@ impl Draw {
 
 #[cfg(test)]
 mod tests {
-    #![allow(clippy::unwrap_used, clippy::print_stderr)]
+    #![allow(clippy::unwrap_used)]
     use super::*;
     use switchyard_model::{Oracle, SimDuration};
 
@@ -146,12 +146,9 @@ mod tests {
     /// All 300 rows: what is drawn in full precision, and what becomes of it in a job. The golden trace prints the shortest
     /// decimals of its floats, so that all digits but the last of a double are compared.
     #[test]
+    #[ignore = "needs golden/seed5_300_trace.csv"]
     fn the_whole_trace_of_seed_five() {
-        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/traces/golden/seed5_300_trace.csv");
-        let Ok(text) = std::fs::read_to_string(path) else {
-            eprintln!("skipped: there is no {path}");
-            return;
-        };
+        let text = switchyard_test_data::trace_text("golden/seed5_300_trace.csv");
         let rows: Vec<Vec<&str>> = text.lines().skip(1).map(|line| line.split(',').collect()).collect();
         assert_eq!(rows.len(), 300);
         let jobs = seed_lab(300, 5, 90.0);
