@@ -10,10 +10,13 @@ macro_rules! submit {
     ($($value:tt)*) => {};
 }
 
-/// Would make a list for a type.
+/// Would make a list for a type. Only Bevy's list may stay empty, so any other user of this crate fails to compile.
 #[macro_export]
 macro_rules! collect {
-    ($type:ty) => {};
+    (AutomaticReflectRegistrations) => {};
+    ($type:ty) => {
+        compile_error!("patches/inventory collects nothing; remove the patch to use this crate");
+    };
 }
 
 /// An empty list.
