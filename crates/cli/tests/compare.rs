@@ -3,8 +3,9 @@
 
 mod common;
 
-use common::{figures, scratch, shared, switchyard};
+use common::{figures, scratch, switchyard};
 use serde_json::Value;
+use switchyard_test_data::trace_path;
 
 const LAB: [&str; 3] = ["compare", "--generate", "seed-lab:300:0"];
 
@@ -85,8 +86,9 @@ fn one_seed_is_an_anecdote_and_few_are_not_many() {
 }
 
 #[test]
+#[ignore = "needs KTH-SP2-1996-head1000.swf"]
 fn a_trace_is_cut_into_parts_of_its_own_jobs() {
-    let Some(trace) = shared("KTH-SP2-1996-head1000.swf") else { return };
+    let trace = trace_path("KTH-SP2-1996-head1000.swf");
     let args = ["compare", &trace, "--procs", "100", "--policies", "easy,conservative", "--slices", "3"];
     let page = figures(&args);
     let jobs: Vec<u64> =

@@ -3,7 +3,8 @@
 
 mod common;
 
-use common::{file, scratch, shared, switchyard, switchyard_with};
+use common::{file, scratch, switchyard, switchyard_with};
+use switchyard_test_data::trace_path;
 
 const TINY: &str = "; MaxProcs: 4\n\
     1 100 -1 50 4 -1 -1 4 60 -1 1 7 3 -1 -1 -1 -1 -1\n\
@@ -34,8 +35,9 @@ fn the_name_of_the_file_says_the_format() {
 }
 
 #[test]
+#[ignore = "needs KTH-SP2-1996-head1000.swf"]
 fn replays_of_a_trace_and_of_what_it_became_are_the_same() {
-    let Some(kth) = shared("KTH-SP2-1996-head1000.swf") else { return };
+    let kth = trace_path("KTH-SP2-1996-head1000.swf");
     let starts = |trace: &str, name: &str| {
         let out = scratch(name);
         let args = ["replay", trace, "--procs", "100", "--policy", "easy", "--starts", out.to_str().unwrap()];

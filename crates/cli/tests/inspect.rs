@@ -1,14 +1,15 @@
-//! `switchyard inspect`: every file of the shared traces, with the counts that are known of it.
+//! `switchyard inspect`: third-party traces with their known counts, and small files.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, missing_docs)]
 
 mod common;
 
-use common::{figures, file, shared, switchyard, switchyard_with};
+use common::{figures, file, switchyard, switchyard_with};
 use serde_json::{Value, json};
+use switchyard_test_data::trace_path;
 
-/// What `inspect --json` says of a shared trace.
-fn inspected(name: &str) -> Option<Value> {
-    Some(figures(&["inspect", &shared(name)?]))
+/// What `inspect --json` says of a third-party trace.
+fn inspected(name: &str) -> Value {
+    figures(&["inspect", &trace_path(name)])
 }
 
 fn count(page: &Value, tally: &str, kind: &str) -> u64 {
@@ -16,8 +17,9 @@ fn count(page: &Value, tally: &str, kind: &str) -> u64 {
 }
 
 #[test]
+#[ignore = "needs KTH-SP2-1996-2.1-cln.swf"]
 fn kth() {
-    let Some(page) = inspected("KTH-SP2-1996-2.1-cln.swf") else { return };
+    let page = inspected("KTH-SP2-1996-2.1-cln.swf");
     assert_eq!((&page["kind"], &page["format"]), (&json!("jobs"), &json!("swf")));
     assert_eq!((&page["rows"], &page["jobs"]), (&json!(28_476), &json!(28_476)));
     let profile = &page["profile"];
@@ -33,27 +35,29 @@ fn kth() {
 }
 
 #[test]
+#[ignore = "needs NASA-iPSC-1993-3.1-cln.swf, CEA-Curie-sample.swf, lublin_256.swf"]
 fn other_logs_of_the_archive() {
-    let Some(nasa) = inspected("NASA-iPSC-1993-3.1-cln.swf") else { return };
+    let nasa = inspected("NASA-iPSC-1993-3.1-cln.swf");
     assert_eq!((&nasa["rows"], &nasa["rows_promised"]), (&json!(18_239), &json!(42_264)));
     assert_eq!(
         (&nasa["profile"]["zero_runtime"], &nasa["profile"]["without_limit"]),
         (&json!(173), &json!(18_239))
     );
     assert_eq!(nasa["profile"]["limit_s"], Value::Null);
-    let curie = inspected("CEA-Curie-sample.swf").unwrap();
+    let curie = inspected("CEA-Curie-sample.swf");
     assert_eq!((&curie["rows"], count(&curie, "changed", "allocation_differs")), (&json!(29_998), 3_751));
     assert_eq!(
         (&curie["profile"]["statuses"]["cancelled"], &curie["profile"]["processors"]),
         (&json!(295), &json!(93_312))
     );
-    let lublin = inspected("lublin_256.swf").unwrap();
+    let lublin = inspected("lublin_256.swf");
     assert_eq!((&lublin["rows"], &lublin["profile"]["processors"]), (&json!(10_000), &json!(256)));
 }
 
 #[test]
+#[ignore = "needs sacct_xdmod_phillips.txt"]
 fn phillips() {
-    let Some(page) = inspected("sacct_xdmod_phillips.txt") else { return };
+    let page = inspected("sacct_xdmod_phillips.txt");
     assert_eq!(
         (&page["format"], &page["rows"], &page["jobs"]),
         (&json!("sacct"), &json!(4_285), &json!(4_046))
@@ -66,8 +70,9 @@ fn phillips() {
 }
 
 #[test]
+#[ignore = "needs sacct_small/xdmod_*, sacct_small/sst_*, sacct_small/slurm2sql_*"]
 fn small_dumps() {
-    let rows = |name: &str| Some(inspected(&format!("sacct_small/{name}"))?["rows"].as_u64().unwrap());
+    let rows = |name: &str| inspected(&format!("sacct_small/{name}"))["rows"].as_u64().unwrap();
     for (name, expected) in [
         ("xdmod_accounting-logs.txt", 4),
         ("xdmod_accounting-logs-with-job-arrays.txt", 6),
@@ -79,40 +84,42 @@ fn small_dumps() {
         ("slurm2sql_test-data2.txt", 5),
         ("sst_jobs500.csv", 500),
     ] {
-        let Some(rows) = rows(name) else { return };
-        assert_eq!(rows, expected, "{name}");
+        assert_eq!(rows(name), expected, "{name}");
     }
 }
 
 #[test]
+#[ignore = "needs openb_node_list_gpu_node.csv, openb_pod_list_default.csv, openb_pod_list_gpuspec33.csv, \
+            philly_sia_head60000.csv, golden/k8s_default_seed0_800.csv, \
+            golden/batsim_medium_late_workload.json"]
 fn pods_nodes_and_gpu_traces() {
-    let Some(nodes) = inspected("openb_node_list_gpu_node.csv") else { return };
+    let nodes = inspected("openb_node_list_gpu_node.csv");
     let expected =
         json!({ "nodes": 1_213, "gpus": 6_212, "cpu_milli": 107_018_000, "memory_mib": 503_828_480 });
     for (key, value) in expected.as_object().unwrap() {
         assert_eq!(&nodes[key], value, "{key}");
     }
-    let pods = inspected("openb_pod_list_default.csv").unwrap();
+    let pods = inspected("openb_pod_list_default.csv");
     assert_eq!((&pods["pods"], &pods["gpu_milli"]), (&json!(8_152), &json!(6_086_800)));
     assert_eq!((&pods["part_of_a_gpu"], &pods["without_gpu"]), (&json!(3_078), &json!(1_088)));
     assert_eq!(count(&pods, "remarks", "never_scheduled"), 897);
-    assert_eq!(inspected("openb_pod_list_gpuspec33.csv").unwrap()["with_gpu_models"], 2_388);
-    let philly = shared("philly_sia_head60000.csv").unwrap();
+    assert_eq!(inspected("openb_pod_list_gpuspec33.csv")["with_gpu_models"], 2_388);
+    let philly = trace_path("philly_sia_head60000.csv");
     let columns = "submit=timestamp,runtime=duration,gpus=num_gpus,account=cluster";
     let page = figures(&["inspect", &philly, "--columns", columns]);
     assert_eq!((&page["rows"], &page["profile"]["accounts"]["count"]), (&json!(59_999), &json!(15)));
-    let k8s = inspected("golden/k8s_default_seed0_800.csv").unwrap();
+    let k8s = inspected("golden/k8s_default_seed0_800.csv");
     assert_eq!(format!("{:.4}", k8s["profile"]["gpu_hours"].as_f64().unwrap()), "1404.7366");
-    let batsim = inspected("golden/batsim_medium_late_workload.json").unwrap();
+    let batsim = inspected("golden/batsim_medium_late_workload.json");
     assert_eq!((&batsim["jobs"], &batsim["profile"]["processors"]), (&json!(801), &json!(32)));
 }
 
 /// Each file is described or refused with a sentence; nothing else.
 #[test]
+#[ignore = "needs golden/*, sacct_small/*, workloads_batsim/*"]
 fn every_file_of_the_collection_gets_an_answer() {
-    let Some(folder) = shared("") else { return };
     for part in ["", "golden", "sacct_small", "workloads_batsim"] {
-        for entry in std::fs::read_dir(format!("{folder}/{part}")).unwrap() {
+        for entry in std::fs::read_dir(trace_path(part)).unwrap() {
             let path = entry.unwrap().path();
             if path.is_dir() {
                 continue;

@@ -3,8 +3,9 @@
 
 mod common;
 
-use common::{figures, file, scratch, shared, switchyard};
+use common::{figures, file, scratch, switchyard};
 use serde_json::{Value, json};
+use switchyard_test_data::trace_path;
 
 fn node(name: &str) -> Value {
     let has = json!({"cpu": "64", "memory": "512Gi", "nvidia.com/gpu": "8", "pods": "110"});
@@ -174,12 +175,10 @@ fn wrong_input_names_its_remedy() {
 }
 
 #[test]
+#[ignore = "needs openb_node_list_gpu_node.csv, openb_pod_list_default.csv"]
 fn openb_at_130_per_cent_makes_pods_wait() {
-    let Some((pods, nodes)) =
-        shared("openb_pod_list_default.csv").zip(shared("openb_node_list_gpu_node.csv"))
-    else {
-        return;
-    };
+    let (pods, nodes) =
+        (trace_path("openb_pod_list_default.csv"), trace_path("openb_node_list_gpu_node.csv"));
     let waits =
         |demand| mean_waits(&[&pods, &nodes, "--demand", demand, "--configs", "K0", "--repeats", "1"])[0];
     assert!(waits("1.3") > waits("0.5"));

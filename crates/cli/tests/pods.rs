@@ -3,7 +3,8 @@
 
 mod common;
 
-use common::{figures, file, scratch, shared, switchyard, switchyard_with};
+use common::{figures, file, scratch, switchyard, switchyard_with};
+use switchyard_test_data::trace_path;
 
 const NODES: &str = "sn,cpu_milli,memory_mib,gpu,model\n\
     a,64000,262144,4,V100\nb,64000,262144,4,V100\nc,64000,262144,2,T4\n";
@@ -71,11 +72,9 @@ fn json_has_the_same_figures() {
 }
 
 #[test]
+#[ignore = "needs golden/fgd_sub_nodes.csv, golden/fgd_sub_pods.csv"]
 fn the_subset_of_the_golden_files() {
-    let (Some(nodes), Some(pods)) = (shared("golden/fgd_sub_nodes.csv"), shared("golden/fgd_sub_pods.csv"))
-    else {
-        return;
-    };
+    let (nodes, pods) = (trace_path("golden/fgd_sub_nodes.csv"), trace_path("golden/fgd_sub_pods.csv"));
     let text = std::fs::read_to_string(pods).unwrap();
     let (header, rows) = text.split_once('\n').unwrap();
     let mut rows: Vec<&str> = rows.lines().collect();
@@ -92,12 +91,10 @@ fn the_subset_of_the_golden_files() {
 }
 
 #[test]
+#[ignore = "needs openb_node_list_gpu_node.csv, openb_pod_list_default.csv"]
 fn all_of_openb_at_130_percent() {
-    let (Some(nodes), Some(pods)) =
-        (shared("openb_node_list_gpu_node.csv"), shared("openb_pod_list_default.csv"))
-    else {
-        return;
-    };
+    let (nodes, pods) =
+        (trace_path("openb_node_list_gpu_node.csv"), trace_path("openb_pod_list_default.csv"));
     let run = |policy: &str, seed: &str| {
         figures(&["pods", &pods, "--nodes", &nodes, "--policy", policy, "--demand", "1.3", "--seed", seed])
     };

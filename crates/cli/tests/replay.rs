@@ -5,7 +5,8 @@ mod common;
 
 use std::process::{Command, Stdio};
 
-use common::{figures, file, scratch, shared, switchyard, switchyard_with};
+use common::{figures, file, scratch, switchyard, switchyard_with};
+use switchyard_test_data::trace_path;
 
 const TINY: &str = "; MaxProcs: 4\n\
     1 100 -1 50 4 -1 -1 4 60 -1 1 7 3 -1 -1 -1 -1 -1\n\
@@ -67,12 +68,10 @@ fn generators_bring_their_machine_or_follow_the_one_that_is_given() {
 }
 
 #[test]
+#[ignore = "needs KTH-SP2-1996-head1000.swf, golden/kth_head1000_fcfs_pyss2007.csv"]
 fn kth_starts_when_the_golden_file_says() {
-    let (Some(trace), Some(golden)) =
-        (shared("KTH-SP2-1996-head1000.swf"), shared("golden/kth_head1000_fcfs_pyss2007.csv"))
-    else {
-        return;
-    };
+    let (trace, golden) =
+        (trace_path("KTH-SP2-1996-head1000.swf"), trace_path("golden/kth_head1000_fcfs_pyss2007.csv"));
     let starts = scratch("kth_fcfs.csv");
     let args = ["replay", &trace, "--procs", "100", "--policy", "fcfs", "--overrun", "both"];
     let said = switchyard(&[&args[..], &["--starts", starts.to_str().unwrap()]].concat());
@@ -88,8 +87,9 @@ fn kth_starts_when_the_golden_file_says() {
 }
 
 #[test]
+#[ignore = "needs KTH-SP2-1996-head1000.swf"]
 fn kth_under_easy_waits_as_long_as_published() {
-    let Some(trace) = shared("KTH-SP2-1996-head1000.swf") else { return };
+    let trace = trace_path("KTH-SP2-1996-head1000.swf");
     let figures = figures(&["replay", &trace, "--procs", "100", "--policy", "easy", "--overrun", "both"]);
     assert_eq!(format!("{:.1}", figures["mean_wait_s"].as_f64().unwrap()), "2929.5");
     assert_eq!(fixed(&figures, "mean_bounded_slowdown", 1.0), "48.14");

@@ -3,7 +3,8 @@
 
 mod common;
 
-use common::{figures, file, scratch, shared, switchyard};
+use common::{figures, file, scratch, switchyard};
+use switchyard_test_data::recording_path;
 
 fn lab(args: &[&str]) -> serde_json::Value {
     figures(&[&["replay", "--generate", "seed-lab:300:5", "--policy", "seed-lab"], args].concat())
@@ -149,9 +150,9 @@ fn partitions_hold_jobs_apart() {
 /// A trace that was recorded on a small cluster, with the configuration of that cluster.
 #[test]
 fn a_real_configuration_is_read() {
-    let Some(conf) = shared("../parity/slurm.conf") else { return };
+    let conf = recording_path("slurm/slurm.conf");
     let trace = file("parity.swf", "1 0 -1 50 2 -1 -1 2 60 -1 1 7 3 -1 -1 -1 -1 -1\n");
-    let figures = figures(&["replay", &trace, "--slurm-conf", &conf]);
+    let figures = figures(&["replay", &trace, "--slurm-conf", conf.to_str().unwrap()]);
     assert_eq!((&figures["nodes"], &figures["cpus"]), (&4.into(), &8.into()));
 }
 

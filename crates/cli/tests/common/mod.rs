@@ -1,5 +1,5 @@
 //! Runs the command and looks at what it says.
-#![allow(dead_code, clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stderr)]
+#![allow(dead_code, clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::io::Write;
 use std::path::PathBuf;
@@ -35,16 +35,6 @@ pub(crate) fn figures(args: &[&str]) -> serde_json::Value {
     let said = switchyard(&[args, &["--json"]].concat());
     assert_eq!(said.code, 0, "{}", said.err);
     serde_json::from_str(&said.out).unwrap()
-}
-
-/// A file of the shared traces; `None`, with a note, where there are none.
-pub(crate) fn shared(name: &str) -> Option<String> {
-    let path = format!("{}/../../../shared/traces/{name}", env!("CARGO_MANIFEST_DIR"));
-    let present = std::fs::exists(&path).unwrap();
-    if !present {
-        eprintln!("skipped: no {path}");
-    }
-    present.then_some(path)
 }
 
 /// A file of this test's own.

@@ -7,8 +7,6 @@ mod recorded_scores;
 mod recorded_traces;
 mod world;
 
-use std::path::PathBuf;
-
 use switchyard_experiment::legacy::configuration::Configuration;
 use switchyard_experiment::legacy::figures;
 use switchyard_kube::Profile;
@@ -17,15 +15,6 @@ use switchyard_scheduler::metrics::Sample;
 use switchyard_workload::Workload;
 use switchyard_workload::generate::k8s_lab;
 use switchyard_workload::kubernetes::PodTrace;
-
-/// A folder of recordings, if it lies beside the checkout.
-fn recorded(folder: &str) -> Option<PathBuf> {
-    let path = PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/parity/k8s")).join(folder);
-    if !path.is_dir() {
-        eprintln!("skipped: there is no {}", path.display());
-    }
-    path.is_dir().then_some(path)
-}
 
 /// The lab's profile `default` or `light`, with seed 0.
 fn trace(profile: &str, fleet: &FleetSpec) -> PodTrace {

@@ -5,9 +5,8 @@ use std::sync::Arc;
 use serde_json::{Map, Value, json};
 use switchyard_kube::{Amounts, KubeScheduler, Node, PodSpec, Profile, Requirement, Selector};
 use switchyard_model::SimTime;
+use switchyard_test_data::{recording, recordings_in};
 use switchyard_workload::kubernetes::{node, pod_spec, read_scheduler_configuration};
-
-use crate::recorded;
 
 fn amounts(value: &Value, prefix: &str) -> Amounts {
     let of = |key: &str| value[format!("{prefix}{key}")].as_u64().unwrap_or(0);
@@ -62,20 +61,19 @@ fn cluster_before(profile: Profile, nodes: &[Node], earlier: &[Value], step: &Va
 
 #[test]
 fn all_recorded_scores_and_messages() {
-    let Some(folder) = recorded("scores") else { return };
     let mut compared = 0;
     for name in ["default", "most_gpu", "most_gpu_weighted", "rtcr_gpu"] {
-        let yaml = std::fs::read_to_string(folder.join(format!("config/{name}.yaml"))).unwrap();
+        let yaml = recording(&format!("kubernetes/scores/config/{name}.yaml"));
         let (profile, notes) = read_scheduler_configuration(name, &yaml, "").unwrap();
         assert_eq!((notes, profile == Profile::bin_packing()), (vec![], name == "most_gpu_weighted"));
-        for file in std::fs::read_dir(folder.join(name)).unwrap().map(|entry| entry.unwrap().path()) {
-            let case: Value = serde_json::from_slice(&std::fs::read(&file).unwrap()).unwrap();
+        for file in recordings_in(&format!("kubernetes/scores/{name}")) {
+            let case: Value = serde_json::from_str(&recording(&file)).unwrap();
             let nodes: Vec<Node> = case["nodes"].as_array().unwrap().iter().map(node_of).collect();
             let steps = case["steps"].as_array().unwrap();
             for (number, step) in steps.iter().enumerate() {
                 let (scheduler, pod) =
                     (cluster_before(profile, &nodes, &steps[..number], step), spec_of(&step["pod"]));
-                let (scores, place) = (scheduler.scores(&pod), format!("{}, step {number}", file.display()));
+                let (scores, place) = (scheduler.scores(&pod), format!("{file}, step {number}"));
                 let names = |places: &[u32]| {
                     let mut names: Vec<&str> =
                         places.iter().map(|place| &*nodes[*place as usize].name).collect();

@@ -1,36 +1,26 @@
 //! Whole traces on the real scheduler: the best nodes of each placement, and the figures of the runs.
 
 use std::collections::BTreeMap;
-use std::io::Read;
-use std::path::Path;
 use std::sync::Arc;
 
 use serde_json::Value;
 use switchyard_kube::{Amounts, KubeScheduler, PodSpec, Profile};
 use switchyard_model::{FleetSpec, SimTime};
+use switchyard_test_data::{recording, recordings_in};
 use switchyard_workload::kubernetes::read_scheduler_configuration;
 
-use crate::{measure, recorded, trace};
+use crate::{measure, trace};
 
-fn table(run: &Path, name: &str) -> Vec<Vec<String>> {
-    let text = std::fs::read_to_string(run.join(name)).unwrap_or_else(|_| {
-        let mut text = String::new();
-        flate2::read::GzDecoder::new(std::fs::File::open(run.join(format!("{name}.gz"))).unwrap())
-            .read_to_string(&mut text)
-            .unwrap();
-        text
-    });
+fn table(run: &str, name: &str) -> Vec<Vec<String>> {
+    let text = recording(&format!("{run}/{name}"));
     text.lines().skip(1).map(|line| line.split(',').map(str::to_owned).collect()).collect()
 }
 
 #[test]
 fn the_best_nodes_of_each_placement() {
-    let Some(folder) = recorded("trace") else { return };
     let nodes = trace("light", &FleetSpec::k8s_lab()).nodes;
     let (mut equal, mut all) = (0, 0);
-    for run in
-        std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).filter(|path| path.is_dir())
-    {
+    for run in recordings_in("kubernetes/trace/runs") {
         let gpus: BTreeMap<String, u64> = table(&run, "pods.csv")
             .iter()
             .map(|row| (format!("j{}-p{}", row[0], row[1]), row[4].parse().unwrap()))
@@ -62,15 +52,9 @@ fn the_best_nodes_of_each_placement() {
 /// makespan is known to ten seconds. In the runs `default_v132` the machine was busy, and a failed attempt took 3.5 ms.
 #[test]
 fn the_measured_means_are_within_two_standard_deviations() {
-    let Some(folder) = recorded("trace") else { return };
-    let summary: Value =
-        serde_json::from_slice(&std::fs::read(folder.join("summary.json")).unwrap()).unwrap();
-    let (profile, _) = read_scheduler_configuration(
-        "",
-        &std::fs::read_to_string(folder.join("scheduler.yaml")).unwrap(),
-        "",
-    )
-    .unwrap();
+    let summary: Value = serde_json::from_str(&recording("kubernetes/trace/summary.json")).unwrap();
+    let (profile, _) =
+        read_scheduler_configuration("", &recording("kubernetes/trace/scheduler.yaml"), "").unwrap();
     let keys = [
         "makespan_h",
         "utilisation",
