@@ -48,13 +48,6 @@ impl NodeInfo {
         (self.node.allocatable.minus(taken), pods < self.node.max_pods as usize)
     }
 
-    /// What its bound pods leave.
-    pub(crate) fn free(&self) -> (Amounts, NamedResources) {
-        let mut extended = self.node.extended();
-        extended.remove_all(&self.extended);
-        (self.node.allocatable.minus(self.requested), extended)
-    }
-
     /// The nominated pods that a pod has to leave room for: all others, unless their priority is lower.
     pub(crate) fn nominated_before(
         &self,

@@ -232,19 +232,31 @@ impl KubeScheduler {
 
     /// Whether first fit finds room for all these pods at once, by their requests, selectors and tolerations.
     pub fn has_room_for<'a>(&self, mut pods: impl Iterator<Item = &'a PodSpec>) -> bool {
-        let mut free: Vec<Option<(Amounts, NamedResources)>> = vec![None; self.cluster.nodes.len()];
+        let mut taken: Vec<Amounts> = Vec::new();
+        let mut placed: Vec<(u32, NamedResources)> = Vec::new();
         pods.all(|pod| {
             let extended = pod.extended();
-            self.cluster.all().zip(&mut free).any(|((place, info), free)| {
-                let (amounts, named) = free.get_or_insert_with(|| info.free());
-                let has_room = amounts.covers(&pod.requests) && named.covers(&extended);
-                let fits = has_room && !info.node.unschedulable && pod.accepts(place, &info.node);
-                if fits {
-                    *amounts = amounts.minus(pod.requests);
-                    named.remove_all(&extended);
-                }
-                fits
-            })
+            let has_extended = |place: u32, info: &NodeInfo| {
+                let mut all = info.extended.clone();
+                placed.iter().filter(|(other, _)| *other == place).for_each(|(_, more)| all.add_all(more));
+                let allocatable = info.node.extended();
+                extended
+                    .iter()
+                    .all(|(name, count)| count <= allocatable.get(name).saturating_sub(all.get(name)))
+            };
+            let fits = |(place, info): &(u32, &NodeInfo)| {
+                let free =
+                    info.node.allocatable.minus(*taken.get(*place as usize).unwrap_or(&info.requested));
+                free.covers(&pod.requests)
+                    && !info.node.unschedulable
+                    && pod.accepts(*place, &info.node)
+                    && (extended.is_empty() || has_extended(*place, info))
+            };
+            let Some((place, _)) = self.cluster.all().find(fits) else { return false };
+            taken.extend(self.cluster.nodes[taken.len()..].iter().map(|info| info.requested));
+            taken[place as usize] = taken[place as usize].plus(pod.requests);
+            placed.extend((!extended.is_empty()).then_some((place, extended)));
+            true
         })
     }
 

@@ -32,6 +32,9 @@ pub(crate) fn forecast(pass: &mut Pass<'_>, passing: Passing) {
     if !pass.forecasts {
         return;
     }
+    if pass.room.bookings.is_some() {
+        return forecast_on_bookings(pass, passing);
+    }
     let fleet = pass.cluster.nodes().len().max(1);
     let most = (TRIES_MAX / fleet).clamp(JOBS_MIN, JOBS_MAX);
     let waiting: Vec<&Pending> = pass.eligible_jobs().take(most).collect();
@@ -55,6 +58,24 @@ pub(crate) fn forecast(pass: &mut Pass<'_>, passing: Passing) {
         from = if passing == Passing::Nobody { slot.at } else { next };
     }
     expect_released(pass, table);
+}
+
+/// The same on a cluster with named resources.
+fn forecast_on_bookings(pass: &mut Pass<'_>, passing: Passing) {
+    let mut from = pass.now;
+    for job in pass.eligible_jobs().take(JOBS_MIN).collect::<Vec<_>>() {
+        let promised =
+            pass.reservations.iter().find(|promise| promise.job == job.spec.id).map(|promise| promise.at);
+        let Some((at, placement)) = pass.room.earliest_booking(job, promised.unwrap_or(from)) else {
+            continue;
+        };
+        pass.room.book(job, &placement, at, true);
+        pass.expect(job.spec.id, promised.unwrap_or(at));
+        if passing == Passing::Nobody {
+            from = at;
+        }
+    }
+    pass.room.cancel_reservations(None);
 }
 
 /// What the running jobs and those that the pass starts leave.

@@ -3,6 +3,7 @@
 use switchyard_model::{JobId, Placement, Resources, SimTime};
 
 use crate::consumables::LicenceNeed;
+use crate::timetable::in_service;
 use crate::{Cluster, Pending, Running};
 
 /// A job that is going to end, as far as its time limit tells.
@@ -58,24 +59,12 @@ impl<'a> Releases<'a> {
     }
 
     fn release(&self, running: &'a Running) -> Release<'a> {
-        let placement = &running.placement;
-        // Only when a node is out of service does it matter where the job runs.
-        let total = match self.cluster.unavailable() {
-            0 => running.held(),
-            _ => self.in_service(placement),
-        };
         Release {
             at: running.expected_end.max(self.now),
             job: running.spec.id,
-            placement,
-            total,
+            placement: &running.placement,
+            total: in_service(self.cluster, running),
             licences: running.licences(),
         }
-    }
-
-    fn in_service(&self, placement: &Placement) -> Resources {
-        let is_up = |node| self.cluster.node(node).is_some_and(|state| state.available);
-        let up = placement.0.iter().filter(|share| is_up(share.node));
-        up.fold(Resources::default(), |sum, share| sum.plus(&share.resources()))
     }
 }

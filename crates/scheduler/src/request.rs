@@ -71,7 +71,7 @@ mod tests {
     #[test]
     fn a_request_is_measured_against_the_empty_fleet() {
         let fleet = FleetSpec::yard().build().unwrap();
-        let machines = Machines::new(&fleet, None);
+        let machines = Machines::new(&fleet, None, None);
         let of = |shape| Request::new(shape, &machines);
         let whole = of(Shape::Nodes { nodes: 32, per_node: gpus(8) });
         assert!(whole.fits_fleet() && whole.whole_nodes);

@@ -6,6 +6,7 @@ use switchyard_model::{JobId, JobSpec, SimTime};
 
 use crate::order::Ranker;
 use crate::pass::Pass;
+use crate::pass::booked_backfill::BookedBackfill;
 use crate::pass::free_capacity::FreeCapacity;
 use crate::pass::queue_tracker::QueueTracker;
 use crate::pass::standstill::Standstill;
@@ -26,6 +27,8 @@ pub struct Scheduler {
     queue_tracker: QueueTracker,
     ranker: Ranker,
     discipline_state: DisciplineState,
+    /// Takes over from FCFS, EASY and conservative backfill on a cluster with named resources.
+    booked: BookedBackfill,
     /// What the last plan wanted to start.
     planned: Vec<JobId>,
     /// The moment of the last pass, if it started someone for whose start others wait.
@@ -43,6 +46,7 @@ impl Scheduler {
             queue_tracker: QueueTracker::default(),
             ranker: Ranker::new(&policy.order),
             discipline_state: DisciplineState::new(&policy.discipline),
+            booked: BookedBackfill::default(),
             planned: Vec::new(),
             again: None,
             standstill: Standstill::No,
@@ -113,6 +117,7 @@ impl Scheduler {
         let before = std::mem::replace(&mut self.discipline_state, DisciplineState::new(&policy.discipline));
         before.bound_pods().for_each(|(job, pods)| self.restore_pods(job, pods));
         self.room = FreeCapacity::ruled_by(policy.placement);
+        self.booked = BookedBackfill::default();
         self.queue_tracker.forget();
         self.policy = policy;
     }
@@ -167,7 +172,12 @@ impl Scheduler {
         );
         pass.forecasts = self.forecasts;
         pass.look_for_standstill();
-        self.discipline_state.run(&mut pass, &self.planned);
+        match self.discipline_state {
+            DisciplineState::Easy(_) | DisciplineState::Conservative(_) if cluster.has_named() => {
+                self.booked.run(&mut pass)
+            }
+            _ => self.discipline_state.run(&mut pass, &self.planned),
+        }
         self.standstill = pass.standstill_after();
         let (plan, planned) = pass.into_plan();
         let awaited = planned.iter().any(|&job| cluster.is_awaited(job));
@@ -190,7 +200,7 @@ impl Scheduler {
     /// reservation, a begin time; at once, when a job that has just started lets others start. `now` is the moment of the
     /// last pass.
     pub fn wake_at(&self, cluster: &Cluster, now: SimTime) -> Option<SimTime> {
-        let turns = [cluster.next_opening(now), self.again];
+        let turns = [cluster.next_opening(now), self.again, self.booked.wake_at(now)];
         let times =
             [self.discipline_state.wake_at(cluster, now), self.standstill.tick(self.ranker.wake_at(cluster))];
         let times = times.into_iter().chain(turns);

@@ -41,6 +41,7 @@ impl Cause {
             Reason::PodsPending { .. }
             | Reason::Resources(_)
             | Reason::NotIdle { .. }
+            | Reason::NamedResource { .. }
             | Reason::Licences { .. } => Cause::Busy,
             Reason::FragmentedResources(_) | Reason::ScatteredDomains { .. } | Reason::TooSpread { .. } => {
                 Cause::Scattered

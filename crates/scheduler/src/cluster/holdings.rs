@@ -1,9 +1,9 @@
-//! What running jobs hold beside their nodes: licences, parts of limits, places of their arrays.
+//! What running jobs hold besides CPUs, GPUs and memory: named resources, licenses, parts of limits, places of their arrays.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, Placement};
+use switchyard_model::{JobId, NamedResources, NodeId, Placement};
 
 use super::Rules;
 use crate::limits::{Holder, Used};
@@ -17,11 +17,13 @@ pub(crate) struct Holdings {
     licences: BTreeMap<usize, u32>,
     /// Running tasks, by array.
     tasks: BTreeMap<JobId, u32>,
+    named: BTreeMap<NodeId, NamedResources>,
 }
 
 impl Holdings {
     /// A job starts.
     pub(crate) fn take(&mut self, rules: &Rules, placement: &Placement) {
+        self.change_named(rules, placement, NamedResources::add_all);
         if !rules.caps.is_empty() {
             let used = used(placement);
             for number in rules.caps.iter().filter_map(|cap| cap.sum) {
@@ -39,6 +41,7 @@ impl Holdings {
 
     /// A job ends.
     pub(crate) fn give_back(&mut self, rules: &Rules, placement: &Placement) {
+        self.change_named(rules, placement, NamedResources::remove_all);
         if !rules.caps.is_empty() {
             let used = used(placement);
             for number in rules.caps.iter().filter_map(|cap| cap.sum) {
@@ -57,6 +60,23 @@ impl Holdings {
                 self.tasks.remove(&array.array);
             }
         }
+    }
+
+    fn change_named(
+        &mut self,
+        rules: &Rules,
+        placement: &Placement,
+        change: fn(&mut NamedResources, &NamedResources),
+    ) {
+        if let Some(needs) = &rules.named {
+            for node in placement.nodes() {
+                change(self.named.entry(node).or_default(), &needs.resources);
+            }
+        }
+    }
+
+    pub(crate) fn named(&self, node: NodeId) -> NamedResources {
+        self.named.get(&node).cloned().unwrap_or_default()
     }
 
     pub(crate) fn sum(&self, sum: u32) -> Used {

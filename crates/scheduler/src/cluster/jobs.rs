@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use switchyard_model::{JobSpec, Placement, Resources, SimTime};
 
-use super::{Machines, Rules};
+use super::{Machines, NamedNeeds, Rules};
 use crate::Request;
 use crate::consumables::LicenceNeed;
 
@@ -68,6 +68,11 @@ impl Pending {
     /// The licences that it holds while it runs.
     pub(crate) fn licences(&self) -> &[LicenceNeed] {
         self.rules.as_ref().map_or(&[], |rules| &rules.licences)
+    }
+
+    /// The named resources that it needs.
+    pub(crate) fn named(&self) -> &NamedNeeds {
+        Rules::named(&self.rules)
     }
 
     /// Whether all that it needs is room on any nodes, with others.

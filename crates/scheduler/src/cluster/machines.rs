@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, JobConstraints, Node, NodeId, Resources, Shape, Site};
+use switchyard_model::{Fleet, GpuSet, JobConstraints, Node, NodeId, Resources, Shape, Site};
 
+use super::NamedNeeds;
 use crate::Request;
 use crate::request::parts_on;
 
@@ -83,22 +84,28 @@ pub struct Machines {
     domains: Vec<(Resources, u32)>,
     /// Different for different sets of one cluster; 0 are all nodes.
     pub(crate) number: u32,
+    /// The named resources of those jobs. The amounts above are what is left of each node beside them.
+    pub(crate) named: Option<Arc<NamedNeeds>>,
 }
 
 impl Machines {
-    pub(crate) fn new(fleet: &Fleet, only: Option<NodeSet>) -> Arc<Machines> {
+    pub(crate) fn new(fleet: &Fleet, only: Option<NodeSet>, named: Option<Arc<NamedNeeds>>) -> Machines {
         let mut kinds: Vec<(Resources, u32)> = Vec::new();
         let mut total = Resources::default();
-        let may = |node: NodeId| only.as_ref().is_none_or(|only| only.contains(node));
-        for node in fleet.nodes().iter().filter(|node| may(node.id)) {
-            total = total.plus(&node.capacity);
-            match kinds.iter_mut().find(|(capacity, _)| *capacity == node.capacity) {
+        let needs = named.as_deref().unwrap_or(NamedNeeds::NONE);
+        let idle = |node: NodeId| {
+            let may = only.as_ref().is_none_or(|only| only.contains(node));
+            may.then(|| needs.usable_if_idle(fleet, node, GpuSet::default()))?
+        };
+        for (capacity, _) in fleet.nodes().iter().filter_map(|node| idle(node.id)) {
+            total = total.plus(&capacity);
+            match kinds.iter_mut().find(|(kind, _)| *kind == capacity) {
                 Some((_, count)) => *count += 1,
-                None => kinds.push((node.capacity, 1)),
+                None => kinds.push((capacity, 1)),
             }
         }
-        let domains = domains(fleet, may);
-        Arc::new(Machines { only, kinds, total, domains, number: 0 })
+        let domains = domains(fleet, idle);
+        Machines { only, kinds, total, domains, number: 0, named }
     }
 
     /// How many parts of this shape a single NVSwitch domain could hold.
@@ -147,15 +154,15 @@ impl Machines {
     }
 }
 
-/// The kinds of NVSwitch domains among the nodes that one `may` use.
-fn domains(fleet: &Fleet, may: impl Fn(NodeId) -> bool) -> Vec<(Resources, u32)> {
+/// The kinds of NVSwitch domains. `idle` says what a job can use of each node, if it may use the node at all.
+fn domains(fleet: &Fleet, idle: impl Fn(NodeId) -> Option<(Resources, GpuSet)>) -> Vec<(Resources, u32)> {
     let mut kinds = Vec::new();
     for domain in fleet.domains() {
-        let Some(first) = fleet.node(domain.id.node) else { continue };
-        let node = Resources { gpus: domain.gpus.len(), ..first.capacity };
-        let nodes = domain.nodes.clone().filter(|&node| may(NodeId(node))).count();
-        let kind = (node, u32::try_from(nodes).unwrap_or(u32::MAX));
-        if nodes > 0 && !kinds.contains(&kind) {
+        let mut nodes = domain.nodes.clone().map(NodeId).filter_map(&idle);
+        let Some((first, gpus)) = nodes.next() else { continue };
+        let node = Resources { gpus: first.gpus.min(domain.gpus.intersection(gpus).len()), ..first };
+        let kind = (node, u32::try_from(1 + nodes.count()).unwrap_or(u32::MAX));
+        if !kinds.contains(&kind) {
             kinds.push(kind);
         }
     }
@@ -168,19 +175,22 @@ struct NodeRequirements {
     partition: Option<usize>,
     reservation: Option<usize>,
     features: Vec<Arc<str>>,
-    gpu_models: Vec<Arc<str>>,
+    needs: NamedNeeds,
 }
 
 impl NodeRequirements {
-    fn admits(&self, node: &Node, site: &Site) -> bool {
+    fn admits(&self, node: &Node, fleet: &Fleet, site: &Site) -> bool {
+        let models = &self.needs.gpu_models;
         let in_partition = self.partition.and_then(|place| site.partitions.get(place));
         let in_partition = in_partition.and_then(|partition| partition.nodes.as_ref());
         let reserved = self.reservation.and_then(|place| site.reservations.get(place));
         in_partition.is_none_or(|nodes| nodes.contains(&node.id))
             && reserved.is_none_or(|reservation| reservation.nodes.contains(&node.id))
             && self.features.iter().all(|choice| has_one_of(node, choice))
-            && (self.gpu_models.is_empty()
-                || node.gpu_model.as_ref().is_some_and(|model| self.gpu_models.contains(model)))
+            && (models.is_empty()
+                || node.gpu_model.as_ref().is_some_and(|model| models.contains(model))
+                || !fleet.gpus_of_models(node.id, models).is_empty())
+            && self.needs.usable_if_idle(fleet, node.id, GpuSet::default()).is_some()
     }
 }
 
@@ -194,11 +204,17 @@ fn has_one_of(node: &Node, choice: &str) -> bool {
 pub(super) struct MachineSetCache {
     all: Arc<Machines>,
     some: BTreeMap<NodeRequirements, Arc<Machines>>,
+    /// Whether any job so far has needed named resources.
+    pub(super) has_named: bool,
 }
 
 impl MachineSetCache {
     pub(super) fn new(fleet: &Fleet) -> MachineSetCache {
-        MachineSetCache { all: Machines::new(fleet, None), some: BTreeMap::new() }
+        MachineSetCache {
+            all: Arc::new(Machines::new(fleet, None, None)),
+            some: BTreeMap::new(),
+            has_named: false,
+        }
     }
 
     /// All nodes.
@@ -220,23 +236,30 @@ impl MachineSetCache {
         partition: Option<usize>,
         reservation: Option<usize>,
     ) -> Arc<Machines> {
-        let sorted = |names: &[Arc<str>]| {
-            let mut names = names.to_vec();
+        let sorted = |mut names: Vec<Arc<str>>| {
             names.sort();
             names.dedup();
             names
         };
-        let features = sorted(&terms.features);
-        let requirements =
-            NodeRequirements { partition, reservation, features, gpu_models: sorted(&terms.gpu_models) };
+        let features = sorted(terms.plain_features().cloned().collect());
+        let needs = NamedNeeds { resources: terms.resources(), gpu_models: sorted(terms.gpu_models.clone()) };
+        let requirements = NodeRequirements { partition, reservation, features, needs };
         if let Some(known) = self.some.get(&requirements) {
             return Arc::clone(known);
         }
-        let nodes =
-            NodeSet::of(fleet, |id| fleet.node(id).is_some_and(|node| requirements.admits(node, site)));
-        let machines = match nodes.len() as usize == fleet.nodes().len() {
+        let needs = &requirements.needs;
+        let nodes = NodeSet::of(fleet, |id| {
+            fleet.node(id).is_some_and(|node| requirements.admits(node, fleet, site))
+        });
+        // Where each node has a single GPU model, choosing the nodes is all that a model takes.
+        let is_mixed =
+            |node| fleet.gpus_of_models(node, &needs.gpu_models) != fleet.gpus_of_models(node, &[]);
+        let named =
+            (!needs.resources.is_empty() || nodes.iter().any(is_mixed)).then(|| Arc::new(needs.clone()));
+        self.has_named |= named.is_some();
+        let machines = match nodes.len() as usize == fleet.nodes().len() && named.is_none() {
             true => Arc::clone(&self.all),
-            false => self.numbered(Arc::unwrap_or_clone(Machines::new(fleet, Some(nodes)))),
+            false => self.numbered(Machines::new(fleet, Some(nodes), named)),
         };
         self.some.insert(requirements, Arc::clone(&machines));
         machines
@@ -244,7 +267,8 @@ impl MachineSetCache {
 
     /// Different requirements can come down to the same nodes.
     fn numbered(&self, machines: Machines) -> Arc<Machines> {
-        let same = self.some.values().find(|other| other.only == machines.only);
+        let same =
+            self.some.values().find(|other| other.only == machines.only && other.named == machines.named);
         let next = || self.some.values().map(|other| other.number).max().unwrap_or(0) + 1;
         same.map_or_else(|| Arc::new(Machines { number: next(), ..machines }), Arc::clone)
     }

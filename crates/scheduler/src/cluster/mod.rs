@@ -12,6 +12,7 @@ mod jobs;
 mod journal;
 mod machines;
 mod memory;
+mod named;
 mod query;
 mod reserved_window;
 mod rules;
@@ -41,6 +42,7 @@ use journal::Journal;
 pub(crate) use journal::{Bookmark, Change};
 use machines::MachineSetCache;
 pub use machines::{Machines, NodeSet};
+pub(crate) use named::NamedNeeds;
 pub(crate) use reserved_window::ReservedWindow;
 pub(crate) use rules::Rules;
 
@@ -329,9 +331,11 @@ impl Cluster {
     }
 
     fn check(&self, job: JobId, placement: &Placement) -> Result<(), ClusterError> {
-        if self.pending_job(job).is_some_and(|pending| !self.licences().covers(pending.licences())) {
+        let pending = self.pending_job(job);
+        if pending.is_some_and(|pending| !self.licences().covers(pending.licences())) {
             return Err(ClusterError::NoLicences { job });
         }
+        let named = pending.filter(|_| self.has_named());
         let mut previous = None;
         for share in &placement.0 {
             let node = share.node;
@@ -341,7 +345,7 @@ impl Cluster {
             }
             let free = state.free.covers(&share.resources()) && share.gpus.minus(state.free_gpus).is_empty();
             // Shares are of distinct nodes, in order; a repeated node would be checked twice against the same room.
-            if !free || previous >= Some(node) {
+            if !free || previous >= Some(node) || named.is_some_and(|job| !self.has_named_room(job, share)) {
                 return Err(ClusterError::NoRoom { job, node });
             }
             previous = Some(node);

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use switchyard_model::{ArrayTask, Destination, JobSpec, Limits, Partition, Site};
 
-use super::Machines;
 use super::holdings::Sums;
+use super::{Machines, NamedNeeds};
 use crate::Request;
 use crate::consumables::LicenceNeed;
 use crate::limits::{Cap, Holder, LimitScope, Used, exceeded_by_one};
@@ -32,6 +32,8 @@ pub(crate) struct Rules {
     pub(crate) caps: Vec<Cap>,
     /// The licences that it needs, each kind once.
     pub(crate) licences: Vec<LicenceNeed>,
+    /// The named resources that it needs.
+    pub(crate) named: Option<Arc<NamedNeeds>>,
     /// The most nodes that it may have, by its partition and by limits.
     pub(crate) max_nodes: Option<u32>,
     /// Its partition starts no jobs.
@@ -41,6 +43,11 @@ pub(crate) struct Rules {
 }
 
 impl Rules {
+    /// The named resources of a job with these rules.
+    pub(crate) fn named(rules: &Option<Arc<Rules>>) -> &NamedNeeds {
+        rules.as_ref().and_then(|rules| rules.named.as_deref()).unwrap_or(NamedNeeds::NONE)
+    }
+
     /// The rules for a job, or `None` when nothing but room can hold it back.
     pub(super) fn of(
         site: &Site,
@@ -70,6 +77,7 @@ impl Rules {
             array: spec.terms.array.filter(|task| task.throttle > 0),
             caps: Vec::new(),
             licences: licences(site, spec),
+            named: machines.named.clone(),
             max_nodes: partition.and_then(|partition| partition.max_nodes),
             down: partition.is_some_and(|partition| partition.down),
             never: None,

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::{JobId, NodeId, Resources, SimTime};
+use switchyard_model::{GpuSet, JobId, NodeId, Resources, SimTime};
 
-use crate::cluster::{HELD, Holdings, Pending};
+use crate::cluster::{HELD, Holdings, NamedNeeds, Pending};
 use crate::domains::{self, DomainCount};
 use crate::limits::Holder;
 use crate::pass::eligibility::{Ineligible, kept_from};
@@ -85,6 +85,8 @@ pub(crate) struct Explainer<'a> {
     /// How many parts the empty nodes could hold that are in service, and those of them that are not reserved.
     in_service: ShapeMemo<u64, Demand>,
     unreserved: ShapeMemo<u64, Demand>,
+    /// Which of its named resources a job is short of, and how many parts that leaves room for.
+    short: ShapeMemo<Option<(usize, u32)>, Demand>,
 }
 
 /// What decides which nodes a job may use now: its machines, whether it shares nodes, and the reservations that shut it out.
@@ -113,6 +115,7 @@ impl<'a> Explainer<'a> {
             usable: BTreeMap::new(),
             in_service: ShapeMemo::new(),
             unreserved: ShapeMemo::new(),
+            short: ShapeMemo::new(),
         }
     }
 
@@ -147,9 +150,8 @@ impl<'a> Explainer<'a> {
         let ask = job.request;
         if job.wants_one_domain() && Request::new(ask.shape, &job.machines).fits_fleet() {
             let empty = |node: NodeId| {
-                let capacity = self.cluster.fleet().node(node)?.capacity;
-                let gpus = switchyard_model::GpuSet::first(capacity.gpus);
-                job.machines.contains(node).then_some((capacity, gpus))
+                let idle = job.named().usable_if_idle(self.cluster.fleet(), node, GpuSet::default());
+                idle.filter(|_| job.machines.contains(node))
             };
             let most = domains::count(self.cluster.fleet(), &ask.shape, empty).gpus;
             return match most < ask.total.gpus {
@@ -174,7 +176,7 @@ impl<'a> Explainer<'a> {
         if let Some(reservation) = job.reservation().and_then(|place| site.reservations.get(place)) {
             words.push(format!("in reservation \"{}\"", reservation.name));
         }
-        match terms.features.as_slice() {
+        match terms.plain_features().cloned().collect::<Vec<_>>().as_slice() {
             [] => {}
             [only] => words.push(format!("with feature \"{only}\"")),
             several => words.push(format!("with features {}", quoted(several, "and"))),
@@ -182,6 +184,9 @@ impl<'a> Explainer<'a> {
         if !terms.gpu_models.is_empty() {
             words.push(format!("with GPU model {}", quoted(&terms.gpu_models, "or")));
         }
+        words.extend(
+            terms.resources().iter().map(|(name, count)| format!("with {count} \"{name}\" per node")),
+        );
         words.join(", ")
     }
 
@@ -205,6 +210,9 @@ impl<'a> Explainer<'a> {
             let nodes = job.machines.least_nodes(&ask);
             return Reason::NotIdle { nodes, idle, among: job.machines.count() };
         }
+        if let Some(reason) = self.short_of_named(job) {
+            return reason;
+        }
         let Free { total: free, fits, on_nodes } = self.free_for(job);
         let among = job.machines.only.is_some().then(|| job.machines.count());
         let shortage = Shortage { ask, fits, free, on_nodes, among };
@@ -212,7 +220,8 @@ impl<'a> Explainer<'a> {
             return Reason::Resources(shortage);
         }
         if job.wants_one_domain() {
-            let DomainCount { parts, gpus: most, domains } = self.by_domain(job);
+            let DomainCount { parts, gpus: most, domains } =
+                domains::count(self.cluster.fleet(), &ask.shape, |node| self.room.usable_by(job, node));
             if most < ask.total.gpus {
                 return Reason::ScatteredDomains { ask, free: free.gpus, domains, most };
             }
@@ -230,12 +239,35 @@ impl<'a> Explainer<'a> {
         Reason::FragmentedResources(shortage)
     }
 
-    fn by_domain(&self, job: &Pending) -> DomainCount {
-        let free = |node: NodeId| {
-            let gpus = self.room.nodes().get(node.index())?.free_gpus;
-            self.room.is_open_to(job, node).then(|| (self.room.free_for(job, node), gpus))
+    /// The first named resource that would block the job by itself, or else that closes nodes to it that have room otherwise.
+    fn short_of_named(&mut self, job: &Pending) -> Option<Reason> {
+        let (room, now, needs) = (self.room, self.now, job.named());
+        let bookings = room.bookings.as_ref()?;
+        let counted = needs.resources.iter().map(|(name, count)| {
+            (
+                Arc::clone(name),
+                NamedNeeds { resources: [(name, count)].into_iter().collect(), gpu_models: Vec::new() },
+            )
+        });
+        let models = NamedNeeds { gpu_models: needs.gpu_models.clone(), ..NamedNeeds::default() };
+        let each: Vec<_> = counted.chain(needs.gpu_name().map(|name| (name, models))).collect();
+        let fits = |needs: &NamedNeeds, alone: bool| {
+            let nodes = (0..).map(NodeId).take(room.nodes().len());
+            let usable = nodes.filter_map(|node| bookings.usable(room, (job, needs), node, now, &[]));
+            let parts = usable.map(|(free, _)| {
+                let gpus = if needs.gpu_models.is_empty() { u32::MAX } else { free.gpus };
+                let plenty = Resources { cpus: u32::MAX, gpus, memory_mib: u64::MAX };
+                parts_on(&job.request.shape, if alone { &plenty } else { &free })
+            });
+            parts.fold(0, u32::saturating_add)
         };
-        domains::count(self.cluster.fleet(), &job.request.shape, free)
+        let (index, fits) = self.short.get(&room.demand(job), || {
+            let blocks = each.iter().position(|(_, one)| fits(one, true) < job.request.parts());
+            let closes = || each.iter().position(|(_, one)| fits(one, false) < fits(NamedNeeds::NONE, false));
+            Some((blocks.or_else(closes)?, fits(needs, false)))
+        })?;
+        let name = Arc::clone(&each.get(index)?.0);
+        (fits < job.request.parts()).then_some(Reason::NamedResource { name, ask: job.request, fits })
     }
 
     fn free_for(&mut self, job: &Pending) -> Free {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use switchyard_model::{Fleet, GpuSet, JobId, NodeId, NodeShare, Placement, Resources, Shape, SimTime};
 
+use super::bookings::Bookings;
 use crate::cluster::{Pending, ReservedWindow, without};
 use crate::free_tree::FreeTree;
 use crate::place::Mix;
@@ -29,6 +30,8 @@ pub(crate) struct FreeCapacity {
     rule: PlacementRule,
     /// What the queue asks for, if the rule looks at that.
     mix: Option<Mix>,
+    /// Who holds what and when, on a cluster with named resources.
+    pub(crate) bookings: Option<Box<Bookings>>,
 }
 
 /// Equal for jobs that find the same room in a pass.
@@ -98,6 +101,7 @@ impl FreeCapacity {
         self.broken = Arc::clone(cluster.all_broken());
         self.free = cluster.free();
         self.free_before = self.free;
+        self.bookings = cluster.has_named().then(|| Box::new(Bookings::of_running(cluster, now)));
     }
 
     /// What each node has left.
@@ -127,7 +131,26 @@ impl FreeCapacity {
     /// others, or not idle while the job shares with nobody.
     pub(crate) fn usable_by(&self, job: &Pending, node: NodeId) -> Option<(Resources, GpuSet)> {
         let state = self.nodes.get(node.index()).filter(|_| self.is_open_to(job, node))?;
-        (!job.is_exclusive() || self.is_idle(node)).then_some((state.free, state.free_gpus))
+        if job.is_exclusive() && !self.is_idle(node) {
+            None
+        } else if self.bookings.is_some() {
+            self.usable_beside_bookings(job, node, state)
+        } else {
+            Some((state.free, state.free_gpus))
+        }
+    }
+
+    /// `state` can have less than the bookings leave, because completing jobs have no booking.
+    #[cold]
+    fn usable_beside_bookings(
+        &self,
+        job: &Pending,
+        node: NodeId,
+        state: &NodeState,
+    ) -> Option<(Resources, GpuSet)> {
+        let (free, gpus) = self.usable_at(job, node, self.now, &[])?;
+        let gpus = gpus.intersection(state.free_gpus);
+        Some((free.min(&Resources { gpus: gpus.len(), ..state.free }), gpus))
     }
 
     /// The same, where nothing is as good as none.
@@ -137,16 +160,25 @@ impl FreeCapacity {
 
     /// Whether a job may use a node now, as far as that has room.
     pub(crate) fn is_open_to(&self, job: &Pending, node: NodeId) -> bool {
+        self.is_open_at(job, node, self.now)
+    }
+
+    /// The same if it starts `at`.
+    pub(super) fn is_open_at(&self, job: &Pending, node: NodeId, at: SimTime) -> bool {
         self.nodes.get(node.index()).is_some_and(|state| state.available)
             && job.machines.contains(node)
-            && !self.is_kept_from(job, node)
+            && !self.is_kept_at(job, node, at)
     }
 
     /// Whether an advance reservation of others begins before the job ends, and is not over.
     pub(crate) fn is_kept_from(&self, job: &Pending, node: NodeId) -> bool {
+        self.is_kept_at(job, node, self.now)
+    }
+
+    fn is_kept_at(&self, job: &Pending, node: NodeId, at: SimTime) -> bool {
         let shuts = |(place, kept): (usize, &ReservedWindow)| {
             kept.nodes.contains(node)
-                && kept.shuts(self.now, self.now + job.spec.limit)
+                && kept.shuts(at, at + job.spec.limit)
                 && job.reservation() != Some(place)
         };
         !self.kept.is_empty() && (0..).zip(self.kept.iter()).any(shuts)
@@ -190,6 +222,12 @@ impl FreeCapacity {
     pub(crate) fn capacity(&self, node: NodeId) -> Resources {
         let capacity = self.fleet.as_ref().and_then(|fleet| fleet.node(node)).map(|node| node.capacity);
         without(capacity.unwrap_or_default(), self.broken.get(&node).copied().unwrap_or_default())
+    }
+
+    /// The GPUs of a node that are not broken.
+    pub(super) fn working_gpus(&self, node: NodeId) -> GpuSet {
+        let all = self.fleet.as_ref().map(|fleet| fleet.gpus_of_models(node, &[])).unwrap_or_default();
+        all.minus(self.broken.get(&node).copied().unwrap_or_default())
     }
 
     fn is_idle(&self, node: NodeId) -> bool {
@@ -265,21 +303,17 @@ fn usable(state: &NodeState) -> Resources {
 /// How many parts of a job its nodes in service could hold if they were empty, as far as they `may` be used; in a single
 /// NVSwitch domain, if it wants that. Counting stops when there is room for all.
 pub(crate) fn parts_if_empty(cluster: &Cluster, job: &Pending, may: impl Fn(NodeId) -> bool) -> u64 {
-    let is_open = |node: NodeId| {
-        cluster.node(node).is_some_and(|state| state.available) && job.machines.contains(node) && may(node)
+    let empty = |node: NodeId| {
+        let is_open = cluster.node(node)?.available && job.machines.contains(node) && may(node);
+        is_open.then(|| job.named().usable_if_idle(cluster.fleet(), node, cluster.broken(node)))?
     };
     let shape = &job.request.shape;
     if job.wants_one_domain() {
-        let empty = |node: NodeId| {
-            let all = cluster.fleet().node(node).filter(|node| is_open(node.id))?.capacity.gpus;
-            Some((cluster.capacity_of(node), GpuSet::first(all).minus(cluster.broken(node))))
-        };
         return domains::count(cluster.fleet(), shape, empty).parts;
     }
-    let nodes = cluster.fleet().nodes().iter().filter(|node| is_open(node.id));
     let mut parts = 0;
-    for node in nodes {
-        parts += u64::from(parts_on(shape, &cluster.capacity_of(node.id)));
+    for (capacity, _) in cluster.fleet().nodes().iter().filter_map(|node| empty(node.id)) {
+        parts += u64::from(parts_on(shape, &capacity));
         if parts >= u64::from(job.request.parts()) {
             break;
         }

@@ -1,5 +1,7 @@
 //! One scheduling pass: what it sees, what it has decided so far.
 
+pub(crate) mod booked_backfill;
+mod bookings;
 pub(crate) mod eligibility;
 pub(crate) mod explain;
 pub(crate) mod free_capacity;
@@ -10,10 +12,10 @@ pub(crate) mod standstill;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-use switchyard_model::{JobId, NodeId, NodeShare, Placement, Resources, Shape, SimTime};
+use switchyard_model::{JobId, NodeId, Placement, Resources, Shape, SimTime};
 
 use crate::Cluster;
-use crate::cluster::{Holdings, Pending, Rules, used};
+use crate::cluster::{Holdings, Pending, used};
 use crate::consumables::Consumables;
 use crate::pass::eligibility::Ineligible;
 use crate::pass::explain::{Explainer, PassOutcome};
@@ -21,7 +23,7 @@ use crate::pass::free_capacity::{Demand, FreeCapacity};
 use crate::pass::queue_tracker::Changes;
 use crate::pass::ranking::{Entry, Key, Ranking};
 use crate::pass::standstill::Standstill;
-use crate::place::densest;
+use crate::place::densest_placement;
 use crate::plan::{Plan, Preemption, Reservation, Start, Waiting};
 use crate::policy::Policy;
 use crate::reason::{PassingBy, Reason};
@@ -116,7 +118,9 @@ impl<'a> Pass<'a> {
                 return None;
             }
             let placement = self.policy.rule().place(job, self.room, cap);
-            if placement.is_none() && cap.is_none() && self.refused.borrow().len() < REFUSED_MAX {
+            // Beside bookings, the time limit matters too.
+            let is_final = placement.is_none() && cap.is_none() && self.room.bookings.is_none();
+            if is_final && self.refused.borrow().len() < REFUSED_MAX {
                 self.refused.borrow_mut().push(demand);
             }
             placement
@@ -127,31 +131,25 @@ impl<'a> Pass<'a> {
         }
         let mut placement = place().ok_or(PassOutcome::NoRoom)?;
         if rules.max_nodes.is_some_and(|most| placement.0.len() > most as usize) {
-            placement = self.on_few_nodes(job, rules, cap).ok_or(PassOutcome::NoRoom)?;
+            placement = self.on_few_nodes(job, cap).ok_or(PassOutcome::NoRoom)?;
         }
         let Some(hold) = self.exceeds(rules, &used(&placement)) else { return Ok(placement) };
-        match self.on_few_nodes(job, rules, cap) {
+        match self.on_few_nodes(job, cap) {
             Some(few) if self.exceeds(rules, &used(&few)).is_none() => Ok(few),
             _ => Err(PassOutcome::Held(hold)),
         }
     }
 
     /// The same for a job that may not have more nodes than its rules say.
-    fn on_few_nodes(&self, job: &Pending, rules: &Rules, cap: Option<&[Resources]>) -> Option<Placement> {
-        let room = &*self.room;
-        let nodes = (0..).map(NodeId).take(room.nodes().len());
-        let free = nodes.map(|node| match cap {
-            Some(cap) => room.free_for(job, node).min(&cap.get(node.index()).copied().unwrap_or_default()),
-            None => room.free_for(job, node),
-        });
-        let chosen = densest(&job.request.shape, free)?;
-        let is_few = rules.max_nodes.is_none_or(|most| chosen.len() <= most as usize);
-        let share = |(node, give): (NodeId, Resources)| {
-            let gpus = room.nodes().get(node.index())?.free_gpus.lowest(give.gpus)?;
-            Some(NodeShare { node, cpus: give.cpus, memory_mib: give.memory_mib, gpus })
+    fn on_few_nodes(&self, job: &Pending, cap: Option<&[Resources]>) -> Option<Placement> {
+        let usable = |node: NodeId| {
+            let (free, gpus) = self.room.usable_by(job, node)?;
+            Some((
+                cap.map_or(free, |cap| free.min(&cap.get(node.index()).copied().unwrap_or_default())),
+                gpus,
+            ))
         };
-        let shares = chosen.into_iter().map(share).collect::<Option<_>>()?;
-        (is_few && !rules.one_domain).then(|| room.whole(job, Placement(shares)))
+        Some(self.room.whole(job, densest_placement(job, self.room.nodes().len(), &usable)?))
     }
 
     /// The licences that are free now.
@@ -162,6 +160,7 @@ impl<'a> Pass<'a> {
     /// Decides that `job` starts now.
     pub(crate) fn start(&mut self, job: &'a Pending, placement: Placement, backfilled: bool) {
         self.room.take(&placement);
+        self.room.book(job, &placement, self.now, false);
         if let Some(rules) = &job.rules {
             self.taken.take(rules, &placement);
         }

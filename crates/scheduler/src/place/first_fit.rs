@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use switchyard_model::{NodeId, NodeShare, Placement, Resources, Shape};
 
+use super::view::Usable;
 use crate::Pending;
 use crate::pass::free_capacity::FreeCapacity;
 use crate::request::parts_on;
@@ -56,9 +57,24 @@ pub(crate) fn densest(
     (left == 0).then_some(chosen)
 }
 
+/// The same with GPUs, from what is `usable` of each of the `nodes`. `None` if that takes more nodes than the job may have, or
+/// if it needs one NVSwitch domain.
+pub(crate) fn densest_placement(job: &Pending, nodes: usize, usable: &Usable<'_>) -> Option<Placement> {
+    let free = (0..).map(NodeId).take(nodes).map(|node| usable(node).unwrap_or_default().0);
+    let chosen = densest(&job.request.shape, free)?;
+    let max_nodes = job.rules.as_ref().and_then(|rules| rules.max_nodes);
+    if job.wants_one_domain() || max_nodes.is_some_and(|most| chosen.len() > most as usize) {
+        return None;
+    }
+    let share = |(node, give): (NodeId, Resources)| {
+        let gpus = usable(node)?.1.lowest(give.gpus)?;
+        Some(NodeShare { node, cpus: give.cpus, memory_mib: give.memory_mib, gpus })
+    };
+    chosen.into_iter().map(share).collect::<Option<_>>().map(Placement)
+}
+
 /// Walks the nodes' free amounts in node order and puts as many parts on each as it can take, until all are placed.
 /// Returns what each chosen node gives, or `None` when they don't all fit.
-#[allow(dead_code, reason = "for those who try out what would be free")]
 pub(crate) fn first_fit(
     shape: &Shape,
     free: impl Iterator<Item = Resources>,

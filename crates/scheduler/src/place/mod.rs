@@ -22,6 +22,6 @@ mod properties;
 mod testing;
 
 pub(crate) use consecutive::{Offer, choose as choose_consecutive};
-pub(crate) use first_fit::{densest, first_fit};
+pub(crate) use first_fit::{densest, densest_placement, first_fit};
 pub(crate) use mix::Mix;
 pub use rule::PlacementRule;

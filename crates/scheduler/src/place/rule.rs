@@ -1,7 +1,7 @@
 //! The placement rules by name, and how each makes its choice.
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{NodeShare, Placement, Resources};
+use switchyard_model::{NodeId, NodeShare, Placement, Resources};
 
 use super::candidate::{Candidate, Level, Taken, order};
 use super::consecutive::Offer;
@@ -128,10 +128,14 @@ impl PlacementRule {
         if !room.free().covers(&job.request.total) {
             return None;
         }
-        let placement = if self == PlacementRule::FirstFit && !job.wants_one_domain() {
+        // A cap of nothing closes a node, but a job that needs only named resources would fit under it.
+        let closing = cap.filter(|_| room.bookings.is_some());
+        let placement = if self == PlacementRule::FirstFit && !job.wants_one_domain() && closing.is_none() {
             first_fit::first_fit_in(job, room, cap)?
         } else {
-            let usable = |node| room.usable_by(job, node);
+            let is_closed =
+                |node: NodeId| closing.and_then(|cap| cap.get(node.index())) == Some(&Resources::default());
+            let usable = |node| if is_closed(node) { None } else { room.usable_by(job, node) };
             self.place_on(&PlacementView::now(job, room, &usable, cap)?)?
         };
         Some(room.whole(job, placement))

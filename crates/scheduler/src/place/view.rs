@@ -76,7 +76,7 @@ impl<'a> PlacementView<'a> {
     pub(super) fn candidate(&self, node: NodeId, gpus: GpuSet) -> Option<Candidate> {
         let (mut free, free_gpus) = (self.usable)(node)?;
         let slots = free_gpus.intersection(gpus);
-        free.gpus = slots.len();
+        free.gpus = free.gpus.min(slots.len());
         let mut most = free;
         if let Some(cap) = self.cap {
             most = free.min(&cap.get(node.index()).copied().unwrap_or_default());

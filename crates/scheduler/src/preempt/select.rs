@@ -17,12 +17,17 @@ pub(crate) struct Candidate<'a> {
 }
 
 /// What the job that needs the room asks for.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub(crate) struct Need<'a> {
     pub(crate) shape: &'a Shape,
     /// Room on more nodes than this is of no use to it.
     pub(crate) max_nodes: Option<u32>,
+    /// Decides in place of the free amounts, on a cluster with named resources.
+    pub(crate) place_without: Option<&'a PlaceWithout<'a>>,
 }
+
+/// Where the job would run if these jobs were gone.
+pub(crate) type PlaceWithout<'a> = dyn Fn(&[JobId]) -> Option<Placement> + 'a;
 
 /// One search: gives up candidates in order until the job fits.
 struct Search {
@@ -82,6 +87,11 @@ fn search(
     order: &[Candidate<'_>],
     placement: PlacementRule,
 ) -> Option<Search> {
+    if let Some(place_without) = need.place_without {
+        let jobs: Vec<JobId> = order.iter().map(|candidate| candidate.job).collect();
+        let fit = |freed| Some(Search { freed, nodes: place_without(&jobs[..freed])?.nodes().collect() });
+        return (1..=jobs.len()).find_map(fit);
+    }
     let mut free = free.to_vec();
     for (place, candidate) in order.iter().enumerate() {
         for share in &candidate.placement.0 {
@@ -142,7 +152,7 @@ mod tests {
         let candidates: Vec<_> = (0..).zip(&placements).map(candidate).collect();
         let shape = Shape::Nodes { nodes: need, per_node: Resources::cpus(1) };
         let chosen = select(
-            Need { shape: &shape, max_nodes: None },
+            Need { shape: &shape, max_nodes: None, place_without: None },
             &free,
             None,
             &candidates,
@@ -164,7 +174,7 @@ mod tests {
         let rules = Preempt { reorder_count: 0, ..Preempt::default() };
         let victims = |alone, candidates| {
             select(
-                Need { shape: &shape, max_nodes: None },
+                Need { shape: &shape, max_nodes: None, place_without: None },
                 &free,
                 alone,
                 candidates,

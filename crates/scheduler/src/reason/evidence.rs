@@ -36,6 +36,10 @@ impl Reason {
             Reason::TooSpread { nodes, .. } => {
                 format!("With the resources that are free now, it would span {}.", counted(*nodes, "node"))
             }
+            Reason::NamedResource { name, ask, fits } => format!(
+                "With the \"{name}\" that running jobs leave, there is room for {fits} of its {} nodes or tasks.",
+                ask.parts()
+            ),
             Reason::Licences { name, free, total, .. } => {
                 format!("Running jobs hold {} of the {total} \"{name}\" licenses.", total - free)
             }

@@ -55,6 +55,16 @@ pub enum Reason {
         /// How many it may have.
         most: u32,
     },
+    /// Too little of one of its named resources is free.
+    #[non_exhaustive]
+    NamedResource {
+        /// Such as `rdma/ib` or `gpu:a100`.
+        name: Arc<str>,
+        /// What the job asks for.
+        ask: Request,
+        /// How many of its nodes or tasks fit now.
+        fits: u32,
+    },
     /// Too few of its licences are free.
     Licences {
         name: Arc<str>,

@@ -16,6 +16,7 @@ impl Reason {
             Reason::Resources(_)
             | Reason::FragmentedResources(_)
             | Reason::ScatteredDomains { .. }
+            | Reason::NamedResource { .. }
             | Reason::NotIdle { .. } => "Running jobs have to finish and free up resources.".to_owned(),
             Reason::PodsPending { message: None, .. } => {
                 "It is waiting for the next scheduling attempt.".to_owned()

@@ -10,6 +10,7 @@ impl Reason {
             Reason::Resources(_)
             | Reason::FragmentedResources(_)
             | Reason::ScatteredDomains { .. }
+            | Reason::NamedResource { .. }
             | Reason::NotIdle { .. }
             | Reason::PodsPending { .. }
             | Reason::TooSpread { .. } => "Resources",

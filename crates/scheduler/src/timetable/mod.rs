@@ -264,6 +264,7 @@ fn sum(on: &[(NodeId, Resources)]) -> Resources {
 }
 
 /// What a running job holds on nodes in service.
+#[inline]
 pub(crate) fn in_service(cluster: &Cluster, job: &Running) -> Resources {
     if cluster.unavailable() == 0 {
         return job.held();

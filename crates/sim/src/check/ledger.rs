@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use imbl::OrdMap;
-use switchyard_model::{Fleet, GpuSet, JobId, Node, NodeId, NodeShare, Placement, Resources, Shape, SimTime};
+use switchyard_model::{
+    Fleet, GpuSet, JobId, NamedResources, Node, NodeId, NodeShare, Placement, Resources, Shape, SimTime,
+};
 use switchyard_scheduler::{Cluster, Plan, Start};
 
 use super::Findings;
@@ -30,6 +32,8 @@ pub(super) struct Ledger {
     jobs: OrdMap<JobId, (Stage, u32)>,
     /// What running jobs hold of each node.
     held: BTreeMap<NodeId, Vec<(JobId, NodeShare)>>,
+    /// Whether any job with named resources has started.
+    has_named: bool,
     /// GPUs that nobody may be given.
     broken: BTreeMap<NodeId, GpuSet>,
     /// For each session, the last request that took effect.
@@ -108,6 +112,8 @@ impl Ledger {
                         )
                     });
                 }
+                self.has_named |=
+                    cluster_state.job(*job).is_some_and(|job| !job.spec.terms.resources().is_empty());
                 for share in &placement.0 {
                     if self.broken.get(&share.node).is_some_and(|broken| broken.overlaps(share.gpus)) {
                         findings.broken(Invariant::Conserved, || {
@@ -116,6 +122,9 @@ impl Ledger {
                     }
                     self.must_be_free(None, share, cluster_state, findings);
                     self.held.entry(share.node).or_default().push((*job, *share));
+                    if !self.environment.is_past(*at) {
+                        self.named_resources_fit(*job, share, cluster_state, fleet, findings);
+                    }
                 }
                 self.balance(placement, cluster_state, fleet, findings);
             }
@@ -145,6 +154,42 @@ impl Ledger {
             }
             Entry::Node { .. } => {}
             Entry::Gpus { node, faults, .. } => drop(self.broken.insert(*node, faults.all())),
+        }
+    }
+
+    /// A job that has just got `share` must have GPUs of a model that it accepts, and all named resources held there must exist.
+    fn named_resources_fit(
+        &self,
+        job: JobId,
+        share: &NodeShare,
+        cluster_state: &ClusterState,
+        fleet: &Fleet,
+        findings: &mut Findings,
+    ) {
+        let (Some(node), Some(record)) = (fleet.node(share.node), cluster_state.job(job)) else { return };
+        let holders = self.held.get(&node.id).map_or(&[][..], Vec::as_slice);
+        // An exclusive job gets all GPUs of its node, and its millicores and shards are part of its share.
+        let has_it_all = holders.len() == 1 && share.cpus == node.capacity.cpus;
+        let accepted = share.gpus.intersection(fleet.gpus_of_models(node.id, &record.spec.terms.gpu_models));
+        let needed = if has_it_all { record.spec.shape.parts().1.gpus } else { share.gpus.len() };
+        if accepted.len() < needed.min(share.gpus.len()) {
+            findings.broken(Invariant::GangWhole, || {
+                format!("job {job} gets GPUs of the wrong model on {}", node.name)
+            });
+        }
+        let (mut free, mut held) = (node.capacity, NamedResources::new());
+        for (holder, share) in holders.iter().filter(|_| self.has_named) {
+            held.add_all(
+                &cluster_state.job(*holder).map(|job| job.spec.terms.resources()).unwrap_or_default(),
+            );
+            if !has_it_all {
+                free = free.minus(&share.resources());
+            }
+        }
+        if let Err(name) = fleet.free_beside(node.id, free, &held) {
+            findings.broken(Invariant::Exclusive, || {
+                format!("job {job} over-allocates \"{name}\" on {}", node.name)
+            });
         }
     }
 

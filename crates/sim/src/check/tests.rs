@@ -98,6 +98,51 @@ fn a_broken_gpu_that_is_used_or_given_away_is_seen() {
     assert!(checker.violations().iter().any(seen), "{:?}", checker.violations());
 }
 
+#[test]
+fn over_allocated_named_resources_and_wrong_models_are_seen() {
+    use switchyard_model::{JobSpec, NodeClass, Shape, SimDuration};
+
+    use crate::cluster_state::{Evidence, NodeState, Op, Request};
+    use crate::policies::Policies;
+    use crate::sabotage::Broken;
+
+    let policies = Policies::new(&[], &"fcfs".into()).unwrap();
+    // Two jobs request the same, and get one CPU and these GPUs each.
+    let violations = |name: &str, count, gpus: [u64; 2]| {
+        let mut class = NodeClass::new("n", 1, Resources { cpus: 4, gpus: 2, memory_mib: 0 });
+        class.add_resources(&[("gpu:t4", 1), ("rdma/ib", 2), ("shard", 8)].into_iter().collect());
+        let fleet = FleetSpec::of("test", vec![class]).build().unwrap();
+        let setting = Setting { policy: "fcfs".into(), backfill: false };
+        let mut state = ClusterState::new(&fleet, setting, Roster::new(3, 0));
+        let (mut checker, at) = (checker(), SimTime::ZERO);
+        let mut entries = vec![Line::Node {
+            node: NodeId(0),
+            incarnation: 1,
+            state: NodeState::Up,
+            evidence: Evidence::Report,
+            at,
+        }];
+        for (seq, gpus) in (1..).zip(gpus) {
+            let shape = Shape::Nodes { nodes: 1, per_node: Resources::cpus(1) };
+            let mut spec = JobSpec::new(JobId(seq), at, SimDuration::from_secs(1), shape);
+            spec.add_resources(&[(name, count)].into_iter().collect()).unwrap();
+            entries.push(Line::Request(Request { session: 1, seq, op: Op::Submit(Arc::new(spec)) }));
+            let placement = Placement(vec![share(0, gpus)]);
+            entries.push(Line::Start { job: JobId(seq), attempt: 1, placement, at, backfilled: false });
+        }
+        for entry in &entries {
+            assert_eq!(state.apply(entry, &fleet, &policies, Broken::default()), Applied::Done);
+            checker.committed(entry, Applied::Done, &state, &fleet);
+        }
+        checker.violations().iter().map(|violation| violation.seen.clone()).collect::<Vec<_>>()
+    };
+    for (name, fits, gpus) in [("rdma/ib", 1, [0, 0]), ("millicpu", 1000, [0, 0]), ("shard", 2, [1, 0])] {
+        assert_eq!(violations(name, fits, gpus), [""; 0]);
+        assert_eq!(violations(name, fits + 1, gpus), [format!("job 2 over-allocates \"{name}\" on n1")]);
+    }
+    assert_eq!(violations("gpu:t4", 1, [0b01, 0b10]), ["job 2 gets GPUs of the wrong model on n1"]);
+}
+
 const A: ReplicaId = ReplicaId(0);
 const B: ReplicaId = ReplicaId(1);
 const C: ReplicaId = ReplicaId(2);

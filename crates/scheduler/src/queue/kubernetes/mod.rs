@@ -3,14 +3,16 @@
 //! The decisions are those of [`switchyard_kube`]. A job has pods only while nothing but room holds it back, as if a gate stood
 //! before the scheduler. No pass is asked for the attempts that fail: the next pass makes up for them, on the cluster as it was.
 
+mod named;
 mod pods;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_kube::{GangEvent, Gangs, KubeScheduler, PodSpec, Profile};
+use switchyard_kube::{GangEvent, Gangs, KubeScheduler, Profile};
 use switchyard_model::{GpuSet, JobId, NodeId, NodeShare, Resources, SimDuration, SimTime};
 
+use crate::cluster::Rules;
 use crate::pass::Pass;
 use crate::pass::explain::PassOutcome;
 use crate::{Cluster, Pending, Reason};
@@ -74,8 +76,10 @@ impl Kubernetes {
         };
         self.admitted.values_mut().for_each(|job| job.starts = false);
         self.admit(&mut gangs, pass);
+        self.reconcile(&mut gangs, cluster, pass.now);
         self.advance(&mut gangs, pass.now + SimDuration::from_micros(1));
         self.choose_gpus(cluster);
+        self.reconcile(&mut gangs, cluster, pass.now);
         self.start_complete(pass);
         if !pass.starts.is_empty() {
             self.admit(&mut gangs, pass);
@@ -145,7 +149,10 @@ impl Kubernetes {
         let mut gangs = Gangs::new(KubeScheduler::new(self.profile, nodes));
         for job in cluster.running() {
             let pod = |share: &NodeShare| {
-                (Arc::new(PodSpec::new(share.resources().into())), Some((share.node.0, job.start)))
+                (
+                    Arc::new(named::pod(share.resources(), Rules::named(&job.rules))),
+                    Some((share.node.0, job.start)),
+                )
             };
             gangs.add(job.spec.id, job.placement.0.iter().map(pod).collect(), SimDuration::MAX, now);
         }
@@ -173,25 +180,28 @@ impl Kubernetes {
         }
     }
 
-    /// Gives pods that have just been bound the lowest GPUs that nobody holds.
+    /// Gives pods that have just been bound the lowest free GPUs of a model that they accept.
     fn choose_gpus(&mut self, cluster: &Cluster) {
         if self.admitted.values().all(|job| job.fresh.is_empty()) {
             return;
         }
         let mut free: Vec<GpuSet> = cluster.nodes().iter().map(|node| node.free_gpus).collect();
-        let mut take = |share: &mut NodeShare, count: u32| {
+        let mut take = |share: &mut NodeShare, count: u32, models: &[Arc<str>]| {
             let Some(free) = free.get_mut(share.node.index()) else { return };
-            share.gpus = share.gpus.union(free.lowest(count).unwrap_or_default());
+            let accepted = free.intersection(cluster.fleet().gpus_of_models(share.node, models));
+            share.gpus = share.gpus.union(accepted.lowest(count).unwrap_or_default());
             *free = free.minus(share.gpus);
         };
-        self.admitted.values_mut().flat_map(|job| &mut job.bound).for_each(|pod| take(&mut pod.share, 0));
-        for job in self.admitted.values_mut() {
+        self.admitted
+            .values_mut()
+            .flat_map(|job| &mut job.bound)
+            .for_each(|pod| take(&mut pod.share, 0, &[]));
+        for (id, job) in self.admitted.iter_mut().filter(|(_, job)| !job.fresh.is_empty()) {
+            let models = cluster.pending_job(*id).map_or(&[][..], |job| &job.named().gpu_models);
             let first = job.bound.len() - job.fresh.len();
-            job.bound
-                .iter_mut()
-                .skip(first)
-                .zip(job.fresh.drain(..))
-                .for_each(|(pod, count)| take(&mut pod.share, count));
+            for (pod, count) in job.bound.iter_mut().skip(first).zip(job.fresh.drain(..)) {
+                take(&mut pod.share, count, models);
+            }
         }
     }
 

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_kube::{Node, PodSpec, pod_sizes};
 use switchyard_model::{NodeId, NodeShare, Placement, Resources, SimTime};
 
+use super::named;
 use crate::cluster::without;
 use crate::{Cluster, Pending};
 
@@ -31,7 +32,7 @@ pub(super) fn priority(job: &Pending, cluster: &Cluster) -> i32 {
 
 pub(super) fn spec(job: &Pending, size: Resources, cluster: &Cluster) -> Arc<PodSpec> {
     let only_nodes = job.machines.only.as_ref().map(|only| only.iter().map(|node| node.0).collect());
-    Arc::new(PodSpec { priority: priority(job, cluster), only_nodes, ..PodSpec::new(size.into()) })
+    Arc::new(PodSpec { priority: priority(job, cluster), only_nodes, ..named::pod(size, job.named()) })
 }
 
 /// A node that is out of service counts as cordoned, and broken GPUs are not allocatable.

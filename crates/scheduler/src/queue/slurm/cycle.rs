@@ -89,6 +89,7 @@ pub(super) fn cycle(
             break;
         }
     }
+    pass.room.cancel_reservations(None);
     outcome
 }
 
@@ -177,6 +178,7 @@ fn test<'a>(
     let (from, to) = params.plan_on.stretch(job, slot.at, params.resolution());
     memo.limit(from);
     timeline.reserve(&slot.nodes, from, to);
+    pass.room.reserve_nodes(job.spec.id, &slot.nodes, (from, to));
     outcome.promises.push(ReservedNodes { nodes: slot.nodes, from, to });
     if params.bf_licenses {
         outcome.licences.keep(job.licences(), from, to);
@@ -199,7 +201,10 @@ fn earliest(
     }
     let mut from = pass.now;
     loop {
-        let slot = if asks_for_more(job) {
+        let slot = if pass.room.bookings.is_some() {
+            let (at, placement) = pass.room.earliest_booking(job, from)?;
+            Slot { at, nodes: placement.nodes().collect() }
+        } else if asks_for_more(job) {
             let chosen = pass.starts.iter().map(|(job, start)| (*job, &start.placement));
             let releases = Releases::new(pass.cluster, chosen, pass.now);
             let found = EarliestStart::beside(&outcome.promises, job, pass.room, &releases, from)?;
@@ -238,7 +243,8 @@ fn place(
     slot: &Slot,
     timeline: &impl Timeline,
 ) -> Result<Placement, PassOutcome> {
-    let as_planned = pass.policy.rule() == PlacementRule::FirstFit || asks_for_more(job);
+    let as_planned =
+        pass.policy.rule() == PlacementRule::FirstFit || asks_for_more(job) || pass.room.bookings.is_some();
     let nodes = (0..).map(NodeId).zip(pass.room.nodes());
     let is_open = |node| if as_planned { slot.nodes.contains(&node) } else { timeline.is_open(job, node) };
     let cap: Vec<Resources> =

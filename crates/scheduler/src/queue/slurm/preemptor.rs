@@ -87,7 +87,13 @@ impl Preemptor {
             pass.cluster.fleet().nodes().iter().map(|node| pass.cluster.capacity_of(node.id)).collect()
         });
         let placement = pass.policy.rule();
+        let place_without = |evicted: &[JobId]| {
+            let usable =
+                |node: NodeId| free.get(node.index())?.and(pass.room.usable_at(job, node, pass.now, evicted));
+            pass.room.place_within(job, &usable)
+        };
         let need = Need {
+            place_without: pass.room.bookings.is_some().then_some(&place_without),
             shape: &job.request.shape,
             max_nodes: job.rules.as_ref().and_then(|rules| rules.max_nodes),
         };

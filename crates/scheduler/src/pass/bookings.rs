@@ -1,0 +1,222 @@
+//! Who holds what on each node, and when: the plan for clusters with named resources.
+//!
+//! The other planners count in [`Resources`], which is fast but can't tell one GPU from another. A booking names its GPUs and
+//! carries its job's named resources. [`FreeCapacity`] has bookings only once such a job has been submitted.
+
+use std::sync::Arc;
+
+use switchyard_model::{GpuSet, JobId, NamedResources, NodeId, NodeShare, Placement, Resources, SimTime};
+
+use super::free_capacity::FreeCapacity;
+use crate::Cluster;
+use crate::cluster::{NamedNeeds, Pending, Rules};
+use crate::consumables::Consumables;
+use crate::place::densest_placement;
+use crate::request::parts_on;
+use crate::timetable::{planned_end, planned_length};
+
+/// A job holds a share of a node in `from..until`.
+#[derive(Clone, Debug)]
+struct Booking {
+    job: JobId,
+    from: SimTime,
+    until: SimTime,
+    share: NodeShare,
+    rules: Option<Arc<Rules>>,
+    /// The job is pending.
+    is_reservation: bool,
+}
+
+impl Booking {
+    fn holds_at(&self, moment: SimTime) -> bool {
+        self.from <= moment && moment < self.until
+    }
+}
+
+/// The bookings of running jobs, of the jobs that the pass starts, and of its reservations.
+#[derive(Clone, Debug)]
+pub(crate) struct Bookings {
+    by_node: Vec<Vec<Booking>>,
+    /// One booking for each job with licenses.
+    licensed: Vec<Booking>,
+    /// All licenses of the site.
+    licenses: Consumables,
+}
+
+impl Bookings {
+    pub(super) fn of_running(cluster: &Cluster, now: SimTime) -> Bookings {
+        let licenses = Consumables::new(cluster.site().licences.values().copied());
+        let by_node = vec![Vec::new(); cluster.nodes().len()];
+        let mut bookings = Bookings { by_node, licensed: Vec::new(), licenses };
+        for job in cluster.running() {
+            let until = planned_end(job.expected_end, now);
+            bookings.add(job.spec.id, &job.rules, &job.placement, (now, until), false);
+        }
+        bookings
+    }
+
+    fn add(
+        &mut self,
+        job: JobId,
+        rules: &Option<Arc<Rules>>,
+        placement: &Placement,
+        (from, until): (SimTime, SimTime),
+        is_reservation: bool,
+    ) {
+        let booking = |&share| Booking { job, from, until, share, rules: rules.clone(), is_reservation };
+        if rules.as_ref().is_some_and(|rules| !rules.licences.is_empty()) {
+            self.licensed.extend(placement.0.first().map(booking));
+        }
+        for share in &placement.0 {
+            if let Some(bookings) = self.by_node.get_mut(share.node.index()) {
+                bookings.push(booking(share));
+            }
+        }
+    }
+
+    /// Whether a job that starts `at` has its licenses until it ends.
+    pub(super) fn has_licenses(&self, job: &Pending, at: SimTime) -> bool {
+        let has_enough = |moment| {
+            let mut free = self.licenses.clone();
+            let holders = self.licensed.iter().filter(|booking| booking.holds_at(moment));
+            holders.flat_map(|booking| &booking.rules).for_each(|rules| free.take(&rules.licences));
+            free.covers(job.licences())
+        };
+        job.licences().is_empty() || peaks(self.licensed.iter(), job, at).all(has_enough)
+    }
+
+    /// What a job that starts `at` can use of a node until it ends, given its `needs`, if the `evicted` jobs were gone.
+    pub(super) fn usable(
+        &self,
+        room: &FreeCapacity,
+        (job, needs): (&Pending, &NamedNeeds),
+        node: NodeId,
+        at: SimTime,
+        evicted: &[JobId],
+    ) -> Option<(Resources, GpuSet)> {
+        let until = at + planned_length(job.spec.limit);
+        let overlaps =
+            |other: &&Booking| other.from < until && at < other.until && !evicted.contains(&other.job);
+        let others = self
+            .by_node
+            .get(node.index())
+            .filter(|_| room.is_open_at(job, node, at))?
+            .iter()
+            .filter(overlaps);
+        let (capacity, mut gpus) = (room.capacity(node), room.working_gpus(node));
+        for other in others.clone() {
+            if job.is_exclusive() || other.rules.as_ref().is_some_and(|rules| rules.exclusive) {
+                return None;
+            }
+            gpus = gpus.minus(other.share.gpus);
+        }
+        let mut least = capacity;
+        for moment in peaks(others.clone(), job, at) {
+            let (mut free, mut held) = (capacity, NamedResources::new());
+            for other in others.clone().filter(|other| other.holds_at(moment)) {
+                free = free.minus(&other.share.resources());
+                held.add_all(&Rules::named(&other.rules).resources);
+            }
+            (free, gpus) = needs.usable(room.fleet()?, node, (free, gpus), held)?;
+            least = least.min(&free);
+        }
+        Some((least, gpus))
+    }
+}
+
+/// The moments at which usage can peak while a job that starts `at` runs: its own start, and the start of each booking.
+fn peaks<'a>(
+    bookings: impl Iterator<Item = &'a Booking>,
+    job: &Pending,
+    at: SimTime,
+) -> impl Iterator<Item = SimTime> {
+    let until = at + planned_length(job.spec.limit);
+    bookings.map(|booking| booking.from).filter(move |from| at < *from && *from < until).chain([at])
+}
+
+impl FreeCapacity {
+    /// Books a job that starts at `from`, or has a reservation for then.
+    pub(crate) fn book(&mut self, job: &Pending, placement: &Placement, from: SimTime, is_reservation: bool) {
+        if let Some(bookings) = &mut self.bookings {
+            let until = from + planned_length(job.spec.limit);
+            bookings.add(job.spec.id, &job.rules, placement, (from, until), is_reservation);
+        }
+    }
+
+    /// Reserves whole nodes, as Slurm's backfill does.
+    pub(crate) fn reserve_nodes(&mut self, job: JobId, nodes: &[NodeId], span: (SimTime, SimTime)) {
+        if let Some(bookings) = &mut self.bookings {
+            let rules = Some(Arc::new(Rules { exclusive: true, ..Rules::default() }));
+            let share = |&node| NodeShare { node, cpus: 0, memory_mib: 0, gpus: GpuSet::default() };
+            bookings.add(job, &rules, &Placement(nodes.iter().map(share).collect()), span, true);
+        }
+    }
+
+    /// Drops the reservation of one job, or all reservations.
+    pub(crate) fn cancel_reservations(&mut self, job: Option<JobId>) {
+        let Some(bookings) = &mut self.bookings else { return };
+        for bookings in bookings.by_node.iter_mut().chain([&mut bookings.licensed]) {
+            bookings.retain(|booking| !booking.is_reservation || job.is_some_and(|job| job != booking.job));
+        }
+    }
+
+    /// What a job that starts `at` can use of a node beside the bookings, if the `evicted` jobs were gone.
+    pub(crate) fn usable_at(
+        &self,
+        job: &Pending,
+        node: NodeId,
+        at: SimTime,
+        evicted: &[JobId],
+    ) -> Option<(Resources, GpuSet)> {
+        self.bookings.as_ref()?.usable(self, (job, job.named()), node, at, evicted)
+    }
+
+    /// Where the placement rule puts a job that starts `at`, if each node offers what `usable` says.
+    pub(crate) fn place_within(
+        &self,
+        job: &Pending,
+        usable: &dyn Fn(NodeId) -> Option<(Resources, GpuSet)>,
+    ) -> Option<Placement> {
+        let max_nodes = job.rules.as_ref().and_then(|rules| rules.max_nodes);
+        let is_few = |placement: &Placement| max_nodes.is_none_or(|most| placement.0.len() <= most as usize);
+        match self.rule().place_then(job, self, usable)? {
+            placement if is_few(&placement) => Some(placement),
+            _ => densest_placement(job, self.nodes().len(), usable),
+        }
+    }
+
+    /// The earliest start of a job beside the bookings, no earlier than `from`, and where it would run.
+    pub(crate) fn earliest_booking(&self, job: &Pending, from: SimTime) -> Option<(SimTime, Placement)> {
+        let bookings = self.bookings.as_ref()?;
+        // Room on a node grows only when one of its bookings ends. `None` stands for all nodes.
+        let on_nodes =
+            bookings.by_node.iter().flatten().map(|booking| (booking.until, Some(booking.share.node)));
+        let anywhere =
+            bookings.licensed.iter().map(|booking| booking.until).chain(self.returns()).chain([from]);
+        let mut ends: Vec<_> =
+            on_nodes.chain(anywhere.map(|at| (at, None))).filter(|(at, _)| *at >= from).collect();
+        ends.sort_unstable();
+        // An upper bound on the parts that each node can take.
+        let (mut parts, mut total) = (vec![0; self.nodes().len()], 0);
+        for group in ends.chunk_by(|one, next| one.0 == next.0) {
+            let &(at, _) = group.first()?;
+            let usable = |node| self.usable_at(job, node, at, &[]);
+            for (_, node) in group {
+                for index in node.map_or(0..parts.len(), |node| node.index()..node.index() + 1) {
+                    let here = usable(NodeId(index as u32))
+                        .map_or(0, |(free, _)| parts_on(&job.request.shape, &free));
+                    total =
+                        total + u64::from(here) - u64::from(std::mem::replace(parts.get_mut(index)?, here));
+                }
+            }
+            if total >= u64::from(job.request.parts())
+                && self.in_its_reservation(at, job)
+                && bookings.has_licenses(job, at)
+                && let Some(placement) = self.place_within(job, &usable)
+            {
+                return Some((at, placement));
+            }
+        }
+        None
+    }
+}
