@@ -38,7 +38,7 @@ pub use amounts::{Amounts, Resource};
 pub use cluster::PodId;
 pub use gangs::{GangEvent, Gangs, pod_sizes};
 pub use labels::{Labels, Operator, Requirement, Selector};
-pub use node::{Effect, HOSTNAME, Node, Taint, ZONE};
+pub use node::{Effect, GPU_PRODUCT, HOSTNAME, Node, Taint, ZONE};
 pub use pod::{AffinityTerm, NAMESPACE, NODE_NAME, PodSpec, SpreadConstraint, Toleration};
 pub use preempt::DisruptionBudget;
 pub use profile::{Plugin, Profile, ResourceWeights, SHAPE_POINTS_MAX, Strategy};

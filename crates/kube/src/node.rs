@@ -10,6 +10,8 @@ use crate::{Amounts, Labels, NODE_NAME, Selector};
 pub const HOSTNAME: &str = "kubernetes.io/hostname";
 /// The label that names its zone.
 pub const ZONE: &str = "topology.kubernetes.io/zone";
+/// The label that names the model of its GPUs.
+pub const GPU_PRODUCT: &str = "nvidia.com/gpu.product";
 
 /// The kubelet's default.
 const MAX_PODS: u32 = 110;

@@ -2,9 +2,11 @@
 
 use std::sync::Arc;
 
-use switchyard_model::NamedResources;
+use switchyard_model::{NamedResources, PodRecord};
 
-use crate::{Amounts, Effect, HOSTNAME, Labels, Node, Selector, Taint, ZONE};
+use crate::{
+    Amounts, Effect, GPU_PRODUCT, HOSTNAME, Labels, Node, Operator, Requirement, Selector, Taint, ZONE,
+};
 
 /// In a term of node affinity, the key that stands for the node's name (`matchFields`).
 pub const NODE_NAME: &str = "metadata.name";
@@ -77,6 +79,20 @@ pub struct PodSpec {
     pub spread: Vec<SpreadConstraint>,
     /// [`spread`](Self::spread) has the scheduler's built-in constraints, which also score nodes that lack their labels.
     pub spread_is_default: bool,
+}
+
+impl From<&PodRecord> for PodSpec {
+    /// `nvidia.com/gpu` can't be divided, so part of a GPU becomes a whole one. The GPU models become a node selector.
+    fn from(record: &PodRecord) -> PodSpec {
+        let memory_bytes = record.memory_mib.saturating_mul(1 << 20);
+        let mut pod =
+            PodSpec::new(Amounts { cpu_milli: record.cpu_milli, memory_bytes, gpus: record.gpus.into() });
+        if !record.models.is_empty() {
+            let values = record.models.clone();
+            pod.node_selector.0.push(Requirement { key: GPU_PRODUCT.into(), operator: Operator::In, values });
+        }
+        pod
+    }
 }
 
 impl PodSpec {

@@ -11,6 +11,10 @@ pub type Terms = crate::JobConstraints;
 #[deprecated(note = "use `CompactPlacement`")]
 pub type Kept = crate::CompactPlacement;
 
+/// See [`crate::PodRecord`].
+#[deprecated(note = "use `PodRecord` for a row of a trace, or convert it into a `switchyard_kube::PodSpec`")]
+pub type PodSpec = crate::PodRecord;
+
 /// The numbers below `count`, sorted stably.
 #[deprecated(note = "sort a vector of indexes with `sort_by`")]
 pub fn order_by(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {

@@ -35,7 +35,7 @@ pub use initial_state::{InitialState, StartedJob, UnavailableNode};
 pub use job::{Job, JobSpec, Outcome, PerMille, Shape};
 pub use named::{NamedResourceError, NamedResources};
 pub use placement::{CompactPlacement, GpuSet, NodeShare, Placement};
-pub use pods::{PodNode, PodPlacement, PodSpec, WHOLE_GPU};
+pub use pods::{PodNode, PodPlacement, PodRecord, WHOLE_GPU};
 pub use progress::{Progress, Rate};
 pub use racks::RackSpec;
 pub use resources::Resources;

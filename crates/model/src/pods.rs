@@ -9,13 +9,13 @@ use crate::{GpuSet, SimTime};
 /// A whole GPU in thousandths.
 pub const WHOLE_GPU: u32 = 1000;
 
-/// What a pod asks for.
+/// A row of a pod trace: what a pod requested, and when it came and went. It converts into a `switchyard_kube::PodSpec`.
 ///
 /// A pod takes `gpu_milli` thousandths of each of `gpus` different GPUs of one node, so that a pod with two GPUs of 500
 /// doesn't fit on a single one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct PodSpec {
+pub struct PodRecord {
     /// Its name.
     pub name: Arc<str>,
     /// CPU in thousandths of a core.
@@ -43,10 +43,10 @@ pub struct PodSpec {
     pub deleted: Option<SimTime>,
 }
 
-impl PodSpec {
+impl PodRecord {
     /// A pod that shares a node's CPUs only.
-    pub fn cpu_only(name: &str, cpu_milli: u64) -> PodSpec {
-        PodSpec {
+    pub fn cpu_only(name: &str, cpu_milli: u64) -> PodRecord {
+        PodRecord {
             name: name.into(),
             cpu_milli,
             memory_mib: 0,
@@ -60,8 +60,8 @@ impl PodSpec {
     }
 
     /// A pod with `gpu_milli` thousandths of each of `gpus` GPUs, of any model.
-    pub fn with_gpus(name: &str, cpu_milli: u64, gpus: u32, gpu_milli: u32) -> PodSpec {
-        PodSpec { gpus, gpu_milli, ..PodSpec::cpu_only(name, cpu_milli) }
+    pub fn with_gpus(name: &str, cpu_milli: u64, gpus: u32, gpu_milli: u32) -> PodRecord {
+        PodRecord { gpus, gpu_milli, ..PodRecord::cpu_only(name, cpu_milli) }
     }
 
     /// What it asks of all its GPUs together, in thousandths of a GPU.

@@ -53,7 +53,10 @@ pub(super) fn tres(of: &Resources, nodes: usize) -> String {
 
 /// Without those that a snapshot makes up for `--nodelist`, `--exclude` and node selectors.
 pub(super) fn features(all: &[Arc<str>], separator: &str) -> Cell {
-    let is_real = |name: &&str| !matches!(name.split_once(':'), Some(("only" | "not" | "selector", _)));
+    let is_real = |name: &&str| {
+        !matches!(name.split_once(':'), Some(("only" | "not" | "selector", _)))
+            && switchyard_model::NamedResources::parse_feature(name).is_none()
+    };
     Cell::or_null(&all.iter().map(|name| &**name).filter(is_real).collect::<Vec<_>>().join(separator))
 }
 

@@ -6,7 +6,7 @@ mod common;
 use std::collections::BTreeMap;
 
 use common::traces;
-use switchyard_model::{PodNode, PodSpec, SimTime};
+use switchyard_model::{PodNode, PodRecord, SimTime};
 use switchyard_workload::openb::{Remark, TableReport, read_nodes, read_pods};
 use switchyard_workload::{InflateError, inflate, shuffled};
 
@@ -14,7 +14,7 @@ fn nodes(name: &str) -> Option<(Vec<PodNode>, TableReport)> {
     Some(read_nodes(name, &std::fs::read(traces()?.join(name)).unwrap()).unwrap())
 }
 
-fn pods(name: &str) -> Option<(Vec<PodSpec>, TableReport)> {
+fn pods(name: &str) -> Option<(Vec<PodRecord>, TableReport)> {
     Some(read_pods(name, &std::fs::read(traces()?.join(name)).unwrap()).unwrap())
 }
 
@@ -38,7 +38,7 @@ fn the_nodes_of_openb() {
 fn the_pods_of_openb() {
     let Some((pods, report)) = pods("openb_pod_list_default.csv") else { return };
     assert_eq!(pods.len(), 8_152);
-    let count = |is: &dyn Fn(&&PodSpec) -> bool| pods.iter().filter(is).count();
+    let count = |is: &dyn Fn(&&PodRecord) -> bool| pods.iter().filter(is).count();
     assert_eq!(count(&|pod| pod.shares_a_gpu()), 3_078);
     assert_eq!(count(&|pod| pod.gpus == 0), 1_088);
     assert_eq!(count(&|pod| pod.gpus == 8), 44);
@@ -46,14 +46,14 @@ fn the_pods_of_openb() {
     assert_eq!(count(&|pod| !pod.models.is_empty()), 0);
     assert_eq!(report.remarks.count(Remark::NeverScheduled), 897);
     assert_eq!(report.remarks.total(), 897);
-    assert_eq!(pods.iter().map(PodSpec::total_gpu_milli).sum::<u64>(), 6_086_800);
+    assert_eq!(pods.iter().map(PodRecord::total_gpu_milli).sum::<u64>(), 6_086_800);
     assert_eq!(pods.iter().filter_map(|pod| pod.deleted).max(), Some(SimTime::from_secs(12_902_960)));
-    let first = PodSpec {
+    let first = PodRecord {
         memory_mib: 16_384,
         created: Some(SimTime::ZERO),
         scheduled: Some(SimTime::ZERO),
         deleted: Some(SimTime::from_secs(12_537_496)),
-        ..PodSpec::with_gpus("openb-pod-0000", 12_000, 1, 1000)
+        ..PodRecord::with_gpus("openb-pod-0000", 12_000, 1, 1000)
     };
     assert_eq!(pods[0], first);
     assert!(report.to_string().ends_with("Not used: qos (8152 rows), pod_phase (8152 rows)."), "{report}");
@@ -157,16 +157,16 @@ fn errors_say_where() {
     assert_eq!(said(PODS, "nodes"), swapped);
 }
 
-fn some_pods() -> Vec<PodSpec> {
+fn some_pods() -> Vec<PodRecord> {
     let pod = |at: u32| match at % 3 {
-        0 => PodSpec::cpu_only(&format!("p{at:02}"), 1000),
-        gpus => PodSpec::with_gpus(&format!("p{at:02}"), 1000, gpus, 1000),
+        0 => PodRecord::cpu_only(&format!("p{at:02}"), 1000),
+        gpus => PodRecord::with_gpus(&format!("p{at:02}"), 1000, gpus, 1000),
     };
     (0..30).map(pod).collect() // 30 GPUs
 }
 
-fn demand(pods: &[PodSpec]) -> u64 {
-    pods.iter().map(PodSpec::total_gpu_milli).sum()
+fn demand(pods: &[PodRecord]) -> u64 {
+    pods.iter().map(PodRecord::total_gpu_milli).sum()
 }
 
 #[test]
@@ -191,14 +191,14 @@ fn pods_are_drawn_until_the_demand_is_reached_and_not_exceeded() {
     assert_eq!(with(7), with(7));
     assert_ne!(with(7), with(8));
     // The order of the file doesn't matter.
-    let backwards: Vec<PodSpec> = pods.iter().rev().cloned().collect();
+    let backwards: Vec<PodRecord> = pods.iter().rev().cloned().collect();
     assert_eq!(shuffled(&backwards, 7), shuffled(&pods, 7));
     assert_eq!(inflate(&backwards, 40_000, 1.3, 7).unwrap()[30..], with(7)[30..]);
 }
 
 #[test]
 fn demands_that_can_not_be_reached() {
-    let cpu_only = [PodSpec::cpu_only("p", 1000)];
+    let cpu_only = [PodRecord::cpu_only("p", 1000)];
     let error = inflate(&cpu_only, 1000, 1.3, 1).unwrap_err();
     assert_eq!(error, InflateError::NoGpuPods { pods: 1 });
     assert_eq!(inflate(&some_pods(), 0, 1.3, 1), Err(InflateError::NoGpus));

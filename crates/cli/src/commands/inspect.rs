@@ -3,7 +3,7 @@
 use std::io::{BufRead, Cursor, Read as _};
 use std::path::PathBuf;
 
-use switchyard_model::{FleetSpec, PodNode, PodSpec};
+use switchyard_model::{FleetSpec, PodNode, PodRecord};
 use switchyard_workload::openb::{self, TableReport};
 use switchyard_workload::slurm_conf::{GresConf, TopologyConf};
 use switchyard_workload::{FileKind, Profile, Report, SlurmConf, Workload, kind_of, read_fleet_yaml};
@@ -36,7 +36,7 @@ pub(crate) struct InspectArgs {
 /// What is in the file.
 pub(crate) enum Found {
     Jobs { workload: Box<Workload>, report: Box<Report>, profile: Box<Profile> },
-    Pods(Vec<PodSpec>, TableReport),
+    Pods(Vec<PodRecord>, TableReport),
     PodNodes(Vec<PodNode>, TableReport),
     Fleet { spec: FleetSpec, format: &'static str },
     SlurmConf(Box<SlurmConf>),

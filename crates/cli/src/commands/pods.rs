@@ -4,7 +4,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use clap::ValueEnum;
-use switchyard_model::{PodNode, PodSpec};
+use switchyard_model::{PodNode, PodRecord};
 use switchyard_scheduler::{PodOptions, PodPolicy, PodRun, Ties, TypicalPods, run_pods};
 use switchyard_workload::{DEMAND_MAX, inflate, openb, shuffled};
 
@@ -126,7 +126,7 @@ pub(crate) struct Setting {
     pub(crate) workload: String,
     pub(crate) nodes: Vec<PodNode>,
     /// In the order in which they come.
-    pub(crate) pods: Vec<PodSpec>,
+    pub(crate) pods: Vec<PodRecord>,
 }
 
 pub(crate) fn run(args: &PodsArgs) -> Result<Exit, Failure> {
@@ -156,7 +156,7 @@ pub(crate) fn run(args: &PodsArgs) -> Result<Exit, Failure> {
 }
 
 /// The pods in their order, brought to the demand.
-fn incoming(args: &PodsArgs, pods: Vec<PodSpec>, nodes: &[PodNode]) -> Result<Vec<PodSpec>, Failure> {
+fn incoming(args: &PodsArgs, pods: Vec<PodRecord>, nodes: &[PodNode]) -> Result<Vec<PodRecord>, Failure> {
     let pods = match args.order() {
         OrderArg::File => pods,
         OrderArg::Shuffled => shuffled(&pods, args.seed),

@@ -17,8 +17,8 @@ pub(crate) fn page(name: &str, found: &Found) -> Result<String, Failure> {
     Ok(super::json(&match found {
         Found::Jobs { workload, report, profile } => jobs(name, workload, report, profile),
         Found::Pods(pods, report) => {
-            let gpu_milli: u64 = pods.iter().map(switchyard_model::PodSpec::total_gpu_milli).sum();
-            let count = |which: &dyn Fn(&switchyard_model::PodSpec) -> bool| {
+            let gpu_milli: u64 = pods.iter().map(switchyard_model::PodRecord::total_gpu_milli).sum();
+            let count = |which: &dyn Fn(&switchyard_model::PodRecord) -> bool| {
                 pods.iter().filter(|pod| which(pod)).count()
             };
             json!({

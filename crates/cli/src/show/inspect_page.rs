@@ -1,7 +1,7 @@
 //! What is in a file, for people.
 
 use switchyard_experiment::text::counted;
-use switchyard_model::{FleetSpec, PodNode, PodSpec, SimDuration};
+use switchyard_model::{FleetSpec, PodNode, PodRecord, SimDuration};
 use switchyard_workload::openb::TableReport;
 use switchyard_workload::{Groups, Profile, Report, SlurmConf, Spread, Status, Workload};
 
@@ -153,8 +153,8 @@ fn length(secs: f64) -> String {
     if length.is_zero() { "0 s".to_owned() } else { length.to_string() }
 }
 
-fn pods_page(name: &str, pods: &[PodSpec], report: &TableReport) -> String {
-    let count = |which: &dyn Fn(&PodSpec) -> bool| pods.iter().filter(|pod| which(pod)).count().to_string();
+fn pods_page(name: &str, pods: &[PodRecord], report: &TableReport) -> String {
+    let count = |which: &dyn Fn(&PodRecord) -> bool| pods.iter().filter(|pod| which(pod)).count().to_string();
     let mut sizes = std::collections::BTreeMap::new();
     pods.iter().for_each(|pod| *sizes.entry(pod.gpus).or_insert(0u64) += 1);
     let sizes: Vec<String> = sizes.iter().map(|(gpus, pods)| format!("{gpus}: {pods}")).collect();
@@ -166,7 +166,7 @@ fn pods_page(name: &str, pods: &[PodSpec], report: &TableReport) -> String {
         ("that name a model", count(&|pod| !pod.models.is_empty())),
         (
             "GPUs asked for",
-            format!("{:.1}", pods.iter().map(PodSpec::total_gpu_milli).sum::<u64>() as f64 / 1000.0),
+            format!("{:.1}", pods.iter().map(PodRecord::total_gpu_milli).sum::<u64>() as f64 / 1000.0),
         ),
         (
             "CPUs asked for",

@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use rand::RngExt as _;
 use rand::seq::SliceRandom as _;
-use switchyard_model::{GpuSet, PodNode, PodPlacement, PodSpec, Stream, stream};
+use switchyard_model::{GpuSet, PodNode, PodPlacement, PodRecord, Stream, stream};
 
+use super::heuristics::{self, Kind, Largest};
 use super::policy::PodPolicy;
 use super::reason::{PodReason, Refusals};
-use super::score::{self, Kind, Largest};
 use super::score_table::ScoreTable;
 use super::shape::{NodeRoom, PodShape};
 use super::shape_ids::ShapeIds;
@@ -105,7 +105,7 @@ impl PodCluster {
     ///
     /// # Errors
     /// The reason when no node can take it; nothing changes then.
-    pub fn place(&mut self, pod: &PodSpec) -> Result<PodPlacement, PodReason> {
+    pub fn place(&mut self, pod: &PodRecord) -> Result<PodPlacement, PodReason> {
         let shape = PodShape::of(pod);
         let chosen = match self.rule.policy {
             PodPolicy::Random => self.any(pod, &shape),
@@ -118,7 +118,7 @@ impl PodCluster {
 
     /// Puts `pod` there without asking the policy, for schedules that were decided elsewhere. `None` when it doesn't fit;
     /// nothing changes then.
-    pub fn place_at(&mut self, pod: &PodSpec, to: PodPlacement) -> Option<()> {
+    pub fn place_at(&mut self, pod: &PodRecord, to: PodPlacement) -> Option<()> {
         let shape = PodShape::of(pod);
         let at = self.hosts.iter().position(|host| host.place == to.node)?;
         let room = &self.hosts.get(at)?.room;
@@ -134,7 +134,7 @@ impl PodCluster {
 
     /// The nodes that the policy finds equally good and best for `pod`, the preferred one first, each with the GPUs that it would give.
     /// For [`PodPolicy::Random`], which draws both, these are all nodes that can take it, each without GPUs.
-    pub fn best_nodes(&mut self, pod: &PodSpec) -> Vec<PodPlacement> {
+    pub fn best_nodes(&mut self, pod: &PodRecord) -> Vec<PodPlacement> {
         let shape = PodShape::of(pod);
         let Some((_, most)) = self.best(pod, &shape) else { return Vec::new() };
         let drawn = self.rule.policy == PodPolicy::Random;
@@ -146,14 +146,14 @@ impl PodCluster {
         placements
     }
 
-    fn any(&mut self, pod: &PodSpec, shape: &PodShape) -> Option<usize> {
+    fn any(&mut self, pod: &PodRecord, shape: &PodShape) -> Option<usize> {
         let (_, only) = self.best(pod, shape)?;
         let fitting = self.with_score(only, pod, shape);
         fitting.get(self.chance.random_range(0..fitting.len().max(1) as u32) as usize).copied()
     }
 
     /// The first node with the highest score, and that score.
-    fn best(&mut self, pod: &PodSpec, shape: &PodShape) -> Option<(usize, i8)> {
+    fn best(&mut self, pod: &PodRecord, shape: &PodShape) -> Option<(usize, i8)> {
         let mut best: Option<(usize, i8)> = None;
         let (scores, hosts) = self.scores_for(pod, shape);
         for (at, &score) in scores.iter().enumerate() {
@@ -165,7 +165,7 @@ impl PodCluster {
         best
     }
 
-    fn with_score(&mut self, wanted: i8, pod: &PodSpec, shape: &PodShape) -> Vec<usize> {
+    fn with_score(&mut self, wanted: i8, pod: &PodRecord, shape: &PodShape) -> Vec<usize> {
         let (scores, hosts) = self.scores_for(pod, shape);
         let memory = |at: usize| hosts.get(at).is_some_and(|host| host.room.memory_mib >= pod.memory_mib);
         let equal = scores.iter().enumerate().filter(|&(at, &score)| score == wanted && memory(at));
@@ -173,7 +173,7 @@ impl PodCluster {
     }
 
     /// The score of each node, negative where CPU or GPUs don't suffice; memory is not looked at.
-    fn scores_for(&mut self, pod: &PodSpec, shape: &PodShape) -> (&[i8], &[Host]) {
+    fn scores_for(&mut self, pod: &PodRecord, shape: &PodShape) -> (&[i8], &[Host]) {
         let (hosts, rule) = (&self.hosts, &self.rule);
         let scores = self.scores.scores(self.shapes.id(pod), |at| {
             hosts.get(at).filter(|host| host.room.holds(shape, 0)).map(|host| rule.score(host, shape))
@@ -185,7 +185,7 @@ impl PodCluster {
     fn gpus_on(&mut self, at: usize, shape: &PodShape) -> GpuSet {
         let Some(Host { room, fragments, .. }) = self.hosts.get(at) else { return GpuSet::default() };
         match self.rule.policy {
-            PodPolicy::Fgd => score::gradient(&self.rule.typical, room, shape, fragments.fragmented()).1,
+            PodPolicy::Fgd => heuristics::gradient(&self.rule.typical, room, shape, fragments.fragmented()).1,
             PodPolicy::Random if shape.shares_a_gpu() => {
                 let all = (0u32..).zip(&room.gpu_milli);
                 let fitting = all.filter(|&(_, &free)| free >= shape.gpu_milli);
@@ -193,7 +193,7 @@ impl PodCluster {
                 let drawn = self.chance.random_range(0..slots.len().max(1) as u32);
                 slots.get(drawn as usize).map_or(GpuSet::default(), |slot| GpuSet(1 << slot))
             }
-            _ => score::tightest(room, shape),
+            _ => heuristics::tightest(room, shape),
         }
     }
 
@@ -244,11 +244,11 @@ impl Rule {
         let room = &host.room;
         match self.policy {
             PodPolicy::Random => 0,
-            PodPolicy::DotProd => score::dot_product(self.largest, room, shape),
-            PodPolicy::Clustering => score::clustering(self.largest, room, &host.kinds, shape),
-            PodPolicy::Packing => score::packing(room, shape),
-            PodPolicy::BestFit => score::best_fit(self.largest, room, shape),
-            PodPolicy::Fgd => score::gradient(&self.typical, room, shape, host.fragments.fragmented()).0,
+            PodPolicy::DotProd => heuristics::dot_product(self.largest, room, shape),
+            PodPolicy::Clustering => heuristics::clustering(self.largest, room, &host.kinds, shape),
+            PodPolicy::Packing => heuristics::packing(room, shape),
+            PodPolicy::BestFit => heuristics::best_fit(self.largest, room, shape),
+            PodPolicy::Fgd => heuristics::gradient(&self.typical, room, shape, host.fragments.fragmented()).0,
         }
     }
 }

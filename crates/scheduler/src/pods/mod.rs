@@ -4,11 +4,11 @@
 //! metric: how much of a node's free GPU typical pods can't use, F(n).
 //!
 //! ```
-//! use switchyard_model::{PodNode, PodSpec};
+//! use switchyard_model::{PodNode, PodRecord};
 //! use switchyard_scheduler::{PodOptions, PodPolicy, run_pods};
 //!
 //! let node = |name: &str| PodNode { name: name.into(), cpu_milli: 16_000, memory_mib: 65_536, gpus: 2, model: "T4".into() };
-//! let pod = |name| PodSpec::with_gpus(name, 4_000, 1, 500);
+//! let pod = |name| PodRecord::with_gpus(name, 4_000, 1, 500);
 //! let run = run_pods(&[node("a"), node("b")], &[pod("p"), pod("q")], PodPolicy::named("fgd")?, &PodOptions::default());
 //! assert_eq!(run.scheduled(), 2);
 //! assert_eq!(run.outcomes[0], run.outcomes[1]); // two halves make a whole
@@ -16,10 +16,10 @@
 //! ```
 
 mod cluster;
+mod heuristics;
 mod policy;
 mod reason;
 mod run;
-mod score;
 mod score_table;
 mod shape;
 mod shape_ids;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{PodNode, PodPlacement, PodSpec};
+use switchyard_model::{PodNode, PodPlacement, PodRecord};
 
 use super::cluster::{PodCluster, Ties};
 use super::policy::PodPolicy;
@@ -76,7 +76,7 @@ pub struct PodEnd {
 }
 
 /// Places `pods` in their order on empty `nodes`; nobody leaves.
-pub fn run_pods(nodes: &[PodNode], pods: &[PodSpec], policy: PodPolicy, options: &PodOptions) -> PodRun {
+pub fn run_pods(nodes: &[PodNode], pods: &[PodRecord], policy: PodPolicy, options: &PodOptions) -> PodRun {
     let typical = options.typical.clone().unwrap_or_else(|| Arc::new(TypicalPods::of(pods)));
     let total = typical.total().max(1) as f64;
     let mut cluster = PodCluster::new(nodes, Arc::clone(&typical), policy, options.ties, options.seed);

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{GpuSet, PodNode, PodSpec, WHOLE_GPU};
+use switchyard_model::{GpuSet, PodNode, PodRecord, WHOLE_GPU};
 
 /// What a pod asks for without its memory, which neither the fragmentation metric nor any score looks at.
 ///
@@ -21,8 +21,8 @@ pub struct PodShape {
 
 impl PodShape {
     /// The shape of `pod`.
-    pub fn of(pod: &PodSpec) -> PodShape {
-        let PodSpec { cpu_milli, gpu_milli, gpus, .. } = *pod;
+    pub fn of(pod: &PodRecord) -> PodShape {
+        let PodRecord { cpu_milli, gpu_milli, gpus, .. } = *pod;
         PodShape { cpu_milli, gpu_milli, gpus, models: pod.models.clone() }
     }
 

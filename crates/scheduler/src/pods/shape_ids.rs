@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use switchyard_model::PodSpec;
+use switchyard_model::PodRecord;
 
 use super::shape::PodShape;
 
@@ -12,7 +12,7 @@ pub(super) struct ShapeIds(BTreeMap<PodShape, usize>);
 
 impl ShapeIds {
     /// The number of the pod's shape.
-    pub(super) fn id(&mut self, pod: &PodSpec) -> usize {
+    pub(super) fn id(&mut self, pod: &PodRecord) -> usize {
         let next = self.0.len();
         *self.0.entry(PodShape::of(pod)).or_insert(next)
     }

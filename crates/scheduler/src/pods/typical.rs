@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::ops::{AddAssign, SubAssign};
 
-use switchyard_model::PodSpec;
+use switchyard_model::PodRecord;
 
 use super::shape::{NodeRoom, PodShape};
 
@@ -25,7 +25,7 @@ impl TypicalPods {
     pub const POPULARITY_PERCENT: u64 = 95;
 
     /// The most frequent shapes of `pods` until they make up [`Self::POPULARITY_PERCENT`] of all.
-    pub fn of(pods: &[PodSpec]) -> TypicalPods {
+    pub fn of(pods: &[PodRecord]) -> TypicalPods {
         let mut counts: BTreeMap<PodShape, u64> = BTreeMap::new();
         for pod in pods {
             *counts.entry(PodShape::of(pod)).or_default() += 1;

@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{GpuSet, PodNode, PodPlacement, PodSpec};
+use switchyard_model::{GpuSet, PodNode, PodPlacement, PodRecord};
 use switchyard_scheduler::{
     PodCluster, PodOptions, PodPolicy, PodReason, PodRun, Ties, TypicalPods, run_pods,
 };
 
 use crate::traces::{node, pod};
 
-fn run(nodes: &[PodNode], pods: &[PodSpec], policy: &str) -> PodRun {
+fn run(nodes: &[PodNode], pods: &[PodRecord], policy: &str) -> PodRun {
     let options = PodOptions { ties: Ties::AsGiven, ..PodOptions::default() };
     run_pods(nodes, pods, PodPolicy::named(policy).unwrap(), &options)
 }
@@ -25,7 +25,7 @@ fn places(run: &PodRun) -> Vec<Option<(u32, u32)>> {
 fn the_quick_start() {
     let nodes = [node("00", 64, 2), node("01", 64, 4)];
     let half = pod("half", 4, 1, 500);
-    let cpu = PodSpec::cpu_only("cpu", 8_000);
+    let cpu = PodRecord::cpu_only("cpu", 8_000);
     let two = pod("two", 12, 2, 1000);
     let kinds = [half.clone(), cpu.clone(), two.clone()];
     let options = PodOptions { typical: Some(Arc::new(TypicalPods::of(&kinds))), ..PodOptions::default() };
@@ -100,7 +100,7 @@ fn the_scarce_resource_counts() {
         let named = PodPolicy::named(policy).unwrap();
         let mut cluster = PodCluster::new(&nodes, Arc::new(typical), named, Ties::AsGiven, 0);
         let on = |node, gpus| PodPlacement { node, gpus };
-        cluster.place_at(&PodSpec::cpu_only("cpu", 8_000), on(0, GpuSet(0))).unwrap();
+        cluster.place_at(&PodRecord::cpu_only("cpu", 8_000), on(0, GpuSet(0))).unwrap();
         for slot in 0..4 {
             cluster.place_at(&pod("gpu", 1, 1, 1000), on(1, GpuSet(1 << slot))).unwrap();
         }
@@ -152,9 +152,10 @@ fn kinds_of_pods_stay_together() {
 fn models() {
     let t4 = PodNode { model: "T4".into(), ..node("t4", 8, 1) };
     let nodes = [t4, node("v100", 8, 1)];
-    let wants = |model: &str| PodSpec { models: vec!["A10".into(), model.into()], ..pod(model, 1, 1, 1000) };
+    let wants =
+        |model: &str| PodRecord { models: vec!["A10".into(), model.into()], ..pod(model, 1, 1, 1000) };
     for policy in PodPolicy::NAMES {
-        let pods = [wants("V100"), wants("V100"), wants("T4"), PodSpec::cpu_only("cpu", 7_000)];
+        let pods = [wants("V100"), wants("V100"), wants("T4"), PodRecord::cpu_only("cpu", 7_000)];
         let run = run(&nodes, &pods, policy);
         assert_eq!(places(&run)[..3], [Some((1, 0)), None, Some((0, 0))], "{policy}");
         assert!(run.outcomes[3].is_ok());
@@ -168,28 +169,28 @@ fn models() {
 #[test]
 fn each_reason() {
     let nodes = [node("a", 8, 2), node("b", 8, 2)];
-    let reason = |pods: &[PodSpec]| run(&nodes, pods, "bestfit").outcomes.last().unwrap().unwrap_err();
+    let reason = |pods: &[PodRecord]| run(&nodes, pods, "bestfit").outcomes.last().unwrap().unwrap_err();
     let never = reason(&[pod("three", 1, 3, 1000)]);
     assert_eq!(
         (never.code(), never.to_string().as_str()),
         ("NeverFits", "It does not fit on any node, even an empty one.")
     );
-    let ones: Vec<PodSpec> = (0..4).map(|_| pod("one", 1, 1, 1000)).collect();
+    let ones: Vec<PodRecord> = (0..4).map(|_| pod("one", 1, 1, 1000)).collect();
     assert_eq!(
         reason(&[&ones[..], &[pod("more", 1, 1, 100)]].concat()).to_string(),
         "Needs 0.1 GPU; none are free."
     );
     // 7 CPUs are gone on each node, one is left on each.
-    let cpus = [PodSpec::cpu_only("c", 7_000), PodSpec::cpu_only("d", 7_000)];
+    let cpus = [PodRecord::cpu_only("c", 7_000), PodRecord::cpu_only("d", 7_000)];
     let short = reason(&[&cpus[..], &[pod("gpu", 3, 1, 1000)]].concat());
     assert_eq!(
         (short.code(), short.to_string().as_str()),
         ("Resources", "Not enough CPU or memory is free.")
     );
     assert_eq!(short.evidence(), "0 of 2 nodes are available: 2 lack CPU.");
-    let apart = reason(&[&cpus[..], &[PodSpec::cpu_only("e", 2_000)]].concat());
+    let apart = reason(&[&cpus[..], &[PodRecord::cpu_only("e", 2_000)]].concat());
     assert_eq!(apart.code(), "FragmentedResources");
-    let heavy = PodSpec { memory_mib: 200_000, ..PodSpec::cpu_only("m", 1_000) };
+    let heavy = PodRecord { memory_mib: 200_000, ..PodRecord::cpu_only("m", 1_000) };
     let memory = reason(&[heavy.clone(), heavy.clone(), heavy]);
     assert_eq!(memory.evidence(), "0 of 2 nodes are available: 2 lack memory.");
     assert_eq!(

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::PodSpec;
+use switchyard_model::PodRecord;
 use switchyard_scheduler::{Fragments, NodeRoom, PodShape, TypicalPods, Verdict};
 
 use crate::traces::pod;
@@ -11,11 +11,11 @@ fn room(cpus: u64, gpu_milli: &[u32]) -> NodeRoom {
     NodeRoom { cpu_milli: cpus * 1000, memory_mib: 0, gpu_milli: gpu_milli.to_vec(), model: "V100".into() }
 }
 
-fn of_model(pod: PodSpec, models: &[&str]) -> PodSpec {
-    PodSpec { models: models.iter().map(|&model| Arc::from(model)).collect(), ..pod }
+fn of_model(pod: PodRecord, models: &[&str]) -> PodRecord {
+    PodRecord { models: models.iter().map(|&model| Arc::from(model)).collect(), ..pod }
 }
 
-fn verdict(pod: &PodSpec, room: &NodeRoom) -> Verdict {
+fn verdict(pod: &PodRecord, room: &NodeRoom) -> Verdict {
     Verdict::of(&PodShape::of(pod), room)
 }
 
@@ -72,7 +72,7 @@ fn the_published_fixture() {
 #[test]
 fn shapes_are_typical_until_they_make_up_95_percent() {
     let many = |count: usize, cpus: u64| (0..count).map(move |_| pod("p", cpus, 1, 1000));
-    let cpus = |pods: Vec<PodSpec>| -> Vec<(u64, u64)> {
+    let cpus = |pods: Vec<PodRecord>| -> Vec<(u64, u64)> {
         TypicalPods::of(&pods).shapes().map(|(shape, count)| (shape.cpu_milli / 1000, count)).collect()
     };
     // 60 + 35 are 95 of 100.

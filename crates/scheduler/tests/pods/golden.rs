@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use switchyard_model::{GpuSet, PodNode, PodPlacement, PodSpec};
+use switchyard_model::{GpuSet, PodNode, PodPlacement, PodRecord};
 use switchyard_scheduler::{PodCluster, PodOptions, PodPolicy, PodRun, Ties, TypicalPods, run_pods};
 
 use crate::traces;
@@ -23,7 +23,7 @@ const FILES: [(&str, &str); 5] = [
 struct Golden {
     nodes: Vec<PodNode>,
     /// In the order in which they came.
-    pods: Vec<PodSpec>,
+    pods: Vec<PodRecord>,
     rows: BTreeMap<&'static str, Vec<Row>>,
 }
 
@@ -46,7 +46,7 @@ fn golden() -> Option<Golden> {
     Some(Golden { nodes, pods, rows })
 }
 
-fn row(line: &str, pod: &PodSpec, nodes: &[PodNode]) -> Row {
+fn row(line: &str, pod: &PodRecord, nodes: &[PodNode]) -> Row {
     let fields: Vec<&str> = line.split(',').collect();
     assert_eq!(fields[1], &*pod.name);
     let node = nodes.iter().position(|node| &*node.name == fields[2]);

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use proptest::prelude::*;
-use switchyard_model::{PodNode, PodSpec, WHOLE_GPU};
+use switchyard_model::{PodNode, PodRecord, WHOLE_GPU};
 use switchyard_scheduler::{
     Fragments, NodeRoom, PodCluster, PodOptions, PodPolicy, PodShape, Ties, TypicalPods, run_pods,
 };
@@ -24,15 +24,15 @@ fn nodes() -> impl Strategy<Value = Vec<PodNode>> {
     })
 }
 
-fn pods() -> impl Strategy<Value = Vec<PodSpec>> {
+fn pods() -> impl Strategy<Value = Vec<PodRecord>> {
     let pod = (0u64..40, 0u32..9, 1u32..=1000, 0usize..4, 0u64..100_000).prop_map(
-        |(cpus, gpus, part, models, memory_mib)| PodSpec {
+        |(cpus, gpus, part, models, memory_mib)| PodRecord {
             memory_mib,
             models: [vec![], vec!["T4"], vec!["V100", "T4"], vec!["P100"]][models]
                 .iter()
                 .map(|&model| Arc::from(model))
                 .collect(),
-            ..PodSpec::with_gpus(
+            ..PodRecord::with_gpus(
                 "p",
                 cpus * 500,
                 if gpus > 4 { 1 } else { gpus },

@@ -3,7 +3,7 @@
 
 use std::path::PathBuf;
 
-use switchyard_model::{PodNode, PodSpec};
+use switchyard_model::{PodNode, PodRecord};
 use switchyard_workload::openb::{read_nodes, read_pods};
 
 /// A node with `gpus` GPUs and much memory.
@@ -13,8 +13,8 @@ pub(crate) fn node(name: &str, cpus: u64, gpus: u32) -> PodNode {
 }
 
 /// A pod with `gpu_milli` of each of `gpus` GPUs.
-pub(crate) fn pod(name: &str, cpus: u64, gpus: u32, gpu_milli: u32) -> PodSpec {
-    PodSpec::with_gpus(name, cpus * 1000, gpus, gpu_milli)
+pub(crate) fn pod(name: &str, cpus: u64, gpus: u32, gpu_milli: u32) -> PodRecord {
+    PodRecord::with_gpus(name, cpus * 1000, gpus, gpu_milli)
 }
 
 /// The folder of traces; `None`, with a note, where there is none.
@@ -28,7 +28,7 @@ pub(crate) fn folder() -> Option<PathBuf> {
 }
 
 /// Nodes and pods from these files of the folder.
-pub(crate) fn trace(nodes: &str, pods: &str) -> Option<(Vec<PodNode>, Vec<PodSpec>)> {
+pub(crate) fn trace(nodes: &str, pods: &str) -> Option<(Vec<PodNode>, Vec<PodRecord>)> {
     let folder = folder()?;
     let bytes = |name: &str| std::fs::read(folder.join(name)).unwrap();
     let nodes = read_nodes(nodes, &bytes(nodes)).unwrap().0;

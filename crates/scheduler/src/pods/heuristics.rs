@@ -1,4 +1,6 @@
-//! The scores of the policies: how good a node is for a pod that fits on it, and which of its GPUs it would get.
+//! The heuristics of `switchyard pods`: how good a node is for a pod, and which of its GPUs the pod would get.
+//!
+//! kube-scheduler's scores are in `crates/kube/src/score.rs`.
 
 use std::collections::BTreeSet;
 
