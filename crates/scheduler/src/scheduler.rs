@@ -174,7 +174,7 @@ impl Scheduler {
         pass.look_for_standstill();
         match self.discipline_state {
             DisciplineState::Easy(_) | DisciplineState::Conservative(_) if cluster.has_named() => {
-                self.booked.run(&mut pass)
+                self.booked.run(&mut pass);
             }
             _ => self.discipline_state.run(&mut pass, &self.planned),
         }

@@ -192,7 +192,7 @@ fn the_world_runs_them_all_through_faults() {
         scenario.policy = name.into();
         let mut world = World::new(&scenario, fleet(), jobs(seed, false)).unwrap();
         for replica in (0..3).map(ReplicaId) {
-            let node = NodeId(replica.0 as u32 + 1);
+            let node = NodeId(replica.0 + 1);
             let gpu = Command::BreakGpu { node: NodeId(2), gpu: 1, fault: GpuFault::OffBus };
             let faults =
                 [Command::CrashReplica(replica), if node.0 == 1 { gpu } else { Command::CrashNode(node) }];
