@@ -10,6 +10,7 @@ use crate::{JobId, NodeId, Placement, SimTime};
 ///
 /// The jobs themselves are in the run's workload. One that was submitted by [`at`](Self::at) and is not running waits.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct InitialState {
     /// The moment.
@@ -24,6 +25,7 @@ pub struct InitialState {
 
 /// A job that started before the run began. Its runtime and its time limit count from its start.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct StartedJob {
     /// Its number.
     pub job: JobId,
@@ -35,11 +37,14 @@ pub struct StartedJob {
 
 /// A node that takes no new jobs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct UnavailableNode {
     /// The node.
     pub node: NodeId,
     /// It is down and runs nothing. Otherwise it is drained, and its jobs run on.
+    #[serde(default)]
     pub down: bool,
     /// What the operator noted; may be empty.
+    #[serde(default)]
     pub reason: Arc<str>,
 }
