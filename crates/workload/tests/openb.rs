@@ -5,22 +5,23 @@ mod common;
 
 use std::collections::BTreeMap;
 
-use common::traces;
 use switchyard_model::{PodNode, PodRecord, SimTime};
+use switchyard_test_data::trace_bytes;
 use switchyard_workload::openb::{Remark, TableReport, read_nodes, read_pods};
 use switchyard_workload::{InflateError, inflate, shuffled};
 
-fn nodes(name: &str) -> Option<(Vec<PodNode>, TableReport)> {
-    Some(read_nodes(name, &std::fs::read(traces()?.join(name)).unwrap()).unwrap())
+fn nodes(name: &str) -> (Vec<PodNode>, TableReport) {
+    read_nodes(name, &trace_bytes(name)).unwrap()
 }
 
-fn pods(name: &str) -> Option<(Vec<PodRecord>, TableReport)> {
-    Some(read_pods(name, &std::fs::read(traces()?.join(name)).unwrap()).unwrap())
+fn pods(name: &str) -> (Vec<PodRecord>, TableReport) {
+    read_pods(name, &trace_bytes(name)).unwrap()
 }
 
 #[test]
+#[ignore = "needs openb_node_list_gpu_node.csv"]
 fn the_nodes_of_openb() {
-    let Some((nodes, report)) = nodes("openb_node_list_gpu_node.csv") else { return };
+    let (nodes, report) = nodes("openb_node_list_gpu_node.csv");
     assert_eq!((nodes.len(), report.rows), (1_213, 1_213));
     assert_eq!(report.to_string(), "Read 1213 nodes from 1213 rows.");
     assert_eq!(nodes.iter().map(|node| node.gpus).sum::<u32>(), 6_212);
@@ -35,8 +36,9 @@ fn the_nodes_of_openb() {
 }
 
 #[test]
+#[ignore = "needs openb_pod_list_default.csv"]
 fn the_pods_of_openb() {
-    let Some((pods, report)) = pods("openb_pod_list_default.csv") else { return };
+    let (pods, report) = pods("openb_pod_list_default.csv");
     assert_eq!(pods.len(), 8_152);
     let count = |is: &dyn Fn(&&PodRecord) -> bool| pods.iter().filter(is).count();
     assert_eq!(count(&|pod| pod.shares_a_gpu()), 3_078);
@@ -60,8 +62,9 @@ fn the_pods_of_openb() {
 }
 
 #[test]
+#[ignore = "needs openb_pod_list_gpuspec33.csv"]
 fn pods_may_ask_for_models() {
-    let Some((pods, _)) = pods("openb_pod_list_gpuspec33.csv") else { return };
+    let (pods, _) = pods("openb_pod_list_gpuspec33.csv");
     assert_eq!(pods.iter().filter(|pod| !pod.models.is_empty()).count(), 2_388);
     let several = pods.iter().find(|pod| pod.models.len() > 1).unwrap();
     assert_eq!(several.models.join("|"), "V100M16|V100M32");

@@ -1,4 +1,4 @@
-//! Default preemption: a case by hand, and the recorded cases of the real scheduler where they lie beside the checkout.
+//! Default preemption: a case by hand, and the recorded cases of the real scheduler.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -121,8 +121,7 @@ fn play(case: &Value, seed: u64) -> Played {
 
 #[test]
 fn recorded_victims_nominations_bindings_and_messages() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/parity/k8s/preemption/preemption.json");
-    let Ok(text) = std::fs::read_to_string(path) else { return eprintln!("skipped: there is no {path}") };
+    let text = switchyard_test_data::recording("kubernetes/preemption.json");
     let recorded: Value = serde_json::from_str(&text).unwrap();
     let cases: Vec<&Value> =
         recorded["results"].as_array().unwrap().iter().filter(|case| case["nodes"].is_array()).collect();

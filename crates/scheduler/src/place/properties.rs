@@ -52,7 +52,7 @@ fn uses() -> impl Strategy<Value = Vec<(u32, u64, bool)>> {
 /// The job may use only every second node.
 fn masked(mut job: Pending, fleet: &Fleet) -> Pending {
     let only = NodeSet::of(fleet, |node| node.0 % 2 == 1);
-    job.machines = std::sync::Arc::new(Machines::new(fleet, Some(only), None));
+    job.machines = Arc::new(Machines::new(fleet, Some(only), None));
     job.request = Request::new(job.spec.shape, &job.machines);
     job
 }

@@ -33,17 +33,16 @@ struct Row {
     used: u64,
 }
 
-fn golden() -> Option<Golden> {
-    let (nodes, mut pods) = traces::trace("golden/fgd_sub_nodes.csv", "golden/fgd_sub_pods.csv")?;
+fn golden() -> Golden {
+    let (nodes, mut pods) = traces::trace("golden/fgd_sub_nodes.csv", "golden/fgd_sub_pods.csv");
     pods.sort_by(|a, b| a.name.cmp(&b.name));
     let mut rows = BTreeMap::new();
     for (policy, file) in FILES {
-        let path = traces::folder()?.join(format!("golden/fgd_sub_golden_{file}.csv"));
-        let text = std::fs::read_to_string(path).unwrap();
+        let text = switchyard_test_data::trace_text(&format!("golden/fgd_sub_golden_{file}.csv"));
         let read = text.lines().skip(1).zip(&pods).map(|(line, pod)| row(line, pod, &nodes)).collect();
         rows.insert(policy, read);
     }
-    Some(Golden { nodes, pods, rows })
+    Golden { nodes, pods, rows }
 }
 
 fn row(line: &str, pod: &PodRecord, nodes: &[PodNode]) -> Row {
@@ -106,8 +105,9 @@ impl Golden {
 }
 
 #[test]
+#[ignore = "needs golden/fgd_sub_*"]
 fn every_pod_gets_the_node_and_the_gpus_that_it_got_there() {
-    let Some(golden) = golden() else { return };
+    let golden = golden();
     let order = golden.order();
     for (policy, rows) in &golden.rows {
         let run = golden.run(&order, policy, Ties::AsGiven, 0);
@@ -127,8 +127,9 @@ fn every_pod_gets_the_node_and_the_gpus_that_it_got_there() {
 
 /// Scheduled pods, GPU, CPU and fragmented share of the idle GPU in per cent.
 #[test]
+#[ignore = "needs golden/fgd_sub_*"]
 fn the_end_is_the_published_one_within_half_a_point() {
-    let Some(golden) = golden() else { return };
+    let golden = golden();
     let order = golden.order();
     for (policy, scheduled, gpu, cpu, fragmented) in [
         ("fgd", 394, 93.4, 72.3, 99.87),
@@ -150,8 +151,9 @@ fn the_end_is_the_published_one_within_half_a_point() {
 
 /// Another order among equals is another run, but not another result.
 #[test]
+#[ignore = "needs golden/fgd_sub_*"]
 fn the_order_among_equals_matters_little() {
-    let Some(golden) = golden() else { return };
+    let golden = golden();
     let theirs = golden.order();
     for (policy, _) in FILES {
         let same = golden.run(&theirs, policy, Ties::AsGiven, 0).end.gpu_milli.0 as f64;

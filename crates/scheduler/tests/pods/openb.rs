@@ -48,8 +48,8 @@ const OF_IDLE: [(&str, [f64; 5]); 6] = [
 ];
 
 /// The runs of each policy, in the order of [`PodPolicy::ALL`].
-fn runs(pods: &str, seeds: &[u64]) -> Option<Vec<Vec<PodRun>>> {
-    let (nodes, pods) = traces::trace("openb_node_list_gpu_node.csv", pods)?;
+fn runs(pods: &str, seeds: &[u64]) -> Vec<Vec<PodRun>> {
+    let (nodes, pods) = traces::trace("openb_node_list_gpu_node.csv", pods);
     let typical = Arc::new(TypicalPods::of(&pods));
     let run = |policy: PodPolicy, seed: u64| {
         let inflated = inflate(&shuffled(&pods, seed), traces::capacity(&nodes), 1.3, seed).unwrap();
@@ -57,7 +57,7 @@ fn runs(pods: &str, seeds: &[u64]) -> Option<Vec<Vec<PodRun>>> {
         run_pods(&nodes, &inflated, policy, &options)
     };
     let of = |policy: PodPolicy| seeds.iter().map(|&seed| run(policy, seed)).collect();
-    Some(PodPolicy::ALL.into_iter().map(of).collect())
+    PodPolicy::ALL.into_iter().map(of).collect()
 }
 
 fn mean(runs: &[PodRun], percent: u64, of: impl Fn(PodPoint) -> f64) -> f64 {
@@ -82,8 +82,9 @@ fn compare<const N: usize>(
 }
 
 #[test]
+#[ignore = "needs openb_node_list_gpu_node.csv, openb_pod_list_default.csv"]
 fn the_default_mix_gives_the_published_curves() {
-    let Some(runs) = runs("openb_pod_list_default.csv", &SEEDS) else { return };
+    let runs = runs("openb_pod_list_default.csv", &SEEDS);
     for ((runs, policy), at) in runs.iter().zip(PodPolicy::ALL).zip(0..) {
         assert_eq!(policy.name(), ALLOCATED[at].0);
         compare(runs, ALLOCATED[at], ALLOCATED_AT, TOLERANCE, |point| point.allocated);
@@ -96,8 +97,9 @@ fn the_default_mix_gives_the_published_curves() {
 
 /// A third of the GPU pods ask for certain models: here BestFit falls behind GpuPacking.
 #[test]
+#[ignore = "needs openb_node_list_gpu_node.csv, openb_pod_list_gpuspec33.csv"]
 fn the_mix_with_gpu_models_ends_as_published() {
-    let Some(runs) = runs("openb_pod_list_gpuspec33.csv", &[42, 43, 44]) else { return };
+    let runs = runs("openb_pod_list_gpuspec33.csv", &[42, 43, 44]);
     for (runs, published) in runs.iter().zip([86.46, 89.14, 92.12, 93.22, 93.09, 94.55]) {
         let ours = mean(runs, 130, |point| point.allocated);
         assert!(
@@ -110,8 +112,9 @@ fn the_mix_with_gpu_models_ends_as_published() {
 
 /// The end of the published example run of FGD, in GPUs: what is idle and why, here for one seed.
 #[test]
+#[ignore = "needs openb_node_list_gpu_node.csv, openb_pod_list_default.csv"]
 fn what_is_left_under_fgd_lacks_what_it_lacked_there() {
-    let Some(runs) = runs("openb_pod_list_default.csv", &[42]) else { return };
+    let runs = runs("openb_pod_list_default.csv", &[42]);
     let end = &runs[5][0].end;
     let percent = |(used, all): (u64, u64)| 100.0 * used as f64 / all as f64;
     assert!((percent(end.cpu_milli) - 84.0).abs() < 1.5, "{end:?}");

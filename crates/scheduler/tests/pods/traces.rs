@@ -1,9 +1,7 @@
-//! Nodes and pods for the tests, by hand and from the traces beside the checkout.
-#![allow(clippy::print_stderr)]
-
-use std::path::PathBuf;
+//! Nodes and pods for the tests, by hand and from third-party traces.
 
 use switchyard_model::{PodNode, PodRecord};
+use switchyard_test_data::trace_bytes;
 use switchyard_workload::openb::{read_nodes, read_pods};
 
 /// A node with `gpus` GPUs and much memory.
@@ -17,22 +15,9 @@ pub(crate) fn pod(name: &str, cpus: u64, gpus: u32, gpu_milli: u32) -> PodRecord
     PodRecord::with_gpus(name, cpus * 1000, gpus, gpu_milli)
 }
 
-/// The folder of traces; `None`, with a note, where there is none.
-pub(crate) fn folder() -> Option<PathBuf> {
-    let folder = PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../shared/traces"));
-    let present = folder.is_dir();
-    if !present {
-        eprintln!("skipped: no traces in {}", folder.display());
-    }
-    present.then_some(folder)
-}
-
-/// Nodes and pods from these files of the folder.
-pub(crate) fn trace(nodes: &str, pods: &str) -> Option<(Vec<PodNode>, Vec<PodRecord>)> {
-    let folder = folder()?;
-    let bytes = |name: &str| std::fs::read(folder.join(name)).unwrap();
-    let nodes = read_nodes(nodes, &bytes(nodes)).unwrap().0;
-    Some((nodes, read_pods(pods, &bytes(pods)).unwrap().0))
+/// The nodes and pods of these two traces.
+pub(crate) fn trace(nodes: &str, pods: &str) -> (Vec<PodNode>, Vec<PodRecord>) {
+    (read_nodes(nodes, &trace_bytes(nodes)).unwrap().0, read_pods(pods, &trace_bytes(pods)).unwrap().0)
 }
 
 /// What a cluster of `nodes` has.
