@@ -193,3 +193,36 @@ fn the_baseline_is_the_run_without_all_that_was_done_last() {
     }
     assert!(figures(&["run", &with, "--until", "60", "--baseline"]).get("baseline").is_none());
 }
+
+#[test]
+fn a_job_in_a_higher_partition_preempts_another() {
+    let example = concat!(env!("CARGO_MANIFEST_DIR"), "/../../traces/scenarios/preemption.json");
+    let said = switchyard(&["run", example, "--events", "--json"]);
+    assert_eq!(said.code, 0, "{}", said.err);
+    let events: Vec<serde_json::Value> =
+        said.out.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    let seconds = |kind: &str| -> Vec<u64> {
+        events
+            .iter()
+            .filter(|event| event["kind"] == kind)
+            .map(|event| event["at_s"].as_f64().unwrap() as u64)
+            .collect()
+    };
+    assert_eq!(seconds("job_preempted"), [120]);
+    // Job 1 starts over when job 2 has run for its 3 minutes, and needs all of its 10 minutes again.
+    assert_eq!(seconds("job_started"), [10, 120, 300]);
+    assert_eq!(seconds("job_finished"), [300, 900]);
+
+    let misspelled = std::fs::read_to_string(example)
+        .unwrap()
+        .replace(r#""partition": "urgent""#, r#""partition": "urgnet""#);
+    let said = switchyard(&["run", &file("misspelled.json", &misspelled)]);
+    assert_eq!(said.code, 3);
+    assert!(
+        said.err.contains(
+            "workload.jobs[1].partition: the site has no partition \"urgnet\"; it has batch, urgent"
+        ),
+        "{}",
+        said.err
+    );
+}

@@ -5,7 +5,7 @@
 use switchyard_lessons::lab::{Lab, Move};
 use switchyard_model::SimTime;
 use switchyard_operator::intent::Intent;
-use switchyard_sim::{Command, End, LinkParameter, Scenario, WorkloadSource};
+use switchyard_sim::{Command, End, Environment, LinkParameter, Scenario, WorkloadSource};
 use switchyard_workload::{Recipe, fleet_for};
 
 use super::LinkError::{self, Limit};
@@ -73,14 +73,21 @@ fn derived_nodes(generator: &str) -> Option<u32> {
 /// Adds its commands, and answers the number of its nodes.
 fn check_scenario<'a>(scenario: &'a Scenario, commands: &mut Vec<&'a Command>) -> Result<u64, LinkError> {
     commands.extend(scenario.interventions.iter().map(|act| &act.command));
-    let (jobs, widest) = match &scenario.workload {
+    let listed = scenario.jobs().listed();
+    let (jobs, widest) = match scenario.jobs() {
         WorkloadSource::Generate { name, jobs, .. } if scenario.fleet.is_none() => {
             (*jobs as usize, derived_nodes(name).unwrap_or(0))
         }
         WorkloadSource::Generate { jobs, .. } => (*jobs as usize, 0),
-        WorkloadSource::Jobs(jobs) => (jobs.len(), jobs.iter().map(|job| job.nodes).max().unwrap_or(0)),
-        WorkloadSource::Trace { .. } => (0, 0),
+        _ => (listed.len(), listed.iter().map(|job| job.nodes).max().unwrap_or(0)),
     };
+    let Environment { site, initial, .. } = scenario.environment();
+    let entries = site.partitions.len() + site.qos.len() + site.associations.len() + site.reservations.len();
+    require(entries <= 200, "a site with more than 200 entries")?;
+    require(
+        initial.is_none_or(|initial| initial.at <= LAST_MOMENT),
+        "an initial state after more than ten years",
+    )?;
     require(jobs <= 5_000, "a scenario with more than 5,000 jobs")?;
     let classes = || scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
     let nodes = classes().map(|class| u64::from(class.count)).sum::<u64>().max(widest.into());

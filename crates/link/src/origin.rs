@@ -261,7 +261,7 @@ impl Origin {
             all.extend(files.scenario.map(|(file, _)| Machines::Scenario(file.checksums.exact)));
             all.extend(files.site.iter().map(|file| Machines::SlurmConf(file.checksums.exact)));
             bases.extend(all.into_iter().map(|machines| Base::Trace(trace.checksums.exact, machines)));
-        } else if !matches!(source.scenario.workload, WorkloadSource::Trace { .. }) {
+        } else if !matches!(source.scenario.jobs(), WorkloadSource::Trace { .. }) {
             bases.push(Base::Scenario(Arc::new(source.scenario.clone())));
         }
         let snapshot = source.prepared.clone().filter(|_| source.is_snapshot());

@@ -1,14 +1,17 @@
 //! One row for each command: its mark, its target, its entry in menus, and its sentence among the events.
+//!
+//! The rows of faults come from the catalog in `switchyard_sim::faults`.
 
-use switchyard_model::{Fleet, GpuFault};
+use switchyard_model::Fleet;
+use switchyard_sim::faults::{Fault, FaultKind, Phase};
 use switchyard_sim::{Command, DiskFault, End, Endpoint, Link, MessageClass, MessageFilter, Order, Topology};
 
 use crate::daemons::daemon_name;
-use crate::faults;
+use crate::fault_display;
 use crate::mark::Mark;
 use crate::policy::policy_title;
 use crate::thing::Thing;
-use crate::words::{capitalised, counted, endpoint_name, gpu_name, node_name, rack_name, side_name};
+use crate::words::{counted, endpoint_name, node_name, side_name};
 
 /// All that the page says of a command.
 pub struct CommandRow {
@@ -33,30 +36,14 @@ pub(crate) struct OrderRow {
 #[rustfmt::skip]
 pub fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
     use Mark::{Broken, Cross, Cut, Election, Mended, Switch};
-    use Thing::{Accounting, Leaf, Node, Replica, Storage};
+    use Thing::{Node, Replica};
 
     let row = |mark, target, label: &str, sentence| CommandRow { mark, target, label: label.to_owned(), sentence };
     match command {
-        Command::CrashReplica(id) => row(Cross, Some(Replica(*id)), "Kill",
-            format!("You killed replica {}.", id.letter())),
-        Command::RestartReplica(id) => row(Mended, Some(Replica(*id)), "Restart",
-            format!("You restarted replica {}.", id.letter())),
         Command::BreakDisk { replica, fault } => row(Cross, Some(Replica(*replica)), &disk_fault(*fault),
             format!("You injected a disk fault: the disk of replica {} {fault}.", replica.letter())),
         Command::MendDisk(id) => row(Mended, Some(Replica(*id)), "Repair disk",
             format!("You repaired the disk of replica {}.", id.letter())),
-        Command::CrashNode(id) => row(Cross, Some(Node(*id)), "Kill",
-            format!("You killed node {}.", node_name(fleet, *id))),
-        Command::RestartNode(id) => row(Mended, Some(Node(*id)), "Restart",
-            format!("You restarted node {}.", node_name(fleet, *id))),
-        Command::BreakGpu { node, gpu, fault: GpuFault::MemoryError } => row(Mark::MemoryError, Some(Node(*node)),
-            &format!("Inject memory error in GPU {gpu}"),
-            format!("You injected a memory error in {}.", gpu_name(fleet, *node, *gpu))),
-        Command::BreakGpu { node, gpu, fault: GpuFault::OffBus } => row(Mark::OffBus, Some(Node(*node)),
-            &format!("Disconnect GPU {gpu}"),
-            format!("You disconnected {}.", gpu_name(fleet, *node, *gpu))),
-        Command::ResetGpu { node, gpu } => row(Mended, Some(Node(*node)), &format!("Reset GPU {gpu}"),
-            format!("You reset {}.", gpu_name(fleet, *node, *gpu))),
         Command::Partition(side) => row(Cut, None, "Isolate",
             format!("You partitioned the network, isolating {}.", side_name(fleet, side))),
         Command::Mute(side) => row(Cut, None, "Block outgoing messages",
@@ -65,10 +52,6 @@ pub fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
             format!("You cut the link {}.", links(fleet, *on))),
         Command::Topology(topology) => row(Cut, None, "Cut links between replicas",
             format!("You cut links between replicas: {}.", shape(*topology))),
-        Command::FailLeaf(rack) => row(Cut, Some(Leaf(*rack)), "Fail leaf switch",
-            format!("You took down the leaf switch of rack {}.", rack_name(*rack))),
-        Command::RestoreLeaf(rack) => row(Mended, Some(Leaf(*rack)), "Restore leaf switch",
-            format!("You restored the leaf switch of rack {}.", rack_name(*rack))),
         Command::HealSide(side) => row(Mended, None, "Heal partition",
             format!("You healed the partition around {}.", side_name(fleet, side))),
         Command::HealLink(on) => row(Mended, None, "Restore link",
@@ -89,28 +72,8 @@ pub fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
             format!("You replayed the held {}.", messages(fleet, *filter))),
         Command::Drop(filter) => row(Cut, None, "Drop held messages",
             format!("You dropped the held {}.", messages(fleet, *filter))),
-        Command::FailFeed(feed) => row(Cross, None, "Cut power feed",
-            format!("You cut power feed {}.", u64::from(*feed) + 1)),
-        Command::RestoreFeed(feed) => row(Mended, None, "Restore power feed",
-            format!("You restored power feed {}.", u64::from(*feed) + 1)),
-        Command::Pause(host) => row(Cross, thing_of(*host), "Pause process",
-            format!("You paused {}.", endpoint_name(fleet, *host))),
-        Command::Resume(host) => row(Mended, thing_of(*host), "Resume process",
-            format!("You resumed {}.", endpoint_name(fleet, *host))),
         Command::SetClock { of, drift_ppm, .. } => row(Switch, thing_of(*of), "Skew clock",
             format!("You set the clock on {}. Its drift is now {drift_ppm} ppm.", endpoint_name(fleet, *of))),
-        Command::FreezeDatabase => row(Cross, Some(Accounting), "Freeze database",
-            "You froze the accounting database.".to_owned()),
-        Command::ThawDatabase => row(Mended, Some(Accounting), "Unfreeze database",
-            "You unfroze the accounting database.".to_owned()),
-        Command::CrashAccounting => row(Cross, Some(Accounting), "Kill daemon",
-            "You killed the accounting daemon.".to_owned()),
-        Command::RestartAccounting => row(Mended, Some(Accounting), "Restart daemon",
-            "You restarted the accounting daemon.".to_owned()),
-        Command::MakeStorageReadOnly => row(Cross, Some(Storage), "Make read-only",
-            "You made the controller's state directory read-only.".to_owned()),
-        Command::MakeStorageWritable => row(Mended, Some(Storage), "Make writable",
-            "You made the controller's state directory writable again.".to_owned()),
         Command::BreakRule(rule) => row(Broken, None, "Disable rule",
             format!("You disabled a safety rule: \"{}\"", rule.rule())),
         Command::MendRule(rule) => row(Mended, None, "Enable rule",
@@ -135,10 +98,6 @@ pub fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
             format!("You submitted a job: {} for up to {limit}.", counted((*nodes).into(), "node"))),
         Command::Drain { node, reason, down } => row(Switch, Some(Node(*node)), "Drain",
             format!("You asked to {} {} ({reason}).", if *down { "take down" } else { "drain" }, node_name(fleet, *node))),
-        Command::Inject(fault) => row(Cross, Some(faults::thing_of(fault)), &capitalised(faults::name(fault.kind)),
-            format!("You injected a fault: {}.", faults::described(fleet, fault))),
-        Command::Repair(fault) => row(Mended, Some(faults::thing_of(fault)), &format!("Repair {}", faults::name(fault.kind)),
-            format!("You repaired a fault: {}.", faults::described(fleet, fault))),
         Command::SetDaemon { daemon, mode } => row(Switch, None, "Change daemon mode",
             format!("You set the mode of {} to {}.", daemon_name(*daemon), mode.word())),
         Command::ActOnAbsentEvidence(true) => row(Broken, None, "Act on missing data",
@@ -149,7 +108,25 @@ pub fn describe_command(fleet: &Fleet, command: &Command) -> CommandRow {
             let OrderRow { target, label, asked, .. } = describe_order(fleet, *order);
             row(Switch, Some(target), label, format!("You asked to {asked}."))
         }
+        _ => command.fault().map_or_else(|| {
+            debug_assert!(false, "{command:?} has no row");
+            row(Switch, None, "", String::new())
+        }, |(fault, phase)| describe_fault(fleet, &fault, phase)),
     }
+}
+
+fn describe_fault(fleet: &Fleet, fault: &Fault, phase: Phase) -> CommandRow {
+    let mark = match (phase, fault.kind) {
+        (Phase::End, _) => Mark::Mended,
+        (_, FaultKind::GpuMemoryError) => Mark::MemoryError,
+        (_, FaultKind::GpuOffBus) => Mark::OffBus,
+        (_, FaultKind::LeafDown) => Mark::Cut,
+        _ => Mark::Cross,
+    };
+    let action = fault.kind.entry().action(phase);
+    let [label, sentence] =
+        [action.label, action.sentence].map(|text| fault_display::text(fleet, fault, text));
+    CommandRow { mark, target: fault_display::thing_of(fault), label, sentence }
 }
 
 #[rustfmt::skip]
@@ -257,5 +234,12 @@ mod tests {
         let hold = r#"{"hold": {"on": "A > B", "only": "vote_request"}}"#;
         assert_eq!(sentence(hold), "You started holding vote requests from A to B.");
         assert_eq!(sentence(r#"{"fail_feed": 0}"#), "You cut power feed 1.");
+        assert_eq!(sentence(r#"{"pause": "B"}"#), "You paused B.");
+        assert_eq!(sentence(r#"{"reset_gpu": {"node": "n2", "gpu": 5}}"#), "You reset GPU 5 on n03.");
+        assert_eq!(
+            sentence(r#"{"inject": {"fault": "driver_hang", "node": "n2"}}"#),
+            "You injected a fault: hung driver (n03)."
+        );
+        assert_eq!(sentence(r#"{"repair": {"fault": "rpc_flood"}}"#), "You repaired a fault: RPC flood.");
     }
 }

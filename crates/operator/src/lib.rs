@@ -10,7 +10,7 @@ pub mod commands;
 pub mod daemons;
 pub mod entry;
 pub mod events;
-pub mod faults;
+pub mod fault_display;
 pub mod intent;
 pub mod intent_error;
 pub mod kept_run;

@@ -6,13 +6,11 @@ use serde::{Deserialize, Serialize};
 use switchyard_experiment::form::Form;
 use switchyard_experiment::now::LiveCluster;
 use switchyard_experiment::site_files::{SiteFiles, fit};
-use switchyard_model::{FleetSpec, Job, SimTime, Site};
+use switchyard_model::{FleetSpec, Job, SimTime};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, LateStart, Scenario, ScenarioError, WorkloadSource, World};
 use switchyard_workload::snapshot::SnapshotOptions;
-use switchyard_workload::{
-    FileKind, Format, ReadError, Report, Workload, fit_terms, fleet_for, kind_of, scale_to, text_of,
-};
+use switchyard_workload::{FileKind, Format, ReadError, Report, Workload, fleet_for, kind_of, text_of};
 
 use crate::input_file::InputFile;
 use crate::run_source::{BrowserClock, RunSource};
@@ -44,7 +42,7 @@ impl Prepared {
         let spec = scenario.fleet.clone().unwrap_or_else(|| fleet_for(&trace));
         let fleet = spec.build().map_err(|error| error.to_string())?;
         let (origin, mut report, mut policy) = (trace.origin, Report::default(), None);
-        let mut environment = None;
+        let environment;
         if !source.site.is_empty() {
             let files = SiteImport::read(&source.site)?.read;
             let (site, notes) =
@@ -61,22 +59,19 @@ impl Prepared {
                 instant: true,
                 initial: None,
             });
-        } else if let Some(file) = source.files().next() {
-            environment =
-                environment_in(scenario, &file.name, &file.bytes).map_err(|error| error.to_string())?;
-        }
-        if environment.is_none() {
-            if scenario.fleet.is_some()
-                && matches!(scenario.workload, WorkloadSource::Trace { as_is: false, .. })
-            {
-                (trace, report) = scale_to(&trace, &fleet);
+        } else {
+            let mut scenario = scenario.clone();
+            if let Some(file) = source.files().next() {
+                scenario = with_legacy_environment(scenario, &file.name, &file.bytes)
+                    .map_err(|error| error.to_string())?;
             }
-            fit_terms(&mut trace, &fleet, &Site::default(), &mut report);
-            environment = source.instant.then(|| Environment {
-                unix_start: trace.unix_start,
-                instant: true,
-                ..Environment::default()
-            });
+            (trace, report) = scenario.fit(trace, &fleet).map_err(|error| error.to_string())?;
+            let instant =
+                Environment { unix_start: trace.unix_start, instant: true, ..Environment::default() };
+            environment = scenario
+                .has_environment()
+                .then(|| scenario.environment())
+                .or(source.instant.then_some(instant));
         }
         // The world would do it, but within a frame.
         trace.jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
@@ -121,56 +116,39 @@ impl Prepared {
         if let Some(policy) = &self.policy {
             scenario.policies = vec![policy.clone()];
         }
-        if let (Some(_), WorkloadSource::Trace { as_is, .. }) = (&self.environment, &mut scenario.workload) {
-            (scenario.fleet, *as_is) = (Some(self.fleet.clone()), true);
-        }
-        scenario
+        scenario.with_environment(self.environment.clone().unwrap_or_default())
     }
 
     pub fn world(&self, scenario: &Scenario) -> Result<World, ScenarioError> {
-        let (scenario, fleet, jobs) = (self.completed(scenario), self.fleet.build()?, self.jobs.clone());
-        match self.environment.clone() {
-            Some(environment) => World::with_environment(&scenario, fleet, jobs, environment),
-            None => World::new(&scenario, fleet, jobs),
-        }
+        World::new(&self.completed(scenario), self.fleet.build()?, self.jobs.clone())
     }
 
     pub fn late_start(&self, scenario: &Scenario, at: SimTime) -> Result<LateStart, ScenarioError> {
-        let (scenario, fleet, jobs) = (self.completed(scenario), self.fleet.build()?, self.jobs.clone());
-        match self.environment.clone() {
-            Some(environment) => {
-                let at = environment.initial.as_ref().map_or(at, |initial| initial.at.max(at));
-                LateStart::with_environment(&scenario, fleet, jobs, at, environment)
-            }
-            None => LateStart::new(&scenario, fleet, jobs, at),
-        }
+        LateStart::new(&self.completed(scenario), self.fleet.build()?, self.jobs.clone(), at)
     }
 }
 
-/// The site and the initial state that an exported file of jobs carries. They count for a scenario that takes the jobs as they
-/// are, on machines that it names.
+/// Earlier versions exported the site and the initial state in the jobs file. This moves them into the scenario, if that has a
+/// fleet, takes the jobs as they are, and has no environment of its own.
 ///
 /// # Errors
-/// When the file has an `environment` that is none.
-pub fn environment_in(
-    scenario: &Scenario,
-    name: &str,
-    bytes: &[u8],
-) -> Result<Option<Environment>, ReadError> {
+/// When the file's `environment` is invalid.
+pub fn with_legacy_environment(scenario: Scenario, name: &str, bytes: &[u8]) -> Result<Scenario, ReadError> {
     #[derive(Deserialize)]
     struct Head {
         environment: Option<Environment>,
     }
-    let as_is =
-        scenario.fleet.is_some() && matches!(scenario.workload, WorkloadSource::Trace { as_is: true, .. });
+    let as_is = scenario.fleet.is_some()
+        && !scenario.has_environment()
+        && matches!(scenario.jobs(), WorkloadSource::Trace { as_is: true, .. });
     if !as_is || !matches!(kind_of(name, bytes), Ok(FileKind::Jobs(Format::Json))) {
-        return Ok(None);
+        return Ok(scenario);
     }
     let text = text_of(name, bytes)?;
     if !text.contains("\"environment\"") {
-        return Ok(None);
+        return Ok(scenario);
     }
     serde_json::from_str(&text)
-        .map(|head: Head| head.environment)
+        .map(|head: Head| scenario.with_environment(head.environment.unwrap_or_default()))
         .map_err(|error| ReadError::Unreadable { file: name.to_owned(), problem: error.to_string() })
 }

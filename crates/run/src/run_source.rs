@@ -175,6 +175,14 @@ impl RunSource {
         RunSource { prepared: Some(prepared), ..self }
     }
 
+    /// The scenario with the site, initial state and policy that its files describe.
+    ///
+    /// # Errors
+    /// When the files can't be read.
+    pub fn full_scenario(&self) -> Result<Scenario, String> {
+        Ok(self.contents()?.map_or_else(|| self.scenario.clone(), |read| read.completed(&self.scenario)))
+    }
+
     /// What its files hold; nothing if it has none.
     pub fn contents(&self) -> Result<Option<Arc<Prepared>>, String> {
         let read = match (&self.prepared, &self.jobs) {

@@ -46,10 +46,9 @@ pub fn decode(bytes: &[u8]) -> String {
 fn within_limits(scenario: Scenario) -> Result<Scenario, String> {
     let classes = scenario.fleet.iter().flat_map(|fleet| &fleet.classes);
     let too_large = classes.map(|class| u64::from(class.count)).sum::<u64>() > MOST_NODES
-        || match &scenario.workload {
+        || match scenario.jobs() {
             WorkloadSource::Generate { jobs, .. } => *jobs > MOST_JOBS,
-            WorkloadSource::Jobs(jobs) => jobs.iter().any(|job| u64::from(job.nodes) > MOST_NODES),
-            WorkloadSource::Trace { .. } => false,
+            jobs => jobs.listed().iter().any(|job| u64::from(job.nodes) > MOST_NODES),
         };
     if too_large || scenario.interventions.len() > MOST_INTERVENTIONS {
         let (jobs, nodes) = (grouped(MOST_JOBS.into()), grouped(MOST_NODES));
@@ -66,7 +65,7 @@ fn within_limits(scenario: Scenario) -> Result<Scenario, String> {
 /// # Errors
 /// When the scenario names another trace.
 pub fn source(scenario: &Scenario, trace: Option<&InputFile>) -> Result<RunSource, String> {
-    let WorkloadSource::Trace { file, .. } = &scenario.workload else {
+    let WorkloadSource::Trace { file, .. } = scenario.jobs() else {
         return Ok(RunSource::new(scenario.clone(), JobSource::Scenario));
     };
     let name = file.rsplit(['/', '\\']).next().unwrap_or(file);

@@ -11,8 +11,9 @@ use crate::client::ReadConsistency;
 use crate::cluster_state::{Order, OrderError};
 use crate::disk::DiskFault;
 use crate::endpoint::Endpoint;
+use crate::faults::{Fault, FaultKind};
 use crate::net::{LinkParameter, MessageFilter, Topology};
-use crate::operations::{Daemon, Fault, FaultKind, Mode};
+use crate::operations::{Daemon, Mode};
 use crate::policies::PolicyProblem;
 use crate::sabotage::Sabotage;
 use crate::scenario_syntax::{self, Link};
@@ -170,7 +171,7 @@ pub enum Command {
         #[serde(default)]
         down: bool,
     },
-    /// A fault begins that nothing reports by itself.
+    /// A fault from the [catalog](crate::faults) begins.
     Inject(Fault),
     /// It ends; what came of it stays.
     Repair(Fault),
@@ -181,21 +182,15 @@ pub enum Command {
 }
 
 impl Command {
-    /// Whom it names.
+    /// The hosts that it names.
     pub(crate) fn named(&self) -> Vec<Endpoint> {
         match self {
-            Command::CrashReplica(id)
-            | Command::RestartReplica(id)
-            | Command::MendDisk(id)
+            Command::MendDisk(id)
             | Command::Transfer(id)
             | Command::Campaign(id)
             | Command::Ask { at: id, .. }
             | Command::BreakDisk { replica: id, .. } => vec![Endpoint::Replica(*id)],
-            Command::CrashNode(id)
-            | Command::RestartNode(id)
-            | Command::Drain { node: id, .. }
-            | Command::BreakGpu { node: id, .. }
-            | Command::ResetGpu { node: id, .. } => vec![Endpoint::Node(*id)],
+            Command::Drain { node, .. } => vec![Endpoint::Node(*node)],
             Command::Partition(side) | Command::Mute(side) | Command::HealSide(side) => {
                 side.iter().copied().collect()
             }
@@ -208,35 +203,12 @@ impl Command {
             | Command::Release(MessageFilter { on, .. })
             | Command::Replay(MessageFilter { on, .. })
             | Command::Drop(MessageFilter { on, .. }) => on.named().collect(),
-            Command::Pause(host) | Command::Resume(host) | Command::SetClock { of: host, .. } => vec![*host],
+            Command::SetClock { of: host, .. } => vec![*host],
             Command::Order(Order::Drain(node) | Order::Resume(node)) => vec![Endpoint::Node(*node)],
             Command::Order(Order::AddReplica(id) | Order::RemoveReplica(id) | Order::ReplaceReplica(id)) => {
                 vec![Endpoint::Replica(*id)]
             }
-            Command::Inject(fault) | Command::Repair(fault) => {
-                fault.node.map(Endpoint::Node).into_iter().collect()
-            }
-            Command::Order(_)
-            | Command::SetDaemon { .. }
-            | Command::ActOnAbsentEvidence(_)
-            | Command::Topology(_)
-            | Command::FailLeaf(_)
-            | Command::RestoreLeaf(_)
-            | Command::FailFeed(_)
-            | Command::RestoreFeed(_)
-            | Command::Heal
-            | Command::FreezeDatabase
-            | Command::ThawDatabase
-            | Command::CrashAccounting
-            | Command::RestartAccounting
-            | Command::MakeStorageReadOnly
-            | Command::MakeStorageWritable
-            | Command::BreakRule(_)
-            | Command::MendRule(_)
-            | Command::SetLimits(_)
-            | Command::Submit { .. }
-            | Command::SetBackfill(_)
-            | Command::SetPolicy(_) => Vec::new(),
+            _ => self.fault().iter().map(|(fault, _)| fault.host()).collect(),
         }
     }
 }

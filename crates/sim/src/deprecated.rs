@@ -2,6 +2,10 @@
 //!
 //! An enum is exported again, not aliased: `use Name::*` does not work through a type alias.
 
+use switchyard_model::{Fleet, Job, SimTime};
+
+use crate::{Environment, Scenario, ScenarioError};
+
 /// See [`crate::ClusterState`].
 #[deprecated(note = "use `ClusterState`")]
 pub type Book = crate::ClusterState;
@@ -51,7 +55,32 @@ pub use crate::ReadConsistency as Certainty;
 #[deprecated(note = "use `scenario_syntax`")]
 pub use crate::scenario_syntax as spelling;
 
+impl crate::LateStart {
+    /// See [`Scenario::with_environment`].
+    #[deprecated(note = "use `new` with `Scenario::with_environment`")]
+    pub fn with_environment(
+        scenario: &Scenario,
+        fleet: Fleet,
+        jobs: Vec<Job>,
+        moment: SimTime,
+        environment: Environment,
+    ) -> Result<Self, ScenarioError> {
+        Self::new(&scenario.clone().with_environment(environment), fleet, jobs, moment)
+    }
+}
+
 impl crate::World {
+    /// See [`Scenario::with_environment`].
+    #[deprecated(note = "use `new` with `Scenario::with_environment`")]
+    pub fn with_environment(
+        scenario: &Scenario,
+        fleet: Fleet,
+        jobs: Vec<Job>,
+        environment: Environment,
+    ) -> Result<Self, ScenarioError> {
+        Self::new(&scenario.clone().with_environment(environment), fleet, jobs)
+    }
+
     /// See [`Self::cluster_state`].
     #[deprecated(note = "use `cluster_state`")]
     pub const fn book(&self) -> &crate::ClusterState {

@@ -1,4 +1,4 @@
-//! What a run is given beside its scenario: the site's rules, the calendar, and a cluster that is already at work.
+//! The part of a scenario that describes a real cluster: its site, the date, and the initial state.
 
 use std::sync::Arc;
 
@@ -6,11 +6,11 @@ use serde::{Deserialize, Serialize};
 use switchyard_model::{InitialState, Job, SimDuration, SimTime, Site};
 use switchyard_scheduler::ReplayOptions;
 
-/// What a replay knows beside fleet, jobs and policy. The default is that of a scenario alone.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+/// The site, date and initial state of a [`Scenario`](crate::Scenario). In a scenario file, these fields are top-level keys.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Environment {
-    /// Partitions, qualities of service, limits, licences and advance reservations.
+    /// Partitions, QOS, limits, licenses and advance reservations.
     pub site: Arc<Site>,
     /// The Unix time at which the clock stood at zero.
     pub unix_start: Option<u64>,
@@ -36,7 +36,7 @@ impl Environment {
         }
     }
 
-    /// Whether the scenario says all there is to say.
+    /// Whether it changes nothing about how jobs are scheduled.
     pub(crate) fn is_plain(&self) -> bool {
         !self.is_instant() && self.site.is_plain()
     }

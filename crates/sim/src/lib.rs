@@ -21,6 +21,7 @@ mod environment;
 mod event;
 mod event_queue;
 mod expect;
+pub mod faults;
 mod history;
 mod hosts;
 mod net;
@@ -30,7 +31,6 @@ mod record;
 mod sabotage;
 mod scenario;
 pub mod scenario_syntax;
-mod scenario_text;
 pub mod search;
 mod stranding;
 mod timing;
@@ -64,7 +64,9 @@ pub use net::{Flight, LinkConditions, LinkParameter, MessageClass, MessageFilter
 pub use policies::{Policies, PolicyProblem, Setting};
 pub use record::{Counts, OvertakenJob, Sample, Usage};
 pub use sabotage::{Layer, Sabotage};
-pub use scenario::{HandJob, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError, WorkloadSource};
+pub use scenario::{
+    DetailedJob, HandJob, RequiredRules, SCENARIO_VERSION, Scenario, ScenarioError, WorkloadSource,
+};
 pub use scenario_syntax::{End, Link, SpellingError};
 pub use stranding::Stranded;
 pub use switchyard_scheduler::metrics::{CutOff, OutcomeCounts, ResourceTime, UsageLedger};

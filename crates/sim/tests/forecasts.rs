@@ -26,9 +26,12 @@ fn world(policy: &str, seed: u64, count: u64, unit: u64, instant: bool) -> World
     let jobs = (1..=count).map(job).collect();
     let scenario = Scenario { policy: policy.into(), replicas: 3, ..Scenario::yard(seed) };
     let fleet = FleetSpec::uniform("test", 4, Resources::cpus(4)).build().unwrap();
-    let mut world =
-        World::with_environment(&scenario, fleet, jobs, Environment { instant, ..Environment::default() })
-            .unwrap();
+    let mut world = World::new(
+        &scenario.with_environment(Environment { instant, ..Environment::default() }),
+        fleet,
+        jobs,
+    )
+    .unwrap();
     world.run_until(SimTime::from_secs(21), u64::MAX);
     world
 }

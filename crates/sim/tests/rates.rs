@@ -57,7 +57,7 @@ fn environment() -> Environment {
 /// Two nodes, without latency.
 fn world(jobs: &[Job]) -> World {
     let scenario = Scenario { policy: "own".into(), policies: vec![policy()], ..harness::scenario(1, 3, 2) };
-    World::with_environment(&scenario, harness::fleet(2).build().unwrap(), jobs.to_vec(), environment())
+    World::new(&scenario.with_environment(environment()), harness::fleet(2).build().unwrap(), jobs.to_vec())
         .unwrap()
 }
 

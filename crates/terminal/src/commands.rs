@@ -3,7 +3,7 @@
 use super::context::Context;
 use super::options::Options;
 use super::{
-    Printed, faults, filters, help, job_output, kubectl, metrics, refuse, remote, sacct, sacctmgr, scontrol,
+    Printed, filters, help, inject, job_output, kubectl, metrics, refuse, remote, sacct, sacctmgr, scontrol,
     sdiag, sinfo, sprio, squeue, sreport, sshare, submit,
 };
 
@@ -76,9 +76,9 @@ pub(super) static PROGRAMS: &[Program] = &[
     program("pdsh", "", Remote(remote::pdsh)),
     program("ping", "-c=COUNT", Source(remote::ping)).with_operands(),
     program("curl", "-s --silent", Source(metrics::curl)).with_operands(),
-    program("inject", "", Source(faults::inject)).with_operands(),
-    program("repair", "", Source(faults::repair)).with_operands(),
-    program("daemon", "", Source(faults::daemon)).with_operands(),
+    program("inject", "", Source(inject::inject)).with_operands(),
+    program("repair", "", Source(inject::repair)).with_operands(),
+    program("daemon", "", Source(inject::daemon)).with_operands(),
     program("kubectl", kubectl::OPTIONS, Source(kubectl::kubectl)).with_operands(),
     program("whoami", "", Source(|context, _| Ok(context.me() + "\n"))),
     program("su", "", Source(su)).with_operands(),

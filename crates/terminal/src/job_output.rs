@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use switchyard_model::{JobId, Outcome, SimDuration};
 use switchyard_sim::JobState;
-use switchyard_sim::operations::{FaultKind, Outage};
+use switchyard_sim::operations::Outage;
 
 use super::context::Context;
 use super::times::second;
@@ -44,9 +44,14 @@ pub(super) fn read(context: &Context<'_>, tool: &str, job: JobId) -> Printed {
             );
         }
     }
-    let has_killed = |outage: &Outage| {
+    let error_from = |outage: &Outage| {
         let was_there = outage.since <= end && outage.until.is_none_or(|until| until >= end);
-        outage.fault.kind == FaultKind::GpuEcc && was_there && outage.fault.concerns(job, &record.placement)
+        outage
+            .fault
+            .kind
+            .entry()
+            .job_error
+            .filter(|_| was_there && outage.fault.concerns(job, &record.placement))
     };
     let cancelled = |why| {
         format!(
@@ -56,10 +61,10 @@ pub(super) fn read(context: &Context<'_>, tool: &str, job: JobId) -> Printed {
     };
     out += &match record.state {
         JobState::Finished(Outcome::Completed) => "done\n".to_owned(),
-        JobState::Finished(Outcome::Failed) if world.operations().outages().any(has_killed) => {
-            "RuntimeError: CUDA error: uncorrectable ECC error encountered\n".to_owned()
+        JobState::Finished(Outcome::Failed) => {
+            let error = world.operations().outages().find_map(error_from);
+            format!("{}\n", error.unwrap_or("srun: error: task 0: Exited with exit code 1"))
         }
-        JobState::Finished(Outcome::Failed) => "srun: error: task 0: Exited with exit code 1\n".to_owned(),
         JobState::Finished(Outcome::TimeLimit) => cancelled(" DUE TO TIME LIMIT"),
         JobState::Finished(_) => cancelled(""),
         JobState::Pending | JobState::Running => String::new(),

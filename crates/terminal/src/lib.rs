@@ -7,10 +7,10 @@
 mod commands;
 mod complete;
 mod context;
-mod faults;
 mod filters;
 mod help;
 mod hostlist;
+mod inject;
 mod job;
 mod job_output;
 mod kubectl;

@@ -27,11 +27,11 @@ fn every_fault_is_injected_and_repaired_by_the_line_that_is_listed() {
     for kind in FaultKind::ALL {
         let mut world = busy();
         let target = match kind.scope() {
-            Scope::Cluster | Scope::AnyNodes => "",
             Scope::Account => " vision",
             Scope::Node => " n2",
             Scope::Gpu => " n2 7",
             Scope::Job => " 1",
+            _ => "",
         };
         assert_eq!(enter(&mut world, &format!("inject {}{target}", kind.word())), "");
         let line = enter(&mut world, "repair");

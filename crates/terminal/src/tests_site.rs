@@ -72,7 +72,7 @@ fn site(secs: u64, tasks: u32) -> World {
         ..Environment::default()
     };
     let mut world =
-        World::with_environment(&scenario(settings.policy().unwrap()), fleet, jobs, environment).unwrap();
+        World::new(&scenario(settings.policy().unwrap()).with_environment(environment), fleet, jobs).unwrap();
     pass(&mut world, secs);
     world
 }
@@ -214,7 +214,7 @@ fn snapshot(text: &str) -> (World, Session) {
     };
     let fleet = live.fleet_spec.build().unwrap();
     let mut world =
-        World::with_environment(&scenario(live.policy.clone()), fleet, live.jobs.clone(), environment)
+        World::new(&scenario(live.policy.clone()).with_environment(environment), fleet, live.jobs.clone())
             .unwrap();
     pass(&mut world, 0);
     let mut session = Session::default();

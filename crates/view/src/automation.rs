@@ -2,7 +2,7 @@
 
 use switchyard_model::{JobId, SimDuration};
 use switchyard_operator::daemons::{daemon_name, sentence};
-use switchyard_operator::faults;
+use switchyard_operator::fault_display;
 use switchyard_operator::words::{capitalised, clock};
 use switchyard_run::baseline::{BaselineView, Row, tally_row, tally_rows};
 use switchyard_sim::operations::{Daemon, Fault, FaultKind, Mode, Tally};
@@ -86,9 +86,9 @@ fn trials(world: &World) -> Vec<(String, Vec<Command>)> {
     let victim = world.agents().iter().filter_map(lone).max_by_key(|part| ends(part.job));
     let kinds = [FaultKind::JobIdle, FaultKind::GpuEcc, FaultKind::PortErrors, FaultKind::TelemetryMissing];
     let trial = |kind: FaultKind| {
-        let name = capitalised(faults::name(kind));
-        if let Some(fault) = faults::shown(world).find(|fault| fault.kind == kind) {
-            return Some((format!("Repair {}", faults::name(kind)), vec![Command::Repair(fault.clone())]));
+        let name = capitalised(kind.entry().name);
+        if let Some(fault) = fault_display::shown(world).find(|fault| fault.kind == kind) {
+            return Some((format!("Repair {}", kind.entry().name), vec![Command::Repair(fault.clone())]));
         }
         if kind == FaultKind::TelemetryMissing {
             return Some((name, vec![Command::Inject(Fault::new(kind))]));

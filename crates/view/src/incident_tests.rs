@@ -70,7 +70,7 @@ fn before_the_answer_no_view_link_or_file_names_the_fault() {
         let shown = shown.concat();
         let kinds = switchyard_sim::operations::FaultKind::ALL
             .iter()
-            .flat_map(|kind| [kind.word(), switchyard_operator::faults::name(*kind)]);
+            .flat_map(|kind| [kind.word(), kind.entry().name]);
         let own = [
             &*incident.id,
             &incident.title,

@@ -2,14 +2,15 @@
 
 use std::ops::Range;
 
-use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId, SimDuration};
+use switchyard_model::{GpuFault, JobId, NodeId, ReplicaId, SimDuration};
+use switchyard_operator::fault_display;
 use switchyard_operator::intent::{CutDirection, Intent, MenuPlace};
 use switchyard_operator::resolve::{Action, Situation, resolve, side_of};
 use switchyard_operator::switch::SwitchView;
 use switchyard_operator::thing::{Thing, gpus_of_slot};
 use switchyard_operator::words::{node_name, thing_name};
-use switchyard_sim::operations::Fault;
-use switchyard_sim::{Command, DiskFault, Endpoint, Order, World};
+use switchyard_sim::faults::Phase;
+use switchyard_sim::{Command, DiskFault, Order, World};
 
 use crate::inspector::{Act, act, command_act, job_on};
 
@@ -54,12 +55,14 @@ impl MenuView {
                 vec![of_node(world, node), of_gpus(world, node, gpus, 0..u32::MAX)]
             }
             Some(Thing::Job(job)) => vec![of_job(world, job)],
-            Some(Thing::Rack(rack) | Thing::Leaf(rack)) => vec![of_rack(world, rack)],
+            Some(Thing::Rack(rack) | Thing::Leaf(rack)) => vec![of_hosts(world, Thing::Rack(rack), [])],
             Some(Thing::Replica(id)) => vec![of_replica(world, id), disk(world, id)],
             Some(Thing::Signal) => vec![signal(world)],
             Some(thing @ (Thing::Storage | Thing::Accounting)) => vec![service(world, thing)],
         };
-        groups.extend(place.on.map(|thing| silent_faults(world, thing)));
+        groups.extend(place.on.map(|thing| {
+            command_group(world, "Silent faults".to_owned(), fault_commands(world, thing, false))
+        }));
         for group in &mut groups {
             group.acts.retain(|act| works(world, &act.intent));
         }
@@ -81,14 +84,10 @@ fn works(world: &World, intent: &Intent) -> bool {
     }
 }
 
-/// Each to begin, and to end; the one that can't be done is left out.
-fn silent_faults(world: &World, thing: Thing) -> MenuGroup {
-    let both = |fault: Fault| [Command::Inject(fault.clone()), Command::Repair(fault)];
-    command_group(
-        world,
-        "Silent faults".to_owned(),
-        switchyard_operator::faults::offered(world, thing).into_iter().flat_map(both),
-    )
+/// The commands that start and repair the announced or the silent faults of `thing`.
+fn fault_commands(world: &World, thing: Thing, announced: bool) -> impl Iterator<Item = Command> {
+    let faults = fault_display::offered(world, thing, announced).into_iter();
+    faults.flat_map(|fault| [fault.command(Phase::Begin), fault.command(Phase::End)]).flatten()
 }
 
 fn group(title: String, acts: Vec<(Intent, &str)>) -> MenuGroup {
@@ -99,27 +98,22 @@ fn command_group(world: &World, title: String, commands: impl IntoIterator<Item 
     MenuGroup { title, acts: commands.into_iter().map(|command| command_act(world, command)).collect() }
 }
 
-/// Power and network of the hosts that belong to `thing`, then its own commands.
+/// Power and network of the hosts that belong to `thing`, then its announced faults and its own commands.
 fn of_hosts(world: &World, thing: Thing, commands: impl IntoIterator<Item = Command>) -> MenuGroup {
     let mut acts = vec![act(Intent::Kill(thing), "Kill"), act(Intent::Restart(thing), "Restart")];
     if let Ok(side) = side_of(world, thing) {
         acts.push(act(Intent::Partition(side.iter().copied().collect()), "Isolate"));
         acts.push(command_act(world, Command::HealSide(side)));
     }
-    acts.extend(commands.into_iter().map(|command| command_act(world, command)));
+    acts.extend(
+        fault_commands(world, thing, true).chain(commands).map(|command| command_act(world, command)),
+    );
     acts.push(act(Intent::Show(thing), "Zoom to"));
     MenuGroup { title: thing_name(world, thing), acts }
 }
 
 fn of_node(world: &World, node: NodeId) -> MenuGroup {
-    let host = Endpoint::Node(node);
-    let commands = [
-        Command::Pause(host),
-        Command::Resume(host),
-        Command::Order(Order::Drain(node)),
-        Command::Order(Order::Resume(node)),
-    ];
-    of_hosts(world, Thing::Node(node), commands)
+    of_hosts(world, Thing::Node(node), [Order::Drain(node), Order::Resume(node)].map(Command::Order))
 }
 
 /// What can befall one of these GPUs of a node, the first that a job runs on if there is any; and which can be reset.
@@ -131,29 +125,21 @@ fn of_gpus(world: &World, node: NodeId, title: String, gpus: Range<u32>) -> Menu
     let is_busy = |gpu: &u32| agent.running().any(|part| part.share.gpus.contains(*gpu));
     let sound = || gpus.clone().filter(|gpu| faults.of(*gpu).is_none());
     let victim = sound().find(is_busy).or_else(|| sound().next());
-    let broken = gpus.clone().find(|gpu| faults.of(*gpu) == Some(GpuFault::MemoryError));
-    let commands = [
-        victim.map(|gpu| Command::BreakGpu { node, gpu, fault: GpuFault::MemoryError }),
-        victim.or(broken).map(|gpu| Command::BreakGpu { node, gpu, fault: GpuFault::OffBus }),
-        broken.map(|gpu| Command::ResetGpu { node, gpu }),
-    ];
-    command_group(world, title, commands.into_iter().flatten())
-}
-
-fn of_rack(world: &World, rack: RackId) -> MenuGroup {
-    let feed = world.network().hosts().feed_of(rack);
-    let commands = [
-        Command::FailLeaf(rack),
-        Command::RestoreLeaf(rack),
-        Command::FailFeed(feed),
-        Command::RestoreFeed(feed),
-    ];
-    of_hosts(world, Thing::Rack(rack), commands)
+    let victim = victim.or_else(|| gpus.clone().find(|gpu| faults.of(*gpu) == Some(GpuFault::MemoryError)));
+    let (mut starts, mut repairs) = (Vec::new(), Vec::new());
+    for mut fault in fault_display::offered(world, Thing::Slot(node, 0), true) {
+        fault.gpu = victim;
+        starts.extend(fault.command(Phase::Begin));
+        repairs.extend(gpus.clone().find_map(|gpu| {
+            fault.gpu = Some(gpu);
+            fault.command(Phase::End).filter(|_| fault.is_active(world))
+        }));
+    }
+    command_group(world, title, starts.into_iter().chain(repairs))
 }
 
 fn of_replica(world: &World, id: ReplicaId) -> MenuGroup {
-    let host = Endpoint::Replica(id);
-    let mut commands = vec![Command::Pause(host), Command::Resume(host), Command::Transfer(id)];
+    let mut commands = vec![Command::Transfer(id)];
     if world.leader().is_none_or(|(leader, _)| leader.id() != id) {
         commands.push(Command::Campaign(id));
     }
@@ -174,26 +160,20 @@ fn disk(world: &World, id: ReplicaId) -> MenuGroup {
 
 fn of_job(world: &World, job: JobId) -> MenuGroup {
     let orders = [Order::Hold(job), Order::Release(job), Order::Requeue(job), Order::Cancel(job)];
-    command_group(world, thing_name(world, Thing::Job(job)), orders.map(Command::Order))
+    let commands = fault_commands(world, Thing::Job(job), true).chain(orders.map(Command::Order));
+    command_group(world, thing_name(world, Thing::Job(job)), commands)
 }
 
 fn signal(world: &World) -> MenuGroup {
     let backfill = SwitchView::of(world);
     let acts = vec![(backfill.intent, &*backfill.act), (Intent::ShowPolicies(true), "Change the policy")];
-    group("Scheduling".to_owned(), acts)
+    let mut group = group("Scheduling".to_owned(), acts);
+    group.acts.extend(fault_commands(world, Thing::Signal, true).map(|command| command_act(world, command)));
+    group
 }
 
 fn service(world: &World, thing: Thing) -> MenuGroup {
-    let commands = match thing {
-        Thing::Accounting => vec![
-            Command::FreezeDatabase,
-            Command::ThawDatabase,
-            Command::CrashAccounting,
-            Command::RestartAccounting,
-        ],
-        _ => vec![Command::MakeStorageReadOnly, Command::MakeStorageWritable],
-    };
-    let mut group = command_group(world, thing_name(world, thing), commands);
+    let mut group = command_group(world, thing_name(world, thing), fault_commands(world, thing, true));
     group.acts.push(act(Intent::Show(thing), "Zoom to"));
     group
 }
@@ -212,6 +192,9 @@ fn cluster() -> MenuGroup {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
+    use switchyard_sim::Endpoint;
+    use switchyard_sim::faults::{Fault, FaultKind};
+
     use super::*;
     use switchyard_operator::testing::{job, pass, world};
 
@@ -270,6 +253,18 @@ mod tests {
     }
 
     #[test]
+    fn a_rack_offers_its_leaf_switch_and_its_power_feed() {
+        let mut world = world(4, vec![], 30);
+        let rack = switchyard_model::RackId(0);
+        let ends_with = |world: &World, last: [&str; 3]| {
+            words(world, Thing::Leaf(rack)).ends_with(&last.map(str::to_owned))
+        };
+        assert!(ends_with(&world, ["Fail leaf switch", "Cut power feed", "Zoom to"]));
+        world.apply(Command::FailLeaf(rack)).unwrap();
+        assert!(ends_with(&world, ["Restore leaf switch", "Cut power feed", "Zoom to"]));
+    }
+
+    #[test]
     fn a_service_is_spoiled_or_mended_as_it_stands() {
         let mut world = world(2, vec![], 30);
         assert_eq!(words(&world, Thing::Storage), ["Make read-only", "Zoom to", "Stalled volume"]);
@@ -277,9 +272,7 @@ mod tests {
         world.apply(Command::MakeStorageReadOnly).unwrap();
         world.apply(Command::FreezeDatabase).unwrap();
         world.apply(Command::CrashAccounting).unwrap();
-        world
-            .apply(Command::Inject(Fault::new(switchyard_sim::operations::FaultKind::StorageStall)))
-            .unwrap();
+        world.apply(Command::Inject(Fault::new(FaultKind::StorageStall))).unwrap();
         assert_eq!(words(&world, Thing::Storage), ["Make writable", "Zoom to", "Repair stalled volume"]);
         assert_eq!(words(&world, Thing::Accounting)[..3], ["Unfreeze database", "Restart daemon", "Zoom to"]);
     }

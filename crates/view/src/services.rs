@@ -1,6 +1,6 @@
 //! The services beside the control plane, as the picture shows them.
 
-use switchyard_operator::faults;
+use switchyard_operator::fault_display;
 use switchyard_operator::thing::Thing;
 use switchyard_sim::World;
 
@@ -10,12 +10,12 @@ use crate::scene_state::{Service, ServiceKind, ServiceState};
 const FULL_PIPE: f32 = 32.0;
 
 fn has_fault(world: &World, thing: Thing) -> bool {
-    faults::shown(world).any(|fault| faults::thing_of(fault) == thing)
+    fault_display::shown(world).any(|fault| fault_display::thing_of(fault) == Some(thing))
 }
 
 /// The storage, then the accounting.
 pub(crate) fn services(world: &World) -> Vec<Service> {
-    let storage = match faults::storage_looks_read_only(world) {
+    let storage = match fault_display::storage_looks_read_only(world) {
         _ if has_fault(world, Thing::Storage) => ServiceState::Frozen,
         true => ServiceState::ReadOnly,
         false => ServiceState::Up,

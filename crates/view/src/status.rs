@@ -23,7 +23,7 @@ pub(crate) fn status(world: &World) -> String {
     }
     if matches!(quorum, Quorum::Led(_)) && !reaches(world, Endpoint::Login, &leaders) {
         sentences.push("The login host is cut off, so no jobs can be submitted.".to_owned());
-    } else if switchyard_operator::faults::storage_looks_read_only(world) {
+    } else if switchyard_operator::fault_display::storage_looks_read_only(world) {
         sentences.push("The state directory is read-only, so new jobs are rejected.".to_owned());
     }
     sentences.join(" ")

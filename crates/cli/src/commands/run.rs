@@ -4,11 +4,9 @@ use std::path::{Path, PathBuf};
 
 use switchyard_model::{Oracle, SimDuration, SimTime};
 use switchyard_run::baseline::{BaselineView, Difference, split_last_act};
-use switchyard_run::prepared::environment_in;
-use switchyard_sim::{
-    Command, Environment, LateStart, Op, Order, Scenario, ScenarioError, WorkloadSource, World,
-};
-use switchyard_workload::{ReadOptions, Report, Workload};
+use switchyard_run::prepared::with_legacy_environment;
+use switchyard_sim::{Command, Op, Order, Scenario, ScenarioError, WorkloadSource, World};
+use switchyard_workload::{ReadOptions, Workload};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
@@ -91,26 +89,13 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
         scenario.until = until;
     }
     scenario.seed = args.seed.unwrap_or(scenario.seed);
-    let (trace, environment) = trace_of(&scenario, path)?.unzip();
-    let environment = environment.flatten();
-    let (first, fitted) = match (trace, environment.clone(), &scenario.fleet) {
-        (Some(trace), Some(environment), Some(fleet)) => {
-            let report = Report { jobs: trace.jobs.len() as u64, ..Report::default() };
-            let fleet = fleet.build().map_err(|error| refused(error.into()))?;
-            World::with_environment(&scenario, fleet, trace.jobs, environment).map(|world| (world, report))
-        }
-        (trace, ..) => World::from_scenario(&scenario, trace),
-    }
-    .map_err(refused)?;
+    let (scenario, trace) = with_trace(scenario, path)?;
+    let (first, fitted) = World::from_scenario(&scenario, trace).map_err(refused)?;
     let begin = |scenario: &Scenario| {
         let (fleet, jobs) = (first.fleet().clone(), first.jobs().to_vec());
-        match (args.from, environment.clone()) {
-            (Some(from), Some(environment)) => {
-                LateStart::with_environment(scenario, fleet, jobs, from, environment)?.finish()
-            }
-            (None, Some(environment)) => World::with_environment(scenario, fleet, jobs, environment),
-            (Some(from), None) => World::starting_at(scenario, fleet, jobs, from),
-            (None, None) => World::new(scenario, fleet, jobs),
+        match args.from {
+            Some(from) => World::starting_at(scenario, fleet, jobs, from),
+            None => World::new(scenario, fleet, jobs),
         }
     };
     let until = args.until.or(scenario.until);
@@ -126,7 +111,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<Exit, Failure> {
                 "No cluster was specified, so one was sized to fit the workload: {machines}."
             ));
         }
-        Some(_) if matches!(scenario.workload, WorkloadSource::Trace { .. }) => {
+        Some(_) if matches!(scenario.jobs(), WorkloadSource::Trace { .. }) => {
             show::say(&format!("Scaled to {machines}: {fitted}"));
         }
         Some(_) => {}
@@ -200,16 +185,15 @@ fn baseline(
     Ok(Some(BaselineView::of(world.fleet(), act, Difference::of(world, &without, since).into(), false)))
 }
 
-/// The trace that the scenario names, if it names one.
-fn trace_of(scenario: &Scenario, path: &Path) -> Result<Option<(Workload, Option<Environment>)>, Failure> {
-    let WorkloadSource::Trace { file, .. } = &scenario.workload else { return Ok(None) };
+/// Reads the trace that the scenario names, if it names one.
+fn with_trace(scenario: Scenario, path: &Path) -> Result<(Scenario, Option<Workload>), Failure> {
+    let WorkloadSource::Trace { file, .. } = scenario.jobs() else { return Ok((scenario, None)) };
     let path = path.parent().unwrap_or(Path::new("")).join(&**file);
     let name = open::name_of(&path);
     let bytes = open::bytes_of(&path)?;
     let (workload, report) = switchyard_workload::read(&name, &bytes, &ReadOptions::default())?;
     show::say(&format!("{name}: {report}"));
-    let environment = environment_in(scenario, &name, &bytes)?;
-    Ok(Some((workload, environment)))
+    Ok((with_legacy_environment(scenario, &name, &bytes)?, Some(workload)))
 }
 
 /// Says what broke since the last time.

@@ -103,9 +103,9 @@ impl Parser {
                     "after {before} only the parser or only the schema has {differing:?}"
                 );
             }
-            // The variants of `Domains` ignore unknown keys.
+            // The variants of `Domains` and the shares of a placement ignore unknown keys.
             _ => assert!(
-                allowed.is_empty() || before.contains("domains"),
+                allowed.is_empty() || before.contains("domains") || before.ends_with("\"placement\":["),
                 "no keys are offered after {before}"
             ),
         }
@@ -155,7 +155,7 @@ fn the_lab_schema_follows_the_parser() {
 #[test]
 fn the_references_name_every_key_and_word() {
     // Other pages describe these.
-    let elsewhere = ["policy", "multifactor", "slurm", "rule", "invariant"];
+    let elsewhere = ["policy", "multifactor", "slurm", "rule", "invariant", "site", "limits"];
     for (file, page) in [("scenario.schema.json", "docs/scenario.md"), ("lab.schema.json", "docs/labs.md")] {
         let (root, text) = (schema(file), text_of(page));
         let parts = root["definitions"].as_object().unwrap().iter();

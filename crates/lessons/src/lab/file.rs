@@ -200,7 +200,7 @@ impl Lab {
         if self.jobs.is_empty() {
             return RunSource::new(scenario, JobSource::Scenario);
         }
-        scenario.workload = WorkloadSource::Trace { file: JOBS_FILE.into(), as_is: true };
+        *scenario.jobs_mut() = WorkloadSource::Trace { file: JOBS_FILE.into(), as_is: true };
         let bytes = (self.jobs.join("\n") + "\n").into_bytes();
         RunSource::new(scenario, JobSource::File(InputFile::new(JOBS_FILE, &bytes)))
     }
@@ -213,7 +213,7 @@ impl Lab {
         if !(1..=MOST_NODES).contains(&classes.map(|class| u64::from(class.count)).sum()) {
             return Err(format!("scenario: \"fleet\" must have 1 to {MOST_NODES} nodes"));
         }
-        match (&self.scenario.workload, self.source().jobs) {
+        match (self.scenario.jobs(), self.source().jobs) {
             // Strictly: the page would skip a damaged row.
             (_, JobSource::File(file)) => read(JOBS_FILE, &file.bytes, &ReadOptions::default())
                 .map(drop)

@@ -94,5 +94,10 @@ pub(super) fn remarks(subject: &Subject, plan: &Plan) -> Vec<String> {
             "The policy {name} is defined only in the scenario. In the command, write it as NAME+KEY=VALUE."
         ),
     });
-    files.into_iter().chain(own).collect()
+    let environment = subject.source().scenario.environment();
+    let site = (!environment.site.is_plain())
+        .then(|| "Save the scenario's \"site\" as a file, and add it with --site.".to_owned());
+    let initial =
+        environment.initial.map(|_| "The command can't start from the scenario's initial state.".to_owned());
+    files.into_iter().chain(site).chain(initial).chain(own).collect()
 }

@@ -122,7 +122,7 @@ impl Work {
             Some(trace) if subject.file().is_some() => Prepared::of_trace(source, trace.clone())?.environment,
             _ => source.contents()?.and_then(|read| read.environment.clone()),
         }
-        .unwrap_or_default();
+        .unwrap_or_else(|| source.scenario.environment());
         if environment.initial.is_some() && plan.workloads > 1 {
             return Err("a snapshot of a running cluster can't be split into parts; choose 1 part".into());
         }

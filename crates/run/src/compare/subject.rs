@@ -17,7 +17,7 @@ impl Subject {
     pub fn of(source: &RunSource) -> Self {
         let Scenario { name, seed, fleet, workload, policy, policies, timing, .. } = source.scenario.clone();
         let scenario = Scenario { name, fleet, workload, policy, policies, timing, ..Scenario::yard(seed) };
-        let named = matches!(scenario.workload, WorkloadSource::Trace { .. });
+        let named = matches!(scenario.jobs(), WorkloadSource::Trace { .. });
         Subject(if named {
             RunSource { scenario, from: None, hidden: Vec::new(), ..source.clone() }
         } else {
@@ -41,7 +41,7 @@ impl Subject {
     }
 
     pub(super) fn recipe(&self) -> Option<Recipe> {
-        let WorkloadSource::Generate { name, jobs, seed } = &self.0.scenario.workload else { return None };
+        let WorkloadSource::Generate { name, jobs, seed } = self.0.scenario.jobs() else { return None };
         Some(Recipe::new(name.parse().ok()?, *jobs, *seed))
     }
 
@@ -64,11 +64,11 @@ impl Subject {
     }
 
     /// Whether a file's requests are fitted to other machines than its own.
-    pub(super) const fn is_scaled(&self) -> bool {
-        let Scenario { workload, fleet, .. } = &self.0.scenario;
+    pub(super) fn is_scaled(&self) -> bool {
+        let scenario = &self.0.scenario;
         self.file().is_some()
-            && fleet.is_some()
-            && matches!(workload, WorkloadSource::Trace { as_is: false, .. })
+            && scenario.fleet.is_some()
+            && matches!(scenario.jobs(), WorkloadSource::Trace { as_is: false, .. })
     }
 
     /// The scenario's own policies, then the published ones.

@@ -92,13 +92,10 @@ impl Receiver {
 }
 
 /// Written anew: the page skips damaged rows, at which `switchyard run` would stop. A run with a site has its jobs as they were
-/// fitted to it, and the site with them.
+/// fitted to it.
 pub fn jobs_file(source: &RunSource) -> Result<String, String> {
-    let mut more = ",".to_owned();
     let trace = match source.contents()?.filter(|read| read.environment.is_some()) {
         Some(read) => {
-            let environment = serde_json::to_string(&read.environment).map_err(|error| error.to_string())?;
-            more += &format!("\"environment\":{environment},");
             let from_origin = read.jobs.first().is_some_and(|job| job.spec.submit == SimTime::ZERO);
             Workload {
                 origin: if from_origin { read.origin } else { SimTime::ZERO },
@@ -108,10 +105,9 @@ pub fn jobs_file(source: &RunSource) -> Result<String, String> {
         None => source.trace()?.ok_or("the scenario already contains its jobs")?,
     };
     // Generated jobs begin a little after 0, and a reader would move them there.
-    if trace.jobs.first().is_some_and(|job| job.spec.submit > SimTime::ZERO) {
-        more += "\"from_zero\":true,";
-    }
+    let starts_late = trace.jobs.first().is_some_and(|job| job.spec.submit > SimTime::ZERO);
+    let more = if starts_late { ",\"from_zero\":true," } else { "," };
     let mut bytes = Vec::new();
     write(&trace, WriteFormat::Json, &mut bytes).map_err(|error| error.to_string())?;
-    Ok(String::from_utf8_lossy(&bytes).replacen(',', &more, 1))
+    Ok(String::from_utf8_lossy(&bytes).replacen(',', more, 1))
 }

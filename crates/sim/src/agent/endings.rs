@@ -7,7 +7,6 @@ use switchyard_model::{JobId, Oracle, Outcome, SimDuration, SimTime};
 use super::{Agent, PartState};
 use crate::context::{ScheduledEvent, SimContext};
 use crate::endpoint::Endpoint;
-use crate::operations::FaultKind;
 use crate::wire::{Part, Wire};
 
 /// A part that stands still just before its end is looked at no more often than this.
@@ -58,7 +57,7 @@ impl Agent {
             .filter(|fault| state.job(part.job).is_some_and(|job| fault.concerns(part.job, &job.placement)));
         let stands_still = own.clone().any(|fault| fault.kind.speed() == 0);
         let outcome = match done >= runtime && !stands_still {
-            _ if own.clone().any(|fault| fault.kind == FaultKind::GpuEcc) => Outcome::Failed,
+            _ if own.clone().any(|fault| fault.kind.fails_jobs()) => Outcome::Failed,
             true if Oracle::new().fails(truth) || operations.makes_fail(part.job) => Outcome::Failed,
             true => Outcome::Completed,
             false if (stands_still || !lost.is_zero()) && now < deadline => {

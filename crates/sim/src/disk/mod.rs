@@ -13,7 +13,7 @@
 //! **Recovery** reads nothing but these two. If a record up to the mark can't be read, the replica says so and stays down: it
 //! could vote twice, or help to elect someone who lacks what it had promised to keep.
 
-mod fault;
+mod failure_modes;
 mod file;
 mod record;
 mod recovery;
@@ -27,7 +27,7 @@ use rand::RngExt as _;
 use switchyard_model::{ReplicaId, SimDuration, SimTime, Stream, stream};
 use switchyard_raft::{Entry, HardState, Index, Message, Persist, PersistMark, Restored, Term};
 
-pub use self::fault::{Damage, DiskFault, DiskRule, WriteError};
+pub use self::failure_modes::{Damage, DiskFault, DiskRule, WriteError};
 use self::file::File;
 use self::record::Record;
 use self::recovery::Contents;

@@ -6,8 +6,8 @@
 
 mod draw;
 mod fault_patterns;
+mod injections;
 mod shrink;
-mod silent_faults;
 
 use switchyard_model::{ReplicaId, SimDuration, SimTime, stream};
 
@@ -104,7 +104,7 @@ pub fn explore_under(policy: Option<&str>, seed: u64, broken: Option<Sabotage>, 
             // What can't be done now is left out.
             drop(world.apply(intervention));
         }
-        if let Some(command) = silent.as_mut().and_then(|chance| silent_faults::draw(&world, chance)) {
+        if let Some(command) = silent.as_mut().and_then(|chance| injections::draw(&world, chance)) {
             drop(world.apply(command));
         }
         let failure = failed(&world, &plan.scenario);
@@ -157,7 +157,7 @@ fn heal_a_core(world: &mut World, plan: &draw::Plan) -> (SimTime, SimTime) {
     interventions.extend(
         (0..world.network().hosts().racks()).map(|rack| Command::RestoreLeaf(switchyard_model::RackId(rack))),
     );
-    interventions.extend(silent_faults::repairs(world));
+    interventions.extend(injections::repairs(world));
     interventions.extend((0..world.network().hosts().feeds()).map(Command::RestoreFeed));
     for id in (0..replicas).map(ReplicaId) {
         interventions.push(Command::Resume(Endpoint::Replica(id)));

@@ -1,15 +1,16 @@
-//! Begins and ends the faults of [`operations`](crate::operations), in the open or hidden.
+//! Begins and ends the faults of the [catalog](crate::faults), and holds the effects that its entries name.
 
 use std::sync::Arc;
 
-use switchyard_model::{Association, Limits, Outcome};
+use switchyard_model::{Association, GpuFault, Limits, NodeId, Outcome, ReplicaId, SimDuration};
 
-use super::World;
+use super::{World, find_agent, find_replica, node_name};
 use crate::agent::Agent;
 use crate::cluster_state::{JobState, OrderError};
 use crate::command::{CommandError, Intervention};
 use crate::context::ScheduledEvent;
-use crate::operations::{Fault, FaultKind};
+use crate::endpoint::Endpoint;
+use crate::faults::{Fault, Phase};
 
 /// Each round of the monitor goes through all of them for each job.
 const FAULTS_MAX: usize = 256;
@@ -36,7 +37,7 @@ impl World {
     }
 
     pub(super) fn check_fault(&self, fault: &Fault) -> Result<(), CommandError> {
-        if !fault.has_its_targets() {
+        if !fault.can_be_injected() {
             return Err(CommandError::FaultTarget(fault.kind));
         }
         if let Some(job) = fault.job.filter(|job| !self.context.truths.contains_key(job)) {
@@ -66,7 +67,7 @@ impl World {
             )));
         }
         self.context.operations.begin(fault.clone(), self.context.now);
-        self.follow_fault(fault);
+        self.follow_fault(fault, Phase::Begin)?;
         self.fail_jobs_on_bad_memory();
         Ok(())
     }
@@ -76,19 +77,16 @@ impl World {
             return Err(CommandError::NoSuchFault);
         }
         self.context.operations.end(self.context.now, &|other| other == fault);
-        self.follow_fault(fault);
-        Ok(())
+        self.follow_fault(fault, Phase::End)
     }
 
-    fn follow_fault(&mut self, fault: &Fault) {
+    fn follow_fault(&mut self, fault: &Fault, phase: Phase) -> Result<(), CommandError> {
         self.start_monitor();
-        if fault.kind == FaultKind::JobLimit {
-            self.set_job_limits();
-        }
+        (fault.kind.entry().effect)(self, fault, phase)
     }
 
     /// The site as it was given, with the limits of the faults. Limits come from the accounting, not through the log.
-    fn set_job_limits(&mut self) {
+    pub(crate) fn set_job_limits(&mut self) -> Result<(), CommandError> {
         let context = &mut self.context;
         let mut site =
             Arc::clone(self.given_site.get_or_insert_with(|| Arc::clone(&context.environment.site)));
@@ -108,12 +106,13 @@ impl World {
         for leader in self.replicas.iter_mut().filter_map(|replica| replica.controller_mut()) {
             leader.site_changed(context);
         }
+        Ok(())
     }
 
     pub(super) fn fail_jobs_on_bad_memory(&mut self) {
         let faults = self.operations().active().iter().map(|outage| &outage.fault);
         let mut failing = Vec::new();
-        for fault in faults.filter(|fault| fault.kind == FaultKind::GpuEcc) {
+        for fault in faults.filter(|fault| fault.kind.fails_jobs()) {
             let agent = fault.node.and_then(|node| self.agents.get(node.index()));
             let jobs = agent
                 .into_iter()
@@ -129,5 +128,185 @@ impl World {
             }
             self.agents.iter_mut().for_each(|agent| agent.end_job(job, Outcome::Failed, &mut self.context));
         }
+    }
+
+    pub(crate) fn set_power(&mut self, fault: &Fault, phase: Phase) -> Result<(), CommandError> {
+        match phase {
+            Phase::Begin => self.crash(fault.host()),
+            Phase::End => self.boot(fault.host()),
+        }
+    }
+
+    pub(crate) fn is_host_down(&self, fault: &Fault) -> bool {
+        match fault.host() {
+            Endpoint::Replica(id) => self.replicas.get(id.index()).is_some_and(|replica| !replica.is_up()),
+            Endpoint::Node(id) => self.agents.get(id.index()).is_some_and(|agent| !agent.is_up()),
+            Endpoint::Login => false,
+        }
+    }
+
+    fn crash(&mut self, host: Endpoint) -> Result<(), CommandError> {
+        match host {
+            Endpoint::Replica(id) => {
+                let replica = find_replica(&mut self.replicas, id)?;
+                if !replica.is_up() {
+                    return Err(CommandError::ReplicaIsDown(id));
+                }
+                replica.crash(&mut self.context);
+            }
+            Endpoint::Node(id) => {
+                let agent = find_agent(&mut self.agents, id)?;
+                if !agent.is_up() {
+                    return Err(CommandError::NodeIsDown(node_name(&self.context.fleet, id)));
+                }
+                agent.crash(&mut self.context);
+                let ends = |fault: &Fault| fault.node == Some(id) && fault.kind.entry().ends_with_power;
+                self.context.operations.end(self.context.now, &ends);
+            }
+            Endpoint::Login => {}
+        }
+        // What waited for a process that is gone finds nobody.
+        self.context.wake(host);
+        Ok(())
+    }
+
+    pub(super) fn boot(&mut self, host: Endpoint) -> Result<(), CommandError> {
+        let context = &mut self.context;
+        if let Some(feed) = context.net.hosts().feed(host).filter(|feed| context.dark_feeds.contains(feed)) {
+            return Err(CommandError::NoPower { feed });
+        }
+        match host {
+            Endpoint::Replica(id) => {
+                let replica = find_replica(&mut self.replicas, id)?;
+                if replica.is_up() {
+                    return Err(CommandError::ReplicaIsUp(id));
+                }
+                if replica.is_spare() {
+                    return Err(CommandError::IsSpare(id));
+                }
+                replica.start(context);
+            }
+            Endpoint::Node(id) => {
+                let agent = find_agent(&mut self.agents, id)?;
+                if agent.is_up() {
+                    return Err(CommandError::NodeIsUp(node_name(&context.fleet, id)));
+                }
+                agent.restart(context);
+            }
+            Endpoint::Login => {}
+        }
+        Ok(())
+    }
+
+    pub(crate) fn gpu_state(&self, fault: &Fault) -> Option<GpuFault> {
+        self.agents.get(fault.node?.index())?.gpus().of(fault.gpu?)
+    }
+
+    /// Puts a GPU into a broken state, or resets it.
+    pub(crate) fn set_gpu(
+        &mut self,
+        fault: &Fault,
+        phase: Phase,
+        state: GpuFault,
+    ) -> Result<(), CommandError> {
+        let (node, gpu) = fault.node.zip(fault.gpu).ok_or(CommandError::FaultTarget(fault.kind))?;
+        let agent = find_agent(&mut self.agents, node)?;
+        if !agent.is_up() {
+            return Err(CommandError::GpuHasNoPower(node_name(&self.context.fleet, node)));
+        }
+        match (agent.gpus().of(gpu), phase) {
+            (Some(GpuFault::OffBus), _) => return Err(CommandError::GpuIsOffBus),
+            (Some(current), Phase::Begin) if current == state => return Err(CommandError::GpuIsBroken),
+            (None, Phase::End) => return Err(CommandError::GpuIsSound),
+            (_, Phase::Begin) => agent.break_gpu(gpu, state, &mut self.context),
+            (_, Phase::End) => agent.reset_gpu(gpu, &mut self.context),
+        }
+        Ok(())
+    }
+
+    pub(crate) fn set_leaf(&mut self, fault: &Fault, phase: Phase) -> Result<(), CommandError> {
+        let rack = fault.rack.ok_or(CommandError::FaultTarget(fault.kind))?;
+        let changed = self.context.net.set_leaf(rack, phase == Phase::End);
+        require_change(changed, phase, CommandError::IsOut, CommandError::IsNotOut)
+    }
+
+    /// All hosts on a power feed go down together, and boot together.
+    pub(crate) fn set_feed(&mut self, fault: &Fault, phase: Phase) -> Result<(), CommandError> {
+        let feed = fault.feed.ok_or(CommandError::FaultTarget(fault.kind))?;
+        let dark = &mut self.context.dark_feeds;
+        let changed = if phase == Phase::Begin { dark.insert(feed) } else { dark.remove(&feed) };
+        require_change(changed, phase, CommandError::IsOut, CommandError::IsNotOut)?;
+        let replicas = (0..self.replicas.len() as u32).map(|id| Endpoint::Replica(ReplicaId(id)));
+        let nodes = (0..self.agents.len() as u32).map(|id| Endpoint::Node(NodeId(id)));
+        for host in replicas.chain(nodes) {
+            if self.context.net.hosts().feed(host) == Some(feed) {
+                // A host may have been down already. It boots with the rest.
+                drop(if phase == Phase::Begin { self.crash(host) } else { self.boot(host) });
+            }
+        }
+        Ok(())
+    }
+
+    pub(crate) fn set_database_frozen(&mut self, phase: Phase) -> Result<(), CommandError> {
+        let changed = self.context.accounting.set_frozen(phase == Phase::Begin);
+        require_change(changed, phase, CommandError::DatabaseIsFrozen, CommandError::DatabaseRuns)
+    }
+
+    pub(crate) fn set_accounting_down(&mut self, phase: Phase) -> Result<(), CommandError> {
+        let changed = self.context.accounting.set_down(phase == Phase::Begin);
+        require_change(changed, phase, CommandError::AccountingIsDown, CommandError::AccountingIsUp)
+    }
+
+    pub(crate) fn set_storage_read_only(&mut self, phase: Phase) -> Result<(), CommandError> {
+        let read_only = phase == Phase::Begin;
+        let changed = std::mem::replace(&mut self.context.storage_is_read_only, read_only) != read_only;
+        require_change(changed, phase, CommandError::StorageIsReadOnly, CommandError::StorageIsWritable)
+    }
+
+    pub(crate) fn set_paused(&mut self, fault: &Fault, phase: Phase) -> Result<(), CommandError> {
+        match phase {
+            Phase::Begin => self.pause(fault.host()),
+            Phase::End => self.resume(fault.host()),
+        }
+    }
+
+    fn pause(&mut self, host: Endpoint) -> Result<(), CommandError> {
+        let runs = match host {
+            Endpoint::Replica(id) => find_replica(&mut self.replicas, id)?.is_up(),
+            Endpoint::Node(id) => find_agent(&mut self.agents, id)?.is_up(),
+            Endpoint::Login => false,
+        };
+        if !runs || self.context.paused.contains_key(&host) {
+            return Err(CommandError::NothingToPause);
+        }
+        self.context.paused.insert(host, Vec::new());
+        Ok(())
+    }
+
+    /// The process goes on: first it learns how much time has passed, then it sees what came meanwhile.
+    fn resume(&mut self, host: Endpoint) -> Result<(), CommandError> {
+        let waited = self.context.paused.get(&host).ok_or(CommandError::NothingToResume)?;
+        let missed =
+            waited.iter().find_map(|(at, what)| matches!(what, ScheduledEvent::Tick { .. }).then_some(*at));
+        if let (Endpoint::Replica(id), Some(since)) = (host, missed) {
+            let late: SimDuration = self.context.now.since(since);
+            find_replica(&mut self.replicas, id)?.make_up_for(late, &mut self.context);
+        }
+        self.context.wake(host);
+        Ok(())
+    }
+}
+
+/// Refuses a command that found the fault already `active`, or already `repaired`.
+fn require_change(
+    changed: bool,
+    phase: Phase,
+    active: CommandError,
+    repaired: CommandError,
+) -> Result<(), CommandError> {
+    match phase {
+        _ if changed => Ok(()),
+        Phase::Begin => Err(active),
+        Phase::End => Err(repaired),
     }
 }

@@ -2,15 +2,14 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Job, SimDuration, SimTime};
-use switchyard_scheduler::StepwiseReplay;
+use switchyard_model::{Fleet, InitialState, Job, SimDuration, SimTime};
+use switchyard_scheduler::{ReplayError, StepwiseReplay};
 
 use super::World;
 use super::past::entries_of;
 use crate::cluster_state::{Applied, Entry, JobState, NodeReason, NodeState};
 use crate::command::{Command, Intervention};
 use crate::control::launch_order;
-use crate::environment::Environment;
 use crate::event_queue::EventQueue;
 use crate::record::Usage;
 use crate::sabotage::Broken;
@@ -25,9 +24,6 @@ const EARLY_INTERVENTION: ScenarioError = ScenarioError::Timing(
 );
 const NO_REPLAY: ScenarioError =
     ScenarioError::Timing("these jobs cannot be replayed up to that time; start the run at 0");
-const NO_SUCH_STATE: ScenarioError = ScenarioError::Timing(
-    "the initial state refers to an unknown job or node, or to a job with an impossible start time or placement; take jobs and nodes from the same snapshot",
-);
 
 /// [`World::starting_at`] in small steps.
 #[derive(Debug)]
@@ -57,26 +53,12 @@ impl LateStart {
         jobs: Vec<Job>,
         moment: SimTime,
     ) -> Result<Self, ScenarioError> {
-        LateStart::with_environment(scenario, fleet, jobs, moment, Environment::default())
-    }
-
-    /// The same at a site. The replay begins with the initial state, if there is one, and an earlier `moment` means that of the state.
-    /// In an [instant](Environment::instant) environment the leader takes over the replay's scheduler, so that later starts are the replay's too.
-    ///
-    /// # Errors
-    /// As [`World::starting_at`] and [`World::with_environment`].
-    pub fn with_environment(
-        scenario: &Scenario,
-        fleet: Fleet,
-        jobs: Vec<Job>,
-        moment: SimTime,
-        environment: Environment,
-    ) -> Result<Self, ScenarioError> {
+        let environment = scenario.environment();
         let given = environment.initial.as_ref().map(|initial| initial.at);
         let moment = moment.max(given.unwrap_or_default());
         let timeouts = if environment.is_instant() { 0 } else { BOOT_TIMEOUTS };
         let boot = scenario.timing.election_timeout_max().saturating_mul(timeouts);
-        let mut world = World::switched_off(scenario, fleet, jobs, environment)?;
+        let mut world = World::switched_off(scenario, fleet, jobs)?;
         // Where time saturates, timers would fire for ever.
         if moment + SimDuration::from_secs(86_400) + boot == SimTime::MAX {
             return Err(NO_REPLAY);
@@ -169,6 +151,9 @@ impl World {
     /// The log begins here. The leader's scheduler is that of any new leader: it makes reservations and sets its timers anew, and
     /// charges accounts for the jobs that have ended. A moment too early for an election is simulated from 0.
     ///
+    /// If the scenario has an initial state, the replay starts from it, and an earlier `moment` means the time of that state. In an
+    /// [instant](crate::Environment::instant) environment the leader takes over the replay's scheduler, so later starts match the replay.
+    ///
     /// # Errors
     /// When the scenario makes no sense, or plans or expects anything before `moment` other than time limits at 0.
     pub fn starting_at(
@@ -202,17 +187,16 @@ impl World {
             + usize::from(environment.is_instant());
         let jobs = self.jobs.get(..known).unwrap_or(&self.jobs);
         match &environment.initial {
-            Some(initial)
-                if initial.unavailable.iter().any(|out| fleet.node(out.node).is_none())
-                    || initial
-                        .running
-                        .iter()
-                        .any(|job| job.start > initial.at || job.placement.0.is_empty()) =>
-            {
-                Err(NO_SUCH_STATE)
-            }
             Some(initial) => {
-                StepwiseReplay::resume(fleet, jobs, &policy, options, initial).map_err(|_| NO_SUCH_STATE)
+                check_initial(initial, &fleet)?;
+                StepwiseReplay::resume(fleet, jobs, &policy, options, initial).map_err(|error| match error {
+                    ReplayError::ImpossiblePlan { source, .. } => {
+                        let problem =
+                            format!("the initial state does not fit the jobs and the fleet: {source}");
+                        ScenarioError::field("initial", &problem)
+                    }
+                    error => ScenarioError::field("workload", &error),
+                })
             }
             None => StepwiseReplay::new(fleet, jobs, &policy, options).map_err(|_| NO_REPLAY),
         }
@@ -271,4 +255,22 @@ impl World {
             }
         }
     }
+}
+
+/// Finds the mistakes that a replay would accept.
+fn check_initial(initial: &InitialState, fleet: &Fleet) -> Result<(), ScenarioError> {
+    let (field, problem) = if let Some(index) = initial.running.iter().position(|job| job.start > initial.at)
+    {
+        (format!("running[{index}].start"), "the job starts after the time of the initial state")
+    } else if let Some(index) = initial.running.iter().position(|job| job.placement.0.is_empty()) {
+        (
+            format!("running[{index}].placement"),
+            "a job that runs in the initial state needs at least one node",
+        )
+    } else if let Some(index) = initial.unavailable.iter().position(|out| fleet.node(out.node).is_none()) {
+        (format!("unavailable[{index}].node"), "the initial state names a node that is not in the fleet")
+    } else {
+        return Ok(());
+    };
+    Err(ScenarioError::field(&format!("initial.{field}"), &problem))
 }

@@ -3,7 +3,7 @@
 //! A run is its version, scenario, seed and interventions; how it was cut into steps leaves no trace. A command takes
 //! effect after everything that happens at its moment, whether it comes from a hand or from a file.
 
-mod faults;
+mod commands;
 mod fingerprint;
 mod forecast;
 mod injection;
@@ -36,8 +36,8 @@ use crate::disk::DiskRule;
 use crate::endpoint::Endpoint;
 use crate::event::Event;
 use crate::expect::{Expectation, Unmet};
+use crate::faults::Fault;
 use crate::net::{InFlightMessage, LinkConditions};
-use crate::operations::Fault;
 use crate::scenario::HandJob;
 
 /// No clock is worse than this, in microseconds that it gains or loses in a second.

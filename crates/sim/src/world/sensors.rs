@@ -4,9 +4,10 @@ use switchyard_model::{GpuFault, JobId, NodeId, RunDigest, SimDuration, SimTime}
 
 use super::World;
 use crate::agent::Agent;
+use crate::faults::{Fault, FaultKind, NORMAL_UTILIZATION};
 use crate::operations::attribution::{Attribution, attribute};
 use crate::operations::validator::Probe;
-use crate::operations::{Fault, FaultKind, GpuReading, Operations, PortCounters, Telemetry};
+use crate::operations::{GpuReading, Operations, PortCounters, Telemetry};
 
 /// How old late samples are.
 const LATE_BY: SimDuration = SimDuration::from_secs(300);
@@ -16,7 +17,7 @@ const ERRORS_PER_SECOND: u64 = 161;
 const WORDS_PER_SECOND: (u64, u64) = (2_000_000, 3_000_000_000);
 
 impl World {
-    /// The faults that announce nothing, and the daemons.
+    /// The injected faults, and the daemons.
     pub const fn operations(&self) -> &Operations {
         &self.context.operations
     }
@@ -55,21 +56,7 @@ impl World {
         gpu.uncorrectable_dram = broken.is_some().into();
         let faults = self.operations().active().iter().map(|outage| &outage.fault);
         for fault in faults.filter(|fault| (fault.node, fault.gpu) == (Some(node), Some(slot))) {
-            match fault.kind {
-                FaultKind::GpuEcc => {
-                    (gpu.uncorrectable_sram, gpu.uncorrectable_dram, gpu.remap_failed) = (4, 2, true);
-                }
-                FaultKind::GpuRemapPending => gpu.remap_pending = true,
-                FaultKind::GpuHot => {
-                    (gpu.celsius, gpu.software_slowdown, gpu.clock_mhz) =
-                        (91, true, gpu.clock_mhz.min(1_905));
-                }
-                FaultKind::GpuSlowdown => {
-                    (gpu.hardware_slowdown, gpu.clock_mhz) = (true, gpu.clock_mhz.min(990));
-                }
-                FaultKind::GpuNarrowLink => gpu.narrow_link = true,
-                _ => {}
-            }
+            (fault.kind.entry().gpu_reading)(&mut gpu);
         }
         gpu.uncorrectable_lifetime = gpu.uncorrectable_sram + gpu.uncorrectable_dram;
         Probe::Read(gpu)
@@ -80,16 +67,12 @@ impl World {
         let flicker = |span| self.noise([place, second], span);
         let job = agent.running().find(|part| part.share.gpus.contains(slot)).map(|part| part.job);
         let fault = job.and_then(|job| self.slowest_fault(job, self.now()));
-        let Some(job) = job.filter(|_| fault != Some(FaultKind::JobIdle)) else {
+        let range = fault.map_or(Some(NORMAL_UTILIZATION), |kind| kind.entry().utilization.clone());
+        let Some((job, range)) = job.zip(range) else {
             let celsius = 28 + self.noise([place, 0], 6);
             return GpuReading { watts: 51 + flicker(6), clock_mhz: 345, celsius, ..GpuReading::default() };
         };
-        let utilisation = match fault {
-            Some(FaultKind::JobHung | FaultKind::DriverHang) => 0,
-            Some(FaultKind::JobStarved) => 4 + flicker(8),
-            Some(FaultKind::PortErrors) => 17 + flicker(9),
-            _ => 91 + flicker(10),
-        };
+        let utilisation = range.start + flicker(range.end - range.start);
         GpuReading {
             process: Some(job),
             utilisation,

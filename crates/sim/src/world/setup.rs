@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, FleetSpec, Job, ReplicaId, RunDigest, SimTime, Site};
+use switchyard_model::{Fleet, FleetSpec, Job, JobId, ReplicaId, RunDigest, SimTime, Site};
 use switchyard_scheduler::StepwiseReplay;
-use switchyard_workload::{LimitModel, Recipe, Report, Workload, fit_terms, fleet_for, scale_to};
+use switchyard_workload::{LimitModel, Recipe, Report, Workload, fleet_for};
 
+use super::World;
 use super::workload::smallest_node;
-use super::{LateStart, World};
 use crate::agent::Agent;
 use crate::client::Login;
 use crate::cluster_state::{OrderError, Roster};
@@ -19,33 +19,20 @@ use crate::scenario::{HandJob, Scenario, ScenarioError, WorkloadSource};
 
 impl World {
     /// Sets the world up. `fleet` holds the machines and `jobs` the workload, which the caller has read or generated
-    /// as the scenario says.
+    /// as the scenario says. If the scenario has an initial state, the world starts at the time of that state.
     ///
     /// # Errors
-    /// When the scenario makes no sense.
+    /// When the scenario is invalid, or its initial state does not fit the fleet and the jobs.
     pub fn new(scenario: &Scenario, fleet: Fleet, jobs: Vec<Job>) -> Result<World, ScenarioError> {
-        World::with_environment(scenario, fleet, jobs, Environment::default())
-    }
-
-    /// The same at a site. With an initial state, the world stands at the moment of that state.
-    ///
-    /// # Errors
-    /// When the scenario makes no sense, or the initial state does not go with the fleet and the jobs.
-    pub fn with_environment(
-        scenario: &Scenario,
-        fleet: Fleet,
-        jobs: Vec<Job>,
-        environment: Environment,
-    ) -> Result<World, ScenarioError> {
-        if environment.initial.is_some() {
-            return LateStart::with_environment(scenario, fleet, jobs, SimTime::ZERO, environment)?.finish();
+        if scenario.environment().initial.is_some() {
+            return World::starting_at(scenario, fleet, jobs, SimTime::ZERO);
         }
-        let mut world = World::switched_off(scenario, fleet, jobs, environment)?;
+        let mut world = World::switched_off(scenario, fleet, jobs)?;
         world.switch_on(None);
         Ok(world)
     }
 
-    /// What the run was given beside its scenario.
+    /// The scenario's site, date and initial state.
     pub const fn environment(&self) -> &Environment {
         &self.context.environment
     }
@@ -59,9 +46,8 @@ impl World {
         scenario: &Scenario,
         fleet: Fleet,
         jobs: Vec<Job>,
-        environment: Environment,
     ) -> Result<World, ScenarioError> {
-        let policies = scenario.check(&environment)?;
+        let (policies, environment) = (scenario.check()?, scenario.environment());
         let fleet = Arc::new(fleet);
         let seed = scenario.seed;
         let mut jobs = jobs;
@@ -170,33 +156,29 @@ impl World {
         trace: Option<Workload>,
     ) -> Result<(World, Report), ScenarioError> {
         let chosen = scenario.fleet.as_ref().map(FleetSpec::build).transpose()?;
-        let workload = match (&scenario.workload, trace) {
+        let workload = match (scenario.jobs(), trace) {
             (WorkloadSource::Generate { name, jobs, seed }, _) => {
                 let procs = chosen.as_ref().map(|fleet| fleet.capacity().cpus);
                 Recipe::new(name.parse()?, *jobs, *seed).generate(procs)?
             }
-            (WorkloadSource::Jobs(jobs), _) => {
-                let nodes = jobs.iter().map(|job| job.nodes).max().unwrap_or(1);
-                let made_for = FleetSpec::uniform("by hand", nodes, HandJob::NODE);
-                let smallest = chosen.as_ref().map_or(HandJob::NODE, smallest_node);
-                let jobs = (1..).zip(jobs).map(|(number, job)| job.job(number, smallest)).collect();
-                Workload { made_for: Some(made_for), ..Workload::new("by hand", jobs) }
-            }
             (WorkloadSource::Trace { .. }, Some(trace)) => trace,
             (WorkloadSource::Trace { file, .. }, None) => {
                 return Err(ScenarioError::NoTrace { file: Arc::clone(file) });
+            }
+            (source, _) => {
+                let jobs = source.listed();
+                let nodes = jobs.iter().map(|job| job.nodes).max().unwrap_or(1);
+                let made_for = FleetSpec::uniform("by hand", nodes, HandJob::NODE);
+                let smallest = chosen.as_ref().map_or(HandJob::NODE, smallest_node);
+                let jobs = (1..).zip(jobs).map(|(id, job)| job.into_job(JobId(id), smallest)).collect();
+                Workload { made_for: Some(made_for), ..Workload::new("by hand", jobs) }
             }
         };
         let fleet = match chosen {
             Some(fleet) => fleet,
             None => fleet_for(&workload).build()?,
         };
-        let read = matches!(scenario.workload, WorkloadSource::Trace { as_is: false, .. });
-        let (mut workload, mut report) = match &scenario.fleet {
-            Some(_) if read => scale_to(&workload, &fleet),
-            _ => (workload, Report::default()),
-        };
-        fit_terms(&mut workload, &fleet, &Site::default(), &mut report);
+        let (workload, report) = scenario.fit(workload, &fleet)?;
         Ok((World::new(scenario, fleet, workload.jobs)?, report))
     }
 }

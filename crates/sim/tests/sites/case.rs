@@ -9,7 +9,7 @@ use switchyard_model::{
     Shape, SimDuration, SimTime, Site, Truth, stream,
 };
 use switchyard_scheduler::{Discipline, Order, Policy, Preempt, PreemptBy, Run, SlurmParams, StepwiseReplay};
-use switchyard_sim::{Environment, JobState, LateStart, Scenario, World};
+use switchyard_sim::{Environment, JobState, Scenario, World};
 
 use crate::harness;
 
@@ -118,25 +118,15 @@ impl Case {
         let policies = vec![Policy { name: "own".into(), ..self.policy.clone() }];
         let mut scenario = Scenario { policy: "own".into(), policies, ..harness::scenario(self.seed, 3, 1) };
         scenario.timing.snapshot_entries = 16;
-        scenario
+        scenario.with_environment(self.environment.clone())
     }
 
     pub(crate) fn world(&self) -> World {
-        World::with_environment(
-            &self.scenario(),
-            self.fleet.clone(),
-            self.jobs.clone(),
-            self.environment.clone(),
-        )
-        .unwrap()
+        World::new(&self.scenario(), self.fleet.clone(), self.jobs.clone()).unwrap()
     }
 
     pub(crate) fn world_from(&self, moment: SimTime) -> World {
-        let Case { fleet, jobs, environment, .. } = self.clone();
-        LateStart::with_environment(&self.scenario(), fleet, jobs, moment, environment)
-            .unwrap()
-            .finish()
-            .unwrap()
+        World::starting_at(&self.scenario(), self.fleet.clone(), self.jobs.clone(), moment).unwrap()
     }
 
     pub(crate) fn replay_until(&self, until: SimTime) -> StepwiseReplay<'static> {

@@ -109,8 +109,7 @@ fn a_state_that_can_not_be_is_refused() {
     for spoil in spoilers {
         let mut case = snapshot();
         spoil(Arc::make_mut(case.environment.initial.as_mut().unwrap()));
-        let error =
-            World::with_environment(&case.scenario(), case.fleet, case.jobs, case.environment).err().unwrap();
+        let error = World::new(&case.scenario(), case.fleet, case.jobs).err().unwrap();
         assert!(error.to_string().contains("the initial state"), "{error}");
     }
 }

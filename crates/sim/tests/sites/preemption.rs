@@ -125,7 +125,7 @@ fn random_faults_around_preemptions_break_no_invariant_and_lose_no_job() {
         (scenario.timing.loss_ppm, scenario.timing.duplicate_ppm) = (seed as u32 % 3 * 10_000, 20_000);
         let mut world = match seed % 5 {
             0 => case.world_from(at(150)),
-            _ => World::with_environment(&scenario, case.fleet, case.jobs, case.environment).unwrap(),
+            _ => World::new(&scenario, case.fleet, case.jobs).unwrap(),
         };
         while world.now() < at(600) {
             // Faults strike while a preemption is on its way through the log.

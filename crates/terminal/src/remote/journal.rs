@@ -2,10 +2,11 @@
 
 use std::fmt::Write as _;
 
-use switchyard_model::{GpuFault, JobId, Node, NodeId, Outcome};
+use switchyard_model::{JobId, Node, NodeId, Outcome};
 use switchyard_operator::words::node_name;
-use switchyard_sim::operations::{FaultKind, Finding, Outage};
-use switchyard_sim::{Cause, Event, Order, Record};
+use switchyard_sim::faults::{FaultKind, LogLine};
+use switchyard_sim::operations::{Finding, Outage};
+use switchyard_sim::{Cause, Command, Event, Order, Record};
 
 use super::Host;
 use super::system::{STATE_DIRECTORY, booted};
@@ -18,7 +19,7 @@ pub(super) const OPTIONS: &str = "-0, -1, -b --boot, -e --pager-end, -k --dmesg,
     -p --priority=err|warning, -S --since=TIME, -u --unit=UNIT, -x --catalog";
 const KERNEL: &str = "kernel";
 /// Of a line that a fault repeats, only the last ones are kept, as a journal that is full keeps them.
-const REPEATS_KEPT: i64 = 200;
+const REPEATS_KEPT: usize = 200;
 
 /// The lines of one host: moment, unit, text.
 struct Journal<'a> {
@@ -137,55 +138,11 @@ impl<'a> Journal<'a> {
 
     fn fault(&mut self, host: Host<'_>, outage: &Outage) {
         let (since, until) = (second(outage.since), outage.until.map_or(self.context.now, second));
-        let xid = |text: &str| xid(outage.fault.gpu.unwrap_or(0), text);
-        // After so many seconds and then at this interval; 0 is once.
-        let mut log = |after: i64, every: i64, unit, text: &str| {
-            let count = if since + after > until {
-                0
-            } else {
-                (until - since - after).checked_div(every).unwrap_or(0) + 1
-            };
-            ((count - REPEATS_KEPT).max(0)..count)
-                .for_each(|number| self.add(since + after + number * every, unit, text));
-        };
-        match (outage.fault.kind, host) {
-            (FaultKind::StorageStall, Host::Database) => {
-                log(60, 180, KERNEL, "nfs: server storage not responding, still trying");
-                log(150, 120, KERNEL, "INFO: task mariadbd:1412 blocked for more than 120 seconds.");
+        for line in outage.fault.kind.entry().logs.iter().filter(|line| line.host == host.component()) {
+            let text = text_of(line, outage.fault.gpu.unwrap_or(0));
+            for at in line.when.times(since, until).take(REPEATS_KEPT) {
+                self.add(at, line.unit, &text);
             }
-            (FaultKind::RpcFlood, Host::Controller) => {
-                log(0, 60, "slurmctld", "server_thread_count over limit (256), waiting");
-            }
-            (FaultKind::StaleKeys, Host::Controller) => log(
-                5,
-                60,
-                "slurmctld",
-                "error: slurm_unpack_received_msg: MESSAGE_NODE_REGISTRATION_STATUS has authentication error: Invalid authentication credential",
-            ),
-            (FaultKind::StaleKeys, Host::Node(_)) => {
-                log(5, 60, "slurmd", "error: Unable to register: Protocol authentication error");
-            }
-            (FaultKind::DriverHang, Host::Node(_)) => {
-                log(0, 0, KERNEL, &xid("119, Timeout after 6s of waiting for RPC response from GPU0 GSP!"));
-                log(
-                    60 - since % 60,
-                    60,
-                    "nhc",
-                    "ERROR:  nhc:  Health check failed:  Script timed out while executing \"check_nvsmi_healthmon\".",
-                );
-                log(180, 120, KERNEL, "INFO: task nvidia-smi:9140 blocked for more than 120 seconds.");
-            }
-            (FaultKind::GpuEcc, Host::Node(_)) => {
-                log(0, 0, KERNEL, &xid(DOUBLE_BIT));
-                log(0, 0, KERNEL, &xid("64, Row Remapper Error: failed to record the remapping"));
-            }
-            (FaultKind::GpuRemapPending, Host::Node(_)) => log(
-                0,
-                0,
-                KERNEL,
-                &xid("63, Row Remapper: New row marked for remapping, reset gpu to activate."),
-            ),
-            _ => {}
         }
     }
 
@@ -269,17 +226,13 @@ impl<'a> Journal<'a> {
                 ("slurmd", format!("[{job}.batch] done with job"))
             }
             Event::GpusChanged { node: other, broke, .. } if *other == node.id => {
-                let line = |(slot, fault)| {
-                    xid(
-                        slot,
-                        if fault == GpuFault::OffBus {
-                            "79, GPU has fallen off the bus."
-                        } else {
-                            DOUBLE_BIT
-                        },
-                    ) + "\n"
-                };
-                (KERNEL, broke.iter().map(line).collect())
+                let lines = broke.iter().flat_map(|(gpu, fault)| {
+                    let logs = Command::BreakGpu { node: node.id, gpu, fault }
+                        .fault()
+                        .map(|(fault, _)| fault.kind.entry().logs);
+                    logs.into_iter().flatten().map(move |line| text_of(line, gpu) + "\n")
+                });
+                (KERNEL, lines.collect())
             }
             Event::Found(Finding::UnfitGpu { node: other, job, reason, enforced }) if *other == node.id => {
                 match enforced {
@@ -297,9 +250,6 @@ impl<'a> Journal<'a> {
     }
 }
 
-const DOUBLE_BIT: &str =
-    "48, An uncorrectable double bit error (DBE) has been detected on GPU in the framebuffer";
-
-fn xid(slot: u32, text: &str) -> String {
-    format!("NVRM: Xid (PCI:0000:{:02x}:00): {text}", slot + 1)
+fn text_of(line: &LogLine, gpu: u32) -> String {
+    line.text.replace("{xid}", &format!("NVRM: Xid (PCI:0000:{:02x}:00):", gpu + 1))
 }

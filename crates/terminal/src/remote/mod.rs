@@ -9,6 +9,7 @@ use std::fmt::Write as _;
 
 use switchyard_model::Node;
 use switchyard_sim::Endpoint;
+use switchyard_sim::faults::Component;
 
 pub(super) use system::booted;
 
@@ -70,6 +71,14 @@ pub(super) fn instead(name: &str) -> Option<String> {
 }
 
 impl<'a> Host<'a> {
+    const fn component(self) -> Component {
+        match self {
+            Host::Node(_) => Component::Node,
+            Host::Controller => Component::Controller,
+            Host::Database => Component::Database,
+        }
+    }
+
     fn name(self) -> &'a str {
         match self {
             Host::Node(node) => &node.name,

@@ -31,10 +31,16 @@ pub(super) fn uptime(context: &Context<'_>, host: Host<'_>, _: &Options<'_>) -> 
     };
     // Linux counts the tasks that run, and those that wait for a disk.
     let load = match host {
-        Host::Node(node) => parts(context, node).map(|part| part.share.gpus.len().max(1)).sum(),
-        Host::Controller if context.lasted(FaultKind::RpcFlood, None).is_some() => 16,
-        Host::Database if context.lasted(FaultKind::StorageStall, None).is_some() => 4,
-        _ => 0,
+        Host::Node(node) => parts(context, node).map(|part| part.share.gpus.len().max(1)).sum::<u32>(),
+        _ => {
+            let loads = context
+                .world
+                .operations()
+                .active()
+                .iter()
+                .filter_map(|outage| outage.fault.kind.entry().load);
+            loads.filter(|(on, _)| *on == host.component()).map(|(_, load)| load).sum()
+        }
     };
     let now = context.calendar.moment(context.now);
     Ok(format!(" {now} up {up},  1 user,  load average: {load}.12, {load}.08, {load}.05\n"))

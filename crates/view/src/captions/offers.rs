@@ -1,10 +1,12 @@
 //! The button that repairs what is broken.
 
+use switchyard_operator::commands::describe_command;
 use switchyard_operator::intent::Intent;
 use switchyard_operator::resolve::{has_power, is_partitioned};
 use switchyard_operator::thing::Thing;
 use switchyard_operator::words::node_name;
-use switchyard_sim::{Command, Endpoint, Intervention, World};
+use switchyard_sim::faults::Phase;
+use switchyard_sim::{Command, Intervention, World};
 
 use super::caption::Offer;
 
@@ -29,8 +31,6 @@ fn repair_of(world: &World, command: &Command, is_last_action: bool) -> Option<(
     let restart = |thing, name: &str| {
         (!has_power(world, thing)).then(|| (format!("Restart {name}"), Intent::Restart(thing)))
     };
-    let command_if =
-        |applies: bool, label: &str, command| applies.then(|| (label.to_owned(), Intent::Do(command)));
     match command {
         Command::CrashNode(node) if is_last_action => restart(Thing::Node(*node), "node"),
         Command::CrashNode(node) => restart(Thing::Node(*node), &node_name(world.fleet(), *node)),
@@ -40,22 +40,11 @@ fn repair_of(world: &World, command: &Command, is_last_action: bool) -> Option<(
         Command::Partition(_) | Command::CutLink(_) | Command::Mute(_) | Command::Topology(_) => {
             is_partitioned(world).then(|| ("Heal".to_owned(), Intent::Heal))
         }
-        Command::FailFeed(feed) => {
-            command_if(world.dark_feeds().contains(feed), "Restore power", Command::RestoreFeed(*feed))
+        _ => {
+            let (fault, _) =
+                command.fault().filter(|(fault, phase)| *phase == Phase::Begin && fault.is_active(world))?;
+            let repair = fault.command(Phase::End)?;
+            Some((describe_command(world.fleet(), &repair).label, Intent::Do(repair)))
         }
-        Command::Pause(host @ (Endpoint::Node(_) | Endpoint::Replica(_))) => {
-            command_if(world.is_paused(*host), "Resume", Command::Resume(*host))
-        }
-        Command::FreezeDatabase => {
-            command_if(world.accounting().is_frozen(), "Unfreeze", Command::ThawDatabase)
-        }
-        Command::MakeStorageReadOnly => {
-            command_if(world.storage_is_read_only(), "Make writable", Command::MakeStorageWritable)
-        }
-        Command::Inject(fault) => {
-            let stands = switchyard_operator::faults::shown(world).any(|shown| shown == fault);
-            command_if(stands, "Repair", Command::Repair(fault.clone()))
-        }
-        _ => None,
     }
 }

@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 
 use switchyard_model::{NodeId, ReplicaId};
 use switchyard_operator::events::sentence;
+use switchyard_operator::fault_display;
 use switchyard_operator::intent::{Intent, Tab};
 use switchyard_operator::quorum::Quorum;
-use switchyard_operator::thing::Thing;
 use switchyard_operator::words::{capitalised, counted};
 use switchyard_run::baseline::{BaselineView, split_last_act, visitor_acts};
 use switchyard_run::scenario_file::attribute;
+use switchyard_sim::faults::Phase;
 use switchyard_sim::{Cause, Command, Endpoint, Event, Intervention, Invariant, Scenario, World};
 
 use super::caption::{Caption, Focus, Offer, Topic};
@@ -145,29 +146,19 @@ fn specific(world: &World, action: &[Intervention], leader: ReplicaId) -> Option
         }
         Command::SetBackfill(on) => Some(scheduling::backfill_set(world, *on)),
         Command::SetPolicy(name) => Some(scheduling::policy_set(world, name)),
-        Command::FreezeDatabase | Command::CrashAccounting => {
-            let waiting = counted(world.accounting_queue() as u64, "record");
-            let body = format!("Only reports need it. The backlog is {waiting} so far.");
-            Some(about(Thing::Accounting, "Accounting isn't responding, but jobs keep running.", &body))
-        }
-        Command::MakeStorageReadOnly => Some(about(
-            Thing::Storage,
-            "The state directory is read-only, so new jobs are rejected.",
-            "The controller can't save their scripts. Jobs that it has already accepted aren't affected.",
-        )),
-        Command::Inject(fault) => {
-            let title =
-                format!("{}.", capitalised(&switchyard_operator::faults::described(world.fleet(), fault)));
-            // Like a setting, this gives way to the comparison with the baseline once that shows a difference.
-            Some(Caption {
-                topic: Topic::Setting,
-                ..about(switchyard_operator::faults::thing_of(fault), &title, fault.kind.about())
-            })
-        }
-        _ => None,
+        _ => from_catalog(world, command),
     }
 }
 
-fn about(thing: Thing, title: &str, body: &str) -> Caption {
-    Caption::new(Topic::Change, title, body).pointing(Focus::briefly(vec![thing], Vec::new()))
+/// The caption in the catalog entry of the fault that this command starts.
+fn from_catalog(world: &World, command: &Command) -> Option<Caption> {
+    let (fault, _) = command.fault().filter(|(_, phase)| *phase == Phase::Begin)?;
+    let (entry, backlog) = (fault.kind.entry(), counted(world.accounting_queue() as u64, "record"));
+    let [title, body] = entry
+        .caption?
+        .map(|text| fault_display::text(world.fleet(), &fault, &text.replace("{backlog}", &backlog)));
+    // Like a setting, a silent fault gives way to the comparison with the baseline once that shows a difference.
+    let topic = if entry.announced { Topic::Change } else { Topic::Setting };
+    let things = fault_display::thing_of(&fault).into_iter().collect();
+    Some(Caption::new(topic, title, body).pointing(Focus::briefly(things, Vec::new())))
 }

@@ -117,7 +117,7 @@ impl Export {
                 let origin = self.source.contents()?.map_or(SimTime::ZERO, |read| read.origin);
                 tables::starts(world, origin).map_err(|error| error.to_string())?
             }
-            File::Metrics => tables::metrics(world, &self.source.scenario.workload).into(),
+            File::Metrics => tables::metrics(world, self.source.scenario.jobs()).into(),
             File::ChartsSvg | File::ChartsPng => {
                 let both = baseline.map(|baseline| ChartsView::with_baseline(world, baseline));
                 charts::sheet(&self.title(), &both.unwrap_or_else(|| ChartsView::of(world, world))).into()
@@ -131,20 +131,24 @@ impl Export {
         })
     }
 
-    const fn has_jobs_file(&self) -> bool {
-        matches!(self.source.scenario.workload, WorkloadSource::Trace { .. })
+    fn has_jobs_file(&self) -> bool {
+        matches!(self.source.scenario.jobs(), WorkloadSource::Trace { .. })
     }
 
     /// Without expectations: they were for the whole run, and for no act of the visitor.
     fn scenario(&self) -> Result<Scenario, String> {
-        let own = &self.source.scenario;
-        let own = self.source.contents()?.map_or_else(|| own.clone(), |read| read.completed(own));
-        let mut scenario = Scenario { expect: Vec::new(), without: None, ..own };
+        let source = self.source.clone().prepared()?;
+        let mut scenario = Scenario { expect: Vec::new(), without: None, ..source.full_scenario()? };
         scenario.interventions =
             self.world.interventions().iter().chain(self.world.planned()).cloned().collect();
         scenario.until = scenario.until.map(|until| until.max(self.world.now()));
-        if let WorkloadSource::Trace { file, .. } = &mut scenario.workload {
+        if let WorkloadSource::Trace { file, as_is } = scenario.jobs_mut() {
             *file = self.name(File::Jobs).into();
+            // The exported jobs have already been fitted to this fleet.
+            if let Some(read) = source.prepared.filter(|read| read.environment.is_some()) {
+                *as_is = true;
+                scenario.fleet = Some(read.fleet.clone());
+            }
         }
         Ok(scenario)
     }

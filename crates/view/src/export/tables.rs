@@ -22,7 +22,7 @@ pub(super) fn metrics(world: &World, workload: &WorkloadSource) -> String {
         WorkloadSource::Generate { name, jobs, seed } => {
             name.parse().ok().map(|generator| Recipe::new(generator, *jobs, *seed))
         }
-        WorkloadSource::Trace { .. } | WorkloadSource::Jobs(_) => None,
+        _ => None,
     };
     let run = schedule(world, world.now());
     let mut trial = Trial::of(&run, usual_slowdown(recipe.as_ref()));

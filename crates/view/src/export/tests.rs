@@ -31,13 +31,25 @@ fn text(export: &Export, file: File) -> String {
 #[test]
 fn the_exported_files_give_the_same_digest() {
     let yards = [None, Some(1), Some(40)].map(|nodes| RunSource::yard(nodes, 3));
-    for source in yards.into_iter().chain([dropped("a.swf", None), dropped("a.swf", Some(FleetSpec::yard()))])
-    {
+    let mut at_site = dropped("a.swf", Some(FleetSpec::yard()));
+    let mut environment = at_site.scenario.environment();
+    environment.site =
+        serde_json::from_str(r#"{"partitions": [{"name": "small", "nodes": [1, 2]}]}"#).unwrap();
+    at_site.scenario = at_site.scenario.with_environment(environment);
+    let instant = RunSource { instant: true, ..dropped("a.swf", None) };
+    for source in yards.into_iter().chain([
+        dropped("a.swf", None),
+        dropped("a.swf", Some(FleetSpec::yard())),
+        at_site,
+        instant,
+    ]) {
         let mut world = source.world().unwrap();
         pass(&mut world, 45);
         world.apply(Command::CrashNode(NodeId(0))).unwrap();
         pass(&mut world, 45);
         world.apply(Command::SetLimits("exact".into())).unwrap();
+        // In an instant run, the consequences of a command come at the same moment.
+        pass(&mut world, 0);
         let export = Export::of(&source, &world);
         let scenario = Scenario::from_json(&text(&export, File::Scenario)).unwrap();
         let jobs = || {
@@ -46,6 +58,7 @@ fn the_exported_files_give_the_same_digest() {
                 .0
         };
         let (mut again, _) = World::from_scenario(&scenario, export.has_jobs_file().then(jobs)).unwrap();
+        assert_eq!(again.environment(), world.environment());
         pass(&mut again, 90);
         assert_eq!(again.digest(), world.digest(), "{} on {} nodes", scenario.name, world.agents().len());
     }

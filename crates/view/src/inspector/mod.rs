@@ -12,7 +12,7 @@ mod tests;
 use switchyard_lessons::incident;
 use switchyard_operator::accounts::Accounts;
 use switchyard_operator::commands::describe_command;
-use switchyard_operator::faults;
+use switchyard_operator::fault_display;
 use switchyard_operator::intent::Intent;
 use switchyard_operator::keymap::key_for;
 use switchyard_operator::mark::Mark;
@@ -123,14 +123,15 @@ impl InspectorView {
             Thing::Accounting => Some(service::accounting(world)),
         }?;
         let own = if let Thing::Slot(node, _) = thing { Thing::Node(node) } else { thing };
-        // A silent fault takes over the caption, unless there is something more urgent to report.
+        // An injected fault takes over the caption, unless there is something more urgent to report.
         let has_ended = matches!(thing, Thing::Job(_)) && view.limit.is_none();
         let looks_normal = !has_ended && view.chips.iter().all(|chip| chip.tone == Tone::Plain);
-        for fault in faults::shown(world).filter(|fault| faults::thing_of(fault) == own) {
+        for fault in fault_display::shown(world).filter(|fault| fault_display::thing_of(fault) == Some(own)) {
             view.chips.retain(|chip| chip.words != "up");
-            view.chip(faults::name(fault.kind), Tone::Bad, Some(Mark::Cross));
+            view.chip(fault.kind.entry().name, Tone::Bad, Some(Mark::Cross));
             if looks_normal && own == thing {
-                view.say(format!("has a silent fault: {}", faults::name(fault.kind)));
+                let what = if fault.kind.entry().announced { "a fault" } else { "a silent fault" };
+                view.say(format!("has {what}: {}", fault.kind.entry().name));
                 view.detail = fault.kind.about().to_owned();
                 view.evidence.clear();
             } else {

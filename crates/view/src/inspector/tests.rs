@@ -221,7 +221,7 @@ fn every_caption_of_a_run_with_faults_fits_without_being_cut() {
             Command::RestartNode(NodeId(0)),
         ];
         for thing in [Thing::Node(NodeId(6)), Thing::Slot(NodeId(6), 1), Thing::Signal] {
-            commands.extend(faults::offered(&world, thing).into_iter().map(Command::Inject));
+            commands.extend(fault_display::offered(&world, thing, false).into_iter().map(Command::Inject));
         }
         for command in commands {
             world.apply(command).unwrap();

@@ -1,4 +1,4 @@
-//! `inject`, `repair` and `daemon`: the simulator's own commands for silent faults and automation.
+//! `inject`, `repair` and `daemon`: the simulator's own commands for injected faults and automation.
 
 use std::fmt::Write as _;
 
@@ -14,12 +14,12 @@ use super::{Complaint, Printed, READ_ONLY, refuse};
 
 fn targets(kind: FaultKind) -> &'static str {
     match kind.scope() {
-        Scope::Cluster => "",
         Scope::Account => " ACCOUNT",
         Scope::Node => " NODE",
         Scope::AnyNodes => " [NODE]",
         Scope::Gpu => " NODE GPU",
         Scope::Job => " JOB",
+        _ => "",
     }
 }
 

@@ -9,7 +9,7 @@ use crate::scenario::Scenario;
 use crate::timing::Timing;
 
 /// In the order in which they are read.
-const KEYS: [&str; 16] = [
+const KEYS: [&str; 20] = [
     "version",
     "name",
     "about",
@@ -17,7 +17,11 @@ const KEYS: [&str; 16] = [
     "replicas",
     "spares",
     "fleet",
+    "site",
+    "unix_start",
+    "instant",
     "workload",
+    "initial",
     "policy",
     "policies",
     "timing",
@@ -50,7 +54,7 @@ impl Scenario {
 }
 
 /// The text with spaces in place of `"$schema": "…"`, which is for editors. Errors keep their lines and columns.
-pub(crate) fn without_schema(text: &str) -> Cow<'_, str> {
+pub(super) fn without_schema(text: &str) -> Cow<'_, str> {
     let Some(member) = schema_member(text) else { return text.into() };
     let blank: String =
         text[member.clone()].bytes().map(|byte| if byte == b'\n' { '\n' } else { ' ' }).collect();

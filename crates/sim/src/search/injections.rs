@@ -1,10 +1,11 @@
-//! Draws the faults of [`operations`](crate::operations), and switches daemons, beside the faults of a plan.
+//! Draws faults from the [catalog](crate::faults) and switches daemons, in addition to the faults of a plan.
 
 use rand::RngExt as _;
 use switchyard_model::{NodeId, Stream};
 
 use crate::command::Command;
-use crate::operations::{Daemon, Fault, FaultKind, Mode};
+use crate::faults::{Fault, FaultKind};
+use crate::operations::{Daemon, Mode};
 use crate::world::World;
 
 /// A fault, the repair of one, or a switch. It may be one that the world refuses.

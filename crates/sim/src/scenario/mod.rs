@@ -1,77 +1,65 @@
-//! What a run is made of, as a file says it.
+//! The complete description of a run.
+
+mod file;
+mod text;
+mod workload;
 
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{
-    FleetError, FleetSpec, Job, JobId, JobSpec, Resources, Shape, SimDuration, SimTime, Truth,
-};
-use switchyard_scheduler::Policy;
+use switchyard_model::{Fleet, FleetError, FleetSpec, SimTime};
+use switchyard_scheduler::{Policy, Preempt};
 use switchyard_workload::generate::{TooManyJobs, UnknownGenerator};
+use switchyard_workload::{Report, Workload, check_site, fit_terms, scale_to};
 use thiserror::Error;
 
+use self::text::without_schema;
+pub use self::workload::{DetailedJob, HandJob, WorkloadSource};
 use crate::check::Invariant;
 use crate::command::{CommandError, Intervention};
 use crate::environment::Environment;
 use crate::expect::{Expectation, Expected};
 use crate::policies::{Policies, PolicyProblem};
 use crate::sabotage::Sabotage;
-use crate::scenario_syntax;
-use crate::scenario_text::without_schema;
 use crate::timing::Timing;
 
 /// The version of the scenario format that this library reads and writes.
 pub const SCENARIO_VERSION: u32 = 1;
 
-/// A scenario file (JSON).
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+/// Everything that determines a run. Its JSON form is the scenario file.
+#[derive(Clone, Debug, PartialEq)]
 pub struct Scenario {
     /// The format's version: [`SCENARIO_VERSION`].
     pub version: u32,
     /// What people call it.
     pub name: Arc<str>,
     /// What it shows, for whoever reads the file.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<Arc<str>>,
     /// The seed of all chance.
-    #[serde(default)]
     pub seed: u64,
     /// The machines; without, they are derived from the workload.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fleet: Option<FleetSpec>,
-    /// The jobs; a scenario about consensus alone needs none.
-    #[serde(default, skip_serializing_if = "WorkloadSource::is_empty")]
+    /// The jobs and their environment. Read them with [`jobs`](Self::jobs) and [`environment`](Self::environment).
     pub workload: WorkloadSource,
     /// The name of the scheduling policy that the run begins with: one of [`Policy::NAMES`], or of the scenario's own.
-    #[serde(default = "usual_policy")]
     pub policy: Arc<str>,
     /// Policies of the scenario's own, beside the published ones.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub policies: Vec<Policy>,
     /// How many replicas the control plane has.
-    #[serde(default = "five")]
     pub replicas: u32,
     /// Hosts on which further replicas can be added.
-    #[serde(default, skip_serializing_if = "is_none")]
     pub spares: u32,
     /// Durations that differ from the usual ones.
-    #[serde(default)]
     pub timing: Timing,
     /// Rules that are broken on purpose.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub broken: Vec<Sabotage>,
     /// What must be true, and when. Whatever is expected, no invariant may break but those that are named here.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub expect: Vec<Expectation>,
     /// What it is a test of: with these rules broken, it goes wrong.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub without: Option<RequiredRules>,
     /// When the run ends; without it, when all jobs have ended and all that is planned and expected has come.
-    #[serde(default, with = "scenario_syntax::perhaps_moment", skip_serializing_if = "Option::is_none")]
     pub until: Option<SimTime>,
     /// What is done to the world, and when.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub interventions: Vec<Intervention>,
 }
 
@@ -85,95 +73,16 @@ pub struct RequiredRules {
     pub breaks: Invariant,
 }
 
-/// Where jobs come from.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
-#[allow(missing_docs, reason = "some fields need no more than their names")]
-pub enum WorkloadSource {
-    /// A generator of this project.
-    Generate {
-        name: Arc<str>,
-        /// How many jobs.
-        jobs: u32,
-        /// Its own seed; two runs with different seeds can share a workload.
-        seed: u64,
-    },
-    /// A trace file, relative to the scenario file.
-    Trace {
-        /// Its path.
-        file: Arc<str>,
-        /// Its jobs were made for the machines of the scenario: they are not scaled to them.
-        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-        as_is: bool,
-    },
-    /// Jobs written out, numbered from 1.
-    Jobs(Vec<HandJob>),
-}
-
-impl Default for WorkloadSource {
-    fn default() -> Self {
-        WorkloadSource::Jobs(Vec::new())
-    }
-}
-
-impl WorkloadSource {
-    fn is_empty(&self) -> bool {
-        matches!(self, WorkloadSource::Jobs(jobs) if jobs.is_empty())
-    }
-}
-
-/// A job of whole nodes, as it is written by hand: `{"at": "10 s", "nodes": 2, "runs": "1 min", "limit": "2 min"}`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct HandJob {
-    /// When it is submitted.
-    #[serde(with = "scenario_syntax::moment")]
-    pub at: SimTime,
-    /// On how many nodes it runs, at least 1.
-    #[serde(deserialize_with = "at_least_one_node")]
-    pub nodes: u32,
-    /// How long it runs, if it is let.
-    #[serde(with = "scenario_syntax::duration")]
-    pub runs: SimDuration,
-    /// How long it asks for.
-    #[serde(with = "scenario_syntax::duration")]
-    pub limit: SimDuration,
-}
-
-fn at_least_one_node<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<u32, D::Error> {
-    match u32::deserialize(deserializer)? {
-        0 => Err(serde::de::Error::custom("a job needs at least 1 node")),
-        nodes => Ok(nodes),
-    }
-}
-
-impl HandJob {
-    /// A node, where the scenario names no machines.
-    pub(crate) const NODE: Resources = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
-
-    /// The job of this number, for a fleet whose smallest node is like this.
-    pub(crate) fn job(&self, number: u64, per_node: Resources) -> Job {
-        let shape = Shape::Nodes { nodes: self.nodes, per_node };
-        let spec = JobSpec::new(JobId(number), self.at, self.limit, shape);
-        Job { spec: Arc::new(spec), truth: Truth::new(self.runs) }
-    }
-}
-
-fn usual_policy() -> Arc<str> {
+fn default_policy() -> Arc<str> {
     "easy-machine".into()
 }
 
-const fn five() -> u32 {
+const fn default_replicas() -> u32 {
     5
 }
 
 /// More hosts than this have no letters that anyone would remember.
 const SPARES_MAX: u32 = 7;
-
-#[allow(clippy::trivially_copy_pass_by_ref)]
-const fn is_none(spares: &u32) -> bool {
-    *spares == 0
-}
 
 /// Why a scenario can't be run, in one sentence.
 #[derive(Debug, Error)]
@@ -235,6 +144,20 @@ pub enum ScenarioError {
     /// A duration makes no sense.
     #[error("scenario: {0}")]
     Timing(&'static str),
+    /// The site or the initial state is invalid, or something that depends on them.
+    #[error("scenario: {field}: {problem}")]
+    #[non_exhaustive]
+    Field {
+        /// The path of the key in the file, such as `initial.running[2].start`.
+        field: String,
+        problem: String,
+    },
+}
+
+impl ScenarioError {
+    pub(crate) fn field(field: &str, problem: &dyn std::fmt::Display) -> Self {
+        ScenarioError::Field { field: field.to_owned(), problem: problem.to_string() }
+    }
 }
 
 impl Scenario {
@@ -259,6 +182,45 @@ impl Scenario {
             return Err(ScenarioError::Version { found: scenario.version });
         }
         Ok(scenario)
+    }
+
+    /// Where the jobs come from. This is never [`WorkloadSource::InEnvironment`].
+    pub fn jobs(&self) -> &WorkloadSource {
+        match &self.workload {
+            WorkloadSource::InEnvironment { jobs, .. } => jobs,
+            jobs => jobs,
+        }
+    }
+
+    /// Changes where the jobs come from, and keeps the environment.
+    pub fn jobs_mut(&mut self) -> &mut WorkloadSource {
+        match &mut self.workload {
+            WorkloadSource::InEnvironment { jobs, .. } => jobs,
+            jobs => jobs,
+        }
+    }
+
+    /// The site, the date and the initial state.
+    pub fn environment(&self) -> Environment {
+        match &self.workload {
+            WorkloadSource::InEnvironment { environment, .. } => environment.clone(),
+            _ => Environment::default(),
+        }
+    }
+
+    /// Whether its environment differs from the default.
+    pub const fn has_environment(&self) -> bool {
+        matches!(self.workload, WorkloadSource::InEnvironment { .. })
+    }
+
+    /// The same scenario in another environment.
+    #[must_use]
+    pub fn with_environment(mut self, environment: Environment) -> Scenario {
+        self.workload = std::mem::take(self.jobs_mut());
+        if environment != Environment::default() {
+            self.workload = WorkloadSource::InEnvironment { jobs: Box::new(self.workload), environment };
+        }
+        self
     }
 
     /// The same with the rules broken that it is a test of: now the harm must come. `None` if it names no rules.
@@ -290,9 +252,9 @@ impl Scenario {
             seed,
             fleet: Some(FleetSpec::yard()),
             workload: WorkloadSource::Generate { name: "yard".into(), jobs: 2_000, seed },
-            policy: usual_policy(),
+            policy: default_policy(),
             policies: Vec::new(),
-            replicas: five(),
+            replicas: default_replicas(),
             spares: 0,
             timing: Timing::default(),
             broken: Vec::new(),
@@ -303,8 +265,58 @@ impl Scenario {
         }
     }
 
+    /// Adapts the scenario's jobs to its fleet and site, and reports what was changed. A trace is scaled if the scenario has a
+    /// fleet, unless it is marked `as_is`.
+    ///
+    /// # Errors
+    /// When the site is invalid, or a policy or a listed job can't work with it.
+    pub fn fit(&self, mut workload: Workload, fleet: &Fleet) -> Result<(Workload, Report), ScenarioError> {
+        let mut report = Report::default();
+        match (&self.fleet, self.jobs()) {
+            // An exported cluster must run exactly as it did, even if its real configuration has oddities.
+            (Some(_), WorkloadSource::Trace { as_is: true, .. }) if self.has_environment() => {
+                report.jobs = workload.jobs.len() as u64;
+                report.notes.extend(self.check_site(fleet).err().map(|error| format!("Warning: {error}.")));
+                return Ok((workload, report));
+            }
+            (Some(_), WorkloadSource::Trace { as_is: false, .. }) => {
+                (workload, report) = scale_to(&workload, fleet);
+            }
+            _ => {}
+        }
+        self.check_site(fleet)?;
+        fit_terms(&mut workload, fleet, &self.environment().site, &mut report);
+        Ok((workload, report))
+    }
+
+    /// Checks the site against the fleet, and the policies and listed jobs against the site.
+    fn check_site(&self, fleet: &Fleet) -> Result<(), ScenarioError> {
+        let site = self.environment().site;
+        check_site(&site, fleet).map_err(|problem| ScenarioError::field("site", &problem))?;
+        Preempt::check(&site.qos).map_err(|problem| ScenarioError::field("site.qos", &problem))?;
+        let never_preempts =
+            |policy: &Policy| policy.preempt.is_some() && policy.discipline.slurm_params().is_none();
+        if let Some(index) = self.policies.iter().position(never_preempts).filter(|_| self.has_environment())
+        {
+            let problem = "only the slurm discipline preempts; use \"discipline\": {\"slurm\": {}}";
+            return Err(ScenarioError::field(&format!("policies[{index}].preempt"), &problem));
+        }
+        let partitions: Vec<&str> = site.partitions.iter().map(|partition| &*partition.name).collect();
+        let qos: Vec<&str> = site.qos.iter().map(|qos| &*qos.name).collect();
+        for (index, job) in self.workload.listed().iter().enumerate() {
+            for (key, name, known) in [("partition", &job.partition, &partitions), ("qos", &job.qos, &qos)] {
+                if let Some(name) = name.as_deref().filter(|name| !known.contains(name)) {
+                    let choices = if known.is_empty() { "none".to_owned() } else { known.join(", ") };
+                    let problem = format!("the site has no {key} \"{name}\"; it has {choices}");
+                    return Err(ScenarioError::field(&format!("workload.jobs[{index}].{key}"), &problem));
+                }
+            }
+        }
+        Ok(())
+    }
+
     /// Its policies, after everything else was found sensible.
-    pub(crate) fn check(&self, environment: &Environment) -> Result<Policies, ScenarioError> {
+    pub(crate) fn check(&self) -> Result<Policies, ScenarioError> {
         if !matches!(self.replicas, 1 | 3 | 5 | 7) {
             return Err(ScenarioError::Replicas { found: self.replicas });
         }
@@ -323,7 +335,7 @@ impl Scenario {
                 "an expectation names a leader that is not in this control plane",
             ));
         }
-        let policies = if environment.is_plain() { Policies::new } else { Policies::at_site };
+        let policies = if self.environment().is_plain() { Policies::new } else { Policies::at_site };
         Ok(policies(&self.policies, &self.policy)?)
     }
 }

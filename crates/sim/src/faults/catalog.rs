@@ -1,0 +1,236 @@
+//! The fault catalog: one entry for each fault, with its target, effect, evidence and caption.
+//!
+//! To add a fault, add an entry at the end of `injected`, and its word to `docs/scenario.schema.json`. Scenario files, the
+//! terminal, the page and the fault search all read this table. Set `announced` if the cluster reports the fault. If the fields
+//! of [`FaultEntry`] can't express what it does, write a method in `world/injection.rs` and name it in `effect`.
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::GpuFault::{MemoryError, OffBus};
+
+use super::entry::Component::{Controller, Database, Node, Storage};
+use super::entry::When::{EveryMinute, Once, Repeated};
+use super::entry::{FaultEntry, Jobs, Scope, action, log};
+use crate::command::Command;
+use crate::world::World;
+
+/// Each entry is `Variant "word" Scope "name" "about" { fields that differ from the defaults }`.
+macro_rules! catalog {
+    (injected { $($kind:ident $word:literal $scope:ident $name:literal $about:literal $fields:tt)* } commands { $($commands:tt)* }) => {
+        catalog!(INJECTED { $($kind $word $scope $name $about $fields)* } COMMAND { $($commands)* });
+
+        impl FaultKind {
+            /// The kinds that `inject` accepts.
+            pub const ALL: &[FaultKind] = &[$(FaultKind::$kind,)*];
+        }
+    };
+    ($($defaults:ident {
+        $($kind:ident $word:literal $scope:ident $name:literal $about:literal { $($field:ident: $value:expr),* $(,)? })*
+    })*) => {
+        /// A kind of fault.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+        #[serde(into = "&str", try_from = "String")]
+        #[non_exhaustive]
+        pub enum FaultKind {
+            $($(#[doc = $about] $kind,)*)*
+        }
+
+        impl FaultKind {
+            /// Every kind: those that `inject` accepts, then those that have their own commands.
+            pub const CATALOG: &[FaultKind] = &[$($(FaultKind::$kind,)*)*];
+
+            /// Its entry in the catalog.
+            pub const fn entry(self) -> &'static FaultEntry {
+                const ENTRIES: &[FaultEntry] = &[$($(FaultEntry {
+                    word: $word, scope: Scope::$scope, name: $name, about: $about, $($field: $value,)* ..FaultEntry::$defaults
+                },)*)*];
+                &ENTRIES[self as usize]
+            }
+        }
+    };
+}
+
+const XID_48: &str =
+    "{xid} 48, An uncorrectable double bit error (DBE) has been detected on GPU in the framebuffer";
+
+catalog! {
+    injected {
+        // The two delays of the database are from slurm-rca-bench (S01, which was measured, and S02). That of the storage is inferred.
+        StorageStall "storage_stall" Cluster "stalled volume" "The volume under the accounting database stops responding to I/O." {
+            component: Storage,
+            stalls_accounting_after: Some(60),
+            load: Some((Database, 4)),
+            logs: &[
+                log(Database, "kernel", Repeated(60, 180), "nfs: server storage not responding, still trying"),
+                log(Database, "kernel", Repeated(150, 120), "INFO: task mariadbd:1412 blocked for more than 120 seconds."),
+            ],
+        }
+        DatabaseStall "database_stall" Cluster "stalled database" "The database process stalls: sacct hangs, and jobs start late." {
+            component: Database,
+            stalls_accounting_after: Some(5),
+        }
+        DatabaseLock "database_lock" Cluster "table lock" "A session holds a write lock on the job table." {
+            component: Database,
+            stalls_accounting_after: Some(30),
+        }
+        RpcFlood "rpc_flood" Cluster "RPC flood" "Scripts that poll squeue and sinfo tie up all of the controller's threads." {
+            slows_scheduler: true,
+            load: Some((Controller, 16)),
+            logs: &[log(Controller, "slurmctld", Repeated(0, 60), "server_thread_count over limit (256), waiting")],
+        }
+        StaleKeys "stale_keys" Cluster "stale authentication key"
+            "The controller has a new key but the nodes still have the old one, so it rejects them." {
+            logs: &[
+                log(Controller, "slurmctld", Repeated(5, 60), "error: slurm_unpack_received_msg: MESSAGE_NODE_REGISTRATION_STATUS \
+                    has authentication error: Invalid authentication credential"),
+                log(Node, "slurmd", Repeated(5, 60), "error: Unable to register: Protocol authentication error"),
+            ],
+        }
+        RandomFailures "random_failures" Cluster "random job failures" "One job in 50 fails without leaving any evidence." {}
+        JobLimit "job_limit" Account "one-job limit" "The account can only run one job at a time (GrpJobs=1)." {
+            effect: |world, _, _| world.set_job_limits(),
+        }
+        DriverHang "driver_hang" Node "hung driver" "The GPU driver hangs until the node restarts, and the node's jobs stall." {
+            affects: Jobs::UsingGpus,
+            speed: 0,
+            ends_with_power: true,
+            utilization: Some(0..1),
+            logs: &[
+                log(Node, "kernel", Once, "{xid} 119, Timeout after 6s of waiting for RPC response from GPU0 GSP!"),
+                log(Node, "nhc", EveryMinute,
+                    "ERROR:  nhc:  Health check failed:  Script timed out while executing \"check_nvsmi_healthmon\"."),
+                log(Node, "kernel", Repeated(180, 120), "INFO: task nvidia-smi:9140 blocked for more than 120 seconds."),
+            ],
+        }
+        // The example of ib-slurm-exporter drops from 4,200 to 900 samples per second.
+        PortErrors "port_errors" Node "faulty fabric port"
+            "The fabric port retransmits packets, so multi-node jobs run at a fifth of their speed." {
+            affects: Jobs::MultiNode,
+            speed: 214,
+            utilization: Some(17..26),
+        }
+        LogsLost "logs_lost" Node "lost logs" "The node's existing logs are lost." { in_menu: false }
+        GpuEcc "gpu_ecc" Gpu "unreported ECC errors"
+            "The GPU has uncorrectable memory errors and a failed row remap. Every job on it fails." {
+            job_error: Some("RuntimeError: CUDA error: uncorrectable ECC error encountered"),
+            gpu_reading: |gpu| (gpu.uncorrectable_sram, gpu.uncorrectable_dram, gpu.remap_failed) = (4, 2, true),
+            logs: &[
+                log(Node, "kernel", Once, XID_48),
+                log(Node, "kernel", Once, "{xid} 64, Row Remapper Error: failed to record the remapping"),
+            ],
+        }
+        GpuRemapPending "gpu_remap_pending" Gpu "pending row remap" "A row remap is pending until the next reset. Jobs are not affected." {
+            ends_with_power: true,
+            gpu_reading: |gpu| gpu.remap_pending = true,
+            logs: &[log(Node, "kernel", Once, "{xid} 63, Row Remapper: New row marked for remapping, reset gpu to activate.")],
+            in_menu: false,
+        }
+        GpuHot "gpu_hot" Gpu "overheating GPU" "The GPU runs at 91 C and throttles slightly." {
+            gpu_reading: |gpu| (gpu.celsius, gpu.software_slowdown, gpu.clock_mhz) = (91, true, gpu.clock_mhz.min(1_905)),
+            in_menu: false,
+        }
+        GpuSlowdown "gpu_slowdown" Gpu "hardware slowdown" "Hardware throttling halves the GPU's clock and the speed of its job." {
+            speed: 500,
+            gpu_reading: |gpu| (gpu.hardware_slowdown, gpu.clock_mhz) = (true, gpu.clock_mhz.min(990)),
+        }
+        GpuNarrowLink "gpu_narrow_link" Gpu "narrow PCIe link" "The PCIe link reports x8 instead of x16. Jobs are not affected." {
+            gpu_reading: |gpu| gpu.narrow_link = true,
+            in_menu: false,
+        }
+        JobIdle "job_idle" Job "idle job" "The job holds its GPUs without running anything on them." { speed: 0, utilization: None }
+        JobHung "job_hung" Job "hung job" "The job deadlocks while holding GPU memory." { speed: 0, utilization: Some(0..1) }
+        JobStarved "job_starved" Job "starved job" "The job spends most of its time waiting for data." {
+            speed: 80,
+            utilization: Some(4..12),
+        }
+        TelemetryMissing "telemetry_missing" AnyNodes "missing telemetry" "The collector reports no samples." {}
+        TelemetryLate "telemetry_late" AnyNodes "late telemetry" "The collector's samples are five minutes old." { in_menu: false }
+        TelemetryUnreadable "telemetry_unreadable" AnyNodes "unreadable telemetry" "The collector reports [N/A] for every value." {
+            in_menu: false,
+        }
+        TelemetryWrong "telemetry_wrong" AnyNodes "incorrect telemetry" "The collector always reports 0% utilization." { in_menu: false }
+    }
+
+    // These announced faults have their own variants of `Command`. A new fault doesn't need one.
+    commands {
+        ReplicaDown "crash_replica" Replica "crashed replica" "The process dies, and whatever its disk had not synced is lost." {
+            effect: World::set_power,
+            is_active: World::is_host_down,
+            begin: action("Kill", "You killed replica {target}.", |fault| fault.replica.map(Command::CrashReplica)),
+            end: action("Restart", "You restarted replica {target}.", |fault| fault.replica.map(Command::RestartReplica)),
+            in_menu: false,
+        }
+        NodeDown "crash_node" Node "crashed node" "The node loses power, and its jobs die." {
+            effect: World::set_power,
+            is_active: World::is_host_down,
+            begin: action("Kill", "You killed node {target}.", |fault| fault.node.map(Command::CrashNode)),
+            end: action("Restart", "You restarted node {target}.", |fault| fault.node.map(Command::RestartNode)),
+            in_menu: false,
+        }
+        GpuMemoryError "memory_error" Gpu "memory error" "The GPU has an uncorrectable ECC error until it is reset, and its job dies." {
+            effect: |world, fault, phase| world.set_gpu(fault, phase, MemoryError),
+            is_active: |world, fault| world.gpu_state(fault) == Some(MemoryError),
+            logs: &[log(Node, "kernel", Once, XID_48)],
+            begin: action("Inject memory error in GPU {gpu}", "You injected a memory error in {target}.",
+                |fault| Some(Command::BreakGpu { node: fault.node?, gpu: fault.gpu?, fault: MemoryError })),
+            end: action("Reset GPU {gpu}", "You reset {target}.", |fault| Some(Command::ResetGpu { node: fault.node?, gpu: fault.gpu? })),
+        }
+        GpuOffBus "off_bus" Gpu "disconnected GPU" "The GPU falls off the bus until its node restarts, and its job dies." {
+            effect: |world, fault, phase| world.set_gpu(fault, phase, OffBus),
+            is_active: |world, fault| world.gpu_state(fault) == Some(OffBus),
+            logs: &[log(Node, "kernel", Once, "{xid} 79, GPU has fallen off the bus.")],
+            begin: action("Disconnect GPU {gpu}", "You disconnected {target}.",
+                |fault| Some(Command::BreakGpu { node: fault.node?, gpu: fault.gpu?, fault: OffBus })),
+            end: action("", "", |_| None),
+        }
+        Paused "pause" Host "paused process" "The process stops running, and its timers and messages wait." {
+            effect: World::set_paused,
+            is_active: |world, fault| world.is_paused(fault.host()),
+            begin: action("Pause process", "You paused {target}.", |fault| Some(Command::Pause(fault.host()))),
+            end: action("Resume process", "You resumed {target}.", |fault| Some(Command::Resume(fault.host()))),
+        }
+        LeafDown "fail_leaf" Rack "failed leaf switch" "The hosts in the rack can't reach any host, not even each other." {
+            effect: World::set_leaf,
+            is_active: |world, fault| fault.rack.is_some_and(|rack| world.network().dead_leaves().contains(&rack)),
+            begin: action("Fail leaf switch", "You took down the leaf switch of rack {target}.", |fault| fault.rack.map(Command::FailLeaf)),
+            end: action("Restore leaf switch", "You restored the leaf switch of rack {target}.", |fault| fault.rack.map(Command::RestoreLeaf)),
+        }
+        FeedDown "fail_feed" Feed "failed power feed" "The replicas and nodes in the feed's racks lose power." {
+            effect: World::set_feed,
+            is_active: |world, fault| fault.feed.is_some_and(|feed| world.dark_feeds().contains(&feed)),
+            begin: action("Cut power feed", "You cut power feed {target}.", |fault| fault.feed.map(Command::FailFeed)),
+            end: action("Restore power feed", "You restored power feed {target}.", |fault| fault.feed.map(Command::RestoreFeed)),
+        }
+        DatabaseFrozen "freeze_database" Cluster "frozen database" "The accounting database stops responding, without an error." {
+            component: Database,
+            effect: |world, _, phase| world.set_database_frozen(phase),
+            is_active: |world, _| world.accounting().is_frozen(),
+            begin: action("Freeze database", "You froze the accounting database.", |_| Some(Command::FreezeDatabase)),
+            end: action("Unfreeze database", "You unfroze the accounting database.", |_| Some(Command::ThawDatabase)),
+            caption: Some(NO_ACCOUNTING),
+        }
+        AccountingDown "crash_accounting" Cluster "crashed accounting daemon" "The accounting daemon dies. Its database is intact." {
+            component: Database,
+            effect: |world, _, phase| world.set_accounting_down(phase),
+            is_active: |world, _| world.accounting().is_down(),
+            begin: action("Kill daemon", "You killed the accounting daemon.", |_| Some(Command::CrashAccounting)),
+            end: action("Restart daemon", "You restarted the accounting daemon.", |_| Some(Command::RestartAccounting)),
+            caption: Some(NO_ACCOUNTING),
+        }
+        StorageReadOnly "make_storage_read_only" Cluster "read-only state directory" "The controller can't save the scripts of new jobs." {
+            component: Storage,
+            effect: |world, _, phase| world.set_storage_read_only(phase),
+            is_active: |world, _| world.storage_is_read_only(),
+            begin: action("Make read-only", "You made the controller's state directory read-only.", |_| Some(Command::MakeStorageReadOnly)),
+            end: action("Make writable", "You made the controller's state directory writable again.", |_| Some(Command::MakeStorageWritable)),
+            caption: Some([
+                "The state directory is read-only, so new jobs are rejected.",
+                "The controller can't save their scripts. Jobs that it has already accepted aren't affected.",
+            ]),
+        }
+    }
+}
+
+const NO_ACCOUNTING: [&str; 2] = [
+    "Accounting isn't responding, but jobs keep running.",
+    "Only reports need it. The backlog is {backlog} so far.",
+];

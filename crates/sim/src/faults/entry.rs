@@ -1,0 +1,238 @@
+//! The fields of a catalog entry: target, effect, evidence and wording.
+
+use std::ops::Range;
+
+use super::{Fault, Phase};
+use crate::command::{Command, CommandError};
+use crate::operations::GpuReading;
+use crate::world::World;
+
+/// Everything about one kind of fault.
+///
+/// Text can contain placeholders: `{name}`, `{about}`, `{target}` ("n03"), `{fault}` ("hung driver (n03)") and `{gpu}` (its
+/// number). A caption can also contain `{backlog}`, the accounting records that are waiting to be written.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct FaultEntry {
+    /// Its word in files and in the terminal.
+    pub word: &'static str,
+    /// Its name in a sentence.
+    pub name: &'static str,
+    /// What it does, in a sentence or two.
+    pub about: &'static str,
+    /// Whether the cluster reports it. A silent fault has to be found from its evidence.
+    pub announced: bool,
+
+    /// What kind of target it has.
+    pub scope: Scope,
+    /// Where it is shown if its scope is the cluster or an account.
+    pub component: Component,
+
+    /// Which jobs on its node it affects. A fault of a GPU or a job affects only the job there.
+    pub(crate) affects: Jobs,
+    /// The speed of those jobs, in thousandths of normal.
+    pub(crate) speed: u32,
+    /// If set, those jobs fail, and this is the last line of their output.
+    pub job_error: Option<&'static str>,
+    /// Seconds until slurmdbd's queries hang. The scheduler slows down with them.
+    pub(crate) stalls_accounting_after: Option<u64>,
+    /// Whether scheduling passes become rare at once.
+    pub(crate) slows_scheduler: bool,
+    /// Whether it ends when its node loses power.
+    pub(crate) ends_with_power: bool,
+    /// Anything else that happens when it begins or ends. Only a fault with its own commands may refuse.
+    pub(crate) effect: fn(&mut World, &Fault, Phase) -> Result<(), CommandError>,
+
+    /// Whether it is in effect now.
+    pub(crate) is_active: fn(&World, &Fault) -> bool,
+    /// How it changes what the driver reports for its GPU.
+    pub(crate) gpu_reading: fn(&mut GpuReading),
+    /// The GPU utilization of the affected jobs, in percent. `None` means that no process is using the GPU.
+    pub(crate) utilization: Option<Range<u32>>,
+    /// The load average that it causes on a host.
+    pub load: Option<(Component, u32)>,
+    /// What it writes to the system logs.
+    pub logs: &'static [LogLine],
+
+    /// How it is started.
+    pub begin: Action,
+    /// How it is repaired.
+    pub end: Action,
+    /// Whether the context menu of its target offers it.
+    pub in_menu: bool,
+    /// The title and body of the caption after it begins. Without one, the page describes what happens next.
+    pub caption: Option<[&'static str; 2]>,
+}
+
+impl FaultEntry {
+    /// The defaults for a fault that is started with `inject`.
+    pub(super) const INJECTED: FaultEntry = FaultEntry {
+        word: "",
+        name: "",
+        about: "",
+        announced: false,
+        scope: Scope::Cluster,
+        component: Component::Controller,
+        affects: Jobs::None,
+        speed: 1_000,
+        job_error: None,
+        stalls_accounting_after: None,
+        slows_scheduler: false,
+        ends_with_power: false,
+        effect: |_, _, _| Ok(()),
+        is_active: |world, fault| world.operations().has(fault),
+        gpu_reading: |_| {},
+        utilization: Some(NORMAL_UTILIZATION),
+        load: None,
+        logs: &[],
+        begin: action("{name}", "You injected a fault: {fault}.", |fault| {
+            Some(Command::Inject(fault.clone()))
+        }),
+        end: action("Repair {name}", "You repaired a fault: {fault}.", |fault| {
+            Some(Command::Repair(fault.clone()))
+        }),
+        in_menu: true,
+        caption: Some(["{fault}.", "{about}"]),
+    };
+
+    /// The defaults for a fault that has its own commands.
+    pub(super) const COMMAND: FaultEntry = FaultEntry { announced: true, caption: None, ..Self::INJECTED };
+
+    /// How the fault is started or repaired.
+    pub const fn action(&self, phase: Phase) -> &Action {
+        match phase {
+            Phase::Begin => &self.begin,
+            Phase::End => &self.end,
+        }
+    }
+}
+
+/// The GPU utilization of a healthy job, in percent.
+pub(crate) const NORMAL_UTILIZATION: Range<u32> = 91..101;
+
+/// The kind of target that a fault has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scope {
+    /// A service, or everything.
+    Cluster,
+    /// An account.
+    Account,
+    /// A node.
+    Node,
+    /// A node, or all of them if none is named.
+    AnyNodes,
+    /// One GPU of a node.
+    Gpu,
+    /// A job.
+    Job,
+    /// A replica of the control plane.
+    Replica,
+    /// A replica or a node.
+    Host,
+    /// A rack.
+    Rack,
+    /// A power feed.
+    Feed,
+}
+
+impl Scope {
+    /// What has to be named.
+    pub const fn needs(self) -> &'static str {
+        match self {
+            Scope::Cluster => "no target",
+            Scope::Account => "an account",
+            Scope::Node => "a node",
+            Scope::AnyNodes => "a node, or none for all",
+            Scope::Gpu => "a node and a GPU",
+            Scope::Job => "a job",
+            Scope::Replica => "a replica",
+            Scope::Host => "a replica or a node",
+            Scope::Rack => "a rack",
+            Scope::Feed => "a power feed",
+        }
+    }
+}
+
+/// A part of the cluster where a fault is located or leaves evidence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Component {
+    /// The controller's host.
+    Controller,
+    /// The host of the accounting daemon and its database.
+    Database,
+    /// The shared file system.
+    Storage,
+    /// The fault's node, or every node if it names none.
+    Node,
+}
+
+/// Which of the jobs on a node a fault affects.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Jobs {
+    None,
+    UsingGpus,
+    MultiNode,
+}
+
+/// Starting or repairing a fault.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Action {
+    /// The text of its button.
+    pub label: &'static str,
+    /// Its sentence in the event log.
+    pub sentence: &'static str,
+    /// The command for a target, if there is one.
+    pub(super) command: fn(&Fault) -> Option<Command>,
+}
+
+pub(super) const fn action(
+    label: &'static str,
+    sentence: &'static str,
+    command: fn(&Fault) -> Option<Command>,
+) -> Action {
+    Action { label, sentence, command }
+}
+
+/// A line that a fault writes to a host's journal.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct LogLine {
+    /// The host that logs it.
+    pub host: Component,
+    /// The systemd unit, or `kernel`.
+    pub unit: &'static str,
+    /// When it is logged.
+    pub when: When,
+    /// The message. `{xid}` stands for the prefix of an Xid error on the fault's GPU.
+    pub text: &'static str,
+}
+
+pub(super) const fn log(host: Component, unit: &'static str, when: When, text: &'static str) -> LogLine {
+    LogLine { host, unit, when, text }
+}
+
+/// When a line is logged.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub enum When {
+    /// When the fault begins.
+    Once,
+    /// After the first number of seconds, and then at intervals of the second.
+    Repeated(i64, i64),
+    /// At the start of every minute.
+    EveryMinute,
+}
+
+impl When {
+    /// The seconds at which the line is logged for a fault that lasts from `since` to `until`, latest first.
+    pub fn times(self, since: i64, until: i64) -> impl Iterator<Item = i64> {
+        let (first, interval) = match self {
+            When::Once => (since, i64::MAX),
+            When::Repeated(delay, interval) => (since + delay, interval),
+            When::EveryMinute => (since + 60 - since % 60, 60),
+        };
+        (0..=(until - first).div_euclid(interval)).rev().map(move |count| first + count * interval)
+    }
+}

@@ -1,0 +1,172 @@
+//! Where the jobs of a scenario come from.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+use switchyard_model::{Job, JobId, JobSpec, Resources, Shape, SimDuration, SimTime, Truth};
+
+use super::file::is_default;
+use crate::environment::Environment;
+use crate::scenario_syntax;
+
+/// Where jobs come from.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", from = "WorkloadFile")]
+#[allow(missing_docs, reason = "some fields need no more than their names")]
+pub enum WorkloadSource {
+    /// A generator of this project.
+    Generate {
+        name: Arc<str>,
+        /// How many jobs.
+        jobs: u32,
+        /// Its own seed; two runs with different seeds can share a workload.
+        seed: u64,
+    },
+    /// A trace file, relative to the scenario file.
+    Trace {
+        /// Its path.
+        file: Arc<str>,
+        /// Its jobs were made for the scenario's fleet, so they are not scaled to it.
+        #[serde(skip_serializing_if = "is_default")]
+        as_is: bool,
+    },
+    /// Jobs listed in the scenario, numbered from 1.
+    Jobs(Vec<HandJob>),
+    /// The same, when at least one job has a user, account, partition or QOS.
+    #[serde(rename = "jobs")]
+    DetailedJobs(Vec<DetailedJob>),
+    /// One of the other sources, together with the environment that its jobs run in.
+    ///
+    /// `Scenario` can't gain fields without breaking struct literals, so what it has gained since its release is stored here.
+    /// Use [`Scenario::jobs`](crate::Scenario::jobs) and [`Scenario::environment`](crate::Scenario::environment) instead of
+    /// matching on this variant. It is only serialized as part of a scenario.
+    #[serde(skip)]
+    #[non_exhaustive]
+    InEnvironment { jobs: Box<WorkloadSource>, environment: Environment },
+}
+
+/// A file has one key for both kinds of job lists.
+#[derive(Deserialize)]
+#[serde(rename = "WorkloadSource", rename_all = "snake_case", deny_unknown_fields)]
+enum WorkloadFile {
+    Generate {
+        name: Arc<str>,
+        jobs: u32,
+        seed: u64,
+    },
+    Trace {
+        file: Arc<str>,
+        #[serde(default)]
+        as_is: bool,
+    },
+    Jobs(Vec<DetailedJob>),
+}
+
+impl From<WorkloadFile> for WorkloadSource {
+    fn from(file: WorkloadFile) -> Self {
+        match file {
+            WorkloadFile::Generate { name, jobs, seed } => WorkloadSource::Generate { name, jobs, seed },
+            WorkloadFile::Trace { file, as_is } => WorkloadSource::Trace { file, as_is },
+            WorkloadFile::Jobs(jobs) if jobs.iter().all(|job| *job == job.plain().into()) => {
+                WorkloadSource::Jobs(jobs.iter().map(DetailedJob::plain).collect())
+            }
+            WorkloadFile::Jobs(jobs) => WorkloadSource::DetailedJobs(jobs),
+        }
+    }
+}
+
+impl Default for WorkloadSource {
+    fn default() -> Self {
+        WorkloadSource::Jobs(Vec::new())
+    }
+}
+
+impl WorkloadSource {
+    /// The jobs that are listed in the scenario itself. Generators and traces have none.
+    pub fn listed(&self) -> Vec<DetailedJob> {
+        match self {
+            WorkloadSource::Generate { .. } | WorkloadSource::Trace { .. } => Vec::new(),
+            WorkloadSource::Jobs(jobs) => jobs.iter().map(|job| (*job).into()).collect(),
+            WorkloadSource::DetailedJobs(jobs) => jobs.clone(),
+            WorkloadSource::InEnvironment { jobs, .. } => jobs.listed(),
+        }
+    }
+}
+
+/// A job of whole nodes, as it is written by hand: `{"at": "10 s", "nodes": 2, "runs": "1 min", "limit": "2 min"}`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct HandJob {
+    /// When it is submitted.
+    #[serde(with = "scenario_syntax::moment")]
+    pub at: SimTime,
+    /// How many nodes it runs on, at least 1.
+    #[serde(deserialize_with = "at_least_one_node")]
+    pub nodes: u32,
+    /// Its actual runtime.
+    #[serde(with = "scenario_syntax::duration")]
+    pub runs: SimDuration,
+    /// Its time limit.
+    #[serde(with = "scenario_syntax::duration")]
+    pub limit: SimDuration,
+}
+
+/// A [`HandJob`] that can also name its user, account, partition and QOS.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "the fields are those of `HandJob` and of a job's terms")]
+pub struct DetailedJob {
+    #[serde(with = "scenario_syntax::moment")]
+    pub at: SimTime,
+    #[serde(deserialize_with = "at_least_one_node")]
+    pub nodes: u32,
+    #[serde(with = "scenario_syntax::duration")]
+    pub runs: SimDuration,
+    #[serde(with = "scenario_syntax::duration")]
+    pub limit: SimDuration,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub user: Arc<str>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub account: Arc<str>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub partition: Option<Arc<str>>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub qos: Option<Arc<str>>,
+}
+
+fn at_least_one_node<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<u32, D::Error> {
+    match u32::deserialize(deserializer)? {
+        0 => Err(serde::de::Error::custom("a job needs at least 1 node")),
+        nodes => Ok(nodes),
+    }
+}
+
+impl HandJob {
+    /// The size of a node when the scenario has no fleet.
+    pub(crate) const NODE: Resources = Resources { cpus: 8, gpus: 8, memory_mib: 0 };
+
+    pub(crate) fn job(self, id: u64, per_node: Resources) -> Job {
+        DetailedJob::from(self).into_job(JobId(id), per_node)
+    }
+}
+
+impl From<HandJob> for DetailedJob {
+    fn from(HandJob { at, nodes, runs, limit }: HandJob) -> Self {
+        DetailedJob { at, nodes, runs, limit, ..DetailedJob::default() }
+    }
+}
+
+impl DetailedJob {
+    const fn plain(&self) -> HandJob {
+        HandJob { at: self.at, nodes: self.nodes, runs: self.runs, limit: self.limit }
+    }
+
+    /// The job with this ID, which takes `per_node` on each of its nodes.
+    pub(crate) fn into_job(self, id: JobId, per_node: Resources) -> Job {
+        let mut spec = JobSpec::new(id, self.at, self.limit, Shape::Nodes { nodes: self.nodes, per_node });
+        (spec.user, spec.account) = (self.user, self.account);
+        (spec.terms.partition, spec.terms.qos) = (self.partition, self.qos);
+        Job { spec: Arc::new(spec), truth: Truth::new(self.runs) }
+    }
+}
