@@ -5,8 +5,9 @@ mod common;
 
 use std::collections::BTreeMap;
 
-use common::{error_of, limit_secs, read_text, runtime_secs, traces};
+use common::{error_of, limit_secs, read_text, runtime_secs};
 use switchyard_model::{Resources, Shape, SimTime};
+use switchyard_test_data::{trace_bytes, trace_text};
 use switchyard_workload::{ChangeKind, Format, Place, ReadOptions, Report, SkipReason, Workload, read};
 
 const PROFILES: &str = r#"{
@@ -199,14 +200,14 @@ fn chains_of_profiles_end() {
 
 /// The schedules that Batsim wrote are of this file: 801 jobs for 32 hosts. The reference starts take its runtimes.
 #[test]
+#[ignore = "needs golden/batsim_medium_late_workload.json, golden/batsim_easy_medium_late_jobs.csv"]
 fn the_workload_of_the_golden_schedules() {
-    let Some(folder) = traces() else { return };
     let name = "golden/batsim_medium_late_workload.json";
-    let bytes = std::fs::read(folder.join(name)).unwrap();
+    let bytes = trace_bytes(name);
     let (workload, report) = read(name, &bytes, &ReadOptions::default()).unwrap();
     assert_eq!((report.rows, report.jobs, workload.declared_procs), (801, 801, Some(32)));
     assert!(report.skipped.is_empty());
-    let csv = std::fs::read_to_string(folder.join("golden/batsim_easy_medium_late_jobs.csv")).unwrap();
+    let csv = trace_text("golden/batsim_easy_medium_late_jobs.csv");
     let jobs: BTreeMap<u64, _> = workload.jobs.iter().map(|job| (job.spec.id.0, job)).collect();
     let mut seen = 0;
     // job_id, workload, profile, submission_time, requested_resources, requested_time, success, start, execution_time
@@ -262,10 +263,10 @@ const COLLECTION: [(&str, u64, u64); 33] = [
 ];
 
 #[test]
+#[ignore = "needs workloads_batsim/*"]
 fn the_whole_collection_is_read_or_refused_with_a_sentence() {
-    let Some(folder) = traces() else { return };
     for (name, rows, told) in COLLECTION {
-        let bytes = std::fs::read(folder.join(format!("workloads_batsim/{name}.json"))).unwrap();
+        let bytes = trace_bytes(&format!("workloads_batsim/{name}.json"));
         match read(name, &bytes, &ReadOptions::default()) {
             Ok((workload, report)) => {
                 assert_eq!(
@@ -289,10 +290,10 @@ fn the_whole_collection_is_read_or_refused_with_a_sentence() {
 
 /// Two files say themselves how long their sequences take, and how many jobs have no time limit.
 #[test]
+#[ignore = "needs workloads_batsim/*"]
 fn what_the_collection_says_about_itself() {
-    let Some(folder) = traces() else { return };
     let open = |name: &str| {
-        let bytes = std::fs::read(folder.join(format!("workloads_batsim/{name}.json"))).unwrap();
+        let bytes = trace_bytes(&format!("workloads_batsim/{name}.json"));
         read(name, &bytes, &ReadOptions::default()).unwrap()
     };
     let (sequences, report) = open("test_compo_sequence_delay");

@@ -1,13 +1,12 @@
-//! Every file of the shared traces, with the counts that are known of it: `collection.txt` has a line for each, and a file that
-//! isn't there makes this fail. The counts are those of the collection's own list, where it has them.
+//! Every third-party trace has the counts that `collection.txt` lists for it.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, missing_docs)]
 
 mod common;
 
 use std::fmt::Debug;
-use std::path::Path;
 
-use common::{runtime_secs, traces};
+use common::runtime_secs;
+use switchyard_test_data::trace_bytes;
 use switchyard_workload::openb::{read_nodes, read_pods};
 use switchyard_workload::{
     FileKind, ReadError, ReadOptions, Tally, Workload, WriteFormat, kind_of, read, write,
@@ -15,19 +14,9 @@ use switchyard_workload::{
 
 const EXPECTED: &str = include_str!("collection.txt");
 
-/// All files below a folder, by their names from there.
-fn files(folder: &Path, below: &str) -> Vec<String> {
-    let mut names = Vec::new();
-    for entry in std::fs::read_dir(folder.join(below)).unwrap() {
-        let entry = entry.unwrap();
-        let name = format!("{below}{}", entry.file_name().to_str().unwrap());
-        match entry.file_type().unwrap().is_dir() {
-            true => names.extend(files(folder, &format!("{name}/"))),
-            false => names.push(name),
-        }
-    }
-    names.sort();
-    names
+/// The name of each trace, and its expected description.
+fn collection() -> impl Iterator<Item = (&'static str, &'static str)> {
+    EXPECTED.lines().map(|line| line.split_once(": ").unwrap())
 }
 
 fn counts<K: Ord + Copy + Debug>(tally: &Tally<K>) -> String {
@@ -62,24 +51,15 @@ fn survives(name: &str, workload: &Workload) {
 }
 
 #[test]
+#[ignore = "needs KTH-SP2-1996-2.1-cln.swf, KTH-SP2-1996-head1000.swf, NASA-iPSC-1993-3.1-cln.swf, \
+            CEA-Curie-sample.swf, lublin_256.swf, sacct_xdmod_phillips.txt, philly_sia_head60000.csv, \
+            openb_node_list_gpu_node.csv, openb_pod_list_default.csv, openb_pod_list_gpuspec33.csv, \
+            golden/*, sacct_small/*, workloads_batsim/*"]
 fn every_file_has_the_counts_that_are_known_of_it() {
-    let Some(folder) = traces() else { return };
-    let line = |name: &String| {
-        let bytes = std::fs::read(folder.join(name)).unwrap();
+    for (name, expected) in collection() {
         let refused = |error: ReadError| format!("refused: {}", error.to_string().replace(name, "it"));
-        let said = described(name, &bytes).unwrap_or_else(refused);
-        format!("{name}: {said}\n")
-    };
-    let found: Vec<String> =
-        files(&folder, "").iter().filter(|name| *name != "MANIFEST.md").map(line).collect();
-    let expected: Vec<&str> = EXPECTED.split_inclusive('\n').collect();
-    let differing: Vec<&String> = found.iter().filter(|line| !expected.contains(&line.as_str())).collect();
-    assert!(
-        differing.is_empty(),
-        "not so in collection.txt:\n{}",
-        differing.into_iter().cloned().collect::<String>()
-    );
-    assert_eq!(found.len(), expected.len(), "collection.txt has files that are gone");
+        assert_eq!(described(name, &trace_bytes(name)).unwrap_or_else(refused), expected, "{name}");
+    }
 }
 
 /// The numbers of all rows, and all comments.
@@ -92,14 +72,15 @@ fn fields(text: &str) -> (Vec<Vec<f64>>, Vec<String>) {
 }
 
 #[test]
+#[ignore = "needs KTH-SP2-1996-2.1-cln.swf, KTH-SP2-1996-head1000.swf, NASA-iPSC-1993-3.1-cln.swf, \
+            CEA-Curie-sample.swf, lublin_256.swf"]
 fn files_in_the_standard_workload_format_come_back_without_loss() {
-    let Some(folder) = traces() else { return };
-    let is_swf = |name: &String| name.ends_with(".swf") && !name.ends_with("sst_jobs500.swf");
-    let names: Vec<String> = files(&folder, "").into_iter().filter(is_swf).collect();
+    let is_swf = |name: &&str| name.ends_with(".swf") && !name.ends_with("sst_jobs500.swf");
+    let names: Vec<&str> = collection().map(|(name, _)| name).filter(is_swf).collect();
     assert_eq!(names.len(), 5);
     for name in names {
-        let bytes = std::fs::read(folder.join(&name)).unwrap();
-        let (workload, _) = read(&name, &bytes, &ReadOptions::default()).unwrap();
+        let bytes = trace_bytes(name);
+        let (workload, _) = read(name, &bytes, &ReadOptions::default()).unwrap();
         let mut out = Vec::new();
         write(&workload, WriteFormat::Swf, &mut out).unwrap();
         let (rows, comments) = fields(&String::from_utf8_lossy(&bytes));

@@ -3,8 +3,9 @@
 
 mod common;
 
-use common::{error_of, limit_secs, read_text, runtime_secs, traces};
+use common::{error_of, limit_secs, read_text, runtime_secs};
 use switchyard_model::{Partition, Resources, Shape, SimDuration, SimTime, Site};
+use switchyard_test_data::trace_text;
 use switchyard_workload::{ChangeKind, Quirk, ReadOptions, SkipReason, Status, limit_by_partition, read};
 
 const HEADER: &str =
@@ -169,10 +170,9 @@ fn oddities_are_skipped_with_a_reason_or_read() {
 
 /// The parses that XDMoD expects of its own files.
 #[test]
+#[ignore = "needs sacct_small/xdmod_*"]
 fn xdmods_expected_parses() {
-    let Some(folder) = traces() else { return };
-    let folder = folder.join("sacct_small");
-    let text = |name: &str| std::fs::read_to_string(folder.join(name)).unwrap();
+    let text = |name: &str| trace_text(&format!("sacct_small/{name}"));
     let expected = |name: &str| serde_json::from_str::<serde_json::Value>(&text(name)).unwrap();
     let (logs, report) = read_text(&text("xdmod_accounting-logs.txt")).unwrap();
     let rows = expected("xdmod_accounting-logs.expected.json");

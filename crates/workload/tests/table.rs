@@ -3,8 +3,9 @@
 
 mod common;
 
-use common::{error_of, limit_secs, read_text, runtime_secs, traces};
+use common::{error_of, limit_secs, read_text, runtime_secs};
 use switchyard_model::{FleetSpec, PerMille, Resources, Shape, SimDuration, SimTime};
+use switchyard_test_data::trace_bytes;
 use switchyard_workload::generate::{K8S_LAB_GAP_SECS, k8s_lab};
 use switchyard_workload::{
     ChangeKind, Format, ReadOptions, Report, SkipReason, Status, Workload, fleet_for, read,
@@ -92,9 +93,9 @@ fn jobs_without_a_number_get_one() {
 
 /// The lab's own trace file gives its jobs back, as a Slurm cluster would get them.
 #[test]
+#[ignore = "needs golden/k8s_default_seed0_800.csv"]
 fn the_k8s_labs_trace_is_what_its_generator_makes() {
-    let Some(folder) = traces() else { return };
-    let bytes = std::fs::read(folder.join("golden/k8s_default_seed0_800.csv")).unwrap();
+    let bytes = trace_bytes("golden/k8s_default_seed0_800.csv");
     let (workload, report) = read("k8s.csv", &bytes, &ReadOptions::default()).unwrap();
     assert_eq!((report.rows, report.changed.count(ChangeKind::NoLimitMinutes)), (800, 800));
     let made = k8s_lab(800, 0, K8S_LAB_GAP_SECS);
@@ -110,9 +111,9 @@ fn the_k8s_labs_trace_is_what_its_generator_makes() {
 }
 
 #[test]
+#[ignore = "needs philly_sia_head60000.csv"]
 fn philly_is_read_by_naming_its_columns() {
-    let Some(folder) = traces() else { return };
-    let bytes = std::fs::read(folder.join("philly_sia_head60000.csv")).unwrap();
+    let bytes = trace_bytes("philly_sia_head60000.csv");
     let names = "submit=timestamp,runtime=duration,gpus=num_gpus,account=cluster";
     let (workload, report) = read("philly.csv", &bytes, &columns(names)).unwrap();
     assert_eq!((report.rows, workload.jobs.len()), (59_999, 59_999));

@@ -3,24 +3,25 @@
 
 mod common;
 
-use common::{limit_secs, runtime_secs, traces};
+use common::{limit_secs, runtime_secs};
 use switchyard_model::{Resources, Shape, SimTime};
+use switchyard_test_data::{trace_bytes, trace_path, trace_text};
 use switchyard_workload::{
     ChangeKind, ReadError, ReadOptions, Report, SkipReason, Workload, fleet_for, read,
 };
 
-fn try_open(name: &str) -> Option<Result<(Workload, Report), ReadError>> {
-    let bytes = std::fs::read(traces()?.join(name)).unwrap();
-    Some(read(name, &bytes, &ReadOptions::default()))
+fn try_open(name: &str) -> Result<(Workload, Report), ReadError> {
+    read(name, &trace_bytes(name), &ReadOptions::default())
 }
 
-fn open(name: &str) -> Option<(Workload, Report)> {
-    Some(try_open(name)?.unwrap())
+fn open(name: &str) -> (Workload, Report) {
+    try_open(name).unwrap()
 }
 
 #[test]
+#[ignore = "needs KTH-SP2-1996-2.1-cln.swf"]
 fn kth_whole() {
-    let Some((workload, report)) = open("KTH-SP2-1996-2.1-cln.swf") else { return };
+    let (workload, report) = open("KTH-SP2-1996-2.1-cln.swf");
     assert_eq!((report.rows, report.jobs, workload.jobs.len()), (28_476, 28_476, 28_476));
     assert_eq!(workload.declared_procs, Some(100));
     assert_eq!(workload.origin, SimTime::from_secs(599_850));
@@ -35,8 +36,9 @@ fn kth_whole() {
 }
 
 #[test]
+#[ignore = "needs KTH-SP2-1996-head1000.swf"]
 fn kth_head() {
-    let Some((workload, report)) = open("KTH-SP2-1996-head1000.swf") else { return };
+    let (workload, report) = open("KTH-SP2-1996-head1000.swf");
     assert_eq!(workload.jobs.len(), 1000);
     assert_eq!(report.changed.count(ChangeKind::OverLimit), 9);
     assert_eq!(report.promised_rows, Some(28_476));
@@ -48,8 +50,9 @@ fn kth_head() {
 }
 
 #[test]
+#[ignore = "needs NASA-iPSC-1993-3.1-cln.swf"]
 fn nasa_has_no_requests() {
-    let Some((workload, report)) = open("NASA-iPSC-1993-3.1-cln.swf") else { return };
+    let (workload, report) = open("NASA-iPSC-1993-3.1-cln.swf");
     assert_eq!(workload.jobs.len(), 18_239);
     assert_eq!(report.changed.count(ChangeKind::NoLimit), 18_239);
     assert_eq!(report.changed.count(ChangeKind::ZeroRuntime), 173);
@@ -58,8 +61,9 @@ fn nasa_has_no_requests() {
 }
 
 #[test]
+#[ignore = "needs CEA-Curie-sample.swf"]
 fn curie_asks_for_other_than_it_gets() {
-    let Some((workload, report)) = open("CEA-Curie-sample.swf") else { return };
+    let (workload, report) = open("CEA-Curie-sample.swf");
     assert_eq!(workload.jobs.len(), 29_998);
     assert_eq!(report.changed.count(ChangeKind::AllocationDiffers), 3_751);
     assert_eq!(workload.origin, SimTime::from_secs(43_603_464));
@@ -68,15 +72,17 @@ fn curie_asks_for_other_than_it_gets() {
 }
 
 #[test]
+#[ignore = "needs lublin_256.swf"]
 fn lublin_declares_nodes_only() {
-    let Some((workload, report)) = open("lublin_256.swf") else { return };
+    let (workload, report) = open("lublin_256.swf");
     assert_eq!((workload.jobs.len(), workload.declared_procs), (10_000, Some(256)));
     assert_eq!(report.changed.count(ChangeKind::NoLimit), 10_000);
 }
 
 #[test]
+#[ignore = "needs sacct_xdmod_phillips.txt"]
 fn phillips_is_recognised_without_a_header() {
-    let Some((workload, report)) = open("sacct_xdmod_phillips.txt") else { return };
+    let (workload, report) = open("sacct_xdmod_phillips.txt");
     assert_eq!((report.rows, report.jobs), (4_285, 4_046));
     assert_eq!(report.skipped.count(SkipReason::CancelledBeforeStart), 239); // NodeList is "None assigned"
     assert_eq!(report.skipped.total(), 239);
@@ -96,28 +102,28 @@ fn phillips_is_recognised_without_a_header() {
 }
 
 #[test]
+#[ignore = "needs sacct_xdmod_phillips.txt"]
 fn phillips_fits_the_fleet_that_is_derived_from_it() {
-    let Some((workload, _)) = open("sacct_xdmod_phillips.txt") else { return };
+    let (workload, _) = open("sacct_xdmod_phillips.txt");
     let fleet = fleet_for(&workload).build().unwrap();
     assert_eq!(fleet.nodes()[0].capacity, Resources { cpus: 12, gpus: 2, memory_mib: 31_000 });
     assert_eq!(fleet.nodes().len(), 42);
 }
 
 #[test]
+#[ignore = "needs sacct_small/xdmod_*"]
 fn xdmods_small_files() {
-    let Some((arrays, report)) = open("sacct_small/xdmod_accounting-logs-with-job-arrays.txt") else {
-        return;
-    };
+    let (arrays, report) = open("sacct_small/xdmod_accounting-logs-with-job-arrays.txt");
     assert_eq!(arrays.jobs.len(), 1 + 3 + 2 + 4 + 4 + 9);
     assert_eq!(report.changed.count(ChangeKind::ArrayRange), 22);
 
-    let (logs, report) = open("sacct_small/xdmod_accounting-logs.txt").unwrap();
+    let (logs, report) = open("sacct_small/xdmod_accounting-logs.txt");
     assert_eq!((logs.jobs.len(), report.skipped.count(SkipReason::NoProcessors)), (3, 1));
     let job = &logs.jobs[0];
     assert_eq!((runtime_secs(job), limit_secs(job)), (259_200, 259_200));
     assert_eq!(logs.origin, SimTime::from_secs(1_435_327_020));
 
-    let refused = |name| try_open(name).unwrap().unwrap_err().to_string();
+    let refused = |name| try_open(name).unwrap_err().to_string();
     assert_eq!(
         refused("sacct_small/xdmod_non-ended-job-state.txt"),
         "sacct_small/xdmod_non-ended-job-state.txt has no usable jobs: skipped 2 rows (not finished when the \
@@ -127,44 +133,46 @@ fn xdmods_small_files() {
         refused("sacct_small/xdmod_unknown-job-state.txt")
             .contains("skipped 2 rows (unknown Slurm job state)")
     );
-    assert_eq!(open("sacct_small/xdmod_utf8-multibyte-chars.txt").unwrap().1.jobs, 1);
+    assert_eq!(open("sacct_small/xdmod_utf8-multibyte-chars.txt").1.jobs, 1);
 }
 
 #[test]
+#[ignore = "needs sacct_small/sst_sacct_*"]
 fn separators_and_line_breaks_in_texts_are_repaired() {
-    let Some((simple, report)) = open("sacct_small/sst_sacct_simple.log") else { return };
+    let (simple, report) = open("sacct_small/sst_sacct_simple.log");
     assert_eq!((simple.jobs.len(), report.changed.count(ChangeKind::Repaired)), (4, 3));
 
-    let (jobs, report) = open("sacct_small/sst_sacct_submitline_multiline.log").unwrap();
+    let (jobs, report) = open("sacct_small/sst_sacct_submitline_multiline.log");
     assert_eq!((report.rows, jobs.jobs.len()), (13, 2));
     assert_eq!(report.skipped.count(SkipReason::Step), 7);
     assert_eq!(report.skipped.count(SkipReason::RepeatedRow), 4);
     let iozone = Shape::Nodes { nodes: 16, per_node: Resources { cpus: 36, gpus: 0, memory_mib: 36_864 } };
     assert!(jobs.jobs.iter().any(|job| job.spec.id.0 == 9_067_954 && job.spec.shape == iozone));
 
-    let (jobs, report) = open("sacct_small/sst_sacct_dump2110.log").unwrap();
+    let (jobs, report) = open("sacct_small/sst_sacct_dump2110.log");
     assert_eq!((report.rows, jobs.jobs.len(), report.skipped.count(SkipReason::RepeatedRow)), (7, 1, 4));
     assert_eq!(jobs.jobs[0].spec.shape.total().cpus, 2);
 }
 
 #[test]
+#[ignore = "needs sacct_small/sst_sacct_dump2101.log"]
 fn a_row_without_its_beginning_is_an_error_in_its_own_line() {
-    let Some(result) = try_open("sacct_small/sst_sacct_dump2101.log") else { return };
+    let result = try_open("sacct_small/sst_sacct_dump2101.log");
     let said = result.unwrap_err().to_string();
     assert_eq!(said, "sacct_small/sst_sacct_dump2101.log, line 16: expected 107 fields, found 74");
 }
 
 #[test]
+#[ignore = "needs sacct_small/sst_sacct_dump2101.log, KTH-SP2-1996-head1000.swf"]
 fn damaged_rows_can_be_left_out() {
-    let Some(folder) = traces() else { return };
     let name = "sacct_small/sst_sacct_dump2101.log";
-    let bytes = std::fs::read(folder.join(name)).unwrap();
+    let bytes = trace_bytes(name);
     let options = ReadOptions { skip_damaged: true, ..ReadOptions::default() };
     let (workload, report) = read(name, &bytes, &options).unwrap();
     assert!(!workload.jobs.is_empty());
     assert_eq!(report.skipped.count(SkipReason::Damaged), 1, "{report}");
     assert!(report.to_string().contains("line 16: expected 107 fields, found 74"), "{report}");
-    let kth = std::fs::read_to_string(folder.join("KTH-SP2-1996-head1000.swf")).unwrap();
+    let kth = trace_text("KTH-SP2-1996-head1000.swf");
     let torn = kth.replace("53940", "x").replace("; MaxRecords: 28476", "");
     let (workload, report) = read("torn", torn.as_bytes(), &options).unwrap();
     assert_eq!(report.rows, workload.jobs.len() as u64 + report.skipped.count(SkipReason::Damaged));
@@ -173,32 +181,30 @@ fn damaged_rows_can_be_left_out() {
 }
 
 #[test]
+#[ignore = "needs sacct_small/slurm2sql_*"]
 fn dumps_with_headers_and_steps() {
     for name in ["sacct_small/slurm2sql_test-data1.txt", "sacct_small/slurm2sql_test-data2.txt"] {
-        let Some((workload, report)) = open(name) else { return };
+        let (workload, report) = open(name);
         assert_eq!((workload.jobs.len(), report.skipped.count(SkipReason::Step)), (2, 3), "{name}");
         assert_eq!(runtime_secs(&workload.jobs[0]), 12_805, "{name}"); // 03:33:25
     }
 }
 
 #[test]
+#[ignore = "needs sacct_small/sst_jobs500.swf, sacct_small/slurm2sql_test-data3.txt"]
 fn what_is_something_else_is_refused_with_a_sentence() {
-    let Some(folder) = traces() else { return };
-    let said = |name| try_open(name).unwrap().map(|(_, report)| report).unwrap_err().to_string();
+    let said = |name| try_open(name).map(|(_, report)| report).unwrap_err().to_string();
     let semicolons = said("sacct_small/sst_jobs500.swf");
     assert!(semicolons.contains("line 1: this looks like the Standard Workload Format"), "{semicolons}");
     assert!(semicolons.contains("separated by \";\""), "{semicolons}");
     assert!(said("sacct_small/slurm2sql_test-data3.txt").contains("missing column Submit"));
-    assert!(folder.is_dir());
 }
 
 #[test]
+#[ignore = "needs golden/*, sacct_small/*, workloads_batsim/*"]
 fn no_file_of_the_collection_panics() {
-    let Some(folder) = traces() else { return };
-    for entry in
-        [folder.clone(), folder.join("sacct_small"), folder.join("workloads_batsim"), folder.join("golden")]
-    {
-        for file in std::fs::read_dir(entry).unwrap() {
+    for folder in ["", "golden", "sacct_small", "workloads_batsim"] {
+        for file in std::fs::read_dir(trace_path(folder)).unwrap() {
             let path = file.unwrap().path();
             if path.is_file() {
                 let _ = read("file", &std::fs::read(path).unwrap(), &ReadOptions::default());
@@ -209,10 +215,9 @@ fn no_file_of_the_collection_panics() {
 
 /// What pandas makes of a dump: stamps with a blank, lengths in days, memory in bytes beside the resources of the whole job.
 #[test]
+#[ignore = "needs sacct_small/sst_sacct_simple_formatted_expected.log"]
 fn a_dump_that_went_through_another_program() {
-    let Some((workload, report)) = open("sacct_small/sst_sacct_simple_formatted_expected.log") else {
-        return;
-    };
+    let (workload, report) = open("sacct_small/sst_sacct_simple_formatted_expected.log");
     assert_eq!((workload.jobs.len(), report.changed.count(ChangeKind::Repaired)), (4, 3));
     let first = &workload.jobs[0];
     assert_eq!((runtime_secs(first), limit_secs(first)), (84_805, 259_200));
