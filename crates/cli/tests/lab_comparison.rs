@@ -110,7 +110,7 @@ fn a_scheduler_configuration_runs_as_k0_own() {
         "--policies",
         "K0,kube-scheduler-own+speed=2",
     ]);
-    assert_eq!(all["runs"][1]["mean_wait_s"].as_f64().unwrap().round(), 0.0);
+    assert!(all["runs"][1]["mean_wait_s"].as_f64().unwrap().abs() < 0.5);
     let said = switchyard(&[
         "lab",
         &dump,
