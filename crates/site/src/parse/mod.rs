@@ -5,7 +5,6 @@ pub mod entries;
 pub mod json;
 mod stamps;
 pub(crate) mod yaml;
-pub(crate) mod yaml_tree;
 
 pub use stamps::stamp;
 

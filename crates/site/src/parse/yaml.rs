@@ -15,7 +15,16 @@ pub(crate) struct Fault {
 }
 
 pub(crate) fn read<T: DeserializeOwned>(text: &str) -> Result<T, Fault> {
-    serde_saphyr::from_str(&text.split_inclusive('\n').map(plain_line).collect::<String>()).map_err(|error| {
+    read_with(text, |text| serde_saphyr::from_str(text))
+}
+
+/// The documents that aren't empty.
+pub(crate) fn read_documents<T: DeserializeOwned>(text: &str) -> Result<Vec<T>, Fault> {
+    read_with(text, |text| serde_saphyr::from_str_multiple(text))
+}
+
+fn read_with<T>(text: &str, parse: impl Fn(&str) -> Result<T, serde_saphyr::Error>) -> Result<T, Fault> {
+    parse(&text.split_inclusive('\n').map(plain_line).collect::<String>()).map_err(|error| {
         let (line, column) = error.location().map_or((0, 0), |at| (at.line(), at.column()));
         let said = error.to_string();
         let problem = said.lines().next().unwrap_or_default();
@@ -28,7 +37,7 @@ pub(crate) fn read<T: DeserializeOwned>(text: &str) -> Result<T, Fault> {
 }
 
 /// Spaces for the tabs and no-break spaces that YAML doesn't take, and a comment for a code fence.
-pub(crate) fn plain_line(line: &str) -> String {
+fn plain_line(line: &str) -> String {
     let rest = line.trim_start_matches([' ', '\t', '\u{a0}']);
     let indent = line[..line.len() - rest.len()].replace('\t', "  ").replace('\u{a0}', " ");
     let comment = if rest.starts_with("```") { "#" } else { "" };

@@ -170,6 +170,30 @@ fn of_the_topologies_in_yaml_the_default_one_counts() {
 }
 
 #[test]
+fn yaml_may_have_aliases_merges_numbers_as_names_and_keys_without_values() {
+    let (fleet, said) = with_topology(
+        "- topology: 1
+  cluster_default: yes
+  block:
+  ring: {rings: [{ring: r, nodes: c1}]}
+  tree:
+    switches:
+      - &leaf {switch: 01, nodes: 'c[1-4]', children: }
+      - <<: *leaf
+        switch: 02
+        nodes: g[1-4],login
+      - {switch: top, children: '01,02'}
+---
+",
+    );
+    assert_eq!(
+        racks(&fleet),
+        [(vec!["c1", "c2", "c3", "c4"], 0), (vec!["g1", "g2", "g3", "g4", "login"], 0)]
+    );
+    assert_eq!(said, ["topology.conf, line 1: ring is not modeled, so the real schedule may differ."]);
+}
+
+#[test]
 fn mistakes_in_yaml_are_told_with_their_place() {
     for (old, new, expected) in [
         ("s[1-2]", "s[1-3]", "line 5: switch s3 is not defined; add it or correct the name"),
@@ -180,6 +204,10 @@ fn mistakes_in_yaml_are_told_with_their_place() {
         ),
         ("children: s[1-2]", "nodes: x\n        children: s1", "line 5: top has both Nodes and Switches"),
         ("switch: s1", "swich: s1", "line 7, column 9: unknown field"),
+        ("switch: s1", "switch: ''", "line 7, column 17: a name is missing"),
+        ("- topology: none", "---\n- topology: none", "line 20, column 1: found a second YAML document"),
+        ("switch: s1", "switch:", "line 7, column"),
+        ("default: false", "default: maybe", "line 12, column 20: "),
         ("  flat: true", " flat: true", "line 20, column"),
     ] {
         let said = topology(&YAML.replacen(old, new, 1)).unwrap_err();

@@ -4,78 +4,61 @@
 
 use std::sync::Arc;
 
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+use serde_json::Value;
+use serde_saphyr::{Location, Spanned};
+
 use super::Spot;
 use super::error::SlurmConfError;
 use super::nodes::expand;
 use super::notes::{Notes, some};
 use super::topology::Switch;
-use crate::parse::yaml::Fault;
-use crate::parse::yaml_tree::Node;
+use crate::parse::yaml::{self, Fault};
 
-/// A switch or a block.
-struct Group {
-    line: u64,
-    name: Arc<str>,
-    nodes: String,
-    children: String,
-}
-
-impl Group {
-    fn of(name: &Node, nodes: &Node, children: &str) -> Result<Group, Fault> {
-        Ok(Group {
-            line: name.line,
-            name: name.name()?.into(),
-            nodes: nodes.text()?.into(),
-            children: children.into(),
-        })
-    }
-}
-
-#[derive(Default)]
+/// A key without a value counts as missing, so every optional field is an `Option`.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 struct Topology {
-    line: u64,
-    name: String,
-    is_default: bool,
-    switches: Vec<Group>,
-    blocks: Vec<Group>,
-    /// Lines and keys.
-    not_modelled: Vec<(u64, &'static str)>,
+    topology: Spanned<String>,
+    cluster_default: Option<bool>,
+    tree: Option<Tree>,
+    block: Option<Blocks>,
+    ring: Option<Value>,
+    torus3d: Option<Value>,
+    #[serde(rename = "flat")]
+    _flat: Option<IgnoredAny>,
+    /// Changes how Slurm searches for a node, not which nodes it may choose.
+    #[serde(rename = "enable_one_node_select")]
+    _one_node_select: Option<IgnoredAny>,
 }
 
-impl Topology {
-    fn of(node: &Node) -> Result<Topology, Fault> {
-        // The last key is about how Slurm looks for a node, not which it may be.
-        let [name, default, tree, block, ring, torus, ..] = node.fields([
-            "topology",
-            "cluster_default",
-            "tree",
-            "block",
-            "ring",
-            "torus3d",
-            "flat",
-            "enable_one_node_select",
-        ])?;
-        let mut topology = Topology {
-            line: name.line,
-            name: name.name()?.into(),
-            is_default: default.flag()?,
-            ..Topology::default()
-        };
-        let ([switches], [sizes, blocks]) =
-            (tree.fields(["switches"])?, block.fields(["block_sizes", "blocks"])?);
-        for switch in switches.items()? {
-            let [name, nodes, children] = switch.fields(["switch", "nodes", "children"])?;
-            topology.switches.push(Group::of(&name, &nodes, children.text()?)?);
-        }
-        for block in blocks.items()? {
-            let [name, nodes] = block.fields(["block", "nodes"])?;
-            topology.blocks.push(Group::of(&name, &nodes, "")?);
-        }
-        topology.not_modelled.extend(ring.lists_any().then_some((name.line, "ring")));
-        topology.not_modelled.extend(torus.lists_any().then_some((name.line, "torus3d")));
-        topology.not_modelled.extend(sizes.items()?.first().map(|size| (size.line, "block_sizes")));
-        Ok(topology)
-    }
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Tree {
+    switches: Option<Vec<TreeSwitch>>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct TreeSwitch {
+    switch: Spanned<String>,
+    nodes: Option<String>,
+    children: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Blocks {
+    block_sizes: Option<Vec<Spanned<IgnoredAny>>>,
+    blocks: Option<Vec<Block>>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Block {
+    block: Spanned<String>,
+    nodes: Option<String>,
 }
 
 /// Whether a text is YAML rather than lines of `Key=value`.
@@ -93,37 +76,66 @@ pub fn is_topology_yaml(head: &str) -> bool {
 /// The switches or blocks of the topology that counts, and whether they are blocks.
 pub(super) fn read(name: &str, text: &str, notes: &mut Notes) -> Result<(Vec<Switch>, bool), SlurmConfError> {
     let file: Arc<str> = name.into();
-    let spot = |line| Spot { file: Arc::clone(&file), line };
-    let topologies: Vec<Topology> = Node::read(text)
-        .and_then(|list| list.items()?.iter().map(Topology::of).collect())
-        .map_err(|Fault { line, column, problem }| SlurmConfError::TopologyYaml {
-            at: spot(line),
-            column,
-            problem,
-        })?;
-    let Some(chosen) = topologies.iter().find(|one| one.is_default).or(topologies.first()) else {
-        return Ok((Vec::new(), false));
+    let spot = |at: Location| Spot { file: Arc::clone(&file), line: at.line() };
+    let refusal = |Fault { line, column, problem }| SlurmConfError::TopologyYaml {
+        at: Spot { file: Arc::clone(&file), line },
+        column,
+        problem,
     };
-    let others: Vec<&str> =
-        topologies.iter().filter(|one| !std::ptr::eq(*one, chosen)).map(|one| &*one.name).collect();
-    if !others.is_empty() {
+    let refuse = |at: Location, problem: &str| {
+        refusal(Fault { line: at.line(), column: at.column(), problem: problem.to_owned() })
+    };
+    let mut documents = yaml::read_documents::<Spanned<Vec<Topology>>>(text).map_err(refusal)?.into_iter();
+    let mut topologies = documents.next().map(|list| list.value).unwrap_or_default();
+    if let Some(second) = documents.next() {
+        return Err(refuse(second.defined, "found a second YAML document; only one is allowed"));
+    }
+    if topologies.is_empty() {
+        return Ok((Vec::new(), false));
+    }
+    let chosen =
+        topologies.remove(topologies.iter().position(|one| one.cluster_default == Some(true)).unwrap_or(0));
+    let at = spot(chosen.topology.defined);
+    if !topologies.is_empty() {
+        let others: Vec<&str> = topologies.iter().map(|one| &*one.topology.value).collect();
         notes.add(
-            &spot(chosen.line),
-            format!("topology {} is used for all partitions. Ignored: {}.", chosen.name, some(&others)),
+            &at,
+            format!(
+                "topology {} is used for all partitions. Ignored: {}.",
+                chosen.topology.value,
+                some(&others)
+            ),
         );
     }
-    for &(line, key) in &chosen.not_modelled {
-        notes.not_modelled(&spot(line), key);
+    for (key, section) in [("ring", chosen.ring), ("torus3d", chosen.torus3d)] {
+        let mut members = section.iter().filter_map(Value::as_object).flat_map(|members| members.values());
+        if members.any(|member| member.get(0).is_some()) {
+            notes.not_modelled(&at, key);
+        }
     }
-    if let (Some(block), Some(first)) = (chosen.blocks.first(), chosen.switches.first()) {
-        return Err(SlurmConfError::SwitchesAndBlocks { at: spot(block.line), first: spot(first.line) });
+    let switches = chosen.tree.and_then(|tree| tree.switches).unwrap_or_default();
+    let (sizes, blocks) = chosen.block.map(|block| (block.block_sizes, block.blocks)).unwrap_or_default();
+    if let Some(size) = sizes.iter().flatten().next() {
+        notes.not_modelled(&spot(size.defined), "block_sizes");
     }
-    let switch = |group: &Group| {
-        let at = spot(group.line);
-        let (nodes, switches) =
-            (expand(&at, "nodes", &group.nodes)?, expand(&at, "children", &group.children)?);
-        Switch { at, name: Arc::clone(&group.name), nodes, switches }.checked()
+    let blocks = blocks.unwrap_or_default();
+    if let (Some(block), Some(first)) = (blocks.first(), switches.first()) {
+        return Err(SlurmConfError::SwitchesAndBlocks {
+            at: spot(block.block.defined),
+            first: spot(first.switch.defined),
+        });
+    }
+    let has_blocks = !blocks.is_empty();
+    let blocks =
+        blocks.into_iter().map(|Block { block, nodes }| TreeSwitch { switch: block, nodes, children: None });
+    let convert = |TreeSwitch { switch, nodes, children }| {
+        let at = spot(switch.defined);
+        if switch.value.is_empty() {
+            return Err(refuse(switch.defined, "a name is missing"));
+        }
+        let nodes = expand(&at, "nodes", &nodes.unwrap_or_default())?;
+        let switches = expand(&at, "children", &children.unwrap_or_default())?;
+        Switch { at, name: switch.value.into(), nodes, switches }.checked()
     };
-    let switches = chosen.blocks.iter().chain(&chosen.switches).map(switch).collect::<Result<_, _>>()?;
-    Ok((switches, !chosen.blocks.is_empty()))
+    Ok((blocks.chain(switches).map(convert).collect::<Result<_, _>>()?, has_blocks))
 }
