@@ -12,7 +12,7 @@
 //! `nvlink` false unless said otherwise. A key that isn't known is an error.
 
 use serde::Deserialize;
-use switchyard_model::{Domains, FleetSpec, Naming, NodeClass, Resources};
+use switchyard_model::{Domains, FleetSpec, NamedResources, Naming, NodeClass, Resources};
 use thiserror::Error;
 
 use crate::parse::yaml;
@@ -20,7 +20,7 @@ use crate::parse::yaml;
 /// Why a text is no fleet.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error(
-    "{file}, line {line}, column {column}: {problem}; expected a cluster description with name, topology and nodeClasses (name, count, gpus, cpus, memoryGi, nvlink, nodesPerRack)"
+    "{file}, line {line}, column {column}: {problem}; expected a cluster description with name, topology and nodeClasses (name, count, gpus, cpus, memoryGi, nvlink, nodesPerRack, resources)"
 )]
 pub struct FleetYamlError {
     /// The file's name.
@@ -64,6 +64,8 @@ struct Class {
     nvlink: bool,
     #[serde(default = "nodes_per_rack")]
     nodes_per_rack: u32,
+    #[serde(default)]
+    resources: NamedResources,
 }
 
 const fn cpus() -> u32 {
@@ -95,12 +97,14 @@ impl Class {
     fn nodes(&self) -> NodeClass {
         let memory_mib = u64::from(self.memory_gib) << 10;
         let node = Resources { cpus: self.cpus, gpus: self.gpus, memory_mib };
-        NodeClass {
+        let mut class = NodeClass {
             naming: Naming::DashFromZero,
             domains: if self.nvlink { Domains::Node } else { Domains::None },
             nodes_per_rack: self.nodes_per_rack,
             ..NodeClass::new(&self.name, self.count, node)
-        }
+        };
+        class.add_resources(&self.resources);
+        class
     }
 }
 
@@ -122,6 +126,15 @@ mod tests {
         let short = "name: x\nnodeClasses: [{name: a, count: 1, gpus: 0}]\n";
         let class = &read_fleet_yaml("f", short).unwrap().classes[0];
         assert_eq!(class.node, Resources { cpus: 32, gpus: 0, memory_mib: 256 << 10 });
+    }
+
+    #[test]
+    fn a_class_can_have_named_resources() {
+        let text =
+            "name: x\nnodeClasses: [{name: a, count: 1, gpus: 4, resources: {rdma/ib: 2, 'gpu:t4': 1}}]";
+        let class = &read_fleet_yaml("f", text).unwrap().classes[0];
+        assert_eq!(class.resources(), [("gpu:t4", 1), ("rdma/ib", 2)].into_iter().collect());
+        assert_eq!(read_fleet_yaml("f", &text.replace('2', "-2")).unwrap_err().line, 2);
     }
 
     #[test]

@@ -5,20 +5,20 @@ pub(crate) use switchyard_site::parse::shown;
 use thiserror::Error;
 
 /// The first thing in a file that can't be read. Each message is one sentence with place and remedy.
+///
+/// In every variant, `file` is the file's name, lines and columns count from 1, and `found` is what the file had instead of
+/// what was `expected`.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[allow(missing_docs, reason = "the common fields are described above")]
 pub enum ReadError {
     /// Nothing in it.
     #[error(
         "{file} is empty; expected jobs in the Standard Workload Format, sacct --parsable2 output, a CSV table or JSON"
     )]
-    Empty {
-        /// The file's name.
-        file: String,
-    },
+    Empty { file: String },
     /// Packed.
     #[error("{file} is compressed ({tool}); decompress it first")]
     Compressed {
-        /// The file's name.
         file: String,
         /// The program that made it.
         tool: &'static str,
@@ -28,11 +28,9 @@ pub enum ReadError {
         "{file} can't be decompressed ({tool}): {problem}; compress it again, or use the uncompressed file"
     )]
     Unpack {
-        /// The file's name.
         file: String,
         /// The program that made it.
         tool: &'static str,
-        /// What is wrong.
         problem: String,
     },
     /// Packed so tightly that it must be meant to fill the memory.
@@ -41,7 +39,6 @@ pub enum ReadError {
          a trace; if that is expected, decompress it first"
     )]
     UnpacksTooFar {
-        /// The file's name.
         file: String,
         /// How many times its size.
         ratio: u64,
@@ -50,18 +47,11 @@ pub enum ReadError {
     },
     /// The file ends in an error of the machine.
     #[error("{file} could not be read completely: {problem}")]
-    Unreadable {
-        /// The file's name.
-        file: String,
-        /// What went wrong.
-        problem: String,
-    },
+    Unreadable { file: String, problem: String },
     /// A line that no trace has.
     #[error("{file}, line {line}: the line is longer than {mebibytes} MiB; expected one job per line")]
     LongLine {
-        /// The file's name.
         file: String,
-        /// The line, from 1.
         line: u64,
         /// How long a line may be.
         mebibytes: u64,
@@ -69,7 +59,6 @@ pub enum ReadError {
     /// A document that is read as a whole and larger than can be.
     #[error("{file} is larger than {mebibytes} MiB, the limit for this format; split it into smaller files")]
     TooLarge {
-        /// The file's name.
         file: String,
         /// How large it may be.
         mebibytes: u64,
@@ -77,9 +66,7 @@ pub enum ReadError {
     /// More jobs than fit into the memory of a usual machine.
     #[error("{file}, line {line}: more than {limit} jobs; split the file, for example by month")]
     TooManyJobs {
-        /// The file's name.
         file: String,
-        /// The line, from 1.
         line: u64,
         /// How many are read.
         limit: u64,
@@ -90,7 +77,6 @@ pub enum ReadError {
          Workload Format, sacct --parsable2 output, a CSV table or JSON"
     )]
     Binary {
-        /// The file's name.
         file: String,
         /// Where the first zero byte is.
         offset: u64,
@@ -100,48 +86,26 @@ pub enum ReadError {
         "{file}, line {line}: this is a web page, possibly an error or login page; download the file again; \
          found \"{found}\""
     )]
-    WebPage {
-        /// The file's name.
-        file: String,
-        /// The line, from 1.
-        line: u64,
-        /// What stood there.
-        found: String,
-    },
+    WebPage { file: String, line: u64, found: String },
     /// No format that is known.
     #[error(
         "{file}, line {line}: unrecognized format; expected the Standard Workload Format (18 numbers \
          separated by spaces), sacct --parsable2 output (columns separated by \"|\"), a table with a \
          header or JSON; found \"{found}\""
     )]
-    UnknownFormat {
-        /// The file's name.
-        file: String,
-        /// The line, from 1.
-        line: u64,
-        /// What stood there.
-        found: String,
-    },
+    UnknownFormat { file: String, line: u64, found: String },
     /// A table whose columns say nothing here.
     #[error(
         "{file}, line {line}: the columns of this table are not recognized; map them with --columns \
          submit=COLUMN,runtime=COLUMN,procs=COLUMN; found \"{found}\""
     )]
-    UnknownTable {
-        /// The file's name.
-        file: String,
-        /// The line, from 1.
-        line: u64,
-        /// What stood there.
-        found: String,
-    },
+    UnknownTable { file: String, line: u64, found: String },
     /// A table that doesn't say something that every job needs.
     #[error(
         "{file}, line {line}: no column was recognized as {meaning}; specify it with --columns \
          {meaning}=COLUMN,...; found \"{found}\""
     )]
     NoMeaning {
-        /// The file's name.
         file: String,
         /// The header's line, from 1.
         line: u64,
@@ -153,7 +117,6 @@ pub enum ReadError {
     /// Two columns of one name, and only one can count.
     #[error("{file}, line {line}: duplicate column \"{column}\"; remove or rename one of them")]
     RepeatedColumn {
-        /// The file's name.
         file: String,
         /// The header's line, from 1.
         line: u64,
@@ -163,11 +126,9 @@ pub enum ReadError {
     /// A meaning that no column of a table can have, or a column that the table doesn't have.
     #[error("{file}: invalid column setting \"{found}\": {problem}")]
     ColumnMeaning {
-        /// The file's name.
         file: String,
         /// What was given.
         found: String,
-        /// What is wrong with it.
         problem: String,
     },
     /// Nearly the Standard Workload Format, but with semicolons.
@@ -175,21 +136,13 @@ pub enum ReadError {
         "{file}, line {line}: this looks like the Standard Workload Format, but the fields are separated by \
          \";\" (which starts a comment in that format) instead of spaces; found \"{found}\""
     )]
-    SemicolonFields {
-        /// The file's name.
-        file: String,
-        /// The line, from 1.
-        line: u64,
-        /// What stood there.
-        found: String,
-    },
+    SemicolonFields { file: String, line: u64, found: String },
     /// sacct's columns, but not separated by `|`.
     #[error(
         "{file}, line 1: these sacct columns are separated by \"{separator}\" instead of \"|\"; export the \
          file with sacct --parsable2, or set the separator with --delimiter"
     )]
     OtherSeparator {
-        /// The file's name.
         file: String,
         /// What separates them.
         separator: char,
@@ -197,25 +150,19 @@ pub enum ReadError {
     /// A field that isn't what it should be.
     #[error("{file}, line {line}, field {number} ({name}): expected {expected}, found \"{found}\"")]
     Field {
-        /// The file's name.
         file: String,
-        /// The line, from 1.
         line: u64,
         /// The field's place in its row, from 1.
         number: u64,
         /// The field's name.
         name: String,
-        /// What would have been right.
         expected: &'static str,
-        /// What stood there.
         found: String,
     },
     /// Too few fields, or more than can be explained.
     #[error("{file}, line {line}: expected {expected} fields, found {found}")]
     FieldCount {
-        /// The file's name.
         file: String,
-        /// The line, from 1.
         line: u64,
         /// How many a row has.
         expected: u64,
@@ -224,26 +171,14 @@ pub enum ReadError {
     },
     /// Not JSON, although it begins like it, or JSON that says something else.
     #[error("{file}, line {line}, column {column}: {problem}")]
-    Json {
-        /// The file's name.
-        file: String,
-        /// The line, from 1.
-        line: u64,
-        /// The column, from 1.
-        column: u64,
-        /// What is wrong there.
-        problem: String,
-    },
+    Json { file: String, line: u64, column: u64, problem: String },
     /// A member of a JSON file that isn't what it should be.
     #[error("{file}, {member}: expected {expected}, found \"{found}\"")]
     Member {
-        /// The file's name.
         file: String,
         /// Where it is, as in `jobs[3].res`; entries count from 0.
         member: String,
-        /// What would have been right.
         expected: &'static str,
-        /// What stood there.
         found: String,
     },
     /// A dump without a header whose columns aren't known.
@@ -252,7 +187,6 @@ pub enum ReadError {
          columns in order (JobID,Submit,...), or export the file with sacct --parsable2 and without --noheader"
     )]
     NoHeader {
-        /// The file's name.
         file: String,
         /// How many columns there are.
         found: u64,
@@ -263,7 +197,6 @@ pub enum ReadError {
          --format=JobID,User,Account,Submit,Start,Elapsed,Timelimit,State,NNodes,NCPUS,AllocTRES,NodeList"
     )]
     MissingColumn {
-        /// The file's name.
         file: String,
         /// The column, or the columns of which one is needed.
         missing: &'static str,
@@ -271,9 +204,7 @@ pub enum ReadError {
     /// An array range so long that it must be a mistake.
     #[error("{file}, line {line}: the array range has more than {limit} tasks")]
     TooManyTasks {
-        /// The file's name.
         file: String,
-        /// The line, from 1.
         line: u64,
         /// How many are read.
         limit: u64,
@@ -281,7 +212,6 @@ pub enum ReadError {
     /// A table without a column that it needs.
     #[error("{file}, line {line}: missing column {missing}; expected a header with {columns}")]
     NoColumn {
-        /// The file's name.
         file: String,
         /// The header's line, from 1.
         line: u64,
@@ -293,7 +223,6 @@ pub enum ReadError {
     /// A table without rows.
     #[error("{file} has no {rows}; expected at least one row below a header with {columns}")]
     NoRows {
-        /// The file's name.
         file: String,
         /// What its rows would be.
         rows: &'static str,
@@ -303,7 +232,6 @@ pub enum ReadError {
     /// All rows were skipped, or there are none.
     #[error("{file} has no usable jobs{why}; expected at least one job that started and ended")]
     NoJobs {
-        /// The file's name.
         file: String,
         /// What was skipped, beginning with a colon; empty when there were no rows.
         why: String,
@@ -311,7 +239,6 @@ pub enum ReadError {
     /// A kind of file that is known, but not read here.
     #[error("{file} is {kind}; {remedy}")]
     OtherKind {
-        /// The file's name.
         file: String,
         /// What it is.
         kind: &'static str,
@@ -321,13 +248,10 @@ pub enum ReadError {
     /// A value with several readings. Skipping its row would not help: others in its column are like it.
     #[error("{file}, line {line}, column {name}: \"{found}\" {problem}")]
     Ambiguous {
-        /// The file's name.
         file: String,
-        /// The line, from 1.
         line: u64,
         /// The column's name.
         name: String,
-        /// What stood there.
         found: String,
         /// The readings, and how to choose one.
         problem: &'static str,

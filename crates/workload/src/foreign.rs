@@ -88,7 +88,7 @@ const JSON: [(&[&str], Foreign); 15] = [
         &["\"apiVersion\""],
         (
             "a Kubernetes object",
-            "pass the output of kubectl get nodes,pods -A -o json to switchyard now or switchyard lab",
+            "pass the output of kubectl get nodes,pods -A -o json to switchyard now or switchyard compare",
         ),
     ),
     (&["\"cell_type\""], ("a Jupyter notebook", ORIGINAL)),

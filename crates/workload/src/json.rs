@@ -4,15 +4,13 @@ use std::sync::Arc;
 
 use switchyard_model::{JobConstraints, JobId, JobSpec, Shape, SimDuration, SimTime};
 
-use crate::batsim::parse_json;
+use crate::batsim::{SECONDS, parse_json};
 use crate::error::{ReadError, shown};
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason};
 use crate::source::Source;
 use crate::workload::{Names, Row, Status, Workload, assemble, takes_nothing};
 use crate::write::{JSON_FORMAT, JsonFile, JsonJob};
-
-const SECONDS: &str = "a number of seconds from 0 to 9.2e12";
 
 pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workload, ReadError> {
     let (file, text) = (source.file().to_owned(), source.whole()?);
@@ -25,7 +23,8 @@ pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workl
     let rows = (0u64..).zip(document.jobs).map(|(index, job)| row(&file, index, job, &mut names, report));
     let mut rows = rows.collect::<Result<Vec<Row>, ReadError>>()?;
     rows.retain(|row| {
-        let skipped = takes_nothing(&row.spec.shape);
+        let shape = &row.spec.shape;
+        let skipped = takes_nothing(shape) && (shape.parts().0 == 0 || row.spec.terms.resources().is_empty());
         if skipped {
             report.skipped.add(SkipReason::NoProcessors, row.place);
         }
@@ -86,7 +85,7 @@ fn row(
     let status = status
         .ok_or_else(|| wrong(file, &format!("{at}.status"), "a status such as completed", &job.status))?;
     let terms = job.terms.into_owned();
-    let spec = JobSpec {
+    let mut spec = JobSpec {
         user: names.get(&job.user),
         account: names.get(&job.account),
         qos: job.qos_factor_per_mille,
@@ -97,6 +96,10 @@ fn row(
         },
         ..JobSpec::new(JobId(job.id), submit, limit.unwrap_or(runtime.max(LEAST_LIMIT)), shape)
     };
+    spec.add_resources(&job.resources).map_err(|_| {
+        let expected = "at most one gpu:MODEL, which must match the job's GPUs per node and its gpu_models";
+        wrong(file, &format!("{at}.resources"), expected, &serde_json::json!(job.resources).to_string())
+    })?;
     Ok(Row {
         place: at,
         start: wait.map(|wait| submit + wait),

@@ -7,7 +7,7 @@ use std::fmt;
 use std::str::FromStr;
 use std::sync::Arc;
 
-use switchyard_model::{Job, JobSpec, Oracle, SimDuration, Site, Stream, stream};
+use switchyard_model::{JobSpec, Oracle, SimDuration, Site, stream};
 use thiserror::Error;
 
 use crate::generate::draw::uniform;
@@ -86,31 +86,30 @@ pub enum LimitModelError {
 impl LimitModel {
     /// Gives each job of the workload the limit that this model says.
     pub fn apply(&self, workload: &mut Workload) {
-        let mut chance = match self {
-            LimitModel::AsGiven => return,
-            LimitModel::Exact | LimitModel::Padded { .. } => Chance::None,
-            LimitModel::Synthetic { seed } => Chance::Python(Box::new(PythonRandom::new(*seed))),
-            LimitModel::F { seed, .. } => Chance::Own(Box::new(stream(*seed, "limits f"))),
-        };
-        let oracle = Oracle::new();
-        for job in &mut workload.jobs {
-            let limit = self.limit(job, oracle.runtime(&job.truth), &mut chance);
-            if limit != job.spec.limit {
-                Arc::make_mut(&mut job.spec).limit = limit;
+        match *self {
+            LimitModel::AsGiven => {}
+            LimitModel::Exact => set_limits(workload, exact_limit),
+            LimitModel::Padded { factor } => set_limits(workload, |runtime| padded(runtime, factor)),
+            LimitModel::Synthetic { seed } => {
+                let mut random = PythonRandom::new(seed);
+                set_limits(workload, |runtime| padded(runtime, random.gauss(3.0, 1.0).max(1.05)));
+            }
+            LimitModel::F { f, seed } => {
+                let mut chance = stream(seed, "limits f");
+                set_limits(workload, |runtime| {
+                    let more = runtime.as_secs_f64() * f * uniform(&mut chance);
+                    (runtime + SimDuration::from_secs_f64(more).unwrap_or(SimDuration::MAX)).max(LEAST_LIMIT)
+                });
             }
         }
     }
+}
 
-    fn limit(&self, job: &Job, runtime: SimDuration, chance: &mut Chance) -> SimDuration {
-        match self {
-            LimitModel::AsGiven => job.spec.limit,
-            LimitModel::Exact => exact_limit(runtime),
-            LimitModel::Padded { factor } => padded(runtime, *factor),
-            LimitModel::Synthetic { .. } => padded(runtime, chance.factor()),
-            LimitModel::F { f, .. } => {
-                let more = runtime.as_secs_f64() * f * chance.uniform();
-                (runtime + SimDuration::from_secs_f64(more).unwrap_or(SimDuration::MAX)).max(LEAST_LIMIT)
-            }
+fn set_limits(workload: &mut Workload, mut of_runtime: impl FnMut(SimDuration) -> SimDuration) {
+    for job in &mut workload.jobs {
+        let limit = of_runtime(Oracle::new().runtime(&job.truth));
+        if limit != job.spec.limit {
+            Arc::make_mut(&mut job.spec).limit = limit;
         }
     }
 }
@@ -137,25 +136,6 @@ pub fn limit_by_partition(workload: &mut Workload, site: &Site) -> u64 {
     changed
 }
 
-/// What a rule draws from.
-enum Chance {
-    None,
-    Own(Box<Stream>),
-    Python(Box<PythonRandom>),
-}
-
-impl Chance {
-    /// In [0, 1).
-    fn uniform(&mut self) -> f64 {
-        if let Chance::Own(stream) = self { uniform(stream) } else { 0.0 }
-    }
-
-    /// How much longer the next user of slurm-scheduler-lab asks for.
-    fn factor(&mut self) -> f64 {
-        if let Chance::Python(random) = self { random.gauss(3.0, 1.0).max(1.05) } else { 1.0 }
-    }
-}
-
 fn padded(runtime: SimDuration, factor: f64) -> SimDuration {
     let padded = whole_minutes(runtime.as_secs_f64() * factor);
     SimDuration::from_secs_f64(padded).unwrap_or(SimDuration::MAX).max(MINUTE)
@@ -176,30 +156,25 @@ impl FromStr for LimitModel {
     type Err = LimitModelError;
 
     fn from_str(text: &str) -> Result<Self, LimitModelError> {
-        let found = || text.to_owned();
+        let found = text.to_owned();
         let from = |least: f64, text: &str| {
             text.parse().ok().filter(|number: &f64| number.is_finite() && *number >= least)
         };
-        let parts: Vec<&str> = text.split(':').collect();
-        match parts[..] {
-            ["as-given"] => Ok(LimitModel::AsGiven),
-            ["exact"] => Ok(LimitModel::Exact),
-            ["padded", factor] => {
-                let factor = from(1.0, factor).ok_or_else(|| LimitModelError::Factor { found: found() })?;
-                Ok(LimitModel::Padded { factor })
+        match text.split_once(':').unwrap_or((text, "")) {
+            _ if text == "as-given" => Ok(LimitModel::AsGiven),
+            _ if text == "exact" => Ok(LimitModel::Exact),
+            ("padded", factor) => from(1.0, factor)
+                .map(|factor| LimitModel::Padded { factor })
+                .ok_or(LimitModelError::Factor { found }),
+            ("synthetic", seed) => seed
+                .parse()
+                .map(|seed| LimitModel::Synthetic { seed })
+                .or(Err(LimitModelError::Synthetic { found })),
+            ("f", rest) => {
+                let numbers = rest.split_once(':').and_then(|(f, seed)| from(0.0, f).zip(seed.parse().ok()));
+                numbers.map(|(f, seed)| LimitModel::F { f, seed }).ok_or(LimitModelError::F { found })
             }
-            ["padded", ..] => Err(LimitModelError::Factor { found: found() }),
-            ["synthetic", seed] => match seed.parse() {
-                Ok(seed) => Ok(LimitModel::Synthetic { seed }),
-                Err(_) => Err(LimitModelError::Synthetic { found: found() }),
-            },
-            ["synthetic", ..] => Err(LimitModelError::Synthetic { found: found() }),
-            ["f", f, seed] => match (from(0.0, f), seed.parse().ok()) {
-                (Some(f), Some(seed)) => Ok(LimitModel::F { f, seed }),
-                _ => Err(LimitModelError::F { found: found() }),
-            },
-            ["f", ..] => Err(LimitModelError::F { found: found() }),
-            _ => Err(LimitModelError::Unknown { found: found() }),
+            _ => Err(LimitModelError::Unknown { found }),
         }
     }
 }
@@ -221,7 +196,7 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
     use proptest::prelude::*;
-    use switchyard_model::{JobId, JobSpec, Resources, Shape, SimTime, Truth};
+    use switchyard_model::{Job, JobId, JobSpec, Resources, Shape, SimTime, Truth};
 
     /// Jobs with these runtimes in milliseconds, and limits of 7 s.
     fn jobs(runtimes: &[u64]) -> Workload {

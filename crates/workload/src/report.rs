@@ -138,6 +138,8 @@ pub enum ChangeKind {
     NoSuchFeature,
     /// It ran in an advance reservation that the site doesn't have; it runs outside.
     NoSuchReservation,
+    /// It requested a named resource that no node has, and runs without it.
+    NoSuchResource,
 }
 
 impl ChangeKind {
@@ -201,6 +203,7 @@ impl ChangeKind {
             ChangeKind::CutToFleet => "larger than the cluster; reduced to fit",
             ChangeKind::NoSuchGpuModel => "requested GPU model is not in this cluster; any model is allowed",
             ChangeKind::NoSuchFeature => "requested feature is not in this cluster; ignored",
+            ChangeKind::NoSuchResource => "requested resource is not in this cluster; ignored",
             ChangeKind::NoSuchReservation => {
                 "ran in an advance reservation that the site doesn't define; scheduled without it"
             }
@@ -432,7 +435,7 @@ impl fmt::Display for First<'_> {
     }
 }
 
-fn jobs(n: u64) -> String {
+pub(crate) fn jobs(n: u64) -> String {
     if n == 1 { "1 job".into() } else { format!("{n} jobs") }
 }
 

@@ -20,8 +20,8 @@ const MIB: u64 = 1 << 20;
 pub(crate) struct Source<'a> {
     file: String,
     input: Box<dyn BufRead + 'a>,
-    /// The beginning of the text, and whether it is all of it.
-    head: (String, bool),
+    /// The beginning of the text.
+    head: String,
     /// The byte that ends a line.
     line_end: u8,
     line: Vec<u8>,
@@ -75,7 +75,7 @@ impl<'a> Source<'a> {
         Ok(Source {
             file: file.to_owned(),
             input: Box::new(rest.chain(input)),
-            head: (shown, complete),
+            head: shown,
             line_end,
             line: Vec::new(),
             mended: String::new(),
@@ -92,7 +92,7 @@ impl<'a> Source<'a> {
 
     /// The first lines, whole ones.
     pub(crate) fn head(&self) -> &str {
-        &self.head.0
+        &self.head
     }
 
     /// The next line without its end, and its number, from 1.

@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use switchyard_model::{Fleet, Job, JobConstraints, JobSpec, Site};
+use switchyard_model::{Fleet, Job, JobConstraints, JobSpec, NamedResources, Site};
 
 use crate::report::{ChangeKind, Place, Report};
 use crate::workload::Workload;
 
-/// Takes GPU models, features and advance reservations out of the jobs' terms that the fleet or the site doesn't have: a trace is
+/// Takes GPU models, features, named resources and advance reservations out of the jobs' terms that the fleet or the site doesn't have: a trace is
 /// often replayed on machines that are described without them, and its jobs did run. The report counts them.
 ///
 /// GPU models are the same in any case, for Slurm's accounting has its own spelling of them. Of several models or features any of
@@ -26,7 +26,8 @@ pub fn fit_terms(workload: &mut Workload, fleet: &Fleet, site: &Site, report: &m
 
 /// What there is to ask for.
 struct Known<'a> {
-    models: BTreeSet<&'a Arc<str>>,
+    models: BTreeSet<&'a str>,
+    resources: BTreeSet<&'a str>,
     features: BTreeSet<&'a str>,
     reservations: BTreeSet<&'a str>,
 }
@@ -34,8 +35,12 @@ struct Known<'a> {
 impl<'a> Known<'a> {
     fn of(fleet: &'a Fleet, site: &'a Site) -> Known<'a> {
         let nodes = || fleet.nodes().iter();
+        let named = || nodes().map(|node| fleet.resources(node.id));
+        let more_models = named().flat_map(NamedResources::gpu_models).map(|(model, _)| model);
+        let resources = named().flat_map(NamedResources::iter).map(|(name, _)| &**name);
         Known {
-            models: nodes().filter_map(|node| node.gpu_model.as_ref()).collect(),
+            models: nodes().filter_map(|node| node.gpu_model.as_deref()).chain(more_models).collect(),
+            resources: resources.chain([NamedResources::MILLICPU]).collect(),
             features: nodes().flat_map(|node| node.features.iter()).map(|feature| &**feature).collect(),
             reservations: site.reservations.iter().map(|reservation| &*reservation.name).collect(),
         }
@@ -51,10 +56,14 @@ impl<'a> Known<'a> {
             count(ChangeKind::NoSuchGpuModel, unknown);
         }
         let features: Vec<Arc<str>> = old.features.iter().filter_map(|choice| self.feature(choice)).collect();
-        if features.len() < old.features.len()
-            && let Some(unknown) = old.features.iter().find(|choice| self.feature(choice).is_none())
-        {
-            count(ChangeKind::NoSuchFeature, unknown);
+        let unknown = || old.features.iter().filter(|choice| self.feature(choice).is_none());
+        if features.len() < old.features.len() {
+            if let Some(feature) = unknown().find(|choice| NamedResources::parse_feature(choice).is_none()) {
+                count(ChangeKind::NoSuchFeature, feature);
+            }
+            if let Some((name, _)) = unknown().find_map(|choice| NamedResources::parse_feature(choice)) {
+                count(ChangeKind::NoSuchResource, name);
+            }
         }
         let is_known = |name: &&Arc<str>| self.reservations.contains(&***name);
         let reservation = old.reservation.as_ref().filter(is_known).cloned();
@@ -66,13 +75,17 @@ impl<'a> Known<'a> {
     }
 
     fn model(&self, name: &Arc<str>) -> Option<Arc<str>> {
-        let same = self.models.get(name);
-        same.or_else(|| self.models.iter().find(|known| known.eq_ignore_ascii_case(name)))
-            .map(|known| Arc::clone(known))
+        if self.models.contains(&**name) {
+            return Some(Arc::clone(name));
+        }
+        self.models.iter().find(|known| known.eq_ignore_ascii_case(name)).map(|&known| known.into())
     }
 
     /// What is known of names that are joined by `|`.
     fn feature(&self, choice: &Arc<str>) -> Option<Arc<str>> {
+        if let Some((name, _)) = NamedResources::parse_feature(choice) {
+            return self.resources.contains(name).then(|| Arc::clone(choice));
+        }
         let known: Vec<&str> = choice.split('|').filter(|name| self.features.contains(name)).collect();
         match known.len() {
             0 => None,

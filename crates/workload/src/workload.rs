@@ -207,6 +207,15 @@ fn recorded_of(row: &Row) -> Recorded {
     Recorded { wait, status: row.status, limit_assumed: !row.limit_given }
 }
 
+/// Numbers the rows at these places in order, above all other rows. If the numbers run out, [`assemble`] finds unused ones.
+pub(crate) fn number_above_all(rows: &mut [Row], places: impl Iterator<Item = usize>) {
+    let mut last = rows.iter().map(|row| row.spec.id.0).max().unwrap_or(0);
+    for place in places {
+        last = last.saturating_add(1);
+        Arc::make_mut(&mut rows[place].spec).id = JobId(last);
+    }
+}
+
 fn renumber_repeated(rows: &mut [Row], report: &mut Report) {
     let id = |row: &Row| row.spec.id.0;
     if rows.is_sorted_by(|a, b| id(a) < id(b)) {
@@ -221,49 +230,14 @@ fn renumber_repeated(rows: &mut [Row], report: &mut Report) {
     let mut repeated: Vec<usize> = repeated.collect();
     repeated.sort(); // by their order in the file
     let mut last = taken.last().map_or(0, |&(id, _)| id);
-    let mut gaps = None;
+    let mut unused = (0..u64::MAX).filter(|id| taken.binary_search_by_key(id, |&(id, _)| id).is_err());
     for index in repeated {
         let Some(row) = rows.get_mut(index) else { continue };
         report.changed.add(ChangeKind::IdRepeated, row.place);
         // Above all numbers of the file, so that a new one is never mistaken for one of them; from the bottom if there is
         // nothing above.
-        let fresh = match last.checked_add(1) {
-            Some(fresh) => {
-                last = fresh;
-                Some(fresh)
-            }
-            None => gaps.get_or_insert_with(|| Gaps::below(&taken)).next(),
-        };
+        let fresh = last.checked_add(1).inspect(|&fresh| last = fresh).or_else(|| unused.next());
         Arc::make_mut(&mut row.spec).id = JobId(fresh.unwrap_or(0));
-    }
-}
-
-/// Numbers that nobody has, from 0.
-struct Gaps<'a> {
-    taken: std::iter::Peekable<std::slice::Iter<'a, (u64, usize)>>,
-    next: u64,
-}
-
-impl<'a> Gaps<'a> {
-    fn below(taken: &'a [(u64, usize)]) -> Gaps<'a> {
-        Gaps { taken: taken.iter().peekable(), next: 0 }
-    }
-}
-
-impl Iterator for Gaps<'_> {
-    type Item = u64;
-
-    fn next(&mut self) -> Option<u64> {
-        while let Some(&&(id, _)) = self.taken.peek() {
-            if id > self.next {
-                break;
-            }
-            self.next = id.checked_add(1)?;
-            self.taken.next();
-        }
-        let free = self.next;
-        self.next = free.checked_add(1)?;
-        Some(free)
     }
 }
 

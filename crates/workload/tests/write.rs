@@ -370,3 +370,56 @@ fn json_keeps_all_terms() {
     let report = write(&made, WriteFormat::Csv, &mut Vec::new()).unwrap();
     assert_eq!(report.lost[&Lost::OtherTerms], (1, JobId(2)));
 }
+
+fn with_resources(resources: &str) -> String {
+    let job = r#""id": 1, "submit_s": 0, "runtime_s": 5, "nodes": 1, "each": {"cpus": 0, "gpus": 0, "memory_mib": 0}"#;
+    format!(
+        r#"{{"format": "switchyard-jobs", "jobs": [{{{job}, "terms": {{"features": ["ib"]}}, "resources": {resources}}}]}}"#
+    )
+}
+
+#[test]
+fn json_keeps_named_resources() {
+    let workload = back(&with_resources(r#"{"millicpu": 250, "rdma/ib": 1}"#));
+    let text = written(&workload, WriteFormat::Json);
+    assert!(
+        text.contains(r#""resources":{"millicpu":250,"rdma/ib":1}"#) && !text.contains("gres/"),
+        "{text}"
+    );
+    assert_eq!(back(&text).jobs[0].spec, workload.jobs[0].spec);
+    let by_model = &back(&with_resources(r#"{"gpu:a100": 2}"#)).jobs[0].spec;
+    assert_eq!((by_model.shape.total().gpus, &by_model.terms.gpu_models), (2, &vec!["a100".into()]));
+    let error = read_text(&with_resources(r#"{"gpu:a100": 2, "gpu:t4": 1}"#)).unwrap_err().to_string();
+    assert!(error.contains("jobs[0].resources: expected at most one gpu:MODEL"), "{error}");
+}
+
+#[test]
+fn named_resources_reach_pods_and_nodes() {
+    let workload = back(&with_resources(r#"{"millicpu": 250, "rdma/ib": 1}"#));
+    let fleet = "name: x\nnodeClasses: [{name: a, count: 1, gpus: 2, resources: {rdma/ib: 2, 'gpu:t4': 1}}]";
+    let fleet = switchyard_workload::read_fleet_yaml("f", fleet).unwrap().build().unwrap();
+    let trace = switchyard_workload::kubernetes::PodTrace::of_jobs(&workload, fleet).unwrap();
+    let (job, ib) = (&trace.jobs[0], |count| [("rdma/ib", count)].into_iter().collect());
+    assert_eq!((job.pods[0].requests.cpu_milli, job.pods[0].extended()), (250, ib(1)));
+    assert_eq!(trace.nodes[0].extended(), ib(2));
+    assert_eq!(job.job.spec.terms.resources(), workload.jobs[0].spec.terms.resources());
+}
+
+#[test]
+fn only_resources_that_the_cluster_lacks_are_removed() {
+    let mut workload = back(&with_resources(r#"{"millicpu": 250, "rdma/ib": 1, "fpga": 1, "gpu:T4": 1}"#));
+    let fleet = "name: x\nnodeClasses: [{name: a, count: 1, gpus: 2, resources: {rdma/ib: 2, 'gpu:t4': 1}}]";
+    let fleet = switchyard_workload::read_fleet_yaml("f", fleet).unwrap().build().unwrap();
+    let mut report = switchyard_workload::Report::default();
+    switchyard_workload::fit_terms(&mut workload, &fleet, &switchyard_model::Site::default(), &mut report);
+    let terms = &workload.jobs[0].spec.terms;
+    assert_eq!(terms.resources(), [("millicpu", 250), ("rdma/ib", 1)].into_iter().collect());
+    assert_eq!(terms.gpu_models, ["t4".into()]);
+    assert_eq!(
+        report.changes().collect::<Vec<_>>(),
+        [
+            "1 job: requested feature is not in this cluster; ignored (job 1, \"ib\").",
+            "1 job: requested resource is not in this cluster; ignored (job 1, \"fpga\")."
+        ]
+    );
+}

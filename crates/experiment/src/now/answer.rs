@@ -130,7 +130,7 @@ impl<'a> Findings<'a> {
             user: spec.user.to_string(),
             asks: format!(
                 "{}, {}",
-                size(&spec.shape),
+                size(spec),
                 if spec.limit < UNLIMITED { span(spec.limit) } else { "no limit".to_owned() }
             ),
             why: why(self.live, spec.id, reason.as_ref(), false),

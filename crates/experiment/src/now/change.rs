@@ -163,7 +163,7 @@ impl Case {
                 self.initial.held.retain(|job| !jobs.contains(job));
                 self.initial.held.extend(jobs.into_iter().filter(|_| kind == ChangeKind::Hold));
             }
-            ChangeKind::Top => self.edit(&waiting(live, text)?, &|spec| spec.terms.nice = -i32::MAX),
+            ChangeKind::Top => self.edit(&waiting(live, text)?, |spec| spec.terms.nice = -i32::MAX),
             ChangeKind::Limit => {
                 let allowed = SimDuration::from_secs(1)..=SimDuration::from_secs(365 * 86_400);
                 let read = text.split_once('=').and_then(|(ids, time)| Some((ids, slurm_time(time)?)));
@@ -172,7 +172,7 @@ impl Case {
                         "expected a job and a time limit of at most one year, such as 4711=2:00:00; found \"{text}\""
                     ));
                 };
-                self.edit(&jobs(live, ids)?, &|spec| spec.limit = limit);
+                self.edit(&jobs(live, ids)?, |spec| spec.limit = limit);
             }
             ChangeKind::Move => {
                 let names: Vec<&str> = live.site.partitions.iter().map(|one| &*one.name).collect();
@@ -183,18 +183,17 @@ impl Case {
                         names.join(", ")
                     ));
                 };
-                self.edit(&waiting(live, ids)?, &|spec| spec.terms.partition = Some(name.trim().into()));
+                self.edit(&waiting(live, ids)?, |spec| spec.terms.partition = Some(name.trim().into()));
             }
             ChangeKind::Policy => self.set_policy(live, text).map_err(|error| error.0)?,
         }
         Ok(())
     }
 
-    fn edit(&mut self, jobs: &BTreeSet<JobId>, edit: &dyn Fn(&mut JobSpec)) {
-        self.specs
-            .iter_mut()
-            .filter(|spec| jobs.contains(&spec.id))
-            .for_each(|spec| edit(Arc::make_mut(spec)));
+    fn edit(&mut self, jobs: &BTreeSet<JobId>, edit: impl Fn(&mut JobSpec)) {
+        for spec in self.specs.iter_mut().filter(|spec| jobs.contains(&spec.id)) {
+            edit(Arc::make_mut(spec));
+        }
     }
 
     fn set_policy(&mut self, live: &LiveCluster, text: &str) -> Result<(), NowError> {

@@ -97,10 +97,9 @@ pub(super) fn draws(starts: &[Start]) -> &[Start] {
 
 /// The start at this place in rising order. It is only a bound if a run was stopped before it.
 fn nth(starts: &[Start], place: usize) -> Start {
-    let mut bounds: Vec<u64> = starts.iter().map(|start| start.bound().as_micros()).collect();
+    let mut bounds: Vec<SimTime> = starts.iter().map(|start| start.bound()).collect();
     bounds.sort();
-    let Some(bound) = bounds.get(place).map(|at| SimTime::from_micros(*at)).filter(|at| *at < SimTime::MAX)
-    else {
+    let Some(bound) = bounds.get(place).copied().filter(|at| *at < SimTime::MAX) else {
         return Start::Never;
     };
     let started = starts.iter().filter(|start| start.at().is_some_and(|at| at <= bound)).count();

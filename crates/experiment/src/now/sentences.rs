@@ -33,9 +33,9 @@ pub(super) fn headline(findings: &Findings<'_>) -> String {
         return format!("No pending job matches \"{text}\".");
     }
     let abouts: Vec<Start> = queue.iter().map(|one| findings.range(one.spec.id).about).collect();
-    let mut known: Vec<u64> = abouts.iter().filter_map(|about| Some(about.at()?.as_micros())).collect();
+    let mut known: Vec<SimTime> = abouts.iter().filter_map(|about| about.at()).collect();
     known.sort();
-    let time = |micros: &u64| live.time(SimTime::from_micros(*micros));
+    let time = |at: &SimTime| live.time(*at);
     let jobs = counted(queue.len(), "pending job");
     match (known.get(queue.len().saturating_sub(1) / 2), known.last()) {
         _ if queue.is_empty() => "No jobs are pending.".to_owned(),

@@ -103,7 +103,7 @@ fn user_line(findings: &Findings<'_>, worst: (&Queued, Start), abouts: &[(&Queue
         ),
         detail: format!(
             "It requests {}{passed}. The user has {} pending and {} in use.",
-            size(&spec.shape),
+            size(spec),
             counted(abouts.iter().filter(|(other, _)| other.spec.user == spec.user).count(), "job"),
             counted(held as usize, unit)
         ),

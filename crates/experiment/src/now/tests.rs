@@ -267,3 +267,49 @@ fn thin_cut_or_mismatched_files_give_a_caution() {
         assert!(told.contains(said), "{said}: {told}");
     }
 }
+
+/// When a pending pod starts at the latest. It is 12:00 on a cluster of one node, whose other pods end at 13:00, 14:00 and so on.
+fn pod_start(allocatable: &str, running: &[&str], pending: &str) -> String {
+    let pod = |number: usize, requests: &str, node: &str| {
+        format!(
+            r#"{{"kind": "Pod", "metadata": {{"name": "p{number}", "creationTimestamp": "2026-01-05T12:00:00Z"}},
+            "spec": {{"nodeName": "{node}", "activeDeadlineSeconds": {}, "containers": [{{"resources": {{"requests": {{{requests}}}}}}}]}}}}"#,
+            3_600 * number
+        )
+    };
+    let mut items = vec![format!(
+        r#"{{"kind": "Node", "metadata": {{"name": "n"}}, "status": {{"allocatable": {{{allocatable}}}}}}}"#
+    )];
+    items.extend((1..).zip(running).map(|(number, requests)| pod(number, requests, "n")));
+    items.push(pod(99, pending, ""));
+    let text = format!(r#"{{"apiVersion": "v1", "items": [{}]}}"#, items.join(","));
+    let live = Arc::new(LiveCluster::read(&[("cluster.json", text.as_bytes())]).unwrap());
+    answer(&live, "", &[]).rows[0].start.by_limits.words(&live)
+}
+
+#[test]
+fn pods_wait_for_exactly_what_they_request() {
+    let (quarter, one, ib) = (r#""cpu": "250m""#, r#""cpu": 1"#, r#""rdma/ib": 1"#);
+    let (gpu, slice) = (r#""nvidia.com/gpu": 1"#, r#""nvidia.com/mig-1g.10gb": 1"#);
+    let mixed = r#""cpu": 8, "nvidia.com/gpu": 1, "nvidia.com/mig-1g.10gb": 7"#;
+    for (allocatable, running, pending, expected) in [
+        (one, &[quarter; 3][..], quarter, "12:00"),
+        (one, &[quarter; 3], r#""cpu": "251m""#, "13:00"),
+        (one, &[quarter; 3], one, "15:00"),
+        (one, &[one], "", "12:00"),
+        (one, &[""], one, "12:00"),
+        (r#""cpu": "7910m""#, &[], r#""cpu": "7910m""#, "12:00"),
+        (r#""cpu": "7910m""#, &[], r#""cpu": 8"#, "never"),
+        (r#""cpu": 8, "pods": 2"#, &[one; 2], one, "13:00"),
+        (r#""cpu": 8, "rdma/ib": 1"#, &[one, ib], ib, "14:00"),
+        (one, &[], ib, "never"),
+        (mixed, &[slice, gpu], gpu, "14:00"),
+        (mixed, &[gpu], slice, "12:00"),
+    ] {
+        assert_eq!(
+            pod_start(allocatable, running, pending),
+            expected,
+            "{pending} on {allocatable} with {running:?}"
+        );
+    }
+}

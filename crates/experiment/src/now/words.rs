@@ -1,6 +1,6 @@
 //! Counts, durations and pending reasons in the words of a forecast.
 
-use switchyard_model::{JobId, Shape, SimDuration};
+use switchyard_model::{JobId, JobSpec, NamedResources, Shape, SimDuration};
 use switchyard_scheduler::{Reason, ReservationProblem};
 
 use super::LiveCluster;
@@ -32,14 +32,18 @@ pub fn shift(secs: i64) -> String {
     }
 }
 
-/// `4 × 8 GPUs`, `96 CPUs`.
-pub(super) fn size(shape: &Shape) -> String {
-    let (nodes, each) = match *shape {
+/// `4 × 8 GPUs`, `96 CPUs`, `0.25 CPUs`.
+pub(super) fn size(spec: &JobSpec) -> String {
+    let (nodes, each) = match spec.shape {
         Shape::Nodes { nodes: nodes @ 2.., per_node } => (format!("{nodes} × "), per_node),
-        _ => (String::new(), shape.total()),
+        shape => (String::new(), shape.total()),
     };
-    nodes
-        + &if each.gpus > 0 { counted(each.gpus as usize, "GPU") } else { counted(each.cpus as usize, "CPU") }
+    let amount = match spec.terms.resources().get(NamedResources::MILLICPU) {
+        _ if each.gpus > 0 => counted(each.gpus as usize, "GPU"),
+        0 => counted(each.cpus as usize, "CPU"),
+        milli => format!("{} CPUs", (u64::from(each.cpus) * 1000 + milli) as f64 / 1000.0),
+    };
+    nodes + &amount
 }
 
 /// Why a job waits, with local times and Slurm's own job ids.

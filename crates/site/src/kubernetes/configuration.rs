@@ -4,8 +4,8 @@ use serde_json::Value;
 use switchyard_kube::{Plugin, Profile, SHAPE_POINTS_MAX, Strategy};
 
 use super::KubernetesError;
-use super::objects::is_accelerator;
-use super::objects::scheduler_name;
+use super::resources::{is_accelerator, kind};
+use super::spec::scheduler_name;
 use crate::parse::json::{at, list, text};
 use crate::parse::shown;
 
@@ -165,10 +165,10 @@ impl Reader {
         let mut weights = if listed.is_empty() { Profile::default().resources } else { [0; 3] };
         for entry in listed {
             let (name, weight) = (text(entry, "name"), number(entry, "weight", 0, 100, 1)?.max(1) as u16);
-            match name.rsplit('/').next().unwrap_or_default() {
+            match kind(&name) {
                 "cpu" => weights[0] = weight,
                 "memory" => weights[1] = weight,
-                kind if is_accelerator(kind) => weights[2] = weight,
+                _ if is_accelerator(&name) => weights[2] = weight,
                 _ => self.not_modelled(&format!("the resource {name}")),
             }
         }

@@ -1,9 +1,14 @@
 //! Kubernetes files: the objects that `kubectl get -o json` prints, and a scheduler's configuration.
 
 mod configuration;
-pub mod objects;
+mod object;
+mod resources;
+mod spec;
 
 pub use configuration::read_scheduler_configuration;
+pub use object::{ListedNode, ListedPod, Object, last_condition};
+pub use resources::{Scarce, add_to_class, add_to_job};
+pub use spec::{gpu_model, node, pod_spec};
 
 /// The name of the scheduler of pods that name none.
 pub const DEFAULT_SCHEDULER: &str = "default-scheduler";

@@ -20,3 +20,24 @@ pub fn shown(text: &str) -> String {
     }
     short
 }
+
+/// Splits at a separator where it stands in no brackets.
+pub(crate) fn split_outside(text: &str, separator: char) -> Vec<&str> {
+    let mut depth = 0u32;
+    let splits = |letter| {
+        match letter {
+            '(' | '[' => depth += 1,
+            ')' | ']' => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        letter == separator && depth == 0
+    };
+    text.split(splits).collect()
+}
+
+/// The items of a comma-separated list, without empty ones.
+pub(crate) fn items(text: &str) -> Vec<&str> {
+    let mut items = split_outside(text, ',');
+    items.retain(|item| !item.is_empty());
+    items
+}

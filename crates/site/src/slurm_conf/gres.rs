@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use crate::parse::items;
+
 /// The GPUs of a node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Gres {
@@ -20,7 +22,7 @@ pub(super) struct Gres {
 pub(super) fn gres(text: &str) -> Option<Gres> {
     let mut gres = Gres::default();
     let mut models: Vec<&str> = Vec::new();
-    for item in split_items(text) {
+    for item in items(text).into_iter().map(str::trim).filter(|item| !item.is_empty()) {
         let plain = item.split('(').next().unwrap_or(item);
         let mut parts = plain.split(':');
         let kind = parts.next().unwrap_or_default();
@@ -53,27 +55,8 @@ fn is_number(text: &str) -> bool {
 
 /// The one model that they all are, and whether there are several.
 pub(super) fn only(models: &[&str]) -> (Option<Arc<str>>, bool) {
-    let Some(&first) = models.first() else { return (None, false) };
-    match models.iter().all(|&model| model == first) {
-        true => (Some(first.into()), false),
-        false => (None, true),
-    }
-}
-
-/// Splits at commas that are not in parentheses.
-fn split_items(text: &str) -> Vec<&str> {
-    let mut depth = 0u32;
-    text.split(|letter| {
-        match letter {
-            '(' => depth += 1,
-            ')' => depth = depth.saturating_sub(1),
-            _ => {}
-        }
-        letter == ',' && depth == 0
-    })
-    .map(str::trim)
-    .filter(|item| !item.is_empty())
-    .collect()
+    let mixed = models.windows(2).any(|pair| pair[0] != pair[1]);
+    (models.first().filter(|_| !mixed).map(|&model| model.into()), mixed)
 }
 
 #[cfg(test)]

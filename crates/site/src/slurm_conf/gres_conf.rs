@@ -210,18 +210,14 @@ impl LineReader<'_> {
     }
 
     fn count(&self, value: &str) -> Result<u32, SlurmConfError> {
-        value.parse().map_err(|_| self.wrong("Count", "a whole number", value))
+        value.parse().map_err(|_| self.at.wrong("Count", "a whole number", value))
     }
 
     /// How many devices are named.
     fn files(&self, value: &str) -> Result<u32, SlurmConfError> {
         let files = hosts(value).ok().filter(|files| !files.is_empty());
-        let files =
-            files.ok_or_else(|| self.wrong("File", "a list of devices, such as /dev/nvidia[0-7]", value))?;
+        let files = files
+            .ok_or_else(|| self.at.wrong("File", "a list of devices, such as /dev/nvidia[0-7]", value))?;
         Ok(u32::try_from(files.len()).unwrap_or(u32::MAX))
-    }
-
-    fn wrong(&self, key: &str, expected: &'static str, found: &str) -> SlurmConfError {
-        SlurmConfError::Value { at: self.at.clone(), key: key.to_owned(), expected, found: found.to_owned() }
     }
 }

@@ -15,7 +15,7 @@ impl NodeReader<'_> {
             let read = |text| {
                 whole::<u32>(text)
                     .filter(|n| *n > 0)
-                    .ok_or_else(|| self.value(key, "a positive whole number", text))
+                    .ok_or_else(|| self.at.wrong(key, "a positive whole number", text))
             };
             text.map(read).transpose()
         };
@@ -70,7 +70,7 @@ impl NodeReader<'_> {
             );
         }
         let count = last(pairs, &["CoreSpecCount"]).unwrap_or("0");
-        whole(count).ok_or_else(|| self.value("CoreSpecCount", "a whole number", count))
+        whole(count).ok_or_else(|| self.at.wrong("CoreSpecCount", "a whole number", count))
     }
 
     /// The memory in MiB that is not kept for the system, if any is given.
@@ -79,7 +79,7 @@ impl NodeReader<'_> {
             let read = |text| {
                 whole::<u64>(text)
                     .filter(|n| *n <= AMPLE_MEMORY_MIB)
-                    .ok_or_else(|| self.value(key, "a number of megabytes", text))
+                    .ok_or_else(|| self.at.wrong(key, "a number of megabytes", text))
             };
             last(pairs, &[key]).map(read).transpose()
         };

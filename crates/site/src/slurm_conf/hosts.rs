@@ -14,8 +14,12 @@ pub(crate) enum NoHosts {
 
 /// The names that a list stands for, in its order.
 pub(crate) fn hosts(list: &str) -> Result<Vec<String>, NoHosts> {
-    let mut names = Vec::new();
-    for item in split_outside(list)? {
+    let (mut names, mut in_brackets) = (Vec::new(), false);
+    let splits = |letter| {
+        in_brackets = letter == '[' || in_brackets && letter != ']';
+        letter == ',' && !in_brackets
+    };
+    for item in list.split(splits).filter(|item| !item.trim().is_empty()) {
         let fresh = expand(item)?;
         if names.len() + fresh.len() > HOSTS_MAX {
             return Err(NoHosts::TooMany);
@@ -30,30 +34,6 @@ pub fn expand_hosts(list: &str) -> Option<Vec<String>> {
     hosts(list).ok()
 }
 
-/// Splits at commas that are not in brackets.
-fn split_outside(list: &str) -> Result<Vec<&str>, NoHosts> {
-    let mut items = Vec::new();
-    let (mut inside, mut from) = (false, 0);
-    for (at, letter) in list.char_indices() {
-        match letter {
-            '[' if !inside => inside = true,
-            ']' if inside => inside = false,
-            '[' | ']' => return Err(NoHosts::Malformed),
-            ',' if !inside => {
-                items.push(list.get(from..at).unwrap_or_default());
-                from = at + 1;
-            }
-            _ => {}
-        }
-    }
-    if inside {
-        return Err(NoHosts::Malformed);
-    }
-    items.push(list.get(from..).unwrap_or_default());
-    items.retain(|item| !item.trim().is_empty());
-    Ok(items)
-}
-
 /// One item: text and brackets in turn, each bracket multiplying.
 fn expand(item: &str) -> Result<Vec<String>, NoHosts> {
     let mut names = vec![String::new()];
@@ -63,7 +43,7 @@ fn expand(item: &str) -> Result<Vec<String>, NoHosts> {
             Some((plain, after)) => (plain, Some(after)),
             None => (rest, None),
         };
-        if plain.contains(char::is_whitespace) {
+        if plain.contains(|letter: char| letter.is_whitespace() || letter == ']') {
             return Err(NoHosts::Malformed);
         }
         names.iter_mut().for_each(|name| name.push_str(plain));

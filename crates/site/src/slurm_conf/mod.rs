@@ -58,6 +58,13 @@ pub struct Spot {
     pub line: u64,
 }
 
+impl Spot {
+    /// The error for a value that isn't what its key takes.
+    fn wrong(&self, key: &str, expected: &'static str, found: &str) -> SlurmConfError {
+        SlurmConfError::Value { at: self.clone(), key: key.to_owned(), expected, found: found.to_owned() }
+    }
+}
+
 impl fmt::Display for Spot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}, line {}", self.file, self.line)

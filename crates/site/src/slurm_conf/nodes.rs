@@ -8,10 +8,9 @@ use switchyard_model::{Domains, FleetSpec, Naming, NodeClass, Resources};
 use super::error::SlurmConfError;
 use super::gres::{Gres, gres};
 use super::hosts::{HOSTS_MAX, NoHosts, hosts};
-use super::keys;
 use super::notes::Notes;
 use super::pairs::last;
-use super::{Spot, keys::Concern};
+use super::{Spot, keys};
 
 /// More than any job asks for, where memory isn't counted or not given; a fleet's sum still fits in 64 bits.
 pub(super) const AMPLE_MEMORY_MIB: u64 = 1 << 40;
@@ -73,13 +72,7 @@ impl NodeReader<'_> {
         }
         let state = last(&["State"]).unwrap_or("UNKNOWN");
         for (key, value) in pairs {
-            match keys::node_concern(key) {
-                Concern::Used => {}
-                Concern::NotModelled if keys::is_neutral(key, value) => {}
-                Concern::NotModelled => self.notes.not_modelled(self.at, &format!("{key} of NodeName")),
-                Concern::Elsewhere => self.notes.elsewhere(self.at, &format!("{key} of NodeName")),
-                Concern::Unknown => self.notes.unknown(self.at, &format!("{key} of NodeName")),
-            }
+            self.notes.unused(self.at, keys::node_concern(key), (key, value), " of NodeName");
         }
         let line = NodeLine { at: self.at.clone(), names, spec, cpus_per_core };
         let one = FleetSpec::of(list, vec![NodeClass { count: 1, names: Vec::new(), ..class(&line, true) }]);
@@ -106,7 +99,8 @@ impl NodeReader<'_> {
     }
 
     fn add_gpus(&mut self, spec: &mut NodeSpec, text: &str) -> Result<(), SlurmConfError> {
-        let mut read = gres(text).ok_or_else(|| self.value("Gres", "a list of name[:type]:count", text))?;
+        let mut read =
+            gres(text).ok_or_else(|| self.at.wrong("Gres", "a list of name[:type]:count", text))?;
         if read.mixed {
             let said =
                 "mixed GPU models on a node are treated as identical, and jobs can't request them by model.";
@@ -118,10 +112,6 @@ impl NodeReader<'_> {
         spec.gres = read;
         Ok(())
     }
-
-    pub(super) fn value(&self, key: &str, expected: &'static str, found: &str) -> SlurmConfError {
-        SlurmConfError::Value { at: self.at.clone(), key: key.to_owned(), expected, found: found.to_owned() }
-    }
 }
 
 /// The hosts that `list` stands for.
@@ -131,10 +121,7 @@ pub(super) fn expand(at: &Spot, key: &str, list: &str) -> Result<Vec<String>, Sl
     let words: Vec<&str> = list.split_whitespace().map(|word| word.trim_matches(',')).collect();
     hosts(&words.join(",")).map_err(|problem| match problem {
         NoHosts::TooMany => SlurmConfError::TooManyHosts { at: at.clone(), found, most: HOSTS_MAX },
-        NoHosts::Malformed => {
-            let expected = "a list of names, such as n[01-16],login";
-            SlurmConfError::Value { at: at.clone(), key: key.to_owned(), expected, found }
-        }
+        NoHosts::Malformed => at.wrong(key, "a list of names, such as n[01-16],login", list),
     })
 }
 

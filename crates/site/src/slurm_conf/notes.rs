@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use super::Spot;
+use super::keys::{Concern, is_neutral};
 
 /// Lines of one key in a remark, before it says "and so on".
 const SPOTS_SHOWN: usize = 3;
@@ -28,8 +29,12 @@ const NAMES_SHOWN: usize = 5;
 
 /// `n1, n2, n3, n4, n5 and 3 more`.
 pub(super) fn some(names: &[impl AsRef<str>]) -> String {
-    let shown: Vec<&str> = names.iter().take(NAMES_SHOWN).map(AsRef::as_ref).collect();
-    match names.len().saturating_sub(NAMES_SHOWN) {
+    first_of(names, NAMES_SHOWN)
+}
+
+fn first_of(names: &[impl AsRef<str>], count: usize) -> String {
+    let shown: Vec<&str> = names.iter().take(count).map(AsRef::as_ref).collect();
+    match names.len().saturating_sub(count) {
         0 => shown.join(", "),
         more => format!("{} and {more} more", shown.join(", ")),
     }
@@ -78,6 +83,17 @@ impl Notes {
         self.elsewhere.extend(other.elsewhere);
     }
 
+    /// Reports a pair unless it is used or changes nothing. `owner` follows the key, as in ` of NodeName`.
+    pub(super) fn unused(&mut self, at: &Spot, concern: Concern, (key, value): (&str, &str), owner: &str) {
+        let name = format!("{key}{owner}");
+        match concern {
+            Concern::NotModelled if !is_neutral(key, value) => self.not_modelled(at, &name),
+            Concern::Elsewhere => self.elsewhere(at, &name),
+            Concern::Unknown => self.unknown(at, &name),
+            Concern::Used | Concern::NotModelled => {}
+        }
+    }
+
     /// A key of Slurm's that would change the schedule.
     pub(super) fn not_modelled(&mut self, at: &Spot, key: &str) {
         self.add(at, format!("{key} is not modeled, so the real schedule may differ."));
@@ -113,26 +129,20 @@ impl Notes {
 
 /// Each key once: `SlurmUser (3), Port of NodeName (7, 8 and 4 more)`.
 fn keys(found: &[(Spot, String)]) -> String {
-    let mut keys: Vec<(&str, Vec<&Spot>)> = Vec::new();
-    let mut places = BTreeMap::new();
+    let (mut keys, mut places) = (Vec::new(), BTreeMap::new());
     for (spot, key) in found {
         let place = *places.entry(key.to_ascii_lowercase()).or_insert(keys.len());
-        match keys.get_mut(place) {
-            Some((_, spots)) => spots.push(spot),
-            None => keys.push((key, vec![spot])),
+        if place == keys.len() {
+            keys.push((key, Vec::new()));
         }
+        keys[place].1.push(if spot.file == found[0].0.file {
+            spot.line.to_string()
+        } else {
+            spot.to_string()
+        });
     }
-    let home = found.first().map(|(spot, _)| &spot.file);
-    let place = |spot: &&Spot| match home == Some(&spot.file) {
-        true => spot.line.to_string(),
-        false => spot.to_string(),
-    };
-    let said = |(key, spots): &(&str, Vec<&Spot>)| {
-        let shown = spots.iter().take(SPOTS_SHOWN).map(place).collect::<Vec<_>>().join(", ");
-        match spots.len().saturating_sub(SPOTS_SHOWN) {
-            0 => format!("{key} ({shown})"),
-            more => format!("{key} ({shown} and {more} more)"),
-        }
-    };
-    keys.iter().map(said).collect::<Vec<_>>().join(", ")
+    keys.iter()
+        .map(|(key, spots)| format!("{key} ({})", first_of(spots, SPOTS_SHOWN)))
+        .collect::<Vec<_>>()
+        .join(", ")
 }

@@ -44,12 +44,9 @@ impl PartitionReader<'_> {
         for (key, value) in pairs {
             match keys::partition_concern(key) {
                 Concern::Used => self.set(&mut line, &key.to_ascii_lowercase(), value)?,
-                Concern::NotModelled if keys::is_neutral(key, value) => {}
-                Concern::NotModelled => {
-                    self.notes.not_modelled(self.at, &format!("{key} of partition {name}"));
+                concern => {
+                    self.notes.unused(self.at, concern, (key, value), &format!(" of partition {name}"))
                 }
-                Concern::Elsewhere => self.notes.elsewhere(self.at, &format!("{key} of partition {name}")),
-                Concern::Unknown => self.notes.unknown(self.at, &format!("{key} of partition {name}")),
             }
         }
         // Wherever it stands, also among the defaults (`read_config.c`).
@@ -138,13 +135,13 @@ impl PartitionReader<'_> {
         match value.to_ascii_lowercase().as_str() {
             "yes" | "up" | "true" | "1" => Ok(true),
             "no" | "down" | "false" | "0" => Ok(false),
-            _ => Err(self.wrong(key, "YES or NO", value)),
+            _ => Err(self.at.wrong(key, "YES or NO", value)),
         }
     }
 
     fn time(&self, key: &str, value: &str) -> Result<Option<SimDuration>, SlurmConfError> {
         let expected = "a duration, such as 7-00:00:00 or INFINITE";
-        let time = slurm_time(value).ok_or_else(|| self.wrong(key, expected, value))?;
+        let time = slurm_time(value).ok_or_else(|| self.at.wrong(key, expected, value))?;
         // Slurm keeps whole minutes, rounded up.
         Ok((time < SimDuration::MAX)
             .then(|| SimDuration::from_secs(60).saturating_mul(time.as_micros().div_ceil(60_000_000))))
@@ -154,20 +151,16 @@ impl PartitionReader<'_> {
         if ["UNLIMITED", "INFINITE"].iter().any(|word| value.eq_ignore_ascii_case(word)) {
             return Ok(None);
         }
-        whole(value).map(Some).ok_or_else(|| self.wrong(key, "a whole number or UNLIMITED", value))
+        whole(value).map(Some).ok_or_else(|| self.at.wrong(key, "a whole number or UNLIMITED", value))
     }
 
     fn small(&self, key: &str, value: &str) -> Result<u16, SlurmConfError> {
-        value.parse().map_err(|_| self.wrong(key, "a whole number up to 65535", value))
+        value.parse().map_err(|_| self.at.wrong(key, "a whole number up to 65535", value))
     }
 
     fn seconds(&self, key: &str, value: &str) -> Result<u64, SlurmConfError> {
         let seconds = whole::<u32>(value).map(u64::from);
-        seconds.ok_or_else(|| self.wrong(key, "a whole number of seconds", value))
-    }
-
-    fn wrong(&self, key: &str, expected: &'static str, found: &str) -> SlurmConfError {
-        SlurmConfError::Value { at: self.at.clone(), key: key.to_owned(), expected, found: found.to_owned() }
+        seconds.ok_or_else(|| self.at.wrong(key, "a whole number of seconds", value))
     }
 }
 

@@ -12,7 +12,16 @@ use super::walk::{Include, walk};
 use super::{NodeChoice, Setting, SlurmConf, Spot, lines, printed};
 
 pub(super) fn read(name: &str, text: &str, include: &mut Include<'_>) -> Result<SlurmConf, SlurmConfError> {
-    let mut reader = Reader { conf: empty(name), ..Reader::default() };
+    let mut reader = Reader {
+        conf: empty(name),
+        names: BTreeSet::new(),
+        of_nodes: Defaults::new(),
+        of_partitions: Defaults::new(),
+        partition_names: BTreeSet::new(),
+        unused_defaults: None,
+        keys: BTreeSet::new(),
+        whole_cores: false,
+    };
     let printed = printed::is_printed(text).then(|| printed::as_file(text));
     walk(name, printed.as_deref().unwrap_or(text), include, &mut |at, pairs| reader.line(at, pairs))?;
     reader.say_defaults();
@@ -61,21 +70,6 @@ struct Reader {
     keys: BTreeSet<String>,
     /// `CR_Core`.
     whole_cores: bool,
-}
-
-impl Default for Reader {
-    fn default() -> Self {
-        Reader {
-            conf: empty(""),
-            names: BTreeSet::new(),
-            of_nodes: Defaults::new(),
-            of_partitions: Defaults::new(),
-            partition_names: BTreeSet::new(),
-            unused_defaults: None,
-            keys: BTreeSet::new(),
-            whole_cores: false,
-        }
-    }
 }
 
 impl Reader {
@@ -182,10 +176,6 @@ impl Reader {
             "selecttype" => self.select_type(at, value),
             "selecttypeparameters" => self.select_parameters(at, value),
             _ => match keys::concern(key) {
-                Concern::Used => {}
-                Concern::NotModelled if keys::is_neutral(key, value) => {}
-                Concern::NotModelled => self.conf.notes.not_modelled(at, key),
-                Concern::Elsewhere => self.conf.notes.elsewhere(at, key),
                 Concern::Unknown if keys::is_known(key) => {
                     let said = format!(
                         "{key} is not valid on this kind of line and is ignored; to continue the previous \
@@ -193,7 +183,7 @@ impl Reader {
                     );
                     self.conf.notes.add(at, said);
                 }
-                Concern::Unknown => self.conf.notes.unknown(at, key),
+                concern => self.conf.notes.unused(at, concern, (key, value), ""),
             },
         }
         Ok(())

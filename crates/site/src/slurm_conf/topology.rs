@@ -147,9 +147,15 @@ impl TopologyConf {
             racks.push(RackSpec { nodes, switch: u32::try_from(switch).unwrap_or(u32::MAX) });
         }
         self.say_levels(roots.len(), notes);
-        let alone = |id: &NodeId| !at_leaf.contains_key(id);
-        let alone: Vec<NodeId> = by_name.values().copied().filter(alone).collect();
-        self.add_alone(alone, names, &mut racks, above.len(), notes);
+        let mut alone: Vec<NodeId> = by_name.into_values().filter(|id| !at_leaf.contains_key(id)).collect();
+        alone.sort();
+        if !alone.is_empty() {
+            let named: Vec<&Arc<str>> = alone.iter().map(|id| &names[id.index()]).collect();
+            let said =
+                format!("no switch lists {}; these nodes are placed in a separate rack.", some(&named));
+            notes.add(&self.switches[0].at, said);
+            racks.push(RackSpec { nodes: alone, switch: above.len() as u32 });
+        }
         racks
     }
 
@@ -171,28 +177,6 @@ impl TopologyConf {
             );
             notes.add(&first.at, said);
         }
-    }
-
-    /// Nodes at no switch get a rack and a switch of their own.
-    fn add_alone(
-        &self,
-        mut alone: Vec<NodeId>,
-        names: &[Arc<str>],
-        racks: &mut Vec<RackSpec>,
-        switch: usize,
-        notes: &mut Notes,
-    ) {
-        alone.sort();
-        if alone.is_empty() {
-            return;
-        }
-        let named: Vec<&Arc<str>> = alone.iter().filter_map(|id| names.get(id.index())).collect();
-        if let Some(first) = self.switches.first() {
-            let said =
-                format!("no switch lists {}; these nodes are placed in a separate rack.", some(&named));
-            notes.add(&first.at, said);
-        }
-        racks.push(RackSpec { nodes: alone, switch: u32::try_from(switch).unwrap_or(u32::MAX) });
     }
 }
 

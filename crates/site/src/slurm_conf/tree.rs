@@ -59,31 +59,21 @@ fn climb(switches: &[Switch], parents: &[Option<usize>]) -> Result<Tops, SlurmCo
     for start in 0..switches.len() {
         let mut way = Vec::new();
         let mut here = Some(start);
-        let known = loop {
-            let Some(at) = here else { break None };
-            if let Some(Some(top)) = tops.get(at) {
-                break Some(*top);
-            }
-            match (on_the_way.get_mut(at), switches.get(at)) {
-                (Some(seen), _) if !*seen => *seen = true,
-                (_, Some(switch)) => {
-                    let (at, switch) = (switch.at.clone(), switch.name.to_string());
-                    return Err(SlurmConfError::SwitchCircle { at, switch });
-                }
-                (_, None) => break None,
+        while let Some(at) = here.filter(|&at| tops[at].is_none()) {
+            if std::mem::replace(&mut on_the_way[at], true) {
+                let Switch { at, name, .. } = &switches[at];
+                return Err(SlurmConfError::SwitchCircle { at: at.clone(), switch: name.to_string() });
             }
             way.push(at);
-            here = parents.get(at).copied().flatten();
-        };
-        let (root, mut levels) = match (known, way.last()) {
-            (Some(top), _) => (top.root, top.levels),
-            (None, last) => (last.copied().unwrap_or(start), 0),
-        };
+            here = parents[at];
+        }
         for at in way.into_iter().rev() {
-            levels += 1;
-            if let Some(top) = tops.get_mut(at) {
-                *top = Some(Top { parent: parents.get(at).copied().flatten(), root, levels });
-            }
+            let above = parents[at].and_then(|parent| tops[parent]).unwrap_or(Top {
+                parent: None,
+                root: at,
+                levels: 0,
+            });
+            tops[at] = Some(Top { parent: parents[at], root: above.root, levels: above.levels + 1 });
         }
     }
     Ok(tops.into_iter().map(Option::unwrap_or_default).collect())

@@ -1,5 +1,6 @@
 //! The steps from files to a snapshot, in their order.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_model::{
@@ -15,7 +16,7 @@ use super::nodes::{Load, Node, Nodes, Service};
 use super::queue::{Queue, Row, State};
 use super::request::{Amounts, CPUS, amounts};
 use super::running::{self, Allocation};
-use super::values::{AMPLE_MIB, Groups, Index, order};
+use super::values::AMPLE_MIB;
 use super::waiting::{Offers, Pools};
 use super::{
     ClusterSnapshot, ReportedJob, Result, SnapshotError, SnapshotOptions, configuration, fleet, limits, site,
@@ -97,13 +98,14 @@ pub(super) fn snapshot(
     initial.held = jobs.iter().filter(|job| job.held).map(|job| job.spec.id).collect();
     initial.unavailable = unavailable(&nodes.all, assumptions);
 
+    input.exact.apply_to_nodes(&mut nodes.all);
     let fleet = fleet::fleet(name, &nodes.all, racked.as_ref().or(built.as_ref()));
     let own = fleet.build().map_err(|error| refuse(&error))?;
     let unchanged = racked.is_none() && built.as_ref().is_some_and(|built| fleet::same_nodes(built, &own));
     let mut snapshot = ClusterSnapshot {
         fleet: configured.filter(|_| unchanged).cloned().unwrap_or(fleet),
         jobs: Vec::new(),
-        reported: std::collections::BTreeMap::new(),
+        reported: BTreeMap::new(),
         initial,
         unix_start: clock.zero,
         utc_offset: clock.offset,
@@ -111,28 +113,31 @@ pub(super) fn snapshot(
         configuration,
         history,
         kubernetes: input.kubernetes,
-        assumptions: assumptions.sentences(),
+        assumptions: Vec::new(),
         partitions,
     };
     add_jobs(&mut snapshot, jobs, &queue, &clock)?;
+    for pod in input.exact.apply_to_jobs(&mut snapshot, &own) {
+        assumptions.about_job(running::OVERCOMMITTED, &pod);
+    }
+    snapshot.assumptions = assumptions.sentences();
     Ok(snapshot)
 }
 
 /// A queue names only the nodes that are in use, and a waiting job may need more.
 fn assume_nodes(queue: &Queue<'_>, nodes: &mut Nodes, assumptions: &mut Assumptions) -> Result<()> {
-    let mut members = Groups::default();
-    for (place, node) in nodes.all.iter().enumerate() {
-        members.list("").push(place);
-        node.partitions.iter().for_each(|name| members.list(name).push(place));
+    let mut sizes = BTreeMap::from([(Arc::from(""), nodes.all.len() as u64)]);
+    for name in nodes.all.iter().flat_map(|node| &node.partitions) {
+        *sizes.entry(Arc::clone(name)).or_default() += 1;
     }
     let waiting = || queue.rows.iter().filter(|row| matches!(row.state, State::Waiting | State::Suspended));
     let full =
         waiting().any(|row| matches!(row.record.get("Reason"), "Resources" | "Priority" | "Unschedulable"));
     for row in waiting() {
         let partition = row.record.get("Partition").split(',').next().unwrap_or_default();
-        let members = members.list(partition);
-        while (members.len() as u64) < row.request.nodes {
-            members.push(nodes.all.len());
+        let size = sizes.entry(partition.into()).or_default();
+        while *size < row.request.nodes {
+            *size += 1;
             let name = format!("assumed-{partition}{}", nodes.all.len() + 1).into();
             let load = if full { Load::Full } else { Load::Idle };
             let mut node = Node { name, load, size: [None, None, Some(AMPLE_MIB)], ..Node::default() };
@@ -158,24 +163,19 @@ fn allocations<'a>(
 ) -> Result<Vec<Allocation<'a>>> {
     let mut allocations =
         started.iter().map(|row| Allocation::read(row, nodes)).collect::<Result<Vec<_>>>()?;
-    let (mut ended, mut busy) = (Vec::new(), Index::default());
-    for row in started {
-        busy.add(row.record.get("Partition"));
-    }
+    let busy: BTreeSet<&str> = started.iter().map(|row| row.record.get("Partition")).collect();
     // Slurm has accepted the waiting jobs, so the nodes of their partitions are large enough for them.
-    let (mut partitions, mut largest) = (Index::default(), Vec::new());
+    let (mut largest, mut ended) = (BTreeMap::new(), Vec::new());
     let most = |one: Amounts, other: Amounts| std::array::from_fn(|kind| one[kind].max(other[kind]));
     for row in &queue.rows {
         if row.state == State::Waiting {
             let partition = row.record.get("Partition").split(',').next().unwrap_or_default();
             let mut each = amounts(row.request.shape(&[], 1).parts().1);
-            if busy.get(partition).is_none() {
+            if !busy.contains(partition) {
                 each = row.request.total.map(|total| total.unwrap_or(0).div_ceil(row.request.nodes));
             }
             for name in ["", partition] {
-                let place = partitions.add(name).0;
-                largest.resize(largest.len().max(place + 1), each);
-                largest[place] = most(largest[place], each);
+                largest.entry(name).and_modify(|size| *size = most(*size, each)).or_insert(each);
             }
         } else if row.state == State::Ended
             && clock.moment(row.record, "EndTime")?.is_none_or(|end| end + JUST_ENDED >= clock.now)
@@ -188,9 +188,7 @@ fn allocations<'a>(
     for (node, needed) in nodes.all.iter().zip(&mut needed) {
         let names =
             node.partitions.iter().map(|name| &**name).chain(node.partitions.is_empty().then_some(""));
-        *needed = names
-            .filter_map(|name| partitions.get(name))
-            .fold(*needed, |needed, place| most(needed, largest[place]));
+        *needed = names.filter_map(|name| largest.get(name).copied()).fold(*needed, most);
     }
     nodes.guess_sizes(
         &needed,
@@ -285,7 +283,6 @@ fn add_jobs(
     queue: &Queue<'_>,
     clock: &Clock,
 ) -> Result<()> {
-    let mut all = Vec::new();
     for (place, Planned { spec, limit_given, .. }) in
         jobs.into_iter().enumerate().filter(|(_, job)| !job.left_out)
     {
@@ -310,9 +307,8 @@ fn add_jobs(
             reported.hidden = true;
         }
         snapshot.reported.insert(spec.id, reported);
-        all.push(Job { truth: Truth::new(spec.limit), spec: Arc::new(spec) });
+        snapshot.jobs.push(Job { truth: Truth::new(spec.limit), spec: Arc::new(spec) });
     }
-    let by_submission = order(all.len(), &|place| (all[place].spec.submit.as_micros(), all[place].spec.id.0));
-    snapshot.jobs = by_submission.into_iter().map(|place| all[place].clone()).collect();
+    snapshot.jobs.sort_by_key(|job| (job.spec.submit, job.spec.id));
     Ok(())
 }

@@ -1,5 +1,6 @@
 //! When the snapshot was taken, and in which time zone. JSON has Unix seconds; text has local time without its zone.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use switchyard_model::SimTime;
@@ -8,7 +9,7 @@ use super::assumptions::Assumptions;
 use super::input::{Input, Kind};
 use super::queue::{Queue, State};
 use super::record::Record;
-use super::values::{DAY, Index, YEAR};
+use super::values::{DAY, YEAR};
 use super::{Result, SnapshotOptions};
 
 /// 2000-01-01T00:00:00.
@@ -51,15 +52,12 @@ fn offset_in(input: &Input) -> Result<Option<i32>> {
         let zone = zone.ok_or_else(|| record.wrong("Zone", "an offset like +0100"))?;
         return Ok(Some(zone / 100 * 3600 + zone % 100 * 60));
     }
-    let (mut ids, mut stamps) = (Index::default(), Vec::new());
+    let mut stamps = BTreeMap::new();
     for record in input.all(Kind::Job).iter().rev().filter(|record| record.has("JobId")) {
         let Some((secs, local)) = stamp(record, "SubmitTime")? else { continue };
-        match stamps.get(ids.add(record.get("JobId")).0) {
-            None => stamps.push((secs, local)),
-            Some(&(other, other_local)) if local != other_local && secs.abs_diff(other) <= OFFSET_MAX => {
-                return Ok(Some((secs as i64 - other as i64) as i32 * if local { 1 } else { -1 }));
-            }
-            Some(_) => {}
+        let (other, other_local) = *stamps.entry(record.get("JobId")).or_insert((secs, local));
+        if local != other_local && secs.abs_diff(other) <= OFFSET_MAX {
+            return Ok(Some((secs as i64 - other as i64) as i32 * if local { 1 } else { -1 }));
         }
     }
     Ok(None)
@@ -69,7 +67,7 @@ fn offset_in(input: &Input) -> Result<Option<i32>> {
 fn name_files_apart(
     input: &Input,
     queue: &Queue<'_>,
-    moment: &dyn Fn(&Record, &str) -> Option<u64>,
+    moment: impl Fn(&Record, &str) -> Option<u64>,
     assumptions: &mut Assumptions,
 ) {
     let of_jobs = queue.rows.iter().map(|row| {
@@ -135,7 +133,7 @@ impl Clock {
                 youngest = youngest.max(comparable(row.record, "StartTime").zip(row.elapsed));
             }
         }
-        name_files_apart(input, queue, &comparable, assumptions);
+        name_files_apart(input, queue, comparable, assumptions);
         let oldest = input.all(Kind::Moment).iter().filter_map(|record| comparable(record, "Written")).min();
         let exact = exact.max(youngest.map(|(start, elapsed)| start + elapsed));
         let (taken, sentence) = match (exact, of_jobs.max(of_others), options.written) {

@@ -98,7 +98,7 @@ pub(super) fn files(
         }
     }
     text += &node_lines(nodes);
-    for SeenPartition { record, nodes: members } in partitions {
+    for SeenPartition { record, nodes: members, .. } in partitions {
         let names: Vec<&str> = members.iter().flatten().map(|node| &*nodes[node.index()].name).collect();
         let members = if members.is_some() { names.join(",") } else { "ALL".to_owned() };
         text.extend([

@@ -1,11 +1,13 @@
 //! Which jobs of the queue a waiting job waits for.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use switchyard_model::{Dependency, DependencyKind, JobSpec, SimDuration, SimTime};
 
 use super::Result;
 use super::assumptions::Assumptions;
 use super::queue::{Queue, State};
-use super::values::{self, Groups, Index, order};
+use super::values;
 
 /// Beyond so many in all, a job waits only for the last task of an array.
 const DEPENDENCIES_MAX: usize = 2_000_000;
@@ -35,30 +37,30 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
     if !queue.rows.iter().any(|row| row.record.has("Dependency") || row.label.contains('+')) {
         return Ok(());
     }
-    let mut called = Groups::default();
+    let mut by_name: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (place, entry) in queue.entries.iter().enumerate().filter(|&(place, _)| !jobs[place].left_out) {
         let whole = entry.label.split(['_', '+']).next().unwrap_or_default();
         let mut names = vec![&*entry.label, whole, queue.rows[entry.row].record.get("JobId")];
         names.dedup();
-        names.into_iter().for_each(|name| called.list(name).push(place));
+        names.into_iter().for_each(|name| by_name.entry(name).or_default().push(place));
     }
+    let called = |name: &str| by_name.get(name).map_or(&[][..], Vec::as_slice);
     // Also jobs that have just ended: Slurm calls a dependency unfulfilled until it next looks at it.
-    let mut listed = Index::default();
-    for row in &queue.rows {
-        for name in [&*row.label, row.record.get("JobId"), row.record.get("ArrayJobId")] {
-            listed.add(name);
-        }
-    }
-    let mut namesakes = Groups::default();
-    let mut count = 0;
-    let rank = |place: usize| {
-        let entry = &queue.entries[place];
-        (u64::from(jobs[place].start.is_none()), entry.array.map_or(entry.id, |task| task.array).0)
-    };
-    for place in order(queue.entries.len(), &rank) {
-        let (entry, row) = (&queue.entries[place], &queue.rows[queue.entries[place].row]);
+    let names = queue
+        .rows
+        .iter()
+        .flat_map(|row| [&*row.label, row.record.get("JobId"), row.record.get("ArrayJobId")]);
+    let listed: BTreeSet<&str> = names.collect();
+    let (mut namesakes, mut count) = (BTreeMap::<_, Vec<usize>>::new(), 0);
+    let mut order: Vec<_> = queue.entries.iter().enumerate().collect();
+    order.sort_by_key(|&(place, entry)| {
+        (jobs[place].start.is_none(), entry.array.map_or(entry.id, |task| task.array))
+    });
+    for (place, entry) in order {
+        let row = &queue.rows[entry.row];
         let text = if row.state == State::Waiting { row.record.get("Dependency") } else { "" };
-        let earlier = namesakes.list(&format!("{} {}", jobs[place].spec.user, row.record.get("JobName")));
+        let earlier =
+            namesakes.entry((jobs[place].spec.user.clone(), row.record.get("JobName"))).or_default();
         let before = if text.contains("singleton") { std::mem::take(earlier) } else { Vec::new() };
         earlier.extend(Some(place).filter(|_| !jobs[place].left_out));
         let mut conditions = Vec::new();
@@ -83,12 +85,12 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
                 let target = target.trim_end_matches("_*");
                 let jobs = match (word, entry.array) {
                     ("singleton", _) => &before[..],
-                    ("aftercorr", Some(task)) => called.get(&format!("{target}_{}", task.index)),
-                    _ => called.get(target),
+                    ("aftercorr", Some(task)) => called(&format!("{target}_{}", task.index)),
+                    _ => called(target),
                 };
                 let failed = status.starts_with("failed");
                 let is_absent = jobs.is_empty() && !failed && word != "singleton";
-                let hidden = is_absent && status.starts_with("unfulfilled") && listed.get(target).is_none();
+                let hidden = is_absent && status.starts_with("unfulfilled") && !listed.contains(target);
                 if is_absent && !hidden {
                     assumptions.about_job(
                         "Dependencies on jobs that have left the queue are treated as satisfied",
@@ -107,7 +109,7 @@ pub(super) fn resolve(queue: &Queue<'_>, jobs: &mut [Planned], assumptions: &mut
             conditions = conditions.into_iter().min_by_key(|one| met(one, jobs)).into_iter().collect();
         }
         if let Some((leader, _)) = entry.label.split_once('+').filter(|_| row.state == State::Waiting) {
-            let jobs = called.get(&format!("{leader}+0"));
+            let jobs = called(&format!("{leader}+0"));
             conditions.push(Condition {
                 kind: DependencyKind::After,
                 jobs,

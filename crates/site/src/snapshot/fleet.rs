@@ -4,6 +4,7 @@ use switchyard_model::{Fleet, FleetSpec, NodeClass, NodeId, RackSpec};
 
 use super::nodes::Node;
 use super::request::resources;
+use crate::kubernetes::add_to_class;
 
 const NODES_PER_RACK: usize = 4;
 
@@ -17,15 +18,14 @@ pub(super) fn fleet(name: &str, nodes: &[Node], racked: Option<&Fleet>) -> Fleet
     for (place, node) in nodes.iter().enumerate() {
         let size = resources(node.capacity());
         let gpu_model = node.models.first().filter(|_| node.models.len() == 1).cloned();
+        let mut own =
+            NodeClass { gpu_model, features: node.features.clone(), ..NodeClass::new(&node.name, 0, size) };
+        add_to_class(&mut own, &node.extended);
         let alike = |class: &NodeClass| {
-            class.node == size && class.gpu_model == gpu_model && class.features == node.features
+            class.node == size && class.gpu_model == own.gpu_model && class.features == own.features
         };
         if !classes.last().is_some_and(alike) {
-            classes.push(NodeClass {
-                gpu_model,
-                features: node.features.clone(),
-                ..NodeClass::new(&node.name, 0, size)
-            });
+            classes.push(own);
         }
         if let Some(class) = classes.last_mut() {
             class.names.push(node.name.clone());
@@ -46,6 +46,10 @@ pub(super) fn fleet(name: &str, nodes: &[Node], racked: Option<&Fleet>) -> Fleet
 /// Whether both have the same nodes, in whichever classes.
 pub(super) fn same_nodes(one: &Fleet, other: &Fleet) -> bool {
     one.nodes().len() == other.nodes().len()
-        && (one.nodes().iter().zip(other.nodes()))
-            .all(|(a, b)| a.capacity == b.capacity && a.gpu_model == b.gpu_model && a.features == b.features)
+        && (one.nodes().iter().zip(other.nodes())).all(|(a, b)| {
+            a.capacity == b.capacity
+                && a.gpu_model == b.gpu_model
+                && a.features == b.features
+                && one.resources(a.id) == other.resources(b.id)
+        })
 }

@@ -1,5 +1,6 @@
 //! Qualities of service and associations, from `sacctmgr -P show qos` and `show assoc`.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use switchyard_model::{Association, Limits, Qos, ResourceCap, Site};
@@ -9,7 +10,7 @@ use super::assumptions::Assumptions;
 use super::input::{Input, Kind};
 use super::record::Record;
 use super::site::{length, preempt_mode};
-use super::values::{Index, narrow};
+use super::values::narrow;
 
 const NOT_MODELLED: &str = "These sacctmgr limits are not modeled";
 
@@ -21,8 +22,8 @@ pub(super) fn add(
 ) -> Result<()> {
     let enforces = |word| input.settings.says("AccountingStorageEnforce", word);
     let enforced = input.settings.len() == 0 || ["limits", "safe", "all"].into_iter().any(enforces);
-    let mut names = Index::default();
-    for record in input.all(Kind::Qos).iter().filter(|record| names.add(record.get("Name")).1) {
+    let (mut names, mut associations) = (BTreeSet::new(), BTreeSet::new());
+    for record in input.all(Kind::Qos).iter().filter(|record| names.insert(record.get("Name"))) {
         site.qos.push(Qos {
             name: record.get("Name").into(),
             priority: narrow(record.count("Priority")?.unwrap_or(0)),
@@ -44,7 +45,7 @@ pub(super) fn add(
             assumptions.about("Only one cluster's associations are used", cluster);
             continue;
         }
-        if !names.add(&format!("{account}|{user}")).1 {
+        if !associations.insert((account, user)) {
             assumptions.about(
                 "If a user has associations for several partitions, the first one applies to all of them",
                 user,

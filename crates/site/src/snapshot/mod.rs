@@ -7,6 +7,7 @@ mod assumptions;
 mod clock;
 mod configuration;
 mod dependencies;
+mod exact;
 mod fleet;
 mod input;
 mod jobs;

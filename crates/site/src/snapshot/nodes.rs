@@ -1,15 +1,17 @@
 //! The nodes: those of the configuration, those in the files, and those that only jobs name.
 
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_model::Fleet;
+use switchyard_model::{Fleet, NamedResources};
 
 use super::Result;
 use super::assumptions::Assumptions;
 use super::input::{Input, Kind};
 use super::record::Record;
 use super::request::{Amounts, CPUS, GPUS, Known, MEMORY, amounts};
-use super::values::{AMPLE_MIB, Hosts, Index, NODES_MAX, order};
+use super::values::{AMPLE_MIB, Hosts, NODES_MAX};
 
 /// What a node's state says about its CPUs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -45,6 +47,8 @@ pub(super) struct Node {
     pub(super) models: Vec<Arc<str>>,
     pub(super) features: Vec<Arc<str>>,
     pub(super) partitions: Vec<Arc<str>>,
+    /// Kubernetes resources that are counted by name.
+    pub(super) extended: NamedResources,
     /// Whether it is in a list of nodes.
     pub(super) listed: bool,
 }
@@ -157,7 +161,8 @@ impl Node {
 #[derive(Debug, Default)]
 pub(super) struct Nodes {
     pub(super) all: Vec<Node>,
-    pub(super) index: Index,
+    /// The place of each node in `all`.
+    pub(super) index: BTreeMap<Arc<str>, usize>,
     pub(super) hosts: Hosts,
 }
 
@@ -170,9 +175,9 @@ impl Nodes {
         assumptions: &mut Assumptions,
     ) -> Result<Nodes> {
         let mut seen = Nodes::default();
-        let records = input.all(Kind::Node);
-        for place in order(records.len(), &|place| (u64::MAX - records[place].len() as u64, 0)) {
-            let record = &records[place];
+        let mut records: Vec<&Record> = input.all(Kind::Node).iter().collect();
+        records.sort_by_key(|record| Reverse(record.len()));
+        for record in records {
             let list = record.get(record.first(&["NodeName", "NodeHostName"]));
             let names = seen.hosts.expand(list, record)?;
             let described = Node::read(record, names.len() as u64)?;
@@ -197,8 +202,8 @@ impl Nodes {
             input.all(Kind::Partition).iter().filter(|_| no_list).map(|record| (record, "Nodes"));
         for (record, key) in in_use.iter().map(|&record| (record, "NodeList")).chain(partitions) {
             for name in seen.hosts.expand(record.get(key), record)? {
-                if nodes.index.get(&name).is_none()
-                    && seen.index.get(&name).is_none_or(|known| !seen.all[known].listed)
+                if !nodes.index.contains_key(&*name)
+                    && seen.index.get(&*name).is_none_or(|&known| !seen.all[known].listed)
                 {
                     seen.add(
                         Node { name: name.into(), partitions: record.names("Partition"), ..Node::default() },
@@ -214,32 +219,28 @@ impl Nodes {
             );
         }
         // Slurm orders nodes by name, with numbers by their value.
-        let mut by_name = Index::default();
-        for node in &seen.all {
-            by_name.add(&format!("{} {}", with_padded_numbers(&node.name), node.name));
-        }
-        for (_, place) in by_name.iter() {
-            let node = std::mem::take(&mut seen.all[place]);
-            if nodes.index.add(&node.name).1 {
-                if configured.is_some() {
-                    assumptions.about("Nodes that are missing from the configuration are added", &node.name);
-                }
-                nodes.all.push(node);
+        seen.all.retain(|node| !nodes.index.contains_key(&node.name));
+        seen.all.sort_by_cached_key(|node| (with_padded_numbers(&node.name), Arc::clone(&node.name)));
+        for node in seen.all {
+            if configured.is_some() {
+                assumptions.about("Nodes that are missing from the configuration are added", &node.name);
             }
+            nodes.index.insert(Arc::clone(&node.name), nodes.all.len());
+            nodes.all.push(node);
         }
         nodes.follow_selection(&input.settings);
         Ok(nodes)
     }
 
     pub(super) fn add(&mut self, node: Node, record: &Record) -> Result<()> {
-        match self.index.add(&node.name) {
-            (NODES_MAX.., _) => {
+        match *self.index.entry(Arc::clone(&node.name)).or_insert(self.all.len()) {
+            NODES_MAX.. => {
                 return Err(
                     record.error(&format!("more than {NODES_MAX} nodes; export one partition at a time"))
                 );
             }
-            (_, true) => self.all.push(node),
-            (place, false) => self.all[place].complete(&node),
+            place if place == self.all.len() => self.all.push(node),
+            place => self.all[place].complete(&node),
         }
         Ok(())
     }
@@ -253,7 +254,7 @@ impl Nodes {
             features: node.features.to_vec(),
             ..Node::default()
         };
-        let Some(place) = self.index.get(&node.name) else {
+        let Some(&place) = self.index.get(&node.name) else {
             assumptions
                 .about("Configured nodes whose state isn't listed are assumed to be in service", &node.name);
             return configured;
@@ -292,7 +293,12 @@ impl Nodes {
         if list == "ALL" {
             return Ok((0..self.all.len()).collect());
         }
-        Ok(self.hosts.expand(list, record)?.iter().filter_map(|name| self.index.get(name)).collect())
+        Ok(self
+            .hosts
+            .expand(list, record)?
+            .iter()
+            .filter_map(|name| self.index.get(name.as_str()).copied())
+            .collect())
     }
 
     /// Gives nodes of unknown size the most that a node of their family has or is seen to need. Without `counted` CPUs, each job
@@ -304,13 +310,13 @@ impl Nodes {
         counted: bool,
         assumptions: &mut Assumptions,
     ) {
-        let (mut families, mut largest) = (Index::default(), vec![[1, 0, 0]; self.all.len()]);
+        let mut largest: BTreeMap<String, Amounts> = BTreeMap::new();
         for (node, needed) in self.all.iter().zip(needed) {
-            let most = &mut largest[families.add(node.family()).0];
+            let most = largest.entry(node.family().to_owned()).or_insert([1, 0, 0]);
             *most = std::array::from_fn(|kind| node.size[kind].unwrap_or(needed[kind]).max(most[kind]));
         }
         for (node, in_use) in self.all.iter_mut().zip(in_use) {
-            let most = largest[families.add(node.family()).0];
+            let most = largest.get(node.family()).copied().unwrap_or_default();
             if node.size[CPUS].is_none() && !counted {
                 assumptions
                     .say("The files have no CPU counts, so each job uses one CPU on each of its nodes");

@@ -1,5 +1,7 @@
 //! The jobs in the queue: their states, their numbers, and one entry for each task of an array.
 
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_model::{ArrayTask, JobConstraints, JobId, JobSpec, LicenceAsk, SimDuration, SimTime};
@@ -8,7 +10,7 @@ use super::Result;
 use super::assumptions::Assumptions;
 use super::record::Record;
 use super::request::Request;
-use super::values::{self, Index, UNLIMITED, narrow, order};
+use super::values::{self, UNLIMITED, narrow};
 
 pub(super) const JOBS_MAX: u64 = 500_000;
 
@@ -200,8 +202,7 @@ impl<'a> Queue<'a> {
         keep_ended: bool,
         assumptions: &mut Assumptions,
     ) -> Result<Queue<'a>> {
-        let (mut count, mut last) = (0, 0);
-        let (mut arrays, mut throttles) = (Index::default(), Vec::new());
+        let (mut count, mut last, mut throttles) = (0, 0, BTreeMap::new());
         for row in &rows {
             count += values::size_of_ranges(&row.tasks);
             if count > JOBS_MAX {
@@ -214,25 +215,22 @@ impl<'a> Queue<'a> {
             }
             last = last.max(row.number.max(row.array).unwrap_or(0));
             // In squeue's text only the waiting tasks tell the throttle.
-            if row.throttle > 0 && arrays.add(row.record.get("ArrayJobId")).1 {
-                throttles.push(narrow(row.throttle));
+            if row.throttle > 0 {
+                throttles.entry(row.record.get("ArrayJobId")).or_insert(narrow(row.throttle));
             }
         }
-        let (mut labels, mut numbers, mut kept) = (Index::default(), Index::default(), Vec::new());
-        kept.resize_with(rows.len(), Vec::new);
-        let rank = |place: usize| {
-            (u64::from(rows[place].state == State::Waiting), u64::MAX - rows[place].record.len() as u64)
-        };
-        for place in order(rows.len(), &rank) {
-            let row = &rows[place];
-            let throttle = arrays.get(row.record.get("ArrayJobId")).map_or(0, |array| throttles[array]);
-            let mut number = row.number.filter(|number| numbers.add(&number.to_string()).1);
+        let (mut labels, mut numbers, mut entries) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
+        let mut order: Vec<_> = rows.iter().enumerate().collect();
+        order.sort_by_key(|(_, row)| (row.state == State::Waiting, Reverse(row.record.len())));
+        for (place, row) in order {
+            let throttle = throttles.get(row.record.get("ArrayJobId")).copied().unwrap_or(0);
+            let mut number = row.number.filter(|number| numbers.insert(*number));
             let number_taken = row.array.is_none() && number != row.number;
             for index in
                 row.tasks.iter().flat_map(|&(first, last, step)| (first..=last).step_by(step as usize))
             {
                 let label = row.array.map_or_else(|| row.label.clone(), |array| format!("{array}_{index}"));
-                if !labels.add(&label).1 || number_taken {
+                if !labels.insert(label.clone()) || number_taken {
                     assumptions.about_job("Jobs that are listed more than once are counted once", &label);
                 } else if row.state == State::Ended && !keep_ended {
                     assumptions.about_job("Jobs that have ended or are completing are skipped", &label);
@@ -243,11 +241,11 @@ impl<'a> Queue<'a> {
                         throttle,
                     });
                     let id = JobId(number.take().unwrap_or(UNLIMITED));
-                    kept[place].push(Entry { row: place, id, label: label.into(), array });
+                    entries.push(Entry { row: place, id, label: label.into(), array });
                 }
             }
         }
-        let mut entries: Vec<Entry> = kept.into_iter().flatten().collect();
+        entries.sort_by_key(|entry| entry.row);
         for entry in entries.iter_mut().filter(|entry| entry.id.0 == UNLIMITED) {
             last += 1;
             entry.id = JobId(last);

@@ -3,6 +3,8 @@
 //! Jobs whose shares are listed come first, then those with only a total, then those of unknown size. What is in use beyond
 //! all of them belongs to jobs that the queue doesn't show.
 
+use std::cmp::Reverse;
+
 use switchyard_model::{GpuSet, NodeId, NodeShare, Placement};
 
 use super::Result;
@@ -10,10 +12,13 @@ use super::assumptions::Assumptions;
 use super::nodes::{Load, Node, Nodes, Service};
 use super::queue::Row;
 use super::request::{Amounts, CPUS, GPUS, MEMORY};
-use super::values::{self, AMPLE_MIB, narrow, order};
+use super::values::{self, AMPLE_MIB, narrow};
+
+pub(super) const OVERCOMMITTED: &str =
+    "If running jobs hold more than their node has, they get only what is left";
 
 /// How much is known of one resource of a job.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Detail {
     PerNode,
     Total,
@@ -39,9 +44,9 @@ pub(super) struct Allocation<'a> {
 /// Divides a total as evenly as the caps allow.
 fn divided(mut total: u64, caps: &[u64]) -> Vec<u64> {
     let mut parts = vec![0; caps.len()];
-    for (done, place) in
-        order(caps.len(), &|place| (caps[place], u64::MAX - place as u64)).into_iter().enumerate()
-    {
+    let mut order: Vec<usize> = (0..caps.len()).collect();
+    order.sort_by_key(|&place| (caps[place], Reverse(place)));
+    for (done, place) in order.into_iter().enumerate() {
         parts[place] = caps[place].min(total / (caps.len() - done) as u64);
         total -= parts[place];
     }
@@ -66,9 +71,9 @@ impl<'a> Allocation<'a> {
         if listed.len() != hosts.len() {
             listed = vec![Share::default(); hosts.len()];
         }
-        let by_node = order(hosts.len(), &|place| (hosts[place] as u64, 0));
         let mut shares: Vec<Share> =
-            by_node.into_iter().map(|place| Share { node: hosts[place], ..listed[place] }).collect();
+            hosts.into_iter().zip(listed).map(|(node, share)| Share { node, ..share }).collect();
+        shares.sort_by_key(|share| share.node);
         shares.dedup_by_key(|share| share.node);
         let mut allocation = Allocation { row: Some(row), shares, detail: [Detail::PerNode; 3] };
         for kind in [CPUS, GPUS, MEMORY] {
@@ -221,8 +226,9 @@ fn give_out(
     allocations.iter().flat_map(|one| &one.shares).for_each(|share| balances[share.node].jobs_left += 1);
     // What jobs didn't get because another's total was divided wrongly.
     let mut displaced = 0;
-    for place in order(allocations.len(), &|place| (allocations[place].detail[kind] as u64, 0)) {
-        let allocation = &mut allocations[place];
+    let mut order: Vec<_> = allocations.iter_mut().collect();
+    order.sort_by_key(|allocation| allocation.detail[kind]);
+    for allocation in order {
         let shares = allocation.shares.iter();
         let per_cpu = allocation.row.and_then(|row| row.request.memory_per_cpu).filter(|_| kind == MEMORY);
         let wanted: Vec<u64> = match allocation.detail[kind] {
@@ -274,10 +280,7 @@ fn give_out(
         }
         allocation.shares.retain(|share| share.amounts[CPUS] > 0);
         if cut {
-            assumptions.about_job(
-                "If running jobs hold more than their node has, they get only what is left",
-                allocation.label(),
-            );
+            assumptions.about_job(OVERCOMMITTED, allocation.label());
         }
     }
     for allocation in allocations.iter_mut().filter(|one| one.detail[kind] == Detail::Total) {

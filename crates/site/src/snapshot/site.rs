@@ -11,7 +11,7 @@ use super::input::{Input, Kind};
 use super::nodes::Nodes;
 use super::queue::{Queue, State};
 use super::record::Record;
-use super::values::{self, DAY, Groups, UNLIMITED, YEAR, narrow};
+use super::values::{self, DAY, UNLIMITED, YEAR, narrow};
 
 /// How far ahead a recurring reservation is repeated.
 const REPEATED: u64 = 14 * DAY;
@@ -19,6 +19,7 @@ const PARTITIONS_MAX: usize = 1000;
 
 #[derive(Clone, Debug)]
 pub(super) struct SeenPartition {
+    name: Box<str>,
     pub(super) record: Record,
     /// Those that are known to be in it; `None` if only jobs name it.
     pub(super) nodes: Option<Vec<NodeId>>,
@@ -85,6 +86,20 @@ pub(super) fn find(partitions: &[Partition], name: &str) -> Option<usize> {
     })
 }
 
+/// The partition with this name, which is added if it is new. `source` is where the name was found.
+fn entry<'a>(seen: &'a mut Vec<SeenPartition>, name: &str, source: &Record) -> Result<&'a mut SeenPartition> {
+    let place = seen.iter().position(|known| *known.name == *name).unwrap_or(seen.len());
+    if place == PARTITIONS_MAX {
+        return Err(source.error(&format!("more than {PARTITIONS_MAX} partitions; export a few at a time")));
+    }
+    if place == seen.len() {
+        let mut record = Record::new(&source.file, source.line);
+        record.add("PartitionName", name);
+        seen.push(SeenPartition { name: name.into(), record, nodes: None });
+    }
+    Ok(&mut seen[place])
+}
+
 pub(super) fn partitions(
     input: &Input,
     queue: &Queue<'_>,
@@ -92,37 +107,21 @@ pub(super) fn partitions(
     configured: &Site,
     assumptions: &mut Assumptions,
 ) -> Result<Vec<SeenPartition>> {
-    let mut members = Groups::default();
     let mut seen: Vec<SeenPartition> = Vec::new();
-    let add = |seen: &mut Vec<SeenPartition>, name: &str, place: &Record| {
-        if seen.len() == PARTITIONS_MAX {
-            return Err(
-                place.error(&format!("more than {PARTITIONS_MAX} partitions; export a few at a time"))
-            );
-        }
-        let mut record = Record::new(&place.file, place.line);
-        record.add("PartitionName", name);
-        seen.push(SeenPartition { record, nodes: None });
-        Ok(())
-    };
     for record in input.all(Kind::Partition).iter().filter(|record| record.has("PartitionName")) {
-        let name = record.get("PartitionName");
-        members.list(name).extend(nodes.named(record.get("Nodes"), record)?);
-        if members.lists.len() > seen.len() {
-            add(&mut seen, name, record)?;
-        }
-        seen[members.names.add(name).0].record.complete(record);
+        let members = ids(&nodes.named(record.get("Nodes"), record)?);
+        let partition = entry(&mut seen, record.get("PartitionName"), record)?;
+        partition.nodes.get_or_insert_default().extend(members);
+        partition.record.complete(record);
     }
-    for (place, node) in nodes.all.iter().enumerate() {
+    let source = input.all(Kind::Node).first().unwrap_or(&input.settings);
+    for (place, node) in (0..).zip(&nodes.all) {
         for name in &node.partitions {
-            members.list(name).push(place);
-            if members.lists.len() > seen.len() {
-                add(&mut seen, name, input.all(Kind::Node).first().unwrap_or(&input.settings))?;
-            }
+            entry(&mut seen, name, source)?.nodes.get_or_insert_default().push(NodeId(place));
         }
     }
-    for (partition, members) in seen.iter_mut().zip(&members.lists) {
-        partition.nodes = Some(ids(members));
+    for partition in &mut seen {
+        partition.nodes = partition.nodes.take().map(sorted);
         partition.apply(&mut Partition::new("", None))?;
     }
     let mut known = laid_over(&Site::default(), &seen, configured).partitions;
@@ -130,7 +129,7 @@ pub(super) fn partitions(
         let names = values::items(row.record.get("Partition"));
         if let Some(name) = names.first().filter(|_| names.iter().all(|name| find(&known, name).is_none())) {
             assumptions.about("Partitions whose nodes aren't listed in any file include all nodes", name);
-            add(&mut seen, name, row.record)?;
+            entry(&mut seen, name, row.record)?;
             known.push(Partition::new(name, None));
         }
     }

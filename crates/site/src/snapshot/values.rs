@@ -6,6 +6,7 @@ use switchyard_model::{GpuSet, SimDuration, slurm_time};
 
 use super::Result;
 use super::record::Record;
+pub(super) use crate::parse::{items, split_outside};
 
 pub(super) const UNLIMITED: u64 = u64::MAX;
 pub(super) const DAY: u64 = 86_400;
@@ -52,26 +53,6 @@ pub(super) fn seconds(text: &str) -> Option<u64> {
     } else {
         (length.as_micros() / 1_000_000).min(100 * YEAR)
     })
-}
-
-/// Splits at a separator where it stands in no brackets.
-pub(super) fn split_outside(text: &str, separator: char) -> Vec<&str> {
-    let mut depth = 0u32;
-    let splits = |letter| {
-        match letter {
-            '(' | '[' => depth += 1,
-            ')' | ']' => depth = depth.saturating_sub(1),
-            _ => {}
-        }
-        letter == separator && depth == 0
-    };
-    text.split(splits).collect()
-}
-
-pub(super) fn items(text: &str) -> Vec<&str> {
-    let mut items = split_outside(text, ',');
-    items.retain(|item| !item.is_empty());
-    items
 }
 
 /// First, last and step of each part of `1-9:2,12`.
@@ -185,57 +166,4 @@ fn size_of_list(list: &str) -> Option<u64> {
         all = (length <= NAME_LENGTH_MAX).then_some(all.saturating_add(size))?;
     }
     Some(all)
-}
-
-/// The places `0..length` by a key.
-pub(super) fn order(length: usize, key: &dyn Fn(usize) -> (u64, u64)) -> Vec<usize> {
-    let mut order: Vec<usize> = (0..length).collect();
-    order.sort_by_cached_key(|place| key(*place));
-    order
-}
-
-/// Gives each different name a number, in the order in which they come.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Index(std::collections::BTreeMap<String, u32>);
-
-impl Index {
-    pub(super) fn get(&self, name: &str) -> Option<usize> {
-        self.0.get(name).map(|&place| place as usize)
-    }
-
-    /// The name's number, and whether it is new.
-    pub(super) fn add(&mut self, name: &str) -> (usize, bool) {
-        if let Some(place) = self.get(name) {
-            return (place, false);
-        }
-        let place = self.0.len();
-        self.0.insert(name.to_owned(), place as u32);
-        (place, true)
-    }
-
-    /// The names in alphabetical order, with their numbers.
-    pub(super) fn iter(&self) -> impl Iterator<Item = (&str, usize)> {
-        self.0.iter().map(|(name, &place)| (name.as_str(), place as usize))
-    }
-}
-
-/// Lists of places under names.
-#[derive(Debug, Default)]
-pub(super) struct Groups {
-    pub(super) names: Index,
-    pub(super) lists: Vec<Vec<usize>>,
-}
-
-impl Groups {
-    pub(super) fn get(&self, name: &str) -> &[usize] {
-        self.names.get(name).map_or(&[], |place| &self.lists[place])
-    }
-
-    pub(super) fn list(&mut self, name: &str) -> &mut Vec<usize> {
-        let (place, new) = self.names.add(name);
-        if new {
-            self.lists.push(Vec::new());
-        }
-        &mut self.lists[place]
-    }
 }

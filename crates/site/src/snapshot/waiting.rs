@@ -1,5 +1,6 @@
 //! Where a waiting job may run: its partition, its shape there, and the nodes that it accepts.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_model::{JobSpec, Partition, SimDuration};
@@ -10,7 +11,7 @@ use super::nodes::{Node, Nodes, Service};
 use super::queue::Row;
 use super::request::{Amounts, CPUS, GPUS, amounts, resources};
 use super::site;
-use super::values::{self, Groups, Index, order};
+use super::values;
 
 /// So many different sets of nodes become features of their nodes.
 pub(super) const NODE_SETS_MAX: usize = 200;
@@ -29,13 +30,13 @@ pub(super) struct Pool {
 }
 
 impl Pool {
-    fn of(nodes: &mut dyn Iterator<Item = &Node>) -> Pool {
-        let (mut pool, mut sizes, mut threads) = (Pool::default(), Index::default(), None);
+    fn of<'a>(nodes: impl Iterator<Item = &'a Node>) -> Pool {
+        let (mut pool, mut sizes, mut threads) = (Pool::default(), BTreeMap::new(), None);
         for node in nodes {
             let [cpus, gpus, memory] = node.capacity();
             // Equal nodes report slightly different memory.
-            let (place, new) = sizes.add(&format!("{cpus} {gpus} {}", memory >> 12));
-            if new {
+            let place = *sizes.entry((cpus, gpus, memory >> 12)).or_insert(pool.sizes.len());
+            if place == pool.sizes.len() {
                 pool.sizes.push(node.capacity());
                 pool.counts.push(0);
             }
@@ -46,13 +47,13 @@ impl Pool {
         Pool { threads: threads.unwrap_or(1), ..pool }
     }
 
-    fn total(&self, each: &dyn Fn(Amounts) -> u64) -> u64 {
+    fn total(&self, each: impl Fn(Amounts) -> u64) -> u64 {
         self.sizes.iter().zip(&self.counts).map(|(&size, count)| each(size) * count).sum()
     }
 
     fn add_work(&mut self, spec: &JobSpec, length: SimDuration) {
         let part = |kind: usize| {
-            amounts(&spec.shape.total())[kind] as f64 / self.total(&|size| size[kind]).max(1) as f64
+            amounts(&spec.shape.total())[kind] as f64 / self.total(|size| size[kind]).max(1) as f64
         };
         self.backlog += part(CPUS).max(part(GPUS)) * length.as_secs_f64();
     }
@@ -68,8 +69,8 @@ impl<'a> Pools<'a> {
     pub(super) fn of(partitions: &'a [Partition], nodes: &[Node]) -> Pools<'a> {
         let members = partitions.iter().map(|partition| partition.nodes.as_ref()).chain([None]);
         let pools = members.map(|members| match members {
-            Some(members) => Pool::of(&mut members.iter().filter_map(|node| nodes.get(node.index()))),
-            None => Pool::of(&mut nodes.iter()),
+            Some(members) => Pool::of(members.iter().filter_map(|node| nodes.get(node.index()))),
+            None => Pool::of(nodes.iter()),
         });
         Pools { partitions, pools: pools.collect() }
     }
@@ -93,8 +94,8 @@ impl<'a> Pools<'a> {
     /// Keeps only the median of what running jobs hold.
     pub(super) fn finish_running(&mut self) {
         for Pool { shares, .. } in &mut self.pools {
-            let by_size = order(shares.len(), &|place| (shares[place][GPUS], shares[place][CPUS]));
-            *shares = by_size.get(by_size.len() / 2).map(|&median| shares[median]).into_iter().collect();
+            shares.sort_by_key(|share| (share[GPUS], share[CPUS]));
+            *shares = shares.get(shares.len() / 2).copied().into_iter().collect();
         }
     }
 
@@ -111,7 +112,7 @@ impl<'a> Pools<'a> {
         spec.terms.partition = partition.map(|partition| Arc::clone(&partition.name));
         let (parts, each) = spec.shape.parts();
         let most = if matches!(spec.shape, switchyard_model::Shape::Nodes { .. }) { 1 } else { u32::MAX };
-        pool.total(&|size| resources(size).times(each).min(most).into()) >= parts.into()
+        pool.total(|size| resources(size).times(each).min(most).into()) >= parts.into()
             && partition.is_none_or(|partition| {
                 !partition.down
                     && partition.max_time.is_none_or(|most| spec.limit <= most)
@@ -138,13 +139,19 @@ pub(super) struct Choice {
     pub(super) planned: bool,
 }
 
+type NodesByName = BTreeMap<String, Vec<usize>>;
+
+fn nodes_with<'a>(groups: &'a NodesByName, name: &str) -> &'a [usize] {
+    groups.get(name).map_or(&[], Vec::as_slice)
+}
+
 /// What nodes offer by name. The model has no lists of nodes in a job, so each such list becomes a feature.
 #[derive(Default)]
 pub(super) struct Offers {
-    features: Groups,
-    models: Groups,
+    features: NodesByName,
+    models: NodesByName,
     /// The models that share a node with another.
-    mixed: Index,
+    mixed: BTreeSet<String>,
     sets: usize,
 }
 
@@ -152,11 +159,13 @@ impl Offers {
     pub(super) fn of(nodes: &[Node]) -> Offers {
         let mut offers = Offers::default();
         for (place, node) in nodes.iter().enumerate() {
-            node.features.iter().for_each(|feature| offers.features.list(feature).push(place));
+            node.features
+                .iter()
+                .for_each(|feature| offers.features.entry(feature.to_string()).or_default().push(place));
             for model in &node.models {
-                offers.models.list(&model.to_ascii_lowercase()).push(place);
+                offers.models.entry(model.to_ascii_lowercase()).or_default().push(place);
                 if node.models.len() > 1 {
-                    offers.mixed.add(&model.to_ascii_lowercase());
+                    offers.mixed.insert(model.to_ascii_lowercase());
                 }
             }
         }
@@ -167,9 +176,11 @@ impl Offers {
     pub(super) fn fit(&self, spec: &mut JobSpec, label: &str, nodes: &[Node], assumptions: &mut Assumptions) {
         let terms = &mut spec.terms;
         let asked = terms.features.len() + terms.gpu_models.len();
-        terms.features.retain(|choice| choice.split('|').any(|name| !self.features.get(name).is_empty()));
+        terms
+            .features
+            .retain(|choice| choice.split('|').any(|name| !nodes_with(&self.features, name).is_empty()));
         let known = |model: &Arc<str>| {
-            let &node = self.models.get(&model.to_ascii_lowercase()).first()?;
+            let &node = nodes_with(&self.models, &model.to_ascii_lowercase()).first()?;
             nodes[node].models.iter().find(|known| known.eq_ignore_ascii_case(model)).cloned()
         };
         terms.gpu_models = terms.gpu_models.iter().filter_map(known).collect();
@@ -188,9 +199,12 @@ impl Offers {
             nodes.iter().any(|node| members.binary_search_by_key(node, |one| one.index()).is_ok())
         };
         let models = &spec.terms.gpu_models;
-        spec.terms.features.iter().all(|choice| choice.split('|').any(|name| any(self.features.get(name))))
+        spec.terms
+            .features
+            .iter()
+            .all(|choice| choice.split('|').any(|name| any(nodes_with(&self.features, name))))
             && (models.is_empty()
-                || models.iter().any(|model| any(self.models.get(&model.to_ascii_lowercase()))))
+                || models.iter().any(|model| any(nodes_with(&self.models, &model.to_ascii_lowercase()))))
     }
 
     /// Holds a waiting job to the nodes that it names, doesn't exclude, or selects.
@@ -204,7 +218,7 @@ impl Offers {
     ) -> Result<()> {
         let record = row.record;
         let models = spec.terms.gpu_models.iter().map(|model| model.to_ascii_lowercase());
-        let mixed = models.into_iter().find(|model| self.mixed.get(model).is_some()).unwrap_or_default();
+        let mixed = models.into_iter().find(|model| self.mixed.contains(model)).unwrap_or_default();
         if !mixed.is_empty() {
             spec.terms.gpu_models.clear();
             assumptions.about_job(
@@ -221,28 +235,27 @@ impl Offers {
         ];
         for (kind, value) in wishes.into_iter().filter(|(_, value)| !value.is_empty()) {
             let feature: Arc<str> = format!("{kind}:{}", value.replace([',', '|'], "+")).into();
-            if self.features.names.get(&feature).is_none() && self.sets < NODE_SETS_MAX {
+            if !self.features.contains_key(&*feature) && self.sets < NODE_SETS_MAX {
                 self.sets += 1;
                 let listed = match kind {
-                    "gpu" => self.models.get(value).to_vec(),
+                    "gpu" => nodes_with(&self.models, value).to_vec(),
                     "selector" => {
                         let names =
                             value.parse().ok().and_then(|place: usize| sets.get(place)).into_iter().flatten();
-                        names.filter_map(|name| nodes.index.get(name)).collect()
+                        names.filter_map(|name| nodes.index.get(name.as_str()).copied()).collect()
                     }
                     _ => nodes.named(value, record)?,
                 };
                 let mut accepted = vec![kind == "not"; nodes.all.len()];
                 listed.into_iter().for_each(|node| accepted[node] = kind != "not");
-                let members = self.features.list(&feature);
+                let members = self.features.entry(feature.to_string()).or_default();
                 members.extend((0..accepted.len()).filter(|&node| accepted[node]));
                 if members.len() < accepted.len() {
                     members.iter().for_each(|&node| nodes.all[node].features.push(Arc::clone(&feature)));
                 }
             }
-            let count = self.features.get(&feature).len();
-            if self.features.names.get(&feature).is_none()
-                || kind == "only" && (count as u64) < row.request.nodes
+            let count = nodes_with(&self.features, &feature).len();
+            if !self.features.contains_key(&*feature) || kind == "only" && (count as u64) < row.request.nodes
             {
                 assumptions.about_job(
                     "Lists of required or excluded nodes that can't be honored are ignored",
@@ -260,6 +273,6 @@ impl Offers {
         spec.terms
             .features
             .iter()
-            .any(|choice| choice.split('|').all(|name| self.features.get(name).is_empty()))
+            .any(|choice| choice.split('|').all(|name| nodes_with(&self.features, name).is_empty()))
     }
 }

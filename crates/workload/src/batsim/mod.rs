@@ -17,7 +17,7 @@ use crate::error::{ReadError, shown};
 use crate::limits::LEAST_LIMIT;
 use crate::report::{ChangeKind, Place, Report, SkipReason, Unmodelled};
 use crate::source::Source;
-use crate::workload::{Row, Status, Workload, assemble};
+use crate::workload::{Row, Status, Workload, assemble, number_above_all};
 use crate::{foreign, plain_json};
 
 /// What is used of a job.
@@ -52,7 +52,10 @@ pub(crate) fn read(source: &mut Source<'_>, report: &mut Report) -> Result<Workl
         }
     }
     let unused = reader.unused;
-    number(&mut rows, &names, report);
+    number_above_all(&mut rows, names.iter().map(|(place, _)| *place));
+    for (place, name) in &names {
+        report.changed.add_many(ChangeKind::IdNotANumber, 1, rows[*place].place, Some(name));
+    }
     report.rows = jobs.len() as u64;
     report.unmodelled = unused.into_iter().map(|(field, rows)| Unmodelled { field, rows }).collect();
     let declared_procs = match document.get("nb_res") {
@@ -131,18 +134,7 @@ impl Reader<'_> {
     }
 }
 
-/// Gives the rows at these places, which have names, numbers above all that are taken, in their order.
-fn number(rows: &mut [Row], names: &[(usize, String)], report: &mut Report) {
-    let mut fresh = rows.iter().map(|row| row.spec.id.0).max().unwrap_or(0);
-    for (index, name) in names {
-        let Some(row) = rows.get_mut(*index) else { continue };
-        fresh = fresh.saturating_add(1); // what repeats at the end of all numbers gets a new one later
-        Arc::make_mut(&mut row.spec).id = JobId(fresh);
-        report.changed.add_many(ChangeKind::IdNotANumber, 1, row.place, Some(name));
-    }
-}
-
-const SECONDS: &str = "a number of seconds from 0 to 9.2e12";
+pub(crate) const SECONDS: &str = "a number of seconds from 0 to 9.2e12";
 
 /// Seconds from 0 to 292,000 years; some of Batsim's own tests go beyond.
 fn seconds(value: &Value) -> Option<SimDuration> {

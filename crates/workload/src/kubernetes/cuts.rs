@@ -26,9 +26,12 @@ impl PodTrace {
     pub fn leave_out_unschedulable(&mut self) {
         let (all, mut first) = (self.jobs.len(), None);
         let fits = |pod: &PodSpec| {
-            (0..)
-                .zip(&self.nodes)
-                .any(|(place, node)| node.allocatable.covers(&pod.requests) && pod.accepts(place, node))
+            let extended = pod.extended();
+            (0..).zip(&self.nodes).any(|(place, node)| {
+                node.allocatable.covers(&pod.requests)
+                    && pod.accepts(place, node)
+                    && node.extended().covers(&extended)
+            })
         };
         self.jobs.retain(|job| {
             let misfit = job.pods.chunk_by(Arc::ptr_eq).map(|equal| &equal[0]).find(|pod| !fits(pod));

@@ -5,27 +5,16 @@ use std::io::BufRead;
 use std::sync::Arc;
 
 use serde_json::Value;
-use switchyard_kube::{Amounts, DisruptionBudget, NAMESPACE, Node, PodSpec, Requirement, Selector};
-use switchyard_model::{SimDuration, SimTime};
-use switchyard_site::kubernetes::objects::{self, equal_to, is_service, namespace, selector};
-use switchyard_site::parse::json::{at, list, text};
-use switchyard_site::parse::{entries, stamp};
+use switchyard_kube::{DisruptionBudget, Node, Selector};
+use switchyard_model::{NamedResources, SimDuration, SimTime};
+use switchyard_site::kubernetes::{ListedNode, ListedPod, Object, Scarce, last_condition};
+use switchyard_site::parse::{entries, shown};
 
 use super::trace::Group;
 use super::{KubernetesError, PodTrace};
 use crate::ReadError;
 use crate::source::Source;
 
-/// Labels and annotations that name a pod's gang.
-const GROUP_KEYS: [&str; 7] = [
-    "scheduling.x-k8s.io/pod-group",
-    "scheduling.k8s.io/group-name",
-    "kueue.x-k8s.io/pod-group-name",
-    "pod-group-name",
-    "jobset.sigs.k8s.io/jobset-name",
-    "training.kubeflow.org/job-name",
-    "ray.io/cluster",
-];
 /// A pod that is created so much later than the first of its group belongs to a later run of it.
 const GROUP_WINDOW: SimDuration = SimDuration::from_secs(60);
 
@@ -40,15 +29,13 @@ pub fn is_dump(head: &[u8]) -> bool {
     })
 }
 
-#[derive(Debug)]
-struct Pod {
-    spec: PodSpec,
-    group: Option<String>,
+/// A pod that is part of a job.
+#[derive(Clone, Copy)]
+struct JobPod<'a> {
+    pod: &'a ListedPod,
     created: SimTime,
-    started: Option<SimTime>,
-    ended: Option<SimTime>,
-    has_failed: bool,
-    scheduler: String,
+    /// How long it has run, if it has started.
+    ran: Option<SimDuration>,
 }
 
 /// The objects of one or several files. An object that is in several counts once, as the newest one has it.
@@ -60,11 +47,11 @@ pub struct Dump {
 #[derive(Debug, Default)]
 struct File {
     name: String,
-    nodes: BTreeMap<String, Node>,
+    nodes: BTreeMap<Arc<str>, ListedNode>,
     /// By namespace, name and time of creation.
-    pods: BTreeMap<(String, String, SimTime), Pod>,
-    /// What pods that run for ever take, with their nodes; by namespace and name.
-    services: BTreeMap<(String, String), (String, Amounts)>,
+    pods: BTreeMap<(String, String, SimTime), ListedPod>,
+    /// Pods that run indefinitely, by namespace and name.
+    services: BTreeMap<(String, String), ListedPod>,
     /// Those of which it has any pod.
     namespaces: BTreeSet<String>,
     selectors: BTreeMap<(String, String), Selector>,
@@ -101,7 +88,7 @@ impl Dump {
         self.files.iter().any(|other| other.latest > file.latest && other.namespaces.contains(namespace))
     }
 
-    fn services(&self) -> BTreeMap<&(String, String), &(String, Amounts)> {
+    fn services(&self) -> BTreeMap<&(String, String), &ListedPod> {
         let current =
             |file| move |((namespace, _), _): &(&(String, String), _)| !self.is_outdated(file, namespace);
         self.files.iter().flat_map(|file| file.services.iter().filter(current(file))).collect()
@@ -109,39 +96,47 @@ impl Dump {
 
     /// The nodes by name, without what their services take.
     pub fn nodes(&self) -> Vec<Node> {
-        let mut nodes: BTreeMap<String, Node> =
-            self.files.iter().flat_map(|file| file.nodes.clone()).collect();
-        for (name, requests) in self.services().into_values() {
-            if let Some(node) = nodes.get_mut(name) {
-                (node.allocatable, node.max_pods) =
-                    (node.allocatable.minus(*requests), node.max_pods.saturating_sub(1));
-            }
-        }
-        nodes.into_values().collect()
+        self.nodes_and_scarce().0
     }
 
-    /// Each pod with how long it has run, by creation.
-    fn pods(&self) -> Vec<(&Pod, Option<SimDuration>)> {
+    fn nodes_and_scarce(&self) -> (Vec<Node>, Scarce) {
+        let mut nodes: BTreeMap<_, _> = self.files.iter().flat_map(|file| file.nodes.clone()).collect();
+        for service in self.services().into_values().filter(|service| service.ended.is_none()) {
+            if let Some(node) = nodes.get_mut(&*service.node) {
+                node.reserve(service);
+            }
+        }
+        let offered: Vec<_> = nodes.values().map(|node| &node.named).collect();
+        let scarce = Scarce::among(&offered, self.pods().iter().map(|one| &one.pod.named));
+        let with_extended = |ListedNode { mut node, named, .. }| {
+            node.add_extended(&scarce.of(&named));
+            node
+        };
+        (nodes.into_values().map(with_extended).collect(), scarce)
+    }
+
+    /// The pods of jobs, by creation.
+    fn pods(&self) -> Vec<JobPod<'_>> {
         let (mut pods, latest) =
             (BTreeMap::new(), self.files.last().map_or(SimTime::ZERO, |file| file.latest));
         for file in &self.files {
             for ((namespace, name, created), pod) in &file.pods {
                 let seen = || if self.is_outdated(file, namespace) { file.latest } else { latest };
                 let ran = pod.started.map(|started| pod.ended.unwrap_or_else(seen).since(started));
-                pods.insert((created, namespace, name), (pod, ran));
+                pods.insert((created, namespace, name), JobPod { pod, created: *created, ran });
             }
         }
         pods.into_values().collect()
     }
 
-    /// The pods as jobs on these nodes.
+    /// The pods as jobs on these nodes. If they aren't the dump's own, requests for resources that none of them has are ignored.
     ///
     /// # Errors
     /// When no pod is a job that has started, there are too many, or the nodes make no fleet.
     pub fn trace(self, nodes: Vec<Node>) -> Result<PodTrace, KubernetesError> {
         let (name, pods) =
             (self.files.iter().map(|file| &*file.name).collect::<Vec<_>>().join(", "), self.pods());
-        let mut known: Vec<SimDuration> = pods.iter().filter_map(|(_, ran)| *ran).collect();
+        let mut known: Vec<SimDuration> = pods.iter().filter_map(|one| one.ran).collect();
         known.sort_unstable();
         let median = *known.get(known.len() / 2).ok_or_else(|| {
             KubernetesError::new(format!(
@@ -149,180 +144,131 @@ impl Dump {
                  kubectl get nodes,pods -A -o json, including finished pods"
             ))
         })?;
-        let count = |is: fn(&Pod) -> bool| pods.iter().filter(|(pod, _)| is(pod)).count();
-        let notes = [
-            (
-                self.services().len(),
-                "long-running pods (such as Deployments and DaemonSets) keep their share of their nodes"
-                    .to_owned(),
-            ),
-            (
-                count(|pod| pod.started.is_some() && pod.ended.is_none()),
-                "pods that were still running are replayed with their runtime so far".to_owned(),
-            ),
-            (
-                count(|pod| pod.started.is_none()),
-                format!("pods that never started are given the median runtime of {median}"),
-            ),
-        ];
+        let mut notes = Vec::new();
+        let mut note = |count: usize, what: &str| {
+            notes.extend((count > 0).then(|| format!("{name}: {what} ({count}).")));
+        };
+        note(
+            self.services().len(),
+            "long-running pods (such as Deployments and DaemonSets) keep their share of their nodes",
+        );
+        let running = pods.iter().filter(|one| one.ran.is_some() && one.pod.ended.is_none());
+        note(running.count(), "pods that were still running are replayed with their runtime so far");
+        note(
+            pods.len() - known.len(),
+            &format!("pods that never started are given the median runtime of {median}"),
+        );
+        let (own_nodes, mut counted) = self.nodes_and_scarce();
+        if nodes != own_nodes {
+            counted = Scarce::offered_by(&nodes);
+            let requests = pods.iter().flat_map(|one| one.pod.named.iter().map(|(name, _)| (name, 1)));
+            for (resource, count) in counted.ignored(&requests.collect::<NamedResources>()) {
+                note(
+                    count as usize,
+                    &format!("requests for {} are ignored, because no node has it", shown(resource)),
+                );
+            }
+        }
         let selectors: BTreeMap<_, _> = self.files.iter().flat_map(|file| &file.selectors).collect();
-        let spec = |(pod, _): &(&Pod, _)| {
+        let spec = |JobPod { pod, .. }: &JobPod<'_>| {
             let mut spec = pod.spec.clone();
-            selectors
-                .values()
-                .filter(|one| one.matches(&pod.spec.labels))
-                .for_each(|one| spec.selected_by_service(one));
+            for selector in selectors.values().filter(|one| one.matches(&pod.spec.labels)) {
+                spec.selected_by_service(selector);
+            }
+            spec.add_extended(&counted.of(&pod.named));
             Arc::new(spec)
         };
-        let group = |mut gang: Vec<(&Pod, Option<SimDuration>)>| {
-            let (submit, account) =
-                (gang[0].0.created, gang[0].0.spec.labels.get(NAMESPACE).unwrap_or_default().into());
+        let group = |mut gang: Vec<JobPod<'_>>| {
+            let (submit, account) = (gang[0].created, gang[0].pod.namespace.as_str().into());
             // A pod that failed early was replaced.
-            if gang.iter().any(|(pod, _)| !pod.has_failed) {
-                gang.retain(|(pod, _)| {
+            if gang.iter().any(|one| !one.pod.has_failed) {
+                gang.retain(|JobPod { pod, .. }| {
                     pod.ended.is_none_or(|ended| !pod.has_failed || ended.since(submit) > GROUP_WINDOW)
                 });
             }
             // The pod that started last did not wait for the others.
-            let duration = gang.iter().filter_map(|(_, ran)| *ran).min().unwrap_or(median);
+            let duration = gang.iter().filter_map(|one| one.ran).min().unwrap_or(median);
             Group { account, submit, duration, pods: gang.iter().map(spec).collect() }
         };
-        let (mut gangs, mut open): (Vec<Vec<_>>, BTreeMap<&str, (usize, SimTime)>) = Default::default();
-        for &(pod, ran) in &pods {
-            match pod.group.as_deref().and_then(|group| open.get(group)) {
-                Some(&(place, first)) if pod.created.since(first) <= GROUP_WINDOW => {
-                    gangs[place].push((pod, ran));
+        let (mut gangs, mut open): (Vec<Vec<JobPod<'_>>>, BTreeMap<&str, usize>) = Default::default();
+        let mut schedulers: BTreeMap<&str, usize> = BTreeMap::new();
+        for one in pods {
+            *schedulers.entry(&one.pod.scheduler).or_default() += 1;
+            match one.pod.group.as_deref().and_then(|group| open.get(group)) {
+                Some(&place) if one.created.since(gangs[place][0].created) <= GROUP_WINDOW => {
+                    gangs[place].push(one)
                 }
                 _ => {
-                    open.extend(pod.group.as_deref().map(|group| (group, (gangs.len(), pod.created))));
-                    gangs.push(vec![(pod, ran)]);
+                    open.extend(one.pod.group.as_deref().map(|group| (group, gangs.len())));
+                    gangs.push(vec![one]);
                 }
             }
         }
-        let recorded = recorded(&gangs);
-        let mut trace = PodTrace::of_groups(&name, gangs.into_iter().map(group).collect(), nodes)?;
-        trace.notes = notes
-            .iter()
-            .filter(|(count, _)| *count > 0)
-            .map(|(count, what)| format!("{name}: {what} ({count})."))
-            .collect();
-        trace.notes.extend(recorded.map(|words| format!("{name}: {words}")));
-        let mut named: BTreeMap<&str, usize> = BTreeMap::new();
-        pods.iter().for_each(|(pod, _)| *named.entry(&pod.scheduler).or_default() += 1);
-        named
-            .iter()
-            .max_by_key(|(_, count)| **count)
-            .into_iter()
-            .for_each(|(most, _)| (*most).clone_into(&mut trace.scheduler));
-        for (other, count) in
-            named.iter().filter(|(other, _)| **other != super::DEFAULT_SCHEDULER).take(SCHEDULERS_NAMED)
-        {
-            let other = crate::error::shown(other);
-            trace.notes.push(format!(
+        notes.extend(recorded(&gangs).map(|words| format!("{name}: {words}")));
+        let others = schedulers.iter().filter(|(other, _)| **other != super::DEFAULT_SCHEDULER);
+        for (other, count) in others.take(SCHEDULERS_NAMED) {
+            let other = shown(other);
+            notes.push(format!(
                 "{name}: pods that specify the scheduler \"{other}\" are scheduled like all other pods ({count})."
             ));
         }
+        let most_named = schedulers.into_iter().max_by_key(|(_, count)| *count);
         let budgets: BTreeMap<_, _> = self.files.iter().flat_map(|file| &file.budgets).collect();
-        trace.budgets = budgets.into_values().cloned().collect();
-        Ok(trace)
+        Ok(PodTrace {
+            notes,
+            scheduler: most_named.map_or(super::DEFAULT_SCHEDULER, |(name, _)| name).to_owned(),
+            budgets: budgets.into_values().cloned().collect(),
+            ..PodTrace::of_groups(&name, gangs.into_iter().map(group).collect(), nodes)?
+        })
     }
 }
 
 impl File {
     fn object(&mut self, object: &Value) -> Result<(), KubernetesError> {
-        let within = |mut selector: Selector| {
-            selector.0.push(Requirement::equal(NAMESPACE, &namespace(object)));
-            selector
-        };
-        let key = (namespace(object), text(object, "metadata.name"));
-        for condition in list(object, "status.conditions") {
-            let stamps =
-                ["lastHeartbeatTime", "lastTransitionTime"].map(|name| stamp(&text(condition, name)));
-            self.latest = stamps.into_iter().flatten().fold(self.latest, SimTime::max);
-        }
-        // The API's own lists name the kind only once.
-        match text(object, "kind").as_str() {
-            "Pod" | "" if at(object, "spec.containers").is_array() => self.pod(object)?,
-            "Node" | ""
-                if at(object, "status.allocatable").is_object()
-                    || at(object, "status.capacity").is_object() =>
-            {
-                self.nodes.insert(text(object, "metadata.name"), objects::node(object)?);
-            }
-            "Service" if at(object, "spec.selector").is_object() => {
-                self.selectors.insert(key, within(equal_to(at(object, "spec.selector"))));
-            }
-            "PodDisruptionBudget" => {
-                let allowed = text(object, "status.disruptionsAllowed").parse().unwrap_or(0);
-                self.budgets.insert(
-                    key,
-                    DisruptionBudget { selector: within(selector(at(object, "spec.selector"))), allowed },
-                );
-            }
+        self.latest = self.latest.max(last_condition(object).unwrap_or_default());
+        match Object::read(object)? {
+            Object::Pod(pod) => self.pod(*pod)?,
+            Object::Node(node) => _ = self.nodes.insert(Arc::clone(&node.node.name), node),
+            Object::Service(key, selector) => _ = self.selectors.insert(key, selector),
+            Object::Budget(key, budget) => _ = self.budgets.insert(key, budget),
             _ => {}
         }
         Ok(())
     }
 
-    fn pod(&mut self, pod: &Value) -> Result<(), KubernetesError> {
-        let (spec, namespace, name) = (objects::pod_spec(pod)?, namespace(pod), text(pod, "metadata.name"));
+    fn pod(&mut self, pod: ListedPod) -> Result<(), KubernetesError> {
+        let (namespace, name) = (pod.namespace.clone(), pod.name.clone());
         self.namespaces.insert(namespace.clone());
-        let has_ended = matches!(text(pod, "status.phase").as_str(), "Succeeded" | "Failed");
-        if is_service(pod) {
-            let node = if has_ended { String::new() } else { text(pod, "spec.nodeName") };
-            self.services.insert((namespace, name), (node, spec.requests));
+        if pod.is_service {
+            self.services.insert((namespace, name), pod);
             return Ok(());
         }
-        let created = stamp(&text(pod, "metadata.creationTimestamp")).ok_or_else(|| {
-            let name = crate::error::shown(&format!("{namespace}/{name}"));
+        let created = pod.created.ok_or_else(|| {
             KubernetesError::new(format!(
-                "pod {name} has no creationTimestamp; use the output of kubectl get, not a manifest"
+                "pod {} has no creationTimestamp; use the output of kubectl get, not a manifest",
+                shown(&pod.label())
             ))
         })?;
-        let started = stamp(&text(pod, "status.startTime"));
-        let finished = list(pod, "status.containerStatuses")
-            .iter()
-            .filter_map(|one| stamp(&text(one, "state.terminated.finishedAt")));
-        let changed =
-            list(pod, "status.conditions").iter().filter_map(|one| stamp(&text(one, "lastTransitionTime")));
-        let ended = has_ended.then(|| finished.max().or(changed.max()).or(started).unwrap_or(created));
-        self.latest = [Some(created), started, ended].into_iter().flatten().fold(self.latest, SimTime::max);
-        let scheduler = objects::scheduler_name(at(pod, "spec"));
-        let has_failed = text(pod, "status.phase") == "Failed";
-        self.pods.insert(
-            (namespace, name, created),
-            Pod { spec, group: group_of(pod), created, started, ended, scheduler, has_failed },
-        );
+        self.latest =
+            [pod.created, pod.started, pod.ended].into_iter().flatten().fold(self.latest, SimTime::max);
+        self.pods.insert((namespace, name, created), pod);
         Ok(())
     }
 }
 
 /// What really happened, to hold the configurations against.
-fn recorded(gangs: &[Vec<(&Pod, Option<SimDuration>)>]) -> Option<String> {
-    let created = |gang: &Vec<(&Pod, _)>| Some(gang.first()?.0.created);
-    let wait = |gang: &Vec<(&Pod, _)>| {
-        let last = gang.iter().try_fold(SimTime::ZERO, |last, (pod, _)| Some(last.max(pod.started?)))?;
-        Some(last.since(created(gang)?).as_secs_f64())
+fn recorded(gangs: &[Vec<JobPod<'_>>]) -> Option<String> {
+    let wait = |gang: &Vec<JobPod<'_>>| {
+        let last = gang.iter().try_fold(SimTime::ZERO, |last, one| Some(last.max(one.pod.started?)))?;
+        Some(last.since(gang[0].created).as_secs_f64())
     };
     let waits: Vec<f64> = gangs.iter().filter_map(wait).collect();
-    let hours = created(gangs.last()?)?.since(created(gangs.first()?)?).as_secs_f64() / 3600.0;
+    let hours = gangs.last()?[0].created.since(gangs.first()?[0].created).as_secs_f64() / 3600.0;
     let minutes = waits.iter().sum::<f64>() / waits.len().max(1) as f64 / 60.0;
     Some(format!(
         "the jobs were submitted over {hours:.1} h, and on the real cluster those that started waited \
          {minutes:.1} min on average."
     ))
-}
-
-/// The gang that a label or an annotation names, or else the Indexed Job that the pod is of.
-fn group_of(pod: &Value) -> Option<String> {
-    let named = |key: &str| {
-        at(pod, "metadata.labels")[key].as_str().or(at(pod, "metadata.annotations")[key].as_str())
-    };
-    let indexed = || {
-        named("batch.kubernetes.io/job-completion-index")
-            .and(at(pod, "metadata.ownerReferences")[0]["name"].as_str())
-    };
-    Some(format!("{}/{}", namespace(pod), GROUP_KEYS.into_iter().find_map(named).or_else(indexed)?))
 }
 
 #[cfg(test)]

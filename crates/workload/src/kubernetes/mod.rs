@@ -5,8 +5,9 @@ mod dump;
 mod trace;
 
 pub use dump::{Dump, is_dump};
-pub use switchyard_site::kubernetes::objects::{node, pod_spec};
-pub use switchyard_site::kubernetes::{DEFAULT_SCHEDULER, KubernetesError, read_scheduler_configuration};
+pub use switchyard_site::kubernetes::{
+    DEFAULT_SCHEDULER, KubernetesError, node, pod_spec, read_scheduler_configuration,
+};
 pub use trace::{PODS_MAX, PodJob, PodTrace};
 
 impl From<crate::ReadError> for KubernetesError {

@@ -7,10 +7,10 @@ use switchyard_kube::{
     Amounts, DisruptionBudget, Labels, Node, Operator, PodSpec, Requirement, Selector, ZONE, pod_sizes,
 };
 use switchyard_model::{
-    Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, NodeClass, NodeId, Oracle, PerMille, PodNode,
-    RackSpec, Resources, Shape, SimDuration, SimTime, Truth,
+    Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, NamedResources, NodeClass, NodeId, Oracle,
+    PerMille, PodNode, RackSpec, Resources, Shape, SimDuration, SimTime, Truth,
 };
-use switchyard_site::kubernetes::objects::gpu_model;
+use switchyard_site::kubernetes::{add_to_class, add_to_job, gpu_model};
 
 use super::KubernetesError;
 use crate::Workload;
@@ -63,6 +63,7 @@ pub(super) struct Group {
 
 impl PodTrace {
     /// A pod for each node that a job asks for. Its quality of service is its priority class, which never preempts.
+    /// Named resources become extended resources.
     ///
     /// # Errors
     /// With more than [`PODS_MAX`] pods.
@@ -75,18 +76,32 @@ impl PodTrace {
             .chunk_by(|a, b| a.capacity == b.capacity)
             .map(|run| (run[0].capacity, run.len() as u32))
             .collect();
-        let (mut jobs, mut pods, mut with_terms) = (Vec::new(), 0, 0);
+        let (mut jobs, mut pods, mut with_terms, mut with_shards) = (Vec::new(), 0, 0, 0);
         for job in &workload.jobs {
-            let terms = JobConstraints { qos: job.spec.terms.qos.clone(), ..JobConstraints::default() };
+            let mut terms = JobConstraints { qos: job.spec.terms.qos.clone(), ..JobConstraints::default() };
+            let named = job
+                .spec
+                .terms
+                .features
+                .iter()
+                .filter(|feature| NamedResources::parse_feature(feature).is_some());
+            terms.features.extend(named.cloned());
+            let named = terms.resources();
+            with_shards += usize::from(named.get(NamedResources::SHARD) > 0);
             with_terms += usize::from(terms != job.spec.terms);
             let sizes: Vec<Resources> = pod_sizes(job.spec.shape, &kinds).take(PODS_MAX + 1).collect();
             pods += sizes.len();
             check_count(&workload.name, pods)?;
             let mut specs = Vec::new();
             for equal in sizes.chunk_by(|a, b| a == b) {
-                let spec =
-                    Arc::new(PodSpec { priority: job.spec.qos.0.into(), ..PodSpec::new(equal[0].into()) });
-                specs.extend(std::iter::repeat_n(spec, equal.len()));
+                let millicores =
+                    Amounts { cpu_milli: named.get(NamedResources::MILLICPU), ..Amounts::default() };
+                let mut spec = PodSpec {
+                    priority: job.spec.qos.0.into(),
+                    ..PodSpec::new(millicores.plus(equal[0].into()))
+                };
+                spec.add_extended(&extended(&named));
+                specs.extend(std::iter::repeat_n(Arc::new(spec), equal.len()));
             }
             let spec = Arc::new(JobSpec { submit: job.spec.submit + offset, terms, ..(*job.spec).clone() });
             let duration = Oracle::new().runtime(&job.truth).min(spec.limit);
@@ -96,10 +111,17 @@ impl PodTrace {
                 pods: specs,
             }));
         }
-        let note = format!(
-            "Partitions, features, dependencies and similar constraints are ignored by all schedulers \
-             (jobs affected: {with_terms})."
-        );
+        let notes = [
+            (
+                with_terms,
+                "Partitions, features, dependencies and similar constraints are ignored by all schedulers",
+            ),
+            (
+                with_shards,
+                "Kubernetes counts shards separately from GPUs, so a GPU can be given out both ways at once",
+            ),
+        ]
+        .into_iter();
         Ok(PodTrace {
             name: Arc::clone(&workload.name),
             nodes: Self::nodes_of(&fleet),
@@ -107,14 +129,20 @@ impl PodTrace {
             jobs,
             budgets: Vec::new(),
             scheduler: super::DEFAULT_SCHEDULER.to_owned(),
-            notes: (with_terms > 0).then_some(note).into_iter().collect(),
+            notes: notes
+                .filter(|(jobs, _)| *jobs > 0)
+                .map(|(jobs, note)| format!("{note} (jobs affected: {jobs})."))
+                .collect(),
         })
     }
 
     /// A fleet as nodes of Kubernetes.
     pub fn nodes_of(fleet: &Fleet) -> Vec<Node> {
         let node = |node: &switchyard_model::Node| {
-            with_model(Node::new(&node.name, node.capacity.into()), node.gpu_model.as_ref())
+            let mut converted =
+                with_model(Node::new(&node.name, node.capacity.into()), node.gpu_model.as_ref());
+            converted.add_extended(&extended(fleet.resources(node.id)));
+            converted
         };
         fleet.nodes().iter().map(node).collect()
     }
@@ -217,7 +245,7 @@ impl PodTrace {
                 memory_mib: memory_bytes >> 20,
             };
             let rank = priorities.partition_point(|priority| *priority < largest.priority);
-            let spec = JobSpec {
+            let mut spec = JobSpec {
                 user: Arc::clone(&account),
                 account,
                 qos: PerMille((rank * 1000 / (priorities.len() - 1).max(1)) as u16),
@@ -232,6 +260,7 @@ impl PodTrace {
                     Shape::Tasks { tasks: narrow(count), per_task },
                 )
             };
+            add_to_job(&mut spec, &largest.extended());
             jobs.push(PodJob {
                 job: Job { spec: Arc::new(spec), truth: Truth::new(duration) },
                 duration,
@@ -258,11 +287,18 @@ impl PodTrace {
     }
 }
 
+/// Named resources without millicores, which are part of a pod's CPU request, and without GPU models, which are ignored.
+fn extended(named: &NamedResources) -> NamedResources {
+    let is_extended =
+        |name: &str| name != NamedResources::MILLICPU && !name.starts_with(NamedResources::GPU_PREFIX);
+    named.iter().filter(|(name, _)| is_extended(name)).collect()
+}
+
 fn check_count(name: &str, pods: usize) -> Result<(), KubernetesError> {
-    match pods > PODS_MAX {
-        true => Err(KubernetesError::new(format!("{name} has more than {PODS_MAX} pods; use a subset"))),
-        false => Ok(()),
+    if pods > PODS_MAX {
+        return Err(KubernetesError::new(format!("{name} has more than {PODS_MAX} pods; use a subset")));
     }
+    Ok(())
 }
 
 fn narrow(amount: u64) -> u32 {
@@ -307,7 +343,9 @@ fn fleet_of(nodes: &[Node], features: Vec<Vec<Arc<str>>>) -> FleetSpec {
             memory_mib: memory_bytes >> 20,
         };
         let (names, gpu_model) = (vec![Arc::clone(&node.name)], gpu_model(node).map(Arc::from));
-        NodeClass { names, features, gpu_model, ..NodeClass::new(&node.name, 1, has) }
+        let mut class = NodeClass { names, features, gpu_model, ..NodeClass::new(&node.name, 1, has) };
+        add_to_class(&mut class, &node.extended());
+        class
     };
     FleetSpec { racks, ..FleetSpec::of("nodes", nodes.iter().zip(features).map(class).collect()) }
 }

@@ -1,8 +1,7 @@
 //! Which column of a dump means what: from its header, from the user, or from an order that is known.
 
-use switchyard_site::parse::constraints;
-
 use memchr::memchr_iter;
+use switchyard_site::parse::constraints;
 
 use crate::error::ReadError;
 use crate::sheet::heading::{self, is_among};
@@ -138,9 +137,8 @@ fn kind_of(name: &str) -> Kind {
 pub(super) struct Columns {
     names: Vec<String>,
     kinds: Vec<Kind>,
-    used: Vec<(Column, usize)>,
     /// Where the columns of [`USED`] stand, by their order in [`Column`].
-    places: [Option<u32>; USED.len()],
+    places: [Option<usize>; USED.len()],
     /// What stands between two columns.
     separator: String,
     /// Whether each row ends with a separator, as `sacct --parsable` writes it.
@@ -185,7 +183,7 @@ impl Columns {
             "end" => Role::End,
             key if key.contains("tres") => Role::List,
             key if kind_of(key) == Kind::Free => Role::FreeText,
-            _ if self.used.iter().all(|&(_, used)| used != place) => Role::Text,
+            _ if !self.places.contains(&Some(place)) => Role::Text,
             "jobid" | "jobidraw" => Role::Id,
             "submit" => Role::Submit,
             "start" => Role::Start,
@@ -251,20 +249,12 @@ impl Columns {
             Column::ReqNodes => lacks("nnodes allocnodes alloctres"),
             _ => true,
         };
-        let used = USED
-            .iter()
-            .filter(|&&(_, column)| is_needed(column))
-            .filter_map(|&(name, column)| Some((column, lower.iter().position(|known| known == name)?)))
-            .collect();
-        let used: Vec<(Column, usize)> = used;
         let mut places = [None; USED.len()];
-        for &(column, index) in &used {
-            if let Some(place) = places.get_mut(column as usize) {
-                *place = u32::try_from(index).ok();
-            }
+        for (name, column) in USED.into_iter().filter(|&(_, column)| is_needed(column)) {
+            places[column as usize] = lower.iter().position(|known| known == name);
         }
         let kinds = lower.iter().map(|name| kind_of(name)).collect();
-        Columns { kinds, names, used, places, separator: String::new(), closed: false, keep_running: false }
+        Columns { kinds, names, places, separator: String::new(), closed: false, keep_running: false }
     }
 
     fn check(&self, file: &str) -> Result<(), ReadError> {
@@ -290,7 +280,7 @@ impl Columns {
     /// Of two columns with one name that are used, only one could count.
     fn check_repeated(&self, file: &str) -> Result<(), ReadError> {
         let count = |name: &str| self.names.iter().filter(|other| other.eq_ignore_ascii_case(name)).count();
-        match self.used.iter().map(|&(_, index)| self.name(index)).find(|name| count(name) > 1) {
+        match self.places.iter().flatten().map(|&index| self.name(index)).find(|name| count(name) > 1) {
             Some(column) => {
                 Err(ReadError::RepeatedColumn { file: file.to_owned(), line: 1, column: column.to_owned() })
             }
@@ -318,7 +308,7 @@ impl Columns {
 
     /// Where `column` stands in a row, if the dump has it.
     pub(super) fn index(&self, column: Column) -> Option<usize> {
-        self.places.get(column as usize).copied().flatten().map(|index| index as usize)
+        self.places[column as usize]
     }
 
     /// Where the job's id stands in a row.
@@ -328,7 +318,7 @@ impl Columns {
 
     /// Columns that mean nothing here, with their place.
     pub(super) fn unused(&self) -> impl Iterator<Item = (usize, &str)> {
-        let used = |index| self.used.iter().any(|&(_, known)| known == index);
+        let used = |index| self.places.contains(&Some(index));
         self.names.iter().map(String::as_str).enumerate().filter(move |&(index, _)| !used(index))
     }
 

@@ -206,10 +206,7 @@ fn mebibytes(text: &str) -> Option<u64> {
         return None;
     }
     let mib = number.parse::<f64>().ok()? * kib / 1024.0;
-    (mib < 1e15).then(|| {
-        let whole = mib as u64;
-        if mib > whole as f64 { whole + 1 } else { whole }
-    })
+    (mib < 1e15).then(|| libm::ceil(mib) as u64)
 }
 
 /// The trackable resources that count here; `None` for what isn't listed.
@@ -261,8 +258,7 @@ pub(crate) fn gres_gpus(text: &str) -> Option<u64> {
         if parts.next() != Some("gpu") {
             continue;
         }
-        let count = parts.next_back().map_or(Some(1), |last| Some(digits(last).unwrap_or(1)));
-        gpus = Some(gpus.unwrap_or(0) + count?);
+        gpus = Some(gpus.unwrap_or(0) + parts.next_back().and_then(digits).unwrap_or(1));
     }
     gpus
 }

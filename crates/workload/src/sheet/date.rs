@@ -1,4 +1,4 @@
-//! Dates as spreadsheets and people write them. A library for calendars would be too large for the page.
+//! Dates as spreadsheets and people write them.
 
 use super::heading::is_among;
 use super::number::is_digits;

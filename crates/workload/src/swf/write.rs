@@ -4,7 +4,6 @@
 //! no place for. Names become numbers, with a comment for each that says which.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write as _;
 use std::io::{self, Write};
 use std::sync::Arc;
 
@@ -18,15 +17,11 @@ const OWN_LABELS: [&str; 2] = ["maxjobs", "maxrecords"];
 const UNKNOWN: &str = "-1";
 
 pub(crate) fn write(workload: &Workload, out: &mut dyn Write) -> io::Result<WriteReport> {
-    let rows = Rows { workload, oracle: Oracle::new() };
-    let numbers = Numbers::of(&rows);
+    let numbers = Numbers::of(workload);
     header(workload, &numbers, out)?;
     let mut report = WriteReport::default();
-    let mut line = String::new();
     for (index, job) in workload.jobs.iter().enumerate() {
-        line.clear();
-        rows.row(index, job, &numbers, &mut line);
-        out.write_all(line.as_bytes())?;
+        out.write_all(row(workload, index, job, &numbers).as_bytes())?;
         report.count(&job.spec, &LOST);
     }
     Ok(report)
@@ -91,50 +86,41 @@ fn offset(workload: &Workload) -> SimDuration {
     }
 }
 
-struct Rows<'a> {
-    workload: &'a Workload,
-    oracle: Oracle,
-}
-
-impl Rows<'_> {
-    fn row(&self, index: usize, job: &Job, numbers: &Numbers, line: &mut String) {
-        let spec = &job.spec;
-        let recorded = self.workload.recorded(index);
-        let rest = self.workload.swf_fields(index);
-        let origin = SimDuration::from_micros(
-            self.workload.origin.as_micros().saturating_sub(offset(self.workload).as_micros()),
-        );
-        let runtime = self.oracle.runtime(&job.truth);
-        let (allocated, requested) = procs(spec, rest);
-        let number =
-            |number: Option<u64>| number.map_or_else(|| UNKNOWN.to_owned(), |number| number.to_string());
-        let field = |value: Option<f64>| value.map_or_else(|| UNKNOWN.to_owned(), |value| value.to_string());
-        let partition = number(numbers.partitions.number(spec.terms.partition.as_ref()));
-        let queue = number(numbers.qos.number(spec.terms.qos.as_ref()));
-        let fields = [
-            spec.id.0.to_string(),
-            seconds((spec.submit + origin).as_micros()),
-            recorded.wait.map_or_else(|| UNKNOWN.to_owned(), |wait| seconds(wait.as_micros())),
-            seconds(runtime.as_micros()),
-            allocated,
-            field(rest.map(|rest| rest.cpu_secs)),
-            field(rest.map(|rest| rest.used_memory)),
-            requested,
-            limit(spec, recorded, runtime),
-            rest.map_or_else(|| memory(spec), |rest| rest.memory.to_string()),
-            status(recorded).to_owned(),
-            number(numbers.users.number(Some(&spec.user))),
-            number(numbers.groups.number(Some(&spec.account))),
-            field(rest.map(|rest| rest.executable)),
-            rest.map(|rest| rest.queue).filter(|_| queue == UNKNOWN).map_or(queue, |queue| queue.to_string()),
-            rest.map(|rest| rest.partition)
-                .filter(|_| partition == UNKNOWN)
-                .map_or(partition, |partition| partition.to_string()),
-            field(rest.map(|rest| rest.preceding)),
-            field(rest.map(|rest| rest.think_secs)),
-        ];
-        let _ = writeln!(line, "{}", fields.join(" "));
-    }
+fn row(workload: &Workload, index: usize, job: &Job, numbers: &Numbers) -> String {
+    let spec = &job.spec;
+    let recorded = workload.recorded(index);
+    let rest = workload.swf_fields(index);
+    let origin =
+        SimDuration::from_micros(workload.origin.as_micros().saturating_sub(offset(workload).as_micros()));
+    let runtime = Oracle::new().runtime(&job.truth);
+    let (allocated, requested) = procs(spec, rest);
+    let number = |number: Option<u64>| number.map_or_else(|| UNKNOWN.to_owned(), |number| number.to_string());
+    let field = |value: Option<f64>| value.map_or_else(|| UNKNOWN.to_owned(), |value| value.to_string());
+    let partition = number(numbers.partitions.number(spec.terms.partition.as_ref()));
+    let queue = number(numbers.qos.number(spec.terms.qos.as_ref()));
+    let fields = [
+        spec.id.0.to_string(),
+        seconds((spec.submit + origin).as_micros()),
+        recorded.wait.map_or_else(|| UNKNOWN.to_owned(), |wait| seconds(wait.as_micros())),
+        seconds(runtime.as_micros()),
+        allocated,
+        field(rest.map(|rest| rest.cpu_secs)),
+        field(rest.map(|rest| rest.used_memory)),
+        requested,
+        limit(spec, recorded, runtime),
+        rest.map_or_else(|| memory(spec), |rest| rest.memory.to_string()),
+        status(recorded).to_owned(),
+        number(numbers.users.number(Some(&spec.user))),
+        number(numbers.groups.number(Some(&spec.account))),
+        field(rest.map(|rest| rest.executable)),
+        rest.map(|rest| rest.queue).filter(|_| queue == UNKNOWN).map_or(queue, |queue| queue.to_string()),
+        rest.map(|rest| rest.partition)
+            .filter(|_| partition == UNKNOWN)
+            .map_or(partition, |partition| partition.to_string()),
+        field(rest.map(|rest| rest.preceding)),
+        field(rest.map(|rest| rest.think_secs)),
+    ];
+    fields.join(" ") + "\n"
 }
 
 /// Allocated and requested processors: as they stood where they still give the job's number, else that number.
@@ -191,11 +177,10 @@ struct Numbers {
 }
 
 impl Numbers {
-    fn of(rows: &Rows<'_>) -> Numbers {
-        let jobs = || rows.workload.jobs.iter().enumerate();
-        let known = |index, field: fn(&SwfFields) -> f64| {
-            rows.workload.swf_fields(index).map(field).filter(|&n| n >= 0.0)
-        };
+    fn of(workload: &Workload) -> Numbers {
+        let jobs = || workload.jobs.iter().enumerate();
+        let known =
+            |index, field: fn(&SwfFields) -> f64| workload.swf_fields(index).map(field).filter(|&n| n >= 0.0);
         Numbers {
             users: List::of(Some('u'), jobs().map(|(_, job)| (Some(&job.spec.user), None))),
             groups: List::of(Some('g'), jobs().map(|(_, job)| (Some(&job.spec.account), None))),

@@ -11,7 +11,7 @@ use crate::error::{ReadError, shown};
 use crate::report::{ChangeKind, Place, Report, Unmodelled};
 use crate::sheet::{Cells, Layout, Sheet, Split};
 use crate::source::Source;
-use crate::workload::{JOBS_MAX, Names, Row, Workload, assemble};
+use crate::workload::{JOBS_MAX, Names, Row, Workload, assemble, number_above_all};
 
 use columns::Columns;
 use job::{JobReader, TableRow};
@@ -112,7 +112,10 @@ impl Table {
     }
 
     fn finish(mut self, file: &str, columns: &Columns<'_>, has_dates: bool, report: &mut Report) -> Workload {
-        self.number(columns, report);
+        number_above_all(&mut self.rows, self.unnumbered.iter().copied());
+        for &index in self.unnumbered.iter().filter(|_| columns.has(Meaning::Id)) {
+            report.changed.add(ChangeKind::IdNotANumber, self.rows[index].place);
+        }
         let unused = columns.unused().filter_map(|(index, name)| Some((name, *self.filled.get(index)?)));
         let unused = unused.filter(|&(_, rows)| rows > 0);
         report.unmodelled = unused
@@ -137,18 +140,5 @@ impl Table {
         let unix_start = has_dates.then_some(0);
         let workload = assemble(file, self.rows, report);
         Workload { made_for, unix_start, ..workload }
-    }
-
-    /// Gives the jobs without a number numbers above all others, in their order; from 1 if none has one.
-    fn number(&mut self, columns: &Columns<'_>, report: &mut Report) {
-        let mut last = self.rows.iter().map(|row| row.spec.id.0).max().unwrap_or(0);
-        for &index in &self.unnumbered {
-            let Some(row) = self.rows.get_mut(index) else { continue };
-            last = last.saturating_add(1); // what repeats at the end of all numbers gets a new one later
-            std::sync::Arc::make_mut(&mut row.spec).id = switchyard_model::JobId(last);
-            if columns.has(Meaning::Id) {
-                report.changed.add(ChangeKind::IdNotANumber, row.place);
-            }
-        }
     }
 }

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use switchyard_model::{Job, SimDuration, SimTime};
 use thiserror::Error;
 
-use crate::workload::{SwfFields, Workload};
+use crate::workload::Workload;
 
 pub use load::LoadScale;
 pub use partitions::PartitionMove;
@@ -96,21 +96,16 @@ const LOAD_MAX: u32 = 1_000;
 
 /// The workload with the jobs at these places, in this order, and whatever else it says about them.
 fn pick(workload: &mut Workload, places: &[usize]) {
-    let known = workload.history.len() == workload.jobs.len();
-    let history = if known {
-        places.iter().filter_map(|&at| workload.history.get(at).copied()).collect()
-    } else {
-        Vec::new()
-    };
-    if let Some(rest) = &mut workload.swf {
-        let known = rest.fields.len() == workload.jobs.len();
-        let fields = places.iter().filter_map(|&at| rest.fields.get(at).copied());
-        let fields: Vec<SwfFields> = if known { fields.collect() } else { Vec::new() };
-        rest.fields = fields;
+    /// Empty unless there is an entry for each job.
+    fn picked<T: Clone>(all: &[T], jobs: usize, places: &[usize]) -> Vec<T> {
+        places.iter().filter(|_| all.len() == jobs).map(|&place| all[place].clone()).collect()
     }
-    let jobs: Vec<Job> = places.iter().filter_map(|&at| workload.jobs.get(at).cloned()).collect();
-    workload.jobs = jobs;
-    workload.history = history;
+    let jobs = workload.jobs.len();
+    workload.jobs = picked(&workload.jobs, jobs, places);
+    workload.history = picked(&workload.history, jobs, places);
+    if let Some(rest) = &mut workload.swf {
+        rest.fields = picked(&rest.fields, jobs, places);
+    }
 }
 
 /// Gives each job another submission, puts them in order, and counts from the first. What the trace says about waits holds no

@@ -97,22 +97,13 @@ impl FromStr for Slice {
         let (from, to) = text.split_once("..").ok_or_else(wrong)?;
         let number = |text: &str, none: u64| if text.is_empty() { Some(none) } else { text.parse().ok() };
         let moment = |text: &str, none| if text.is_empty() { Some(none) } else { time(text) };
-        let slice = match (number(from, 0), number(to, u64::MAX)) {
-            (Some(from), Some(to)) => Some(Slice::Jobs { from, to }),
-            _ => match (moment(from, SimDuration::ZERO), moment(to, SimDuration::MAX)) {
-                (Some(from), Some(to)) => Some(Slice::Time { from, to }),
-                _ => None,
-            },
-        };
-        slice.filter(|slice| !slice.is_empty()).ok_or_else(wrong)
-    }
-}
-
-impl Slice {
-    fn is_empty(&self) -> bool {
-        match self {
-            Slice::Jobs { from, to } => from >= to,
-            Slice::Time { from, to } => from >= to,
+        match (
+            number(from, 0).zip(number(to, u64::MAX)),
+            moment(from, SimDuration::ZERO).zip(moment(to, SimDuration::MAX)),
+        ) {
+            (Some((from, to)), _) if from < to => Ok(Slice::Jobs { from, to }),
+            (None, Some((from, to))) if from < to => Ok(Slice::Time { from, to }),
+            _ => Err(wrong()),
         }
     }
 }

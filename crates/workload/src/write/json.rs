@@ -6,7 +6,8 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_model::{
-    FleetSpec, JobConstraints, JobSpec, Oracle, PerMille, Resources, Shape, SimDuration, SimTime,
+    FleetSpec, JobConstraints, JobSpec, NamedResources, Oracle, PerMille, Resources, Shape, SimDuration,
+    SimTime,
 };
 
 use super::WriteReport;
@@ -64,6 +65,9 @@ pub(crate) struct JsonJob<'a> {
     pub(crate) tasks: Option<u32>,
     /// Of each node or task.
     pub(crate) each: Resources,
+    /// On each of its nodes.
+    #[serde(default, skip_serializing_if = "NamedResources::is_empty")]
+    pub(crate) resources: NamedResources,
     #[serde(default)]
     pub(crate) user: Cow<'a, str>,
     #[serde(default)]
@@ -125,10 +129,12 @@ fn json_job<'a>(
     let status = if recorded.status == Status::Unknown { "" } else { recorded.status.name() };
     // What a job asks for in time stands in the clock of the run.
     let begin = if spec.terms.begin == SimTime::ZERO { SimTime::ZERO } else { spec.terms.begin + origin };
-    let terms = if begin == spec.terms.begin {
+    let resources = spec.terms.resources();
+    let terms = if begin == spec.terms.begin && resources.is_empty() {
         Cow::Borrowed(&spec.terms)
     } else {
-        Cow::Owned(JobConstraints { begin, ..spec.terms.clone() })
+        let features = spec.terms.plain_features().cloned().collect();
+        Cow::Owned(JobConstraints { begin, features, ..spec.terms.clone() })
     };
     JsonJob {
         id: spec.id.0,
@@ -138,6 +144,7 @@ fn json_job<'a>(
         nodes,
         tasks,
         each: *spec.shape.parts().1,
+        resources,
         user: Cow::Borrowed(&spec.user),
         account: Cow::Borrowed(&spec.account),
         qos_factor_per_mille: spec.qos,

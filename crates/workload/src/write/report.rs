@@ -5,6 +5,8 @@ use std::fmt;
 
 use switchyard_model::{JobConstraints, JobId, JobSpec, PerMille, Shape};
 
+use crate::report::jobs;
+
 /// Something that a job has and a format can't say.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Lost {
@@ -88,10 +90,6 @@ impl fmt::Display for WriteReport {
             None => Ok(()),
         }
     }
-}
-
-fn jobs(n: u64) -> String {
-    if n == 1 { "1 job".into() } else { format!("{n} jobs") }
 }
 
 /// A name that stays in its line.

@@ -8,24 +8,7 @@ use super::{Lost, WriteReport, seconds, text_cell};
 use crate::limits::LEAST_LIMIT;
 use crate::workload::{Status, Workload};
 
-const HEADER: [&str; 16] = [
-    "job_id",
-    "submit",
-    "runtime",
-    "limit",
-    "nodes",
-    "tasks",
-    "cpus",
-    "gpus",
-    "memory_mib",
-    "user",
-    "account",
-    "partition",
-    "qos",
-    "qos_factor",
-    "status",
-    "wait",
-];
+const HEADER: &str = "job_id,submit,runtime,limit,nodes,tasks,cpus,gpus,memory_mib,user,account,partition,qos,qos_factor,status,wait";
 
 /// The error below that of the table: whoever called wants to know a closed pipe from a full disk.
 fn plain(error: csv::Error) -> io::Error {
@@ -37,7 +20,7 @@ fn plain(error: csv::Error) -> io::Error {
 
 pub(super) fn write(workload: &Workload, out: &mut dyn io::Write) -> io::Result<WriteReport> {
     let mut table = csv::Writer::from_writer(out);
-    table.write_record(HEADER).map_err(plain)?;
+    table.write_record(HEADER.split(',')).map_err(plain)?;
     let mut report = WriteReport::default();
     let oracle = Oracle::new();
     let origin = SimDuration::from_micros(workload.origin.as_micros());

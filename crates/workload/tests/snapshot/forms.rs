@@ -131,9 +131,10 @@ fn other_releases_write_other_json() {
 #[test]
 fn pods_are_jobs() {
     let snapshot = read_files("made_up_kubernetes.json");
-    assert_eq!((snapshot.jobs.len(), snapshot.initial.at), (5, SimTime::from_secs(36_000)));
+    assert_eq!((snapshot.jobs.len(), snapshot.initial.at), (4, SimTime::from_secs(36_000)));
     assert_eq!(size(&snapshot, "ml/train"), "gpu-9 4/[0, 1]/8192");
-    assert_eq!(size(&snapshot, "services@gpu-9"), "gpu-9 1/[]/64");
+    // The small service takes 64 MiB of its node.
+    assert_eq!(snapshot.fleet.build().unwrap().nodes()[1].capacity.memory_mib, 65_536 - 64);
     assert_eq!(spec(&snapshot, "train").limit, SimDuration::from_secs(7230));
     assert_eq!(held(&snapshot), ["ml/nowhere", "ml/gated"]);
     assert_eq!(out_of_service(&snapshot), [(0, true, "NotReady"), (2, false, "SchedulingDisabled")]);

@@ -6,6 +6,7 @@
 
 mod cases;
 mod forms;
+mod pods;
 mod rules;
 #[cfg(unix)]
 mod script;

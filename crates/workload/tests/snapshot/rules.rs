@@ -25,15 +25,15 @@ pub(crate) fn consistent(snapshot: &ClusterSnapshot) {
     assert!(specs.keys().eq(snapshot.reported.keys()));
     assert!(snapshot.jobs.is_sorted_by_key(|job| (job.spec.submit, job.spec.id)));
     for spec in specs.values() {
-        assert!(
-            spec.submit <= initial.at && !spec.limit.is_zero() && spec.shape.total().cpus > 0,
-            "{spec:?}"
-        );
+        assert!(spec.submit <= initial.at && !spec.limit.is_zero(), "{spec:?}");
+        // A pod can request part of a CPU, or none.
+        assert!(snapshot.kubernetes || spec.shape.total().cpus > 0, "{spec:?}");
         assert!(spec.terms.after.iter().all(|one| one.job != spec.id && specs.contains_key(&one.job)));
     }
     let down: BTreeSet<_> = initial.unavailable.iter().filter(|one| one.down).map(|one| one.node).collect();
     let mut free: Vec<_> = fleet.nodes().iter().map(|node| node.capacity).collect();
     let (mut slots, mut running) = (BTreeSet::new(), BTreeSet::new());
+    let mut held = BTreeMap::new();
     for one in &initial.running {
         let spec = specs[&one.job];
         assert!(running.insert(one.job));
@@ -42,10 +42,17 @@ pub(crate) fn consistent(snapshot: &ClusterSnapshot) {
         for share in &one.placement.0 {
             let (free, gpus) =
                 (&mut free[share.node.index()], fleet.nodes()[share.node.index()].capacity.gpus);
-            assert!(share.cpus > 0 && free.covers(&share.resources()) && !down.contains(&share.node));
+            assert!(snapshot.kubernetes || share.cpus > 0);
+            assert!(free.covers(&share.resources()) && !down.contains(&share.node));
+            let mut named = spec.terms.resources();
+            named.add_all(&held.remove(&share.node).unwrap_or_default());
+            held.insert(share.node, named);
             assert!(share.gpus.slots().all(|slot| slot < gpus && slots.insert((share.node, slot))));
             *free = free.minus(&share.resources());
         }
+    }
+    for (&node, held) in &held {
+        assert!(fleet.free_beside(node, free[node.index()], held).is_ok(), "{node}: {held:?}");
     }
     assert!(initial.held.iter().all(|job| specs.contains_key(job) && !running.contains(job)));
     let members = snapshot.site.partitions.iter().flat_map(|one| one.nodes.iter().flatten());

@@ -1,33 +1,29 @@
-//! Nodes and pods of `kubectl get -o json` as records: a pod is a job on one node, its namespace the user.
+//! Kubernetes nodes and pods as records: a pod is a job on one node, and its namespace is the user.
+
+use std::collections::BTreeMap;
 
 use serde_json::Value;
-use switchyard_kube::{Node, PodSpec};
+use switchyard_kube::Amounts;
+use switchyard_model::SimTime;
 
 use super::{Input, Kind};
-use crate::kubernetes::objects::{self, REQUIRED, gpu_model, is_service};
-use crate::parse::json::{at, list, text};
+use crate::kubernetes::{KubernetesError, ListedNode, ListedPod, Object, gpu_model, last_condition};
+use crate::parse::json::text;
+use crate::snapshot::Result;
 use crate::snapshot::assumptions::Assumptions;
+use crate::snapshot::exact::Exact;
 use crate::snapshot::record::Record;
-use crate::snapshot::values::Index;
 use crate::snapshot::waiting::NODE_SETS_MAX;
-use crate::snapshot::{Result, SnapshotError};
 
-const MIB: f64 = 1_048_576.0;
-
-/// CPUs, bytes and GPUs.
-type Amounts = [f64; 3];
+const CPUS_MAX: u64 = u32::MAX as u64;
 
 /// What can become records only when all nodes and pods are known.
 #[derive(Default)]
 pub(super) struct Objects {
-    nodes: Vec<(Record, Node)>,
-    /// Each with its priority.
-    pods: Vec<(Record, i64)>,
-    /// The specs of waiting pods that differ in which nodes they accept.
-    selectors: (Index, Vec<PodSpec>),
-    /// The small pods of each node, taken together.
-    small: (Index, Vec<(Record, Amounts)>),
-    error: Option<SnapshotError>,
+    nodes: Vec<(Record, ListedNode)>,
+    pods: Vec<(Record, ListedPod)>,
+    /// Running services that request less than one CPU and no GPU, by label.
+    small: BTreeMap<String, (Record, ListedPod)>,
 }
 
 impl Objects {
@@ -37,168 +33,181 @@ impl Objects {
         record: Record,
         input: &mut Input,
         assumptions: &mut Assumptions,
-    ) {
+    ) -> std::result::Result<(), KubernetesError> {
         input.kubernetes = true;
         let mut moment = record.clone();
-        let conditions = list(entry, "status.conditions").iter();
-        let stamps =
-            conditions.flat_map(|one| [text(one, "lastHeartbeatTime"), text(one, "lastTransitionTime")]);
-        moment.add("NotBefore", &stamps.max().unwrap_or_default());
+        moment.add("NotBefore", &unix_secs(last_condition(entry)));
         input.add(Kind::Moment, moment);
-        // The API's own lists name the kind only once.
-        let added = match text(entry, "kind").as_str() {
-            _ if entry.get("items").is_some() => Ok(()),
-            "Pod" | "" if at(entry, "spec.containers").is_array() => self.pod(entry, record, assumptions),
-            "Node" | "" => self.node(entry, record),
-            kind => return assumptions.about("Objects other than nodes and pods are ignored", kind),
-        };
-        self.error = self.error.take().or(added.err());
-    }
-
-    fn node(&mut self, node: &Value, mut record: Record) -> Result<()> {
-        let read = objects::node(node).map_err(|error| record.error(&error.to_string()))?;
-        let ([cpus, bytes, gpus], model) = (as_numbers(read.allocatable), gpu_model(&read));
-        record.add("NodeName", &text(node, "metadata.name"));
-        record.add("CPUTot", &nearest(cpus).max(1).to_string());
-        record.add("RealMemory", &((bytes / MIB) as u64).to_string());
-        record.add("Gres", &format!("gpu:{}:{}", model.unwrap_or_default(), nearest(gpus)));
-        let ready = list(node, "status.conditions").iter().find(|one| one["type"] == "Ready");
-        if ready.is_some_and(|ready| ready["status"] != "True") {
-            record.add("State", "DOWN");
-            record.add("Reason", "NotReady");
-        } else if at(node, "spec.unschedulable") == true {
-            record.add("State", "DRAIN");
-            record.add("Reason", "SchedulingDisabled");
-        }
-        self.nodes.push((record, read));
-        Ok(())
-    }
-
-    fn pod(&mut self, pod: &Value, mut record: Record, assumptions: &mut Assumptions) -> Result<()> {
-        let (spec, name, namespace) =
-            (&pod["spec"], text(pod, "metadata.name"), text(pod, "metadata.namespace"));
-        let (label, node) = (format!("{namespace}/{name}"), text(spec, "nodeName"));
-        let read = objects::pod_spec(pod).map_err(|error| record.error(&error.to_string()))?;
-        let asked = as_numbers(read.requests);
-        let ended = matches!(text(pod, "status.phase").as_str(), "Succeeded" | "Failed")
-            || at(pod, "metadata.deletionTimestamp").is_string();
-        let service = is_service(pod);
-        if !ended && !node.is_empty() && service && asked[0] < 1.0 && asked[2] < 1.0 {
-            let (place, new) = self.small.0.add(&node);
-            if new {
-                record.add("NodeList", &node);
-                self.small.1.push((record, Amounts::default()));
-            }
-            self.small.1[place].1 = sum(self.small.1[place].1, asked);
-            assumptions.about(
-                "Services that request less than one CPU are merged into one job per node, or ignored if \
-                 they total less than half a CPU",
-                &label,
-            );
-            return Ok(());
-        }
-        if !ended && (asked[0] - nearest(asked[0]).max(1) as f64).abs() > 1e-6 {
-            assumptions.about("Requests are rounded to whole CPUs, with a minimum of one", &label);
-        }
-        add_size(asked, &mut record);
-        record.add("Label", &label);
-        record.add("JobName", &name);
-        record.add("UserId", &namespace);
-        record.add("Account", &namespace);
-        record.add("JobState", if ended { "COMPLETED" } else { "" });
-        record.add("NodeList", &node);
-        record.add("SubmitTime", &text(pod, "metadata.creationTimestamp"));
-        record.add("StartTime", &text(pod, "status.startTime"));
-        match spec["activeDeadlineSeconds"].as_u64() {
-            Some(secs) => record.add("TimeLimit", &format!("{}:{}", secs / 60, secs % 60)),
-            None => record.add("TimeLimit", if service { "UNLIMITED" } else { "" }),
-        }
-        record.add("Hold", if list(spec, "schedulingGates").is_empty() { "0" } else { "1" });
-        if node.is_empty() && !ended {
-            record.add("JobState", "PENDING");
-            let scheduled = list(pod, "status.conditions").iter().find(|one| one["type"] == "PodScheduled");
-            record.add("Reason", &scheduled.map(|one| text(one, "reason")).unwrap_or_default());
-            let affinity = &spec["affinity"];
-            let key = format!("{}{}{}", spec["nodeSelector"], spec["tolerations"], affinity["nodeAffinity"]);
-            let (place, new) = self.selectors.0.add(&key);
-            if new && place < NODE_SETS_MAX {
-                self.selectors.1.push(read);
-            }
-            record.add("NodeSet", &place.to_string());
-            let among_pods =
-                ["podAffinity", "podAntiAffinity"].iter().any(|&kind| affinity[kind][REQUIRED].is_array());
-            if among_pods || spec["topologySpreadConstraints"].is_array() || spec["resourceClaims"].is_array()
+        let is_small = |pod: &ListedPod| pod.spec.requests.cpu_milli < 1000 && pod.spec.requests.gpus == 0;
+        match Object::read(entry)? {
+            Object::Node(node) => self.nodes.push((record, node)),
+            Object::Pod(pod)
+                if pod.is_service && !has_ended(&pod) && !pod.node.is_empty() && is_small(&pod) =>
             {
                 assumptions.about(
-                    "Pod affinity, topology spread constraints and resource claims are not modeled",
-                    &label,
+                    "Services that request less than one CPU are subtracted from their nodes. On a node that isn't listed, \
+                     they are merged into one job, or ignored if they total less than half a CPU",
+                    &pod.label(),
                 );
+                self.small.insert(pod.label(), (record, *pod));
             }
+            Object::Pod(pod) => self.pods.push((record, *pod)),
+            Object::List => {}
+            _ => assumptions.about("Objects other than nodes and pods are ignored", &text(entry, "kind")),
         }
-        self.pods.push((record, spec["priority"].as_i64().unwrap_or(0)));
         Ok(())
     }
 
     pub(super) fn finish(self, input: &mut Input, assumptions: &mut Assumptions) -> Result<()> {
-        self.error.map_or(Ok(()), Err)?;
         if !input.kubernetes {
             return Ok(());
         }
         if let Some(other) = input.all(Kind::Job).first().or(input.all(Kind::Node).first()) {
             return Err(other.error("this file is from Slurm, but another is from Kubernetes; provide files from a single cluster"));
         }
-        assumptions.say(
-            "Each pod is scheduled independently. Quotas, volumes, pod groups and autoscaling are not modeled",
-        );
-        for spec in self.selectors.1.iter().filter(|_| !self.nodes.is_empty()) {
-            let accepted = self.nodes.iter().filter(|(_, node)| spec.accepts(0, node));
-            input.node_sets.push(accepted.map(|(node, ..)| node.get("NodeName").to_owned()).collect());
-        }
-        let mut namespaces = self.pods.iter().map(|(pod, _)| pod.get("UserId"));
-        if self.small.1.is_empty()
+        assumptions.say("Quotas, volumes and autoscaling are not modeled");
+        let mut namespaces = self.pods.iter().map(|(_, pod)| &pod.namespace);
+        if self.small.is_empty()
             && namespaces.next().is_some_and(|first| namespaces.all(|other| other == first))
         {
             assumptions.say(
-                "All pods are in one namespace, so resources used by other namespaces appear free. Add \
-                     -A to include them",
+                "All pods are in one namespace, so resources used by other namespaces appear free. Add -A to include them",
             );
         }
-        let lowest = self.pods.iter().map(|&(_, priority)| priority).min().unwrap_or(0).min(0);
+        let mut nodes = BTreeMap::new();
+        for (record, node) in self.nodes {
+            nodes.entry(node.node.name.to_string()).or_insert((record, node));
+        }
+        input.has_queue |= !self.small.is_empty();
+        let mut unlisted = BTreeMap::new();
+        for (record, service) in self.small.into_values() {
+            if let Some((_, node)) = nodes.get_mut(&service.node) {
+                // A record reads less than 2 MiB as "not counted", so a full node must keep that much.
+                let least = node.node.allocatable.memory_bytes.min(2 << 20);
+                node.reserve(&service);
+                node.node.allocatable.memory_bytes = node.node.allocatable.memory_bytes.max(least);
+            } else {
+                let (_, total) = unlisted.entry(service.node).or_insert((record, Amounts::default()));
+                *total = total.plus(service.spec.requests);
+            }
+        }
+        let live = self.pods.iter().map(|(_, pod)| pod).filter(|pod| !has_ended(pod));
+        input.exact = Exact::of(nodes.values().map(|(_, node)| node), live);
+        let lowest = self.pods.iter().map(|(_, pod)| i64::from(pod.spec.priority)).min().unwrap_or(0).min(0);
         if lowest < 0 {
             assumptions.say("Priorities are shifted so that the lowest is 0");
         }
-        for (mut record, priority) in self.pods {
-            record.add("Priority", &priority.saturating_sub(lowest).to_string());
+        let (mut selectors, mut rounded_cpus) = (BTreeMap::new(), BTreeMap::<String, u64>::new());
+        for (mut record, pod) in self.pods {
+            let (spec, cpus) = (&pod.spec, add_size(pod.spec.requests, &mut record));
+            *rounded_cpus.entry(pod.node.clone()).or_default() +=
+                if has_ended(&pod) { 0 } else { cpus.min(CPUS_MAX) };
+            record.add("Priority", &(i64::from(spec.priority) - lowest).to_string());
+            if has_ended(&pod) {
+                record.add("JobState", "COMPLETED");
+            } else if pod.node.is_empty() {
+                record.add("JobState", "PENDING");
+                record.add("Reason", &pod.reason);
+                let key = format!("{:?}", (&spec.node_selector, &spec.required_nodes, &spec.tolerations));
+                let next = selectors.len();
+                let set = *selectors.entry(key).or_insert(next);
+                if set == next && set < NODE_SETS_MAX && !nodes.is_empty() {
+                    let accepted = nodes.iter().filter(|(_, (_, listed))| spec.accepts(0, &listed.node));
+                    input.node_sets.push(accepted.map(|(name, _)| name.clone()).collect());
+                }
+                record.add("NodeSet", &set.to_string());
+                note_limits(&pod, !nodes.is_empty(), assumptions);
+            }
+            describe_pod(&pod, &mut record);
             input.add(Kind::Job, record);
         }
-        for (mut record, asked) in self.small.1.into_iter().filter(|(_, asked)| nearest(asked[0]) > 0) {
-            add_size(asked, &mut record);
-            record.add("Label", &format!("services@{}", record.get("NodeList")));
+        for (node, (mut record, total)) in
+            unlisted.into_iter().filter(|(_, (_, total))| total.cpu_milli >= 500)
+        {
+            add_size(total, &mut record);
+            record.add("Label", &format!("services@{node}"));
+            record.add("NodeList", &node);
             record.add("JobName", "small pods");
             record.add("UserId", "services");
             record.add("TimeLimit", "UNLIMITED");
             input.add(Kind::Job, record);
         }
-        self.nodes.into_iter().for_each(|(record, ..)| input.add(Kind::Node, record));
+        for (name, (mut record, node)) in nodes {
+            // Every pod has to fit while it counts as at least one whole CPU. `Exact` restores the real size.
+            let cpus =
+                node.node.allocatable.cpu_milli.div_ceil(1000).max(rounded_cpus.remove(&name).unwrap_or(1));
+            record.add("CPUTot", &cpus.clamp(1, CPUS_MAX).to_string());
+            describe_node(&node, &mut record);
+            input.add(Kind::Node, record);
+        }
         Ok(())
     }
 }
 
-fn nearest(amount: f64) -> u64 {
-    (amount + 0.5) as u64
+fn has_ended(pod: &ListedPod) -> bool {
+    pod.ended.is_some() || pod.is_terminating
 }
 
-fn sum(one: Amounts, other: Amounts) -> Amounts {
-    std::array::from_fn(|place| one[place] + other[place])
+fn unix_secs(time: Option<SimTime>) -> String {
+    time.map(|time| (time.as_micros() / 1_000_000).to_string()).unwrap_or_default()
 }
 
-fn add_size([cpus, bytes, gpus]: Amounts, record: &mut Record) {
+/// Names a pending pod for each of its rules that a forecast doesn't follow.
+fn note_limits(pod: &ListedPod, has_nodes: bool, assumptions: &mut Assumptions) {
+    let spec = &pod.spec;
+    for (applies, sentence) in [
+        (pod.group.is_some(), "The pods of a gang are scheduled independently"),
+        (
+            spec.affinity.iter().any(|term| term.weight.is_none())
+                || !spec.spread.is_empty()
+                || pod.has_claims,
+            "Pod affinity, topology spread constraints and resource claims are not modeled",
+        ),
+        (
+            !has_nodes,
+            "Without a list of nodes, requests are rounded to whole CPUs, and only CPUs and GPUs are counted",
+        ),
+    ] {
+        if applies {
+            assumptions.about(sentence, &pod.label());
+        }
+    }
+}
+
+/// Returns the CPUs, rounded.
+fn add_size(requests: Amounts, record: &mut Record) -> u64 {
+    let cpus = (requests.cpu_milli.saturating_add(500) / 1000).max(1);
     record.add("NumNodes", "1-1");
-    record.add("NumCPUs", &nearest(cpus).max(1).to_string());
-    record.add("MinMemoryNode", &((bytes / MIB) as u64).to_string());
-    record.add("TresPerNode", &format!("gpu:{}", nearest(gpus)));
+    record.add("NumCPUs", &cpus.to_string());
+    record.add("MinMemoryNode", &(requests.memory_bytes >> 20).to_string());
+    record.add("TresPerNode", &format!("gpu:{}", requests.gpus));
+    cpus
 }
 
-fn as_numbers(amounts: switchyard_kube::Amounts) -> Amounts {
-    [amounts.cpu_milli as f64 / 1000.0, amounts.memory_bytes as f64, amounts.gpus as f64]
+fn describe_pod(pod: &ListedPod, record: &mut Record) {
+    record.add("Label", &pod.label());
+    record.add("JobName", &pod.name);
+    record.add("UserId", &pod.namespace);
+    record.add("Account", &pod.namespace);
+    record.add("NodeList", &pod.node);
+    record.add("SubmitTime", &unix_secs(pod.created));
+    record.add("StartTime", &unix_secs(pod.started));
+    match pod.deadline_secs {
+        Some(secs) => record.add("TimeLimit", &format!("{}:{}", secs / 60, secs % 60)),
+        None => record.add("TimeLimit", if pod.is_service { "UNLIMITED" } else { "" }),
+    }
+    record.add("Hold", if pod.is_gated { "1" } else { "0" });
+}
+
+fn describe_node(ListedNode { node, is_ready, is_cordoned, .. }: &ListedNode, record: &mut Record) {
+    record.add("NodeName", &node.name);
+    record.add("RealMemory", &(node.allocatable.memory_bytes >> 20).to_string());
+    record.add("Gres", &format!("gpu:{}:{}", gpu_model(node).unwrap_or_default(), node.allocatable.gpus));
+    if !is_ready {
+        record.add("State", "DOWN");
+        record.add("Reason", "NotReady");
+    } else if *is_cordoned {
+        record.add("State", "DRAIN");
+        record.add("Reason", "SchedulingDisabled");
+    }
 }

@@ -10,6 +10,7 @@ mod text;
 use std::sync::Arc;
 
 use super::assumptions::Assumptions;
+use super::exact::Exact;
 use super::record::Record;
 use super::{Part, Result, SnapshotError};
 use crate::parse::entries;
@@ -60,6 +61,7 @@ pub(super) struct Input {
     pub(super) kubernetes: bool,
     /// The nodes that a job may use whose `NodeSet` is a place in here.
     pub(super) node_sets: Vec<Vec<String>>,
+    pub(super) exact: Exact,
     bundle: Option<Arc<str>>,
 }
 
@@ -90,7 +92,9 @@ impl Input {
                 count += 1;
                 reported = reported.take().or_else(|| failure(entry));
                 match part {
-                    Part::Kubernetes => objects.add(entry, Record::new(&file, line), &mut input, assumptions),
+                    Part::Kubernetes => objects
+                        .add(entry, Record::new(&file, line), &mut input, assumptions)
+                        .map_err(|error| error.to_string())?,
                     _ => input.add_json(entry, Record::new(&file, line)),
                 }
                 Ok(())

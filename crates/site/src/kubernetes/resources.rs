@@ -1,0 +1,173 @@
+//! What pods request and nodes have, and which of those resources have to be counted by name.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use serde_json::Value;
+use switchyard_kube::{Amounts, Node};
+use switchyard_model::{JobSpec, NamedResources, NodeClass};
+
+use super::KubernetesError;
+use crate::parse::json::{at, list, plain};
+use crate::parse::shown;
+
+#[derive(Clone, Default)]
+pub(super) struct Quantities {
+    /// Accelerators of all kinds are added up as GPUs.
+    pub(super) amounts: Amounts,
+    /// Everything but CPU and memory, under its name in the API.
+    pub(super) named: NamedResources,
+}
+
+impl Quantities {
+    fn plus(mut self, other: &Quantities) -> Quantities {
+        self.named.add_all(&other.named);
+        Quantities { amounts: self.amounts.plus(other.amounts), ..self }
+    }
+
+    fn max(mut self, other: &Quantities) -> Quantities {
+        self.named.remove_all(&other.named);
+        self.named.add_all(&other.named);
+        Quantities { amounts: self.amounts.max(other.amounts), ..self }
+    }
+}
+
+pub(super) fn allocatable(node: &Value) -> Result<Quantities, KubernetesError> {
+    quantities(at(node, "status.allocatable"), at(node, "status.capacity"))
+}
+
+/// What the scheduler counts: all containers and sidecars, or an init container if that needs more, and the overhead.
+pub(super) fn requests(
+    spec: &Value,
+    of_container: fn(Amounts) -> Amounts,
+) -> Result<Quantities, KubernetesError> {
+    let of = |holder: &Value| {
+        let given = quantities(at(holder, "resources.requests"), at(holder, "resources.limits"));
+        given.map(|given| Quantities { amounts: of_container(given.amounts), ..given })
+    };
+    let mut lasting = Quantities::default();
+    let mut peak = quantities(at(spec, "resources.requests"), &Value::Null)?;
+    for container in list(spec, "initContainers") {
+        let with_it = of(container)?.plus(&lasting);
+        peak = peak.max(&with_it);
+        if container["restartPolicy"] == "Always" {
+            lasting = with_it;
+        }
+    }
+    for container in list(spec, "containers") {
+        lasting = lasting.plus(&of(container)?);
+    }
+    Ok(lasting.max(&peak).plus(&quantities(&spec["overhead"], &Value::Null)?))
+}
+
+/// The resources of `first`, and those that only `second` has.
+fn quantities(first: &Value, second: &Value) -> Result<Quantities, KubernetesError> {
+    let mut all = Quantities::default();
+    let others = second.as_object().into_iter().flatten().filter(|(name, _)| first[name.as_str()].is_null());
+    for (name, value) in first.as_object().into_iter().flatten().chain(others) {
+        let value = value.as_u64().map_or_else(|| plain(value), |number| number.to_string());
+        let amount = quantity(&value).ok_or_else(|| {
+            let found = shown(&format!("{name}: {value}"));
+            KubernetesError(format!("expected a quantity like 500m or 16Gi, found \"{found}\""))
+        })?;
+        let (count, mut more) = ((amount + 0.5) as u64, Amounts::default());
+        match kind(name) {
+            "cpu" => more.cpu_milli = (amount * 1000.0 + 0.5) as u64,
+            "memory" => more.memory_bytes = count,
+            // Kubernetes has no names with a colon, and here they would be taken for GPU models.
+            _ if name == "pods" || name.contains(':') => {}
+            _ => {
+                more.gpus = if is_accelerator(name) { count } else { 0 };
+                all.named.add(name, count);
+            }
+        }
+        all.amounts = all.amounts.plus(more);
+    }
+    Ok(all)
+}
+
+/// The last part of a resource's name.
+pub(super) fn kind(name: &str) -> &str {
+    name.rsplit('/').next().unwrap_or_default()
+}
+
+pub(super) fn is_accelerator(name: &str) -> bool {
+    matches!(kind(name), "gpu" | "gpu.shared" | "i915" | "xe" | "gaudi" | "tpu" | "neuron")
+        || kind(name).starts_with("mig-")
+}
+
+fn quantity(text: &str) -> Option<f64> {
+    let digits = text.trim_end_matches(|letter: char| letter.is_ascii_alphabetic());
+    let factor = match &text.as_bytes()[digits.len()..] {
+        b"" => 1.0,
+        b"m" => 1e-3,
+        [unit] => 1000u64.pow(1 + "kMGTPE".find(char::from(*unit))? as u32) as f64,
+        [unit, b'i'] => 1024u64.pow(1 + "KMGTPE".find(char::from(*unit))? as u32) as f64,
+        _ => return None,
+    };
+    digits.parse::<f64>().ok().filter(|number| *number >= 0.0).map(|number| number * factor)
+}
+
+/// The named resources that can keep a pod off a node. Leaving out the others changes no schedule, and is faster.
+#[derive(Debug, Default)]
+pub struct Scarce(pub(crate) BTreeSet<Arc<str>>);
+
+impl Scarce {
+    /// A resource is scarce if some node has less of it than all pods request together. With only one kind of
+    /// accelerator, counting GPUs is enough.
+    pub fn among<'a>(nodes: &[&'a NamedResources], pods: impl Iterator<Item = &'a NamedResources>) -> Scarce {
+        let requested: NamedResources = pods.flat_map(NamedResources::iter).collect();
+        let names = nodes.iter().flat_map(|node| node.iter()).chain(requested.iter()).map(|(name, _)| name);
+        let accelerators: BTreeSet<_> = names.filter(|name| is_accelerator(name)).collect();
+        let scarce = requested.iter().filter(|(name, count)| {
+            if is_accelerator(name) {
+                accelerators.len() > 1
+            } else {
+                nodes.iter().any(|node| node.get(name) < *count)
+            }
+        });
+        Scarce(scarce.map(|(name, _)| Arc::clone(name)).collect())
+    }
+
+    /// All extended resources of these nodes.
+    pub fn offered_by(nodes: &[Node]) -> Scarce {
+        let mut names = BTreeSet::new();
+        for node in nodes {
+            names.extend(node.extended().iter().map(|(name, _)| Arc::clone(name)));
+        }
+        Scarce(names)
+    }
+
+    /// Those of these resources that are counted neither by name nor as GPUs.
+    pub fn ignored<'a>(&self, resources: &'a NamedResources) -> impl Iterator<Item = (&'a Arc<str>, u64)> {
+        resources.iter().filter(|(name, _)| !self.0.contains(*name) && !is_accelerator(name))
+    }
+
+    /// The scarce ones among these resources.
+    pub fn of(&self, resources: &NamedResources) -> NamedResources {
+        resources.iter().filter(|(name, _)| self.0.contains(*name)).collect()
+    }
+}
+
+/// Gives a class of nodes these Kubernetes resources. Each kind of accelerator becomes a GPU model.
+pub fn add_to_class(class: &mut NodeClass, resources: &NamedResources) {
+    let (mut named, mut gpus) = (NamedResources::new(), u64::from(class.node.gpus));
+    for (name, count) in resources.iter() {
+        if is_accelerator(name) {
+            named.add(&format!("{}{name}", NamedResources::GPU_PREFIX), count.min(gpus));
+            gpus = gpus.saturating_sub(count);
+        } else {
+            named.add(name, count);
+        }
+    }
+    class.add_resources(&named);
+}
+
+/// Makes a job request these Kubernetes resources on each of its nodes. Its shape already counts the accelerators.
+pub fn add_to_job(job: &mut JobSpec, resources: &NamedResources) {
+    let (accelerators, others): (Vec<_>, Vec<_>) =
+        resources.iter().partition(|(name, _)| is_accelerator(name));
+    let added = job.add_resources(&others.into_iter().collect());
+    debug_assert!(added.is_ok(), "only GPU models can be refused");
+    job.terms.gpu_models.extend(accelerators.into_iter().map(|(name, _)| Arc::clone(name)));
+}

@@ -1,0 +1,107 @@
+//! Gives Kubernetes nodes and pods their exact resources. Records only have whole CPUs, GPUs and memory.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use switchyard_model::{Fleet, GpuSet, NamedResources, Shape};
+
+use super::ClusterSnapshot;
+use super::nodes::Node;
+use super::request::CPUS;
+use super::values::narrow;
+use crate::kubernetes::{ListedNode, ListedPod, Scarce, add_to_job};
+
+/// All of a node's allocatable CPU. It is counted if that isn't a whole number of CPUs, such as 7910m.
+const MILLICORES: &str = "millicores";
+const PODS: &str = "pods";
+
+/// Empty unless Kubernetes nodes are listed.
+#[derive(Debug, Default)]
+pub(super) struct Exact {
+    nodes: BTreeMap<Arc<str>, NamedResources>,
+    pods: BTreeMap<String, NamedResources>,
+    scarce: Scarce,
+}
+
+impl Exact {
+    pub(super) fn of<'a>(
+        nodes: impl Iterator<Item = &'a ListedNode>,
+        pods: impl Iterator<Item = &'a ListedPod>,
+    ) -> Exact {
+        let with = |named: &NamedResources, cpu_milli, pods| {
+            named
+                .iter()
+                .map(|(name, count)| (&**name, count))
+                .chain([(MILLICORES, cpu_milli), (PODS, pods)])
+                .collect()
+        };
+        let mut exact = Exact::default();
+        for ListedNode { node, named, .. } in nodes {
+            exact.nodes.insert(
+                Arc::clone(&node.name),
+                with(named, node.allocatable.cpu_milli, node.max_pods.into()),
+            );
+        }
+        for pod in pods.filter(|_| !exact.nodes.is_empty()) {
+            exact.pods.insert(pod.label(), with(&pod.named, pod.spec.requests.cpu_milli, 1));
+        }
+        exact.scarce = Scarce::among(&exact.nodes.values().collect::<Vec<_>>(), exact.pods.values());
+        if exact.nodes.values().map(|node| node.get(MILLICORES)).all(|milli| milli > 0 && milli % 1000 == 0) {
+            exact.scarce.0.remove(MILLICORES);
+        }
+        exact
+    }
+
+    pub(super) fn apply_to_nodes(&self, nodes: &mut [Node]) {
+        for node in nodes {
+            if let Some(allocatable) = self.nodes.get(&node.name) {
+                node.size[CPUS] = Some(allocatable.get(MILLICORES).div_ceil(1000).max(1));
+                node.extended = self.scarce.of(allocatable);
+            }
+        }
+    }
+
+    /// Returns the running pods that request more than their node has left. They get what is left.
+    pub(super) fn apply_to_jobs(&self, snapshot: &mut ClusterSnapshot, fleet: &Fleet) -> Vec<Arc<str>> {
+        let mut shares: BTreeMap<_, _> = snapshot
+            .initial
+            .running
+            .iter_mut()
+            .filter_map(|one| Some((one.job, one.placement.0.first_mut()?)))
+            .collect();
+        let (mut free, mut taken_gpus) = (self.nodes.clone(), vec![GpuSet::default(); fleet.nodes().len()]);
+        let mut reduced = Vec::new();
+        for job in &mut snapshot.jobs {
+            let Some(label) = snapshot.reported.get(&job.spec.id).map(|reported| &reported.id) else {
+                continue;
+            };
+            let Some(mut requests) = self.pods.get(&**label).cloned() else { continue };
+            let share = shares.get_mut(&job.spec.id);
+            if let Some(share) = &share {
+                // A node that isn't listed has a guessed size, and gets no other pods.
+                let Some(free) = free.get_mut(&fleet.nodes()[share.node.index()].name) else { continue };
+                if !free.covers(&requests) {
+                    reduced.push(Arc::clone(label));
+                    requests =
+                        requests.iter().map(|(name, count)| (name, count.min(free.get(name)))).collect();
+                }
+                free.remove_all(&requests);
+            }
+            let (spec, millicores) = (Arc::make_mut(&mut job.spec), requests.get(MILLICORES));
+            let (Shape::Nodes { per_node: each, .. } | Shape::Tasks { per_task: each, .. }) = &mut spec.shape;
+            let cpus = narrow(millicores / 1000);
+            each.cpus = cpus;
+            let mut named = self.scarce.of(&requests);
+            named.add(NamedResources::MILLICPU, millicores % 1000);
+            add_to_job(spec, &named);
+            if let Some(share) = share {
+                let taken = &mut taken_gpus[share.node.index()];
+                let of_model = fleet.gpus_of_models(share.node, &spec.terms.gpu_models).minus(*taken);
+                share.cpus = cpus;
+                share.gpus = of_model.lowest(share.gpus.len()).unwrap_or(of_model);
+                *taken = taken.union(share.gpus);
+            }
+        }
+        reduced
+    }
+}
