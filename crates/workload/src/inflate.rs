@@ -2,7 +2,7 @@
 
 use rand::RngExt as _;
 use rand::seq::SliceRandom as _;
-use switchyard_model::{PodSpec, Stream, stream};
+use switchyard_model::{PodRecord, Stream, stream};
 use thiserror::Error;
 
 /// Why pods can't be brought to a demand.
@@ -39,18 +39,18 @@ pub const DEMAND_MAX: u32 = 100;
 /// # Errors
 /// When no pod asks for a GPU, there are no GPUs, or the demand is not in (0, [`DEMAND_MAX`]].
 pub fn inflate(
-    pods: &[PodSpec],
+    pods: &[PodRecord],
     capacity_gpu_milli: u64,
     demand: f64,
     seed: u64,
-) -> Result<Vec<PodSpec>, InflateError> {
+) -> Result<Vec<PodRecord>, InflateError> {
     if !(demand > 0.0 && demand <= f64::from(DEMAND_MAX)) {
         return Err(InflateError::Demand { demand: demand.to_string() });
     }
     if capacity_gpu_milli == 0 {
         return Err(InflateError::NoGpus);
     }
-    let asked: u64 = pods.iter().map(PodSpec::total_gpu_milli).sum();
+    let asked: u64 = pods.iter().map(PodRecord::total_gpu_milli).sum();
     if asked == 0 {
         return Err(InflateError::NoGpuPods { pods: pods.len() as u64 });
     }
@@ -66,7 +66,7 @@ pub fn inflate(
 }
 
 /// Takes away at least this much.
-fn drop_pods(pods: &mut Vec<PodSpec>, too_much: u64, mut chance: Stream) {
+fn drop_pods(pods: &mut Vec<PodRecord>, too_much: u64, mut chance: Stream) {
     let mut dropped = 0;
     while dropped < too_much && !pods.is_empty() {
         dropped += pods.remove(chance.random_range(0..pods.len() as u32) as usize).total_gpu_milli();
@@ -74,7 +74,7 @@ fn drop_pods(pods: &mut Vec<PodSpec>, too_much: u64, mut chance: Stream) {
 }
 
 /// Adds at most this much.
-fn add_pods(pods: &mut Vec<PodSpec>, missing: u64, mut chance: Stream) {
+fn add_pods(pods: &mut Vec<PodRecord>, missing: u64, mut chance: Stream) {
     let mut originals = pods.clone();
     originals.sort_by(|a, b| a.name.cmp(&b.name)); // the order of the file shall not matter
     let mut added = 0;
@@ -86,12 +86,12 @@ fn add_pods(pods: &mut Vec<PodSpec>, missing: u64, mut chance: Stream) {
         if added > missing {
             break;
         }
-        pods.push(PodSpec { name: format!("{}-clone-{number}", drawn.name).into(), ..drawn.clone() });
+        pods.push(PodRecord { name: format!("{}-clone-{number}", drawn.name).into(), ..drawn.clone() });
     }
 }
 
 /// The pods in a random order that depends on the seed and their names alone.
-pub fn shuffled(pods: &[PodSpec], seed: u64) -> Vec<PodSpec> {
+pub fn shuffled(pods: &[PodRecord], seed: u64) -> Vec<PodRecord> {
     let mut all = pods.to_vec();
     all.sort_by(|a, b| a.name.cmp(&b.name));
     all.shuffle(&mut stream(seed, "pods order"));

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde_json::Value;
 use switchyard_kube::{
-    AffinityTerm, Effect, Labels, NAMESPACE, Node, Operator, PodSpec, Requirement, Selector,
+    AffinityTerm, Effect, GPU_PRODUCT, Labels, NAMESPACE, Node, Operator, PodSpec, Requirement, Selector,
     SpreadConstraint, Taint, Toleration,
 };
 
@@ -47,7 +47,7 @@ pub(super) fn scheduler_name(holder: &Value) -> String {
 
 /// The model of a node's GPUs, where a label names it.
 pub fn gpu_model(node: &Node) -> Option<&str> {
-    let keys = ["nvidia.com/gpu.product", "cloud.google.com/gke-accelerator", "amd.com/gpu.product-name"];
+    let keys = [GPU_PRODUCT, "cloud.google.com/gke-accelerator", "amd.com/gpu.product-name"];
     keys.iter().find_map(|key| node.labels.get(key))
 }
 

@@ -3,12 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use switchyard_kube::{
-    Amounts, DisruptionBudget, Labels, Node, Operator, PodSpec, Requirement, Selector, ZONE, pod_sizes,
-};
+use switchyard_kube::{Amounts, DisruptionBudget, GPU_PRODUCT, Labels, Node, PodSpec, ZONE, pod_sizes};
 use switchyard_model::{
     Fleet, FleetSpec, Job, JobConstraints, JobId, JobSpec, NamedResources, NodeClass, NodeId, Oracle,
-    PerMille, PodNode, RackSpec, Resources, Shape, SimDuration, SimTime, Truth,
+    PerMille, PodNode, PodRecord, RackSpec, Resources, Shape, SimDuration, SimTime, Truth,
 };
 use switchyard_site::kubernetes::{add_to_class, add_to_job, gpu_model};
 
@@ -20,7 +18,6 @@ use crate::limits::exact_limit;
 pub const PODS_MAX: usize = 1_000_000;
 
 const NODES_PER_RACK: usize = 4;
-const GPU_MODEL: &str = "nvidia.com/gpu.product";
 const DAY: SimDuration = SimDuration::from_secs(86_400);
 
 /// Pods that belong together.
@@ -160,7 +157,8 @@ impl PodTrace {
     /// The nodes of the openb trace.
     pub fn nodes_of_openb(nodes: &[PodNode]) -> Vec<Node> {
         let node = |node: &PodNode| {
-            let all = amounts(node.cpu_milli, node.memory_mib, node.usable_gpus());
+            let memory_bytes = node.memory_mib.saturating_mul(1 << 20);
+            let all = Amounts { cpu_milli: node.cpu_milli, memory_bytes, gpus: node.usable_gpus().into() };
             with_model(Node::new(&node.name, all), Some(&node.model))
         };
         nodes.iter().map(node).collect()
@@ -173,21 +171,16 @@ impl PodTrace {
     /// When the pods have no times, are too many, or the nodes make no fleet.
     pub fn of_openb(
         name: &str,
-        pods: &[switchyard_model::PodSpec],
+        pods: &[PodRecord],
         nodes: Vec<Node>,
         gap: Option<SimDuration>,
     ) -> Result<PodTrace, KubernetesError> {
-        let group = |(place, pod): (u64, &switchyard_model::PodSpec)| {
-            let models =
-                Requirement { key: GPU_MODEL.into(), operator: Operator::In, values: pod.models.clone() };
-            let node_selector = Selector((!pod.models.is_empty()).then_some(models).into_iter().collect());
-            let spec =
-                PodSpec { node_selector, ..PodSpec::new(amounts(pod.cpu_milli, pod.memory_mib, pod.gpus)) };
+        let group = |(place, pod): (u64, &PodRecord)| {
             Some(Group {
                 account: "".into(),
                 submit: gap.map(|gap| SimTime::ZERO + gap.saturating_mul(place)).or(pod.created)?,
                 duration: pod.deleted?.since(pod.scheduled.or(pod.created)?),
-                pods: vec![Arc::new(spec)],
+                pods: vec![Arc::new(pod.into())],
             })
         };
         let groups: Option<Vec<Group>> = (0..).zip(pods).map(group).collect();
@@ -305,12 +298,8 @@ fn narrow(amount: u64) -> u32 {
     amount.try_into().unwrap_or(u32::MAX)
 }
 
-fn amounts(cpu_milli: u64, memory_mib: u64, gpus: u32) -> Amounts {
-    Amounts { cpu_milli, memory_bytes: memory_mib.saturating_mul(1 << 20), gpus: gpus.into() }
-}
-
 fn with_model(mut node: Node, model: Option<&Arc<str>>) -> Node {
-    node.labels.0.extend(model.map(|model| (GPU_MODEL.into(), Arc::clone(model))));
+    node.labels.0.extend(model.map(|model| (GPU_PRODUCT.into(), Arc::clone(model))));
     node
 }
 

@@ -19,7 +19,7 @@ mod pods;
 mod report;
 mod table;
 
-use switchyard_model::{PodNode, PodSpec};
+use switchyard_model::{PodNode, PodRecord};
 
 use crate::ReadError;
 use crate::report::{Place, Unmodelled};
@@ -32,7 +32,7 @@ use table::Table;
 ///
 /// # Errors
 /// When the bytes are no such table, a field is not what it should be, or a name occurs twice.
-pub fn read_pods(name: &str, bytes: &[u8]) -> Result<(Vec<PodSpec>, TableReport), ReadError> {
+pub fn read_pods(name: &str, bytes: &[u8]) -> Result<(Vec<PodRecord>, TableReport), ReadError> {
     read(name, bytes, "pods", &pods::COLUMNS, &pods::OPTIONAL, pods::pod)
 }
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_model::{PodNode, PodSpec, SimDuration, SimTime, WHOLE_GPU};
+use switchyard_model::{PodNode, PodRecord, SimDuration, SimTime, WHOLE_GPU};
 
 use super::report::{Remark, TableReport};
 use super::table::Row;
@@ -33,7 +33,7 @@ pub(super) fn node(row: &Row<'_>, report: &mut TableReport) -> Result<PodNode, R
     })
 }
 
-pub(super) fn pod(row: &Row<'_>, report: &mut TableReport) -> Result<PodSpec, ReadError> {
+pub(super) fn pod(row: &Row<'_>, report: &mut TableReport) -> Result<PodRecord, ReadError> {
     let mut remark = |remark| report.remarks.add(remark, Place::Line(row.line));
     let gpus = row.number("num_gpu", PodNode::GPUS_MAX.into(), "a number of GPUs from 0 to 64")? as u32;
     let gpu_milli = share(row, gpus)?;
@@ -51,7 +51,7 @@ pub(super) fn pod(row: &Row<'_>, report: &mut TableReport) -> Result<PodSpec, Re
     if scheduled.is_none() && row.has("scheduled_time") {
         remark(Remark::NeverScheduled);
     }
-    Ok(PodSpec {
+    Ok(PodRecord {
         name: row.name("name")?.into(),
         cpu_milli: cpu(row)?,
         memory_mib: memory(row)?,
