@@ -54,10 +54,9 @@ pub(crate) fn misplaced_snapshot(head: &str) -> Option<Foreign> {
     match part_of(head)? {
         Part::Configuration => None,
         Part::Partitions if !is_json(head) => None,
-        part @ Part::Kubernetes => Some((
-            part.describe(),
-            "pass it to switchyard now for a forecast, or to switchyard compare to compare schedulers",
-        )),
+        part @ Part::Kubernetes => {
+            Some((part.describe(), "pass it to switchyard now for a forecast, or to switchyard compare"))
+        }
         part if part.stands_alone() => Some((part.describe(), "pass it to switchyard now")),
         part => Some((part.describe(), "pass it to switchyard now, together with the queue and the nodes")),
     }

@@ -303,6 +303,7 @@ fn pods_wait_for_exactly_what_they_request() {
         (r#""cpu": 8, "pods": 2"#, &[one; 2], one, "13:00"),
         (r#""cpu": 8, "rdma/ib": 1"#, &[one, ib], ib, "14:00"),
         (one, &[], ib, "never"),
+        (mixed, &[], r#""amd.com/gpu": 1"#, "never"),
         (mixed, &[slice, gpu], gpu, "14:00"),
         (mixed, &[gpu], slice, "12:00"),
     ] {

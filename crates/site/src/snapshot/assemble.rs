@@ -117,9 +117,7 @@ pub(super) fn snapshot(
         partitions,
     };
     add_jobs(&mut snapshot, jobs, &queue, &clock)?;
-    for pod in input.exact.apply_to_jobs(&mut snapshot, &own) {
-        assumptions.about_job(running::OVERCOMMITTED, &pod);
-    }
+    input.exact.apply_to_jobs(&mut snapshot, &own, assumptions);
     snapshot.assumptions = assumptions.sentences();
     Ok(snapshot)
 }

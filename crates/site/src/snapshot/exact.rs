@@ -6,8 +6,10 @@ use std::sync::Arc;
 use switchyard_model::{Fleet, GpuSet, NamedResources, Shape};
 
 use super::ClusterSnapshot;
+use super::assumptions::Assumptions;
 use super::nodes::Node;
 use super::request::CPUS;
+use super::running::OVERCOMMITTED;
 use super::values::narrow;
 use crate::kubernetes::{ListedNode, ListedPod, Scarce, add_to_job};
 
@@ -61,8 +63,12 @@ impl Exact {
         }
     }
 
-    /// Returns the running pods that request more than their node has left. They get what is left.
-    pub(super) fn apply_to_jobs(&self, snapshot: &mut ClusterSnapshot, fleet: &Fleet) -> Vec<Arc<str>> {
+    pub(super) fn apply_to_jobs(
+        &self,
+        snapshot: &mut ClusterSnapshot,
+        fleet: &Fleet,
+        assumptions: &mut Assumptions,
+    ) {
         let mut shares: BTreeMap<_, _> = snapshot
             .initial
             .running
@@ -70,7 +76,7 @@ impl Exact {
             .filter_map(|one| Some((one.job, one.placement.0.first_mut()?)))
             .collect();
         let (mut free, mut taken_gpus) = (self.nodes.clone(), vec![GpuSet::default(); fleet.nodes().len()]);
-        let mut reduced = Vec::new();
+        let offered: NamedResources = self.nodes.values().flat_map(NamedResources::iter).collect();
         for job in &mut snapshot.jobs {
             let Some(label) = snapshot.reported.get(&job.spec.id).map(|reported| &reported.id) else {
                 continue;
@@ -81,11 +87,20 @@ impl Exact {
                 // A node that isn't listed has a guessed size, and gets no other pods.
                 let Some(free) = free.get_mut(&fleet.nodes()[share.node.index()].name) else { continue };
                 if !free.covers(&requests) {
-                    reduced.push(Arc::clone(label));
+                    assumptions.about_job(OVERCOMMITTED, label);
                     requests =
                         requests.iter().map(|(name, count)| (name, count.min(free.get(name)))).collect();
                 }
                 free.remove_all(&requests);
+            } else if let Some((name, _)) =
+                self.scarce.of(&requests).iter().find(|(name, _)| offered.get(name) == 0)
+            {
+                // A replay would drop the request, as it does for a trace on another cluster.
+                assumptions.about("Pods that request a resource that no node has are treated as held", name);
+                if !snapshot.initial.held.contains(&job.spec.id) {
+                    snapshot.initial.held.push(job.spec.id);
+                }
+                continue;
             }
             let (spec, millicores) = (Arc::make_mut(&mut job.spec), requests.get(MILLICORES));
             let (Shape::Nodes { per_node: each, .. } | Shape::Tasks { per_task: each, .. }) = &mut spec.shape;
@@ -102,6 +117,5 @@ impl Exact {
                 *taken = taken.union(share.gpus);
             }
         }
-        reduced
     }
 }

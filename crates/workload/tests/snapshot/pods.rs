@@ -142,6 +142,10 @@ proptest! {
         prop_assert_eq!(snapshot.jobs.len(), pods.len());
         for (number, &(_, milli, ..)) in pods.iter().enumerate().filter(|(_, pod)| pod.0 >= nodes.len()) {
             let job = spec(&snapshot, &format!("p{number}"));
+            if snapshot.initial.held.contains(&job.id) {
+                assumes(&snapshot, "a resource that no node has");
+                continue;
+            }
             let whole = u64::from(job.shape.total().cpus);
             prop_assert_eq!(whole * 1000 + job.terms.resources().get(NamedResources::MILLICPU), milli);
         }
