@@ -45,7 +45,7 @@ impl PartitionReader<'_> {
             match keys::partition_concern(key) {
                 Concern::Used => self.set(&mut line, &key.to_ascii_lowercase(), value)?,
                 concern => {
-                    self.notes.unused(self.at, concern, (key, value), &format!(" of partition {name}"))
+                    self.notes.unused(self.at, concern, (key, value), &format!(" of partition {name}"));
                 }
             }
         }

@@ -196,7 +196,7 @@ impl Dump {
             *schedulers.entry(&one.pod.scheduler).or_default() += 1;
             match one.pod.group.as_deref().and_then(|group| open.get(group)) {
                 Some(&place) if one.created.since(gangs[place][0].created) <= GROUP_WINDOW => {
-                    gangs[place].push(one)
+                    gangs[place].push(one);
                 }
                 _ => {
                     open.extend(one.pod.group.as_deref().map(|group| (group, gangs.len())));
