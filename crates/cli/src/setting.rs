@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use switchyard_experiment::replay::jobs_of;
 use switchyard_experiment::site_files::{Fitted, fit, give_rights};
 use switchyard_model::{Fleet, FleetSpec, Site};
 use switchyard_scheduler::Policy;
@@ -97,7 +98,7 @@ impl MachineOptions {
                 .pods
                 .insert(pod_input::read(files, Request { args, format, generate: None, fleet, seed: 0 })?);
             trace.notes.iter().cloned().chain(pod_input::light_load(trace)).for_each(|note| said.say(note));
-            Workload::new(&trace.name, trace.jobs.iter().map(|job| job.job.clone()).collect())
+            jobs_of(trace)
         } else if let Some(file) = files.pop() {
             let (workload, report) = load::read(&file.name, file.reader, &input.format)?;
             show::say(&format!("{}: {report}", file.name));

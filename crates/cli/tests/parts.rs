@@ -141,8 +141,9 @@ fn a_fleet_by_name_or_from_a_file() {
 fn policies_are_listed_with_their_parts() {
     let said = switchyard(&["policies"]);
     assert_eq!((said.code, said.err.as_str()), (0, ""));
-    for name in switchyard_scheduler::Policy::NAMES {
-        assert!(said.out.contains(&format!("\n  {name} ")), "{name}");
+    for entry in switchyard_scheduler::NamedPolicy::all() {
+        assert!(said.out.contains(&format!("\n  {} ", entry.name)), "{}", entry.name);
+        assert!(entry.aliases.iter().all(|alias| said.out.contains(alias)), "{}", entry.name);
     }
     assert!(said.out.contains("shortest / strict / first-fit"));
     assert!(said.out.contains("dotprod, clustering"));

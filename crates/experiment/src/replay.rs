@@ -61,6 +61,11 @@ pub fn replay(
     Ok(replay_with_ledger(Arc::clone(fleet), &workload.jobs, policy, options)?.into())
 }
 
+/// The jobs of a trace of pods, to be replayed with that trace as their source.
+pub fn jobs_of(trace: &PodTrace) -> Workload {
+    Workload::new(&trace.name, trace.jobs.iter().map(|job| job.job.clone()).collect())
+}
+
 /// What a reader must know before comparing this policy with one that starts whole jobs.
 pub fn caveat(policy: &Policy) -> Option<String> {
     policy.discipline.is_per_pod().then(|| {

@@ -20,15 +20,7 @@ pub fn ordinal(n: u64) -> String {
 
 /// `1 node`, `3 nodes`, `2 entries`, `4 switches`. The noun must have a regular plural.
 pub fn counted(n: u64, noun: &str) -> String {
-    if n == 1 { format!("1 {noun}") } else { format!("{} {}", grouped(n), plural(noun)) }
-}
-
-fn plural(noun: &str) -> String {
-    match noun.strip_suffix('y') {
-        Some(stem) if !stem.ends_with(['a', 'e', 'o', 'u']) => format!("{stem}ies"),
-        _ if ["s", "x", "ch", "sh"].iter().any(|end| noun.ends_with(end)) => format!("{noun}es"),
-        _ => format!("{noun}s"),
-    }
+    switchyard_experiment::text::counted(grouped(n), noun)
 }
 
 /// A count with its verb: `1 job is`, `3 jobs are`.

@@ -6,10 +6,11 @@ use std::sync::Arc;
 
 use switchyard_kube::Profile;
 use switchyard_scheduler::{Discipline, Policy, ReplayError, ReplayOptions, replay};
+use switchyard_workload::LimitModel;
 use switchyard_workload::kubernetes::PodTrace;
-use switchyard_workload::{LimitModel, Workload};
 
 use crate::pods::{self, Ending, PodKey, PodSchedule, PodSpan};
+use crate::replay::jobs_of;
 use crate::replicate::reseeded;
 
 /// The configuration that has the profile of `--scheduler-config`.
@@ -116,7 +117,7 @@ impl Configuration {
 
     /// A replay of whole jobs, told pod by pod.
     fn whole_jobs(&self, trace: &PodTrace) -> Result<PodSchedule, ReplayError> {
-        let mut workload = Workload::new(&trace.name, trace.jobs.iter().map(|job| job.job.clone()).collect());
+        let mut workload = jobs_of(trace);
         self.limits.apply(&mut workload);
         let run = replay(Arc::clone(&trace.fleet), &workload.jobs, &self.policy, ReplayOptions::default())?;
         let mut places: BTreeMap<_, usize> = workload.jobs.iter().map(|job| job.spec.id).zip(0..).collect();

@@ -1,6 +1,6 @@
 //! The columns of the released table, by the definitions of k8s-gpu-scheduler-lab, picked from the usual metrics.
 
-use switchyard_model::{Job, SimTime};
+use switchyard_model::SimTime;
 use switchyard_scheduler::metrics::{
     self, Better, Fragmentation, Metrics, MetricsOptions, ResourceTime, SizeOf, Window,
 };
@@ -9,6 +9,7 @@ use switchyard_workload::kubernetes::PodTrace;
 use crate::figure::Figure;
 use crate::figure::FigureUnit::{self, Counted, Minutes, Ratio, Share};
 use crate::pods::{Ending, PodSchedule, PodSpan, as_jobs, next_tick};
+use crate::replay::jobs_of;
 
 const LOWER: Option<Better> = Some(Better::Lower);
 
@@ -70,7 +71,7 @@ pub fn values(trace: &PodTrace, schedule: &PodSchedule) -> Values {
         |span: &PodSpan| ResourceTime::of(span.pod.spec(trace).requests.gpus, span.end.since(span.started));
     let [delivered, lost] =
         [Ending::Finished, Ending::Evicted].map(|ending| ended(ending).map(work).sum::<ResourceTime>());
-    let jobs: Vec<Job> = trace.jobs.iter().map(|job| job.job.clone()).collect();
+    let jobs = jobs_of(trace).jobs;
     let options = MetricsOptions { size: Some(SizeOf::Gpus), ..MetricsOptions::default() };
     let Metrics { waits, sizes, counts, .. } =
         Metrics::of(&schedule.by_jobs(trace), &trace.fleet, &jobs, options);

@@ -28,10 +28,14 @@ fn path(file: &InputFile) -> String {
 
 pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
     if subject.source().is_snapshot() {
-        return subject
-            .source()
-            .files()
-            .fold("switchyard now".to_owned(), |line, file| format!("{line} {}", quoted(&path(file))));
+        let files: String =
+            subject.source().files().map(|file| format!(" {}", quoted(&path(file)))).collect();
+        let policies = quoted(&plan.names().join(","));
+        return match plan.runs() {
+            _ if !subject.replays_dump(plan) => format!("switchyard now{files}"),
+            1 => format!("switchyard replay{files} --policy {policies}"),
+            _ => format!("switchyard compare{files} --policies {policies}"),
+        };
     }
     let single = plan.runs() == 1;
     let mut line = format!("switchyard {}", if single { "replay" } else { "compare" });
@@ -75,7 +79,9 @@ pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
 
 /// What else it takes to run the line, and where it can't give the same.
 pub(super) fn remarks(subject: &Subject, plan: &Plan) -> Vec<String> {
-    if subject.source().is_snapshot() {
+    if subject.replays_dump(plan) {
+        return vec!["With a policy for single pods, the dump is replayed from its first pod.".to_owned()];
+    } else if subject.source().is_snapshot() {
         return vec![
             "These results use one sample of runtimes and no new jobs. The command and the Forecast \
              view predict each job's start time instead."

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_experiment::chart::{self, Chart};
-use switchyard_experiment::comparison::{Compared, Comparison, ENOUGH, NOTHING, Row};
+use switchyard_experiment::comparison::{Compared, Comparison, NOTHING, Row};
 use switchyard_experiment::figure::FigureUnit;
 use switchyard_experiment::text::capital;
 use switchyard_experiment::waits::{GroupWaits, JobSize, Tally};
@@ -100,6 +100,7 @@ impl Results {
             cautions: [
                 sentences::time_limits(comparison, titles, &work.cut_offs),
                 sentences::cautions(comparison, titles),
+                work.pods.iter().flat_map(|pods| pods.notes.clone()).collect(),
             ]
             .concat(),
             tables,
@@ -216,10 +217,7 @@ fn figure(
     let heads = comparison.columns().iter().map(head).collect();
     let mut lines = vec![row(&format!("{}{}", figure.title(), unit.head()), heads)];
     lines.extend(titles.iter().zip(rows).map(|(name, of)| row(name, of.cells(*unit, n > 1))));
-    let better = |row: &Row| {
-        let verdict = figure.better?.judge(row.paired?.difference.mean);
-        (n >= ENOUGH && row.is_clear()).then_some(verdict == Verdict::Better)
-    };
+    let better = |row: &Row| Some(row.verdict.filter(|one| *one != Verdict::Equal)? == Verdict::Better);
     Table {
         title: capital(figure.title()),
         about: format!(

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_experiment::comparison::{Comparison, Design, named_apart};
 use switchyard_experiment::figure::usual_slowdown;
 use switchyard_experiment::form::Form;
+use switchyard_experiment::replay::{Replayed, jobs_of, replay};
 use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::site_files::{Fitted, fit};
 use switchyard_experiment::trial::Trial;
@@ -16,8 +17,9 @@ use switchyard_model::{FleetSpec, SimTime};
 use switchyard_operator::intent::Download;
 use switchyard_operator::words::{counted, grouped};
 use switchyard_scheduler::metrics::{Curves, CutOff, Series};
-use switchyard_scheduler::{Overrun, ReplayOptions, Run, StepwiseReplay, replay_with_ledger};
+use switchyard_scheduler::{Overrun, ReplayOptions, Run, StepwiseReplay};
 use switchyard_sim::Environment;
+use switchyard_workload::kubernetes::PodTrace;
 use switchyard_workload::{Recipe, SlurmConf, Workload, WriteFormat, write};
 
 use super::plan::MOST_JOBS;
@@ -74,7 +76,10 @@ impl Runner {
 /// A comparison as far as it has come. Of a schedule only figures stay, and curves for the first workload.
 pub(super) struct Work {
     plan: Plan,
-    fleet_spec: FleetSpec,
+    /// `None` with `pods`.
+    fleet_spec: Option<FleetSpec>,
+    /// The dump that the jobs came from.
+    pub(super) pods: Option<PodTrace>,
     pub(super) environment: Environment,
     conf: Option<SlurmConf>,
     /// What a generator is told about the machines.
@@ -103,7 +108,14 @@ impl Work {
             variants.push((subject.policy(name)?, limits));
         }
         let (count, recipe) = (variants.len(), subject.recipe());
-        let (fleet_spec, trace) = subject.load()?;
+        let pods = subject.replays_dump(plan).then(|| subject.pods()).transpose()?;
+        let (fleet, fleet_spec, trace) = match &pods {
+            Some(pods) => (Arc::clone(&pods.fleet), None, Some(jobs_of(pods))),
+            None => {
+                let (spec, trace) = subject.load()?;
+                (Arc::new(spec.build()?), Some(spec), trace)
+            }
+        };
         let jobs = trace.as_ref().map_or(&[][..], |trace| &trace.jobs);
         let each = recipe.map_or(jobs.len() / plan.workloads.max(1) as usize, |recipe| recipe.jobs as usize);
         if each.saturating_mul(count) > MOST_JOBS {
@@ -116,9 +128,9 @@ impl Work {
         }
         let replicates = replicates(recipe, jobs.len(), plan.workloads)?;
         let next_part = replicates.get(1).and_then(|_| jobs.get(each)).map(|job| job.spec.submit);
-        let fleet = Arc::new(fleet_spec.build()?);
         let source = subject.source();
         let environment = match &trace {
+            _ if pods.is_some() => None,
             Some(trace) if subject.file().is_some() => Prepared::of_trace(source, trace.clone())?.environment,
             _ => source.contents()?.and_then(|read| read.environment.clone()),
         }
@@ -130,6 +142,7 @@ impl Work {
         Ok(Work {
             plan: plan.clone(),
             fleet_spec,
+            pods,
             environment,
             conf: subject.site()?.and_then(|site| site.read.conf),
             processors: subject.source().scenario.fleet.as_ref().map(|_| fleet.capacity().cpus),
@@ -155,7 +168,7 @@ impl Work {
         })
     }
 
-    fn replay(&self, variant: usize, workload: usize) -> Outcome<(Workload, Run, CutOff)> {
+    fn replay(&self, variant: usize, workload: usize) -> Outcome<(Workload, Replayed)> {
         let Design { policies, fleet, trace, replicates, .. } = &self.design;
         let (policy, form) =
             policies.get(variant).zip(self.forms.get(variant)).ok_or("that policy was not run")?;
@@ -175,27 +188,33 @@ impl Work {
             site: Arc::clone(site),
             ..ReplayOptions::default()
         };
-        let (run, ledger) = match initial {
+        let mut replayed = match initial {
             Some(initial) => {
                 let mut replay =
                     StepwiseReplay::resume(Arc::clone(fleet), &jobs.jobs, &policy, options, initial)?;
                 while replay.advance(SimTime::MAX)? {}
                 let ledger = replay.ledger();
-                (replay.finish(), ledger)
+                Replayed::from((replay.finish(), ledger))
             }
-            None => replay_with_ledger(Arc::clone(fleet), &jobs.jobs, &policy, options)?,
+            None => replay(fleet, &jobs, self.pods.as_ref(), &policy, options)?,
         };
         // Sentences take its name from there.
-        let policy = self.titles.get(variant).map_or("", String::as_str).into();
-        Ok((jobs, Run { policy, ..run }, ledger.cut_off))
+        replayed.run.policy = self.titles.get(variant).map_or("", String::as_str).into();
+        Ok((jobs, replayed))
     }
 
     /// Workload by workload, each under all variants.
     fn next(&mut self) -> Outcome<Reply> {
         let (done, variants) = (self.trials.iter().map(Vec::len).sum::<usize>(), self.trials.len().max(1));
         let (variant, workload) = (done % variants, done / variants);
-        let (Workload { jobs, .. }, run, cut_off) = self.replay(variant, workload)?;
-        let mut trial = Trial::of(&run, self.design.slowdown);
+        let (Workload { jobs, .. }, replayed) = self.replay(variant, workload)?;
+        let mut trial = replayed.trial(self.design.slowdown);
+        trial.curves = (workload == 0).then(|| Curves {
+            memory: Series::default(),
+            nodes: Series::default(),
+            ..replayed.curves(&jobs)
+        });
+        let (run, cut_off) = (replayed.run, replayed.ledger.cut_off);
         trial.never = run.never_started.first().map(|(job, reason)| format!("job {job}: {reason}"));
         self.accounts.add(variant, &run, &jobs);
         self.users.add(variant, &run, &jobs);
@@ -206,11 +225,6 @@ impl Work {
             all.demanded += cut_off.demanded;
         }
         if workload == 0 {
-            trial.curves = Some(Curves {
-                memory: Series::default(),
-                nodes: Series::default(),
-                ..Curves::of(&run, &jobs)
-            });
             match &self.reference {
                 Some(reference) => {
                     self.decisions.push(sentences::decision(&self.design.fleet, reference, &run));
@@ -242,7 +256,7 @@ impl Work {
             Download::Metrics => csv::metrics(&comparison),
             Download::Fleet => serde_json::to_string(&self.fleet_spec)?,
             Download::Starts(variant) => {
-                let (jobs, run, _) = self.replay(variant, 0)?;
+                let (jobs, Replayed { run, .. }) = self.replay(variant, 0)?;
                 csv::starts(&mut bytes, jobs.origin, &run)?;
                 String::from_utf8(bytes)?
             }

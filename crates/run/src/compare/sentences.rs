@@ -2,11 +2,13 @@
 
 use switchyard_experiment::comparison::{Comparison, ENOUGH};
 use switchyard_experiment::difference;
+use switchyard_experiment::replay::caveat;
 use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::text::{cut_off_share, described};
 use switchyard_model::{Fleet, SimDuration, SimTime};
 use switchyard_operator::words::{counted, listed, moment, node_names, span};
 use switchyard_scheduler::metrics::CutOff;
+use switchyard_scheduler::metrics::Verdict;
 use switchyard_scheduler::{Charge, Policy, Run, Span};
 
 use super::results::Decision;
@@ -52,7 +54,7 @@ pub(super) fn headline(comparison: &Comparison<'_>, titles: &[String]) -> String
     let signs = format!("{way} in {count} of {}", counted(n, noun(comparison)));
     let evidence = match n {
         1 => String::new(),
-        _ if row.is_clear() && n >= ENOUGH as u64 => format!(". It is {signs}"),
+        _ if row.verdict.is_some_and(|verdict| verdict != Verdict::Equal) => format!(". It is {signs}"),
         _ => format!(". It is {signs}, which could be due to chance"),
     };
     format!("The mean wait is {own} with {name} and {theirs} with {first}{evidence}.")
@@ -152,6 +154,7 @@ pub(super) fn cautions(comparison: &Comparison<'_>, titles: &[String]) -> Vec<St
              or more {noun}s to see how much the results vary."
         ));
     }
+    all.extend(comparison.design.policies.iter().find_map(caveat));
     for (name, trials) in titles.iter().zip(comparison.trials) {
         if let Some(first) = trials.iter().find_map(|trial| trial.never.as_ref()) {
             let jobs = counted(trials.iter().map(|trial| trial.summary.never_started as u64).sum(), "job");

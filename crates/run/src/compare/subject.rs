@@ -1,10 +1,12 @@
 //! The jobs and machines that policies are compared on.
 
 use switchyard_model::{FleetSpec, SimTime};
-use switchyard_scheduler::Policy;
+use switchyard_scheduler::{NamedPolicy, Policy};
 use switchyard_sim::{Command, Intervention, Scenario, WorkloadSource};
+use switchyard_workload::kubernetes::{Dump, PodTrace, is_dump};
 use switchyard_workload::{LimitModel, Recipe, Workload, fleet_for};
 
+use super::Plan;
 use crate::input_file::InputFile;
 use crate::run_source::{JobSource, RunSource};
 use crate::slurm_conf::SiteImport;
@@ -74,13 +76,36 @@ impl Subject {
     /// The scenario's own policies, then the published ones.
     pub(super) fn policy_names(&self) -> impl Iterator<Item = &str> {
         let own = self.0.scenario.policies.iter().map(|policy| &*policy.name);
-        let published = Policy::all_names().map(|name| -> &str { name });
+        let per_pod = NamedPolicy::all().filter(|entry| entry.policy().discipline.is_per_pod());
+        let published =
+            Policy::all_names().chain(per_pod.map(|entry| entry.name)).map(|name| -> &str { name });
         own.clone().chain(published.filter(move |name| own.clone().all(|other| other != *name)))
     }
 
     pub(super) fn policy(&self, name: &str) -> Result<Policy, String> {
         let own = self.0.scenario.policies.iter().find(|policy| &*policy.name == name);
         own.cloned().map_or_else(|| Policy::named(name).map_err(|error| error.to_string()), Ok)
+    }
+
+    /// A policy for single pods can't take over a running cluster, so a plan that has one replays a dump from its first pod.
+    pub(super) fn replays_dump(&self, plan: &Plan) -> bool {
+        let is_per_pod = |name: &String| self.policy(name).is_ok_and(|policy| policy.discipline.is_per_pod());
+        self.0.is_snapshot() && plan.policies.iter().any(is_per_pod)
+    }
+
+    /// The pods of its files, as `switchyard compare` reads them.
+    pub(super) fn pods(&self) -> Result<PodTrace, Box<dyn std::error::Error>> {
+        let mut dump = Dump::default();
+        for file in self.0.files() {
+            if !is_dump(&file.bytes) {
+                return Err("a policy for single pods needs a trace or a kubectl dump, not a Slurm snapshot; choose Kubernetes instead".into());
+            }
+            dump.add(&file.name, Box::new(&file.bytes[..]))?;
+        }
+        let nodes = dump.nodes();
+        let mut trace = dump.trace(nodes)?;
+        trace.leave_out_unschedulable();
+        Ok(trace)
     }
 
     /// The machines, and the jobs unless a generator makes them. Reads the file.

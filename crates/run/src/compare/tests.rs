@@ -114,6 +114,38 @@ fn the_scene_opens_at_the_decision_with_the_variants_policy_and_limits() {
 }
 
 #[test]
+fn a_policy_for_single_pods_is_compared_but_not_opened() {
+    let mut state = after(&source(&JOBS), &[TogglePolicy("kube-scheduler".into()), Run]);
+    let results = results(&state);
+    assert!(
+        results.cautions.iter().any(|words| words.starts_with("Under kube-scheduler")),
+        "{:?}",
+        results.cautions
+    );
+    assert_eq!(results.tables[0].rows.last().unwrap()[0], "kube-scheduler");
+    let mut open = |variant| state.apply(&Open { variant, micros: 0, job: None }, "", AsGiven).is_ok();
+    assert_eq!([open(1), open(2)], [true, false]);
+}
+
+/// Two pods of an hour each come at once, and the only node has room for one.
+#[test]
+fn a_dump_is_replayed_from_its_first_pod() {
+    let node = r#"{"kind": "Node", "metadata": {"name": "x"}, "status": {"allocatable": {"cpu": "8", "memory": "8Gi", "pods": "9"}}}"#;
+    let pod = r#"{"kind": "Pod", "spec": {"containers": [{"resources": {"requests": {"cpu": "8"}}}], "restartPolicy": "Never"},
+        "metadata": {"name": "NAME", "creationTimestamp": "2026-01-05T08:00:00Z", "ownerReferences": [{"kind": "Job", "name": "NAME"}]},
+        "status": {"phase": "Succeeded", "startTime": "2026-01-05T08:00:00Z",
+                   "containerStatuses": [{"state": {"terminated": {"finishedAt": "2026-01-05T09:00:00Z"}}}]}}"#;
+    let [a, b] = ["a", "b"].map(|name| pod.replace("NAME", name));
+    let dump = format!(r#"{{"apiVersion": "v1", "kind": "List", "items": [{node}, {a}, {b}]}}"#);
+    let jobs = JobSource::Snapshot(vec![InputFile::new("c.json", dump.as_bytes())].into());
+    let source = RunSource::new(source(&JOBS).scenario, jobs);
+    let results = results(&after(&source, &[TogglePolicy("first-fit-fifo".into()), Run]));
+    assert_eq!(results.tables[0].rows.last().unwrap()[..2], ["first-fit-fifo", "1800.0"]);
+    let line = command::line(&Subject::of(&source), &Plan::clamped("fcfs,K0", "as-given", 1));
+    assert_eq!(line, "switchyard compare c.json --policies fcfs,K0");
+}
+
+#[test]
 fn what_is_beyond_the_limits_is_refused() {
     let mut state = after(&RunSource::yard(None, 1), &[ToggleLimits("exact".into())]);
     for (intent, why) in [
