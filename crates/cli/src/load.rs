@@ -11,17 +11,12 @@ use crate::{open, show};
 
 /// The jobs of a file.
 pub(crate) fn file(path: &Path, format: &FormatArgs) -> Result<Workload, Failure> {
-    let (workload, report) = silently(path, format)?;
+    let (workload, report) = read(&open::name_of(path), open::reader_of(path)?, format)?;
     show::say(&format!("{}: {report}", open::name_of(path)));
     Ok(workload)
 }
 
-/// The jobs of a file, and what there would be to say.
-pub(crate) fn silently(path: &Path, format: &FormatArgs) -> Result<(Workload, Report), Failure> {
-    read(&open::name_of(path), open::reader_of(path)?, format)
-}
-
-/// The same for a file that is open already.
+/// The jobs of a file that is open already, and what there is to say about them.
 pub(crate) fn read(
     name: &str,
     input: Box<dyn BufRead>,

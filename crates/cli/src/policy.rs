@@ -1,11 +1,13 @@
 //! The policy that the command line describes: one with a name or that of a `slurm.conf`, with what is changed in it.
 
+use switchyard_experiment::form::Form;
 pub(crate) use switchyard_experiment::site_files::{OF_CONF, policy_of as of_conf};
 use switchyard_kube::Profile;
-use switchyard_scheduler::{Policy, SettingNote, UnknownPolicy};
+use switchyard_scheduler::{Policy, UnknownPolicy};
 use switchyard_workload::SlurmConf;
 use switchyard_workload::kubernetes::{DEFAULT_SCHEDULER, read_scheduler_configuration};
 
+use crate::experiment::cell::Cell;
 use crate::failure::Failure;
 use crate::options::policy::{PolicyArgs, PolicyChangeArgs};
 use crate::{open, show};
@@ -53,49 +55,11 @@ pub(crate) fn check_config_is_used<'a>(
 }
 
 pub(crate) fn compose(args: &PolicyArgs, conf: Option<&SlurmConf>) -> Result<Policy, Failure> {
-    let mut policy = with_parts(base(args, conf)?, &args.changes)?;
-    let notes = set_parameters(&mut policy, &args.changes)?;
-    policy.check()?;
-    check_config_is_used(&args.changes, [&policy])?;
-    for note in notes.iter().map(|note| format!("{note}.")).chain(configure(&mut policy, &args.changes)?) {
-        show::say(&note);
-    }
-    Ok(policy)
-}
-
-/// The policy with other parts.
-pub(crate) fn with_parts(mut policy: Policy, args: &PolicyChangeArgs) -> Result<Policy, Failure> {
-    if let Some(name) = &args.order {
-        policy = policy.with_order(name)?;
-    }
-    if let Some(name) = &args.discipline {
-        policy = policy.with_discipline(name)?;
-    }
-    if let Some(name) = &args.placement {
-        policy = policy.with_placement(name)?;
-    }
-    Ok(policy)
-}
-
-/// Rights to preempt, and parameters; they need the parts that they belong to.
-pub(crate) fn set_parameters(
-    policy: &mut Policy,
-    args: &PolicyChangeArgs,
-) -> Result<Vec<SettingNote>, Failure> {
-    let mut keys: Vec<String> = args.params.iter().map(|(key, _)| key.to_ascii_lowercase()).collect();
-    keys.extend(args.preempt.map(|_| "preempttype".to_owned()));
-    keys.sort_unstable();
-    if let Some([key, _]) = keys.array_windows().find(|[key, next]| key == next) {
-        return Err(Failure::RepeatedParameter { key: key.clone() });
-    }
-    let mut notes = Vec::new();
-    if let Some(right) = args.preempt {
-        notes.extend(policy.set("PreemptType", right.type_name())?);
-    }
-    for (key, value) in &args.params {
-        notes.extend(policy.set(key, value)?);
-    }
-    Ok(notes)
+    let mut cell = Cell::new(base(args, conf)?, Form::default());
+    cell.change(&args.changes)?;
+    check_config_is_used(&args.changes, [&cell.policy])?;
+    cell.notes.iter().for_each(|note| show::say(note));
+    Ok(cell.policy)
 }
 
 /// The named policy counts where both are given; then the file describes machines and partitions only.

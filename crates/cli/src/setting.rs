@@ -5,7 +5,7 @@ use std::sync::Arc;
 use switchyard_experiment::replay::jobs_of;
 use switchyard_experiment::site_files::{Fitted, fit, give_rights};
 use switchyard_model::{Fleet, FleetSpec, Site};
-use switchyard_scheduler::Policy;
+use switchyard_scheduler::{Policy, Progress, ReplayOptions};
 use switchyard_workload::kubernetes::PodTrace;
 use switchyard_workload::{SlurmConf, Workload};
 
@@ -15,6 +15,7 @@ use crate::open::Opened;
 use crate::options::input::{InputArgs, MachineArgs};
 use crate::options::policy::PolicyArgs;
 use crate::pod_input::{self, Request};
+use crate::show::progress::Bar;
 use crate::show::{self, Once};
 use crate::{conf, load, policy, site};
 
@@ -26,6 +27,27 @@ pub(crate) struct Setting {
     pub(crate) fleet: Arc<Fleet>,
     pub(crate) site: Arc<Site>,
     pub(crate) policy: Policy,
+}
+
+impl Setting {
+    /// Calls `replay` with the options for this setting, under a progress bar.
+    pub(crate) fn with_options<T>(
+        &self,
+        input: &InputArgs,
+        replay: impl FnOnce(ReplayOptions<'_>) -> T,
+    ) -> T {
+        let bar = Bar::new("jobs started", self.workload.jobs.len() as u64);
+        let mut tell = |progress: Progress| bar.at(progress.started as u64);
+        let (site, unix_start) = (Arc::clone(&self.site), self.workload.unix_start);
+        let result = replay(ReplayOptions {
+            overrun: input.overrun.rule(),
+            site,
+            unix_start,
+            progress: Some(&mut tell),
+        });
+        bar.clear();
+        result
+    }
 }
 
 /// Reads all files, and says what they don't say themselves.

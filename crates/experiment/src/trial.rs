@@ -27,7 +27,43 @@ pub struct PodHours {
     pub lost: f64,
 }
 
+/// The main metrics of a run, by their keys in JSON.
+#[derive(Debug, serde::Serialize)]
+pub struct MainMetrics {
+    jobs: usize,
+    never_started: usize,
+    backfilled: usize,
+    preemptions: usize,
+    mean_wait_s: f64,
+    median_wait_s: f64,
+    p95_wait_s: f64,
+    max_wait_s: f64,
+    mean_bounded_slowdown: f64,
+    utilisation: f64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    gpu_utilisation: Option<f64>,
+    makespan_s: f64,
+}
+
 impl Trial {
+    pub const fn main_metrics(&self) -> MainMetrics {
+        let summary = &self.summary;
+        MainMetrics {
+            jobs: summary.jobs,
+            never_started: summary.never_started,
+            backfilled: summary.backfilled,
+            preemptions: summary.preemptions,
+            mean_wait_s: summary.mean_wait_secs,
+            median_wait_s: summary.median_wait_secs,
+            p95_wait_s: summary.p95_wait_secs,
+            max_wait_s: summary.max_wait_secs,
+            mean_bounded_slowdown: summary.mean_bounded_slowdown,
+            utilisation: summary.utilisation,
+            gpu_utilisation: self.gpu_utilisation,
+            makespan_s: summary.makespan_secs,
+        }
+    }
+
     /// With the usual figures alone.
     pub fn of(run: &Run, slowdown: SlowdownRule) -> Trial {
         let summary = |utilisation| Summary::of(run, SummaryOptions { slowdown, utilisation });

@@ -1,5 +1,6 @@
 //! `switchyard compare`: policies side by side on the same workloads.
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use switchyard_experiment::comparison::{Comparison, Design, named_apart};
@@ -137,26 +138,20 @@ fn trials(
     let per_cell = experiment.replicates.len();
     let tasks: Vec<usize> = (0..cells.len() * per_cell).collect();
     let mut runs = Runs::new(tasks.len());
-    let mut done: Vec<Option<Trial>> = tasks.iter().map(|_| None).collect();
+    let mut done = BTreeMap::new();
     let work = |task: usize| {
-        let (Some(cell), Some(replicate)) =
-            (cells.get(task / per_cell), experiment.replicates.get(task % per_cell))
-        else {
-            return Ok(None);
-        };
         // A report shows the course of the first workload.
-        let curves = args.html.is_some() && task.is_multiple_of(per_cell);
-        experiment.run(cell, replicate, Wanted { curves, metrics: args.metrics }).map(Some)
+        let wanted =
+            Wanted { curves: args.html.is_some() && task.is_multiple_of(per_cell), metrics: args.metrics };
+        experiment.run(&cells[task / per_cell], &experiment.replicates[task % per_cell], wanted)
     };
     pool::each(args.replicates.threads(), &tasks, work, |task, trial| {
         runs.tick();
-        if let Some(place) = done.get_mut(task) {
-            *place = trial;
-        }
-        Ok::<_, Failure>(())
+        done.insert(task, trial);
+        Ok(())
     })?;
     runs.clear();
-    let mut all = done.into_iter().flatten();
+    let mut all = done.into_values();
     Ok(cells.iter().map(|_| all.by_ref().take(per_cell).collect()).collect())
 }
 

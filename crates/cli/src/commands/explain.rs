@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use switchyard_model::{Job, JobId, SimTime};
-use switchyard_scheduler::{Progress, ReplayOptions, Snapshot, replay_until};
+use switchyard_scheduler::{Snapshot, replay_until};
 use switchyard_workload::Workload;
 
 use crate::date;
@@ -12,7 +12,6 @@ use crate::failure::Failure;
 use crate::options::input::{InputArgs, MachineArgs};
 use crate::options::policy::PolicyArgs;
 use crate::setting::{Setting, prepare};
-use crate::show::progress::Bar;
 use crate::show::{self, explanation, explanation_json};
 
 /// Results go to standard output, everything else to standard error.
@@ -102,7 +101,10 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<Exit, Failure> {
     }
     let at = moment(args.at, &setting.workload)?;
     let job = find(&setting, args.job)?;
-    let snapshot = stop_at(args, &setting, at)?;
+    let Setting { fleet, workload, policy, .. } = &setting;
+    let snapshot = setting.with_options(&args.input, |options| {
+        replay_until(Arc::clone(fleet), &workload.jobs, policy, options, at)
+    })?;
     let explanation = Explanation { setting: &setting, job, snapshot: &snapshot };
     show::result(&if args.json {
         explanation_json::page(&explanation)
@@ -144,19 +146,4 @@ fn find(setting: &Setting, JobNumber { id, task }: JobNumber) -> Result<&Job, Fa
     let (first, last) = (ids().min().unwrap_or(id), ids().max().unwrap_or(id));
     let job = task.map_or_else(|| id.to_string(), |index| format!("{id}_{index}"));
     Err(Failure::NoJob { job, workload: setting.workload.name.to_string(), first, last })
-}
-
-fn stop_at(args: &ExplainArgs, setting: &Setting, at: SimTime) -> Result<Snapshot, Failure> {
-    let bar = Bar::new("jobs started", setting.workload.jobs.len() as u64);
-    let mut tell = |progress: Progress| bar.at(progress.started as u64);
-    let options = ReplayOptions {
-        overrun: args.input.overrun.rule(),
-        site: Arc::clone(&setting.site),
-        unix_start: setting.workload.unix_start,
-        progress: Some(&mut tell),
-    };
-    let Setting { fleet, workload, policy, .. } = setting;
-    let snapshot = replay_until(Arc::clone(fleet), &workload.jobs, policy, options, at)?;
-    bar.clear();
-    Ok(snapshot)
 }

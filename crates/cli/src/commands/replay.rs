@@ -1,14 +1,12 @@
 //! `switchyard replay`: a workload against a policy, as fast as it goes.
 
 use std::path::PathBuf;
-use std::sync::Arc;
 
 use switchyard_experiment::csv;
-use switchyard_experiment::replay::{self, Replayed, caveat};
+use switchyard_experiment::replay::{Replayed, caveat, replay};
 use switchyard_experiment::trial::Trial;
-use switchyard_model::JobId;
-use switchyard_scheduler::metrics::{Metrics, MetricsOptions, UsageLedger};
-use switchyard_scheduler::{Progress, Reason, ReplayOptions, Run, Summary};
+use switchyard_scheduler::Run;
+use switchyard_scheduler::metrics::{Metrics, MetricsOptions};
 
 use crate::exit::Exit;
 use crate::failure::Failure;
@@ -16,7 +14,6 @@ use crate::options::input::{InputArgs, MachineArgs};
 use crate::options::metrics::FigureArgs;
 use crate::options::policy::PolicyArgs;
 use crate::setting::{Setting, prepare};
-use crate::show::progress::Bar;
 use crate::show::{self, ledger, never, pictures, replay_json, replay_table};
 use crate::{output, paths};
 
@@ -58,14 +55,10 @@ pub(crate) struct ReplayArgs {
 
 /// What is shown.
 pub(crate) struct Figures {
-    pub(crate) summary: Summary,
-    pub(crate) ledger: UsageLedger,
-    /// Where the fleet has GPUs.
-    pub(crate) gpu_utilisation: Option<f64>,
-    /// Where they are asked for.
+    pub(crate) replayed: Replayed,
+    pub(crate) trial: Trial,
+    /// If they are asked for.
     pub(crate) metrics: Option<Metrics>,
-    /// The jobs that never started, each with the reason.
-    pub(crate) never_started: Vec<(JobId, Reason)>,
 }
 
 pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
@@ -76,59 +69,34 @@ pub(crate) fn run(args: &ReplayArgs) -> Result<Exit, Failure> {
     if let Some(note) = caveat(&setting.policy) {
         show::say(&note);
     }
-    let replayed = replay(args, &setting)?;
+    let Setting { fleet, workload, policy, pods, .. } = &setting;
+    let replayed = setting
+        .with_options(&args.input, |options| replay(fleet, workload, pods.as_ref(), policy, options))?;
     let run = &replayed.run;
-    say_never_started(run, setting.pods.is_some());
-    if let Some(warning) = ledger::warning(&setting.workload.name, &replayed.ledger.cut_off, &setting.fleet) {
+    say_never_started(run, pods.is_some());
+    if let Some(warning) = ledger::warning(&workload.name, &replayed.ledger.cut_off, fleet) {
         show::say(&warning);
     }
     if !run.spans.is_empty() {
         if let Some(path) = &args.starts {
-            output::write(path, |out| csv::starts(out, setting.workload.origin, run))?;
+            output::write(path, |out| csv::starts(out, workload.origin, run))?;
         }
         pictures::write(args, &setting, &replayed)?;
     } else if outputs.iter().any(|(_, path)| path.is_some()) {
         show::say("No job ran, so no files were written.");
     }
-    let figures = figures(args, &setting, &replayed);
+    let exit = if run.spans.is_empty() { Exit::NoProgress } else { Exit::Ok };
+    let slowdown = args.figures.slowdown.rule(args.input.generate.as_ref());
+    let options = MetricsOptions { slowdown, horizon: args.figures.horizon.horizon(), size: None };
+    let metrics = args.figures.metrics.then(|| replayed.metrics(fleet, &workload.jobs, options));
+    let figures = Figures { trial: replayed.trial(slowdown), replayed, metrics };
     let page = if args.json {
         replay_json::page(args, &setting, &figures)
     } else {
         replay_table::page(args, &setting, &figures)
     };
     show::result(&page)?;
-    Ok(if run.spans.is_empty() { Exit::NoProgress } else { Exit::Ok })
-}
-
-fn replay(args: &ReplayArgs, setting: &Setting) -> Result<Replayed, Failure> {
-    let bar = Bar::new("jobs started", setting.workload.jobs.len() as u64);
-    let mut tell = |progress: Progress| bar.at(progress.started as u64);
-    let options = ReplayOptions {
-        overrun: args.input.overrun.rule(),
-        site: Arc::clone(&setting.site),
-        unix_start: setting.workload.unix_start,
-        progress: Some(&mut tell),
-    };
-    let Setting { fleet, workload, policy, pods, .. } = setting;
-    let replayed = replay::replay(fleet, workload, pods.as_ref(), policy, options)?;
-    bar.clear();
-    Ok(replayed)
-}
-
-fn figures(args: &ReplayArgs, setting: &Setting, replayed: &Replayed) -> Figures {
-    let slowdown = args.figures.slowdown.rule(args.input.generate.as_ref());
-    let Trial { summary, gpu_utilisation, .. } = replayed.trial(slowdown);
-    let metrics = || {
-        let options = MetricsOptions { slowdown, horizon: args.figures.horizon.horizon(), size: None };
-        replayed.metrics(&setting.fleet, &setting.workload.jobs, options)
-    };
-    Figures {
-        summary,
-        ledger: replayed.ledger,
-        gpu_utilisation,
-        metrics: args.figures.metrics.then(metrics),
-        never_started: replayed.run.never_started.clone(),
-    }
+    Ok(exit)
 }
 
 fn say_never_started(run: &Run, is_of_pods: bool) {

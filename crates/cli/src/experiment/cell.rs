@@ -90,23 +90,22 @@ impl Cell {
     pub(crate) fn set_parts(&mut self, args: &PolicyChangeArgs) -> Result<(), Failure> {
         let parts =
             [("order", &args.order), ("discipline", &args.discipline), ("placement", &args.placement)];
-        for (key, _) in parts.iter().filter(|(_, name)| name.is_some()) {
-            self.once(key)?;
+        for (key, name) in parts {
+            name.iter().try_for_each(|name| self.set(key, name, None))?;
         }
-        self.policy = policy::with_parts(self.policy.clone(), args)?;
         Ok(())
     }
 
     /// The part of it that needs parts of the policy.
     pub(crate) fn set_parameters(&mut self, args: &PolicyChangeArgs) -> Result<(), Failure> {
-        let rights = args.preempt.map(|_| "PreemptType");
-        for key in args.params.iter().map(|(key, _)| key.as_str()).chain(rights) {
-            self.once(key)?;
+        if let Some(right) = args.preempt {
+            self.set_parameter("PreemptType", right.type_name())?;
+            self.rights = true;
         }
-        let notes = policy::set_parameters(&mut self.policy, args)?;
+        for (key, value) in &args.params {
+            self.set_parameter(key, value)?;
+        }
         self.notes.extend(policy::configure(&mut self.policy, args)?);
-        self.rights |= args.preempt.is_some();
-        self.notes.extend(notes.iter().map(|note| format!("{note}.")));
         Ok(())
     }
 

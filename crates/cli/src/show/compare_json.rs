@@ -4,7 +4,7 @@ use serde::Serialize;
 use switchyard_experiment::comparison::{Compared, Comparison, Row};
 use switchyard_experiment::digest;
 use switchyard_experiment::replicate::Replicate;
-use switchyard_experiment::trial::Trial;
+use switchyard_experiment::trial::{MainMetrics, Trial};
 use switchyard_scheduler::metrics::{Better, INTERVAL_RULE, Paired, SIGN_TEST_RULE};
 
 /// Times are in seconds, utilisation is a fraction of 1.
@@ -73,19 +73,8 @@ struct Run<'a> {
     policy: &'a str,
     seed: Option<u64>,
     slice: Option<u32>,
-    jobs: usize,
-    never_started: usize,
-    backfilled: usize,
-    preemptions: usize,
-    mean_wait_s: f64,
-    median_wait_s: f64,
-    p95_wait_s: f64,
-    max_wait_s: f64,
-    mean_bounded_slowdown: f64,
-    utilisation: f64,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    gpu_utilisation: Option<f64>,
-    makespan_s: f64,
+    #[serde(flatten)]
+    metrics: MainMetrics,
 }
 
 pub(crate) fn page(comparison: &Comparison<'_>) -> String {
@@ -156,22 +145,5 @@ fn difference(paired: &Paired, judged: bool) -> Difference {
 }
 
 fn run<'a>(policy: &'a str, replicate: &Replicate, trial: &Trial) -> Run<'a> {
-    let summary = &trial.summary;
-    Run {
-        policy,
-        seed: replicate.seed(),
-        slice: replicate.slice(),
-        jobs: summary.jobs,
-        never_started: summary.never_started,
-        backfilled: summary.backfilled,
-        preemptions: summary.preemptions,
-        mean_wait_s: summary.mean_wait_secs,
-        median_wait_s: summary.median_wait_secs,
-        p95_wait_s: summary.p95_wait_secs,
-        max_wait_s: summary.max_wait_secs,
-        mean_bounded_slowdown: summary.mean_bounded_slowdown,
-        utilisation: summary.utilisation,
-        gpu_utilisation: trial.gpu_utilisation,
-        makespan_s: summary.makespan_secs,
-    }
+    Run { policy, seed: replicate.seed(), slice: replicate.slice(), metrics: trial.main_metrics() }
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
+use switchyard_experiment::trial::MainMetrics;
 use switchyard_model::JobId;
 use switchyard_scheduler::{P95_RULE, Reason};
 
@@ -23,24 +24,13 @@ struct Figures<'a> {
     nodes: usize,
     cpus: u32,
     gpus: u32,
-    jobs: usize,
-    never_started: usize,
+    #[serde(flatten)]
+    main: MainMetrics,
     never_started_jobs: Vec<NeverStarted>,
-    backfilled: usize,
-    mean_wait_s: f64,
-    median_wait_s: f64,
-    p95_wait_s: f64,
     p95_rule: &'a str,
-    max_wait_s: f64,
-    mean_bounded_slowdown: f64,
     bounded_slowdown_threshold_s: f64,
     bounded_slowdown_rule: String,
-    utilisation: f64,
     utilisation_rule: &'a str,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    gpu_utilisation: Option<f64>,
-    makespan_s: f64,
-    preemptions: usize,
     usage: serde_json::Value,
     #[serde(skip_serializing_if = "Option::is_none")]
     metrics_horizon: Option<&'a str>,
@@ -70,7 +60,8 @@ impl NeverStarted {
 
 pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &Computed) -> String {
     let Setting { workload, fleet, policy, .. } = setting;
-    let (all, summary, metrics) = (fleet.capacity(), &computed.summary, computed.metrics.as_ref());
+    let (all, options, metrics) =
+        (fleet.capacity(), computed.trial.summary.options, computed.metrics.as_ref());
     let figures = Figures {
         workload: &workload.name,
         policy: &policy.name,
@@ -82,24 +73,13 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, computed: &Computed) ->
         nodes: fleet.nodes().len(),
         cpus: all.cpus,
         gpus: all.gpus,
-        jobs: summary.jobs,
-        never_started: summary.never_started,
-        never_started_jobs: computed.never_started.iter().map(NeverStarted::of).collect(),
-        backfilled: summary.backfilled,
-        mean_wait_s: summary.mean_wait_secs,
-        median_wait_s: summary.median_wait_secs,
-        p95_wait_s: summary.p95_wait_secs,
+        main: computed.trial.main_metrics(),
+        never_started_jobs: computed.replayed.run.never_started.iter().map(NeverStarted::of).collect(),
         p95_rule: P95_RULE,
-        max_wait_s: summary.max_wait_secs,
-        mean_bounded_slowdown: summary.mean_bounded_slowdown,
-        bounded_slowdown_threshold_s: summary.options.slowdown.threshold().as_secs_f64(),
-        bounded_slowdown_rule: summary.options.slowdown.definition(),
-        utilisation: summary.utilisation,
-        utilisation_rule: summary.options.utilisation.definition(),
-        gpu_utilisation: computed.gpu_utilisation,
-        makespan_s: summary.makespan_secs,
-        preemptions: summary.preemptions,
-        usage: super::ledger::json(&computed.ledger, fleet),
+        bounded_slowdown_threshold_s: options.slowdown.threshold().as_secs_f64(),
+        bounded_slowdown_rule: options.slowdown.definition(),
+        utilisation_rule: options.utilisation.definition(),
+        usage: super::ledger::json(&computed.replayed.ledger, fleet),
         metrics_horizon: metrics.map(|metrics| metrics.options.horizon.definition()),
         metrics: metrics.map(|metrics| metrics::figures(metrics, &workload.jobs)),
     };

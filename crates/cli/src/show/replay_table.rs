@@ -9,7 +9,7 @@ use crate::setting::Setting;
 
 pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> String {
     let Setting { workload, fleet, policy, .. } = setting;
-    let summary = &figures.summary;
+    let summary = &figures.trial.summary;
     let (slowdown, utilisation) = (summary.options.slowdown, summary.options.utilisation);
     let mut rows = vec![
         ("workload", workload.name.to_string()),
@@ -22,7 +22,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
         ("overrun", args.input.overrun.name().to_owned()),
         ("jobs", summary.jobs.to_string()),
         ("never started", never_started(figures)),
-        ledger::timed_out(&figures.ledger, fleet),
+        ledger::timed_out(&figures.replayed.ledger, fleet),
         ("backfilled", summary.backfilled.to_string()),
         ("mean wait", length(summary.mean_wait_secs)),
         ("median wait", length(summary.median_wait_secs)),
@@ -32,13 +32,13 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
         ("utilisation", format!("{:.2} % ({})", summary.utilisation * 100.0, utilisation.definition())),
         ("makespan", length(summary.makespan_secs)),
     ];
-    if let Some(share) = figures.gpu_utilisation {
+    if let Some(share) = figures.trial.gpu_utilisation {
         rows.insert(rows.len() - 1, ("GPU utilisation", format!("{:.2} %", share * 100.0)));
     }
     if summary.preemptions > 0 {
         rows.push(("preemptions", summary.preemptions.to_string()));
     }
-    rows.extend(ledger::rows(&figures.ledger, fleet));
+    rows.extend(ledger::rows(&figures.replayed.ledger, fleet));
     let table = super::table(&rows);
     match &figures.metrics {
         Some(all) => format!("{table}\n\n{}", metrics::page(all, &workload.jobs)),
@@ -48,7 +48,7 @@ pub(crate) fn page(args: &ReplayArgs, setting: &Setting, figures: &Figures) -> S
 
 /// How many, and which.
 fn never_started(figures: &Figures) -> String {
-    let jobs: Vec<JobId> = figures.never_started.iter().map(|(job, _)| *job).collect();
+    let jobs: Vec<JobId> = figures.replayed.run.never_started.iter().map(|(job, _)| *job).collect();
     if jobs.is_empty() { "0".to_owned() } else { format!("{}: {}", jobs.len(), super::jobs(&jobs)) }
 }
 

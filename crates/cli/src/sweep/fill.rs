@@ -6,7 +6,7 @@ use std::path::Path;
 use switchyard_experiment::text::counted;
 
 use super::shard::Shard;
-use super::store::{Expected, Store};
+use super::store::Store;
 use super::table;
 use crate::experiment::pool;
 use crate::failure::Failure;
@@ -25,21 +25,26 @@ pub(crate) struct Table<'a> {
 }
 
 impl Table<'_> {
+    /// A shard says in its last column which one it is.
+    pub(super) fn full_header(&self) -> String {
+        self.header.clone() + &self.shard.map(|_| format!(",{}", table::SHARD)).unwrap_or_default()
+    }
+
+    pub(super) fn holds(&self, run: usize) -> bool {
+        self.shard.is_none_or(|shard| shard.holds(run))
+    }
+
     /// `work` makes the row of a run, and a remark for `remark`. Returns the table, unless it is in a file that can be resumed.
     pub(crate) fn fill<T: Send>(
         &self,
         work: impl Fn(usize) -> Result<(String, T), Failure> + Sync,
         mut remark: impl FnMut(T),
     ) -> Result<Option<String>, Failure> {
-        let Table { experiment, runs, shard, .. } = *self;
-        // A shard says in its last column which one it is.
-        let header = self.header.clone() + &shard.map(|_| format!(",{}", table::SHARD)).unwrap_or_default();
-        let holds = |run: usize| shard.is_none_or(|shard| shard.holds(run));
+        let Table { runs, shard, .. } = *self;
         let path = self.output.filter(|path| path.as_os_str() != "-");
         // A table in a pipe or a device can't be resumed.
         let kept = path.filter(|path| !path.exists() || path.is_file());
-        let expected = Expected { header: &header, experiment, runs, holds: &holds };
-        let mut store = kept.map(|path| Store::open(path, &expected)).transpose()?;
+        let mut store = kept.map(|path| Store::open(path, self)).transpose()?;
         interrupt::announce(match kept {
             Some(path) => format!(
                 "Interrupted. Completed runs are saved in {}; run the same command again to resume.",
@@ -48,7 +53,8 @@ impl Table<'_> {
             None => "Interrupted. No results were saved; use --output FILE.csv to make a sweep resumable."
                 .to_owned(),
         });
-        let is_missing = |run: &usize| holds(*run) && !store.as_ref().is_some_and(|store| store.has(*run));
+        let is_missing =
+            |run: &usize| self.holds(*run) && !store.as_ref().is_some_and(|store| store.has(*run));
         let tasks: Vec<usize> = (0..runs).filter(is_missing).collect();
         let (mut progress, mut rows) = (Runs::new(tasks.len()), BTreeMap::new());
         pool::each(self.threads, &tasks, work, |run, (mut row, said)| {
@@ -68,7 +74,7 @@ impl Table<'_> {
             show::say(&format!("{}: {}{known}.", path.display(), counted(store.len(), "run")));
             return store.finish().map(|()| None);
         }
-        let text = table::page(&header, rows.values());
+        let text = table::page(&self.full_header(), rows.values());
         path.map_or(Ok(()), |path| output::replace(path, &text))?;
         Ok(Some(text))
     }

@@ -6,18 +6,10 @@ use std::io::{Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 
 use super::error::TableError;
+use super::fill::Table;
 use super::table::{self, Key};
 use crate::failure::Failure;
 use crate::{output, show};
-
-/// What a table has to be to belong to a sweep.
-pub(crate) struct Expected<'a> {
-    pub(crate) header: &'a str,
-    pub(crate) experiment: &'a str,
-    pub(crate) runs: usize,
-    /// Whether a run belongs into this file.
-    pub(crate) holds: &'a dyn Fn(usize) -> bool,
-}
 
 /// The file, and the rows that are known.
 pub(crate) struct Store {
@@ -30,7 +22,7 @@ pub(crate) struct Store {
 impl Store {
     /// Opens the file, or makes it. Rows of this sweep that are there already are kept, and a last line that was torn is cut
     /// off.
-    pub(crate) fn open(path: &Path, expected: &Expected<'_>) -> Result<Store, Failure> {
+    pub(crate) fn open(path: &Path, expected: &Table<'_>) -> Result<Store, Failure> {
         let failed = |source| Failure::Write { path: path.to_owned(), source };
         let options = File::options().read(true).write(true).create(true).truncate(false).open(path);
         let mut file = options.map_err(failed)?;
@@ -44,7 +36,7 @@ impl Store {
             |problem: &str| TableError::Foreign { path: path.to_owned(), problem: problem.to_owned() };
         let text = String::from_utf8(bytes).map_err(|_| foreign("it is not a text file"))?;
         let (lines, torn) = table::complete(&text);
-        let header = expected.header;
+        let header = &expected.full_header();
         let rows = match lines.split_first() {
             None if header.starts_with(torn) => {
                 file.set_len(0).map_err(failed)?;
@@ -110,8 +102,8 @@ fn shortened(text: &str) -> String {
 }
 
 /// The rows of this sweep, by their runs.
-fn known(path: &Path, rows: &[&str], expected: &Expected<'_>) -> Result<BTreeMap<usize, String>, TableError> {
-    let width = table::fields(expected.header).map_or(0, |columns| columns.len());
+fn known(path: &Path, rows: &[&str], expected: &Table<'_>) -> Result<BTreeMap<usize, String>, TableError> {
+    let width = table::fields(&expected.full_header()).map_or(0, |columns| columns.len());
     let mut known = BTreeMap::new();
     for (index, row) in rows.iter().enumerate() {
         let problem = |problem: String| TableError::Row {
@@ -134,7 +126,7 @@ fn known(path: &Path, rows: &[&str], expected: &Expected<'_>) -> Result<BTreeMap
                 "its rows come from a sweep with different files, options, values or seeds, or from a different version",
             ));
         }
-        if !(expected.holds)(key.run) {
+        if !expected.holds(key.run) {
             return Err(foreign("its rows come from a different shard"));
         }
         if known.insert(key.run, (*row).to_owned()).is_some() {
