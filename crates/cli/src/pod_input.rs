@@ -1,7 +1,7 @@
 //! Makes one trace of pods from several files: `kubectl` dumps, the openb lists, or jobs and the nodes to run them on.
 
 use switchyard_kube::Node;
-use switchyard_model::{FleetSpec, PodSpec, Progress, SimDuration};
+use switchyard_model::{FleetSpec, PodRecord, Progress, SimDuration};
 use switchyard_workload::generate::Generator;
 use switchyard_workload::kubernetes::{Dump, PodJob, PodTrace, is_dump};
 use switchyard_workload::{
@@ -42,7 +42,7 @@ pub(crate) struct Request<'a> {
 
 enum Work {
     Jobs(Box<Workload>),
-    Openb(String, Vec<PodSpec>),
+    Openb(String, Vec<PodRecord>),
     Dump,
 }
 

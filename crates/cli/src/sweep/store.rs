@@ -141,8 +141,16 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
 
-    const EXPECTED: Expected<'_> =
-        Expected { header: "experiment,run,runs,x", experiment: "e", runs: 3, holds: &|_| true };
+    fn expected() -> Table<'static> {
+        Table {
+            header: "experiment,run,runs,x".to_owned(),
+            experiment: "e",
+            runs: 3,
+            shard: None,
+            output: None,
+            threads: 1,
+        }
+    }
 
     fn scratch(name: &str) -> PathBuf {
         let path = std::env::temp_dir().join(format!("switchyard-{}-{name}", std::process::id()));
@@ -159,12 +167,12 @@ mod tests {
     fn a_torn_row_is_cut_off_before_anything_is_added() {
         let path = scratch("torn.csv");
         std::fs::write(&path, "experiment,run,runs,x\ne,2,3,c\ne,0,3").unwrap();
-        let mut store = Store::open(&path, &EXPECTED).unwrap();
+        let mut store = Store::open(&path, &expected()).unwrap();
         assert_eq!([0, 1, 2].map(|run| store.has(run)), [false, false, true]);
         store.add(1, "e,1,3,b".to_owned()).unwrap();
         drop(store);
         assert_eq!(text(&path), "experiment,run,runs,x\ne,2,3,c\ne,1,3,b\n");
-        let mut store = Store::open(&path, &EXPECTED).unwrap();
+        let mut store = Store::open(&path, &expected()).unwrap();
         store.add(0, "e,0,3,a".to_owned()).unwrap();
         store.finish().unwrap();
         assert_eq!(text(&path), "experiment,run,runs,x\ne,0,3,a\ne,1,3,b\ne,2,3,c\n");
@@ -174,13 +182,13 @@ mod tests {
     #[test]
     fn two_sweeps_do_not_write_into_one_file() {
         let path = scratch("locked.csv");
-        let first = Store::open(&path, &EXPECTED).unwrap();
-        let second = Store::open(&path, &EXPECTED).err().unwrap().to_string();
+        let first = Store::open(&path, &expected()).unwrap();
+        let second = Store::open(&path, &expected()).err().unwrap().to_string();
         assert!(second.ends_with(
             "is being written by another sweep; wait for it to finish, or choose a different file"
         ));
         drop(first);
-        assert!(Store::open(&path, &EXPECTED).is_ok());
+        assert!(Store::open(&path, &expected()).is_ok());
         std::fs::remove_file(&path).unwrap();
     }
 }
