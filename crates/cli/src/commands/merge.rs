@@ -126,10 +126,10 @@ impl Merged {
         let which = match (self.parts.len(), self.parts.first()) {
             (1, Some(&of)) => {
                 let shards: BTreeSet<Shard> = missing.iter().map(|&run| Shard::of_run(run, of)).collect();
-                list("shard", "shards", &shards.iter().map(ToString::to_string).collect::<Vec<_>>())
+                list("shard", shards.iter())
             }
             (0, _) => "none of the files has any rows".to_owned(),
-            _ => list("run", "runs", &missing.iter().map(ToString::to_string).collect::<Vec<_>>()),
+            _ => list("run", missing.iter()),
         };
         Err(TableError::Missing { missing: missing.len(), runs, which })
     }
@@ -140,11 +140,7 @@ fn row_problem(path: &Path, line: usize, problem: String) -> TableError {
     TableError::Row { path: path.to_owned(), line, problem, remedy }
 }
 
-/// The first of them, in a sentence.
-fn list(one: &str, many: &str, items: &[String]) -> String {
-    const SHOWN: usize = 8;
-    let shown: Vec<&str> = items.iter().take(SHOWN).map(String::as_str).collect();
-    let more = items.len().saturating_sub(SHOWN);
-    let rest = if more > 0 { format!(" and {more} more") } else { String::new() };
-    format!("{} {}{rest}", if items.len() == 1 { one } else { many }, shown.join(", "))
+/// `run 3`, `runs 1, 2 and 4 more`.
+fn list(noun: &str, items: impl ExactSizeIterator<Item = impl ToString>) -> String {
+    format!("{noun}{} {}", if items.len() == 1 { "" } else { "s" }, show::list(items))
 }

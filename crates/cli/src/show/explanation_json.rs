@@ -7,7 +7,7 @@ use switchyard_scheduler::PriorityBreakdown;
 use crate::commands::explain::Explanation;
 
 /// Times are in the trace's own seconds.
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 struct Told<'a> {
     job: u64,
     at_s: f64,
@@ -71,20 +71,8 @@ fn told<'a>(explanation: &Explanation<'a>) -> Told<'a> {
         submit_s: own(spec.submit),
         time_limit_s: spec.limit.as_secs_f64(),
         state: "not submitted",
-        attempt: None,
-        start_s: None,
-        end_s: None,
-        nodes: Vec::new(),
-        outcome: None,
         last_pass_s: snapshot.pass_at.map(own),
-        reason: None,
-        evidence: None,
-        would_start_it: None,
-        slurm_code: None,
-        predicted_start_s: None,
-        reservation: None,
-        ahead: None,
-        priority: None,
+        ..Told::default()
     };
     let ended = snapshot.ended.iter().rev().find(|span| span.job == id);
     if let Some(running) = snapshot.cluster.running_job(id) {
