@@ -104,6 +104,6 @@ fn every_policy_does_all_the_work_and_overbooks_nothing() {
         }
         let wait =
             run(&Policy::named("K0").unwrap(), None).trial(SlowdownRule::CLASSICAL).summary.mean_wait_secs;
-        assert_eq!(wait, measure(&trace, "K0", None, 1)("mean_wait_s").mean);
+        assert_eq!(wait.to_bits(), measure(&trace, "K0", None, 1)("mean_wait_s").mean.to_bits());
     }
 }
