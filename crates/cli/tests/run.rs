@@ -226,3 +226,19 @@ fn a_job_in_a_higher_partition_preempts_another() {
         said.err
     );
 }
+
+#[test]
+fn a_site_that_was_exported_in_the_jobs_file_gives_the_same_run() {
+    let text = include_str!("../../../traces/scenarios/preemption.json");
+    let mut scenario: serde_json::Value = serde_json::from_str(text).unwrap();
+    let site = scenario.as_object_mut().unwrap().remove("site");
+    let each = serde_json::json!({"cpus": 8, "gpus": 8});
+    let jobs = serde_json::json!({"format": "switchyard-jobs", "from_zero": true, "environment": {"site": site}, "jobs": [
+        {"id": 1, "submit_s": 10, "runtime_s": 600, "limit_s": 900, "nodes": 4, "each": each},
+        {"id": 2, "submit_s": 120, "runtime_s": 180, "limit_s": 300, "nodes": 2, "each": each, "terms": {"partition": "urgent"}}
+    ]});
+    file("exported-jobs.json", &jobs.to_string());
+    scenario["workload"] = serde_json::json!({"trace": {"file": "exported-jobs.json", "as_is": true}});
+    let exported = figures(&["run", &file("exported.json", &scenario.to_string())]);
+    assert_eq!(exported["digest"], figures(&["run", &file("own-site.json", text)])["digest"]);
+}
