@@ -18,6 +18,9 @@ use crate::timing::Timing;
 #[derive(Serialize, Deserialize)]
 #[serde(remote = "Scenario", deny_unknown_fields)]
 struct ScenarioFile {
+    /// Only editors use it.
+    #[serde(rename = "$schema", default, skip_serializing)]
+    _schema: String,
     version: u32,
     name: Arc<str>,
     #[serde(default, skip_serializing_if = "is_default")]

@@ -13,7 +13,6 @@ use switchyard_workload::generate::{TooManyJobs, UnknownGenerator};
 use switchyard_workload::{Report, Workload, check_site, fit_terms, scale_to};
 use thiserror::Error;
 
-use self::text::without_schema;
 pub use self::workload::{DetailedJob, HandJob, WorkloadSource};
 use crate::check::Invariant;
 use crate::command::{CommandError, Intervention};
@@ -170,14 +169,12 @@ impl Scenario {
             let problem = "the file is empty; expected a JSON object".to_owned();
             return Err(ScenarioError::Syntax { line: 1, column: 1, problem });
         }
-        let scenario: Scenario = serde_json::from_str(&without_schema(&switchyard_workload::plain_json(
-            text,
-        )))
-        .map_err(|error| {
-            let said = error.to_string();
-            let problem = said.split(" at line ").next().unwrap_or(&said).to_owned();
-            ScenarioError::Syntax { line: error.line(), column: error.column(), problem }
-        })?;
+        let scenario: Scenario =
+            serde_json::from_str(&switchyard_workload::plain_json(text)).map_err(|error| {
+                let said = error.to_string();
+                let problem = said.split(" at line ").next().unwrap_or(&said).to_owned();
+                ScenarioError::Syntax { line: error.line(), column: error.column(), problem }
+            })?;
         if scenario.version != SCENARIO_VERSION {
             return Err(ScenarioError::Version { found: scenario.version });
         }

@@ -1,8 +1,5 @@
 //! A scenario as a person would write it: only what differs from the usual, and each intervention on one line.
 
-use std::borrow::Cow;
-use std::ops::Range;
-
 use serde_json::{Map, Value};
 
 use crate::scenario::Scenario;
@@ -51,27 +48,6 @@ impl Scenario {
         let lines = KEYS.iter().filter_map(|key| Some(format!("  \"{key}\": {}", text(all.get(*key)?, 1))));
         format!("{{\n{}\n}}\n", lines.collect::<Vec<_>>().join(",\n"))
     }
-}
-
-/// The text with spaces in place of `"$schema": "…"`, which is for editors. Errors keep their lines and columns.
-pub(super) fn without_schema(text: &str) -> Cow<'_, str> {
-    let Some(member) = schema_member(text) else { return text.into() };
-    let blank: String =
-        text[member.clone()].bytes().map(|byte| if byte == b'\n' { '\n' } else { ' ' }).collect();
-    [&text[..member.start], &blank, &text[member.end..]].concat().into()
-}
-
-/// With one of the commas beside it.
-fn schema_member(text: &str) -> Option<Range<usize>> {
-    let (before, rest) = text.split_once("\"$schema\"")?;
-    let (_, after) = rest.trim_start().strip_prefix(':')?.trim_start().strip_prefix('"')?.split_once('"')?;
-    Some(match before.trim_end().strip_suffix(',') {
-        Some(before) => before.len()..text.len() - after.len(),
-        None => {
-            before.trim_end().strip_suffix('{')?.len() + 1
-                ..text.len() - after.trim_start().strip_prefix(',')?.len()
-        }
-    })
 }
 
 /// Lists of objects take a line for each, everything else stays on one.
