@@ -13,10 +13,10 @@ const STRIP: i32 = 4;
 
 /// What a record is drawn as.
 #[derive(Clone, Copy, PartialEq)]
-enum Shape {
+pub(super) enum Shape {
     Triangle,
     /// The shared box.
-    Cube(i32),
+    Cube,
     /// A rectangle, whose corners the shader finds.
     Strip,
 }
@@ -26,34 +26,21 @@ pub(super) struct List {
     buffer: WebGlBuffer,
     array: WebGlVertexArrayObject,
     shape: Shape,
+    /// Of the shape of one record, unless that is a triangle.
+    corners: i32,
     room: usize,
     count: i32,
 }
 
 impl List {
-    /// Records that are triangles.
-    pub(super) fn of_triangles<T: Record>(gl: &Gl) -> Result<Self, String> {
-        Self::new::<T>(gl, Shape::Triangle)
-    }
-
-    /// Records that are rectangles.
-    pub(super) fn of_strips<T: Record>(gl: &Gl) -> Result<Self, String> {
-        Self::new::<T>(gl, Shape::Strip)
-    }
-
-    /// Records that are boxes.
-    pub(super) fn of_cubes<T: Record>(gl: &Gl) -> Result<Self, String> {
-        Self::new::<T>(gl, Shape::Cube(0))
-    }
-
-    fn new<T: Record>(gl: &Gl, mut shape: Shape) -> Result<Self, String> {
+    pub(super) fn new<T: Record>(gl: &Gl, shape: Shape) -> Result<Self, String> {
         let context = &gl.context;
         let array = context.create_vertex_array().ok_or("the WebGL context was lost")?;
         context.bind_vertex_array(Some(&array));
-        let mut first = 0;
-        if let Shape::Cube(corners) = &mut shape {
+        let (mut first, mut corners) = (0, STRIP);
+        if shape == Shape::Cube {
             let cube = cube();
-            *corners = cube.len() as i32;
+            corners = cube.len() as i32;
             context.bind_buffer(Context::ARRAY_BUFFER, Some(&gl.buffer()?));
             context.buffer_data_with_u8_array(
                 Context::ARRAY_BUFFER,
@@ -67,7 +54,7 @@ impl List {
         context.bind_buffer(Context::ARRAY_BUFFER, Some(&buffer));
         gl.describe(first, T::FIELDS, shape != Shape::Triangle);
         context.bind_vertex_array(None);
-        Ok(Self { buffer, array, shape, room: 0, count: 0 })
+        Ok(Self { buffer, array, shape, corners, room: 0, count: 0 })
     }
 
     /// Writes what changed; says whether anything did.
@@ -98,8 +85,8 @@ impl List {
         gl.bind_vertex_array(Some(&self.array));
         match self.shape {
             Shape::Triangle => gl.draw_arrays(Context::TRIANGLES, 0, 3 * self.count),
-            Shape::Cube(corners) => gl.draw_arrays_instanced(Context::TRIANGLES, 0, corners, self.count),
-            Shape::Strip => gl.draw_arrays_instanced(Context::TRIANGLE_STRIP, 0, STRIP, self.count),
+            Shape::Cube => gl.draw_arrays_instanced(Context::TRIANGLES, 0, self.corners, self.count),
+            Shape::Strip => gl.draw_arrays_instanced(Context::TRIANGLE_STRIP, 0, self.corners, self.count),
         }
     }
 

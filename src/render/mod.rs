@@ -21,7 +21,7 @@ use bevy_egui::{EguiOutput, EguiRenderOutput};
 use self::first_picture::{Painted, is_due};
 use self::gl::Gl;
 use self::panels::PanelPainter;
-pub(crate) use self::picture::{FrameEnvironment, Lists, Picture, Zone};
+pub(crate) use self::picture::{DrawList, FrameEnvironment, Picture, Zone};
 pub(crate) use self::record::{Block, Curtain, Halo, Segment, Stroke, Triangle};
 use self::scene::ScenePainter;
 pub(crate) use self::uniforms::{Dimming, MOST_SPOTS, Materials};

@@ -37,19 +37,19 @@ pub(crate) struct FrameEnvironment {
 }
 
 /// What a part of the scene consists of.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct Lists<'a> {
+#[derive(Default)]
+pub(crate) struct DrawList {
     /// Opaque boxes.
-    pub(crate) blocks: &'a [Block],
+    pub(crate) blocks: Vec<Block>,
     /// Opaque triangles.
-    pub(crate) triangles: &'a [Triangle],
+    pub(crate) triangles: Vec<Triangle>,
     /// See-through boxes.
-    pub(crate) ghosts: &'a [Block],
+    pub(crate) ghosts: Vec<Block>,
     /// The curtain along a cut.
-    pub(crate) curtains: &'a [Curtain],
+    pub(crate) curtains: Vec<Curtain>,
     /// Lines.
-    pub(crate) segments: &'a [Segment],
-    pub(crate) halos: &'a [Halo],
+    pub(crate) segments: Vec<Segment>,
+    pub(crate) halos: Vec<Halo>,
 }
 
 /// Where a part of the scene lies that changes as a whole.
@@ -65,14 +65,13 @@ pub(crate) struct Zone {
 
 impl Picture {
     /// Replaces what a zone shows.
-    pub(crate) fn print<'a>(&mut self, zone: &mut Zone, lists: impl Into<Lists<'a>>) {
-        let lists = lists.into();
-        self.blocks.write(&mut zone.blocks, lists.blocks);
-        self.triangles.write(&mut zone.triangles, lists.triangles);
-        self.ghosts.write(&mut zone.ghosts, lists.ghosts);
-        self.curtains.write(&mut zone.curtains, lists.curtains);
-        self.segments.write(&mut zone.segments, lists.segments);
-        self.halos.write(&mut zone.halos, lists.halos);
+    pub(crate) fn print(&mut self, zone: &mut Zone, list: &DrawList) {
+        self.blocks.write(&mut zone.blocks, &list.blocks);
+        self.triangles.write(&mut zone.triangles, &list.triangles);
+        self.ghosts.write(&mut zone.ghosts, &list.ghosts);
+        self.curtains.write(&mut zone.curtains, &list.curtains);
+        self.segments.write(&mut zone.segments, &list.segments);
+        self.halos.write(&mut zone.halos, &list.halos);
     }
 
     /// Takes a zone off the picture.

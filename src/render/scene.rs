@@ -6,7 +6,7 @@ use egui::ecolor::gamma_from_linear;
 use web_sys::{WebGl2RenderingContext as Context, WebGlBuffer, WebGlFramebuffer, WebGlProgram, WebGlTexture};
 
 use super::gl::Gl;
-use super::list::List;
+use super::list::{List, Shape};
 use super::picture::Picture;
 use super::record::{Block, Curtain, Halo, Segment, Triangle};
 use super::uniforms::{Dimming, Eye, MOST_SPOTS, Materials, SHADOW_MAP};
@@ -97,12 +97,12 @@ impl Programs {
 impl ScenePainter {
     pub(super) fn new(gl: &Gl) -> Result<Self, String> {
         Ok(Self {
-            blocks: List::of_cubes::<Block>(gl)?,
-            triangles: List::of_triangles::<Triangle>(gl)?,
-            ghosts: List::of_cubes::<Block>(gl)?,
-            curtains: List::of_strips::<Curtain>(gl)?,
-            segments: List::of_strips::<Segment>(gl)?,
-            halos: List::of_strips::<Halo>(gl)?,
+            blocks: List::new::<Block>(gl, Shape::Cube)?,
+            triangles: List::new::<Triangle>(gl, Shape::Triangle)?,
+            ghosts: List::new::<Block>(gl, Shape::Cube)?,
+            curtains: List::new::<Curtain>(gl, Shape::Strip)?,
+            segments: List::new::<Segment>(gl, Shape::Strip)?,
+            halos: List::new::<Halo>(gl, Shape::Strip)?,
             programs: Programs::new(gl)?,
             eye: Uniform::new(gl, EYE)?,
             materials: Uniform::new(gl, MATERIALS)?,

@@ -7,9 +7,7 @@ use switchyard_view::layout::shares::{Shares, shares};
 use switchyard_view::scene_state::Health;
 
 use super::CurrentScene;
-use super::draw_list::DrawList;
-use super::draw_list::line::Pen;
-use super::draw_list::solid::Frame;
+use super::draw_list::{DrawList, Frame, Pen};
 use crate::app::AppSystems;
 use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
@@ -57,27 +55,22 @@ fn draw(
 fn block(draw_list: &mut DrawList, place: &RackPlace, shares: &Shares) {
     let frame = Frame::from(place.pose);
     let (wide, deep) = (RACK.x * 0.9, RACK.z * 0.9);
-    draw_list.solid.block(&frame, Vec3::new(RACK.x, RACK_PLINTH, RACK.z), 0.0, MaterialId::RackPlinth);
+    draw_list.block(&frame, Vec3::new(RACK.x, RACK_PLINTH, RACK.z), 0.0, MaterialId::RackPlinth);
     let (mut y, whole) = (RACK_PLINTH, RACK.y - RACK_PLINTH);
     let bands = shares.colours.iter().map(|&(colour, share)| (MaterialId::Run(colour), share));
     for (material, share) in bands.chain([(MaterialId::TrayDown, shares.down)]) {
         if share > 0.0 {
-            draw_list.solid.block(
-                &frame.moved(Vec3::Y * y),
-                Vec3::new(wide, whole * share, deep),
-                0.0,
-                material,
-            );
+            draw_list.block(&frame.moved(Vec3::Y * y), Vec3::new(wide, whole * share, deep), 0.0, material);
             y += whole * share;
         }
     }
     if RACK.y - y > 0.02 {
         let free = Vec3::new(wide, RACK.y - y, deep);
-        draw_list.line.frame(&frame.moved(Vec3::Y * y), free, Pen::new(MaterialId::RackPost, 1.1).alpha(0.7));
+        draw_list.outline(&frame.moved(Vec3::Y * y), free, Pen::new(MaterialId::RackPost, 1.1).alpha(0.7));
     }
     if let Some(colour) = shares.reserved {
         let whole = Vec3::new(RACK.x, RACK.y - RACK_PLINTH, RACK.z);
-        draw_list.line.frame(
+        draw_list.outline(
             &frame.moved(Vec3::Y * RACK_PLINTH),
             whole,
             Pen::new(MaterialId::Reserved(colour), 2.2),
@@ -91,38 +84,30 @@ fn mark(draw_list: &mut DrawList, top: &Frame, shares: &Shares) {
     let middle = top.moved(Vec3::Y * 0.4);
     match shares.worst {
         Health::Down => {
-            for side in [-1.0, 1.0] {
-                let half = Vec3::new(0.35, side * 0.35, 0.0);
-                draw_list.solid.bar(middle.point(-half), middle.point(half), 0.1, MaterialId::Bad);
-            }
+            draw_list.cross(&middle, (0.35, 0.35), 0.1);
         }
         Health::Fenced => {
             for x in [-0.4, -0.2, 0.0, 0.2, 0.4] {
                 let post = top.moved(Vec3::X * x);
-                draw_list.solid.bar(
-                    post.point(Vec3::ZERO),
-                    post.point(Vec3::Y * 0.5),
-                    0.05,
-                    MaterialId::Fence,
-                );
+                draw_list.bar(post.point(Vec3::ZERO), post.point(Vec3::Y * 0.5), 0.05, MaterialId::Fence);
             }
             for y in [0.2, 0.42] {
                 let rail = |x: f32| top.point(Vec3::new(x, y, 0.0));
-                draw_list.solid.bar(rail(-0.45), rail(0.45), 0.05, MaterialId::Fence);
+                draw_list.bar(rail(-0.45), rail(0.45), 0.05, MaterialId::Fence);
             }
         }
         Health::Suspect => {
             let corners = [(0.0, 0.4), (0.4, 0.0), (0.0, -0.4), (-0.4, 0.0), (0.0, 0.4)];
             let corners = corners.map(|(x, y)| middle.point(Vec3::new(x, y, 0.0)));
-            draw_list.line.path(&corners, Pen::new(MaterialId::Warn, 2.6));
-            draw_list.solid.ball(middle.point(Vec3::ZERO), 0.07, MaterialId::Warn);
+            draw_list.path(&corners, Pen::new(MaterialId::Warn, 2.6));
+            draw_list.ball(middle.point(Vec3::ZERO), 0.07, MaterialId::Warn);
         }
         Health::Drained | Health::Draining => {
-            draw_list.solid.block(top, Vec3::new(0.6, 0.06, 0.6), 0.0, MaterialId::Cone);
-            draw_list.solid.prism(&top.moved(Vec3::Y * 0.06), 10, (0.24, 0.04), 0.7, MaterialId::Cone);
+            draw_list.block(top, Vec3::new(0.6, 0.06, 0.6), 0.0, MaterialId::Cone);
+            draw_list.prism(&top.moved(Vec3::Y * 0.06), 10, (0.24, 0.04), 0.7, MaterialId::Cone);
         }
         Health::Up if shares.has_broken_gpu => {
-            draw_list.solid.prism(top, 4, (0.36, 0.0), 0.6, MaterialId::Bad);
+            draw_list.prism(top, 4, (0.36, 0.0), 0.6, MaterialId::Bad);
         }
         Health::Up => {}
     }

@@ -5,11 +5,10 @@ use switchyard_model::{NodeId, ReplicaId};
 use switchyard_operator::thing::Thing;
 use switchyard_view::scene_state::{Animation, Health, Role, SceneState};
 
-use super::draw_list::DrawList;
-use super::selection::{Outline, frame, outlines};
+use super::draw_list::CachedZone;
+use super::selection::{Outline, outlines, show_outlines};
 use super::{CurrentScene, ReducedMotion};
 use crate::app::AppSystems;
-use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
 /// Seconds for which the frame is worn.
@@ -23,21 +22,19 @@ pub(super) fn plugin(app: &mut App) {
 
 #[derive(Default)]
 struct View {
-    zone: Zone,
     before: Option<States>,
     /// What changed, and when that is old.
     fresh: Vec<(Thing, f32)>,
-    shown: Vec<Outline>,
 }
 
 fn draw(
     scene: Res<CurrentScene>,
     time: Res<Time<Real>>,
-    mut picture: ResMut<Picture>,
+    mut zone: CachedZone<Vec<Outline>>,
     mut view: Local<View>,
 ) {
     let now = time.elapsed_secs();
-    let View { zone, before, fresh, shown } = &mut *view;
+    let View { before, fresh } = &mut *view;
     fresh.retain(|(_, until)| now < *until);
     if scene.is_changed() {
         let states = states(&scene.0);
@@ -51,13 +48,7 @@ fn draw(
         *before = Some(states);
     }
     let worn: Vec<Outline> = fresh.iter().flat_map(|(thing, _)| outlines(&scene.0, *thing)).collect();
-    if *shown == worn {
-        return;
-    }
-    let mut draw_list = DrawList::default();
-    worn.iter().for_each(|outline| frame(&mut draw_list, outline, MaterialId::CableBusy));
-    picture.print(zone, &draw_list);
-    *shown = worn;
+    show_outlines(&mut zone, worn, MaterialId::CableBusy);
 }
 
 /// How replicas and nodes stand.

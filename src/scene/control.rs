@@ -10,9 +10,7 @@ use switchyard_view::layout::measures::{
 use switchyard_view::layout::paths::arc;
 use switchyard_view::scene_state::{Replica, Role, SceneState};
 
-use super::draw_list::DrawList;
-use super::draw_list::line::Pen;
-use super::draw_list::solid::Frame;
+use super::draw_list::{CachedZone, DrawList, Frame, Pen};
 use super::{CurrentScene, ReducedMotion, ease_out};
 use crate::app::AppSystems;
 use crate::render::{Picture, Zone};
@@ -26,7 +24,10 @@ const CROWN: f32 = 0.5;
 const CROWN_FALL: f32 = 1.6;
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(Update, (draw, draw_timers).in_set(AppSystems::Mirror));
+    app.add_systems(
+        Update,
+        (draw, draw_timers.run_if(resource_changed::<CurrentScene>)).in_set(AppSystems::Mirror),
+    );
 }
 
 /// The control plane between two states.
@@ -157,7 +158,7 @@ impl Column<'_> {
         let core = solid.map_or(0.0, |index| self.levels.top(index)).min(self.head) - SLAB;
         if core > 0.0 {
             let width = COLUMN - 0.03;
-            draw_list.solid.block(&self.frame, Vec3::new(width, core, width), 0.0, MaterialId::RackBack);
+            draw_list.block(&self.frame, Vec3::new(width, core, width), 0.0, MaterialId::RackBack);
         }
         for (index, slab) in (first..).zip(log) {
             if index <= self.levels.base {
@@ -171,11 +172,10 @@ impl Column<'_> {
             let frame = self.frame.moved(Vec3::Y * y);
             let material = MaterialId::of_term(slab.term);
             if slab.committed {
-                draw_list.solid.block(&frame, size, 0.012, material);
+                draw_list.block(&frame, size, 0.012, material);
             } else {
-                draw_list.ghost.opacity(0.3);
-                draw_list.ghost.block(&frame, size, 0.0, material);
-                draw_list.line.frame(&frame, size, Pen::new(material, 1.6));
+                draw_list.ghost(&frame, size, material, 0.3);
+                draw_list.outline(&frame, size, Pen::new(material, 1.6));
             }
         }
     }
@@ -183,22 +183,11 @@ impl Column<'_> {
     /// An eight-sided head with a bar in front that shines in the colour of its term.
     fn head(&self, draw_list: &mut DrawList, at: &Frame, material: MaterialId) {
         let (wide, h) = (HEAD_RADIUS, HEAD_HEIGHT);
-        draw_list.solid.prism(at, 8, (wide, wide * 0.97), h * 0.68, material);
-        draw_list.solid.prism(
-            &at.moved(Vec3::Y * h * 0.68),
-            8,
-            (wide * 0.97, wide * 0.72),
-            h * 0.32,
-            material,
-        );
+        draw_list.prism(at, 8, (wide, wide * 0.97), h * 0.68, material);
+        draw_list.prism(&at.moved(Vec3::Y * h * 0.68), 8, (wide * 0.97, wide * 0.72), h * 0.32, material);
         let apothem = wide * (TAU / 16.0).cos();
         let bar = at.moved(Vec3::new(0.0, h * 0.36, apothem - 0.008));
-        draw_list.solid.block(
-            &bar,
-            Vec3::new(0.12, 0.034, 0.016),
-            0.0,
-            MaterialId::of_term(self.replica.term),
-        );
+        draw_list.block(&bar, Vec3::new(0.12, 0.034, 0.016), 0.0, MaterialId::of_term(self.replica.term));
     }
 
     /// A replica that crashed: its head lies before its log, with a cross above.
@@ -207,10 +196,7 @@ impl Column<'_> {
         let at = floor.moved(Vec3::Y * -HEAD_HEIGHT / 2.0);
         self.head(draw_list, &at, MaterialId::HeadDown);
         let cross = self.frame.moved(Vec3::Y * (self.head + 0.2));
-        for side in [-1.0, 1.0] {
-            let half = Vec3::new(0.13, side * 0.13, 0.0);
-            draw_list.solid.bar(cross.point(-half), cross.point(half), 0.034, MaterialId::Bad);
-        }
+        draw_list.cross(&cross, (0.13, 0.13), 0.034);
     }
 
     /// Two bars: its process stands still. They hover beside a crown, not in it.
@@ -219,7 +205,7 @@ impl Column<'_> {
         let at = self.frame.moved(Vec3::Y * (self.head + HEAD_HEIGHT + above));
         for side in [-1.0, 1.0] {
             let bar = at.moved(Vec3::X * side * 0.05);
-            draw_list.solid.block(&bar, Vec3::new(0.05, 0.2, 0.05), 0.008, MaterialId::Warn);
+            draw_list.block(&bar, Vec3::new(0.05, 0.2, 0.05), 0.008, MaterialId::Warn);
         }
     }
 
@@ -227,16 +213,11 @@ impl Column<'_> {
     fn ballot(&self, draw_list: &mut DrawList) {
         let foot = self.frame.moved(Vec3::Y * (self.head + HEAD_HEIGHT * 0.9));
         let pole = (foot.point(Vec3::ZERO), foot.point(Vec3::Y * 0.3));
-        draw_list.solid.bar(pole.0, pole.1, 0.018, MaterialId::Fence);
+        draw_list.bar(pole.0, pole.1, 0.018, MaterialId::Fence);
         let flag = foot.moved(Vec3::new(0.1, 0.17, 0.0));
-        draw_list.solid.block(&flag, Vec3::new(0.19, 0.13, 0.014), 0.0, MaterialId::Crown);
+        draw_list.block(&flag, Vec3::new(0.19, 0.13, 0.014), 0.0, MaterialId::Crown);
         let term = foot.moved(Vec3::new(0.1, 0.215, 0.004));
-        draw_list.solid.block(
-            &term,
-            Vec3::new(0.1, 0.035, 0.014),
-            0.0,
-            MaterialId::of_term(self.replica.term),
-        );
+        draw_list.block(&term, Vec3::new(0.1, 0.035, 0.014), 0.0, MaterialId::of_term(self.replica.term));
     }
 
     /// Where the crown is, and its size: it comes down onto a new leader, sinks from a deposed one, and falls from a dead one.
@@ -273,7 +254,7 @@ impl Column<'_> {
         for i in 0..20 {
             let outer =
                 [wall(i, false, 0.0), wall(i + 1, false, 0.0), wall(i + 1, true, 0.0), wall(i, true, 0.0)];
-            draw_list.solid.face(&outer, middle, MaterialId::Crown);
+            draw_list.face(&outer, middle, MaterialId::Crown);
             let inner = [
                 wall(i, false, -0.014),
                 wall(i + 1, false, -0.014),
@@ -281,13 +262,13 @@ impl Column<'_> {
                 wall(i, true, -0.014),
             ];
             let beyond = inner[0] + (inner[0] - middle) * 2.0;
-            draw_list.solid.face(&inner, beyond, MaterialId::CrownInner);
+            draw_list.face(&inner, beyond, MaterialId::CrownInner);
             if i % 4 == 0 {
-                draw_list.solid.ball(wall(i, true, 0.0), 0.03 * size, MaterialId::Crown);
+                draw_list.ball(wall(i, true, 0.0), 0.03 * size, MaterialId::Crown);
             }
         }
-        draw_list.solid.ring(&at.moved(Vec3::Y * 0.02), 20, 0.16 * size, 0.018, MaterialId::Crown);
-        draw_list.glow.halo(middle, 0.8, MaterialId::Crown, 0.24 * ease_out(self.crown));
+        draw_list.ring(&at.moved(Vec3::Y * 0.02), 20, 0.16 * size, 0.018, MaterialId::Crown);
+        draw_list.halo(middle, 0.8, MaterialId::Crown, 0.24 * ease_out(self.crown));
     }
 }
 
@@ -302,10 +283,10 @@ fn hollow_head(draw_list: &mut DrawList, at: &Frame) {
         [(HEAD_RADIUS, 0.0), (HEAD_RADIUS * 0.97, HEAD_HEIGHT * 0.68), (HEAD_RADIUS * 0.72, HEAD_HEIGHT)];
     for i in 0..8 {
         for (radius, y) in rings {
-            draw_list.line.segment(corner(i, radius, y), corner(i + 1, radius, y), pen);
+            draw_list.segment(corner(i, radius, y), corner(i + 1, radius, y), pen);
         }
         for pair in rings.windows(2) {
-            draw_list.line.segment(corner(i, pair[0].0, pair[0].1), corner(i, pair[1].0, pair[1].1), pen);
+            draw_list.segment(corner(i, pair[0].0, pair[0].1), corner(i, pair[1].0, pair[1].1), pen);
         }
     }
 }
@@ -324,65 +305,43 @@ fn committed_line(draw_list: &mut DrawList, now: &Drawn, height: f32) {
         let corners = corners.map(|(x, z)| frame.point(Vec3::new(x, 0.0, z)));
         let faint = if replica.role == Role::Down { 0.35 } else { 1.0 };
         corners.windows(2).for_each(|side| {
-            draw_list.line.segment(side[0], side[1], Pen::new(MaterialId::Waterline, 2.0).alpha(faint));
+            draw_list.segment(side[0], side[1], Pen::new(MaterialId::Waterline, 2.0).alpha(faint));
         });
         if i + 1 < count {
             let inset = (half + 0.01) / CONTROL_RADIUS;
             let between =
                 arc(CONTROL_RADIUS, replica_angle(i, count) + inset, replica_angle(i + 1, count) - inset, y);
-            draw_list.line.path(&between, Pen::new(MaterialId::Waterline, 2.0).alpha(0.6));
+            draw_list.path(&between, Pen::new(MaterialId::Waterline, 2.0).alpha(0.6));
         }
     }
     // A short end beyond the last column leads to its label.
     let last = replica_angle(count - 1, count);
     let end = arc(CONTROL_RADIUS, last + half / CONTROL_RADIUS, last + (half + 0.46) / CONTROL_RADIUS, y);
-    draw_list.line.path(&end, Pen::new(MaterialId::Waterline, 2.0).alpha(0.6));
+    draw_list.path(&end, Pen::new(MaterialId::Waterline, 2.0).alpha(0.6));
 }
 
 /// The rings on the floor: gold about the leader, what is left of the election timeout about the others.
-fn draw_timers(
-    scene: Res<CurrentScene>,
-    mut picture: ResMut<Picture>,
-    mut zone: Local<Zone>,
-    mut shown: Local<Vec<(Role, u16)>>,
-) {
+fn draw_timers(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<(Role, u16)>>) {
     let replicas = &scene.0.replicas;
     let step = |replica: &Replica| (replica.role, (replica.timer.clamp(0.0, 1.0) * 720.0) as u16);
-    if !scene.is_changed() || shown.iter().copied().eq(replicas.iter().map(step)) {
-        return;
-    }
-    *shown = replicas.iter().map(step).collect();
-    let mut draw_list = DrawList::default();
-    for (i, replica) in replicas.iter().enumerate() {
-        let middle = replica_pose(i, replicas.len()).at + Vec3::Y * 0.004;
-        match replica.role {
-            Role::Leader => {
-                draw_list.line.circle(middle, TIMER_RADIUS, 0.0, 1.0, Pen::new(MaterialId::LeaderRing, 2.4));
-            }
-            Role::Down | Role::Learner | Role::Spare => {
-                draw_list.line.circle(
-                    middle,
-                    TIMER_RADIUS,
-                    0.0,
-                    1.0,
-                    Pen::new(MaterialId::TimerRingBack, 1.4),
-                );
-            }
-            Role::Follower | Role::Candidate => {
-                draw_list.line.circle(
-                    middle,
-                    TIMER_RADIUS,
-                    0.0,
-                    1.0,
-                    Pen::new(MaterialId::TimerRingBack, 1.4),
-                );
-                let left = replica.timer.clamp(0.0, 1.0);
-                draw_list.line.circle(middle, TIMER_RADIUS, 0.0, left, Pen::new(MaterialId::TimerRing, 3.0));
-                let angle = left * TAU;
-                let bead = middle + TIMER_RADIUS * Vec3::new(angle.sin(), 0.03, angle.cos());
-                draw_list.solid.ball(bead, 0.036, MaterialId::TimerRing);
-            }
+    zone.show(replicas.iter().map(step).collect(), |draw_list, _| {
+        for (i, replica) in replicas.iter().enumerate() {
+            timer(draw_list, replica, replica_pose(i, replicas.len()).at + Vec3::Y * 0.004);
         }
+    });
+}
+
+fn timer(draw_list: &mut DrawList, replica: &Replica, middle: Vec3) {
+    let ring = match replica.role {
+        Role::Leader => Pen::new(MaterialId::LeaderRing, 2.4),
+        _ => Pen::new(MaterialId::TimerRingBack, 1.4),
+    };
+    draw_list.circle(middle, TIMER_RADIUS, 0.0, 1.0, ring);
+    if matches!(replica.role, Role::Follower | Role::Candidate) {
+        let left = replica.timer.clamp(0.0, 1.0);
+        draw_list.circle(middle, TIMER_RADIUS, 0.0, left, Pen::new(MaterialId::TimerRing, 3.0));
+        let angle = left * TAU;
+        let bead = middle + TIMER_RADIUS * Vec3::new(angle.sin(), 0.03, angle.cos());
+        draw_list.ball(bead, 0.036, MaterialId::TimerRing);
     }
-    picture.print(&mut zone, &draw_list);
 }

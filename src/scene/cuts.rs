@@ -4,8 +4,7 @@ use bevy::prelude::*;
 use switchyard_view::layout::cut::{cut_arrows, cut_lines, cut_stripes};
 use switchyard_view::layout::measures::WALL_HEIGHT;
 
-use super::draw_list::DrawList;
-use super::draw_list::line::Pen;
+use super::draw_list::{DrawList, Pen};
 use super::{CurrentScene, ReducedMotion, ease_out};
 use crate::app::AppSystems;
 use crate::render::{Curtain, Picture, Zone};
@@ -55,25 +54,25 @@ fn draw(
     let share = if reduced.0 { 1.0 } else { ((now - view.begin) / RISE).min(1.0) };
     view.risen = share >= 1.0;
     let draw_list =
-        DrawList { curtain: curtain(&view.lines, WALL_HEIGHT * ease_out(share)), ..DrawList::default() };
+        DrawList { curtains: curtain(&view.lines, WALL_HEIGHT * ease_out(share)), ..DrawList::default() };
     picture.print(&mut view.curtain, &draw_list);
 }
 
 fn draw_lines(picture: &mut Picture, view: &mut View, stripes: &[Vec<Vec3>]) {
     let mut draw_list = DrawList::default();
     for stripe in stripes {
-        draw_list.line.path(stripe, Pen::new(MaterialId::CutWall, 2.2).alpha(0.4));
+        draw_list.path(stripe, Pen::new(MaterialId::CutWall, 2.2).alpha(0.4));
     }
     for line in &view.lines {
         let floor: Vec<Vec3> = line.iter().map(|point| point.with_y(0.012)).collect();
-        draw_list.line.path(&floor, Pen::new(MaterialId::CutWall, 3.0));
+        draw_list.path(&floor, Pen::new(MaterialId::CutWall, 3.0));
     }
     for &(middle, way) in &view.arrows {
         let (at, side) = (middle.with_y(0.014), way.cross(Vec3::Y));
         let (tail, tip) = (at - way * ARROW, at + way * ARROW);
         let barb = |side: Vec3| tip - (way + side) * ARROW * 0.6;
-        draw_list.line.path(&[tail, tip], Pen::new(MaterialId::CutWall, 3.0));
-        draw_list.line.path(&[barb(side), tip, barb(-side)], Pen::new(MaterialId::CutWall, 3.0));
+        draw_list.path(&[tail, tip], Pen::new(MaterialId::CutWall, 3.0));
+        draw_list.path(&[barb(side), tip, barb(-side)], Pen::new(MaterialId::CutWall, 3.0));
     }
     picture.print(&mut view.line, &draw_list);
 }

@@ -11,9 +11,7 @@ use switchyard_view::layout::paths::{Way, slot_pose};
 use switchyard_view::layout::pose::Pose;
 use switchyard_view::scene_state::{Animation, SceneState};
 
-use super::draw_list::DrawList;
-use super::draw_list::line::Pen;
-use super::draw_list::solid::Frame;
+use super::draw_list::{DrawList, Frame, Pen};
 use super::queue::LanePlaces;
 use super::{CurrentScene, ReducedMotion};
 use crate::app::AppSystems;
@@ -148,11 +146,11 @@ pub(super) fn fly(
         let at = block.way.at(t);
         let yaw = block.from_yaw + (block.to.yaw - block.from_yaw) * t;
         let frame = Frame::from(Pose { at, yaw });
-        draw_list.solid.block(&frame, GPU, 0.016, MaterialId::Run(block.colour));
+        draw_list.block(&frame, GPU, 0.016, MaterialId::Run(block.colour));
         let tail: Vec<Vec3> = (0..8).map(|k| block.way.at((t - 0.025 * k as f32).max(0.0))).collect();
-        draw_list.line.fading(&tail, Pen::new(MaterialId::Run(block.colour), 2.4).alpha(0.5), (1.0, 0.04));
+        draw_list.fading(&tail, Pen::new(MaterialId::Run(block.colour), 2.4).alpha(0.5), (1.0, 0.04));
         if i % 8 == 0 {
-            draw_list.glow.halo(at, 0.7, MaterialId::Run(block.colour), 0.3);
+            draw_list.halo(at, 0.7, MaterialId::Run(block.colour), 0.3);
         }
     }
     picture.print(&mut zone, &draw_list);

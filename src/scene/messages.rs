@@ -8,9 +8,7 @@ use switchyard_view::layout::cut::{crossing, cut_lines};
 use switchyard_view::layout::paths::Way;
 use switchyard_view::scene_state::{Animation, End, Kind, Message, SceneState, Tint};
 
-use super::draw_list::DrawList;
-use super::draw_list::line::Pen;
-use super::draw_list::solid::Frame;
+use super::draw_list::{DrawList, Frame, Pen};
 use super::{CurrentScene, ReducedMotion, ease_out};
 use crate::app::AppSystems;
 use crate::redraw::is_awake;
@@ -65,10 +63,7 @@ fn draw(
     }
     view.bursts.retain(|burst| now - burst.begin < BURST);
     let bursting = !view.bursts.is_empty();
-    if !scene.is_changed() && !bursting && view.empty {
-        return;
-    }
-    if scene.0.messages.is_empty() && !bursting && view.empty {
+    if view.empty && !bursting && (!scene.is_changed() || scene.0.messages.is_empty()) {
         return;
     }
     let mut draw_list = DrawList::default();
@@ -115,10 +110,10 @@ fn draw_message(draw_list: &mut DrawList, message: &Message, way: &Way) {
     let t = message.progress.clamp(0.0, 1.0);
     let (at, heading, material) = (way.at(t), way.heading(t), material(message));
     let trail: Vec<Vec3> = (0..10).map(|k| way.at((t - 0.022 * k as f32).max(0.0))).collect();
-    draw_list.line.fading(&trail, Pen::new(material, 2.2).alpha(0.8), (1.0, 0.04));
+    draw_list.fading(&trail, Pen::new(material, 2.2).alpha(0.8), (1.0, 0.04));
     if matches!((message.from, message.to), (End::Replica(_), End::Replica(_))) {
         let rest: Vec<Vec3> = (0..=12).map(|k| way.at(t + (1.0 - t) * k as f32 / 12.0)).collect();
-        draw_list.line.path(&rest, Pen::new(MaterialId::MessagePath, 1.1).alpha(0.7));
+        draw_list.path(&rest, Pen::new(MaterialId::MessagePath, 1.1).alpha(0.7));
     }
     let ahead = Frame::towards(at, heading);
     // The frame's y points forward: prisms and rings stand across the way.
@@ -128,23 +123,23 @@ fn draw_message(draw_list: &mut DrawList, message: &Message, way: &Way) {
             let flat = Frame::towards(at, heading.with_y(0.0).normalize_or(Vec3::NEG_Z));
             for i in 0..entries.clamp(1, 4) {
                 let slab = flat.moved(Vec3::Y * 0.046 * f32::from(i));
-                draw_list.solid.block(&slab, Vec3::new(0.16, 0.034, 0.16), 0.006, material);
+                draw_list.block(&slab, Vec3::new(0.16, 0.034, 0.16), 0.006, material);
             }
         }
-        Kind::Heartbeat => draw_list.solid.ball(at, 0.048, material),
-        Kind::Answer => draw_list.solid.prism(&forward, 3, (0.06, 0.0), 0.1, material),
-        Kind::Vote => draw_list.solid.ring(&forward, 4, 0.085, 0.02, material),
+        Kind::Heartbeat => draw_list.ball(at, 0.048, material),
+        Kind::Answer => draw_list.prism(&forward, 3, (0.06, 0.0), 0.1, material),
+        Kind::Vote => draw_list.ring(&forward, 4, 0.085, 0.02, material),
         Kind::Snapshot => {
-            draw_list.solid.prism(&ahead.moved(Vec3::Y * -0.06), 16, (0.085, 0.085), 0.12, material);
+            draw_list.prism(&ahead.moved(Vec3::Y * -0.06), 16, (0.085, 0.085), 0.12, material);
         }
-        Kind::Lease => draw_list.solid.ring(&forward, 16, 0.075, 0.018, material),
-        Kind::Start => draw_list.solid.prism(&forward, 4, (0.07, 0.0), 0.18, material),
+        Kind::Lease => draw_list.ring(&forward, 16, 0.075, 0.018, material),
+        Kind::Start => draw_list.prism(&forward, 4, (0.07, 0.0), 0.18, material),
     }
 }
 
 fn draw_speck(draw_list: &mut DrawList, message: &Message, way: &Way) {
     let t = message.progress.clamp(0.0, 1.0);
-    draw_list.line.segment(way.at((t - 0.02).max(0.0)), way.at(t), Pen::new(material(message), 3.0));
+    draw_list.segment(way.at((t - 0.02).max(0.0)), way.at(t), Pen::new(material(message), 3.0));
 }
 
 impl Burst {
@@ -161,11 +156,11 @@ impl Burst {
             let tilt = if i % 2 == 0 { 0.35 } else { -0.2 };
             let ray = Vec3::new(angle.cos(), angle.sin(), tilt).normalize();
             let (from, to) = (BURST_RADIUS * (0.2 + 0.55 * out), BURST_RADIUS * (0.4 + 0.8 * out));
-            draw_list.line.segment(at + ray * from, at + ray * to, pen);
+            draw_list.segment(at + ray * from, at + ray * to, pen);
         }
         let left = 1.0 - self.progress;
         let rest: Vec<Vec3> = (0..=16).map(|k| self.way.at(self.progress + left * k as f32 / 16.0)).collect();
-        draw_list.line.path(&rest, Pen::new(MaterialId::Bad, 1.2).dashed(0.14).alpha(0.8 * (1.0 - t)));
-        draw_list.glow.halo(at, 0.4, MaterialId::Bad, 0.4 * (1.0 - t));
+        draw_list.path(&rest, Pen::new(MaterialId::Bad, 1.2).dashed(0.14).alpha(0.8 * (1.0 - t)));
+        draw_list.halo(at, 0.4, MaterialId::Bad, 0.4 * (1.0 - t));
     }
 }

@@ -7,11 +7,8 @@ use switchyard_view::layout::racks::{is_far, leaf_at, rack_places, spine_poses};
 use switchyard_view::scene_state::{Rack, SceneState};
 
 use super::CurrentScene;
-use super::draw_list::DrawList;
-use super::draw_list::line::Pen;
-use super::draw_list::solid::Frame;
+use super::draw_list::{CachedZone, DrawList, Frame, Pen};
 use crate::app::AppSystems;
-use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
 /// Ports on the front of a leaf switch.
@@ -55,37 +52,30 @@ impl Shown {
     }
 }
 
-fn draw(
-    scene: Res<CurrentScene>,
-    mut picture: ResMut<Picture>,
-    mut zone: Local<Zone>,
-    mut shown: Local<Option<Shown>>,
-) {
-    let now = Shown::of(&scene.0);
-    if shown.as_ref() == Some(&now) {
-        return;
-    }
-    let mut draw_list = DrawList::default();
+fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<Shown>) {
+    zone.show(Shown::of(&scene.0), switches);
+}
+
+fn switches(draw_list: &mut DrawList, now: &Shown) {
     let spines = spine_poses(now.spines.len());
     for (pose, &traffic) in spines.iter().zip(&now.spines) {
-        ports(&mut draw_list, &Frame::from(*pose), SPINE, SPINE_PORTS, traffic);
+        ports(draw_list, &Frame::from(*pose), SPINE, SPINE_PORTS, traffic);
     }
     let count = now.leaves.len();
     let near = rack_places(count).into_iter().zip(&now.leaves).filter(|(place, _)| !is_far(place, count));
     for (place, &Leaf { traffic, cut, dead }) in near {
         let leaf = Frame::from(place.pose).moved(leaf_at());
-        ports(&mut draw_list, &leaf, LEAF, LEAF_PORTS, traffic);
+        ports(draw_list, &leaf, LEAF, LEAF_PORTS, traffic);
         if dead {
-            cross(&mut draw_list, &leaf);
+            let front = leaf.moved(Vec3::new(0.0, LEAF.y / 2.0, LEAF.z / 2.0 + 0.03));
+            draw_list.cross(&front, (0.16, 0.08), 0.035);
         }
         let socket = leaf.point(Vec3::new(0.0, LEAF.y, 0.0));
         for (pose, &carried) in spines.iter().zip(&now.spines) {
             let plug = spine_plug(pose, place.angle);
-            strand(&mut draw_list, plug, socket, traffic.min(carried), cut || dead);
+            strand(draw_list, plug, socket, traffic.min(carried), cut || dead);
         }
     }
-    picture.print(&mut zone, &draw_list);
-    *shown = Some(now);
 }
 
 /// Lit and dark ports on the front of a switch.
@@ -96,16 +86,7 @@ fn ports(draw_list: &mut DrawList, frame: &Frame, size: Vec3, count: usize, traf
         let x = (i as f32 - (count - 1) as f32 / 2.0) * pitch;
         let at = frame.moved(Vec3::new(x, size.y * 0.36, size.z / 2.0));
         let material = if i < lit { MaterialId::PortLit } else { MaterialId::PortDark };
-        draw_list.solid.block(&at, Vec3::new(pitch * 0.55, size.y * 0.26, 0.012), 0.0, material);
-    }
-}
-
-/// Two crossed bars before a switch that doesn't work.
-fn cross(draw_list: &mut DrawList, leaf: &Frame) {
-    let middle = leaf.moved(Vec3::new(0.0, LEAF.y / 2.0, LEAF.z / 2.0 + 0.03));
-    for side in [-1.0, 1.0] {
-        let half = Vec3::new(0.16, side * 0.08, 0.0);
-        draw_list.solid.bar(middle.point(-half), middle.point(half), 0.035, MaterialId::Bad);
+        draw_list.block(&at, Vec3::new(pitch * 0.55, size.y * 0.26, 0.012), 0.0, material);
     }
 }
 
@@ -115,13 +96,13 @@ fn strand(draw_list: &mut DrawList, plug: Vec3, socket: Vec3, traffic: u8, cut: 
     if cut {
         let loose = Pen::new(MaterialId::Bad, 1.8);
         let half = points.len() / 2;
-        draw_list.line.path(&points[..half - 1], loose);
-        draw_list.line.path(&points[half + 2..], loose);
+        draw_list.path(&points[..half - 1], loose);
+        draw_list.path(&points[half + 2..], loose);
         return;
     }
-    draw_list.line.path(&points, Pen::new(MaterialId::Cable, 1.3).alpha(0.75));
+    draw_list.path(&points, Pen::new(MaterialId::Cable, 1.3).alpha(0.75));
     if traffic > 0 {
         let share = f32::from(traffic) / 16.0;
-        draw_list.line.path(&points, Pen::new(MaterialId::CableBusy, 1.6).alpha(share * 0.9));
+        draw_list.path(&points, Pen::new(MaterialId::CableBusy, 1.6).alpha(share * 0.9));
     }
 }

@@ -9,9 +9,7 @@ use switchyard_view::layout::lane::{Block, lane_blocks, lane_pose};
 use switchyard_view::layout::measures::SLICE;
 use switchyard_view::scene_state::Waiting;
 
-use super::draw_list::DrawList;
-use super::draw_list::line::Pen;
-use super::draw_list::solid::Frame;
+use super::draw_list::{DrawList, Frame, Pen};
 use super::flights::fly;
 use super::{CurrentScene, Hovered, ReducedMotion, Ringed};
 use crate::app::AppSystems;
@@ -85,11 +83,7 @@ fn draw(
         }
         if i == 0 {
             let margin = Vec3::new(0.05, 0.04, 0.05);
-            draw_list.line.frame(
-                &frame,
-                block.size + margin,
-                Pen::new(MaterialId::Reserved(block.colour), 2.0),
-            );
+            draw_list.outline(&frame, block.size + margin, Pen::new(MaterialId::Reserved(block.colour), 2.0));
         }
     }
     places.0 = now;
@@ -105,7 +99,6 @@ fn draw_ring(draw_list: &mut DrawList, foot: &Frame, block: &Block) {
         foot.point(Vec3::new(at.x, 0.01, at.y))
     };
     draw_list
-        .line
         .path(&(0..=32).map(point).collect::<Vec<_>>(), Pen::new(MaterialId::CableBusy, 2.8).dashed(0.14));
 }
 
@@ -116,13 +109,13 @@ pub(super) fn draw_block(draw_list: &mut DrawList, frame: &Frame, block: &Block)
     for i in 0..block.slices {
         let x = (i as f32 - (block.slices - 1) as f32 / 2.0) * SLICE;
         let at = frame.moved(Vec3::new(x, 0.0, 0.0));
-        draw_list.solid.block(&at, slice, 0.014, material);
+        draw_list.block(&at, slice, 0.014, material);
         for k in 1..block.slots {
             let z = block.size.z * (f32::from(k) / f32::from(block.slots) - 0.5);
             let y = block.size.y + 0.001;
             let edge = slice.x / 2.0 - 0.008;
             let groove = (at.point(Vec3::new(-edge, y, z)), at.point(Vec3::new(edge, y, z)));
-            draw_list.line.segment(groove.0, groove.1, Pen::new(MaterialId::Pip, 1.5).alpha(0.55));
+            draw_list.segment(groove.0, groove.1, Pen::new(MaterialId::Pip, 1.5).alpha(0.55));
         }
     }
 }

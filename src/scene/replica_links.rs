@@ -6,10 +6,8 @@ use switchyard_view::layout::paths::Way;
 use switchyard_view::scene_state::{End, Replica, Role, SceneState};
 
 use super::CurrentScene;
-use super::draw_list::DrawList;
-use super::draw_list::line::Pen;
+use super::draw_list::{CachedZone, Pen};
 use crate::app::AppSystems;
-use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
 /// The light of a line that carries as much as it can.
@@ -22,24 +20,14 @@ pub(super) fn plugin(app: &mut App) {
 /// A line with its light in sixteenths.
 type Line = (Way, u8);
 
-fn draw(
-    scene: Res<CurrentScene>,
-    mut picture: ResMut<Picture>,
-    mut zone: Local<Zone>,
-    mut shown: Local<Vec<Line>>,
-) {
-    let lines = lines(&scene.0);
-    if *shown == lines {
-        return;
-    }
-    let mut draw_list = DrawList::default();
-    for (way, light) in &lines {
-        let points: Vec<Vec3> = (0..=14).map(|step| way.at(step as f32 / 14.0)).collect();
-        let alpha = BRIGHTEST * f32::from(*light) / 16.0;
-        draw_list.line.path(&points, Pen::new(MaterialId::CableBusy, 1.6).alpha(alpha));
-    }
-    picture.print(&mut zone, &draw_list);
-    *shown = lines;
+fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<Line>>) {
+    zone.show(lines(&scene.0), |draw_list, lines| {
+        for (way, light) in lines {
+            let points: Vec<Vec3> = (0..=14).map(|step| way.at(step as f32 / 14.0)).collect();
+            let alpha = BRIGHTEST * f32::from(*light) / 16.0;
+            draw_list.path(&points, Pen::new(MaterialId::CableBusy, 1.6).alpha(alpha));
+        }
+    });
 }
 
 /// From the leader to each of the others.

@@ -7,36 +7,23 @@ use switchyard_view::layout::racks::rack_places;
 use switchyard_view::scene_state::{Node, SceneState};
 
 use super::CurrentScene;
-use super::draw_list::DrawList;
-use super::draw_list::line::Pen;
+use super::draw_list::{CachedZone, Pen};
 use crate::app::AppSystems;
-use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
 pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(resource_changed::<CurrentScene>));
 }
 
-fn draw(
-    scene: Res<CurrentScene>,
-    mut picture: ResMut<Picture>,
-    mut zone: Local<Zone>,
-    mut drawn: Local<Vec<(f32, u8)>>,
-) {
-    let ways = ways(&scene.0);
-    if *drawn == ways {
-        return;
-    }
-    let mut draw_list = DrawList::default();
-    for &(angle, colour) in &ways {
-        let (from, to) = track(angle);
-        let above = Vec3::Y * (PLATFORM_HEIGHT + 0.01);
-        draw_list
-            .line
-            .path(&[from + above, to + above], Pen::new(MaterialId::Reserved(colour), 2.0).dashed(0.2));
-    }
-    picture.print(&mut zone, &draw_list);
-    *drawn = ways;
+fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<Vec<(f32, u8)>>) {
+    zone.show(ways(&scene.0), |draw_list, ways| {
+        for &(angle, colour) in ways {
+            let (from, to) = track(angle);
+            let above = Vec3::Y * (PLATFORM_HEIGHT + 0.01);
+            draw_list
+                .path(&[from + above, to + above], Pen::new(MaterialId::Reserved(colour), 2.0).dashed(0.2));
+        }
+    });
 }
 
 /// The angles of the racks in the first row of which something is kept, with the colour of the job for which it is. Rails lead

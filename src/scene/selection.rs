@@ -6,12 +6,9 @@ use switchyard_view::layout::pick::{bounds_of, slots_of_job};
 use switchyard_view::layout::pose::Pose;
 use switchyard_view::scene_state::SceneState;
 
-use super::draw_list::DrawList;
-use super::draw_list::line::Pen;
-use super::draw_list::solid::Frame;
+use super::draw_list::{CachedZone, Frame, Pen};
 use super::{CurrentScene, Selected};
 use crate::app::AppSystems;
-use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
 pub(super) fn plugin(app: &mut App) {
@@ -22,28 +19,20 @@ pub(super) fn plugin(app: &mut App) {
     );
 }
 
-fn draw(
-    scene: Res<CurrentScene>,
-    selected: Res<Selected>,
-    mut picture: ResMut<Picture>,
-    mut zone: Local<Zone>,
-    mut shown: Local<Vec<Outline>>,
-) {
-    let outlines: Vec<Outline> = selected.0.iter().flat_map(|thing| outlines(&scene.0, *thing)).collect();
-    if *shown == outlines {
-        return;
-    }
-    let mut draw_list = DrawList::default();
-    outlines.iter().for_each(|outline| frame(&mut draw_list, outline, MaterialId::Selected));
-    picture.print(&mut zone, &draw_list);
-    *shown = outlines;
+fn draw(scene: Res<CurrentScene>, selected: Res<Selected>, mut zone: CachedZone<Vec<Outline>>) {
+    let outlines = selected.0.iter().flat_map(|thing| outlines(&scene.0, *thing)).collect();
+    show_outlines(&mut zone, outlines, MaterialId::Selected);
 }
 
 /// A box about something: its underside, and its size.
 pub(super) type Outline = (Pose, Vec3);
 
-pub(super) fn frame(draw_list: &mut DrawList, (pose, size): &Outline, material: MaterialId) {
-    draw_list.line.frame(&Frame::from(*pose), *size, Pen::new(material, 1.9));
+pub(super) fn show_outlines(zone: &mut CachedZone<Vec<Outline>>, all: Vec<Outline>, material: MaterialId) {
+    zone.show(all, |draw_list, all| {
+        for &(pose, size) in all {
+            draw_list.outline(&Frame::from(pose), size, Pen::new(material, 1.9));
+        }
+    });
 }
 
 /// The boxes about a thing: a job has one on each of its GPUs.

@@ -7,12 +7,9 @@ use switchyard_view::layout::services::{service_pipe, service_solids, services_p
 use switchyard_view::scene_state::{SceneState, Service, ServiceKind, ServiceState};
 
 use super::CurrentScene;
-use super::draw_list::DrawList;
-use super::draw_list::line::Pen;
-use super::draw_list::solid::Frame;
+use super::draw_list::{CachedZone, DrawList, Frame, Pen};
 use super::yard::platform;
 use crate::app::AppSystems;
-use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
 /// Sides of a barrel.
@@ -24,26 +21,16 @@ pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, draw.in_set(AppSystems::Mirror).run_if(resource_changed::<CurrentScene>));
 }
 
-fn draw(
-    scene: Res<CurrentScene>,
-    mut picture: ResMut<Picture>,
-    mut zone: Local<Zone>,
-    mut shown: Local<Option<(Vec<Service>, usize)>>,
-) {
-    let now = (scene.0.services.clone(), scene.0.replicas.len());
-    if shown.as_ref() == Some(&now) {
-        return;
-    }
-    let mut draw_list = DrawList::default();
-    if !now.0.is_empty() && now.1 > 0 {
-        // A little smaller than the platform of the replicas.
-        let half = PLATFORM_DEPTH * 0.42;
-        let radii = (CONTROL_RADIUS - half, CONTROL_RADIUS + half);
-        platform(&mut draw_list, radii, services_platform(&scene.0), PLATFORM_HEIGHT);
-    }
-    now.0.iter().for_each(|service| draw_service(&mut draw_list, &scene.0, service));
-    picture.print(&mut zone, &draw_list);
-    *shown = Some(now);
+fn draw(scene: Res<CurrentScene>, mut zone: CachedZone<(Vec<Service>, usize)>) {
+    zone.show((scene.0.services.clone(), scene.0.replicas.len()), |draw_list, (services, replicas)| {
+        if !services.is_empty() && *replicas > 0 {
+            // A little smaller than the platform of the replicas.
+            let half = PLATFORM_DEPTH * 0.42;
+            let radii = (CONTROL_RADIUS - half, CONTROL_RADIUS + half);
+            platform(draw_list, radii, services_platform(&scene.0), PLATFORM_HEIGHT);
+        }
+        services.iter().for_each(|service| draw_service(draw_list, &scene.0, service));
+    });
 }
 
 fn draw_service(draw_list: &mut DrawList, scene: &SceneState, service: &Service) {
@@ -52,7 +39,7 @@ fn draw_service(draw_list: &mut DrawList, scene: &SceneState, service: &Service)
         let frame = Frame::from(solid.pose);
         // The first of the accounting's two is its daemon.
         if service.kind == ServiceKind::Accounting && i == 0 {
-            draw_list.solid.block(&frame, solid.size, 0.02, MaterialId::SwitchBox);
+            draw_list.block(&frame, solid.size, 0.02, MaterialId::SwitchBox);
         } else {
             barrel(draw_list, &frame, solid.size);
         }
@@ -68,10 +55,10 @@ fn barrel(draw_list: &mut DrawList, frame: &Frame, size: Vec3) {
     let radius = size.x.min(size.z) / 2.0;
     let (rings, seam) = (3, 0.012);
     let height = (size.y - seam * (rings - 1) as f32) / rings as f32;
-    draw_list.solid.prism(frame, SIDES, (radius - 0.02, radius - 0.02), size.y - 0.01, MaterialId::RackBack);
+    draw_list.prism(frame, SIDES, (radius - 0.02, radius - 0.02), size.y - 0.01, MaterialId::RackBack);
     for ring in 0..rings {
         let at = frame.moved(Vec3::Y * (height + seam) * ring as f32);
-        draw_list.solid.prism(&at, SIDES, (radius, radius), height, MaterialId::SwitchBox);
+        draw_list.prism(&at, SIDES, (radius, radius), height, MaterialId::SwitchBox);
     }
 }
 
@@ -84,7 +71,7 @@ fn pipe(draw_list: &mut DrawList, line: &[Vec3], queue: f32) {
         let along = (pair[1] - pair[0]).normalize_or_zero() * PIPE * 0.3;
         left -= pair[0].distance(pair[1]);
         let waits = queue > 0.0 && left < length * queue.clamp(0.05, 1.0);
-        draw_list.solid.bar(
+        draw_list.bar(
             pair[0] - along,
             pair[1] + along,
             PIPE,
@@ -102,12 +89,12 @@ fn trouble(draw_list: &mut DrawList, solid: &Bounds, state: ServiceState) {
         ServiceState::Frozen => {
             for side in [-1.0, 1.0] {
                 let bar = above.moved(Vec3::new(side * 0.06, -0.1, 0.0));
-                draw_list.solid.block(&bar, Vec3::new(0.05, 0.2, 0.05), 0.008, MaterialId::Warn);
+                draw_list.block(&bar, Vec3::new(0.05, 0.2, 0.05), 0.008, MaterialId::Warn);
             }
         }
         ServiceState::ReadOnly => {
             // A padlock.
-            draw_list.solid.block(
+            draw_list.block(
                 &above.moved(Vec3::Y * -0.12),
                 Vec3::new(0.2, 0.14, 0.07),
                 0.012,
@@ -115,13 +102,10 @@ fn trouble(draw_list: &mut DrawList, solid: &Bounds, state: ServiceState) {
             );
             let point = |x: f32, y: f32| above.point(Vec3::new(x, y, 0.0));
             let shackle = [point(-0.06, 0.0), point(-0.06, 0.08), point(0.06, 0.08), point(0.06, 0.0)];
-            draw_list.line.path(&shackle, Pen::new(MaterialId::Warn, 2.6));
+            draw_list.path(&shackle, Pen::new(MaterialId::Warn, 2.6));
         }
         ServiceState::Down => {
-            for side in [-1.0, 1.0] {
-                let half = Vec3::new(0.13, side * 0.13, 0.0);
-                draw_list.solid.bar(above.point(-half), above.point(half), 0.034, MaterialId::Bad);
-            }
+            draw_list.cross(&above, (0.13, 0.13), 0.034);
         }
     }
 }

@@ -13,11 +13,8 @@ use switchyard_view::layout::racks::{is_far, leaf_at, rack_places, row_radius, s
 use switchyard_view::scene_state::{SceneState, Signal};
 
 use super::CurrentScene;
-use super::draw_list::DrawList;
-use super::draw_list::line::Pen;
-use super::draw_list::solid::Frame;
+use super::draw_list::{CachedZone, DrawList, Frame, Pen};
 use crate::app::AppSystems;
-use crate::render::{Picture, Zone};
 use crate::theme::palette::MaterialId;
 
 pub(super) fn plugin(app: &mut App) {
@@ -35,48 +32,43 @@ struct Counts {
     spines: usize,
 }
 
-fn build(
-    scene: Res<CurrentScene>,
-    mut picture: ResMut<Picture>,
-    mut zone: Local<Zone>,
-    mut built: Local<Option<Counts>>,
-) {
+fn build(scene: Res<CurrentScene>, mut zone: CachedZone<Counts>) {
     let SceneState { racks, replicas, spines, .. } = &scene.0;
     let counts = Counts { racks: racks.len(), replicas: replicas.len(), spines: spines.len() };
-    if *built == Some(counts) {
-        return;
-    }
-    *built = Some(counts);
-    let mut draw_list = DrawList::default();
-    for place in rack_places(counts.racks).iter().filter(|place| !is_far(place, counts.racks)) {
-        rack(&mut draw_list, &place.pose);
-    }
-    if counts.racks > 0 {
-        aprons(&mut draw_list, counts.racks);
-        gantry(&mut draw_list, counts);
-        tracks(&mut draw_list, counts.racks);
-    }
-    if counts.replicas > 0 {
-        control_platform(&mut draw_list, counts.replicas);
-    }
-    lane(&mut draw_list);
-    mast(&mut draw_list);
-    picture.print(&mut zone, &draw_list);
+    zone.show(counts, |draw_list, &counts| {
+        for place in rack_places(counts.racks).iter().filter(|place| !is_far(place, counts.racks)) {
+            rack(draw_list, &place.pose);
+        }
+        if counts.racks > 0 {
+            aprons(draw_list, counts.racks);
+            gantry(draw_list, counts);
+            tracks(draw_list, counts.racks);
+        }
+        if counts.replicas > 0 {
+            control_platform(draw_list, counts.replicas);
+        }
+        lane(draw_list);
+        mast(draw_list);
+    });
 }
 
 /// Posts, back, plinth and leaf switch of a rack.
 fn rack(draw_list: &mut DrawList, pose: &Pose) {
     let frame = Frame::from(*pose);
-    let solid = &mut draw_list.solid;
-    solid.block(&frame, Vec3::new(RACK.x, RACK_PLINTH, RACK.z), 0.012, MaterialId::RackPlinth);
+    draw_list.block(&frame, Vec3::new(RACK.x, RACK_PLINTH, RACK.z), 0.012, MaterialId::RackPlinth);
     let post = Vec3::new(RACK_POST, leaf_at().y - RACK_PLINTH, RACK_POST);
     let (x, z) = ((RACK.x - RACK_POST) / 2.0, (RACK.z - RACK_POST) / 2.0);
     for (sx, sz) in [(-1.0, -1.0), (1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)] {
-        solid.block(&frame.moved(Vec3::new(sx * x, RACK_PLINTH, sz * z)), post, 0.006, MaterialId::RackPost);
+        draw_list.block(
+            &frame.moved(Vec3::new(sx * x, RACK_PLINTH, sz * z)),
+            post,
+            0.006,
+            MaterialId::RackPost,
+        );
     }
     let back = Vec3::new(RACK.x - 2.0 * RACK_POST, post.y, RACK_POST * 0.7);
-    solid.block(&frame.moved(Vec3::new(0.0, RACK_PLINTH, -z)), back, 0.0, MaterialId::RackBack);
-    solid.block(&frame.moved(leaf_at()), LEAF, 0.012, MaterialId::SwitchBox);
+    draw_list.block(&frame.moved(Vec3::new(0.0, RACK_PLINTH, -z)), back, 0.0, MaterialId::RackBack);
+    draw_list.block(&frame.moved(leaf_at()), LEAF, 0.012, MaterialId::SwitchBox);
 }
 
 /// The strip of platform on which each row of racks stands.
@@ -98,13 +90,13 @@ pub(super) fn platform(draw_list: &mut DrawList, radii: (f32, f32), angles: (f32
     let inner = arc(radii.0, angles.0, angles.1, 0.0);
     let mut outer = arc(radii.1, angles.0, angles.1, 0.0);
     // Both arcs have as many points: their number depends on the angles alone.
-    draw_list.solid.slab(&inner, &outer, top, MaterialId::Platform);
+    draw_list.slab(&inner, &outer, top, MaterialId::Platform);
     let mut edge: Vec<Vec3> = inner;
     outer.reverse();
     edge.extend(outer);
     edge.push(edge[0]);
     let edge: Vec<Vec3> = edge.into_iter().map(|point| point.with_y(top + 0.002)).collect();
-    draw_list.line.path(&edge, Pen::new(MaterialId::PlatformEdge, 1.3));
+    draw_list.path(&edge, Pen::new(MaterialId::PlatformEdge, 1.3));
 }
 
 fn control_platform(draw_list: &mut DrawList, replicas: usize) {
@@ -121,23 +113,23 @@ fn gantry(draw_list: &mut DrawList, counts: Counts) {
     let thick = 0.06;
     for side in [-1.0, 1.0] {
         let foot = Pose::on_arc(radius - 0.25, side * widest);
-        draw_list.solid.block(&Frame::from(foot), Vec3::new(0.26, 0.05, 0.26), 0.012, MaterialId::Mast);
+        draw_list.block(&Frame::from(foot), Vec3::new(0.26, 0.05, 0.26), 0.012, MaterialId::Mast);
         let head = Pose::on_arc(radius, side * widest).at.with_y(top);
-        draw_list.solid.bar(foot.at, head, thick * 1.25, MaterialId::Mast);
+        draw_list.bar(foot.at, head, thick * 1.25, MaterialId::Mast);
     }
     let beam = arc(radius, -widest, widest, top);
     for pair in beam.chunks(3).zip(beam.chunks(3).skip(1)) {
-        draw_list.solid.bar(pair.0[0], pair.1[0], thick, MaterialId::Mast);
+        draw_list.bar(pair.0[0], pair.1[0], thick, MaterialId::Mast);
     }
     if let (Some(a), Some(b)) = (beam.chunks(3).next_back(), beam.last()) {
-        draw_list.solid.bar(a[0], *b, thick, MaterialId::Mast);
+        draw_list.bar(a[0], *b, thick, MaterialId::Mast);
     }
     for pose in spine_poses(counts.spines) {
         let frame = Frame::from(pose);
-        draw_list.solid.block(&frame, SPINE, 0.014, MaterialId::SwitchBox);
+        draw_list.block(&frame, SPINE, 0.014, MaterialId::SwitchBox);
         for x in [-0.45, 0.45] {
             let above = frame.moved(Vec3::new(x * SPINE.x, SPINE.y, 0.0));
-            draw_list.solid.block(&above, Vec3::new(0.03, 0.1, 0.03), 0.0, MaterialId::Mast);
+            draw_list.block(&above, Vec3::new(0.03, 0.1, 0.03), 0.0, MaterialId::Mast);
         }
     }
 }
@@ -149,7 +141,7 @@ fn tracks(draw_list: &mut DrawList, racks: usize) {
         let across = Pose::on_arc(1.0, place.angle).world(Vec3::X) - Pose::on_arc(1.0, place.angle).at;
         for side in [-0.5, 0.5] {
             let by = across * side * TRACK_GAUGE + Vec3::Y * 0.004;
-            draw_list.line.segment(a + by, b + by, Pen::new(MaterialId::Track, 1.2).alpha(0.8));
+            draw_list.segment(a + by, b + by, Pen::new(MaterialId::Track, 1.2).alpha(0.8));
         }
     }
 }
@@ -166,7 +158,7 @@ fn lane(draw_list: &mut DrawList) {
             .collect()
     };
     let (from, to, half) = (-0.75, LANE_LENGTH, LANE_DEPTH / 2.0);
-    draw_list.solid.slab(
+    draw_list.slab(
         &side(-half, from, to, 0.0),
         &side(half, from, to, 0.0),
         PLATFORM_HEIGHT,
@@ -176,59 +168,44 @@ fn lane(draw_list: &mut DrawList) {
     let mut edge = side(-half, from, to, y);
     edge.extend(side(half, from, to, y).into_iter().rev());
     edge.push(edge[0]);
-    draw_list.line.path(&edge, Pen::new(MaterialId::PlatformEdge, 1.3));
+    draw_list.path(&edge, Pen::new(MaterialId::PlatformEdge, 1.3));
     for offset in [-0.26, 0.0, 0.26] {
-        draw_list.line.path(&side(offset, from, to, y), Pen::new(MaterialId::Track, 1.1).alpha(0.5));
+        draw_list.path(&side(offset, from, to, y), Pen::new(MaterialId::Track, 1.1).alpha(0.5));
     }
     for offset in [-0.26, 0.26] {
         let beyond = side(offset, to, to + 1.6, 0.004);
-        draw_list.line.fading(&beyond, Pen::new(MaterialId::Track, 1.2), (0.8, 0.0));
+        draw_list.fading(&beyond, Pen::new(MaterialId::Track, 1.2), (0.8, 0.0));
     }
 }
 
 /// Base and pole of the signal, and its lantern box; the lamps are lit apart.
 fn mast(draw_list: &mut DrawList) {
     let frame = Frame::at(SIGNAL);
-    draw_list.solid.block(&frame, Vec3::new(0.2, 0.045, 0.2), 0.014, MaterialId::Mast);
-    draw_list.solid.block(
+    draw_list.block(&frame, Vec3::new(0.2, 0.045, 0.2), 0.014, MaterialId::Mast);
+    draw_list.block(
         &frame.moved(Vec3::Y * 0.04),
         Vec3::new(0.045, SIGNAL_HEIGHT - 0.36, 0.045),
         0.01,
         MaterialId::Mast,
     );
     let lantern = frame.moved(Vec3::Y * (SIGNAL_HEIGHT - 0.34));
-    draw_list.solid.block(&lantern, Vec3::new(0.17, 0.34, 0.12), 0.025, MaterialId::Lantern);
+    draw_list.block(&lantern, Vec3::new(0.17, 0.34, 0.12), 0.025, MaterialId::Lantern);
 }
 
 /// The signal's two lamps: the upper says go, the lower says wait.
-fn light_signal(
-    scene: Res<CurrentScene>,
-    mut picture: ResMut<Picture>,
-    mut zone: Local<Zone>,
-    mut shown: Local<Option<Signal>>,
-) {
-    let signal = scene.0.signal;
-    if *shown == Some(signal) {
-        return;
-    }
-    *shown = Some(signal);
-    let mut draw_list = DrawList::default();
-    for (height, material, lit) in [
-        (SIGNAL_HEIGHT - 0.1, MaterialId::SignalGo, signal == Signal::Go),
-        (SIGNAL_HEIGHT - 0.24, MaterialId::SignalWait, signal == Signal::Wait),
-    ] {
-        let at = SIGNAL + Vec3::new(0.0, height, 0.058);
-        let frame = Frame::at(at).turned(Quat::from_rotation_x(std::f32::consts::FRAC_PI_2));
-        draw_list.solid.prism(
-            &frame,
-            14,
-            (0.052, 0.046),
-            0.018,
-            if lit { material } else { MaterialId::HeadDown },
-        );
-        if lit {
-            draw_list.glow.halo(at + Vec3::Z * 0.05, 0.36, material, 0.4);
+fn light_signal(scene: Res<CurrentScene>, mut zone: CachedZone<Signal>) {
+    zone.show(scene.0.signal, |draw_list, &signal| {
+        for (height, material, lit) in [
+            (SIGNAL_HEIGHT - 0.1, MaterialId::SignalGo, signal == Signal::Go),
+            (SIGNAL_HEIGHT - 0.24, MaterialId::SignalWait, signal == Signal::Wait),
+        ] {
+            let at = SIGNAL + Vec3::new(0.0, height, 0.058);
+            let frame = Frame::at(at).turned(Quat::from_rotation_x(std::f32::consts::FRAC_PI_2));
+            let glass = if lit { material } else { MaterialId::HeadDown };
+            draw_list.prism(&frame, 14, (0.052, 0.046), 0.018, glass);
+            if lit {
+                draw_list.halo(at + Vec3::Z * 0.05, 0.36, material, 0.4);
+            }
         }
-    }
-    picture.print(&mut zone, &draw_list);
+    });
 }

@@ -197,14 +197,14 @@ pub(crate) fn linear(rgb: u32) -> Vec3 {
 /// The table of a theme, by [`MaterialId::index`].
 pub(crate) fn table(theme: Theme, palette: Palette) -> [Material; MATERIAL_COUNT] {
     let (plain, reserved, [run, block, term]) = match theme {
-        Theme::Dark => (&PLAIN_DARK, &RESERVED_DARK, PARTS_DARK),
-        Theme::Light => (&PLAIN_LIGHT, &RESERVED_LIGHT, PARTS_LIGHT),
+        Theme::Dark => (PLAIN_MATERIALS.map(|(dark, _)| dark), &RESERVED_DARK, PARTS_DARK),
+        Theme::Light => (PLAIN_MATERIALS.map(|(_, light)| light), &RESERVED_LIGHT, PARTS_LIGHT),
     };
     let (jobs, terms) = (colours::jobs(theme, palette), colours::terms(theme));
     // Outlines in the colours of accounts are made to stand out; those of other families do by themselves.
     let reserved = if palette == Palette::Kinds { *reserved } else { jobs };
     let mut table = [Material::new(0xFF_00FF, 1.0, 0.0, 1.0); MATERIAL_COUNT];
-    table[..PLAIN].copy_from_slice(plain);
+    table[..PLAIN].copy_from_slice(&plain);
     for i in 0..ACCOUNTS {
         table[PLAIN + i] = Material::new(jobs[i], run.0, run.1, 1.0);
         table[PLAIN + ACCOUNTS + i] = Material::new(jobs[i], block.0, block.1, 1.0);
@@ -225,98 +225,52 @@ const RESERVED_DARK: [u32; 8] =
 const RESERVED_LIGHT: [u32; 8] =
     [0x2D_488E, 0x06_556F, 0x07_5A4B, 0x5E_3880, 0x82_2E1A, 0x43_5505, 0x7E_3302, 0x7D_2B4F];
 
+/// Each material in the dark and in the light theme.
 #[rustfmt::skip]
-const PLAIN_DARK: [Material; PLAIN] = [
-    Material::new(0x22_2734, 1.0, 0.0, 1.0), // Floor
-    Material::new(0x1F_2530, 1.0, 0.0, 1.0), // Platform
-    Material::new(0x56_657F, 1.0, 0.0, 1.0), // RackPost
-    Material::new(0x22_2D3F, 1.0, 0.0, 1.0), // RackBack
-    Material::new(0x2A_3548, 1.0, 0.0, 1.0), // RackPlinth
-    Material::new(0x43_526D, 1.0, 0.0, 1.0), // SwitchBox
-    Material::new(0x2E_3A4E, 1.0, 0.0, 1.0), // Tray
-    Material::new(0x3C_4A61, 1.0, 0.0, 1.0), // TrayLip
-    Material::new(0x10_151D, 1.0, 0.0, 1.0), // TrayDown
-    Material::new(0x4A_5770, 1.0, 0.0, 1.0), // GpuIdle
-    Material::new(0x17_1D27, 1.0, 0.0, 1.0), // GpuDead
-    Material::new(0x85_93AB, 1.0, 0.0, 1.0), // NvSwitch
-    Material::new(0x5B_6880, 1.0, 0.05, 1.0), // Head
-    Material::new(0xE9_EEF6, 1.0, 0.12, 1.0), // HeadLeader
-    Material::new(0x33_3E50, 1.0, 0.0, 1.0), // HeadDown
-    Material::new(0xF4_C550, 0.6, 0.62, 1.0), // Crown
-    Material::new(0xDD_AE3E, 0.6, 0.4, 1.0), // CrownInner
-    Material::new(0x46_536A, 1.0, 0.0, 1.0), // Mast
-    Material::new(0x1A_2231, 1.0, 0.0, 1.0), // Lantern
-    Material::new(0xBF_E3D2, 0.0, 1.0, 1.0), // StatusLight
-    Material::new(0x9F_D0FF, 0.0, 1.0, 1.0), // PortLit
-    Material::new(0x23_2C3A, 1.0, 0.2, 1.0), // PortDark
-    Material::new(0xCF_E0F7, 0.3, 0.75, 1.0), // Heartbeat
-    Material::new(0x7F_E0B0, 0.0, 1.05, 1.0), // SignalGo
-    Material::new(0xF4_C550, 0.0, 1.05, 1.0), // SignalWait
-    Material::new(0x0B_111B, 1.0, 0.0, 1.0), // Pip
-    Material::new(0xFF_6A55, 0.2, 0.85, 1.0), // Bad
-    Material::new(0xFF_B65C, 0.2, 0.85, 1.0), // Warn
-    Material::new(0xFF_6A55, 0.0, 1.0, 1.0), // CutWall
-    Material::new(0xFF_9C88, 0.0, 1.0, 1.0), // Burst
-    Material::new(0xFF_8A3D, 0.45, 0.6, 1.0), // Cone
-    Material::new(0xFF_F3E8, 0.45, 0.6, 1.0), // ConeBand
-    Material::new(0xDC_E5F2, 0.4, 0.55, 1.0), // Fence
-    Material::new(0xFF_FFFF, 0.0, 1.0, 1.0), // Selected
-    Material::new(0x46_546C, 0.0, 1.0, 1.0), // PlatformEdge
-    Material::new(0x6C_7E9C, 0.0, 1.0, 0.6), // Track
-    Material::new(0x55_657F, 0.0, 1.0, 0.9), // Cable
-    Material::new(0xA9_CDFF, 0.0, 1.0, 1.0), // CableBusy
-    Material::new(0x7C_8FB0, 0.0, 1.0, 0.55), // MessagePath
-    Material::new(0xFF_FFFF, 0.0, 1.0, 1.0), // Waterline
-    Material::new(0xDD_E6F3, 0.0, 1.0, 1.0), // TimerRing
-    Material::new(0x43_506A, 0.0, 1.0, 1.0), // TimerRingBack
-    Material::new(0xF4_C550, 0.0, 1.0, 1.0), // LeaderRing
-];
-
-#[rustfmt::skip]
-const PLAIN_LIGHT: [Material; PLAIN] = [
-    Material::new(0xEF_EEEA, 1.0, 0.0, 1.0), // Floor
-    Material::new(0xF6_F5F1, 1.0, 0.0, 1.0), // Platform
-    Material::new(0xFF_FFFF, 1.0, 0.0, 1.0), // RackPost
-    Material::new(0xF7_F6F2, 1.0, 0.0, 1.0), // RackBack
-    Material::new(0xDA_D8D1, 1.0, 0.0, 1.0), // RackPlinth
-    Material::new(0xC9_CBD0, 1.0, 0.0, 1.0), // SwitchBox
-    Material::new(0xFB_FAF7, 1.0, 0.0, 1.0), // Tray
-    Material::new(0xE5_E3DD, 1.0, 0.0, 1.0), // TrayLip
-    Material::new(0x8C_8B88, 1.0, 0.0, 1.0), // TrayDown
-    Material::new(0xCF_CDC6, 1.0, 0.0, 1.0), // GpuIdle
-    Material::new(0x6C_6C6B, 1.0, 0.0, 1.0), // GpuDead
-    Material::new(0x8E_96A3, 1.0, 0.0, 1.0), // NvSwitch
-    Material::new(0xB4_B8BF, 1.0, 0.02, 1.0), // Head
-    Material::new(0x30_384A, 1.0, 0.05, 1.0), // HeadLeader
-    Material::new(0x77_777A, 1.0, 0.0, 1.0), // HeadDown
-    Material::new(0xE0_A310, 0.8, 0.3, 1.0), // Crown
-    Material::new(0xC5_8C0C, 0.8, 0.2, 1.0), // CrownInner
-    Material::new(0xB9_B8B3, 1.0, 0.0, 1.0), // Mast
-    Material::new(0x3A_4048, 1.0, 0.0, 1.0), // Lantern
-    Material::new(0x2F_9E6E, 0.0, 1.0, 1.0), // StatusLight
-    Material::new(0x2E_6FD0, 0.0, 1.0, 1.0), // PortLit
-    Material::new(0xA9_ACB2, 1.0, 0.0, 1.0), // PortDark
-    Material::new(0x4A_5568, 0.6, 0.4, 1.0), // Heartbeat
-    Material::new(0x1F_9D66, 0.0, 1.0, 1.0), // SignalGo
-    Material::new(0xE0_A310, 0.0, 1.0, 1.0), // SignalWait
-    Material::new(0xFF_FFFF, 1.0, 0.3, 1.0), // Pip
-    Material::new(0xCF_3A24, 0.4, 0.65, 1.0), // Bad
-    Material::new(0xA8_5B00, 0.4, 0.65, 1.0), // Warn
-    Material::new(0xD8_402A, 0.0, 1.0, 1.0), // CutWall
-    Material::new(0xB8_260F, 0.0, 1.0, 1.0), // Burst
-    Material::new(0xF0_7A1D, 0.6, 0.4, 1.0), // Cone
-    Material::new(0xFF_FFFF, 0.7, 0.3, 1.0), // ConeBand
-    Material::new(0x3A_4452, 0.7, 0.3, 1.0), // Fence
-    Material::new(0x14_1B27, 0.0, 1.0, 1.0), // Selected
-    Material::new(0xC4_C1B8, 0.0, 1.0, 1.0), // PlatformEdge
-    Material::new(0xA2_9F95, 0.0, 1.0, 0.6), // Track
-    Material::new(0xA6_A59F, 0.0, 1.0, 0.9), // Cable
-    Material::new(0x2E_6FD0, 0.0, 1.0, 1.0), // CableBusy
-    Material::new(0x8A_8C90, 0.0, 1.0, 0.55), // MessagePath
-    Material::new(0x14_1B27, 0.0, 1.0, 1.0), // Waterline
-    Material::new(0x2A_3342, 0.0, 1.0, 1.0), // TimerRing
-    Material::new(0xBD_BAB1, 0.0, 1.0, 1.0), // TimerRingBack
-    Material::new(0xE0_A310, 0.0, 1.0, 1.0), // LeaderRing
+const PLAIN_MATERIALS: [(Material, Material); PLAIN] = [
+    (Material::new(0x22_2734, 1.0, 0.0, 1.0), Material::new(0xEF_EEEA, 1.0, 0.0, 1.0)), // Floor
+    (Material::new(0x1F_2530, 1.0, 0.0, 1.0), Material::new(0xF6_F5F1, 1.0, 0.0, 1.0)), // Platform
+    (Material::new(0x56_657F, 1.0, 0.0, 1.0), Material::new(0xFF_FFFF, 1.0, 0.0, 1.0)), // RackPost
+    (Material::new(0x22_2D3F, 1.0, 0.0, 1.0), Material::new(0xF7_F6F2, 1.0, 0.0, 1.0)), // RackBack
+    (Material::new(0x2A_3548, 1.0, 0.0, 1.0), Material::new(0xDA_D8D1, 1.0, 0.0, 1.0)), // RackPlinth
+    (Material::new(0x43_526D, 1.0, 0.0, 1.0), Material::new(0xC9_CBD0, 1.0, 0.0, 1.0)), // SwitchBox
+    (Material::new(0x2E_3A4E, 1.0, 0.0, 1.0), Material::new(0xFB_FAF7, 1.0, 0.0, 1.0)), // Tray
+    (Material::new(0x3C_4A61, 1.0, 0.0, 1.0), Material::new(0xE5_E3DD, 1.0, 0.0, 1.0)), // TrayLip
+    (Material::new(0x10_151D, 1.0, 0.0, 1.0), Material::new(0x8C_8B88, 1.0, 0.0, 1.0)), // TrayDown
+    (Material::new(0x4A_5770, 1.0, 0.0, 1.0), Material::new(0xCF_CDC6, 1.0, 0.0, 1.0)), // GpuIdle
+    (Material::new(0x17_1D27, 1.0, 0.0, 1.0), Material::new(0x6C_6C6B, 1.0, 0.0, 1.0)), // GpuDead
+    (Material::new(0x85_93AB, 1.0, 0.0, 1.0), Material::new(0x8E_96A3, 1.0, 0.0, 1.0)), // NvSwitch
+    (Material::new(0x5B_6880, 1.0, 0.05, 1.0), Material::new(0xB4_B8BF, 1.0, 0.02, 1.0)), // Head
+    (Material::new(0xE9_EEF6, 1.0, 0.12, 1.0), Material::new(0x30_384A, 1.0, 0.05, 1.0)), // HeadLeader
+    (Material::new(0x33_3E50, 1.0, 0.0, 1.0), Material::new(0x77_777A, 1.0, 0.0, 1.0)), // HeadDown
+    (Material::new(0xF4_C550, 0.6, 0.62, 1.0), Material::new(0xE0_A310, 0.8, 0.3, 1.0)), // Crown
+    (Material::new(0xDD_AE3E, 0.6, 0.4, 1.0), Material::new(0xC5_8C0C, 0.8, 0.2, 1.0)), // CrownInner
+    (Material::new(0x46_536A, 1.0, 0.0, 1.0), Material::new(0xB9_B8B3, 1.0, 0.0, 1.0)), // Mast
+    (Material::new(0x1A_2231, 1.0, 0.0, 1.0), Material::new(0x3A_4048, 1.0, 0.0, 1.0)), // Lantern
+    (Material::new(0xBF_E3D2, 0.0, 1.0, 1.0), Material::new(0x2F_9E6E, 0.0, 1.0, 1.0)), // StatusLight
+    (Material::new(0x9F_D0FF, 0.0, 1.0, 1.0), Material::new(0x2E_6FD0, 0.0, 1.0, 1.0)), // PortLit
+    (Material::new(0x23_2C3A, 1.0, 0.2, 1.0), Material::new(0xA9_ACB2, 1.0, 0.0, 1.0)), // PortDark
+    (Material::new(0xCF_E0F7, 0.3, 0.75, 1.0), Material::new(0x4A_5568, 0.6, 0.4, 1.0)), // Heartbeat
+    (Material::new(0x7F_E0B0, 0.0, 1.05, 1.0), Material::new(0x1F_9D66, 0.0, 1.0, 1.0)), // SignalGo
+    (Material::new(0xF4_C550, 0.0, 1.05, 1.0), Material::new(0xE0_A310, 0.0, 1.0, 1.0)), // SignalWait
+    (Material::new(0x0B_111B, 1.0, 0.0, 1.0), Material::new(0xFF_FFFF, 1.0, 0.3, 1.0)), // Pip
+    (Material::new(0xFF_6A55, 0.2, 0.85, 1.0), Material::new(0xCF_3A24, 0.4, 0.65, 1.0)), // Bad
+    (Material::new(0xFF_B65C, 0.2, 0.85, 1.0), Material::new(0xA8_5B00, 0.4, 0.65, 1.0)), // Warn
+    (Material::new(0xFF_6A55, 0.0, 1.0, 1.0), Material::new(0xD8_402A, 0.0, 1.0, 1.0)), // CutWall
+    (Material::new(0xFF_9C88, 0.0, 1.0, 1.0), Material::new(0xB8_260F, 0.0, 1.0, 1.0)), // Burst
+    (Material::new(0xFF_8A3D, 0.45, 0.6, 1.0), Material::new(0xF0_7A1D, 0.6, 0.4, 1.0)), // Cone
+    (Material::new(0xFF_F3E8, 0.45, 0.6, 1.0), Material::new(0xFF_FFFF, 0.7, 0.3, 1.0)), // ConeBand
+    (Material::new(0xDC_E5F2, 0.4, 0.55, 1.0), Material::new(0x3A_4452, 0.7, 0.3, 1.0)), // Fence
+    (Material::new(0xFF_FFFF, 0.0, 1.0, 1.0), Material::new(0x14_1B27, 0.0, 1.0, 1.0)), // Selected
+    (Material::new(0x46_546C, 0.0, 1.0, 1.0), Material::new(0xC4_C1B8, 0.0, 1.0, 1.0)), // PlatformEdge
+    (Material::new(0x6C_7E9C, 0.0, 1.0, 0.6), Material::new(0xA2_9F95, 0.0, 1.0, 0.6)), // Track
+    (Material::new(0x55_657F, 0.0, 1.0, 0.9), Material::new(0xA6_A59F, 0.0, 1.0, 0.9)), // Cable
+    (Material::new(0xA9_CDFF, 0.0, 1.0, 1.0), Material::new(0x2E_6FD0, 0.0, 1.0, 1.0)), // CableBusy
+    (Material::new(0x7C_8FB0, 0.0, 1.0, 0.55), Material::new(0x8A_8C90, 0.0, 1.0, 0.55)), // MessagePath
+    (Material::new(0xFF_FFFF, 0.0, 1.0, 1.0), Material::new(0x14_1B27, 0.0, 1.0, 1.0)), // Waterline
+    (Material::new(0xDD_E6F3, 0.0, 1.0, 1.0), Material::new(0x2A_3342, 0.0, 1.0, 1.0)), // TimerRing
+    (Material::new(0x43_506A, 0.0, 1.0, 1.0), Material::new(0xBD_BAB1, 0.0, 1.0, 1.0)), // TimerRingBack
+    (Material::new(0xF4_C550, 0.0, 1.0, 1.0), Material::new(0xE0_A310, 0.0, 1.0, 1.0)), // LeaderRing
 ];
 
 /// What of a theme is neither paint nor line: light, fog, floor.

@@ -5,7 +5,7 @@ use std::f32::consts::TAU;
 use bevy::prelude::*;
 
 use super::solid::Frame;
-use crate::render::{Segment, Stroke};
+use crate::render::{DrawList, Segment, Stroke};
 use crate::theme::palette::MaterialId;
 
 /// The art's widths were drawn at twice the size and scaled down; on the screen they are a little narrower than
@@ -42,15 +42,7 @@ impl Pen {
     }
 }
 
-/// A list of line segments.
-#[derive(Default)]
-pub(crate) struct Lines(Vec<Segment>);
-
-impl Lines {
-    pub(super) fn segments(&self) -> &[Segment] {
-        &self.0
-    }
-
+impl DrawList {
     fn piece(&mut self, a: Vec3, b: Vec3, from: f32, pen: &Pen, alphas: (f32, f32), capped: bool) {
         let stroke = Stroke {
             material: pen.material,
@@ -60,7 +52,7 @@ impl Lines {
             dash: pen.dash,
             capped,
         };
-        self.0.push(Segment::new(a, b, &stroke));
+        self.segments.push(Segment::new(a, b, &stroke));
     }
 
     /// A straight line.
@@ -70,11 +62,7 @@ impl Lines {
 
     /// A line through points.
     pub(crate) fn path(&mut self, points: &[Vec3], pen: Pen) {
-        let mut from = 0.0;
-        for pair in points.windows(2) {
-            self.piece(pair[0], pair[1], from, &pen, (1.0, 1.0), false);
-            from += pair[0].distance(pair[1]);
-        }
+        self.fading(points, pen, (1.0, 1.0));
     }
 
     /// A line through points that fades from `alphas.0` at its begin to `alphas.1` at its end.
@@ -101,7 +89,7 @@ impl Lines {
     }
 
     /// The edges of a box that stands on the middle of its underside.
-    pub(crate) fn frame(&mut self, frame: &Frame, size: Vec3, pen: Pen) {
+    pub(crate) fn outline(&mut self, frame: &Frame, size: Vec3, pen: Pen) {
         let (x, z) = (size.x / 2.0, size.z / 2.0);
         let corners = [(-x, -z), (x, -z), (x, z), (-x, z)];
         for i in 0..4 {

@@ -1,52 +1,42 @@
-//! What a part of the picture is drawn with: volumes, lines, halos, curtains.
+//! What a part of the picture is drawn with: volumes, lines and halos.
 //!
 //! The scene is drawn in zones (a rack, the control plane, the lane ...). A zone that changed is drawn anew as plain
 //! lists; one that did not is not touched.
 
-pub(crate) mod line;
-pub(crate) mod solid;
+mod line;
+mod solid;
 
+use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 
-use self::line::Lines;
-use self::solid::{Boxes, Solid};
-use crate::render::{Curtain, Halo, Lists};
+pub(super) use self::line::Pen;
+pub(super) use self::solid::Frame;
+pub(super) use crate::render::DrawList;
+use crate::render::{Halo, Picture, Zone};
 use crate::theme::palette::MaterialId;
 
-/// The parts of a zone.
-#[derive(Default)]
-pub(crate) struct DrawList {
-    /// Opaque volumes.
-    pub solid: Solid,
-    /// See-through boxes.
-    pub ghost: Boxes,
-    pub line: Lines,
-    /// Halos.
-    pub glow: Halos,
-    /// Pieces of the curtain along a cut.
-    pub curtain: Vec<Curtain>,
+/// A system's own zone of the picture, and the value that it was last drawn from.
+#[derive(SystemParam)]
+pub(super) struct CachedZone<'w, 's, T: Send + Sync + 'static> {
+    picture: ResMut<'w, Picture>,
+    zone: Local<'s, Zone>,
+    shown: Local<'s, Option<T>>,
 }
 
-impl<'a> From<&'a DrawList> for Lists<'a> {
-    fn from(draw_list: &'a DrawList) -> Self {
-        Self {
-            blocks: draw_list.solid.blocks(),
-            triangles: draw_list.solid.triangles(),
-            ghosts: draw_list.ghost.blocks(),
-            curtains: &draw_list.curtain,
-            segments: draw_list.line.segments(),
-            halos: &draw_list.glow.0,
+impl<T: PartialEq + Send + Sync> CachedZone<'_, '_, T> {
+    /// Draws the zone again, unless it already shows `value`.
+    pub(super) fn show(&mut self, value: T, draw: impl FnOnce(&mut DrawList, &T)) {
+        if self.shown.as_ref() != Some(&value) {
+            let mut draw_list = DrawList::default();
+            draw(&mut draw_list, self.shown.insert(value));
+            self.picture.print(&mut self.zone, &draw_list);
         }
     }
 }
 
-/// Halos: soft discs that face the camera.
-#[derive(Default)]
-pub(crate) struct Halos(Vec<Halo>);
-
-impl Halos {
-    /// A halo of a radius in metres; `strength` up to 1.
+impl DrawList {
+    /// A soft disc that faces the camera, with a radius in meters and a strength of up to 1.
     pub(crate) fn halo(&mut self, at: Vec3, radius: f32, material: MaterialId, strength: f32) {
-        self.0.push(Halo::new(at, radius, material, strength));
+        self.halos.push(Halo::new(at, radius, material, strength));
     }
 }

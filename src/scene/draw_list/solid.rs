@@ -5,7 +5,7 @@ use std::f32::consts::TAU;
 use bevy::prelude::*;
 use switchyard_view::layout::pose::Pose;
 
-use crate::render::{Block, Triangle};
+use crate::render::{Block, DrawList, Triangle};
 use crate::theme::palette::MaterialId;
 
 /// A frame to build in: y is up, the origin is the middle of the underside.
@@ -49,50 +49,15 @@ impl Frame {
     }
 }
 
-/// A list of boxes.
-#[derive(Default)]
-pub(crate) struct Boxes {
-    blocks: Vec<Block>,
-    /// Opacity of what is added next, less one; only see-through ones mind.
-    clear: f32,
-}
-
-impl Boxes {
-    pub(super) fn blocks(&self) -> &[Block] {
-        &self.blocks
-    }
-
-    /// Sets the opacity of what is added next.
-    pub(crate) fn opacity(&mut self, alpha: f32) {
-        self.clear = alpha - 1.0;
-    }
-
+impl DrawList {
     /// A box on the middle of its underside, with a chamfer about its upper face and its upright edges.
     pub(crate) fn block(&mut self, frame: &Frame, size: Vec3, chamfer: f32, material: MaterialId) {
-        self.blocks.push(Block::new(frame.at, frame.turn, size, chamfer, material, 1.0 + self.clear));
-    }
-}
-
-/// Opaque volumes: boxes, and what has other faces.
-#[derive(Default)]
-pub(crate) struct Solid {
-    boxes: Boxes,
-    triangles: Vec<Triangle>,
-}
-
-impl Solid {
-    /// All boxes.
-    pub(super) fn blocks(&self) -> &[Block] {
-        self.boxes.blocks()
+        self.blocks.push(Block::new(frame.at, frame.turn, size, chamfer, material, 1.0));
     }
 
-    pub(super) fn triangles(&self) -> &[Triangle] {
-        &self.triangles
-    }
-
-    /// A box on the middle of its underside, with a chamfer about its upper face and its upright edges.
-    pub(crate) fn block(&mut self, frame: &Frame, size: Vec3, chamfer: f32, material: MaterialId) {
-        self.boxes.block(frame, size, chamfer, material);
+    /// A see-through box with this opacity.
+    pub(crate) fn ghost(&mut self, frame: &Frame, size: Vec3, material: MaterialId, alpha: f32) {
+        self.ghosts.push(Block::new(frame.at, frame.turn, size, 0.0, material, alpha));
     }
 
     /// A flat convex face; its winding is turned so that it looks away from `inside`.
@@ -184,6 +149,14 @@ impl Solid {
         let frame = Frame::towards((a + b) / 2.0, (b - a).normalize_or(Vec3::Y));
         let size = Vec3::new(thick, thick, a.distance(b));
         self.block(&frame.moved(Vec3::Y * -thick / 2.0), size, 0.0, material);
+    }
+
+    /// Two crossed bars, which mark something as broken. They reach `x` and `y` from the frame's origin.
+    pub(crate) fn cross(&mut self, frame: &Frame, (x, y): (f32, f32), thick: f32) {
+        for side in [-1.0, 1.0] {
+            let half = Vec3::new(x, side * y, 0.0);
+            self.bar(frame.point(-half), frame.point(half), thick, MaterialId::Bad);
+        }
     }
 
     /// A slab between two lines of equal length on the floor, for instance two arcs, from its underside to `top`.

@@ -9,8 +9,7 @@ use switchyard_view::layout::racks::{RackPlace, is_far, rack_places, tray_at, tr
 use switchyard_view::scene_state::{Health, Node, Rack, Run, SceneState, Slot};
 
 use self::tray::Tray;
-use super::draw_list::DrawList;
-use super::draw_list::solid::Frame;
+use super::draw_list::{DrawList, Frame};
 use super::flights::{Flights, fly};
 use super::{CurrentScene, Hovered, ReducedMotion, ease_out};
 use crate::app::AppSystems;

@@ -9,9 +9,7 @@ use switchyard_view::layout::racks::slot_at;
 use switchyard_view::scene_state::{Health, Node, Slot};
 
 use super::{NodeView, SlotView};
-use crate::scene::draw_list::DrawList;
-use crate::scene::draw_list::line::Pen;
-use crate::scene::draw_list::solid::Frame;
+use crate::scene::draw_list::{DrawList, Frame, Pen};
 use crate::scene::ease_out;
 use crate::theme::palette::MaterialId;
 
@@ -67,13 +65,13 @@ impl Tray<'_> {
             (MaterialId::Tray, MaterialId::TrayLip)
         };
         let thick = TRAY.y * self.scale.max(0.4);
-        draw_list.solid.block(&self.frame, TRAY.with_y(thick), 0.012, board);
+        draw_list.block(&self.frame, TRAY.with_y(thick), 0.012, board);
         let front = self.frame.moved(Vec3::new(0.0, -0.02 * self.scale, TRAY.z / 2.0 - 0.01));
-        draw_list.solid.block(&front, Vec3::new(TRAY.x, TRAY_LIP * self.scale, 0.022), 0.008, lip);
+        draw_list.block(&front, Vec3::new(TRAY.x, TRAY_LIP * self.scale, 0.022), 0.008, lip);
         if self.node.slots.len() > 4 {
             let middle = self.frame.moved(Vec3::Y * TRAY.y);
             let material = if self.is_down() { MaterialId::GpuDead } else { MaterialId::NvSwitch };
-            draw_list.solid.block(&middle, NVSWITCH * Vec3::new(1.0, self.scale, 1.0), 0.012, material);
+            draw_list.block(&middle, NVSWITCH * Vec3::new(1.0, self.scale, 1.0), 0.012, material);
         }
     }
 
@@ -81,7 +79,7 @@ impl Tray<'_> {
     fn status_light(&self, draw_list: &mut DrawList) {
         let mut light = |x: f32, width: f32, material: MaterialId| {
             let at = self.frame.moved(Vec3::new(x, 0.018 * self.scale, TRAY.z / 2.0 + 0.002));
-            draw_list.solid.block(&at, Vec3::new(width, 0.02 * self.scale.max(0.5), 0.006), 0.0, material);
+            draw_list.block(&at, Vec3::new(width, 0.02 * self.scale.max(0.5), 0.006), 0.0, material);
         };
         match self.node.health {
             Health::Up | Health::Draining | Health::Drained => light(-0.3, 0.11, MaterialId::StatusLight),
@@ -101,23 +99,18 @@ impl Tray<'_> {
         }
         match view.run.filter(|_| view.level > 0.0) {
             None if let Some(held) = slot.held => self.pause(draw_list, at, plate, held.colour),
-            None => draw_list.solid.block(at, plate, 0.01, idle),
+            None => draw_list.block(at, plate, 0.01, idle),
             Some(run) => {
                 let height = plate.y + (GPU.y * self.scale - plate.y) * ease_out(view.level);
                 let size = GPU.with_y(height);
                 let lift = if self.lifted == Some(run.job) { LIFT * self.scale } else { 0.0 };
                 let at = at.moved(Vec3::Y * lift);
                 if self.node.health == Health::Suspect {
-                    draw_list.ghost.opacity(0.38);
-                    draw_list.ghost.block(&at, size, 0.0, MaterialId::Run(run.colour));
-                    draw_list.line.frame(
-                        &at,
-                        size,
-                        Pen::new(MaterialId::Reserved(run.colour), 1.2).alpha(0.9),
-                    );
-                    draw_list.solid.block(&at, plate.with_y(0.008), 0.0, idle);
+                    draw_list.ghost(&at, size, MaterialId::Run(run.colour), 0.38);
+                    draw_list.outline(&at, size, Pen::new(MaterialId::Reserved(run.colour), 1.2).alpha(0.9));
+                    draw_list.block(&at, plate.with_y(0.008), 0.0, idle);
                 } else {
-                    draw_list.solid.block(&at, size, 0.016, MaterialId::Run(run.colour));
+                    draw_list.block(&at, size, 0.016, MaterialId::Run(run.colour));
                 }
             }
         }
@@ -125,24 +118,24 @@ impl Tray<'_> {
             let size = Vec3::new(GPU.x, GPU_RESERVED * self.scale, GPU.z);
             let material =
                 if view.awaits.is_some() { MaterialId::Run(colour) } else { MaterialId::Reserved(colour) };
-            draw_list.line.frame(at, size, Pen::new(material, 1.8));
+            draw_list.outline(at, size, Pen::new(material, 1.8));
         }
     }
 
     /// A GPU that a pod holds without working: the two bars of a pause, on a plate in the job's colour.
     fn pause(&self, draw_list: &mut DrawList, at: &Frame, plate: Vec3, colour: u8) {
-        draw_list.solid.block(at, plate, 0.01, MaterialId::Run(colour));
+        draw_list.block(at, plate, 0.01, MaterialId::Run(colour));
         let bar = Vec3::new(GPU.x * 0.2, GPU.y * self.scale * 1.15, GPU.z * 0.3);
         for side in [-1.0, 1.0] {
-            draw_list.solid.block(&at.moved(Vec3::X * side * GPU.x * 0.2), bar, 0.006, MaterialId::Warn);
+            draw_list.block(&at.moved(Vec3::X * side * GPU.x * 0.2), bar, 0.006, MaterialId::Warn);
         }
     }
 
     /// A GPU with a memory error: nothing can stand on a pyramid.
     fn pyramid(&self, draw_list: &mut DrawList, at: &Frame, plate: Vec3) {
-        draw_list.solid.block(at, plate, 0.01, MaterialId::GpuIdle);
+        draw_list.block(at, plate, 0.01, MaterialId::GpuIdle);
         let foot = at.moved(Vec3::Y * plate.y);
-        draw_list.solid.prism(&foot, 4, (GPU.z * 0.64, 0.0), GPU.y * 1.3 * self.scale, MaterialId::Bad);
+        draw_list.prism(&foot, 4, (GPU.z * 0.64, 0.0), GPU.y * 1.3 * self.scale, MaterialId::Bad);
     }
 
     /// A GPU that is off the bus: its empty socket.
@@ -151,17 +144,16 @@ impl Tray<'_> {
         let corner = |sx: f32, sz: f32| at.point(Vec3::new(sx * x, 0.006, sz * z));
         let round =
             [corner(-1.0, -1.0), corner(1.0, -1.0), corner(1.0, 1.0), corner(-1.0, 1.0), corner(-1.0, -1.0)];
-        draw_list.line.path(&round, Pen::new(MaterialId::Bad, 2.0).dashed(0.06));
+        draw_list.path(&round, Pen::new(MaterialId::Bad, 2.0).dashed(0.06));
     }
 
     /// One frame about a node that is kept free as a whole, with a faint lid.
     fn whole_frame(&self, draw_list: &mut DrawList, colour: u8) {
         let size = NODE_FRAME * Vec3::new(1.0, self.scale, 1.0);
         let at = self.frame.moved(Vec3::Y * TRAY.y);
-        draw_list.line.frame(&at, size, Pen::new(MaterialId::Reserved(colour), 2.2));
-        draw_list.ghost.opacity(0.16);
+        draw_list.outline(&at, size, Pen::new(MaterialId::Reserved(colour), 2.2));
         let lid = at.moved(Vec3::Y * size.y);
-        draw_list.ghost.block(&lid, size.with_y(0.004), 0.0, MaterialId::Reserved(colour));
+        draw_list.ghost(&lid, size.with_y(0.004), MaterialId::Reserved(colour), 0.16);
     }
 
     /// A diamond with a question mark over the tray.
@@ -171,7 +163,7 @@ impl Tray<'_> {
         let p = |x: f32, y: f32| at.point(Vec3::new(x * s, y * s, 0.0));
         let pen = Pen::new(MaterialId::Warn, 2.0).alpha(if self.bright { 1.0 } else { 0.3 });
         let diamond = [p(0.0, 1.0), p(1.0, 0.0), p(0.0, -1.0), p(-1.0, 0.0), p(0.0, 1.0)];
-        diamond.windows(2).for_each(|side| draw_list.line.segment(side[0], side[1], pen));
+        diamond.windows(2).for_each(|side| draw_list.segment(side[0], side[1], pen));
         let hook = [
             (-0.24, 0.22),
             (-0.14, 0.42),
@@ -182,15 +174,15 @@ impl Tray<'_> {
             (0.0, -0.22),
         ];
         let hook: Vec<Vec3> = hook.iter().map(|&(x, y)| p(x, y)).collect();
-        draw_list.line.path(&hook, pen);
-        draw_list.line.segment(p(0.0, -0.42), p(0.0, -0.46), Pen { px: 2.4, ..pen });
+        draw_list.path(&hook, pen);
+        draw_list.segment(p(0.0, -0.42), p(0.0, -0.46), Pen { px: 2.4, ..pen });
     }
 
     /// A drain cone at the front corner; hollow while jobs still run.
     fn cone(&self, draw_list: &mut DrawList, hollow: bool) {
         let s = self.scale.max(0.5);
         let at = self.frame.moved(Vec3::new(-0.34, TRAY.y, 0.2));
-        draw_list.solid.block(&at, Vec3::new(0.24, 0.03, 0.24) * s, 0.006, MaterialId::Cone);
+        draw_list.block(&at, Vec3::new(0.24, 0.03, 0.24) * s, 0.006, MaterialId::Cone);
         let base = at.moved(Vec3::Y * 0.03 * s);
         let (height, foot, tip) = (0.33 * s, 0.1 * s, 0.02 * s);
         if hollow {
@@ -198,11 +190,11 @@ impl Tray<'_> {
             for i in 0..6 {
                 let angle = i as f32 / 6.0 * TAU;
                 let round = |r: f32, y: f32| base.point(Vec3::new(r * angle.sin(), y, r * angle.cos()));
-                draw_list.line.segment(round(foot, 0.0), round(tip, height), pen);
+                draw_list.segment(round(foot, 0.0), round(tip, height), pen);
             }
             for share in [0.0_f32, 0.45, 0.7] {
                 let radius = foot + (tip - foot) * share;
-                draw_list.line.circle(base.point(Vec3::Y * height * share), radius, 0.0, 1.0, pen);
+                draw_list.circle(base.point(Vec3::Y * height * share), radius, 0.0, 1.0, pen);
             }
             return;
         }
@@ -211,7 +203,7 @@ impl Tray<'_> {
             [(0.0, 0.4, MaterialId::Cone), (0.4, 0.68, MaterialId::ConeBand), (0.68, 1.0, MaterialId::Cone)]
         {
             let piece = base.moved(Vec3::Y * height * from);
-            draw_list.solid.prism(&piece, 12, (radius(from), radius(to)), height * (to - from), material);
+            draw_list.prism(&piece, 12, (radius(from), radius(to)), height * (to - from), material);
         }
     }
 
@@ -225,14 +217,14 @@ impl Tray<'_> {
             let ((ax, az), (bx, bz)) = (corners[i], corners[(i + 1) % 4]);
             for share in [0.55, 1.0] {
                 let y = height * share;
-                draw_list.solid.bar(corner(ax, az, y), corner(bx, bz, y), 0.014, MaterialId::Fence);
+                draw_list.bar(corner(ax, az, y), corner(bx, bz, y), 0.014, MaterialId::Fence);
             }
             let posts = if i % 2 == 0 { 8 } else { 5 };
             for k in 0..posts {
                 let t = k as f32 / posts as f32;
                 let (foot, head) = (corner(ax, az, 0.0), corner(ax, az, height * 1.12));
                 let by = (corner(bx, bz, 0.0) - foot) * t;
-                draw_list.solid.bar(foot + by, head + by, 0.014, MaterialId::Fence);
+                draw_list.bar(foot + by, head + by, 0.014, MaterialId::Fence);
             }
         }
     }
@@ -243,7 +235,7 @@ impl Tray<'_> {
         let at = self.frame.moved(Vec3::new(0.3, 0.16 * s, TRAY.z / 2.0 + 0.01));
         let mut bar = |a: (f32, f32), b: (f32, f32)| {
             let point = |(x, y): (f32, f32)| at.point(Vec3::new(x * s, y * s, 0.0));
-            draw_list.solid.bar(point(a), point(b), 0.022, MaterialId::Bad);
+            draw_list.bar(point(a), point(b), 0.022, MaterialId::Bad);
         };
         bar((-0.17, 0.0), (-0.05, 0.0));
         bar((0.05, 0.0), (0.17, 0.0));
@@ -258,7 +250,7 @@ impl Tray<'_> {
         for side in [-1.0, 1.0] {
             let bar = at.turned(Quat::from_rotation_z(side * FRAC_PI_4 * 0.9));
             let half = Vec3::X * length / 2.0;
-            draw_list.solid.bar(bar.point(-half), bar.point(half), 0.045, MaterialId::Bad);
+            draw_list.bar(bar.point(-half), bar.point(half), 0.045, MaterialId::Bad);
         }
     }
 }
