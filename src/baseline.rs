@@ -17,26 +17,24 @@ use crate::worker::{Service, Worker};
 /// Seconds between two requests while time passes: nobody reads figures faster.
 const EVERY: f64 = 0.25;
 
-pub(crate) struct BaselineService(Replayer);
-
-impl Service for BaselineService {
+impl Service for Replayer {
     const NAME: &str = "baseline";
     type Request = Request;
     type Reply = Reply;
 
-    fn new(source: RunSource) -> Result<Self, String> {
-        source.world().map(Replayer::new).map(Self)
+    fn for_run(source: RunSource) -> Result<Self, String> {
+        source.world().map(Replayer::new)
     }
 
-    fn handle(&mut self, request: Request) -> Result<Reply, String> {
-        Ok(self.0.step(&request))
+    fn reply(&mut self, request: Request) -> Result<Reply, String> {
+        Ok(self.step(&request))
     }
 }
 
 #[derive(Resource, Default)]
 pub(crate) struct Baseline {
     run: u64,
-    worker: Option<Worker<BaselineService>>,
+    worker: Option<Worker<Replayer>>,
     /// The acts that `view` and `progress` are about.
     acts: Vec<Intervention>,
     /// The acts when the visitor stopped comparing: only a new one begins it again.
@@ -120,9 +118,8 @@ fn follow(
     mut notices: MessageWriter<Notice>,
     mut redraw: ResMut<RedrawState>,
 ) {
-    let now = time.elapsed_secs_f64();
-    match baseline.follow(&simulation, now) {
-        Ok(true) => redraw.wake(now),
+    match baseline.follow(&simulation, time.elapsed_secs_f64()) {
+        Ok(true) => redraw.wake(),
         Ok(false) => {}
         Err(why) => {
             baseline.close();

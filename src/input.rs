@@ -105,8 +105,7 @@ fn read_keys(
             continue;
         }
         // A focused button has no use for letters, and a screen reader leaves the focus on whatever it has read.
-        let takes_letters =
-            context.get_mut().text_edit_focused() || page.0.policies() || page.0.menu().is_some();
+        let takes_letters = context.get_mut().text_edit_focused() || page.0.policies || page.0.menu.is_some();
         if captured.keyboard && (takes_letters || !matches!(key, Some(Key::Char(_)))) {
             continue;
         }
@@ -118,11 +117,11 @@ fn read_keys(
 
 /// Whether a dialog, a menu or the pen is there for Escape to put away.
 fn has_overlay(ctx: &egui::Context, Page(page): &Page) -> bool {
-    page.help()
-        || page.policies()
-        || page.new_cluster()
-        || page.menu().is_some()
-        || page.pen().is_some()
+    page.help
+        || page.policies
+        || page.new_cluster
+        || page.menu.is_some()
+        || page.pen.is_some()
         || egui::Popup::is_any_open(ctx)
         || ctx.memory(|memory| memory.top_modal_layer().is_some())
 }

@@ -6,50 +6,37 @@
 )]
 
 #[cfg(target_arch = "wasm32")]
-mod access;
-#[cfg(target_arch = "wasm32")]
-mod app;
-#[cfg(target_arch = "wasm32")]
-mod baseline;
-#[cfg(target_arch = "wasm32")]
-mod camera;
-#[cfg(target_arch = "wasm32")]
-mod captions;
-#[cfg(target_arch = "wasm32")]
-mod compare;
-#[cfg(target_arch = "wasm32")]
-mod driver;
-#[cfg(target_arch = "wasm32")]
-mod export;
-#[cfg(target_arch = "wasm32")]
-mod host;
-#[cfg(target_arch = "wasm32")]
-mod input;
-#[cfg(target_arch = "wasm32")]
-mod labs;
-#[cfg(target_arch = "wasm32")]
-mod link;
-#[cfg(target_arch = "wasm32")]
-mod now;
-#[cfg(target_arch = "wasm32")]
-mod panels;
-#[cfg(target_arch = "wasm32")]
-mod redraw;
-#[cfg(target_arch = "wasm32")]
-mod render;
-#[cfg(target_arch = "wasm32")]
-mod scene;
-#[cfg(target_arch = "wasm32")]
-mod theme;
-#[cfg(target_arch = "wasm32")]
-mod web;
-#[cfg(target_arch = "wasm32")]
-mod worker;
+use browser::*;
 
-/// The simulation allocates a lot, and the allocator that comes with Rust for browsers is a slow one.
+/// All modules of the app. Their files are next to this one.
 #[cfg(target_arch = "wasm32")]
-#[global_allocator]
-static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
+#[path = ""]
+mod browser {
+    pub(crate) mod access;
+    pub(crate) mod app;
+    pub(crate) mod baseline;
+    pub(crate) mod camera;
+    pub(crate) mod captions;
+    pub(crate) mod compare;
+    pub(crate) mod driver;
+    pub(crate) mod export;
+    pub(crate) mod host;
+    pub(crate) mod input;
+    pub(crate) mod labs;
+    pub(crate) mod link;
+    pub(crate) mod now;
+    pub(crate) mod panels;
+    pub(crate) mod redraw;
+    pub(crate) mod render;
+    pub(crate) mod scene;
+    pub(crate) mod theme;
+    pub(crate) mod web;
+    pub(crate) mod worker;
+
+    /// The simulation allocates a lot, and the allocator that comes with Rust for browsers is a slow one.
+    #[global_allocator]
+    static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
+}
 
 /// The app is built for the browser only; what of it needs none is tested natively.
 #[cfg(all(test, not(target_arch = "wasm32")))]

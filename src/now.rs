@@ -22,22 +22,20 @@ use crate::worker::{Service, Worker};
 /// After so many milliseconds the worker reports, and hears whether the question still stands.
 const TURN: f64 = 200.0;
 
-pub(crate) struct NowService(Forecaster);
-
-impl Service for NowService {
+impl Service for Forecaster {
     const NAME: &str = "now";
     type Request = Question;
     type Reply = Step;
 
-    fn new(source: RunSource) -> Result<Self, String> {
+    fn for_run(source: RunSource) -> Result<Self, String> {
         let live = source.live().ok_or("this run has no snapshot")?;
-        Forecaster::new(Arc::clone(live)).map(Self).map_err(|error| error.0)
+        Forecaster::new(Arc::clone(live)).map_err(|error| error.0)
     }
 
-    fn handle(&mut self, question: Question) -> Result<Step, String> {
+    fn reply(&mut self, question: Question) -> Result<Step, String> {
         let until = js_sys::Date::now() + TURN;
         loop {
-            let step = self.0.step(&question).map_err(|error| error.0)?;
+            let step = self.step(&question).map_err(|error| error.0)?;
             if matches!(step, Step::Done(_)) || js_sys::Date::now() >= until {
                 return Ok(step);
             }
@@ -49,7 +47,7 @@ impl Service for NowService {
 pub(crate) struct Now {
     state: NowState,
     view: Arc<NowView>,
-    worker: Option<Worker<NowService>>,
+    worker: Option<Worker<Forecaster>>,
     /// The scene's run, branch and number of acts, and whether its time has moved on.
     followed: Option<(u64, usize, usize, bool)>,
     selected: Option<Thing>,
@@ -71,7 +69,7 @@ fn update(
     mut intents: MessageReader<IntentMessage>,
     mut commands: Commands,
     (mut notices, mut announcements): (MessageWriter<Notice>, MessageWriter<Announce>),
-    (time, mut redraw): (Res<Time<Real>>, ResMut<RedrawState>),
+    mut redraw: ResMut<RedrawState>,
     mut extras: ResMut<StateExtras>,
 ) {
     match fetch::take(EXAMPLE) {
@@ -122,7 +120,7 @@ fn update(
     if changed || selects {
         now.state.request().into_iter().for_each(|question| worker.send(question));
         now.view = Arc::new(now.state.view());
-        redraw.wake(time.elapsed_secs_f64());
+        redraw.wake();
     }
     extras.set("now", || exported(&now.view).unwrap_or_default());
 }

@@ -21,7 +21,7 @@ const PANELS_EVERY: u32 = 3;
 const SLOW: f32 = 0.5;
 
 /// What this frame draws.
-#[derive(Resource)]
+#[derive(Resource, Default)]
 pub(crate) struct RedrawState {
     /// The whole picture, scene and panels.
     picture: bool,
@@ -29,6 +29,7 @@ pub(crate) struct RedrawState {
     panels: bool,
     /// Frames since they were.
     stale: u32,
+    is_woken: bool,
     /// When something last changed, in seconds since the start of the page.
     changed: f64,
     /// When a hand last touched the page.
@@ -36,14 +37,14 @@ pub(crate) struct RedrawState {
 }
 
 impl RedrawState {
-    /// Something on the page has changed `now`, in seconds since the start of the page.
-    pub(crate) fn wake(&mut self, now: f64) {
-        self.changed = self.changed.max(now);
+    /// Something on the page has changed in this frame.
+    pub(crate) fn wake(&mut self) {
+        self.is_woken = true;
     }
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.insert_resource(RedrawState { picture: true, panels: true, stale: 0, changed: 0.0, touched: 0.0 });
+    app.insert_resource(RedrawState { picture: true, panels: true, ..default() });
     app.add_systems(Update, decide_redraw.after(AppSystems::Present));
     let panels = |redraw: Res<RedrawState>| redraw.panels;
     app.configure_sets(
@@ -82,8 +83,9 @@ fn decide_redraw(
     let playing = simulation.playback.playing;
     // A text field has a cursor that blinks.
     let moves = sight.is_changed() || captured.keyboard;
-    if playing || moves || scene.is_changed() || redraw.touched >= now {
-        redraw.wake(now);
+    if std::mem::take(&mut redraw.is_woken) || playing || moves || scene.is_changed() || redraw.touched >= now
+    {
+        redraw.changed = now;
     }
     redraw.picture = now - redraw.changed < SETTLES && around.0.in_sight;
     redraw.stale += 1;

@@ -3,13 +3,12 @@
 mod requests;
 mod tab_stops;
 
-use std::fmt::Write;
+use std::collections::BTreeMap;
 
 use bevy::prelude::*;
-use bevy::window::PrimaryWindow;
 use bevy_egui::{EguiContext, EguiInput, EguiOutput, EguiPostUpdateSet};
 use egui::Event;
-use serde_json::Value;
+use serde_json::{Value, json};
 use switchyard_panels::access::{Item, regions};
 use switchyard_view::announce::{Topic, describe_scene};
 use wasm_bindgen::prelude::*;
@@ -77,7 +76,7 @@ fn prepare(
 
 fn publish(
     context: Single<(&mut EguiContext, &mut EguiOutput)>,
-    window: Single<&Window, With<PrimaryWindow>>,
+    window: Single<&Window>,
     (simulation, free): (Res<Simulation>, Res<FreeRect>),
     time: Res<Time<Real>>,
     mut mirrored: ResMut<Mirrored>,
@@ -94,10 +93,10 @@ fn publish(
     }
     let mut regions = regions(ctx, &update);
     regions.push(scene(&simulation, free, ctx.memory(|memory| memory.top_modal_layer().is_some())));
-    let mut json = format!(r#"{{"focus":"{}","regions":"#, update.focus.0);
-    write_items(&mut json, &regions, window.scale_factor() / window.resolution.base_scale_factor());
-    json.push('}');
-    show_controls(&json);
+    let scale = window.scale_factor() / window.resolution.base_scale_factor();
+    show_controls(
+        &json!({ "focus": update.focus.0.to_string(), "regions": to_json(&regions, scale) }).to_string(),
+    );
 }
 
 fn scene(simulation: &Simulation, free: Rect, behind_dialog: bool) -> Item {
@@ -110,22 +109,17 @@ fn scene(simulation: &Simulation, free: Rect, behind_dialog: bool) -> Item {
 }
 
 /// The `Item`s of `web/shell/mirror.mjs`; `scale` is the CSS pixels of a logical one.
-fn write_items(json: &mut String, items: &[Item], scale: f32) {
-    let comma = |place: usize| if place > 0 { "," } else { "" };
-    json.push('[');
-    for (place, Item { id, role, name, rect, attributes, children }) in items.iter().enumerate() {
-        let edges = [rect.left(), rect.top(), rect.width(), rect.height()]
-            .map(|length| (length * scale).round() as i32);
-        let name = Value::from(name.as_str());
-        let _ =
-            write!(json, r#"{}{{"id":"{id}","role":"{role}","name":{name},"box":{edges:?},"#, comma(place));
-        json.push_str(r#""attributes":{"#);
-        for (place, (key, value)) in attributes.iter().enumerate() {
-            let _ = write!(json, r#"{}"{key}":{}"#, comma(place), Value::from(value.as_str()));
-        }
-        json.push_str(r#"},"children":"#);
-        write_items(json, children, scale);
-        json.push('}');
-    }
-    json.push(']');
+fn to_json(items: &[Item], scale: f32) -> Value {
+    let item = |Item { id, role, name, rect, attributes, children }: &Item| {
+        let edges = [rect.left(), rect.top(), rect.width(), rect.height()];
+        json!({
+            "id": id.to_string(),
+            "role": role,
+            "name": name,
+            "box": edges.map(|length| (length * scale).round() as i32),
+            "attributes": BTreeMap::from_iter(attributes.clone()),
+            "children": to_json(children, scale),
+        })
+    };
+    items.iter().map(item).collect()
 }

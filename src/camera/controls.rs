@@ -4,7 +4,6 @@
 use bevy::input::mouse::{MouseScrollUnit, MouseWheel};
 use bevy::input::touch::Touches;
 use bevy::prelude::*;
-use bevy::window::PrimaryWindow;
 use switchyard_view::layout::home::FOV_DEG;
 
 use super::orbit::{Orbit, free_rect};
@@ -23,15 +22,7 @@ const ZOOM_PER_S: f32 = 1.4;
 const PX_PER_LINE: f32 = 100.0;
 
 pub(super) fn plugin(app: &mut App) {
-    app.init_resource::<Grip>();
     app.add_systems(Update, (mouse, touch, keys).in_set(AppSystems::Input));
-}
-
-/// What the pointer holds since it went down on the scene.
-#[derive(Resource, Default, PartialEq, Clone, Copy)]
-pub(super) struct Grip {
-    /// A button went down on the scene, not on a panel.
-    pub held: bool,
 }
 
 /// The canvas, and what turns pixels into shares of the distance.
@@ -53,24 +44,25 @@ impl Screen {
     }
 }
 
+/// Only a drag that began on the scene, not on a panel, moves the camera.
 fn mouse(
     mut orbit: ResMut<Orbit>,
-    mut grip: ResMut<Grip>,
     captured: Res<InputCapture>,
     free: Res<FreeRect>,
-    window: Single<&Window, With<PrimaryWindow>>,
+    window: Single<&Window>,
     buttons: Res<ButtonInput<MouseButton>>,
     keys: Res<ButtonInput<KeyCode>>,
     mut motion: MessageReader<CursorMoved>,
     mut wheel: MessageReader<MouseWheel>,
+    mut held: Local<bool>,
 ) {
     let used = [MouseButton::Left, MouseButton::Right, MouseButton::Middle];
     if buttons.any_just_pressed(used) && !captured.pointer {
-        grip.held = true;
+        *held = true;
     }
     let screen = Screen::of(&window, &free);
     let moved: Vec2 = motion.read().filter_map(|motion| motion.delta).sum();
-    if grip.held && moved != Vec2::ZERO && buttons.any_pressed(used) {
+    if *held && moved != Vec2::ZERO && buttons.any_pressed(used) {
         let shift = keys.any_pressed([KeyCode::ShiftLeft, KeyCode::ShiftRight]);
         if buttons.pressed(MouseButton::Left) && !shift {
             orbit.turn(-moved.x * TURN_PER_PX, moved.y * TURN_PER_PX);
@@ -79,7 +71,7 @@ fn mouse(
         }
     }
     if !buttons.any_pressed(used) {
-        grip.set_if_neq(Grip { held: false });
+        *held = false;
     }
     let rolled: f32 = (wheel.read())
         .map(|wheel| match wheel.unit {
@@ -98,7 +90,7 @@ fn touch(
     mut orbit: ResMut<Orbit>,
     captured: Res<InputCapture>,
     free: Res<FreeRect>,
-    window: Single<&Window, With<PrimaryWindow>>,
+    window: Single<&Window>,
     touches: Res<Touches>,
     mut held: Local<bool>,
 ) {

@@ -13,6 +13,13 @@ pub(crate) use orbit::Orbit;
 #[derive(Resource, Deref, Clone, Copy, PartialEq)]
 pub(crate) struct Sight(sight::Sight);
 
+impl Sight {
+    /// Where a place in the scene is on the page.
+    pub(crate) fn on_page(&self, at: Vec3) -> Option<egui::Pos2> {
+        self.point(at).map(|at| egui::pos2(at.x, at.y))
+    }
+}
+
 /// The part of the canvas that no panel covers, in logical pixels; the panels set it. Without panels it is the
 /// whole canvas.
 #[derive(Resource, Default, Clone, Copy, PartialEq)]
@@ -27,10 +34,6 @@ pub(crate) struct InputCapture {
     pub keyboard: bool,
 }
 
-/// What the caption is about. A camera that the visitor has not moved frames it.
-#[derive(Resource, Default, PartialEq)]
-pub(crate) struct Subject(pub switchyard_view::captions::Shot);
-
 /// Asks the camera to go somewhere.
 #[derive(Message, Clone, Copy, Debug, PartialEq)]
 pub(crate) enum LookAt {
@@ -42,7 +45,6 @@ pub(crate) enum LookAt {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Subject>();
     app.init_resource::<FreeRect>().init_resource::<InputCapture>().add_message::<LookAt>();
     app.add_plugins((controls::plugin, orbit::plugin, pointer::plugin));
 }

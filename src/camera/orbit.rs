@@ -2,7 +2,6 @@
 //! the visitor first touches it.
 
 use bevy::prelude::*;
-use bevy::window::PrimaryWindow;
 use switchyard_link::Camera;
 use switchyard_operator::camera::{DISTANCE, View};
 use switchyard_operator::thing::{RACKS_IN_FIRST_ROW, Thing};
@@ -13,8 +12,9 @@ use switchyard_view::layout::racks::{rack_places, row_radius};
 use switchyard_view::layout::{home, sight};
 use switchyard_view::scene_state::SceneState;
 
-use super::{FreeRect, LookAt, Sight, Subject};
+use super::{FreeRect, LookAt, Sight};
 use crate::app::AppSystems;
+use crate::captions::Captions;
 use crate::driver::IntentMessage;
 use crate::render::{FrameEnvironment, Picture};
 use crate::scene::{CurrentScene, ReducedMotion};
@@ -196,10 +196,10 @@ fn steer(
     mut orbit: ResMut<Orbit>,
     mut requests: MessageReader<LookAt>,
     mut intents: MessageReader<IntentMessage>,
-    subject: Res<Subject>,
+    (captions, reduced): (Res<Captions>, Res<ReducedMotion>),
     scene: Res<CurrentScene>,
     free: Res<FreeRect>,
-    window: Single<&Window, With<PrimaryWindow>>,
+    window: Single<&Window>,
 ) {
     let canvas = Vec2::new(window.width(), window.height());
     let link_scale = (LINK_ASPECT * canvas.y / canvas.x.max(1.0)).clamp(1.0, 4.0);
@@ -208,25 +208,27 @@ fn steer(
     if !orbit.at_home && (change - 1.0).abs() > f32::EPSILON {
         orbit.goal.distance = (orbit.goal.distance * change).clamp(DISTANCE.0, DISTANCE.1);
     }
+    // A camera that the visitor has not moved frames what the caption is about.
+    let shot = if reduced.0 { Shot::Cluster } else { captions.shown().focus.shot };
     let fitted = Fitted {
         free: free_rect(&free, canvas),
         canvas,
         racks: scene.0.racks.len(),
         replicas: scene.0.replicas.len(),
-        shot: subject.0,
+        shot,
     };
     let size = fitted.free.size();
     // Before the panels are there it is not known what they leave, and the first view would be another's.
     let is_known = free.0.is_some() && fitted.racks + fitted.replicas > 0;
     if orbit.at_home && orbit.fitted != Some(fitted) && is_known {
-        let whole = match subject.0 {
+        let whole = match shot {
             Shot::Cluster => home::home(&scene.0, size, canvas.y),
             Shot::ControlPlane => home::control_plane(&scene.0, size, canvas.y),
             Shot::Rack(rack) => home::rack_and_queue(&scene.0, rack, size, canvas.y),
         };
         let framed = orbit.framed.and_then(|thing| view_of(&scene.0, thing));
         let view = framed.map_or(whole, |bounds| home::frame(&bounds, &whole, size, canvas.y));
-        if orbit.fitted.is_some_and(|old| old.shot != subject.0) {
+        if orbit.fitted.is_some_and(|old| old.shot != shot) {
             orbit.send(view);
         }
         // The first view is there at once, and so is one for a canvas of another size.
@@ -268,9 +270,7 @@ fn advance(mut orbit: ResMut<Orbit>, time: Res<Time<Real>>, reduced: Res<Reduced
     if reduced.0 {
         orbit.glide = None;
         orbit.untouched = false;
-        if orbit.now != orbit.goal {
-            orbit.now = orbit.goal;
-        }
+        orbit.now = orbit.goal;
         return;
     }
     if let Some(glide) = &mut orbit.glide {
@@ -323,7 +323,7 @@ fn aim(
     scene: Res<CurrentScene>,
     free: Res<FreeRect>,
     look: Res<Look>,
-    window: Single<&Window, With<PrimaryWindow>>,
+    window: Single<&Window>,
     mut sight: ResMut<Sight>,
     mut picture: ResMut<Picture>,
 ) {

@@ -2,7 +2,6 @@
 
 use bevy::input::touch::Touches;
 use bevy::prelude::*;
-use bevy::window::PrimaryWindow;
 use switchyard_operator::thing::Thing;
 use switchyard_view::layout::pick::pick;
 
@@ -43,7 +42,7 @@ fn under(scene: &CurrentScene, sight: &Sight, at: Vec2) -> Option<Thing> {
 fn hover(
     scene: Res<CurrentScene>,
     captured: Res<InputCapture>,
-    window: Single<&Window, With<PrimaryWindow>>,
+    window: Single<&Window>,
     sight: Res<Sight>,
     buttons: Res<ButtonInput<MouseButton>>,
     mut hovered: ResMut<Hovered>,
@@ -56,7 +55,7 @@ fn hover(
 fn click(
     scene: Res<CurrentScene>,
     captured: Res<InputCapture>,
-    window: Single<&Window, With<PrimaryWindow>>,
+    window: Single<&Window>,
     sight: Res<Sight>,
     buttons: Res<ButtonInput<MouseButton>>,
     keys: Res<ButtonInput<KeyCode>>,

@@ -8,7 +8,7 @@ use switchyard_panels::{
     Annotations, LabelSpace, ScreenLabel, UiColours, hover_tag_ui, paint_annotations, paint_labels,
 };
 use switchyard_view::captions::{Anchor, Shot, anchor_bounds};
-use switchyard_view::layout::labels::{Label, overview_labels};
+use switchyard_view::layout::labels::{Label, labels, overview_labels};
 use switchyard_view::layout::pick::Bounds;
 
 use super::Captions;
@@ -17,7 +17,7 @@ use crate::app::AppSystems;
 use crate::camera::{FreeRect, Sight};
 use crate::labs::Labs;
 use crate::panels::{Drawing, Page};
-use crate::scene::{CurrentScene, Labels, Ringed, Spotlight};
+use crate::scene::{CurrentScene, Flights, Ringed, Spotlight};
 use crate::web::StateExtras;
 
 /// A lower scene has too little floor for most labels, in logical pixels.
@@ -39,7 +39,7 @@ pub(super) fn plugin(app: &mut App) {
 
 fn draw(
     mut contexts: EguiContexts,
-    (scene, all_labels, spotlight): (Res<CurrentScene>, Res<Labels>, Res<Spotlight>),
+    (scene, flights, spotlight): (Res<CurrentScene>, Res<Flights>, Res<Spotlight>),
     (sight, free, page, labs): (Res<Sight>, Res<FreeRect>, Res<Page>, Res<Labs>),
     (captions, explanation): (Res<Captions>, Res<Explanation>),
     mut drawn: ResMut<Drawn>,
@@ -62,12 +62,10 @@ fn draw(
     let (is_election, in_lab) = (focus.shot == Shot::ControlPlane, labs.view().is_some());
     let is_roomy = free.height() >= ROOMY;
     let is_detailed = is_roomy && (in_lab || page.0.open_tab().is_some() && focus.lit.is_empty());
-    let overview;
     let labels = if is_detailed && !is_election {
-        &all_labels.0
+        labels(&scene.0).into_iter().chain(flights.tag().cloned()).collect()
     } else {
-        overview = overview_labels(&scene.0, is_election || in_lab);
-        &overview
+        overview_labels(&scene.0, is_election || in_lab)
     };
     // While the caption points at something, only what it might name keeps its label.
     let is_relevant = |label: &&Label| match label.thing {
@@ -92,23 +90,19 @@ fn draw(
     Ok(())
 }
 
-fn point_on_screen(at: Vec3, sight: &Sight) -> Option<egui::Pos2> {
-    sight.point(at).map(|at| egui::pos2(at.x, at.y))
-}
-
 /// The rectangle around a box, as the camera sees it.
 fn on_screen(bounds: &Bounds, sight: &Sight) -> Option<egui::Rect> {
     let corners = (0..8).map(|corner: u8| {
         let side = |bit: u8| f32::from(corner >> bit & 1);
         bounds.pose.world(bounds.size * Vec3::new(side(0) - 0.5, side(1), side(2) - 0.5))
     });
-    let points: Option<Vec<egui::Pos2>> = corners.map(|corner| point_on_screen(corner, sight)).collect();
+    let points: Option<Vec<egui::Pos2>> = corners.map(|corner| sight.on_page(corner)).collect();
     Some(egui::Rect::from_points(&points?))
 }
 
 fn screen_label(label: &Label, sight: &Sight) -> Option<ScreenLabel> {
-    let at = point_on_screen(label.at, sight)?;
-    let until = label.until.and_then(|until| point_on_screen(until, sight));
+    let at = sight.on_page(label.at)?;
+    let until = label.until.and_then(|until| sight.on_page(until));
     let room = until.map_or(f32::INFINITY, |until| at.distance(until));
     Some(ScreenLabel { at, words: label.text.clone(), kind: label.kind, room })
 }

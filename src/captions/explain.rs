@@ -1,7 +1,6 @@
 //! "What is this?", asked by hovering, by a click or tap, or by key.
 
 use bevy::prelude::*;
-use bevy::window::PrimaryWindow;
 use switchyard_operator::intent::Intent;
 use switchyard_operator::thing::Thing;
 use switchyard_panels::HoverTag;
@@ -81,7 +80,7 @@ pub(super) fn answer(
 pub(super) fn hover(
     (simulation, scene, sight): (Res<Simulation>, Res<CurrentScene>, Res<Sight>),
     (hovered, captured, buttons): (Res<Hovered>, Res<InputCapture>, Res<ButtonInput<MouseButton>>),
-    window: Single<&Window, With<PrimaryWindow>>,
+    window: Single<&Window>,
     time: Res<Time<Real>>,
     mut last: Local<f64>,
     mut explanation: ResMut<Explanation>,

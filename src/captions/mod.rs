@@ -7,21 +7,22 @@ use bevy::prelude::*;
 use switchyard_lessons::lab::LabView;
 use switchyard_model::SimTime;
 use switchyard_operator::intent::Intent;
+use switchyard_panels::MIDDLE;
+use switchyard_view::announce;
 use switchyard_view::captions::{
     Caption, Context, Cost, Focus, Narrator, Offer, Reader, Topic, headline, ringed, story,
 };
 use switchyard_view::embed::Controls;
-use switchyard_view::panel_layout::MIDDLE;
 
 use self::explain::Explanation;
+use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::baseline::Baseline;
-use crate::camera::Subject;
 use crate::driver::{IntentMessage, Notice, Simulation};
 use crate::labs::Labs;
 use crate::panels::{Page, Shown};
 use crate::redraw::RedrawState;
-use crate::scene::{CurrentScene, Lit, ReducedMotion, Ringed, Selected};
+use crate::scene::{CurrentScene, Ringed, Selected};
 
 pub(crate) use self::draw::Drawn;
 
@@ -29,10 +30,6 @@ pub(crate) use self::draw::Drawn;
 const EVERY: f64 = 0.1;
 /// A longer time between two frames was not spent reading: the tab was hidden.
 const LONGEST_FRAME: f64 = 1.0;
-
-/// A caption for screen readers. Each is sent once, as it appears.
-#[derive(Message, Clone, Debug)]
-pub(crate) struct Captioned(pub String);
 
 /// The time, the position in the run, and the baseline that a story was made of.
 type StoryInputs = (SimTime, u64, Option<(SimTime, bool)>);
@@ -82,9 +79,9 @@ struct Position {
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<Captions>().init_resource::<Explanation>().init_resource::<Jumping>();
-    app.add_message::<Captioned>().add_plugins(draw::plugin);
+    app.add_plugins(draw::plugin);
     app.add_systems(Update, note_goal.after(AppSystems::Decide).before(AppSystems::Simulate));
-    let systems = (notice_interruptions, explain::answer, explain::hover, narrate, point).chain();
+    let systems = (notice_interruptions, explain::answer, explain::hover, narrate).chain();
     app.add_systems(Update, systems.after(AppSystems::Mirror).before(AppSystems::Present));
 }
 
@@ -144,7 +141,7 @@ fn narrate(
     mut last: Local<f64>,
     mut captions: ResMut<Captions>,
     (mut rings, mut redraw): (ResMut<Ringed>, ResMut<RedrawState>),
-    mut spoken: MessageWriter<Captioned>,
+    mut spoken: MessageWriter<Announce>,
 ) {
     let now = time.elapsed_secs_f64();
     let is_first = captions.story.title.is_empty() && captions.story.body.is_empty();
@@ -152,7 +149,7 @@ fn narrate(
         return;
     }
     let wall_secs = (now - std::mem::replace(&mut *last, now)).min(LONGEST_FRAME);
-    let (world, playing, controls) = (simulation.world(), simulation.playback.playing, page.0.controls());
+    let (world, playing, controls) = (simulation.world(), simulation.playback.playing, page.0.controls);
     let started_there = baseline.view().map(|view| ringed(&scene.0, &view.started_there));
     let rings_changed = rings.set_if_neq(Ringed(started_there.unwrap_or_default()));
 
@@ -209,10 +206,10 @@ fn narrate(
     // Screen readers are told the others where they arise.
     let is_story = !is_asked(caption.topic) && caption.topic != Topic::Headline;
     if is_new && is_story && caption.title != before.title && simulation.playback.seek.is_none() {
-        spoken.write(Captioned(caption.text()));
+        spoken.write(Announce(announce::Topic::Caption, caption.text()));
     }
     if *caption != before || rings_changed {
-        redraw.wake(now);
+        redraw.wake();
     }
 }
 
@@ -230,18 +227,4 @@ fn consequences(simulation: &Simulation, baseline: &Baseline) -> Option<Caption>
 /// While a step plays, the whole scene is worth watching, so nothing is dimmed.
 fn lab_step(lab: &LabView, playing: bool) -> Caption {
     Caption { focus: Focus::of_pointers(&lab.pointers, !playing), ..Caption::of_lab(lab) }
-}
-
-/// Tells the scene and the camera what the caption points at.
-fn point(
-    captions: Res<Captions>,
-    reduced: Res<ReducedMotion>,
-    mut lit: ResMut<Lit>,
-    mut subject: ResMut<Subject>,
-) {
-    let focus = &captions.shown().focus;
-    if lit.0 != focus.lit {
-        lit.0.clone_from(&focus.lit);
-    }
-    subject.set_if_neq(Subject(if reduced.0 { default() } else { focus.shot }));
 }

@@ -20,19 +20,17 @@ use crate::redraw::RedrawState;
 use crate::web::StateExtras;
 use crate::worker::{Service, Worker};
 
-pub(crate) struct CompareService(Runner);
-
-impl Service for CompareService {
+impl Service for Runner {
     const NAME: &str = "compare";
     type Request = Request;
     type Reply = Reply;
 
-    fn new(source: RunSource) -> Result<Self, String> {
-        Ok(Self(Runner::new(Subject::of(&source))))
+    fn for_run(source: RunSource) -> Result<Self, String> {
+        Ok(Runner::new(Subject::of(&source)))
     }
 
-    fn handle(&mut self, request: Request) -> Result<Reply, String> {
-        self.0.handle(&request)
+    fn reply(&mut self, request: Request) -> Result<Reply, String> {
+        self.handle(&request)
     }
 }
 
@@ -40,7 +38,7 @@ impl Service for CompareService {
 pub(crate) struct Comparison {
     state: CompareState,
     view: Arc<CompareView>,
-    worker: Option<Worker<CompareService>>,
+    worker: Option<Worker<Runner>>,
     /// The run, and the revision of the dropped files, that the tab last heard of.
     followed: Option<(u64, u32)>,
     /// To be selected once the run that was asked for has started.
@@ -113,7 +111,7 @@ fn update(
     simulation: Res<Simulation>,
     mut intents: MessageReader<IntentMessage>,
     mut out: Outputs,
-    (time, mut redraw): (Res<Time<Real>>, ResMut<RedrawState>),
+    mut redraw: ResMut<RedrawState>,
     mut extras: ResMut<StateExtras>,
 ) {
     let now = Some((simulation.run, simulation.intake.import.revision()));
@@ -143,7 +141,7 @@ fn update(
             comparison.worker = None;
         }
         comparison.view = Arc::new(comparison.state.view());
-        redraw.wake(time.elapsed_secs_f64());
+        redraw.wake();
     }
     extras.set("compare", || exported(&comparison.view));
 }

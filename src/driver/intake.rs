@@ -20,9 +20,10 @@ use wasm_bindgen::prelude::*;
 use super::new_run::{self, Start};
 use super::reading::Reading;
 use super::{IntentMessage, Notice, Simulation};
+use crate::labs::DroppedLab;
 use crate::redraw::RedrawState;
 use crate::scene::Selected;
-use crate::{labs, web};
+use crate::web;
 
 /// The work of one frame, in seconds: half of what the last one took, within these bounds.
 const BUDGET_SECS: (f64, f64) = (0.012, 0.05);
@@ -197,6 +198,7 @@ pub(crate) struct Outputs<'w> {
     selected: ResMut<'w, Selected>,
     notices: MessageWriter<'w, Notice>,
     intents: MessageWriter<'w, IntentMessage>,
+    labs: MessageWriter<'w, DroppedLab>,
 }
 
 impl Outputs<'_> {
@@ -228,7 +230,7 @@ pub(crate) fn take_files(
     if !intake.is_busy() {
         return free_memory(intake);
     }
-    redraw.wake(time.elapsed_secs_f64());
+    redraw.wake();
     let budget = (time.delta_secs_f64() / 2.0).clamp(BUDGET_SECS.0, BUDGET_SECS.1);
     let deadline = Instant::now() + Duration::from_secs_f64(budget);
     let can_build =
@@ -288,7 +290,7 @@ fn announce(intake: &mut Intake, out: &mut Outputs) {
         out.tell(news);
     }
     match play {
-        Some(Play::Lab(file)) => drop(labs::offer(&file.name, &file.bytes)),
+        Some(Play::Lab(file)) => drop(out.labs.write(DroppedLab(file))),
         Some(Play::Scenario(source)) => intake.request(*source, Purpose::Run(Start::Scenario)),
         None => {}
     }

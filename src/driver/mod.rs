@@ -32,7 +32,6 @@ pub(crate) use check_cost::CheckCost;
 pub(crate) use intake::{Purpose, offer_file, offer_stored, open_snapshot, take_files};
 pub(crate) use memory::MemoryWatch;
 pub(crate) use playback::Playback;
-pub(crate) use reading::ReaderService;
 
 /// Starts another run, before this frame's intents are carried out.
 #[derive(Message, Clone, Debug)]

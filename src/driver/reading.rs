@@ -14,19 +14,17 @@ extern "C" {
     fn post(message: JsValue);
 }
 
-pub(crate) struct ReaderService(Reader);
-
-impl Service for ReaderService {
+impl Service for Reader {
     const NAME: &str = "reader";
     type Request = Request;
     type Reply = Reply;
 
-    fn new(_: RunSource) -> Result<Self, String> {
-        Ok(Self(Reader::default()))
+    fn for_run(_: RunSource) -> Result<Self, String> {
+        Ok(Reader::default())
     }
 
-    fn handle(&mut self, request: Request) -> Result<Reply, String> {
-        self.0.handle(&request, &mut |output| match output {
+    fn reply(&mut self, request: Request) -> Result<Reply, String> {
+        self.handle(&request, &mut |output| match output {
             Output::Progress(share) => post(share.into()),
             Output::Chunk(bytes) => post(Uint8Array::from(bytes).into()),
         })
@@ -41,7 +39,7 @@ impl Service for ReaderService {
 #[derive(Default)]
 pub(super) struct Reading {
     /// It outlasts a request, since it keeps the trace that it read last.
-    worker: Option<Worker<ReaderService>>,
+    worker: Option<Worker<Reader>>,
     receiver: Option<Receiver>,
     /// Of the request that is under way.
     pub(super) words: String,

@@ -3,7 +3,6 @@
 mod shell;
 
 use bevy::prelude::*;
-use bevy::window::PrimaryWindow;
 use bevy_egui::{EguiContexts, EguiPrimaryContextPass};
 use switchyard_model::SimTime;
 use switchyard_operator::intent::{ExportIntent, File, Intent};
@@ -102,7 +101,7 @@ fn draw(
 }
 
 /// Everything down to the bottom of the scene, so that the picture has its caption and its metrics.
-fn save_scene(mut dialog: ResMut<Dialog>, free: Res<FreeRect>, window: Single<&Window, With<PrimaryWindow>>) {
+fn save_scene(mut dialog: ResMut<Dialog>, free: Res<FreeRect>, window: Single<&Window>) {
     if let (Some(name), Some(free)) = (dialog.picture.take(), free.0) {
         shell::save_canvas(&name, &[0.0, 0.0, 1.0, free.max.y / window.height()]);
     }

@@ -2,7 +2,6 @@
 
 pub(crate) mod fetch;
 
-use std::cell::RefCell;
 use std::sync::Arc;
 
 use bevy::prelude::*;
@@ -15,6 +14,7 @@ use switchyard_model::SimTime;
 use switchyard_operator::intent::{Intent, LabIntent};
 use switchyard_operator::sizes::{FIRST_MOMENT, FIRST_SEED};
 use switchyard_panels::lab::list_ui;
+use switchyard_run::input_file::InputFile;
 use switchyard_run::run_source::RunSource;
 use switchyard_view::announce::Topic;
 use switchyard_view::embed::Controls;
@@ -30,10 +30,9 @@ use crate::web::StateExtras;
 
 const LIST: &str = "labs/index.json";
 
-thread_local! {
-    static DROPPED: RefCell<Option<(String, Result<Lab, String>)>> = const { RefCell::new(None) };
-    static DROPPED_INCIDENT: RefCell<Option<(String, Result<Incident, String>)>> = const { RefCell::new(None) };
-}
+/// A dropped file that is meant as a lab or an incident.
+#[derive(Message)]
+pub(crate) struct DroppedLab(pub(crate) InputFile);
 
 /// The lab that is played, and the list of all.
 #[derive(Resource, Default)]
@@ -181,7 +180,7 @@ impl Labs {
 }
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Labs>();
+    app.init_resource::<Labs>().add_message::<DroppedLab>();
     app.add_systems(Update, (take_input, direct).chain().after(AppSystems::Input).before(AppSystems::Decide));
     app.add_systems(Update, show.after(AppSystems::Simulate).before(AppSystems::Mirror));
     app.add_systems(EguiPrimaryContextPass, draw_list.after(Drawing));
@@ -197,27 +196,14 @@ fn fresh_number() -> u64 {
     (js_sys::Math::random() * 9_000.0) as u64 + 1_000
 }
 
-/// Takes a dropped file if it is meant as a lab or an incident.
-pub(crate) fn offer(name: &str, bytes: &[u8]) -> bool {
-    if Incident::is_incident(bytes) {
-        DROPPED_INCIDENT.set(Some((name.to_owned(), Incident::read(bytes))));
-        return true;
-    }
-    let is_lab = switchyard_run::import::is_lab(bytes);
-    if is_lab {
-        DROPPED.set(Some((name.to_owned(), Lab::read(bytes))));
-    }
-    is_lab
-}
-
 fn take_input(
+    mut dropped: MessageReader<DroppedLab>,
     mut intents: MessageReader<IntentMessage>,
     mut labs: ResMut<Labs>,
     mut simulation: ResMut<Simulation>,
     (mut runs, mut look): (MessageWriter<StartRun>, MessageWriter<LookAt>),
     mut opener: NonSendMut<Opener>,
     mut redraw: ResMut<RedrawState>,
-    time: Res<Time<Real>>,
 ) {
     if labs.current.take_if(|current| current.run.is_some_and(|run| run != simulation.run)).is_some()
         || labs.investigation.take_if(|(_, run)| *run != simulation.run).is_some()
@@ -226,22 +212,22 @@ fn take_input(
     }
     for (path, bytes) in fetch::arrived() {
         labs.receive(&path, bytes);
-        redraw.wake(time.elapsed_secs_f64());
+        redraw.wake();
     }
-    if let Some((name, lab)) = DROPPED.take() {
-        labs.begin(name, lab.map(Arc::new), true);
-        redraw.wake(time.elapsed_secs_f64());
-    }
-    match DROPPED_INCIDENT.take() {
-        Some((_, Ok(incident))) => {
-            open_incident(&mut opener, labs.incidents.drop_file(incident, fresh_number()));
+    for DroppedLab(InputFile { name, bytes, .. }) in dropped.read() {
+        if !Incident::is_incident(bytes) {
+            labs.begin(name.to_string(), Lab::read(bytes).map(Arc::new), true);
+            redraw.wake();
+            continue;
         }
-        Some((name, Err(problem))) => {
-            labs.show_list();
-            labs.problem = Some(format!("The incident {name} can't be opened: {problem}."));
-            redraw.wake(time.elapsed_secs_f64());
+        match Incident::read(bytes) {
+            Ok(incident) => open_incident(&mut opener, labs.incidents.drop_file(incident, fresh_number())),
+            Err(problem) => {
+                labs.show_list();
+                labs.problem = Some(format!("The incident {name} can't be opened: {problem}."));
+                redraw.wake();
+            }
         }
-        None => {}
     }
     let labs = &mut *labs;
     for IntentMessage(intent) in intents.read() {
@@ -323,7 +309,7 @@ fn direct(
                 }
             }
             Effect::Notice(words) => drop(notices.write(Notice(words))),
-            Effect::Send(Intent::OpenTab(_)) if page.0.controls() == Controls::None => {}
+            Effect::Send(Intent::OpenTab(_)) if page.0.controls == Controls::None => {}
             Effect::Send(intent) => drop(intents.write(IntentMessage(intent))),
         }
     }
@@ -335,7 +321,6 @@ fn show(
     mut extras: ResMut<StateExtras>,
     mut announce: MessageWriter<Announce>,
     mut redraw: ResMut<RedrawState>,
-    time: Res<Time<Real>>,
 ) {
     let Labs {
         current, investigation, incidents, view: shown, list, wanted, problem, is_problem_told, ..
@@ -367,7 +352,7 @@ fn show(
     if let Some(news) = view.as_ref().and_then(|view| view.news(shown.as_ref())) {
         announce.write(Announce(Topic::Lab, news));
     }
-    redraw.wake(time.elapsed_secs_f64());
+    redraw.wake();
     *shown = view;
 }
 

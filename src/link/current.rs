@@ -110,8 +110,8 @@ pub(super) fn follow(
             selection: Some(selected.0.clone()),
             camera: Some(camera),
             colours: Some(simulation.scene_builder.job_colours().by),
-            lanes: Some(page.0.lanes()),
-            events: Some(page.0.filter()),
+            lanes: Some(page.0.lanes),
+            events: Some(page.0.filter),
         };
         link.compared = comparison.compared(page.0.dock() == Some(Some(Tab::Compare)));
         link.finish(time, labs.session(simulation.run), playback.speed, playback.playing);

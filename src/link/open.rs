@@ -165,12 +165,7 @@ impl Shown<'_> {
     }
 }
 
-pub(super) fn work(
-    mut opener: NonSendMut<Opener>,
-    mut shown: Shown,
-    mut redraw: ResMut<RedrawState>,
-    time: Res<Time<Real>>,
-) {
+pub(super) fn work(mut opener: NonSendMut<Opener>, mut shown: Shown, mut redraw: ResMut<RedrawState>) {
     let pending = match std::mem::take(&mut opener.state) {
         State::Idle => return,
         State::Requested(link) => {
@@ -206,7 +201,7 @@ pub(super) fn work(
     }
     opener.holds_first_picture = false;
     shell::hide_opening();
-    redraw.wake(time.elapsed_secs_f64());
+    redraw.wake();
 }
 
 /// Takes a canceled link out of the address bar.

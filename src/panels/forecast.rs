@@ -18,7 +18,6 @@ pub(super) struct ForecastSteps(pub u64);
 
 pub(super) fn advance(
     simulation: Res<Simulation>,
-    time: Res<Time<Real>>,
     mut steps: ResMut<ForecastSteps>,
     mut redraw: ResMut<RedrawState>,
 ) {
@@ -26,6 +25,6 @@ pub(super) fn advance(
         (Instant::now(), if simulation.playback.playing { WHILE_PLAYING } else { WHILE_PAUSED });
     while began.elapsed() < budget && simulation.world().continue_forecast() {
         steps.0 += 1;
-        redraw.wake(time.elapsed_secs_f64());
+        redraw.wake();
     }
 }

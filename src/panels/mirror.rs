@@ -150,7 +150,7 @@ pub(super) fn refresh(
                 }),
                 inspector,
                 import,
-                menu: page.0.menu().map(|place| MenuView::of(world, place)),
+                menu: page.0.menu.map(|place| MenuView::of(world, place)),
             });
             *made = Some(now);
         }

@@ -12,11 +12,10 @@ use std::collections::BTreeSet;
 use bevy::camera::RenderTargetInfo;
 use bevy::input::touch::{Touch, Touches};
 use bevy::prelude::*;
-use bevy::window::PrimaryWindow;
 use bevy_egui::{EguiContexts, EguiPlugin, EguiPrimaryContextPass, egui};
 use switchyard_operator::intent::{Intent, MenuPlace, Tab};
 use switchyard_operator::words::side_name;
-use switchyard_panels::{Outbox, PageUi, PenView, SetUp, Stage, draw_digits, pen_ui};
+use switchyard_panels::{Outbox, PageUi, PenView, SetUp, Stage, Theme, draw_digits, pen_ui};
 use switchyard_run::run_source::JobSource;
 use switchyard_sim::Endpoint;
 use switchyard_terminal::Session;
@@ -75,16 +74,14 @@ fn spawn_camera(mut commands: Commands) {
 }
 
 /// The panels have the whole window.
-fn fit_camera(window: Single<&Window, With<PrimaryWindow>>, mut camera: Single<&mut Camera>) {
+fn fit_camera(window: Single<&Window>, mut camera: Single<&mut Camera>) {
     let info =
         RenderTargetInfo { physical_size: window.physical_size(), scale_factor: window.scale_factor() };
     camera.computed.target_info = Some(info);
 }
 
 fn send_intents(mut intents: ResMut<PanelIntents>, mut out: MessageWriter<IntentMessage>) {
-    for intent in intents.0.take() {
-        out.write(IntentMessage(intent));
-    }
+    out.write_batch(intents.0.drain(..).map(IntentMessage));
 }
 
 /// Carries out what concerns the page alone.
@@ -108,7 +105,7 @@ fn carry_out(
     terminal.0.wait(simulation.world());
     for IntentMessage(intent) in intents.read() {
         match intent {
-            Intent::ToggleTheme => look.0 = look.0.other(),
+            Intent::ToggleTheme => look.0 = if look.0 == Theme::Dark { Theme::Light } else { Theme::Dark },
             Intent::Enter(line) => {
                 // In an incident, buttons all over the page enter lines.
                 if matches!(simulation.source.jobs, JobSource::Incident(..)) {
@@ -126,7 +123,7 @@ fn carry_out(
             Intent::OpenMenu => {
                 let on = selected.thing();
                 let seen = on.and_then(|thing| sight.point(view_of(&scene.0, thing)?.pose.at));
-                let at = seen.map_or((sight.canvas().x / 2.0, sight.canvas().y / 4.0), |at| (at.x, at.y));
+                let at = seen.map_or((sight.canvas.x / 2.0, sight.canvas.y / 4.0), |at| (at.x, at.y));
                 page.0.apply(&Intent::ShowMenu(Some(MenuPlace { on, at })));
             }
             intent if page.0.apply(intent) => {}
@@ -147,7 +144,7 @@ fn carry_out(
 /// fingers as they are now: a finger gives no notice before it touches a panel.
 fn capture_input(
     mut contexts: EguiContexts,
-    window: Single<&Window, With<PrimaryWindow>>,
+    window: Single<&Window>,
     touches: Res<Touches>,
     page: Res<Page>,
     mut captured: ResMut<InputCapture>,
@@ -159,12 +156,12 @@ fn capture_input(
         layer.is_some_and(|layer| layer.order != egui::Order::Background)
     };
     let pointer = window.cursor_position().into_iter().chain(fingers).any(on_panel)
-        || page.0.policies()
-        || page.0.menu().is_some()
-        || page.0.pen().is_some()
+        || page.0.policies
+        || page.0.menu.is_some()
+        || page.0.pen.is_some()
         || ctx.egui_is_using_pointer()
         || egui::Popup::is_any_open(ctx);
-    let keyboard = ctx.egui_wants_keyboard_input() || page.0.policies() || page.0.menu().is_some();
+    let keyboard = ctx.egui_wants_keyboard_input() || page.0.policies || page.0.menu.is_some();
     captured.set_if_neq(InputCapture { pointer, keyboard });
     Ok(())
 }
@@ -197,9 +194,9 @@ fn draw(
     if let Some(how) = drawn.enlarge {
         enlarge(how);
     }
-    if let Some(direction) = page.0.pen() {
+    if let Some(direction) = page.0.pen {
         let hosts: Vec<_> =
-            hosts(&scene.0).into_iter().filter_map(|(host, at)| Some((host, seen(at, &sight)?))).collect();
+            hosts(&scene.0).into_iter().filter_map(|(host, at)| Some((host, sight.on_page(at)?))).collect();
         let name = |side: &BTreeSet<Endpoint>| side_name(simulation.world().fleet(), side);
         pen_ui(ctx, free, &PenView { direction, hosts: &hosts, name: &name }, &mut intents.0);
     }
@@ -207,9 +204,4 @@ fn draw(
     let free = FreeRect(Some(Rect::from_corners(corner(free.min), corner(free.max))));
     free_rect.set_if_neq(free);
     Ok(())
-}
-
-/// Where a place is seen.
-fn seen(at: Vec3, sight: &Sight) -> Option<egui::Pos2> {
-    sight.point(at).map(|at| egui::pos2(at.x, at.y))
 }

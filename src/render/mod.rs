@@ -15,14 +15,13 @@ mod scene;
 mod uniforms;
 
 use bevy::prelude::*;
-use bevy::window::PrimaryWindow;
 use bevy_egui::{EguiOutput, EguiRenderOutput};
 
 use self::first_picture::{Painted, is_due};
 use self::gl::Gl;
 use self::panels::PanelPainter;
 pub(crate) use self::picture::{DrawList, FrameEnvironment, Picture, Zone};
-pub(crate) use self::record::{Block, Curtain, Halo, Segment, Stroke, Triangle};
+pub(crate) use self::record::{Block, Curtain, Halo, Pen, Segment, Triangle};
 use self::scene::ScenePainter;
 pub(crate) use self::uniforms::{Dimming, MOST_SPOTS, Materials};
 use crate::camera::Sight;
@@ -65,7 +64,7 @@ fn paint(
     mut picture: ResMut<Picture>,
     sight: Res<Sight>,
     painted: Res<Painted>,
-    window: Single<&Window, With<PrimaryWindow>>,
+    window: Single<&Window>,
     mut panels: Query<(&mut EguiRenderOutput, &EguiOutput)>,
 ) {
     let Painters { gl, scene, panels: panel_painter } = painters.into_inner();

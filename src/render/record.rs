@@ -102,35 +102,50 @@ impl Record for Segment {
     const FIELDS: &'static [Field] = &[Field::Floats(3), Field::Floats(3), Field::Floats(4), Field::Unorm8x4];
 }
 
-/// How a piece of a line is drawn.
+/// The art's widths were drawn at twice the size and scaled down; on the screen they are a little narrower than
+/// written, but never thinner than a pixel.
+const SLIM: f32 = 0.72;
+
+/// How a line looks.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Stroke {
+pub(crate) struct Pen {
+    /// Its colour.
     pub material: MaterialId,
-    /// Half its width in logical pixels.
-    pub half_px: f32,
-    /// Opacity at its two ends.
-    pub alphas: (f32, f32),
-    /// Metres from the begin of the line to its two ends.
-    pub along: (f32, f32),
-    /// Period of the dashes in metres; 0 for none.
+    /// Its width in logical pixels.
+    pub px: f32,
+    /// Its opacity, on top of the material's own.
+    pub alpha: f32,
+    /// Period of its dashes in metres; 0 for none.
     pub dash: f32,
-    /// Whether it reaches half its width beyond its ends.
-    pub capped: bool,
+}
+
+impl Pen {
+    /// An opaque line without dashes.
+    pub(crate) fn new(material: MaterialId, px: f32) -> Self {
+        Self { material, px, alpha: 1.0, dash: 0.0 }
+    }
+
+    /// The same with another opacity.
+    pub(crate) fn alpha(self, alpha: f32) -> Self {
+        Self { alpha, ..self }
+    }
+
+    /// The same with dashes.
+    pub(crate) fn dashed(self, dash: f32) -> Self {
+        Self { dash, ..self }
+    }
 }
 
 impl Segment {
-    pub(crate) fn new(a: Vec3, b: Vec3, stroke: &Stroke) -> Self {
-        let (from, to) = stroke.along;
+    /// A piece that begins `from` meters into its line, with these opacities at its ends. If it is `capped`, it reaches half
+    /// its width beyond them.
+    pub(crate) fn new(a: Vec3, b: Vec3, from: f32, pen: &Pen, alphas: (f32, f32), capped: bool) -> Self {
+        let (at_a, at_b) = (byte(pen.alpha * alphas.0), byte(pen.alpha * alphas.1));
         Self {
             a: a.to_array(),
             b: b.to_array(),
-            measures: [stroke.half_px, from, to, stroke.dash],
-            look: [
-                stroke.material.index() as u8,
-                byte(stroke.alphas.0),
-                byte(stroke.alphas.1),
-                byte(f32::from(u8::from(stroke.capped))),
-            ],
+            measures: [pen.px * SLIM / 2.0, from, from + a.distance(b), pen.dash],
+            look: [pen.material.index() as u8, at_a, at_b, byte(capped.into())],
         }
     }
 }

@@ -103,9 +103,9 @@ impl Eye {
         Self {
             clip_from_world: sight.clip_from_world().to_cols_array(),
             light_from_world: light.from_world.to_cols_array(),
-            position: four(sight.position(), 1.0),
-            right: four(sight.turn() * Vec3::X, size.x as f32 / sight.canvas().x),
-            up: four(sight.turn() * Vec3::Y, 0.0),
+            position: four(sight.position, 1.0),
+            right: four(sight.turn * Vec3::X, size.x as f32 / sight.canvas.x),
+            up: four(sight.turn * Vec3::Y, 0.0),
             to_light: four(light.towards, light.pixel),
             background: four(environment.background, 1.0),
             fog_and_half: [environment.fog.0, environment.fog.1, size.x as f32 / 2.0, size.y as f32 / 2.0],

@@ -83,9 +83,7 @@ fn block(draw_list: &mut DrawList, place: &RackPlace, shares: &Shares) {
 fn mark(draw_list: &mut DrawList, top: &Frame, shares: &Shares) {
     let middle = top.moved(Vec3::Y * 0.4);
     match shares.worst {
-        Health::Down => {
-            draw_list.cross(&middle, (0.35, 0.35), 0.1);
-        }
+        Health::Down => draw_list.cross(&middle, (0.35, 0.35), 0.1),
         Health::Fenced => {
             for x in [-0.4, -0.2, 0.0, 0.2, 0.4] {
                 let post = top.moved(Vec3::X * x);

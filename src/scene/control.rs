@@ -24,10 +24,8 @@ const CROWN: f32 = 0.5;
 const CROWN_FALL: f32 = 1.6;
 
 pub(super) fn plugin(app: &mut App) {
-    app.add_systems(
-        Update,
-        (draw, draw_timers.run_if(resource_changed::<CurrentScene>)).in_set(AppSystems::Mirror),
-    );
+    let timers = draw_timers.run_if(resource_changed::<CurrentScene>);
+    app.add_systems(Update, (draw, timers).in_set(AppSystems::Mirror));
 }
 
 /// The control plane between two states.

@@ -37,7 +37,7 @@ pub(super) fn plugin(app: &mut App) {
 
 /// Blocks in the air, and the slots that wait for them.
 #[derive(Resource, Default)]
-pub(super) struct Flights {
+pub(crate) struct Flights {
     blocks: Vec<Block>,
     awaited: BTreeMap<(NodeId, u8), u8>,
     recent: VecDeque<f32>,
@@ -52,7 +52,7 @@ impl Flights {
     }
 
     /// Who flies where, in words.
-    pub(super) fn tag(&self) -> Option<&Label> {
+    pub(crate) fn tag(&self) -> Option<&Label> {
         self.tag.as_ref().map(|tag| &tag.0)
     }
 }

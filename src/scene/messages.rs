@@ -3,10 +3,11 @@
 use std::f32::consts::{FRAC_PI_2, TAU};
 
 use bevy::prelude::*;
+use switchyard_sim::Endpoint;
 use switchyard_view::layout::control::LogLevels;
 use switchyard_view::layout::cut::{crossing, cut_lines};
 use switchyard_view::layout::paths::Way;
-use switchyard_view::scene_state::{Animation, End, Kind, Message, SceneState, Tint};
+use switchyard_view::scene_state::{Animation, Kind, Message, SceneState, Tint};
 
 use super::draw_list::{DrawList, Frame, Pen};
 use super::{CurrentScene, ReducedMotion, ease_out};
@@ -111,7 +112,7 @@ fn draw_message(draw_list: &mut DrawList, message: &Message, way: &Way) {
     let (at, heading, material) = (way.at(t), way.heading(t), material(message));
     let trail: Vec<Vec3> = (0..10).map(|k| way.at((t - 0.022 * k as f32).max(0.0))).collect();
     draw_list.fading(&trail, Pen::new(material, 2.2).alpha(0.8), (1.0, 0.04));
-    if matches!((message.from, message.to), (End::Replica(_), End::Replica(_))) {
+    if matches!((message.from, message.to), (Endpoint::Replica(_), Endpoint::Replica(_))) {
         let rest: Vec<Vec3> = (0..=12).map(|k| way.at(t + (1.0 - t) * k as f32 / 12.0)).collect();
         draw_list.path(&rest, Pen::new(MaterialId::MessagePath, 1.1).alpha(0.7));
     }

@@ -25,21 +25,14 @@ mod yard;
 use bevy::prelude::*;
 use switchyard_model::JobId;
 use switchyard_operator::thing::Thing;
-use switchyard_view::layout::labels::{Label, labels};
 use switchyard_view::scene_state::SceneState;
 
-use self::flights::{Flights, fly};
-use crate::app::AppSystems;
-
-pub(crate) use self::spotlight::{Lit, Spotlight};
+pub(crate) use self::flights::Flights;
+pub(crate) use self::spotlight::Spotlight;
 
 /// What the picture shows now; whoever drives the simulation replaces it.
 #[derive(Resource, Default)]
 pub(crate) struct CurrentScene(pub SceneState);
-
-/// Words at places in the picture; the panels paint them.
-#[derive(Resource, Default)]
-pub(crate) struct Labels(pub Vec<Label>);
 
 /// What is under the pointer.
 #[derive(Resource, Default, PartialEq)]
@@ -66,7 +59,6 @@ pub(crate) struct ReducedMotion(pub bool);
 
 pub(crate) fn plugin(app: &mut App) {
     app.init_resource::<CurrentScene>()
-        .init_resource::<Labels>()
         .init_resource::<Hovered>()
         .init_resource::<Ringed>()
         .init_resource::<Selected>()
@@ -86,16 +78,6 @@ pub(crate) fn plugin(app: &mut App) {
         selection::plugin,
         services::plugin,
     ));
-    let changed = resource_changed::<CurrentScene>.or_eager(resource_changed::<Flights>);
-    app.add_systems(Update, write_labels.in_set(AppSystems::Mirror).after(fly).run_if(changed));
-}
-
-fn write_labels(scene: Res<CurrentScene>, flights: Res<Flights>, mut out: ResMut<Labels>) {
-    let mut now = labels(&scene.0);
-    now.extend(flights.tag().cloned());
-    if out.0 != now {
-        out.0 = now;
-    }
 }
 
 /// Eases a share from 0 to 1: fast first, then slow, without overshoot.

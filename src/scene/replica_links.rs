@@ -1,9 +1,10 @@
 //! What the replicas say to each other while time is too fast for single messages: lines from the leader that glow.
 
 use bevy::prelude::*;
+use switchyard_sim::Endpoint;
 use switchyard_view::layout::control::LogLevels;
 use switchyard_view::layout::paths::Way;
-use switchyard_view::scene_state::{End, Replica, Role, SceneState};
+use switchyard_view::scene_state::{Replica, Role, SceneState};
 
 use super::CurrentScene;
 use super::draw_list::{CachedZone, Pen};
@@ -40,7 +41,8 @@ fn lines(scene: &SceneState) -> Vec<Line> {
         scene.replicas.iter().zip(&scene.replica_traffic).filter(|(replica, _)| replica.id != leader.id);
     let line = |(replica, light): (&Replica, &f32)| {
         let light = (light * 16.0).round() as u8;
-        let way = Way::of_message(scene, &levels, End::Replica(leader.id), End::Replica(replica.id))?;
+        let way =
+            Way::of_message(scene, &levels, Endpoint::Replica(leader.id), Endpoint::Replica(replica.id))?;
         (light > 0).then_some((way, light))
     };
     others.filter_map(line).collect()

@@ -104,8 +104,6 @@ fn trouble(draw_list: &mut DrawList, solid: &Bounds, state: ServiceState) {
             let shackle = [point(-0.06, 0.0), point(-0.06, 0.08), point(0.06, 0.08), point(0.06, 0.0)];
             draw_list.path(&shackle, Pen::new(MaterialId::Warn, 2.6));
         }
-        ServiceState::Down => {
-            draw_list.cross(&above, (0.13, 0.13), 0.034);
-        }
+        ServiceState::Down => draw_list.cross(&above, (0.13, 0.13), 0.034),
     }
 }

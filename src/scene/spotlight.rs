@@ -7,6 +7,7 @@ use switchyard_view::layout::pick::Bounds;
 
 use super::{CurrentScene, ReducedMotion};
 use crate::app::AppSystems;
+use crate::captions::Captions;
 use crate::redraw::RedrawState;
 use crate::render::{Dimming, MOST_SPOTS, Picture};
 
@@ -16,33 +17,33 @@ const FADE_SECS: f32 = 0.35;
 /// Outlines and marks are a little larger than the things that they belong to.
 const MARGIN: Vec3 = Vec3::new(0.02, 0.04, 0.08);
 
-/// What stays lit. If it is empty, nothing is dimmed.
-#[derive(Resource, Default)]
-pub(crate) struct Lit(pub Vec<Thing>);
-
 #[derive(Resource, Default)]
 pub(crate) struct Spotlight {
+    /// What stays lit. If it is empty, nothing is dimmed.
+    lit: Vec<Thing>,
     /// Where the lit things are.
     pub(crate) boxes: Vec<Bounds>,
     strength: f32,
 }
 
 pub(super) fn plugin(app: &mut App) {
-    app.init_resource::<Lit>().init_resource::<Spotlight>();
+    app.init_resource::<Spotlight>();
     app.add_systems(Update, follow.in_set(AppSystems::Present));
 }
 
 fn follow(
-    (scene, lit, reduced, time): (Res<CurrentScene>, Res<Lit>, Res<ReducedMotion>, Res<Time<Real>>),
+    (scene, captions, reduced, time): (Res<CurrentScene>, Res<Captions>, Res<ReducedMotion>, Res<Time<Real>>),
     mut spotlight: ResMut<Spotlight>,
     mut picture: ResMut<Picture>,
     mut redraw: ResMut<RedrawState>,
 ) {
-    if lit.is_changed() || scene.is_changed() {
-        spotlight.boxes = lit_bounds(&scene.0, &lit.0, MOST_SPOTS - 1);
+    let lit = &captions.shown().focus.lit;
+    if spotlight.lit != *lit || scene.is_changed() {
+        spotlight.lit.clone_from(lit);
+        spotlight.boxes = lit_bounds(&scene.0, lit, MOST_SPOTS - 1);
         // While the dimming fades out, what was lit stays lit.
         if !spotlight.boxes.is_empty() {
-            picture.dimming = Dimming::around(&with_messages(&spotlight.boxes, &lit.0), MARGIN);
+            picture.dimming = Dimming::around(&with_messages(&spotlight.boxes, lit), MARGIN);
         }
     }
     let wanted = if spotlight.boxes.is_empty() { 0.0 } else { STRENGTH };
@@ -50,7 +51,7 @@ fn follow(
     let step = (wanted - spotlight.strength).clamp(-most, most);
     if step.abs() > f32::EPSILON {
         spotlight.strength += step;
-        redraw.wake(time.elapsed_secs_f64());
+        redraw.wake();
     }
     picture.dimming.set_strength(spotlight.strength);
 }

@@ -6,9 +6,9 @@ use bevy::prelude::*;
 use switchyard_panels::Theme;
 
 /// The look of the page now.
-#[derive(Resource, Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Resource, Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Look(pub(crate) Theme);
 
 pub(crate) fn plugin(app: &mut App) {
-    app.init_resource::<Look>();
+    app.insert_resource(Look(Theme::Dark));
 }

@@ -1,7 +1,6 @@
 //! The page in its surroundings (`web/shell/guest.mjs`): follows options and preferences, and leaves a host what is the host's.
 
 use bevy::prelude::*;
-use bevy::window::PrimaryWindow;
 use bevy::winit::WinitSettings;
 use bevy_egui::{EguiContext, EguiPostUpdateSet};
 use switchyard_operator::intent::Intent;
@@ -68,7 +67,7 @@ fn follow(
         look.0 = if now.light { Theme::Light } else { Theme::Dark };
     }
     (reduced.0, seen.0) = (now.reduced_motion, now.in_sight);
-    page.0.set_controls(now.controls);
+    page.0.controls = now.controls;
 }
 
 /// Under reduced motion a framed page plays only once somebody asks for it.
@@ -97,13 +96,13 @@ fn hold_autoplay(
 
 fn tell_claims(
     mut context: Single<&mut EguiContext>,
-    window: Single<&Window, With<PrimaryWindow>>,
+    window: Single<&Window>,
     page: Res<Page>,
     mut told: Local<(Vec<f32>, bool)>,
 ) {
     let scale = window.scale_factor() / window.resolution.base_scale_factor();
     let lists = take_overflows(context.get_mut()).into_iter().map(|length| length * scale);
-    let claims = (lists.collect(), page.0.pen().is_some());
+    let claims = (lists.collect(), page.0.pen.is_some());
     if *told != claims {
         *told = claims;
         claim(&told.0, told.1);

@@ -13,7 +13,7 @@ use super::element;
 use crate::access::Announce;
 use crate::app::AppSystems;
 use crate::baseline::Baseline;
-use crate::captions::{Captioned, Jumping};
+use crate::captions::Jumping;
 use crate::driver::{IntentMessage, Notice, Simulation};
 use crate::labs::Labs;
 use crate::panels::Page;
@@ -40,7 +40,6 @@ fn tell(
     mut intents: MessageReader<IntentMessage>,
     mut notices: MessageReader<Notice>,
     mut announced: MessageReader<Announce>,
-    mut captions: MessageReader<Captioned>,
 ) {
     let Told { announcer, run, seen, jumping, compared } = &mut *told;
     let (world, now) = (simulation.world(), time.elapsed_secs_f64());
@@ -78,9 +77,6 @@ fn tell(
     for Announce(topic, text) in announced.read() {
         announcer.offer(*topic, text, now);
     }
-    for Captioned(text) in captions.read() {
-        announcer.offer(Topic::Caption, text, now);
-    }
     // A caption states the comparison itself.
     if !page.0.captions()
         && let Some(view) = baseline.view().filter(|view| view.telling && *compared != Some(view.since))
@@ -106,7 +102,7 @@ fn answer(intent: &Intent, simulation: &Simulation, page: &Page) -> Option<Strin
         Intent::SameStartAgain => "Restarted with the same jobs.".to_owned(),
         Intent::Undo => format!("Undone. Back at {}.", clock(world.now())),
         Intent::ToggleCaptions => switch("Captions", page.0.captions()),
-        Intent::ToggleProjector => switch("Presentation mode", page.0.projector()),
+        Intent::ToggleProjector => switch("Presentation mode", page.0.projector),
         Intent::Select(thing) => {
             let about = InspectorView::of(world, simulation.scene_builder.accounts(), (*thing)?)?;
             format!("{} {}", about.headline, about.detail)

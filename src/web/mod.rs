@@ -21,27 +21,18 @@ pub(crate) fn plugin(app: &mut App) {
     ));
 }
 
-#[wasm_bindgen]
+#[wasm_bindgen(js_namespace = switchyardShell)]
 extern "C" {
-    #[wasm_bindgen(js_namespace = switchyardShell, js_name = pickFile)]
-    fn shell_pick_file();
+    /// Opens the browser's file dialog.
+    #[wasm_bindgen(js_name = pickFile)]
+    pub(crate) fn pick_file();
 
     /// Opens the browser's dialog for folders.
-    #[wasm_bindgen(js_namespace = switchyardShell, js_name = pickFolder)]
+    #[wasm_bindgen(js_name = pickFolder)]
     pub(crate) fn pick_folder();
 
-    #[wasm_bindgen(js_namespace = switchyardShell, js_name = fail)]
-    fn shell_fail(kind: &str, detail: &str);
-}
-
-/// Opens the browser's file dialog.
-pub(crate) fn pick_file() {
-    shell_pick_file();
-}
-
-/// Shows a failure page of this kind.
-pub(crate) fn fail(kind: &str, detail: &str) {
-    shell_fail(kind, detail);
+    /// Shows a failure page of this kind.
+    pub(crate) fn fail(kind: &str, detail: &str);
 }
 
 /// The element of the page with this id.

@@ -1,7 +1,6 @@
 //! The size of the visitor's text, which projector mode and a figure in full screen raise too.
 
 use bevy::prelude::*;
-use bevy::window::PrimaryWindow;
 use switchyard_view::embed::Controls;
 use switchyard_view::page_scale::page_scale;
 
@@ -17,11 +16,9 @@ pub(super) fn plugin(app: &mut App) {
     let size = text_size().unwrap_or(1.0).clamp(SIZES.0, SIZES.1);
     app.add_systems(
         Last,
-        move |window: Single<&mut Window, With<PrimaryWindow>>,
-              page: Res<Page>,
-              around: Res<CurrentSurroundings>| {
+        move |window: Single<&mut Window>, page: Res<Page>, around: Res<CurrentSurroundings>| {
             let is_shown_large = around.0.full_screen == Some(true) && around.0.controls != Controls::Full;
-            grow(window.into_inner(), size, page.0.projector() || is_shown_large);
+            grow(window.into_inner(), size, page.0.projector || is_shown_large);
         },
     );
 }

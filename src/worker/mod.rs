@@ -19,8 +19,8 @@ pub(crate) trait Service: Sized + 'static {
     type Request: Serialize + DeserializeOwned;
     type Reply: Serialize + DeserializeOwned;
 
-    fn new(source: RunSource) -> Result<Self, String>;
-    fn handle(&mut self, request: Self::Request) -> Result<Self::Reply, String>;
+    fn for_run(source: RunSource) -> Result<Self, String>;
+    fn reply(&mut self, request: Self::Request) -> Result<Self::Reply, String>;
 
     /// The run whose files travel with a request, if it is about another than the first.
     fn source_in(_: &mut Self::Request) -> Option<&mut RunSource> {

@@ -1,14 +1,14 @@
 //! The worker's end: what `web/shell/worker.mjs` calls.
 
 use js_sys::Uint8Array;
+use switchyard_run::baseline::Replayer;
+use switchyard_run::compare::Runner;
+use switchyard_run::import::Reader;
 use switchyard_run::run_source::RunSource;
+use switchyard_view::now::Forecaster;
 use wasm_bindgen::prelude::*;
 
 use super::{Service, json, parse};
-use crate::baseline::BaselineService;
-use crate::compare::CompareService;
-use crate::driver::ReaderService;
-use crate::now::NowService;
 
 type Handler = dyn FnMut(&str, Vec<Uint8Array>) -> String;
 
@@ -27,10 +27,10 @@ impl WorkerService {
             source = source.prepared()?;
         }
         match name {
-            ReaderService::NAME => start::<ReaderService>(source),
-            BaselineService::NAME => start::<BaselineService>(source),
-            CompareService::NAME => start::<CompareService>(source),
-            NowService::NAME => start::<NowService>(source),
+            Reader::NAME => start::<Reader>(source),
+            Replayer::NAME => start::<Replayer>(source),
+            Runner::NAME => start::<Runner>(source),
+            Forecaster::NAME => start::<Forecaster>(source),
             _ => Err(format!("unknown worker service {name}")),
         }
     }
@@ -42,13 +42,13 @@ impl WorkerService {
 }
 
 fn start<S: Service>(source: RunSource) -> Result<WorkerService, String> {
-    let mut service = S::new(source)?;
+    let mut service = S::for_run(source)?;
     Ok(WorkerService(Box::new(move |request, files| {
         json(&parse(request).and_then(|mut request| {
             if let Some(source) = S::source_in(&mut request) {
                 fill(source, files);
             }
-            service.handle(request)
+            service.reply(request)
         }))
     })))
 }

@@ -7,7 +7,6 @@ use switchyard_operator::pace;
 use switchyard_operator::switch::SwitchView;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::embed::{Controls, Surroundings};
-use switchyard_view::panel_layout::{Form, PanelLayout};
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, menu, paint_frame, take_left, take_right, wrapped};
@@ -15,6 +14,7 @@ use crate::lab::{exit_ui, steps_ui};
 use crate::marks::Icon;
 use crate::outbox::Outbox;
 use crate::page::PageView;
+use crate::panel_layout::{Form, PanelLayout};
 use crate::policy::cluster_menu;
 use crate::speed::speed_ui;
 use crate::ui_colours::UiColours;
@@ -100,7 +100,7 @@ pub(crate) fn action_bar_ui(
                 "Change the scheduler or its policy, or start a new cluster",
                 &Intent::ShowPolicies(true),
             );
-            cluster_menu(ui, &button.explained(&about), &view.bar.policy, view.state.policies(), out);
+            cluster_menu(ui, &button.explained(&about), &view.bar.policy, view.state.policies, out);
             output.has_cluster_menu = true;
         }
         None => {}
@@ -261,7 +261,7 @@ fn switch_ui(ui: &Ui, view: &SwitchView, rect: Rect, out: &mut Outbox) {
         .explained(&tooltip(&view.words, &view.intent))
         .clicked()
     {
-        out.send(view.intent.clone());
+        out.push(view.intent.clone());
     }
 }
 

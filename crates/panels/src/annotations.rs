@@ -22,20 +22,12 @@ pub struct Annotations<'a> {
     pub subjects: Vec<Rect>,
 }
 
-const fn color(tone: Tone, colors: &UiColours) -> Color32 {
-    match tone {
-        Tone::Plain => colors.text,
-        Tone::Good => colors.ok,
-        Tone::Bad => colors.bad,
-    }
-}
-
 /// Paints them within `free`, and returns each label's text and place.
 pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) -> Vec<(String, Rect)> {
     let (colors, painter) = (UiColours::of_context(painter.ctx()), painter.with_clip_rect(free));
     let mut obstacles = view.subjects.clone();
     for (from, to, tone) in &view.arrows {
-        let curve = paint_arrow(&painter, *from, *to, color(*tone, colors));
+        let curve = paint_arrow(&painter, *from, *to, colors.tone(*tone));
         obstacles.extend(
             (0..=12_u8)
                 .map(|step| Rect::from_center_size(curve.sample(f32::from(step) / 12.0), Vec2::splat(8.0))),
@@ -43,7 +35,7 @@ pub fn paint_annotations(painter: &Painter, free: Rect, view: &Annotations<'_>) 
     }
     let mut placed: Vec<(String, Rect)> = Vec::new();
     for (note, subject) in view.notes.iter().filter(|(_, subject)| free.intersects(*subject)) {
-        let ink = color(note.tone, colors);
+        let ink = colors.tone(note.tone);
         let size = if free.width() < 500.0 { 12.0 } else { 14.0 };
         let text = painter.layout(note.text.clone(), strong_font(size), ink, (free.width() / 2.0).min(240.0));
         let ballots = note.votes.map_or(0.0, |(_, needed)| needed as f32 * BALLOT + 3.0);

@@ -5,11 +5,11 @@ use switchyard_operator::intent::Intent;
 use switchyard_sim::Command;
 use switchyard_sim::operations::Mode;
 use switchyard_view::automation::AutomationView;
-use switchyard_view::panel_layout::MIDDLE;
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;
+use crate::panel_layout::MIDDLE;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, small, strong, toggle};
 
@@ -43,7 +43,7 @@ fn switches(ui: &mut Ui, view: &AutomationView, out: &mut Outbox) {
                     .selectable_label(mode == current, mode.word())
                     .named(|| format!("{name}: {}", mode.word()));
                 if button.on_hover_text(about).clicked() && mode != current {
-                    out.send(Intent::Do(Command::SetDaemon { daemon, mode }));
+                    out.push(Intent::Do(Command::SetDaemon { daemon, mode }));
                 }
             }
             ui.end_row();
@@ -53,7 +53,7 @@ fn switches(ui: &mut Ui, view: &AutomationView, out: &mut Outbox) {
         let (is_kept, colours) = (!view.acts_on_absent_evidence, UiColours::of(ui));
         let hint = "When this is off, the daemons treat a missing reading as a bad one.";
         if toggle(ui, is_kept, RULE, colours.ok).on_hover_text(hint).clicked() {
-            out.send(Intent::Do(Command::ActOnAbsentEvidence(is_kept)));
+            out.push(Intent::Do(Command::ActOnAbsentEvidence(is_kept)));
         }
         ui.label(RichText::new(RULE).color(if is_kept { colours.text } else { colours.bad }));
     });
@@ -66,7 +66,7 @@ fn trials(ui: &mut Ui, view: &AutomationView, out: &mut Outbox) {
     ui.horizontal_wrapped(|ui| {
         for (words, commands) in &view.trials {
             if ui.button(words).clicked() {
-                commands.iter().for_each(|command| out.send(Intent::Do(command.clone())));
+                commands.iter().for_each(|command| out.push(Intent::Do(command.clone())));
             }
         }
     });

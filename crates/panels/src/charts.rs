@@ -124,7 +124,7 @@ fn chart_ui(ui: &mut Ui, view: &ChartsView, chart: &Chart, height: f32, out: &mu
         });
     if let Some(at) = plot.response.interact_pointer_pos().filter(|_| plot.response.clicked()) {
         let hours = plot.transform.value_from_position(at).x.max(view.begin).min(view.end);
-        out.send(Intent::Seek { secs: hours * 3_600.0 });
+        out.push(Intent::Seek { secs: hours * 3_600.0 });
     }
     plot.response.picture(|| format!("Chart of {}: {}", chart.title, chart.now));
     if let [shown, other @ Curve { shows: Shows::Other, .. }] = &chart.curves[..] {

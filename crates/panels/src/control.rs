@@ -15,7 +15,6 @@ use crate::focus::KeyboardScroll;
 use crate::marks::{Icon, paint_icon};
 use crate::outbox::Outbox;
 use crate::rows::follow_arrows;
-use crate::style::mix;
 use crate::ui_colours::UiColours;
 use crate::widgets::{has_keys, medium_font, muted, strong_font, tooltip};
 
@@ -139,7 +138,7 @@ impl<'a> Control<'a> {
             self.show(ui, ui.id().with(format!("{intent:?}")), rect).shortcut(key_for(&intent).as_deref());
         let response = if about.is_empty() { response } else { response.explained(&tooltip(about, &intent)) };
         if response.clicked() {
-            out.send(intent);
+            out.push(intent);
         }
         response
     }
@@ -153,12 +152,14 @@ pub(crate) fn paint_frame(ui: &Ui, response: &Response, look: Look) {
         (false, false) => 0.0,
     };
     let (fill, edge) = match look {
-        Look::Gold => (mix(colors.accent, Color32::WHITE, 2.0 * lift), Stroke::NONE),
+        Look::Gold => (colors.accent.lerp_to_gamma(Color32::WHITE, 2.0 * lift), Stroke::NONE),
         Look::Raised if ui.visuals().dark_mode => {
-            (mix(colors.raised, colors.text, lift), Stroke::new(1.0, colors.line))
+            (colors.raised.lerp_to_gamma(colors.text, lift), Stroke::new(1.0, colors.line))
         }
         // The light theme's raised color is that of the backdrop.
-        Look::Raised => (mix(colors.panel_alt, colors.text, lift), Stroke::new(1.0, colors.line_strong)),
+        Look::Raised => {
+            (colors.panel_alt.lerp_to_gamma(colors.text, lift), Stroke::new(1.0, colors.line_strong))
+        }
         Look::Plain | Look::Quiet => (colors.text.gamma_multiply(lift), Stroke::NONE),
     };
     ui.painter().rect(response.rect, RADIUS, fill, edge, StrokeKind::Inside);
@@ -211,6 +212,18 @@ pub(crate) fn take_right(row: &mut Rect, width: f32) -> Rect {
     cell
 }
 
+pub(crate) fn take_top(rest: &mut Rect, height: f32) -> Rect {
+    let (row, below) = rest.split_top_bottom_at_y(rest.top() + height);
+    *rest = below;
+    row
+}
+
+pub(crate) fn take_bottom(rest: &mut Rect, height: f32) -> Rect {
+    let (above, row) = rest.split_top_bottom_at_y(rest.bottom() - height);
+    *rest = above;
+    row
+}
+
 /// A menu that opens from `button`; `add` returns its items.
 pub(crate) fn menu(button: &Response, add: impl FnOnce(&mut Ui) -> Vec<Response>) {
     Popup::menu(button).gap(4.0).close_behavior(PopupCloseBehavior::CloseOnClickOutside).show(|ui| {
@@ -235,7 +248,7 @@ pub(crate) fn menu_item(ui: &mut Ui, label: &str, intent: Intent, out: &mut Outb
     let button = egui::Button::new(label).right_text(muted(ui, key.as_deref().unwrap_or_default()));
     let response = ui.add(button).named(|| label.to_owned()).shortcut(key.as_deref());
     if response.clicked() {
-        out.send(intent);
+        out.push(intent);
         ui.close();
     }
     response

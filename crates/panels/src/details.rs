@@ -9,13 +9,12 @@ use switchyard_operator::keymap::key_for;
 use switchyard_operator::mark::Mark;
 use switchyard_view::embed::Controls;
 use switchyard_view::metrics::MetricsView;
-use switchyard_view::panel_layout::MIDDLE;
 use switchyard_view::raft::RaftView;
 
 use crate::access::{Accessible, group};
 use crate::baseline::table_ui;
 use crate::charts::charts_ui;
-use crate::control::{Control, Look, row_in, take_left, take_right, text_width};
+use crate::control::{Control, Look, row_in, take_left, take_right, take_top, text_width};
 use crate::events::{events_ui, filter_ui};
 use crate::gantt::{gantt_legend, gantt_ui, lanes_switch};
 use crate::inspector::inspector_ui;
@@ -25,6 +24,7 @@ use crate::marks::{Icon, paint_mark};
 use crate::message::next_ui;
 use crate::outbox::Outbox;
 use crate::page::{PageView, scrolling};
+use crate::panel_layout::MIDDLE;
 use crate::queue::{self, queue_ui};
 use crate::raft::raft_ui;
 use crate::tab::TabView;
@@ -70,12 +70,6 @@ pub(crate) fn details_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls:
     let ui = &mut ui.new_child(body.layout(Layout::top_down(Align::Min)));
     group(ui, || format!("{} panel", view.tab().name()));
     view_ui(ui, page, view, controls, out);
-}
-
-fn take_top(rest: &mut Rect, height: f32) -> Rect {
-    let (row, below) = rest.split_top_bottom_at_y(rest.top() + height);
-    *rest = below;
-    row
 }
 
 fn view_ui(ui: &mut Ui, page: &PageView, view: &TabView, controls: Controls, out: &mut Outbox) {
@@ -190,7 +184,7 @@ fn tabs_ui(ui: &Ui, row: Rect, open: Tab, has_selection: bool, out: &mut Outbox)
             ui.painter().rect_filled(line, 0.0, UiColours::of(ui).text);
         }
         if let Some(first) = views.first().filter(|_| response.clicked() && !is_open) {
-            out.send(Intent::OpenTab(*first));
+            out.push(Intent::OpenTab(*first));
         }
     }
 }
@@ -214,7 +208,7 @@ fn views_ui(ui: &Ui, rest: &mut Rect, open: Tab, height: f32, out: &mut Outbox) 
             .on_hover_text(tooltip(view.name(), &intent))
             .clicked()
         {
-            out.send(intent);
+            out.push(intent);
         }
     }
     Some(row)
@@ -266,7 +260,7 @@ fn stepping_ui(ui: &mut Ui, view: &RaftView, playing: bool, out: &mut Outbox) {
     next_ui(ui, out);
     if view.message.is_some() && !playing {
         if ui.button("Resume").clicked() {
-            out.send(Intent::Play);
+            out.push(Intent::Play);
         }
         let words = RichText::new("Paused at this message").font(medium_font(12.5));
         ui.add(Label::new(words.color(UiColours::of(ui).accent)).truncate());

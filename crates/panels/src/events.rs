@@ -60,8 +60,8 @@ pub(crate) fn events_ui(ui: &mut Ui, view: &EventsView, out: &mut Outbox) {
 fn line_ui(ui: &mut Ui, line: &EventLine, words: Arc<Galley>, out: &mut Outbox) {
     let time = Link::new(muted(ui, &line.at).monospace());
     if scroll_to_if_focused(ui.add(time)).explained("Jump to this time").clicked() {
-        out.send(Intent::Pause);
-        out.send(Intent::Seek { secs: line.secs });
+        out.push(Intent::Pause);
+        out.push(Intent::Seek { secs: line.secs });
     }
     mark_ui(ui, line.mark);
     let Some(thing) = line.thing else {
@@ -69,7 +69,7 @@ fn line_ui(ui: &mut Ui, line: &EventLine, words: Arc<Galley>, out: &mut Outbox) 
         return;
     };
     if scroll_to_if_focused(ui.add(Link::new(words))).explained("Select the affected object").clicked() {
-        out.send(Intent::Select(Some(thing)));
+        out.push(Intent::Select(Some(thing)));
     }
 }
 
@@ -77,7 +77,7 @@ fn line_ui(ui: &mut Ui, line: &EventLine, words: Arc<Galley>, out: &mut Outbox) 
 pub(crate) fn filter_ui(ui: &mut Ui, chosen: EventFilter, out: &mut Outbox) {
     for filter in EventFilter::ALL.into_iter().rev() {
         if ui.selectable_label(filter == chosen, filter.name()).clicked() {
-            out.send(Intent::FilterEvents(filter));
+            out.push(Intent::FilterEvents(filter));
         }
     }
 }

@@ -22,7 +22,7 @@ pub fn export_ui(ctx: &Context, export: &Export, has_baseline: bool, hidden: boo
         dialog(ui, "Export", 520.0, &mut |ui| contents_ui(ui, export, has_baseline, out))
     });
     if modal.inner || modal.should_close() {
-        out.send(Intent::Export(ExportIntent::Close));
+        out.push(Intent::Export(ExportIntent::Close));
     }
 }
 
@@ -70,7 +70,7 @@ fn row_ui(
         for (words, name, intent) in buttons {
             let size = vec2(BUTTON_WIDTH, ui.spacing().interact_size.y);
             if ui.add_sized(size, Button::new(words)).named(|| name).clicked() {
-                out.send(Intent::Export(intent));
+                out.push(Intent::Export(intent));
             }
         }
     });

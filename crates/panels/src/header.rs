@@ -2,13 +2,13 @@
 
 use egui::{Align, Rect, Response, Ui, WidgetInfo, WidgetType, pos2, vec2};
 use switchyard_operator::intent::{CutDirection, ExportIntent, ImportIntent, Intent, LabIntent};
-use switchyard_view::panel_layout::{Form, MIDDLE};
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, menu, menu_item, take_left, wrapped};
 use crate::marks::{Icon, paint_logo};
 use crate::outbox::Outbox;
 use crate::page::PageView;
+use crate::panel_layout::{Form, MIDDLE};
 use crate::scene_tools::{baseline_items, jump_items};
 use crate::speed::speed_ui;
 use crate::ui_colours::UiColours;
@@ -103,7 +103,7 @@ fn preference_items(ui: &mut Ui, view: &PageView, out: &mut Outbox) -> Vec<Respo
     };
     let mut items = vec![
         switch(ui, "Captions", view.state.captions(), Intent::ToggleCaptions),
-        switch(ui, "Present", view.state.projector(), Intent::ToggleProjector)
+        switch(ui, "Present", view.state.projector, Intent::ToggleProjector)
             .explained("Enlarge everything for a projector"),
         menu_item(ui, "Switch theme", Intent::ToggleTheme, out),
         menu_item(ui, "Shortcuts and legend", Intent::ToggleHelp, out),

@@ -7,10 +7,10 @@ use switchyard_view::legend;
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
-use crate::marks::{Icon, mark_ui};
+use crate::marks::mark_ui;
 use crate::message_shape::message_shape_ui;
 use crate::outbox::Outbox;
-use crate::widgets::{card, icon_button, medium_font, muted, strong};
+use crate::widgets::{card, close_at_right, medium_font, muted, strong};
 
 /// The page of keys and marks.
 pub(crate) fn help_ui(ui: &Ui, out: &mut Outbox) {
@@ -19,11 +19,9 @@ pub(crate) fn help_ui(ui: &Ui, out: &mut Outbox) {
         ui.set_width((room.x - 60.0).min(740.0));
         ui.horizontal(|ui| {
             ui.label(strong("Shortcuts and legend", 16.0)).heading();
-            ui.with_layout(egui::Layout::right_to_left(egui::Align::Center), |ui| {
-                if icon_button(ui, Icon::Close, false, "Close (Esc)").clicked() {
-                    out.send(Intent::ToggleHelp);
-                }
-            });
+            if close_at_right(ui) {
+                out.push(Intent::ToggleHelp);
+            }
         });
         ScrollArea::vertical().max_height(room.y - 130.0).min_scrolled_height(room.y - 130.0).show_with_keys(
             ui,
@@ -31,7 +29,7 @@ pub(crate) fn help_ui(ui: &Ui, out: &mut Outbox) {
                 let columns = if ui.available_width() < 520.0 { 1 } else { 2 };
                 ui.columns(columns, |columns| {
                     if let Some(ui) = columns.first_mut() {
-                        keys(ui);
+                        keys(ui, "keys", keymap::ROWS.iter().map(|row| (row.key.label(), row.words)));
                     }
                     if let Some(ui) = columns.last_mut() {
                         rest(ui);
@@ -41,30 +39,23 @@ pub(crate) fn help_ui(ui: &Ui, out: &mut Outbox) {
         );
     });
     if modal.should_close() {
-        out.send(Intent::ToggleHelp);
+        out.push(Intent::ToggleHelp);
     }
 }
 
-fn keys(ui: &mut Ui) {
+fn keys<'a>(ui: &mut Ui, id: &str, rows: impl Iterator<Item = (impl Into<String>, &'a str)>) {
     ui.spacing_mut().interact_size.y = 18.0;
-    Grid::new("keys").num_columns(2).spacing([14.0, 3.0]).min_row_height(18.0).show(ui, |ui| {
-        for row in &keymap::ROWS {
-            ui.label(RichText::new(row.key.label()).font(medium_font(13.0)));
-            ui.add(Label::new(muted(ui, row.words)).wrap());
+    Grid::new(id).num_columns(2).spacing([14.0, 3.0]).min_row_height(18.0).show(ui, |ui| {
+        for (key, words) in rows {
+            ui.label(RichText::new(key).font(medium_font(13.0)));
+            ui.add(Label::new(muted(ui, words)).wrap());
             ui.end_row();
         }
     });
 }
 
 fn rest(ui: &mut Ui) {
-    ui.spacing_mut().interact_size.y = 18.0;
-    Grid::new("camera").num_columns(2).spacing([14.0, 3.0]).min_row_height(18.0).show(ui, |ui| {
-        for (key, words) in keymap::CAMERA.into_iter().chain(keymap::PANELS) {
-            ui.label(RichText::new(key).font(medium_font(13.0)));
-            ui.add(Label::new(muted(ui, words)).wrap());
-            ui.end_row();
-        }
-    });
+    keys(ui, "camera", keymap::CAMERA.into_iter().chain(keymap::PANELS));
     ui.add_space(10.0);
     for (mark, words) in legend::MARKS {
         ui.horizontal(|ui| {

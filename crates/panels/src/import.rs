@@ -1,7 +1,7 @@
 //! The dialog of the visitor's files: what each is, what was left out, and what can be run.
 
 use egui::style::ScrollStyle;
-use egui::{Align, Id, Label, Layout, Modal, ProgressBar, RichText, ScrollArea, Ui, vec2};
+use egui::{Id, Label, Modal, ProgressBar, RichText, ScrollArea, Ui, vec2};
 use switchyard_operator::intent::{FleetChoice, ImportIntent, Intent};
 use switchyard_operator::mark::Mark;
 use switchyard_run::compare::TO_END;
@@ -9,10 +9,10 @@ use switchyard_run::import::{Dialog, FileRow, FilesView, FleetOffer, Section, St
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
-use crate::marks::{Icon, mark_ui};
+use crate::marks::mark_ui;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{card, gold_button, icon_button, intent_button, medium_font, muted, rule, strong};
+use crate::widgets::{card, close_at_right, gold_button, intent_button, medium_font, muted, rule, strong};
 
 /// Lines of a section that are laid out at first, and with each "Show more".
 const LINES: usize = 40;
@@ -32,7 +32,7 @@ pub(crate) fn import_ui(ui: &Ui, dialog: &Dialog, out: &mut Outbox) {
     });
     // A stray click beside it must not end a long read.
     if modal.should_close() && (dialog.progress.is_none() || !modal.backdrop_response.clicked()) {
-        out.send(Intent::CloseImport);
+        out.push(Intent::CloseImport);
     }
 }
 
@@ -42,11 +42,9 @@ fn files_ui(ui: &mut Ui, view: &FilesView, dialog: &Dialog, out: &mut Outbox) {
     ui.horizontal(|ui| {
         ui.label(strong("Your files", 16.0)).heading();
         ui.label(muted(ui, view.tally()));
-        ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
-            if icon_button(ui, Icon::Close, false, "Close (Esc)").clicked() {
-                out.send(Intent::CloseImport);
-            }
-        });
+        if close_at_right(ui) {
+            out.push(Intent::CloseImport);
+        }
     });
     rule(ui);
     let pinned = if room.x >= 700.0 && room.y >= 640.0 { usize::MAX } else { 1 };
@@ -64,7 +62,7 @@ fn files_ui(ui: &mut Ui, view: &FilesView, dialog: &Dialog, out: &mut Outbox) {
         ui.horizontal_wrapped(|ui| {
             // No key cap, because an O after "files" reads as a count of zero.
             if ui.button("Add files").clicked() {
-                out.send(Intent::OpenFilePicker);
+                out.push(Intent::OpenFilePicker);
             }
             intent_button(ui, "Add a folder", Intent::Import(ImportIntent::PickFolder), out);
             if view.rows.len() > 1 {
@@ -128,12 +126,12 @@ fn row_ui(ui: &mut Ui, row: &FileRow, out: &mut Outbox) {
                 .named(|| format!("{action} {}", row.name))
                 .clicked()
         {
-            out.send(Intent::Import(ImportIntent::Use(row.name.to_string())));
+            out.push(Intent::Import(ImportIntent::Use(row.name.to_string())));
         }
         let remove =
             egui::Button::new(muted(ui, "Remove").size(12.0)).frame(false).min_size(vec2(BUTTON_WIDTH, side));
         if ui.add(remove).named(|| format!("Remove {}", row.name)).clicked() {
-            out.send(Intent::Import(ImportIntent::Remove(row.name.to_string())));
+            out.push(Intent::Import(ImportIntent::Remove(row.name.to_string())));
         }
     });
 }

@@ -9,10 +9,11 @@ use switchyard_view::inspector::{FreeBars, InspectorView, Tone};
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
-use crate::marks::Icon;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{chip, icon_button, intent_button, medium_font, muted, rule, strong, swatch};
+use crate::widgets::{
+    chip, close_at_right, intent_button, medium_font, muted, paint_label, rule, strong, swatch,
+};
 
 pub(crate) fn inspector_ui(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
     title(ui, view, out);
@@ -49,14 +50,12 @@ pub(crate) fn inspector_ui(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) 
 fn title(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
     ui.horizontal(|ui| {
         if let Some(account) = view.account {
-            swatch(ui, account, 12.0);
+            swatch(ui, UiColours::of(ui).account(account), 12.0);
         }
         ui.label(strong(&view.title, 16.0)).heading();
-        ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
-            if icon_button(ui, Icon::Close, false, "Close (Esc)").clicked() {
-                out.send(Intent::Select(None));
-            }
-        });
+        if close_at_right(ui) {
+            out.push(Intent::Select(None));
+        }
     });
     if view.chips.is_empty() {
         return;
@@ -96,7 +95,7 @@ fn facts(ui: &mut Ui, view: &InspectorView, out: &mut Outbox) {
                 match fact.link {
                     Some(thing) => {
                         if ui.add(egui::Link::new(words)).clicked() {
-                            out.send(Intent::Select(Some(thing)));
+                            out.push(Intent::Select(Some(thing)));
                         }
                     }
                     None => {
@@ -135,10 +134,7 @@ fn free_bars(ui: &mut Ui, bars: &FreeBars) {
     painter.extend(egui::Shape::dashed_line(&line, Stroke::new(1.2, colours.text), 3.0, 2.0));
     response.on_hover_text(&bars.about);
     let (below, _) = ui.allocate_exact_size(vec2(width, 14.0), Sense::hover());
-    let words = |at, anchor, words: &str| {
-        ui.painter().text(at, anchor, words, medium_font(12.0), colours.muted);
-    };
-    words(below.left_center(), Align2::LEFT_CENTER, &bars.ends.0);
-    words(below.center(), Align2::CENTER_CENTER, &bars.about);
-    words(below.right_center(), Align2::RIGHT_CENTER, &bars.ends.1);
+    paint_label(ui, below.left_center(), Align2::LEFT_CENTER, &bars.ends.0);
+    paint_label(ui, below.center(), Align2::CENTER_CENTER, &bars.about);
+    paint_label(ui, below.right_center(), Align2::RIGHT_CENTER, &bars.ends.1);
 }

@@ -5,12 +5,12 @@ use switchyard_operator::intent::Intent;
 use switchyard_operator::mark::Mark;
 use switchyard_sim::Sabotage;
 use switchyard_view::invariants::{InvariantRow, InvariantsView};
-use switchyard_view::panel_layout::MIDDLE;
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
 use crate::marks::mark_ui;
 use crate::outbox::Outbox;
+use crate::panel_layout::MIDDLE;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted, rule, toggle};
 
@@ -70,8 +70,8 @@ fn invariant(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
         ui.vertical(|ui| {
             let words = RichText::new(format!("Violated at {}", broke.clock)).color(bad);
             if ui.button(words).on_hover_text("Jump to this time").clicked() {
-                out.send(Intent::Pause);
-                out.send(Intent::Seek { secs: broke.secs });
+                out.push(Intent::Pause);
+                out.push(Intent::Seek { secs: broke.secs });
             }
             ui.label(RichText::new(&broke.seen).color(bad));
         });
@@ -90,7 +90,7 @@ fn rules(ui: &mut Ui, row: &InvariantRow, out: &mut Outbox) {
             false => ("Disable this rule from now on", Intent::BreakRule(rule)),
         };
         if response.inner.on_hover_text(hint).clicked() {
-            out.send(intent);
+            out.push(intent);
         }
     }
 }

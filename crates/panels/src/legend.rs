@@ -1,20 +1,20 @@
 //! What the colors of jobs stand for, and the menu items that change it.
 
-use egui::{Button, Label, Response, Sense, Stroke, StrokeKind, Ui, Vec2};
+use egui::{Button, Label, Response, Ui};
 use switchyard_operator::intent::{Colouring, Intent};
 use switchyard_view::legend::LegendView;
 
 use crate::marks::mark_ui;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::muted;
+use crate::widgets::{muted, swatch};
 
 /// An item for each way to color jobs, and below them the legend of the current one.
 pub(crate) fn color_items(ui: &mut Ui, view: &LegendView, out: &mut Outbox) -> Vec<Response> {
     let item = |by: Colouring| {
         let item = ui.add(Button::selectable(by == view.by, format!("Color by {}", by.name())));
         if item.clicked() {
-            out.send(Intent::ColourBy(by));
+            out.push(Intent::ColourBy(by));
         }
         item
     };
@@ -24,16 +24,7 @@ pub(crate) fn color_items(ui: &mut Ui, view: &LegendView, out: &mut Outbox) -> V
     ui.columns(2, |columns| {
         for (place, (color, name)) in view.colours.iter().enumerate() {
             columns[place % 2].horizontal(|ui| {
-                let (colors, swatch) =
-                    (UiColours::of(ui), ui.allocate_exact_size(Vec2::splat(10.0), Sense::hover()).0);
-                let edge = Stroke::new(1.0, colors.swatch_edge);
-                ui.painter().rect(
-                    swatch,
-                    2.0,
-                    colors.job(view.by.palette(), *color),
-                    edge,
-                    StrokeKind::Inside,
-                );
+                swatch(ui, UiColours::of(ui).job(view.by.palette(), *color), 10.0);
                 ui.add(Label::new(muted(ui, &**name)).truncate());
             });
         }

@@ -42,7 +42,7 @@ pub(crate) fn menu_ui(ctx: &Context, view: &MenuView, out: &mut Outbox) {
         pressed.is_some_and(|at| !shown.response.rect.contains(at)) || input.key_pressed(Key::Escape)
     });
     if elsewhere {
-        out.send(Intent::ShowMenu(None));
+        out.push(Intent::ShowMenu(None));
     }
 }
 
@@ -59,8 +59,8 @@ fn groups_ui(ui: &mut Ui, view: &MenuView, out: &mut Outbox) {
         for act in &group.acts {
             let row = row_ui(ui, act);
             if row.clicked() {
-                out.send(Intent::ShowMenu(None));
-                out.send(act.intent.clone());
+                out.push(Intent::ShowMenu(None));
+                out.push(act.intent.clone());
             }
             rows.push(row);
         }

@@ -10,7 +10,7 @@ use switchyard_view::raft::RaftView;
 use crate::focus::KeyboardScroll;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, muted, strong, strong_font};
+use crate::widgets::{medium_font, muted, paint_label, strong, strong_font};
 
 /// Height of a row; more where fingers are expected.
 const ROW: f32 = 22.0;
@@ -28,9 +28,9 @@ pub(crate) fn messages_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
     let reading = view.message.as_ref().map(|message| message.number);
     for row in &view.messages {
         if row_ui(ui, height, row, reading == Some(row.number)) {
-            out.send(Intent::Pause);
-            out.send(Intent::Seek { secs: view.secs });
-            out.send(Intent::ReadMessage(Some(row.number)));
+            out.push(Intent::Pause);
+            out.push(Intent::Seek { secs: view.secs });
+            out.push(Intent::ReadMessage(Some(row.number)));
         }
     }
 }
@@ -39,7 +39,7 @@ pub(crate) fn messages_ui(ui: &mut Ui, view: &RaftView, out: &mut Outbox) {
 pub(crate) fn next_ui(ui: &mut Ui, out: &mut Outbox) {
     let hint = "Run until the next Raft message other than a heartbeat, then pause";
     if ui.button("Next message").on_hover_text(hint).clicked() {
-        out.send(Intent::RunTo(StopCondition::Word));
+        out.push(Intent::RunTo(StopCondition::Word));
     }
 }
 
@@ -59,21 +59,14 @@ fn row_ui(ui: &mut Ui, height: f32, row: &MessageRow, read: bool) -> bool {
     let middle = rect.center().y;
     let glyph = Rect::from_center_size(pos2(rect.left() + 16.0, middle), vec2(12.0, 10.0));
     paint_shape(ui, glyph, row.shape, colours.term(row.term));
-    let write = |x: f32, anchor, words: String, font, colour| {
-        ui.painter().text(pos2(x, middle), anchor, words, font, colour);
-    };
-    write(rect.left() + 32.0, egui::Align2::LEFT_CENTER, from.to_string(), strong_font(12.5), colours.text);
-    write(rect.left() + 62.0, egui::Align2::LEFT_CENTER, to.to_string(), strong_font(12.5), colours.text);
+    for (x, replica) in [(32.0, from), (62.0, to)] {
+        let at = pos2(rect.left() + x, middle);
+        ui.painter().text(at, egui::Align2::LEFT_CENTER, replica, strong_font(12.5), colours.text);
+    }
     let way = [pos2(rect.left() + 44.0, middle), pos2(rect.left() + 57.0, middle)];
     ui.painter().line_segment(way, Stroke::new(1.4, colours.muted));
     wedge(ui, way[1], -5.0, colours.muted);
-    write(
-        rect.right() - 8.0,
-        egui::Align2::RIGHT_CENTER,
-        row.brief.clone(),
-        medium_font(12.0),
-        colours.muted,
-    );
+    paint_label(ui, pos2(rect.right() - 8.0, middle), egui::Align2::RIGHT_CENTER, &row.brief);
     response.clicked()
 }
 
@@ -84,7 +77,7 @@ pub(crate) fn message_ui(ui: &mut Ui, message: &MessageView, out: &mut Outbox) {
         ui.label(strong(message.title, 14.0));
         ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
             if ui.button("Done").on_hover_text("Close this message").clicked() {
-                out.send(Intent::ReadMessage(None));
+                out.push(Intent::ReadMessage(None));
             }
         });
     });

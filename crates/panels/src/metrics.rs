@@ -1,7 +1,7 @@
 //! The metrics beside or below the scene: large numbers with sparklines, and the baseline next to each.
 
 use egui::{Align, Align2, Color32, FontId, Mesh, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, pos2, vec2};
-use switchyard_view::captions::{Cost, Tone};
+use switchyard_view::captions::Cost;
 use switchyard_view::metrics::{Metric, MetricsView, Sparkline};
 
 use crate::access::Accessible;
@@ -126,11 +126,7 @@ fn metric_ui(ui: &Ui, metric: &Metric, other: &str, rect: Rect, size: f32) {
 
 fn cost_ui(ui: &Ui, cost: &Cost, rect: Rect, size: f32) {
     let colors = UiColours::of(ui);
-    let color = match cost.tone {
-        Tone::Plain => colors.text,
-        Tone::Good => colors.ok,
-        Tone::Bad => colors.bad,
-    };
+    let color = colors.tone(cost.tone);
     let value = paint_number(ui, rect, cost.label, &cost.value, size, color);
     let at = value.right_bottom() + vec2(8.0, -0.17 * size);
     ui.painter().text(

@@ -26,7 +26,7 @@ impl ClusterForm {
         let modal = Modal::new(Id::new("new cluster")).frame(Frame::NONE);
         let modal = modal.show(ctx, |ui| dialog(ui, "New cluster", 420.0, &mut |ui| self.fields_ui(ui, out)));
         if modal.inner || modal.should_close() {
-            out.send(Intent::ShowNewCluster(false));
+            out.push(Intent::ShowNewCluster(false));
         }
     }
 
@@ -62,7 +62,7 @@ impl ClusterForm {
             Intent::NewRun { seed, nodes: Some(nodes) }
         };
         if gold_button(ui, "Start", start, out).clicked() {
-            out.send(Intent::ShowNewCluster(false));
+            out.push(Intent::ShowNewCluster(false));
         }
     }
 }

@@ -20,7 +20,6 @@ use switchyard_view::legend::LegendView;
 use switchyard_view::menu::MenuView;
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::page::PageState;
-use switchyard_view::panel_layout::{self, Contents, DETAILS_WIDTH, Form, PanelLayout, places};
 use switchyard_view::tape::TapeView;
 
 use crate::action_bar::{BarOutput, Enlarge, action_bar_ui};
@@ -35,6 +34,7 @@ use crate::menu::menu_ui;
 use crate::metrics::metrics_ui;
 use crate::new_cluster::ClusterForm;
 use crate::outbox::Outbox;
+use crate::panel_layout::{Contents, DETAILS_WIDTH, Form, PanelLayout, places};
 use crate::policy::cluster_menu;
 use crate::scene_tools::scene_tools_ui;
 use crate::tab::TabView;
@@ -124,8 +124,8 @@ impl PageUi {
             details: view.tab.is_some(),
             details_width: self.details_width,
         };
-        let layout = places(plain(ctx.content_rect()), contents);
-        let (mut free, band) = (rect(layout.free), layout.caption.map(rect));
+        let layout = places(ctx.content_rect(), contents);
+        let (mut free, band) = (layout.free, layout.caption);
         // The parts are drawn in the order in which Tab goes through them.
         if let Some(band) = band {
             paint_fade(ctx, free, colors.backdrop);
@@ -134,26 +134,25 @@ impl PageUi {
                 caption_ui(ui, caption, caption_room(band, &layout), out);
             });
         }
-        if let Some((lab, place)) = worksheet.zip(layout.worksheet.map(rect)) {
+        if let Some((lab, place)) = worksheet.zip(layout.worksheet) {
             self.worksheet_area(ctx, lab, place, out);
         }
         let bar = layout
             .bar
-            .map(rect)
             .map(|place| bar_area(ctx, view, place, (&layout, stage.around), out))
             .unwrap_or_default();
-        if let Some(header) = layout.header.map(rect) {
+        if let Some(header) = layout.header {
             let place = navigation_rect(header, layout.form);
             area(ctx, "navigation", place, Frame::NONE, |ui| navigation_ui(ui, view, layout.form, out));
             ctx.set_sublayer(layer("caption"), layer("navigation"));
         }
-        if let Some(place) = layout.metrics.map(rect) {
+        if let Some(place) = layout.metrics {
             let is_opaque = stage.is_zoomed || place.top() >= free.bottom();
             let fill =
                 colors.backdrop.gamma_multiply(ctx.animate_bool(Id::new("metrics are opaque"), is_opaque));
             area(ctx, "metrics", place, Frame::new().fill(fill), |ui| metrics_ui(ui, &view.metrics));
         }
-        if let Some((tab, place)) = view.tab.as_ref().zip(layout.details.map(rect)) {
+        if let Some((tab, place)) = view.tab.as_ref().zip(layout.details) {
             panel(ctx, "details", place, Margin::ZERO, |ui| {
                 details_ui(ui, view, tab, controls, out);
                 if layout.form == Form::Desktop {
@@ -164,7 +163,7 @@ impl PageUi {
                 free = scene_tools_ui(ctx, view, free, out);
             }
         }
-        if view.state.policies() && !bar.has_cluster_menu {
+        if view.state.policies && !bar.has_cluster_menu {
             let corner = Area::new(Id::new("cluster menu")).order(Order::Middle).fixed_pos(pos2(12.0, 8.0));
             corner.show(ctx, |ui| {
                 let anchor = ui.allocate_response(vec2(1.0, 1.0), Sense::hover());
@@ -210,14 +209,14 @@ impl PageUi {
         let dialogs =
             Area::new(Id::new("dialogs")).order(Order::Background).fixed_pos(Pos2::ZERO).interactable(false);
         dialogs.show(ctx, |ui| {
-            if view.state.help() {
+            if view.state.help {
                 help_ui(ui, out);
             }
             if let Some(import) = &view.import {
                 import_ui(ui, import, out);
             }
         });
-        if view.state.new_cluster() {
+        if view.state.new_cluster {
             self.new_cluster.get_or_insert_with(|| ClusterForm::of(&view.bar)).ui(ctx, out);
         } else {
             self.new_cluster = None;
@@ -258,7 +257,7 @@ fn navigation_rect(header: Rect, form: Form) -> Rect {
 
 /// A low page has no room for the logo. On a phone or a tablet, a lab's title takes the place of the name.
 fn brand_ui(ui: &Ui, view: &PageView, layout: &PanelLayout) {
-    let Some(header) = layout.header.map(rect).filter(|_| layout.form != Form::Compact) else { return };
+    let Some(header) = layout.header.filter(|_| layout.form != Form::Compact) else { return };
     let is_desktop = layout.form == Form::Desktop;
     let room = header
         .with_min_x(if is_desktop { 24.0 } else { 16.0 })
@@ -276,7 +275,7 @@ fn caption_room(band: Rect, layout: &PanelLayout) -> CaptionRoom {
         Form::Compact => (8.0, 20.0, 30.0),
     };
     let rect = Rect::from_min_max(band.min + vec2(16.0, top), band.max - vec2(16.0, 3.0));
-    let shared = layout.header.map(self::rect).filter(|header| header.bottom() > band.top());
+    let shared = layout.header.filter(|header| header.bottom() > band.top());
     let navigation = shared.map(|header| navigation_rect(header, layout.form));
     let left = if layout.form == Form::Desktop { 150.0 } else { rect.left() };
     CaptionRoom {
@@ -314,15 +313,6 @@ pub(crate) fn scrolling(ui: &mut Ui, add: &mut dyn FnMut(&mut Ui)) {
     ui.spacing_mut().scroll = ScrollStyle { foreground_color: true, bar_width: 4.0, ..ScrollStyle::solid() };
     let scroll = ScrollArea::vertical().auto_shrink([false, true]).min_scrolled_height(0.0);
     scroll.max_height(ui.available_height()).show_with_keys(ui, add);
-}
-
-/// A plain rectangle, as egui has it.
-fn rect(of: panel_layout::Rect) -> Rect {
-    Rect::from_min_max(pos2(of.left, of.top), pos2(of.right, of.bottom))
-}
-
-fn plain(of: Rect) -> panel_layout::Rect {
-    panel_layout::Rect { left: of.left(), top: of.top(), right: of.right(), bottom: of.bottom() }
 }
 
 fn layer(name: &str) -> LayerId {

@@ -6,7 +6,7 @@ use switchyard_operator::past::{BOUNDS, PastView};
 
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, muted, strong};
+use crate::widgets::{muted, paint_label, strong};
 
 /// Room for the button.
 pub(crate) const WIDTH: f32 = 100.0;
@@ -22,7 +22,7 @@ pub(crate) fn past_ui(ui: &Ui, rect: Rect, view: &PastView, out: &mut Outbox) ->
         ui.painter().rect(rect, CornerRadius::same(4), colours.raised, edge, StrokeKind::Inside);
     }
     let words = format!("History: {} MB", view.taken);
-    ui.painter().text(rect.center(), Align2::CENTER_CENTER, words, medium_font(12.0), colours.muted);
+    paint_label(ui, rect.center(), Align2::CENTER_CENTER, &words);
     let popup = Popup::menu(&response).close_behavior(PopupCloseBehavior::CloseOnClickOutside).width(260.0);
     popup.show(|ui| {
         ui.label(strong(&headline, 13.0));
@@ -32,7 +32,7 @@ pub(crate) fn past_ui(ui: &Ui, rect: Rect, view: &PastView, out: &mut Outbox) ->
             ui.label("Memory limit");
             for mb in BOUNDS {
                 if ui.selectable_label(mb == view.bound, format!("{mb} MB")).clicked() {
-                    out.send(Intent::BoundHistory { mb });
+                    out.push(Intent::BoundHistory { mb });
                 }
             }
         });

@@ -10,10 +10,10 @@ use switchyard_operator::mark::Mark;
 use switchyard_sim::{Command, Endpoint};
 use switchyard_view::layout::stroke::{beyond, is_ring, parted};
 
-use crate::marks::{Icon, mark_ui};
+use crate::marks::mark_ui;
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{card, icon_button, toggle};
+use crate::widgets::{card, close_button, toggle};
 
 /// Pixels between the points of a stroke.
 const STEP: f32 = 4.0;
@@ -58,8 +58,8 @@ pub fn pen_ui(ctx: &Context, free: Rect, view: &PenView<'_>, out: &mut Outbox) {
                 paint(ui.painter(), &stroke, view, &side, UiColours::of(ui));
             }
             if response.drag_stopped() && !side.is_empty() {
-                out.send(cut(&side, direction));
-                out.send(Intent::TakePen(None));
+                out.push(cut(&side, direction));
+                out.push(Intent::TakePen(None));
             }
             let drawn = response.dragged().then_some(side);
             ui.data_mut(|data| data.insert_temp(id, stroke));
@@ -153,13 +153,13 @@ fn hint(
 /// One way or both, and away with the pen.
 fn switch(ui: &mut Ui, (chosen, now): (CutDirection, CutDirection), out: &mut Outbox) {
     if toggle(ui, now == CutDirection::Out, "One way", UiColours::of(ui).info).clicked() {
-        out.send(Intent::TakePen(Some(other(chosen))));
+        out.push(Intent::TakePen(Some(other(chosen))));
     }
     ui.label("One way").on_hover_text(
         "The isolated hosts can receive messages but can't send any. You can also hold Shift.",
     );
-    if icon_button(ui, Icon::Close, false, "Cancel (Esc)").clicked() {
-        out.send(Intent::TakePen(None));
+    if close_button(ui, "Cancel (Esc)").clicked() {
+        out.push(Intent::TakePen(None));
     }
 }
 

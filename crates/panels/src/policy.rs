@@ -25,7 +25,7 @@ const OTHER_ROWS: f32 = 230.0;
 /// The menu, next to the `button` that opens it.
 pub(crate) fn cluster_menu(ui: &Ui, button: &Response, view: &PolicyView, open: bool, out: &mut Outbox) {
     if button.clicked() {
-        out.send(Intent::ShowPolicies(!open));
+        out.push(Intent::ShowPolicies(!open));
     }
     let page = ui.ctx().content_rect();
     let room = (page.bottom() - button.rect.bottom()).max(button.rect.top() - page.top());
@@ -38,7 +38,7 @@ pub(crate) fn cluster_menu(ui: &Ui, button: &Response, view: &PolicyView, open: 
         // Tab goes round in here, not on to what the list covers.
         ui.memory_mut(|memory| memory.set_modal_layer(ui.layer_id()));
         if systems_ui(ui, view, out) {
-            out.send(Intent::ShowPolicies(false));
+            out.push(Intent::ShowPolicies(false));
         }
         if view.asked.is_some() {
             ui.label(muted(ui, view.words()));
@@ -52,13 +52,13 @@ pub(crate) fn cluster_menu(ui: &Ui, button: &Response, view: &PolicyView, open: 
             .explained("Start over with a different cluster size or workload")
             .clicked()
         {
-            out.send(Intent::ShowNewCluster(true));
+            out.push(Intent::ShowNewCluster(true));
         }
     });
     let Some(list) = list else { return };
     let elsewhere = list.response.clicked_elsewhere() && !button.clicked();
     if !fresh && elsewhere || ui.input(|input| input.key_pressed(Key::Escape)) {
-        out.send(Intent::ShowPolicies(false));
+        out.push(Intent::ShowPolicies(false));
     }
 }
 
@@ -74,9 +74,9 @@ fn list_ui(ui: &mut Ui, view: &PolicyView, height: f32, fresh: bool, out: &mut O
             }
             if row.clicked() {
                 if !choice.in_force || view.asked.is_some() {
-                    out.send(Intent::SetPolicy(choice.name.clone()));
+                    out.push(Intent::SetPolicy(choice.name.clone()));
                 }
-                out.send(Intent::ShowPolicies(false));
+                out.push(Intent::ShowPolicies(false));
             }
         }
         follow_arrows(ui, &rows);
@@ -96,9 +96,9 @@ fn limits_ui(ui: &mut Ui, view: &PolicyView, out: &mut Outbox) {
                 .clicked()
             {
                 if !in_force {
-                    out.send(choice.intent());
+                    out.push(choice.intent());
                 }
-                out.send(Intent::ShowPolicies(false));
+                out.push(Intent::ShowPolicies(false));
             }
         }
     });
@@ -117,7 +117,7 @@ fn systems_ui(ui: &mut Ui, view: &PolicyView, out: &mut Outbox) -> bool {
             {
                 is_clicked = true;
                 if !system.is_chosen {
-                    out.send(Intent::SetPolicy(system.policy.clone()));
+                    out.push(Intent::SetPolicy(system.policy.clone()));
                 }
             }
         }

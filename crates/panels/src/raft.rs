@@ -18,7 +18,7 @@ use crate::marks::paint_mark;
 use crate::message::{aside_ui, message_ui, messages_ui};
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;
-use crate::widgets::{medium_font, rule, strong_font};
+use crate::widgets::{medium_font, paint_label, rule, strong_font};
 
 /// Width of a cell with its gap.
 const CELL: f32 = 50.0;
@@ -160,13 +160,7 @@ impl Sheet {
         for column in self.skip..view.columns {
             let at = pos2(self.x(column) + CELL / 2.0 - 1.0, self.rect.top() + 27.0);
             let index = view.first + column as u64;
-            ui.painter().text(
-                at,
-                Align2::CENTER_CENTER,
-                index.to_string(),
-                medium_font(12.0),
-                self.colours.muted,
-            );
+            paint_label(ui, at, Align2::CENTER_CENTER, &index.to_string());
         }
     }
 
@@ -192,12 +186,12 @@ impl Sheet {
             ),
         };
         if response.explained(&about).clicked() {
-            out.send(Intent::Select(Some(Thing::Replica(row.id))));
+            out.push(Intent::Select(Some(Thing::Replica(row.id))));
         }
         // A replica that has fallen behind the visible columns must not look as if it had lost its log.
         if row.durable > 0 && row.cells.iter().skip(self.skip).all(|cell| *cell == Cell::Empty) {
             let (at, words) = (pos2(self.x(0), names.center().y), format!("Behind, with {on_disk}"));
-            ui.painter().text(at, Align2::LEFT_CENTER, words, medium_font(12.0), self.colours.muted);
+            paint_label(ui, at, Align2::LEFT_CENTER, &words);
             return;
         }
         for column in self.skip..view.columns {
@@ -225,13 +219,7 @@ impl Sheet {
             strong_font(13.0),
             self.colours.text,
         );
-        painter.text(
-            pos2(rect.left() + 17.0, middle),
-            Align2::LEFT_CENTER,
-            format!("({})", row.role),
-            medium_font(12.0),
-            self.colours.muted,
-        );
+        paint_label(ui, pos2(rect.left() + 17.0, middle), Align2::LEFT_CENTER, &format!("({})", row.role));
         let at = pos2(rect.left() + 92.0, middle);
         match (row.timer, row.mark) {
             (_, Some(mark @ (Mark::Crown | Mark::Cross))) => {
@@ -242,7 +230,7 @@ impl Sheet {
         }
         if self.names >= NAMES {
             let at = pos2(rect.left() + 104.0, middle);
-            painter.text(at, Align2::LEFT_CENTER, &row.timer_words, medium_font(12.0), self.colours.muted);
+            paint_label(ui, at, Align2::LEFT_CENTER, &row.timer_words);
         }
     }
 
@@ -257,8 +245,7 @@ impl Sheet {
             }
             Cell::InSnapshot => {
                 painter.rect_filled(rect, round, self.colours.panel_alt);
-                let font = medium_font(12.0);
-                painter.text(rect.center(), Align2::CENTER_CENTER, "snap", font, self.colours.muted);
+                paint_label(ui, rect.center(), Align2::CENTER_CENTER, "snap");
             }
             Cell::Entry { term, word, safety } => {
                 let colour = self.colours.term(term);

@@ -1,10 +1,9 @@
 //! Makes an egui context ready for the page: fonts, both looks, and the digits that run.
 
-use egui::{Color32, Context};
+use egui::{Color32, Context, Theme};
 use switchyard_view::embed::{Controls, Surroundings};
-use switchyard_view::panel_layout::MIDDLE;
 
-use crate::theme::Theme;
+use crate::panel_layout::MIDDLE;
 use crate::widgets::medium_font;
 use crate::{fonts, style};
 
@@ -24,9 +23,9 @@ impl SetUp {
             ctx.set_fonts(fonts::definitions());
         }
         if *self != now {
-            ctx.set_style_of(egui::Theme::Dark, style::style(Theme::Dark, roomy, around.reduced_motion));
-            ctx.set_style_of(egui::Theme::Light, style::style(Theme::Light, roomy, around.reduced_motion));
-            ctx.set_theme(if theme == Theme::Dark { egui::Theme::Dark } else { egui::Theme::Light });
+            ctx.set_style_of(Theme::Dark, style::style(Theme::Dark, roomy, around.reduced_motion));
+            ctx.set_style_of(Theme::Light, style::style(Theme::Light, roomy, around.reduced_motion));
+            ctx.set_theme(theme);
             *self = now;
         }
         !first

@@ -1,7 +1,7 @@
 //! Checks that the views fit the Details panel on a desktop and on a phone.
 #![allow(clippy::unwrap_used)]
 
-use egui::{Context, Pos2, RawInput, Rect, Shape, Ui, UiBuilder, pos2, vec2};
+use egui::{Context, Pos2, RawInput, Rect, Shape, Theme, Ui, UiBuilder, pos2, vec2};
 use switchyard_model::{NodeId, SimDuration};
 use switchyard_operator::accounts::Accounts;
 use switchyard_operator::events::{EventFilter, EventsView};
@@ -13,7 +13,6 @@ use switchyard_view::invariants::InvariantsView;
 use switchyard_view::raft::RaftView;
 
 use crate::outbox::Outbox;
-use crate::theme::Theme;
 use crate::{events, fonts, gantt, invariants, raft, style, terminal};
 
 fn pass(world: &mut World, secs: u64) {
@@ -38,7 +37,7 @@ fn check(name: &str, draw: impl Fn(&mut Ui, &mut Outbox)) -> Vec<String> {
         let panel = Rect::from_min_size(pos2(16.0, 16.0), vec2(width, 400.0));
         let ctx = Context::default();
         ctx.set_fonts(fonts::definitions());
-        ctx.set_style_of(egui::Theme::Dark, style::style(Theme::Dark, is_phone, true));
+        ctx.set_style_of(Theme::Dark, style::style(Theme::Dark, is_phone, true));
         let screen_rect = Some(Rect::from_min_max(Pos2::ZERO, panel.max + vec2(16.0, 16.0)));
         let mut shapes = Vec::new();
         for _ in 0..4 {

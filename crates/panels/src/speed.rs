@@ -44,7 +44,7 @@ fn slider(ui: &Ui, rect: Rect, speed: f64, out: &mut Outbox) -> Response {
     if let Some(at) = response.interact_pointer_pos() {
         let wished = pace::at(f64::from((at.x - from) / (to - from)));
         if (wished / speed - 1.0).abs() > 1e-6 {
-            out.send(Intent::SetSpeed(wished));
+            out.push(Intent::SetSpeed(wished));
         }
     }
     let colours = UiColours::of(ui);
@@ -68,7 +68,7 @@ fn step_without_pointer(ui: &Ui, slider: &Response, speed: f64, out: &mut Outbox
     let set =
         access::slider(slider, tick as f64, 0.0..=(pace::STEPS.len() - 1) as f64, || pace::words(speed));
     if let Some(speed) = set.and_then(|tick| pace::STEPS.get(tick as usize)) {
-        out.send(Intent::SetSpeed(*speed));
+        out.push(Intent::SetSpeed(*speed));
     }
     if !slider.has_focus() {
         return;
@@ -76,7 +76,7 @@ fn step_without_pointer(ui: &Ui, slider: &Response, speed: f64, out: &mut Outbox
     let filter = EventFilter { horizontal_arrows: true, ..EventFilter::default() };
     ui.memory_mut(|memory| memory.set_focus_lock_filter(slider.id, filter));
     let pressed = |key| ui.input(|input| input.key_pressed(key));
-    out.send(Intent::SetSpeed(match () {
+    out.push(Intent::SetSpeed(match () {
         () if pressed(Key::ArrowLeft) => pace::slower(speed),
         () if pressed(Key::ArrowRight) => pace::faster(speed),
         () if pressed(Key::Home) => pace::SLOWEST,

@@ -3,11 +3,10 @@
 use std::collections::BTreeMap;
 
 use egui::{
-    Color32, CornerRadius, FontFamily, FontId, Margin, Shadow, Stroke, Style, TextStyle, Visuals, vec2,
+    CornerRadius, FontFamily, FontId, Margin, Shadow, Stroke, Style, TextStyle, Theme, Visuals, vec2,
 };
 
 use crate::fonts::{MEDIUM, STRONG};
-use crate::theme::Theme;
 use crate::ui_colours::UiColours;
 
 pub(crate) const CARD_RADIUS: u8 = 8;
@@ -17,12 +16,11 @@ pub(crate) const CONTROL_RADIUS: u8 = 5;
 /// The style of a theme; `roomy` is for fingers.
 pub(crate) fn style(theme: Theme, roomy: bool, reduced_motion: bool) -> Style {
     let colours = UiColours::of_theme(theme);
-    let base = match theme {
-        Theme::Dark => Visuals::dark(),
-        Theme::Light => Visuals::light(),
+    let mut style = Style {
+        text_styles: text_styles(roomy),
+        visuals: visuals(colours, theme.default_visuals()),
+        ..Style::default()
     };
-    let mut style =
-        Style { text_styles: text_styles(roomy), visuals: visuals(colours, base), ..Style::default() };
     style.animation_time = 0.12;
     if reduced_motion {
         (style.animation_time, style.scroll_animation) = (0.0, egui::style::ScrollAnimation::none());
@@ -75,8 +73,8 @@ fn visuals(colours: &UiColours, mut visuals: Visuals) -> Visuals {
     let states = [
         (&mut widgets.noninteractive, colours.panel, colours.line, colours.text),
         (&mut widgets.inactive, colours.raised, colours.line_strong, colours.text),
-        (&mut widgets.hovered, mix(colours.raised, colours.text, 0.08), colours.faint, colours.text),
-        (&mut widgets.active, mix(colours.raised, colours.text, 0.16), colours.text, colours.text),
+        (&mut widgets.hovered, colours.raised.lerp_to_gamma(colours.text, 0.08), colours.faint, colours.text),
+        (&mut widgets.active, colours.raised.lerp_to_gamma(colours.text, 0.16), colours.text, colours.text),
         (&mut widgets.open, colours.raised, colours.line_strong, colours.text),
     ];
     for (state, fill, edge, words) in states {
@@ -93,9 +91,4 @@ fn visuals(colours: &UiColours, mut visuals: Visuals) -> Visuals {
 /// The one soft shadow.
 pub(crate) fn shadow(colours: &UiColours) -> Shadow {
     Shadow { offset: [0, 6], blur: 24, spread: 0, color: colours.shadow }
-}
-
-/// A mix of two colours; `share` of the second.
-pub(crate) fn mix(a: Color32, b: Color32, share: f32) -> Color32 {
-    a.lerp_to_gamma(b, share)
 }

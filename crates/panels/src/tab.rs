@@ -60,17 +60,17 @@ impl TabView {
         let world = time.world();
         match tab {
             Tab::Charts => TabView::Charts(ChartsView::of(world, time.history().world())),
-            Tab::Gantt => TabView::Gantt(GanttView::of(world, accounts, page.lanes())),
+            Tab::Gantt => TabView::Gantt(GanttView::of(world, accounts, page.lanes)),
             Tab::Queue => {
                 let before = before.and_then(|view| match view {
                     TabView::Queue(view) => Some(view),
                     _ => None,
                 });
-                TabView::Queue(QueueView::of(world, accounts, page.sort(), page.part(), before))
+                TabView::Queue(QueueView::of(world, accounts, page.sort, page.part, before))
             }
-            Tab::Raft => TabView::Raft(RaftView::of(world, page.message())),
+            Tab::Raft => TabView::Raft(RaftView::of(world, page.message)),
             Tab::Terminal => TabView::Terminal(terminal.view()),
-            Tab::Events => TabView::Events(EventsView::of(world, page.filter())),
+            Tab::Events => TabView::Events(EventsView::of(world, page.filter)),
             Tab::Invariants => TabView::Invariants(InvariantsView::of(world)),
             Tab::Automation => TabView::Automation(AutomationView::of(world, None)),
             Tab::Compare => TabView::Compare(Arc::default()),

@@ -105,7 +105,7 @@ fn seek_ui(ui: &Ui, tape: Rect, view: &TapeView, out: &mut Outbox) -> Response {
     let step = f64::from(view.shown / view.reached.max(f32::EPSILON) * STEPS);
     let spoken = || if view.live { "now".to_owned() } else { view.clock_at(view.shown) };
     if let Some(step) = access::slider(&response, step, 0.0..=f64::from(STEPS), spoken) {
-        out.send(go_to(view, step as f32 / STEPS * view.reached));
+        out.push(go_to(view, step as f32 / STEPS * view.reached));
     }
     let share = |x: f32| (x - tape.left()) / tape.width();
     let near = |at: f32| view.marks.iter().find(|mark| (mark.at - at).abs() * tape.width() < SNAP);
@@ -115,7 +115,7 @@ fn seek_ui(ui: &Ui, tape: Rect, view: &TapeView, out: &mut Outbox) -> Response {
         // A little after the mark, so that its caption is the one that is shown.
         let mark = near(share(pointer.x)).filter(|_| response.clicked());
         let secs = mark.map_or(view.secs_at(share(pointer.x)), |mark| view.secs_at(mark.at) + 0.05);
-        out.send(Intent::Seek { secs });
+        out.push(Intent::Seek { secs });
     }
     keys(ui, &response, view, out);
     if let Some(pointer) = response.hover_pos() {
@@ -147,7 +147,7 @@ fn keys(ui: &Ui, tape: &Response, view: &TapeView, out: &mut Outbox) {
         () if pressed(Key::End) => view.reached,
         () => return,
     };
-    out.send(go_to(view, to));
+    out.push(go_to(view, to));
 }
 
 fn go_to(view: &TapeView, to: f32) -> Intent {
@@ -212,7 +212,7 @@ fn live_ui(ui: &Ui, rect: Rect, view: &TapeView, out: &mut Outbox) -> Response {
         ),
     };
     if response.clicked() && !view.live {
-        out.send(Intent::GoLive);
+        out.push(Intent::GoLive);
     }
     response.on_hover_text(about)
 }
@@ -247,7 +247,7 @@ fn branches_ui(ui: &Ui, rect: Rect, view: &TapeView, out: &mut Outbox) -> Respon
         for (place, name) in view.branches.iter().enumerate() {
             if ui.selectable_label(place == view.branch, format!("Timeline {}: {name}", place + 1)).clicked()
             {
-                out.send(Intent::SwitchBranch(place));
+                out.push(Intent::SwitchBranch(place));
             }
         }
     });

@@ -92,12 +92,12 @@ fn line_ui(ui: &mut Ui, view: &TerminalView, (font, clicked): (FontId, bool), ou
         response.request_focus();
     }
     if response.lost_focus() && pressed(Key::Enter) {
-        out.send(Intent::Enter(std::mem::take(&mut typed.line).into()));
+        out.push(Intent::Enter(std::mem::take(&mut typed.line).into()));
         typed.back = 0;
         response.request_focus();
     } else if response.has_focus() {
         if pressed(Key::Tab) && !typed.line.is_empty() && !response.gained_focus() {
-            out.send(Intent::Complete(typed.line.as_str().into()));
+            out.push(Intent::Complete(typed.line.as_str().into()));
         }
         let back = match (pressed(Key::ArrowUp), pressed(Key::ArrowDown)) {
             (true, _) => (typed.back + 1).min(view.entered.len()),
@@ -139,7 +139,7 @@ pub(crate) fn shortcuts_ui(ui: &mut Ui, view: &TerminalView, roomy: bool, out: &
     let shown = view.suggestions.iter().take(if roomy { 5 } else { 3 }).take_while(fits).count();
     for &line in view.suggestions[..shown].iter().rev() {
         if ui.button(RichText::new(line).monospace()).clicked() {
-            out.send(Intent::Enter(line.into()));
+            out.push(Intent::Enter(line.into()));
         }
     }
 }

@@ -1,10 +1,10 @@
 //! Colours of panels, text and marks. Those of jobs and terms are in `colours.rs`.
 
-use egui::Color32;
+use egui::{Color32, Theme};
 use switchyard_operator::intent::Palette;
+use switchyard_view::captions::Tone;
 
 use crate::colours;
-use crate::theme::Theme;
 
 /// The flat colours of a theme.
 #[derive(Debug)]
@@ -115,7 +115,15 @@ impl UiColours {
 
     /// The same where there is no `Ui` yet.
     pub fn of_context(ctx: &egui::Context) -> &'static UiColours {
-        if ctx.theme() == egui::Theme::Dark { &DARK } else { &LIGHT }
+        Self::of_theme(ctx.theme())
+    }
+
+    pub const fn tone(&self, tone: Tone) -> Color32 {
+        match tone {
+            Tone::Plain => self.text,
+            Tone::Good => self.ok,
+            Tone::Bad => self.bad,
+        }
     }
 
     pub fn account(&self, number: u8) -> Color32 {

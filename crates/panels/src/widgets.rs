@@ -2,8 +2,8 @@
 
 use egui::style::ScrollStyle;
 use egui::{
-    Align, Button, Color32, CornerRadius, FontFamily, FontId, Frame, Layout, Margin, Rect, Response,
-    RichText, ScrollArea, Sense, Stroke, StrokeKind, Ui, Vec2, pos2, vec2,
+    Align, Align2, Button, Color32, CornerRadius, FontFamily, FontId, Frame, Layout, Margin, Pos2, Rect,
+    Response, RichText, ScrollArea, Sense, Stroke, StrokeKind, Ui, Vec2, pos2, vec2,
 };
 use switchyard_operator::intent::Intent;
 use switchyard_operator::keymap;
@@ -60,9 +60,7 @@ pub(crate) fn dialog(ui: &mut Ui, title: &str, widest: f32, contents: &mut dyn F
         ui.set_width((room.x - 60.0).clamp(100.0, widest));
         ui.horizontal(|ui| {
             ui.label(strong(title, 16.0)).heading();
-            ui.with_layout(Layout::right_to_left(Align::Center), |ui| {
-                closes = icon_button(ui, Icon::Close, false, "Close (Esc)").clicked();
-            });
+            closes = close_at_right(ui);
         });
         let height = (room.y - 110.0).max(60.0);
         ui.spacing_mut().scroll =
@@ -88,39 +86,34 @@ pub(crate) fn tooltip(words: &str, intent: &Intent) -> String {
 
 /// A button with words, a key cap if there is a key for it, and an intent.
 pub(crate) fn intent_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Outbox) -> Response {
-    let key = keymap::key_for(&intent);
-    let response = ui.add(with_key(ui, words, key.as_deref())).shortcut(key.as_deref());
-    if response.clicked() {
-        out.send(intent);
-    }
-    response
+    button_with_key(ui, Button::new(words), (medium_font(12.0), UiColours::of(ui).muted), intent, out)
 }
 
 /// The one gold button of the page.
 pub(crate) fn gold_button(ui: &mut Ui, words: &str, intent: Intent, out: &mut Outbox) -> Response {
     let colours = UiColours::of(ui);
-    let key = keymap::key_for(&intent);
     let size = egui::TextStyle::Button.resolve(ui.style()).size;
     let text = strong(words, size + 0.5).color(colours.on_accent);
-    let mut button =
-        Button::new(text).fill(colours.accent).stroke(Stroke::NONE).wrap_mode(egui::TextWrapMode::Extend);
-    if let Some(key) = key.as_deref().filter(|_| has_keys(ui)) {
-        button = button.right_text(RichText::new(key).font(strong_font(12.0)).color(colours.on_accent));
-    }
-    let response = ui.add(button).shortcut(key.as_deref());
-    if response.clicked() {
-        out.send(intent);
-    }
-    response
+    let button = Button::new(text).fill(colours.accent).stroke(Stroke::NONE);
+    button_with_key(ui, button, (strong_font(12.0), colours.on_accent), intent, out)
 }
 
-fn with_key<'a>(ui: &Ui, words: &str, key: Option<&str>) -> Button<'a> {
-    let button = Button::new(words.to_owned()).wrap_mode(egui::TextWrapMode::Extend);
-    match key.filter(|_| has_keys(ui)) {
-        Some(key) => button
-            .right_text(RichText::new(key.to_owned()).font(medium_font(12.0)).color(UiColours::of(ui).muted)),
-        None => button,
+fn button_with_key(
+    ui: &mut Ui,
+    mut button: Button<'_>,
+    (key_font, key_color): (FontId, Color32),
+    intent: Intent,
+    out: &mut Outbox,
+) -> Response {
+    let key = keymap::key_for(&intent);
+    if let Some(key) = key.as_deref().filter(|_| has_keys(ui)) {
+        button = button.right_text(RichText::new(key).font(key_font).color(key_color));
     }
+    let response = ui.add(button.wrap_mode(egui::TextWrapMode::Extend)).shortcut(key.as_deref());
+    if response.clicked() {
+        out.push(intent);
+    }
+    response
 }
 
 /// Whether key caps are worth their room: hardly where fingers are expected.
@@ -128,36 +121,42 @@ pub(crate) fn has_keys(ui: &Ui) -> bool {
     ui.spacing().interact_size.y < 36.0
 }
 
-/// A square button with an icon, and its words on hover.
-pub(crate) fn icon_button(ui: &mut Ui, icon: Icon, framed: bool, words: &str) -> Response {
+/// A square button with a cross, and its words on hover.
+pub(crate) fn close_button(ui: &mut Ui, words: &str) -> Response {
     let side = ui.spacing().interact_size.y.max(28.0);
     let (rect, response) = ui.allocate_exact_size(Vec2::splat(side), Sense::click());
     let response = response.on_hover_text(words);
     response.widget_info(|| egui::WidgetInfo::labeled(egui::WidgetType::Button, true, words));
     let visuals = ui.style().interact(&response);
-    if framed || response.hovered() || response.has_focus() {
-        let stroke = if framed || response.has_focus() { visuals.bg_stroke } else { Stroke::NONE };
-        ui.painter().rect(
-            rect,
-            CornerRadius::same(CONTROL_RADIUS),
-            visuals.bg_fill,
-            stroke,
-            StrokeKind::Inside,
-        );
+    if response.hovered() || response.has_focus() {
+        let stroke = if response.has_focus() { visuals.bg_stroke } else { Stroke::NONE };
+        ui.painter().rect(rect, CONTROL_RADIUS, visuals.bg_fill, stroke, StrokeKind::Inside);
     }
     let colours = UiColours::of(ui);
-    let colour = if framed || response.hovered() { colours.text } else { colours.muted };
-    paint_icon(ui.painter(), Rect::from_center_size(rect.center(), Vec2::splat(14.0)), icon, colour);
+    let colour = if response.hovered() { colours.text } else { colours.muted };
+    paint_icon(ui.painter(), Rect::from_center_size(rect.center(), Vec2::splat(14.0)), Icon::Close, colour);
     response
 }
 
-/// A square in an account's colour.
-pub(crate) fn swatch(ui: &mut Ui, account: u8, side: f32) -> Response {
-    let (rect, response) = ui.allocate_exact_size(Vec2::splat(side), Sense::hover());
-    let colours = UiColours::of(ui);
-    let edge = Stroke::new(1.0, colours.swatch_edge);
-    ui.painter().rect(rect, CornerRadius::same(2), colours.account(account), edge, StrokeKind::Inside);
-    response
+/// Puts a close button at the right end of a title's row. Returns whether it was pressed.
+pub(crate) fn close_at_right(ui: &mut Ui) -> bool {
+    ui.with_layout(Layout::right_to_left(Align::Center), |ui| close_button(ui, "Close (Esc)").clicked()).inner
+}
+
+/// A square in the color of an account or a job.
+pub(crate) fn swatch(ui: &mut Ui, color: Color32, side: f32) {
+    let (rect, _) = ui.allocate_exact_size(Vec2::splat(side), Sense::hover());
+    paint_swatch(ui, rect, 2, color);
+}
+
+pub(crate) fn paint_swatch(ui: &Ui, rect: Rect, radius: u8, color: Color32) {
+    let edge = Stroke::new(1.0, UiColours::of(ui).swatch_edge);
+    ui.painter().rect(rect, radius, color, edge, StrokeKind::Inside);
+}
+
+/// Paints a small, muted label, such as those of an axis.
+pub(crate) fn paint_label(ui: &Ui, at: Pos2, align: Align2, text: &str) {
+    ui.painter().text(at, align, text, medium_font(12.0), UiColours::of(ui).muted);
 }
 
 /// A word in a rounded edge, with a mark if there is one.

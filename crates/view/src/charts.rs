@@ -226,7 +226,7 @@ fn instead(here: &str, there: &str) -> String {
     if here == there { format!("{here} in both") } else { format!("{here} vs. {there}") }
 }
 
-fn hours(at: SimTime) -> f64 {
+pub(crate) fn hours(at: SimTime) -> f64 {
     at.as_secs_f64() / 3_600.0
 }
 

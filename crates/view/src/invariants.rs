@@ -1,6 +1,6 @@
 //! The invariants: which hold, what was seen when one did not, and the rules that protect them, which can be broken on purpose.
 
-use switchyard_operator::words::{capitalised, clock_millis, counted};
+use switchyard_operator::words::{capitalised, clock_millis};
 use switchyard_sim::{Invariant, Sabotage, World};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -88,11 +88,10 @@ fn breach(world: &World, invariant: Invariant) -> Option<Breach> {
     })
 }
 
-/// The rules that are broken on purpose, in a few words and in sentences; nothing while all are kept.
-pub fn sabotage(world: &World) -> Option<(String, String)> {
+/// The rules that are broken on purpose; nothing while all are kept.
+pub fn sabotage(world: &World) -> Option<String> {
     let rules: Vec<&str> = world.broken_rules().map(Sabotage::rule).collect();
-    let few = format!("{} disabled", counted(rules.len() as u64, "rule"));
-    (!rules.is_empty()).then(|| (few, format!("Disabled safety rules: {}", rules.join(" "))))
+    (!rules.is_empty()).then(|| format!("Disabled safety rules: {}", rules.join(" ")))
 }
 
 /// How many invariants have held so far, and how many there are.
@@ -131,7 +130,6 @@ mod tests {
         );
         let breach = first.broke.as_ref().unwrap();
         assert!((30.0..60.0).contains(&breach.secs) && breach.clock.starts_with("00:00:"), "{breach:?}");
-        let (few, all) = sabotage(&world).unwrap();
-        assert_eq!((few.as_str(), all.ends_with(rule.rule())), ("1 rule disabled", true));
+        assert!(sabotage(&world).unwrap().ends_with(rule.rule()));
     }
 }

@@ -25,7 +25,6 @@ pub mod metrics;
 pub mod now;
 pub mod page;
 pub mod page_scale;
-pub mod panel_layout;
 pub mod raft;
 pub mod scene_builder;
 pub mod scene_state;

@@ -132,7 +132,7 @@ impl MetricsView {
             running: grouped(world.counts().running.into()),
             failed: outcomes.failed + outcomes.timed_out,
             invariants: crate::invariants::holding(world),
-            sabotage: crate::invariants::sabotage(world).map(|(_, rules)| rules),
+            sabotage: crate::invariants::sabotage(world),
         }
     }
 }

@@ -14,19 +14,30 @@ pub struct PageState {
     open: Option<bool>,
     /// Whether Details shows the selection. The view behind it comes back when the selection is cleared.
     inspecting: bool,
-    new_cluster: bool,
-    controls: Controls,
-    help: bool,
+    pub new_cluster: bool,
+    /// How much of the page is shown around the scene.
+    pub controls: Controls,
+    /// Whether keys and marks are shown.
+    pub help: bool,
     captions_off: bool,
-    projector: bool,
-    policies: bool,
-    menu: Option<MenuPlace>,
-    pen: Option<CutDirection>,
-    filter: EventFilter,
-    message: Option<u64>,
-    lanes: LaneOf,
-    sort: Sort,
-    part: QueueFilter,
+    /// Whether all is drawn large, for a lecture room.
+    pub projector: bool,
+    /// Whether the policies to choose from are shown.
+    pub policies: bool,
+    /// For what the menu of interventions is open, and where.
+    pub menu: Option<MenuPlace>,
+    /// Whether the pen that cuts the network is in hand, and what it cuts.
+    pub pen: Option<CutDirection>,
+    /// Which events are shown.
+    pub filter: EventFilter,
+    /// The number of the message that is read closely.
+    pub message: Option<u64>,
+    /// What has a lane in the Gantt chart.
+    pub lanes: LaneOf,
+    /// How the queue is sorted.
+    pub sort: Sort,
+    /// Which part of the queue is shown.
+    pub part: QueueFilter,
 }
 
 impl PageState {
@@ -46,72 +57,9 @@ impl PageState {
         (self.open, self.tab) = (dock.map(|tab| tab.is_some()), dock.flatten().unwrap_or_default());
     }
 
-    pub const fn new_cluster(&self) -> bool {
-        self.new_cluster
-    }
-
-    /// How much of the page is shown around the scene.
-    pub const fn controls(&self) -> Controls {
-        self.controls
-    }
-
-    pub const fn set_controls(&mut self, controls: Controls) {
-        self.controls = controls;
-    }
-
-    /// Whether keys and marks are shown.
-    pub const fn help(&self) -> bool {
-        self.help
-    }
-
     /// Whether captions follow the consequences of actions and point at them in the scene.
     pub const fn captions(&self) -> bool {
         !self.captions_off
-    }
-
-    /// Whether all is drawn large, for a lecture room.
-    pub const fn projector(&self) -> bool {
-        self.projector
-    }
-
-    /// Whether the policies to choose from are shown.
-    pub const fn policies(&self) -> bool {
-        self.policies
-    }
-
-    /// For what the menu of interventions is open, and where.
-    pub const fn menu(&self) -> Option<MenuPlace> {
-        self.menu
-    }
-
-    /// Whether the pen that cuts the network is in hand, and what it cuts.
-    pub const fn pen(&self) -> Option<CutDirection> {
-        self.pen
-    }
-
-    /// Which events are shown.
-    pub const fn filter(&self) -> EventFilter {
-        self.filter
-    }
-
-    /// The number of the message that is read closely.
-    pub const fn message(&self) -> Option<u64> {
-        self.message
-    }
-
-    /// What has a lane in the Gantt chart.
-    pub const fn lanes(&self) -> LaneOf {
-        self.lanes
-    }
-
-    /// How the queue is sorted.
-    pub const fn sort(&self) -> Sort {
-        self.sort
-    }
-
-    /// Which part of the queue is shown.
-    pub const fn part(&self) -> QueueFilter {
-        self.part
     }
 
     /// Applies what an intent means for the page; tells whether it means anything.
@@ -187,10 +135,10 @@ mod tests {
     fn escape_takes_the_help_away_first() {
         let mut page = PageState::default();
         page.apply(&Intent::ToggleHelp);
-        assert!(page.apply(&Intent::Dismiss) && !page.help());
+        assert!(page.apply(&Intent::Dismiss) && !page.help);
         assert!(!page.apply(&Intent::Dismiss), "now it is for what lies below");
         page.apply(&Intent::ShowPolicies(true));
         page.apply(&Intent::ShowPolicies(true));
-        assert!(page.policies() && page.apply(&Intent::Dismiss) && !page.policies());
+        assert!(page.policies && page.apply(&Intent::Dismiss) && !page.policies);
     }
 }

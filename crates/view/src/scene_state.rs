@@ -9,6 +9,7 @@ use std::sync::Arc;
 use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId};
 use switchyard_operator::intent::Palette;
 use switchyard_operator::thing::Thing;
+use switchyard_sim::Endpoint;
 
 /// Log entries drawn under a replica's head.
 pub const SLABS_SHOWN: usize = 11;
@@ -304,17 +305,6 @@ pub enum Signal {
     Go,
 }
 
-/// Where a message comes from or goes to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
-    /// A replica of the control plane.
-    Replica(ReplicaId),
-    /// A node's agent.
-    Node(NodeId),
-    /// A client; clients stand at the signal.
-    Client,
-}
-
 /// What a message is; each kind has its own shape.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
@@ -350,8 +340,8 @@ pub enum Tint {
 pub struct Message {
     pub kind: Kind,
     pub tint: Tint,
-    pub from: End,
-    pub to: End,
+    pub from: Endpoint,
+    pub to: Endpoint,
     /// How much of its way lies behind it, 0 to 1.
     pub progress: f32,
 }

@@ -5,59 +5,12 @@ use std::f32::consts::TAU;
 use bevy::prelude::*;
 
 use super::solid::Frame;
-use crate::render::{DrawList, Segment, Stroke};
-use crate::theme::palette::MaterialId;
-
-/// The art's widths were drawn at twice the size and scaled down; on the screen they are a little narrower than
-/// written, but never thinner than a pixel.
-const SLIM: f32 = 0.72;
-
-/// How a line looks.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Pen {
-    /// Its colour.
-    pub material: MaterialId,
-    /// Its width in logical pixels.
-    pub px: f32,
-    /// Its opacity, on top of the material's own.
-    pub alpha: f32,
-    /// Period of its dashes in metres; 0 for none.
-    pub dash: f32,
-}
-
-impl Pen {
-    /// An opaque line without dashes.
-    pub(crate) fn new(material: MaterialId, px: f32) -> Self {
-        Self { material, px, alpha: 1.0, dash: 0.0 }
-    }
-
-    /// The same with another opacity.
-    pub(crate) fn alpha(self, alpha: f32) -> Self {
-        Self { alpha, ..self }
-    }
-
-    /// The same with dashes.
-    pub(crate) fn dashed(self, dash: f32) -> Self {
-        Self { dash, ..self }
-    }
-}
+use crate::render::{DrawList, Pen, Segment};
 
 impl DrawList {
-    fn piece(&mut self, a: Vec3, b: Vec3, from: f32, pen: &Pen, alphas: (f32, f32), capped: bool) {
-        let stroke = Stroke {
-            material: pen.material,
-            half_px: pen.px * SLIM / 2.0,
-            alphas: (pen.alpha * alphas.0, pen.alpha * alphas.1),
-            along: (from, from + a.distance(b)),
-            dash: pen.dash,
-            capped,
-        };
-        self.segments.push(Segment::new(a, b, &stroke));
-    }
-
     /// A straight line.
     pub(crate) fn segment(&mut self, a: Vec3, b: Vec3, pen: Pen) {
-        self.piece(a, b, 0.0, &pen, (1.0, 1.0), true);
+        self.segments.push(Segment::new(a, b, 0.0, &pen, (1.0, 1.0), true));
     }
 
     /// A line through points.
@@ -71,7 +24,7 @@ impl DrawList {
         let alpha = |i: usize| alphas.0 + (alphas.1 - alphas.0) * i as f32 / last;
         let mut from = 0.0;
         for (i, pair) in points.windows(2).enumerate() {
-            self.piece(pair[0], pair[1], from, &pen, (alpha(i), alpha(i + 1)), false);
+            self.segments.push(Segment::new(pair[0], pair[1], from, &pen, (alpha(i), alpha(i + 1)), false));
             from += pair[0].distance(pair[1]);
         }
     }

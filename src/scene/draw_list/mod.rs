@@ -9,9 +9,8 @@ mod solid;
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 
-pub(super) use self::line::Pen;
 pub(super) use self::solid::Frame;
-pub(super) use crate::render::DrawList;
+pub(super) use crate::render::{DrawList, Pen};
 use crate::render::{Halo, Picture, Zone};
 use crate::theme::palette::MaterialId;
 

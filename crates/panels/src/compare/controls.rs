@@ -42,7 +42,7 @@ fn menu_ui(ui: &mut Ui, menu: &Menu, out: &mut Outbox) {
                 choice(ui, item.chosen, &item.words)
             };
             if clicked {
-                out.send(Intent::Compare(item.intent.clone()));
+                out.push(Intent::Compare(item.intent.clone()));
             }
         }
     });

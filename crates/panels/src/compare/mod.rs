@@ -142,7 +142,7 @@ fn decisions_ui(
                         micros.saturating_sub(results.from_micros) as f64
                             / results.length_micros().max(1) as f64,
                     );
-                    out.send(Intent::Compare(CompareIntent::Open { variant, micros, job: Some(job) }));
+                    out.push(Intent::Compare(CompareIntent::Open { variant, micros, job: Some(job) }));
                 }
             }
         });

@@ -84,7 +84,7 @@ pub(super) fn plot_ui(ui: &mut Ui, finished: &Finished, height: f32, shown: &mut
         }
     });
     if open {
-        out.send(Intent::Compare(CompareIntent::Open {
+        out.push(Intent::Compare(CompareIntent::Open {
             variant: shown.variant,
             micros: at.as_micros(),
             job: None,

@@ -6,12 +6,12 @@ use switchyard_view::gantt::Busy;
 use super::Scale;
 use crate::charts::time_marks;
 use crate::ui_colours::UiColours;
-use crate::widgets::medium_font;
+use crate::widgets::{medium_font, paint_label};
 
 pub(super) fn busy_ui(ui: &Ui, view: &Busy, scale: &Scale, strip: Rect) {
     let colours = UiColours::of(ui);
     let name = pos2(strip.left() - 6.0, strip.center().y);
-    ui.painter().text(name, Align2::RIGHT_CENTER, "In use", medium_font(12.0), colours.muted);
+    paint_label(ui, name, Align2::RIGHT_CENTER, "In use");
     let painter = ui.painter_at(strip);
     painter.rect_filled(strip, CornerRadius::ZERO, colours.panel_alt);
     // The top of the strip is left to the line when all is busy.

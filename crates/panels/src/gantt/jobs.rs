@@ -56,7 +56,7 @@ pub(super) fn lanes_ui(
                 let response = scroll_to_if_focused(response);
                 lane_ui(ui, &lane, (rect, &response), scale, selected == Some(Thing::Job(lane.job)));
                 if response.clicked() {
-                    out.send(Intent::Select(Some(Thing::Job(lane.job))));
+                    out.push(Intent::Select(Some(Thing::Job(lane.job))));
                 }
                 response.on_hover_ui_at_pointer(|ui| drop(ui.label(about(&lane))));
             }

@@ -12,12 +12,11 @@ use switchyard_operator::intent::{Intent, LaneOf};
 use switchyard_operator::mark::Mark;
 use switchyard_operator::thing::Thing;
 use switchyard_view::gantt::{GanttView, Kind, Lanes};
-use switchyard_view::panel_layout::MIDDLE;
 
 use crate::charts::{time_of, time_step};
 use crate::marks::paint_mark;
 use crate::outbox::Outbox;
-use crate::style::mix;
+use crate::panel_layout::MIDDLE;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, muted};
 
@@ -99,7 +98,7 @@ pub(crate) fn lanes_switch(ui: &mut Ui, view: &GanttView, out: &mut Outbox) {
             LaneOf::Job => "One row per job: started jobs by start time, then pending jobs in queue order",
         };
         if ui.selectable_label(view.lane() == lane, lane.name()).on_hover_text(about).clicked() {
-            out.send(Intent::GanttBy(lane));
+            out.push(Intent::GanttBy(lane));
         }
     }
 }
@@ -197,7 +196,7 @@ fn block(painter: &Painter, rect: Rect, kind: Kind, colour: Color32, colours: &U
             painter.rect_stroke(rect, CornerRadius::same(2), Stroke::new(1.2, colour), StrokeKind::Inside);
         }
         Kind::Reserved => {
-            let edge = Stroke::new(2.4, mix(colour, colours.text, 0.35));
+            let edge = Stroke::new(2.4, colour.lerp_to_gamma(colours.text, 0.35));
             let fill = colours.panel_alt.gamma_multiply(0.6);
             painter.rect(rect, CornerRadius::same(2), fill, edge, StrokeKind::Inside);
         }

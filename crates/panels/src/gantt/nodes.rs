@@ -53,7 +53,7 @@ pub(super) fn lanes_ui(
     let under = response.hover_pos().and_then(|at| place.bar(at));
     if let Some(bar) = under {
         if response.clicked() {
-            out.send(Intent::Select(Some(Thing::Job(bar.job))));
+            out.push(Intent::Select(Some(Thing::Job(bar.job))));
         }
         let words =
             format!("Job {}\n{} from {}", bar.job, told(bar.kind, bar.backfilled), span_of(bar.hours));

@@ -30,7 +30,7 @@ pub(super) fn limit_ui(ui: &mut Ui, view: &LimitView, out: &mut Outbox) {
         let intent = view.intent(&text);
         let set = ui.add_enabled(intent.is_some(), Button::new("Set")).named(|| "Set time limit".into());
         if let Some(intent) = intent.filter(|_| entered || set.clicked()) {
-            out.send(intent);
+            out.push(intent);
         }
     });
     if let Some(note) = view.note(&text) {

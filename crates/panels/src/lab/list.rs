@@ -28,28 +28,28 @@ pub fn list_ui(ctx: &Context, list: &LabList, is_loading: bool, problem: Option<
             });
             let about = "Something is wrong with the cluster. Find the cause with an operator's tools. You get a different incident each time.";
             if scroll_to_if_focused(ui.add(entry_button(ui, "What broke?", false, about))).clicked() {
-                out.send(Intent::Lab(LabIntent::Incident));
+                out.push(Intent::Lab(LabIntent::Incident));
             }
             if list.0.is_empty() && !is_loading && ui.button("Try again").clicked() {
-                out.send(Intent::Lab(LabIntent::ShowList));
+                out.push(Intent::Lab(LabIntent::ShowList));
             }
             let tour = entry_button(ui, "Guided tour", false, "What each object in the scene stands for.");
             if scroll_to_if_focused(ui.add(tour)).clicked() {
-                out.send(Intent::Lab(LabIntent::CloseList));
-                out.send(Intent::ExplainNext);
+                out.push(Intent::Lab(LabIntent::CloseList));
+                out.push(Intent::ExplainNext);
             }
             ui.label(small(ui, "A lab is a single JSON file. Drop your own on the page to run it."));
         })
     });
     if modal.inner || modal.should_close() {
-        out.send(Intent::Lab(LabIntent::CloseList));
+        out.push(Intent::Lab(LabIntent::CloseList));
     }
 }
 
 fn entry_ui(ui: &mut Ui, number: usize, entry: &ListEntry, out: &mut Outbox) {
     let button = entry_button(ui, &format!("{number}. {}", entry.title), entry.is_done, &entry.about);
     if scroll_to_if_focused(ui.add(button)).clicked() {
-        out.send(Intent::Lab(LabIntent::Open(entry.name.clone())));
+        out.push(Intent::Lab(LabIntent::Open(entry.name.clone())));
     }
 }
 

@@ -68,7 +68,7 @@ pub(crate) fn steps_ui(ui: &Ui, view: &LabView, room: Rect, out: &mut Outbox) {
         }
         has_focus |= response.has_focus();
         if response.clicked() {
-            out.send(intent.clone());
+            out.push(intent.clone());
         }
     }
     ui.data_mut(|data| data.insert_temp(memory, (step, has_focus)));

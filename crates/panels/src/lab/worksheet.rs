@@ -58,7 +58,7 @@ pub(crate) fn worksheet_ui(ui: &mut Ui, view: &LabView, out: &mut Outbox) {
 
 fn button(ui: &mut Ui, button: Button<'_>, control: &Control, out: &mut Outbox) {
     if scroll_to_if_focused(ui.add(button)).clicked() {
-        out.send(control.intent.clone());
+        out.push(control.intent.clone());
     }
 }
 
@@ -98,7 +98,7 @@ fn settings(ui: &mut Ui, view: &LabView, out: &mut Outbox) {
                         let button =
                             button.selected(option.is_main).fill(fill).wrap_mode(egui::TextWrapMode::Extend);
                         if ui.add(button).named(|| format!("{label}: {}", option.text)).clicked() {
-                            out.send(option.intent.clone());
+                            out.push(option.intent.clone());
                         }
                     }
                 });

@@ -19,16 +19,16 @@ pub(super) fn find_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
         ui.data(|data| data.get_temp(id)).filter(|_| is_typing).unwrap_or_else(|| view.find.clone());
     let field = field_ui(ui, id, &mut text, ("Find a job or user", "Find a job or user"));
     if text != view.find {
-        out.send(Intent::Now(NowIntent::Find(text.clone())));
+        out.push(Intent::Now(NowIntent::Find(text.clone())));
     }
     let job = view.answer.as_ref().and_then(|answer| answer.job);
     if is_entered(ui, &field) && !view.is_stale {
-        out.send(Intent::Select(job.map(Thing::Job)));
+        out.push(Intent::Select(job.map(Thing::Job)));
     }
     if ui.add_enabled(job.is_some() || !text.is_empty(), Button::new("Whole queue")).clicked() {
         text.clear();
-        out.send(Intent::Now(NowIntent::Find(String::new())));
-        out.send(Intent::Select(None));
+        out.push(Intent::Now(NowIntent::Find(String::new())));
+        out.push(Intent::Select(None));
     }
     ui.data_mut(|data| data.insert_temp(id, text));
 }
@@ -54,7 +54,7 @@ pub(super) fn what_if_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
     let field = field_ui(ui, id, &mut text, (&format!("What to {verb}"), hint));
     let is_filled = !text.trim().is_empty();
     if ui.add_enabled(is_filled, Button::new("Try")).clicked() || is_filled && is_entered(ui, &field) {
-        out.send(Intent::Now(NowIntent::Try(Change(kind, text.trim().to_owned()))));
+        out.push(Intent::Now(NowIntent::Try(Change(kind, text.trim().to_owned()))));
     }
     ui.data_mut(|data| {
         data.insert_temp(id, chosen);
@@ -64,7 +64,7 @@ pub(super) fn what_if_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
         for (name, text) in POLICIES {
             let change = Change(ChangeKind::Policy, text.to_owned());
             if choice(ui, view.changes.contains(&change), name) {
-                out.send(Intent::Now(NowIntent::Try(change)));
+                out.push(Intent::Now(NowIntent::Try(change)));
             }
         }
     });
@@ -74,7 +74,7 @@ pub(super) fn what_if_ui(ui: &mut Ui, view: &NowView, out: &mut Outbox) {
             Button::new(RichText::new(format!("{change}  ×")).color(info)).stroke(Stroke::new(1.0, info));
         let chip = ui.add(chip.corner_radius(14).wrap_mode(TextWrapMode::Wrap));
         if chip.named(|| format!("Undo {change}")).clicked() {
-            out.send(Intent::Now(NowIntent::Undo(place)));
+            out.push(Intent::Now(NowIntent::Undo(place)));
         }
     }
 }

@@ -136,7 +136,7 @@ impl<'a> List<'a> {
                 .explained(&spoken(self.live, row))
                 .clicked()
             {
-                out.send(Intent::Select(Some(Thing::Job(row.job))));
+                out.push(Intent::Select(Some(Thing::Job(row.job))));
             }
         }
         if let more @ 1.. = self.answer.found - rows.len() {

@@ -1,25 +1,25 @@
 //! The queue counted: a row for each account or kind of reason, and the switch between these ways to look at it.
 
-use egui::{Align, CornerRadius, Label, Layout, RichText, Sense, Stroke, StrokeKind, Ui, vec2};
+use egui::{Align, Label, Layout, Sense, Ui, vec2};
 use egui_extras::{Column, TableBuilder};
 use switchyard_operator::intent::Intent;
 use switchyard_operator::policy::Expected;
 use switchyard_operator::queue::{QueueFilter, QueueView, Tally};
 use switchyard_operator::words::{grouped, span};
-use switchyard_view::panel_layout::MIDDLE;
 
 use super::{ROW, words};
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
 use crate::overflow::note_overflow;
+use crate::panel_layout::MIDDLE;
 use crate::ui_colours::UiColours;
-use crate::widgets::{small, strong, swatch};
+use crate::widgets::{paint_swatch, small, strong, swatch};
 
 /// All jobs, or how many there are of each account or reason.
 pub(crate) fn filter_ui(ui: &mut Ui, view: &QueueView, out: &mut Outbox) {
     for way in QueueFilter::WAYS.into_iter().rev() {
         if ui.selectable_label(way.name() == view.filter.name(), way.name()).clicked() {
-            out.send(Intent::FilterQueue(way));
+            out.push(Intent::FilterQueue(way));
         }
     }
 }
@@ -59,30 +59,21 @@ pub(super) fn groups_ui(ui: &mut Ui, view: &QueueView, width: f32, out: &mut Out
                 let mut named = false;
                 row.col(|ui| {
                     if let Some(account) = group.account {
-                        swatch(ui, account, 9.0);
+                        swatch(ui, UiColours::of(ui).account(account), 9.0);
                     }
                     let name = Label::new(strong(&*group.name, 12.5)).sense(Sense::click()).selectable(false);
                     named = scroll_to_if_focused(ui.add(name.truncate())).clicked();
                 });
-                words(&mut row, RichText::new(grouped(tally.jobs as u64)));
-                words(&mut row, RichText::new(grouped(units(tally))));
-                words(
-                    &mut row,
-                    RichText::new(tally.oldest.map_or_else(String::new, |at| span(view.now.since(at)))),
-                );
+                words(&mut row, grouped(tally.jobs as u64));
+                words(&mut row, grouped(units(tally)));
+                words(&mut row, tally.oldest.map_or_else(String::new, |at| span(view.now.since(at))));
                 if roomy {
-                    words(
-                        &mut row,
-                        RichText::new(
-                            tally
-                                .starts
-                                .map_or_else(|| "unknown".to_owned(), |at| Expected::At(at).short(view.now)),
-                        ),
-                    );
+                    let starts = tally.starts.map(|at| Expected::At(at).short(view.now));
+                    words(&mut row, starts.as_deref().unwrap_or("unknown"));
                     row.col(|ui| share_ui(ui, units(tally) as f32 / all as f32, group.account));
                 }
                 if named || row.response().clicked() {
-                    out.send(Intent::FilterQueue(group.filter));
+                    out.push(Intent::FilterQueue(group.filter));
                 }
             });
         });
@@ -95,12 +86,6 @@ fn share_ui(ui: &mut Ui, share: f32, account: Option<u8>) {
     let (rect, response) = ui.allocate_exact_size(vec2(ui.available_width() - 12.0, 9.0), Sense::hover());
     let bar = egui::Rect::from_min_size(rect.min, vec2((rect.width() * share).max(2.0), rect.height()));
     let fill = account.map_or(colours.muted, |account| colours.account(account));
-    ui.painter().rect(
-        bar,
-        CornerRadius::ZERO,
-        fill,
-        Stroke::new(1.0, colours.swatch_edge),
-        StrokeKind::Inside,
-    );
+    paint_swatch(ui, bar, 0, fill);
     response.on_hover_text(format!("{:.0} %", share * 100.0));
 }

@@ -3,8 +3,8 @@
 mod groups;
 
 use egui::{
-    Align, Button, CornerRadius, Label, Layout, RichText, ScrollArea, Sense, Shape, Stroke, StrokeKind,
-    TextStyle, Ui, Vec2, pos2, vec2,
+    Align, Button, CornerRadius, Label, Layout, RichText, ScrollArea, Sense, Shape, Stroke, TextStyle, Ui,
+    Vec2, pos2, vec2,
 };
 use egui_extras::{Column, TableBuilder};
 use switchyard_operator::intent::Intent;
@@ -19,7 +19,7 @@ use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;
 use crate::overflow::note_overflow;
 use crate::ui_colours::UiColours;
-use crate::widgets::{muted, small, strong, swatch};
+use crate::widgets::{muted, paint_swatch, small, strong, swatch};
 
 pub(crate) use groups::filter_ui;
 
@@ -127,15 +127,15 @@ fn table(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, width: f32, out
                 row.set_selected(selected == Some(thing));
                 let named = cells(&mut row, view, &job, width);
                 if named || row.response().clicked() {
-                    out.send(Intent::Select(Some(thing)));
+                    out.push(Intent::Select(Some(thing)));
                 }
             });
         });
     note_overflow(ui, &list);
 }
 
-fn words(row: &mut egui_extras::TableRow<'_, '_>, words: RichText) {
-    row.col(|ui| drop(ui.add(Label::new(words).truncate())));
+fn words(row: &mut egui_extras::TableRow<'_, '_>, words: impl Into<RichText>) {
+    row.col(|ui| drop(ui.add(Label::new(words.into()).truncate())));
 }
 
 /// The head of a column; a click sorts by it, and a second one turns the order round.
@@ -156,7 +156,7 @@ fn head_ui(ui: &mut Ui, (name, about, by): Head, sort: Sort, out: &mut Outbox) {
         ui.painter().add(Shape::convex_polygon(corners.to_vec(), colours.text, Stroke::NONE));
     }
     if response.explained(&format!("{about}. Click to sort.")).clicked() {
-        out.send(Intent::SortQueue(by));
+        out.push(Intent::SortQueue(by));
     }
 }
 
@@ -182,7 +182,7 @@ fn cells(row: &mut egui_extras::TableRow<'_, '_>, view: &QueueView, job: &QueueR
         named = scroll_to_if_focused(ui.add(name).named(|| format!("Job {}", job.spec.id))).clicked();
     });
     row.col(|ui| {
-        swatch(ui, job.account, 9.0);
+        swatch(ui, UiColours::of(ui).account(job.account), 9.0);
         ui.add(Label::new(&*job.spec.account).truncate());
         if has_requests && job.spec.user != job.spec.account {
             ui.add(Label::new(muted(ui, &*job.spec.user)).truncate());
@@ -199,12 +199,9 @@ fn cells(row: &mut egui_extras::TableRow<'_, '_>, view: &QueueView, job: &QueueR
         row.col(|ui| drop(ui.add(Label::new(&value).truncate()).named(|| format!("{column} {value}"))));
     }
     if has_requests && view.has_priorities() {
-        words(
-            row,
-            RichText::new(job.priority.map_or_else(String::new, |priority| grouped(priority.round() as u64))),
-        );
+        words(row, job.priority.map_or_else(String::new, |priority| grouped(priority.round() as u64)));
     }
-    words(row, RichText::new(job.why.sentence()));
+    words(row, job.why.sentence());
     if wide {
         row.col(|ui| drop(ui.add(Label::new(muted(ui, job.why.evidence())).truncate())));
     }
@@ -251,8 +248,7 @@ fn slices(ui: &mut Ui, job: &QueueRow) {
     for slice in 0..count {
         let at = rect.left_top() + vec2(slice as f32 * 6.0, 0.0);
         let slice = egui::Rect::from_min_size(at, vec2(5.0, 9.0));
-        let edge = Stroke::new(1.0, colours.swatch_edge);
-        ui.painter().rect(slice, CornerRadius::ZERO, colours.account(job.account), edge, StrokeKind::Inside);
+        paint_swatch(ui, slice, 0, colours.account(job.account));
     }
 }
 
@@ -274,7 +270,7 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
             ui.new_child(inside).scope(|ui| {
                 ui.spacing_mut().interact_size.y = 18.0;
                 ui.horizontal(|ui| {
-                    swatch(ui, job.account, 9.0);
+                    swatch(ui, UiColours::of(ui).account(job.account), 9.0);
                     ui.label(strong(job.spec.id.to_string(), 13.0));
                     ui.label(muted(
                         ui,
@@ -298,7 +294,7 @@ fn list(ui: &mut Ui, view: &QueueView, selected: Option<Thing>, out: &mut Outbox
                 ui.add(Label::new(job.why.sentence()).truncate());
             });
             if response.clicked() {
-                out.send(Intent::Select(Some(thing)));
+                out.push(Intent::Select(Some(thing)));
             }
         }
     });

@@ -153,7 +153,7 @@ pub(crate) fn show(screen: Screen, size: (f32, f32), theme: Theme) -> Harness<'s
     let draw = |ui: &mut egui::Ui, shown: &mut Shown| {
         let (ctx, Screen { view, caption }) = (ui.ctx().clone(), &shown.screen);
         let around = Surroundings {
-            controls: view.state.controls(),
+            controls: view.state.controls,
             full_screen: Some(false),
             ..Surroundings::default()
         };
@@ -164,7 +164,7 @@ pub(crate) fn show(screen: Screen, size: (f32, f32), theme: Theme) -> Harness<'s
         shown.out.clear();
         shown.drawn =
             Some(shown.ui.ui(&ctx, view, caption, Stage { around, is_zoomed: false }, &mut shown.out));
-        let sent = shown.out.take();
+        let sent = std::mem::take(&mut shown.out);
         if !sent.is_empty() {
             shown.sent = sent;
         }

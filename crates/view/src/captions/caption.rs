@@ -184,7 +184,7 @@ impl Caption {
     }
 
     /// Explains a kind of object, and points at one of them.
-    pub(super) fn explanation(name: &str, what: &str, anchor: Anchor) -> Self {
+    pub(super) fn explanation((name, what): (&str, &str), anchor: Anchor) -> Self {
         let lit = if let Anchor::Thing(thing) = anchor { vec![thing] } else { Vec::new() };
         let notes = vec![Note { anchor, text: name.to_owned(), tone: Tone::Plain, votes: None }];
         Self::new(Topic::Explanation, name, what).pointing(Focus { lit, notes, ..Focus::default() })

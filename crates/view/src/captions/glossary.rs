@@ -134,13 +134,9 @@ const fn about_health(health: Health) -> (&'static str, &'static str) {
     }
 }
 
-fn explanation((name, what): (&str, &str), anchor: Anchor) -> Caption {
-    Caption::explanation(name, what, anchor)
-}
-
 /// Explains a detail at a point of it.
 pub fn explain(detail: Detail, at: Vec3) -> Caption {
-    explanation(about_detail(detail), Anchor::Point(at))
+    Caption::explanation(about_detail(detail), Anchor::Point(at))
 }
 
 /// One explanation for each kind of object that the scene shows now.
@@ -162,7 +158,7 @@ pub fn tour(scene: &SceneState) -> Vec<Caption> {
     let mut tour: Vec<Caption> = things
         .into_iter()
         .flatten()
-        .map(|thing| explanation(about_thing(thing), Anchor::Thing(thing)))
+        .map(|thing| Caption::explanation(about_thing(thing), Anchor::Thing(thing)))
         .collect();
     for outline in outlines(scene) {
         if let Some(at) = outline.points.get(outline.points.len() / 2)

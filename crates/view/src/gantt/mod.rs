@@ -10,6 +10,8 @@ use switchyard_operator::accounts::Accounts;
 use switchyard_operator::intent::LaneOf;
 use switchyard_sim::World;
 
+use crate::charts::hours;
+
 pub use busy::Busy;
 pub use jobs::{JobLane, JobLanes, Stretch};
 pub use nodes::{Bar, Group, NodeLanes};
@@ -51,10 +53,6 @@ pub struct GanttView {
     pub busy: Busy,
     /// What stands there.
     pub lanes: Lanes,
-}
-
-fn hours(at: SimTime) -> f64 {
-    at.as_secs_f64() / 3_600.0
 }
 
 impl GanttView {

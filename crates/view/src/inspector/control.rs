@@ -165,15 +165,12 @@ pub(super) fn signal(world: &World) -> InspectorView {
     let is_kubernetes = kubernetes::is_wanted(world);
     view.fact("Policy", policy.state());
     view.about(policy.words());
-    view.fact(
-        if is_kubernetes { "Bin packing" } else { "Backfill" },
-        match (backfill.asked, backfill.on) {
-            _ if is_kubernetes => backfill.state(),
-            (Some(_), _) => backfill.state(),
-            (None, true) => "on".to_owned(),
-            (None, false) => "off".to_owned(),
-        },
-    );
+    let state = match backfill.on {
+        _ if is_kubernetes || backfill.asked.is_some() => backfill.state(),
+        true => "on".to_owned(),
+        false => "off".to_owned(),
+    };
+    view.fact(if is_kubernetes { "Bin packing" } else { "Backfill" }, state);
     view.about(backfill.words);
     view.acts.push(act(Intent::ShowPolicies(true), "Change policy"));
     view.acts.push(act(backfill.intent, &backfill.act));

@@ -4,6 +4,7 @@ use std::f32::consts::TAU;
 
 use glam::Vec3;
 use switchyard_operator::thing::Thing;
+use switchyard_sim::Endpoint;
 
 use super::control::{CROWN, LogLevels, replica_angle, replica_pose};
 use super::cut::cut_lines;
@@ -16,7 +17,7 @@ use super::paths::{Way, arc, cable, spine_plug, track};
 use super::pick::{Ray, pick};
 use super::racks::{is_far, leaf_at, rack_places, spine_poses, tray_at};
 use super::services::service_pipe;
-use crate::scene_state::{End, Health, Kind, Node, Role, SceneState};
+use crate::scene_state::{Health, Kind, Node, Role, SceneState};
 
 /// How far a ray may miss a thin line, in metres.
 const THIN: f32 = 0.07;
@@ -129,7 +130,9 @@ fn of_control_plane(scene: &SceneState, add: &mut dyn FnMut(Detail, Vec<Vec3>, f
         .zip(&scene.replica_traffic)
         .filter(|(other, light)| other.id != leader.id && **light > 0.0);
     for (other, _) in lit {
-        if let Some(way) = Way::of_message(scene, &levels, End::Replica(leader.id), End::Replica(other.id)) {
+        if let Some(way) =
+            Way::of_message(scene, &levels, Endpoint::Replica(leader.id), Endpoint::Replica(other.id))
+        {
             add(
                 Detail::ReplicaLink,
                 (0..=8u8).map(|step| way.at(f32::from(step) / 8.0)).collect(),

@@ -2,12 +2,13 @@
 
 use glam::Vec3;
 use switchyard_operator::thing::SLOTS_PER_NODE;
+use switchyard_sim::Endpoint;
 
 use super::control::{LogLevels, replica_pose};
-use super::measures::{CABLE_SAG, CENTRE, HEAD_HEIGHT, RACK, SIGNAL, SIGNAL_HEIGHT, SPINE, TRACK_FROM};
+use super::measures::{CABLE_SAG, HEAD_HEIGHT, RACK, SIGNAL, SIGNAL_HEIGHT, SPINE, TRACK_FROM};
 use super::pose::Pose;
 use super::racks::{rack_places, row_radius, slot_at, tray_at};
-use crate::scene_state::{End, SceneState};
+use crate::scene_state::SceneState;
 
 /// A hanging cable from `a` to `b` as `steps` pieces.
 pub fn cable(a: Vec3, b: Vec3, steps: usize) -> Vec<Vec3> {
@@ -41,15 +42,15 @@ pub fn track(angle: f32) -> (Vec3, Vec3) {
 
 /// Where a message leaves or arrives: a replica's head, the lip of a node's tray, or the signal for clients.
 /// `None` if the scene state has no such host.
-pub fn end_at(scene: &SceneState, levels: &LogLevels, end: End) -> Option<Vec3> {
+pub fn end_at(scene: &SceneState, levels: &LogLevels, end: Endpoint) -> Option<Vec3> {
     match end {
-        End::Client => Some(SIGNAL + Vec3::Y * SIGNAL_HEIGHT * 0.6),
-        End::Replica(id) => {
+        Endpoint::Login => Some(SIGNAL + Vec3::Y * SIGNAL_HEIGHT * 0.6),
+        Endpoint::Replica(id) => {
             let place = scene.replicas.iter().position(|replica| replica.id == id)?;
             let pose = replica_pose(place, scene.replicas.len());
             Some(pose.at + Vec3::Y * (levels.head(&scene.replicas[place]) + HEAD_HEIGHT * 0.6))
         }
-        End::Node(id) => {
+        Endpoint::Node(id) => {
             let (rack, place) = scene.find_node(id)?;
             let pose = rack_places(scene.racks.len()).get(rack)?.pose;
             let tray = tray_at(place, scene.racks[rack].nodes.len());
@@ -68,7 +69,7 @@ pub struct Way {
 
 impl Way {
     /// The way of a message: between hosts it bows up a little, the farther the higher.
-    pub fn of_message(scene: &SceneState, levels: &LogLevels, from: End, to: End) -> Option<Self> {
+    pub fn of_message(scene: &SceneState, levels: &LogLevels, from: Endpoint, to: Endpoint) -> Option<Self> {
         let a = end_at(scene, levels, from)?;
         let b = end_at(scene, levels, to)?;
         Some(Self { a, b, rise: 0.1 + 0.09 * a.distance(b) })
@@ -104,11 +105,6 @@ pub fn opening(racks: usize) -> f32 {
     rack_places(racks).iter().map(|place| place.angle.abs()).fold(0.0, f32::max)
 }
 
-/// Distance on the floor from the centre of the yard.
-pub fn radius(at: Vec3) -> f32 {
-    (at - CENTRE).with_y(0.0).length()
-}
-
 #[cfg(test)]
 #[allow(clippy::expect_used)]
 mod tests {
@@ -137,10 +133,10 @@ mod tests {
     fn a_way_begins_and_ends_where_it_should() {
         let scene = scene();
         let levels = LogLevels::of(&scene);
-        let way =
-            Way::of_message(&scene, &levels, End::Client, End::Node(NodeId(5))).expect("both ends exist");
-        assert_eq!(way.at(0.0), end_at(&scene, &levels, End::Client).expect("a client"));
-        assert_eq!(way.at(1.0), end_at(&scene, &levels, End::Node(NodeId(5))).expect("a node"));
+        let way = Way::of_message(&scene, &levels, Endpoint::Login, Endpoint::Node(NodeId(5)))
+            .expect("both ends exist");
+        assert_eq!(way.at(0.0), end_at(&scene, &levels, Endpoint::Login).expect("a client"));
+        assert_eq!(way.at(1.0), end_at(&scene, &levels, Endpoint::Node(NodeId(5))).expect("a node"));
         assert!(way.at(0.5).y > way.at(0.0).y.min(way.at(1.0).y));
     }
 
@@ -148,8 +144,8 @@ mod tests {
     fn hosts_that_do_not_exist_have_no_place() {
         let scene = scene();
         let levels = LogLevels::of(&scene);
-        assert_eq!(end_at(&scene, &levels, End::Node(NodeId(99))), None);
-        assert_eq!(end_at(&scene, &levels, End::Replica(ReplicaId(0))), None);
+        assert_eq!(end_at(&scene, &levels, Endpoint::Node(NodeId(99))), None);
+        assert_eq!(end_at(&scene, &levels, Endpoint::Replica(ReplicaId(0))), None);
     }
 
     #[test]

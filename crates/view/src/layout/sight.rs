@@ -10,10 +10,12 @@ use super::pick::Ray;
 /// A view through the lens onto a canvas.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Sight {
-    position: Vec3,
-    turn: Quat,
+    /// Where the eye is.
+    pub position: Vec3,
+    /// How it is turned from its rest, looking along -z.
+    pub turn: Quat,
     /// Size of the canvas in logical pixels.
-    canvas: Vec2,
+    pub canvas: Vec2,
     /// Where the view's target lies on the canvas, from -1 to 1, to the right and up.
     middle: Vec2,
     /// Nearest distance that is seen.
@@ -32,21 +34,6 @@ impl Sight {
             middle: Vec2::new(off.x, -off.y),
             near: (view.distance * 0.04).clamp(0.1, 2.0),
         }
-    }
-
-    /// Where the eye is.
-    pub const fn position(&self) -> Vec3 {
-        self.position
-    }
-
-    /// Size of the canvas in logical pixels.
-    pub const fn canvas(&self) -> Vec2 {
-        self.canvas
-    }
-
-    /// How it is turned from its rest, looking along -z.
-    pub const fn turn(&self) -> Quat {
-        self.turn
     }
 
     fn half_height() -> f32 {

@@ -20,8 +20,8 @@ use switchyard_sim::{
 use crate::colouring::JobColours;
 use crate::glow::Glow;
 use crate::scene_state::{
-    Animation, End, Feed, HeadReservation, Health, Kind, Message, Node, Rack, Replica, Role, Run,
-    SLABS_SHOWN, SceneState, Signal, Slab, Slot, Tint, Waiting,
+    Animation, Feed, HeadReservation, Health, Kind, Message, Node, Rack, Replica, Role, Run, SLABS_SHOWN,
+    SceneState, Signal, Slab, Slot, Tint, Waiting,
 };
 use crate::services::services;
 use footprint::{footprint, slots_of};
@@ -246,7 +246,7 @@ impl SceneBuilder {
             (None, Some(record)) => Tint::Job(self.colour_of(world, record)),
             (None, None) => Tint::Plain,
         };
-        Message { kind: kind(flight.kind), tint, from: end(flight.from), to: end(flight.to), progress }
+        Message { kind: kind(flight.kind), tint, from: flight.from, to: flight.to, progress }
     }
 
     fn losses(&mut self, world: &World, messages: bool) -> Vec<Animation> {
@@ -367,14 +367,6 @@ fn signal(world: &World) -> Signal {
         None => Signal::Dark,
         Some(plan) if plan.waiting.is_empty() => Signal::Go,
         Some(_) => Signal::Wait,
-    }
-}
-
-const fn end(endpoint: Endpoint) -> End {
-    match endpoint {
-        Endpoint::Replica(id) => End::Replica(id),
-        Endpoint::Node(id) => End::Node(id),
-        Endpoint::Login => End::Client,
     }
 }
 

@@ -2,16 +2,19 @@
 //!
 //! The bands depend on the size of the page alone, so nothing moves when a caption changes. All lengths are logical pixels.
 
-use crate::embed::Controls;
+use egui::Rect;
+use switchyard_view::embed::Controls;
+
+use crate::control::{take_bottom, take_right, take_top};
 
 /// A page that is lower than this has no header, and only one row of actions.
-pub const LOW: f32 = 560.0;
+const LOW: f32 = 560.0;
 /// Narrower pages are laid out for phones.
 pub const MIDDLE: f32 = 700.0;
 /// From this width on, the metrics and Details are beside the scene.
-pub const WIDE: f32 = 1_100.0;
+const WIDE: f32 = 1_100.0;
 /// The width of Details until the visitor resizes it, and the least that it can be.
-pub const DETAILS_WIDTH: f32 = 580.0;
+pub(crate) const DETAILS_WIDTH: f32 = 580.0;
 const LEAST_DETAILS_WIDTH: f32 = 400.0;
 /// With less room than this below a worksheet, Details is left out.
 const LEAST_DETAILS_HEIGHT: f32 = 100.0;
@@ -22,46 +25,9 @@ const TALL: f32 = 740.0;
 const METRICS_WIDTH: f32 = 260.0;
 const WORKSHEET_WIDTH: f32 = 320.0;
 
-/// A rectangle; y counts downward.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Rect {
-    pub left: f32,
-    pub top: f32,
-    pub right: f32,
-    pub bottom: f32,
-}
-
-impl Rect {
-    pub fn width(&self) -> f32 {
-        self.right - self.left
-    }
-
-    pub fn height(&self) -> f32 {
-        self.bottom - self.top
-    }
-
-    fn take_top(&mut self, height: f32) -> Rect {
-        let band = Rect { bottom: self.top + height.round(), ..*self };
-        self.top = band.bottom;
-        band
-    }
-
-    fn take_bottom(&mut self, height: f32) -> Rect {
-        let band = Rect { top: self.bottom - height.round(), ..*self };
-        self.bottom = band.top;
-        band
-    }
-
-    fn take_right(&mut self, width: f32) -> Rect {
-        let column = Rect { left: self.right - width.round(), ..*self };
-        self.right = column.left;
-        column
-    }
-}
-
 /// The kinds of layout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
+pub(crate) enum Form {
     Desktop,
     Tablet,
     Phone,
@@ -70,7 +36,7 @@ pub enum Form {
 }
 
 impl Form {
-    pub fn of(page: Rect, controls: Controls) -> Self {
+    fn of(page: Rect, controls: Controls) -> Self {
         match page.width() {
             _ if controls != Controls::Full || page.height() < LOW => Form::Compact,
             width if width < MIDDLE => Form::Phone,
@@ -82,7 +48,7 @@ impl Form {
 
 /// What asks for room.
 #[derive(Clone, Copy, Debug)]
-pub struct Contents {
+pub(crate) struct Contents {
     pub controls: Controls,
     /// Whether there is a caption. Only an embed without controls can do without one.
     pub caption: bool,
@@ -96,22 +62,8 @@ pub struct Contents {
     pub details_width: f32,
 }
 
-impl Default for Contents {
-    fn default() -> Self {
-        Contents {
-            controls: Controls::Full,
-            caption: true,
-            lab: false,
-            many_buttons: false,
-            worksheet: None,
-            details: false,
-            details_width: DETAILS_WIDTH,
-        }
-    }
-}
-
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct PanelLayout {
+pub(crate) struct PanelLayout {
     pub form: Form,
     /// The logo, Learn, Details and the menu. Where the caption shares this row, the title stays between them.
     pub header: Option<Rect>,
@@ -126,19 +78,19 @@ pub struct PanelLayout {
     pub free: Rect,
 }
 
-pub fn places(page: Rect, contents: Contents) -> PanelLayout {
+pub(crate) fn places(page: Rect, contents: Contents) -> PanelLayout {
     let form = Form::of(page, contents.controls);
     let (is_narrow, is_tall) = (page.width() < ONE_ROW, page.height() >= TALL);
     // A phone has little room for a worksheet and Details together, so the bands give up what they can.
     let is_crowded = contents.details && contents.worksheet.is_some();
     let mut rest = page;
     let header = (contents.controls == Controls::Full).then(|| match form {
-        Form::Desktop => Rect { bottom: page.top + 60.0, ..page },
-        Form::Compact => Rect { bottom: page.top + 44.0, ..page },
-        Form::Tablet | Form::Phone => rest.take_top(48.0),
+        Form::Desktop => page.with_max_y(page.top() + 60.0),
+        Form::Compact => page.with_max_y(page.top() + 44.0),
+        Form::Tablet | Form::Phone => take_top(&mut rest, 48.0),
     });
     let caption = contents.caption.then(|| {
-        rest.take_top(match form {
+        let height = match form {
             Form::Desktop => 96.0,
             Form::Tablet => 84.0,
             Form::Phone if is_tall && !is_crowded => 148.0,
@@ -147,7 +99,8 @@ pub fn places(page: Rect, contents: Contents) -> PanelLayout {
             Form::Compact if is_narrow && page.height() >= LOW => 140.0,
             Form::Compact if is_narrow => 116.0,
             Form::Compact => 78.0,
-        })
+        };
+        take_top(&mut rest, height)
     });
     let stacked_actions = match form {
         Form::Phone if is_crowded && !contents.many_buttons => Some(44.0),
@@ -161,7 +114,7 @@ pub fn places(page: Rect, contents: Contents) -> PanelLayout {
     };
     let bar = (contents.controls != Controls::None).then(|| {
         let one_row = if form == Form::Compact { 54.0 } else { 72.0 };
-        rest.take_bottom(stacked_actions.map_or(one_row, |actions| actions + 58.0))
+        take_bottom(&mut rest, stacked_actions.map_or(one_row, |actions| actions + 58.0))
     });
     let mut layout = PanelLayout {
         form,
@@ -181,15 +134,13 @@ pub fn places(page: Rect, contents: Contents) -> PanelLayout {
     } else if contents.controls != Controls::None {
         let free = &mut layout.free;
         layout.metrics = Some(match form {
-            Form::Desktop => free.take_right(METRICS_WIDTH),
-            Form::Compact if is_beside => free.take_right(match page.width() {
-                width if width < MIDDLE => 170.0,
-                width if width < WIDE => 200.0,
-                _ => METRICS_WIDTH,
-            }),
-            Form::Tablet => free.take_bottom(112.0),
-            Form::Phone if is_tall => free.take_bottom(104.0),
-            Form::Phone | Form::Compact => free.take_bottom(46.0),
+            Form::Desktop => take_right(free, METRICS_WIDTH),
+            Form::Compact if is_beside && page.width() < MIDDLE => take_right(free, 170.0),
+            Form::Compact if is_beside && page.width() < WIDE => take_right(free, 200.0),
+            Form::Compact if is_beside => take_right(free, METRICS_WIDTH),
+            Form::Tablet => take_bottom(free, 112.0),
+            Form::Phone if is_tall => take_bottom(free, 104.0),
+            Form::Phone | Form::Compact => take_bottom(free, 46.0),
         });
     }
     layout
@@ -202,14 +153,14 @@ fn place_panels(layout: &mut PanelLayout, contents: Contents, is_beside: bool) {
     let mut panel = match (is_beside, contents.details) {
         (true, true) => {
             let most = free.width() * if layout.form == Form::Desktop { 0.7 } else { 0.54 };
-            free.take_right(contents.details_width.max(LEAST_DETAILS_WIDTH).min(most))
+            take_right(free, contents.details_width.max(LEAST_DETAILS_WIDTH).min(most).round())
         }
-        (true, false) => free.take_right(WORKSHEET_WIDTH.min(free.width() * 0.45)),
+        (true, false) => take_right(free, WORKSHEET_WIDTH.min(free.width() * 0.45).round()),
         (false, true) => {
             let wanted = (free.height() * 0.62).max(300.0) + worksheet;
-            free.take_bottom(wanted.min(free.height() * if worksheet > 0.0 { 0.8 } else { 0.72 }))
+            take_bottom(free, wanted.min(free.height() * if worksheet > 0.0 { 0.8 } else { 0.72 }).round())
         }
-        (false, false) => free.take_bottom(worksheet.min(free.height() * 0.55)),
+        (false, false) => take_bottom(free, worksheet.min(free.height() * 0.55).round()),
     };
     if contents.worksheet.is_none() {
         layout.details = Some(panel);
@@ -220,7 +171,7 @@ fn place_panels(layout: &mut PanelLayout, contents: Contents, is_beside: bool) {
     let share = if is_beside { 0.55 } else { 0.45 };
     let height = if is_embed { worksheet } else { worksheet.min(panel.height() * share) };
     if contents.details && (!is_embed || panel.height() - height >= LEAST_DETAILS_HEIGHT) {
-        layout.worksheet = Some(panel.take_top(height));
+        layout.worksheet = Some(take_top(&mut panel, height.round()));
         layout.details = Some(panel);
     } else {
         layout.worksheet = Some(panel);
@@ -234,18 +185,32 @@ mod tests {
 
     use super::*;
 
+    impl Default for Contents {
+        fn default() -> Self {
+            Contents {
+                controls: Controls::Full,
+                caption: true,
+                lab: false,
+                many_buttons: false,
+                worksheet: None,
+                details: false,
+                details_width: DETAILS_WIDTH,
+            }
+        }
+    }
+
     fn page(width: f32, height: f32) -> Rect {
-        Rect { left: 0.0, top: 0.0, right: width, bottom: height }
+        Rect::from_x_y_ranges(0.0..=width, 0.0..=height)
     }
 
     fn overlap(a: Rect, b: Rect) -> bool {
-        a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+        a.left() < b.right() && b.left() < a.right() && a.top() < b.bottom() && b.top() < a.bottom()
     }
 
     #[test]
     fn the_scene_has_three_quarters_of_the_first_screen() {
         let layout = places(page(1_280.0, 720.0), Contents::default());
-        assert_eq!(layout.free, Rect { left: 0.0, top: 96.0, right: 1_020.0, bottom: 648.0 });
+        assert_eq!(layout.free, Rect::from_x_y_ranges(0.0..=1_020.0, 96.0..=648.0));
         assert_eq!(layout.metrics.map(|metrics| metrics.width()), Some(260.0));
         assert!(layout.free.height() / 720.0 > 0.75);
     }
@@ -271,7 +236,7 @@ mod tests {
             let parts: Vec<Rect> = parts.into_iter().flatten().collect();
             for (place, part) in parts.iter().enumerate() {
                 prop_assert!(part.width() > 0.0 && part.height() > 0.0, "{layout:?}");
-                prop_assert!(part.left >= 0.0 && part.right <= width && part.top >= 0.0 && part.bottom <= height);
+                prop_assert!(part.left() >= 0.0 && part.right() <= width && part.top() >= 0.0 && part.bottom() <= height);
                 prop_assert!(parts[..place].iter().all(|other| !overlap(*part, *other)), "{layout:?}");
             }
         }
