@@ -38,7 +38,12 @@ pub(super) fn plugin(app: &mut App) {
     app.add_systems(Update, renew.in_set(AppSystems::Publish));
 }
 
-fn renew(mut wait_secs: Local<f32>, simulation: Res<Simulation>, time: Res<Time<Real>>) {
+fn renew(
+    mut wait_secs: Local<f32>,
+    mut scenario: Local<(Option<u64>, String)>,
+    simulation: Res<Simulation>,
+    time: Res<Time<Real>>,
+) {
     *wait_secs -= time.delta_secs();
     if *wait_secs > 0.0 {
         return;
@@ -46,10 +51,16 @@ fn renew(mut wait_secs: Local<f32>, simulation: Res<Simulation>, time: Res<Time<
     *wait_secs = EVERY_SECS;
     let world = simulation.world();
     let json = |value: Result<String, serde_json::Error>| value.unwrap_or_else(|error| error.to_string());
+    // Once per run: this may read the run's files, and a site with an initial state can be large.
+    if scenario.0 != Some(simulation.run) {
+        let full = simulation.source.full_scenario();
+        let text = full.map_or_else(|error| error, |full| json(serde_json::to_string(&full)));
+        *scenario = (Some(simulation.run), text);
+    }
     let mut report = format!(
         "version {}\nscenario {}\ninterventions {}\nat {} ({} µs)\n",
         env!("CARGO_PKG_VERSION"),
-        json(serde_json::to_string(&simulation.source.scenario)),
+        scenario.1,
         json(serde_json::to_string(world.interventions())),
         world.now(),
         world.now().as_micros(),
