@@ -343,7 +343,8 @@ mod tests {
         };
         let world = switchyard_operator::testing::world(4, Vec::new(), 30);
         let mut scene = crate::scene_builder::SceneBuilder::new(world.jobs()).scene(&world, false);
-        let parts = ["GPU nodes", "Control plane\n(Raft replicas)", "Job queue"];
+        let parts =
+            ["GPU nodes", "Control plane\n(Raft replicas)", "Job queue", "Scheduler", "Storage,\naccounting"];
         assert_eq!(texts(&scene, false), [&["Leader"][..], &parts].concat());
 
         for (replica, role) in
