@@ -61,6 +61,13 @@ pub struct Reservation {
     pub waits_for: Vec<JobId>,
 }
 
+impl Reservation {
+    /// Only the time, for a plan without reasons.
+    pub(crate) const fn bare(job: JobId, at: SimTime) -> Reservation {
+        Reservation { job, at, nodes: Vec::new(), waits_for: Vec::new() }
+    }
+}
+
 /// A job that stays in the queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiting {

@@ -3,8 +3,9 @@
 use switchyard_model::{JobId, Placement, Resources, SimTime};
 
 use crate::consumables::LicenceNeed;
+use crate::pass::Pass;
 use crate::timetable::in_service;
-use crate::{Cluster, Pending, Running};
+use crate::{Cluster, Pending, Running, Start};
 
 /// A job that is going to end, as far as its time limit tells.
 #[derive(Clone, Copy, Debug)]
@@ -29,20 +30,16 @@ pub(crate) struct Releases<'a> {
 }
 
 impl<'a> Releases<'a> {
-    /// `chosen` are the jobs that this pass starts, with their placements.
-    pub(crate) fn new(
-        cluster: &'a Cluster,
-        chosen: impl Iterator<Item = (&'a Pending, &'a Placement)>,
-        now: SimTime,
-    ) -> Self {
-        let release = |(job, placement): (&'a Pending, &'a Placement)| Release {
+    pub(crate) fn of(pass: &'a Pass<'_>) -> Self {
+        let (cluster, now) = (pass.cluster, pass.now);
+        let release = |(job, Start { placement, .. }): &'a (&Pending, Start)| Release {
             at: now + job.spec.limit,
             job: job.spec.id,
             placement,
             total: if job.is_exclusive() { placement.total() } else { job.request.total },
             licences: job.licences(),
         };
-        let mut started: Vec<_> = chosen.map(release).collect();
+        let mut started: Vec<_> = pass.starts.iter().map(release).collect();
         started.sort_unstable_by_key(|release| (release.at, release.job));
         Releases { cluster, started, now }
     }

@@ -43,8 +43,7 @@ impl Cluster {
 
     /// How many GPUs don't work on nodes that are in service.
     pub fn broken_in_service(&self) -> u32 {
-        let in_service = |node: &NodeId| self.node(*node).is_some_and(|state| state.available);
-        self.broken.iter().filter(|(node, _)| in_service(node)).map(|(_, gpus)| gpus.len()).sum()
+        self.broken.iter().filter(|(node, _)| self.is_available(**node)).map(|(_, gpus)| gpus.len()).sum()
     }
 
     /// Whether every node is in service, with all that it has.

@@ -70,6 +70,11 @@ impl Pending {
         self.rules.as_ref().map_or(&[], |rules| &rules.licences)
     }
 
+    /// The most nodes that it may have, by its partition and by limits.
+    pub(crate) fn max_nodes(&self) -> Option<u32> {
+        self.rules.as_ref().and_then(|rules| rules.max_nodes)
+    }
+
     /// The named resources that it needs.
     pub(crate) fn named(&self) -> &NamedNeeds {
         Rules::named(&self.rules)

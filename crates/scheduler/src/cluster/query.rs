@@ -64,6 +64,11 @@ impl Cluster {
         self.nodes.get(node.index())
     }
 
+    /// Whether new jobs may start on a node.
+    pub(crate) fn is_available(&self, node: NodeId) -> bool {
+        self.node(node).is_some_and(|state| state.available)
+    }
+
     /// What each node has left, in node order.
     pub fn nodes(&self) -> &[NodeState] {
         &self.nodes

@@ -93,9 +93,7 @@ impl BookedBackfill {
     fn report<'a>(&self, pending: &[(&'a Pending, PassOutcome)], pass: &mut Pass<'a>) {
         pass.room.cancel_reservations(None);
         if !pass.explains {
-            let bare = |job: JobId| {
-                Some(Reservation { job, at: self.0.get(&job)?.0, nodes: Vec::new(), waits_for: Vec::new() })
-            };
+            let bare = |job: JobId| Some(Reservation::bare(job, self.0.get(&job)?.0));
             return pass.reservations.extend(pending.iter().find_map(|(job, _)| bare(job.spec.id)));
         }
         for &(job, mut outcome) in pending {
@@ -111,8 +109,7 @@ impl BookedBackfill {
             }
             pass.note(job, outcome);
             if let Some((at, placement)) = self.0.get(&id) {
-                let started = pass.starts.iter().map(|(job, start)| (*job, &start.placement));
-                let releases = Releases::new(pass.cluster, started, pass.now);
+                let releases = Releases::of(pass);
                 let reserved = reservation(job, *at, pass.room, &releases, Some(amounts(placement)));
                 pass.reservations.push(reserved);
                 pass.expect(id, *at);

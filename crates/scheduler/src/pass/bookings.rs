@@ -177,8 +177,8 @@ impl FreeCapacity {
         job: &Pending,
         usable: &dyn Fn(NodeId) -> Option<(Resources, GpuSet)>,
     ) -> Option<Placement> {
-        let max_nodes = job.rules.as_ref().and_then(|rules| rules.max_nodes);
-        let is_few = |placement: &Placement| max_nodes.is_none_or(|most| placement.0.len() <= most as usize);
+        let is_few =
+            |placement: &Placement| job.max_nodes().is_none_or(|most| placement.0.len() <= most as usize);
         match self.rule().place_then(job, self, usable)? {
             placement if is_few(&placement) => Some(placement),
             _ => densest_placement(job, self.nodes().len(), usable),

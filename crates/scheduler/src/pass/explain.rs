@@ -229,7 +229,7 @@ impl<'a> Explainer<'a> {
             return Reason::FragmentedResources(Shortage { fits: capped(parts).min(fits), ..shortage });
         }
         if fits >= ask.parts()
-            && let Some(most) = job.rules.as_ref().and_then(|rules| rules.max_nodes)
+            && let Some(most) = job.max_nodes()
         {
             let free =
                 (0..).map(NodeId).take(self.room.nodes().len()).map(|node| self.room.free_for(job, node));

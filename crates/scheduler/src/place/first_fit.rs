@@ -62,8 +62,7 @@ pub(crate) fn densest(
 pub(crate) fn densest_placement(job: &Pending, nodes: usize, usable: &Usable<'_>) -> Option<Placement> {
     let free = (0..).map(NodeId).take(nodes).map(|node| usable(node).unwrap_or_default().0);
     let chosen = densest(&job.request.shape, free)?;
-    let max_nodes = job.rules.as_ref().and_then(|rules| rules.max_nodes);
-    if job.wants_one_domain() || max_nodes.is_some_and(|most| chosen.len() > most as usize) {
+    if job.wants_one_domain() || job.max_nodes().is_some_and(|most| chosen.len() > most as usize) {
         return None;
     }
     let share = |(node, give): (NodeId, Resources)| {

@@ -269,7 +269,6 @@ pub(crate) fn in_service(cluster: &Cluster, job: &Running) -> Resources {
     if cluster.unavailable() == 0 {
         return job.held();
     }
-    let is_up = |node| cluster.node(node).is_some_and(|state| state.available);
-    let up = job.placement.0.iter().filter(|share| is_up(share.node));
+    let up = job.placement.0.iter().filter(|share| cluster.is_available(share.node));
     up.fold(Resources::default(), |sum, share| sum.plus(&share.resources()))
 }

@@ -64,8 +64,7 @@ impl<'a> Search<'a> {
                 left -= here;
             }
         }
-        let most = self.job.rules.as_ref().and_then(|rules| rules.max_nodes);
-        match most.and_then(|most| usize::try_from(most).ok()) {
+        match self.job.max_nodes().and_then(|most| usize::try_from(most).ok()) {
             Some(most) if left == 0 && chosen.len() > most => self.fit_densely(at, most),
             _ => (left == 0).then_some(chosen),
         }

@@ -17,12 +17,7 @@ use crate::{Pending, Reservation};
 impl Conservative {
     /// For a replay: only what is kept for the first in the queue.
     pub(super) fn tell_first(&self, pass: &mut Pass<'_>) {
-        let promise = |booking: &Booking| Reservation {
-            job: booking.who.key.job,
-            at: booking.slot.at,
-            nodes: Vec::new(),
-            waits_for: Vec::new(),
-        };
+        let promise = |booking: &Booking| Reservation::bare(booking.who.key.job, booking.slot.at);
         pass.reservations.extend(self.reserved.first().map(promise));
     }
 
@@ -105,8 +100,7 @@ impl Conservative {
         let (job, at) = (booking.who.key.job, booking.slot.at);
         if !self.table.is_by_node() && pass.reservations.is_empty() {
             // Where only sums count, the first in the queue gets nodes to look at.
-            let chosen = pass.starts.iter().map(|(job, start)| (*job, &start.placement));
-            let releases = Releases::new(pass.cluster, chosen, pass.now);
+            let releases = Releases::of(pass);
             if let Some(head) = pass.job(booking.who.key) {
                 return reservation(head, at, pass.room, &releases, None);
             }

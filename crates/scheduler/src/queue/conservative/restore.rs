@@ -43,10 +43,9 @@ impl Conservative {
         let cluster = pass.cluster;
         self.table = Timetable::of_running(cluster, by_node, pass.now);
         self.running.clear();
-        let is_up = |node| cluster.node(node).is_some_and(|state| state.available);
         for job in cluster.running() {
             let mut on = amounts(&job.placement);
-            on.retain(|(node, _)| is_up(*node));
+            on.retain(|(node, _)| cluster.is_available(*node));
             let (until, rules) = (planned_end(job.expected_end, pass.now), job.rules.clone());
             let held = Held { until, total: in_service(cluster, job), on, rules };
             self.running.insert(job.spec.id, held);

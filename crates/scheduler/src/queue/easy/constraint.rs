@@ -76,7 +76,7 @@ impl BackfillConstraint {
         now: SimTime,
     ) -> Option<BackfillConstraint> {
         let request = &head.request;
-        let few = head.rules.as_ref().is_some_and(|rules| rules.max_nodes.is_some());
+        let few = head.max_nodes().is_some();
         let on_nodes = head.is_exclusive() || head.wants_one_domain() || few;
         let in_sum = |need| {
             EarliestStart::in_sum(need, head, room, releases, licences.clone(), licence_reservations, now)

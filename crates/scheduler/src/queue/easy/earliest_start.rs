@@ -268,7 +268,7 @@ impl<'a> EarliestStart<'a> {
 
     /// Whether the job finds room on no more nodes than it may have.
     fn is_on_few_nodes(&self) -> bool {
-        let most = self.job.rules.as_ref().and_then(|rules| rules.max_nodes);
+        let most = self.job.max_nodes();
         most.is_none_or(|most| self.densest().is_some_and(|chosen| chosen.len() <= most as usize))
     }
 
@@ -321,8 +321,7 @@ impl<'a> EarliestStart<'a> {
             (free != Resources::default()).then_some((free, gpus))
         };
         let placed = self.room.rule().place_then(self.job, self.room, &usable)?;
-        let most = self.job.rules.as_ref().and_then(|rules| rules.max_nodes);
-        let chosen = match most.is_some_and(|most| placed.0.len() > most as usize) {
+        let chosen = match self.job.max_nodes().is_some_and(|most| placed.0.len() > most as usize) {
             true => self.densest()?,
             false => placed.0.iter().map(|share| (share.node, share.resources())).collect(),
         };

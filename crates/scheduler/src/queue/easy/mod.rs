@@ -280,28 +280,21 @@ impl EasyBackfill {
     fn promise(&self, pass: &mut Pass<'_>) {
         let promises: Vec<Reservation> = match pass.explains {
             true => self.heads.iter().filter_map(|head| in_nodes_and_jobs(head, pass)).collect(),
-            false => self.constraints().map(|(job, constraint)| bare(job, constraint)).collect(),
+            false => self
+                .constraints()
+                .map(|(job, constraint)| Reservation::bare(job, constraint.shadow()))
+                .collect(),
         };
         pass.reservations.extend(promises);
     }
 }
 
-const fn bare(job: JobId, constraint: &BackfillConstraint) -> Reservation {
-    Reservation { job, at: constraint.shadow(), nodes: Vec::new(), waits_for: Vec::new() }
-}
-
 fn in_nodes_and_jobs(head: &Head, pass: &Pass<'_>) -> Option<Reservation> {
     let (constraint, job) = (head.constraint.as_ref()?, pass.job(head.waiter.key)?);
-    let releases = releases(pass);
+    let releases = Releases::of(pass);
     let mut promise = reservation(job, constraint.shadow(), pass.room, &releases, constraint.reserved());
     add_holders_of_licences(&mut promise, job, &pass.licences(), &releases);
     Some(promise)
-}
-
-/// The ends to come, with those of the jobs that the pass has started.
-fn releases<'p>(pass: &'p Pass<'_>) -> Releases<'p> {
-    let chosen = pass.starts.iter().map(|(job, start)| (*job, &start.placement));
-    Releases::new(pass.cluster, chosen, pass.now)
 }
 
 /// Whether a head still waits for the same, as far as that is not a matter of room. It leaves the race when others reach a limit of
@@ -340,7 +333,7 @@ fn open(
         &pass.policy.discipline,
         head,
         pass.room,
-        &releases(pass),
+        &Releases::of(pass),
         &pass.licences(),
         licence_reservations,
         pass.now,

@@ -130,12 +130,12 @@ impl Kubernetes {
         }
         for node in cluster.fleet().nodes().iter().filter(|_| changes.nodes) {
             let is_cordoned = gangs.scheduler().node(node.id.0).is_some_and(|known| known.unschedulable);
-            if is_cordoned == pods::is_available(cluster, node.id) {
+            if is_cordoned == cluster.is_available(node.id) {
                 gangs.update_node(node.id.0, pods::node(cluster, node), now);
             }
         }
         for (id, admitted) in self.admitted.iter_mut().filter(|_| changes.nodes) {
-            let is_stuck = admitted.bound.iter().any(|pod| !pods::is_available(cluster, pod.share.node));
+            let is_stuck = admitted.bound.iter().any(|pod| !cluster.is_available(pod.share.node));
             if let Some(job) = cluster.pending_job(*id).filter(|_| is_stuck) {
                 admitted.create_pods(job, &mut gangs, cluster, now);
             }

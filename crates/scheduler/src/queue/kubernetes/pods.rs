@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use switchyard_kube::{Node, PodSpec, pod_sizes};
-use switchyard_model::{NodeId, NodeShare, Placement, Resources, SimTime};
+use switchyard_model::{NodeShare, Placement, Resources, SimTime};
 
 use super::named;
 use crate::cluster::without;
@@ -37,12 +37,8 @@ pub(super) fn spec(job: &Pending, size: Resources, cluster: &Cluster) -> Arc<Pod
 
 /// A node that is out of service counts as cordoned, and broken GPUs are not allocatable.
 pub(super) fn node(cluster: &Cluster, node: &switchyard_model::Node) -> Node {
-    let unschedulable = !is_available(cluster, node.id);
+    let unschedulable = !cluster.is_available(node.id);
     Node { unschedulable, ..Node::new(&node.name, without(node.capacity, cluster.broken(node.id)).into()) }
-}
-
-pub(super) fn is_available(cluster: &Cluster, node: NodeId) -> bool {
-    cluster.node(node).is_some_and(|state| state.available)
 }
 
 /// Pods on one node make one share.

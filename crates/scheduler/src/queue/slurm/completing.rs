@@ -47,13 +47,18 @@ impl Completing {
     /// Takes what is held out of the room of this pass.
     pub(super) fn hold(&self, pass: &mut Pass<'_>) {
         for held in &self.held {
-            let available = |node| pass.cluster.node(node).is_some_and(|state| state.available);
             // Broken GPUs are not in the room anyway.
             let sound = |share: &NodeShare| NodeShare {
                 gpus: share.gpus.minus(pass.cluster.broken(share.node)),
                 ..*share
             };
-            let up = held.placement.0.iter().filter(|share| available(share.node)).map(sound).collect();
+            let up = held
+                .placement
+                .0
+                .iter()
+                .filter(|share| pass.cluster.is_available(share.node))
+                .map(sound)
+                .collect();
             pass.room.take(&Placement(up));
         }
     }

@@ -205,8 +205,7 @@ fn earliest(
             let (at, placement) = pass.room.earliest_booking(job, from)?;
             Slot { at, nodes: placement.nodes().collect() }
         } else if asks_for_more(job) {
-            let chosen = pass.starts.iter().map(|(job, start)| (*job, &start.placement));
-            let releases = Releases::new(pass.cluster, chosen, pass.now);
+            let releases = Releases::of(pass);
             let found = EarliestStart::beside(&outcome.promises, job, pass.room, &releases, from)?;
             let nodes = found.choose()?.into_iter().map(|(node, _)| node).collect();
             Slot { at: found.at, nodes }
@@ -232,7 +231,7 @@ fn earliest(
 
 /// Whether it matters to the job how its parts are spread: it may have few nodes only, or wants a single NVSwitch domain.
 fn asks_for_more(job: &Pending) -> bool {
-    let few = job.rules.as_ref().is_some_and(|rules| rules.max_nodes.is_some());
+    let few = job.max_nodes().is_some();
     job.wants_one_domain() || few && matches!(job.request.shape, Shape::Tasks { .. })
 }
 

@@ -29,8 +29,7 @@ impl Licences {
 
     /// When there is enough for the job, from then on as long as it asks, at `from` at the earliest.
     pub(super) fn earliest(&self, pass: &Pass<'_>, job: &Pending, from: SimTime) -> Option<SimTime> {
-        let chosen = pass.starts.iter().map(|(job, start)| (*job, &start.placement));
-        let releases = Releases::new(pass.cluster, chosen, pass.now);
+        let releases = Releases::of(pass);
         let wanted = |kind| job.licences().iter().any(|need| need.kind == kind);
         let back = |at, needs: &[LicenceNeed]| -> Vec<(SimTime, LicenceNeed)> {
             needs.iter().filter(|need| wanted(need.kind)).map(|&need| (at, need)).collect()

@@ -95,7 +95,7 @@ impl Preemptor {
         let need = Need {
             place_without: pass.room.bookings.is_some().then_some(&place_without),
             shape: &job.request.shape,
-            max_nodes: job.rules.as_ref().and_then(|rules| rules.max_nodes),
+            max_nodes: job.max_nodes(),
         };
         let victims = select(need, &free, idle.as_deref(), &places, rules, placement);
         let victims = victims.unwrap_or_default();
