@@ -59,7 +59,7 @@ fn renew(
     }
     let mut report = format!(
         "version {}\nscenario {}\ninterventions {}\nat {} ({} µs)\n",
-        env!("CARGO_PKG_VERSION"),
+        switchyard_run::VERSION,
         scenario.1,
         json(serde_json::to_string(world.interventions())),
         world.now(),

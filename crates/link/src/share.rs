@@ -54,7 +54,7 @@ pub fn report(origin: Option<&Origin>, world: &World) -> String {
     let mut lines = vec![
         format!(
             "Switchyard {}: {name}, {}, seed {}",
-            env!("CARGO_PKG_VERSION"),
+            switchyard_run::VERSION,
             counted(world.fleet().nodes().len() as u64, "node"),
             world.seed()
         ),

@@ -11,3 +11,5 @@ pub mod prepared;
 pub mod run_source;
 pub mod scenario_file;
 pub mod slurm_conf;
+
+pub use switchyard_experiment::VERSION;

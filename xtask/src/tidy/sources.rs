@@ -80,7 +80,8 @@ fn check_includes(file: &File, findings: &mut Vec<Finding>) {
 /// Tests may read files and build sets as they like.
 fn is_test_file(path: &str) -> bool {
     let mut parts = path.split('/').skip(2);
-    parts.any(|part| matches!(part, "tests" | "benches" | "examples" | "tests.rs" | "testing.rs"))
+    parts
+        .any(|part| matches!(part, "tests" | "benches" | "examples" | "tests.rs" | "testing.rs" | "build.rs"))
 }
 
 /// Lines outside comments and outside `#[cfg(test)] mod ... { }`, with their numbers from one.

@@ -23,7 +23,7 @@ pub(crate) mod sweep;
 
 /// Simulate a GPU cluster and its scheduler, Slurm or Kubernetes
 #[derive(Debug, Parser)]
-#[command(name = "switchyard", version)]
+#[command(name = "switchyard", version = switchyard_experiment::VERSION)]
 pub(crate) struct Args {
     #[command(subcommand)]
     pub(crate) command: Command,

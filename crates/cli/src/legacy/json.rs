@@ -19,7 +19,7 @@ pub(crate) fn page(results: &Results) -> String {
     };
     let definitions = figures().map(|figure| json!({ "key": figure.key, "better": figure.better.map(Better::name), "definition": figure.definition }));
     crate::show::json(&json!({
-        "version": env!("CARGO_PKG_VERSION"),
+        "version": switchyard_experiment::VERSION,
         "workload": results.workload,
         "fleet": results.fleet,
         "repeats": results.repeats,

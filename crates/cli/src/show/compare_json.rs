@@ -84,7 +84,7 @@ pub(crate) fn page(comparison: &Comparison<'_>) -> String {
         design.replicates.iter().zip(of_policy).map(|(replicate, trial)| run(name, replicate, trial))
     });
     super::json(&Page {
-        version: env!("CARGO_PKG_VERSION"),
+        version: switchyard_experiment::VERSION,
         workload: comparison.workloads(),
         input_digest: design.trace.as_deref().map(digest::of_jobs),
         replicates: design.replicates.iter().map(ToString::to_string).collect(),

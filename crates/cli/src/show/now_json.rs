@@ -21,7 +21,7 @@ pub(crate) fn page(live: &LiveCluster, question: &Question, answer: &Answer) -> 
         .filter(|line| line.change.is_some())
         .map(|line| changed(line, line.change.as_slice()));
     super::json(&json!({
-        "version": env!("CARGO_PKG_VERSION"),
+        "version": switchyard_experiment::VERSION,
         "at": live.clock.iso(live.initial.at),
         "utc_offset_secs": live.clock.utc_offset,
         "policy": live.policy.name,

@@ -49,7 +49,7 @@ fn figures<'a>(scenario: &'a Scenario, world: &World) -> Figures<'a> {
     let (all, counts) = (world.fleet().capacity(), world.counts());
     Figures {
         scenario: &scenario.name,
-        version: env!("CARGO_PKG_VERSION"),
+        version: switchyard_experiment::VERSION,
         seed: scenario.seed,
         policy: &scenario.policy,
         policy_in_force: world.policy().name.to_string(),

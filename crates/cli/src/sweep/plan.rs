@@ -132,7 +132,7 @@ impl<'a> Plan<'a> {
             switchyard_scheduler::PreemptBy::PartitionPriority => "partition",
         });
         let mut fields = vec![
-            env!("CARGO_PKG_VERSION").to_owned(),
+            switchyard_experiment::VERSION.to_owned(),
             workload_name(experiment, replicate),
             self.input_digest.clone(),
             number(replicate.seed().map(|seed| seed.to_string())),

@@ -216,7 +216,7 @@ fn setup(comparison: &Comparison<'_>) -> String {
         },
     );
     let rows = [
-        ("Program", format!("switchyard {}", env!("CARGO_PKG_VERSION"))),
+        ("Program", format!("switchyard {}", crate::VERSION)),
         ("Workload", comparison.workloads()),
         ("Workloads", replicates.join(", ")),
         ("Jobs", jobs),
