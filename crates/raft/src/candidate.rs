@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use rand::Rng;
 
-use crate::machine::{Machine, RoleState};
 use crate::message::{Body, PeerId, Term};
 use crate::quorum::Outcome;
+use crate::raw_node::{RawNode, RoleState};
 use crate::rule::Rule;
 use crate::unstable::TermAndVote;
 
@@ -27,9 +27,9 @@ impl Tally {
     }
 }
 
-impl<R: Rng> Machine<R> {
-    /// The election timer has fired, or somebody wants it to. Nothing happens to a leader.
-    pub(crate) fn start_campaign(&mut self) {
+impl<R: Rng> RawNode<R> {
+    /// Lets the election timer fire now: the replica stands for election, under the same rules as ever. A leader stays what it is.
+    pub fn campaign(&mut self) {
         if matches!(self.role, RoleState::Leader(_)) {
             return;
         }

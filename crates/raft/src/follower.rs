@@ -3,14 +3,14 @@
 use rand::Rng;
 
 use crate::error::StepError;
-use crate::machine::{LeaderStickiness, Machine, RoleState};
 use crate::message::{AppendOutcome, Body, Entry, Index, PeerId, Term};
+use crate::raw_node::{LeaderStickiness, RawNode, RoleState};
 use crate::rule::Rule;
 
 /// Before the first tick nobody leads, so no leader's round is 0.
 pub(crate) const NO_ROUND: u64 = 0;
 
-impl<R: Rng> Machine<R> {
+impl<R: Rng> RawNode<R> {
     /// A message of a leader came in. Returns whether it leads the current term (which may have become so just now);
     /// otherwise it is a leader of the past.
     pub(crate) fn accept_leader(&mut self, from: PeerId, term: Term) -> Result<bool, StepError> {

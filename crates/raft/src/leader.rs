@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use rand::Rng;
 
 use crate::error::StepError;
-use crate::machine::{Machine, RoleState};
 use crate::message::{AppendOutcome, Body, Entry, Index, Payload, PeerId};
 use crate::progress::Progress;
+use crate::raw_node::{RawNode, RoleState};
 use crate::reads::ReadIndexRounds;
+use crate::ready::PersistMark;
 use crate::rule::Rule;
 use crate::transfer::Transfer;
-use crate::watchdog::Watchdog;
 
 /// What a leader keeps for the length of its term.
 #[derive(Debug, Clone)]
@@ -29,10 +29,11 @@ pub(crate) struct LeaderState {
     pub(crate) opening: Index,
     pub(crate) read_index: ReadIndexRounds,
     pub(crate) transfer: Transfer,
-    pub(crate) watchdog: Watchdog,
+    /// The oldest write that it saw under way, and the tick at which it first saw it.
+    oldest_write: Option<(PersistMark, u64)>,
 }
 
-impl<R: Rng> Machine<R> {
+impl<R: Rng> RawNode<R> {
     pub(crate) fn become_leader(&mut self) {
         let last = self.log.last_index();
         let progress = self.others().into_iter().map(|peer| (peer, Progress::new(last))).collect();
@@ -45,7 +46,7 @@ impl<R: Rng> Machine<R> {
             opening: last + 1,
             read_index: ReadIndexRounds::default(),
             transfer: Transfer::default(),
-            watchdog: Watchdog::default(),
+            oldest_write: None,
         });
         self.leader = Some(self.config.id);
         self.timer.elapsed = 0;
@@ -85,6 +86,20 @@ impl<R: Rng> Machine<R> {
         }
     }
 
+    /// Whether the leader's oldest write has taken too long. Called once a tick: a leader whose disk has stopped would lead
+    /// a group that can't rely on it.
+    fn is_write_stuck(&mut self) -> bool {
+        let (oldest, clock) = (self.log.unstable.oldest(), self.clock);
+        let limit = u64::from(self.config.max_write_ticks);
+        let watches = self.enforces(Rule::WatchDisk);
+        let RoleState::Leader(leader_state) = &mut self.role else {
+            return false;
+        };
+        let seen = leader_state.oldest_write.filter(|(mark, _)| Some(*mark) == oldest);
+        leader_state.oldest_write = seen.or(oldest.map(|mark| (mark, clock)));
+        watches && seen.is_some_and(|(_, since)| clock - since >= limit)
+    }
+
     pub(crate) fn send_heartbeats(&mut self) {
         let RoleState::Leader(leader_state) = &self.role else {
             return;
@@ -115,7 +130,8 @@ impl<R: Rng> Machine<R> {
     }
 
     /// See [`Status::quorum_contact`](crate::Status::quorum_contact).
-    pub(crate) fn quorum_contact(&self) -> Option<u32> {
+    #[must_use]
+    pub fn quorum_contact(&self) -> Option<u32> {
         let RoleState::Leader(leader_state) = &self.role else {
             return None;
         };
@@ -129,8 +145,10 @@ impl<R: Rng> Machine<R> {
         Some(u32::try_from(age).unwrap_or(u32::MAX).saturating_add(1))
     }
 
-    /// Whether nobody else can lead yet, even if this replica's ticks are the longest of all.
-    pub(crate) fn holds_lease(&self) -> bool {
+    /// Whether this replica may act as the leader without asking anybody: its lease is valid even if ticks differ by
+    /// [`Config::max_drift`](crate::Config::max_drift).
+    #[must_use]
+    pub fn holds_lease(&self) -> bool {
         let sticky_ticks = u64::from(self.config.election_ticks - 1);
         let slowness = 1000 + u64::from(self.config.max_drift);
         self.quorum_contact().is_some_and(|age| u64::from(age) * slowness <= sticky_ticks * 1000)

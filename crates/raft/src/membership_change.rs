@@ -6,14 +6,22 @@ use std::sync::Arc;
 use rand::Rng;
 
 use crate::error::ChangeError;
-use crate::machine::{Machine, RoleState};
 use crate::membership::{MemberChange, Membership};
 use crate::message::{Index, Payload, PeerId, Term};
 use crate::progress::Progress;
+use crate::raw_node::{RawNode, RoleState};
 use crate::rule::Rule;
 
-impl<R: Rng> Machine<R> {
-    pub(crate) fn change_members(&mut self, changes: &[MemberChange]) -> Result<(Term, Index), ChangeError> {
+impl<R: Rng> RawNode<R> {
+    /// Begins a change of the group and returns where it stands in the log. The new configuration counts as soon as it is in a
+    /// replica's log. If voters change, it is a joint one first (Raft thesis, section 4.3), which the leader ends by itself.
+    /// A leader that isn't a voter afterwards steps down when the change is committed.
+    ///
+    /// # Errors
+    /// If this replica doesn't lead, has committed nothing in its term yet, if another change is under way, or if the new
+    /// group makes no sense. A leader that has told the target of a transfer to stand answers [`ChangeError::NotLeader`] and
+    /// names the target. Before that, a change that takes the target's vote aborts the transfer.
+    pub fn change_members(&mut self, changes: &[MemberChange]) -> Result<(Term, Index), ChangeError> {
         let RoleState::Leader(leader_state) = &self.role else {
             return Err(ChangeError::NotLeader { leader: self.leader });
         };

@@ -1,24 +1,75 @@
-//! The public interface of a replica; each call goes straight to the state machine.
+//! The replica's state, its terms, and the dispatch of what comes in to the role that it has.
+//!
+//! What each role does with it stands in `follower.rs`, `candidate.rs` and `leader.rs`.
 
 use std::sync::Arc;
 
-use rand::Rng;
+use rand::{Rng, RngExt};
 
+use crate::candidate::Tally;
 use crate::config::Config;
-use crate::error::{ChangeError, CompactError, NewError, ProposeError, ReadError, StepError, TransferError};
+use crate::error::{CompactError, NewError, ProposeError, StepError};
+use crate::follower::NO_ROUND;
+use crate::leader::LeaderState;
 use crate::log::Log;
-use crate::machine::{Machine, RoleState};
-use crate::membership::{MemberChange, Membership};
-use crate::message::{Index, Message, PeerId, Term};
-use crate::reads::ReadMode;
-use crate::ready::{PersistMark, Ready, Restored};
-use crate::rule::Rules;
-use crate::status::{PeerStatus, Role, Status};
+use crate::membership::Membership;
+use crate::message::{AppendOutcome, Body, Entry, Index, Message, Payload, PeerId, Term};
+use crate::reads::Reads;
+use crate::ready::{HardState, Persist, PersistMark, Ready, Restored};
+use crate::restore;
+use crate::rule::{Rule, Rules};
+use crate::snapshot::check_snapshot;
+use crate::status::Role;
+use crate::unstable::TermAndVote;
+
+/// What only makes sense in one role.
+#[derive(Debug, Clone)]
+pub(crate) enum RoleState {
+    Follower {
+        /// The log agrees with that of this term's leader up to here. Nothing beyond may be taken for committed on the
+        /// leader's word.
+        verified: Index,
+    },
+    PreCandidate(Tally),
+    Candidate(Tally),
+    Leader(LeaderState),
+}
+
+/// Last contact with the leader; votes are refused for `election_ticks` after it.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct LeaderStickiness {
+    /// The leader that was heard; `None` after a restart, when it is forgotten who that was.
+    pub(crate) to: Option<PeerId>,
+    /// The tick at which it was heard. Outlives changes of the term: a lease is a matter of time.
+    pub(crate) since: u64,
+}
+
+/// When to stand for election.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct ElectionTimer {
+    pub(crate) elapsed: u32,
+    pub(crate) timeout: u32,
+}
 
 /// One replica. A clone is a replica in the same state, down to its future random timeouts.
 #[derive(Debug, Clone)]
 pub struct RawNode<R> {
-    machine: Machine<R>,
+    pub(crate) config: Config,
+    pub(crate) rng: R,
+    pub(crate) term_and_vote: TermAndVote,
+    /// The leader of the current term, once it was heard.
+    pub(crate) leader: Option<PeerId>,
+    pub(crate) role: RoleState,
+    pub(crate) log: Log,
+    /// Ticks since the start.
+    pub(crate) clock: u64,
+    pub(crate) timer: ElectionTimer,
+    pub(crate) stickiness: Option<LeaderStickiness>,
+    pub(crate) reads: Reads,
+    /// Messages that are true already, whatever happens to the disk.
+    send_now: Vec<Message>,
+    /// Messages that leave with the next write, once that is durable.
+    send_after_write: Vec<Message>,
 }
 
 impl<R: Rng> RawNode<R> {
@@ -28,19 +79,84 @@ impl<R: Rng> RawNode<R> {
     ///
     /// # Errors
     /// If the configuration makes no sense or the disk has lost data.
-    pub fn new(config: Config, restored: Restored, rng: R) -> Result<Self, NewError> {
-        let machine = Machine::new(config, restored, rng)?;
-        Ok(Self { machine })
+    pub fn new(mut config: Config, restored: Restored, rng: R) -> Result<Self, NewError> {
+        config.validate()?;
+        config.voters.sort_unstable();
+        let log = restore::log(restored, Membership::of_voters(config.voters.clone()))?;
+        let term_and_vote = log.unstable.durable_term_and_vote();
+        // A leader may count on this replica's leader stickiness from before the restart. Not if the replica never saw a
+        // term: it answers no leader before that leader's term is durable.
+        let stickiness = (term_and_vote.term > 0).then_some(LeaderStickiness { to: None, since: 0 });
+        let mut node = Self {
+            config,
+            rng,
+            term_and_vote,
+            leader: None,
+            role: RoleState::Follower { verified: 0 },
+            log,
+            clock: 0,
+            timer: ElectionTimer { elapsed: 0, timeout: 0 },
+            stickiness,
+            reads: Reads::default(),
+            send_now: Vec::new(),
+            send_after_write: Vec::new(),
+        };
+        node.restart_timer();
+        Ok(node)
+    }
+
+    /// From now on the replica breaks these rules, and keeps all others: see [`Config::broken`].
+    pub const fn set_broken(&mut self, rules: Rules) {
+        self.config.broken = rules;
+    }
+
+    /// The replica's log.
+    #[must_use]
+    pub fn log(&self) -> &Log {
+        &self.log
+    }
+
+    /// The options it was started with; the voters ascending.
+    #[must_use]
+    pub fn config(&self) -> &Config {
+        &self.config
+    }
+
+    /// Its own id.
+    #[must_use]
+    pub fn id(&self) -> PeerId {
+        self.config.id
+    }
+
+    /// Its term.
+    #[must_use]
+    pub fn term(&self) -> Term {
+        self.term_and_vote.term
+    }
+
+    /// The leader of its term, if known.
+    #[must_use]
+    pub fn leader(&self) -> Option<PeerId> {
+        self.leader
+    }
+
+    /// Whether `rule` is in force: always, except in experiments.
+    pub(crate) fn enforces(&self, rule: Rule) -> bool {
+        !self.config.broken.contains(rule)
     }
 
     /// A tick has passed.
     pub fn tick(&mut self) {
-        self.machine.tick();
-    }
-
-    /// Lets the election timer fire now: the replica stands for election, under the same rules as ever. A leader stays what it is.
-    pub fn campaign(&mut self) {
-        self.machine.start_campaign();
+        self.clock += 1;
+        self.reads.forget_before(self.clock.saturating_sub(2 * u64::from(self.config.election_ticks)));
+        if matches!(self.role, RoleState::Leader(_)) {
+            self.tick_leader();
+        } else {
+            self.timer.elapsed = self.timer.elapsed.saturating_add(1);
+            if self.timer.elapsed >= self.timer.timeout {
+                self.campaign();
+            }
+        }
     }
 
     /// A message came in.
@@ -49,7 +165,79 @@ impl<R: Rng> RawNode<R> {
     /// If the message can't come from a replica that keeps the rules, or isn't for this one. Log and vote
     /// are then untouched; the sender's higher term may have been adopted.
     pub fn step(&mut self, message: Message) -> Result<(), StepError> {
-        self.machine.step(message)
+        self.check_envelope(&message)?;
+        let Message { from, term, body, .. } = message;
+        match body {
+            Body::PreVote { last_index, last_term } => self.on_pre_vote(from, term, last_term, last_index),
+            Body::Vote { last_index, last_term, transfer } => {
+                self.on_vote(from, term, last_term, last_index, transfer);
+            }
+            Body::PreVoteReply { granted, campaign_term } => {
+                self.advance_term(term);
+                self.on_pre_vote_reply(from, campaign_term, granted);
+            }
+            Body::VoteReply { granted, campaign_term } => {
+                self.advance_term(term);
+                self.on_vote_reply(from, campaign_term, granted);
+            }
+            Body::Append { prev_index, prev_term, entries, commit, round } => {
+                check_entries(from, term, prev_index, prev_term, &entries)?;
+                if self.accept_leader(from, term)? {
+                    self.on_append(from, prev_index, prev_term, entries, commit, round)?;
+                } else {
+                    self.refuse_old_append(from, prev_index);
+                }
+            }
+            Body::Snapshot { snapshot, round } => {
+                check_snapshot(from, term, &snapshot)?;
+                if self.accept_leader(from, term)? {
+                    self.on_snapshot(from, snapshot, round)?;
+                } else {
+                    self.refuse_old_append(from, snapshot.index);
+                }
+            }
+            Body::Heartbeat { commit, round } => {
+                if self.accept_leader(from, term)? {
+                    // No more than the leader knows this replica to hold, so it needs no comparing: a restart forgets `verified`.
+                    self.log.commit_to(commit);
+                    self.send(from, Body::HeartbeatReply { round });
+                } else {
+                    self.send(from, Body::HeartbeatReply { round: NO_ROUND });
+                }
+            }
+            Body::AppendReply { outcome, round } => {
+                self.advance_term(term);
+                if term == self.term_and_vote.term {
+                    self.on_append_reply(from, outcome, round)?;
+                }
+            }
+            Body::HeartbeatReply { round } => {
+                self.advance_term(term);
+                if term == self.term_and_vote.term {
+                    self.on_heartbeat_reply(from, round)?;
+                }
+            }
+            Body::Read { attempt, mode } => {
+                self.advance_term(term);
+                self.on_read(from, attempt, mode);
+            }
+            Body::ReadReply { attempt, index } => {
+                self.advance_term(term);
+                self.reads.on_answer(attempt, index);
+            }
+            Body::Confirm { round } => {
+                let round = if self.accept_leader(from, term)? { round } else { NO_ROUND };
+                self.send(from, Body::ConfirmReply { round });
+            }
+            Body::ConfirmReply { round } => {
+                self.advance_term(term);
+                if term == self.term_and_vote.term {
+                    self.on_confirm_reply(from, round)?;
+                }
+            }
+            Body::TimeoutNow { last_index } => self.on_timeout_now(from, term, last_index)?,
+        }
+        Ok(())
     }
 
     /// Appends a command to the leader's log. Returns its term and index: it is committed when [`Ready::committed`] brings
@@ -58,38 +246,16 @@ impl<R: Rng> RawNode<R> {
     /// # Errors
     /// If this replica doesn't lead or is handing over, or `data` is empty.
     pub fn propose(&mut self, data: Arc<[u8]>) -> Result<(Term, Index), ProposeError> {
-        self.machine.propose(data)
-    }
-
-    /// Asks from which index on the state machine may answer a read that begins now. [`Ready::reads`] brings `context` back when it
-    /// may. Questions and answers can get lost, and are forgotten after two election timeouts: ask again then, with
-    /// a `context` that tells the attempts apart if that matters.
-    ///
-    /// # Errors
-    /// If no leader is known.
-    pub fn read(&mut self, context: u64, mode: ReadMode) -> Result<(), ReadError> {
-        self.machine.read(context, mode)
-    }
-
-    /// Hands the leadership over to `target`: catches it up, then lets it stand for election at once. Until it leads, or an
-    /// election timeout has passed in vain, proposals are refused.
-    ///
-    /// # Errors
-    /// If this replica doesn't lead, or `target` can't: it has no vote, or is about to lose it.
-    pub fn transfer(&mut self, target: PeerId) -> Result<(), TransferError> {
-        self.machine.transfer(target)
-    }
-
-    /// Begins a change of the group and returns where it stands in the log. The new configuration counts as soon as it is in a
-    /// replica's log. If voters change, it is a joint one first (Raft thesis, section 4.3), which the leader ends by itself.
-    /// A leader that isn't a voter afterwards steps down when the change is committed.
-    ///
-    /// # Errors
-    /// If this replica doesn't lead, has committed nothing in its term yet, if another change is under way, or if the new
-    /// group makes no sense. A leader that has told the target of a transfer to stand answers [`ChangeError::NotLeader`] and
-    /// names the target. Before that, a change that takes the target's vote aborts the transfer.
-    pub fn change_members(&mut self, changes: &[MemberChange]) -> Result<(Term, Index), ChangeError> {
-        self.machine.change_members(changes)
+        if data.is_empty() {
+            return Err(ProposeError::Empty);
+        }
+        let RoleState::Leader(leader_state) = &self.role else {
+            return Err(ProposeError::NotLeader { leader: self.leader });
+        };
+        if let Some(target) = leader_state.transfer.target() {
+            return Err(ProposeError::HandingOver { target });
+        }
+        Ok((self.term_and_vote.term, self.append_own(Payload::Command(data))))
     }
 
     /// Takes the state machine's image after the entry `index` in place of the log up to there, except for the last
@@ -98,140 +264,169 @@ impl<R: Rng> RawNode<R> {
     /// # Errors
     /// If the entry wasn't handed out yet, or there is a snapshot at least as new. Nothing changes then.
     pub fn compact(&mut self, index: Index, state: Arc<[u8]>) -> Result<(), CompactError> {
-        self.machine.compact(index, state)
+        self.log.compact(index, state, self.config.keep_entries as Index)
+    }
+
+    /// The write with this mark is durable, and with it all earlier ones. Unknown marks are ignored.
+    pub fn on_persisted(&mut self, mark: PersistMark) {
+        self.log.unstable.acknowledge(mark);
+        match self.role {
+            RoleState::Candidate(_) => self.count_own_vote(),
+            RoleState::Leader(_) => self.advance_commit(),
+            RoleState::Follower { .. } | RoleState::PreCandidate(_) => {}
+        }
     }
 
     /// Whether [`RawNode::ready`] has something to do for the driver.
     #[must_use]
     pub fn has_ready(&self) -> bool {
-        self.machine.has_ready()
+        !self.send_now.is_empty()
+            || self.needs_write()
+            || self.log.has_committed()
+            || self.owes_append()
+            || self.owes_confirm()
+            || self.reads.is_due(self.log.applied())
     }
 
     /// What the driver has to do now; each thing is handed out once.
     pub fn ready(&mut self) -> Ready {
-        self.machine.ready()
+        self.send_appends();
+        self.confirm_reads();
+        Ready {
+            messages: std::mem::take(&mut self.send_now),
+            persist: self.needs_write().then(|| self.take_write()),
+            snapshot: self.log.take_snapshot(),
+            committed: self.log.take_committed(),
+            reads: self.reads.take_due(self.log.applied()),
+        }
     }
 
-    /// The write with this mark is durable, and with it all earlier ones. Unknown marks are ignored.
-    pub fn on_persisted(&mut self, mark: PersistMark) {
-        self.machine.on_persisted(mark);
+    fn needs_write(&self) -> bool {
+        !self.send_after_write.is_empty()
+            || self.log.unstable.unwritten() <= self.log.last_index()
+            || self.log.unstable.snapshot_is_new
+            || self.log.unstable.written_term_and_vote() != self.term_and_vote
     }
 
-    /// From now on the replica breaks these rules, and keeps all others: see [`Config::broken`].
-    pub const fn set_broken(&mut self, rules: Rules) {
-        self.machine.config.broken = rules;
+    fn take_write(&mut self) -> Persist {
+        let last = self.log.last_index();
+        // A snapshot replaces the log on disk, so all that is left of it is written anew.
+        let snapshot = self.log.snapshot().filter(|_| self.log.unstable.snapshot_is_new).cloned();
+        let first = if snapshot.is_some() { 0 } else { self.log.unstable.unwritten() };
+        let entries = self.log.entries(first, last).cloned().collect();
+        Persist {
+            hard_state: HardState {
+                term: self.term_and_vote.term,
+                vote: self.term_and_vote.vote,
+                commit: self.log.commit(),
+            },
+            snapshot,
+            entries,
+            mark: self.log.unstable.write(last, self.term_and_vote),
+            messages: std::mem::take(&mut self.send_after_write),
+        }
     }
 
-    /// The replica's log.
-    #[must_use]
-    pub fn log(&self) -> &Log {
-        &self.machine.log
+    /// Queues a message; it waits for the disk unless what it says is durable already.
+    pub(crate) fn send(&mut self, to: PeerId, body: Body) {
+        let may_leave = self.is_durable(&body);
+        let message = Message { from: self.config.id, to, term: self.term_and_vote.term, body };
+        if may_leave {
+            self.send_now.push(message);
+        } else {
+            self.send_after_write.push(message);
+        }
+    }
+
+    fn is_durable(&self, body: &Body) -> bool {
+        let durable = self.log.unstable.durable_term_and_vote();
+        let has_term_and_vote = match body {
+            Body::VoteReply { granted: true, .. } => durable == self.term_and_vote,
+            _ => durable.term == self.term_and_vote.term,
+        };
+        let has_log = match body {
+            Body::AppendReply { outcome: AppendOutcome::Accepted { index }, .. } => {
+                *index <= self.log.durable()
+            }
+            _ => true,
+        };
+        (has_term_and_vote || !self.enforces(Rule::DurableVotes))
+            && (has_log || !self.enforces(Rule::DurableAcks))
     }
 
     /// The group as this replica knows it: by the newest configuration in its log, committed or not.
     #[must_use]
     pub fn membership(&self) -> &Membership {
-        self.machine.membership()
-    }
-
-    /// The options it was started with; the voters ascending.
-    #[must_use]
-    pub fn config(&self) -> &Config {
-        &self.machine.config
-    }
-
-    /// Its own id.
-    #[must_use]
-    pub fn id(&self) -> PeerId {
-        self.machine.config.id
+        self.log.members.current()
     }
 
     /// What it is at the moment.
     #[must_use]
     pub fn role(&self) -> Role {
-        self.machine.role()
-    }
-
-    /// Its term.
-    #[must_use]
-    pub fn term(&self) -> Term {
-        self.machine.term_and_vote.term
-    }
-
-    /// The leader of its term, if known.
-    #[must_use]
-    pub fn leader(&self) -> Option<PeerId> {
-        self.machine.leader
-    }
-
-    /// See [`Status::quorum_contact`].
-    #[must_use]
-    pub fn quorum_contact(&self) -> Option<u32> {
-        self.machine.quorum_contact()
-    }
-
-    /// Whether this replica may act as the leader without asking anybody: its lease is valid even if ticks differ by
-    /// [`Config::max_drift`].
-    #[must_use]
-    pub fn holds_lease(&self) -> bool {
-        self.machine.holds_lease()
-    }
-
-    /// Everything an onlooker may want to know.
-    #[must_use]
-    pub fn status(&self) -> Status {
-        let machine = &self.machine;
-        let (granted, rejected) = match &machine.role {
-            RoleState::PreCandidate(tally) | RoleState::Candidate(tally) => {
-                (tally.who(true), tally.who(false))
-            }
-            RoleState::Follower { .. } | RoleState::Leader(_) => (Vec::new(), Vec::new()),
-        };
-        let (heartbeat_elapsed, peers) = match &machine.role {
-            RoleState::Leader(leader_state) => (leader_state.heartbeat_elapsed, self.peers()),
-            _ => (0, Vec::new()),
-        };
-        Status {
-            id: machine.config.id,
-            role: machine.role(),
-            term: machine.term_and_vote.term,
-            vote: machine.term_and_vote.vote,
-            leader: machine.leader,
-            membership: machine.membership().clone(),
-            commit: machine.log.commit(),
-            applied: machine.log.applied(),
-            first_index: machine.log.first_index(),
-            last_index: machine.log.last_index(),
-            durable_index: machine.log.durable(),
-            election_elapsed: machine.timer.elapsed,
-            election_timeout: machine.timer.timeout,
-            heartbeat_elapsed,
-            granted,
-            rejected,
-            peers,
-            quorum_contact: self.quorum_contact(),
+        match self.role {
+            RoleState::Follower { .. } => Role::Follower,
+            RoleState::PreCandidate(_) => Role::PreCandidate,
+            RoleState::Candidate(_) => Role::Candidate,
+            RoleState::Leader(_) => Role::Leader,
         }
     }
 
-    fn peers(&self) -> Vec<PeerStatus> {
-        let RoleState::Leader(leader_state) = &self.machine.role else {
-            return Vec::new();
-        };
-        leader_state
-            .progress
-            .iter()
-            .map(|(&id, progress)| PeerStatus {
-                id,
-                match_index: progress.matched,
-                next_index: progress.next,
-                pace: progress.pace,
-                inflight: u32::try_from(progress.inflight.len()).unwrap_or(u32::MAX),
-                contact: progress.answered.map(|round| ticks(self.machine.clock - round)),
-            })
-            .collect()
+    /// Moves on to a higher term, as a follower without a leader. Lower and equal terms change nothing.
+    pub(crate) fn advance_term(&mut self, term: Term) {
+        if term > self.term_and_vote.term {
+            self.term_and_vote = TermAndVote { term, vote: None };
+            // What waits for the disk was said in the old term and may be overtaken before it is written; it counts as lost.
+            self.send_after_write.clear();
+            self.become_follower();
+        }
+    }
+
+    /// Gives up whatever role there was, within the current term. The vote stays: one replica, one vote, one term.
+    pub(crate) fn become_follower(&mut self) {
+        if !self.enforces(Rule::OneVotePerTerm) {
+            self.term_and_vote.vote = None;
+        }
+        self.leader = None;
+        self.role = RoleState::Follower { verified: 0 };
+        self.restart_timer();
+    }
+
+    pub(crate) fn restart_timer(&mut self) {
+        let shortest = self.config.election_ticks;
+        self.timer = ElectionTimer { elapsed: 0, timeout: self.rng.random_range(shortest..2 * shortest) };
+    }
+
+    fn check_envelope(&self, message: &Message) -> Result<(), StepError> {
+        let &Message { from, to, .. } = message;
+        if to != self.config.id {
+            return Err(StepError::WrongRecipient { to, id: self.config.id });
+        }
+        if from == to {
+            return Err(StepError::OwnMessage { id: to });
+        }
+        let may_be_new = matches!(message.body, Body::PreVote { .. } | Body::PreVoteReply { .. });
+        if message.term == 0 && !may_be_new {
+            return Err(StepError::NoTerm { from, kind: message.body.kind() });
+        }
+        Ok(())
     }
 }
 
-fn ticks(count: u64) -> u32 {
-    u32::try_from(count).unwrap_or(u32::MAX)
+/// Entries follow `prev_index` without a gap, with terms that never fall and never exceed the sender's.
+fn check_entries(
+    from: PeerId,
+    term: Term,
+    prev_index: Index,
+    prev_term: Term,
+    entries: &[Entry],
+) -> Result<(), StepError> {
+    let mut before = (prev_index, prev_term);
+    for (place, entry) in entries.iter().enumerate() {
+        let follows = before.0.checked_add(1) == Some(entry.index);
+        if !follows || entry.term < before.1.max(1) || entry.term > term {
+            return Err(StepError::MalformedEntries { from, place });
+        }
+        before = (entry.index, entry.term);
+    }
+    Ok(())
 }

@@ -9,8 +9,8 @@ use rand::{Rng, RngExt};
 
 use crate::error::{ReadError, StepError};
 use crate::leader::LeaderState;
-use crate::machine::{Machine, RoleState};
 use crate::message::{Body, Index, PeerId};
+use crate::raw_node::{RawNode, RoleState};
 use crate::rule::Rule;
 
 /// How a leader makes sure that nobody has taken over when it answers a read.
@@ -98,8 +98,14 @@ impl ReadIndexRounds {
     }
 }
 
-impl<R: Rng> Machine<R> {
-    pub(crate) fn read(&mut self, context: u64, mode: ReadMode) -> Result<(), ReadError> {
+impl<R: Rng> RawNode<R> {
+    /// Asks from which index on the state machine may answer a read that begins now. [`Ready::reads`](crate::Ready::reads) brings `context` back when it
+    /// may. Questions and answers can get lost, and are forgotten after two election timeouts: ask again then, with
+    /// a `context` that tells the attempts apart if that matters.
+    ///
+    /// # Errors
+    /// If no leader is known.
+    pub fn read(&mut self, context: u64, mode: ReadMode) -> Result<(), ReadError> {
         let leader = self.leader.ok_or(ReadError::NoLeader)?;
         let attempt = self.reads.next.unwrap_or_else(|| self.rng.random());
         self.reads.next = Some(attempt.wrapping_add(1));

@@ -7,9 +7,9 @@ use rand::Rng;
 
 use crate::config::Config;
 use crate::log::Log;
-use crate::machine::{Machine, RoleState};
 use crate::message::{Body, Entry, Index, PeerId};
 use crate::progress::{Progress, ProgressState};
+use crate::raw_node::{RawNode, RoleState};
 
 /// Whether something is due to this follower.
 fn owes(progress: &Progress, log: &Log, config: &Config) -> bool {
@@ -56,7 +56,7 @@ fn fitting<'a>(entries: impl ExactSizeIterator<Item = &'a Entry>, limit: usize) 
     (all, sum)
 }
 
-impl<R: Rng> Machine<R> {
+impl<R: Rng> RawNode<R> {
     /// Whether an append is due to anyone.
     pub(crate) fn owes_append(&self) -> bool {
         match &self.role {

@@ -9,9 +9,9 @@ use crate::entries::Entries;
 use crate::error::{CompactError, StepError};
 use crate::history::History;
 use crate::log::{Log, Place};
-use crate::machine::{Machine, RoleState};
 use crate::membership::Membership;
 use crate::message::{AppendOutcome, Body, Index, PeerId, Term};
+use crate::raw_node::{RawNode, RoleState};
 
 /// What the log up to `index` has led to.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
@@ -71,7 +71,7 @@ impl Log {
     }
 }
 
-impl<R: Rng> Machine<R> {
+impl<R: Rng> RawNode<R> {
     /// Takes over the leader's snapshot unless the log holds all that is in it; answers like an append up to there.
     pub(crate) fn on_snapshot(
         &mut self,

@@ -1,8 +1,11 @@
 //! What an onlooker may see of a replica: plain data, copied out.
 
+use rand::Rng;
+
 use crate::membership::Membership;
 use crate::message::{Index, PeerId, Term};
-use crate::progress::ProgressState;
+use crate::progress::{Progress, ProgressState};
+use crate::raw_node::{RawNode, RoleState};
 
 /// What a replica is at the moment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
@@ -80,4 +83,56 @@ pub struct PeerStatus {
     pub inflight: u32,
     /// Ticks since the sending of the newest message that it answered; `None` if it never answered in this term.
     pub contact: Option<u32>,
+}
+
+impl<R: Rng> RawNode<R> {
+    /// Everything an onlooker may want to know.
+    #[must_use]
+    pub fn status(&self) -> Status {
+        let (granted, rejected) = match &self.role {
+            RoleState::PreCandidate(tally) | RoleState::Candidate(tally) => {
+                (tally.who(true), tally.who(false))
+            }
+            RoleState::Follower { .. } | RoleState::Leader(_) => (Vec::new(), Vec::new()),
+        };
+        let (heartbeat_elapsed, peers) = match &self.role {
+            RoleState::Leader(leader_state) => {
+                let peers =
+                    leader_state.progress.iter().map(|(&id, progress)| self.peer_status(id, progress));
+                (leader_state.heartbeat_elapsed, peers.collect())
+            }
+            _ => (0, Vec::new()),
+        };
+        Status {
+            id: self.config.id,
+            role: self.role(),
+            term: self.term_and_vote.term,
+            vote: self.term_and_vote.vote,
+            leader: self.leader,
+            membership: self.membership().clone(),
+            commit: self.log.commit(),
+            applied: self.log.applied(),
+            first_index: self.log.first_index(),
+            last_index: self.log.last_index(),
+            durable_index: self.log.durable(),
+            election_elapsed: self.timer.elapsed,
+            election_timeout: self.timer.timeout,
+            heartbeat_elapsed,
+            granted,
+            rejected,
+            peers,
+            quorum_contact: self.quorum_contact(),
+        }
+    }
+
+    fn peer_status(&self, id: PeerId, progress: &Progress) -> PeerStatus {
+        PeerStatus {
+            id,
+            match_index: progress.matched,
+            next_index: progress.next,
+            pace: progress.pace,
+            inflight: u32::try_from(progress.inflight.len()).unwrap_or(u32::MAX),
+            contact: progress.answered.map(|round| u32::try_from(self.clock - round).unwrap_or(u32::MAX)),
+        }
+    }
 }

@@ -5,8 +5,8 @@ use rand::Rng;
 
 use crate::error::{StepError, TransferError};
 use crate::leader::LeaderState;
-use crate::machine::{Machine, RoleState};
 use crate::message::{Body, Index, Payload, PeerId, Term};
+use crate::raw_node::{RawNode, RoleState};
 use crate::rule::Rule;
 
 /// Where a leader stands with handing over.
@@ -40,8 +40,13 @@ impl Transfer {
     }
 }
 
-impl<R: Rng> Machine<R> {
-    pub(crate) fn transfer(&mut self, target: PeerId) -> Result<(), TransferError> {
+impl<R: Rng> RawNode<R> {
+    /// Hands the leadership over to `target`: catches it up, then lets it stand for election at once. Until it leads, or an
+    /// election timeout has passed in vain, proposals are refused.
+    ///
+    /// # Errors
+    /// If this replica doesn't lead, or `target` can't: it has no vote, or is about to lose it.
+    pub fn transfer(&mut self, target: PeerId) -> Result<(), TransferError> {
         // A voter of the outgoing configuration alone would have to step down as soon as it leads.
         let may_lead = target != self.config.id && self.membership().voters.contains(&target);
         let RoleState::Leader(leader_state) = &mut self.role else {
