@@ -1,6 +1,7 @@
 //! What the commands of one line share: the cluster, who asks, and what they have to say or order beside their output.
 
 use std::cell::{OnceCell, RefCell};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use switchyard_experiment::now::LiveCluster;
@@ -16,24 +17,6 @@ use super::table::{Cell, push_line};
 use super::times::{Calendar, second};
 use super::{Answer, Complaint, Printed, refuse};
 
-/// Finds jobs in a list.
-struct Places {
-    jobs: Vec<JobId>,
-    by_number: Vec<usize>,
-}
-
-impl Places {
-    fn of(jobs: Vec<JobId>) -> Self {
-        let mut by_number: Vec<usize> = (0..jobs.len()).collect();
-        by_number.sort_by_key(|place| jobs[*place]);
-        Places { by_number, jobs }
-    }
-
-    fn find(&self, job: JobId) -> Option<usize> {
-        Some(self.by_number[self.by_number.binary_search_by_key(&job, |place| self.jobs[*place]).ok()?])
-    }
-}
-
 pub(super) struct Context<'a> {
     pub(super) world: &'a World,
     pub(super) live: Option<&'a LiveCluster>,
@@ -48,10 +31,10 @@ pub(super) struct Context<'a> {
     /// The partition of a site that has none.
     main: [Partition; 1],
     // Made when a row first asks, so that no row has to search.
-    queue: OnceCell<(Waiters, Places)>,
+    queue: OnceCell<(Waiters, BTreeMap<JobId, usize>)>,
     forecast: OnceCell<Waiters>,
-    planned: OnceCell<Places>,
-    held: OnceCell<Places>,
+    planned: OnceCell<BTreeMap<JobId, usize>>,
+    held: OnceCell<BTreeSet<JobId>>,
     largest: OnceCell<Vec<Resources>>,
 }
 
@@ -156,17 +139,13 @@ impl<'a> Context<'a> {
 
     /// The nodes of a host list. The error is a name that no node has, or the list if it is none.
     pub(super) fn nodes(&self, list: &str) -> Result<Vec<NodeId>, String> {
-        let nodes = self.world.fleet().nodes();
-        let mut by_name: Vec<_> = nodes.iter().collect();
-        by_name.sort_by_key(|node| &node.name);
-        let mut found = Vec::new();
+        let by_name: BTreeMap<&str, NodeId> =
+            self.world.fleet().nodes().iter().map(|node| (&*node.name, node.id)).collect();
+        let mut found = BTreeSet::new();
         for name in expand_hosts(list).filter(|names| !names.is_empty()).ok_or(list)? {
-            let place = by_name.binary_search_by(|node| (*node.name).cmp(&name));
-            found.push(by_name[place.map_err(|_| name)?].id);
+            found.insert(by_name.get(&*name).copied().ok_or(name)?);
         }
-        found.sort();
-        found.dedup();
-        Ok(found)
+        Ok(found.into_iter().collect())
     }
 
     pub(super) fn hostlist(&self, nodes: &[NodeId]) -> String {
@@ -178,10 +157,10 @@ impl<'a> Context<'a> {
     pub(super) fn place_in_queue(&self, job: JobId) -> Option<usize> {
         let (_, places) = self.queue.get_or_init(|| {
             let waiters = Waiters::of(self.world);
-            let places = Places::of(waiters.jobs().collect());
+            let places = waiters.jobs().zip(0..).collect();
             (waiters, places)
         });
-        places.find(job)
+        places.get(&job).copied()
     }
 
     /// What the leader says of a waiting job.
@@ -210,16 +189,14 @@ impl<'a> Context<'a> {
     /// The nodes that the leader's plan keeps for a job.
     pub(super) fn planned_nodes(&self, job: JobId) -> Option<&[NodeId]> {
         let all = &self.world.plan()?.reservations;
-        let places = self.planned.get_or_init(|| Places::of(all.iter().map(|kept| kept.job).collect()));
-        Some(&all[places.find(job)?].nodes)
+        let places = self.planned.get_or_init(|| all.iter().map(|kept| kept.job).zip(0..).collect());
+        Some(&all[*places.get(&job)?].nodes)
     }
 
     /// Whether a job was held when the run began.
     pub(super) fn began_held(&self, job: JobId) -> bool {
-        let initial = self.world.environment().initial.as_ref();
-        initial.is_some_and(|initial| {
-            self.held.get_or_init(|| Places::of(initial.held.clone())).find(job).is_some()
-        })
+        let initial = self.world.environment().initial.iter();
+        self.held.get_or_init(|| initial.flat_map(|initial| &initial.held).copied().collect()).contains(&job)
     }
 
     /// The most of each resource that a node of this partition has.

@@ -249,7 +249,5 @@ pub(super) fn sort(options: &Options<'_>, lines: &[&str]) -> Printed {
     let mut order: Vec<usize> = (0..lines.len()).collect();
     order.sort_by(|one, other| compare(*one, *other));
     order.dedup_by(|one, other| options.has("-u") && compare(*one, *other).is_eq());
-    let mut out = String::new();
-    order.iter().for_each(|place| push_line(&mut out, lines[*place]));
-    Ok(out)
+    Ok(joined(&order.iter().map(|place| lines[*place]).collect::<Vec<_>>()))
 }

@@ -1,13 +1,14 @@
 //! Lists of host names as Slurm writes them: `n[01-03,07]`.
 
 use std::cmp::Ordering;
-use std::fmt::Write as _;
 
 /// These names, sorted and in short.
 pub(super) fn hostlist(names: &[&str]) -> String {
     let mut names = names.to_vec();
     names.sort_by(|one, other| name_order(one, other));
-    compress(names.into_iter())
+    let names: Vec<_> = names.into_iter().map(cut).collect();
+    let groups = names.chunk_by(|one, next| one.0 == next.0 && !one.1.is_empty());
+    groups.map(compress).collect::<Vec<_>>().join(",")
 }
 
 /// `n9` comes before `n10`.
@@ -31,43 +32,16 @@ fn cut(name: &str) -> (&str, &str) {
     name.split_at(name.len() - digits)
 }
 
-fn compress<'a>(names: impl Iterator<Item = &'a str>) -> String {
-    let mut groups: Vec<(&str, Vec<(&str, &str)>)> = Vec::new();
-    for (stem, number) in names.map(cut) {
-        match groups
-            .last_mut()
-            .filter(|(other, ranges)| *other == stem && ranges[0] != ("", "") && !number.is_empty())
-        {
-            Some((_, ranges)) => match ranges.last_mut().filter(|(_, last)| follows(last, number)) {
-                Some((_, last)) => *last = number,
-                None => ranges.push((number, number)),
-            },
-            None => groups.push((stem, vec![(number, number)])),
-        }
+/// Names with one stem, each cut before its number.
+fn compress(names: &[(&str, &str)]) -> String {
+    if let [(stem, number)] = names {
+        return format!("{stem}{number}");
     }
-    let mut out = String::new();
-    for (stem, ranges) in groups {
-        if !out.is_empty() {
-            out.push(',');
-        }
-        out.push_str(stem);
-        if let [(one, last)] = ranges.as_slice()
-            && one == last
-        {
-            out.push_str(one);
-            continue;
-        }
-        for (place, (first, last)) in ranges.iter().enumerate() {
-            out.push(if place == 0 { '[' } else { ',' });
-            out.push_str(first);
-            if first != last {
-                // Writing to a string never fails.
-                let _ = write!(out, "-{last}");
-            }
-        }
-        out.push(']');
-    }
-    out
+    let ranges = names.chunk_by(|one, next| follows(one.1, next.1)).map(|run| match run {
+        [(_, first), .., (_, last)] => format!("{first}-{last}"),
+        _ => run[0].1.to_owned(),
+    });
+    format!("{}[{}]", names[0].0, ranges.collect::<Vec<_>>().join(","))
 }
 
 /// Whether the second number comes right after the first, padded alike.

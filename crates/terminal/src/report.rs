@@ -1,8 +1,8 @@
-//! The tables of `sacct` and `sshare`: `--format=JobID,State%20`, and their parsable forms (Slurm's `src/common/print_fields.c`).
+//! The tables of the accounting tools: `--format=JobID,State%20`, and their parsable forms (Slurm's `src/common/print_fields.c`).
 
 use super::context::Context;
 use super::options::{Options, items};
-use super::table::{Column, Values, check_size};
+use super::table::{Column, Values, check_size, printable};
 use super::{Printed, refuse};
 
 /// `fields` reads `JobID%-12, State%10`: names with their widths, negative for left-aligned. A name may be cut short.
@@ -14,8 +14,6 @@ pub(super) fn print(
     values: Values<'_>,
 ) -> Printed {
     let tool = options.tool;
-    let parsable = options.has("-p") || options.has("-P");
-    let suffix = if parsable { options.value("--delimiter").unwrap_or("|") } else { " " };
     let format = if options.has("-o") { options.values("-o").join(",") } else { default.to_owned() };
     let mut columns = Vec::new();
     for item in items(if format.eq_ignore_ascii_case("all") { fields } else { &format }) {
@@ -31,8 +29,46 @@ pub(super) fn print(
         let width: i16 = if width.is_empty() { usual } else { width }
             .parse()
             .map_err(|_| options.invalid("width", item))?;
-        let (right, width) = (width > 0, if parsable { 0 } else { width.unsigned_abs().into() });
-        columns.push(Column { field, head: field, width, right, suffix });
+        columns.push(Column {
+            field,
+            head: field,
+            width: width.unsigned_abs().into(),
+            right: width > 0,
+            suffix: "",
+        });
+    }
+    table(options, columns, rows, &|row, column| {
+        let Some(cell) = values(row, column.field) else {
+            context.not_simulated(column.field);
+            return String::new();
+        };
+        shortened(printable(&cell.text), column.width)
+    })
+}
+
+pub(super) fn right_aligned(field: &str, width: usize) -> Column<'_> {
+    Column { field, head: field, width, right: true, suffix: "" }
+}
+
+/// A value that doesn't fit its column ends in a plus sign.
+pub(super) fn shortened(text: String, width: usize) -> String {
+    if width == 0 || text.chars().count() <= width {
+        return text;
+    }
+    text.chars().take(width - 1).chain(['+']).collect()
+}
+
+/// Prints the headings and the rows, in the layout that `-n`, `-p` and `-P` ask for.
+pub(super) fn table<'a>(
+    options: &Options<'a>,
+    mut columns: Vec<Column<'a>>,
+    rows: usize,
+    text: &dyn Fn(usize, &Column<'_>) -> String,
+) -> Printed {
+    let parsable = options.has("-p") || options.has("-P");
+    for column in &mut columns {
+        column.suffix = if parsable { options.value("--delimiter").unwrap_or("|") } else { " " };
+        column.width = if parsable { 0 } else { column.width };
     }
     if let Some(last) = columns.last_mut().filter(|_| options.has("-P")) {
         last.suffix = "";
@@ -50,16 +86,7 @@ pub(super) fn print(
         }
     }
     for row in 0..rows {
-        line(&|column| match values(row, column.field) {
-            Some(cell) if (1..cell.text.chars().count()).contains(&column.width) => {
-                cell.text.chars().take(column.width - 1).collect::<String>() + "+"
-            }
-            Some(cell) => cell.text,
-            None => {
-                context.not_simulated(column.field);
-                String::new()
-            }
-        })?;
+        line(&|column| text(row, column))?;
     }
     Ok(out)
 }

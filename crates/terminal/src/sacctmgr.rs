@@ -1,13 +1,11 @@
 //! `sacctmgr show assoc`: the accounts and their limits, as the accounting has them.
 
-use std::fmt::Write as _;
-
 use switchyard_model::Limits;
 
 use super::context::Context;
 use super::options::Options;
 use super::scontrol::keyword;
-use super::{Printed, refuse, sacct};
+use super::{Printed, refuse, report, sacct};
 
 pub(super) const OPTIONS: &str = "-n --noheader, -P --parsable2";
 const FIELDS: &str = "Cluster Account User Share GrpJobs MaxJobs";
@@ -57,34 +55,18 @@ pub(super) fn sacctmgr(context: &Context<'_>, options: &Options<'_>) -> Printed 
             |account| world.jobs().iter().any(|job| (&*job.spec.user, &*job.spec.account) == (user, account));
         rows.retain(|row| row.1.map_or_else(|| uses(row.0), |own| own == user));
     }
-    let mut out = String::new();
-    let mut line = |cell: &dyn Fn(&str) -> String| {
-        for (place, field) in fields.iter().enumerate() {
-            let _ = match options.has("-P") {
-                true => write!(out, "{}{}", if place > 0 { "|" } else { "" }, cell(field)),
-                false => write!(out, "{:>10.10} ", cell(field)),
-            };
-        }
-        out.push('\n');
-    };
-    if !options.has("-n") {
-        line(&str::to_owned);
-        if !options.has("-P") {
-            line(&|_| "-".repeat(10));
-        }
-    }
-    for (account, user, shares, limits) in
-        rows.into_iter().filter(|row| only.is_none_or(|only| only == row.0))
-    {
+    rows.retain(|row| only.is_none_or(|only| only == row.0));
+    let columns = fields.iter().map(|field| report::right_aligned(field, 10)).collect();
+    report::table(options, columns, rows.len(), &|row, column| {
+        let (account, user, shares, limits) = rows[row];
         let number = |number: Option<u32>| number.map(|number| number.to_string()).unwrap_or_default();
-        line(&|field| match field {
+        match column.field {
             "Cluster" => world.fleet().name().to_string(),
             "Account" => account.to_owned(),
             "User" => user.unwrap_or_default().to_owned(),
             "Share" => shares.to_string(),
             "GrpJobs" => number(limits.jobs),
             _ => number(limits.jobs_per_user),
-        });
-    }
-    Ok(out)
+        }
+    })
 }

@@ -1,5 +1,7 @@
 //! Which jobs a command is about: lists of ids, and filters by user, partition, state or node.
 
+use std::collections::BTreeMap;
+
 use switchyard_model::NodeId;
 
 use super::context::Context;
@@ -40,14 +42,15 @@ impl<'a> JobName<'a> {
 
 /// The jobs that the names stand for, by number, and the names that stand for none. No names stand for all jobs.
 pub(super) fn named<'a, 'n>(context: &Context<'a>, names: &[JobName<'n>]) -> (Vec<JobRow<'a>>, Vec<&'n str>) {
-    let mut order: Vec<usize> = (0..names.len()).collect();
-    order.sort_by_key(|name| names[*name].number);
+    let mut by_number: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    for (place, name) in names.iter().enumerate() {
+        by_number.entry(name.number).or_default().push(place);
+    }
     let (mut rows, mut used) = (Vec::new(), vec![false; names.len()]);
     for row in context.world.cluster_state().jobs().values().map(JobRow::of) {
         let (task, mut wanted) = (row.spec.terms.array, names.is_empty());
         for number in [None, Some(row.spec.id.0), task.map(|task| task.array.0)] {
-            let from = order.partition_point(|name| names[*name].number < number);
-            for &name in order[from..].iter().take_while(|name| names[**name].number == number) {
+            for &name in by_number.get(&number).into_iter().flatten() {
                 let fits = match (number, &names[name].tasks) {
                     (None, _) => row.reported(context).is_some_and(|job| *job.id == *names[name].text),
                     (Some(array), Some(tasks)) => {
@@ -128,15 +131,17 @@ pub(super) fn fold_arrays(rows: &mut Vec<JobRow<'_>>) {
         let task = row.spec.terms.array.filter(|_| row.waits() && row.record.attempt == 0)?;
         Some(((task.array, row.record.held, row.spec.limit, task.throttle), task.index))
     };
-    let keys: Vec<_> = rows.iter().map(key).collect();
-    let mut order: Vec<usize> = (0..keys.len()).collect();
-    order.sort_by_key(|row| keys[*row]);
-    let record = |row: &usize| keys[*row].map(|(record, _)| record);
-    for group in order.chunk_by(|one, other| record(one) == record(other)) {
-        let Some((.., throttle)) = record(&group[0]) else { continue };
-        let indices: Vec<u32> = group.iter().filter_map(|row| Some(keys[*row]?.1)).collect();
+    let mut records: BTreeMap<_, Vec<(u32, usize)>> = BTreeMap::new();
+    for (place, row) in rows.iter().enumerate() {
+        if let Some((record, index)) = key(row) {
+            records.entry(record).or_default().push((index, place));
+        }
+    }
+    for ((.., throttle), mut tasks) in records {
+        tasks.sort();
+        let (indices, places): (Vec<_>, Vec<_>) = tasks.into_iter().unzip();
         let list = number_ranges(&indices);
-        rows[group[0]].tasks = Some(if throttle > 0 { format!("{list}%{throttle}") } else { list });
+        rows[places[0]].tasks = Some(if throttle > 0 { format!("{list}%{throttle}") } else { list });
     }
     rows.retain(|row| row.tasks.is_some() || key(row).is_none());
 }

@@ -1,11 +1,10 @@
 //! `sreport cluster utilization`: the usage ledger in the layout of Slurm's `src/sreport/cluster_reports.c`.
 
-use std::fmt::Write as _;
-
 use switchyard_sim::ResourceTime;
 
 use super::context::Context;
 use super::options::Options;
+use super::report::{right_aligned, shortened, table};
 use super::scontrol::keyword;
 use super::times::second;
 use super::{Printed, refuse, sacct};
@@ -58,12 +57,6 @@ impl TimeFormat {
     }
 }
 
-struct Column {
-    head: &'static str,
-    width: usize,
-    text: String,
-}
-
 pub(super) fn sreport(context: &Context<'_>, options: &Options<'_>) -> Printed {
     let [entity, report, conditions @ ..] = &*options.operands else { return refuse!("{USAGE}") };
     if keyword("cluster", entity).and(keyword("utilization", report)).is_none() {
@@ -96,8 +89,8 @@ pub(super) fn sreport(context: &Context<'_>, options: &Options<'_>) -> Printed {
 
     let ledger = world.ledger();
     let names_tres = world.fleet().has_gpus() || options.has("-T");
-    let mut columns = vec![Column { head: "Cluster", width: 9, text: world.fleet().name().to_string() }];
-    columns.extend(names_tres.then(|| Column { head: "TRES Name", width: 14, text: tres.to_owned() }));
+    let mut cells = vec![(right_aligned("Cluster", 9), world.fleet().name().to_string())];
+    cells.extend(names_tres.then(|| (right_aligned("TRES Name", 14), tres.to_owned())));
     let times = [
         // sinfo also counts what a partly scheduled job holds as allocated.
         ("Allocated", ledger.allocated() + ledger.stranded),
@@ -107,52 +100,21 @@ pub(super) fn sreport(context: &Context<'_>, options: &Options<'_>) -> Printed {
         ("Planned", ResourceTime::default()),
         ("Reported", ledger.capacity),
     ];
-    columns.extend(times.map(|(head, time)| Column {
-        head,
-        width: format.width(time),
-        text: format.text(time, ledger.capacity),
-    }));
-
-    let mut out = String::new();
-    if !options.has("-n") {
-        // The period's last second is inclusive.
-        let [start, end] = [0, (context.now - 1).max(0)].map(|at| context.calendar.moment(at));
-        let (rule, usage) = ("-".repeat(80), format.description(if names_tres { "TRES" } else { "CPU" }));
-        let _ =
-            writeln!(out, "{rule}\nCluster Utilization {start} - {end}\nUsage reported in {usage}\n{rule}");
-        out += &line(options, &columns, &|column| column.head.to_owned());
-        if !is_parsable(options) {
-            out += &line(options, &columns, &|column| "-".repeat(column.width));
-        }
+    for (head, time) in times {
+        cells.push((right_aligned(head, format.width(time)), format.text(time, ledger.capacity)));
     }
-    Ok(out + &line(options, &columns, &|column| value(options, column)))
-}
-
-fn is_parsable(options: &Options<'_>) -> bool {
-    options.has("-p") || options.has("-P")
-}
-
-/// A value that doesn't fit its column ends in a plus sign.
-fn value(options: &Options<'_>, column: &Column) -> String {
-    if is_parsable(options) || column.text.chars().count() <= column.width {
-        return column.text.clone();
+    let columns = cells.iter().map(|(column, _)| *column).collect();
+    let body = table(options, columns, 1, &|_, column| {
+        let cell = cells.iter().find(|(other, _)| other.field == column.field);
+        shortened(cell.map(|(_, text)| text.clone()).unwrap_or_default(), column.width)
+    })?;
+    if options.has("-n") {
+        return Ok(body);
     }
-    column.text.chars().take(column.width - 1).chain(['+']).collect()
-}
-
-fn line(options: &Options<'_>, columns: &[Column], text: &dyn Fn(&Column) -> String) -> String {
-    let mut out = String::new();
-    for column in columns {
-        let _ = if is_parsable(options) {
-            write!(out, "{}|", text(column))
-        } else {
-            write!(out, "{:>width$.width$} ", text(column), width = column.width)
-        };
-    }
-    if options.has("-P") {
-        out.pop();
-    }
-    out + "\n"
+    // The period's last second is inclusive.
+    let [start, end] = [0, (context.now - 1).max(0)].map(|at| context.calendar.moment(at));
+    let (rule, usage) = ("-".repeat(80), format.description(if names_tres { "TRES" } else { "CPU" }));
+    Ok(format!("{rule}\nCluster Utilization {start} - {end}\nUsage reported in {usage}\n{rule}\n{body}"))
 }
 
 #[cfg(test)]

@@ -1,7 +1,5 @@
 //! The tables of `squeue`, `sinfo` and `sprio`: their `-o` and `-O` formats and `-S` orders (Slurm's `src/squeue/opts.c`, `print.c`).
 
-use std::cmp::Ordering;
-
 use super::context::Context;
 use super::options::{Options, items};
 use super::{Complaint, Printed, refuse};
@@ -134,13 +132,12 @@ impl Fields {
             }
         }
         let mut order: Vec<usize> = (0..rows).collect();
-        order.sort_by(|&one, &other| {
-            let mut orders = keys.iter().map(|(_, reversed, cells)| {
-                let order = cells[one].cmp(&cells[other]);
-                if *reversed { order.reverse() } else { order }
+        // The sort is stable, so the key that is applied last decides first.
+        for (_, reversed, cells) in keys.iter().rev() {
+            order.sort_by(|&one, &other| {
+                if *reversed { cells[other].cmp(&cells[one]) } else { cells[one].cmp(&cells[other]) }
             });
-            orders.find(|order| order.is_ne()).unwrap_or(Ordering::Equal)
-        });
+        }
         Ok(order)
     }
 }
@@ -159,6 +156,11 @@ pub(super) fn check_size(out: &str) -> Result<(), Complaint> {
     Ok(())
 }
 
+/// A line break in a job's name must not make a row of its own.
+pub(super) fn printable(text: &str) -> String {
+    text.replace(char::is_control, "?")
+}
+
 impl Column<'_> {
     /// Appends a text, cut or padded to the width, and the suffix.
     pub(super) fn print(&self, out: &mut String, text: &str) {
@@ -166,8 +168,7 @@ impl Column<'_> {
         let (left, right) = if self.right { (blanks, 0) } else { (0, blanks) };
         let kept = if self.width == 0 { usize::MAX } else { self.width };
         (0..left).for_each(|_| out.push(' '));
-        // A line break in a job's name must not make a row of its own.
-        text.chars().take(kept).for_each(|letter| out.push(if letter.is_control() { '?' } else { letter }));
+        out.extend(text.chars().take(kept));
         (0..right).for_each(|_| out.push(' '));
         out.push_str(self.suffix);
     }
@@ -204,7 +205,7 @@ pub(super) fn print(
                 )
                 && !text.starts_with('(');
             Column { width: if whole { column.width.max(text.len()) } else { column.width }, ..*column }
-                .print(&mut out, text);
+                .print(&mut out, &printable(text));
         }
         out.push('\n');
         check_size(&out)?;
