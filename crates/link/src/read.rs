@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use switchyard_lessons::lab::{Lab, LabList};
-use switchyard_operator::intent::Intent;
 use switchyard_operator::pace;
 use switchyard_run::compare::Plan;
 use switchyard_scheduler::Policy;
@@ -11,7 +10,7 @@ use switchyard_sim::Scenario;
 
 use super::origin::NODES;
 use super::packing::{Pairs, inflate, pairs, repaired_pairs};
-use super::values::{act, camera, intent, items, lab_move, moment, number, thing, whole};
+use super::values::{act, camera, items, lab_move, moment, number, value_of, whole};
 use super::{Base, Compared, Display, Link, LinkError, Machines, Moment, Origin, limits};
 
 const SECONDS: &str = "seconds, such as 90.5";
@@ -113,23 +112,18 @@ impl Keys {
     }
 
     fn display(&self) -> Display {
-        let things = |text| items(text).into_iter().take(limits::MOST_SELECTED).filter_map(thing).collect();
-        let mut display = Display {
-            tab: (self.text("tab") == Some("none")).then_some(None),
+        let things =
+            |text| items(text).into_iter().take(limits::MOST_SELECTED).filter_map(value_of).collect();
+        Display {
+            tab: self
+                .text("tab")
+                .and_then(|tab| if tab == "none" { Some(None) } else { value_of(tab).map(Some) }),
             selection: self.text("sel").map(things),
             camera: self.text("cam").and_then(camera),
-            ..Display::default()
-        };
-        for (key, name) in
-            [("tab", "open_tab"), ("colour", "colour_by"), ("lanes", "gantt_by"), ("events", "filter_events")]
-        {
-            match self.text(key).and_then(|text| intent(name, text)) {
-                Some(Intent::FilterEvents(events)) => display.events = Some(events),
-                Some(other) => drop(display.fill(&other)),
-                None => {}
-            }
+            colours: self.text("colour").and_then(value_of),
+            lanes: self.text("lanes").and_then(value_of),
+            events: self.text("events").and_then(value_of),
         }
-        display
     }
 
     fn compared(&self) -> Result<Option<Compared>, LinkError> {

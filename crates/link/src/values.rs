@@ -1,11 +1,11 @@
 //! How a link spells moments, acts, moves, things and the camera. Names are the JSON words of scenarios and intents.
 
 use glam::Vec3;
+use serde::de::DeserializeOwned;
 use switchyard_lessons::lab::Move;
 use switchyard_model::SimTime;
 use switchyard_operator::camera::{DISTANCE, View};
-use switchyard_operator::intent::{Intent, LabIntent};
-use switchyard_operator::thing::Thing;
+use switchyard_operator::intent::LabIntent;
 use switchyard_sim::Intervention;
 
 use super::{Camera, LAST_MOMENT};
@@ -84,19 +84,14 @@ pub(super) fn is_plain(text: &str) -> bool {
     text.bytes().all(|c| c.is_ascii_alphanumeric() || b"_-.,:".contains(&c))
 }
 
-/// The intent of this name with this value: the page has a reader for those already.
-pub(super) fn intent(name: &str, text: &str) -> Option<Intent> {
-    serde_json::from_str(&format!("{{\"{name}\":{}}}", to_json(text))).ok()
-}
-
-pub(super) fn thing(text: &str) -> Option<Thing> {
-    if let Intent::Show(thing) = intent("show", text)? { Some(thing) } else { None }
+/// Reads what [`text_of`] writes.
+pub(super) fn value_of<T: DeserializeOwned>(text: &str) -> Option<T> {
+    serde_json::from_str(&to_json(text)).ok()
 }
 
 pub(super) fn act(text: &str) -> Option<Intervention> {
     let (at, command) = text.split_once(':')?;
-    let Intent::Do(command) = intent("do", command)? else { return None };
-    Some(Intervention { at: moment(at)?, command })
+    Some(Intervention { at: moment(at)?, command: value_of(command)? })
 }
 
 pub(super) fn act_text(act: &Intervention) -> String {
@@ -142,7 +137,7 @@ pub(super) fn camera(text: &str) -> Option<Camera> {
             Some(Camera::At(View { target: Vec3::new(x, y, z), yaw_deg, pitch_deg, distance }))
         }
         _ if text == "home" => Some(Camera::Home),
-        _ => thing(text).map(Camera::On),
+        _ => value_of(text).map(Camera::On),
     }
 }
 
