@@ -1,6 +1,6 @@
 //! Entries of the replicated log in words.
 
-use switchyard_model::{Fleet, Outcome};
+use switchyard_model::{Fleet, JobId, Outcome};
 use switchyard_raft::Payload;
 use switchyard_sim::{Entry, NodeState, Op};
 
@@ -31,17 +31,7 @@ pub fn told(fleet: &Fleet, entry: &switchyard_raft::Entry) -> String {
             let nodes: Vec<_> = placement.nodes().collect();
             format!("Job {job} starts on {} (attempt {attempt}).", node_names(fleet, &nodes))
         }
-        Some(Entry::Finish { job, outcome, .. }) => {
-            let how = match outcome {
-                Outcome::Completed => "completed",
-                Outcome::TimeLimit => "timed out",
-                Outcome::Failed => "failed",
-                Outcome::NodeFail => "failed because it lost a node",
-                Outcome::Preempted => "was preempted",
-                Outcome::Cancelled => "was canceled",
-            };
-            format!("Job {job} {how}.")
-        }
+        Some(Entry::Finish { job, outcome, .. }) => finished(job, outcome),
         Some(Entry::Preempt { job, .. }) => format!("Job {job} is being preempted."),
         Some(Entry::Bind { job, pods, .. }) if pods.is_empty() => {
             format!("Job {job} no longer has any bound pods.")
@@ -71,6 +61,19 @@ pub fn told(fleet: &Fleet, entry: &switchyard_raft::Entry) -> String {
         }
         None => "This entry cannot be decoded.".to_owned(),
     }
+}
+
+/// How a job ended, in a sentence.
+pub(crate) fn finished(job: JobId, outcome: Outcome) -> String {
+    let how = match outcome {
+        Outcome::Completed => "completed",
+        Outcome::TimeLimit => "timed out",
+        Outcome::Failed => "failed",
+        Outcome::NodeFail => "failed because it lost a node",
+        Outcome::Preempted => "was preempted",
+        Outcome::Cancelled => "was canceled",
+    };
+    format!("Job {job} {how}.")
 }
 
 /// An entry in a word.

@@ -1,11 +1,12 @@
 //! What happened, as plain sentences.
 
 use serde::{Deserialize, Serialize};
-use switchyard_model::{GpuFault, JobId, NodeId, Outcome, ReplicaId};
+use switchyard_model::{GpuFault, JobId, NodeId, ReplicaId};
 use switchyard_sim::operations::Finding;
 use switchyard_sim::{Cause, Command, Event, Evidence, Invariant, OvertakenJob, Preempted, Record, World};
 
 use crate::commands::{describe_command, describe_order};
+use crate::entry::finished;
 use crate::mark::Mark;
 use crate::policy::policy_title;
 use crate::thing::Thing;
@@ -257,20 +258,7 @@ pub fn sentence(world: &World, event: &Event) -> String {
             };
             format!("Job {job} {how}{again}.")
         }
-        Event::JobFinished { job, outcome: Outcome::Completed } => format!("Job {job} completed."),
-        Event::JobFinished { job, outcome: Outcome::TimeLimit } => {
-            format!("Job {job} timed out.")
-        }
-        Event::JobFinished { job, outcome: Outcome::Failed } => {
-            format!("Job {job} failed.")
-        }
-        Event::JobFinished { job, outcome: Outcome::NodeFail } => {
-            format!("Job {job} failed because it lost a node.")
-        }
-        Event::JobFinished { job, outcome: Outcome::Preempted } => {
-            format!("Job {job} was preempted.")
-        }
-        Event::JobFinished { job, outcome: Outcome::Cancelled } => format!("Job {job} was canceled."),
+        Event::JobFinished { job, outcome } => finished(*job, *outcome),
         Event::JobRequeued { job, cause: Cause::Lost { node, evidence }, .. } => {
             let why = lost_because(world, &node_name(fleet, *node), *evidence);
             format!("Job {job} was requeued because {why}.")

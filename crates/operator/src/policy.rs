@@ -159,14 +159,6 @@ impl PolicyView {
         }
     }
 
-    /// The same where there is little room: what was asked for, or else what is in force.
-    pub fn short(&self) -> String {
-        match &self.asked {
-            None => policy_title(&self.name).to_owned(),
-            Some((asked, _)) => format!("Switching to {}", policy_title(asked)),
-        }
-    }
-
     /// What that means.
     pub fn words(&self) -> String {
         match &self.asked {
@@ -295,7 +287,6 @@ mod tests {
             (&*view.name, &*view.state()),
             ("easy-machine", "Backfill (EASY), switching to EASY (aggregate)")
         );
-        assert_eq!(view.short(), "Switching to EASY (aggregate)");
         assert!(
             view.words().starts_with("You requested easy. The change takes effect once a majority"),
             "{}",

@@ -44,15 +44,13 @@ pub fn same_jobs_on(nodes: u32, seed: u64) -> Scenario {
 
 /// The first screen's scenario on `nodes` nodes, or on its own.
 pub fn yard_scenario(nodes: Option<u32>, seed: u64) -> Scenario {
-    let (nodes, usual) = (size_of(nodes), page_scenario(seed));
+    let nodes = size_of(nodes);
     if nodes == USUAL {
-        return usual;
+        return page_scenario(seed);
     }
-    let mut fleet = FleetSpec::yard();
-    fleet.classes.iter_mut().for_each(|class| class.count = nodes);
     // Only jobs that never fit into a small yard are made smaller.
     let workload = WorkloadSource::Trace { file: "yard".into(), as_is: nodes > USUAL };
-    Scenario { fleet: Some(fleet), workload, ..usual }
+    Scenario { workload, ..same_jobs_on(nodes, seed) }
 }
 
 /// The same with its workload, where that has to be made anew.

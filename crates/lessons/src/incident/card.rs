@@ -22,12 +22,8 @@ pub(super) const CAUSES: [(&str, &[(&str, Component)]); 6] = [
 /// In percent.
 pub(super) const CONFIDENCES: [u8; 4] = [25, 50, 75, 95];
 
-fn control(text: &str, intent: Intent, is_main: bool) -> Control {
-    Control { text: text.to_owned(), intent, key: None, is_main, leads_on: true }
-}
-
 fn next(text: &str) -> Control {
-    control(text, Intent::Lab(LabIntent::Next), true)
+    Control { is_main: true, ..Control::new(text, LabIntent::Next) }
 }
 
 /// What stands for a component in the scene.
@@ -80,7 +76,7 @@ impl Investigation {
                 view.hint = "To investigate, run one of these checks, type in the terminal, or click anything in the cluster.";
                 view.buttons.push(next("Name the cause"));
                 view.note = (world.now() < self.case.reported_at()).then(|| {
-                    let back = control("Jump to the report", Intent::Lab(LabIntent::Back), false);
+                    let back = Control::new("Jump to the report", LabIntent::Back);
                     ("The problem hasn't been reported yet, so the tools may not show anything.", back)
                 });
                 ("look".to_owned(), report)
@@ -99,13 +95,9 @@ impl Investigation {
                     format!("{:.2}", score.depth()),
                 ]);
                 view.buttons = vec![
-                    control("Another incident", Intent::Lab(LabIntent::Incident), true),
-                    control("Share this incident", Intent::Share, false),
-                    control(
-                        "Related lab",
-                        Intent::Lab(LabIntent::Open(incident.family.lab().to_owned())),
-                        false,
-                    ),
+                    Control { is_main: true, ..Control::new("Another incident", LabIntent::Incident) },
+                    Control::sending("Share this incident", Intent::Share),
+                    Control::new("Related lab", LabIntent::Open(incident.family.lab().to_owned())),
                 ];
                 ("lesson".to_owned(), incident.lesson.clone())
             }
@@ -114,8 +106,10 @@ impl Investigation {
     }
 
     fn add_choices(&self, view: &mut LabView) {
-        let option =
-            |text: &str, row, place, is_set| control(text, Intent::Lab(LabIntent::Set(row, place)), is_set);
+        let option = |text: &str, row, place, is_main| Control {
+            is_main,
+            ..Control::new(text, LabIntent::Set(row, place))
+        };
         for (row, (label, causes)) in CAUSES.iter().enumerate() {
             let options = causes
                 .iter()
@@ -165,7 +159,7 @@ impl Investigation {
     fn distractors(&self, chosen: Option<usize>, view: &mut LabView) -> String {
         let all = &self.case.incident.distractors;
         view.answers.extend(all.iter().enumerate().map(|(number, distractor)| {
-            control(label(distractor.component), Intent::Lab(LabIntent::Answer(number)), false)
+            Control::new(label(distractor.component), LabIntent::Answer(number))
         }));
         view.buttons.push(next("Next"));
         match chosen.and_then(|number| all.get(number)) {

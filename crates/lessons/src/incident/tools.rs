@@ -63,13 +63,7 @@ pub(super) fn rows(case: &Case) -> Vec<(String, Vec<Control>)> {
     let (node, job, symptom) =
         (&*case.target.node_name, case.target.job.to_string(), case.incident.symptom.to_lowercase());
     let row = |label: &str, tools, name: &str| {
-        let control = |(words, intent): (&str, _)| Control {
-            text: words.to_owned(),
-            intent,
-            key: None,
-            is_main: false,
-            leads_on: false,
-        };
+        let control = |(words, intent)| Control { leads_on: false, ..Control::sending(words, intent) };
         (label.to_owned(), filled(tools, name).into_iter().take(IN_A_ROW).map(control).collect())
     };
     let all = [

@@ -166,8 +166,7 @@ fn count(items: impl IntoIterator) -> Option<u64> {
 }
 
 fn distinct(numbers: impl Iterator<Item = u64>) -> Option<u64> {
-    let mut seen = BTreeSet::new();
-    count(numbers.filter(|number| seen.insert(*number)))
+    count(numbers.collect::<BTreeSet<_>>())
 }
 
 fn job_id(number: &str) -> Option<JobId> {

@@ -5,7 +5,6 @@
 mod expression;
 mod figure;
 mod file;
-mod goal;
 mod list;
 mod lookahead;
 mod player;
@@ -20,7 +19,6 @@ pub use figure::{Figure, Unit};
 pub use file::{Lab, Measured};
 pub use list::{LabList, ListEntry};
 pub use player::Player;
-pub use retrace::Move;
-pub use retrace::Retrace;
+pub use retrace::{Move, Retrace};
 pub use session::{Effect, Session};
 pub use view::{Control, LabView};

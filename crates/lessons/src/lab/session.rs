@@ -231,8 +231,7 @@ impl Session {
             view.note = Some(("You have left the lab's scenario. Feel free to explore.", back));
         } else if is_live && (!playing || self.player.step().is_free()) {
             let (text, intent) = if playing { ("Pause", Intent::Pause) } else { ("Play", Intent::Play) };
-            let play = Control { text: text.to_owned(), intent, key: None, is_main: false, leads_on: false };
-            view.buttons.push(play);
+            view.buttons.push(Control { leads_on: false, ..Control::sending(text, intent) });
         }
         view
     }

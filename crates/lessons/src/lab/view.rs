@@ -22,14 +22,12 @@ pub struct Control {
 }
 
 impl Control {
-    pub(super) fn new(text: &str, intent: LabIntent) -> Self {
-        Control {
-            text: text.to_owned(),
-            intent: Intent::Lab(intent),
-            key: None,
-            is_main: false,
-            leads_on: true,
-        }
+    pub(crate) fn new(text: &str, intent: LabIntent) -> Self {
+        Control::sending(text, Intent::Lab(intent))
+    }
+
+    pub(crate) fn sending(text: &str, intent: Intent) -> Self {
+        Control { text: text.to_owned(), intent, key: None, is_main: false, leads_on: true }
     }
 }
 
@@ -108,24 +106,17 @@ impl Player {
             leads_on: !button.stay,
             ..Control::new(&button.text.fill(facts), intent)
         };
+        let controls = |buttons: &[Button], intent: fn(usize) -> LabIntent| {
+            buttons.iter().enumerate().map(|(number, button)| control(button, intent(number))).collect()
+        };
         let guess =
             self.guess.filter(|_| step.reply).map(|(step, number)| &self.lab.steps[step].answers[number]);
         let mut view = LabView {
             title: self.lab.title.clone(),
             step: step.id.clone(),
             text: step.text.fill(facts),
-            answers: step
-                .answers
-                .iter()
-                .zip(0..)
-                .map(|(answer, n)| control(answer, LabIntent::Answer(n)))
-                .collect(),
-            buttons: step
-                .buttons
-                .iter()
-                .zip(0..)
-                .map(|(button, n)| control(button, LabIntent::Press(n)))
-                .collect(),
+            answers: controls(&step.answers, LabIntent::Answer),
+            buttons: controls(&step.buttons, LabIntent::Press),
             reply: guess
                 .and_then(|answer| Some((answer.text.fill(facts), answer.reply.as_ref()?.fill(facts)))),
             rows: step.rows.iter().map(|(label, value)| vec![label.clone(), value.fill(facts)]).collect(),
@@ -147,6 +138,17 @@ impl Player {
         self.add_tuning(&mut view);
         self.add_way_on(&mut view);
         view
+    }
+
+    /// The goals of the current step, each with whether it is met: those that the lab file lists, then that of a tuning step.
+    fn goals(&self, world: &World) -> Vec<(String, bool)> {
+        let (step, facts) = (self.step(), self.facts(world));
+        let mut goals: Vec<_> =
+            step.goals.iter().map(|(text, goal)| (text.fill(facts), goal.holds(facts))).collect();
+        if let (Some(tuning), Some((trial, _))) = (&step.tuning, &self.trials) {
+            goals.push(tuning.goal(trial));
+        }
+        goals
     }
 
     /// The index of the step that a button names with `then`.

@@ -1,7 +1,5 @@
 //! The order in which the rows of the queue are shown.
 
-use std::cmp::Ordering;
-
 use serde::{Deserialize, Serialize};
 use switchyard_model::{JobSpec, SimTime};
 
@@ -75,7 +73,7 @@ pub(super) fn sorted(waiters: &Waiters, places: impl IntoIterator<Item = u32>, s
         (total.gpus, total.cpus)
     };
     let compare = |one: &Entry<'_>, other: &Entry<'_>| match sort.by {
-        Column::Place => Ordering::Equal,
+        Column::Place => one.place.cmp(&other.place),
         Column::Job => one.spec.id.cmp(&other.spec.id),
         Column::Account => {
             one.spec.account.cmp(&other.spec.account).then_with(|| one.spec.user.cmp(&other.spec.user))
@@ -89,8 +87,5 @@ pub(super) fn sorted(waiters: &Waiters, places: impl IntoIterator<Item = u32>, s
         let order = if sort.falls { compare(other, one) } else { compare(one, other) };
         order.then_with(|| one.place.cmp(&other.place))
     });
-    if sort == (Sort { by: Column::Place, falls: true }) {
-        all.reverse();
-    }
     all.into_iter().map(|entry| entry.place).collect()
 }

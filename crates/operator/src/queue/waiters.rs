@@ -120,26 +120,10 @@ impl Waiters {
 
     /// The one at this place; the first in line is at 0.
     pub fn get(&self, place: usize) -> Option<Waiter> {
-        if let Some(job) = self.starting.get(place) {
-            return Some(Waiter {
-                job: *job,
-                why: Why::Starting,
-                code: "None",
-                planned: None,
-                is_bound: false,
-            });
-        }
-        let place = place - self.starting.len();
-        let Some(waiting) = self.planned().get(place) else {
-            let job = *self.others.get(place - self.planned().len())?;
-            return Some(Waiter {
-                job,
-                why: self.unseen.clone(),
-                code: "None",
-                planned: None,
-                is_bound: false,
-            });
-        };
+        let job = self.job(place)?;
+        let unplanned = |why| Some(Waiter { job, why, code: "None", planned: None, is_bound: false });
+        let Some(place) = place.checked_sub(self.starting.len()) else { return unplanned(Why::Starting) };
+        let Some(waiting) = self.planned().get(place) else { return unplanned(self.unseen.clone()) };
         let why = match is_pending(&self.jobs, waiting.job) {
             true => Why::Reason(waiting.reason.clone()),
             false => Why::Gone,
@@ -151,13 +135,7 @@ impl Waiters {
         let planned = reserved.or_else(|| self.forecast.get(&waiting.job).copied());
         let head = self.plan.as_ref().and_then(|plan| plan.head_reservation());
         let has_reservation = reserved.is_some() || head.is_some_and(|head| head.job == waiting.job);
-        Some(Waiter {
-            job: waiting.job,
-            why,
-            code,
-            planned,
-            is_bound: has_reservation && self.reservations_hold,
-        })
+        Some(Waiter { job, why, code, planned, is_bound: has_reservation && self.reservations_hold })
     }
 
     /// What the order comes from.
@@ -172,12 +150,10 @@ impl Waiters {
 
     /// The number of the one at this place.
     pub fn job(&self, place: usize) -> Option<JobId> {
-        let planned = self.planned();
-        let behind = |first: usize| self.others.get(place - first).copied();
-        match place.checked_sub(self.starting.len()) {
-            None => self.starting.get(place).copied(),
-            Some(place) if place < planned.len() => Some(planned[place].job),
-            Some(_) => behind(self.starting.len() + planned.len()),
+        let Some(place) = place.checked_sub(self.starting.len()) else { return Some(self.starting[place]) };
+        match self.planned().get(place) {
+            Some(waiting) => Some(waiting.job),
+            None => self.others.get(place - self.planned().len()).copied(),
         }
     }
 

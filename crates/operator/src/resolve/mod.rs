@@ -24,8 +24,7 @@ use crate::{pace, selection};
 use cut::partition;
 use power::{kill_leader, power, power_of_all};
 
-pub use cut::side_of;
-pub use cut::usual_side;
+pub use cut::{side_of, usual_side};
 pub use lesson::is_partitioned;
 pub use power::has_power;
 

@@ -10,10 +10,9 @@ const MOST_UNKNOWN_BYTES: u64 = 64 << 10;
 impl Import {
     /// The one that came or was chosen last comes last.
     pub(super) fn by_age(&self, wanted: fn(&Kind) -> bool) -> Vec<&Entry> {
-        let mut found: Vec<&Entry> = Vec::new();
-        for entry in self.entries.iter().filter(|entry| entry.kind.as_ref().is_some_and(wanted)) {
-            found.insert(found.partition_point(|other| other.batch <= entry.batch), entry);
-        }
+        let mut found: Vec<_> =
+            self.entries.iter().filter(|entry| entry.kind.as_ref().is_some_and(wanted)).collect();
+        found.sort_by_key(|entry| entry.batch);
         found
     }
 
