@@ -24,7 +24,7 @@ pub(crate) struct PodArgs {
     #[arg(long, value_name = "FACTOR", value_parser = pods::demand, help_heading = "Workload")]
     pub(crate) demand: Option<f64>,
 
-    /// Keep only the last N days of a trace of pods
+    /// Keep only the last N days of a pod trace
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..), help_heading = "Workload")]
     pub(crate) last_days: Option<u32>,
 }

@@ -47,7 +47,7 @@ pub(crate) fn check_config_is_used<'a>(
 ) -> Result<(), Failure> {
     if args.scheduler_config.is_some() && !policies.into_iter().any(is_own) {
         return Err(Failure::Question(format!(
-            "--scheduler-config defines the policy {}, so name that policy",
+            "--scheduler-config defines the policy {}, but that policy is not selected",
             OWN[0]
         )));
     }

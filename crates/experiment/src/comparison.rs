@@ -203,15 +203,15 @@ impl<'a> Comparison<'a> {
         };
         match (n, self.design.replicates.first()) {
             (_, Some(Replicate::Repeat(_))) => Some(format!(
-                "The repeats differ only in the schedulers' random choices, so other jobs could reverse every \
-                 difference. Instead of --repeats, try {more}."
+                "The repeats differ only in the schedulers' random choices, so other jobs could change the \
+                 outcome. Instead of --repeats, try {more}."
             )),
             (1, Some(Replicate::Seed(_))) => Some(format!(
-                "This is only one seed, and another seed could reverse every difference. Add {more}."
+                "This is only one seed, and another seed could change the outcome. Add {more}."
             )),
             (1, _) => Some(format!(
-                "This is only one trace, and another week on the same cluster could reverse every \
-                 difference. Add {more}."
+                "This is only one trace, and another week on the same cluster could change the \
+                 outcome. Add {more}."
             )),
             (2..=4, _) => Some(format!(
                 "With {n} workloads the intervals are too narrow to rely on, and even {n} equal signs come by chance; take 5 or more, for example {more}."

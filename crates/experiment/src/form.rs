@@ -80,7 +80,7 @@ fn memory_note(workload: &Workload, fleet: &Fleet) -> Option<String> {
             format!("{} jobs request", grouped(jobs as u64))
         };
         format!(
-            "{ask} memory, but the nodes have no memory size, so memory is not a constraint; use a \
+            "{ask} memory, but no memory size is set for the nodes, so memory is not a constraint; use a \
              --fleet file to set it."
         )
     })

@@ -43,7 +43,7 @@ const TITLES: [(&str, &str, Option<&str>); Policy::NAMES.len() + Policy::KUBERNE
     ("seed-lab-easy", "Priorities, EASY", Some("Jobs are ordered by age, fair share, size and QOS, with EASY backfill.")),
     ("seed-lab", "Priorities, Slurm", Some("Jobs are ordered by age, fair share, size and QOS, with Slurm's backfill.")),
     ("kubernetes", "Kubernetes", Some("Each pod goes to the node with the most free CPU and memory. Scoring ignores GPUs, and nothing is reserved.")),
-    ("kubernetes-pack", "Kubernetes, bin packing", Some("Each pod goes to the fullest node that has room, judged mainly by GPUs. Nothing is reserved.")),
+    ("kubernetes-pack", "Kubernetes, bin packing", Some("Each pod goes to the fullest node that has room, based mainly on GPU allocation. Nothing is reserved.")),
 ];
 
 /// What the page calls a policy. The terminal and the command line have its exact name.

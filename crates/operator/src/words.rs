@@ -236,7 +236,7 @@ pub fn thing_name(world: &World, thing: Thing) -> String {
         Thing::Replica(replica) => format!("Replica {}", replica.letter()),
         Thing::Job(JobId(job)) => format!("Job {job}"),
         Thing::Rack(rack) => format!("Rack {}", rack_name(rack)),
-        Thing::Leaf(rack) => format!("Leaf switch of {}", rack_name(rack)),
+        Thing::Leaf(rack) => format!("Leaf switch in rack {}", rack_name(rack)),
         Thing::Spine(number) => format!("Spine switch {}", u32::from(number) + 1),
         Thing::Signal => "Scheduler".to_owned(),
         Thing::Storage => "Storage".to_owned(),

@@ -48,7 +48,7 @@ impl ClusterForm {
         let effect = if self.keeps_jobs {
             "The jobs stay the same, so you can see what more or fewer nodes would change."
         } else {
-            "A larger cluster gets more jobs, so its wait times can't be compared with those of another size."
+            "A larger cluster gets more jobs, so wait times can't be compared across cluster sizes."
         };
         ui.label(muted(ui, effect));
         ui.horizontal(|ui| {

@@ -29,7 +29,7 @@ pub struct AutomationView {
 const fn about(daemon: Daemon) -> &'static str {
     match daemon {
         Daemon::Reaper => {
-            "Finds jobs that hold GPUs without using them. It alerts after 32 min, drains their nodes after 1 h, and cancels idle jobs after 4 h."
+            "Finds jobs that hold GPUs without using them. It alerts after about 30 min, drains their nodes after 1 h, and cancels idle jobs after 4 h."
         }
         Daemon::Validator => {
             "Checks a job's GPUs when the job ends, and drains the node if one is unhealthy."

@@ -21,7 +21,7 @@ pub(crate) struct ExplainArgs {
     #[arg(value_parser = job_number)]
     pub(crate) job: JobNumber,
 
-    /// Time to look at, such as 2026-03-01T14:30 or +3600
+    /// Point in time to explain, such as 2026-03-01T14:30 or +3600
     ///
     /// Accepts a date in UTC, seconds on the trace's own clock (as written by `replay --starts`), or +SECS after the
     /// first submission.

@@ -58,7 +58,7 @@ pub(crate) fn read(
         let place = names.iter().position(|name| (&name.0, name.1) == (&task, seed));
         let place = place.ok_or_else(|| format!("{task} with seed {seed} is not among the selected tasks; use the same --only and --seeds as for the run"))?;
         match answers[place].replace(parse(object.into())?) {
-            Some(_) => Err(format!("{task} with seed {seed} is answered twice; keep one answer")),
+            Some(_) => Err(format!("{task} with seed {seed} has two answers; keep only one")),
             None => Ok(()),
         }
     };

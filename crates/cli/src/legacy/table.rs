@@ -22,7 +22,7 @@ pub(crate) fn page(results: &Results) -> String {
     let base = names.first().map_or("", String::as_str);
     if names.len() > 1 && results.repeats >= ENOUGH {
         parts.push(wrapped(&format!(
-            "Compared with {base}: ✓ better, ✗ worse. If the runs vary too much for a verdict: ↓ lower in every run, ↑ higher in every run, ? mixed."
+            "Compared with {base}: ✓ better, ✗ worse. If the runs vary too much to be conclusive: ↓ lower in every run, ↑ higher in every run, ? mixed."
         )));
     }
     let said: Vec<[String; 2]> = (0..)

@@ -18,7 +18,7 @@ pub(crate) struct InputArgs {
     ///
     /// Accepts the output of `sacct --parsable2`, the Standard Workload Format, CSV, Batsim JSON, and the output of
     /// `kubectl get nodes,pods -A -o json`. Files can be compressed with gzip. Pods and nodes can be in several files,
-    /// such as daily dumps or the two lists of openb.
+    /// such as daily dumps or the openb pod and node lists.
     pub(crate) trace: Vec<PathBuf>,
 
     /// Use a synthetic workload, such as yard:500:1

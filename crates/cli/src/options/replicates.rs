@@ -18,9 +18,9 @@ pub(crate) struct ReplicateArgs {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000), conflicts_with = "generate")]
     pub(crate) slices: Option<u32>,
 
-    /// Run the same jobs N times, with different random choices of the scheduler
+    /// Run the same jobs N times, varying only the scheduler's random choices
     ///
-    /// kube-scheduler breaks ties at random. A verdict needs at least 5 runs.
+    /// kube-scheduler breaks ties at random. At least 5 runs are needed to call a difference significant.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1000), conflicts_with_all = ["seeds", "slices"])]
     pub(crate) repeats: Option<u32>,
 

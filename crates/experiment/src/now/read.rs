@@ -209,7 +209,7 @@ impl History {
         if left_out > 0 {
             let jobs = counted(left_out, "job");
             self.notes.push(format!(
-                "{name}: skipped {jobs} that had no time limit, got preempted or lost a node."
+                "{name}: skipped {jobs} that had no time limit, were preempted or lost a node."
             ));
         }
         Ok(())

@@ -75,7 +75,7 @@ impl LimitUse {
     pub(super) fn source(&self) -> String {
         match self.all.get(self.all.len() / 2) {
             Some(median) => format!(
-                "how much of their time limits past jobs used on this cluster (median {}% over {})",
+                "the share of the time limit that past jobs used on this cluster (median {}% over {})",
                 (median + 5_000) / 10_000,
                 counted(self.jobs, "job")
             ),

@@ -148,7 +148,7 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
     format!(
         "<details class=\"panel\"><summary>All metrics: means, differences and definitions</summary><table \
          class=\"all\"><thead><tr><th>Metric</th>{heads}</tr></thead><tbody>{rows}</tbody></table><p \
-         class=\"small\">A difference is colored if it rests on at least 5 runs and its 95% interval excludes 0. Another {} metrics are \
+         class=\"small\">A difference is colored if it is based on at least 5 runs and its 95% interval excludes 0. Another {} metrics are \
          the same under all policies.</p></details>\n",
         same.len()
     )

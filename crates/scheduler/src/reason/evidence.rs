@@ -5,7 +5,7 @@ use super::{PassingBy, Predecessor, Reason, ReservationProblem};
 use crate::amount::{Kind, counted};
 use crate::limits::{Excess, Limited};
 
-const MOVING_UP: &str = "Reservations move earlier in queue order, one pass each time resources free up.";
+const MOVING_UP: &str = "Each time resources free up, the scheduler makes one pass in queue order to move reservations earlier.";
 
 impl Reason {
     /// What the reason rests on, as a sentence.
@@ -36,10 +36,12 @@ impl Reason {
             Reason::TooSpread { nodes, .. } => {
                 format!("With the resources that are free now, it would span {}.", counted(*nodes, "node"))
             }
-            Reason::NamedResource { name, ask, fits } => format!(
-                "With the \"{name}\" that running jobs leave, there is room for {fits} of its {} nodes or tasks.",
-                ask.parts()
-            ),
+            Reason::NamedResource { name, fits: 0, .. } => {
+    format!("Running jobs don't leave enough \"{name}\" on any node that it could use.")
+}
+Reason::NamedResource { name, ask, fits } => {
+    format!("Running jobs leave only enough \"{name}\" for {fits} of its {} nodes or tasks.", ask.parts())
+}
             Reason::Licences { name, free, total, .. } => {
                 format!("Running jobs hold {} of the {total} \"{name}\" licenses.", total - free)
             }

@@ -58,7 +58,7 @@ impl Reason {
             Reason::NodesUnavailable { .. } => "Nodes have to return to service.".to_owned(),
             Reason::ReservedNodes { reservation, end, .. } => {
                 format!(
-                    "Reservation \"{reservation}\" ends at {end}. A time limit that ends before it begins would also help."
+                    "Reservation \"{reservation}\" ends at {end}. A time limit short enough for the job to end before the reservation begins would also help."
                 )
             }
             Reason::Held => "An operator has to release it.".to_owned(),
