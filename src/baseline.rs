@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use bevy::prelude::*;
-use switchyard_operator::intent::Intent;
+use switchyard_actions::intent::Intent;
 use switchyard_run::baseline::{BaselineView, Replayer, Reply, Request, split_last_act};
 use switchyard_run::run_source::RunSource;
 use switchyard_sim::Intervention;

@@ -7,8 +7,8 @@ use bevy::input::keyboard::{Key as WindowKey, KeyboardInput};
 use bevy::prelude::*;
 use bevy::window::WindowFocused;
 use bevy_egui::EguiContext;
-use switchyard_operator::intent::{Intent, MenuPlace};
-use switchyard_operator::keymap::{Key, intent_of};
+use switchyard_actions::intent::{Intent, MenuPlace};
+use switchyard_actions::keymap::{Key, intent_of};
 use switchyard_view::embed::Controls;
 
 use crate::app::AppSystems;

@@ -39,7 +39,7 @@ pub(crate) struct InputCapture {
 pub(crate) enum LookAt {
     /// The whole yard.
     Home,
-    Thing(switchyard_operator::thing::Thing),
+    Thing(switchyard_actions::thing::Thing),
     /// Where a link has it, at once.
     Linked(switchyard_link::Camera),
 }

@@ -2,9 +2,9 @@
 //! the visitor first touches it.
 
 use bevy::prelude::*;
+use switchyard_actions::camera::{DISTANCE, View};
+use switchyard_actions::thing::{RACKS_IN_FIRST_ROW, Thing};
 use switchyard_link::Camera;
-use switchyard_operator::camera::{DISTANCE, View};
-use switchyard_operator::thing::{RACKS_IN_FIRST_ROW, Thing};
 use switchyard_view::captions::Shot;
 use switchyard_view::layout::measures::RACK_RADIUS;
 use switchyard_view::layout::pick::view_of;

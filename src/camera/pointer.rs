@@ -2,7 +2,7 @@
 
 use bevy::input::touch::Touches;
 use bevy::prelude::*;
-use switchyard_operator::thing::Thing;
+use switchyard_actions::thing::Thing;
 use switchyard_view::layout::pick::pick;
 
 use super::{InputCapture, LookAt, Sight};

@@ -3,7 +3,7 @@
 use bevy::prelude::*;
 use bevy_egui::{EguiContexts, EguiPrimaryContextPass, egui};
 use serde_json::json;
-use switchyard_operator::thing::Thing;
+use switchyard_actions::thing::Thing;
 use switchyard_panels::{
     Annotations, LabelSpace, ScreenLabel, UiColours, hover_tag_ui, paint_annotations, paint_labels,
 };

@@ -1,8 +1,8 @@
 //! "What is this?", asked by hovering, by a click or tap, or by key.
 
 use bevy::prelude::*;
-use switchyard_operator::intent::Intent;
-use switchyard_operator::thing::Thing;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::thing::Thing;
 use switchyard_panels::HoverTag;
 use switchyard_view::announce::Topic;
 use switchyard_view::captions::glossary::{Tour, about_detail, about_thing, explain};

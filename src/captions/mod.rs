@@ -4,9 +4,9 @@ mod draw;
 mod explain;
 
 use bevy::prelude::*;
+use switchyard_actions::intent::Intent;
 use switchyard_lessons::lab::LabView;
 use switchyard_model::SimTime;
-use switchyard_operator::intent::Intent;
 use switchyard_panels::MIDDLE;
 use switchyard_view::announce;
 use switchyard_view::captions::{

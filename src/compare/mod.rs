@@ -5,8 +5,8 @@ use std::sync::Arc;
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
 use serde_json::{Value, json};
-use switchyard_operator::intent::{FleetChoice, Intent};
-use switchyard_operator::thing::Thing;
+use switchyard_actions::intent::{FleetChoice, Intent};
+use switchyard_actions::thing::Thing;
 use switchyard_run::compare::{
     CompareState, CompareView, Compared, Effect, Reply, Request, Runner, Stage, Subject,
 };

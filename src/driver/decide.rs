@@ -1,11 +1,11 @@
 //! Carries out the intents that concern world, playback, selection and camera. `panels` applies those for the page.
 
 use bevy::prelude::*;
-use switchyard_operator::intent::{ImportIntent, Intent};
-use switchyard_operator::intent_error::IntentError;
-use switchyard_operator::resolve::{Action, Situation, resolve};
-use switchyard_operator::selection;
-use switchyard_operator::words::clock;
+use switchyard_actions::intent::{ImportIntent, Intent};
+use switchyard_actions::intent_error::IntentError;
+use switchyard_actions::resolve::{Action, Situation, resolve};
+use switchyard_actions::selection;
+use switchyard_actions::words::clock;
 use switchyard_run::baseline::{act_name, undo};
 use switchyard_sim::{Command, Intervention, World as SimWorld};
 

@@ -13,11 +13,11 @@ mod swap;
 use std::sync::Arc;
 
 use bevy::prelude::*;
+use switchyard_actions::intent::{Colouring, Intent};
+use switchyard_actions::intent_error::IntentError;
+use switchyard_actions::timeline::Timeline;
 use switchyard_link::LAST_MOMENT;
 use switchyard_model::SimTime;
-use switchyard_operator::intent::{Colouring, Intent};
-use switchyard_operator::intent_error::IntentError;
-use switchyard_operator::timeline::Timeline;
 use switchyard_run::baseline::Swap;
 use switchyard_run::run_source::{LiveCluster, RunSource};
 use switchyard_sim::World as SimWorld;

@@ -3,16 +3,16 @@
 use std::sync::Arc;
 
 use bevy::prelude::*;
+use switchyard_actions::intent::{FleetChoice, Intent};
+use switchyard_actions::intent_error::IntentError;
+use switchyard_actions::kept_run::KeptRun;
+use switchyard_actions::kubernetes;
+use switchyard_actions::sizes::{FIRST_MOMENT, FIRST_SEED, same_jobs_on};
+use switchyard_actions::timeline::Timeline;
+use switchyard_actions::words::moment;
 use switchyard_lessons::lab::Session;
 use switchyard_link::Opening;
 use switchyard_model::SimTime;
-use switchyard_operator::intent::{FleetChoice, Intent};
-use switchyard_operator::intent_error::IntentError;
-use switchyard_operator::kept_run::KeptRun;
-use switchyard_operator::kubernetes;
-use switchyard_operator::sizes::{FIRST_MOMENT, FIRST_SEED, same_jobs_on};
-use switchyard_operator::timeline::Timeline;
-use switchyard_operator::words::moment;
 use switchyard_run::import::Moments;
 use switchyard_run::run_source::{JobSource, RunSource};
 use switchyard_run::scenario_file;

@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use bevy::platform::time::Instant;
 use bevy::prelude::*;
+use switchyard_actions::timeline::{StopCondition, is_flooded};
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_operator::timeline::{StopCondition, is_flooded};
 use switchyard_sim::{Command, Endpoint, Progress, World};
 use switchyard_view::layout::racks::has_far_racks;
 use switchyard_view::slow_motion::{SlowMotion, next_fault};

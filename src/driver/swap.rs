@@ -1,7 +1,7 @@
 //! Which two courses are compared, and which of them the scene shows.
 
+use switchyard_actions::intent_error::IntentError;
 use switchyard_model::SimTime;
-use switchyard_operator::intent_error::IntentError;
 use switchyard_run::baseline::{Request, Swap, visitor_acts};
 
 use super::Simulation;

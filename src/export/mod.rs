@@ -4,8 +4,8 @@ mod shell;
 
 use bevy::prelude::*;
 use bevy_egui::{EguiContexts, EguiPrimaryContextPass};
+use switchyard_actions::intent::{ExportIntent, File, Intent};
 use switchyard_model::SimTime;
-use switchyard_operator::intent::{ExportIntent, File, Intent};
 use switchyard_panels::export::export_ui;
 use switchyard_view::export::Export;
 

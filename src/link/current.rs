@@ -3,8 +3,8 @@
 use std::cell::{Cell, RefCell};
 
 use bevy::prelude::*;
+use switchyard_actions::intent::{Intent, Tab};
 use switchyard_link::{Base, Camera, Display, Files, Link, Origin, Writer, report};
-use switchyard_operator::intent::{Intent, Tab};
 
 use super::{Opener, address, shell};
 use crate::camera::Orbit;

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use bevy::ecs::system::SystemParam;
 use bevy::prelude::*;
+use switchyard_actions::intent::{Intent, Tab};
 use switchyard_lessons::lab::Lab;
 use switchyard_link::{Base, Camera, Display, Link, Opening};
-use switchyard_operator::intent::{Intent, Tab};
 
 use super::pending::{Outcome, PendingLink};
 use super::{address, current, shell};

@@ -1,10 +1,10 @@
 //! Makes the page's views of the world, each as often as it is worth.
 
 use bevy::prelude::*;
+use switchyard_actions::intent::{Colouring, Tab};
+use switchyard_actions::pace::Pace;
+use switchyard_actions::thing::Thing;
 use switchyard_model::SimTime;
-use switchyard_operator::intent::{Colouring, Tab};
-use switchyard_operator::pace::Pace;
-use switchyard_operator::thing::Thing;
 use switchyard_panels::{PageView, TabView};
 use switchyard_run::scenario_file;
 use switchyard_view::action_bar::ActionBarView;
@@ -161,7 +161,7 @@ pub(super) fn refresh(
         view.bar.day = Some(format!(
             "{}, day {}",
             live.clock.weekday(world.now()),
-            switchyard_operator::words::day(world.now())
+            switchyard_actions::words::day(world.now())
         ));
     }
     view.baseline_progress = baseline.progress();

@@ -1,8 +1,8 @@
 //! With less motion nothing flies, turns or blinks: what changed wears a frame for a moment instead.
 
 use bevy::prelude::*;
+use switchyard_actions::thing::Thing;
 use switchyard_model::{NodeId, ReplicaId};
-use switchyard_operator::thing::Thing;
 use switchyard_view::scene_state::{Animation, Health, Role, SceneState};
 
 use super::draw_list::CachedZone;

@@ -1,7 +1,7 @@
 //! The colours of the scene follow the theme, and what colours stand for.
 
 use bevy::prelude::*;
-use switchyard_operator::intent::Palette;
+use switchyard_actions::intent::Palette;
 use switchyard_panels::Theme;
 
 use super::CurrentScene;

@@ -23,8 +23,8 @@ mod spotlight;
 mod yard;
 
 use bevy::prelude::*;
+use switchyard_actions::thing::Thing;
 use switchyard_model::JobId;
-use switchyard_operator::thing::Thing;
 use switchyard_view::scene_state::SceneState;
 
 pub(crate) use self::flights::Flights;

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use bevy::prelude::*;
+use switchyard_actions::thing::Thing;
 use switchyard_model::JobId;
-use switchyard_operator::thing::Thing;
 use switchyard_view::layout::lane::{Block, lane_blocks, lane_pose};
 use switchyard_view::layout::measures::SLICE;
 use switchyard_view::scene_state::Waiting;

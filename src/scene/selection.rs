@@ -1,7 +1,7 @@
 //! The outline of what is selected; a running job is outlined on each of its GPUs.
 
 use bevy::prelude::*;
-use switchyard_operator::thing::Thing;
+use switchyard_actions::thing::Thing;
 use switchyard_view::layout::pick::{bounds_of, slots_of_job};
 use switchyard_view::layout::pose::Pose;
 use switchyard_view::scene_state::SceneState;

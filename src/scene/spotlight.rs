@@ -1,7 +1,7 @@
 //! Dims everything in the scene except what the caption points at.
 
 use bevy::prelude::*;
-use switchyard_operator::thing::Thing;
+use switchyard_actions::thing::Thing;
 use switchyard_view::captions::lit_bounds;
 use switchyard_view::layout::pick::Bounds;
 

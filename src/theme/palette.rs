@@ -3,7 +3,7 @@
 //! The shaders look the colour up in a table, so a change of theme rewrites that and nothing else.
 
 use bevy::prelude::*;
-use switchyard_operator::intent::Palette;
+use switchyard_actions::intent::Palette;
 use switchyard_panels::Theme;
 use switchyard_panels::colours::{self, ACCOUNTS, TERMS};
 

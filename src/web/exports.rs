@@ -6,12 +6,12 @@ use std::sync::Arc;
 
 use bevy::prelude::*;
 use serde::Serialize;
+use switchyard_actions::intent::{ImportIntent, Intent};
+use switchyard_actions::policy::policy_wanted;
+use switchyard_actions::sizes::FIRST_MOMENT;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::timeline::Timeline;
 use switchyard_model::SimTime;
-use switchyard_operator::intent::{ImportIntent, Intent};
-use switchyard_operator::policy::policy_wanted;
-use switchyard_operator::sizes::FIRST_MOMENT;
-use switchyard_operator::thing::Thing;
-use switchyard_operator::timeline::Timeline;
 use switchyard_raft::Role;
 use switchyard_run::import::{FileRow, ImportView};
 use switchyard_sim::Agent;

@@ -3,8 +3,8 @@
 use bevy::prelude::*;
 use bevy::winit::WinitSettings;
 use bevy_egui::{EguiContext, EguiPostUpdateSet};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::keymap::key_for;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::keymap::key_for;
 use switchyard_panels::{Enlarge, Theme, take_overflows};
 use switchyard_view::embed::Surroundings;
 use wasm_bindgen::prelude::*;

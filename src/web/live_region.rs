@@ -1,10 +1,10 @@
 //! Tells in words, outside the canvas, what changes: for those who listen instead of looking.
 
 use bevy::prelude::*;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::pace;
+use switchyard_actions::words::clock;
 use switchyard_model::SimTime;
-use switchyard_operator::intent::Intent;
-use switchyard_operator::pace;
-use switchyard_operator::words::clock;
 use switchyard_run::scenario_file::attribute;
 use switchyard_view::announce::{Announcer, Seen, Topic};
 use switchyard_view::inspector::InspectorView;

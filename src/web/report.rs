@@ -4,8 +4,8 @@
 use std::cell::RefCell;
 
 use bevy::prelude::*;
-use switchyard_operator::events::sentence;
-use switchyard_operator::kept_run::KeptRun;
+use switchyard_actions::events::sentence;
+use switchyard_actions::kept_run::KeptRun;
 use switchyard_run::run_source::JobSource;
 use wasm_bindgen::prelude::*;
 

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use clap::Args;
+use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_lessons::lab::{Control, Figure, Lab, LabView, Player};
-use switchyard_operator::intent::{Intent, LabIntent};
 
 use crate::exit::Exit;
 use crate::failure::Failure;

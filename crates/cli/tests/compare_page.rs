@@ -11,8 +11,8 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use serde_json::Value;
+use switchyard_actions::intent::CompareIntent;
 use switchyard_model::FleetSpec;
-use switchyard_operator::intent::CompareIntent;
 use switchyard_run::compare::{CompareState, Effect, Finished, Request, Runner, Stage, Subject};
 use switchyard_run::input_file::InputFile;
 use switchyard_run::run_source::{JobSource, RunSource};

@@ -105,7 +105,11 @@ fn who_never_started_is_listed() {
     let said = switchyard(&args);
     assert!(said.out.contains("never started         2: jobs 3, 4"), "{}", said.out);
     assert!(said.err.contains("2 jobs never started, including job 3: Can never run"), "{}", said.err);
-    assert!(said.err.contains("3 jobs request memory, but no memory size is set for the nodes"), "{}", said.err);
+    assert!(
+        said.err.contains("3 jobs request memory, but no memory size is set for the nodes"),
+        "{}",
+        said.err
+    );
     let figures = figures(&args);
     assert_eq!(figures["never_started"], 2);
     let jobs: Vec<_> =

@@ -206,9 +206,9 @@ impl<'a> Comparison<'a> {
                 "The repeats differ only in the schedulers' random choices, so other jobs could change the \
                  outcome. Instead of --repeats, try {more}."
             )),
-            (1, Some(Replicate::Seed(_))) => Some(format!(
-                "This is only one seed, and another seed could change the outcome. Add {more}."
-            )),
+            (1, Some(Replicate::Seed(_))) => {
+                Some(format!("This is only one seed, and another seed could change the outcome. Add {more}."))
+            }
             (1, _) => Some(format!(
                 "This is only one trace, and another week on the same cluster could change the \
                  outcome. Add {more}."

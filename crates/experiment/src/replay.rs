@@ -193,8 +193,9 @@ impl Replayed {
 /// `empty` is a scheduler with no pods.
 fn why_never(job: &PodJob, empty: &KubeScheduler) -> Reason {
     let message = job.pods.chunk_by(Arc::ptr_eq).find_map(|equal| empty.why_not(&equal[0]));
-    let message =
-        message.as_deref().unwrap_or("Each of its pods fits on an idle cluster, but they were never all scheduled at once.");
+    let message = message
+        .as_deref()
+        .unwrap_or("Each of its pods fits on an idle cluster, but they were never all scheduled at once.");
     Reason::PodsPending {
         pods: job.pods.len() as u32,
         bound: 0,

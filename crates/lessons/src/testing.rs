@@ -3,10 +3,10 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_actions::timeline::Timeline;
 use switchyard_incident::BUILT_IN;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_operator::intent::{Intent, LabIntent};
-use switchyard_operator::timeline::Timeline;
 use switchyard_run::run_source::RunSource;
 use switchyard_sim::World;
 
@@ -36,7 +36,7 @@ impl Page {
     }
 
     pub fn of(lab: Arc<Lab>) -> Page {
-        let time = Timeline::new(switchyard_operator::testing::world(1, vec![], 0));
+        let time = Timeline::new(switchyard_actions::testing::world(1, vec![], 0));
         let mut page = Page { session: Session::new(lab).unwrap(), time, playing: None };
         page.settle();
         page

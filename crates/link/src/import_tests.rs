@@ -1,8 +1,8 @@
 //! A link to a run of dropped files opens once the receiver has dropped the same files.
 #![allow(clippy::unwrap_used)]
 
+use switchyard_actions::intent::FleetChoice;
 use switchyard_model::SimTime;
-use switchyard_operator::intent::FleetChoice;
 use switchyard_run::import::Import;
 use switchyard_run::input_file::InputFile;
 

@@ -1,9 +1,9 @@
 //! Wherever a visitor has got to in a lab, a link leads to the same card and run.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
+use switchyard_actions::intent::LabIntent;
 use switchyard_lessons::lab::LabList;
 use switchyard_lessons::testing::{Page, lab, text_of};
-use switchyard_operator::intent::LabIntent;
 
 use crate::tests::open;
 use crate::{Base, Link, Origin, Writer};

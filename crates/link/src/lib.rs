@@ -21,13 +21,13 @@ mod write;
 
 use std::sync::Arc;
 
+use switchyard_actions::camera::View;
+use switchyard_actions::events::EventFilter;
+use switchyard_actions::intent::{Colouring, Intent, LaneOf, Tab};
+use switchyard_actions::thing::Thing;
+use switchyard_actions::timeline::Timeline;
 use switchyard_lessons::lab::{Move, Session};
 use switchyard_model::SimTime;
-use switchyard_operator::camera::View;
-use switchyard_operator::events::EventFilter;
-use switchyard_operator::intent::{Colouring, Intent, LaneOf, Tab};
-use switchyard_operator::thing::Thing;
-use switchyard_operator::timeline::Timeline;
 use switchyard_run::baseline::{Swap, visitor_acts};
 use switchyard_run::compare::Compared;
 use switchyard_sim::{Intervention, Scenario};

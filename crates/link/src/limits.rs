@@ -2,9 +2,9 @@
 //!
 //! They bound the work that can't be split over frames. Links are kept for ever: a limit may be raised, and never lowered.
 
+use switchyard_actions::intent::Intent;
 use switchyard_lessons::lab::{Lab, Move};
 use switchyard_model::SimTime;
-use switchyard_operator::intent::Intent;
 use switchyard_sim::{Command, End, Environment, LinkParameter, Scenario, WorkloadSource};
 use switchyard_workload::{Recipe, fleet_for};
 

@@ -3,13 +3,13 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use switchyard_actions::intent::Intent;
+use switchyard_actions::resolve::known;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::timeline::{Timeline, is_flooded};
+use switchyard_actions::words::span;
 use switchyard_lessons::lab::{Retrace, Session};
 use switchyard_model::SimTime;
-use switchyard_operator::intent::Intent;
-use switchyard_operator::resolve::known;
-use switchyard_operator::thing::Thing;
-use switchyard_operator::timeline::{Timeline, is_flooded};
-use switchyard_operator::words::span;
 use switchyard_run::baseline::{Swap, visitor_acts};
 use switchyard_run::compare::Subject;
 use switchyard_run::run_source::{JobSource, RunSource};

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::intent::FleetChoice;
 use switchyard_lessons::incident::Ticket;
 use switchyard_lessons::lab::Lab;
 use switchyard_model::SimTime;
-use switchyard_operator::intent::FleetChoice;
 use switchyard_run::compare::Subject;
 use switchyard_run::import::Import;
 use switchyard_run::input_file::{InputFile, joint_checksum};

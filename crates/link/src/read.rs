@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::pace;
 use switchyard_lessons::lab::{Lab, LabList};
-use switchyard_operator::pace;
 use switchyard_run::compare::Plan;
 use switchyard_scheduler::Policy;
 use switchyard_sim::Scenario;

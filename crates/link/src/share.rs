@@ -1,6 +1,6 @@
 //! What the Share dialog says of a link, and its report. Neither names a trace, its users, accounts or machines.
 
-use switchyard_operator::words::{clock_millis, counted, day, percent, span, unit};
+use switchyard_actions::words::{clock_millis, counted, day, percent, span, unit};
 use switchyard_sim::World;
 
 use super::values::text_of;

@@ -2,10 +2,10 @@
 #![allow(clippy::unwrap_used)]
 
 use proptest::prelude::*;
+use switchyard_actions::intent::FleetChoice;
+use switchyard_actions::timeline::{StopCondition, is_flooded};
 use switchyard_lessons::lab::Lab;
 use switchyard_model::SimDuration;
-use switchyard_operator::intent::FleetChoice;
-use switchyard_operator::timeline::{StopCondition, is_flooded};
 use switchyard_run::compare::Subject;
 use switchyard_run::input_file::{Checksums, InputFile, checksum};
 use switchyard_run::run_source::{JobSource, RunSource};

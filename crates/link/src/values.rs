@@ -2,10 +2,10 @@
 
 use glam::Vec3;
 use serde::de::DeserializeOwned;
+use switchyard_actions::camera::{DISTANCE, View};
+use switchyard_actions::intent::LabIntent;
 use switchyard_lessons::lab::Move;
 use switchyard_model::SimTime;
-use switchyard_operator::camera::{DISTANCE, View};
-use switchyard_operator::intent::LabIntent;
 use switchyard_sim::Intervention;
 
 use super::{Camera, LAST_MOMENT};

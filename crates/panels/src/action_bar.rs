@@ -1,10 +1,10 @@
 //! The bar along the bottom: playback on the left, the four actions in the middle, and the cluster on the right.
 
 use egui::{Align, Align2, FontId, Rect, Sense, Stroke, StrokeKind, Ui, WidgetInfo, WidgetType, pos2, vec2};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::keymap::key_for;
-use switchyard_operator::pace;
-use switchyard_operator::switch::SwitchView;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::keymap::key_for;
+use switchyard_actions::pace;
+use switchyard_actions::switch::SwitchView;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::embed::{Controls, Surroundings};
 

@@ -1,7 +1,7 @@
 //! The Automation tab: the daemons' switches, faults to try them on, and the figures.
 
 use egui::{Grid, RichText, ScrollArea, Ui, vec2};
-use switchyard_operator::intent::Intent;
+use switchyard_actions::intent::Intent;
 use switchyard_sim::Command;
 use switchyard_sim::operations::Mode;
 use switchyard_view::automation::AutomationView;

@@ -6,8 +6,8 @@ use egui::{Align, Color32, Layout, Rect, RichText, Sense, Stroke, Ui, Vec2, pos2
 use egui_plot::{
     AxisHints, GridMark, HoverPosition, Line, LineStyle, Plot, PlotPoint, PlotPoints, PlotTransform, VLine,
 };
-use switchyard_operator::intent::Intent;
-use switchyard_operator::mark::Mark;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::mark::Mark;
 use switchyard_view::charts::{Chart, ChartsView, Curve, Shows, TimeMark};
 
 use crate::access::Accessible;

@@ -1,7 +1,7 @@
 //! The colours that things share wherever they are drawn: those of jobs and those of terms.
 
 use egui::Theme;
-use switchyard_operator::intent::Palette;
+use switchyard_actions::intent::Palette;
 
 /// Accounts with a colour of their own; later ones share them.
 pub const ACCOUNTS: usize = 8;

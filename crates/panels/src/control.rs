@@ -7,8 +7,8 @@ use egui::{
     Align, Color32, FontId, Galley, Id, Label, Layout, Popup, PopupCloseBehavior, Rect, Response, ScrollArea,
     Sense, Stroke, StrokeKind, Ui, UiBuilder, Vec2, WidgetInfo, WidgetType, pos2, vec2,
 };
-use switchyard_operator::intent::Intent;
-use switchyard_operator::keymap::key_for;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::keymap::key_for;
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;

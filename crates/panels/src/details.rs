@@ -4,9 +4,9 @@ use egui::{
     Align, Align2, FontId, Label, Layout, Rect, RichText, Sense, Stroke, Ui, UiBuilder, WidgetInfo,
     WidgetType, pos2, vec2,
 };
-use switchyard_operator::intent::{Intent, Tab};
-use switchyard_operator::keymap::key_for;
-use switchyard_operator::mark::Mark;
+use switchyard_actions::intent::{Intent, Tab};
+use switchyard_actions::keymap::key_for;
+use switchyard_actions::mark::Mark;
 use switchyard_view::embed::Controls;
 use switchyard_view::metrics::MetricsView;
 use switchyard_view::raft::RaftView;

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use egui::{Align, Galley, Layout, Link, Rect, ScrollArea, TextStyle, Ui, UiBuilder, vec2};
-use switchyard_operator::events::{EventFilter, EventLine, EventsView};
-use switchyard_operator::intent::Intent;
+use switchyard_actions::events::{EventFilter, EventLine, EventsView};
+use switchyard_actions::intent::Intent;
 
 use crate::access::Accessible;
 use crate::focus::scroll_to_if_focused;

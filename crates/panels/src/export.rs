@@ -1,7 +1,7 @@
 //! The dialog from which the run is saved as files.
 
 use egui::{Button, Context, Frame, Id, Label, Modal, RichText, Ui, vec2};
-use switchyard_operator::intent::{ExportIntent, Intent};
+use switchyard_actions::intent::{ExportIntent, Intent};
 use switchyard_view::export::{Export, Row};
 
 use crate::access::Accessible;

@@ -1,7 +1,7 @@
 //! The logo and the navigation: Learn, Details and the menu.
 
 use egui::{Align, Rect, Response, Ui, WidgetInfo, WidgetType, pos2, vec2};
-use switchyard_operator::intent::{CutDirection, ExportIntent, ImportIntent, Intent, LabIntent};
+use switchyard_actions::intent::{CutDirection, ExportIntent, ImportIntent, Intent, LabIntent};
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, menu, menu_item, take_left, wrapped};

@@ -1,8 +1,8 @@
 //! The dialog that lists the keyboard shortcuts and the legend.
 
 use egui::{Grid, Label, Modal, RichText, ScrollArea, Ui};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::keymap;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::keymap;
 use switchyard_view::legend;
 
 use crate::access::Accessible;

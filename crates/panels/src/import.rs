@@ -2,8 +2,8 @@
 
 use egui::style::ScrollStyle;
 use egui::{Id, Label, Modal, ProgressBar, RichText, ScrollArea, Ui, vec2};
-use switchyard_operator::intent::{FleetChoice, ImportIntent, Intent};
-use switchyard_operator::mark::Mark;
+use switchyard_actions::intent::{FleetChoice, ImportIntent, Intent};
+use switchyard_actions::mark::Mark;
 use switchyard_run::compare::TO_END;
 use switchyard_run::import::{Dialog, FileRow, FilesView, FleetOffer, Section, Standing};
 

@@ -3,7 +3,7 @@
 mod limit;
 
 use egui::{Align, Align2, Layout, Rect, RichText, ScrollArea, Sense, Stroke, Ui, pos2, vec2};
-use switchyard_operator::intent::Intent;
+use switchyard_actions::intent::Intent;
 use switchyard_view::captions::glossary::about_thing;
 use switchyard_view::inspector::{FreeBars, InspectorView, Tone};
 

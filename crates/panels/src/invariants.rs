@@ -1,8 +1,8 @@
 //! The invariants, with what was seen when one broke, and beside each the rules that protect it, which can be broken on purpose.
 
 use egui::{Align, Label, Layout, RichText, ScrollArea, Sense, Ui, vec2};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::mark::Mark;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::mark::Mark;
 use switchyard_sim::Sabotage;
 use switchyard_view::invariants::{InvariantRow, InvariantsView};
 

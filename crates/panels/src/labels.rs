@@ -5,7 +5,7 @@ use std::sync::Arc;
 use egui::{
     Align2, Color32, CornerRadius, Galley, Painter, Pos2, Rect, Stroke, StrokeKind, Vec2, pos2, vec2,
 };
-use switchyard_operator::mark::Mark;
+use switchyard_actions::mark::Mark;
 use switchyard_view::layout::labels::LabelKind;
 use switchyard_view::scene_state::Health;
 

@@ -1,7 +1,7 @@
 //! What the colors of jobs stand for, and the menu items that change it.
 
 use egui::{Button, Label, Response, Ui};
-use switchyard_operator::intent::{Colouring, Intent};
+use switchyard_actions::intent::{Colouring, Intent};
 use switchyard_view::legend::LegendView;
 
 use crate::marks::mark_ui;

@@ -1,7 +1,7 @@
 //! Flat marks and icons, painted: the fonts have none, and a mark must look the same everywhere.
 
 use egui::{Color32, Painter, Pos2, Rect, Response, Sense, Shape, Stroke, Ui, Vec2, pos2};
-use switchyard_operator::mark::Mark;
+use switchyard_actions::mark::Mark;
 
 use crate::ui_colours::UiColours;
 

@@ -4,7 +4,7 @@ use egui::{
     Align, Area, Button, Context, Frame, Id, Key, Layout, Margin, Order, Response, RichText, ScrollArea, Ui,
     pos2, vec2,
 };
-use switchyard_operator::intent::Intent;
+use switchyard_actions::intent::Intent;
 use switchyard_view::inspector::Act;
 use switchyard_view::menu::MenuView;
 

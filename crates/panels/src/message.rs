@@ -1,10 +1,10 @@
 //! The messages between replicas beside their logs: a list of those under way, and one of them read closely.
 
 use egui::{Align, CornerRadius, Grid, Label, Layout, Rect, ScrollArea, Sense, Stroke, Ui, pos2, vec2};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::message::{MessageRow, MessageView, Shape};
-use switchyard_operator::timeline::StopCondition;
-use switchyard_operator::words::counted;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::message::{MessageRow, MessageView, Shape};
+use switchyard_actions::timeline::StopCondition;
+use switchyard_actions::words::counted;
 use switchyard_view::raft::RaftView;
 
 use crate::focus::KeyboardScroll;

@@ -1,9 +1,9 @@
 //! The dialog that starts a run on a cluster of another size.
 
 use egui::{Context, DragValue, Frame, Id, Modal, Ui};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::sizes::{SIZES, USUAL};
-use switchyard_operator::words::grouped;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::sizes::{SIZES, USUAL};
+use switchyard_actions::words::grouped;
 use switchyard_view::action_bar::ActionBarView;
 
 use crate::outbox::Outbox;

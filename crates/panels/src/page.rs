@@ -7,8 +7,8 @@ use egui::{
     Area, Color32, Context, CursorIcon, Frame, Id, LayerId, Margin, Mesh, Order, Pos2, Rangef, Rect,
     ScrollArea, Sense, Stroke, Ui, pos2, vec2,
 };
+use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
-use switchyard_operator::thing::Thing;
 use switchyard_run::baseline::BaselineView;
 use switchyard_run::import::Dialog;
 use switchyard_view::action_bar::ActionBarView;

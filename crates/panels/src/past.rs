@@ -1,8 +1,8 @@
 //! How much memory the past takes, beside the tape that leads there; a click tells more and offers other bounds.
 
 use egui::{Align2, CornerRadius, Popup, PopupCloseBehavior, Rect, Sense, Stroke, StrokeKind, Ui};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::past::{BOUNDS, PastView};
+use switchyard_actions::intent::Intent;
+use switchyard_actions::past::{BOUNDS, PastView};
 
 use crate::outbox::Outbox;
 use crate::ui_colours::UiColours;

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use egui::{
     Area, Context, CursorIcon, Frame, Id, Margin, Order, Painter, Pos2, Rect, Sense, Shape, Stroke, Ui, Vec2,
 };
-use switchyard_operator::intent::{CutDirection, Intent};
-use switchyard_operator::mark::Mark;
+use switchyard_actions::intent::{CutDirection, Intent};
+use switchyard_actions::mark::Mark;
 use switchyard_sim::{Command, Endpoint};
 use switchyard_view::layout::stroke::{beyond, is_ring, parted};
 

@@ -7,8 +7,8 @@ use egui::text::{LayoutJob, TextWrapping};
 use egui::{
     Align, Button, Key, Layout, Popup, PopupKind, Response, RichText, ScrollArea, TextFormat, Ui, Vec2, vec2,
 };
-use switchyard_operator::intent::Intent;
-use switchyard_operator::policy::{LimitChoice, PolicyChoice, PolicyView, policy_title};
+use switchyard_actions::intent::Intent;
+use switchyard_actions::policy::{LimitChoice, PolicyChoice, PolicyView, policy_title};
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;

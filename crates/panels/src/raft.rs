@@ -6,10 +6,10 @@ use egui::{
     Align, Align2, CornerRadius, Galley, Layout, Pos2, Rect, ScrollArea, Sense, Shape, Stroke, StrokeKind,
     Ui, Vec2, pos2, vec2,
 };
-use switchyard_operator::intent::Intent;
-use switchyard_operator::mark::Mark;
-use switchyard_operator::thing::Thing;
-use switchyard_operator::words::{counted, grouped};
+use switchyard_actions::intent::Intent;
+use switchyard_actions::mark::Mark;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{counted, grouped};
 use switchyard_view::raft::{Cell, RaftRow, RaftView, Safety};
 
 use crate::access::Accessible;

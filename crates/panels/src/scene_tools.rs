@@ -1,8 +1,8 @@
 //! The tools in the corners of the scene while Details is open.
 
 use egui::{Context, Frame, Rect, Response, Ui, vec2};
-use switchyard_operator::intent::{CutDirection, Intent};
-use switchyard_operator::timeline::StopCondition;
+use switchyard_actions::intent::{CutDirection, Intent};
+use switchyard_actions::timeline::StopCondition;
 
 use crate::access::Accessible;
 use crate::control::{Control, Look, menu, menu_item, take_left, take_right};

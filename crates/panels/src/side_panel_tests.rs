@@ -2,10 +2,10 @@
 #![allow(clippy::unwrap_used)]
 
 use egui::{Context, Pos2, RawInput, Rect, Shape, Theme, Ui, UiBuilder, pos2, vec2};
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::events::{EventFilter, EventsView};
+use switchyard_actions::intent::LaneOf;
 use switchyard_model::{NodeId, SimDuration};
-use switchyard_operator::accounts::Accounts;
-use switchyard_operator::events::{EventFilter, EventsView};
-use switchyard_operator::intent::LaneOf;
 use switchyard_sim::{Command, Sabotage, Scenario, World};
 use switchyard_terminal::Session;
 use switchyard_view::gantt::GanttView;

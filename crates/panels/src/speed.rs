@@ -1,8 +1,8 @@
 //! The speed: a slider on which equal distances are equal factors.
 
 use egui::{Align2, EventFilter, FontId, Key, Rect, Response, Sense, Stroke, Ui, pos2, vec2};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::pace;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::pace;
 use switchyard_view::action_bar::ActionBarView;
 
 use crate::access;

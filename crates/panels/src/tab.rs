@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use switchyard_operator::accounts::Accounts;
-use switchyard_operator::events::EventsView;
-use switchyard_operator::intent::Tab;
-use switchyard_operator::queue::QueueView;
-use switchyard_operator::timeline::Timeline;
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::events::EventsView;
+use switchyard_actions::intent::Tab;
+use switchyard_actions::queue::QueueView;
+use switchyard_actions::timeline::Timeline;
 use switchyard_run::compare::CompareView;
 use switchyard_terminal::{Session, TerminalView};
 use switchyard_view::automation::AutomationView;

@@ -4,7 +4,7 @@ use egui::{
     Align2, Color32, Context, CornerRadius, EventFilter, Frame, Id, Key, Painter, Rect, Response, Sense,
     Stroke, Ui, pos2, vec2,
 };
-use switchyard_operator::intent::Intent;
+use switchyard_actions::intent::Intent;
 use switchyard_view::tape::TapeView;
 
 use crate::access;

@@ -5,8 +5,8 @@ use egui::text::{CCursor, CCursorRange};
 use egui::{
     Button, Color32, EventFilter, FontId, Id, Key, Label, RichText, ScrollArea, TextEdit, TextStyle, Ui, vec2,
 };
-use switchyard_operator::intent::{Intent, Tab};
-use switchyard_operator::keymap::key_for;
+use switchyard_actions::intent::{Intent, Tab};
+use switchyard_actions::keymap::key_for;
 use switchyard_terminal::{PROMPT, TerminalView};
 
 use crate::focus::KeyboardScroll;

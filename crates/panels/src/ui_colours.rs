@@ -1,7 +1,7 @@
 //! Colours of panels, text and marks. Those of jobs and terms are in `colours.rs`.
 
 use egui::{Color32, Theme};
-use switchyard_operator::intent::Palette;
+use switchyard_actions::intent::Palette;
 use switchyard_view::captions::Tone;
 
 use crate::colours;

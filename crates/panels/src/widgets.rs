@@ -5,8 +5,8 @@ use egui::{
     Align, Align2, Button, Color32, CornerRadius, FontFamily, FontId, Frame, Layout, Margin, Pos2, Rect,
     Response, RichText, ScrollArea, Sense, Stroke, StrokeKind, Ui, Vec2, pos2, vec2,
 };
-use switchyard_operator::intent::Intent;
-use switchyard_operator::keymap;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::keymap;
 
 use crate::access::Accessible;
 use crate::focus::KeyboardScroll;
@@ -160,7 +160,7 @@ pub(crate) fn paint_label(ui: &Ui, at: Pos2, align: Align2, text: &str) {
 }
 
 /// A word in a rounded edge, with a mark if there is one.
-pub(crate) fn chip(ui: &mut Ui, words: &str, colour: Color32, mark: Option<switchyard_operator::mark::Mark>) {
+pub(crate) fn chip(ui: &mut Ui, words: &str, colour: Color32, mark: Option<switchyard_actions::mark::Mark>) {
     Frame::new()
         .stroke(Stroke::new(1.0, colour))
         .corner_radius(CornerRadius::same(10))

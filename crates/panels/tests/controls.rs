@@ -4,8 +4,8 @@
 mod harness;
 
 use egui::{Shape, vec2};
+use switchyard_actions::intent::{Intent, LabIntent, Tab};
 use switchyard_model::{NodeId, ReplicaId};
-use switchyard_operator::intent::{Intent, LabIntent, Tab};
 use switchyard_panels::{TabView, UiColours};
 use switchyard_sim::{Command, Endpoint};
 use switchyard_terminal::TerminalView;

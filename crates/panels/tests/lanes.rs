@@ -6,11 +6,11 @@ mod harness;
 use std::sync::Arc;
 
 use egui::accesskit::Role;
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::intent::{Intent, LaneOf, Tab};
+use switchyard_actions::queue::{Column, QueueFilter, QueueView, Sort};
+use switchyard_actions::thing::Thing;
 use switchyard_model::{JobSpec, SimTime};
-use switchyard_operator::accounts::Accounts;
-use switchyard_operator::intent::{Intent, LaneOf, Tab};
-use switchyard_operator::queue::{Column, QueueFilter, QueueView, Sort};
-use switchyard_operator::thing::Thing;
 use switchyard_sim::{Scenario, World};
 
 use egui_kittest::Harness;
@@ -98,7 +98,7 @@ fn a_phone_has_the_tools_of_a_tab_above_it() {
     for (tab, label, intent) in [
         (Tab::Gantt, "By node", Intent::GanttBy(LaneOf::Node)),
         (Tab::Terminal, "sinfo", Intent::Enter("sinfo".into())),
-        (Tab::Events, "Elections", Intent::FilterEvents(switchyard_operator::events::EventFilter::Raft)),
+        (Tab::Events, "Elections", Intent::FilterEvents(switchyard_actions::events::EventFilter::Raft)),
     ] {
         let open = Open { tab: Some(tab), lanes: LaneOf::Job, ..Open::default() };
         let mut page = page(yard(600), SIZES[2], open);

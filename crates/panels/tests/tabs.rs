@@ -3,10 +3,10 @@
 
 mod harness;
 
-use switchyard_operator::accounts::Accounts;
-use switchyard_operator::intent::{Intent, Tab};
-use switchyard_operator::queue::{QueueFilter, QueueView, Sort};
-use switchyard_operator::thing::Thing;
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::intent::{Intent, Tab};
+use switchyard_actions::queue::{QueueFilter, QueueView, Sort};
+use switchyard_actions::thing::Thing;
 use switchyard_sim::{Command, Sabotage, World};
 
 use egui_kittest::Harness;
@@ -42,7 +42,7 @@ fn rules_are_broken_and_mended_and_a_breach_leads_to_its_moment() {
     let breach = world.violations().first().unwrap().at;
     let mut page = open(world, Tab::Invariants, None);
     assert_eq!(press(&mut page, rule.word()), [Intent::MendRule(rule)]);
-    let label = format!("Violated at {}", switchyard_operator::words::clock_millis(breach));
+    let label = format!("Violated at {}", switchyard_actions::words::clock_millis(breach));
     assert_eq!(press(&mut page, &label), [Intent::Pause, Intent::Seek { secs: breach.as_secs_f64() }]);
 }
 

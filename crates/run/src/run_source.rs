@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use switchyard_actions::intent::FleetChoice;
+use switchyard_actions::sizes::{page_scenario, yard_of, yard_scenario};
 use switchyard_incident::{Case, Jobs, Ticket};
 use switchyard_model::{Fleet, FleetSpec, SimTime};
-use switchyard_operator::intent::FleetChoice;
-use switchyard_operator::sizes::{page_scenario, yard_of, yard_scenario};
 use switchyard_scheduler::Policy;
 use switchyard_sim::{Environment, Intervention, LateStart, Scenario, WorkloadSource, World};
 use switchyard_workload::{Workload, read};

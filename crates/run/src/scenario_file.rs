@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use switchyard_actions::words::grouped;
 use switchyard_model::SimTime;
-use switchyard_operator::words::grouped;
 use switchyard_sim::{Scenario, WorkloadSource, World};
 use switchyard_workload::{plain_json, text_of};
 

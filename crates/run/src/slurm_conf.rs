@@ -1,8 +1,8 @@
 //! The dropped files that describe a cluster: a `slurm.conf` with those around it, a site, a fleet.
 
+use switchyard_actions::words::{counted, unit, units_of};
 use switchyard_experiment::site_files::{Role, SiteFiles};
 use switchyard_model::{Fleet, FleetSpec};
-use switchyard_operator::words::{counted, unit, units_of};
 use switchyard_workload::{FileKind, kind_of, plain_json};
 
 use crate::input_file::InputFile;

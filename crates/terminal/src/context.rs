@@ -4,10 +4,10 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use switchyard_actions::intent::Intent;
+use switchyard_actions::queue::{Waiter, Waiters};
 use switchyard_experiment::now::LiveCluster;
 use switchyard_model::{JobId, NodeId, Partition, Resources};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::queue::{Waiter, Waiters};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Endpoint, LeaderController, World};
 use switchyard_workload::slurm_conf::expand_hosts;

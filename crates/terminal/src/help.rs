@@ -107,7 +107,7 @@ fn usages(name: Option<&str>) -> String {
 
 pub(super) fn help(context: &Context<'_>, options: &Options<'_>) -> Printed {
     match *options.operands {
-        [] if switchyard_operator::kubernetes::is_in_force(context.world) => {
+        [] if switchyard_actions::kubernetes::is_in_force(context.world) => {
             let all = usages(None);
             let others = all.split_inclusive('\n').filter(|line| !line.starts_with("kubectl "));
             Ok(usages(Some("kubectl")) + &others.collect::<String>())

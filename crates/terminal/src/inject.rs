@@ -2,9 +2,9 @@
 
 use std::fmt::Write as _;
 
+use switchyard_actions::intent::Intent;
+use switchyard_actions::words::node_name;
 use switchyard_model::JobId;
-use switchyard_operator::intent::Intent;
-use switchyard_operator::words::node_name;
 use switchyard_sim::Command;
 use switchyard_sim::operations::{Daemon, Fault, FaultKind, Mode, Scope};
 

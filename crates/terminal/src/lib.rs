@@ -38,8 +38,8 @@ mod submit;
 mod table;
 mod times;
 
-use switchyard_operator::intent::Intent;
-use switchyard_operator::resolve::only_looks;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::resolve::only_looks;
 use switchyard_sim::World;
 
 use context::Context;

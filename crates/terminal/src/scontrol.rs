@@ -1,7 +1,7 @@
 //! `scontrol` and `scancel`: what an operator orders.
 
+use switchyard_actions::intent::Intent;
 use switchyard_model::{JobId, SimDuration, slurm_time};
-use switchyard_operator::intent::Intent;
 use switchyard_sim::{Command, Op, Order, OrderError, World};
 
 use super::context::Context;

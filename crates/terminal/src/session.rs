@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use switchyard_actions::intent::Intent;
 use switchyard_experiment::now::LiveCluster;
-use switchyard_operator::intent::Intent;
 use switchyard_sim::World;
 
 use super::complete::completions;
@@ -140,7 +140,7 @@ impl Session {
     /// Follows the world, once per frame: notices a change of scheduler, and prints the output of a hung command as soon as it
     /// finishes.
     pub fn wait(&mut self, world: &World) {
-        if self.is_kubernetes != switchyard_operator::kubernetes::is_in_force(world) {
+        if self.is_kubernetes != switchyard_actions::kubernetes::is_in_force(world) {
             self.is_kubernetes = !self.is_kubernetes;
             self.changes += 1;
         }
@@ -215,7 +215,7 @@ mod tests {
     use switchyard_sim::Command;
 
     use super::*;
-    use switchyard_operator::testing::{job, world};
+    use switchyard_actions::testing::{job, world};
 
     #[test]
     fn what_hangs_is_answered_when_the_database_thaws_or_given_up() {
@@ -243,7 +243,7 @@ mod tests {
         let mut session = Session::default();
         for (policy, first) in [("kubernetes", "kubectl get "), ("easy-machine", "sinfo")] {
             world.apply(Command::SetPolicy(policy.into())).unwrap();
-            switchyard_operator::testing::pass(&mut world, 5);
+            switchyard_actions::testing::pass(&mut world, 5);
             let changes = session.changes();
             session.wait(&world);
             assert!(session.changes() > changes, "the tab must be redrawn");

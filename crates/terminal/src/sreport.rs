@@ -125,7 +125,7 @@ mod tests {
 
     use crate::answer;
     use crate::tests::said;
-    use switchyard_operator::testing::{job, pass, scenario, world};
+    use switchyard_actions::testing::{job, pass, scenario, world};
 
     /// Ten minutes of four nodes with 8 GPUs each. One ran a job for five minutes, and another was drained for the last two.
     fn ten_minutes() -> World {
@@ -170,8 +170,7 @@ mod tests {
 
     #[test]
     fn a_snapshot_s_report_warns_that_its_past_is_incomplete() {
-        let text =
-            said(&switchyard_operator::testing::snapshot_world(600), "sreport -nP cluster utilization");
+        let text = said(&switchyard_actions::testing::snapshot_world(600), "sreport -nP cluster utilization");
         assert!(text.contains("before the snapshot at 00:10:00 are unknown"), "{text}");
     }
 

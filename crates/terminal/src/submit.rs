@@ -1,7 +1,7 @@
 //! `sbatch` and `srun`: a test job, and a test of the way from the controller to a node.
 
+use switchyard_actions::intent::Intent;
 use switchyard_model::{SimDuration, slurm_time};
-use switchyard_operator::intent::Intent;
 use switchyard_sim::Command;
 use switchyard_sim::operations::FaultKind;
 

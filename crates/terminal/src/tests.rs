@@ -1,9 +1,9 @@
 //! What the tools print, line by line.
 #![allow(clippy::unwrap_used)]
 
+use switchyard_actions::intent::Intent;
+use switchyard_actions::testing::{job, pass, world};
 use switchyard_model::{JobId, NodeId, SimDuration};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::testing::{job, pass, world};
 use switchyard_sim::{Command, Order, World};
 
 use super::answer;

@@ -1,8 +1,8 @@
 //! Silent faults in the terminal: how they are given, and what the tools show of them.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_operator::intent::Intent;
-use switchyard_operator::testing::{job, pass, world};
+use switchyard_actions::intent::Intent;
+use switchyard_actions::testing::{job, pass, world};
 use switchyard_sim::World;
 use switchyard_sim::operations::{FaultKind, Scope};
 

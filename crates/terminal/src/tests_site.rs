@@ -3,13 +3,13 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::intent::Intent;
+use switchyard_actions::testing::{job, pass};
 use switchyard_experiment::now::LiveCluster;
 use switchyard_model::{
     AdvanceReservation, ArrayTask, FleetSpec, Job, JobId, LicenceAsk, NodeId, Partition, Resources,
     SimDuration, SimTime, Site,
 };
-use switchyard_operator::intent::Intent;
-use switchyard_operator::testing::{job, pass};
 use switchyard_scheduler::{Policy, SlurmSettings};
 use switchyard_sim::{Command, Environment, Scenario, World};
 
@@ -20,7 +20,7 @@ fn scenario(policy: Policy) -> Scenario {
     Scenario {
         policy: "own".into(),
         policies: vec![Policy { name: "own".into(), ..policy }],
-        ..switchyard_operator::testing::scenario()
+        ..switchyard_actions::testing::scenario()
     }
 }
 

@@ -7,14 +7,14 @@ use std::hint::black_box;
 use std::sync::Arc;
 use std::time::Instant;
 
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::events::{EventFilter, EventsView};
+use switchyard_actions::intent::LaneOf;
+use switchyard_actions::queue::{Column, QueueFilter, QueueView, Sort};
+use switchyard_actions::sizes::yard_of;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::timeline::Timeline;
 use switchyard_model::{JobSpec, SimTime};
-use switchyard_operator::accounts::Accounts;
-use switchyard_operator::events::{EventFilter, EventsView};
-use switchyard_operator::intent::LaneOf;
-use switchyard_operator::queue::{Column, QueueFilter, QueueView, Sort};
-use switchyard_operator::sizes::yard_of;
-use switchyard_operator::thing::Thing;
-use switchyard_operator::timeline::Timeline;
 use switchyard_sim::World;
 use switchyard_view::action_bar::ActionBarView;
 use switchyard_view::charts::ChartsView;
@@ -66,7 +66,7 @@ fn measure(world: World) {
     time("the last job in line", || {
         drop(black_box(first.and_then(|job| InspectorView::of(&world, &accounts, Thing::Job(job)))));
     });
-    let pace = switchyard_operator::pace::Pace { playing: true, speed: 60.0, reached: 60.0 };
+    let pace = switchyard_actions::pace::Pace { playing: true, speed: 60.0, reached: 60.0 };
     time("action bar", || drop(black_box(ActionBarView::of(&world, pace))));
     time("metrics", || drop(black_box(MetricsView::of(&world, None))));
     let mut scene_builder = SceneBuilder::new(world.jobs());

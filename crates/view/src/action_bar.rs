@@ -1,9 +1,9 @@
 //! The bar along the bottom: playback, the four actions, and which cluster is running.
 
-use switchyard_operator::pace::{self, Pace};
-use switchyard_operator::policy::PolicyView;
-use switchyard_operator::switch::SwitchView;
-use switchyard_operator::words::{clock, clock_millis, counted, day};
+use switchyard_actions::pace::{self, Pace};
+use switchyard_actions::policy::PolicyView;
+use switchyard_actions::switch::SwitchView;
+use switchyard_actions::words::{clock, clock_millis, counted, day};
 use switchyard_sim::World;
 
 /// From this share of the requested speed on, the actual speed isn't worth mentioning.
@@ -31,8 +31,7 @@ pub struct ActionBarView {
 impl ActionBarView {
     pub fn of(world: &World, pace: Pace) -> Self {
         let nodes = world.fleet().nodes().len() as u32;
-        let scheduler =
-            if switchyard_operator::kubernetes::is_wanted(world) { "Kubernetes" } else { "Slurm" };
+        let scheduler = if switchyard_actions::kubernetes::is_wanted(world) { "Kubernetes" } else { "Slurm" };
         let mut view = ActionBarView {
             pace,
             clock: String::new(),

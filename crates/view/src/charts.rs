@@ -1,9 +1,9 @@
 //! Figures over time, with marks for what was done and what it led to.
 
+use switchyard_actions::events::{axis_mark, sentence};
+use switchyard_actions::mark::Mark;
+use switchyard_actions::words::{grouped, percent, span};
 use switchyard_model::SimTime;
-use switchyard_operator::events::{axis_mark, sentence};
-use switchyard_operator::mark::Mark;
-use switchyard_operator::words::{grouped, percent, span};
 use switchyard_run::baseline::{BaselineView, Point};
 use switchyard_run::run_source::axis_begin;
 use switchyard_sim::{Sample, World};
@@ -234,7 +234,7 @@ pub(crate) fn hours(at: SimTime) -> f64 {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
-    use switchyard_operator::testing::{job, pass, world};
+    use switchyard_actions::testing::{job, pass, world};
     use switchyard_sim::Command;
 
     #[test]
@@ -289,7 +289,7 @@ mod tests {
 
     #[test]
     fn the_axis_begins_at_a_snapshot() {
-        let world = switchyard_operator::testing::snapshot_world(36_000);
+        let world = switchyard_actions::testing::snapshot_world(36_000);
         let view = ChartsView::of(&world, &world);
         assert!((view.begin - 10.0).abs() < 0.02);
         assert!(view.charts[0].curves[0].points.iter().all(|point| point[0] >= 10.0));

@@ -3,12 +3,12 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::intent::{File, Intent, MenuPlace};
+use switchyard_actions::resolve::{Situation, resolve};
+use switchyard_actions::thing::Thing;
 use switchyard_lessons::incident::Investigation;
 use switchyard_lessons::testing::{incidents, library, reported};
 use switchyard_link::{Link, Origin, Writer, report};
-use switchyard_operator::intent::{File, Intent, MenuPlace};
-use switchyard_operator::resolve::{Situation, resolve};
-use switchyard_operator::thing::Thing;
 use switchyard_sim::Command;
 
 use crate::automation::AutomationView;
@@ -41,7 +41,7 @@ fn before_the_answer_no_view_link_or_file_names_the_fault() {
             format!(
                 "{:?}",
                 (
-                    switchyard_operator::events::EventsView::of(&world, Default::default()),
+                    switchyard_actions::events::EventsView::of(&world, Default::default()),
                     export.rows(false),
                     export.command()
                 )
@@ -103,7 +103,7 @@ fn before_the_answer_one_may_look_and_submit_a_test_job() {
     let now = Situation { world: &world, selection: &[], playing: true, speed: 1.0 };
     for intent in [Intent::KillLeader, Intent::Do(Command::ThawDatabase), Intent::Restart(Thing::Accounting)]
     {
-        assert_eq!(resolve(&intent, &now), Err(switchyard_operator::intent_error::IntentError::OnlyLooking));
+        assert_eq!(resolve(&intent, &now), Err(switchyard_actions::intent_error::IntentError::OnlyLooking));
     }
     let drain = switchyard_terminal::answer(&world, "scontrol update nodename=n01 state=drain reason=test");
     assert!(drain.intents.is_empty() && drain.text.contains("permission denied"));

@@ -1,6 +1,6 @@
 //! The invariants: which hold, what was seen when one did not, and the rules that protect them, which can be broken on purpose.
 
-use switchyard_operator::words::{capitalised, clock_millis};
+use switchyard_actions::words::{capitalised, clock_millis};
 use switchyard_sim::{Invariant, Sabotage, World};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -59,7 +59,7 @@ impl InvariantsView {
                 format!("{} of {all} invariants (safety properties) {has} been violated.", all - held)
             }
         };
-        let events = switchyard_operator::words::grouped(world.steps());
+        let events = switchyard_actions::words::grouped(world.steps());
         let summary = format!("{verdict} They were checked after each of {events} events.");
         InvariantsView { rows, summary }
     }
@@ -104,7 +104,7 @@ pub fn holding(world: &World) -> (usize, usize) {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
-    use switchyard_operator::testing::{job, pass, world};
+    use switchyard_actions::testing::{job, pass, world};
     use switchyard_sim::Command;
 
     #[test]

@@ -1,6 +1,6 @@
 //! The run's ledger of GPU-hours, for the Metrics tab.
 
-use switchyard_operator::words::{counted, grouped, unit};
+use switchyard_actions::words::{counted, grouped, unit};
 use switchyard_sim::World;
 
 /// The kinds of entries, which decide their colors.
@@ -80,7 +80,7 @@ mod tests {
     use switchyard_sim::Command;
 
     use super::*;
-    use switchyard_operator::testing::{job, pass, world};
+    use switchyard_actions::testing::{job, pass, world};
 
     #[test]
     fn an_hour_of_four_nodes_is_accounted_for() {

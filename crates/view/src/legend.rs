@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::intent::Colouring;
+use switchyard_actions::mark::Mark;
 use switchyard_model::GpuFault;
-use switchyard_operator::intent::Colouring;
-use switchyard_operator::mark::Mark;
 
 use crate::scene_state::{Health, Kind, SceneState};
 
@@ -76,8 +76,8 @@ pub const MARKS: [(Mark, &str); 13] = [
 mod tests {
     use super::*;
     use crate::scene_builder::SceneBuilder;
+    use switchyard_actions::testing::{pass, world};
     use switchyard_model::NodeId;
-    use switchyard_operator::testing::{pass, world};
     use switchyard_sim::{Command, Order};
 
     #[test]

@@ -2,13 +2,13 @@
 
 use std::ops::Range;
 
+use switchyard_actions::fault_display;
+use switchyard_actions::intent::{CutDirection, Intent, MenuPlace};
+use switchyard_actions::resolve::{Action, Situation, resolve, side_of};
+use switchyard_actions::switch::SwitchView;
+use switchyard_actions::thing::{Thing, gpus_of_slot};
+use switchyard_actions::words::{node_name, thing_name};
 use switchyard_model::{GpuFault, JobId, NodeId, ReplicaId, SimDuration};
-use switchyard_operator::fault_display;
-use switchyard_operator::intent::{CutDirection, Intent, MenuPlace};
-use switchyard_operator::resolve::{Action, Situation, resolve, side_of};
-use switchyard_operator::switch::SwitchView;
-use switchyard_operator::thing::{Thing, gpus_of_slot};
-use switchyard_operator::words::{node_name, thing_name};
 use switchyard_sim::faults::Phase;
 use switchyard_sim::{Command, DiskFault, Order, World};
 
@@ -196,7 +196,7 @@ mod tests {
     use switchyard_sim::faults::{Fault, FaultKind};
 
     use super::*;
-    use switchyard_operator::testing::{job, pass, world};
+    use switchyard_actions::testing::{job, pass, world};
 
     fn words(world: &World, thing: Thing) -> Vec<String> {
         let menu = MenuView::of(world, MenuPlace { on: Some(thing), at: (0.0, 0.0) });

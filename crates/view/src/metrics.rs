@@ -1,7 +1,7 @@
 //! The metrics beside the scene: pending jobs and utilization, each with a sparkline and the baseline's value.
 
+use switchyard_actions::words::{grouped, span, unit};
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_operator::words::{grouped, span, unit};
 use switchyard_run::baseline::{BaselineView, Point};
 use switchyard_run::run_source::axis_begin;
 use switchyard_sim::World;
@@ -191,7 +191,7 @@ mod tests {
     use switchyard_sim::Command;
 
     use super::*;
-    use switchyard_operator::testing::{job, pass, world};
+    use switchyard_actions::testing::{job, pass, world};
     use switchyard_run::baseline::Difference;
 
     #[test]

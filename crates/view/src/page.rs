@@ -1,8 +1,8 @@
 //! What of the page is open, apart from the run: tab, help, filter.
 
-use switchyard_operator::events::EventFilter;
-use switchyard_operator::intent::{CutDirection, Intent, LaneOf, MenuPlace, Tab};
-use switchyard_operator::queue::{QueueFilter, Sort};
+use switchyard_actions::events::EventFilter;
+use switchyard_actions::intent::{CutDirection, Intent, LaneOf, MenuPlace, Tab};
+use switchyard_actions::queue::{QueueFilter, Sort};
 
 use crate::embed::Controls;
 

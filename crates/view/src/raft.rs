@@ -1,9 +1,9 @@
 //! The logs of all replicas side by side, aligned by index.
 
+use switchyard_actions::entry::{told, word};
+use switchyard_actions::mark::Mark;
+use switchyard_actions::message::{MessageRow, MessageView, messages};
 use switchyard_model::ReplicaId;
-use switchyard_operator::entry::{told, word};
-use switchyard_operator::mark::Mark;
-use switchyard_operator::message::{MessageRow, MessageView, messages};
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Replica, World};
 
@@ -135,7 +135,7 @@ impl RaftView {
 }
 
 fn traffic(world: &World) -> String {
-    let flying = switchyard_operator::words::counted(world.flights().len() as u64, "message");
+    let flying = switchyard_actions::words::counted(world.flights().len() as u64, "message");
     match world.losses().len() {
         0 => format!("{flying} in flight"),
         lost => format!("{flying} in flight, {lost} recently lost"),
@@ -261,7 +261,7 @@ fn bands(rows: &[RaftRow], columns: usize) -> Vec<TermBand> {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
-    use switchyard_operator::testing::{job, pass, world};
+    use switchyard_actions::testing::{job, pass, world};
     use switchyard_sim::Command;
 
     #[test]

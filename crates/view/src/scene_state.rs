@@ -6,9 +6,9 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use switchyard_actions::intent::Palette;
+use switchyard_actions::thing::Thing;
 use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId};
-use switchyard_operator::intent::Palette;
-use switchyard_operator::thing::Thing;
 use switchyard_sim::Endpoint;
 
 /// Log entries drawn under a replica's head.

@@ -1,7 +1,7 @@
 //! The services beside the control plane, as the picture shows them.
 
-use switchyard_operator::fault_display;
-use switchyard_operator::thing::Thing;
+use switchyard_actions::fault_display;
+use switchyard_actions::thing::Thing;
 use switchyard_sim::World;
 
 use crate::scene_state::{Service, ServiceKind, ServiceState};
@@ -37,7 +37,7 @@ pub(crate) fn services(world: &World) -> Vec<Service> {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
-    use switchyard_operator::testing::{job, pass, world};
+    use switchyard_actions::testing::{job, pass, world};
     use switchyard_sim::Command;
 
     #[test]

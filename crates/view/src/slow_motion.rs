@@ -3,9 +3,9 @@
 //! A copy of the world runs ahead to the new leader. So the length of each phase is known, and the election is spread over a fixed
 //! time on the visitor's clock, whatever the frame rate.
 
+use switchyard_actions::quorum::Quorum;
+use switchyard_actions::timeline::Timeline;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_operator::quorum::Quorum;
-use switchyard_operator::timeline::Timeline;
 use switchyard_sim::{Command, MessageKind, World};
 
 /// Wall-clock seconds for the wait for election timeouts, at most, and for the votes.
@@ -112,7 +112,7 @@ mod tests {
     use switchyard_sim::Endpoint;
 
     use super::*;
-    use switchyard_operator::testing::world;
+    use switchyard_actions::testing::world;
 
     #[test]
     fn an_election_takes_five_to_eight_seconds_at_any_frame_rate() {

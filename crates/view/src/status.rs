@@ -1,8 +1,8 @@
 //! The state of the cluster in a sentence or two: whether jobs can start, and whether running jobs continue.
 
+use switchyard_actions::quorum::{Quorum, are_connected, electable};
+use switchyard_actions::words::{counted, moment};
 use switchyard_model::{ReplicaId, SimTime};
-use switchyard_operator::quorum::{Quorum, are_connected, electable};
-use switchyard_operator::words::{counted, moment};
 use switchyard_sim::{Endpoint, Sabotage, World};
 
 /// What becomes of waiting and of running jobs as things stand.
@@ -23,7 +23,7 @@ pub(crate) fn status(world: &World) -> String {
     }
     if matches!(quorum, Quorum::Led(_)) && !reaches(world, Endpoint::Login, &leaders) {
         sentences.push("The login host is cut off, so no jobs can be submitted.".to_owned());
-    } else if switchyard_operator::fault_display::storage_looks_read_only(world) {
+    } else if switchyard_actions::fault_display::storage_looks_read_only(world) {
         sentences.push("The state directory is read-only, so new jobs are rejected.".to_owned());
     }
     sentences.join(" ")
@@ -99,7 +99,7 @@ fn starts(world: &World, quorum: Quorum, nodes: &Nodes) -> String {
             "Leader {leader} can start jobs only on the {} it can reach.",
             counted(nodes.connected, "node")
         )
-    } else if switchyard_operator::kubernetes::is_in_force(world) {
+    } else if switchyard_actions::kubernetes::is_in_force(world) {
         format!("Leader {leader} is scheduling pods normally.")
     } else {
         format!("Leader {leader} is scheduling jobs normally.")
@@ -129,7 +129,7 @@ mod tests {
     use switchyard_sim::{Command, DiskFault};
 
     use super::*;
-    use switchyard_operator::testing::{job, pass, world};
+    use switchyard_actions::testing::{job, pass, world};
 
     /// Four nodes with a long job each, and the replicas with the leader first.
     fn busy() -> (World, [ReplicaId; 5]) {

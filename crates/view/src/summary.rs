@@ -1,9 +1,9 @@
 //! What came out of a run whose jobs have all ended, and what to try next.
 
+use switchyard_actions::events::sentence;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::words::{counted, grouped, span, unit};
 use switchyard_model::SimTime;
-use switchyard_operator::events::sentence;
-use switchyard_operator::intent::Intent;
-use switchyard_operator::words::{counted, grouped, span, unit};
 use switchyard_run::scenario_file::attribute;
 use switchyard_sim::{Event, ResourceTime, Scenario, World};
 
@@ -55,7 +55,7 @@ impl RunSummary {
             next: [
                 (
                     match backfill {
-                        _ if switchyard_operator::kubernetes::is_in_force(world) => "Rerun with Slurm",
+                        _ if switchyard_actions::kubernetes::is_in_force(world) => "Rerun with Slurm",
                         true => "Rerun without backfill",
                         false => "Rerun with backfill",
                     },
@@ -101,7 +101,7 @@ fn caveats(world: &World) -> String {
     if lost > 0 {
         sentences.push(format!("Requeued jobs lost {} {unit}-hours.", grouped(lost)));
     }
-    if switchyard_operator::kubernetes::is_in_force(world) {
+    if switchyard_actions::kubernetes::is_in_force(world) {
         sentences.push("Under Kubernetes, the mean wait can vary by 20% or more between runs.".to_owned());
     }
     sentences.join(" ")
@@ -166,15 +166,15 @@ mod tests {
     use switchyard_sim::{Command, Environment};
 
     use super::*;
-    use switchyard_operator::testing::{job, pass, world};
+    use switchyard_actions::testing::{job, pass, world};
 
     #[test]
     fn two_jobs_in_turn() {
         // On two nodes: one node from 100 s to 300 s, both until 500 s. That is 600 of 800 node-seconds.
         let mut world = world(2, vec![job(1, "a", 100, 200, 1), job(2, "a", 200, 200, 2)], 490);
-        assert_eq!(RunSummary::of(&world, &switchyard_operator::testing::scenario()), None);
+        assert_eq!(RunSummary::of(&world, &switchyard_actions::testing::scenario()), None);
         pass(&mut world, 1_000);
-        let summary = RunSummary::of(&world, &switchyard_operator::testing::scenario()).unwrap();
+        let summary = RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap();
         assert_eq!(summary.headline, "The run finished: 2 jobs in 8 min 20 s.");
         assert_eq!((&*summary.mean_wait, &*summary.utilisation), ("50 s", "75.0%"));
         assert_eq!(summary.interventions, "");
@@ -183,7 +183,7 @@ mod tests {
         assert_eq!(summary.next.map(|(_, intent)| intent), next);
         world.apply(Command::SetBackfill(false)).unwrap();
         assert_eq!(
-            RunSummary::of(&world, &switchyard_operator::testing::scenario()).unwrap().interventions,
+            RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap().interventions,
             ""
         );
     }
@@ -197,7 +197,7 @@ mod tests {
             (world(1, vec![], 0).fleet().clone(), vec![job(1, "a", 10, 9, 1), job(2, "a", 40, 10, 2)]);
         let mut world = World::new(&Scenario::yard(1).with_environment(environment), fleet, jobs).unwrap();
         pass(&mut world, 10);
-        let summary = RunSummary::of(&world, &switchyard_operator::testing::scenario()).unwrap();
+        let summary = RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap();
         assert_eq!(
             summary.headline,
             "The run finished: 1 job in 10 s. 1 job can never start; the Queue view explains why."
@@ -211,11 +211,11 @@ mod tests {
         world.apply(Command::MakeStorageReadOnly).unwrap();
         pass(&mut world, 60);
         assert_eq!(
-            RunSummary::of(&world, &switchyard_operator::testing::scenario()).unwrap().headline,
+            RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap().headline,
             "The run finished: 1 job in 20 s. 1 more job was rejected."
         );
         assert_eq!(
-            RunSummary::of(&world, &switchyard_operator::testing::scenario()).unwrap().interventions,
+            RunSummary::of(&world, &switchyard_actions::testing::scenario()).unwrap().interventions,
             "You made the controller's state directory read-only."
         );
     }

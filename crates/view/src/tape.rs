@@ -1,11 +1,11 @@
 //! The tape along the bottom: what happened when, and which moment is shown.
 
+use switchyard_actions::events::{axis_mark, sentence};
+use switchyard_actions::mark::Mark;
+use switchyard_actions::past::PastView;
+use switchyard_actions::timeline::Timeline;
+use switchyard_actions::words::{clock, day, span};
 use switchyard_model::SimTime;
-use switchyard_operator::events::{axis_mark, sentence};
-use switchyard_operator::mark::Mark;
-use switchyard_operator::past::PastView;
-use switchyard_operator::timeline::Timeline;
-use switchyard_operator::words::{clock, day, span};
 use switchyard_run::run_source::axis_begin;
 use switchyard_sim::{Command, Event, World};
 
@@ -194,7 +194,7 @@ mod tests {
     use switchyard_model::ReplicaId;
 
     use super::*;
-    use switchyard_operator::testing::{job, world};
+    use switchyard_actions::testing::{job, world};
 
     fn timeline() -> Timeline {
         let mut time = Timeline::new(world(4, vec![job(1, "a", 100, 600, 3)], 0));
@@ -242,7 +242,7 @@ mod tests {
 
     #[test]
     fn the_tape_begins_at_a_snapshot() {
-        let tape = TapeView::of(&Timeline::new(switchyard_operator::testing::snapshot_world(36_000)));
+        let tape = TapeView::of(&Timeline::new(switchyard_actions::testing::snapshot_world(36_000)));
         assert_eq!(tape.clock_at(0.0), "day 1, 10:00:00");
         assert!((tape.reached - 0.2).abs() < 1e-6 && (tape.secs_at(1.0) - 36_060.0).abs() < 1e-3);
     }

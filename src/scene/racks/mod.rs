@@ -3,8 +3,8 @@
 mod tray;
 
 use bevy::prelude::*;
+use switchyard_actions::thing::Thing;
 use switchyard_model::JobId;
-use switchyard_operator::thing::Thing;
 use switchyard_view::layout::racks::{RackPlace, is_far, rack_places, tray_at, tray_scale};
 use switchyard_view::scene_state::{Health, Node, Rack, Run, SceneState, Slot};
 

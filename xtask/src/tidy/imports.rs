@@ -14,7 +14,7 @@ const LAYERS: [&str; 17] = [
     "raft",
     "sim",
     "incident",
-    "operator",
+    "actions",
     "terminal",
     "run",
     "lessons",

@@ -5,7 +5,7 @@ mod command_line;
 
 use std::{env, fs};
 
-use switchyard_operator::keymap;
+use switchyard_actions::keymap;
 use switchyard_scheduler::metrics::{Better, Unit, definition};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Invariant, Sabotage};

@@ -1,8 +1,8 @@
 //! The events of a run, one a line, in the words of the page's Events tab.
 
 use serde::Serialize;
-use switchyard_operator::events::sentence;
-use switchyard_operator::words::clock_millis;
+use switchyard_actions::events::sentence;
+use switchyard_actions::words::clock_millis;
 use switchyard_sim::{Event, Record, World};
 
 use crate::failure::Failure;

@@ -3,8 +3,8 @@
 use std::fs;
 
 use serde_json::json;
+use switchyard_actions::intent::{CompareIntent, File, FleetChoice};
 use switchyard_model::{FleetSpec, NodeId, Resources, SimDuration, SimTime};
-use switchyard_operator::intent::{CompareIntent, File, FleetChoice};
 use switchyard_run::import::Import;
 use switchyard_run::input_file::InputFile;
 use switchyard_run::run_source::RunSource;

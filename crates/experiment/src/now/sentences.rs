@@ -40,7 +40,9 @@ pub(super) fn headline(findings: &Findings<'_>) -> String {
     match (known.get(queue.len().saturating_sub(1) / 2), known.last()) {
         _ if queue.is_empty() => "No jobs are pending.".to_owned(),
         (_, None) => format!("Of {jobs}, none will start within this forecast."),
-        (_, Some(last)) if known.len() == 1 => format!("Of {jobs}, only one should start, at around {}.", time(last)),
+        (_, Some(last)) if known.len() == 1 => {
+            format!("Of {jobs}, only one should start, at around {}.", time(last))
+        }
         (Some(half), Some(last)) if half < last => {
             let all = if known.len() == queue.len() { "all".to_owned() } else { grouped(known.len()) };
             format!("Of {jobs}, half should start by about {} and {all} by {}.", time(half), time(last))

@@ -1,10 +1,10 @@
 //! What the card shows at each step of an incident.
 
+use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{counted, span};
 use switchyard_incident::Component::{self, *};
 use switchyard_incident::{Case, best_constant};
-use switchyard_operator::intent::{Intent, LabIntent};
-use switchyard_operator::thing::Thing;
-use switchyard_operator::words::{counted, span};
 use switchyard_sim::World;
 
 use super::{Investigation, Library, Replay, Step, tools};

@@ -8,9 +8,9 @@ pub mod tools;
 
 use std::sync::Arc;
 
+use switchyard_actions::intent::{Intent, LabIntent, Tab};
 use switchyard_incident::{Answer, Component, Score};
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_operator::intent::{Intent, LabIntent, Tab};
 use switchyard_run::run_source::RunSource;
 use switchyard_sim::World;
 

@@ -1,8 +1,8 @@
 //! Incidents can be played to their end, and every step fits the page.
 #![allow(clippy::unwrap_used)]
 
+use switchyard_actions::thing::Thing;
 use switchyard_incident::BUILT_IN;
-use switchyard_operator::thing::Thing;
 
 use super::*;
 use crate::lab::LabView;

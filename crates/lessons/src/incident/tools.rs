@@ -1,9 +1,9 @@
 //! Lines for the terminal that a button enters, for those who don't know the commands yet. They are the same in every incident.
 
+use switchyard_actions::intent::Intent;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::node_name;
 use switchyard_incident::Case;
-use switchyard_operator::intent::Intent;
-use switchyard_operator::thing::Thing;
-use switchyard_operator::words::node_name;
 use switchyard_sim::World;
 
 use crate::lab::Control;

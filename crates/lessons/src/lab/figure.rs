@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use switchyard_actions::commands::describe_command;
+use switchyard_actions::mark::Mark;
+use switchyard_actions::words::{grouped, minute};
 use switchyard_model::{JobId, Outcome, ReplicaId, SimTime};
-use switchyard_operator::commands::describe_command;
-use switchyard_operator::mark::Mark;
-use switchyard_operator::words::{grouped, minute};
 use switchyard_raft::Payload;
 use switchyard_sim::{
     Agent, Command, Entry, Event, Invariant, JobRecord, JobState, Op, Replica, Request, World,
@@ -232,7 +232,7 @@ fn is_on_disk(replica: &Replica, job: &str) -> bool {
 fn free_gpus(Facts { world, .. }: Facts<'_>) -> impl Iterator<Item = (u32, u32)> {
     world.fleet().nodes().iter().zip(world.cluster_state().nodes()).map(|(node, record)| {
         let held: u32 =
-            switchyard_operator::kubernetes::held_on(world, node.id).map(|(_, share)| share.gpus.len()).sum();
+            switchyard_actions::kubernetes::held_on(world, node.id).map(|(_, share)| share.gpus.len()).sum();
         (node.capacity.gpus.saturating_sub(record.used().gpus + held), node.capacity.gpus)
     })
 }

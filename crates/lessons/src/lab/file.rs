@@ -1,10 +1,10 @@
 //! A lab file: its shape, and what is checked as it is read. `docs/labs.md` explains each key.
 
 use serde::Deserialize;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::pace::{FASTEST, SLOWEST};
+use switchyard_actions::thing::Thing;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::pace::{FASTEST, SLOWEST};
-use switchyard_operator::thing::Thing;
 use switchyard_run::input_file::InputFile;
 use switchyard_run::run_source::{JobSource, RunSource};
 use switchyard_run::scenario_file::decode;

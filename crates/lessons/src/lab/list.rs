@@ -1,7 +1,7 @@
 //! The labs that a site offers, as its `labs/index.json` lists them.
 
 use serde::Deserialize;
-use switchyard_operator::intent::LabIntent;
+use switchyard_actions::intent::LabIntent;
 
 use super::view::{Control, LabView};
 

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_actions::resolve::{Action, Situation, resolve};
 use switchyard_model::SimTime;
-use switchyard_operator::intent::{Intent, LabIntent};
-use switchyard_operator::resolve::{Action, Situation, resolve};
 use switchyard_run::run_source::RunSource;
 use switchyard_sim::{Command, World};
 

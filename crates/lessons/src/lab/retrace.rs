@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_actions::timeline::is_flooded;
 use switchyard_model::SimTime;
-use switchyard_operator::intent::{Intent, LabIntent};
-use switchyard_operator::timeline::is_flooded;
 use switchyard_run::baseline::visitor_acts;
 use switchyard_run::run_source::RunSource;
 use switchyard_sim::{Intervention, Progress, World};

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_model::SimTime;
-use switchyard_operator::intent::{Intent, LabIntent};
 use switchyard_run::run_source::RunSource;
 use switchyard_sim::{Command, Intervention, World};
 

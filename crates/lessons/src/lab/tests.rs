@@ -6,8 +6,8 @@ mod wording;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use switchyard_actions::intent::LabIntent;
 use switchyard_model::SimTime;
-use switchyard_operator::intent::LabIntent;
 
 use super::*;
 use crate::testing::{Page, assert_fits, lab, text_of};

@@ -1,8 +1,8 @@
 //! What a lab's card shows.
 
-use switchyard_operator::intent::{Intent, LabIntent};
-use switchyard_operator::keymap::key_for;
-use switchyard_operator::thing::Thing;
+use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_actions::keymap::key_for;
+use switchyard_actions::thing::Thing;
 use switchyard_sim::World;
 
 use super::file::{Button, Measured};

@@ -2,7 +2,7 @@
 
 use egui::Rect;
 use egui::accesskit::{Action, Node, Role, Toggled};
-use switchyard_operator::keymap;
+use switchyard_actions::keymap;
 
 /// An element of the page as a screen reader gets it.
 #[derive(Clone, Debug, PartialEq)]

@@ -4,7 +4,7 @@ use egui::{
     Atom, AtomExt, Button, Id, Popup, PopupCloseBehavior, Rect, ScrollArea, TextWrapMode, Ui, Vec2,
     WidgetInfo, WidgetType, vec2,
 };
-use switchyard_operator::intent::{CompareIntent, Intent};
+use switchyard_actions::intent::{CompareIntent, Intent};
 use switchyard_run::compare::{CompareView, Menu, Stage, TO_END};
 
 use crate::access::Accessible;

@@ -7,7 +7,7 @@ mod table;
 pub(crate) mod tests;
 
 use egui::{Color32, Id, Label, ProgressBar, RichText, ScrollArea, Ui};
-use switchyard_operator::intent::{CompareIntent, Intent};
+use switchyard_actions::intent::{CompareIntent, Intent};
 use switchyard_run::compare::{CompareView, Finished, Stage, curve_colours};
 
 use crate::access::Accessible;

@@ -4,9 +4,9 @@ use egui::{
     Align2, CursorIcon, EventFilter, Key, Rect, Response, RichText, Sense, Shape, Stroke, Ui, WidgetInfo,
     pos2, vec2,
 };
+use switchyard_actions::intent::{CompareIntent, Intent};
+use switchyard_actions::words::moment;
 use switchyard_model::{SimDuration, SimTime};
-use switchyard_operator::intent::{CompareIntent, Intent};
-use switchyard_operator::words::moment;
 use switchyard_run::compare::axis::{Clock, tick, ticks};
 use switchyard_run::compare::{Finished, Plot};
 

@@ -2,7 +2,7 @@
 #![allow(clippy::unwrap_used)]
 
 use egui::{Shape, Ui, UiBuilder, vec2};
-use switchyard_operator::intent::CompareIntent;
+use switchyard_actions::intent::CompareIntent;
 use switchyard_run::compare::{CompareState, Effect, Request, Runner, Subject};
 use switchyard_run::run_source::RunSource;
 use switchyard_sim::WorkloadSource;

@@ -5,8 +5,8 @@ use egui::{
     Align2, Button, CornerRadius, Id, Painter, Rect, Response, ScrollArea, Sense, Stroke, StrokeKind,
     TextWrapMode, Ui, UiBuilder, WidgetInfo, WidgetType, pos2, vec2,
 };
-use switchyard_operator::intent::Intent;
-use switchyard_operator::thing::Thing;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::thing::Thing;
 use switchyard_view::gantt::{JobLane, JobLanes, Kind};
 
 use super::{Scale, backfilled_mark, block, span_of, told, words_on};

@@ -8,9 +8,9 @@ use egui::{
     Color32, CornerRadius, Painter, Rangef, Rect, Sense, Shape, Stroke, StrokeKind, Ui, WidgetInfo,
     WidgetType, pos2, vec2,
 };
-use switchyard_operator::intent::{Intent, LaneOf};
-use switchyard_operator::mark::Mark;
-use switchyard_operator::thing::Thing;
+use switchyard_actions::intent::{Intent, LaneOf};
+use switchyard_actions::mark::Mark;
+use switchyard_actions::thing::Thing;
 use switchyard_view::gantt::{GanttView, Kind, Lanes};
 
 use crate::charts::{time_of, time_step};

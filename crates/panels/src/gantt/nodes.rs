@@ -1,8 +1,8 @@
 //! Lanes of nodes, rack by rack.
 
 use egui::{Align2, CornerRadius, Painter, Pos2, Rect, Sense, Stroke, StrokeKind, Ui, pos2, vec2};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::thing::Thing;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::thing::Thing;
 use switchyard_view::gantt::{Bar, Kind, NodeLanes};
 
 use super::{Scale, backfilled_mark, block, span_of, told, words_on};

@@ -2,8 +2,8 @@
 
 use egui::text::LayoutJob;
 use egui::{Button, Context, Frame, Id, Modal, RichText, TextFormat, Ui, vec2};
+use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_lessons::lab::{LabList, ListEntry};
-use switchyard_operator::intent::{Intent, LabIntent};
 
 use crate::focus::scroll_to_if_focused;
 use crate::outbox::Outbox;

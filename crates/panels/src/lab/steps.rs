@@ -1,8 +1,8 @@
 //! A lab's answers and buttons, which replace the four actions in the action bar.
 
 use egui::{Align, FontId, Id, Rect, Sense, Ui, pos2, vec2};
+use switchyard_actions::intent::{Intent, LabIntent};
 use switchyard_lessons::lab::{self, LabView};
-use switchyard_operator::intent::{Intent, LabIntent};
 
 use crate::access::Accessible;
 use crate::action_bar::grid;

@@ -1,8 +1,8 @@
 //! What a lab's step has besides its caption and its buttons: the reply to a guess, settings, tables and goals.
 
 use egui::{Align, Button, Frame, Label, Layout, RichText, Sense, Stroke, Ui, Vec2, vec2};
+use switchyard_actions::mark::Mark;
 use switchyard_lessons::lab::{Control, LabView, Measured};
-use switchyard_operator::mark::Mark;
 
 use super::steps::answers_fit_in_bar;
 use crate::access::Accessible;

@@ -1,8 +1,8 @@
 //! The search field, and the changes of the what-if.
 
 use egui::{Align, Button, Id, Key, Response, RichText, Stroke, TextEdit, TextWrapMode, Ui, vec2};
-use switchyard_operator::intent::{Intent, NowIntent};
-use switchyard_operator::thing::Thing;
+use switchyard_actions::intent::{Intent, NowIntent};
+use switchyard_actions::thing::Thing;
 use switchyard_view::now::{CHANGES, Change, ChangeKind, NowView, POLICIES, host_list_example};
 
 use crate::access::Accessible;

@@ -1,7 +1,7 @@
 //! How to make a snapshot.
 
 use egui::{Id, Label, RichText, Ui};
-use switchyard_operator::intent::{Intent, NowIntent};
+use switchyard_actions::intent::{Intent, NowIntent};
 use switchyard_view::now::ONE_LINE;
 
 use crate::access::Accessible;

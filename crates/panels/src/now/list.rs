@@ -2,9 +2,9 @@
 
 use egui::text::{LayoutJob, TextWrapping};
 use egui::{Align2, Color32, FontId, Id, Rect, Sense, Stroke, Ui, pos2, vec2};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::thing::Thing;
-use switchyard_operator::words::grouped;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::grouped;
 use switchyard_view::now::{Answer, LiveCluster, NowView, Range, Row, Start, shift, spoken};
 
 use crate::access::Accessible;

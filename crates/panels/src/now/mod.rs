@@ -7,8 +7,8 @@ mod list;
 mod tests;
 
 use egui::{Align, Button, Id, Label, Layout, Rect, RichText, Stroke, Ui, UiBuilder, vec2};
-use switchyard_operator::intent::{Intent, NowIntent};
-use switchyard_operator::thing::Thing;
+use switchyard_actions::intent::{Intent, NowIntent};
+use switchyard_actions::thing::Thing;
 use switchyard_view::now::{Answer, Line, LiveCluster, NowView};
 
 use crate::access::Accessible;

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use switchyard_operator::intent::NowIntent;
+use switchyard_actions::intent::NowIntent;
 use switchyard_view::now::{Change, ChangeKind, Forecaster, LiveCluster, NowState, NowView};
 
 use super::{SECTIONS, now_ui};

@@ -2,10 +2,10 @@
 
 use egui::{Align, Label, Layout, Sense, Ui, vec2};
 use egui_extras::{Column, TableBuilder};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::policy::Expected;
-use switchyard_operator::queue::{QueueFilter, QueueView, Tally};
-use switchyard_operator::words::{grouped, span};
+use switchyard_actions::intent::Intent;
+use switchyard_actions::policy::Expected;
+use switchyard_actions::queue::{QueueFilter, QueueView, Tally};
+use switchyard_actions::words::{grouped, span};
 
 use super::{ROW, words};
 use crate::focus::scroll_to_if_focused;

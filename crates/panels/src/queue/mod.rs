@@ -7,11 +7,11 @@ use egui::{
     Vec2, pos2, vec2,
 };
 use egui_extras::{Column, TableBuilder};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::policy::{EXPECTED, Expected};
-use switchyard_operator::queue::{Column as By, QueueRow, QueueView, Sort};
-use switchyard_operator::thing::Thing;
-use switchyard_operator::words::{grouped, shape_short, span};
+use switchyard_actions::intent::Intent;
+use switchyard_actions::policy::{EXPECTED, Expected};
+use switchyard_actions::queue::{Column as By, QueueRow, QueueView, Sort};
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{grouped, shape_short, span};
 
 use crate::access::Accessible;
 use crate::control::text_width;

@@ -1,13 +1,13 @@
 //! The whole page on a small world, drawn without a browser; what is pressed is answered with intents.
 #![allow(dead_code, clippy::unwrap_used)]
 
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::intent::{Intent, LaneOf, Tab};
+use switchyard_actions::pace::Pace;
+use switchyard_actions::queue::QueueFilter;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::timeline::Timeline;
 use switchyard_model::SimDuration;
-use switchyard_operator::accounts::Accounts;
-use switchyard_operator::intent::{Intent, LaneOf, Tab};
-use switchyard_operator::pace::Pace;
-use switchyard_operator::queue::QueueFilter;
-use switchyard_operator::thing::Thing;
-use switchyard_operator::timeline::Timeline;
 use switchyard_panels::{Drawn, Outbox, PageUi, PageView, SetUp, Stage, TabView, Theme};
 use switchyard_run::baseline::BaselineView;
 use switchyard_sim::{Scenario, WorkloadSource, World};

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_actions::timeline::Timeline;
 use switchyard_lessons::lab::{Effect, Lab, LabList, LabView, Session};
 use switchyard_model::SimTime;
-use switchyard_operator::intent::{Intent, LabIntent};
-use switchyard_operator::timeline::Timeline;
 use switchyard_view::captions::Caption;
 use switchyard_view::page::PageState;
 

@@ -8,13 +8,13 @@ mod labs;
 
 use std::sync::Arc;
 
+use switchyard_actions::intent::{Intent, LaneOf, Tab};
+use switchyard_actions::queue::QueueFilter;
+use switchyard_actions::resolve::{Action, Situation, resolve};
+use switchyard_actions::sizes::{FIRST_MOMENT, FIRST_SEED};
+use switchyard_actions::thing::Thing;
+use switchyard_actions::timeline::Timeline;
 use switchyard_model::{NodeId, RackId, ReplicaId};
-use switchyard_operator::intent::{Intent, LaneOf, Tab};
-use switchyard_operator::queue::QueueFilter;
-use switchyard_operator::resolve::{Action, Situation, resolve};
-use switchyard_operator::sizes::{FIRST_MOMENT, FIRST_SEED};
-use switchyard_operator::thing::Thing;
-use switchyard_operator::timeline::Timeline;
 use switchyard_run::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_run::run_source::RunSource;
 use switchyard_sim::{Command, Sabotage, World};

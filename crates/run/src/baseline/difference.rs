@@ -146,7 +146,7 @@ impl<'a> Side<'a> {
             started: started.take(JOBS_NAMED).collect(),
             own_jobs: self.own_jobs,
             failed: world.ledger().jobs.failed,
-            is_kubernetes: switchyard_operator::kubernetes::is_in_force(world),
+            is_kubernetes: switchyard_actions::kubernetes::is_in_force(world),
             tally: if world.has_hidden_faults() {
                 Tally::default()
             } else {

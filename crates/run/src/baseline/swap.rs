@@ -1,7 +1,7 @@
 //! Shows the baseline in the scene: it becomes a branch of the timeline, paired with the branch that has the act.
 
+use switchyard_actions::timeline::Timeline;
 use switchyard_model::SimTime;
-use switchyard_operator::timeline::Timeline;
 use switchyard_sim::{Intervention, Scenario};
 
 use super::{act_name, split_last_act, visitor_acts};

@@ -1,6 +1,6 @@
 //! What the daemons have cost and saved, next to the baseline.
 
-use switchyard_operator::words::grouped;
+use switchyard_actions::words::grouped;
 use switchyard_sim::operations::Tally;
 
 use crate::baseline::Row;

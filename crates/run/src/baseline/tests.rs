@@ -1,10 +1,10 @@
 //! The baseline on cases worked out by hand, and on the first yard.
 #![allow(clippy::unwrap_used)]
 
+use switchyard_actions::sizes::{FIRST_MOMENT, FIRST_SEED};
+use switchyard_actions::testing::{job, pass, world};
+use switchyard_actions::timeline::Timeline;
 use switchyard_model::{JobId, NodeId, ReplicaId, SimTime};
-use switchyard_operator::sizes::{FIRST_MOMENT, FIRST_SEED};
-use switchyard_operator::testing::{job, pass, world};
-use switchyard_operator::timeline::Timeline;
 use switchyard_sim::Command;
 
 use super::*;

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use serde_json::{Value, json};
+use switchyard_actions::commands::describe_command;
+use switchyard_actions::mark::Mark;
+use switchyard_actions::words::{capitalised, counted, counted_are, grouped, node_name, span, unit};
 use switchyard_model::{Fleet, JobId, SimDuration, SimTime};
-use switchyard_operator::commands::describe_command;
-use switchyard_operator::mark::Mark;
-use switchyard_operator::words::{capitalised, counted, counted_are, grouped, node_name, span, unit};
 use switchyard_sim::{Command, Intervention};
 
 use super::{Course, Difference};

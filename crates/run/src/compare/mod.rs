@@ -15,7 +15,7 @@ mod tests;
 
 use std::sync::Arc;
 
-use switchyard_operator::intent::CompareIntent;
+use switchyard_actions::intent::CompareIntent;
 
 pub use switchyard_experiment::chart::axis;
 pub use switchyard_experiment::chart::theme::curve as curve_colours;

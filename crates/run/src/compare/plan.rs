@@ -1,8 +1,8 @@
 //! What the visitor has chosen to compare, and how much may be chosen.
 
 use serde::{Deserialize, Serialize};
+use switchyard_actions::policy::{LimitChoice, policy_title};
 use switchyard_experiment::comparison::with_limits;
-use switchyard_operator::policy::{LimitChoice, policy_title};
 use switchyard_workload::LimitModel;
 
 use super::Subject;

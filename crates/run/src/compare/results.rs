@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use switchyard_actions::words::grouped;
 use switchyard_experiment::chart::{self, Chart};
 use switchyard_experiment::comparison::{Compared, Comparison, NOTHING, Row};
 use switchyard_experiment::figure::FigureUnit;
 use switchyard_experiment::text::capital;
 use switchyard_experiment::waits::{GroupWaits, JobSize, Tally};
 use switchyard_model::{JobId, SimTime};
-use switchyard_operator::words::grouped;
 use switchyard_scheduler::metrics::{Series, Verdict};
 
 use super::runner::Work;

@@ -4,6 +4,8 @@ use std::error::Error;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use switchyard_actions::intent::Download;
+use switchyard_actions::words::{counted, grouped};
 use switchyard_experiment::comparison::{Comparison, Design, named_apart};
 use switchyard_experiment::figure::usual_slowdown;
 use switchyard_experiment::form::Form;
@@ -14,8 +16,6 @@ use switchyard_experiment::trial::Trial;
 use switchyard_experiment::waits::{GroupWaits, JobSize};
 use switchyard_experiment::{chart, csv, report};
 use switchyard_model::{FleetSpec, SimTime};
-use switchyard_operator::intent::Download;
-use switchyard_operator::words::{counted, grouped};
 use switchyard_scheduler::metrics::{Curves, CutOff, Series};
 use switchyard_scheduler::{Overrun, ReplayOptions, Run, StepwiseReplay};
 use switchyard_sim::Environment;

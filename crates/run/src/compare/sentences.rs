@@ -1,12 +1,12 @@
 //! What a comparison comes to, in words.
 
+use switchyard_actions::words::{counted, listed, moment, node_names, span};
 use switchyard_experiment::comparison::{Comparison, ENOUGH};
 use switchyard_experiment::difference;
 use switchyard_experiment::replay::caveat;
 use switchyard_experiment::replicate::Replicate;
 use switchyard_experiment::text::{cut_off_share, described};
 use switchyard_model::{Fleet, SimDuration, SimTime};
-use switchyard_operator::words::{counted, listed, moment, node_names, span};
 use switchyard_scheduler::metrics::CutOff;
 use switchyard_scheduler::metrics::Verdict;
 use switchyard_scheduler::{Charge, Policy, Run, Span};

@@ -1,7 +1,7 @@
 //! The choices above the results: which jobs, policies, time limits and how many seeds.
 
-use switchyard_operator::intent::CompareIntent;
-use switchyard_operator::policy::{LimitChoice, policy_title};
+use switchyard_actions::intent::CompareIntent;
+use switchyard_actions::policy::{LimitChoice, policy_title};
 use switchyard_scheduler::Policy;
 
 use super::plan::MOST_WORKLOADS;

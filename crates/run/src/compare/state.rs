@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::intent::{CompareIntent, Download};
+use switchyard_actions::words::{counted, grouped};
 use switchyard_model::{JobId, SimTime};
-use switchyard_operator::intent::{CompareIntent, Download};
-use switchyard_operator::words::{counted, grouped};
 use switchyard_workload::LimitModel;
 
 use super::command::{self, FLEET_FILE, JOBS_FILE};

@@ -1,8 +1,8 @@
 //! The tab from choice to scene, on jobs whose schedules can be worked out on paper.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
+use switchyard_actions::intent::Download;
 use switchyard_model::{FleetSpec, Resources};
-use switchyard_operator::intent::Download;
 use switchyard_sim::{JobState, Scenario, WorkloadSource};
 use switchyard_workload::LimitModel::AsGiven;
 

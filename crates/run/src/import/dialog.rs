@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use serde::Serialize;
+use switchyard_actions::intent::FleetChoice;
+use switchyard_actions::words::counted;
 use switchyard_experiment::site_files::Role;
 use switchyard_incident::Incident;
-use switchyard_operator::intent::FleetChoice;
-use switchyard_operator::words::counted;
 
 use super::choice::is_whole;
 use super::kind::{Kind, Scope};

@@ -15,7 +15,7 @@ mod transfer;
 
 use std::sync::Arc;
 
-use switchyard_operator::intent::{FleetChoice, ImportIntent};
+use switchyard_actions::intent::{FleetChoice, ImportIntent};
 use switchyard_sim::{Scenario, WorkloadSource};
 
 use crate::input_file::{InputFile, MOST_BYTES, base_name};

@@ -3,8 +3,8 @@
 use std::io::{self, BufReader, Read};
 
 use serde::{Deserialize, Serialize};
-use switchyard_operator::intent::FleetChoice;
-use switchyard_operator::words::grouped;
+use switchyard_actions::intent::FleetChoice;
+use switchyard_actions::words::grouped;
 use switchyard_workload::{Report, Workload, read_from};
 
 use super::kind::{Kind, other_than_trace};

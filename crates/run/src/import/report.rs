@@ -1,10 +1,10 @@
 //! What was read of a trace, what was skipped or changed and why, and on which machines it can run.
 
 use serde::{Deserialize, Serialize};
+use switchyard_actions::intent::FleetChoice;
+use switchyard_actions::words::{counted, grouped, listed, span};
 use switchyard_experiment::text::cut_off_share;
 use switchyard_model::{Fleet, SimTime, Site};
-use switchyard_operator::intent::FleetChoice;
-use switchyard_operator::words::{counted, grouped, listed, span};
 use switchyard_scheduler::metrics::{CutOff, Resource};
 use switchyard_workload::{Entry, Format, Report, SkipReason, Workload};
 

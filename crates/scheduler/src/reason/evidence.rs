@@ -5,7 +5,8 @@ use super::{PassingBy, Predecessor, Reason, ReservationProblem};
 use crate::amount::{Kind, counted};
 use crate::limits::{Excess, Limited};
 
-const MOVING_UP: &str = "Each time resources free up, the scheduler makes one pass in queue order to move reservations earlier.";
+const MOVING_UP: &str =
+    "Each time resources free up, the scheduler makes one pass in queue order to move reservations earlier.";
 
 impl Reason {
     /// What the reason rests on, as a sentence.

@@ -3,10 +3,10 @@
 pub mod constraints;
 pub mod entries;
 pub mod json;
-mod stamps;
+mod slurm_dates;
 pub(crate) mod yaml;
 
-pub use stamps::stamp;
+pub use slurm_dates::stamp;
 
 /// Longer texts are cut in messages.
 const SHOWN_CHARS: usize = 60;

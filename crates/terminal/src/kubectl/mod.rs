@@ -138,8 +138,8 @@ mod tests {
 
     use super::super::answer;
     use super::*;
-    use switchyard_operator::intent::Intent;
-    use switchyard_operator::testing::{job, pass, world};
+    use switchyard_actions::intent::Intent;
+    use switchyard_actions::testing::{job, pass, world};
 
     #[test]
     fn nodes_and_pods_in_the_words_of_kubernetes() {

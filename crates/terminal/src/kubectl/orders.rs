@@ -1,7 +1,7 @@
 //! `cordon`, `uncordon`, `drain` and `delete`. The pods of a job only work together, so with one of them the whole job starts again.
 
+use switchyard_actions::intent::Intent;
 use switchyard_model::{JobId, Node};
-use switchyard_operator::intent::Intent;
 use switchyard_sim::{JobState, NodeRecord, Order};
 
 use super::super::context::Context;

@@ -1,8 +1,8 @@
 //! Jobs as pods: `get pods`, `get events`, `describe pod` and `top pods`.
 
+use switchyard_actions::queue::{Waiters, Why};
+use switchyard_actions::words::node_name;
 use switchyard_model::{JobId, NodeId, Outcome, Resources, Shape, SimTime};
-use switchyard_operator::queue::{Waiters, Why};
-use switchyard_operator::words::node_name;
 use switchyard_scheduler::Reason;
 use switchyard_sim::{JobRecord, JobState};
 

@@ -2,8 +2,8 @@
 
 use std::fmt::Write as _;
 
+use switchyard_actions::words::node_name;
 use switchyard_model::{JobId, Node, NodeId, Outcome};
-use switchyard_operator::words::node_name;
 use switchyard_sim::faults::{FaultKind, LogLine};
 use switchyard_sim::operations::{Finding, Outage};
 use switchyard_sim::{Cause, Command, Event, Order, Record};

@@ -2,8 +2,8 @@
 
 use std::fmt::Write as _;
 
+use switchyard_actions::intent::Intent;
 use switchyard_model::{GpuFault, Node};
-use switchyard_operator::intent::Intent;
 use switchyard_sim::Command;
 use switchyard_sim::operations::validator::Probe;
 use switchyard_sim::operations::{Fault, FaultKind, GPU_MEMORY_MIB, GpuReading};

@@ -1,6 +1,6 @@
 //! The scene in a few sentences.
 
-use switchyard_operator::words::{counted, counted_are, grouped, listed, unit};
+use switchyard_actions::words::{counted, counted_are, grouped, listed, unit};
 use switchyard_sim::World;
 
 /// A sentence or two each for the racks, the control plane and the queue.

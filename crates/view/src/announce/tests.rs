@@ -1,7 +1,7 @@
 //! What a listener hears, and what not.
 #![allow(clippy::unwrap_used)]
 
-use switchyard_operator::testing::{job, pass, world};
+use switchyard_actions::testing::{job, pass, world};
 use switchyard_sim::Command;
 
 use super::*;

@@ -1,6 +1,6 @@
 //! Finds what is worth announcing in a running world.
 
-use switchyard_operator::events::{is_news, sentence};
+use switchyard_actions::events::{is_news, sentence};
 use switchyard_sim::{Event, World};
 
 use super::Topic;

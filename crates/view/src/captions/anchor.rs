@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use glam::Vec3;
+use switchyard_actions::thing::Thing;
 use switchyard_model::{JobId, NodeId};
-use switchyard_operator::thing::Thing;
 
 use super::caption::Anchor;
 use crate::layout::control::{CROWN, LogLevels};

@@ -1,10 +1,10 @@
 //! One caption: its words, its buttons, and what it points at.
 
 use glam::Vec3;
+use switchyard_actions::intent::{Intent, Tab};
+use switchyard_actions::thing::Thing;
 use switchyard_lessons::lab::LabView;
 use switchyard_model::{RackId, ReplicaId};
-use switchyard_operator::intent::{Intent, Tab};
-use switchyard_operator::thing::Thing;
 
 use crate::inspector::InspectorView;
 

@@ -1,10 +1,10 @@
 //! Captions about the replicas: an election step by step, the two sides of a partition, and a lost quorum.
 
 use glam::Vec3;
+use switchyard_actions::quorum::{Quorum, are_connected, electable};
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{listed, span};
 use switchyard_model::{ReplicaId, SimDuration, SimTime};
-use switchyard_operator::quorum::{Quorum, are_connected, electable};
-use switchyard_operator::thing::Thing;
-use switchyard_operator::words::{listed, span};
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Endpoint, Event, Replica, World, replica_of};
 
@@ -141,7 +141,7 @@ pub(super) fn outcome(world: &World, leader: ReplicaId, since: SimTime) -> Optio
     };
     let pause = format!("{value} {unit}").trim_end().to_owned();
     let (title, body) = if apart.is_empty() {
-        let elsewhere = if switchyard_operator::kubernetes::is_in_force(world) {
+        let elsewhere = if switchyard_actions::kubernetes::is_in_force(world) {
             "Kubernetes stores its state in etcd, which uses Raft too."
         } else {
             "Real Slurm uses a backup controller, not Raft."

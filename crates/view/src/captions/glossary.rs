@@ -1,7 +1,7 @@
 //! What each kind of object in the scene is, in a sentence or two, and a tour of them for the keyboard.
 
 use glam::Vec3;
-use switchyard_operator::thing::Thing;
+use switchyard_actions::thing::Thing;
 
 use super::caption::{Anchor, Caption};
 use crate::layout::details::{Detail, outlines};

@@ -1,6 +1,6 @@
 //! The caption before anything has been done: it says what the page is.
 
-use switchyard_operator::words::{counted, counted_are, unit};
+use switchyard_actions::words::{counted, counted_are, unit};
 use switchyard_sim::World;
 
 use super::caption::{Caption, Topic};

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use switchyard_actions::words::{counted, grouped, span, unit, units_of};
 use switchyard_model::{JobId, NodeId, SimDuration, SimTime};
-use switchyard_operator::words::{counted, grouped, span, unit, units_of};
 use switchyard_sim::{JobState, World};
 
 use super::caption::{Cost, Tone};

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{counted, minute, node_name, rack_name, span};
 use switchyard_model::{NodeId, ReplicaId, SimTime};
-use switchyard_operator::thing::Thing;
-use switchyard_operator::words::{counted, minute, node_name, rack_name, span};
 use switchyard_sim::{Agent, Endpoint, Sabotage, World};
 
 use super::caption::{Caption, Focus, Note, Shot, Tone, Topic};
@@ -192,10 +192,7 @@ fn aftermath(
     let mut lit: Vec<Thing> = nodes.iter().copied().map(Thing::Node).collect();
     let caption = if let Some(pending) = victims.iter().find(|victim| victim.is_pending(world)) {
         let body = if is_one {
-            format!(
-                "{} lost {lost} and is back in the queue.",
-                switchyard_operator::words::capitalised(&jobs)
-            )
+            format!("{} lost {lost} and is back in the queue.", switchyard_actions::words::capitalised(&jobs))
         } else {
             format!("The {jobs} lost {lost} and went back to the queue.")
         };

@@ -1,10 +1,10 @@
 //! The button that repairs what is broken.
 
-use switchyard_operator::commands::describe_command;
-use switchyard_operator::intent::Intent;
-use switchyard_operator::resolve::{has_power, is_partitioned};
-use switchyard_operator::thing::Thing;
-use switchyard_operator::words::node_name;
+use switchyard_actions::commands::describe_command;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::resolve::{has_power, is_partitioned};
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::node_name;
 use switchyard_sim::faults::Phase;
 use switchyard_sim::{Command, Intervention, World};
 

@@ -1,6 +1,6 @@
 //! The caption of a scenario file.
 
-use switchyard_operator::words::clock;
+use switchyard_actions::words::clock;
 use switchyard_run::baseline::visitor_acts;
 use switchyard_run::scenario_file::end;
 use switchyard_sim::{Scenario, World};

@@ -1,9 +1,9 @@
 //! Captions about a change of scheduling policy, and about how the run compares with its baseline.
 
+use switchyard_actions::kubernetes;
+use switchyard_actions::policy::policy_title;
+use switchyard_actions::words::{capitalised, counted, grouped, unit};
 use switchyard_model::{JobId, SimTime};
-use switchyard_operator::kubernetes;
-use switchyard_operator::policy::policy_title;
-use switchyard_operator::words::{capitalised, counted, grouped, unit};
 use switchyard_run::baseline::BaselineView;
 use switchyard_sim::World;
 
@@ -35,7 +35,7 @@ pub(super) fn backfill_set(world: &World, on: bool) -> Caption {
 
 pub(super) fn policy_set(world: &World, name: &str) -> Caption {
     if !kubernetes::is_wanted(world) {
-        let meaning = switchyard_operator::policy::PolicyView::of(world).meaning;
+        let meaning = switchyard_actions::policy::PolicyView::of(world).meaning;
         return Caption::new(Topic::Setting, format!("The policy is now {}.", policy_title(name)), meaning);
     }
     let (title, body) = if name == kubernetes::PACKING {

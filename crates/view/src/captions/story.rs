@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use switchyard_actions::events::sentence;
+use switchyard_actions::fault_display;
+use switchyard_actions::intent::{Intent, Tab};
+use switchyard_actions::quorum::Quorum;
+use switchyard_actions::words::{capitalised, counted};
 use switchyard_model::{NodeId, ReplicaId};
-use switchyard_operator::events::sentence;
-use switchyard_operator::fault_display;
-use switchyard_operator::intent::{Intent, Tab};
-use switchyard_operator::quorum::Quorum;
-use switchyard_operator::words::{capitalised, counted};
 use switchyard_run::baseline::{BaselineView, split_last_act, visitor_acts};
 use switchyard_run::scenario_file::attribute;
 use switchyard_sim::faults::Phase;

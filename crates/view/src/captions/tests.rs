@@ -4,12 +4,12 @@
 use std::sync::Arc;
 
 use glam::Vec2;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::resolve::{Action, Situation, resolve, usual_side};
+use switchyard_actions::sizes::{FIRST_MOMENT, FIRST_SEED};
+use switchyard_actions::testing::{job, pass, scenario, world};
+use switchyard_actions::thing::Thing;
 use switchyard_model::{JobId, NodeId, ReplicaId, SimTime};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::resolve::{Action, Situation, resolve, usual_side};
-use switchyard_operator::sizes::{FIRST_MOMENT, FIRST_SEED};
-use switchyard_operator::testing::{job, pass, scenario, world};
-use switchyard_operator::thing::Thing;
 use switchyard_run::baseline::{BaselineView, Difference, split_last_act};
 use switchyard_run::run_source::RunSource;
 use switchyard_sim::{Command, Endpoint, Sabotage, World};
@@ -91,7 +91,7 @@ fn an_idle_node_costs_no_work_and_the_last_one_cannot_be_killed_twice() {
     let now = Situation { world: &world, selection: &[], playing: true, speed: 60.0 };
     assert_eq!(
         resolve(&Intent::KillNode, &now),
-        Err(switchyard_operator::intent_error::IntentError::NoNodeIsUp)
+        Err(switchyard_actions::intent_error::IntentError::NoNodeIsUp)
     );
 }
 

@@ -3,10 +3,10 @@
 mod charts;
 mod tables;
 
+use switchyard_actions::intent::File;
+use switchyard_actions::words::{clock, day};
 use switchyard_experiment::text::{quoted, seconds};
 use switchyard_model::SimTime;
-use switchyard_operator::intent::File;
-use switchyard_operator::words::{clock, day};
 use switchyard_run::baseline::BaselineView;
 use switchyard_run::import::jobs_file;
 use switchyard_run::run_source::{JobSource, RunSource};

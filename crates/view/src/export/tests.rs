@@ -1,8 +1,8 @@
 //! What is exported gives the same run, and reads as the command line's tables do.
 #![allow(clippy::unwrap_used)]
 
+use switchyard_actions::testing::pass;
 use switchyard_model::{FleetSpec, NodeId};
-use switchyard_operator::testing::pass;
 use switchyard_run::input_file::InputFile;
 use switchyard_run::run_source::JobSource;
 use switchyard_sim::Command;

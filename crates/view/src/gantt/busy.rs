@@ -1,7 +1,7 @@
 //! How busy the machines were above the lanes that say with what.
 
+use switchyard_actions::words::percent;
 use switchyard_model::SimTime;
-use switchyard_operator::words::percent;
 use switchyard_sim::World;
 
 use super::hours;
@@ -45,7 +45,7 @@ impl Busy {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard_operator::testing::{job, world};
+    use switchyard_actions::testing::{job, world};
 
     #[test]
     fn the_strip_begins_with_what_held_then_and_ends_now() {

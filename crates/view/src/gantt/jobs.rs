@@ -1,9 +1,9 @@
 //! Lanes of jobs: those that ran or run in the order in which they started, then those that wait in queue order.
 
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::policy::Expected;
+use switchyard_actions::queue::{Waiter, Waiters, Why};
 use switchyard_model::{JobId, SimTime};
-use switchyard_operator::accounts::Accounts;
-use switchyard_operator::policy::Expected;
-use switchyard_operator::queue::{Waiter, Waiters, Why};
 use switchyard_sim::{Attempts, World};
 
 use super::{Kind, hours};
@@ -133,7 +133,7 @@ mod tests {
 
     use super::super::{GanttView, LaneOf, Lanes};
     use super::*;
-    use switchyard_operator::testing::{job, pass, world};
+    use switchyard_actions::testing::{job, pass, world};
 
     fn lanes(world: &World) -> Vec<JobLane> {
         let view = GanttView::of(world, &Accounts::of(world.jobs()), LaneOf::Job);

@@ -5,9 +5,9 @@ mod jobs;
 mod nodes;
 mod stacks;
 
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::intent::LaneOf;
 use switchyard_model::{JobId, SimDuration, SimTime};
-use switchyard_operator::accounts::Accounts;
-use switchyard_operator::intent::LaneOf;
 use switchyard_sim::World;
 
 use crate::charts::hours;

@@ -1,8 +1,8 @@
 //! Lanes of nodes: what each was busy with, may be busy with, and is kept for.
 
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::words::rack_name;
 use switchyard_model::{Fleet, JobId, NodeId, SimTime};
-use switchyard_operator::accounts::Accounts;
-use switchyard_operator::words::rack_name;
 use switchyard_sim::World;
 
 use super::stacks::Stacks;
@@ -145,7 +145,7 @@ mod tests {
     #![allow(clippy::unwrap_used, clippy::panic)]
     use super::super::{GanttView, LaneOf, Lanes};
     use super::*;
-    use switchyard_operator::testing::{job, world};
+    use switchyard_actions::testing::{job, world};
 
     fn lanes(world: &World) -> (GanttView, NodeLanes) {
         let view = GanttView::of(world, &Accounts::of(world.jobs()), LaneOf::Node);
@@ -180,7 +180,7 @@ mod tests {
         let jobs = vec![job(7, "a", 1, 600, 4), job(8, "b", 2, 600, 3), job(9, "a", 3, 600, 1)];
         let mut world = world(4, jobs, 10);
         world.apply(switchyard_sim::Command::SetPolicy("conservative-machine".into())).unwrap();
-        switchyard_operator::testing::pass(&mut world, 20);
+        switchyard_actions::testing::pass(&mut world, 20);
         let (_, view) = lanes(&world);
         assert_eq!(bars(&view, Kind::Reserved), [(8, (0.0, 3.0))]);
         let planned: Vec<u64> = bars(&view, Kind::Planned).iter().map(|(job, _)| *job).collect();
@@ -191,7 +191,7 @@ mod tests {
     fn what_a_lost_attempt_ran_on_stays_in_sight_after_the_next_one_began() {
         let mut world = world(3, vec![job(7, "a", 1, 3_000, 2)], 60);
         world.apply(switchyard_sim::Command::CrashNode(NodeId(1))).unwrap();
-        switchyard_operator::testing::pass(&mut world, 120);
+        switchyard_actions::testing::pass(&mut world, 120);
         let (_, view) = lanes(&world);
         assert_eq!(bars(&view, Kind::Ran), [(7, (0.0, 2.0))]);
         assert_eq!(bars(&view, Kind::Runs), [(7, (0.0, 1.0)), (7, (2.0, 3.0))]);

@@ -1,8 +1,8 @@
 //! The payloads of `event`.
 
 use serde::Serialize;
+use switchyard_actions::events::sentence;
 use switchyard_model::JobId;
-use switchyard_operator::events::sentence;
 use switchyard_sim::{Event, World};
 
 const MOST_AT_ONCE: usize = 20;

@@ -1,12 +1,12 @@
 //! A host's request as the page's script hands it over, and whether this run can carry it out.
 
+use switchyard_actions::intent::Intent;
+use switchyard_actions::intent_error::IntentError;
+use switchyard_actions::policy::policy_wanted;
+use switchyard_actions::resolve::{Action, Situation, resolve};
+use switchyard_actions::selection;
+use switchyard_actions::switch::backfill_wanted;
 use switchyard_model::SimTime;
-use switchyard_operator::intent::Intent;
-use switchyard_operator::intent_error::IntentError;
-use switchyard_operator::policy::policy_wanted;
-use switchyard_operator::resolve::{Action, Situation, resolve};
-use switchyard_operator::selection;
-use switchyard_operator::switch::backfill_wanted;
 use switchyard_sim::{Command, World};
 
 /// What is to be done before the host is answered.

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use serde::Serialize;
+use switchyard_actions::policy::policy_wanted;
+use switchyard_actions::queue::{Waiter, Waiters};
+use switchyard_actions::switch::backfill_wanted;
+use switchyard_actions::thing::Thing;
 use switchyard_model::{JobId, Outcome, SimTime};
-use switchyard_operator::policy::policy_wanted;
-use switchyard_operator::queue::{Waiter, Waiters};
-use switchyard_operator::switch::backfill_wanted;
-use switchyard_operator::thing::Thing;
 use switchyard_sim::{JobState, World};
 
 const QUEUE_TOLD: usize = 20;

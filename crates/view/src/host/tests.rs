@@ -2,9 +2,9 @@
 #![allow(clippy::unwrap_used)]
 
 use serde_json::{Value, json};
+use switchyard_actions::testing::{job, pass, world};
+use switchyard_actions::thing::Thing;
 use switchyard_model::JobId;
-use switchyard_operator::testing::{job, pass, world};
-use switchyard_operator::thing::Thing;
 use switchyard_sim::World;
 
 use super::*;

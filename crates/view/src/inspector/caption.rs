@@ -1,6 +1,6 @@
 //! Fits the inspector's headline and supporting line into the page's caption band.
 
-use switchyard_operator::thing::Thing;
+use switchyard_actions::thing::Thing;
 
 use super::InspectorView;
 

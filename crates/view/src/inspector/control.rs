@@ -1,15 +1,15 @@
 //! Replicas of the control plane and the signal, explained.
 
+use switchyard_actions::intent::Intent;
+use switchyard_actions::kubernetes;
+use switchyard_actions::mark::Mark;
+use switchyard_actions::policy::PolicyView;
+use switchyard_actions::queue::{Waiter, Waiters};
+use switchyard_actions::quorum::are_connected;
+use switchyard_actions::switch::SwitchView;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{counted, counted_are, grouped, span};
 use switchyard_model::ReplicaId;
-use switchyard_operator::intent::Intent;
-use switchyard_operator::kubernetes;
-use switchyard_operator::mark::Mark;
-use switchyard_operator::policy::PolicyView;
-use switchyard_operator::queue::{Waiter, Waiters};
-use switchyard_operator::quorum::are_connected;
-use switchyard_operator::switch::SwitchView;
-use switchyard_operator::thing::Thing;
-use switchyard_operator::words::{counted, counted_are, grouped, span};
 use switchyard_raft::{Role, Status};
 use switchyard_sim::{Endpoint, World, replica_of};
 

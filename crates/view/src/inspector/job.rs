@@ -1,17 +1,17 @@
 //! A job, explained.
 
-use switchyard_model::{JobId, JobSpec, NodeId, Outcome, SimTime};
-use switchyard_operator::accounts::Accounts;
-use switchyard_operator::intent::Intent;
-use switchyard_operator::kubernetes;
-use switchyard_operator::mark::Mark;
-use switchyard_operator::policy::Expected;
-use switchyard_operator::queue::{Waiter, Waiters, Why};
-use switchyard_operator::thing::Thing;
-use switchyard_operator::words::{
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::kubernetes;
+use switchyard_actions::mark::Mark;
+use switchyard_actions::policy::Expected;
+use switchyard_actions::queue::{Waiter, Waiters, Why};
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{
     counted, counted_are, deadline, grouped, listed, minute, moment, node_name, node_names, ordinal,
     relative, shape, span, unit, units_of,
 };
+use switchyard_model::{JobId, JobSpec, NodeId, Outcome, SimTime};
 use switchyard_scheduler::Reason;
 use switchyard_sim::{Command, JobRecord, JobState, Order, Reply, World};
 

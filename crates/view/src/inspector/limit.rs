@@ -1,8 +1,8 @@
 //! The time limit of a job, as a field to edit.
 
+use switchyard_actions::intent::Intent;
+use switchyard_actions::thing::Thing;
 use switchyard_model::{JobId, SimDuration, slurm_time};
-use switchyard_operator::intent::Intent;
-use switchyard_operator::thing::Thing;
 use switchyard_sim::{JobState, Op, Order, World};
 
 /// The minutes that the buttons beside the field go through.
@@ -86,7 +86,7 @@ mod tests {
     use switchyard_sim::Command;
 
     use super::*;
-    use switchyard_operator::testing::{pass, world};
+    use switchyard_actions::testing::{pass, world};
 
     #[test]
     fn the_field_takes_minutes_warns_before_a_stop_and_shows_what_was_asked() {

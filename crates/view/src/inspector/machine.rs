@@ -1,16 +1,16 @@
 //! Nodes, their GPUs, racks and switches, explained.
 
-use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId};
-use switchyard_operator::accounts::Accounts;
-use switchyard_operator::intent::Intent;
-use switchyard_operator::kubernetes;
-use switchyard_operator::mark::Mark;
-use switchyard_operator::resolve::has_power;
-use switchyard_operator::thing::{SLOTS_PER_NODE, Thing, units_of_slot};
-use switchyard_operator::words::{
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::kubernetes;
+use switchyard_actions::mark::Mark;
+use switchyard_actions::resolve::has_power;
+use switchyard_actions::thing::{SLOTS_PER_NODE, Thing, units_of_slot};
+use switchyard_actions::words::{
     counted, fault_name, grouped, moment, node_name, rack_name, relative, shows_gpus, span, unit, unit_on,
     units_of, units_on,
 };
+use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId};
 use switchyard_sim::{Agent, Command, Endpoint, NodeState, Order, RunningPart, World};
 
 use super::{InspectorView, Tone, act, command_act};

@@ -9,16 +9,16 @@ mod service;
 #[cfg(test)]
 mod tests;
 
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::commands::describe_command;
+use switchyard_actions::fault_display;
+use switchyard_actions::intent::Intent;
+use switchyard_actions::keymap::key_for;
+use switchyard_actions::mark::Mark;
+use switchyard_actions::resolve::has_power;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{listed, thing_name};
 use switchyard_lessons::incident;
-use switchyard_operator::accounts::Accounts;
-use switchyard_operator::commands::describe_command;
-use switchyard_operator::fault_display;
-use switchyard_operator::intent::Intent;
-use switchyard_operator::keymap::key_for;
-use switchyard_operator::mark::Mark;
-use switchyard_operator::resolve::has_power;
-use switchyard_operator::thing::Thing;
-use switchyard_operator::words::{listed, thing_name};
 use switchyard_sim::{Command, World};
 
 pub use self::caption::{DETAIL_CHARS, HEADLINE_CHARS};

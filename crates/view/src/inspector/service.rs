@@ -1,9 +1,9 @@
 //! The services beside the control plane, explained.
 
-use switchyard_operator::intent::Intent;
-use switchyard_operator::mark::Mark;
-use switchyard_operator::thing::Thing;
-use switchyard_operator::words::{counted, counted_are};
+use switchyard_actions::intent::Intent;
+use switchyard_actions::mark::Mark;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{counted, counted_are};
 use switchyard_sim::{Command, Event, World};
 
 use super::{InspectorView, Tone, act, command_act};

@@ -1,7 +1,7 @@
 //! Tests of what the inspector says.
 #![allow(clippy::unwrap_used)]
+use switchyard_actions::testing::{job, pass, world};
 use switchyard_model::{GpuFault, JobId, NodeId, RackId, ReplicaId};
-use switchyard_operator::testing::{job, pass, world};
 use switchyard_sim::operations::FaultKind;
 use switchyard_sim::{Command, DiskFault, Endpoint, Order};
 

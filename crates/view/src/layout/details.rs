@@ -3,7 +3,7 @@
 use std::f32::consts::TAU;
 
 use glam::Vec3;
-use switchyard_operator::thing::Thing;
+use switchyard_actions::thing::Thing;
 use switchyard_sim::Endpoint;
 
 use super::control::{CROWN, LogLevels, replica_angle, replica_pose};

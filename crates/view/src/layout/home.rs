@@ -1,8 +1,8 @@
 //! Where the camera has to stand so that the yard, or one thing, fills the free part of the canvas.
 
 use glam::{Vec2, Vec3};
+use switchyard_actions::camera::{DISTANCE, View};
 use switchyard_model::RackId;
-use switchyard_operator::camera::{DISTANCE, View};
 
 use super::control::replica_pose;
 use super::lane::{lane_blocks, lane_pose};

@@ -1,9 +1,9 @@
 //! Words that belong to places in the picture; the panels paint them flat on the screen.
 
 use glam::Vec3;
+use switchyard_actions::thing::Thing;
+use switchyard_actions::words::{counted, ordinal};
 use switchyard_model::{NodeId, ReplicaId};
-use switchyard_operator::thing::Thing;
-use switchyard_operator::words::{counted, ordinal};
 
 use super::control::{LogLevels, replica_pose};
 use super::lane::{lane_blocks, lane_pose};
@@ -257,8 +257,8 @@ pub fn rest_of_queue(scene: &SceneState) -> Option<Label> {
 mod tests {
     use super::*;
     use crate::scene_state::{Node, Waiting};
+    use switchyard_actions::words::rack_name;
     use switchyard_model::{JobId, RackId};
-    use switchyard_operator::words::rack_name;
 
     #[test]
     fn what_is_not_drawn_is_counted() {
@@ -341,7 +341,7 @@ mod tests {
         let texts = |scene: &SceneState, names_replicas| {
             overview_labels(scene, names_replicas).into_iter().map(|label| label.text).collect::<Vec<_>>()
         };
-        let world = switchyard_operator::testing::world(4, Vec::new(), 30);
+        let world = switchyard_actions::testing::world(4, Vec::new(), 30);
         let mut scene = crate::scene_builder::SceneBuilder::new(world.jobs()).scene(&world, false);
         let parts =
             ["GPU nodes", "Control plane\n(Raft replicas)", "Job queue", "Scheduler", "Storage,\naccounting"];

@@ -1,7 +1,7 @@
 //! Lines between things: rails on the floor, cables overhead, and the ways that messages and jobs take.
 
 use glam::Vec3;
-use switchyard_operator::thing::SLOTS_PER_NODE;
+use switchyard_actions::thing::SLOTS_PER_NODE;
 use switchyard_sim::Endpoint;
 
 use super::control::{LogLevels, replica_pose};

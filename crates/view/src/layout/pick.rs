@@ -1,8 +1,8 @@
 //! What a pointer's ray hits first: upright boxes about the things of the scene state.
 
 use glam::Vec3;
+use switchyard_actions::thing::Thing;
 use switchyard_model::JobId;
-use switchyard_operator::thing::Thing;
 
 use super::control::{CROWN, LogLevels, replica_pose};
 use super::lane::lane_blocks;

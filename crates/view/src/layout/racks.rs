@@ -1,7 +1,7 @@
 //! Where racks, trays and GPUs stand: rows on arcs about the centre, the first of eight, the outer ones longer.
 
 use glam::Vec3;
-use switchyard_operator::thing::RACKS_IN_FIRST_ROW;
+use switchyard_actions::thing::RACKS_IN_FIRST_ROW;
 
 use super::measures::{
     FIRST_TRAY, GPU_PITCH_X, GPU_PITCH_Z, LEAF, RACK, RACK_RADIUS, RACK_ROW, RACK_SPACING, SPINE_BEHIND,

@@ -2,7 +2,7 @@
 //! middle of the free rectangle without being looked at askew.
 
 use glam::{Mat4, Quat, Vec2, Vec3};
-use switchyard_operator::camera::View;
+use switchyard_actions::camera::View;
 
 use super::home::FOV_DEG;
 use super::pick::Ray;

@@ -1,7 +1,7 @@
 //! What the visitor did in the scene or the terminal, as changes to the snapshot.
 
+use switchyard_actions::words::node_name;
 use switchyard_model::SimTime;
-use switchyard_operator::words::node_name;
 use switchyard_sim::{Command, Intervention, Order};
 
 use super::{Change, ChangeKind, LiveCluster};

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::intent::NowIntent;
 use switchyard_experiment::text::{capital, quoted};
 use switchyard_model::{JobId, SimDuration};
-use switchyard_operator::intent::NowIntent;
 use switchyard_sim::Intervention;
 
 use super::{Answer, Change, ChangeKind, LiveCluster, NowView, Question, Step, acts};

@@ -1,8 +1,8 @@
 //! The tab with a forecaster in place of the worker.
 #![allow(clippy::unwrap_used)]
 
+use switchyard_actions::intent::NowIntent;
 use switchyard_model::{JobId, NodeId};
-use switchyard_operator::intent::NowIntent;
 use switchyard_sim::{Command, Intervention, Order};
 
 use super::*;

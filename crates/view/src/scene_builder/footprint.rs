@@ -1,7 +1,7 @@
 //! How much room a job takes in the picture: in the lane while it waits, on the trays when it starts.
 
+use switchyard_actions::thing::SLOTS_PER_NODE;
 use switchyard_model::{JobSpec, NodeId, NodeShare, Placement, Shape};
-use switchyard_operator::thing::SLOTS_PER_NODE;
 use switchyard_sim::World;
 
 /// How a waiting job stands in the lane: nodes and slots of each.

@@ -5,20 +5,20 @@ mod parted;
 
 use std::sync::Arc;
 
+use switchyard_actions::accounts::Accounts;
+use switchyard_actions::intent::Colouring;
+use switchyard_actions::kubernetes::held_on;
+use switchyard_actions::thing::SLOTS_PER_NODE;
+use switchyard_actions::words::{deadline, rack_name};
 use switchyard_model::{Job, NodeId, Rack as FleetRack};
-use switchyard_operator::accounts::Accounts;
-use switchyard_operator::intent::Colouring;
-use switchyard_operator::kubernetes::held_on;
-use switchyard_operator::thing::SLOTS_PER_NODE;
-use switchyard_operator::words::{deadline, rack_name};
 use switchyard_raft::Role as RaftRole;
 use switchyard_scheduler::Reservation;
 use switchyard_sim::{
     Endpoint, Event, Flight, JobRecord, JobState, MessageKind, NodeState, Replica as SimReplica, World,
 };
 
-use crate::colouring::JobColours;
 use crate::glow::Glow;
+use crate::job_colors::JobColours;
 use crate::scene_state::{
     Animation, Feed, HeadReservation, Health, Kind, Message, Node, Rack, Replica, Role, Run, SLABS_SHOWN,
     SceneState, Signal, Slab, Slot, Tint, Waiting,
@@ -83,7 +83,7 @@ impl SceneBuilder {
             services: services(world),
             committed: world.highest_applied(),
             has_gpus: world.fleet().has_gpus(),
-            is_kubernetes: switchyard_operator::kubernetes::is_in_force(world),
+            is_kubernetes: switchyard_actions::kubernetes::is_in_force(world),
             dead_leaves: world.network().dead_leaves().iter().copied().collect(),
             feeds: feeds(world),
             passes: reference.and_then(|from| passes(world, from)),
@@ -93,7 +93,7 @@ impl SceneBuilder {
             kept: reservation.map(|kept| HeadReservation {
                 job: kept.job,
                 from: deadline(kept.at, world.now()),
-                may_move: switchyard_operator::policy::reservations_may_move(world),
+                may_move: switchyard_actions::policy::reservations_may_move(world),
             }),
             pending: world.counts().pending as usize,
             signal: signal(world),

@@ -1,8 +1,8 @@
 //! Small yards, and what of them is on the scene state.
 
 #![allow(clippy::unwrap_used)]
+use switchyard_actions::testing::{job, pass, world};
 use switchyard_model::{JobId, JobSpec, RackId, Shape};
-use switchyard_operator::testing::{job, pass, world};
 use switchyard_sim::{Command, Order};
 
 use super::*;
@@ -142,7 +142,7 @@ fn a_node_without_gpus_shows_its_cpus_under_its_own_name() {
     let mut wide = job(1, "a", 5, 500, 1);
     Arc::make_mut(&mut wide.spec).shape = Shape::Nodes { nodes: 1, per_node };
     let mut world =
-        World::new(&switchyard_operator::testing::scenario(), fleet.build().unwrap(), vec![wide]).unwrap();
+        World::new(&switchyard_actions::testing::scenario(), fleet.build().unwrap(), vec![wide]).unwrap();
     pass(&mut world, 20);
     let scene = SceneBuilder::new(&[]).scene(&world, false);
     let busy = |node: &Node| node.slots.iter().filter(|slot| slot.run.is_some()).count();

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use switchyard_actions::accounts::{Accounts, COLOURS};
+use switchyard_actions::intent::Colouring;
 use switchyard_model::SimTime;
-use switchyard_operator::accounts::{Accounts, COLOURS};
-use switchyard_operator::intent::Colouring;
 use switchyard_sim::{Event, JobRecord, JobState, Record};
 
 use crate::legend::LegendView;
@@ -124,8 +124,8 @@ impl JobColours {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
+    use switchyard_actions::testing::{job, world};
     use switchyard_model::JobId;
-    use switchyard_operator::testing::{job, world};
 
     /// Job 1 runs at once on three of four nodes, 2 needs all and waits, 3 passes it.
     fn colours(by: Colouring) -> Vec<u8> {
