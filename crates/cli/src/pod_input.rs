@@ -20,7 +20,7 @@ const NO_NODES: &str = "the files contain no nodes; add a node list (`kubectl ge
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct PodArgs {
-    /// Resample the openb pods to this multiple of the cluster's GPUs, and create them all at once in random order
+    /// Resample the openb pods until they request FACTOR times the cluster's GPUs, and create them all at once in random order
     #[arg(long, value_name = "FACTOR", value_parser = pods::demand, help_heading = "Workload")]
     pub(crate) demand: Option<f64>,
 

@@ -36,8 +36,8 @@ pub(crate) struct RunArgs {
 
     /// Stop at this simulated time, in seconds
     ///
-    /// By default the run stops when all jobs have ended, or at most 30 days plus the longest time limit after the last
-    /// submission.
+    /// By default, the run stops when all jobs have ended. After the last submission, it runs for at most 30 days plus
+    /// the longest time limit.
     #[arg(long, value_name = "SECS", value_parser = moment)]
     pub(crate) until: Option<SimTime>,
 

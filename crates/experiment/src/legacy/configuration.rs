@@ -22,7 +22,7 @@ pub const USUAL: [&str; 8] =
 #[rustfmt::skip]
 const NAMES: [(&str, &str, &str); 8] = [
     ("K0", "K0", "kube-scheduler 1.34 with its default configuration"),
-    ("K0-pack", "K0-pack", "kube-scheduler with bin packing: MostAllocated, GPUs 5 : CPU 1 : memory 1"),
+    ("K0-pack", "K0-pack", "kube-scheduler with bin packing: MostAllocated with weights GPU 5, CPU 1, memory 1"),
     (OWN, "K0", "kube-scheduler with the profile from --scheduler-config"),
     ("S0", "seed-lab", "Slurm with priorities and backfill; each job gets all of its nodes at once"),
     ("D-fifo", "D-fifo", "Baseline: oldest pod first, on the first node that fits"),

@@ -5,6 +5,7 @@
 mod expression;
 mod figure;
 mod file;
+mod goal;
 mod list;
 mod lookahead;
 mod player;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use switchyard_actions::intent::{Intent, LabIntent};
+use switchyard_actions::intent::{Intent, LabIntent, Tab};
 use switchyard_actions::resolve::{Action, Situation, resolve};
 use switchyard_model::SimTime;
 use switchyard_run::run_source::RunSource;
@@ -221,6 +221,10 @@ impl Player {
         }
         let now = self.world.now();
         run_to(&mut self.world, now)?;
+        if step.run.as_ref().is_some_and(|run| run.baseline) {
+            // The Charts view compares the run with its baseline. A tab that the step opens itself comes later and wins.
+            self.outbox.push(Intent::OpenTab(Tab::Charts));
+        }
         self.carry_out(&step.intents)?;
         if step.assert.as_ref().is_some_and(|claim| !claim.holds(self.facts(&self.world))) {
             if self.source.scenario != self.lab.source().scenario {

@@ -248,3 +248,20 @@ fn a_button_that_the_visitor_made_impossible_leaves_a_free_step_as_it_is() {
     page.is_at("act").send(&LabIntent::Next).settle();
     page.is_at("watch");
 }
+
+#[test]
+fn a_step_that_asks_for_the_baseline_opens_the_charts() {
+    let text = text_of("traces/labs/backfill.json").replace(r#""do": [{"open_tab": "charts"}],"#, "");
+    let mut player = Player::new(Arc::new(Lab::read(text.as_bytes()).unwrap()), None).unwrap();
+    let charts = Intent::OpenTab(switchyard_actions::intent::Tab::Charts);
+    while player.step().id != "watch" {
+        assert!(!player.outbox.contains(&charts));
+        let intent =
+            if player.step().buttons.is_empty() { LabIntent::Answer(0) } else { LabIntent::Press(0) };
+        let has_choice = !(player.step().buttons.is_empty() && player.step().answers.is_empty());
+        while !player.prepare().unwrap() {}
+        player.press(&if has_choice { intent } else { LabIntent::Next }).unwrap();
+        while !player.prepare().unwrap() {}
+    }
+    assert!(player.outbox.contains(&charts));
+}

@@ -57,7 +57,6 @@ pub struct LabView {
     pub progress: Option<f32>,
     /// That the scene doesn't show the step, and the way back.
     pub note: Option<(&'static str, Control)>,
-    pub shows_baseline: bool,
     pub can_go_back: bool,
     pub is_last: bool,
     /// Whether the terminal should get more room.
@@ -123,7 +122,6 @@ impl Player {
             goals: self.goals(world),
             measured: self.lab.measured.as_ref().filter(|_| self.is_last()).cloned(),
             pointers: step.point.iter().map(|(thing, text)| (*thing, text.fill(facts))).collect(),
-            shows_baseline: step.run.as_ref().is_some_and(|run| run.baseline),
             is_last: self.is_last(),
             needs_terminal: self.lab.large_terminal,
             progress: step.run.as_ref().map(|_| 0.0),
@@ -138,17 +136,6 @@ impl Player {
         self.add_tuning(&mut view);
         self.add_way_on(&mut view);
         view
-    }
-
-    /// The goals of the current step, each with whether it is met: those that the lab file lists, then that of a tuning step.
-    fn goals(&self, world: &World) -> Vec<(String, bool)> {
-        let (step, facts) = (self.step(), self.facts(world));
-        let mut goals: Vec<_> =
-            step.goals.iter().map(|(text, goal)| (text.fill(facts), goal.holds(facts))).collect();
-        if let (Some(tuning), Some((trial, _))) = (&step.tuning, &self.trials) {
-            goals.push(tuning.goal(trial));
-        }
-        goals
     }
 
     /// The index of the step that a button names with `then`.

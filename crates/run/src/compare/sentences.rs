@@ -150,7 +150,7 @@ pub(super) fn cautions(comparison: &Comparison<'_>, titles: &[String]) -> Vec<St
     if comparison.trials.len() > 1 && n < ENOUGH {
         let few = counted(n as u64, "workload");
         all.push(format!(
-            "This is only {few}, and other jobs could reverse the differences. Choose {ENOUGH} \
+            "These results cover only {few}, and other jobs could change the outcome. Choose {ENOUGH} \
              or more {noun}s to see how much the results vary."
         ));
     }

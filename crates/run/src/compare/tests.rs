@@ -59,7 +59,7 @@ fn one_click_tells_the_waits_who_gains_and_the_first_decision() {
         results.headline,
         "The mean wait is 3 min with Backfill (EASY) and 7 min 20 s with Strict FIFO."
     );
-    assert!(results.cautions[0].starts_with("This is only 1 workload"));
+    assert!(results.cautions[0].starts_with("These results cover only 1 workload"));
     assert_eq!(
         results.decisions[0].words,
         "At 00:02:00, Backfill (EASY) starts job 3 out of order. With Strict FIFO, it waits 13 min longer."
@@ -190,7 +190,7 @@ fn work_that_time_limits_cut_off_is_reported_for_the_variants_that_lose_it() {
     let mixed = results(&after(&source, &[ToggleLimits("exact".into()), Run]));
     let (first, second) = (&mixed.cautions[0], &mixed.cautions[1]);
     assert!(first.starts_with("With ") && first.ends_with(cut_off) && !first.contains("exact"), "{first}");
-    assert!(second.starts_with("This is only 1 workload"), "{second}");
+    assert!(second.starts_with("These results cover only 1 workload"), "{second}");
 }
 
 #[test]

@@ -132,7 +132,7 @@ catalog! {
             speed: 500,
             gpu_reading: |gpu| (gpu.hardware_slowdown, gpu.clock_mhz) = (true, gpu.clock_mhz.min(990)),
         }
-        GpuNarrowLink "gpu_narrow_link" Gpu "narrow PCIe link" "The PCIe link reports x8 instead of x16. Jobs are not affected." {
+        GpuNarrowLink "gpu_narrow_link" Gpu "degraded PCIe link" "The PCIe link reports x8 instead of x16. Jobs are not affected." {
             gpu_reading: |gpu| gpu.narrow_link = true,
             in_menu: false,
         }
@@ -143,7 +143,7 @@ catalog! {
             utilization: Some(4..12),
         }
         TelemetryMissing "telemetry_missing" AnyNodes "missing telemetry" "The collector reports no samples." {}
-        TelemetryLate "telemetry_late" AnyNodes "late telemetry" "The collector's samples are five minutes old." { in_menu: false }
+        TelemetryLate "telemetry_late" AnyNodes "delayed telemetry" "The collector's samples are five minutes old." { in_menu: false }
         TelemetryUnreadable "telemetry_unreadable" AnyNodes "unreadable telemetry" "The collector reports [N/A] for every value." {
             in_menu: false,
         }
@@ -191,8 +191,8 @@ catalog! {
         LeafDown "fail_leaf" Rack "failed leaf switch" "The hosts in the rack can't reach any host, not even each other." {
             effect: World::set_leaf,
             is_active: |world, fault| fault.rack.is_some_and(|rack| world.network().dead_leaves().contains(&rack)),
-            begin: action("Fail leaf switch", "You took down the leaf switch of rack {target}.", |fault| fault.rack.map(Command::FailLeaf)),
-            end: action("Restore leaf switch", "You restored the leaf switch of rack {target}.", |fault| fault.rack.map(Command::RestoreLeaf)),
+            begin: action("Fail leaf switch", "You took down the leaf switch in rack {target}.", |fault| fault.rack.map(Command::FailLeaf)),
+            end: action("Restore leaf switch", "You restored the leaf switch in rack {target}.", |fault| fault.rack.map(Command::RestoreLeaf)),
         }
         FeedDown "fail_feed" Feed "failed power feed" "The replicas and nodes in the feed's racks lose power." {
             effect: World::set_feed,
