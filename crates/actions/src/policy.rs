@@ -70,7 +70,7 @@ impl LimitChoice {
         LimitChoice {
             model: "exact",
             title: "Exact",
-            meaning: "The actual runtime, rounded up to a minute.",
+            meaning: "The actual runtime, rounded up to the next minute.",
         },
         LimitChoice { model: "padded:3", title: "3 × runtime", meaning: "Three times the actual runtime." },
     ];

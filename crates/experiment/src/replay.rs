@@ -71,7 +71,7 @@ pub fn caveat(policy: &Policy) -> Option<String> {
     policy.discipline.is_per_pod().then(|| {
         format!(
             "Under {}, a pod counts as working as soon as it is bound, even if the rest of its job is pending. This \
-             favors it for jobs whose pods must run together; the kubernetes policy makes them wait. It also ignores \
+             makes the results optimistic for jobs whose pods must run together; the kubernetes policy makes those pods wait. A per-pod policy also ignores \
              partitions, features, dependencies and account limits.",
             policy.name
         )

@@ -86,7 +86,7 @@ fn check_scenario<'a>(scenario: &'a Scenario, commands: &mut Vec<&'a Command>) -
     require(entries <= 200, "a site with more than 200 entries")?;
     require(
         initial.is_none_or(|initial| initial.at <= LAST_MOMENT),
-        "an initial state after more than ten years",
+        "an initial state more than ten years into the run",
     )?;
     require(jobs <= 5_000, "a scenario with more than 5,000 jobs")?;
     let classes = || scenario.fleet.iter().flat_map(|fleet| &fleet.classes);

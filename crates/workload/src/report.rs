@@ -155,7 +155,7 @@ impl ChangeKind {
                  the partition sets a limit"
             }
             ChangeKind::NoLimitMinutes => {
-                "no time limit in the trace; the runtime (rounded up to a minute) \
+                "no time limit in the trace; the runtime (rounded up to the next minute) \
                  is used unless the partition sets a limit"
             }
             ChangeKind::RunsToLimit => {

@@ -141,7 +141,7 @@ pub(crate) enum OverrunArg {
     Kill,
     /// Let the job finish, and raise its time limit to its runtime
     Extend,
-    /// Match pyss: plan with the longer of the two, kill the job at its limit, and round a runtime of 0 up to 1 s
+    /// Match pyss: plan with the longer of the runtime and the time limit, kill the job at its limit, and round a runtime of 0 up to 1 s
     Both,
 }
 

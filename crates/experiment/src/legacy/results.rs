@@ -207,7 +207,7 @@ impl Results {
                 !evicting.is_empty() && evicting.len() < self.names.len(),
                 format!(
                     "Under {}, preempted pods restart from the beginning, while Slurm (S0) and gangs=wait never \
-                     preempt. For a like-for-like comparison, add +preempt=never.",
+                     preempt. For a fair comparison, add +preempt=never.",
                     evicting.join(", ")
                 ),
             ),

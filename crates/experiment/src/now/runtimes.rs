@@ -95,7 +95,7 @@ impl LimitUse {
         }
         format!(
             "Runtimes are sampled from the fraction of the time limit used by {}. Per-user history is used \
-             for {} with at least {ENOUGH} finished jobs. A running job is sampled only from jobs that \
+             for {} with at least {ENOUGH} finished jobs. A running job's runtime is sampled only from jobs that \
              used more of their time limit than it has so far.",
             counted(self.jobs, "finished job"),
             counted(self.by_user.values().filter(|shares| shares.len() >= ENOUGH).count(), "user")

@@ -98,7 +98,7 @@ impl Subject {
         let mut dump = Dump::default();
         for file in self.0.files() {
             if !is_dump(&file.bytes) {
-                return Err("a policy for single pods needs a trace or a kubectl dump, not a Slurm snapshot; choose Kubernetes instead".into());
+                return Err("a per-pod policy needs a trace or a kubectl dump, not a Slurm snapshot; choose Kubernetes instead".into());
             }
             dump.add(&file.name, Box::new(&file.bytes[..]))?;
         }

@@ -22,11 +22,11 @@ impl Reason {
                 "It is waiting for the next scheduling attempt.".to_owned()
             }
             Reason::PodsPending { .. } => {
-                "Each pod needs room on a node before another pod takes it. Nothing is reserved for it."
+                "Each of its pods has to be scheduled before other pods take the free resources. Nothing is reserved for it."
                     .to_owned()
             }
             Reason::TooSpread { .. } => {
-                "Running jobs have to free up resources on fewer nodes. Allowing more nodes would also help."
+                "Running jobs have to finish so that it fits on fewer nodes. Allowing it to span more nodes would also help."
                     .to_owned()
             }
             Reason::Licences { asked, total, .. } if asked > total => NEVER.to_owned(),
@@ -35,7 +35,7 @@ impl Reason {
             }
             Reason::WouldDelayReservation { head, left, .. } => {
                 format!(
-                    "Job {head} has to start first. With a time limit of {left} or less, it could start now."
+                    "Job {head} has to start first. With a time limit of {left} or less, this job could start now."
                 )
             }
             Reason::BehindHead { head, passing: PassingBy::Nobody } => {

@@ -15,7 +15,7 @@ use super::request::{Amounts, CPUS, GPUS, MEMORY};
 use super::values::{self, AMPLE_MIB, narrow};
 
 pub(super) const OVERCOMMITTED: &str =
-    "If running jobs hold more than their node has, they get only what is left";
+    "If running jobs hold more resources than their node has, they get only what is left";
 
 /// How much is known of one resource of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -150,7 +150,7 @@ impl Dump {
         };
         note(
             self.services().len(),
-            "long-running pods (such as Deployments and DaemonSets) keep their share of their nodes",
+            "long-running pods (such as Deployments and DaemonSets) keep the resources that they request on their nodes",
         );
         let running = pods.iter().filter(|one| one.ran.is_some() && one.pod.ended.is_none());
         note(running.count(), "pods that were still running are replayed with their runtime so far");
@@ -165,7 +165,7 @@ impl Dump {
             for (resource, count) in counted.ignored(&requests.collect::<NamedResources>()) {
                 note(
                     count as usize,
-                    &format!("requests for {} are ignored, because no node has it", shown(resource)),
+                    &format!("requests for {} are ignored, because no node has that resource", shown(resource)),
                 );
             }
         }

@@ -115,7 +115,7 @@ impl PodTrace {
             ),
             (
                 with_shards,
-                "Kubernetes counts shards separately from GPUs, so a GPU can be given out both ways at once",
+                "Kubernetes counts shards separately from GPUs, so the same GPU can be allocated whole and as shards at the same time",
             ),
         ]
         .into_iter();

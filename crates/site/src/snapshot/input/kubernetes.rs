@@ -45,8 +45,8 @@ impl Objects {
                 if pod.is_service && !has_ended(&pod) && !pod.node.is_empty() && is_small(&pod) =>
             {
                 assumptions.about(
-                    "Services that request less than one CPU are subtracted from their nodes. On a node that isn't listed, \
-                     they are merged into one job, or ignored if they total less than half a CPU",
+                    "For long-running pods that request less than one CPU, the requests are subtracted from the node's capacity. On a node that isn't listed, \
+                     these pods are merged into one job, or ignored if they total less than half a CPU",
                     &pod.label(),
                 );
                 self.small.insert(pod.label(), (record, *pod));
