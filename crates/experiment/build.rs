@@ -7,6 +7,7 @@ use std::{env, fs};
 fn main() {
     println!("cargo::rerun-if-env-changed=SWITCHYARD_COMMIT");
     let commit = env::var("SWITCHYARD_COMMIT").ok().or_else(packaged_commit).or_else(checked_out_commit);
+    let commit = commit.filter(|commit| !commit.is_empty());
     let suffix = commit.map(|commit| format!("+{commit:.7}")).unwrap_or_default();
     println!("cargo::rustc-env=SWITCHYARD_VERSION={}{suffix}", env!("CARGO_PKG_VERSION"));
 }

@@ -109,7 +109,7 @@ const SLIM: f32 = 0.72;
 /// How a line looks.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Pen {
-    /// Its colour.
+    /// Its color.
     pub material: MaterialId,
     /// Its width in logical pixels.
     pub px: f32,

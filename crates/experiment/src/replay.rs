@@ -1,4 +1,4 @@
-//! Any policy on any input. Whole jobs go to the scheduler's replay, and [pods](crate::pods) to ours; both give the same kind of result.
+//! Any policy on any input. The scheduler crate replays whole jobs, and [`crate::pods`] replays pods. Both return a [`Replayed`].
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,7 +9,7 @@ use switchyard_scheduler::metrics::{
     Curves, CutOff, Horizon, Metrics, MetricsOptions, Resource, ResourceTime, UsageLedger,
 };
 use switchyard_scheduler::{
-    Overrun, Policy, Reason, ReplayError, ReplayOptions, Run, SlowdownRule, replay_with_ledger,
+    Discipline, Overrun, Policy, Reason, ReplayError, ReplayOptions, Run, SlowdownRule, replay_with_ledger,
 };
 use switchyard_workload::Workload;
 use switchyard_workload::kubernetes::{KubernetesError, PodJob, PodTrace};
@@ -68,11 +68,15 @@ pub fn jobs_of(trace: &PodTrace) -> Workload {
 
 /// What a reader must know before comparing this policy with one that starts whole jobs.
 pub fn caveat(policy: &Policy) -> Option<String> {
+    let ignored = match policy.discipline {
+        Discipline::FirstFit(_) => "named resources other than millicores",
+        _ => "the GPU models of a job trace, and it counts shards separately from GPUs",
+    };
     policy.discipline.is_per_pod().then(|| {
         format!(
-            "Under {}, a pod counts as working as soon as it is bound, even if the rest of its job is pending. This \
-             makes the results optimistic for jobs whose pods must run together; the kubernetes policy makes those pods wait. A per-pod policy also ignores \
-             partitions, features, dependencies and account limits.",
+            "Under {0}, a pod counts as working as soon as it is bound, even if the rest of its job is pending. This makes the \
+             results optimistic for jobs whose pods must run together; the kubernetes policy makes those pods wait. {0} also \
+             ignores partitions, features, dependencies, account limits and {ignored}.",
             policy.name
         )
     })

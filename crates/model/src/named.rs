@@ -1,7 +1,8 @@
 //! Named resources: GPUs by model, MIG instances, shards, millicores, and anything else that a node has a number of.
 //!
 //! [`NodeClass`] and [`JobConstraints`] can't get new fields without breaking struct literals. They store their named resources
-//! among their `features`, in the form `gres/NAME=COUNT` that Slurm uses for trackable resources. Only this module knows that.
+//! among their `features`, in the form `gres/NAME=COUNT` that Slurm uses for trackable resources.
+//! Code that reads `features` must skip those that [`NamedResources::parse_feature`] accepts.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -13,7 +13,7 @@ use crate::marks::paint_mark;
 use crate::ui_colours::UiColours;
 use crate::widgets::{medium_font, strong_font};
 
-/// A narrower scene has no floor for the labels beside the control plane.
+/// The narrowest scene, in logical pixels, that has room for the labels beside the control plane.
 const ASIDES: f32 = 500.0;
 const TAG_PADDING: Vec2 = vec2(7.0, 3.0);
 
@@ -73,7 +73,7 @@ pub fn paint_labels(
     painted
 }
 
-/// The replicas' labels in full, or else their letters alone, or else none: a row with gaps would mislead.
+/// The replicas' labels in full, or their letters alone if those would collide, or else none.
 fn replica_labels(painter: &Painter, space: LabelSpace<'_>, labels: &[&ScreenLabel]) -> Vec<Placed> {
     let forms: [fn(&str) -> &str; 2] = [|words| words, |words| words.split(' ').next().unwrap_or(words)];
     for form in forms {

@@ -1,6 +1,6 @@
-//! The replica's state, its terms, and the dispatch of what comes in to the role that it has.
+//! A replica's state and term, and the dispatch of incoming messages.
 //!
-//! What each role does with it stands in `follower.rs`, `candidate.rs` and `leader.rs`.
+//! The handlers for each role are in `follower.rs`, `candidate.rs` and `leader.rs`.
 
 use std::sync::Arc;
 

@@ -93,7 +93,7 @@ fn translate(text: &str, syntax: Syntax) -> Result<String, &'static str> {
                 out.push(')');
             }
             ('|' | '.', true) => out.push(letter),
-            ('*' | '+', true) if !is_first => out.push(letter),
+            ('*' | '+', true) if !is_first && (extended || out != "^") => out.push(letter),
             // After another repetition, a plain `?` would make that one lazy.
             ('?', true) if !is_first => out += "{0,1}",
             ('^', true) if extended || is_first => out.push('^'),

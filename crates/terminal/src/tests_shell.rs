@@ -28,6 +28,7 @@ fn filters_print_what_gnus_do() {
         ("grep -o '\\<[^ 0-9]\\+\\>'", "gpu\nR\nPD\nPD\nCPU\npd\n"),
         ("grep -Ec '(.*)*x'", "0\n"),
         ("grep -Fc .", "0\n"),
+        ("grep -c '^*'", "0\n"),
         ("grep -Eo '(g|gp|gpu)2?'", "gpu\ngpu2\ngpu2\n"),
         ("grep -o '51\\{,2\\}2[]M\\]'", "512M\n512M\n"),
         ("grep -c '*\\|a^\\|$a\\|(1)'", "0\n"),

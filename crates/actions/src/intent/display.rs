@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::thing::Thing;
 
-/// What a job's colour stands for.
+/// What a job's color stands for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Colouring {
@@ -24,7 +24,7 @@ pub enum Colouring {
     Term,
 }
 
-/// A family of colours.
+/// A family of colors.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Palette {
     /// Eight that differ as much as they can.
@@ -47,7 +47,7 @@ impl Colouring {
         Colouring::Term,
     ];
 
-    /// What the colour stands for, in a word.
+    /// What the color stands for, in a word.
     pub const fn name(self) -> &'static str {
         match self {
             Colouring::Account => "team",
@@ -59,7 +59,7 @@ impl Colouring {
         }
     }
 
-    /// The family of its colours.
+    /// The family of its colors.
     pub const fn palette(self) -> Palette {
         match self {
             Colouring::Account | Colouring::Job | Colouring::State => Palette::Kinds,

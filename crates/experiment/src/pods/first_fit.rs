@@ -1,7 +1,8 @@
 //! The four baselines of k8s-gpu-scheduler-lab. They are not a model of kube-scheduler.
 //!
-//! Every five seconds finished pods leave, new ones come, and one pass binds pods by first fit. The queue is that project's picture of
-//! kube-scheduler's at 60 times the speed: a pod that failed waits for a pod to leave and for a minute's backoff.
+//! Every five seconds, finished pods are removed, new pods are added, and one pass binds pods by first fit. The queue follows that
+//! project's model of kube-scheduler's queue at 60 times the speed. An unschedulable pod is retried once another pod has left and
+//! a one-minute backoff has passed.
 
 use std::cmp::Reverse;
 
@@ -18,7 +19,7 @@ pub(super) const TICK: SimDuration = SimDuration::from_secs(5);
 const BACKOFF: SimDuration = SimDuration::from_secs(60);
 const POOL_PATIENCE: SimDuration = SimDuration::from_secs(300);
 const POOL_FLUSH: SimDuration = SimDuration::from_secs(1800);
-/// The original stops then. Until then, idle ticks draw random numbers too, so that its runs can be reproduced.
+/// When k8s-gpu-scheduler-lab ends its runs. Until then, idle ticks also draw random numbers, so that those runs can be reproduced.
 const ORIGINAL_HORIZON: SimTime = SimTime::from_secs(48 * 3600);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,7 +34,7 @@ struct Pending {
     key: PodKey,
     rank: (Reverse<i64>, SimTime),
     stage: Stage,
-    /// When it last failed, and how many gains there had been by then.
+    /// When it was last unschedulable, and the length of `gains` at that time.
     failed: Option<(SimTime, usize)>,
     nominated: Option<usize>,
 }

@@ -80,7 +80,9 @@ pub(super) fn line(subject: &Subject, plan: &Plan) -> String {
 /// What else it takes to run the line, and where it can't give the same.
 pub(super) fn remarks(subject: &Subject, plan: &Plan) -> Vec<String> {
     if subject.replays_dump(plan) {
-        return vec!["With a per-pod policy, the whole dump is replayed, starting from its oldest pod.".to_owned()];
+        return vec![
+            "With a per-pod policy, the whole dump is replayed, starting from its oldest pod.".to_owned(),
+        ];
     } else if subject.source().is_snapshot() {
         return vec![
             "These results use one sample of runtimes and no new jobs. The command and the Forecast \

@@ -184,7 +184,7 @@ impl Work {
         };
         let options = ReplayOptions {
             overrun: Overrun::Kill,
-            unix_start: jobs.unix_start,
+            unix_start: jobs.unix_start.or(self.environment.unix_start),
             site: Arc::clone(site),
             ..ReplayOptions::default()
         };

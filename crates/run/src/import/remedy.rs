@@ -12,7 +12,10 @@ const REMEDIES: [(&str, &str); 9] = [
         "add a header line (JobID|Submit|...), or export the file without --noheader",
     ),
     ("with --delimiter", "export the file with sacct --parsable2"),
-    ("pass it with --site", "to use it here, start it with one of the keys \"partitions\", \"qos\", \"associations\", \"licences\" or \"reservations\""),
+    (
+        "pass it with --site",
+        "to use it here, start it with one of the keys \"partitions\", \"qos\", \"associations\", \"licences\" or \"reservations\"",
+    ),
     ("--site", "add a JSON site file that defines them"),
     ("--fleet", "add a JSON file that describes the nodes"),
     ("--slurm-conf", "add the slurm.conf"),

@@ -171,7 +171,7 @@ impl FreeCapacity {
         self.bookings.as_ref()?.usable(self, (job, job.named()), node, at, evicted)
     }
 
-    /// Where the placement rule puts a job that starts `at`, if each node offers what `usable` says.
+    /// Where the placement rule puts a job, if each node offers what `usable` returns.
     pub(crate) fn place_within(
         &self,
         job: &Pending,

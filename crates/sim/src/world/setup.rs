@@ -37,7 +37,7 @@ impl World {
         &self.context.environment
     }
 
-    /// The site's partitions, qualities of service, limits, licences and advance reservations.
+    /// The site's partitions, QOS, limits, licenses and advance reservations.
     pub const fn site(&self) -> &Arc<Site> {
         &self.context.environment.site
     }

@@ -191,7 +191,7 @@ fn pod(pod: &Value, (namespace, name): (String, String)) -> Result<ListedPod, Ku
     })
 }
 
-/// The gang that a label or an annotation names, or else the Indexed Job that the pod is of.
+/// The gang that a label or an annotation names, or else the Indexed Job that owns the pod.
 fn group_of(pod: &Value) -> Option<String> {
     let named = |key: &str| {
         at(pod, "metadata.labels")[key].as_str().or(at(pod, "metadata.annotations")[key].as_str())

@@ -165,7 +165,10 @@ impl Dump {
             for (resource, count) in counted.ignored(&requests.collect::<NamedResources>()) {
                 note(
                     count as usize,
-                    &format!("requests for {} are ignored, because no node has that resource", shown(resource)),
+                    &format!(
+                        "requests for {} are ignored, because no node has that resource",
+                        shown(resource)
+                    ),
                 );
             }
         }
