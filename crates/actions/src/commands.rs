@@ -208,7 +208,7 @@ fn links(fleet: &Fleet, link: Link) -> String {
         End::One(endpoint) => endpoint_name(fleet, endpoint),
         End::Everyone => "all other hosts".to_owned(),
     };
-    let back = if link.both { " and back" } else { "" };
+    let back = if link.both { " in both directions" } else { "" };
     format!("from {} to {}{back}", name(link.from), name(link.to))
 }
 

@@ -270,7 +270,7 @@ fn bad_constraints() {
     let sentence = "Can never run: needs 1 node with 8 GPUs and 8 CPUs with features \"ib\" and \"fpga\", with GPU model \"a100\".";
     assert_eq!(told(&plan, 2)[..2], [sentence, "No node matches its constraints."]);
     // Job 3 took the node that job 4 wants; of the nodes for job 5 one is left.
-    let evidence = "No GPU is free on the 1 node it can use.";
+    let evidence = "No GPU is free on the only node it can use.";
     assert_eq!(told(&plan, 4)[..2], ["Needs 1 node; none are free.", evidence]);
     assert_eq!(told(&plan, 5)[1], "Backfill is off, so jobs start strictly in order.");
 }

@@ -68,7 +68,10 @@ pub const TOOLS: [Tool; 44] = [
     tool("pdsh -w NODES|-a COMMAND", "Run a command on several nodes"),
     tool("ping HOST", "Check that a host is reachable"),
     tool("curl NODE/metrics", "Show the metrics that a node exports"),
-    tool("inject|repair [FAULT TARGET]", "Inject or repair a silent fault (no arguments lists them)"),
+    tool(
+        "inject|repair [FAULT TARGET]",
+        "Inject or repair a silent fault (omit the arguments to list faults)",
+    ),
     tool("daemon [reaper|validator|ports MODE]", "Set an automation daemon to off, observe or enforce"),
     tool("kubectl get nodes|pods|events [-A] [-o wide]", "List nodes, pods or events"),
     tool("kubectl describe node|pod NAME", "Show details of a node or pod"),

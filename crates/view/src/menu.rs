@@ -229,7 +229,7 @@ mod tests {
         assert_eq!(titles, ["Job 7", "GPU 2 on n1", "Node n1", "Silent faults"]);
         assert_eq!(
             words(&world, Thing::Job(JobId(7))),
-            ["Requeue", "Cancel job", "Idle job", "Hung job", "Starved job", "One-job limit"]
+            ["Requeue", "Cancel job", "Idle job", "Hung job", "Data-starved job", "One-job limit"]
         );
         assert_eq!(words(&world, Thing::Job(JobId(8)))[..2], ["Hold", "Cancel job"]);
         let idle = MenuView::of(&world, MenuPlace { on: Some(Thing::Slot(NodeId(3), 2)), at: (3.0, 4.0) });

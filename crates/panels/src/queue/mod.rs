@@ -38,7 +38,7 @@ const PLACE: Head =
     ("#", "Position in the queue. Jobs start in this order unless they are backfilled", Some(By::Place));
 const JOB: Head = ("Job", "The job ID", Some(By::Job));
 const TEAM: Head = ("Team", "The account that the job is charged to", Some(By::Account));
-const SIZE: Head = ("Size", "Nodes or tasks, times the GPUs (or CPUs) on each", Some(By::Size));
+const SIZE: Head = ("Size", "Number of nodes or tasks × GPUs (or CPUs) per node or task", Some(By::Size));
 const LIMIT: Head = ("Time limit", "How long the job may run before it is stopped", Some(By::Limit));
 const PENDING: Head = ("Pending", "Time since the job was submitted", Some(By::Wait));
 const PRIORITY: Head =

@@ -47,14 +47,17 @@ impl Shortage {
     /// " of the 4 nodes that it may use", where those are not all.
     pub(super) fn of_those(&self) -> String {
         self.among.map_or_else(String::new, |among| match among {
-            1 => " of the 1 node it can use".to_owned(),
+            1 => " (the only one it can use)".to_owned(),
             _ => format!(" of the {among} nodes it can use"),
         })
     }
 
     /// " on the 4 nodes that it may use", where those are not all.
     pub(super) fn on_those(&self) -> String {
-        self.of_those().replacen(" of", " on", 1)
+        match self.among {
+            Some(1) => " on the only node it can use".to_owned(),
+            _ => self.of_those().replacen(" of", " on", 1),
+        }
     }
 
     /// Where any free piece will do, the total says it best: "Needs 25 CPUs; 12 are free."

@@ -138,7 +138,7 @@ catalog! {
         }
         JobIdle "job_idle" Job "idle job" "The job holds its GPUs without running anything on them." { speed: 0, utilization: None }
         JobHung "job_hung" Job "hung job" "The job deadlocks while holding GPU memory." { speed: 0, utilization: Some(0..1) }
-        JobStarved "job_starved" Job "starved job" "The job spends most of its time waiting for data." {
+        JobStarved "job_starved" Job "data-starved job" "The job spends most of its time waiting for data." {
             speed: 80,
             utilization: Some(4..12),
         }

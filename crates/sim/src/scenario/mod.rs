@@ -324,7 +324,9 @@ impl Scenario {
             return Err(ScenarioError::Timing(problem));
         }
         if self.until.is_some_and(|end| self.expect.iter().any(|one| one.by.is_some_and(|by| by > end))) {
-            return Err(ScenarioError::Timing("an expectation comes after `until`, when the run has ended"));
+            return Err(ScenarioError::Timing(
+                "an expectation's `by` time is after `until`, the end of the run",
+            ));
         }
         let hosts = self.replicas + self.spares;
         if self.expect.iter().any(|one| matches!(one.that, Expected::Leads(replica) if replica.0 >= hosts)) {

@@ -72,7 +72,7 @@ impl NodeReader<'_> {
         }
         let state = last(&["State"]).unwrap_or("UNKNOWN");
         for (key, value) in pairs {
-            self.notes.unused(self.at, keys::node_concern(key), (key, value), " of NodeName");
+            self.notes.unused(self.at, keys::node_concern(key), (key, value), " on a NodeName line");
         }
         let line = NodeLine { at: self.at.clone(), names, spec, cpus_per_core };
         let one = FleetSpec::of(list, vec![NodeClass { count: 1, names: Vec::new(), ..class(&line, true) }]);

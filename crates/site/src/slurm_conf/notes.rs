@@ -83,7 +83,7 @@ impl Notes {
         self.elsewhere.extend(other.elsewhere);
     }
 
-    /// Reports a pair unless it is used or changes nothing. `owner` follows the key, as in ` of NodeName`.
+    /// Reports a pair unless it is used or changes nothing. `owner` follows the key, as in ` on a NodeName line`.
     pub(super) fn unused(&mut self, at: &Spot, concern: Concern, (key, value): (&str, &str), owner: &str) {
         let name = format!("{key}{owner}");
         match concern {
@@ -127,7 +127,7 @@ impl Notes {
     }
 }
 
-/// Each key once: `SlurmUser (3), Port of NodeName (7, 8 and 4 more)`.
+/// Each key once: `SlurmUser (3), Port on a NodeName line (7, 8 and 4 more)`.
 fn keys(found: &[(Spot, String)]) -> String {
     let (mut keys, mut places) = (Vec::new(), BTreeMap::new());
     for (spot, key) in found {

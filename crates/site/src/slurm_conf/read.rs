@@ -147,7 +147,7 @@ impl Reader {
             match key.to_ascii_lowercase().as_str() {
                 "nodes" => set.nodes = expand(at, "Nodes", value)?,
                 "feature" => set.feature = Some(value.as_str().into()),
-                _ => self.conf.notes.unknown(at, &format!("{key} of NodeSet")),
+                _ => self.conf.notes.unknown(at, &format!("{key} on a NodeSet line")),
             }
         }
         self.conf.node_sets.push(set);

@@ -12,7 +12,7 @@ pub const fn about_thing(thing: Thing) -> (&'static str, &'static str) {
     match thing {
         Thing::Job(_) => (
             "Job",
-            "In the queue, a job's width shows its nodes, its depth its GPUs per node, and its height its time limit.",
+            "In the queue, width shows a job's node count, depth shows GPUs per node, and height shows time limit.",
         ),
         Thing::Slot(..) => (
             "GPU",

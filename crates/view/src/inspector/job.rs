@@ -100,7 +100,7 @@ fn not_accepted_yet(
         }
         None => {
             view.chip("not accepted yet", Tone::Plain, None);
-            view.say("was submitted but is not accepted yet");
+            view.say("was submitted but has not been accepted yet");
             view.detail = "The login host keeps retrying until a leader accepts it.".into();
         }
     }
