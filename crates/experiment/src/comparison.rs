@@ -210,7 +210,7 @@ impl<'a> Comparison<'a> {
                 Some(format!("This is only one seed, and another seed could change the outcome. Add {more}."))
             }
             (1, _) => Some(format!(
-                "This is only one trace, and another week on the same cluster could change the \
+                "This is only one trace, and jobs from a different week could change the \
                  outcome. Add {more}."
             )),
             (2..=4, _) => Some(format!(

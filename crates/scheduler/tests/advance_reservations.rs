@@ -35,7 +35,7 @@ fn reserved_nodes_serve_others_only_as_long_as_those_end_in_time() {
     assert_eq!(started(&plan("easy", &cluster, 40)), [1]);
     let late = plan("easy", &cluster, 41);
     let sentence = "Needs 4 nodes; nodes are reserved for other users (\"course\").";
-    let evidence = "The reservation runs from 00:01:40 to 00:03:20. Even when empty, the other nodes could hold only 2 of them.";
+    let evidence = "The reservation runs from 00:01:40 to 00:03:20. Even with no other jobs running, there is room outside it for only 2 of the job's nodes or tasks.";
     assert_eq!(told(&late, 1), [sentence, evidence, "ReqNodeNotAvail, May be reserved for other job"]);
     // Small jobs avoid the nodes, and may not delay it.
     cluster.submit(spec(2, 0, 900, gpu_nodes(2, 8)), at(41)).unwrap();

@@ -99,7 +99,10 @@ fn what_no_domain_holds_never_fits() {
     let plan = plan("fcfs", PlacementRule::FirstFit, &cluster, 0);
     assert_eq!(plan.starts.iter().map(|start| start.job).collect::<Vec<_>>(), [JobId(3)]);
     let never = "Can never run on this cluster: needs 2 nodes with 1 GPU and 1 CPU each.";
-    assert_eq!(told(&plan, 2)[..2], [never, "Even when empty, the cluster could hold only 1 of them."]);
+    assert_eq!(
+        told(&plan, 2)[..2],
+        [never, "Even an idle cluster has room for only 1 of the job's nodes or tasks."]
+    );
     assert_eq!(told(&plan, 1)[2], "BadConstraints");
 }
 
@@ -117,7 +120,7 @@ fn a_domain_out_of_service() {
     let plan = plan("fcfs", PlacementRule::Domain, &cluster, 0);
     let expected = [
         "Needs 4 tasks of 1 GPU and 1 CPU each; 1 node is out of service.",
-        "Even when empty, the nodes in service could hold only 2 of them.",
+        "Even with no other jobs running, there is room for only 2 of its nodes or tasks.",
         "ReqNodeNotAvail",
     ];
     assert_eq!(told(&plan, 1), expected);

@@ -96,7 +96,7 @@ fn nodes_unavailable() {
         assert_eq!(plan.starts.len(), 1, "{policy}");
         assert!(!plan.starts[0].backfilled && plan.reservations.is_empty(), "{policy}");
         let sentence = "Needs 4 nodes; 1 node is out of service.";
-        let evidence = "Even when empty, the nodes in service could hold only 3 of them.";
+        let evidence = "Even with no other jobs running, there is room for only 3 of its nodes or tasks.";
         assert_eq!(told(&plan, 1), [sentence, evidence, "ReqNodeNotAvail"], "{policy}");
     }
     cluster.set_available(NodeId(2), true);
@@ -114,7 +114,7 @@ fn never_fits() {
     let plan = plan("fcfs", &cluster, 0);
     assert_eq!(plan.starts.len(), 1);
     let sentence = "Can never run on this cluster: needs 5 nodes with 4 GPUs and 4 CPUs each.";
-    let evidence = "Even when empty, the cluster could hold only 4 of them.";
+    let evidence = "Even an idle cluster has room for only 4 of the job's nodes or tasks.";
     assert_eq!(told(&plan, 1), [sentence, evidence, "BadConstraints"]);
     let sentence = "Can never run on this cluster: needs 1 task of 1 CPU and 64 GiB of memory.";
     assert_eq!(told(&plan, 2)[0], sentence);
@@ -210,7 +210,7 @@ fn broken_gpus() {
     cluster.submit(spec(1, 0, 100, gpu_nodes(2, 8)), at(0)).unwrap();
     cluster.submit(spec(2, 0, 100, gpu_nodes(2, 7)), at(0)).unwrap();
     let first = plan("easy", &cluster, 0);
-    let evidence = "Even when empty, the nodes in service could hold only 1 of them.";
+    let evidence = "Even with no other jobs running, there is room for only 1 of its nodes or tasks.";
     assert_eq!(told(&first, 1), ["Needs 2 nodes; 1 GPU is broken.", evidence, "ReqNodeNotAvail"]);
     assert_eq!(first.starts.len(), 1);
     cluster.submit(spec(3, 0, 100, gpu_nodes(3, 7)), at(0)).unwrap();

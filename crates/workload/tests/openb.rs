@@ -100,7 +100,7 @@ fn what_is_odd_is_told() {
         report.to_string(),
         "Read 3 pods from 3 rows.\n\
         1 row: never scheduled in the trace (no scheduled_time); kept (line 4).\n\
-        1 row: a fraction of each of several GPUs; placed on separate GPUs (line 2).\n\
+        1 row: requests several fractional GPUs; placed on separate GPUs (line 2).\n\
         1 row: gpu_milli without a GPU; ignored (line 3).\n\
         1 row: gpu_spec without a GPU; ignored (line 3)."
     );

@@ -79,7 +79,7 @@ pub(crate) struct ShowArgs {
     #[arg(long, value_name = "COMMAND")]
     pub(crate) run: Vec<String>,
 
-    /// Inspect the cluster at this simulated time instead of when it was reported
+    /// Inspect the cluster at this simulated time instead of when the incident was reported
     ///
     /// The maximum is 86400 seconds.
     #[arg(long, value_name = "SECS", value_parser = moment)]

@@ -142,7 +142,7 @@ pub(super) const BY_COMMAND: [(&str, &[Example]); 17] = [
          "switchyard generate poisson:100000:1:95% --procs 512 --to swf \\\n    | gzip > load.swf.gz"),
     ]),
     ("pods", &[
-        ("Repeat the published experiment: random order, 130% of GPU capacity",
+        ("Reproduce the FGD paper's experiment: random order, 130% of GPU capacity",
          "switchyard pods openb_pod_list_default.csv \\\n    --nodes openb_node_list_gpu_node.csv --policy fgd --demand 1.3 --seed 42"),
     ]),
     ("completions", &[

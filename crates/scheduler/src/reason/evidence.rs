@@ -66,13 +66,13 @@ Reason::NamedResource { name, ask, fits } => {
             }
             .to_owned(),
             Reason::NodesUnavailable { in_service, .. } => {
-                format!("Even when empty, the nodes in service could hold only {in_service} of them.")
+                format!("Even with no other jobs running, there is room for only {in_service} of its nodes or tasks.")
             }
             Reason::ReservedNodes { open, start, end, .. } => format!(
-                "The reservation runs from {start} to {end}. Even when empty, the other nodes could hold only {open} of them."
+                "The reservation runs from {start} to {end}. Even with no other jobs running, there is room outside it for only {open} of the job's nodes or tasks."
             ),
             Reason::NeverFits { ask } => {
-                format!("Even when empty, the cluster could hold only {} of them.", ask.possible)
+                format!("Even an idle cluster has room for only {} of the job's nodes or tasks.", ask.possible)
             }
             Reason::BadConstraints { nodes: 0, .. } => "No node matches its constraints.".to_owned(),
             Reason::BadConstraints { ask, nodes, .. } => format!(

@@ -124,7 +124,7 @@ catalog! {
             logs: &[log(Node, "kernel", Once, "{xid} 63, Row Remapper: New row marked for remapping, reset gpu to activate.")],
             in_menu: false,
         }
-        GpuHot "gpu_hot" Gpu "overheating GPU" "The GPU runs at 91 C and throttles slightly." {
+        GpuHot "gpu_hot" Gpu "overheating GPU" "The GPU runs at 91 °C and throttles slightly." {
             gpu_reading: |gpu| (gpu.celsius, gpu.software_slowdown, gpu.clock_mhz) = (91, true, gpu.clock_mhz.min(1_905)),
             in_menu: false,
         }
@@ -182,7 +182,7 @@ catalog! {
                 |fault| Some(Command::BreakGpu { node: fault.node?, gpu: fault.gpu?, fault: OffBus })),
             end: action("", "", |_| None),
         }
-        Paused "pause" Host "paused process" "The process stops running, and its timers and messages wait." {
+        Paused "pause" Host "paused process" "The process is suspended, so its timers and messages are delayed." {
             effect: World::set_paused,
             is_active: |world, fault| world.is_paused(fault.host()),
             begin: action("Pause process", "You paused {target}.", |fault| Some(Command::Pause(fault.host()))),

@@ -26,7 +26,7 @@ impl Remark {
     pub const fn sentence(self) -> &'static str {
         match self {
             Remark::NeverScheduled => "never scheduled in the trace (no scheduled_time); kept",
-            Remark::PartsOfSeveralGpus => "a fraction of each of several GPUs; placed on separate GPUs",
+            Remark::PartsOfSeveralGpus => "requests several fractional GPUs; placed on separate GPUs",
             Remark::ShareWithoutGpu => "gpu_milli without a GPU; ignored",
             Remark::ModelWithoutGpu => "gpu_spec without a GPU; ignored",
             Remark::NoModel => "GPUs without a model; pods that request a model can't use them",
