@@ -40,7 +40,7 @@ test('a policy that is asked for counts once it is committed, and the live regio
   assert.equal(set.backfill, false);
   await visited.act({ set_policy: 'seed-lab-easy' });
   await visited.until('and the next one', (state) => state.policy === 'seed-lab-easy' && state.backfill);
-  await visited.page.waitForFunction(() => document.getElementById('live')?.textContent?.includes('Priorities, EASY'));
+  await visited.page.waitForFunction(() => document.getElementById('live')?.textContent?.includes('Multifactor (EASY)'));
   await visited.act({ set_policy: 'eazy' });
   await visited.until('a refusal', (state) => /^Unknown policy "eazy"; choose one of fcfs, /.test(state.notice));
   await visited.act({ set_policy: 'seed-lab-easy' });

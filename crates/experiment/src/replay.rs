@@ -70,7 +70,7 @@ pub fn jobs_of(trace: &PodTrace) -> Workload {
 pub fn caveat(policy: &Policy) -> Option<String> {
     let ignored = match policy.discipline {
         Discipline::FirstFit(_) => "named resources other than millicores",
-        _ => "the GPU models of a job trace, and it counts shards separately from GPUs",
+        _ => "the GPU models requested in a job trace. It counts shards separately from GPUs",
     };
     policy.discipline.is_per_pod().then(|| {
         format!(

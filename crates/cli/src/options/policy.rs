@@ -46,7 +46,7 @@ pub(crate) struct PolicyChangeArgs {
     #[arg(long, value_enum, value_name = "TYPE")]
     pub(crate) preempt: Option<PreemptArg>,
 
-    /// Read the policy kube-scheduler-own from this KubeSchedulerConfiguration (YAML)
+    /// Define the kube-scheduler-own policy with this KubeSchedulerConfiguration (YAML)
     #[arg(long, value_name = "FILE")]
     pub(crate) scheduler_config: Option<PathBuf>,
 }

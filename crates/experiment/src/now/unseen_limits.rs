@@ -127,8 +127,8 @@ pub(super) fn infer(live: &mut LiveCluster) -> Result<(), NowError> {
             let limits = if used.is_empty() { None } else { kind.limits(&mut site, holder) };
             notes.extend(limits.and_then(|limits| kind.set(limits, most)).map(|amount| {
                 format!(
-                    "Jobs are pending with reason {reason}, but that limit is not in the files. Judging by \
-                     its jobs, {} \"{holder}\" allows {amount}{}.",
+                    "Jobs are pending with reason {reason}, but that limit is not in the files. Based on \
+                     current usage, {} \"{holder}\" is assumed to allow {amount}{}.",
                     if kind.of_qos { "QOS" } else { "account" },
                     if kind.per_user { " per user" } else { "" }
                 )

@@ -36,7 +36,7 @@ command -v scontrol >/dev/null || fail "scontrol is not on the PATH (cron uses a
 export LC_ALL=C SLURM_TIME_FORMAT=%s SLURM_BITSTR_LEN=0
 unset SLURM_JSON SLURM_YAML
 umask 077
-work=$(mktemp -d) || fail "a temporary directory can't be created"
+work=$(mktemp -d) || fail "can't create a temporary directory"
 aside=$file.$$.tmp
 [ "$file" != - ] || aside=$work/out
 trap 'rm -rf "$work" "$aside"' EXIT

@@ -12,7 +12,7 @@ pub const fn about_thing(thing: Thing) -> (&'static str, &'static str) {
     match thing {
         Thing::Job(_) => (
             "Job",
-            "In the queue, width shows a job's node count, depth shows GPUs per node, and height shows time limit.",
+            "In the queue, a job's width shows its node count, depth its GPUs per node, and height its time limit.",
         ),
         Thing::Slot(..) => (
             "GPU",

@@ -202,7 +202,7 @@ pub(super) fn reason(why: &Why) -> String {
                 free => format!("{} are", grouped(free.into())),
             };
             let nodes = counted(short.ask.shape.parts().0.into(), "node");
-            let among = if short.among.is_some() { " among those it may use" } else { "" };
+            let among = if short.among.is_some() { " among the nodes it can use" } else { "" };
             format!("It needs {nodes}, and {free} free{among}.")
         }
         Why::Starting => "It starts as soon as the decision is committed.".to_owned(),

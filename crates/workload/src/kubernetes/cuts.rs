@@ -18,7 +18,8 @@ impl PodTrace {
             let submit = SimTime::ZERO + job.job.spec.submit.since(first);
             job.job.spec = Arc::new(JobSpec { submit, ..(*job.job.spec).clone() });
         }
-        self.notes.push(format!("Only the last {length} are replayed, so older jobs are skipped ({older})."));
+        self.notes
+            .push(format!("Only jobs from the last {length} are replayed. Older jobs skipped: {older}."));
     }
 
     /// Leaves out jobs with a pod that fits no node even when all are empty. It would count as pending for ever, and so decide
