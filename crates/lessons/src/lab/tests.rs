@@ -6,7 +6,7 @@ mod wording;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use switchyard_actions::intent::LabIntent;
+use switchyard_actions::intent::{Intent, LabIntent, Tab};
 use switchyard_model::SimTime;
 
 use super::*;
@@ -253,7 +253,7 @@ fn a_button_that_the_visitor_made_impossible_leaves_a_free_step_as_it_is() {
 fn a_step_that_asks_for_the_baseline_opens_the_charts() {
     let text = text_of("traces/labs/backfill.json").replace(r#""do": [{"open_tab": "charts"}],"#, "");
     let mut player = Player::new(Arc::new(Lab::read(text.as_bytes()).unwrap()), None).unwrap();
-    let charts = Intent::OpenTab(switchyard_actions::intent::Tab::Charts);
+    let charts = Intent::OpenTab(Tab::Charts);
     while player.step().id != "watch" {
         assert!(!player.outbox.contains(&charts));
         let intent =
