@@ -75,7 +75,8 @@ fn one_seed_is_an_anecdote_and_few_are_not_many() {
     let said = |more: &[&str]| {
         let said = switchyard(&[&LAB[..], &["--policies", "seed-lab-off,seed-lab-easy"], more].concat());
         assert_eq!(said.code, 0, "{}", said.err);
-        said.out
+        // The sentences are wrapped to the terminal's width.
+        said.out.replace('\n', " ")
     };
     assert!(said(&[]).contains("This is only one seed, "), "{}", said(&[]));
     assert!(said(&[]).contains("--seeds 0..9 for ten workloads"));

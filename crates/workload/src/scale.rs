@@ -20,13 +20,20 @@ use crate::workload::Workload;
 ///   the nodes: CPUs by CPUs, GPUs by GPUs, memory by memory; without GPU jobs, CPUs become GPUs here too.
 /// - A processor that becomes a GPU brings its share of the node's CPUs: CPUs per node / GPUs per node, rounded down.
 /// - Results are rounded to the nearest whole number, at least 1; what is larger than the fleet is cut to it.
+/// - A job that asks for named resources, or for GPU models on a fleet that counts them by name, was written for this fleet and
+///   keeps its size. Scaled, it could need more of them than any node has.
 ///
 /// The report counts each kind of change.
 pub fn scale_to(workload: &Workload, fleet: &Fleet) -> (Workload, Report) {
     let mut report = Report { jobs: workload.jobs.len() as u64, ..Report::default() };
     let rule = Rule::between(workload, fleet);
     let mut scaled = workload.clone();
+    let counts_by_name = fleet.nodes().iter().any(|node| !fleet.resources(node.id).is_empty());
     for job in &mut scaled.jobs {
+        let terms = &job.spec.terms;
+        if !terms.resources().is_empty() || counts_by_name && !terms.gpu_models.is_empty() {
+            continue;
+        }
         let shape = rule.apply(job, &mut report);
         if shape != job.spec.shape {
             job.spec = Arc::new(JobSpec { shape, ..(*job.spec).clone() });
@@ -181,4 +188,25 @@ fn usual_node(fleet: &Fleet) -> Resources {
 
 fn total(fleet: &FleetSpec, amount: fn(Resources) -> u32) -> u64 {
     fleet.classes.iter().map(|class| u64::from(class.count) * u64::from(amount(class.node))).sum()
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+    use crate::{ReadOptions, read};
+
+    #[test]
+    fn a_job_that_asks_for_a_gpu_model_by_name_keeps_its_size() {
+        let fleet = r#"{"name": "mixed", "classes": [{"name": "n", "count": 1, "nodes_per_rack": 1,
+            "node": {"cpus": 8, "gpus": 4}, "resources": {"gpu:a100": 2, "gpu:t4": 2}}]}"#;
+        let fleet = serde_json::from_str::<FleetSpec>(fleet).unwrap().build().unwrap();
+        let jobs = br#"{"format": "switchyard-jobs", "jobs": [
+            {"id": 1, "submit_s": 0, "runtime_s": 60, "nodes": 1, "each": {"cpus": 1, "gpus": 1}},
+            {"id": 2, "submit_s": 100, "runtime_s": 60, "nodes": 1, "each": {"cpus": 1}, "resources": {"gpu:a100": 1}}]}"#;
+        let (workload, _) = read("jobs.json", jobs, &ReadOptions::default()).unwrap();
+        let gpus: Vec<u32> =
+            scale_to(&workload, &fleet).0.jobs.iter().map(|job| job.spec.shape.total().gpus).collect();
+        assert_eq!(gpus, [4, 1]);
+    }
 }
