@@ -79,9 +79,9 @@ fn check_includes(file: &File, findings: &mut Vec<Finding>) {
 
 /// Tests may read files and build sets as they like.
 fn is_test_file(path: &str) -> bool {
-    let mut parts = path.split('/').skip(2);
-    parts
-        .any(|part| matches!(part, "tests" | "benches" | "examples" | "tests.rs" | "testing.rs" | "build.rs"))
+    let is_test =
+        |part| matches!(part, "tests" | "benches" | "examples" | "tests.rs" | "testing.rs" | "build.rs");
+    path.ends_with("_tests.rs") || path.split('/').skip(2).any(is_test)
 }
 
 /// Lines outside comments and outside `#[cfg(test)] mod ... { }`, with their numbers from one.
