@@ -139,6 +139,7 @@ mod tests {
         assert!(!page.apply(&Intent::Dismiss), "now it is for what lies below");
         page.apply(&Intent::ShowPolicies(true));
         page.apply(&Intent::ShowPolicies(true));
-        assert!(page.policies && page.apply(&Intent::Dismiss) && !page.policies);
+        assert!(page.policies);
+        assert!(page.apply(&Intent::Dismiss) && !page.policies);
     }
 }
