@@ -77,7 +77,7 @@ pub static ROWS: [Row; 42] = [
 pub const CAMERA: [(&str, &str); 7] = [
     ("Arrows", "Orbit"),
     ("+ and \u{2212}", "Zoom"),
-    ("Drag", "Orbit; pan with Shift or the right button"),
+    ("Drag", "Orbit; Shift + drag or right-drag to pan"),
     ("Shift + click", "Add to the selection"),
     ("Right-click, long press", "Open the actions menu"),
     ("Wheel, pinch", "Zoom (embedded: Ctrl + wheel)"),
@@ -88,7 +88,7 @@ pub const CAMERA: [(&str, &str); 7] = [
 pub const PANELS: [(&str, &str); 6] = [
     ("Tab, Shift + Tab", "Move to the next or previous control"),
     ("Enter, Space", "Activate the control"),
-    ("Arrows on the timeline", "Move backward and forward in time"),
+    ("Arrow keys on the timeline", "Move backward and forward in time"),
     ("Page Up, Page Down", "Scroll"),
     ("Up, Down", "Move between menu items"),
     ("Esc", "Return to the scene; Tab then leaves the page"),

@@ -228,7 +228,7 @@ impl Expected {
                 Expected::Unknown("It can never fit on this cluster.")
             }
             (None, Why::Reason(_)) => Expected::Unknown(
-                "Either it cannot start as things stand, or the forecast has not reached it yet. Pause to forecast all jobs.",
+                "Either it cannot start under current conditions, or the forecast has not reached it yet. Pause to forecast all jobs.",
             ),
         }
     }

@@ -203,7 +203,7 @@ impl<'a> Comparison<'a> {
         };
         match (n, self.design.replicates.first()) {
             (_, Some(Replicate::Repeat(_))) => Some(format!(
-                "The repeats differ only in the schedulers' random choices, so other jobs could change the \
+                "The repeats differ only in the schedulers' random choices, so a different workload could change the \
                  outcome. Instead of --repeats, try {more}."
             )),
             (1, Some(Replicate::Seed(_))) => {

@@ -74,7 +74,7 @@ pub fn caveat(policy: &Policy) -> Option<String> {
     };
     policy.discipline.is_per_pod().then(|| {
         format!(
-            "Under {0}, a pod counts as working as soon as it is bound, even if the rest of its job is pending. This makes the \
+            "Under {0}, a pod counts as making progress as soon as it is bound, even if the rest of its job is pending. This makes the \
              results optimistic for jobs whose pods must run together; the kubernetes policy makes those pods wait. {0} also \
              ignores partitions, features, dependencies, account limits and {ignored}.",
             policy.name

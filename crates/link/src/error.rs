@@ -16,7 +16,7 @@ pub enum LinkError {
     NoKeys,
     #[error("This link is incomplete or damaged. Ask the sender for it again, and copy the whole link.")]
     Damaged,
-    #[error("This link is mistyped or incomplete: {key} is \"{found}\", but should be {expected}.")]
+    #[error("This link has a typo or is incomplete: {key} is \"{found}\", but should be {expected}.")]
     Value { key: String, found: String, expected: &'static str },
     #[error("Links don't support {0}. Export the run as a scenario file and send that instead.")]
     Limit(&'static str),

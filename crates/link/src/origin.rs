@@ -144,7 +144,7 @@ fn lone_site(files: &[InputFile], wanted: u32) -> Option<SiteImport> {
 fn trace_source(trace: u32, machines: Machines, files: Files<'_>) -> Result<RunSource, &'static str> {
     let file =
         files.traces.iter().rfind(|file| file.checksums.contains(trace)).cloned().ok_or(match files.traces {
-            [] => "Drop the same trace here, or choose it, to see the same run.",
+            [] => "To see the same run, drop the same trace here or browse for it.",
             _ => "This is a different trace. Drop the same file that the sender used.",
         });
     Ok(with_defaults(match machines {

@@ -174,7 +174,7 @@ impl ChangeKind {
                 "memory included the \"per CPU\" flag (2^31 MB); the flag was removed"
             }
             ChangeKind::MemoryOfJob => {
-                "memory is marked neither per CPU (c) nor per node (n); read as the job's total, as in Slurm \
+                "memory has no per-CPU (c) or per-node (n) suffix; read as the job's total, as in Slurm \
                  21.08 and later"
             }
             ChangeKind::StillRunning => {

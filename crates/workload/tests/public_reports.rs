@@ -120,7 +120,7 @@ fn requeued_attempts_are_told() {
     assert_eq!((workload.jobs.len(), report.skipped.count(SkipReason::EarlierAttempt)), (1, 2));
     assert_eq!(workload.recorded(0).wait, Some(SimDuration::from_secs(600)));
     // 90 min on 4 CPUs.
-    assert!(report.to_string().contains("Earlier attempts used 6.0 CPU-hours that were lost."), "{report}");
+    assert!(report.to_string().contains("6.0 CPU-hours were lost to earlier attempts."), "{report}");
 }
 
 /// MFlowCode/MFC PR#1311, snakemake-executor-plugin-slurm#109: a job that was preempted or lost its node and then ran to its end

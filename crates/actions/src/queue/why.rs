@@ -37,7 +37,7 @@ impl Why {
         match self {
             Why::Reason(reason) => reason.evidence(),
             Why::Starting => {
-                "Its start has been proposed, and takes effect once a majority of replicas has stored it."
+                "The decision to start it takes effect once a majority of the replicas has stored it."
                     .to_owned()
             }
             Why::NotSeenYet => "It was submitted or changed after the last scheduling pass.".to_owned(),

@@ -50,7 +50,7 @@ pub(crate) fn problems(case: &Case) -> Result<Vec<String>, String> {
     for distractor in &incident.distractors {
         problems.extend(
             misfit(&world, &distractor.check)
-                .map(|seen| format!("the distractor {}: {seen}", distractor.component.word())),
+                .map(|seen| format!("the red herring {}: {seen}", distractor.component.word())),
         );
     }
     problems.extend(

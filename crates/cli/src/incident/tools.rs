@@ -32,7 +32,7 @@ const TOPICS: [Topic; 20] = [
     ("state_directory", "The permissions of the controller's state directory.", "ssh ctl ls -ld /var/spool/slurmctld", &[]),
     ("uptime", "How long a host has been up.", "ssh {host} uptime", &[]),
     ("key", "The hash of a host's Slurm key.", "ssh {host} sha256sum /etc/slurm/slurm.key", &[]),
-    ("network", "Whether a host answers a ping.", "ping {host}", &[]),
+    ("network", "Whether a host responds to ping.", "ping {host}", &[]),
     ("job_output", "The last lines of a job's output.", "tail -n 20 slurm-{job}.out", &[]),
 ];
 const OVERVIEW: [&str; 3] = ["sinfo", "sinfo -R", "squeue -t pending"];

@@ -111,7 +111,7 @@ fn all_figures(comparison: &Comparison<'_>) -> String {
         String::new()
     };
     let text = format!(
-        "Means of all metrics across the workloads (see `replay --metrics` for definitions).{marks} Another {same} are identical under all policies and are not shown."
+        "Means of all metrics across the workloads (see `replay --metrics` for definitions).{marks} Another {same} metrics are identical under all policies and are not shown."
     );
     format!("\n\n{}{legend}\n{lines}", wrapped(&text))
 }

@@ -28,7 +28,7 @@ pub const RULES: &str = "A result is conclusive if there are at least 5 runs, bo
      are within 5% of the mean (or negligible), and the 95% bootstrap interval of the difference \
      excludes 0. Runs differ in the scheduler's random choices, not in the jobs, so another trace may rank \
      similar schedulers differently.";
-const GANGS: &str = "Without gangs=wait, the Kubernetes (K) and baseline (D) schedulers count a pod as working as soon as it is \
+const GANGS: &str = "Without gangs=wait, the Kubernetes (K) and baseline (D) schedulers count a pod as making progress as soon as it is \
      bound, even if the rest of its job is still pending. This favors them over Slurm (S0) for jobs whose pods \
      must all run together.";
 

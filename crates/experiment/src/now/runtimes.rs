@@ -80,7 +80,7 @@ impl LimitUse {
                 counted(self.jobs, "job")
             ),
             None => {
-                "assuming that a job can end at any time up to its limit, because there is no sacct history"
+                "the assumption that a job can end at any time up to its limit, because there is no sacct history"
                     .to_owned()
             }
         }

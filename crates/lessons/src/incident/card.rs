@@ -53,7 +53,7 @@ const fn about(component: Component) -> &'static str {
         GpuDriver => "The software that a node uses to talk to all of its GPUs.",
         Fabric => "The high-speed network that a job's nodes use to exchange data.",
         Network => "The ordinary network that carries Slurm's messages, ssh and ping.",
-        Unknown => "The remaining evidence isn't enough to identify a cause.",
+        Unknown => "The available evidence isn't enough to identify a cause.",
     }
 }
 

@@ -139,7 +139,7 @@ impl Retrace {
         if self.goal.as_ref().is_none_or(|id| *id == step.id) {
             return Ok(true);
         }
-        let lost = "its step can't be reached (the link is incomplete, or the lab has changed); play the lab to that step and use Share";
+        let lost = "its step can't be reached (the link is incomplete, or the lab has changed); go through the lab to that step and click Share";
         self.presses = self.presses.checked_sub(1).ok_or(lost)?;
         let turn = player.visits[player.index] as usize - 1;
         let button = (0..step.buttons.len()).filter(|number| !step.buttons[*number].stay).cycle().nth(turn);

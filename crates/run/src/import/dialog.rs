@@ -132,7 +132,7 @@ impl Import {
                     _ if matches!(self.site, Some(Err(_))) => {
                         unused(&format!("{what}. It can't be used until the configuration is fixed."), None)
                     }
-                    Scope::Detail => unused(&format!("{what}. Add the queue and the nodes."), None),
+                    Scope::Detail => unused(&format!("{what}. Add the queue and node files."), None),
                     _ => unused(&format!("{what}. Another file is used instead."), Some("Use")),
                 }
             }

@@ -55,7 +55,7 @@ const XID_48: &str =
 catalog! {
     injected {
         // The two delays of the database are from slurm-rca-bench (S01, which was measured, and S02). That of the storage is inferred.
-        StorageStall "storage_stall" Cluster "stalled volume" "The volume under the accounting database stops responding to I/O." {
+        StorageStall "storage_stall" Cluster "stalled volume" "The volume that stores the accounting database stops responding to I/O." {
             component: Storage,
             stalls_accounting_after: Some(60),
             load: Some((Database, 4)),
@@ -103,7 +103,7 @@ catalog! {
         }
         // The example of ib-slurm-exporter drops from 4,200 to 900 samples per second.
         PortErrors "port_errors" Node "faulty fabric port"
-            "The fabric port retransmits packets, so multi-node jobs run at a fifth of their speed." {
+            "The fabric port retransmits packets, so multi-node jobs run at one-fifth of their normal speed." {
             affects: Jobs::MultiNode,
             speed: 214,
             utilization: Some(17..26),
@@ -152,7 +152,7 @@ catalog! {
 
     // These announced faults have their own variants of `Command`. A new fault doesn't need one.
     commands {
-        ReplicaDown "crash_replica" Replica "crashed replica" "The process dies, and whatever its disk had not synced is lost." {
+        ReplicaDown "crash_replica" Replica "crashed replica" "The process dies, and any data not yet synced to disk is lost." {
             effect: World::set_power,
             is_active: World::is_host_down,
             begin: action("Kill", "You killed replica {target}.", |fault| fault.replica.map(Command::CrashReplica)),
@@ -224,7 +224,7 @@ catalog! {
             end: action("Make writable", "You made the controller's state directory writable again.", |_| Some(Command::MakeStorageWritable)),
             caption: Some([
                 "The state directory is read-only, so new jobs are rejected.",
-                "The controller can't save their scripts. Jobs that it has already accepted aren't affected.",
+                "The controller can't save job scripts. Jobs that it has already accepted aren't affected.",
             ]),
         }
     }

@@ -220,7 +220,7 @@ impl Planner<'_> {
         for (applies, sentence) in [
             (
                 choices.len() > 1,
-                "A job submitted to several partitions waits in only one: the one Slurm planned it in, or \
+                "A job submitted to several partitions waits in only one: the one where Slurm plans to start it, or \
                  otherwise the least busy",
             ),
             (

@@ -71,7 +71,7 @@ pub const fn about_detail(detail: Detail) -> (&'static str, &'static str) {
         ),
         Detail::Reservation => (
             "Reservation",
-            "The outlined nodes are reserved for the first job in the queue. Other jobs that end in time may use them.",
+            "The outlined nodes are reserved for the first job in the queue. Other jobs may use them if they will finish before it starts.",
         ),
         Detail::NodeMark(health) => about_health(health),
         Detail::Wall => (

@@ -12,11 +12,11 @@ pub fn headline(world: &World, controls: Controls, has_touch: bool) -> Caption {
     let key = format!("Each shelf is a node. Each lit block is a {unit} running a job.");
     if let Some(initial) = &world.environment().initial {
         let body =
-            "Press Play to see one way it could continue. The Forecast view has the range of start times.";
+            "Press Play to see one way it could continue. The Forecast view shows the range of start times.";
         if world.now().since(initial.at).as_secs_f64() < 60.0 {
             return Caption::new(Topic::Headline, "This is your cluster at the time of the snapshot.", body);
         }
-        let body = "The Forecast view has the range of start times.";
+        let body = "The Forecast view shows the range of start times.";
         return Caption::new(Topic::Headline, "This is one way your cluster could continue.", body);
     }
     if controls == Controls::None {

@@ -308,7 +308,7 @@ fn finished(world: &World, record: &JobRecord, outcome: Outcome, view: &mut Insp
         Outcome::Cancelled if record.attempt == 0 => {
             ("canceled", "was canceled", "It never started.".to_owned())
         }
-        Outcome::Cancelled => ("canceled", "was canceled", "It had started but did not finish.".to_owned()),
+        Outcome::Cancelled => ("canceled", "was canceled", "It started but did not finish.".to_owned()),
     };
     view.chip(chip, if outcome == Outcome::TimeLimit { Tone::Warn } else { Tone::Plain }, None);
     view.say(format!("{verb} at {}", minute(record.ended_at, world.now())));

@@ -364,7 +364,7 @@ fn rows_of(mut found: Vec<Found>, report: &mut Report) -> Vec<Row> {
     if report.skipped.count(SkipReason::EarlierAttempt) > 0 {
         let hours = lost_cpu_secs / 3600.0;
         report.notes.push(format!(
-            "Earlier attempts used {hours:.1} CPU-hours that were lost. Wait times are measured from each \
+            "{hours:.1} CPU-hours were lost to earlier attempts. Wait times are measured from each \
              job's last submission."
         ));
     }
