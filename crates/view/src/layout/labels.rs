@@ -109,7 +109,7 @@ pub fn overview_labels(scene: &SceneState, names_replicas: bool) -> Vec<Label> {
     out.push(aside(SIGNAL + Vec3::new(0.22, 0.75 * SIGNAL_HEIGHT, 0.0), "Scheduler"));
     if !scene.services.is_empty() {
         let beside = Pose::on_arc(CONTROL_RADIUS + STORAGE.z, services_platform(scene).1 - 0.2).at;
-        out.push(aside(beside + Vec3::Y * 0.3, "Storage,\naccounting"));
+        out.push(aside(beside + Vec3::Y * 0.3, "Storage"));
     }
     out
 }
@@ -343,8 +343,7 @@ mod tests {
         };
         let world = switchyard_actions::testing::world(4, Vec::new(), 30);
         let mut scene = crate::scene_builder::SceneBuilder::new(world.jobs()).scene(&world, false);
-        let parts =
-            ["GPU nodes", "Control plane\n(Raft replicas)", "Job queue", "Scheduler", "Storage,\naccounting"];
+        let parts = ["GPU nodes", "Control plane\n(Raft replicas)", "Job queue", "Scheduler", "Storage"];
         assert_eq!(texts(&scene, false), [&["Leader"][..], &parts].concat());
 
         for (replica, role) in
