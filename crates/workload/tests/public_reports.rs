@@ -137,7 +137,7 @@ fn the_last_state_of_a_requeued_job_counts() {
             let (workload, report) = read_text(&[HEADER, &rows.concat()].concat()).unwrap();
             assert_eq!((workload.jobs.len(), workload.recorded(0).status), (1, Status::Completed), "{state}");
             assert_eq!(runtime_secs(&workload.jobs[0]), 900);
-            assert!(report.to_string().contains("Earlier attempts used 2.0 CPU-h"), "{report}");
+            assert!(report.to_string().contains("2.0 CPU-hours were lost"), "{report}");
         }
         let alone =
             read_text(&[HEADER, &row("5", "00:00:00", "00:10:00", "00:30:00", "02:00:00", state)].concat());
