@@ -51,7 +51,8 @@ export interface State {
     body: string;
     /** Rectangles are left, top, right and bottom, in the app's logical pixels. */
     notes: { text: string; rect: number[] }[];
-    labels: string[]; placed_labels: { text: string; rect: number[] }[];
+    labels: string[];
+    placed_labels: { text: string; rect: number[] }[];
     dimmed: boolean;
     hover: string | null;
     ringed: number[];
