@@ -1,5 +1,7 @@
 //! A job's constraints beyond its size: partition, features, dependencies, licences, priority.
 
+mod file;
+
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -7,8 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::{JobId, SimTime};
 
 /// What a job asks for beside resources and time. The default asks for nothing.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default, deny_unknown_fields)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct JobConstraints {
     /// The partition; `None` is the site's default one (Slurm: `--partition`).
     pub partition: Option<Arc<str>>,
@@ -27,7 +28,8 @@ pub struct JobConstraints {
     /// It shares its nodes with nobody and gets all their processors (Slurm: `--exclusive`).
     pub exclusive: bool,
     /// Its nodes must have all of these (Slurm: `--constraint`, joined by `&`). Of names joined by `|`, as in `ib|opa`, one is
-    /// enough. It also stores the job's [`resources`](Self::resources).
+    /// enough. It also stores the job's [`resources`](Self::resources) and [options](Self::option), so read it through
+    /// [`plain_features`](Self::plain_features).
     pub features: Vec<Arc<str>>,
     /// Its GPUs must be of one of these models; empty means any (Slurm: `--gres=gpu:MODEL:N`).
     pub gpu_models: Vec<Arc<str>>,

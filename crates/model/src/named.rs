@@ -174,9 +174,14 @@ impl JobConstraints {
         NamedResources::load(&self.features)
     }
 
-    /// Its `features`, without those that store named resources.
+    /// Its `features`, without those that store named resources or options.
     pub fn plain_features(&self) -> impl Iterator<Item = &Arc<str>> {
-        self.features.iter().filter(|feature| NamedResources::parse_feature(feature).is_none())
+        self.features.iter().filter(|feature| Self::is_plain_feature(feature))
+    }
+
+    /// Whether an entry of `features` is a feature of nodes, and not a stored named resource or option.
+    pub fn is_plain_feature(feature: &str) -> bool {
+        NamedResources::parse_feature(feature).is_none() && !Self::is_option(feature)
     }
 }
 

@@ -83,6 +83,9 @@ impl<'a> Known<'a> {
 
     /// What is known of names that are joined by `|`.
     fn feature(&self, choice: &Arc<str>) -> Option<Arc<str>> {
+        if JobConstraints::is_option(choice) {
+            return Some(Arc::clone(choice));
+        }
         if let Some((name, _)) = NamedResources::parse_feature(choice) {
             return self.resources.contains(name).then(|| Arc::clone(choice));
         }

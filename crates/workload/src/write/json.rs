@@ -133,7 +133,8 @@ fn json_job<'a>(
     let terms = if begin == spec.terms.begin && resources.is_empty() {
         Cow::Borrowed(&spec.terms)
     } else {
-        let features = spec.terms.plain_features().cloned().collect();
+        let mut features = spec.terms.features.clone();
+        features.retain(|feature| NamedResources::parse_feature(feature).is_none());
         Cow::Owned(JobConstraints { begin, features, ..spec.terms.clone() })
     };
     JsonJob {
