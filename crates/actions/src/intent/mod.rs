@@ -15,7 +15,9 @@ use crate::thing::Thing;
 use crate::timeline::StopCondition;
 
 pub use display::{Colouring, LaneOf, MenuPlace, Palette, Tab};
-pub use parts::{CompareIntent, Download, ExportIntent, File, ImportIntent, LabIntent, NowIntent};
+pub use parts::{
+    CompareIntent, Download, ExportIntent, File, ImportIntent, LabIntent, NowIntent, PlannerIntent,
+};
 
 /// An intent, in the visitor's terms. As JSON: `"kill_leader"`, `{"set_speed": 60.0}`, `{"kill": {"node": 5}}`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -56,6 +58,12 @@ pub enum Intent {
     Undo,
     /// The dialog for a new cluster appears or goes away.
     ShowNewCluster(bool),
+    /// Concerns the New cluster form.
+    Planner(PlannerIntent),
+    /// The form that submits a job opens or closes.
+    ShowSubmitJob(bool),
+    /// The form that creates a reservation opens or closes.
+    ShowNewReservation(bool),
     /// The jobs of the default cluster, from the start, on this many nodes.
     SameJobsOn { seed: u64, nodes: u32 },
     /// The replica that leads dies.

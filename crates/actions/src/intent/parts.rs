@@ -54,6 +54,24 @@ pub enum CompareIntent {
     Save(Download),
 }
 
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PlannerIntent {
+    /// Enters text in the field that has this link key, as in `["nodes", "64"]`.
+    Set(String, String),
+    /// Asks a question, spelled as for `compare --what-if`.
+    Ask(String),
+    /// Stops computing the answer.
+    Cancel,
+    /// Copies the change that the answer is about into the form.
+    Adopt,
+    Start,
+    CopyLink,
+    CopyCommand,
+    /// Downloads the scenario, and the files that it and the command read.
+    Save,
+}
+
 /// A file that results can be saved as.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
